@@ -337,6 +337,12 @@ void addTimelineEntries(QList<TimelineEntry> &timeline, const QList<TimelineEntr
     }
     std::stable_sort(timeline.begin(), timeline.end(),
                      [](const TimelineEntry &a, const TimelineEntry &b) { return a.at < b.at; });
+    // Otherwise each short visit to a long incident would leave a line.
+    const Message stopped = monitoringStopped({}).text;
+    for (qsizetype i = timeline.size() - 1; i > 0; --i) {
+        if (timeline.at(i).text == stopped && timeline.at(i - 1).text == stopped)
+            timeline.removeAt(i - 1);
+    }
 }
 
 const IncidentRecord *findIncident(const QList<IncidentRecord> &records,

@@ -80,6 +80,11 @@ bool isUnobservedEnd(const TimelineEntry &entry)
     return entry.basis == TimeBasis::Inferred && codeOf(entry.text) == code;
 }
 
+TimelineEntry monitoringStopped(const QDateTime &at)
+{
+    return {.at = at, .text = Message::tr("Monitoring stopped")};
+}
+
 Event summaryEventOf(const IncidentRecord &record)
 {
     return {.kind = EventKind::Service, .severity = VerdictState::Ok, .text = summaryOf(record)};

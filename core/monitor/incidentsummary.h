@@ -15,6 +15,7 @@ Message summaryOf(const IncidentRecord &record);
 // Stands for the end of an incident that was last seen in progress at `lastSeen`.
 TimelineEntry unobservedEnd(const QDateTime &lastSeen, const QDateTime &overBy);
 bool isUnobservedEnd(const TimelineEntry &entry);
+TimelineEntry monitoringStopped(const QDateTime &at);
 // The summary as an entry of the event log.
 Event summaryEventOf(const IncidentRecord &record);
 bool isSummaryEvent(const Event &event);

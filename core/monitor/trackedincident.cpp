@@ -171,13 +171,8 @@ void TrackedIncident::interrupt()
 
 void TrackedIncident::noteMonitoringStopped(const QDateTime &now)
 {
-    if (m_state != State::Observed)
-        return;
-    const Message stopped = Message::tr("Monitoring stopped");
-    // Otherwise each short visit to a long incident would add a line.
-    if (!m_record.timeline.isEmpty() && m_record.timeline.last().text == stopped)
-        m_record.timeline.removeLast();
-    append({.at = now, .text = stopped});
+    if (m_state == State::Observed)
+        append(monitoringStopped(now));
 }
 
 void TrackedIncident::checkRecovery(const TrackedMoment &moment)
