@@ -152,7 +152,8 @@ NodeEndState EndStatePredictor::nodeState(const NodeName &node) const
 // An activation verifies the votes of the new configuration itself.
 void EndStatePredictor::countVotes(EndState &end) const
 {
-    if (m_changes.recovers || isAbout(Afterwards::Versions)
+    // Restored votes depend on whether the quorum server answers.
+    if (m_changes.recovers || isAbout(Afterwards::Versions) || m_verb.kind == VerbKind::RestoreVotes
         || !nodeThat(NodeChange::Unpredicted).isEmpty())
         return;
     const NodeName joining = nodeThat(NodeChange::Joins);

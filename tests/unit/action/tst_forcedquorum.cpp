@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/verbs/endstate.h"
 #include "core/model/forcedquorum.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
@@ -109,6 +110,7 @@ private slots:
         const ActionPlan plan = nodePlanOf(VerbKind::RestoreVotes, pve1, rejoined());
         QCOMPARE(commandsOf(plan), QStringList({reload, startQdevice}));
         QCOMPARE(plan.impact().harm, Harm::None);
+        QVERIFY(predictEndState(plan, rejoined()).voter.isEmpty()); // the QDevice may vote again
         FakeShell shell(rejoined());
         shell.obeys = false;
         QCOMPARE(runPlan(plan, shell).step, 1); // the daemon did not start
