@@ -135,6 +135,13 @@ Expected<PveHaStatus> parsePveHaStatus(QByteArrayView text)
 
 namespace
 {
+// pvesr quotes the whole command, whose SSH options would push the cause out of sight.
+QString withoutSshOptions(QString error)
+{
+    static const QRegularExpression ssh(QStringLiteral("/usr/bin/ssh(?: -e none| -o '[^']*')+"));
+    return error.replace(ssh, QStringLiteral("ssh"));
+}
+
 PveCopy copyOf(const QString &guest, const QString &job, const QJsonObject &told)
 {
     PveCopy copy;
@@ -145,7 +152,7 @@ PveCopy copyOf(const QString &guest, const QString &job, const QJsonObject &told
     if (const qint64 tried = told[QStringLiteral("last_try")].toVariant().toLongLong())
         copy.lastTry = QDateTime::fromSecsSinceEpoch(tried, Qt::UTC);
     copy.failures = told[QStringLiteral("fail_count")].toVariant().toInt();
-    copy.error = told[QStringLiteral("error")].toString().trimmed();
+    copy.error = withoutSshOptions(told[QStringLiteral("error")].toString().trimmed());
     copy.running = told.contains(QStringLiteral("pid"));
     constexpr double longestRun = 7 * 86400;
     copy.duration = std::chrono::seconds(qint64(

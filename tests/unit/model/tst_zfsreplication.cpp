@@ -87,6 +87,17 @@ private slots:
         QVERIFY(logText(data.reason).contains(u"Replication failed: 101"));
     }
 
+    void anErrorOmitsTheOptionsOfSsh()
+    {
+        ZfsPair pair;
+        pair.pve.copies = ZfsPair::stateFile(
+            3600,
+            ",\"fail_count\":2,\"error\":\"command '/usr/bin/ssh -e none -o 'BatchMode=yes' -o "
+            "'HostKeyAlias=pve1' root@192.0.2.1 -- pvesr prepare-local-job 101-0' failed\"");
+        const QString reason = logText(healthOf(pair.snapshot()).data.reason);
+        QVERIFY2(reason.contains(u"command 'ssh root@192.0.2.1 -- pvesr"), qPrintable(reason));
+    }
+
     void onlyEnabledJobsMustBeCurrent()
     {
         ZfsPair pair;
