@@ -40,6 +40,7 @@ if(WIN32)
     # That these are static; told to all, or the precompiled header fits nobody who shares it.
     target_compile_options(binome_core
         PUBLIC ${LIBSSH_CFLAGS_OTHER} ${OPENIPMI_CFLAGS_OTHER})
+    target_link_libraries(binome_core PRIVATE crypt32 secur32) # to find Pageant
     # See base/regexp_windows.cpp.
     target_link_options(binome_core INTERFACE
         -Wl,--wrap=pcre2_jit_stack_free_16 -Wl,--undefined=__wrap_pcre2_jit_stack_free_16)

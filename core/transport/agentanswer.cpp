@@ -75,4 +75,10 @@ QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKe
     qToBigEndian(quint32(identities->wanted.size()), head.data() + 1);
     return head + identities->wanted.join();
 }
+
+bool listsAKey(const QByteArray &answer)
+{
+    const std::optional<AgentIdentities> identities = identitiesIn(answer, {});
+    return identities && !identities->others.isEmpty();
+}
 } // namespace Core

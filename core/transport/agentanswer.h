@@ -10,4 +10,6 @@ namespace Core
 QByteArray withKeysFirst(const QByteArray &answer, const QByteArrayList &publicKeys);
 // The same, without the other keys.
 QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKeys);
+// Whether it is such an answer, with at least one key.
+bool listsAKey(const QByteArray &answer);
 } // namespace Core

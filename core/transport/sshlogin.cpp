@@ -188,18 +188,18 @@ SshLogin::Outcome SshLogin::agent()
 {
     if (m_endpoint.withoutAgent || m_spent.contains(agentName))
         return Outcome::Denied;
-    const QString socket = m_settings.agentSocket.value_or(qEnvironmentVariable("SSH_AUTH_SOCK"));
-    if (!m_agent && !socket.isEmpty())
-        m_agent = attachAgent(
+    if (!m_agent)
+        m_agent = AgentRelay::attach(
             m_session,
-            {.socket = socket,
+            {.addresses = m_settings.agentSocket ? QStringList{*m_settings.agentSocket}
+                                                 : defaultAgentAddresses(),
              .preferredKeys = publicKeys(keyFiles() + certificateFiles()),
              .preferredOnly = m_settings.identitiesOnly && !namedKeyFiles().isEmpty()});
     if (!m_agent)
         return Outcome::Denied;
     tried(agentName);
     const Outcome outcome
-        = outcomeOf(answered([this] { return loginByAgent(m_session, m_user.constData()); }));
+        = outcomeOf(answered([this] { return ssh_userauth_agent(m_session, m_user.constData()); }));
     if (outcome == Outcome::Partial)
         m_spent.insert(agentName);
     return outcome;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/transport/agentrelay.h"
 #include "core/transport/loginrefusal.h"
 #include "core/transport/questions.h"
 #include "core/transport/sshendpoint.h"
@@ -71,7 +72,7 @@ private:
     SshWorker &m_worker;
     const QByteArray m_user; // not an option of the session: libssh takes no "DOMAIN\\user" there
     const SshLog m_farewell; // of a server that ends the connection
-    std::shared_ptr<void> m_agent; // see attachAgent()
+    std::unique_ptr<AgentRelay> m_agent;
     QStringList m_tried;
     QStringList m_said; // by the server beside its prompts, and not shown yet
     bool m_bannerHeard = false;

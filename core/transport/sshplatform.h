@@ -3,9 +3,9 @@
 #pragma once
 
 #include "core/base/error.h"
-#include "core/transport/sshlibrary.h"
+#include "core/transport/agentstream.h"
 
-#include <QByteArrayList>
+#include <QStringList>
 
 class QProcess;
 
@@ -19,16 +19,10 @@ struct LocalAccount {
 };
 LocalAccount localAccount();
 
-struct AgentUse {
-    QString socket;
-    QByteArrayList preferredKeys; // offered first
-    bool preferredOnly = false;
-};
-// Gives the session its agent for as long as the result lives, which must not outlive the session.
-// Null: no agent answers there. Always null on Windows.
-std::shared_ptr<void> attachAgent(ssh_session session, const AgentUse &use);
-// SSH_AUTH_...; blocks, also while the agent prompts the user.
-int loginByAgent(ssh_session session, const char *user);
+// Where agents listen when the SSH configuration names none, in order of preference.
+QStringList defaultAgentAddresses();
+// The address is a Unix socket, or a named pipe on Windows. Null if nothing listens there.
+std::unique_ptr<AgentStream> connectToAgent(const QString &address);
 
 // Starts a ProxyCommand in `process`, and returns a socket connected to its input and output.
 // Refused on Windows.

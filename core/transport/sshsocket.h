@@ -66,6 +66,12 @@ void closeLeftOpen(SocketFd fd, quint64 identity);
 // Ends both directions, so that a thread blocked on the socket wakes up. The number stays taken.
 void shutDown(SocketFd fd);
 
+void makeBlocking(SocketFd fd);
+
+enum class SocketDirection : quint8 { Read, Write };
+// Returns when a transfer would not block, or after `limit`.
+void waitForSocket(SocketFd fd, SocketDirection direction, std::chrono::milliseconds limit);
+
 // The first bytes that wait to be read, left where they are; empty after `limit`. Blocks.
 QByteArray peeked(SocketFd fd, qsizetype most, std::chrono::milliseconds limit);
 

@@ -156,6 +156,16 @@ void shutDown(SocketFd fd)
     ::shutdown(number(fd), SHUT_RDWR);
 }
 
+void makeBlocking(SocketFd fd)
+{
+    ::fcntl(number(fd), F_SETFL, ::fcntl(number(fd), F_GETFL) & ~O_NONBLOCK);
+}
+
+void waitForSocket(SocketFd fd, SocketDirection direction, std::chrono::milliseconds limit)
+{
+    polled(fd, direction == SocketDirection::Read ? POLLIN : POLLOUT, limit);
+}
+
 QByteArray peeked(SocketFd fd, qsizetype most, std::chrono::milliseconds limit)
 {
     if (polled(fd, POLLIN, limit) <= 0)

@@ -110,14 +110,15 @@ int connectedYet(SOCKET socket)
     return error != 0 ? -error : 1;
 }
 
-bool readable(SOCKET socket, std::chrono::milliseconds limit)
+bool becomesReady(SOCKET socket, SocketDirection direction, std::chrono::milliseconds limit)
 {
     fd_set set;
     FD_ZERO(&set);
     FD_SET(socket, &set);
     timeval time{static_cast<long>(limit.count() / 1000),
                  static_cast<long>(limit.count() % 1000 * 1000)};
-    return ::select(0, &set, nullptr, nullptr, &time) > 0;
+    const bool reads = direction == SocketDirection::Read;
+    return ::select(0, reads ? &set : nullptr, reads ? nullptr : &set, nullptr, &time) > 0;
 }
 
 qint64 moved(int result)
@@ -241,9 +242,20 @@ void shutDown(SocketFd fd)
     ::shutdown(handle(fd), SD_BOTH);
 }
 
+void makeBlocking(SocketFd fd)
+{
+    u_long nonBlocking = 0;
+    ::ioctlsocket(handle(fd), FIONBIO, &nonBlocking);
+}
+
+void waitForSocket(SocketFd fd, SocketDirection direction, std::chrono::milliseconds limit)
+{
+    becomesReady(handle(fd), direction, limit);
+}
+
 QByteArray peeked(SocketFd fd, qsizetype most, std::chrono::milliseconds limit)
 {
-    if (!readable(handle(fd), limit))
+    if (!becomesReady(handle(fd), SocketDirection::Read, limit))
         return {};
     QByteArray bytes(most, Qt::Uninitialized);
     const int size = ::recv(handle(fd), bytes.data(), static_cast<int>(most), MSG_PEEK);

@@ -38,6 +38,13 @@ private slots:
                  agentAnswerOf({"one", "two"}));
         QCOMPARE(withKeysFirst(agentAnswerOf({}), {"four"}), agentAnswerOf({}));
     }
+
+    void anAgentWithoutKeysIsRecognized()
+    {
+        QVERIFY(listsAKey(agentAnswerOf({"one"})));
+        QVERIFY(!listsAKey(agentAnswerOf({})));
+        QVERIFY(!listsAKey({}));
+    }
     void otherKeysCanBeLeftOut()
     {
         QCOMPARE(withOnlyKeys(agentAnswerOf({"one", "two"}), {"two"}), agentAnswerOf({"two"}));
