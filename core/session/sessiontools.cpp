@@ -12,6 +12,7 @@
 #include "core/model/powerprobe.h"
 #include "core/session/endpoints.h"
 #include "core/stack/stacks.h"
+#include "core/transport/sshsession.h"
 
 #include <QCoreApplication>
 #include <QCryptographicHash>
@@ -114,10 +115,13 @@ QFuture<Expected<TaskLog>> SessionTools::taskLog(const NodeName &node, const QSt
 Expected<QStringList> SessionTools::terminal(const NodeName &machine, const QString &command) const
 {
     const ClusterProfile &profile = m_parts.profile;
-    if (const ProfileMachine *known = machineCalled(profile.machines, machine.text()))
-        return sshArguments(endpointOf(*known, profile),
-                            stateFolder() + QStringLiteral("/known_hosts"), command);
-    return tl::unexpected(unknownMachine(machine));
+    const ProfileMachine *known = machineCalled(profile.machines, machine.text());
+    if (!known)
+        return tl::unexpected(unknownMachine(machine));
+    // The session's endpoint includes the route from the OpenSSH configuration.
+    const auto *session = qobject_cast<SshSession *>(m_parts.reach.transport(machine));
+    return sshArguments(session ? session->endpoint() : endpointOf(*known, profile),
+                        stateFolder() + QStringLiteral("/known_hosts"), command);
 }
 
 // The transport is looked up when the viewer is there: the connections may have changed by then.
