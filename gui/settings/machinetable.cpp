@@ -21,6 +21,7 @@ struct Written {
 constexpr Written writtenAsItIs[] = {{Line::Address, &Core::ProfileMachine::address},
                                      {Line::User, &Core::ProfileMachine::user},
                                      {Line::JumpHost, &Core::ProfileMachine::jumpHost},
+                                     {Line::SshAlias, &Core::ProfileMachine::sshAlias},
                                      {Line::BmcAddress, &Core::ProfileMachine::bmc},
                                      {Line::Supply, &Core::ProfileMachine::supply},
                                      {Line::NetworkSwitch, &Core::ProfileMachine::networkSwitch}};
@@ -108,6 +109,9 @@ void MachineTable::retranslate()
          tr("If empty, the agent, the default keys and a password are tried in that order.")},
         {tr("Jump host"),
          tr("A machine from this table, or user@host:port. Leave empty for a direct connection.")},
+        {tr("SSH alias"),
+         tr("The Host entry of your SSH configuration to use. If empty, that configuration is "
+            "ignored.")},
         {tr("sudo"), tr("Run commands with sudo (the login is not root)")},
         {tr("Legacy algorithms"),
          tr("Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older "

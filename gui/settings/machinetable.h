@@ -20,6 +20,7 @@ public:
         User,
         KeyFile,
         JumpHost,
+        SshAlias,
         Sudo,
         OldAlgorithms,
         BmcAddress,
