@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Fetches the Debian source packages of the Windows build, by name, from the archive this machine
-# already uses for its binary packages; apt's own configuration is read and not changed.
+# Fetches the Debian source packages of the Windows build from the archives that this machine uses for
+# its binary packages. The configuration of apt is read, but not changed.
 #   sources.sh FOLDER PACKAGE/SUITE...
-# Unpacks each into FOLDER/PACKAGE and writes its version to FOLDER/PACKAGE.version.
-# What is there already is left alone. A source the archive does not hold ends the script, by name.
+# Unpacks the newest version in SUITE or SUITE-security into FOLDER/PACKAGE, and writes that version to
+# FOLDER/PACKAGE.version. The libraries are linked statically, so a missing security update is an error.
 set -Eeuo pipefail
 
 folder=${1:?the folder to unpack into}
@@ -14,61 +14,69 @@ shift
 state=$folder/.apt
 mkdir -p "$state/parts" "$state/lists/partial"
 
-# The first stanza (or line) that names a suite "bookworm" is the main archive; the security archive's
-# sources are not taken, since mirrors often hold its binaries only.
-main_archive()
+fail()
 {
-    local file
-    for file in /etc/apt/sources.list.d/*.sources; do
-        [ -e "$file" ] || continue
-        awk 'BEGIN { RS = ""; FS = "\n" }
-            /(^|\n)Types:[^\n]*deb/ && /(^|\n)Suites:[^\n]* bookworm( |\n|$)/ {
-                for (i = 1; i <= NF; i++) {
-                    if ($i ~ /^URIs:/) { sub(/^URIs:[ \t]*/, "", $i); split($i, uri, /[ \t]+/); found = uri[1] }
-                }
-                if (found) { print found; exit }
-            }' "$file"
-    done
-    [ ! -e /etc/apt/sources.list ] || sed -nE 's/^deb +(\[[^]]*\] +)?([^ ]+) +bookworm +.*/\2/p' /etc/apt/sources.list
+    printf 'sources.sh: %s\n' "$*" >&2
+    exit 1
 }
 
-archive=$(main_archive | head -n 1)
-if [ -z "$archive" ]; then
-    echo "sources.sh: no Debian 12 (bookworm) archive in /etc/apt: the Windows build is made on Debian 12" >&2
-    exit 1
-fi
+# The address from which this machine takes a suite.
+archive_of()
+{
+    # shellcheck disable=SC2016 # apt's own fields
+    apt-get indextargets --no-release-info --format '$(RELEASE) $(REPO_URI)' | awk -v suite="$1" '
+        $1 == suite && !found++ { print $2 }'
+}
 
-cat >"$state/parts/sources.sources" <<STANZA
+main=$(archive_of bookworm)
+security=$(archive_of bookworm-security)
+[ -n "$main" ] || fail "no Debian 12 (bookworm) archive in /etc/apt: the Windows build is made on Debian 12"
+[ -n "$security" ] || fail "no bookworm-security archive in /etc/apt"
+
+cat >"$state/parts/sources.sources" <<STANZAS
 Types: deb-src
-URIs: $archive
+URIs: $main
 Suites: bookworm trixie
 Components: main
 Signed-By: /usr/share/keyrings/debian-archive-keyring.gpg
-STANZA
 
-private_apt()
+Types: deb-src
+URIs: $security
+Suites: bookworm-security trixie-security
+Components: main
+Signed-By: /usr/share/keyrings/debian-archive-keyring.gpg
+STANZAS
+
+private=(-o Dir::Etc::sourcelist=/dev/null -o Dir::Etc::sourceparts="$state/parts" -o Dir::State::lists="$state/lists"
+    -o Dir::Cache="$state" -o APT::Sandbox::User="$(id -un)")
+
+newest_version()
 {
-    apt-get -q -o Dir::Etc::sourcelist=/dev/null -o Dir::Etc::sourceparts="$state/parts" \
-        -o Dir::State::lists="$state/lists" -o APT::Sandbox::User="$(id -un)" "$@"
+    local package=$1 suite=$2 version newest=
+    while read -r version; do
+        if dpkg --compare-versions "$version" gt "$newest"; then newest=$version; fi
+    done < <(apt-cache "${private[@]}" madison "$package" | awk -v package="$package" -v suite="$suite" '
+        $1 == package && $6 ~ "^" suite "(-security)?/" { print $3 }')
+    echo "$newest"
 }
 
 fetch()
 {
-    local package=${1%/*} suite=${1#*/} unpack
-    [ ! -e "$folder/$package.version" ] || return 0
-    [ -e "$state/updated" ] || { private_apt -q update && touch "$state/updated"; }
+    local package=${1%/*} suite=${1#*/} version unpack
+    version=$(newest_version "$package" "$suite")
+    [ -n "$version" ] || fail "$suite has no source package $package"
+    [ "$(cat "$folder/$package.version" 2>/dev/null)" != "$version" ] || return 0
     unpack=$(mktemp -d "$folder/.unpack.XXXXXX")
     # --only-source: otherwise apt resolves the name through the installed binary package.
-    if ! (cd "$unpack" && private_apt -q source --only-source "$package/$suite"); then
-        echo "sources.sh: the archive does not give the source of $package ($suite)" >&2
-        exit 1
-    fi
+    (cd "$unpack" && apt-get -qq "${private[@]}" source --only-source "$package=$version") \
+        || fail "cannot download the source of $package $version"
     rm -rf "${folder:?}/$package"
     find "$unpack" -mindepth 1 -maxdepth 1 -type d -exec mv {} "$folder/$package" \;
-    sed -n 's/^Version: //p' "$unpack"/*.dsc | head -n 1 >"$folder/$package.version"
+    echo "$version" >"$folder/$package.version"
     rm -rf "$unpack"
 }
 
+apt-get -qq "${private[@]}" update --error-on=any || fail "cannot read the lists of source packages"
 for wanted in "$@"; do
     fetch "$wanted"
 done

@@ -4,8 +4,8 @@
 # needs: openssl
 # packages: libz-mingw-w64-dev
 #
-# The version after bookworm's: the patched source of bookworm's own is in no archive but security's.
-# With its server half, which the tests use; zlib is Debian's for MinGW.
+# Version 0.11 is the first that can use an SSH agent on Windows. The tests use its server API.
+# zlib is Debian's build for MinGW.
 
 crypto=$PREFIXES/lib/libcrypto.a
 without=()

@@ -1,14 +1,15 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-# sources: openssl/bookworm
+# sources: openssl/trixie
 # needs:
 #
-# libcrypto alone: what libssh and OpenIPMI compute with. Engines stay, libssh calls them.
+# Only libcrypto, for libssh and OpenIPMI. libssh needs the engine API. Debian 13 has the version with the
+# longest security support.
 
 mkdir -p "$BUILD/openssl"
 cd "$BUILD/openssl"
 mapfile -t without < <(printf 'no-%s\n' shared tests legacy dso async module dtls ssl3 comp cms ts ct ocsp srp psk gost \
-    idea seed camellia aria bf cast rc2 rc4 mdc2 rmd160 whirlpool sm2 sm3 sm4 siphash cmp uplink)
+    idea seed camellia aria bf cast rc2 rc4 mdc2 rmd160 whirlpool sm2 sm3 sm4 siphash cmp uplink apps docs quic http slh-dsa ml-dsa)
 CC=gcc-posix "$SOURCES/openssl/Configure" mingw64 --cross-compile-prefix=x86_64-w64-mingw32- \
     --prefix="$PREFIX" --libdir=lib "${without[@]}"
 make -s build_generated
