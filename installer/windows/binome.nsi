@@ -31,6 +31,7 @@ SetCompressor /SOLID lzma
 !include "MUI2.nsh"
 !include "FileFunc.nsh"
 !include "LogicLib.nsh"
+!include "searchpath.nsh"
 
 Name "${PROGRAM}"
 OutFile "${OUTPUT}"
@@ -177,12 +178,14 @@ Section "-install"
     ${If} ${Errors}
         !insertmacro GiveUp "$(NotWritten)"
     ${EndIf}
+    Call AddToPath
 SectionEnd
 
 Section "un.$(TheProgram)"
     SectionIn RO
     SetRegView 64
     !insertmacro StopWhenRunning "un."
+    Call un.RemoveFromPath
     !include "${LISTS}/removals.nsh"
     Delete "$INSTDIR\uninstall.exe"
     RMDir "$INSTDIR"

@@ -25,6 +25,11 @@ run() { "$here/wine.sh" "$@"; }
 waited() { run "$@" && WINEPREFIX=$BINOME_WINEPREFIX wineserver -w; }
 windows_path() { WINEPREFIX=$BINOME_WINEPREFIX winepath -w "$1" 2>/dev/null; }
 registered() { run reg query "$1\\Software\\Microsoft\\Windows\\CurrentVersion\\Uninstall\\Binome" /v DisplayVersion; }
+environment_key()
+{
+    if [ "$1" = HKCU ]; then echo 'HKCU\Environment'; else echo 'HKLM\System\CurrentControlSet\Control\Session Manager\Environment'; fi
+}
+search_path() { run reg query "$(environment_key "$1")" /v Path 2>/dev/null | tr -d '\r' | sed -n 's/^ *Path  *//ip' || true; }
 contents() { (cd "$1" && find . -type f -exec cksum {} + | sort -k 3); }
 # Anything but 2 is wrong: 0 says that it went well, others that the installer died.
 refused()
@@ -89,7 +94,8 @@ remove()
 
 install_and_remove()
 {
-    local whom=$1 folder hive
+    local whom=$1 folder hive paths
+    paths=$(search_path HKLM && search_path HKCU)
     waited "$work/older.exe" /S "/$whom"
     case $whom in
     AllUsers) folder=$BINOME_WINEPREFIX/drive_c/'Program Files'/Binome hive=HKLM ;;
@@ -105,9 +111,25 @@ install_and_remove()
     check_installed "$folder" "$hive"
     ! grep -qF 0.0.1 "$work/registry" || fail "the upgrade left the older version's number"
     [ ! -e "$folder/new" ] || fail "the upgrade left its working folder"
+    run cmd /c binomectl --version | grep -q '^binomectl [0-9]' || fail "binomectl is not on the PATH"
+    [ "$(search_path "$hive" | grep -o Binome | wc -l)" = 1 ] || fail "the PATH does not name the folder once"
     remove "$folder" "$whom"
     check_removed "$folder" "$hive"
+    [ "$(search_path HKLM && search_path HKCU)" = "$paths" ] || fail "the PATH was not restored"
     [ -e "$data/settings.json" ] || fail "a person's own files went with the program"
+}
+
+# The PATH is longer than an NSIS string, and another program has added its folder after ours.
+keeps_a_long_path()
+{
+    local folder=$work/long before
+    before="%USERPROFILE%\\bin$(printf ';C:\\tools\\%s' {1..200})"
+    run reg add 'HKCU\Environment' /v Path /t REG_EXPAND_SZ /d "$before" /f >/dev/null
+    waited "$setup" /S /CurrentUser "/D=$(windows_path "$folder")"
+    [[ $(search_path HKCU) == REG_EXPAND_SZ*" $before;$(windows_path "$folder")" ]] || fail "a long PATH was damaged"
+    run reg add 'HKCU\Environment' /v Path /t REG_EXPAND_SZ /d "$before;$(windows_path "$folder");C:\\later" /f >/dev/null
+    remove "$folder" CurrentUser
+    [[ $(search_path HKCU) == REG_EXPAND_SZ*" $before;C:\\later" ]] || fail "uninstalling damaged a long PATH"
 }
 
 # When it is asked for, a person's own files and passwords go, too; those of other programs stay.
@@ -189,6 +211,8 @@ for whom in AllUsers CurrentUser; do
     echo "    $whom: install, upgrade, start, remove"
     install_and_remove "$whom"
 done
+echo "    with a long PATH"
+keeps_a_long_path
 echo "    the window opens and ends; removed with all that is the person's"
 remove_all
 echo "    from a stick"
