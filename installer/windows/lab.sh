@@ -42,6 +42,8 @@ fi
 grep -q 'key' "$work/seen" || fail "it does not speak of the key: $(cat "$work/seen")"
 cp "$work/lab/known_hosts" "$folder/known_hosts"
 
+"$here/../try-actions.sh" "$programs/binome-lab" "$here/wine.sh" "$windows/binomectl.exe"
+
 [ $# -gt 2 ] || exit 0
 echo "    the window, in both languages and themes"
 mkdir -p "$3"
