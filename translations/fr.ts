@@ -5588,6 +5588,7 @@
     </message>
     <message>
         <source>The BMC %1 does not accept cipher suite 3, the only one Binôme supports. Connect through a node instead.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La carte IPMI %1 n’accepte pas la suite de chiffrement 3, la seule prise en charge par Binôme. Passez par un nœud.</translation>
     </message>
     <message>
@@ -8306,10 +8307,12 @@
     </message>
     <message>
         <source>Using ipmitool on %1, because this computer cannot reach the BMC: %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Via ipmitool sur %1, car la carte IPMI est injoignable depuis ce poste&#xa0;: %2</translation>
     </message>
     <message>
         <source>Using ipmitool on %1, because this computer is not set up for direct BMC access</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Via ipmitool sur %1, car ce poste n’est pas configuré pour l’accès direct aux cartes IPMI</translation>
     </message>
     <message>
@@ -16863,6 +16866,158 @@
         <source>Without Perl, the node is polled less often to limit its load. Install Perl, then reopen the cluster.</source>
         <translation>Sans Perl, le nœud est interrogé moins souvent pour limiter sa charge. Installez Perl, puis rouvrez le cluster.</translation>
     </message>
+    <message>
+        <source>Connecting through %1, because this computer cannot reach the BMC: %2</source>
+        <translation>Connexion par %1, car la carte IPMI est injoignable depuis ce poste&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Connecting through %1, because this computer is not set up for direct BMC access</source>
+        <translation>Connexion par %1, car ce poste n’est pas configuré pour l’accès direct aux cartes IPMI</translation>
+    </message>
+    <message>
+        <source>Redfish through a node requires openssl and curl 7.49 or later there</source>
+        <translation>Pour utiliser Redfish par un nœud, il faut y installer openssl et curl 7.49 ou ultérieur</translation>
+    </message>
+    <message>
+        <source>The response is not valid HTTP</source>
+        <translation>La réponse n’est pas du HTTP valide</translation>
+    </message>
+    <message>
+        <source>The response is larger than %1</source>
+        <translation>La réponse dépasse %1</translation>
+    </message>
+    <message>
+        <source>The BMC %1 does not accept cipher suite 3, and probably requires suite 17. Use Redfish, or connect through a node.</source>
+        <translation>La carte IPMI %1 n’accepte pas la suite de chiffrement 3 et exige sans doute la suite 17. Utilisez Redfish, ou passez par un nœud.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 is not responding. IPMI over LAN may be disabled, a firewall may block UDP, or the BMC may have no power.</source>
+        <translation>La carte IPMI %1 ne répond pas. Causes probables&#xa0;: IPMI sur LAN désactivé, UDP bloqué par un pare-feu, ou carte hors tension.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 refused the HTTPS connection. Check the port, and that Redfish is enabled.</source>
+        <translation>Le BMC %1 a refusé la connexion HTTPS. Vérifiez le port, et que Redfish est activé.</translation>
+    </message>
+    <message>
+        <source>The TLS handshake with the BMC %1 failed. The port may not be an HTTPS port, or the firmware may be too old for TLS 1.2.</source>
+        <translation>La négociation TLS avec le BMC %1 a échoué. Ce port n’est peut-être pas un port HTTPS, ou le firmware est trop ancien pour TLS 1.2.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 closed the connection without a response.</source>
+        <translation>Le BMC %1 a fermé la connexion sans répondre.</translation>
+    </message>
+    <message>
+        <source>The certificate of the BMC %1 has changed. Nothing was sent.</source>
+        <translation>Le certificat du BMC %1 a changé. Rien n’a été envoyé.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 sent a response that is not valid Redfish.</source>
+        <translation>Le BMC %1 a envoyé une réponse Redfish non valide.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 returned a web page instead of Redfish data. Check the address, and that Redfish is enabled.</source>
+        <translation>Le BMC %1 a renvoyé une page web au lieu de données Redfish. Vérifiez l’adresse, et que Redfish est activé.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 rejected the command because the session had expired. Run the action again.</source>
+        <translation>Le BMC %1 a refusé la commande, car la session avait expiré. Relancez l’action.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 rejected the user name or password, or the account is locked.</source>
+        <translation>Le BMC %1 a refusé l’identifiant ou le mot de passe, ou le compte est verrouillé.</translation>
+    </message>
+    <message>
+        <source>The account is locked on the BMC %1. Unlock it, then reopen the cluster.</source>
+        <translation>Le compte est verrouillé sur le BMC %1. Déverrouillez-le, puis rouvrez le cluster.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 requires a password change. Change the password in its web interface, then reopen the cluster.</source>
+        <translation>Le BMC %1 exige un changement de mot de passe. Changez-le dans son interface web, puis rouvrez le cluster.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 denied this request. Power control requires the Operator role, and some BMCs require a license for Redfish.</source>
+        <translation>Le BMC %1 a refusé cette requête. La commande de l’alimentation demande le rôle Operator, et certains BMC exigent une licence pour Redfish.</translation>
+    </message>
+    <message>
+        <source>The Redfish service of the BMC %1 is busy or restarting.</source>
+        <translation>Le service Redfish du BMC %1 est occupé ou redémarre.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 accepted the connection but did not respond within %2.</source>
+        <translation>Le BMC %1 a accepté la connexion, mais n’a pas répondu en %2.</translation>
+    </message>
+    <message>
+        <source>Cannot read the response of the BMC %1: %2</source>
+        <translation>Réponse illisible du BMC %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The BMC %1 rejected the request: %2</source>
+        <translation>Le BMC %1 a rejeté la requête&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>The BMC %1 does not offer the Redfish command %2 for this server.</source>
+        <translation>Le BMC %1 ne propose pas la commande Redfish %2 pour ce serveur.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 manages several systems. Add the path of this node&apos;s system to the BMC address, for example %2.</source>
+        <translation>Le BMC %1 gère plusieurs systèmes. Ajoutez à son adresse le chemin du système de ce nœud, par exemple %2.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 did not report a power state.</source>
+        <translation>Le BMC %1 n’a pas indiqué l’état d’alimentation.</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 is now %2</source>
+        <translation>Le BMC de %1 est désormais %2</translation>
+    </message>
+    <message>
+        <source>No fence device was found for a node that has no BMC yet</source>
+        <translation>Aucun équipement de fencing trouvé pour un nœud encore sans BMC</translation>
+    </message>
+    <message>
+        <source>%1 is not a SHA-256 fingerprint</source>
+        <translation>%1 n’est pas une empreinte SHA-256</translation>
+    </message>
+    <message>
+        <source>The BMC %1 must now present the certificate %2</source>
+        <translation>Le BMC %1 doit désormais présenter le certificat %2</translation>
+    </message>
+    <message>
+        <source>expected a CLUSTER, then import, or a NODE and show, set or trust</source>
+        <translation>attendu&#xa0;: CLUSTER puis import, ou CLUSTER, NODE puis show, set ou trust</translation>
+    </message>
+    <message>
+        <source>configure a BMC, or show its sensors and events</source>
+        <translation>configurer un BMC, ou afficher ses capteurs et ses événements</translation>
+    </message>
+    <message>
+        <source>import takes the missing BMC addresses from Pacemaker&apos;s fence devices. ADDRESS is login@host[:port], whose protocol is detected, or redfish://login@host[:port]. trust pins the SHA-256 fingerprint of a Redfish BMC&apos;s certificate, and replaces an earlier one. show prints the server&apos;s identity, sensors and event log.</source>
+        <translation>import reprend les adresses de BMC manquantes dans les équipements de fencing de Pacemaker. ADDRESS s’écrit compte@hôte[:port], avec détection du protocole, ou redfish://compte@hôte[:port]. trust enregistre l’empreinte SHA-256 du certificat d’un BMC Redfish, à la place de la précédente. show affiche l’identité du serveur, ses capteurs et son journal d’événements.</translation>
+    </message>
+    <message>
+        <source>%1: unknown BMC certificate %2; compare it with the BMC&apos;s own, then run: binomectl bmc CLUSTER %1 trust %3</source>
+        <translation>%1&#xa0;: certificat de BMC inconnu %2&#xa0;; comparez-le à celui du BMC, puis lancez&#xa0;: binomectl bmc CLUSTER %1 trust %3</translation>
+    </message>
+    <message>
+        <source>The BMC has more records than Binôme reads</source>
+        <translation>Le BMC contient plus d’enregistrements que Binôme n’en lit</translation>
+    </message>
+    <message>
+        <source>The BMC login has changed</source>
+        <translation>Les identifiants du BMC ont changé</translation>
+    </message>
+    <message>
+        <source>The certificate of the BMC %1 is not trusted yet, so no password was sent.</source>
+        <translation>Le certificat du BMC %1 n’est pas encore approuvé. Aucun mot de passe n’a été envoyé.</translation>
+    </message>
+    <message>
+        <source>The certificate of the BMC %1 has changed to %2, so no password was sent. If it was renewed, remove the BMC&apos;s line from %3, or use binomectl bmc.</source>
+        <translation>Le BMC %1 présente un autre certificat, %2. Aucun mot de passe n’a été envoyé. S’il a été renouvelé, supprimez la ligne de ce BMC dans %3, ou utilisez binomectl bmc.</translation>
+    </message>
+    <message>
+        <source>The BMC addresses come from the fence devices. Check that each one belongs to its node.</source>
+        <translation>Les adresses des BMC proviennent des équipements de fencing. Vérifiez que chacune correspond bien à son nœud.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -20111,6 +20266,22 @@ Elles s’affichent dès qu’un nœud Proxmox VE les transmet. Vérifiez les co
         <source>Compare the fingerprint with the output of ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub on the machine&apos;s console. Current systems print the first line; Proxmox VE 3 prints the second. If the fingerprints differ, do not connect: the connection may be intercepted.</source>
         <translation>Comparez l’empreinte à la sortie de ssh-keygen -lf /etc/ssh/ssh_host_…_key.pub sur la console de la machine. Les systèmes récents affichent la première ligne, Proxmox VE 3 la seconde. Si les empreintes diffèrent, ne vous connectez pas&#xa0;: la connexion est peut-être interceptée.</translation>
     </message>
+    <message>
+        <source>Verify the BMC certificate of %1</source>
+        <translation>Vérifier le certificat du BMC de %1</translation>
+    </message>
+    <message>
+        <source>The BMC %1 (port %2) is unknown. Its certificate has this SHA-256 fingerprint:</source>
+        <translation>Le BMC %1 (port %2) est inconnu. Voici l’empreinte SHA-256 de son certificat&#xa0;:</translation>
+    </message>
+    <message>
+        <source>Compare the fingerprint with that of the BMC&apos;s web interface, opened from a network that you trust. Binôme sends the password only to a BMC with this certificate.</source>
+        <translation>Comparez cette empreinte à celle de l’interface web du BMC, ouverte depuis un réseau de confiance. Binôme n’envoie le mot de passe qu’à un BMC qui présente ce certificat.</translation>
+    </message>
+    <message>
+        <source>Certificate fingerprint</source>
+        <translation>Empreinte du certificat</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ImpactView</name>
@@ -21388,10 +21559,6 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <translation>Carte IPMI</translation>
     </message>
     <message>
-        <source>login@address of the machine&apos;s BMC, if the cluster configuration does not name it. Binôme prompts for the password.</source>
-        <translation>compte@adresse de la carte IPMI, si la configuration du cluster ne l’indique pas. Le mot de passe est demandé.</translation>
-    </message>
-    <message>
         <source>Power feed</source>
         <translation>Alimentation</translation>
     </message>
@@ -21406,6 +21573,18 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
     <message>
         <source>The machine&apos;s power feed, such as “UPS A”, or “A, B” for two feeds. Machines that depend on the same single feed fail together, and the Failover status takes this into account.</source>
         <translation>Source d’alimentation de la machine&#xa0;: «&#xa0;Onduleur A&#xa0;», ou «&#xa0;A, B&#xa0;» s’il y en a deux. Les machines qui dépendent d’une même source unique tombent en panne ensemble&#xa0;; l’état Bascule en tient compte.</translation>
+    </message>
+    <message>
+        <source>SSH alias</source>
+        <translation>Alias SSH</translation>
+    </message>
+    <message>
+        <source>The Host entry of your SSH configuration to use. If empty, that configuration is ignored.</source>
+        <translation>Entrée Host de votre configuration SSH à utiliser. Si le champ est vide, cette configuration est ignorée.</translation>
+    </message>
+    <message>
+        <source>login@address of the machine&apos;s BMC, if the cluster configuration does not name it. Write redfish://login@address to always use Redfish. Binôme prompts for the password.</source>
+        <translation>compte@adresse de la carte IPMI, si la configuration du cluster ne l’indique pas. Écrivez redfish://compte@adresse pour imposer Redfish. Le mot de passe est demandé.</translation>
     </message>
 </context>
 <context>

@@ -33,7 +33,8 @@ public:
     // The state appears now, and lasts for the given time.
     void show(const Core::ClusterSnapshot &state, qint64 seconds = 1)
     {
-        const auto next = std::make_shared<const Core::ClusterSnapshot>(applied(state, QList<Core::Patch>()));
+        const auto next
+            = std::make_shared<const Core::ClusterSnapshot>(applied(state, QList<Core::Patch>()));
         monitor.update(next, diff(*std::exchange(m_snapshot, next), *next));
         for (qint64 i = 1; i < seconds; ++i) {
             ++m_second;
@@ -65,7 +66,8 @@ public:
         [](const Core::EvidenceRef &) { return QByteArray("1 X 4 node1\n2 M 8 node2\n"); }};
 };
 
-inline Core::ClusterSnapshot withSilentNode(int id, qint64 since, Core::ClusterSnapshot s = proven())
+inline Core::ClusterSnapshot withSilentNode(int id, qint64 since,
+                                            Core::ClusterSnapshot s = proven())
 {
     silence(s, id);
     s.machines[node(id)].contact.since = at(since);
@@ -73,7 +75,8 @@ inline Core::ClusterSnapshot withSilentNode(int id, qint64 since, Core::ClusterS
 }
 
 // The other node has noticed, and is fencing it.
-inline Core::ClusterSnapshot withLostNode(int id, qint64 since, const Core::ClusterSnapshot &before = proven())
+inline Core::ClusterSnapshot withLostNode(int id, qint64 since,
+                                          const Core::ClusterSnapshot &before = proven())
 {
     Core::ClusterSnapshot s = withSilentNode(id, since, before);
     Core::Machine &survivor = s.machines[node(3 - id)];

@@ -144,8 +144,10 @@ private slots:
             + Failed::detached;
         row("newer old disk", "replace.newer", "connection StandAlone\n" + newer, waitingPeer());
         row("newer old disk, connected", "replace.newer", newer);
-        row("older old disk", "", QByteArray(newer).replace("1111111111111110", "7667B796F3400CF5"));
-        row("no room for the metadata", "replace.size", Failed::blankBacking, "metadata 0\n" + good);
+        row("older old disk", "",
+            QByteArray(newer).replace("1111111111111110", "7667B796F3400CF5"));
+        row("no room for the metadata", "replace.size", Failed::blankBacking,
+            "metadata 0\n" + good);
         row("disk of an earlier replacement", "setup.disk.used", lost, good,
             "partition 1 binome-drbd1\nused-partition binome-drbd1\ndisk-use partition sdc1\n"
                 + Failed::blankDisk);
@@ -190,8 +192,8 @@ private slots:
 
     void aDiskThatWasJustRebuiltIsNotOfferedForErasing()
     {
-        SetupState state = Failed::state(Failed::missing, Failed::good,
-                                         "disk-use busy\n" + Failed::blankDisk);
+        SetupState state
+            = Failed::state(Failed::missing, Failed::good, "disk-use busy\n" + Failed::blankDisk);
         const QByteArray rebuilt
             = "target r2\nconnection Connected\ndisks UpToDate/UpToDate\non-new-disk yes\n";
         state.surveys[n2].facts["drbd-volume"_L1] << QString::fromLatin1(rebuilt.toBase64());
