@@ -123,8 +123,9 @@ private:
         if (m_options.yes && m_plan.confirmation.reason && m_options.reason.isEmpty())
             return wrongUsage(Message::tr("--reason TEXT is required for the audit log"),
                               m_command);
-        const Expected<Approval> approval = approvalOf(m_plan, m_options);
+        Expected<Approval> approval = approvalOf(m_plan, m_options);
         if (approval) {
+            approval->bypassesLock = m_options.bypassesLock;
             follow(actions().run(planner, m_plan, *approval));
             return std::nullopt;
         }

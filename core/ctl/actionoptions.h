@@ -15,6 +15,7 @@ struct ActionOptions {
     std::optional<QString> confirm; // given for what a person would type
     QString reason;
     bool fencePaths = false; // by the command: the plan rests on them, and they are tried before it
+    bool bypassesLock = false; // see Approval
     std::optional<std::chrono::seconds> longestWait; // for the first snapshot; none: toAct
     QDeadlineTimer until = QDeadlineTimer(QDeadlineTimer::Forever); // then it is given up
     // Printed when the action has ended: what is left to do.

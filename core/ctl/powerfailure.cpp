@@ -27,9 +27,14 @@ struct PowerFailure {
     NodeName first; // empty: any node that may stop first
 };
 
-int runPlanner(const PowerFailure &failure, const Planner &planner, QDeadlineTimer until)
+// The battery does not wait for another console. Only the ordered stop could conflict with it.
+enum class LockUse : quint8 { Take, Bypass };
+
+int runPlanner(const PowerFailure &failure, const Planner &planner, QDeadlineTimer until,
+               LockUse lock)
 {
     ActionOptions options = failure.options;
+    options.bypassesLock = lock == LockUse::Bypass;
     options.until = until;
     return runAction(
         failure.profile, options, [planner](Session &) { return planner; }, powerFailureCommand);
@@ -59,16 +64,16 @@ int shutDown(const PowerFailure &failure)
         [=](const ClusterSnapshot &now) {
             return planShutdownTimers(now, orderedTime, timersFire);
         },
-        timersFire);
+        timersFire, LockUse::Bypass);
     if (scheduled == Interrupted)
         return scheduled;
-    const int stopped = runPlanner(failure, orderedStop(failure.first), timersFire);
+    const int stopped = runPlanner(failure, orderedStop(failure.first), timersFire, LockUse::Take);
     if (failure.options.plan)
         return scheduled == Done ? stopped : scheduled;
     if (stopped == Done || stopped == Interrupted)
         return stopped;
     complain(Message::tr("The ordered stop did not complete. Shutting down the nodes directly"));
-    const int halted = runPlanner(failure, planImmediateShutdown, end);
+    const int halted = runPlanner(failure, planImmediateShutdown, end, LockUse::Bypass);
     // The timers may have left no node to shut down.
     return halted == Interrupted || (halted != Done && scheduled != Done) ? halted : NotWell;
 }

@@ -69,8 +69,11 @@ power_on qs
 press_power_buttons
 is_in_service
 
-behaviour "when the ordered stop is blocked, the nodes are shut down directly"
+behaviour "when the ordered stop is blocked, the nodes are shut down directly, despite another console's lease"
 on n1 crm_attribute --name maintenance-mode --update true
+expiry=$(($(on n1 cut -d . -f 1 /proc/uptime) + 300))
+on n1 mkdir -p /var/lock/binome
+printf '%s\n' other "$expiry" 1 other@console | on n1 tee /var/lock/binome/action >/dev/null
 status=0
 act power-failure --deadline 300 || status=$?
 [ "$status" = 1 ]

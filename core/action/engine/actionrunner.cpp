@@ -29,6 +29,13 @@ Outcome unknownAfter(const JournalEntry &entry)
                           {}};
     return outcome;
 }
+
+ActionSetup withoutLock(ActionSetup setup)
+{
+    setup.lockFolder.clear();
+    setup.leases = false;
+    return setup;
+}
 } // namespace
 
 ActionRun::ActionRun(ActionPlan plan, Planner planner, QString reason)
@@ -115,7 +122,8 @@ ActionRunPtr ActionRunner::run(Planner planner, ActionPlan shown, Approval appro
     m_reach.spare(run->plan().touches);
     m_running = std::make_unique<Running>();
     m_running->run = run;
-    m_running->work = std::make_unique<ActionWork>(*run, *this, m_reach, m_setup);
+    m_running->work = std::make_unique<ActionWork>(
+        *run, *this, m_reach, approval.bypassesLock ? withoutLock(m_setup) : m_setup);
     ActionWork *const work = m_running->work.get();
     connect(&m_running->refresher, &QTimer::timeout, this,
             [this, work] { work->refreshLock(m_reach); });

@@ -22,6 +22,7 @@ class Journal;
 struct Approval {
     QString typed;
     QString reason;
+    bool bypassesLock = false; // only for a shutdown that cannot wait for another console
 };
 
 // One run of an action. Main thread only. The runner holds a reference until finished() has been
