@@ -58,6 +58,11 @@ void GuestFollower::take(const LogEvent &event)
     if (!guest.certainlyDown && guest.down && guest.down->separation
         && !m_separations[*guest.down->separation].covers(event.at, 0s, recoveryAfterRejoin))
         place(guest, guest.host, event.at);
+    // A guest that was shut down before it moved is still stopped when it arrives.
+    const bool isMove
+        = event.kind == LogEventKind::GuestMigrating || event.kind == LogEventKind::GuestMigrated;
+    if (isMove && guest.down && !guest.down->separation && !guest.down->failure)
+        return;
     const NodeName peer = m_context.peerOf(event.machine);
     switch (event.kind) {
     case LogEventKind::GuestStranded:

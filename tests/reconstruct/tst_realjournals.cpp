@@ -119,6 +119,15 @@ private slots:
                  qPrintable(incidentsText(records)));
     }
 
+    void aVmThatIsShutDownAndMovedHasNotFailed()
+    {
+        LoggedCluster cluster(u"pve1"_s, u"pve2"_s, {u"100"_s});
+        for (const NodeName &node : std::as_const(cluster.context.nodes))
+            cluster.read(node.text(), capturedLog(u"pverelocate-"_s + node.text()));
+        QVERIFY(!cluster.events.isEmpty());
+        QCOMPARE(incidentsText(cluster.incidents()), QString());
+    }
+
     void idsAreUnique()
     {
         const QList<IncidentRecord> records = capturedCluster(u"pacemaker2"_s).incidents();
