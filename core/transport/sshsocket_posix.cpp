@@ -62,9 +62,9 @@ SocketAddress socketAddress(const QHostAddress &address, quint16 port)
     wanted.ai_flags = AI_NUMERICHOST | AI_NUMERICSERV;
     wanted.ai_socktype = SOCK_STREAM;
     addrinfo *found = nullptr;
-    ::getaddrinfo(address.toString().toLatin1().constData(), QByteArray::number(port).constData(),
-                  &wanted, &found);
-    return {found, &::freeaddrinfo};
+    const int error = ::getaddrinfo(address.toString().toLatin1().constData(),
+                                    QByteArray::number(port).constData(), &wanted, &found);
+    return {error == 0 ? found : nullptr, &::freeaddrinfo};
 }
 
 SocketResult connectionResult(OwnedSocket socket)

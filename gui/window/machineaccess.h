@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "gui/base/subject.h"
 #include "gui/machines/tooloffer.h"
 #include "gui/window/openclusters.h"
 

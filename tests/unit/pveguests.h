@@ -20,12 +20,12 @@ inline Core::ClusterSnapshot withOutput(const Core::ClusterSnapshot &snapshot,
 inline Core::ClusterSnapshot withGuest(Core::ClusterSnapshot snapshot,
                                        const Core::VmPlacement &guest)
 {
-    for (Core::Machine &machine : snapshot.machines) {
-        if (!machine.placements.value)
+    for (Core::Machine &node : snapshot.machines) {
+        if (!node.placements.value)
             continue;
-        machine.placements.value->removeIf(
+        node.placements.value->removeIf(
             [&guest](const Core::VmPlacement &one) { return one.id == guest.id; });
-        *machine.placements.value << guest;
+        *node.placements.value << guest;
     }
     return snapshot;
 }

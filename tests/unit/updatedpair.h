@@ -131,8 +131,8 @@ private:
             pair.running[host] += id + '\n';
             services << PvePair::service(
                 "vm:" + id, names[host], "started",
-                R"("running":1)"
-                    + (isAway ? R"(,"maintenance_node":")" + node + '"' : QByteArray()));
+                "\"running\":1"
+                    + (isAway ? ",\"maintenance_node\":\"" + node + '"' : QByteArray()));
         }
         pair.services = services.join(',');
     }

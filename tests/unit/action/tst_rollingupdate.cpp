@@ -9,7 +9,7 @@ using namespace Qt::StringLiterals;
 
 #define VERIFY_MENTIONS(text, part)                                                                \
     do {                                                                                           \
-        const QString whole(text);                                                                 \
+        const QString &whole(text);                                                                \
         QVERIFY2(whole.contains(QStringLiteral(part)), qPrintable(whole));                         \
     } while (false)
 
