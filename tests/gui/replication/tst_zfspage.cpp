@@ -195,19 +195,6 @@ private slots:
         QVERIFY(jobs.viewport()->height() >= 10 * jobs.rowHeight(0));
         QVERIFY(jobs.columnWidth(JobModel::Details) >= 200);
         QCOMPARE(window.replication().lastFailover().model()->rowCount(), 1);
-        // SHOT
-        if (qEnvironmentVariableIsSet("SHOT")) {
-            for (int p = 0; p < 5; ++p) {
-                if (p < 4)
-                    window.replication().showPage(ReplicationPanel::Page(p));
-                else
-                    window.showPanel(u"incidents"_s);
-                QTest::qWait(500);
-                window.grab().save(
-                    u"/var/tmp/s/zfs-work/%1%2.png"_s.arg(french ? u"fr" : u"en").arg(p));
-            }
-        }
-        // TOHS
     }
 };
 
