@@ -24,7 +24,8 @@ std::string joined(const std::vector<std::string> &words)
 
 std::string tenths(Time time)
 {
-    return printed("%.1f", static_cast<double>(time.count() / 100) / 10);
+    const auto wholeTenths = time.count() / 100;
+    return printed("%.1f", static_cast<double>(wholeTenths) / 10);
 }
 
 std::string quoted(const std::string &text, const char *mark)
@@ -32,7 +33,7 @@ std::string quoted(const std::string &text, const char *mark)
     std::istringstream stream(text);
     std::string all;
     for (std::string one; std::getline(stream, one);)
-        all += margin + mark + one + "\n";
+        all.append(margin).append(mark).append(one).append("\n");
     return all;
 }
 
