@@ -190,6 +190,19 @@ void takeService(GuestView &guest, const ClusterSnapshot &snapshot)
         guest.home = *service->owner;
 }
 
+// After the HA master fails, no manager reports for about two minutes. Its guests are still under
+// HA.
+void takeHaRequest(GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    const HaStatus *ha = haView(snapshot);
+    const HaRequest *request = ha ? firstWith(ha->requests, &HaRequest::guest, guest.id) : nullptr;
+    if (!request)
+        return;
+    guest.stopRequested = request->stopped;
+    if (!ha->managerAnswers)
+        guest.highlyAvailable = true;
+}
+
 // An HA manager may name the target as the owner from the first moment on. Until every
 // witness has spoken again a second process is taken for a migration: it began or ended just now.
 void takeMove(GuestView &guest, const ClusterSnapshot &snapshot)
@@ -223,6 +236,7 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
     takeSettings(guest, snapshot);
     takeProcesses(guest, snapshot);
     takeService(guest, snapshot);
+    takeHaRequest(guest, snapshot);
     takeMove(guest, snapshot);
     for (const Machine &machine : snapshot.machines) {
         if (!guest.movingTo.isEmpty() && machine.moves.contains(id))
@@ -274,6 +288,8 @@ bool shouldRun(const GuestView &guest)
 {
     if (!guest.highlyAvailable)
         return guest.startsAtBoot || (!guest.fellWith.isEmpty() && !guest.byOrder);
+    if (guest.stopRequested)
+        return false;
     return !guest.service || guest.service->state != ServiceState::Disabled;
 }
 

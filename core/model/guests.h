@@ -26,6 +26,7 @@ struct GuestView {
     bool isContainer = false;
     bool isTemplate = false;
     std::optional<Bytes> memory; // configured; none: unknown
+    bool stopRequested = false; // by the HA configuration, whatever state the manager reports
     friend bool operator==(const GuestView &, const GuestView &) = default;
 };
 // By id. Templates cannot run, so they are listed separately.

@@ -261,6 +261,10 @@ Verdict guestsVerdict(const QList<GuestView> &guests, const ClusterSnapshot &sna
     if (!anyNode([](const Machine &node) { return node.running.known() || node.vms.known(); }))
         return notKnown(Message::tr("no node reports its running guests"));
     Verdict result = countVerdict(guests, snapshot);
+    // Without the HA files, a stopped guest may be one that should run.
+    if (!haView(snapshot) && firstWith(guests, &GuestView::state, GuestState::Stopped)
+        && anyNode([](const Machine &node) { return node.pveHa.error.has_value(); }))
+        result = notKnown(Message::tr("the HA manager has not reported its status"));
     QList<GuestView> still;
     for (const GuestView &guest : guests) {
         if (runsTwice(guest))

@@ -34,6 +34,11 @@ ServiceState sharedState(PveServiceState state)
     }
     return ServiceState::Unknown;
 }
+
+int guestIdOfService(const ServiceName &name) // "vm:100", "ct:101"
+{
+    return name.text().section(u':', 1).toInt();
+}
 } // namespace
 
 HaStatus haStatusOf(const PveHaStatus &told)
@@ -41,13 +46,17 @@ HaStatus haStatusOf(const PveHaStatus &told)
     HaStatus status;
     status.quorate = !told.old;
     status.managerAnswers = !told.old;
+    for (const PveHaResource &resource : told.resources) {
+        if (!resource.ignored)
+            status.requests.append({guestIdOfService(resource.name), resource.stopped});
+    }
     if (told.old)
         return status;
     status.disarmed = told.disarmed;
     for (const PveHaService &one : told.services) {
         HaService service;
         service.name = one.name;
-        service.guest = one.name.text().section(u':', 1).toInt(); // "vm:100", "ct:101"
+        service.guest = guestIdOfService(one.name);
         service.state = sharedState(one.state);
         service.told = word(one.state);
         service.owner = one.target.isEmpty() ? one.node : one.target;

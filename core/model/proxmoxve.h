@@ -105,6 +105,7 @@ struct PveHaResource {
     ServiceName name;
     bool ignored = false;
     bool failback = true; // the manager moves it to a preferred node as soon as it can
+    bool stopped = false; // the requested state is "stopped" or "disabled"
     friend bool operator==(const PveHaResource &, const PveHaResource &) = default;
 };
 

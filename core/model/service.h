@@ -57,6 +57,13 @@ struct ClustatNode {
     friend bool operator==(const ClustatNode &, const ClustatNode &) = default;
 };
 
+// The state that the HA configuration requests for a guest.
+struct HaRequest {
+    int guest = 0;
+    bool stopped = false;
+    friend bool operator==(const HaRequest &, const HaRequest &) = default;
+};
+
 // What clustat says on one machine: its view of the members and the HA services.
 struct HaStatus {
     QString cluster;
@@ -65,6 +72,7 @@ struct HaStatus {
     bool disarmed = false; // on request, nothing is monitored, fenced or started
     QList<ClustatNode> nodes;
     QList<HaService> services;
+    QList<HaRequest> requests = {}; // on Proxmox VE 4 to 9; known even without the manager
     friend bool operator==(const HaStatus &, const HaStatus &) = default;
 };
 

@@ -60,9 +60,11 @@ QList<PveHaResource> haResourcesOf(const QList<PveSection> &sections)
     for (const PveSection &section : sections) {
         if (section.type != u"vm" && section.type != u"ct")
             continue;
+        const QString state = section.value("state");
         PveHaResource resource{.name = haServiceNameOf(section),
-                               .ignored = section.value("state") == u"ignored",
-                               .failback = section.value("failback") != u"0"};
+                               .ignored = state == u"ignored",
+                               .failback = section.value("failback") != u"0",
+                               .stopped = state == u"stopped" || state == u"disabled"};
         for (const PveSection &group : sections) {
             if (group.type == u"group" && group.name == section.value("group"))
                 resource.failback = !group.isTrue("nofailback");

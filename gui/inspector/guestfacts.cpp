@@ -67,9 +67,9 @@ QList<Fact> guestServiceFacts(const Core::GuestView &guest, const ClusterView &v
     const auto yesOrNo = [](bool yes) { return yes ? GuestText::tr("yes") : GuestText::tr("no"); };
     if (!guest.service)
         return {{GuestText::tr("HA service"),
-                 guest.highlyAvailable ? GuestText::tr("in %1, not reported by %2")
-                                             .arg(kind.configuration, kind.haManager)
-                                       : GuestText::tr("not managed")},
+                 guest.highlyAvailable
+                     ? GuestText::tr("configured, not reported by %1").arg(kind.haManager)
+                     : GuestText::tr("not managed")},
                 {GuestText::tr("Start at boot"), yesOrNo(guest.startsAtBoot)}};
     const Core::HaService &service = *guest.service;
     return {{GuestText::tr("HA service"), service.name.text()},

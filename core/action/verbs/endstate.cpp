@@ -200,6 +200,7 @@ std::optional<QList<GuestView>> EndStatePredictor::guestsAfter(const EndState &e
             = change.disabled ? ServiceState::Disabled : ServiceState::Stopped;
         guest.service->state = runs ? ServiceState::Started : stopped;
         guest.service->told.clear();
+        guest.stopRequested = guest.stopRequested && !runs;
     }
     return guests;
 }
