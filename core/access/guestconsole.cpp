@@ -18,6 +18,8 @@ constexpr qint64 mostToViewer = 1024 * 1024; // then the node waits
 constexpr qint64 fewToViewer = 256 * 1024; // until so little is left
 constexpr qint64 piece = 32 * 1024;
 constexpr qsizetype mostComplaint = 4096;
+// The viewer's protocol version and its choice of a security type (RFC 6143, 7.1).
+constexpr qint64 bytesBeforePassword = 12 + 1;
 } // namespace
 
 Command vncProxyCommand(int guest)
@@ -105,11 +107,22 @@ void GuestConsole::accept()
         feed();
 }
 
+bool GuestConsole::needsPassword() const
+{
+    return !m_password.isEmpty() && m_bytesFromViewer <= bytesBeforePassword;
+}
+
 void GuestConsole::feed()
 {
+    const bool neededPassword = needsPassword();
     while (m_stream && m_viewer && m_viewer->bytesAvailable() > 0
-           && m_stream->bytesToWrite() < mostToNode)
-        m_stream->write(m_viewer->read(piece));
+           && m_stream->bytesToWrite() < mostToNode) {
+        const QByteArray bytes = m_viewer->read(piece);
+        m_bytesFromViewer += bytes.size();
+        m_stream->write(bytes);
+    }
+    if (neededPassword && m_bytesFromViewer > bytesBeforePassword)
+        emit passwordSent();
 }
 
 void GuestConsole::pass(const QByteArray &bytes)

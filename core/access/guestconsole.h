@@ -51,11 +51,14 @@ public:
     quint16 port() const { return m_port; } // of 127.0.0.1; 0: there is none
     // Empty when it ended. For the viewer alone: not for logs, command lines or the environment.
     const QByteArray &password() const { return m_password; }
+    // A viewer reads its password file, or prompts for the password, only after it has connected.
+    bool needsPassword() const;
     QDateTime since() const { return m_since; } // UTC, when it opened
     void close(); // by the person
 
 signals:
     void opened(); // a viewer is there
+    void passwordSent();
     // Exactly once. None: the viewer or the person closed it.
     void ended(const std::optional<Core::Error> &why);
 
@@ -78,6 +81,7 @@ private:
     QByteArray m_complaint; // of the remote side, its end
     QPointer<QTcpSocket> m_viewer;
     std::unique_ptr<Stream> m_stream;
+    qint64 m_bytesFromViewer = 0;
     bool m_held = false;
 };
 } // namespace Core

@@ -48,7 +48,8 @@ ConsoleView::ConsoleView(std::unique_ptr<Core::GuestConsole> console, QWidget *p
         m_password->setEchoMode(on ? QLineEdit::Normal : QLineEdit::Password);
     });
     connect(m_close, &QToolButton::clicked, this, &QDialog::close);
-    connect(m_console.get(), &Core::GuestConsole::opened, this, [this] {
+    connect(m_console.get(), &Core::GuestConsole::opened, this, &ConsoleView::tell);
+    connect(m_console.get(), &Core::GuestConsole::passwordSent, this, [this] {
         forgetFile();
         tell();
     });
@@ -151,7 +152,7 @@ void ConsoleView::tell()
                             .arg(viewersToInstall().join(tr(" or "))));
     m_detail->setText(m_trouble ? m_trouble->detail : QString());
     m_detail->setVisible(!m_detail->text().isEmpty());
-    const bool waiting = state == State::Waiting && m_console->port() != 0;
+    const bool waiting = m_console->needsPassword();
     m_address->setText(waiting ? QStringLiteral("127.0.0.1:%1").arg(m_console->port()) : QString());
     m_password->setText(waiting ? QString::fromLatin1(m_console->password()) : QString());
     for (QWidget *widget :

@@ -36,8 +36,8 @@ std::optional<ViewerProgram> viewerProgram(const QStringList &folders = {});
 QStringList viewersToInstall();
 
 // Starts it. The file that carries the password is the person's alone (0600) below that folder; its
-// path is returned for the caller to remove once the viewer has connected. Empty: none was written.
-// Storage: it could not be; Internal: the viewer did not start.
+// path is returned for the caller to remove once the viewer has sent the password. Empty: none was
+// written. Storage: it could not be; Internal: the viewer did not start.
 Core::Expected<QString> openViewer(const ViewerProgram &viewer, const ViewerGoal &goal,
                                    const QString &folder);
 

@@ -76,6 +76,12 @@ void writeViewer(const QString &path, const QString &told)
     file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
 }
 
+// The protocol version, the choice of VNC authentication, and the response to the challenge.
+void logIn(QTcpSocket &viewer)
+{
+    viewer.write("RFB 003.008\n\x02" + QByteArray(16, 'r'));
+}
+
 QByteArray waitedFor(const QString &told)
 {
     QFile file(told);
@@ -92,13 +98,13 @@ class TstConsoleView : public QObject
     Q_OBJECT
 private slots:
     void withoutAViewerTheAddressAndThePasswordAreThere();
-    void openSinceIsSaidAndThePasswordGoes();
+    void thePasswordIsShownUntilTheViewerSendsIt();
     void theEndIsSaid();
     void theViewerLeavingClosesIt();
     void closingItEndsTheProcess();
     void virtViewerGetsAFileOfItsOwn();
     void vncviewerGetsAPasswordFile();
-    void theFileGoesWhenTheViewerIsThere();
+    void thePasswordFileStaysUntilTheViewerHasUsedIt();
     void aBrokenViewerIsSaid();
     void theFirstKnownViewerIsTaken();
     void titlesCannotWriteIntoTheFile();
@@ -124,14 +130,17 @@ void TstConsoleView::withoutAViewerTheAddressAndThePasswordAreThere()
     QCOMPARE(QGuiApplication::clipboard()->text(), u"127.0.0.1:%1"_s.arg(shown.port));
 }
 
-void TstConsoleView::openSinceIsSaidAndThePasswordGoes()
+void TstConsoleView::thePasswordIsShownUntilTheViewerSendsIt()
 {
     Shown shown;
     shown.view->start(std::nullopt);
     QTcpSocket viewer;
     viewer.connectToHost(u"127.0.0.1"_s, shown.port);
     QVERIFY(shown.says(u"Open on node1 since"_s));
-    QVERIFY(shown.named<QLineEdit>(u"One-time password of the console"_s)->text().isEmpty());
+    const auto *password = shown.named<QLineEdit>(u"One-time password of the console"_s);
+    QCOMPARE(password->text(), shown.password);
+    logIn(viewer);
+    QVERIFY(QTest::qWaitFor([&] { return password->text().isEmpty(); }, deadline));
 }
 
 void TstConsoleView::theEndIsSaid()
@@ -203,7 +212,7 @@ void TstConsoleView::vncviewerGetsAPasswordFile()
                  + vncPasswordFile("geheim12"));
 }
 
-void TstConsoleView::theFileGoesWhenTheViewerIsThere()
+void TstConsoleView::thePasswordFileStaysUntilTheViewerHasUsedIt()
 {
 #ifdef Q_OS_WIN
     QSKIP("the viewers of this test are shell scripts");
@@ -218,6 +227,9 @@ void TstConsoleView::theFileGoesWhenTheViewerIsThere()
     QVERIFY(QFileInfo::exists(file));
     QTcpSocket viewer;
     viewer.connectToHost(u"127.0.0.1"_s, shown.port);
+    QVERIFY(shown.says(u"Open on node1 since"_s));
+    QVERIFY(QFileInfo::exists(file));
+    logIn(viewer);
     QVERIFY(QTest::qWaitFor([&] { return !QFileInfo::exists(file); }, deadline));
 }
 
