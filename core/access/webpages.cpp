@@ -5,6 +5,7 @@
 #include "core/access/serialconsole.h"
 #include "core/access/sshclient.h"
 #include "core/clusterconf/fenceagents.h"
+#include "core/model/freshfacts.h"
 
 namespace Core
 {
@@ -38,6 +39,8 @@ std::optional<QUrl> pvePage(const Machine &machine)
 QList<QUrl> bmcPages(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     QList<QUrl> pages;
+    if (const auto entered = page(machineOf(snapshot, node).bmcEndpoint.host, -1))
+        pages << *entered;
     if (!snapshot.configuration)
         return pages;
     const QStringList used = fencersOf(node, *snapshot.configuration);

@@ -8,6 +8,7 @@
 #include "core/diagnostics/logfollower.h"
 #include "core/diagnostics/nodelog.h"
 #include "core/diagnostics/tasklog.h"
+#include "core/model/clusterconfig.h"
 
 #include <QFuture>
 
@@ -31,6 +32,8 @@ public:
     virtual std::unique_ptr<GuestConsole> guestConsole(int guest, const NodeName &node) = 0;
     // Never null; asks over the session that this workstation has with the BMC of the node anyway.
     virtual std::unique_ptr<BmcReader> bmcReader(const NodeName &node) = 0;
+    // The node's BMC in the profile, as ipmitool would address it. corosync.conf lists no BMCs.
+    virtual std::optional<FenceDevice> profileBmc(const NodeName &node) const = 0;
     // A diagnostic bundle of the cluster: see bundle.h. Storage, Refused.
     virtual QFuture<Expected<void>> saveBundle(const QString &file) = 0;
 };

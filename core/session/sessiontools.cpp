@@ -10,6 +10,7 @@
 #include "core/diagnostics/programlog.h"
 #include "core/diagnostics/redfishreader.h"
 #include "core/model/powerprobe.h"
+#include "core/session/bmcaddress.h"
 #include "core/session/endpoints.h"
 #include "core/stack/stacks.h"
 #include "core/transport/sshsession.h"
@@ -122,6 +123,19 @@ Expected<QStringList> SessionTools::terminal(const NodeName &machine, const QStr
     const auto *session = qobject_cast<SshSession *>(m_parts.reach.transport(machine));
     return sshArguments(session ? session->endpoint() : endpointOf(*known, profile),
                         stateFolder() + QStringLiteral("/known_hosts"), command);
+}
+
+std::optional<FenceDevice> SessionTools::profileBmc(const NodeName &node) const
+{
+    const ProfileMachine *known = machineCalled(m_parts.profile.machines, node.text());
+    if (!known || known->bmc.isEmpty())
+        return std::nullopt;
+    const BmcAddress bmc = bmcAddressOf(known->bmc);
+    const bool isRedfishPort = bmc.protocol == BmcProtocol::Redfish;
+    return FenceDevice{.name = bmc.host,
+                       .address = bmc.host,
+                       .port = isRedfishPort ? defaultIpmiPort : bmc.port,
+                       .login = bmc.user};
 }
 
 // The transport is looked up when the viewer is there: the connections may have changed by then.

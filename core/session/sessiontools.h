@@ -34,6 +34,7 @@ public:
     Expected<QStringList> terminal(const NodeName &machine, const QString &command) const override;
     std::unique_ptr<GuestConsole> guestConsole(int guest, const NodeName &node) override;
     std::unique_ptr<BmcReader> bmcReader(const NodeName &node) override;
+    std::optional<FenceDevice> profileBmc(const NodeName &node) const override;
     QFuture<Expected<void>> saveBundle(const QString &file) override;
 
 private:

@@ -192,7 +192,11 @@ QList<ToolOffer> MachineAccess::consolesOf(const Core::GuestView &guest)
 QList<ToolOffer> MachineAccess::serialConsolesOf(const Core::NodeName &node, const QString &whyNot)
 {
     const Core::ClusterSnapshot &snapshot = *m_clusters.current()->view.snapshot;
-    const QList<Core::FenceDevice> bmcs = Core::ipmiBmcs(node, snapshot);
+    QList<Core::FenceDevice> bmcs = Core::ipmiBmcs(node, snapshot);
+    if (bmcs.isEmpty() && tools()) {
+        if (const std::optional<Core::FenceDevice> entered = tools()->profileBmc(node))
+            bmcs << *entered;
+    }
     const auto asker = Core::serialAsker(node, snapshot);
     const QString noWay = whyNot.isEmpty() && !asker ? Core::rendered(asker.error().what) : whyNot;
     QList<ToolOffer> offers;

@@ -56,6 +56,7 @@ public:
     {
         return std::make_unique<IpmiReader>(bmc);
     }
+    std::optional<FenceDevice> profileBmc(const NodeName &) const override { return enteredBmc; }
     QFuture<Expected<void>> saveBundle(const QString &file) override
     {
         bundles << file;
@@ -72,6 +73,7 @@ public:
     QList<std::pair<NodeName, NodeLog>> asked;
     QList<std::pair<NodeName, QString>> taskLogs;
     Expected<TaskLog> taskLogAnswer;
+    std::optional<FenceDevice> enteredBmc;
     QStringList bundles;
     QList<std::pair<int, NodeName>> consoles;
     std::chrono::milliseconds consolePatience = std::chrono::seconds(60);

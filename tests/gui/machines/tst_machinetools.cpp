@@ -113,6 +113,7 @@ private slots:
     void theSshCommandLineIsCopied();
     void theSerialConsoleIsReachedFromTheOtherNode();
     void withoutAWayTheSerialConsoleSaysWhy();
+    void theSerialConsoleUsesTheBmcOfTheProfile();
     void anObserverGetsNoShellAndNoKeyboard();
     void aTerminalGetsEveryWordAsItIs_data();
     void aTerminalGetsEveryWordAsItIs();
@@ -303,6 +304,16 @@ void TstMachineTools::theSerialConsoleIsReachedFromTheOtherNode()
     QCOMPARE(hand.reached, QList<NodeName>{SampleCluster::node(1)});
     const auto *box = desk.window.findChild<QMessageBox *>();
     QVERIFY(box && box->text().contains(u"ssh"_s));
+}
+
+void TstMachineTools::theSerialConsoleUsesTheBmcOfTheProfile()
+{
+    FakeTools::Hand hand;
+    hand.enteredBmc = FenceDevice{.address = u"192.0.2.12"_s, .login = u"admin"_s};
+    Desk desk(&hand);
+    const QAction *serial = desk.offer(machineSubject(SampleCluster::node(2)), u"Serial console"_s);
+    QVERIFY(serial && serial->isEnabled());
+    QCOMPARE(serial->text(), u"Serial console (BMC 192.0.2.12)"_s);
 }
 
 void TstMachineTools::anObserverGetsNoShellAndNoKeyboard()

@@ -69,6 +69,7 @@ private slots:
     void whatIsNoPlainWordIsRefused_data();
     void whatIsNoPlainWordIsRefused();
     void pagesAreMadeFromPlainHosts();
+    void theBmcOfTheProfileHasAPage();
     void hostileHostsHaveNoPage();
 };
 
@@ -189,6 +190,14 @@ void TstWaysIn::pagesAreMadeFromPlainHosts()
     QVERIFY(bmcPages(NodeName(u"node2"_s), configured(u"fence_ipmilan"_s, u"a"_s)).isEmpty());
     QVERIFY(bmcPages(NodeName(u"node1"_s), configured(u"fence_apc"_s, u"a"_s)).isEmpty());
     QVERIFY(bmcPages(NodeName(u"node1"_s), ClusterSnapshot()).isEmpty());
+}
+
+void TstWaysIn::theBmcOfTheProfileHasAPage()
+{
+    const NodeName node(u"node1"_s);
+    ClusterSnapshot snapshot;
+    snapshot.machines[node].bmcEndpoint = {.host = u"192.0.2.11"_s, .port = 623};
+    QCOMPARE(bmcPages(node, snapshot), QList<QUrl>{QUrl(u"https://192.0.2.11/"_s)});
 }
 
 void TstWaysIn::hostileHostsHaveNoPage()
