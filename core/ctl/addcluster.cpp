@@ -88,6 +88,26 @@ std::variant<ClusterProfile, int> profileFromMachines(const QStringList &address
     }
     return profile;
 }
+
+// Saves each unknown host key that has one of the fingerprints. Returns the exit code.
+int trustMachines(const ClusterProfile &profile, const QStringList &fingerprints)
+{
+    OneCluster cluster(withoutBmcs(profile), toObserve, false, fingerprints);
+    QObject::connect(&cluster, &OneCluster::ready, &cluster, [] { QCoreApplication::exit(); });
+    QCoreApplication::exec();
+    int code = Done;
+    const SnapshotPtr snapshot = cluster.session().store().current();
+    for (const Machine &machine : snapshot->machines) {
+        if (machine.contact.state == ContactState::Connected) {
+            sayLine(Message::tr("%1: connected", {machine.name.text()}));
+            continue;
+        }
+        complain(Message::tr("%1 is not connected", {machine.name.text()}));
+        if (code != NotAllowed)
+            code = machine.contact.state == ContactState::Refused ? NotAllowed : CannotReach;
+    }
+    return code;
+}
 } // namespace
 
 std::optional<int> takeHostKeys(QStringList &arguments, QStringList &fingerprints,
@@ -132,6 +152,9 @@ int runAdd(const QStringList &arguments)
     if (const Expected<void> saved = saveProfile(profile, profilePath(name)); !saved)
         return ended(BadInput, saved.error().what);
     sayLine(Message::tr("Cluster %1 was saved to %2", {name, profilePath(name)}));
+    // Discovery logs in to the given addresses only. The cluster is added whatever the others say.
+    if (!hostKeys.isEmpty() && profile.machines.size() > rest.size())
+        trustMachines(profile, hostKeys);
     return Done;
 }
 
@@ -146,21 +169,6 @@ int runTrust(const QStringList &arguments)
     const std::variant<ClusterProfile, int> loaded = profileOf(arguments.first(), "trust");
     if (const int *wrong = std::get_if<int>(&loaded))
         return *wrong;
-    OneCluster cluster(withoutBmcs(std::get<ClusterProfile>(loaded)), toObserve, false,
-                       arguments.mid(1));
-    QObject::connect(&cluster, &OneCluster::ready, &cluster, [] { QCoreApplication::exit(); });
-    QCoreApplication::exec();
-    int code = Done;
-    const SnapshotPtr snapshot = cluster.session().store().current();
-    for (const Machine &machine : snapshot->machines) {
-        if (machine.contact.state == ContactState::Connected) {
-            sayLine(Message::tr("%1: connected", {machine.name.text()}));
-            continue;
-        }
-        complain(Message::tr("%1 is not connected", {machine.name.text()}));
-        if (code != NotAllowed)
-            code = machine.contact.state == ContactState::Refused ? NotAllowed : CannotReach;
-    }
-    return code;
+    return trustMachines(std::get<ClusterProfile>(loaded), arguments.mid(1));
 }
 } // namespace Ctl
