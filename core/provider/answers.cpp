@@ -18,6 +18,14 @@ Traces tracesIn(const MachineContext &context, QStringList files, std::chrono::s
     return {std::move(files), stands, {}, {}};
 }
 
+Traces systemJournal(const MachineContext &context, std::chrono::seconds stands)
+{
+    return tracesIn(context,
+                    {QStringLiteral("/var/log/journal/%m/system.journal"),
+                     QStringLiteral("/run/log/journal/%m/system.journal")},
+                    stands);
+}
+
 // Debian, Proxmox VE and Red Hat keep them in different places. Not syslog: it never rests.
 // Of the journal one hears up to a quarter of a second late; it alone has the words of every
 // daemon, corosync-qdevice's too, and that one of them has died.
@@ -25,10 +33,9 @@ Traces clusterLogs(const MachineContext &context)
 {
     Traces traces = tracesIn(context,
                              {QStringLiteral("/var/log/cluster/corosync.log"),
-                              QStringLiteral("/var/log/corosync/corosync.log"),
-                              QStringLiteral("/var/log/journal/%m/system.journal"),
-                              QStringLiteral("/run/log/journal/%m/system.journal")},
+                              QStringLiteral("/var/log/corosync/corosync.log")},
                              std::chrono::seconds(20));
+    traces.files << systemJournal(context, traces.stands).files;
     traces.whole = QStringLiteral("/journal/");
     return traces;
 }
@@ -39,12 +46,15 @@ Traces ownLog(const MachineContext &context, const QString &log, Traces others)
     return others;
 }
 
+// The database of pmxcfs records every change, but from Proxmox VE 4 on, the HA daemons rewrite
+// their locks and status files every few seconds. The journal is quiet then, and still gets a line
+// for each HA transition and, on both nodes, for each task.
 Traces clusterFiles(const MachineContext &context)
 {
-    return tracesIn(context,
-                    {QStringLiteral("/var/lib/pve-cluster/config.db"),
-                     QStringLiteral("/var/lib/pve-cluster/config.db-wal")},
-                    std::chrono::seconds(60));
+    const QString database = context.rootPrefix + QStringLiteral("/var/lib/pve-cluster/config.db");
+    Traces traces = systemJournal(context, std::chrono::seconds(60));
+    traces.files << QString() << database << database + QStringLiteral("-wal");
+    return traces;
 }
 
 namespace

@@ -14,11 +14,12 @@ std::optional<Error> failureOf(const ProbeResult &result, const char *refusal = 
 QByteArray rooted(const MachineContext &context, const QString &path);
 
 Traces tracesIn(const MachineContext &context, QStringList files, std::chrono::seconds stands);
+Traces systemJournal(const MachineContext &context, std::chrono::seconds stands);
 // Where corosync and the daemons above it write what happens to them.
 Traces clusterLogs(const MachineContext &context);
 // `log` where it is there, and else the others.
 Traces ownLog(const MachineContext &context, const QString &log, Traces others);
-// pmxcfs writes here whatever changes in /etc/pve, on each node.
+// For files in /etc/pve. An edit by hand may be noticed only when the cached output expires.
 Traces clusterFiles(const MachineContext &context);
 
 // What `parse` reads of the answer, with the whole output as evidence; it is called on a good one

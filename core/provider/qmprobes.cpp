@@ -80,7 +80,7 @@ QByteArray versionsScript(const MachineContext &context)
 {
     return "f=" + rooted(context, u"/etc/pve/.version"_s) + R"sh(
 [ -r "$f" ] || { echo $$; exit; }
-exec grep -E '^"(starttime|vmlist|storage.cfg|replication.cfg)"' "$f"
+exec grep -E '^"(starttime|vmlist|storage.cfg|replication.cfg|corosync.conf)"' "$f"
 )sh";
 }
 
@@ -136,6 +136,7 @@ Probe configVersionsProbe(const MachineContext &context)
     probe.period = 10s;
     probe.channel = ProbeChannel::Slow;
     probe.traces = clusterFiles(context);
+    probe.traces.stands = 25s;
     return probe;
 }
 
@@ -147,6 +148,7 @@ Probe qemuStatesProbe(const MachineContext &context)
     probe.script = statesScript(context);
     probe.period = 10s;
     probe.channel = ProbeChannel::Slow;
+    probe.traces = systemJournal(context, 15s);
     probe.facts = factsBy<parseQemuStates>;
     probe.refusal = QT_TRANSLATE_NOOP("Core", "pmxcfs does not report the guest states on %1");
     return probe;
@@ -172,9 +174,11 @@ QList<Probe> qmProbes(const MachineContext &context)
                               {u"/var/run/qemu-server"_s, u"/sys/fs/cgroup/lxc"_s,
                                u"/sys/fs/cgroup/systemd/lxc"_s, u"/proc/vz/fairsched"_s},
                               10s);
+    running.traces.whole = u"/reported"_s; // the kernel reports each exit; see traces.pl
     running.facts = factsBy<parseRunningGuests>;
     running.refusal = nullptr;
     const Probe versions = configVersionsProbe(context);
+    placements.follows = versions.id;
     Probe boot = placements;
     boot.id = ProbeId(u"boot-guests"_s);
     boot.source = u"/etc/pve/nodes"_s;

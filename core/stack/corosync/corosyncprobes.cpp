@@ -141,8 +141,8 @@ QList<Probe> corosyncProbes(const MachineContext &context)
     conf.configuration = ConfPlace::Committed;
     conf.script = confScript(context);
     conf.period = 10s;
-    conf.traces = clusterFiles(context);
-    conf.traces.files.prepend(context.rootPrefix + u"/etc/corosync/corosync.conf"_s);
+    conf.traces = tracesIn(context, {conf.source}, 60s);
+    conf.follows = ProbeId(u"pve-versions"_s); // pmxcfs copies only a file with a higher version
     conf.facts = confFacts;
     conf.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read corosync.conf on %1");
     Probe versions = links;

@@ -37,12 +37,13 @@ exec grep -H -E '^([{[:blank:]]|"cluster"|(ha|vm|ct|group|[a-z]+-affinity):)' --
 )sh";
 }
 
-// The age of a replica is judged by the node's own clock and time zone. `date` is the one process.
+// The age of a replica is judged by the node's own clock and time zone. Unlike cat, grep ends the
+// last line; the shell's own `read` would make a system call for each byte.
 QByteArray copiesScript(const MachineContext &context, const QString &file)
 {
     return "f=" + rooted(context, file) + R"sh(
 [ -e "$f" ] || exit 0
-while IFS= read -r line || [ -n "$line" ]; do printf '%s\n' "$line"; done <"$f" || exit 1
+grep '' "$f" || [ $? = 1 ] || exit 1
 exec date '+now %s %z'
 )sh";
 }
@@ -124,6 +125,8 @@ QList<Probe> pveProbes(const MachineContext &context)
     copies.facts = copiesFacts;
     copies.refusal
         = QT_TRANSLATE_NOOP("Core", "The state of the storage replication cannot be read on %1");
+    // Only the master logs its decisions, and a guest that starts or stops is judged by them.
+    ha.follows = ProbeId(u"running-guests"_s);
     Probe modes;
     modes.id = ProbeId(u"pve-modes"_s);
     modes.source = u"journalctl -t pve-ha-crm"_s;

@@ -209,11 +209,12 @@ void TstProbeScripts::versionsChangeOnlyWithTheGuestFiles()
     QFETCH(QString, shell);
     const Box box;
     const QString probe = QStringLiteral("pve-versions");
-    for (const char *follower : {"boot-guests", "guest-storage"})
+    for (const char *follower : {"boot-guests", "guest-storage", "vmlist", "corosync-conf"})
         QCOMPARE(probeOf(QString::fromLatin1(follower)).value().follows, ProbeId(probe));
     QVERIFY(box.run(probe, shell).output != box.run(probe, shell).output); // no counters
     const QByteArray versions = "{\n\"starttime\": 1798379253,\n\"clinfo\": 7,\n\"vmlist\": 56,\n"
                                 "\"storage.cfg\": 10,\n\"ha/manager_status\": 9,\n"
+                                "\"corosync.conf\": 3,\n"
                                 "\"replication.cfg\": 5,\n\"kvstore\": {\n\"pve1\": {\n"
                                 "\"tasklist\": 139}\n}\n}\n";
     const auto outputWith = [&](const char *before, const char *after) {
@@ -222,7 +223,7 @@ void TstProbeScripts::versionsChangeOnlyWithTheGuestFiles()
     };
     const QByteArray unchanged = outputWith(": 139", ": 140");
     QCOMPARE(outputWith(": 9,", ": 10,"), unchanged);
-    for (const char *counter : {": 1798379253,", ": 56,", ": 10,", ": 5,"})
+    for (const char *counter : {": 1798379253,", ": 56,", ": 10,", ": 3,", ": 5,"})
         QVERIFY2(outputWith(counter, ": 77,") != unchanged, counter);
 }
 
