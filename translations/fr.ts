@@ -16811,10 +16811,6 @@
         <translation>Impossible de lancer la commande ProxyCommand</translation>
     </message>
     <message>
-        <source>ProxyCommand is not supported on Windows. Use ProxyJump in the SSH configuration, or set a jump host for this machine</source>
-        <translation>ProxyCommand n’est pas pris en charge sous Windows. Utilisez ProxyJump dans la configuration SSH, ou indiquez un hôte de rebond pour cette machine</translation>
-    </message>
-    <message>
         <source>The ProxyCommand for %1 exited with status %2</source>
         <translation>La commande ProxyCommand de %1 s’est terminée avec le code %2</translation>
     </message>
@@ -20774,8 +20770,8 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <translation>Selon %1</translation>
     </message>
     <message>
-        <source>in %1, not reported by %2</source>
-        <translation>dans %1, non signalé par %2</translation>
+        <source>configured, not reported by %1</source>
+        <translation>configuré, non signalé par %1</translation>
     </message>
     <message>
         <source>Failover</source>

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/base/error.h"
 #include "core/transport/agentstream.h"
 
 #include <QStringList>
@@ -24,7 +23,6 @@ QStringList defaultAgentAddresses();
 // The address is a Unix socket, or a named pipe on Windows. Null if nothing listens there.
 std::unique_ptr<AgentStream> connectToAgent(const QString &address);
 
-// Starts a ProxyCommand in `process`, and returns a socket connected to its input and output.
-// Refused on Windows.
-Expected<OwnedSocket> startProxyCommand(QProcess &process, const QString &command);
+// Sets the program and arguments with which this system's OpenSSH would run a ProxyCommand.
+void setProxyCommand(QProcess &process, const QString &command);
 } // namespace Core

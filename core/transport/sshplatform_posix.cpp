@@ -53,25 +53,10 @@ std::unique_ptr<AgentStream> connectToAgent(const QString &address)
     return std::make_unique<AgentSocket>(std::move(socket));
 }
 
-Expected<OwnedSocket> startProxyCommand(QProcess &process, const QString &command)
+void setProxyCommand(QProcess &process, const QString &command)
 {
-    std::pair<OwnedSocket, OwnedSocket> ends = socketPair();
-    const int fd = static_cast<int>(ends.second.fd());
-    process.setStandardInputFile(QProcess::nullDevice());
-    process.setStandardOutputFile(QProcess::nullDevice());
-    process.setChildProcessModifier([fd] {
-        makeBlocking(fd);
-        ::dup2(fd, STDIN_FILENO);
-        ::dup2(fd, STDOUT_FILENO);
-    });
-    // The same shell and prefix as OpenSSH.
-    const QString shell = qEnvironmentVariableIsEmpty("SHELL") ? QStringLiteral("/bin/sh")
-                                                               : qEnvironmentVariable("SHELL");
-    if (ends.first.isOpen())
-        process.start(shell, {QStringLiteral("-c"), QStringLiteral("exec ") + command});
-    if (!process.waitForStarted())
-        return failure(ErrorKind::Unreachable, Message::tr("The ProxyCommand cannot be started"),
-                       process.errorString());
-    return std::move(ends.first);
+    const QString shell = qEnvironmentVariable("SHELL");
+    process.setProgram(shell.isEmpty() ? QStringLiteral("/bin/sh") : shell);
+    process.setArguments({QStringLiteral("-c"), QStringLiteral("exec ") + command});
 }
 } // namespace Core

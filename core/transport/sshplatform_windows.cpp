@@ -4,6 +4,7 @@
 
 #include <QCryptographicHash>
 #include <QDir>
+#include <QProcess>
 #include <QtEndian>
 
 #include <array>
@@ -132,11 +133,13 @@ std::unique_ptr<AgentStream> connectToAgent(const QString &address)
     return pipe == INVALID_HANDLE_VALUE ? nullptr : std::make_unique<AgentPipe>(pipe);
 }
 
-Expected<OwnedSocket> startProxyCommand(QProcess &, const QString &command)
+// No shell is involved, and each program splits its own command line.
+void setProxyCommand(QProcess &process, const QString &command)
 {
-    return failure(ErrorKind::Refused,
-                   Message::tr("ProxyCommand is not supported on Windows. Use ProxyJump in the SSH "
-                               "configuration, or set a jump host for this machine"),
-                   command);
+    const bool isQuoted = command.startsWith(u'"');
+    const QString line = isQuoted ? command.sliced(1) : command;
+    const QChar programEnd = isQuoted ? u'"' : u' ';
+    process.setProgram(line.section(programEnd, 0, 0));
+    process.setNativeArguments(line.section(programEnd, 1).trimmed());
 }
 } // namespace Core

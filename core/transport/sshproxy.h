@@ -5,25 +5,37 @@
 #include "core/base/error.h"
 #include "core/transport/sshsocket.h"
 
-#include <QProcess>
+#include <QThread>
+
+class QProcess;
 
 namespace Core
 {
-// The ProxyCommand process of one connection. Blocks; used in the worker's thread.
-class SshProxy
+// The ProxyCommand process of one connection. libssh needs a socket, which a Windows program cannot
+// use as its standard input, so a thread copies between the socket and the pipes of the process.
+// Blocks; used in the worker's thread.
+class SshProxy : private QThread
 {
 public:
-    SshProxy() = default;
-    ~SshProxy(); // ends the process
+    explicit SshProxy(QString command) : m_command(std::move(command)) { }
+    ~SshProxy() override; // ends the process
     Q_DISABLE_COPY_MOVE(SshProxy)
 
-    Expected<OwnedSocket> start(const QString &command);
+    // The socket is closed by the other side if the command exits or cannot be started.
+    Expected<OwnedSocket> open();
     // After a failed connection: the command's own error if it reported one, else `error`.
+    // Ends the process.
     Error explained(const Error &error, const QString &host);
-    // After the login: the command's messages would otherwise accumulate in memory.
-    void discardMessages();
 
 private:
-    QProcess m_process;
+    void run() override;
+    void relay(QProcess &process);
+    void stop();
+
+    const QString m_command;
+    // These belong to the thread while it runs.
+    OwnedSocket m_socket;
+    QByteArray m_messages; // the end of the error output
+    int m_exitCode = 0;
 };
 } // namespace Core

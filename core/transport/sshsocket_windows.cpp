@@ -40,6 +40,8 @@ bool prepare(SOCKET socket)
 {
     const BOOL on = TRUE;
     u_long nonBlocking = 1;
+    // A ProxyCommand or a terminal that inherited the socket would keep the connection open.
+    ::SetHandleInformation(reinterpret_cast<HANDLE>(socket), HANDLE_FLAG_INHERIT, 0);
     // Without NODELAY a probe line waits for the answer to the one before.
     ::setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, reinterpret_cast<const char *>(&on), sizeof on);
     return ::ioctlsocket(socket, FIONBIO, &nonBlocking) == 0;
@@ -215,8 +217,9 @@ OwnedSocket duplicated(SocketFd fd)
     WSAPROTOCOL_INFOW info;
     if (::WSADuplicateSocketW(handle(fd), ::GetCurrentProcessId(), &info) != 0)
         return {};
-    return OwnedSocket(number(::WSASocketW(FROM_PROTOCOL_INFO, FROM_PROTOCOL_INFO,
-                                           FROM_PROTOCOL_INFO, &info, 0, WSA_FLAG_OVERLAPPED)));
+    return OwnedSocket(
+        number(::WSASocketW(FROM_PROTOCOL_INFO, FROM_PROTOCOL_INFO, FROM_PROTOCOL_INFO, &info, 0,
+                            WSA_FLAG_OVERLAPPED | WSA_FLAG_NO_HANDLE_INHERIT)));
 }
 
 // A handle has no number of its own that stays: the port it is bound to is taken by nobody else

@@ -80,14 +80,13 @@ void SshWorker::connectDirect()
 
 void SshWorker::connectByProxy(const QString &command)
 {
-    m_proxy = std::make_unique<SshProxy>();
-    Expected<OwnedSocket> socket = m_proxy->start(command);
+    m_proxy = std::make_unique<SshProxy>(command);
+    Expected<OwnedSocket> socket = m_proxy->open();
     if (!socket)
         return lose(socket.error());
     auto session = establishedSession(m_endpoint, std::move(*socket), *m_control, *this);
     if (!session)
         return lose(m_proxy->explained(session.error(), m_endpoint.host));
-    m_proxy->discardMessages();
     goLive(std::move(*session));
 }
 
