@@ -34,7 +34,7 @@ target_compile_definitions(project_qt_options INTERFACE
     QT_NO_NARROWING_CONVERSIONS_IN_CONNECT QT_DISABLE_DEPRECATED_BEFORE=0x060400)
 
 if(CMAKE_HOST_UNIX)
-    get_target_property(moc Qt6::moc IMPORTED_LOCATION)
+    get_target_property(moc Qt6::moc LOCATION)
     configure_file(cmake/moc.sh.in ${CMAKE_BINARY_DIR}/moc.sh @ONLY FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
 endif()
 

@@ -18,6 +18,9 @@ function(binome_together target)
             continue()
         endif()
         string(MAKE_C_IDENTIFIER ${CMAKE_MATCH_1} folder)
+        if(path MATCHES "_windows\\.cpp$") # the macros of windows.h would reach the other files
+            continue()
+        endif()
         if(target MATCHES "_tests$" AND NOT path MATCHES "/tst_") # other programs share them
             continue()
         endif()

@@ -82,7 +82,8 @@ configure_programs()
         -DQT_CHAINLOAD_TOOLCHAIN_FILE="$(toolchain)" -DBINOME_PREFIXES="$(prefixes "${parts[@]}")" \
         -DQT_HOST_PATH=/usr -DQT_HOST_PATH_CMAKE_DIR=/usr/lib/x86_64-linux-gnu/cmake \
         -DQt6LinguistTools_DIR=/usr/lib/x86_64-linux-gnu/cmake/Qt6LinguistTools \
-        -DCMAKE_CROSSCOMPILING_EMULATOR="$here/wine.sh" -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE="-O2 -DNDEBUG" "$@"
+        -DCMAKE_CROSSCOMPILING_EMULATOR="$here/wine.sh" -DBINOME_TOGETHER=ON \
+        -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE="-O1 -DNDEBUG" "$@"
 }
 
 # An .exe that asks for a library that Windows does not have never starts; under Wine it does, which
