@@ -65,7 +65,8 @@ printf '%s\n' "$without" "$with" | awk -v programs="${programs[*]}" '
             exit 1
         }
         for (i = 2; i <= NF; ++i) {
-            share += $i - without[i]
+            # A daemon that happened to be busier without the console must not hide the cost of the others.
+            if ($i > without[i]) share += $i - without[i]
             if (count) printf "%-16s %.2f %% with the console, %.2f %% without\n", program[i - 1], $i, without[i]
         }
         printf "a quiet node pays %.2f %% of a core%s", share, asked("0.5 %", share < 0.5)
