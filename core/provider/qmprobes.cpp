@@ -153,6 +153,23 @@ Probe qemuStatesProbe(const MachineContext &context)
     probe.refusal = QT_TRANSLATE_NOOP("Core", "pmxcfs does not report the guest states on %1");
     return probe;
 }
+
+Probe qmListProbe(const ProbeId &placements, const MachineContext &context)
+{
+    Probe list;
+    list.id = ProbeId(u"qm-list"_s);
+    list.source = u"qm list"_s;
+    list.script = "exec qm list";
+    list.period = 60s;
+    list.timeout = 30s;
+    list.channel = ProbeChannel::Heavy;
+    // qm takes a second of CPU time. Its list changes only with a guest's file or process.
+    list.follows = placements;
+    list.traces = tracesIn(context, {u"/var/run/qemu-server"_s}, 1h);
+    list.facts = factsBy<parseQmList>;
+    list.refusal = QT_TRANSLATE_NOOP("Core", "qm cannot list the guests of %1");
+    return list;
+}
 } // namespace
 
 QList<Probe> qmProbes(const MachineContext &context)
@@ -196,25 +213,13 @@ QList<Probe> qmProbes(const MachineContext &context)
     storage.source = u"/etc/pve"_s;
     storage.script = storageScript(context);
     storage.facts = factsBy<parseGuestStorage>;
-    Probe list;
-    list.id = ProbeId(u"qm-list"_s);
-    list.source = u"qm list"_s;
-    list.script = "exec qm list";
-    list.period = 60s;
-    list.timeout = 30s;
-    list.channel = ProbeChannel::Heavy;
-    // qm takes a second of CPU time. Its list changes only with a guest's file or process.
-    list.follows = placements.id;
-    list.traces = tracesIn(context, {u"/var/run/qemu-server"_s}, 1h);
-    list.facts = factsBy<parseQmList>;
-    list.refusal = QT_TRANSLATE_NOOP("Core", "qm cannot list the guests of %1");
     return {placements,
             running,
             versions,
             boot,
             storage,
             capacityProbe(ProbeId(u"capacity"_s), context),
-            list,
+            qmListProbe(placements.id, context),
             qemuStatesProbe(context),
             guestTasksProbe(context)};
 }
