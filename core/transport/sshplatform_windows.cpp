@@ -5,6 +5,7 @@
 #include <QCryptographicHash>
 #include <QDir>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QtEndian>
 
 #include <array>
@@ -136,10 +137,12 @@ std::unique_ptr<AgentStream> connectToAgent(const QString &address)
 // No shell is involved, and each program splits its own command line.
 void setProxyCommand(QProcess &process, const QString &command)
 {
-    const bool isQuoted = command.startsWith(u'"');
-    const QString line = isQuoted ? command.sliced(1) : command;
-    const QChar programEnd = isQuoted ? u'"' : u' ';
-    process.setProgram(line.section(programEnd, 0, 0));
-    process.setNativeArguments(line.section(programEnd, 1).trimmed());
+    // The program is quoted, or an absolute path that ends in .exe, or a single word.
+    static const QRegularExpression program(
+        uR"re(^(?|"([^"]*)"|([a-z]:[^:]*?\.exe)(?= |$)|(\S+)))re"_s,
+        QRegularExpression::CaseInsensitiveOption);
+    const QRegularExpressionMatch match = program.match(command);
+    process.setProgram(match.captured(1));
+    process.setNativeArguments(command.mid(match.capturedEnd()).trimmed());
 }
 } // namespace Core
