@@ -5,6 +5,7 @@
 #include "gui/base/widgets.h"
 
 #include <QAction>
+#include <QCoreApplication>
 #include <QGridLayout>
 #include <QLabel>
 
