@@ -4,6 +4,7 @@
 #
 # Binôme in one command, on Debian 12, Debian 13 or Ubuntu 24.04, as root or with sudo.
 #   installer/quickstart.sh run       build, start the training cluster and open the console on it
+#                                     (with --optimized: faster programs, from a much longer build)
 #   installer/quickstart.sh test      build and pass every test
 #   installer/quickstart.sh install   only install what is missing (with --ci: the checkers, too)
 # Each can be run again; what is already there is not done twice.
@@ -120,7 +121,7 @@ build()
 
 open_console()
 {
-    local console=$root/build/release/bin/binome pictures=$root/build/tour
+    local console=$root/build/$1/bin/binome pictures=$root/build/tour
     if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
         begin "starting the training cluster and opening the console on it"
         "$console" --demo
@@ -132,14 +133,33 @@ open_console()
     say "The pictures are in $pictures"
 }
 
+# build/release/bin is the documented place of the programs. An optimized build replaces these links.
+link_programs()
+{
+    local program
+    mkdir -p build/release/bin
+    for program; do
+        [ -e "build/release/bin/$program" ] || ln -sf "../../quick/bin/$program" build/release/bin/
+    done
+}
+
 run()
 {
+    local preset=quick programs=(binome binome-lab binomectl)
+    if [ "${1:-}" = --optimized ]; then
+        preset=release
+        shift
+    elif [ -f build/release/bin/binome ] && [ ! -L build/release/bin/binome ]; then
+        preset=release # otherwise the programs there would be out of date
+    fi
     check_system
     install_packages build run
-    configure release "$@"
-    build release --target binome binome-lab binomectl
+    configure "$preset" "$@"
+    build "$preset" --target "${programs[@]}"
+    link_programs "${programs[@]}"
     allow_sshd
-    open_console
+    say "    ready after $SECONDS s"
+    open_console "$preset"
 }
 
 # What failed, once more at the end: in a long log nobody finds it again.

@@ -59,7 +59,8 @@ target_link_libraries(binome-lab PRIVATE binome_labscenario binome_labmech binom
 add_dependencies(binome-lab binome-lab-command)
 # A run of all tests plays hundreds of scenarios, and a live lab is awake many times a second: together they take
 # longer than the compiler does.
-if(BINOME_TOGETHER)
+option(BINOME_OPTIMIZE_LAB "Optimize the training cluster in a debug build" ${BINOME_TOGETHER})
+if(BINOME_OPTIMIZE_LAB)
     foreach(program binome_labmech binome_labcommon binome_labscenario binome-lab binome-lab-command)
         target_compile_options(${program} PRIVATE $<$<CONFIG:Debug>:-O1>)
     endforeach()
