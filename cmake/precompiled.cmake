@@ -49,6 +49,10 @@ endfunction()
 # link the target, instead of in every object. Some refer to symbols that no library exports, so the linker has
 # to drop the unused ones. An optimized build gains nothing: it inlines them in every object.
 function(binome_compile_header_once target header)
+    # CMake writes this file later, but version 3.31 requires a source with properties to exist.
+    if(NOT EXISTS ${header}.cxx)
+        file(WRITE ${header}.cxx "")
+    endif()
     set_source_files_properties(${header}.cxx PROPERTIES COMPILE_OPTIONS -fpch-codegen)
     separate_arguments(flags NATIVE_COMMAND "${CMAKE_CXX_FLAGS} ${CMAKE_CXX_FLAGS_DEBUG}")
     add_custom_command(OUTPUT ${header}.o DEPENDS ${header}.pch
