@@ -10,6 +10,15 @@ namespace Core
 {
 namespace
 {
+// The workstation renews its own reading within seconds. That reading may also be newer than a
+// power-on recalled from the audit log.
+bool isOutdated(PowerState reading, const Observer &observer, const PowerOrder &verified)
+{
+    if (verified.off)
+        return reading == PowerState::On;
+    return reading == PowerState::Off && observer != Observer(Workstation());
+}
+
 // An error says why the fact could not be read again; what was known stays, visibly old.
 template <typename T> void replace(Observed<T> &target, const Observed<T> &fact)
 {
@@ -36,11 +45,12 @@ struct FactInto {
         const bool isBack = fact.order && fact.order->seen && !fact.order->off
             && machine.contact.state == ContactState::Connected;
         machine.order = isBack ? std::nullopt : fact.order;
-        if (!fact.order || !fact.order->seen || !fact.order->off)
+        if (!fact.order || !fact.order->seen)
             return;
-        for (Observed<BmcState> &view : machine.bmc) { // asked again in minutes only
-            if (view.value && view.value->power == PowerState::On)
-                view.value.reset();
+        // The next reading through a node may be minutes away.
+        for (auto view = machine.bmc.begin(); view != machine.bmc.end(); ++view) {
+            if (view->value && isOutdated(view->value->power, view.key(), *fact.order))
+                view->value.reset();
         }
     }
     void operator()(const MoveFact &fact) const

@@ -74,6 +74,18 @@ private slots:
         QCOMPARE(stateOfNode2(bmcSays(off, PowerState::On)), OrderedState::None);
     }
 
+    void aPowerOnDiscardsThePeersEarlierReading()
+    {
+        const auto keepsOffReading = [](const Observer &observer) {
+            const BmcFact off{{BmcState{PowerState::Off}, {}, {}}};
+            ClusterSnapshot s = applied(healthy(), Patch{node(2), observer, {off}});
+            s = applied(s, powerOrders(powerVerb(VerbKind::PowerOn), {}, evening, true));
+            return s.machines[node(2)].bmc[observer].known();
+        };
+        QVERIFY(!keepsOffReading(node(1)));
+        QVERIFY(keepsOffReading(Workstation{}));
+    }
+
     // A BMC that is asked by a node is asked every five minutes.
     void whatWasSeenOutranksWhatItsBmcSaidBefore()
     {
