@@ -198,7 +198,7 @@ private:
         if (outcome.error) {
             complain(outcome.error->what);
             if (!outcome.error->detail.isEmpty())
-                writeTo(stderr, (outcome.error->detail.trimmed() + u'\n').toUtf8());
+                writeTo(stderr, printable(outcome.error->detail.trimmed() + u'\n'));
         }
         if (m_options.epilogue)
             tell(m_options.epilogue(*snapshot()));

@@ -15,7 +15,7 @@ namespace
 // A line from the terminal; empty at its end.
 QString answerTo(const Message &question)
 {
-    writeTo(stderr, (rendered(question) + u' ').toUtf8());
+    writeTo(stderr, printable(rendered(question) + u' '));
     return lineFrom(stdin);
 }
 
