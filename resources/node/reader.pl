@@ -22,7 +22,8 @@ my $LONGEST_HELD_PROBE = 50;
 my ($SETTLE_WITH_EVENTS, $SETTLE_WITHOUT_EVENTS) = (50, 200);
 # Output is cached this many times longer if one of the traces records every change.
 my $COMPLETE_TRACE_FACTOR = 3;
-my ($CHECK_INTERVAL, $POLLING_INTERVAL, $PAUSE_AFTER_EVENT) = (300, 30, 5);
+# Each request checks the traces of its probes too, so a quiet machine needs few other checks.
+my ($QUIET_INTERVAL, $CHECK_INTERVAL, $POLLING_INTERVAL, $PAUSE_AFTER_EVENT) = (1500, 300, 30, 5);
 # See throttle_reports(). The largest debt results in a pause of two seconds.
 my ($DEBT_PER_COMMAND, $LARGEST_DEBT) = (40, 1400);
 my $KILLED_CHILD_INTERVAL = 10;
@@ -266,7 +267,8 @@ sub report_changes {
     $next_report = $now + $PAUSE_AFTER_EVENT if $checked_events != Traces::event_count();
     $checked_events = Traces::event_count();
     my $needs_polling = Traces::needs_polling(map { $_->{fingerprint} } watched_probes());
-    $next_check = $now + ($needs_polling ? $POLLING_INTERVAL : $CHECK_INTERVAL);
+    my $interval = Traces::is_quiet($now) ? $QUIET_INTERVAL : $CHECK_INTERVAL;
+    $next_check = $now + ($needs_polling ? $POLLING_INTERVAL : $interval);
     return;
 }
 

@@ -30,7 +30,8 @@ my $NETWORK_TRACE = '/sys/class/net';
 my ($KERNEL_RECORD_SIZE, $NETLINK_MESSAGE_SIZE, $INOTIFY_QUEUE_SIZE) = (8192, 65536, 1 << 20);
 
 # How long a fingerprint is reused without an event. A file that just changed may be replaced next, as in a log rotation.
-my ($REUSE_WHEN_IDLE, $REUSE_AFTER_EVENT) = (200, 20);
+my ($REUSE_AFTER_EVENT, $REUSE_WHEN_IDLE, $REUSE_WHEN_QUIET) = (20, 200, 1500);
+my $QUIET_AFTER = 2000;
 
 # The line that a running process adds to a fingerprint depends on how its exit will be noticed.
 my ($EXIT_REPORTED, $EXIT_POLLED_OFTEN, $EXIT_POLLED_RARELY) = ("/reported\n", "/polled-often\n", "/polled-rarely\n");
@@ -38,6 +39,7 @@ my ($EXIT_REPORTED, $EXIT_POLLED_OFTEN, $EXIT_POLLED_RARELY) = ("/reported\n", "
 my ($inotify, $inotify_calls, $kernel_log, $kernel_log_tried, $netlink);
 my ($has_files, $inotify_failed, $machine_id, $boot_time);
 my ($all_events, $kernel_events, $link_events, $process_events) = (0, 0, 0, 0);
+my ($last_event_count, $last_event_time) = (-1, 0);
 my %watches;         # path => { inode, id }; the id is negative if inotify does not watch the path
 my %watch_events;    # watch id => number of events
 my %is_pid_watch;    # watch id => true for a pid file
@@ -78,6 +80,13 @@ sub start {
 sub event_count { return $all_events }
 sub lacks_events { return $inotify_failed }
 sub event_handles { return grep { $_ } $inotify, $kernel_log, $netlink, values %pidfds }
+
+# True if no event has been noticed for a while.
+sub is_quiet {
+    my ($now) = @_;
+    ($last_event_count, $last_event_time) = ($all_events, $now) if $last_event_count != $all_events;
+    return $now - $last_event_time > $QUIET_AFTER;
+}
 
 sub has_polled_process {
     my ($fingerprint) = @_;
@@ -238,6 +247,16 @@ sub is_in_use {
     return !-f _ || $modified > $boot_time;
 }
 
+# No event announces a file that does not exist yet, so every fingerprint expires. The folders of the kernel,
+# which list the running containers, may change without an event too.
+sub reuse_time {
+    my ($traces, $text, $is_idle, $now) = @_;
+    return 0 if $inotify_failed || has_polled_process($text);
+    return $REUSE_AFTER_EVENT unless $is_idle;
+    my $is_polled = $traces =~ m{/proc/|/sys/fs/} || index($text, $EXIT_POLLED_RARELY) >= 0;
+    return is_quiet($now) && !$is_polled ? $REUSE_WHEN_QUIET : $REUSE_WHEN_IDLE;
+}
+
 # $traces has one path per line. Empty lines separate alternatives, and the first one in use applies.
 # The result is empty if none of the paths exists.
 sub fingerprint {
@@ -254,9 +273,7 @@ sub fingerprint {
         next if @alternatives && !grep { is_in_use($_) } @paths;
         $text = join '', map { path_state($_) } @paths;
     }
-    # No event announces a file that does not exist yet, so every fingerprint expires.
-    my $reuse = $is_idle ? $REUSE_WHEN_IDLE : $REUSE_AFTER_EVENT;
-    $reuse = 0 if $inotify_failed || has_polled_process($text);
+    my $reuse = reuse_time($traces, $text, $is_idle, $now);
     $fingerprints{$traces} = { text => $text, events => $all_events, expires => $now + $reuse };
     return $text;
 }

@@ -91,6 +91,7 @@ private slots:
     void exitsWhenNobodyReadsItsOutput();
     void staysWhileItIsPinged();
     void aSilentChannelIsPinged();
+    void reportsAChangeAfterALongSilence();
     void withoutPerlPollingIsSlower();
     void withPerlPollingIsNormal();
     void aNodeWithoutPerlGetsAWarning();
@@ -148,6 +149,28 @@ void TstReader::staysWhileItIsPinged()
     reader.closeWriteChannel();
     QVERIFY(reader.waitForFinished());
     QCOMPARE(reader.readAllStandardOutput().count("!\n"), 15);
+}
+
+void TstReader::reportsAChangeAfterALongSilence()
+{
+    FakeMachineFiles files;
+    files.write(u"/log"_s, "one\n");
+    Probe traced = probe("traced", "echo output");
+    traced.traces.files << files.root() + u"/log"_s;
+    QByteArray line
+        = shellLine(channelCommand({{traced}, "nonce", "binome:t:", ProbeChannel::Slow}, false));
+    QVERIFY(line.contains("QUIET_AFTER = 2000"));
+    line.replace("QUIET_AFTER = 2000", "QUIET_AFTER = -1");
+    QProcess reader;
+    startIn(reader, ShellKind::Perl, line);
+    QByteArray output;
+    reader.write("0\n");
+    QTRY_VERIFY((output += reader.readAll()).contains("output"));
+
+    files.write(u"/log"_s, "one\ntwo\n");
+    QTRY_VERIFY((output += reader.readAll()).contains("~0\n"));
+    reader.closeWriteChannel();
+    QVERIFY(reader.waitForFinished());
 }
 
 void TstReader::aSilentChannelIsPinged()
