@@ -18,7 +18,10 @@ constexpr qsizetype readHere = 64 * 1024; // a larger output is parsed by a work
 constexpr auto lookEvery = 250ms; // each beat of the probes is one of them
 constexpr auto gatherFor = 10ms; // answers of one beat: two machines' are one publication
 constexpr auto publishEvery = 40ms; // at most: who looks at the picture draws each one
-constexpr auto pingAfter = 900ms; // of silence: twice before it is said
+// A quiet machine gets two chances to respond before it counts as silent. The first one comes every
+// second, so it wakes only one of the readers.
+constexpr auto pingAfter = 900ms;
+constexpr auto pingAllAfter = pingAfter + lookEvery;
 
 Error lostContact()
 {
@@ -236,8 +239,10 @@ void Collector::watch(Member &member)
     member.probes.tick();
     const ContactState state = member.connection.contact().state;
     const bool up = state == ContactState::Connected || state == ContactState::Silent;
-    if (up && member.connection.quietFor() >= pingAfter)
+    if (up && member.connection.quietFor() >= pingAllAfter)
         member.probes.ping();
+    else if (up && member.connection.quietFor() >= pingAfter)
+        member.probes.pingOneReader();
     setPath(member);
 }
 

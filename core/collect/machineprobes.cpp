@@ -245,6 +245,8 @@ void MachineProbes::take(const Probe &probe, const ProbeResult &result, bool sam
         takeOwn(probe, result);
         return;
     }
+    // The first output is not a change: the followers run in the first round anyway.
+    const bool changed = !same && m_answered.contains(probe.id);
     if (!result.error || result.error->kind != ErrorKind::Timeout)
         m_answered << probe.id;
     judgeTempo(probe, result);
@@ -252,7 +254,7 @@ void MachineProbes::take(const Probe &probe, const ProbeResult &result, bool sam
     const bool moved = probe.id == m_moved;
     if (moved)
         m_moved = {};
-    if (!same) {
+    if (changed) {
         for (const auto &schedule : m_schedules)
             schedule->runFollowersOf(probe.id);
     }
@@ -343,6 +345,14 @@ void MachineProbes::ping()
 {
     for (const auto &schedule : m_schedules)
         schedule->ping();
+}
+
+void MachineProbes::pingOneReader()
+{
+    for (const auto &schedule : m_schedules) {
+        if (schedule->requestEcho())
+            return;
+    }
 }
 
 // Asked after each answer: nothing is copied.

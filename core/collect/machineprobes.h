@@ -37,6 +37,7 @@ public:
     void spare(bool spared); // nothing that opens block devices is asked
     void askReally(bool always); // whatever the traces of a question say
     void ping(); // answered although something hangs
+    void pingOneReader(); // more than one only if the first may be blocked
     bool answeredOnce() const; // a first answer of every probe, or none can be had
     QList<Probe> probes() const; // asked now
     PathState path() const { return m_path; } // but for its last byte

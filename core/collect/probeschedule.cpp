@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto replacedAtMost = 60s;
-constexpr auto echoEvery = 2s; // the round trip on screen is smoothed over several of them
+constexpr auto echoEvery = 900ms; // with each beat, which saves the packet of a separate ping
 constexpr int retiredAtMost = 1; // sshd serves ten at a time, and others need them too: see Claim
 constexpr size_t besideAtMost = 3;
 constexpr auto inOneLine = 60ms; // due so soon: goes into the same line, hence the same packet

@@ -43,6 +43,7 @@ public:
     ReaderKind reader() const { return m_stream->reader(); }
     void slowDown(int factor); // multiplies the periods; 1 restores them
     void ping();
+    bool requestEcho() { return m_stream->requestEcho(); }
     void tick();
 
 signals:

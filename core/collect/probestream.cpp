@@ -11,6 +11,7 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto longestSilence = 15s; // a third of the reader's $CONSOLE_TIMEOUT
+constexpr auto recentPing = 100ms;
 
 QList<qint64> capsOf(const QList<Probe> &probes)
 {
@@ -84,6 +85,15 @@ void ProbeStream::ping()
     m_pings << std::chrono::steady_clock::now();
     m_lastWrite = m_clock.elapsed();
     m_stream->write("!\n");
+}
+
+bool ProbeStream::requestEcho()
+{
+    const auto now = std::chrono::steady_clock::now();
+    if (m_pings.isEmpty())
+        ping();
+    // The shell loop echoes only between probes.
+    return m_reader == ReaderKind::Perl && !m_pings.isEmpty() && now - m_pings.first() < recentPing;
 }
 
 void ProbeStream::pingIfSilent()

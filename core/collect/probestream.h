@@ -47,6 +47,8 @@ public:
     // Only when idle(). `really`: whatever the traces of a question say.
     void ask(const QList<int> &indexes, bool withEcho, bool really = false);
     void ping(); // an echo; answered at once when idle, and always on a Heavy channel
+    // Pings unless an echo is already expected. Returns false if the echo may be delayed.
+    bool requestEcho();
     void pingIfSilent(); // the reader exits if the console sends nothing for a long time
     void finish(); // end of input
     // What runs when an answer is later than its time-out + 1 s, told once; empty: the hello is

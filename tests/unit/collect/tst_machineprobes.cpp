@@ -373,7 +373,12 @@ void TstMachineProbes::whatFollowsIsAskedAtOnce()
     for (const QString &file : {u"/first"_s, u"/follower"_s})
         asked.files.write(file, "up 1\n");
     asked.connectTo();
-    QVERIFY(asked.within(20'000, [&] { return asked.probes.answeredOnce(); }));
+    const auto runs = [&asked](const QString &id) {
+        return std::ranges::count(asked.results, ProbeId(id), &ProbeResult::probe);
+    };
+    QVERIFY(
+        asked.within(20'000, [&] { return asked.probes.answeredOnce() && runs(u"first"_s) > 2; }));
+    QCOMPARE(runs(u"follower"_s), 1); // the leader's first output is not a change
     for (const QString &file : {u"/first"_s, u"/follower"_s})
         asked.files.write(file, "up 2\n");
     const auto changed = [&](const QString &id) {

@@ -28,6 +28,9 @@ private slots:
     void bytesOfOutputSurvive();
     void fullDiskStopsNoAnswer_data() { shells(); }
     void fullDiskStopsNoAnswer();
+    void onlyThePerlReaderPromisesAnEcho_data() { shells(); }
+    void onlyThePerlReaderPromisesAnEcho();
+    void anUnansweredPingIsNotRepeated();
     void bannerBeforeTheHelloIsSkipped();
     void garbageBreaksTheChannel();
     void machineWithoutPerlAndTimeoutIsNotAsked();
@@ -48,6 +51,27 @@ void TstProbeStream::everyShellAnswersInFrames()
     QCOMPARE(channel.results.at(1).exitCode, 0);
     QCOMPARE(channel.echoes, 1);
     QVERIFY(channel.stream->idle());
+}
+
+void TstProbeStream::onlyThePerlReaderPromisesAnEcho()
+{
+    QFETCH(const ShellKind, shell);
+    Channel channel({probe("one", "echo first")}, shell);
+    QVERIFY(channel.ready());
+    QCOMPARE(channel.stream->requestEcho(), shell == ShellKind::Perl);
+    QTRY_COMPARE(channel.echoes, 1);
+}
+
+void TstProbeStream::anUnansweredPingIsNotRepeated()
+{
+    Channel channel({probe("one", "echo first")}, ShellKind::Perl);
+    QVERIFY(channel.ready());
+    channel.transport.setStalled(true);
+    QTRY_VERIFY(!channel.stream->requestEcho());
+    channel.stream->ask({0}, false);
+    channel.transport.setStalled(false);
+    QVERIFY(channel.answers(1));
+    QCOMPARE(channel.echoes, 1);
 }
 
 void TstProbeStream::unchangedOutputIsNotSentAgain()
