@@ -45,7 +45,7 @@ QList<Probe> netProbes(const MachineContext &context)
     interfaces.source = u"/sys/class/net"_s;
     interfaces.script = "cd " + rooted(context, sysfs) + interfacesScript;
     // For the counters: of the rest the kernel tells, but not where its files are played.
-    interfaces.period = context.rootPrefix.isEmpty() ? 10s : 5s;
+    interfaces.period = context.rootPrefix.isEmpty() ? 30s : 5s;
     interfaces.channel = ProbeChannel::Slow;
     interfaces.traces = tracesIn(context, {sysfs}, 0s);
     interfaces.facts = factsBy<parseNet>;

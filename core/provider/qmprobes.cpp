@@ -190,12 +190,13 @@ QList<Probe> qmProbes(const MachineContext &context)
     running.traces = tracesIn(context,
                               {u"/var/run/qemu-server"_s, u"/sys/fs/cgroup/lxc"_s,
                                u"/sys/fs/cgroup/systemd/lxc"_s, u"/proc/vz/fairsched"_s},
-                              10s);
+                              20s);
     running.traces.whole = u"/reported"_s; // the kernel reports each exit; see traces.pl
     running.facts = factsBy<parseRunningGuests>;
     running.refusal = nullptr;
     const Probe versions = configVersionsProbe(context);
     placements.follows = versions.id;
+    placements.traces.stands = 5min;
     Probe boot = placements;
     boot.id = ProbeId(u"boot-guests"_s);
     boot.source = u"/etc/pve/nodes"_s;

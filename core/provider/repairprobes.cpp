@@ -71,7 +71,7 @@ grep -a -h -E '^UPID:.*:(qm|vz)(start|stop|shutdown|m?igrate):' -- "$@"
 )";
     probe.period = 2s;
     probe.channel = ProbeChannel::Slow;
-    probe.traces = tracesIn(context, {probe.source, folder, u"/var/run/qemu-server"_s}, 60s);
+    probe.traces = tracesIn(context, {probe.source, folder, u"/var/run/qemu-server"_s}, 5min);
     probe.facts = factsBy<parseTaskIndex>;
     return probe;
 }

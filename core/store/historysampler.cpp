@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto longestHeld = 3s; // the fast probes come every 750 ms
-constexpr auto interfacesHeld = 15s; // they are asked every ten seconds
+constexpr auto interfacesHeld = 45s; // they are polled every 30 seconds
 constexpr auto replicasHeld = 60s; // they are polled every ten seconds, on the slow channel
 constexpr auto namesTake = 10s; // drbdadm is asked once a machine is connected
 // Nothing that these clusters have moves or counts more in a second; a counter that seems to was

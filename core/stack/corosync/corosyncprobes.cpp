@@ -141,7 +141,7 @@ QList<Probe> corosyncProbes(const MachineContext &context)
     conf.configuration = ConfPlace::Committed;
     conf.script = confScript(context);
     conf.period = 10s;
-    conf.traces = tracesIn(context, {conf.source}, 60s);
+    conf.traces = tracesIn(context, {conf.source}, 5min);
     conf.follows = ProbeId(u"pve-versions"_s); // pmxcfs copies only a file with a higher version
     conf.facts = confFacts;
     conf.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read corosync.conf on %1");

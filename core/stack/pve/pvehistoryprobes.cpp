@@ -93,7 +93,7 @@ QList<Probe> pveHistoryProbes(const MachineContext &context)
     tasks.period = 2s;
     tasks.outputCap = 1024 * 1024;
     tasks.channel = ProbeChannel::Slow;
-    tasks.traces = tracesIn(context, {folder, index, folder + u"/active"_s}, 60s);
+    tasks.traces = tracesIn(context, {folder, index, folder + u"/active"_s}, 5min);
     tasks.facts = factsBy<parsePveTasks>;
     tasks.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read the task list on %1");
 
