@@ -32,6 +32,9 @@ target_link_libraries(project_qt_options INTERFACE project_options)
 target_compile_definitions(project_qt_options INTERFACE
     QT_NO_CAST_FROM_ASCII QT_NO_CAST_TO_ASCII QT_NO_CAST_FROM_BYTEARRAY QT_NO_FOREACH
     QT_NO_NARROWING_CONVERSIONS_IN_CONNECT QT_DISABLE_DEPRECATED_BEFORE=0x060400)
+if(Qt6_VERSION VERSION_GREATER_EQUAL 6.5) # the replacements for later deprecations are missing from Qt 6.4
+    target_compile_definitions(project_qt_options INTERFACE QT_WARN_DEPRECATED_UP_TO=0x060400)
+endif()
 
 if(CMAKE_HOST_UNIX)
     get_target_property(moc Qt6::moc LOCATION)
