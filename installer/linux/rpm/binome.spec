@@ -43,7 +43,7 @@ the calling user behind the simulated mechanisms of a cluster. It listens on loo
 
 %build
 %if 0%{?_with_sources}
-cmake -S . -B build -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_INSTALL_PREFIX=/usr
+cmake -S . -B build -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_INSTALL_PREFIX=/usr -DBINOME_TOGETHER=ON
 cmake --build build --target binome binomectl binome-lab binome-lab-command
 %endif
 
