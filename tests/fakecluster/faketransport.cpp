@@ -38,7 +38,7 @@ QString makeShellFolder(ShellKind kind, const QTemporaryDir &home)
         linkApplets(program, folder);
     else
         QFile::link(program, folder + QStringLiteral("/sh"));
-    if (kind == ShellKind::Dash || kind == ShellKind::Bash)
+    if (kind != ShellKind::Perl)
         QFile::link(QStandardPaths::findExecutable(QStringLiteral("false")),
                     folder + QStringLiteral("/perl"));
     return folder;
