@@ -79,8 +79,9 @@ Expected<void> IncidentFile::prepare()
         return m_sqlite.transaction([this] { return create(); });
     if (*format != incidentFormat)
         return unusableIncidentFile();
+    // No error limit as an argument: SQLite 3.46 would take it for the name of a table.
     const Expected<qint64> whole
-        = m_sqlite.number(u"SELECT quick_check='ok' FROM pragma_quick_check(1)"_s);
+        = m_sqlite.number(u"SELECT quick_check='ok' FROM pragma_quick_check LIMIT 1"_s);
     if (!whole && !Sqlite::isDamage(whole.error()))
         return tl::unexpected(whole.error());
     if (whole && *whole == 1 && !foundDamage)
