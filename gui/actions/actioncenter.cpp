@@ -155,7 +155,8 @@ void ActionCenter::offer(ActionSheet &sheet, const Core::ActionPlan &plan)
 void ActionCenter::takeSnapshot(const QString &cluster)
 {
     const Core::SnapshotPtr snapshot = m_clusters.value(cluster).facts->snapshot();
-    if (sheet() && sheet()->cluster() == cluster && sheet()->asking()) {
+    // The tour shows sheets of its own, which have no planner.
+    if (m_planner && sheet() && sheet()->cluster() == cluster && sheet()->asking()) {
         sheet()->setWhyNever(whyNever(cluster)); // the role may have changed
         offer(*sheet(), m_planner(*snapshot));
     }
