@@ -153,7 +153,8 @@ void ConfPanel::open(bool same)
     m_raisedAbove = 0;
     if (!same) // else what can be undone stays so
         editor().begin(m_conf->file().text);
-    if (editor().text() != m_conf->file().text) // a zero byte ends a text there
+    // Depending on its version, QScintilla cuts a text at a zero byte when loading or editing it.
+    if (m_conf->file().text.contains(QChar::Null) || editor().text() != m_conf->file().text)
         m_conf->setReadOnly();
     editor().setReadOnly(m_conf->isReadOnly());
     changed();
