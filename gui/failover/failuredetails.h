@@ -16,7 +16,8 @@ class SequenceView;
 class Theme;
 
 struct DrillStatus {
-    enum class Offer : quint8 { None, Plan, Trial }; // a trial runs on the training cluster
+    // With an underlying type here, lupdate 6.8 misses the class below.
+    enum class Offer { None, Plan, Trial }; // a trial runs on the training cluster
     Offer offer = Offer::None;
     QString text = {}; // the last result, or why no drill is offered
 };

@@ -50,7 +50,7 @@ private slots:
         QVERIFY(QFile::copy(Testing::source(u"resources/watch/watch.example.json"_s),
                             m_folder.filePath(u"watch.json"_s)));
         const Expected<WatchConfig> config = loadWatchConfig(m_folder.filePath(u"watch.json"_s));
-        QVERIFY2(config, qPrintable(logText(config.error().what)));
+        QVERIFY2(config, qPrintable(config ? QString() : logText(config.error().what)));
         const ClusterProfile &profile = config->clusters.first().profile;
         QCOMPARE(profile.role, UserRole::Viewer);
         QCOMPARE(profile.watcher, QString());
