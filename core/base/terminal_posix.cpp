@@ -4,8 +4,22 @@
 
 namespace Core
 {
+namespace
+{
+QtMessageHandler defaultMessageHandler = nullptr;
+
+// In the C locale, as under cron or SSH, Qt 6.8 announces that it switches to UTF-8. Callers would
+// take that notice for the program's error message.
+void dropLocaleNotice(QtMsgType type, const QMessageLogContext &context, const QString &text)
+{
+    if (!text.startsWith(u"Detected locale") || !text.contains(u"has switched to"))
+        defaultMessageHandler(type, context, text);
+}
+} // namespace
+
 void prepareTerminal()
 {
+    defaultMessageHandler = qInstallMessageHandler(dropLocaleNotice);
 }
 
 void writeTo(std::FILE *to, const QByteArray &utf8)
