@@ -48,6 +48,20 @@ QString fileOf(const QString &cluster, const QString &folder,
     return stateFolder() + u'/' + folder + u'/'
         + QString::fromLatin1(cluster.toUtf8().toPercentEncoding()) + suffix;
 }
+
+Message whyNoBmc(const BmcWay &way, const ClusterProfile &profile, const ClusterSnapshot &snapshot)
+{
+    const NodeName &node = way.of;
+    // The training cluster takes its passwords from cluster.conf.
+    const ProfileMachine *machine = machineCalled(profile.machines, node.text());
+    if (way.through.isEmpty() && machine && !machine->bmc.isEmpty()
+        && machine->rootPrefix.isEmpty())
+        return Message::tr("The BMC password of %1 is required.", {node.text()});
+    if (snapshot.configuration)
+        return Message::tr("%1 has no BMC to query", {node.text()});
+    return Message::tr("Cannot reach the BMC of %1 yet: no node has returned its configuration",
+                       {node.text()});
+}
 } // namespace
 
 QString journalPath()
@@ -186,15 +200,9 @@ QFuture<Expected<PowerState>> Session::power(const BmcWay &way)
     if (Bmc *bmc = m_reach.bmc(way))
         return bmc->power();
     const bool unused = way.through.isEmpty() && !m_profile.ipmiFromWorkstation;
-    const bool told = m_store.current()->configuration.has_value();
     Error error = noWayToBmc(way);
     if (!unused)
-        error.what = message(
-            told ? QT_TRANSLATE_NOOP("Core", "%1 has no BMC to query")
-                 : QT_TRANSLATE_NOOP(
-                     "Core",
-                     "Cannot reach the BMC of %1 yet: no node has returned its configuration"),
-            {way.of.text()});
+        error.what = whyNoBmc(way, m_profile, *m_store.current());
     return QtFuture::makeReadyFuture(Expected<PowerState>(tl::unexpected(error)));
 }
 

@@ -33,6 +33,16 @@ private slots:
         const QString text = rendered(power.result().error().what);
         QVERIFY2(text.startsWith(words), qPrintable(text));
     }
+
+    void aBmcWithoutItsPasswordIsNotReportedAsAbsent()
+    {
+        const NodeName node(u"n1"_s);
+        Session session(ClusterProfile{
+            .name = u"pair"_s,
+            .machines = {{.name = node, .address = u"127.0.0.1"_s, .bmc = u"oper@127.0.0.1"_s}}});
+        QCOMPARE(rendered(session.power(node).result().error().what),
+                 u"The BMC password of n1 is required."_s);
+    }
 };
 
 BINOME_TEST(TstSession)
