@@ -53,7 +53,8 @@ struct Stage {
     // Every step that the stage takes on new servers, for the runbook.
     std::vector<Step> (*allSteps)(const SetupSpec &spec);
     QList<Setting> settings = {};
-    Message passwordLabel = Message::tr("BMC password");
+    // lupdate 6.8 finds the wrong context for Message::tr in this initializer.
+    Message passwordLabel = message(QT_TRANSLATE_NOOP("Core", "BMC password"));
     bool isRepair = false; // not part of the setup: runs only by name, and is hidden if Skipped
 };
 
