@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/config/oneinstance.h"
 
+#include "core/base/lockfile.h"
 #include "core/base/log.h"
 
 #include <QCryptographicHash>
@@ -70,7 +71,7 @@ void OneInstance::attempt()
 {
     if (m_done)
         return;
-    if (m_lock.tryLock(0))
+    if (acquireLockFile(m_lock))
         return startAlone();
     m_silence.start(2s);
     m_socket.connectToServer(m_name);

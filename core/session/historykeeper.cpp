@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/session/historykeeper.h"
 
+#include "core/base/lockfile.h"
 #include "core/base/log.h"
 #include "core/base/whendone.h"
 
@@ -87,7 +88,7 @@ void HistoryKeeper::waitForLock(const Error &error)
     if (m_priority == HistoryPriority::Background)
         return;
     if (!m_request.isLocked())
-        m_request.tryLock(0);
+        acquireLockFile(m_request);
     if (++m_attempts == longestHandover / historyPollInterval)
         report(error); // the holder is another window, or a suspended process
 }
@@ -107,7 +108,7 @@ bool HistoryKeeper::isRequested()
 {
     if (!QFile::exists(m_request.fileName()))
         return false;
-    if (!m_request.tryLock(0))
+    if (!acquireLockFile(m_request))
         return true;
     m_request.unlock(); // left by a window that crashed
     return false;

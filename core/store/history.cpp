@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/history.h"
 
+#include "core/base/lockfile.h"
 #include "core/base/log.h"
 
 #include <QDateTime>
@@ -98,7 +99,7 @@ Expected<void> History::locked()
 {
     QDir().mkpath(QFileInfo(m_path).path());
     m_lock.setStaleLockTime(0); // a crash leaves a lock whose process is gone: that is enough
-    if (m_lock.tryLock(0))
+    if (acquireLockFile(m_lock))
         return {};
     return failure(
         ErrorKind::Storage,

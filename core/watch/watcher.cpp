@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/watcher.h"
 
+#include "core/base/lockfile.h"
 #include "core/base/paths.h"
 #include "core/base/wholefile.h"
 #include "core/watch/courier.h"
@@ -76,7 +77,7 @@ Expected<void> Watcher::start()
 Expected<void> Watcher::lock()
 {
     m_lock.setStaleLockTime(0); // stale only when its process is gone
-    if (m_lock.tryLock())
+    if (acquireLockFile(m_lock))
         return {};
     if (m_lock.error() == QLockFile::LockFailedError)
         return failure(ErrorKind::Refused,

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/training/trainingowner.h"
 
+#include "core/base/lockfile.h"
+
 #include <QDir>
 #include <QFile>
 
@@ -17,7 +19,7 @@ void TrainingOwner::begin(const QString &profile)
 {
     QDir().mkpath(QFileInfo(m_file).path());
     QFile file(m_file);
-    if (m_alive.tryLock(0) && file.open(QIODevice::WriteOnly))
+    if (Core::acquireLockFile(m_alive) && file.open(QIODevice::WriteOnly))
         file.write(profile.toUtf8());
 }
 
@@ -25,7 +27,7 @@ bool TrainingOwner::takeOver(const QString &profile)
 {
     QFile file(m_file);
     return file.open(QIODevice::ReadOnly) && file.readAll() == profile.toUtf8()
-        && m_alive.tryLock(0);
+        && Core::acquireLockFile(m_alive);
 }
 
 void TrainingOwner::end()

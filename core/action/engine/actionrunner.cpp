@@ -5,6 +5,7 @@
 #include "core/action/engine/actionwork.h"
 #include "core/action/engine/approval.h"
 #include "core/action/verbs/aftermath.h"
+#include "core/base/lockfile.h"
 #include "core/base/whendone.h"
 #include "core/plan/verbs.h"
 
@@ -158,7 +159,7 @@ void ActionRunner::concludeUnfinished()
         return;
     auto lock = std::make_shared<QLockFile>(lockFileOf(m_setup.lockFolder, m_setup.cluster));
     lock->setStaleLockTime(0);
-    if (!m_setup.lockFolder.isEmpty() && !lock->tryLock(0))
+    if (!m_setup.lockFolder.isEmpty() && !acquireLockFile(*lock))
         return;
     whenDone(m_setup.journal->unfinished(m_setup.cluster), this,
              [this, lock](const Expected<QList<JournalEntry>> &entries) {

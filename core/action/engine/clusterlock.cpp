@@ -3,6 +3,7 @@
 #include "core/action/engine/clusterlock.h"
 
 #include "core/action/engine/awaited.h"
+#include "core/base/lockfile.h"
 #include "core/base/whendone.h"
 
 #include <QCryptographicHash>
@@ -124,7 +125,7 @@ Expected<void> ClusterLock::lockFile()
     QDir().mkpath(QFileInfo(m_setup.file).path());
     m_file = std::make_unique<QLockFile>(m_setup.file);
     m_file->setStaleLockTime(0); // a crash leaves a lock whose process is gone: that is enough
-    if (m_file->tryLock(1s))
+    if (acquireLockFile(*m_file, 1s))
         return {};
     qint64 pid = 0;
     QString host, program;
