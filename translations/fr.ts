@@ -22711,7 +22711,7 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
     <name>Gui::PowerModel</name>
     <message>
         <source>BMC of</source>
-        <translation>Carte IPMI de</translation>
+        <translation>BMC de</translation>
     </message>
     <message>
         <source>Power</source>
