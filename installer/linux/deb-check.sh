@@ -77,6 +77,8 @@ start_programs()
     grep -q '"Primary"\|"primary"' "$work/parsed" || { cat "$work/parsed" && fail "binomectl does not read /proc/drbd"; }
     as_person sh -c 'cd && binomectl --lang fr --version && mkdir -p pictures && exec binome --demo --tour pictures' \
         || fail "the window on the training cluster"
+    as_person bash -c "$(<"$(dirname "${BASH_SOURCE[0]}")/../try-actions.sh")" try-actions.sh binome-lab binomectl \
+        || fail "the actions on the training cluster"
     mkdir -p "$pictures"
     cp "$root/home/$person"/pictures/*.png "$pictures/"
     count=$(find "$pictures" -name '*.png' | wc -l)

@@ -151,7 +151,7 @@ check_programs()
     name=$results/binome-$(version)-windows-x86-64
     try "the installer" xvfb-run -a "$here/setup-check.sh" "$name-setup.exe" "$results/payload" "$name"
     if [ -x "$laboratory/binome-lab" ]; then
-        try "on a laboratory of this machine" xvfb-run -a "$here/lab.sh" "$laboratory" "$results/payload"
+        try "on a laboratory of this machine" xvfb-run -a "$here/lab.sh" "$laboratory" "$name-setup.exe"
     else
         echo "=== not run: a laboratory (build/test has none: installer/quickstart.sh test makes one)"
     fi

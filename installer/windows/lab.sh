@@ -2,9 +2,9 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# lab.sh LABORATORY_PROGRAMS WINDOWS_PROGRAMS [PICTURES]: the Windows programs under Wine on a laboratory of this
-# Linux: its sshd and its BMCs are reached from the .exe, and what was seen is compared with what the Linux programs
-# see. Pictures of every screen go to PICTURES, which takes minutes. Needs a display (xvfb-run).
+# lab.sh LINUX_PROGRAMS WINDOWS_PROGRAMS [SCREENSHOTS]: runs the Windows programs under Wine against a local training
+# cluster, and compares their results with those of the Linux programs. WINDOWS_PROGRAMS is a folder, or an installer
+# to run first. Screenshots of every page take several minutes. Requires a display (xvfb-run).
 set -Eeuo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 programs=$(realpath "$1") windows=$(realpath "$2")
@@ -14,14 +14,23 @@ folder="$work/Données de Zoé"
 export WINEPREFIX=${BINOME_WINEPREFIX:-${XDG_CACHE_HOME:-$HOME/.cache}/binome-windows/wine} # winepath's, too
 export BINOME_DATA=$work/data
 mkdir -p "$folder"
-trap '"$programs/binome-lab" down --dir "$work/lab" >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
+trap '"$programs/binome-lab" down --dir "$work/lab" >/dev/null 2>&1 || true
+    "$here/wine.sh" --settle || true; rm -rf "$work"' EXIT
 
 fail()
 {
     printf 'lab.sh: %s\n' "$*" >&2
     exit 1
 }
+without_ages() { sed -E 's/checked [^;]* ago/checked/' "$1"; }
 seen() { "$here/wine.sh" "$windows/binomectl.exe" --lang en status "$folder/profile.json"; }
+
+if [ -f "$windows" ]; then
+    echo "    installing in a new Wine prefix"
+    export BINOME_WINEPREFIX=$work/wine WINEPREFIX=$work/wine
+    "$here/wine.sh" "$windows" /S /AllUsers
+    windows="$WINEPREFIX/drive_c/Program Files/Binome"
+fi
 
 "$programs/binome-lab" up --dir "$work/lab" >/dev/null
 cp "$work/lab/id_ed25519" "$work/lab/known_hosts" "$folder/"
@@ -31,7 +40,7 @@ sed -e "s|$work/lab/id_ed25519|$folder/id_ed25519|; s|$work/lab/known_hosts|$fol
 echo "    SSH to three machines and IPMI to two BMCs, as from Linux"
 "$programs/binomectl" --lang en status "$work/lab/profile.json" >"$work/wanted"
 seen | tr -d '\r' >"$work/seen" || true
-diff "$work/wanted" "$work/seen" || fail "Windows sees something else than Linux"
+diff <(without_ages "$work/wanted") <(without_ages "$work/seen") || fail "Windows sees something else than Linux"
 grep -q 'power on' "$work/seen" || fail "no BMC was asked"
 
 echo "    a changed host key stops"
