@@ -118,6 +118,8 @@ Expected<void> Sqlite::read(const QString &sql, const QVariantList &values, cons
         return failed(query.lastError());
     while (take && query.next())
         take(query);
+    if (query.lastError().isValid()) // next() also returns false on an error
+        return failed(query.lastError());
     return {};
 }
 
