@@ -122,8 +122,19 @@ void addRestoreServices(WholeClusterDraft &draft, const NodeName &by)
                               shellCommand(restoreServicesScript)));
 }
 
+// Only the manager can stop an HA guest.
+void checkManagerReports(WholeClusterDraft &draft)
+{
+    const auto isUnreported = [](const GuestView &guest) {
+        return guest.highlyAvailable && !guest.service && !guest.hosts.isEmpty();
+    };
+    if (std::ranges::any_of(guestsOf(draft.snapshot), isUnreported))
+        blockWithoutHaManager(draft.plan);
+}
+
 void stopPveGuests(WholeClusterDraft &draft)
 {
+    checkManagerReports(draft);
     const NodeName by = *firstOf(
         draft.nodes, [&draft](const NodeName &node) { return isSoundNode(node, draft.snapshot); });
     for (const NodeName &node : std::as_const(draft.nodes))

@@ -66,6 +66,19 @@ private slots:
         QVERIFY(wholeClusterPlan(VerbKind::StopBoth, pve1, pair.snapshot()).blocked());
     }
 
+    void aSilentManagerBlocksTheStopWhileItsGuestsRun()
+    {
+        PvePair pair;
+        pair.haIsOld = true;
+        pair.moreHaLines = "ha/resources.cfg:vm: 101\n";
+        const ActionPlan plan = wholeClusterPlan(VerbKind::StopBoth, pve1, pair.snapshot());
+        QVERIFY(plan.blocked());
+        QVERIFY(PvePair::told(plan).contains("The HA manager is not active"));
+
+        pair.running[1].clear(); // as after a stop that was interrupted
+        QVERIFY(!wholeClusterPlan(VerbKind::StopBoth, pve1, pair.snapshot()).blocked());
+    }
+
     void theLastNodeCanBeStoppedAlone()
     {
         PvePair pair;
