@@ -39,6 +39,13 @@ Message guestStateText(const GuestView &guest)
     return Message::tr("unknown");
 }
 
+QString guestHaText(const GuestView &guest)
+{
+    if (guest.service)
+        return word(*guest.service);
+    return guest.highlyAvailable ? rendered(Message::tr("unknown")) : u"-"_s;
+}
+
 QString guestNodesText(const GuestView &guest)
 {
     QStringList nodes;
@@ -62,7 +69,7 @@ QStringList GuestList::rowOf(const GuestView &guest) const
             guest.name.text(),
             guestNodesText(guest),
             rendered(guestStateText(guest)),
-            guest.service ? word(*guest.service) : u"-"_s,
+            guestHaText(guest),
             guest.memory ? sizeText(*guest.memory) : u"-"_s,
             rendered(backupAgeOf(m_backups.value(guest.id), m_now))};
 }
@@ -137,6 +144,7 @@ QByteArray GuestList::document() const
                       {"home", orNull(guest.home)},
                       {"hosts", guest.hosts},
                       {"state", orNull(scriptWord(guestWords, guest.state))},
+                      {"highlyAvailable", guest.highlyAvailable},
                       {"haState", orNull(guest.service ? word(*guest.service) : QString())}});
         writeDetails(json, guest);
         json.endObject();

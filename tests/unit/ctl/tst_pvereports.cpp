@@ -50,6 +50,18 @@ private slots:
         QCOMPARE(output, QString::fromUtf8(file.readAll()));
     }
 
+    void aGuestStaysUnderHaWhileNoManagerReports()
+    {
+        PvePair pair;
+        pair.haIsOld = true;
+        pair.moreHaLines = "ha/resources.cfg:vm: 101\n";
+        const Ctl::GuestList guests(pair.snapshot(), PvePair::at());
+        const QString text = guests.text().simplified();
+        QVERIFY2(text.contains(u"pve1 running - "_s), qPrintable(text));
+        QVERIFY2(text.contains(u"pve2 running unknown "_s), qPrintable(text));
+        QCOMPARE(guests.document().count("\"highlyAvailable\": true"), 1);
+    }
+
     void wrongArgumentsAreRefusedBeforeConnecting_data()
     {
         QTest::addColumn<QByteArray>("complaint");
