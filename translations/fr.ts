@@ -17014,6 +17014,10 @@
         <source>The BMC addresses come from the fence devices. Check that each one belongs to its node.</source>
         <translation>Les adresses des BMC proviennent des équipements de fencing. Vérifiez que chacune correspond bien à son nœud.</translation>
     </message>
+    <message>
+        <source>HA waits about 2 minutes before it recovers the guests. If %1 rejoins sooner, they restart on %1 instead</source>
+        <translation>La HA attend environ 2 minutes avant de reprendre les VM. Si %1 revient plus tôt, elles redémarrent sur %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

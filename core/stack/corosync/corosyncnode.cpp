@@ -41,6 +41,23 @@ void checkBmc(NodeOrder &order)
                                  "cluster's machine list"));
 }
 
+// With watchdog fencing, HA waits for the node's lock to expire, and the node may boot sooner.
+void expectRestartOnEitherNode(NodeOrder &order)
+{
+    bool anyRestarts = false;
+    for (GuestChange &change : order.plan.changes.guests) {
+        if (change.kind == GuestChangeKind::Restarts) {
+            change.to = {};
+            anyRestarts = true;
+        }
+    }
+    if (anyRestarts)
+        order.note("guests.kept",
+                   Message::tr("HA waits about 2 minutes before it recovers the guests. If %1 "
+                               "rejoins sooner, they restart on %1 instead",
+                               {order.node().text()}));
+}
+
 // What goes with a node that is cut.
 void checkCut(NodeOrder &order)
 {
@@ -60,6 +77,8 @@ void checkCut(NodeOrder &order)
                 order.answering() ? Severity::Blocker : Severity::Error);
     checkGuests(order.plan, order.node(), order.snapshot);
     expectFailoverOutage(order.plan, order.node(), order.snapshot);
+    if (!order.kind.fencesByBmc() && order.verb.kind != VerbKind::PowerOff)
+        expectRestartOnEitherNode(order);
     askAdministrator(order.plan);
 }
 

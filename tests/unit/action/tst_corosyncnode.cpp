@@ -45,6 +45,7 @@ class TstCorosyncNode : public QObject
 private slots:
     void withoutABmcNothingIsSwitched();
     void aHangingNodeIsFencedByItsBmc();
+    void aNodeThatRejoinsQuicklyMayKeepItsGuests();
     void whatAnswersIsNotSwitchedOff();
     void whatHangsIsNotSwitchedOn();
     void aRestartNamesTheGuestsThatAreDownMeanwhile();
@@ -71,6 +72,22 @@ void TstCorosyncNode::aHangingNodeIsFencedByItsBmc()
                           u"corosync-quorumtool -l"_s}));
     QCOMPARE(plan.confirmation.expected, u"pve2"_s);
     EXPLAINED(PvePair::told(plan).contains("guests.stop"), PvePair::told(plan));
+}
+
+void TstCorosyncNode::aNodeThatRejoinsQuicklyMayKeepItsGuests()
+{
+    PvePair pair;
+    pair.dead = pve2;
+    const ClusterSnapshot now = withBmc(pair, pve2, PowerState::On);
+    for (const VerbKind kind : {VerbKind::Fence, VerbKind::PowerCycle, VerbKind::PowerReset}) {
+        const ActionPlan plan = planned(kind, pve2, now);
+        QCOMPARE(plan.changes.guests.value(101).kind, GuestChangeKind::Restarts);
+        QCOMPARE(plan.changes.guests.value(101).to, NodeName());
+        EXPLAINED(PvePair::told(plan).contains("restart on pve2 instead"), PvePair::told(plan));
+    }
+    const ActionPlan off = planned(VerbKind::PowerOff, pve2, now);
+    QCOMPARE(off.changes.guests.value(101).to, pve1);
+    EXPLAINED(!PvePair::told(off).contains("guests.kept"), PvePair::told(off));
 }
 
 void TstCorosyncNode::whatAnswersIsNotSwitchedOff()
