@@ -15680,6 +15680,7 @@
     </message>
     <message>
         <source>%1 and %2 others</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 et %2 autres</translation>
     </message>
     <message>

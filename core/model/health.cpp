@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/health.h"
 
+#include "core/base/shortlist.h"
 #include "core/model/clusterkind.h"
 #include "core/model/designrisks.h"
 #include "core/model/drbdfindings.h"
@@ -113,7 +114,7 @@ Verdict together(const QList<GuestView> &guests, const auto &ofOne, const char *
             result.evidence << guest.evidence;
     }
     result.headline = message(words, {}, int(guests.size()));
-    result.reason = message("%1", {labels.join(QStringLiteral(", "))});
+    result.reason = message("%1", {shortList(labels)});
     return result;
 }
 

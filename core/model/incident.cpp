@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/incident.h"
 
+#include "core/base/shortlist.h"
 #include "core/model/clusterkind.h"
 #include "core/model/divergence.h"
 #include "core/model/firstof.h"
@@ -46,7 +47,7 @@ struct Scene {
 // Guests that should run and run nowhere, with their numbers as one text.
 struct Missing {
     int count = 0;
-    QString ids;
+    Argument ids;
     int first = 0;
 };
 
@@ -60,7 +61,7 @@ template <typename Test> Missing missing(const Scene &scene, Test isMeant)
         first = first ? first : guest.id;
         ids << shortGuestName(guest.id, guest.name);
     }
-    return {int(ids.size()), ids.join(QStringLiteral(", ")), first};
+    return {int(ids.size()), shortList(ids), first};
 }
 
 Missing missingOf(const Scene &scene, const NodeName &dead)
@@ -321,7 +322,7 @@ MaybeIncident apartSides(const Scene &scene)
             .kind = IncidentKind::SplitBrain,
             .what = Message::tr(
                 "Split brain on %1: the copies have diverged and will not reconnect automatically",
-                {split.join(QStringLiteral(", "))}),
+                {shortList(split)}),
             .next = linkDown
                 ? Message::tr("Restore the replication link, then choose the side to keep")
                 : Message::tr("Choose the side to keep"),
@@ -333,7 +334,7 @@ MaybeIncident apartSides(const Scene &scene)
         .kind = IncidentKind::Drifting,
         .what
         = Message::tr("%1 is not replicating and both nodes write to it: the copies are diverging",
-                      {drifting.join(QStringLiteral(", "))}),
+                      {shortList(drifting)}),
         .next = Message::tr("Stop the guests that use this resource on one of the nodes. New "
                             "writes on that node will be lost during the repair"),
         .resource = ResourceName(drifting.first())};

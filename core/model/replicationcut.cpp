@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/replicationcut.h"
 
+#include "core/base/shortlist.h"
 #include "core/model/drbdpolicy.h"
 #include "core/model/timeline.h"
 
@@ -65,9 +66,7 @@ struct Copies {
     {
         if (names.isEmpty())
             return;
-        QString listed = QStringList(names.mid(0, listedAtMost)).join(QStringLiteral(", "));
-        if (names.size() > listedAtMost)
-            listed += QStringLiteral(" …");
+        const Argument listed = shortList(names, listedAtMost);
         lines << Consequence{state, message(words, {listed}), QString::fromLatin1(rule), evidence};
     }
 };

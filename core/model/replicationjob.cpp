@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/replicationjob.h"
 
+#include "core/base/shortlist.h"
 #include "core/model/calendarevent.h"
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
@@ -99,16 +100,7 @@ Storage storageOfDisk(const GuestDisk &disk, const GuestStorage &files)
     return storage ? *storage : Storage();
 }
 
-// Keeps a verdict short on a large cluster.
-Message firstGuestsOf(const QStringList &guests)
-{
-    constexpr qsizetype mostGuests = 5;
-    if (guests.size() <= mostGuests)
-        return message("%1", {guests.join(QStringLiteral(", "))});
-    constexpr qsizetype named = 3;
-    return Message::tr("%1 and %2 others",
-                       {guests.first(named).join(QStringLiteral(", ")), guests.size() - named});
-}
+constexpr qsizetype guestsInHeadline = 5;
 
 Verdict allReplicasCurrent(const QList<ReplicationJob> &jobs, const ClusterSnapshot &snapshot)
 {
@@ -127,7 +119,7 @@ Verdict allReplicasCurrent(const QList<ReplicationJob> &jobs, const ClusterSnaps
             others.isEmpty()
                 ? Message::tr("the oldest replica is %1 old", {oldest})
                 : Message::tr("the oldest replica is %1 old; local disks without a replica: %2",
-                              {oldest, MessageList{firstGuestsOf(others)}}),
+                              {oldest, shortList(others, guestsInHeadline)}),
             {}};
 }
 
@@ -173,7 +165,7 @@ Verdict someReplicasBehind(QList<ReplicationJob> jobs)
     for (const Message &detail : std::as_const(details))
         reason = Message::tr("%1; %2", {MessageList{reason}, MessageList{detail}});
     return {worst == ReplicaState::Unknown ? VerdictState::Unknown : VerdictState::Warning,
-            message(replicaHeadline(worst), {MessageList{firstGuestsOf(guests)}}),
+            message(replicaHeadline(worst), {shortList(guests, guestsInHeadline)}),
             reason,
             {}};
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/timeline.h"
 
+#include "core/base/shortlist.h"
 #include "core/model/verdicts.h"
 
 namespace Core
@@ -47,8 +48,7 @@ void appendGuestOutcomes(Prediction &told, const std::optional<TimeRange> &resta
             addEvidence(line.evidence, guest.evidence);
             return true;
         });
-        line.text
-            = Message::tr("%1: %2", {names.join(QStringLiteral(", ")), MessageList{first.why}});
+        line.text = Message::tr("%1: %2", {shortList(names), MessageList{first.why}});
         if (first.fate == Fate::Restarts || first.fate == Fate::RestartsOnOldData)
             line.after = restarted;
         told.timeline << line;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/verdicts.h"
 
+#include "core/base/shortlist.h"
 #include "core/model/clusterkind.h"
 #include "core/model/replicationjob.h"
 
@@ -105,7 +106,7 @@ Verdict dataVerdict(const QList<ReplicationView> &views)
     }
     if (others.isEmpty())
         return result;
-    const Message also = Message::tr("also affected: %1", {others.join(QStringLiteral(", "))});
+    const Message also = Message::tr("also affected: %1", {shortList(others)});
     result.reason = result.reason.isEmpty()
         ? also
         : Message::tr("%1; %2", {MessageList{result.reason}, MessageList{also}});

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/plan/plannedchanges.h"
 
+#include "core/base/shortlist.h"
+
 #include <algorithm>
 #include <map>
 
@@ -9,8 +11,6 @@ namespace Core
 {
 namespace
 {
-constexpr qsizetype namedAtMost = 10;
-
 Harm harmOf(GuestChangeKind kind)
 {
     switch (kind) {
@@ -30,11 +30,7 @@ Harm harmOf(GuestChangeKind kind)
 Message nameList(QStringList names)
 {
     names.sort();
-    const QString first = names.mid(0, namedAtMost).join(QStringLiteral(", "));
-    if (names.size() <= namedAtMost)
-        return message("%1", {first});
-    return message(QT_TRANSLATE_N_NOOP("Core", "%1 and %n more"), {first},
-                   int(names.size() - namedAtMost));
+    return message("%1", {shortList(names)});
 }
 
 Message stopText(StoppedUntil until, const MessageList &names)

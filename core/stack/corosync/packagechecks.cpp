@@ -3,6 +3,7 @@
 #include "core/stack/corosync/packagechecks.h"
 
 #include "core/action/steps/steps.h"
+#include "core/base/shortlist.h"
 #include "core/stack/corosync/updatescripts.h"
 
 #include <QRegularExpression>
@@ -51,11 +52,11 @@ void checkRemovals(ActionPlan &plan, const NodeName &node, const PackageSurvey &
     if (!essential.isEmpty())
         block(plan, "update.removesCluster",
               Message::tr("The upgrade would remove %2 from %1. Check the node's package sources",
-                          {node.text(), MessageList{packageNames(essential)}}));
+                          {node.text(), shortList(essential)}));
     if (!others.isEmpty())
         warn(plan, "update.removes",
              Message::tr("The upgrade removes packages from %1: %2",
-                         {node.text(), MessageList{packageNames(others)}}));
+                         {node.text(), shortList(others)}));
 }
 
 void checkUpgradeSpace(ActionPlan &plan, const NodeName &node, const PackageSurvey &survey)
@@ -172,15 +173,5 @@ PlanTable packageTable(const QMap<NodeName, PackageSurvey> &surveys)
     }
     table.rows = rows.values();
     return table;
-}
-
-Message packageNames(const QStringList &names)
-{
-    constexpr qsizetype namedAtMost = 5;
-    const QString first = names.mid(0, namedAtMost).join(u", "_s);
-    if (names.size() <= namedAtMost)
-        return message("%1", {first});
-    return message(QT_TRANSLATE_N_NOOP("Core", "%1 and %n more"), {first},
-                   int(names.size() - namedAtMost));
 }
 } // namespace Core

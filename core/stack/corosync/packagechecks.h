@@ -23,6 +23,4 @@ Expected<void> checkBootModules(const NodeName &node, const PackageSurvey &surve
                                 const KernelModules &required);
 
 PlanTable packageTable(const QMap<NodeName, PackageSurvey> &surveys);
-// At most five of them, and the number of the others.
-Message packageNames(const QStringList &names);
 } // namespace Core

@@ -3,6 +3,7 @@
 #include "core/stack/corosync/updateplan.h"
 
 #include "core/action/steps/steps.h"
+#include "core/base/shortlist.h"
 #include "core/model/clusterkind.h"
 #include "core/stack/corosync/packagechecks.h"
 #include "core/stack/corosync/updatedraft.h"
@@ -73,7 +74,7 @@ void addTurnIfNeeded(UpdateDraft &draft, const NodeName &node)
         block(draft.plan, "update.unconfigured",
               Message::tr("%1 has partly installed packages: %2. Run “dpkg --configure -a” there "
                           "first",
-                          {node.text(), MessageList{packageNames(survey.unconfigured)}}));
+                          {node.text(), shortList(survey.unconfigured)}));
     checkPackageChanges(draft.plan, node, survey);
     if (!survey.changes.isEmpty() || survey.needsReboot())
         draft.turns << UpdateTurn{.node = node, .survey = survey};
@@ -124,7 +125,7 @@ void planResumedTurns(UpdateDraft &draft)
     if (upgrading && !survey.unconfigured.isEmpty())
         warn(draft.plan, "update.unconfigured",
              Message::tr("%1 has partly installed packages: %2",
-                         {node.text(), MessageList{packageNames(survey.unconfigured)}}));
+                         {node.text(), shortList(survey.unconfigured)}));
     if (upgrading)
         checkPackageChanges(draft.plan, node, survey);
     draft.turns << UpdateTurn{node, draft.record.phase, survey};

@@ -4,6 +4,7 @@
 
 #include "core/action/node/nodedraft.h"
 #include "core/action/node/nodesteps.h"
+#include "core/base/shortlist.h"
 #include "core/stack/corosync/nestedplan.h"
 #include "core/stack/corosync/packagechecks.h"
 #include "core/stack/corosync/updatereadiness.h"
@@ -105,7 +106,7 @@ Expected<void> checkFullyUpgraded(const NodeName &node, const PackageSurvey &sur
         return refused(Message::tr("An upgrade is still running on %1", {node.text()}));
     if (!survey.unconfigured.isEmpty())
         return refused(Message::tr("%1 has partly installed packages: %2",
-                                   {node.text(), MessageList{packageNames(survey.unconfigured)}}));
+                                   {node.text(), shortList(survey.unconfigured)}));
     return {};
 }
 

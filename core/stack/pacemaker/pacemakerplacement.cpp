@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pacemaker/pacemakerplacement.h"
 
+#include "core/base/shortlist.h"
 #include "core/model/firstof.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 
@@ -182,8 +183,7 @@ QList<Consequence> predictOtherLosses(const NodeName &survivor, const ClusterSna
     }
     if (stopped.isEmpty())
         return {};
-    return entry(VerdictState::Warning,
-                 Message::tr("%1 would stay down", {stopped.join(QStringLiteral(", "))}));
+    return entry(VerdictState::Warning, Message::tr("%1 would stay down", {shortList(stopped)}));
 }
 
 std::optional<GuestFate> predictNetworkLoss(const GuestView &guest, const ClusterSnapshot &snapshot)

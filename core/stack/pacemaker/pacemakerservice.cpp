@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pacemaker/pacemakerservice.h"
 
+#include "core/base/shortlist.h"
 #include "core/model/pacemakersimulation.h"
 #include "core/model/verdicts.h"
 
@@ -57,8 +58,7 @@ Verdict withResources(const Verdict &ofGuests, const PacemakerStatus &status,
     if (!stoppedClones.isEmpty()) {
         QStringList names(stoppedClones.cbegin(), stoppedClones.cend());
         names.sort();
-        consider({VerdictState::Bad,
-                  Message::tr("Stopped on every node: %1", {names.join(QStringLiteral(", "))})});
+        consider({VerdictState::Bad, Message::tr("Stopped on every node: %1", {shortList(names)})});
     }
     if (result.state == VerdictState::Ok && !runningClones.isEmpty()
         && guestResources(status).isEmpty())

@@ -177,7 +177,7 @@ private slots:
                 + "-0\nreplication.cfg:\ttarget pve1\nreplication.cfg:\tdisable 1\n";
         }
         QCOMPARE(logText(healthOf(pair.snapshot()).data.headline),
-                 u"Replication disabled: 200, 201, 202 and 197 others"_s);
+                 u"Replication disabled: 200, 201, 202, 203, 204 and 195 more"_s);
         QCOMPARE(jobStatusesOf(pair.snapshot()).last().job.guest, 101);
     }
 
