@@ -60,10 +60,12 @@ public:
             paintPill(*painter, m_theme, {corner, size}, badge, tone);
             row.setRight(corner.x() - 2);
         }
-        painter->setFont(m_theme.font(TextSize::Body, selected || icon.isEmpty()));
+        const QString text = index.data(Qt::DisplayRole).toString();
+        const QFontMetricsF bold(m_theme.font(TextSize::Body, true));
+        const bool fitsInBold = tabularWidth(bold, text) <= row.width();
+        painter->setFont(m_theme.font(TextSize::Body, (selected && fitsInBold) || icon.isEmpty()));
         painter->setPen(c.text);
-        drawTabular(*painter, row, Qt::AlignLeft | Qt::AlignVCenter,
-                    index.data(Qt::DisplayRole).toString());
+        drawTabular(*painter, row, Qt::AlignLeft | Qt::AlignVCenter, text);
         painter->restore();
     }
 
