@@ -19,6 +19,8 @@ trap 'rm -rf --one-file-system "$work"' EXIT
 mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' | sed -n 1p)
 printf '==> a clean root of %s\n' "$suite"
 mmdebstrap --quiet --variant=apt --aptopt='Acquire::Languages "none"' "$suite" "$root" "deb $mirror $suite main"
+# Debian's installer writes this file, but mmdebstrap does not. Some tests resolve "localhost".
+printf '127.0.0.1 localhost\n::1 localhost\n' >"$root/etc/hosts"
 
 inside()
 {
