@@ -21,6 +21,12 @@ inline Probe probe(const char *id, const QByteArray &script, std::chrono::millis
     return {ProbeId(QString::fromLatin1(id)), script, 500ms, timeout, cap, ProbeChannel::Fast};
 }
 
+// Its output differs on every run, so an unchanged reply can only come from the cache.
+inline Probe uniqueProbe(const char *id)
+{
+    return probe(id, "exec cat /proc/sys/kernel/random/uuid");
+}
+
 enum class Disk { Normal, Full };
 
 // A channel of probes in one of the shells, and everything it said.
@@ -57,6 +63,25 @@ struct Channel {
     bool answers(int count) const
     {
         return QTest::qWaitFor([this, count] { return results.size() >= count; }, 20'000);
+    }
+    // Requests a uniqueProbe(). Fails the test if there is no reply.
+    bool isCached(int index) const
+    {
+        const auto count = int(results.size());
+        stream->ask({index}, false);
+        [&] { QVERIFY(answers(count + 1)); }();
+        return same.value(count);
+    }
+    // QTRY_VERIFY would evaluate the condition again, when the cache may have expired.
+    bool becomesCached(int index) const
+    {
+        return QTest::qWaitFor([this, index] { return isCached(index); }, 20'000);
+    }
+    bool completesPing() const
+    {
+        const int count = echoes;
+        stream->ping();
+        return QTest::qWaitFor([this, count] { return echoes > count; }, 20'000);
     }
 
     FakeClock clock;

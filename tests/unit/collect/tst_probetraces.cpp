@@ -78,17 +78,20 @@ void TstProbeTraces::answerStandsWhileItsTracesDo()
         channel.stream->ask({0}, false, really);
         return channel.answers(int(channel.results.size()) + 1) ? runs() - before : -1;
     };
+    const auto becomesCached = [&](int timeout = 20'000) {
+        return QTest::qWaitFor([&] { return ask(false) == 0; }, timeout);
+    };
     for (int i = 0; i < 5; ++i) // no trace is there
         QCOMPARE(ask(false), 1);
     QVERIFY(append("log"));
-    QTRY_COMPARE(ask(false), 0);
+    QVERIFY(becomesCached());
     QCOMPARE(ask(true), 1);
-    QTRY_COMPARE(ask(false), 0);
+    QVERIFY(becomesCached());
     QCOMPARE(channel.moves, 0);
     QVERIFY(append("log"));
     QTRY_COMPARE(channel.moves, 1); // unasked
     QCOMPARE(ask(false), 1);
-    QTRY_COMPARE(ask(false), 0);
+    QVERIFY(becomesCached());
     const auto answer = [&] {
         ask(false);
         return channel.results.last().output;
@@ -98,8 +101,7 @@ void TstProbeTraces::answerStandsWhileItsTracesDo()
     QFile state(at("state"));
     QVERIFY(state.open(QIODevice::WriteOnly) && state.write("SyncTarget") > 0 && state.flush());
     QTRY_COMPARE(answer(), QByteArray("SyncTarget"));
-    QTest::qWait(400); // longer than a trace has to rest
-    QCOMPARE(ask(false), 1);
+    QVERIFY(!becomesCached(700)); // longer than the reader waits for a trace to settle
 }
 
 void TstProbeTraces::tracesAreOfFoldersAndProcesses()
@@ -119,10 +121,10 @@ void TstProbeTraces::tracesAreOfFoldersAndProcesses()
         const bool answered = channel.answers(int(channel.results.size()) + 1);
         return answered && QFileInfo(at("runs")).size() > before;
     };
-    QTRY_VERIFY(!runs());
+    QVERIFY(QTest::qWaitFor([&] { return !runs(); }));
     QVERIFY(QDir().rmdir(at("proc/7"))); // it died and left its file
     QVERIFY(runs());
-    QTRY_VERIFY(!runs());
+    QVERIFY(QTest::qWaitFor([&] { return !runs(); }));
     QVERIFY(QDir().mkpath(at("var/run/guests/101.pid")));
     QVERIFY(runs());
 }
@@ -139,8 +141,8 @@ bool kernelTells()
 // A question whose log is `file`, asked once.
 std::unique_ptr<Channel> watching(const QString &file)
 {
-    Probe one = probe("one", "echo");
-    one.traces = {{file}, 10s, {}};
+    Probe one = uniqueProbe("one");
+    one.traces = {{file}, 60s, {}};
     auto channel = std::make_unique<Channel>(QList<Probe>{one});
     if (channel->ready()) {
         channel->stream->ask({0}, false);
@@ -240,17 +242,12 @@ void TstProbeTraces::aFloodOfChangesHidesNone()
         QVERIFY(file->open(QIODevice::WriteOnly) && append(*file));
     const QByteArray busy = "mkdir " + quoted(at("busy")) + "; while [ -e " + quoted(at("busy"))
         + " ]; do sleep 0.1; done";
-    QList<Probe> probes{probe("busy", busy, 20s), probe("other", "exec cat /proc/uptime")};
+    QList<Probe> probes{probe("busy", busy, 20s), uniqueProbe("other")};
     probes[0].traces = {{one.fileName(), two.fileName()}, 60s, {}};
     probes[1].traces = {{other.fileName()}, 60s, {}};
     Channel channel(probes);
     QVERIFY(channel.ready());
-    const auto stands = [&] {
-        const auto answers = int(channel.results.size());
-        channel.stream->ask({1}, false);
-        return channel.answers(answers + 1) && channel.same.last();
-    };
-    QTRY_VERIFY(stands());
+    QVERIFY(channel.becomesCached(1));
     const auto answers = int(channel.results.size());
     channel.stream->ask({0}, false);
     QTRY_VERIFY(QDir(at("busy")).exists()); // meanwhile it does not listen
@@ -259,7 +256,7 @@ void TstProbeTraces::aFloodOfChangesHidesNone()
     QVERIFY(append(other));
     QVERIFY(QDir().rmdir(at("busy")));
     QVERIFY(channel.answers(answers + 1));
-    QVERIFY(!stands());
+    QVERIFY(!channel.isCached(1));
 }
 
 // As during an action, when each question is asked whatever its traces say.
@@ -280,25 +277,26 @@ void TstProbeTraces::whatWasAskedOftenIsSoonToldAgain()
 // What was asked for a while ago holds up nothing, though questions that stand came since.
 void TstProbeTraces::whoRestedTellsAtOnce()
 {
+    if (!kernelTells())
+        QSKIP("the reader does not know this processor's kernel");
     QTemporaryFile log;
     QVERIFY(log.open() && log.write("x") == 1 && log.flush());
     const auto channel = watching(log.fileName());
     QVERIFY(channel);
-    const auto ask = [&](bool really) {
-        const auto answers = int(channel->results.size());
-        channel->stream->ask({0}, false, really);
-        return channel->answers(answers + 1);
-    };
-    for (int i = 0; i < 40; ++i)
-        QVERIFY(ask(true));
+    for (int i = 0; i < 40; ++i) {
+        channel->stream->ask({0}, false, true);
+        QVERIFY(channel->answers(i + 2));
+    }
+    QVERIFY(channel->becomesCached(0));
     QElapsedTimer since; // two seconds are the longest rest
     since.start();
-    QTRY_VERIFY(ask(false) && since.hasExpired(2200));
+    QTRY_VERIFY(channel->isCached(0) && since.hasExpired(2200));
     channel->moves = 0;
-    since.start();
     QVERIFY(log.write("x") == 1 && log.flush());
-    QTRY_COMPARE(channel->moves, 1);
-    QVERIFY2(since.elapsed() < 700, qPrintable(QString::number(since.elapsed())));
+    // The reader checks its traces between two pings, unless it is pausing.
+    QVERIFY(channel->completesPing());
+    QVERIFY(channel->completesPing());
+    QCOMPARE(channel->moves, 1);
 }
 
 // Whoever was told of one log may leave that question for later.

@@ -78,21 +78,16 @@ void TstToldTraces::whereNothingGoesUntoldAnAnswerStandsLonger()
 {
     QTemporaryFile log(QDir::tempPath() + u"/journal"_s);
     QVERIFY(log.open() && log.write("x") == 1 && log.flush());
-    QList<Probe> probes{probe("whole", "exec cat /proc/uptime"),
-                        probe("part", "exec cat /proc/uptime")};
+    QList<Probe> probes{uniqueProbe("whole"), uniqueProbe("part")};
     for (Probe &probe : probes)
         probe.traces = {{log.fileName()}, 2s, {}, u"journal"_s};
     probes[1].traces.whole = u"another"_s;
     Channel channel(probes);
     QVERIFY(channel.ready());
-    const auto stands = [&](int index) {
-        const auto answers = int(channel.results.size());
-        channel.stream->ask({index}, false);
-        return channel.answers(answers + 1) && channel.same.last();
-    };
-    QTRY_VERIFY(stands(0) && stands(1));
-    QVERIFY(QTest::qWaitFor([&] { return !stands(1); })); // once: it stands again after that
-    QVERIFY(stands(0));
+    QVERIFY(channel.becomesCached(0));
+    QVERIFY(channel.becomesCached(1));
+    QVERIFY(QTest::qWaitFor([&] { return !channel.isCached(1); }));
+    QVERIFY(channel.isCached(0));
 }
 
 // As when a daemon was told to write elsewhere, and its old log is still there.
