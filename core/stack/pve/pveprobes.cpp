@@ -48,13 +48,14 @@ exec date '+now %s %z'
 )sh";
 }
 
-// The journal is looked through only while there is a mode; nothing found is a failure there.
+// journalctl is expensive, so it runs only during maintenance or while HA is disarmed. It exits
+// with 1 if nothing matches.
 QByteArray modesScript(const MachineContext &context)
 {
     return "f=" + rooted(context, QStringLiteral("/etc/pve/ha/manager_status")) + R"sh(
 [ -e "$f" ] || exit 0
-read -r told <"$f"
-case $told in *'"maintenance"'*|*'"disarm"'*) ;; *) exit 0;; esac
+grep -q -E '"(maintenance|disarm)"' "$f"
+case $? in 0) ;; 1) exit 0;; *) exit 1;; esac
 journalctl -q --no-pager -o short-unix -t pve-ha-crm -n 500 \
  -g "state changed from .*'maintenance'|got crm command: (dis)?arm-ha" || [ $? = 1 ]
 )sh";

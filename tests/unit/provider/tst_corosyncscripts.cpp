@@ -24,6 +24,8 @@ private slots:
     void theVersionsOfPacemakersFileTellWhatWasSet();
     void theJournalIsAskedWhileThereIsAMode_data() { addShells(); }
     void theJournalIsAskedWhileThereIsAMode();
+    void managerStatusIsReadInBlocks_data() { addShells(); }
+    void managerStatusIsReadInBlocks();
     void theRulesOfTheHaManagerStandBehindItsState_data() { addShells(); }
     void theRulesOfTheHaManagerStandBehindItsState();
     void haProbeReadsDaemonsAndShutdownPolicy_data() { addShells(); }
@@ -145,6 +147,20 @@ void TstCorosyncScripts::theJournalIsAskedWhileThereIsAMode()
     QCOMPARE(told<PveModeTurns>(box, probe, shell)->list.size(), 1);
     box.command(u"journalctl"_s, "exit 1"); // it begins later
     QVERIFY(told<PveModeTurns>(box, probe, shell)->list.isEmpty());
+}
+
+// Each read is a round trip to pmxcfs. The kernel adds a child's reads to its parent's count.
+void TstCorosyncScripts::managerStatusIsReadInBlocks()
+{
+    if (!QFile::exists(u"/proc/self/io"_s))
+        QSKIP("this kernel does not count system calls");
+    QFETCH(const QString, shell);
+    const Box box;
+    box.write(u"/etc/pve/ha/manager_status"_s,
+              '{' + QByteArray(20'000, ' ') + R"("node_status":{"b":"maintenance"}})");
+    box.command(u"journalctl"_s, "grep syscr /proc/$PPID/io");
+    const int reads = box.run(u"pve-modes"_s, shell).output.split(':').last().toInt();
+    QVERIFY2(reads > 0 && reads < 200, QByteArray::number(reads).constData());
 }
 
 void TstCorosyncScripts::theRulesOfTheHaManagerStandBehindItsState()
