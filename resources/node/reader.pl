@@ -47,7 +47,7 @@ my ($nonce, $marker, $may_hold, @probe_words) = @ARGV;
 my @probes;
 
 my ($console_in, $console_out, $console_errors, $console_deadline, $console_is_gone);
-my ($incoming, $outgoing) = ('', '');
+my ($incoming, $outgoing, $holds_echo) = ('', '', 0);
 my ($uptime_file, $now);
 my $child = 0;    # the running probe's process id, which is also its process group
 my ($debt_until, $next_report, $next_check, $checked_events) = (0, 0, 0, 0);
@@ -96,7 +96,11 @@ sub read_console {
     $console_deadline = uptime() + $CONSOLE_TIMEOUT;
     my $pings = $text =~ tr/!//d;
     $incoming .= $text;
-    send_output("!\n" x $pings) if $pings;
+    return unless $pings;
+    $outgoing .= "!\n" x $pings;
+    # An echo shares a packet with the cached replies to its request, but never waits for a probe.
+    $holds_echo = !$child && $text =~ /\d\n\z/;
+    send_output() unless $holds_echo;
     return;
 }
 
@@ -110,14 +114,14 @@ sub select_bits {
 # Waits until a handle is ready, the console sends something, or `limit` has passed. All waiting for input and
 # output happens here, so the console's timeout always applies. Returns the bits of the readable handles.
 sub wait_for {
-    my %wanted = (read => [], write => [], @_);
+    my %wanted = (read => [], read_bits => '', write => [], @_);
     my $limit = $wanted{limit};
     if (!$console_is_gone) {
         my $remaining = $console_deadline - uptime();
         $limit = $remaining if !defined $limit || $remaining < $limit;
         $limit = 0 if $limit < 0;
     }
-    my $readable = select_bits(@{ $wanted{read} }, $console_is_gone ? () : $console_in);
+    my $readable = $wanted{read_bits} | select_bits(@{ $wanted{read} }, $console_is_gone ? () : $console_in);
     my $writable = select_bits(@{ $wanted{write} });
     return '' if select($readable, $writable, undef, defined $limit ? $limit / 100 : undef) < 0;
     return $readable if $console_is_gone;
@@ -134,6 +138,7 @@ sub wait_for {
 sub send_output {
     my @texts = @_;
     $outgoing .= $_ for @texts;
+    $holds_echo = 0;
     while (length $outgoing) {
         if (my $written = syswrite $console_out, $outgoing) {
             substr $outgoing, 0, $written, '';
@@ -150,7 +155,7 @@ sub send_output {
 # A script that only executes one program with literal arguments needs no shell.
 sub command_of {
     my ($probe) = @_;
-    my $word = qr{[\w./-]+|'[^']*'};
+    my $word = qr{[\w./%+-]+|'[^']*'};
     my ($line) = $probe->{script} =~ /^exec ($word(?: $word)*)$/
         or return ('sh', '-c', $probe->{script}, "$marker$probe->{id}");
     return map { s/^'|'$//gr } $line =~ /$word/g;
@@ -246,7 +251,7 @@ sub throttle_reports {
     $debt_until = $now if $debt_until < $now;
     $debt_until += $DEBT_PER_COMMAND;
     $debt_until = $now + $LARGEST_DEBT if $debt_until > $now + $LARGEST_DEBT;
-    $next_report = $now + (($debt_until - $now) / 100)**2;
+    $next_report = $now + int((($debt_until - $now) / 100)**2);
     return;
 }
 
@@ -280,7 +285,8 @@ sub watch_traces {
     } elsif ($checked_events != Traces::event_count() || $now >= $next_check) {
         return report_changes();
     } else {
-        Traces::note_exits(wait_for(read => [Traces::event_handles()], limit => $next_check - $now));
+        my %sources = (read => [Traces::event_handles()], read_bits => Traces::process_bits());
+        Traces::note_exits(wait_for(%sources, limit => $next_check - $now));
     }
     catch_up();
     return;
@@ -326,6 +332,7 @@ sub answer {
         return 0;
     }
     $probe->{cached_until} = 0;
+    send_output() if $holds_echo;
     my $started = $now;
     my $is_file = length $probe->{file};
     my ($status, $output, $errors) = $is_file ? read_file($probe->{file}) : run_command($probe);

@@ -47,6 +47,9 @@ my %pidfds;          # folder in /proc => handle; undefined once the process has
 my %listings;        # folder => { version, text }
 my %fingerprints;    # traces => { text, events, expires }
 
+# The open %pidfds, as bits for select(). There may be hundreds, too many to walk through at each request.
+my $pidfd_bits = '';
+
 sub first_word {
     my ($path) = @_;
     open my $file, '<', $path or return '';
@@ -79,7 +82,8 @@ sub start {
 
 sub event_count { return $all_events }
 sub lacks_events { return $inotify_failed }
-sub event_handles { return grep { $_ } $inotify, $kernel_log, $netlink, values %pidfds }
+sub event_handles { return grep { $_ } $inotify, $kernel_log, $netlink }
+sub process_bits { return $pidfd_bits }
 
 # True if no event has been noticed for a while.
 sub is_quiet {
@@ -145,8 +149,10 @@ sub read_events {
 # $readable is the result of select().
 sub note_exits {
     my ($readable) = @_;
+    return unless ($readable & $pidfd_bits) =~ /[^\0]/;
     for my $pidfd (values %pidfds) {
         next unless $pidfd && vec $readable, fileno $pidfd, 1;
+        vec($pidfd_bits, fileno $pidfd, 1) = 0;
         undef $pidfd;
         ++$process_events;
         ++$all_events;
@@ -203,7 +209,11 @@ sub process_state {
     return '' unless -d $folder;
     if (!exists $pidfds{$folder} && -d "$folder/task") {
         my $descriptor = syscall $SYS_PIDFD_OPEN, 0 + $pid, 0;
-        open $pidfds{$folder}, '<&=', $descriptor if $descriptor >= 0;
+        # Unbuffered, because Perl flushes every buffered handle before each fork and exec.
+        if ($descriptor >= 0 && open my $pidfd, '<&=:unix', $descriptor) {
+            $pidfds{$folder} = $pidfd;
+            vec($pidfd_bits, $descriptor, 1) = 1;
+        }
     }
     if (exists $pidfds{$folder}) {
         return $pidfds{$folder} ? $EXIT_REPORTED : '';

@@ -30,6 +30,7 @@ private slots:
     void fullDiskStopsNoAnswer();
     void onlyThePerlReaderPromisesAnEcho_data() { shells(); }
     void onlyThePerlReaderPromisesAnEcho();
+    void echoDoesNotWaitForTheProbe();
     void anUnansweredPingIsNotRepeated();
     void bannerBeforeTheHelloIsSkipped();
     void garbageBreaksTheChannel();
@@ -51,6 +52,15 @@ void TstProbeStream::everyShellAnswersInFrames()
     QCOMPARE(channel.results.at(1).exitCode, 0);
     QCOMPARE(channel.echoes, 1);
     QVERIFY(channel.stream->idle());
+}
+
+void TstProbeStream::echoDoesNotWaitForTheProbe()
+{
+    const Channel channel({probe("hung", "exec tail -f /dev/null", 60s)});
+    QVERIFY(channel.ready());
+    channel.stream->ask({0}, true);
+    QTRY_COMPARE(channel.echoes, 1);
+    QVERIFY(channel.results.isEmpty());
 }
 
 void TstProbeStream::onlyThePerlReaderPromisesAnEcho()
