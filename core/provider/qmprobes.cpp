@@ -136,7 +136,7 @@ Probe configVersionsProbe(const MachineContext &context)
     probe.period = 10s;
     probe.channel = ProbeChannel::Slow;
     probe.traces = clusterFiles(context);
-    probe.traces.stands = 25s;
+    probe.traces.stands = 55s;
     return probe;
 }
 
@@ -148,7 +148,7 @@ Probe qemuStatesProbe(const MachineContext &context)
     probe.script = statesScript(context);
     probe.period = 10s;
     probe.channel = ProbeChannel::Slow;
-    probe.traces = systemJournal(context, 15s);
+    probe.traces = systemJournal(context, 25s);
     probe.facts = factsBy<parseQemuStates>;
     probe.refusal = QT_TRANSLATE_NOOP("Core", "pmxcfs does not report the guest states on %1");
     return probe;
@@ -165,7 +165,7 @@ Probe qmListProbe(const ProbeId &placements, const MachineContext &context)
     list.channel = ProbeChannel::Heavy;
     // qm takes a second of CPU time. Its list changes only with a guest's file or process.
     list.follows = placements;
-    list.traces = tracesIn(context, {u"/var/run/qemu-server"_s}, 1h);
+    list.traces = tracesIn(context, {u"/var/run/qemu-server"_s}, 24h);
     list.facts = factsBy<parseQmList>;
     list.refusal = QT_TRANSLATE_NOOP("Core", "qm cannot list the guests of %1");
     return list;
@@ -190,7 +190,7 @@ QList<Probe> qmProbes(const MachineContext &context)
     running.traces = tracesIn(context,
                               {u"/var/run/qemu-server"_s, u"/sys/fs/cgroup/lxc"_s,
                                u"/sys/fs/cgroup/systemd/lxc"_s, u"/proc/vz/fairsched"_s},
-                              20s);
+                              60s);
     running.traces.whole = u"/reported"_s; // the kernel reports each exit; see traces.pl
     running.facts = factsBy<parseRunningGuests>;
     running.refusal = nullptr;
@@ -214,12 +214,15 @@ QList<Probe> qmProbes(const MachineContext &context)
     storage.source = u"/etc/pve"_s;
     storage.script = storageScript(context);
     storage.facts = factsBy<parseGuestStorage>;
+    Probe capacity = capacityProbe(ProbeId(u"capacity"_s), context);
+    capacity.period = 60s;
+    capacity.follows = running.id;
     return {placements,
             running,
             versions,
             boot,
             storage,
-            capacityProbe(ProbeId(u"capacity"_s), context),
+            capacity,
             qmListProbe(placements.id, context),
             qemuStatesProbe(context),
             guestTasksProbe(context)};

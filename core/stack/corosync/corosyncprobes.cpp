@@ -48,7 +48,6 @@ Traces ownWords(const MachineContext &context)
         context, QStringLiteral("/var/log/corosync/corosync.log"),
         ownLog(context, QStringLiteral("/var/log/cluster/corosync.log"), clusterLogs(context)));
     traces.stands = 60s;
-    traces.whole.clear();
     return traces;
 }
 

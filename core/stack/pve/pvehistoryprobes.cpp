@@ -104,6 +104,7 @@ QList<Probe> pveHistoryProbes(const MachineContext &context)
     haErrors.period = 60s;
     haErrors.timeout = 10s;
     haErrors.channel = ProbeChannel::Heavy;
+    haErrors.traces = systemJournal(context, 5min);
     haErrors.facts = factsBy<parsePveHaMessages>;
 
     Probe backups = haErrors;
