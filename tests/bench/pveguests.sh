@@ -3,13 +3,16 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # usage: tests/bench/pveguests.sh BINOMECTL CLUSTER ON-NODE [SECONDS]
-#   as in: tests/bench/pveguests.sh build/release/bin/binomectl pair.json 'ssh root@pve1' 120
+#   as in: tests/bench/pveguests.sh build/release/bin/binomectl pair.json 'ssh root@pve1'
 # Measures an idle Proxmox VE pair with many guests: the time from a cold start to the complete overview,
 # and the CPU time that monitoring costs a node. It changes nothing on the cluster.
 set -euo pipefail
 
 [ $# -ge 3 ] || { sed -n 's/^# \{0,1\}//; 5,6p' "$0" >&2; exit 2; }
 binomectl=$1 cluster=$2 on_node=$3
+seconds=${4:-300} # covers the probes that run every five minutes
+# shellcheck source=tests/bench/nodecosts.sh
+. "$(dirname "$0")/nodecosts.sh"
 
 milliseconds() { echo $((${EPOCHREALTIME/./} / 1000)); }
 
@@ -34,4 +37,33 @@ times=$(for _ in 1 2 3 4 5; do overview_time || exit; done)
 sort -n <<<"$times" | awk -v guests="$guests" '{ time[NR] = $1 } END {
     printf "overview of %d guests: median %d ms, worst %d ms  (asked: < 5 s, %s)\n",
         guests, time[3], time[NR], time[NR] < 5000 ? "met" : "MISSED" }'
-"$(dirname "$0")/quietnode.sh" "$on_node" "$binomectl status $cluster --watch" "${4:-120}" sshd pmxcfs corosync
+
+# Proxmox's own load on pmxcfs and corosync varies by more than one console adds. Their share is therefore
+# measured with several more consoles, and divided by their number.
+extra_consoles=8
+start_console "$binomectl" status "$cluster" --watch
+with_one=$(node_costs "$on_node" "$seconds" sshd pmxcfs corosync)
+for _ in $(seq $extra_consoles); do
+    start_console "$binomectl" status "$cluster" --watch
+    sleep 9 # each console starts with an expensive qm list
+done
+with_many=$(node_costs "$on_node" "$seconds" sshd pmxcfs corosync)
+printf '%s\n' "$with_one" "$with_many" | awk -v extra=$extra_consoles '
+    function daemonShare(name, column,  share) {
+        # A daemon that happened to be busier at first must not hide the cost of the others.
+        share = $column > one[column] ? ($column - one[column]) / extra : 0
+        printf "%-16s %.2f %%  (%.2f %% with one console, %.2f %% with %d)\n", name, share, one[column], $column, extra + 1
+        return share
+    }
+    NR == 1 { split($0, one); next }
+    $2 <= one[2] * extra / 2 || $2 > one[2] * extra * 2 {
+        printf "the probes took %.2f %% with one console and %.2f %% with %d: ", one[2], $2, extra + 1 > "/dev/stderr"
+        print "check that the consoles connect and that the node is idle" > "/dev/stderr"
+        exit 1
+    }
+    {
+        printf "%-16s %.2f %%  (%.2f %% with %d consoles)\n", "sshd and probes", one[2], $2, extra + 1
+        total = one[2] + daemonShare("pmxcfs", 3)
+        total += daemonShare("corosync", 4)
+        printf "a quiet node pays %.2f %% of a core  (asked: < 0.5 %%, %s)\n", total, total < 0.5 ? "met" : "MISSED"
+    }'
