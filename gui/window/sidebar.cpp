@@ -144,6 +144,11 @@ QListWidget *Sidebar::list(const QString &name)
     made->setFrameShape(QFrame::NoFrame);
     made->setMouseTracking(true);
     made->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    // Qt clears the selection on a click below the entries, although the page stays the same.
+    connect(made, &QListWidget::itemSelectionChanged, made, [made] {
+        if (made->currentItem() && made->selectedItems().isEmpty())
+            made->currentItem()->setSelected(true);
+    });
     return made;
 }
 

@@ -71,6 +71,20 @@ private slots:
         laptop.window.removeCluster(u"pair"_s);
     }
 
+    void theCurrentPageStaysHighlighted()
+    {
+        const Laptop laptop;
+        const auto *pages = laptop.window.findChild<QListWidget *>(u"panelList"_s);
+        const QList<QListWidgetItem *> current{pages->currentItem()};
+        const QPoint belowTheEntries(20, pages->viewport()->height() - 2);
+        QVERIFY(!pages->itemAt(belowTheEntries));
+        QTest::mouseClick(pages->viewport(), Qt::LeftButton, {}, belowTheEntries);
+        QCOMPARE(pages->selectedItems(), current);
+        QTest::mouseClick(pages->viewport(), Qt::LeftButton, Qt::ControlModifier,
+                          pages->visualItemRect(current.first()).center());
+        QCOMPARE(pages->selectedItems(), current);
+    }
+
     void theFirstWindowFitsTheScreen()
     {
         Theme theme;
