@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/monitor/trackedincident.h"
 
+#include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/monitor/evidencequote.h"
 #include "core/monitor/incidentactions.h"
@@ -24,6 +25,7 @@ constexpr qsizetype mostEntriesPerIncident = 400; // the rest is for actions
 // In seconds.
 constexpr qint64 causeSettlesWithin = 30; // the BMC is polled less often than the nodes
 constexpr qint64 guestsStartWithin = 60; // after the nodes have rejoined
+constexpr qint64 haLockExpiresWithin = 120;
 constexpr qint64 outageLeadsBy = 15;
 constexpr qint64 failureIsNoticedWithin = 180;
 
@@ -197,7 +199,11 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
         const GuestView *guest = guestCalled(moment.view, name);
         return guest && guest->highlyAvailable;
     });
-    if (!haIsStartingGuests || m_recoveredAt.secsTo(moment.now) >= guestsStartWithin)
+    // With watchdog fencing, a node that boots quickly starts nothing until its old lock expires.
+    const bool awaitsLock = familyOf(m_record.type) == IncidentFamily::Membership
+        && !kindOf(*moment.view.snapshot).fencesByBmc();
+    const qint64 limit = guestsStartWithin + (awaitsLock ? haLockExpiresWithin : 0);
+    if (!haIsStartingGuests || m_recoveredAt.secsTo(moment.now) >= limit)
         end(moment);
 }
 

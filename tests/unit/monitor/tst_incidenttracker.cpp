@@ -6,6 +6,7 @@
 #include "core/monitor/incidentstore.h"
 #include "core/monitor/incidentsummary.h"
 #include "core/plan/verbs.h"
+#include "core/stack/pve/pvestack.h"
 #include "core/store/journal.h"
 #include "tests/testmain.h"
 #include "tests/unit/monitor/trackedcluster.h"
@@ -85,6 +86,21 @@ private slots:
         QVERIFY(record.before.at.isValid() && record.after.at.isValid());
         QVERIFY(cluster.store().acknowledge(record.id, {at(141), u"root"_s}));
         QVERIFY(!cluster.monitor.resolvedIncident());
+    }
+
+    void guestsAwaitingTheHaLockBelongToTheNodeFailure()
+    {
+        for (const auto &[secondsDown, guestIncidents] : {std::pair(150, 0), std::pair(300, 1)}) {
+            TrackedCluster cluster;
+            cluster.show(proven(), 10);
+            cluster.show(withLostNode(1, 9), 20);
+            ClusterSnapshot rejoined = withStoppedGuest(ServiceState::Started);
+            rejoined.kind = &pveStack();
+            cluster.show(rejoined, secondsDown);
+            QCOMPARE(std::ranges::count(cluster.store().records(), IncidentType::GuestFailure,
+                                        &IncidentRecord::type),
+                     guestIncidents);
+        }
     }
 
     void dataIsLostOnlyIfReplicationFailedBeforeTheNode()
