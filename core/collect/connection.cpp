@@ -15,6 +15,8 @@ namespace
 constexpr auto silentAfter = 1'500ms;
 // TCP would go on for a quarter of an hour and come back late; a new connection comes back at once.
 constexpr auto givenUpAfter = 15s;
+// A machine has this long to answer a ping. A longer gap between ticks is a stall of this process.
+constexpr auto pingTakes = 600ms;
 
 // 1, 2, 4 ... 30 s, a quarter more or less so that two consoles do not knock together.
 std::chrono::milliseconds pauseAfter(int failures)
@@ -73,6 +75,7 @@ void Connection::reconnect()
 
 void Connection::tick()
 {
+    allowForStall();
     judgeSilence();
     if (!m_tryAt || m_clock.elapsed() < *m_tryAt)
         return;
@@ -88,6 +91,7 @@ void Connection::heard()
 {
     if (!m_up)
         return; // a host that answers and then refuses has not come back
+    m_graceEnds.reset();
     m_heardAt = m_clock.elapsed();
     m_lastByte = m_clock.now();
     m_failures = 0;
@@ -101,9 +105,18 @@ void Connection::setTrouble(const std::optional<Error> &error)
         setContact(ContactState::Connected, m_contact.since, error);
 }
 
+// Nothing is sent or read while this process is stalled, so the silence proves nothing. The machine
+// gets one more ping, but only one, or repeated stalls would hide its failure.
+void Connection::allowForStall()
+{
+    const std::chrono::milliseconds now = m_clock.elapsed();
+    if (now - std::exchange(m_tickedAt, now) > pingTakes && !m_graceEnds)
+        m_graceEnds = now + pingTakes;
+}
+
 void Connection::judgeSilence()
 {
-    if (!m_up)
+    if (!m_up || m_clock.elapsed() < m_graceEnds.value_or(0ms))
         return;
     const auto quiet = quietFor();
     if (quiet >= givenUpAfter) {

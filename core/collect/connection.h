@@ -41,6 +41,7 @@ private:
     void becomeReady();
     void loseIt(const std::optional<Error> &error);
     void setContact(ContactState state, std::optional<QDateTime> since, std::optional<Error> error);
+    void allowForStall();
     void judgeSilence();
     std::optional<QDateTime> lastWord() const;
 
@@ -50,6 +51,8 @@ private:
     Contact m_contact;
     QDateTime m_lastByte;
     std::chrono::milliseconds m_heardAt{0};
+    std::chrono::milliseconds m_tickedAt{0};
+    std::optional<std::chrono::milliseconds> m_graceEnds; // none: no stall since the last byte
     std::optional<std::chrono::milliseconds> m_tryAt; // none: nothing is planned
     int m_failures = 0; // in a row, for the pause
     bool m_up = false;

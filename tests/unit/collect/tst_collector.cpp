@@ -34,6 +34,7 @@ private slots:
     void whatAppearsLaterIsAskedToo();
     void aShellThatStartsSlowlyIsWaitedFor();
     void silentMachineIsNotSaidToBeDown();
+    void aStalledConsoleDoesNotBlameTheMachine();
     void whatWasSilentForAWhileIsAskedAgain();
     void whatAnswersSlowlyIsLeftAloneAsLong();
     void lostMachineComesBackByItself();
@@ -133,6 +134,25 @@ void TstCollector::silentMachineIsNotSaidToBeDown()
     QCOMPARE(rig.transport->opened, 1);
 }
 
+void TstCollector::aStalledConsoleDoesNotBlameTheMachine()
+{
+    Rig rig;
+    QVERIFY(rig.started());
+    const auto stall = [&rig](std::chrono::seconds time) {
+        rig.clock.advance(time);
+        rig.collector.tick();
+    };
+    const auto isUnreachable = [&rig] { return rig.contact() != ContactState::Connected; };
+    stall(20s);
+    QVERIFY(!rig.within(3s, isUnreachable));
+    QCOMPARE(rig.transport->opened, 1);
+
+    rig.transport->setStalled(true);
+    stall(2s);
+    stall(2s); // repeated stalls must not hide a dead machine
+    QVERIFY(rig.within(0s, isUnreachable));
+}
+
 // Its channel is late, but the late answer comes: nothing waits for another channel.
 void TstCollector::whatWasSilentForAWhileIsAskedAgain()
 {
@@ -214,12 +234,16 @@ void TstCollector::hungProbeIsOverdueAndTheOthersGoOn()
     const qsizetype answers = rig.observed.size();
     QVERIFY(rig.within(20s, [&] { return rig.observed.size() > answers; }));
     const int started = rig.transport->started;
-    // Its time-out and a second later its facts are marked; the machine itself goes on answering.
-    rig.clock.advance(98s);
-    QVERIFY(rig.within(20s, [&] {
+    // The mark lasts only until the reader reports that it killed the probe.
+    bool wasOverdue = false;
+    const QObject listener;
+    connect(&rig.collector, &Collector::observed, &listener, [&] {
         const auto seen = rig.store.lastSeen(node1, ProbeId(u"hung"_s));
-        return seen && seen->overdue;
-    }));
+        wasOverdue = wasOverdue || (seen && seen->overdue);
+    });
+    rig.clock.advance(98s);
+    QVERIFY(rig.within(20s, [&] { return wasOverdue; }));
+    QCOMPARE(rig.transport->opened, 1);
     rig.files.write(u"/fast"_s, "up 8\n");
     QVERIFY(rig.within(5s, [&] { return rig.uptime() == 8; }));
     QVERIFY(rig.within(5s, [&] { return rig.transport->started > started; })); // replaced
