@@ -10,23 +10,30 @@
 #include <QSet>
 
 #include <algorithm>
+#include <functional>
 
 namespace Core
 {
 namespace
 {
-void addIds(QSet<int> &ids, const Machine &machine)
+// Visits an id once for each source that lists it. The lists are const, or the loops would copy
+// them.
+template <typename Visit> void visitGuestIds(const ClusterSnapshot &snapshot, Visit visit)
 {
-    for (const Vm &vm : machine.vms.value.value_or(QList<Vm>()))
-        ids.insert(vm.id);
-    for (const VmPlacement &placement : machine.placements.value.value_or(VmPlacements()))
-        ids.insert(placement.id);
-    for (const int id : machine.running.value.value_or(RunningGuests()).ids)
-        ids.insert(id);
-    for (const HaService &service : machine.ha.value.value_or(HaStatus()).services) {
-        if (service.guest != 0)
-            ids.insert(service.guest);
+    const auto visitAll = [&visit](const auto &entries, auto idOf) {
+        for (const auto &entry : entries) {
+            if (const int id = std::invoke(idOf, entry); id != 0)
+                visit(id);
+        }
+    };
+    for (const Machine &machine : snapshot.machines) {
+        visitAll(machine.vms.value.value_or(QList<Vm>()), &Vm::id);
+        visitAll(machine.placements.value.value_or(VmPlacements()), &VmPlacement::id);
+        visitAll(machine.running.value.value_or(RunningGuests()).ids, std::identity());
+        visitAll(machine.ha.value.value_or(HaStatus()).services, &HaService::guest);
     }
+    if (snapshot.configuration)
+        visitAll(snapshot.configuration->haGuests, &HaGuest::vmid);
 }
 
 const Vm *vmOn(const Machine &machine, int id)
@@ -242,8 +249,8 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
         if (!guest.movingTo.isEmpty() && machine.moves.contains(id))
             guest.moved = machine.moves.value(id);
     }
-    for (const HaGuest &configured : snapshot.configuration.value_or(ClusterConfig()).haGuests)
-        guest.highlyAvailable = guest.highlyAvailable || configured.vmid == id;
+    if (snapshot.configuration && firstWith(snapshot.configuration->haGuests, &HaGuest::vmid, id))
+        guest.highlyAvailable = true;
     for (const Teller<BootGuests> &node : tellersOf(snapshot, &Machine::bootGuests))
         guest.startsAtBoot = guest.startsAtBoot || node.told.ids.contains(id);
     return guest;
@@ -252,10 +259,7 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
 QList<int> guestIdsOf(const ClusterSnapshot &snapshot)
 {
     QSet<int> ids;
-    for (const Machine &machine : snapshot.machines)
-        addIds(ids, machine);
-    for (const HaGuest &configured : snapshot.configuration.value_or(ClusterConfig()).haGuests)
-        ids.insert(configured.vmid);
+    visitGuestIds(snapshot, [&ids](int id) { ids.insert(id); });
     QList<int> ordered(ids.cbegin(), ids.cend());
     std::ranges::sort(ordered);
     return ordered;
@@ -271,10 +275,9 @@ bool isTemplate(int vmid, const ClusterSnapshot &snapshot)
 bool isContainer(int vmid, const ClusterSnapshot &snapshot)
 {
     for (const Machine &machine : snapshot.machines) {
-        for (const VmPlacement &one : machine.placements.value.value_or(VmPlacements())) {
-            if (one.id == vmid)
-                return one.container;
-        }
+        const VmPlacements placements = machine.placements.value.value_or(VmPlacements());
+        if (const VmPlacement *placement = firstWith(placements, &VmPlacement::id, vmid))
+            return placement->container;
     }
     return false;
 }
@@ -301,6 +304,15 @@ QList<GuestView> guestsOf(const ClusterSnapshot &snapshot)
             guests << guestView(id, snapshot);
     }
     return guests;
+}
+
+std::optional<GuestView> guestNumber(int vmid, const ClusterSnapshot &snapshot)
+{
+    bool isListed = false;
+    visitGuestIds(snapshot, [&](int id) { isListed = isListed || id == vmid; });
+    if (!isListed || isTemplate(vmid, snapshot))
+        return std::nullopt;
+    return guestView(vmid, snapshot);
 }
 
 QList<GuestView> templatesOf(const ClusterSnapshot &snapshot)

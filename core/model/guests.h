@@ -32,6 +32,8 @@ struct GuestView {
 // By id. Templates cannot run, so they are listed separately.
 QList<GuestView> guestsOf(const ClusterSnapshot &snapshot);
 QList<GuestView> templatesOf(const ClusterSnapshot &snapshot);
+// One entry of guestsOf(), without the cost of the others.
+std::optional<GuestView> guestNumber(int vmid, const ClusterSnapshot &snapshot);
 bool isTemplate(int vmid, const ClusterSnapshot &snapshot);
 bool isContainer(int vmid, const ClusterSnapshot &snapshot); // of OpenVZ or LXC, by .vmlist
 // Whether the guest runs on two nodes outside a migration. This is the most severe condition.

@@ -62,15 +62,6 @@ QList<NodeName> nodesOff(const ClusterSnapshot &snapshot)
     return off;
 }
 
-std::optional<GuestView> guestNumber(int vmid, const ClusterSnapshot &snapshot)
-{
-    for (const GuestView &guest : guestsOf(snapshot)) {
-        if (guest.id == vmid)
-            return guest;
-    }
-    return std::nullopt;
-}
-
 QList<GuestView> guestsOn(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     QList<GuestView> guests = guestsOf(snapshot);

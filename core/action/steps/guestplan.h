@@ -8,7 +8,6 @@
 // What the plans of guests and of their services share.
 namespace Core
 {
-std::optional<GuestView> guestNumber(int vmid, const ClusterSnapshot &snapshot);
 QString guestName(const GuestView &guest); // "100", or "100 web"
 QString namesOf(const QList<GuestView> &guests);
 // Under HA and others alike, where both nodes tell what runs on them.
