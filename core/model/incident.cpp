@@ -381,7 +381,13 @@ MaybeIncident guestFailed(const Scene &scene)
 
 std::optional<Incident> incidentOf(const ClusterSnapshot &snapshot, const QDateTime &now)
 {
-    const Scene scene{snapshot, now, guestsOf(snapshot)};
+    return incidentOf(snapshot, guestsOf(snapshot), now);
+}
+
+std::optional<Incident> incidentOf(const ClusterSnapshot &snapshot, const QList<GuestView> &guests,
+                                   const QDateTime &now)
+{
+    const Scene scene{snapshot, now, guests};
     MaybeIncident gravest = forcedQuorumIncident(snapshot);
     for (const auto look :
          {runningTwice, quorumLost, nodeLost, apartSides, guestFailed, repairPending}) {

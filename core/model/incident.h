@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/guests.h"
 #include "core/model/health.h"
 
 // Summarizes an incident by the same rules as the verdicts: what happened, what the cluster is
@@ -49,4 +50,7 @@ struct Incident {
 // Returns nullopt if there is no incident. `now` is UTC by the workstation's clock; ages determine
 // whether something is overdue.
 std::optional<Incident> incidentOf(const ClusterSnapshot &snapshot, const QDateTime &now);
+// The same, for a caller that already has guestsOf(snapshot).
+std::optional<Incident> incidentOf(const ClusterSnapshot &snapshot, const QList<GuestView> &guests,
+                                   const QDateTime &now);
 } // namespace Core

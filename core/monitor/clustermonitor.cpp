@@ -103,7 +103,7 @@ std::optional<IncidentRecord> ClusterMonitor::resolvedIncident() const
 std::optional<Incident> ClusterMonitor::incident() const
 {
     const QDateTime now = m_now();
-    return m_fenceLoop.explain(incidentOf(*m_view.snapshot, now), now);
+    return m_fenceLoop.explain(incidentOf(*m_view.snapshot, m_view.guests, now), now);
 }
 
 void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &events)

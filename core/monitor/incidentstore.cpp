@@ -50,6 +50,8 @@ struct IncidentStore::Private {
     explicit Private(IncidentStore &store) : store(store) { }
 
     bool submit(const IncidentChange &change);
+    std::optional<IncidentRecord> takeAnnounced(const QString &id);
+    void announce(const IncidentRecord &record, const std::optional<IncidentRecord> &before);
     void sync();
     void finishSync(const IncidentSync &result);
     bool takeBatch(const IncidentBatch &batch);
@@ -86,6 +88,37 @@ bool IncidentStore::Private::submit(const IncidentChange &change)
         queued.changes << change;
     timer.start(0);
     return true;
+}
+
+// Returns nullopt if the incident is new to the observer.
+std::optional<IncidentRecord> IncidentStore::Private::takeAnnounced(const QString &id)
+{
+    if (announced.contains(id))
+        return announced.take(id);
+    const std::optional<IncidentRecord> known = store.find(id);
+    return known && known->origin == IncidentOrigin::Observed ? known : std::nullopt;
+}
+
+void IncidentStore::Private::announce(const IncidentRecord &record,
+                                      const std::optional<IncidentRecord> &before)
+{
+    const IncidentRecord *merged = findIncident(records, record);
+    if (!merged || record.origin != IncidentOrigin::Observed)
+        return;
+    // Listeners get one id per incident, even if another process stored it first under its own.
+    IncidentRecord after = *merged;
+    if (before)
+        after.id = before->id;
+    if (after.until.isValid()) {
+        if (before && !before->until.isValid())
+            emit store.ended(after);
+        return;
+    }
+    announced.insert(record.id, after);
+    if (!before)
+        emit store.opened(after);
+    else if (isWorse(*before, after))
+        emit store.worsened(after);
 }
 
 void IncidentStore::Private::sync()
@@ -214,32 +247,19 @@ void IncidentStore::merge(const QList<IncidentRecord> &records)
         emit changed();
 }
 
-void IncidentStore::update(const IncidentRecord &record)
+// One signal for all records, because each one redraws the window.
+void IncidentStore::update(const QList<IncidentRecord> &records)
 {
-    std::optional<IncidentRecord> before = find(record.id);
-    if (before && before->origin != IncidentOrigin::Observed)
-        before.reset(); // it is new to the observer
-    if (d->announced.contains(record.id))
-        before = d->announced.take(record.id);
-    if (d->submit({IncidentChange::Kind::Observe, record}))
-        emit changed();
-    const IncidentRecord *merged = findIncident(d->records, record);
-    if (!merged || record.origin != IncidentOrigin::Observed)
-        return;
-    // Listeners get one id per incident, even if another process stored it first under its own.
-    IncidentRecord after = *merged;
-    if (before)
-        after.id = before->id;
-    if (!after.until.isValid())
-        d->announced.insert(record.id, after);
-    if (after.until.isValid()) {
-        if (before && !before->until.isValid())
-            emit ended(after);
-    } else if (!before) {
-        emit opened(after);
-    } else if (isWorse(*before, after)) {
-        emit worsened(after);
+    QList<std::optional<IncidentRecord>> before;
+    bool hasChanged = false;
+    for (const IncidentRecord &record : records) {
+        before << d->takeAnnounced(record.id);
+        hasChanged = d->submit({IncidentChange::Kind::Observe, record}) || hasChanged;
     }
+    if (hasChanged)
+        emit changed();
+    for (qsizetype i = 0; i < records.size(); ++i)
+        d->announce(records[i], before[i]);
 }
 
 Expected<void> IncidentStore::addNote(const QString &id, const IncidentNote &note)

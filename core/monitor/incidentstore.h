@@ -35,8 +35,8 @@ public:
     // Adds incidents from the logs or from a watcher. One that is already known under another id
     // (same type and subject, overlapping times) completes the known one, which keeps its id.
     void merge(const QList<IncidentRecord> &records);
-    // Stores the current state of an observed incident. Keeps its notes and acknowledgement.
-    void update(const IncidentRecord &record);
+    // Stores the current state of observed incidents. Keeps their notes and acknowledgements.
+    void update(const QList<IncidentRecord> &records);
     // These fail for an unknown id, or for a text longer than longestNote.
     Expected<void> addNote(const QString &id, const IncidentNote &note);
     Expected<void> acknowledge(const QString &id, const IncidentNote &note);

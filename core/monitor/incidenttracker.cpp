@@ -115,7 +115,7 @@ QList<IncidentCondition> IncidentTracker::currentConditions(const QDateTime &now
 {
     const ClusterView &view = m_sources.view;
     const ClusterSnapshot &snapshot = *view.snapshot;
-    const ConditionContext context{.banner = incidentOf(snapshot, now),
+    const ConditionContext context{.banner = incidentOf(snapshot, view.guests, now),
                                    .isFenceLoop = m_sources.fenceLoop.isLooping(now),
                                    .sawAllNodesJoined = m_intact.snapshot != nullptr,
                                    .wereSeparated = m_separatedAt.isValid()
@@ -327,8 +327,7 @@ void IncidentTracker::publish(const QDateTime &now)
         const qint64 kept = one.hasGuestsDown() ? awaitsGuestsFor : completedFor;
         return !one.isOpen() && one.record().until.secsTo(now) > kept;
     });
-    for (const IncidentRecord &record : std::as_const(changed))
-        m_store.update(record);
+    m_store.update(changed);
 }
 
 bool IncidentTracker::isBusy() const

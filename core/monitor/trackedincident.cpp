@@ -5,6 +5,7 @@
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/monitor/evidencequote.h"
+#include "core/monitor/guestrecovery.h"
 #include "core/monitor/incidentactions.h"
 #include "core/monitor/incidentsummary.h"
 #include "core/monitor/predictedoutage.h"
@@ -24,8 +25,6 @@ constexpr qsizetype mostEventsPerIncident = 300;
 constexpr qsizetype mostEntriesPerIncident = 400; // the rest is for actions
 // In seconds.
 constexpr qint64 causeSettlesWithin = 30; // the BMC is polled less often than the nodes
-constexpr qint64 guestsStartWithin = 60; // after the nodes have rejoined
-constexpr qint64 haLockExpiresWithin = 120;
 constexpr qint64 outageLeadsBy = 15;
 constexpr qint64 failureIsNoticedWithin = 180;
 
@@ -199,22 +198,14 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
         const GuestView *guest = guestCalled(moment.view, name);
         return guest && guest->highlyAvailable;
     });
-    // With watchdog fencing, a node that boots quickly starts nothing until its old lock expires.
-    const bool awaitsLock = familyOf(m_record.type) == IncidentFamily::Membership
-        && !kindOf(*moment.view.snapshot).fencesByBmc();
-    const qint64 limit = guestsStartWithin + (awaitsLock ? haLockExpiresWithin : 0);
-    if (!haIsStartingGuests || m_recoveredAt.secsTo(moment.now) >= limit)
+    if (!haIsStartingGuests
+        || moment.now >= guestStartDeadline(m_record, m_recoveredAt, kindOf(*moment.view.snapshot)))
         end(moment);
 }
 
 void TrackedIncident::end(const TrackedMoment &moment)
 {
-    QDateTime until = m_recoveredAt;
-    for (const IncidentOutage &outage : std::as_const(m_record.outages)) {
-        if (outage.until.isValid())
-            until = std::max(until, outage.until);
-    }
-    finish(until, moment);
+    finish(lastRecovery(m_record, m_recoveredAt), moment);
 }
 
 void TrackedIncident::finish(const QDateTime &until, const TrackedMoment &moment)

@@ -62,7 +62,7 @@ private slots:
     {
         QVERIFY(record(nodeFailure("watched", 0, 90)));
         IncidentStore first;
-        first.update(nodeFailure("own", 1, 91));
+        first.update({nodeFailure("own", 1, 91)});
         const std::unique_ptr<WatcherLink> link = linkOf(first);
         QSignalSpy synchronized(link.get(), &WatcherLink::synchronized);
         QVERIFY(synchronized.wait(20'000));

@@ -95,12 +95,12 @@ struct Alerts : Desk {
     void openWorsenAndEnd(Core::IncidentRecord incident)
     {
         const QDateTime end = std::exchange(incident.until, {});
-        store.update(incident);
+        store.update({incident});
         incident.severity = Core::VerdictState::Bad;
         incident.outages = {{u"102 files"_s, incident.from}};
-        store.update(incident);
+        store.update({incident});
         incident.until = incident.outages[0].until = end;
-        store.update(incident);
+        store.update({incident});
     }
 
     QTemporaryDir folder;
@@ -213,7 +213,7 @@ private slots:
         Desk desk;
         Core::IncidentRecord incident = briefOf(IncidentType::NodeFailure);
         incident.severity = Core::VerdictState::Bad;
-        desk.store.update(incident);
+        desk.store.update({incident});
         QCOMPARE(desk.banner.headline(), u"Incident resolved"_s);
         QVERIFY(desk.banner.sentence().contains(u"No downtime"));
         desk.clickInBanner(u"Acknowledge"_s);

@@ -135,12 +135,12 @@ private slots:
         connect(&watcher, &IncidentStore::opened, this, announce);
         connect(&watcher, &IncidentStore::ended, this, announce);
 
-        window.update(nodeFailure("window", 0, -1));
-        watcher.update(nodeFailure("watcher", 1, -1));
+        window.update({nodeFailure("window", 0, -1)});
+        watcher.update({nodeFailure("watcher", 1, -1)});
         QVERIFY(window.addNote(u"window"_s, {at(20), u"first"_s, u"one"_s}));
         QVERIFY(watcher.addNote(u"watcher"_s, {at(21), u"second"_s, u"two"_s}));
         QTRY_COMPARE(watcher.records().first().notes.size(), 2);
-        watcher.update(nodeFailure("watcher", 1, 90));
+        watcher.update({nodeFailure("watcher", 1, 90)});
         QTRY_COMPARE(window.records(), watcher.records());
         QCOMPARE(window.records().size(), 1);
         QCOMPARE(window.records().first().timeline.size(), 1);
@@ -154,9 +154,9 @@ private slots:
         IncidentRecord live = nodeFailure("live", 3600, -1);
         live.cause = message("unknown");
         live.outages.first().fromBasis = TimeBasis::Inferred;
-        store.update(live);
+        store.update({live});
         store.merge({nodeFailure("logs", 0, -1, IncidentOrigin::Logs)});
-        store.update(live);
+        store.update({live});
         QCOMPARE(store.records().size(), 1);
         const IncidentRecord record = store.records().first();
         QCOMPARE(record.id, u"live"_s);
@@ -185,7 +185,7 @@ private slots:
     void anAbandonedIncidentDoesNotSwallowLaterOnes()
     {
         IncidentStore store;
-        store.update(nodeFailure("abandoned", 0, -1));
+        store.update({nodeFailure("abandoned", 0, -1)});
         store.merge({nodeFailure("night", 7200, 7300, IncidentOrigin::Logs)});
         QCOMPARE(store.records().size(), 2);
     }
@@ -236,7 +236,7 @@ private slots:
         {
             const FullDisk full(16);
             store.open(file);
-            store.update(nodeFailure("b", 500, -1));
+            store.update({nodeFailure("b", 500, -1)});
             wasReported = QTest::qWaitFor([&store] { return !store.storageProblem().isEmpty(); });
         }
         QVERIFY(wasReported);

@@ -51,6 +51,19 @@ ClusterSnapshot withStoppedGuest(ServiceState state)
     return s;
 }
 
+// Adds twenty HA guests to node 1, of which the first `running` have a process.
+ClusterSnapshot withManyGuests(int running)
+{
+    ClusterSnapshot s = proven();
+    for (int guest = 200; guest < 220; ++guest) {
+        for (const int id : {1, 2})
+            s.machines[node(id)].ha.value->services << service(guest, 1);
+        if (guest - 200 < running)
+            s.machines[node(1)].running.value->ids << guest;
+    }
+    return s;
+}
+
 ClusterSnapshot withoutAnyContact(qint64 since)
 {
     return withSilentNode(2, since, withSilentNode(1, since));
@@ -101,6 +114,30 @@ private slots:
                                         &IncidentRecord::type),
                      guestIncidents);
         }
+    }
+
+    void aNodeFailureLastsWhileItsGuestsKeepStarting()
+    {
+        TrackedCluster cluster;
+        cluster.show(withManyGuests(20), 10);
+        cluster.show(withLostNode(1, 9, withManyGuests(20)), 20);
+        for (int running = 0; running <= 20; running += 4)
+            cluster.show(withManyGuests(running), 50);
+        QCOMPARE(std::ranges::count(cluster.store().records(), IncidentType::GuestFailure,
+                                    &IncidentRecord::type),
+                 0);
+        QCOMPARE(cluster.messages.filter(u"Node node1"_s),
+                 (QStringList{u"opened Node node1 lost"_s, u"ended Node node1 lost"_s}));
+    }
+
+    void simultaneousIncidentsAreOneChangeOfTheStore()
+    {
+        TrackedCluster cluster;
+        cluster.show(withManyGuests(20), 10);
+        const QSignalSpy changes(&cluster.store(), &IncidentStore::changed);
+        cluster.show(withManyGuests(0), 90);
+        QCOMPARE(cluster.messages.size(), 20);
+        QCOMPARE(changes.size(), 1);
     }
 
     void dataIsLostOnlyIfReplicationFailedBeforeTheNode()

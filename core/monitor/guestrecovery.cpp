@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/monitor/guestrecovery.h"
+
+#include <algorithm>
+
+namespace Core
+{
+namespace
+{
+// In seconds.
+constexpr qint64 guestsStartWithin = 60;
+constexpr qint64 haLockExpiresWithin = 120;
+} // namespace
+
+QDateTime lastRecovery(const IncidentRecord &record, const QDateTime &recoveredAt)
+{
+    QDateTime until = recoveredAt;
+    for (const IncidentOutage &outage : record.outages) {
+        if (outage.until.isValid())
+            until = std::max(until, outage.until);
+    }
+    return until;
+}
+
+QDateTime guestStartDeadline(const IncidentRecord &record, const QDateTime &recoveredAt,
+                             const ClusterKind &kind)
+{
+    // With watchdog fencing, a node that boots quickly starts nothing until its old lock expires.
+    const bool awaitsLock
+        = familyOf(record.type) == IncidentFamily::Membership && !kind.fencesByBmc();
+    const QDateTime firstStart = recoveredAt.addSecs(awaitsLock ? haLockExpiresWithin : 0);
+    return lastRecovery(record, firstStart).addSecs(guestsStartWithin);
+}
+} // namespace Core
