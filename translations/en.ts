@@ -377,6 +377,13 @@
             <numerusform>%n resources on %1 will stop immediately and restart on another node: %2</numerusform>
         </translation>
     </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) on %1 will stop immediately and restart on either node: %2</source>
+        <translation>
+            <numerusform>%n HA guest on %1 will stop immediately and restart on either node: %2</numerusform>
+            <numerusform>%n HA guests on %1 will stop immediately and restart on either node: %2</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::CardFacts</name>

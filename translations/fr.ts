@@ -17019,6 +17019,17 @@
         <source>HA waits about 2 minutes before it recovers the guests. If %1 rejoins sooner, they restart on %1 instead</source>
         <translation>La HA attend environ 2 minutes avant de reprendre les VM. Si %1 revient plus tôt, elles redémarrent sur %1</translation>
     </message>
+    <message>
+        <source>Waiting for the predicted state: %1</source>
+        <translation>Attente de l’état prévu&#xa0;: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n HA guest(s) on %1 will stop immediately and restart on either node: %2</source>
+        <translation>
+            <numerusform>%n VM en HA de %1 s’arrêtera immédiatement et redémarrera sur l’un des deux nœuds&#xa0;: %2</numerusform>
+            <numerusform>%n VM en HA de %1 s’arrêteront immédiatement et redémarreront sur l’un des deux nœuds&#xa0;: %2</numerusform>
+        </translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -17155,6 +17166,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Removed: %1</source>
         <translation>Retiré&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Show all</source>
+        <translation>Tout afficher</translation>
     </message>
 </context>
 <context>

@@ -12,4 +12,13 @@ Argument shortList(const QStringList &names, qsizetype limit)
     return MessageList{
         message(QT_TRANSLATE_N_NOOP("Core", "%1 and %n more"), {first}, int(names.size() - limit))};
 }
+
+Message withShortLists(Message text)
+{
+    for (Argument &argument : text.args) {
+        if (const auto *names = std::get_if<QString>(&argument))
+            argument = shortList(names->split(QStringLiteral(", ")));
+    }
+    return text;
+}
 } // namespace Core

@@ -10,4 +10,6 @@ namespace Core
 {
 // "a, b, c", or "a, b and 98 more" if there are more than `limit` names.
 Argument shortList(const QStringList &names, qsizetype limit = 10);
+// For display: applies shortList() to each argument that is a comma-separated list.
+Message withShortLists(Message text);
 } // namespace Core

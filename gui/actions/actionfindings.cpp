@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actionfindings.h"
 
+#include "core/base/shortlist.h"
 #include "gui/actions/actiontext.h"
 #include "gui/base/widgets.h"
 #include "gui/inspector/evidence.h"
@@ -9,6 +10,7 @@
 
 #include <QLabel>
 #include <QRegularExpression>
+#include <QToolButton>
 
 #include <algorithm>
 
@@ -58,7 +60,7 @@ void ActionFindings::showProblems(const Core::ActionPlan &plan,
     const auto isNote
         = [](const Core::Finding &one) { return one.severity == Core::Severity::Note; };
     if (!plan.query && std::ranges::all_of(plan.findings, isNote))
-        addRow(Tone::Ok, tr("Pre-checks passed"));
+        addRow(Tone::Ok, textLabel(tr("Pre-checks passed")));
     for (const int i : ActionText::worstFirst(plan.findings)) {
         const Core::Finding &finding = plan.findings[i];
         if (before && !isIn(*before, finding)) {
@@ -99,7 +101,7 @@ void ActionFindings::removeRows()
     m_quoted.clear();
 }
 
-QVBoxLayout *ActionFindings::addRow(Tone tone, const QString &sentence)
+QVBoxLayout *ActionFindings::addRow(Tone tone, QLabel *sentence)
 {
     auto *sign = new QLabel;
     // The neutral sign is a ring, which looks like a radio button.
@@ -107,10 +109,10 @@ QVBoxLayout *ActionFindings::addRow(Tone tone, const QString &sentence)
                         ? tintedIcon(QStringLiteral(":/icons/info.svg"), m_theme.colors().muted)
                               .pixmap(signSize)
                         : toneSign(m_theme.colors(), tone, signSize, devicePixelRatioF()));
-    QVBoxLayout *text = inColumn({textLabel(sentence)}, 4);
+    QVBoxLayout *text = inColumn({sentence}, 4);
     auto *row = new QWidget;
     row->setLayout(inRow({{sign, 0, Qt::AlignTop}, {text, 1}}));
-    row->setAccessibleName(sentence);
+    row->setAccessibleName(sentence->text());
     layout()->addWidget(row);
     return text;
 }
@@ -118,7 +120,18 @@ QVBoxLayout *ActionFindings::addRow(Tone tone, const QString &sentence)
 QVBoxLayout *ActionFindings::addRow(const Core::Finding &finding)
 {
     const QString sentence = Core::rendered(finding.text);
-    QVBoxLayout *text = addRow(ActionText::tone(finding.severity), sentence);
+    // A list of a hundred guests would push the next warning out of view.
+    QLabel *label = textLabel(Core::rendered(Core::withShortLists(finding.text)));
+    QVBoxLayout *text = addRow(ActionText::tone(finding.severity), label);
+    if (label->text() != sentence) {
+        QToolButton *showAll = linkButton();
+        showAll->setText(tr("Show all"));
+        connect(showAll, &QToolButton::clicked, label, [=] {
+            label->setText(sentence);
+            showAll->hide();
+        });
+        text->addWidget(showAll, 0, Qt::AlignLeft);
+    }
     text->parentWidget()->setAccessibleName(
         tr("%1: %2").arg(ActionText::word(finding.severity), sentence));
     return text;

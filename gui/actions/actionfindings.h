@@ -8,6 +8,7 @@
 
 #include <QWidget>
 
+class QLabel;
 class QVBoxLayout;
 
 namespace Gui
@@ -26,7 +27,7 @@ public:
 
 private:
     void removeRows();
-    QVBoxLayout *addRow(Tone tone, const QString &sentence);
+    QVBoxLayout *addRow(Tone tone, QLabel *sentence);
     QVBoxLayout *addRow(const Core::Finding &finding);
     void addEvidence(QVBoxLayout &row, const Core::Finding &finding, const ClusterSource &source);
 

@@ -86,6 +86,7 @@ void ActionRecord::end(int step, StepState state)
     if (m_steps[step].state == StepState::Running)
         m_steps[step].took = m_clock.elapsed() - m_steps[step].began;
     m_steps[step].state = state;
+    m_steps[step].progress.reset();
 }
 
 // The engine redacts too; what is on screen ends up in screenshots.
@@ -104,6 +105,7 @@ void ActionRecord::conclude(const Core::Outcome &outcome)
     m_outcome = outcome;
     m_endedAt = m_clock.now();
     for (int step = 0; step < m_steps.size(); ++step) {
+        m_steps[step].progress.reset();
         if (m_steps[step].state == StepState::Waiting)
             end(step, StepState::Skipped);
         else if (m_steps[step].state == StepState::Running) // a parallel later step was cancelled

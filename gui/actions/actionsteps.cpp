@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actionsteps.h"
 
+#include "core/base/shortlist.h"
 #include "gui/actions/actiontext.h"
 #include "gui/base/widgets.h"
 #include "gui/base/words.h"
@@ -71,13 +72,14 @@ void StepRow::show(const StepRecord &record, std::chrono::milliseconds elapsed)
     m_state->setText(
         Words::joined({state.word, ActionText::duration(record.state, elapsed, m_info.timeout)}));
     setAccessibleName(QStringLiteral("%1, %2").arg(m_title->text(), m_state->text()));
-    const bool hasProgress = record.state == StepState::Running && record.progress.has_value();
+    // The last step also reports the wait for the end state, after it is done.
+    const bool hasProgress = record.progress.has_value();
     m_progress->setVisible(hasProgress && record.progress->fraction.has_value());
     m_progressText->setVisible(hasProgress);
     if (!hasProgress)
         return;
     m_progress->setValue(qRound(1000 * std::clamp(record.progress->fraction.value_or(0), 0., 1.)));
-    m_progressText->setText(Core::rendered(record.progress->text));
+    m_progressText->setText(Core::rendered(Core::withShortLists(record.progress->text)));
     m_progress->setAccessibleName(m_progressText->text());
 }
 

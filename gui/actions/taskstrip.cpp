@@ -122,7 +122,7 @@ void TaskStrip::showRunning(const Task *task)
         content.detail = tr("Step %1 of %2").arg(record.step() + 1).arg(steps);
         content.fraction = double(record.step()) / steps;
     }
-    if (step.state == StepState::Running && step.progress) {
+    if (step.progress) {
         content.detail = Words::joined({content.detail, Core::rendered(step.progress->text)});
         if (step.progress->fraction)
             content.fraction = step.progress->fraction;

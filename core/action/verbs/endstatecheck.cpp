@@ -150,7 +150,9 @@ Expected<void> awaitEndState(Shell &shell, const EndState &expected)
         if (difference.text.isEmpty())
             return {};
         if (!(difference.text == previous))
-            shell.tell({difference.text, {}});
+            shell.tell(
+                {Message::tr("Waiting for the predicted state: %1", {MessageList{difference.text}}),
+                 {}});
         previous = difference.text;
         settledPolls = difference.pending ? 0 : settledPolls + 1;
         if (settledPolls >= pollsUntilSettled || !shell.sleepFor(pollInterval))

@@ -9,6 +9,7 @@
 #include "core/action/steps/nodeservices.h"
 #include "core/action/steps/verbtable.h"
 #include "core/model/clusterkind.h"
+#include "core/model/firstof.h"
 #include "core/model/powerproof.h"
 #include "core/model/resourceterms.h"
 
@@ -51,6 +52,9 @@ void expectRestartOnEitherNode(NodeOrder &order)
             anyRestarts = true;
         }
     }
+    if (Finding *stop = firstWith(order.plan.findings, &Finding::id, QStringLiteral("guests.stop")))
+        stop->text.source = QT_TRANSLATE_N_NOOP(
+            "Core", "%n HA guest(s) on %1 will stop immediately and restart on either node: %2");
     if (anyRestarts)
         order.note("guests.kept",
                    Message::tr("HA waits about 2 minutes before it recovers the guests. If %1 "

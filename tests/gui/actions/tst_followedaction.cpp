@@ -34,6 +34,7 @@ class TstFollowedAction : public QObject
 private slots:
     void stepsTellHowFarTheyAre();
     void progressIsShownWhileAStepRuns();
+    void theWaitForTheEndStateIsExplained();
     void cancelIsOfferedUpToThePointOfNoReturn();
     void whatIsOnlyWatchedMayBeLeft();
     void stoppingToWaitNamesTheStepsLeftUndone();
@@ -82,6 +83,23 @@ void TstFollowedAction::progressIsShownWhileAStepRuns()
     QVERIFY(open.allText().contains(u"12.0 MiB of 64.0 MiB, 3.0 MiB/s"_s));
     emit feed->stepEnded(2);
     QVERIFY(!bar->isVisible());
+}
+
+void TstFollowedAction::theWaitForTheEndStateIsExplained()
+{
+    Open open(FakeAction::destructive());
+    FakeAction::Feed *feed = open.run();
+    const auto isExplained = [&open] {
+        return std::ranges::any_of(open.sheet.findChildren<QLabel *>(), [](const QLabel *label) {
+            return !label->isHidden() && label->text() == u"101 is stopped";
+        });
+    };
+    emit feed->stepBegan(2);
+    emit feed->stepEnded(2);
+    emit feed->progressed(2, {Core::message("101 is stopped"), {}});
+    QVERIFY(isExplained());
+    emit feed->finished({Core::OutcomeKind::Done, 2, {}});
+    QVERIFY(!isExplained());
 }
 
 void TstFollowedAction::cancelIsOfferedUpToThePointOfNoReturn()

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actioncenter.h"
+#include "gui/actions/actionfindings.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/failoverchange.h"
 #include "gui/actions/impactview.h"
@@ -15,6 +16,7 @@
 #include <QPromise>
 #include <QTest>
 #include <QTextDocumentFragment>
+#include <QToolButton>
 
 using namespace Core;
 using namespace Gui;
@@ -81,6 +83,26 @@ private slots:
         sheet->confirm();
         QCOMPARE(actions.plans.size(), 1);
         QVERIFY(sheet->findChild<QWidget *>(u"impact"_s)->isHidden());
+    }
+
+    void aLongListInAWarningIsFolded()
+    {
+        QStringList guests;
+        for (int id = 100; id < 200; ++id)
+            guests << QString::number(id);
+        ActionPlan plan;
+        plan.findings = {FakeAction::finding("a", Severity::Warning, "%1 stop. Data is lost")};
+        plan.findings[0].text.args = {guests.join(u", "_s)};
+        const Gui::Theme theme;
+        ActionFindings findings(theme);
+        findings.showProblems(plan, {});
+        const QLabel *warning = findings.findChildren<QLabel *>().constLast();
+        QVERIFY(warning->text().endsWith(u"109 and 90 more stop. Data is lost"));
+        findings.findChild<QToolButton *>()->click();
+        QCOMPARE(warning->text(), rendered(plan.findings[0].text));
+
+        findings.showProblems(FakeAction::destructive(), {});
+        QVERIFY(!findings.findChild<QToolButton *>());
     }
 
     void theImpactListsEachGuestWorstFirst()

@@ -84,6 +84,7 @@ void TstCorosyncNode::aNodeThatRejoinsQuicklyMayKeepItsGuests()
         QCOMPARE(plan.changes.guests.value(101).kind, GuestChangeKind::Restarts);
         QCOMPARE(plan.changes.guests.value(101).to, NodeName());
         EXPLAINED(PvePair::told(plan).contains("restart on pve2 instead"), PvePair::told(plan));
+        EXPLAINED(PvePair::told(plan).contains("restart on either node"), PvePair::told(plan));
     }
     const ActionPlan off = planned(VerbKind::PowerOff, pve2, now);
     QCOMPARE(off.changes.guests.value(101).to, pve1);
