@@ -62,6 +62,17 @@ private slots:
         QCOMPARE(logText(healthOf(snapshot).service.headline), u"Guest 101 db: state unknown"_s);
     }
 
+    void aLookupFindsGuestsButNotTemplates()
+    {
+        const ClusterSnapshot snapshot = PveWorkday().snapshot();
+        const QList<GuestView> guests = guestsOf(snapshot);
+        QCOMPARE(guests.size(), 3);
+        for (const GuestView &guest : guests)
+            QVERIFY(guestNumber(guest.id, snapshot) == guest);
+        QVERIFY(!guestNumber(900, snapshot));
+        QVERIFY(!guestNumber(12345, snapshot));
+    }
+
     void taskStates_data()
     {
         QTest::addColumn<QByteArray>("rest");
