@@ -7,6 +7,7 @@
 #include "core/action/steps/memberconditions.h"
 #include "core/model/firstof.h"
 #include "core/stack/corosync/wholecluster.h"
+#include "core/stack/pve/harequests.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/hawatch.h"
 #include "core/stack/pve/pvesteps.h"
@@ -19,18 +20,6 @@ using namespace Qt::StringLiterals;
 namespace
 {
 constexpr auto allGuestsStopWithin = 30min;
-
-// The list in /etc/pve lets any console restore the requested states after an interruption.
-constexpr auto stopServicesScript = R"(printf '%s\n' "$@" >>/etc/pve/binome-stopped-guests || exit
-for service; do ha-manager set "$service" --state stopped || exit; done)";
-constexpr auto restoreServicesScript = R"(list=/etc/pve/binome-stopped-guests
-[ -e $list ] || exit 0
-for service in $(sort -u $list); do
-  if grep -qxF "${service%%:*}: ${service#*:}" /etc/pve/ha/resources.cfg; then
-    ha-manager set "$service" --state started || exit
-  fi
-done
-rm $list)";
 
 Step longCommandStep(Message title, const NodeName &on, Command command, Condition condition = {})
 {
@@ -83,7 +72,7 @@ QStringList stopHaGuests(WholeClusterDraft &draft, const NodeName &by)
                Message::tr("HA powers off a VM that has not shut down after 60 s. Other guests "
                            "have their own shutdown timeout, 180 s by default"));
     draft.add(longCommandStep(Message::tr("Ask the HA manager to stop its guests"), by,
-                              shellCommand(stopServicesScript, services)));
+                              stopHaServicesCommand(services)));
     draft.add(haWatchStep(Message::tr("Wait until the HA guests have stopped"), goal,
                           allGuestsStopWithin));
     return services;
@@ -119,7 +108,7 @@ void stopHaDaemons(WholeClusterDraft &draft, const QStringList &services)
 void addRestoreServices(WholeClusterDraft &draft, const NodeName &by)
 {
     draft.add(longCommandStep(Message::tr("Restore the requested state of the HA guests"), by,
-                              shellCommand(restoreServicesScript)));
+                              restoreHaServicesCommand()));
 }
 
 // Only the manager can stop an HA guest.
