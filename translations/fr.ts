@@ -17942,6 +17942,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>Matching commands</source>
         <translation>Commandes correspondantes</translation>
     </message>
+    <message>
+        <source>Loading the cluster actions…</source>
+        <translation>Chargement des actions du cluster…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ConfActivation</name>

@@ -280,13 +280,13 @@ QList<InspectorAction> ActionMenus::buttonsOf(const Subject &subject, const Open
     return buttons;
 }
 
-QList<PaletteEntry> ActionMenus::paletteEntries(QObject *parent)
+QList<PaletteEntry> ActionMenus::paletteEntries(const QList<ActionOffer> &planned, QObject *parent)
 {
     const OpenCluster *cluster = m_clusters.current();
     if (!cluster)
         return {};
     QList<PaletteEntry> entries;
-    for (const ActionOffer &offer : allOffers(cluster->view))
+    for (const ActionOffer &offer : planned)
         entries << PaletteEntry{actionOf(offer, parent), namesInAllLanguages(offer.plan.title)};
     for (const Core::GuestView &guest :
          hasRecipes(cluster->view) ? cluster->view.guests : QList<Core::GuestView>())

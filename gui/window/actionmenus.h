@@ -33,7 +33,7 @@ public:
     TrainingFaults &faults() const { return *m_faults; }
     // Opens a context menu at a screen position, with `more` at its end.
     void open(const Subject &subject, const QPoint &at, const QList<ActionId> &more = {});
-    QList<PaletteEntry> paletteEntries(QObject *parent);
+    QList<PaletteEntry> paletteEntries(const QList<ActionOffer> &planned, QObject *parent);
 
     QString whyNot(Core::VerbKind kind, const Subject &subject) const; // empty: it can be asked for
     void ask(Core::VerbKind kind, const Subject &subject);

@@ -35,6 +35,7 @@ CommandPalette::CommandPalette(QList<PaletteEntry> entries, QWidget *parent)
     m_list = new QListWidget;
     m_list->setAccessibleName(tr("Matching commands"));
     m_list->setMinimumSize(480, 320);
+    m_list->setLayoutMode(QListView::Batched); // 200 guests have about 2000 entries
     new SearchKeys(*m_input, *m_list);
     m_whyNot = textLabel();
     m_whyNot->setObjectName(QStringLiteral("whyNot"));
@@ -46,6 +47,21 @@ CommandPalette::CommandPalette(QList<PaletteEntry> entries, QWidget *parent)
     connect(m_list, &QListWidget::itemActivated, this, &CommandPalette::run);
     connect(m_list, &QListWidget::currentItemChanged, this, &CommandPalette::sayWhyNot);
     fill({});
+}
+
+void CommandPalette::expectEntries()
+{
+    m_isLoading = true;
+    sayWhyNot();
+}
+
+void CommandPalette::addEntries(const QList<PaletteEntry> &entries)
+{
+    const int selected = std::max(m_list->currentRow(), 0);
+    m_isLoading = false;
+    m_entries += entries;
+    fill(m_input->text());
+    m_list->setCurrentRow(selected);
 }
 
 bool CommandPalette::matches(const QString &name, const QString &typed)
@@ -81,7 +97,10 @@ QAction *CommandPalette::actionOf(const QListWidgetItem *item) const
 void CommandPalette::sayWhyNot()
 {
     const QAction *action = actionOf(m_list->currentItem());
-    m_whyNot->setText(!action || action->isEnabled() ? QString() : action->toolTip());
+    if (action && !action->isEnabled())
+        m_whyNot->setText(action->toolTip());
+    else
+        m_whyNot->setText(m_isLoading ? tr("Loading the cluster actions…") : QString());
 }
 
 void CommandPalette::run(const QListWidgetItem *item)

@@ -28,6 +28,11 @@ class CommandPalette : public QDialog
 public:
     explicit CommandPalette(QList<PaletteEntry> entries, QWidget *parent = nullptr);
 
+    // Shows that the list is incomplete, until addEntries() is called.
+    void expectEntries();
+    // Keeps the typed text and the selection.
+    void addEntries(const QList<PaletteEntry> &entries);
+
     // Every word of `typed` occurs in the name, accents and case left aside.
     static bool matches(const QString &name, const QString &typed);
 
@@ -41,5 +46,6 @@ private:
     QLineEdit *m_input;
     QListWidget *m_list;
     QLabel *m_whyNot;
+    bool m_isLoading = false;
 };
 } // namespace Gui

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/windowcommands.h"
 
+#include "core/base/whendone.h"
 #include "core/diagnostics/programlog.h"
 #include "core/model/freshfacts.h"
 #include "core/monitor/incidentstore.h"
@@ -26,6 +27,7 @@
 #include <QClipboard>
 #include <QFileDialog>
 #include <QGuiApplication>
+#include <QThreadPool>
 
 namespace Gui
 {
@@ -98,12 +100,23 @@ void WindowCommands::connectSelected()
             m_window.page().setup().showStage(stage);
         });
     m_actions.on(ActionId::CurrentTask, m_window.actionCenter(), &ActionCenter::showCurrentTask);
-    m_actions.on(ActionId::Palette, *this, [this] {
-        auto *offers = new QObject; // the actions of this moment
-        auto *palette = new CommandPalette(
-            m_actions.paletteEntries() + m_menus.paletteEntries(offers), &m_window);
-        offers->setParent(palette);
-        showUntilClosed(palette);
+    m_actions.on(ActionId::Palette, *this, &WindowCommands::openPalette);
+}
+
+void WindowCommands::openPalette()
+{
+    auto *palette = new CommandPalette(m_actions.paletteEntries(), &m_window);
+    palette->setWindowModality(Qt::WindowModal); // its entries belong to the current cluster
+    showUntilClosed(palette);
+    const OpenCluster *cluster = m_window.clusters().current();
+    if (!cluster)
+        return;
+    // Each action is planned for each guest, which takes too long for the main thread.
+    palette->expectEntries();
+    const auto planned = QtFuture::makeReadyFuture().then(
+        QThreadPool::globalInstance(), [view = cluster->view] { return allOffers(view); });
+    Core::whenDone(planned, palette, [this, palette](const QList<ActionOffer> &offers) {
+        palette->addEntries(m_menus.paletteEntries(offers, palette));
     });
 }
 

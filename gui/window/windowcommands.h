@@ -25,6 +25,7 @@ private:
     void connectSelected();
     void connectPicture();
     void connectHelp();
+    void openPalette();
     void openPictureMenu(const QPoint &position);
     void chooseRecording();
     void exportPicture();

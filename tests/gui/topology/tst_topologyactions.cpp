@@ -11,6 +11,9 @@
 #include "tests/testmain.h"
 
 #include <QApplication>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
 #include <QMenu>
 #include <QSignalSpy>
 #include <QTest>
@@ -296,13 +299,29 @@ private slots:
     {
         Overview overview;
         overview.train(intactLab());
-        QObject owner;
-        QStringList names;
-        for (const PaletteEntry &entry : overview.window.menus().paletteEntries(&owner))
-            names << entry.action->text();
-        QVERIFY(names.contains(u"Fence node2…"_s));
-        QVERIFY(names.contains(u"Unplug node2"_s));
-        QCOMPARE(names.count(u"Cut the replication link"_s), 1);
+        overview.window.actions().action(ActionId::Palette)->trigger();
+        const auto *list
+            = overview.window.findChild<CommandPalette *>()->findChild<QListWidget *>();
+        const auto count = [list](const QString &name) {
+            return list->findItems(name, Qt::MatchExactly).size();
+        };
+        QTRY_COMPARE(count(u"Fence node2"_s), 1);
+        QCOMPARE(count(u"Unplug node2"_s), 1);
+        QCOMPARE(count(u"Cut the replication link"_s), 1);
+    }
+
+    void thePaletteAcceptsTypingWhileItsActionsArePlanned()
+    {
+        Overview overview;
+        overview.window.actions().action(ActionId::Palette)->trigger();
+        const auto *palette = overview.window.findChild<CommandPalette *>();
+        const auto *note = palette->findChild<QLabel *>(u"whyNot"_s);
+        const auto *list = palette->findChild<QListWidget *>();
+        palette->findChild<QLineEdit *>()->setText(u"fence node2"_s);
+        QCOMPARE(note->text(), u"Loading the cluster actions…"_s);
+        QTRY_VERIFY(list->currentItem());
+        QVERIFY(list->currentItem()->text().contains(u"node2"));
+        QVERIFY(!note->text().startsWith(u"Loading"));
     }
 };
 

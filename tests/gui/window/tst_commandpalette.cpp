@@ -18,6 +18,7 @@ private slots:
     void itFindsWithoutAccentsAndCase();
     void itRunsTheActionChosen();
     void itDoesNotRunADisabledAction();
+    void lateEntriesKeepTheSelection();
 };
 
 void TstCommandPalette::itFindsWithoutAccentsAndCase()
@@ -54,6 +55,18 @@ void TstCommandPalette::itDoesNotRunADisabledAction()
     QTest::keyClick(palette.findChild<QLineEdit *>(), Qt::Key_Return);
     QCOMPARE(fenced.size(), 0);
     QCOMPARE(palette.findChild<QListWidget *>()->count(), 1);
+}
+
+void TstCommandPalette::lateEntriesKeepTheSelection()
+{
+    QAction action;
+    CommandPalette palette(
+        {{&action, {QStringLiteral("Refresh")}}, {&action, {QStringLiteral("Theme")}}});
+    auto *list = palette.findChild<QListWidget *>();
+    list->setCurrentRow(1);
+    palette.addEntries({{&action, {QStringLiteral("Fence")}}});
+    QCOMPARE(list->count(), 3);
+    QCOMPARE(list->currentItem()->text(), QStringLiteral("Theme"));
 }
 
 BINOME_TEST(TstCommandPalette)
