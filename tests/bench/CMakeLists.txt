@@ -67,6 +67,10 @@ if(BUILD_GUI)
     target_include_directories(bench_frames PRIVATE ${CMAKE_SOURCE_DIR})
     target_link_libraries(bench_frames PRIVATE binome_gui binome_translations Qt6::Test)
 
+    add_executable(bench_overview overview.cpp)
+    target_include_directories(bench_overview PRIVATE ${CMAKE_SOURCE_DIR})
+    target_link_libraries(bench_overview PRIVATE binome_gui binome_ctl binome_translations Qt6::Test)
+
     add_executable(bench_confediting confediting.cpp ../gui/samplecluster.cpp)
     target_include_directories(bench_confediting PRIVATE ${CMAKE_SOURCE_DIR})
     target_link_libraries(bench_confediting PRIVATE binome_gui binome_translations Qt6::Test)

@@ -6,6 +6,7 @@
 #   as in: tests/bench/pveguests.sh build/release/bin/binomectl pair.json 'ssh root@pve1'
 # Measures an idle Proxmox VE pair with many guests: the time from a cold start to the complete overview,
 # and the CPU time that monitoring costs a node. It changes nothing on the cluster.
+# bench_overview must be in the folder of BINOMECTL. With 0 SECONDS, the CPU time is not measured.
 set -euo pipefail
 
 [ $# -ge 3 ] || { sed -n 's/^# \{0,1\}//; 5,6p' "$0" >&2; exit 2; }
@@ -17,7 +18,7 @@ seconds=${4:-300} # covers the probes that run every five minutes
 milliseconds() { echo $((${EPOCHREALTIME/./} / 1000)); }
 
 # status returns after every probe has run once. An overview counts only if each guest has a name.
-overview_time()
+status_time()
 {
     local began overview
     began=$(milliseconds)
@@ -31,12 +32,21 @@ if named != int(sys.argv[1]):
     sys.exit(f"the overview has {named} of {sys.argv[1]} guests")' "$guests" <<<"$overview"
 }
 
+# report_times TITLE COMMAND...: the command prints milliseconds.
+report_times()
+{
+    local times
+    times=$(for _ in 1 2 3 4 5; do "${@:2}" || exit; done)
+    sort -n <<<"$times" | awk -v title="$1" -v guests="$guests" '{ time[NR] = $1 } END {
+        printf "%s, %d guests: median %d ms, worst %d ms  (asked: < 5 s, %s)\n",
+            title, guests, time[3], time[NR], time[NR] < 5000 ? "met" : "MISSED" }'
+}
+
 guests=$(echo 'grep -L "^template: 1" /etc/pve/nodes/*/qemu-server/*.conf /etc/pve/nodes/*/lxc/*.conf 2>/dev/null |
     wc -l' | $on_node sh)
-times=$(for _ in 1 2 3 4 5; do overview_time || exit; done)
-sort -n <<<"$times" | awk -v guests="$guests" '{ time[NR] = $1 } END {
-    printf "overview of %d guests: median %d ms, worst %d ms  (asked: < 5 s, %s)\n",
-        guests, time[3], time[NR], time[NR] < 5000 ? "met" : "MISSED" }'
+report_times "overview in the window" "$(dirname "$binomectl")/bench_overview" "$cluster" "$guests"
+report_times "binomectl status" status_time
+[ "$seconds" -gt 0 ] || exit 0
 
 # Proxmox's own load on pmxcfs and corosync varies by more than one console adds. Their share is therefore
 # measured with several more consoles, and divided by their number.
