@@ -10,19 +10,22 @@ namespace
 {
 // `ha-manager set` takes one service and needs over a second to load, too long for a UPS deadline.
 // One process therefore calls its API method for all services. Proxmox does not promise a stable
-// Perl interface, so after any failure ha-manager itself runs, and reports the error.
+// Perl interface, so after any failure ha-manager itself runs, and reports the error. A refused
+// service must not keep the others down.
 constexpr auto requestStateFunction = R"sh(pve=$BINOME_ROOT/etc/pve
 list=$pve/binome-stopped-guests
 request() {
-  perl -MPVE::CLI::ha_manager -e '
+  state=$1; shift
+  failed=$(perl -MPVE::CLI::ha_manager -e '
     PVE::CLI::ha_manager->setup_environment;
     my $state = shift;
     for my $sid (@ARGV) {
       PVE::Cluster::cfs_update();
-      PVE::API2::HA::Resources->update({sid => $sid, state => $state});
-    }' "$@" 2>/dev/null && return
-  state=$1; shift
-  for service; do ha-manager set "$service" --state "$state" || return; done
+      eval { PVE::API2::HA::Resources->update({sid => $sid, state => $state}); 1 } or print "$sid\n";
+    }' "$state" "$@" 2>/dev/null) && set -- $failed
+  status=0
+  for service; do ha-manager set "$service" --state "$state" || status=$?; done
+  return $status
 }
 )sh";
 

@@ -19,15 +19,17 @@ class HaNode : public Testing::Box
 public:
     HaNode()
     {
-        write(resourcesFile, "vm: 100\n\nct: 101\n\nvm: 666\n");
+        write(resourcesFile, "vm: 100\n\nct: 101\n\nvm: 666\n\nvm: 700\n");
         write(haModule, R"(sub PVE::CLI::ha_manager::setup_environment {}
 sub PVE::Cluster::cfs_update {}
 sub PVE::API2::HA::Resources::update {
     my (undef, $request) = @_;
     die if $request->{sid} eq 'vm:666';
-    print "$request->{sid} $request->{state}\n";
+    print LOG "$request->{sid} $request->{state}\n";
 }
-print "loaded\n";)");
+open LOG, ">&=3";
+print LOG "loaded\n";)");
+        command(u"logged"_s, R"(exec "$@" 3>&1)"); // the script captures Perl's standard output
         command(u"ha-manager"_s,
                 R"([ "$2" != vm:666 ] || { echo 'in error state' >&2; exit 255; }; echo "$@")");
     }
@@ -38,7 +40,7 @@ print "loaded\n";)");
         process.start(u"env"_s,
                       QStringList{u"PATH=%1/bin:/usr/bin:/bin"_s.arg(root()),
                                   u"PERL5LIB=%1/lib"_s.arg(root()), u"BINOME_ROOT="_s + root(),
-                                  request.program}
+                                  u"logged"_s, request.program}
                           + request.arguments);
         if (!process.waitForFinished())
             return {};
@@ -81,6 +83,15 @@ private slots:
         QCOMPARE(run.exitCode, 255);
         QCOMPARE(run.errors, "in error state\n");
         QVERIFY(node.hasList());
+    }
+
+    void aRefusalDoesNotKeepTheOtherServicesStopped()
+    {
+        const HaNode node;
+        node.write(stoppedList, "vm:666\nvm:700\n");
+        QCOMPARE(node.execute(restoreHaServicesCommand()).output, "loaded\nvm:700 started\n");
+        node.write(haModule, "1;");
+        QCOMPARE(node.execute(restoreHaServicesCommand()).output, "set vm:700 --state started\n");
     }
 
     void repeatedAndRemovedServicesAreSkipped()
