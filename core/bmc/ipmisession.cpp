@@ -6,8 +6,6 @@
 #include "core/bmc/ipmierrors.h"
 #include "core/bmc/ipmioshandler.h"
 
-#include <QHostInfo>
-
 #include <algorithm>
 
 namespace Core
@@ -96,15 +94,19 @@ void IpmiSession::reach(Privilege privilege)
 
 void IpmiSession::lookUp()
 {
-    m_lookup = QHostInfo::lookupHost(m_address.host, this, [this](const QHostInfo &info) {
-        if (info.lookupId() != m_lookup)
-            return;
-        m_lookup = -1;
-        if (info.addresses().isEmpty())
-            finish(tl::unexpected(unknownHost(m_address, info.errorString())));
-        else
-            open(addressOfBmc(info.addresses()).toString().toLatin1());
-    });
+    // Not a functor; see SshWorker::connectDirect().
+    m_lookup = QHostInfo::lookupHost(m_address.host, this, SLOT(takeLookup(QHostInfo)));
+}
+
+void IpmiSession::takeLookup(const QHostInfo &info)
+{
+    if (info.lookupId() != m_lookup)
+        return;
+    m_lookup = -1;
+    if (info.addresses().isEmpty())
+        finish(tl::unexpected(unknownHost(m_address, info.errorString())));
+    else
+        open(addressOfBmc(info.addresses()).toString().toLatin1());
 }
 
 void IpmiSession::open(const QByteArray &ip)

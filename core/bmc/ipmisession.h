@@ -5,7 +5,7 @@
 #include "core/bmc/bmc.h"
 #include "core/bmc/ipmiconnection.h"
 
-#include <QHostAddress>
+#include <QHostInfo>
 #include <QTimer>
 
 #include <deque>
@@ -50,6 +50,9 @@ public:
     const BmcAddress &address() const { return m_address; }
     void submit(IpmiRequest request);
     void cancel(quint64 id); // answered Cancelled at once; unknown ids are ignored
+
+private slots:
+    void takeLookup(const QHostInfo &info);
 
 private:
     void advance();

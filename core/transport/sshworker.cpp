@@ -7,8 +7,6 @@
 #include "core/transport/sshproxy.h"
 #include "core/transport/sshsettings.h"
 
-#include <QHostInfo>
-
 #include <libssh/server.h>
 
 namespace Core
@@ -63,19 +61,23 @@ void SshWorker::connectDirect()
     if (!literal.isNull())
         return dial({literal});
     // Not getaddrinfo in this thread: nothing could end its wait for a dead name server.
-    m_lookup = QHostInfo::lookupHost(m_endpoint.host, this, [this](const QHostInfo &info) {
-        m_lookup.reset();
-        if (info.addresses().isEmpty())
-            lose(noName(m_endpoint, info.errorString()));
-        else
-            dial(info.addresses());
-    });
+    // Not a functor: if the application quits while it runs, Qt 6.4 frees it and calls it again.
+    m_lookup = QHostInfo::lookupHost(m_endpoint.host, this, SLOT(takeLookup(QHostInfo)));
     QTimer::singleShot(m_endpoint.times.connect, this, [this] {
         if (!m_lookup)
             return;
         QHostInfo::abortHostLookup(*std::exchange(m_lookup, std::nullopt));
         lose(noName(m_endpoint, QStringLiteral("no answer")));
     });
+}
+
+void SshWorker::takeLookup(const QHostInfo &info)
+{
+    m_lookup.reset();
+    if (info.addresses().isEmpty())
+        lose(noName(m_endpoint, info.errorString()));
+    else
+        dial(info.addresses());
 }
 
 void SshWorker::connectByProxy(const QString &command)

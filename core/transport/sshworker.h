@@ -7,7 +7,7 @@
 #include "core/transport/sshjobs.h"
 
 #include <QElapsedTimer>
-#include <QHostAddress>
+#include <QHostInfo>
 #include <QSocketNotifier>
 #include <QTimer>
 
@@ -64,6 +64,9 @@ signals:
     void told(const QList<Core::SshNews> &news, bool grew);
     void ended(quint64 id, const Core::Expected<int> &exitCode);
     void tunnelled(quint64 id, std::shared_ptr<Core::OwnedSocket> socket);
+
+private slots:
+    void takeLookup(const QHostInfo &info);
 
 private:
     void connectByProxy(const QString &command);

@@ -57,6 +57,7 @@ private slots:
     void idleConnectionStaysAlive();
     void reconnectAfterALossWorks();
     void closeWhileConnectingIsImmediate();
+    void quittingWhileConnectingByNameDoesNotCrash();
     void withoutASocketTheJumpHostIsNotPassed();
 
 private:
@@ -315,6 +316,20 @@ void TstSshFaults::closeWhileConnectingIsImmediate()
     QCOMPARE(m_session->state(), TransportState::Closed);
     // The other end sees it long before the ten seconds that connecting may take.
     QTRY_COMPARE_WITH_TIMEOUT(other->state(), QAbstractSocket::UnconnectedState, 5'000);
+}
+
+void TstSshFaults::quittingWhileConnectingByNameDoesNotCrash()
+{
+    QTcpServer closing;
+    QVERIFY(closing.listen(QHostAddress::LocalHost));
+    bool quitAnnounced = false;
+    connect(&closing, &QTcpServer::newConnection, this, [&] {
+        quitAnnounced = QMetaObject::invokeMethod(QCoreApplication::instance(), "aboutToQuit");
+        delete closing.nextPendingConnection();
+    });
+    connectTo(closing.serverPort(), QStringLiteral("localhost"));
+    QVERIFY(quitAnnounced);
+    QCOMPARE(m_session->state(), TransportState::Lost);
 }
 
 // No descriptor was left for the way through it.
