@@ -17030,6 +17030,10 @@
             <numerusform>%n VM en HA de %1 s’arrêteront immédiatement et redémarreront sur l’un des deux nœuds&#xa0;: %2</numerusform>
         </translation>
     </message>
+    <message>
+        <source>The command failed on %1: %2</source>
+        <translation>La commande a échoué sur %1&#xa0;: %2</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

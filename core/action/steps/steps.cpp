@@ -28,6 +28,20 @@ QString reasonIn(const QString &words)
                     : words.first(mark).trimmed().section(u'\n', -1).trimmed();
 }
 
+// A long command would push the reason out of view. The step and the audit log show it in full.
+Message failureMessage(const NodeName &on, const Command &command, int exitCode,
+                       const QString &reason)
+{
+    if (reason.isEmpty())
+        return Message::tr("The command failed on %1 with exit status %2",
+                           {on.text(), qint64(exitCode)});
+    constexpr qsizetype longestQuotedCommand = 120;
+    const QString preview = previewOf(command);
+    if (preview.size() > longestQuotedCommand || preview.contains(u'\n'))
+        return Message::tr("The command failed on %1: %2", {on.text(), reason});
+    return Message::tr("“%1” failed on %2: %3", {preview, on.text(), reason});
+}
+
 Error errorOf(const NodeName &on, const Command &command, const CommandOutput &output)
 {
     const bool scripted = output.out.contains(failed);
@@ -37,7 +51,7 @@ Error errorOf(const NodeName &on, const Command &command, const CommandOutput &o
     const Message what = heldOpen
         ? Message::tr("The device is in use on %1 by a guest, an active volume or an LVM command",
                       {on.text()})
-        : Message::tr("“%1” failed on %2: %3", {previewOf(command), on.text(), reasonIn(words)});
+        : failureMessage(on, command, output.exitCode, reasonIn(words));
     return {ErrorKind::CommandFailed, what, words};
 }
 } // namespace
