@@ -55,7 +55,7 @@ start_console "$binomectl" status "$cluster" --watch
 with_one=$(node_costs "$on_node" "$seconds" sshd pmxcfs corosync)
 for _ in $(seq $extra_consoles); do
     start_console "$binomectl" status "$cluster" --watch
-    sleep 9 # each console starts with an expensive qm list
+    sleep 17 # each console starts with an expensive qm list
 done
 with_many=$(node_costs "$on_node" "$seconds" sshd pmxcfs corosync)
 printf '%s\n' "$with_one" "$with_many" | awk -v extra=$extra_consoles '
