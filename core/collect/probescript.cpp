@@ -42,7 +42,7 @@ constexpr auto byShell = R"(run() {
   printf '%s\n%s %s %s.' "$e" $N ${#e} $s; } 5>&1 | head -c $k
 }
 ask() {
- shift $((i*9)); t=$1 k=$(($2+4160)) p=$3 c=$5
+ shift $((i*10)); t=$1 k=$(($2+4160)) p=$3 c=$5
  eval "l=\$l$i"
  a=0.00; b=0.00; read a r </proc/uptime
  o=$(run)
@@ -77,7 +77,7 @@ QByteArray wordsOf(const Probe &probe)
         + plainId(probe.id) + ' ' + quoted(probe.file) + ' ' + quoted(QString::fromUtf8(script))
         + ' ' + QByteArray::number(qint64(probe.traces.stands.count())) + ' '
         + quoted(probe.traces.files.join(u'\n')) + ' ' + quoted(probe.traces.underWay) + ' '
-        + quoted(probe.traces.whole);
+        + quoted(probe.traces.whole) + ' ' + QByteArray::number(probe.traces.wholeFactor);
 }
 
 // The part of `text` that stands behind the last "NONCE " on each of its lines.

@@ -33,9 +33,10 @@ struct Traces {
     QStringList files;
     std::chrono::seconds stands{10}; // 0: it is asked each time, and told of all the same
     QString underWay; // a pattern of Perl: an answer with this in it is asked for each time
-    // A pattern of Perl: a file whose name is like it tells of every change. Where that is there,
-    // the answer stands three times as long.
+    // A Perl pattern for the files that record every change. If one of them exists, the output is
+    // cached `wholeFactor` times as long.
     QString whole = {};
+    int wholeFactor = 3;
     friend bool operator==(const Traces &, const Traces &) = default;
 };
 

@@ -12,7 +12,8 @@ package main;
 use strict;
 use warnings;
 
-my @PROBE_FIELDS = qw(timeout_seconds output_cap id file script cache_seconds traces busy_pattern complete_pattern);
+my @PROBE_FIELDS = qw(timeout_seconds output_cap id file script cache_seconds traces busy_pattern
+    complete_pattern complete_factor);
 
 # The console sends a line at least every 15 seconds.
 my $CONSOLE_TIMEOUT = 4500;
@@ -20,8 +21,6 @@ my $CONSOLE_TIMEOUT = 4500;
 my $LONGEST_HELD_PROBE = 50;
 # A daemon may log a change before it completes it, so output is not cached this soon after a change.
 my ($SETTLE_WITH_EVENTS, $SETTLE_WITHOUT_EVENTS) = (50, 200);
-# Output is cached this many times longer if one of the traces records every change.
-my $COMPLETE_TRACE_FACTOR = 3;
 # Each request checks the traces of its probes too, so a quiet machine needs few other checks.
 my ($QUIET_INTERVAL, $CHECK_INTERVAL, $POLLING_INTERVAL, $PAUSE_AFTER_EVENT) = (1500, 300, 30, 5);
 # See throttle_reports(). The largest debt results in a pause of two seconds.
@@ -311,7 +310,7 @@ sub cache_output {
     my ($busy, $complete) = @{$probe}{qw(busy_pattern complete_pattern)};
     return if !length $probe->{traces} || $started <= $probe->{settled_at};
     return if length $busy && $output =~ /$busy/;
-    my $factor = length $complete && $probe->{fingerprint} =~ /$complete/ ? $COMPLETE_TRACE_FACTOR : 1;
+    my $factor = length $complete && $probe->{fingerprint} =~ /$complete/ ? $probe->{complete_factor} : 1;
     $probe->{cached_until} = $started + 100 * $factor * $probe->{cache_seconds};
     return;
 }

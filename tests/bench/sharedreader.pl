@@ -8,7 +8,7 @@ use strict;
 use warnings;
 
 my $SHARED_SECONDS = 10;
-my $WORDS_PER_PROBE = 9;
+my $WORDS_PER_PROBE = 10;
 
 my (undef, undef, $nonce, undef, undef, @probes) = @ARGV;
 exit 0 unless @probes;    # the check that Perl is installed

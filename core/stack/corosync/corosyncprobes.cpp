@@ -116,6 +116,8 @@ QList<Probe> corosyncProbes(const MachineContext &context)
     quorum.source = u"corosync-quorumtool -s"_s;
     quorum.script = quorumScript;
     quorum.traces = clusterLogs(context);
+    quorum.traces.wholeFactor = 9; // each run costs corosync about 40 ms
+    quorum.traces.underWay = u",NV,"_s; // corosync-qdevice logs a lost vote, but not its return
     quorum.facts = quorumFacts;
     quorum.refusal = QT_TRANSLATE_NOOP("Core", "corosync is not responding on %1");
     Probe links = quorum;

@@ -113,7 +113,7 @@ QList<Probe> pveProbes(const MachineContext &context)
     ha.period = 2s;
     ha.channel = ProbeChannel::Slow;
     ha.traces = clusterFiles(context);
-    ha.traces.stands = 15s; // half the age at which Proxmox VE calls a status old
+    ha.traces.stands = 20s; // a status is old after 30 s, and the watchdog fires after 60 s
     ha.facts = haFacts;
     ha.refusal = QT_TRANSLATE_NOOP("Core", "The state of the HA manager cannot be read on %1");
     Probe copies = ha;

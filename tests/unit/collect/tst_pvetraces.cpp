@@ -41,6 +41,23 @@ private slots:
         node.write(journal, "12");
         QTRY_COMPARE(triggered, (QList<int>{3, 0, 1, 2}));
     }
+
+    void aMissingQdeviceVoteIsNeverCached()
+    {
+        const Testing::Box node;
+        node.write(u"/var/log/corosync/corosync.log"_s, "1");
+        QList<Probe> probes{ProbeTests::uniqueProbe("granted"), ProbeTests::uniqueProbe("missing")};
+        probes[0].script.prepend("echo '1 1  A,V,NMW n1 (local)'; ");
+        probes[1].script.prepend("echo '1 1 A,NV,NMW n1 (local)'; ");
+        for (Probe &probe : probes)
+            probe.traces = Testing::probeOf(u"corosync-quorum"_s, node.root()).value().traces;
+        ProbeTests::Channel channel(probes);
+        QVERIFY(channel.ready());
+        QVERIFY(!channel.isCached(1)); // its traces now settle before those of the other probe
+        QVERIFY(channel.becomesCached(0));
+        QVERIFY(!channel.isCached(1));
+        QVERIFY(!channel.isCached(1));
+    }
 };
 
 BINOME_TEST(TstPveTraces)

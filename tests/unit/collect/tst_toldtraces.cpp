@@ -78,16 +78,20 @@ void TstToldTraces::whereNothingGoesUntoldAnAnswerStandsLonger()
 {
     QTemporaryFile log(QDir::tempPath() + u"/journal"_s);
     QVERIFY(log.open() && log.write("x") == 1 && log.flush());
-    QList<Probe> probes{uniqueProbe("whole"), uniqueProbe("part")};
+    QList<Probe> probes{uniqueProbe("whole"), uniqueProbe("part"), uniqueProbe("longest")};
     for (Probe &probe : probes)
         probe.traces = {{log.fileName()}, 2s, {}, u"journal"_s};
     probes[1].traces.whole = u"another"_s;
+    probes[2].traces.wholeFactor = 100;
     Channel channel(probes);
     QVERIFY(channel.ready());
+    QVERIFY(channel.becomesCached(2));
     QVERIFY(channel.becomesCached(0));
     QVERIFY(channel.becomesCached(1));
     QVERIFY(QTest::qWaitFor([&] { return !channel.isCached(1); }));
     QVERIFY(channel.isCached(0));
+    QVERIFY(QTest::qWaitFor([&] { return !channel.isCached(0); }, 20'000));
+    QVERIFY(channel.isCached(2));
 }
 
 // As when a daemon was told to write elsewhere, and its old log is still there.
