@@ -3,6 +3,8 @@
 #include "core/action/steps/steps.h"
 #include "tests/testmain.h"
 
+#include <QTest>
+
 using namespace Core;
 using namespace Qt::StringLiterals;
 
