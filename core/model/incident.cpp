@@ -7,6 +7,7 @@
 #include "core/model/divergence.h"
 #include "core/model/firstof.h"
 #include "core/model/forcedquorum.h"
+#include "core/model/lostquorum.h"
 #include "core/model/membership.h"
 #include "core/model/powerproof.h"
 #include "core/model/repairnotices.h"
@@ -87,44 +88,9 @@ MaybeIncident runningTwice(const Scene &scene)
                     .guest = guest->id};
 }
 
-// ---- quorum
-
-Message afterQuorum(const Scene &scene, const NodeName &node, const NodeName &peer)
-{
-    const auto reset = kindOf(scene.snapshot).resetsAt(node, scene.snapshot);
-    if (reset && scene.now < *reset)
-        return Message::tr(
-            "The node will self-fence at about %1 unless it reconnects to %2 or the quorum server",
-            {*reset, peer.text()});
-    const auto &config = scene.snapshot.configuration;
-    if (config && !config->quorumDisk && !config->quorumServer)
-        return Message::tr("The node will resume operation when it reconnects to %1",
-                           {peer.text()});
-    return Message::tr(
-        "The node will resume operation when it reconnects to %1 or the quorum server",
-        {peer.text()});
-}
-
 MaybeIncident quorumLost(const Scene &scene)
 {
-    for (const NodeName &name : nodesOf(scene.snapshot)) {
-        const QuorumState *quorum = freshFact(scene.machine(name), scene.machine(name).quorum);
-        if (!quorum || quorum->quorate || startsAgain(scene.machine(name), scene.snapshot))
-            continue;
-        const NodeName peer = peerOf(scene.snapshot, name);
-        const bool peerOff = !peer.isEmpty() && isProvenOff(scene.machine(peer), scene.snapshot);
-        return Incident{
-            .kind = IncidentKind::QuorumLost,
-            .what = Message::tr("%1 has no quorum (%2 of %3 votes): %4",
-                                {name.text(), qint64(quorum->totalVotes), qint64(quorum->quorum),
-                                 MessageList{kindOf(scene.snapshot).words().withoutQuorum}}),
-            .next = peerOff ? Message::tr("%1 is powered off. Power it on, or force quorum on %2",
-                                          {peer.text(), name.text()})
-                            : afterQuorum(scene, name, peer),
-            .remedy = peerOff ? Remedy::LowerVotes : Remedy::None,
-            .node = name};
-    }
-    return std::nullopt;
+    return lostQuorumIncident(scene.snapshot, scene.now);
 }
 
 // ---- a lost node
@@ -192,9 +158,12 @@ Incident fencing(const Scene &scene, const Machine &dead, const Machine &observe
 MaybeIncident waitedFor(const Scene &scene, const Machine &dead, const Machine &observer)
 {
     const Missing down = missingOf(scene, dead.name);
-    if (!freshFact(observer, observer.pveHa) || !isDeniedByPeer(dead, scene.snapshot)
-        || down.count == 0)
+    const PveHaStatus *ha = freshFact(observer, observer.pveHa);
+    if (!ha || !isDeniedByPeer(dead, scene.snapshot) || down.count == 0)
         return std::nullopt;
+    const bool canRestart = ha->stoppedUnits.isEmpty();
+    if (!canRestart && orderedState(dead, scene.snapshot) != OrderedState::None)
+        return std::nullopt; // the whole cluster is being stopped or started
     const std::optional<FailoverTimes> times = kindOf(scene.snapshot).times(scene.snapshot);
     return Incident{
         .kind = IncidentKind::Fencing,
@@ -202,8 +171,9 @@ MaybeIncident waitedFor(const Scene &scene, const Machine &dead, const Machine &
         = message(QT_TRANSLATE_N_NOOP(
                       "Core", "%1 unreachable; %n guest(s) down (%2) until its watchdog expires"),
                   {dead.name.text(), down.ids}, down.count),
-        .next = times ? startsAgainAt(dead, observer, times->noticed.most + times->fenced.most)
-                      : Message(),
+        .next = times && canRestart
+            ? startsAgainAt(dead, observer, times->noticed.most + times->fenced.most)
+            : Message(),
         .node = dead.name};
 }
 

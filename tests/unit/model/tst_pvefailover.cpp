@@ -51,6 +51,8 @@ private slots:
     void everyVolumeCounts();
     void survivorNeedsItsHaServices_data();
     void survivorNeedsItsHaServices();
+    void waitingGuestsNeedTheHaServices();
+    void noRestartIsAnnouncedWithoutHaServices();
     void idleManagerIsHealthy();
     void aGuestOfTheSurvivorIsDownWithoutABmc();
     void watchdogFollowsTheLrm();
@@ -220,6 +222,35 @@ void TstPveFailover::survivorNeedsItsHaServices()
     QCOMPARE(services.state, state);
     QVERIFY2(logText(services.text).contains(words), qPrintable(logText(services.text)));
     QCOMPARE(stateOf(fateOf101(pair).fate), state);
+}
+
+void TstPveFailover::waitingGuestsNeedTheHaServices()
+{
+    PvePair pair;
+    pair.running[0] = pair.running[1] = "";
+    pair.serviceStates = {"freeze", "freeze"};
+    const auto stateAfterLoss = [&pair] {
+        const ClusterSnapshot now = pair.snapshot();
+        return FailureModel(now, {}).predict({{FailureKind::Hang, pve2}}).state;
+    };
+    QCOMPARE(stateAfterLoss(), VerdictState::Ok);
+    pair.moreHaLines = "stopped pve-ha-crm\n";
+    QCOMPARE(stateAfterLoss(), VerdictState::Warning);
+}
+
+void TstPveFailover::noRestartIsAnnouncedWithoutHaServices()
+{
+    PvePair pair;
+    pair.dead = pve2;
+    QVERIFY(!incidentOf(pair.snapshot(), PvePair::at()).value().next.isEmpty());
+    pair.moreHaLines = "stopped pve-ha-crm\n";
+    ClusterSnapshot now = pair.snapshot();
+    const Incident failure = incidentOf(now, PvePair::at()).value();
+    QCOMPARE(failure.state, VerdictState::Bad);
+    QVERIFY(failure.next.isEmpty());
+
+    now.machines[pve2].order.emplace().off = true;
+    QVERIFY(!incidentOf(now, PvePair::at()));
 }
 
 void TstPveFailover::idleManagerIsHealthy()
