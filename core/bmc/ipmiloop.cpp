@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/bmc/ipmiloop.h"
 
+#include "core/base/finalcall.h"
+
 #include <QMutex>
 #include <QThread>
 
@@ -19,8 +21,7 @@ std::shared_ptr<QObject> startIpmiThread()
     inside->moveToThread(thread);
     thread->start();
     return {inside, [thread](QObject *last) {
-                QMetaObject::invokeMethod(
-                    last, [thread] { thread->quit(); }, Qt::QueuedConnection);
+                postFinalCall(last, [thread] { thread->quit(); });
                 thread->wait();
                 delete last;
                 delete thread;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/recorder.h"
 
+#include "core/base/finalcall.h"
 #include "core/base/log.h"
 #include "core/collect/recordindex.h"
 #include "core/collect/recordingedit.h"
@@ -146,7 +147,7 @@ Recorder::~Recorder()
 {
     handOver();
     // Behind everything that was added; quit() alone would leave that unwritten.
-    QMetaObject::invokeMethod(m_writer, [writer = m_writer, thread = &m_thread] {
+    postFinalCall(m_writer, [writer = m_writer, thread = &m_thread] {
         writer->finish();
         thread->quit();
     });

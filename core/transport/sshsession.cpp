@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/sshsession.h"
 
+#include "core/base/finalcall.h"
 #include "core/base/paths.h"
 #include "core/transport/sshlookup.h"
 #include "core/transport/sshstream.h"
@@ -330,7 +331,7 @@ void SshSession::dismissWorker()
     if (!m_worker)
         return;
     m_control->stop();
-    m_worker->deleteLater();
+    postFinalCall(m_worker, [worker = m_worker] { worker->deleteLater(); });
     m_worker = nullptr;
 }
 
