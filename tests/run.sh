@@ -4,9 +4,10 @@
 #
 # usage: tests/run.sh PRESET
 # Runs every test of a built preset. Tests with the label `live` depend on daemons and real time, so
-# up to five of them are retried once, alone. Any other failure is final, as is any failure in a
-# build with sanitizers. Leaves in build/PRESET/Testing:
+# up to five of them are retried once, alone. Any other failure is final, as is a crash, and any
+# failure in a build with sanitizers. Leaves in build/PRESET/Testing:
 #   first-run.log   the output of every test in the first run
+#   summary.log     the results of the first run, with the output of its failed tests
 #   retry.log       the output of the retried tests
 #   retried.txt     one line per retried test: its name, then "passed" or "failed"
 set -euo pipefail
@@ -15,7 +16,10 @@ preset=${1:?usage: tests/run.sh PRESET}
 results=build/$preset/Testing
 log=$results/Temporary/LastTest.log
 failures=$results/Temporary/LastTestsFailed.log
+summary=$PWD/$results/summary.log
 most_retries=5
+# As reported by ctest, QtTest, bash, and the helpers that run binomectl.
+crash_reports='\*\*\*Exception:|Received signal [0-9]|Segmentation fault|[0-9] (Aborted|Bus error)|binomectl crashed'
 
 # Each test must use its own data folder. This one replaces the user's and must stay unused.
 decoy=$(mktemp -d)
@@ -39,6 +43,10 @@ may_retry()
     local live name
     if [ $# -eq 0 ] || [ $# -gt "$most_retries" ]; then return 1; fi
     if grep -q '^BINOME_SANITIZE:[A-Z]*=.' "build/$preset/CMakeCache.txt"; then return 1; fi
+    if grep -aE "$crash_reports" "$summary"; then
+        printf '==> no retry after a crash\n'
+        return 1
+    fi
     live=$(ctest --test-dir "build/$preset" --show-only -L '^live$' | sed -n 's/^ *Test *#[0-9]*: //p')
     for name; do grep -qxF "$name" <<<"$live" || return 1; done
 }
@@ -57,10 +65,11 @@ retry()
     return "$status"
 }
 
-rm -f "$results"/{first-run.log,retry.log,retried.txt}
+mkdir -p "$results"
+rm -f "$results"/{first-run.log,summary.log,retry.log,retried.txt}
 status=0
 # Three slots per processor: see binome_test_folder in tests/CMakeLists.txt.
-run_ctest first-run.log --parallel "$((3 * $(nproc)))" || status=$?
+run_ctest first-run.log --parallel "$((3 * $(nproc)))" --output-log "$summary" || status=$?
 mapfile -t failed < <(failed_tests)
 if may_retry "${failed[@]}"; then
     status=0

@@ -26,6 +26,8 @@ stub installer/windows/build.sh false
     stub "$work/good" true
     stub "$work/broken" 'echo run >>"$1.runs"; false'
     stub "$work/flaky" 'echo run >>"$1.runs"; [ "$(wc -l <"$1.runs")" -gt 1 ] || { echo "first failure"; false; }'
+    stub "$work/crashy" 'echo run >>"$1.runs"; ulimit -c 0; [ "$(wc -l <"$1.runs")" -gt 1 ] || kill -SEGV $$'
+    stub "$work/crashychild" '"${0%child}" "$1" || exit 1'
     stub "$work/leaky" 'mkdir -p "$BINOME_DATA/state"'
 }
 mkdir "$work/bin"
@@ -71,6 +73,25 @@ behaviour "more than five failures are not retried"
 suite test lab.{a..f}:flaky:live
 expect fails tests/run.sh test
 expect ran test/lab.a 1
+
+behaviour "a live test that crashed is not retried"
+suite test lab.a:crashy:live
+expect fails tests/run.sh test
+expect ran test/lab.a 1
+
+behaviour "a live test whose program crashed is not retried"
+suite test lab.a:crashychild:live
+expect fails tests/run.sh test
+expect ran test/lab.a 1
+
+behaviour "a real cluster test fails after a crash of binomectl, even if it ignores the exit code"
+stub "$work/bin/binomectl" 'ulimit -c 0; kill -SEGV $$'
+stub "$work/polling" "world=.; say() { echo \"\$*\"; }; source '$source_folder/tests/realpair/desk.sh' '$work/bin'
+    echo run >>\"\$1.runs\"; ctl status >/dev/null 2>&1 || true"
+suite test realpair.a:polling:live
+expect fails tests/run.sh test
+expect printed 'binomectl crashed with status 139: status'
+expect ran test/realpair.a 1
 
 behaviour "an empty suite fails"
 suite test

@@ -21,6 +21,17 @@ struct CtlRun {
     QJsonObject json() const { return QJsonDocument::fromJson(out).object(); }
 };
 
+// Fails the test after a crash, even if its caller expects an error. tests/run.sh looks for the
+// text.
+inline int exitCodeOf(const QProcess &binomectl)
+{
+    if (binomectl.exitStatus() == QProcess::CrashExit) {
+        QTest::qFail("binomectl crashed", __FILE__, __LINE__);
+        return -1;
+    }
+    return binomectl.state() == QProcess::NotRunning ? binomectl.exitCode() : -1;
+}
+
 inline CtlRun ctl(const QStringList &arguments, const QString &stateHome = {})
 {
     QProcess process;
@@ -32,7 +43,7 @@ inline CtlRun ctl(const QStringList &arguments, const QString &stateHome = {})
     process.start(Testing::program("binomectl"), arguments);
     process.closeWriteChannel(); // nobody answers questions
     process.waitForFinished(120'000);
-    return {process.exitCode(), process.readAllStandardOutput(), process.readAllStandardError()};
+    return {exitCodeOf(process), process.readAllStandardOutput(), process.readAllStandardError()};
 }
 
 // An action as a script asks for it: the verb, then what it is about.

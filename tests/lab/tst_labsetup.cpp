@@ -69,7 +69,8 @@ CtlRun runSetup(const OpenLab &lab, const QStringList &words, QStringList &confi
             process.write(asked.captured(1).toUtf8() + '\n');
         }
     });
-    run.exit = process.waitForFinished(900'000) ? process.exitCode() : -1;
+    process.waitForFinished(900'000);
+    run.exit = exitCodeOf(process);
     run.out = process.readAllStandardOutput();
     return run;
 }

@@ -22,7 +22,17 @@ write_profile()
         >"$world/profile.json"
     export BINOME_DATA=$world/desk/binome LC_ALL=C.UTF-8
 }
-ctl() { "$binomectl" "$1" "$world/profile.json" "${@:2}" --lang en 2>&1; }
+# Callers poll, or expect a failure, so a crash is recorded here and fails the test when it ends.
+ctl()
+{
+    local status=0
+    "$binomectl" "$1" "$world/profile.json" "${@:2}" --lang en 2>&1 || status=$?
+    if [ "$status" -gt 128 ] && [[ $(kill -l "$status") =~ ^(SEGV|ABRT|BUS|ILL|FPE)$ ]]; then
+        say "FAIL!  : binomectl crashed with status $status: $*" >>"$world/crashes"
+    fi
+    return "$status"
+}
+trap 'if cat "$world/crashes" 2>/dev/null; then exit 1; fi' EXIT
 act()
 {
     say "    binomectl $*"
