@@ -23,13 +23,23 @@ QDateTime lastRecovery(const IncidentRecord &record, const QDateTime &recoveredA
     return until;
 }
 
+QDateTime nextStartDeadline(const QDateTime &lastStart)
+{
+    return lastStart.addSecs(guestsStartWithin);
+}
+
+QDateTime firstStartDeadline(const QDateTime &nodesJoinedAt, const ClusterKind &kind)
+{
+    // With watchdog fencing, a node that boots quickly starts nothing until its old lock expires.
+    return nextStartDeadline(nodesJoinedAt.addSecs(kind.fencesByBmc() ? 0 : haLockExpiresWithin));
+}
+
 QDateTime guestStartDeadline(const IncidentRecord &record, const QDateTime &recoveredAt,
                              const ClusterKind &kind)
 {
-    // With watchdog fencing, a node that boots quickly starts nothing until its old lock expires.
-    const bool awaitsLock
-        = familyOf(record.type) == IncidentFamily::Membership && !kind.fencesByBmc();
-    const QDateTime firstStart = recoveredAt.addSecs(awaitsLock ? haLockExpiresWithin : 0);
-    return lastRecovery(record, firstStart).addSecs(guestsStartWithin);
+    QDateTime deadline = nextStartDeadline(lastRecovery(record, recoveredAt));
+    if (familyOf(record.type) == IncidentFamily::Membership)
+        deadline = std::max(deadline, firstStartDeadline(recoveredAt, kind));
+    return deadline;
 }
 } // namespace Core

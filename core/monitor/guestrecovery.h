@@ -11,6 +11,9 @@ namespace Core
 {
 // The later of `recoveredAt` and the end of the last guest outage.
 QDateTime lastRecovery(const IncidentRecord &record, const QDateTime &recoveredAt);
+// HA is expected to start the next waiting guest by then.
+QDateTime nextStartDeadline(const QDateTime &lastStart);
+QDateTime firstStartDeadline(const QDateTime &nodesJoinedAt, const ClusterKind &kind);
 // HA starts a few guests at a time, so each start extends the deadline.
 QDateTime guestStartDeadline(const IncidentRecord &record, const QDateTime &recoveredAt,
                              const ClusterKind &kind);

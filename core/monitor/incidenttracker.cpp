@@ -224,7 +224,8 @@ QSet<QString> IncidentTracker::applyConditions(const QList<IncidentCondition> &c
             condition.type, isPerSubject(familyOf(condition.type)) ? condition.subject : QString()};
         const QDateTime firstSeen = std::min(earlier.value(key, moment.now), moment.now);
         m_firstSeen.insert(key, firstSeen);
-        const bool hasLasted = firstSeen.secsTo(moment.now) >= condition.delay.count();
+        const bool hasLasted = firstSeen.secsTo(moment.now) >= condition.delay.count()
+            && !m_startQueue.explains(condition, moment.now);
         if (!incident && hasLasted && !m_store.isLoading() && !awaitsAuditLog(moment.now)) {
             open(condition, firstSeen, moment);
             incident = &m_incidents.back();
@@ -297,6 +298,7 @@ void IncidentTracker::evaluate()
             incident.interrupt();
     }
     const QList<IncidentCondition> conditions = currentConditions(now);
+    m_startQueue.update(moment.view, conditions, now);
     if (!m_store.isLoading())
         continueStoredIncidents(conditions);
     const QSet<QString> present = applyConditions(conditions, moment);

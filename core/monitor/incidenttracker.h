@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/monitor/hastartqueue.h"
 #include "core/monitor/trackedincident.h"
 
 #include <QObject>
@@ -73,6 +74,7 @@ private:
     QMap<ConditionKey, QDateTime> m_firstSeen; // of the conditions that are present
     quint64 m_nextEvent = 0;
     GuestOutages m_outages{GuestOutages::Scope::AllGuests};
+    HaStartQueue m_startQueue;
 
     ClusterView m_intact; // the latest in which all nodes were reachable members
     ClusterView m_healthy; // the latest of those without any condition

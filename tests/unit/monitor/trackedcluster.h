@@ -97,4 +97,22 @@ inline Core::ClusterSnapshot afterFailover(int id, qint64 since)
     survivor.running.value->ids = {100, 101, 102};
     return s;
 }
+
+// Adds twenty HA guests to node 1, of which the first `running` have a process.
+inline Core::ClusterSnapshot withManyGuests(int running)
+{
+    Core::ClusterSnapshot s = proven();
+    for (int guest = 200; guest < 220; ++guest) {
+        for (const int id : {1, 2})
+            s.machines[node(id)].ha.value->services << service(guest, 1);
+        if (guest - 200 < running)
+            s.machines[node(1)].running.value->ids << guest;
+    }
+    return s;
+}
+
+inline Core::ClusterSnapshot withoutAnyContact(qint64 since)
+{
+    return withSilentNode(2, since, withSilentNode(1, since));
+}
 } // namespace Sample

@@ -50,24 +50,6 @@ ClusterSnapshot withStoppedGuest(ServiceState state)
         s.machines[node(id)].ha.value->services[1].state = state;
     return s;
 }
-
-// Adds twenty HA guests to node 1, of which the first `running` have a process.
-ClusterSnapshot withManyGuests(int running)
-{
-    ClusterSnapshot s = proven();
-    for (int guest = 200; guest < 220; ++guest) {
-        for (const int id : {1, 2})
-            s.machines[node(id)].ha.value->services << service(guest, 1);
-        if (guest - 200 < running)
-            s.machines[node(1)].running.value->ids << guest;
-    }
-    return s;
-}
-
-ClusterSnapshot withoutAnyContact(qint64 since)
-{
-    return withSilentNode(2, since, withSilentNode(1, since));
-}
 } // namespace
 
 class TstIncidentTracker : public QObject
