@@ -325,7 +325,7 @@ void TstProbeTraces::whoWatchesNothingTakesNothing()
     if (!kernelTells())
         QSKIP("the reader does not know this processor's kernel");
     QList<Probe> probes{probe("watchers", "ls -l /proc/$PPID/fd | grep -c inotify; exit 0")};
-    for (const QByteArray &watchers : {"0\n", "1\n"}) {
+    for (const QByteArray &watchers : QByteArrayList{"0\n", "1\n"}) {
         Channel channel(probes);
         QVERIFY(channel.ready());
         channel.stream->ask({0}, false);
