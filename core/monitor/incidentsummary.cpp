@@ -8,6 +8,34 @@
 
 namespace Core
 {
+namespace
+{
+constexpr qsizetype mostOutagesInSummary = 5;
+
+MessageList longestDowntimes(const IncidentRecord &record)
+{
+    const auto duration = [&record](const IncidentOutage &outage) {
+        const QDateTime &until = outage.until.isValid() ? outage.until : record.until;
+        return std::chrono::milliseconds(std::max<qint64>(outage.from.msecsTo(until), 0));
+    };
+    QList<IncidentOutage> outages = record.outages;
+    const qsizetype omitted = outages.size() - mostOutagesInSummary;
+    if (omitted > 0) {
+        std::ranges::stable_sort(outages, std::greater(), duration);
+        outages.resize(mostOutagesInSummary);
+    }
+    MessageList downtimes;
+    for (const IncidentOutage &outage : std::as_const(outages))
+        downtimes << message(outage.until.isValid()
+                                 ? QT_TRANSLATE_NOOP("Core", "%1 for %2")
+                                 : QT_TRANSLATE_NOOP("Core", "%1 for more than %2"),
+                             {outage.guest, duration(outage)});
+    if (omitted <= 0)
+        return downtimes;
+    return {message(QT_TRANSLATE_N_NOOP("Core", "%1 and %n more"), {downtimes}, int(omitted))};
+}
+} // namespace
+
 Message incidentTitle(IncidentType type, const QString &subject)
 {
     switch (type) {
@@ -52,14 +80,7 @@ TimelineEntry timelineEntryOf(const Event &event, const QDateTime &at)
 
 Message summaryOf(const IncidentRecord &record)
 {
-    MessageList downtime;
-    for (const IncidentOutage &outage : record.outages) {
-        const bool ended = outage.until.isValid();
-        const qint64 ms = outage.from.msecsTo(ended ? outage.until : record.until);
-        downtime << message(ended ? QT_TRANSLATE_NOOP("Core", "%1 for %2")
-                                  : QT_TRANSLATE_NOOP("Core", "%1 for more than %2"),
-                            {outage.guest, std::chrono::milliseconds(std::max<qint64>(ms, 0))});
-    }
+    const MessageList downtime = longestDowntimes(record);
     const QList<Argument> words{record.from, record.until, MessageList{record.title}, downtime};
     return message(downtime.isEmpty()
                        ? QT_TRANSLATE_NOOP("Core", "Resolved (%1 to %2): %3. No downtime")

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/app/incidentalerts.h"
 
+#include "core/base/shortlist.h"
 #include "core/monitor/incidentstore.h"
 #include "core/report/keyfigures.h"
 #include "gui/settings/mutedincidents.h"
@@ -61,7 +62,7 @@ void IncidentAlerts::announce(const QString &cluster, const Core::IncidentRecord
         lines << tr("Longest outage: %1")
                      .arg(rendered(Core::longestOutageOf(incident, incident.until)));
     else if (!down.isEmpty())
-        lines << tr("Down: %1").arg(down.join(QStringLiteral(", ")));
+        lines << tr("Down: %1").arg(rendered(Core::message("%1", {Core::shortList(down)})));
     emit raised(
         {.cluster = cluster,
          .incident = incident.id,

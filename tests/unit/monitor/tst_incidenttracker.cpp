@@ -112,6 +112,17 @@ private slots:
                  (QStringList{u"opened Node node1 lost"_s, u"ended Node node1 lost"_s}));
     }
 
+    void theSummaryNamesOnlyTheLongestOutages()
+    {
+        IncidentRecord record;
+        for (int guest = 1; guest <= 50; ++guest)
+            record.outages << IncidentOutage{
+                .guest = u"vm%1"_s.arg(guest), .from = at(0), .until = at(guest)};
+        QCOMPARE(
+            logText(summaryOf(record)).section(u"Downtime: "_s, 1),
+            u"vm50 for 50 s, vm49 for 49 s, vm48 for 48 s, vm47 for 47 s, vm46 for 46 s and 45 more"_s);
+    }
+
     void simultaneousIncidentsAreOneChangeOfTheStore()
     {
         TrackedCluster cluster;
