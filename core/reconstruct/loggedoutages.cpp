@@ -46,11 +46,14 @@ private:
     const QList<Separation> &m_separations;
     const LogContext &m_context;
     QMap<QString, Guest> m_guests;
+    QMap<NodeName, QDateTime> m_lastBoots;
     QList<LoggedOutage> m_ended;
 };
 
 void GuestFollower::take(const LogEvent &event)
 {
+    if (event.kind == LogEventKind::Booted || event.kind == LogEventKind::BootedAfterCrash)
+        m_lastBoots.insert(event.machine, event.at);
     if (!isGuestEvent(event))
         return;
     Guest &guest = m_guests[event.subject];
@@ -68,6 +71,9 @@ void GuestFollower::take(const LogEvent &event)
     case LogEventKind::GuestStranded:
         return stranded(guest, event.subject, peer, event.at);
     case LogEventKind::GuestStarting:
+        // A shutdown can end a guest without a log line.
+        if (m_lastBoots.value(event.machine, guest.changed) > guest.changed)
+            return;
         if (guest.host == event.machine && !separationAt(event.at, recoveryAfterRejoin))
             failed(guest, event);
         return;

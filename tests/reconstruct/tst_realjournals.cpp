@@ -223,6 +223,24 @@ private slots:
         QCOMPARE(titlesAndCauses(cluster.incidents()), QStringList());
     }
 
+    void aGuestThatEndedWithAShutdownHasNotFailed()
+    {
+        const auto guestFailures = [](const QByteArray &between) {
+            LoggedCluster cluster(u"n1"_s, u"n2"_s);
+            cluster.read(
+                u"n1"_s,
+                "2026-12-30T01:00:00+0000 n1 pve-ha-lrm[7]: service status vm:100 started\n"
+                    + between
+                    + "2026-12-30T03:00:00+0000 n1 pve-ha-lrm[8]: starting service vm:100\n");
+            return std::ranges::count(cluster.incidents(), IncidentType::GuestFailure,
+                                      &IncidentRecord::type);
+        };
+        QCOMPARE(guestFailures({}), 1);
+        QCOMPARE(guestFailures("2026-12-30T02:00:00+0000 n1 systemd-journald[3]: Journal stopped\n"
+                               "2026-12-30T02:10:00+0000 n1 kernel: Linux version 6.17.2\n"),
+                 0);
+    }
+
     void theBmcExplainsAFailureWhateverItsClock()
     {
         LoggedCluster cluster(u"n1"_s, u"n2"_s);
