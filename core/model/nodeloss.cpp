@@ -227,12 +227,11 @@ void NodeLoss::failOver(Prediction &told, const SurvivorChecks &checks, const No
     });
     if (const auto data = m_takeover.dataLeftOn(peerOf(m_snapshot, stays), stays); data && harmless)
         told.timeline << *data;
-    // Only running guests have an outcome, but a guest that waits to start needs the manager too.
-    const auto waits = [](const GuestView &guest) {
-        return guest.highlyAvailable && guest.hosts.isEmpty() && shouldRun(guest);
-    };
+    // Only running guests have an outcome, but a stopped HA guest needs the manager too.
+    const auto isStoppedUnderHa
+        = [](const GuestView &guest) { return guest.highlyAvailable && guest.hosts.isEmpty(); };
     if (harmless && checks.haManager.state == VerdictState::Warning
-        && std::ranges::any_of(guestsOf(m_snapshot), waits))
+        && std::ranges::any_of(guestsOf(m_snapshot), isStoppedUnderHa))
         told.timeline << checks.haManager;
 }
 } // namespace Core

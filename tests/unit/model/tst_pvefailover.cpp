@@ -236,6 +236,8 @@ void TstPveFailover::waitingGuestsNeedTheHaServices()
     QCOMPARE(stateAfterLoss(), VerdictState::Ok);
     pair.moreHaLines = "stopped pve-ha-crm\n";
     QCOMPARE(stateAfterLoss(), VerdictState::Warning);
+    pair.haRules = "vm: 100\n\tstate stopped\nvm: 101\n\tstate stopped";
+    QCOMPARE(stateAfterLoss(), VerdictState::Warning);
 }
 
 void TstPveFailover::noRestartIsAnnouncedWithoutHaServices()
