@@ -4,6 +4,13 @@
 <context>
     <name>Core</name>
     <message numerus="yes">
+        <source>%n guest(s) awaiting cluster start</source>
+        <translation>
+            <numerusform>%n guest awaiting cluster start</numerusform>
+            <numerusform>%n guests awaiting cluster start</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
         <source>%n day(s)</source>
         <translation>
             <numerusform>%n day</numerusform>

@@ -4,6 +4,25 @@
 <context>
     <name>Core</name>
     <message>
+        <source>A cluster stop has not finished. “Start the whole cluster” starts the guests listed in %1. Delete that file to keep their current state</source>
+        <translation>Un arrêt du cluster est inachevé. «&#xa0;Démarrer tout le cluster&#xa0;» démarre les VM listées dans %1. Supprimez ce fichier pour conserver leur état actuel</translation>
+    </message>
+    <message>
+        <source>a cluster stop has not finished. Run “Start the whole cluster” to restore the service</source>
+        <translation>un arrêt du cluster est inachevé. Lancez «&#xa0;Démarrer tout le cluster&#xa0;» pour rétablir le service</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n guest(s) awaiting cluster start</source>
+        <translation>
+            <numerusform>%n VM restée à l’arrêt</numerusform>
+            <numerusform>%n VM restées à l’arrêt</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>All guests on these nodes will stop, without failover</source>
+        <translation>Toutes les VM de ces nœuds seront arrêtées, sans bascule</translation>
+    </message>
+    <message>
         <source>%1 B</source>
         <translation>%1&#xa0;o</translation>
     </message>

@@ -80,6 +80,9 @@ Message changeText(const GuestChange &change, const MessageList &names,
 
 Impact impactOf(const PlannedChanges &changes)
 {
+    if (changes.stopsAllGuests)
+        return {.harm = Harm::Down,
+                .text = Message::tr("All guests on these nodes will stop, without failover")};
     using Group = std::tuple<GuestChangeKind, StoppedUntil, NodeName>;
     std::map<Group, QStringList, std::greater<>> groups;
     Impact impact;

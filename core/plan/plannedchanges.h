@@ -35,6 +35,7 @@ struct PlannedChanges {
     QMap<NodeName, NodeChange> nodes;
     std::optional<TimeRange> outage; // of each guest that restarts; none: no estimate
     bool othersUnpredicted = false; // the HA guests that are not listed may change too
+    bool stopsAllGuests = false; // whichever run on the leaving nodes by then
     bool dataUnpredicted = false; // the plan repairs the replication
     bool recovers = false; // HA resumes its work and starts stopped guests
     bool failoverUnpredicted = false;

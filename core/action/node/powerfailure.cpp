@@ -44,6 +44,8 @@ ActionPlan planOnReachableNodes(const ClusterSnapshot &snapshot, Message title)
     plan.confirmation = {ConfirmationKind::TypeName, snapshot.clusterName, true};
     for (const NodeName &node : std::as_const(plan.touches))
         plan.changes.nodes.insert(node, NodeChange::Leaves);
+    // With a list of guests, the plan would be refused as outdated whenever one of them stops.
+    plan.changes.stopsAllGuests = true;
     return plan;
 }
 
@@ -92,7 +94,6 @@ ActionPlan planImmediateShutdown(const ClusterSnapshot &snapshot)
     ActionPlan plan = planOnReachableNodes(snapshot, Message::tr("Shut down all nodes at once"));
     if (plan.blocked())
         return plan;
-    plan.changes.othersUnpredicted = true;
     const Command halt{QStringLiteral("shutdown"), {QStringLiteral("-h"), QStringLiteral("now")}};
     const QList<NodeName> nodes = plan.touches;
     const Condition areSilent = [nodes](const ClusterSnapshot &now) -> Expected<void> {

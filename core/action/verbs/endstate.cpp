@@ -139,7 +139,7 @@ NodeEndState EndStatePredictor::nodeState(const NodeName &node) const
     NodeEndState end{.name = node};
     if (m_changes.nodes.contains(node))
         end.change = m_changes.nodes.value(node);
-    if (end.change == NodeChange::Joins)
+    if (end.change == NodeChange::Joins || m_verb.kind == VerbKind::ColdStart)
         end.member = Presence::Present;
     else if (end.change == NodeChange::Leaves)
         end.member = Presence::Absent;
@@ -319,5 +319,10 @@ bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot)
 Health healthOnFreshFacts(const ClusterSnapshot &snapshot)
 {
     return healthOf(snapshot, justRead);
+}
+
+NodeChange changeByClusterStart(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    return isListedAsMember(node, snapshot) ? NodeChange::ServesAgain : NodeChange::Joins;
 }
 } // namespace Core

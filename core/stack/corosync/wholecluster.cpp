@@ -8,6 +8,7 @@
 #include "core/action/node/wholeclusterconditions.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
+#include "core/action/verbs/endstate.h"
 #include "core/model/clusterkind.h"
 #include "core/model/freshfacts.h"
 #include "core/model/powerproof.h"
@@ -180,7 +181,7 @@ void planOrderedStart(WholeClusterDraft &draft, const WholeClusterSteps &steps)
     for (const NodeName &node : std::as_const(draft.nodes))
         addPowerOn(draft, node);
     for (const NodeName &node : std::as_const(draft.nodes)) {
-        draft.plan.changes.nodes.insert(node, NodeChange::Joins);
+        draft.plan.changes.nodes.insert(node, changeByClusterStart(node, draft.snapshot));
         if (!answers(machineOf(draft.snapshot, node)))
             draft.add(reachableStep(node));
     }

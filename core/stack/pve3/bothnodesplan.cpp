@@ -10,6 +10,7 @@
 #include "core/action/node/wholeclusterconditions.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/serviceorder.h"
+#include "core/action/verbs/endstate.h"
 #include "core/stack/pve3/haguests.h"
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/servicesteps.h"
@@ -218,7 +219,8 @@ ActionPlan planBothNodes(const Verb &verb, const ClusterSnapshot &snapshot)
     up ? planColdStart(draft) : planStopBoth(draft);
     draft.plan.changes.recovers = up;
     for (const NodeName &node : {draft.first(), draft.other})
-        draft.plan.changes.nodes.insert(node, up ? NodeChange::Joins : NodeChange::Leaves);
+        draft.plan.changes.nodes.insert(
+            node, up ? changeByClusterStart(node, snapshot) : NodeChange::Leaves);
     return draft.made();
 }
 } // namespace Core

@@ -141,6 +141,26 @@ private slots:
         QVERIFY(planImmediateShutdown(bothNodesOff()).blocked());
     }
 
+    void aPowerFailureAnnouncesTheOutageWhicheverGuestsRun()
+    {
+        PvePair pair;
+        const ActionPlan timers = planShutdownTimers(pair.snapshot(), 60s, QDeadlineTimer(60s));
+        const ActionPlan shutdown = planImmediateShutdown(pair.snapshot());
+        QCOMPARE(timers.impact().harm, Harm::Down);
+        QCOMPARE(shutdown.impact().harm, Harm::Down);
+        pair.running[0].clear();
+        QVERIFY(shutdown.sameAs(planImmediateShutdown(pair.snapshot())));
+    }
+
+    void theStartAnnouncesNoRestartOfARunningNode()
+    {
+        PvePair pair;
+        pair.dead = pve2;
+        const ActionPlan plan = wholeClusterPlan(VerbKind::ColdStart, pve1, pair.snapshot());
+        QCOMPARE(plan.changes.nodes.value(pve1), NodeChange::ServesAgain);
+        QCOMPARE(plan.changes.nodes.value(pve2), NodeChange::Joins);
+    }
+
     void passingTimeDoesNotChangeTheTimerPlan()
     {
         const ClusterSnapshot now = PvePair().snapshot();
