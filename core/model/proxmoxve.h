@@ -137,6 +137,7 @@ struct PveHaStatus {
     QList<PveLrm> lrms;
     PveShutdownPolicy shutdownPolicy = PveShutdownPolicy::Conditional;
     QStringList stoppedUnits; // HA daemons that are not running on the queried node
+    QList<ServiceName> awaitingClusterStart; // listed by a whole-cluster stop that has not finished
     friend bool operator==(const PveHaStatus &, const PveHaStatus &) = default;
 };
 

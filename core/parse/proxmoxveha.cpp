@@ -115,13 +115,15 @@ struct HaProbeOutput {
     QByteArrayView datacenter;
     QList<PveLrm> lrms;
     QStringList stoppedUnits;
+    QList<ServiceName> awaitingClusterStart;
 };
 
 HaProbeOutput splitHaProbeOutput(QByteArrayView text)
 {
     HaProbeOutput output;
     for (Lines lines(text); lines.nextFilled();) {
-        lines.limit(output.lrms.size() + output.stoppedUnits.size());
+        lines.limit(output.lrms.size() + output.stoppedUnits.size()
+                    + output.awaitingClusterStart.size());
         Cursor cursor = lines.cursor();
         if (cursor.skip("now ")) {
             output.now = std::max<qint64>(cursor.needed<qint64>(), 0);
@@ -141,6 +143,8 @@ HaProbeOutput splitHaProbeOutput(QByteArrayView text)
             output.configuration.append(cursor.rest()).append('\n');
         else if (file == QByteArrayView("datacenter.cfg") && cursor.rest().startsWith("ha:"))
             output.datacenter = cursor.rest();
+        else if (file == QByteArrayView("binome-stopped-guests"))
+            output.awaitingClusterStart << ServiceName(QString::fromUtf8(cursor.rest()));
         else if (const std::optional<PveLrm> lrm = lrmStatusOf(file, cursor.rest(), output.now))
             output.lrms << *lrm;
     }
@@ -169,6 +173,7 @@ PveHaStatus completedHaStatus(PveHaStatus status, const HaProbeOutput &output)
     status.lrms = output.lrms;
     status.shutdownPolicy = shutdownPolicyOf(output.datacenter);
     status.stoppedUnits = output.stoppedUnits;
+    status.awaitingClusterStart = output.awaitingClusterStart;
     const bool isStale
         = !status.at.isValid() || output.now - status.at.toSecsSinceEpoch() > haFileStaysCurrent;
     status.idle

@@ -12,6 +12,7 @@
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/pveprobes.h"
+#include "core/stack/pve/unfinishedstop.h"
 
 namespace Core
 {
@@ -109,6 +110,10 @@ public:
                                       const ClusterSnapshot &snapshot) const override;
     Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
                         const ClusterSnapshot &snapshot) const override;
+    Verdict serviceVerdict(const Verdict &ofGuests, const ClusterSnapshot &snapshot) const override
+    {
+        return withGuestsLeftStopped(ofGuests, snapshot);
+    }
     Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const override
     {
         return haServicesOf(node, snapshot);
@@ -243,7 +248,8 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
 QList<Finding> PveStack::findings(const ClusterSnapshot &snapshot) const
 {
     return modesIn(snapshot) + haFaultsIn(snapshot) + haFailureFindings(snapshot)
-        + poolFindings(snapshot) + CorosyncStack::findings(snapshot);
+        + unfinishedStopFindings(snapshot) + poolFindings(snapshot)
+        + CorosyncStack::findings(snapshot);
 }
 
 bool PveStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const

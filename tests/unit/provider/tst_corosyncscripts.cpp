@@ -203,6 +203,9 @@ void TstCorosyncScripts::haProbeReadsDaemonsAndShutdownPolicy()
     for (const QString &unit : {u"pve-cluster"_s, u"pve-ha-lrm"_s, u"watchdog-mux"_s})
         QVERIFY(QFile::link(u"0123"_s, units + u"invocation:"_s + unit + u".service"_s));
     QCOMPARE(told<PveHaStatus>(box, probe, shell)->stoppedUnits, QStringList{u"pve-ha-crm"_s});
+    box.write(u"/etc/pve/binome-stopped-guests"_s, "vm:100\nct:200\n");
+    QCOMPARE(told<PveHaStatus>(box, probe, shell)->awaitingClusterStart,
+             (QList{ServiceName(u"vm:100"_s), ServiceName(u"ct:200"_s)}));
 }
 
 void TstCorosyncScripts::replicationProbesReadClockScheduleAndVolumes()

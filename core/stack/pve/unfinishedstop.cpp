@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/unfinishedstop.h"
+
+#include "core/model/freshfacts.h"
+#include "core/model/verdicts.h"
+
+#include <algorithm>
+
+namespace Core
+{
+Verdict withGuestsLeftStopped(const Verdict &service, const ClusterSnapshot &snapshot)
+{
+    for (const Teller<PveHaStatus> &node : tellersOf(snapshot, &Machine::pveHa)) {
+        const auto count
+            = std::ranges::count_if(node.told.resources, [&node](const PveHaResource &resource) {
+                  return resource.stopped && node.told.awaitingClusterStart.contains(resource.name);
+              });
+        if (count == 0)
+            continue;
+        return worse(
+            service,
+            {.state = VerdictState::Warning,
+             .headline = message(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) awaiting cluster start"),
+                                 {}, int(count)),
+             .reason = Message::tr("a cluster stop has not finished. Run “Start the whole cluster” "
+                                   "to restore the service"),
+             .evidence = {node.evidence}});
+    }
+    return service;
+}
+
+QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot)
+{
+    for (const Teller<PveHaStatus> &node : tellersOf(snapshot, &Machine::pveHa)) {
+        if (!node.told.awaitingClusterStart.isEmpty())
+            return {findingOf(
+                "pve.unfinishedStop", Severity::Warning,
+                QT_TRANSLATE_NOOP(
+                    "Core",
+                    "A cluster stop has not finished. “Start the whole cluster” starts the guests "
+                    "listed in %1. Delete that file to keep their current state"),
+                {QStringLiteral("/etc/pve/binome-stopped-guests")}, node.evidence)};
+    }
+    return {};
+}
+} // namespace Core

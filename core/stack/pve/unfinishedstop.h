@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/health.h"
+
+// An interrupted whole-cluster stop leaves HA guests in the requested state "stopped". They look
+// like guests stopped on purpose, and stay down after the next boot.
+namespace Core
+{
+Verdict withGuestsLeftStopped(const Verdict &service, const ClusterSnapshot &snapshot);
+// Also reported once the guests run again, because the next cluster start still acts on the list.
+QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot);
+} // namespace Core
