@@ -91,4 +91,13 @@ bool isAnyQuorate(const ClusterSnapshot &snapshot)
         return one.kind == MachineKind::Node && one.quorum.known() && one.quorum.value->quorate;
     });
 }
+
+bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(tellersOf(snapshot, &Machine::members),
+                               [&node](const Teller<Members> &list) {
+                                   const Member *member = firstWith(list.told, &Member::name, node);
+                                   return member && member->state == MemberState::Member;
+                               });
+}
 } // namespace Core

@@ -31,4 +31,6 @@ bool isLost(const Machine &node, const ClusterSnapshot &snapshot);
 
 // Whether any node currently reports quorum.
 bool isAnyQuorate(const ClusterSnapshot &snapshot);
+// By any node's current member list.
+bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -3,6 +3,7 @@
 #include "gui/actions/plantext.h"
 
 #include "core/model/firstof.h"
+#include "core/model/membership.h"
 #include "core/model/resourceterms.h"
 
 #include <QCoreApplication>

@@ -4,6 +4,7 @@
 
 #include "core/action/steps/nodeservices.h"
 #include "core/model/clusterkind.h"
+#include "core/model/membership.h"
 
 namespace Core
 {
@@ -89,5 +90,10 @@ void expectFailoverOutage(ActionPlan &plan, const NodeName &node, const ClusterS
     const std::optional<FailoverTimes> times = kindOf(snapshot).times(snapshot);
     if (times && !servicesOwnedBy(node, snapshot).isEmpty())
         expectOutage(plan, times->noticed + times->fenced + times->booted);
+}
+
+NodeChange changeByClusterStart(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    return isListedAsMember(node, snapshot) ? NodeChange::ServesAgain : NodeChange::Joins;
 }
 } // namespace Core

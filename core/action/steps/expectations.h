@@ -26,4 +26,6 @@ void expectSideEffects(ActionPlan &plan, const NodeName &survivor, const Cluster
 void expectOutage(ActionPlan &plan, const TimeRange &outage);
 // The same for a failover from `node`, if it has HA guests and the stack's times are known.
 void expectFailoverOutage(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
+// Starting the whole cluster does not restart a node that is already a member.
+NodeChange changeByClusterStart(const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -307,22 +307,8 @@ EndState predictEndState(const ActionPlan &plan, const ClusterSnapshot &snapshot
     return end;
 }
 
-bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot)
-{
-    return std::ranges::any_of(tellersOf(snapshot, &Machine::members),
-                               [&node](const Teller<Members> &list) {
-                                   const Member *member = firstWith(list.told, &Member::name, node);
-                                   return member && member->state == MemberState::Member;
-                               });
-}
-
 Health healthOnFreshFacts(const ClusterSnapshot &snapshot)
 {
     return healthOf(snapshot, justRead);
-}
-
-NodeChange changeByClusterStart(const NodeName &node, const ClusterSnapshot &snapshot)
-{
-    return isListedAsMember(node, snapshot) ? NodeChange::ServesAgain : NodeChange::Joins;
 }
 } // namespace Core

@@ -44,10 +44,6 @@ struct EndState {
 
 // `snapshot` is the one from which the plan was made.
 EndState predictEndState(const ActionPlan &plan, const ClusterSnapshot &snapshot);
-// By any node's current member list.
-bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot);
-// Starting the whole cluster does not restart a node that is already a member.
-NodeChange changeByClusterStart(const NodeName &node, const ClusterSnapshot &snapshot);
 // The verdicts with every proof taken as fresh, because a plan is checked on fresh facts.
 Health healthOnFreshFacts(const ClusterSnapshot &snapshot);
 } // namespace Core

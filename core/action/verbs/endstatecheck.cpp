@@ -6,6 +6,7 @@
 #include "core/action/verbs/endstatetext.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
+#include "core/model/membership.h"
 #include "core/model/verdicts.h"
 
 #include <algorithm>

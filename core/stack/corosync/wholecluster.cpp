@@ -8,7 +8,6 @@
 #include "core/action/node/wholeclusterconditions.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/action/verbs/endstate.h"
 #include "core/model/clusterkind.h"
 #include "core/model/freshfacts.h"
 #include "core/model/powerproof.h"

@@ -10,7 +10,6 @@
 #include "core/action/node/wholeclusterconditions.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/serviceorder.h"
-#include "core/action/verbs/endstate.h"
 #include "core/stack/pve3/haguests.h"
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/servicesteps.h"
