@@ -3,7 +3,9 @@
 if(WIN32) # the laboratory is POSIX only
     return()
 endif()
-binome_test_folder(labself WAITS LIBS binome_labscenario binome_labmech binome_labcommon Qt6::Network TIMEOUT 120)
+# GCC accepts the precompiled header of core only with the definitions of Qt6::Sql.
+binome_test_folder(labself WAITS LIBS binome_labscenario binome_labmech binome_labcommon Qt6::Network Qt6::Sql
+    TIMEOUT 120)
 if(TARGET labself_tests)
     add_dependencies(labself_tests binome-lab)
     # Virtual time: short enough for the sanitizers, too. They compute rather than wait, so each
