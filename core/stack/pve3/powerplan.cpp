@@ -81,7 +81,13 @@ void checkTaken(NodeDraft &draft, Severity onlyCopy)
     allowUnfenced(draft);
     checkCopies(draft.plan, draft.node(), draft.snapshot, onlyCopy);
     checkGuests(draft.plan, draft.node(), draft.snapshot);
-    expectFailoverOutage(draft.plan, draft.node(), draft.snapshot);
+    if (isVictim(draft)) {
+        // The guests may restart only after an acknowledgement, which cannot run before this ends.
+        for (GuestChange &change : draft.plan.changes.guests)
+            change.uncertain = true;
+    } else {
+        expectFailoverOutage(draft.plan, draft.node(), draft.snapshot);
+    }
     askAdministrator(draft.plan);
 }
 
