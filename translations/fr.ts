@@ -4,6 +4,14 @@
 <context>
     <name>Core</name>
     <message>
+        <source>Failover starts only after the cluster has fenced %1. If fencing fails, acknowledge the fencing once %1 is powered off</source>
+        <translation>La bascule ne commence qu’après le fencing de %1 par le cluster. Si le fencing échoue, acquittez-le une fois %1 éteint</translation>
+    </message>
+    <message>
+        <source>Down until the node is fenced: %1</source>
+        <translation>À l’arrêt jusqu’au fencing du nœud&#xa0;: %1</translation>
+    </message>
+    <message>
         <source>A cluster stop has not finished. “Start the whole cluster” starts the guests listed in %1. Delete that file to keep their current state</source>
         <translation>Un arrêt du cluster est inachevé. «&#xa0;Démarrer tout le cluster&#xa0;» démarre les VM listées dans %1. Supprimez ce fichier pour conserver leur état actuel</translation>
     </message>
@@ -22550,6 +22558,10 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
 </context>
 <context>
     <name>Gui::PlanText</name>
+    <message>
+        <source>Stopped until fencing succeeds</source>
+        <translation>À l’arrêt jusqu’au fencing</translation>
+    </message>
     <message>
         <source>%1 stops.</source>
         <translation>%1 s’arrête.</translation>

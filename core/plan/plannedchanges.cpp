@@ -42,6 +42,8 @@ Message stopText(StoppedUntil until, const MessageList &names)
         return Message::tr("Down until the cluster is started again: %1", {names});
     case StoppedUntil::CopyDecision:
         return Message::tr("Down until the saved copy is restored or dropped: %1", {names});
+    case StoppedUntil::NodeFenced:
+        return Message::tr("Down until the node is fenced: %1", {names});
     case StoppedUntil::Started:
         break;
     }

@@ -10,7 +10,7 @@
 namespace Core
 {
 enum class GuestChangeKind : quint8 { Unpredicted, Starts, Migrates, Restarts, Stops };
-enum class StoppedUntil : quint8 { Started, NodeReturns, ClusterStarts, CopyDecision };
+enum class StoppedUntil : quint8 { Started, NodeReturns, ClusterStarts, CopyDecision, NodeFenced };
 
 struct GuestChange {
     GuestChangeKind kind = GuestChangeKind::Unpredicted;

@@ -68,6 +68,8 @@ QString stopText(Core::StoppedUntil until)
         return Text::tr("Stopped until the cluster starts");
     case Core::StoppedUntil::CopyDecision:
         return Text::tr("Stopped until the saved copy is restored or dropped");
+    case Core::StoppedUntil::NodeFenced:
+        return Text::tr("Stopped until fencing succeeds");
     case Core::StoppedUntil::Started:
         break;
     }

@@ -6,6 +6,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/olddatacheck.h"
 #include "core/model/clusterkind.h"
+#include "core/model/firstof.h"
 #include "core/model/health.h"
 #include "core/model/membership.h"
 #include "core/model/resourceterms.h"
@@ -205,5 +206,23 @@ void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
     expectLoss(plan, lost);
     reportStopping(plan, "guests.lost", stopsWithoutFailover(snapshot), node, lost);
     reportStopping(plan, "guests.stop", stopsAndRestarts(snapshot), node, recovered);
+}
+
+void expectStuckFencing(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const QList<GuestView> onSurvivor = guestsOn(survivorOf(node, snapshot), snapshot);
+    for (auto change = plan.changes.guests.begin(); change != plan.changes.guests.end(); ++change) {
+        change->uncertain = true;
+        if (change->kind != GuestChangeKind::Restarts
+            || firstWith(onSurvivor, &GuestView::id, change.key()))
+            continue;
+        change->kind = GuestChangeKind::Stops;
+        change->until = StoppedUntil::NodeFenced;
+        change->to = {};
+    }
+    if (Finding *stop = firstWith(plan.findings, &Finding::id, QStringLiteral("guests.stop")))
+        stop->text = Message::tr("Failover starts only after the cluster has fenced %1. If fencing "
+                                 "fails, acknowledge the fencing once %1 is powered off",
+                                 {node.text()});
 }
 } // namespace Core

@@ -27,4 +27,8 @@ void checkCopies(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
                  Severity severity);
 // Guests that stop with it: a warning that names them.
 void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
+// Replaces the failover that checkGuests() predicted, for a node that the cluster may fail to
+// fence. The plan must not wait for that failover: the acknowledgement cannot run before the plan
+// ends.
+void expectStuckFencing(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

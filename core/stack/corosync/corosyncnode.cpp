@@ -62,6 +62,18 @@ void expectRestartOnEitherNode(NodeOrder &order)
                                {order.node().text()}));
 }
 
+bool fencingMayFail(const NodeOrder &order)
+{
+    const ClusterKind &kind = order.kind;
+    if (!kind.fencesByBmc() || order.stays.isEmpty()
+        || !kind.requiresFencing(order.stays, order.snapshot))
+        return false;
+    const Consequence fencing
+        = kind.fencing(order.node(), /*bmcDied=*/false, order.stays, order.snapshot);
+    return fencing.state == VerdictState::Warning
+        || kind.awaitsFencing(order.node(), order.stays, order.snapshot);
+}
+
 // What goes with a node that is cut.
 void checkCut(NodeOrder &order)
 {
@@ -80,7 +92,10 @@ void checkCut(NodeOrder &order)
     checkCopies(order.plan, order.node(), order.snapshot,
                 order.answering() ? Severity::Blocker : Severity::Error);
     checkGuests(order.plan, order.node(), order.snapshot);
-    expectFailoverOutage(order.plan, order.node(), order.snapshot);
+    if (fencingMayFail(order))
+        expectStuckFencing(order.plan, order.node(), order.snapshot);
+    else
+        expectFailoverOutage(order.plan, order.node(), order.snapshot);
     if (!order.kind.fencesByBmc() && order.verb.kind != VerbKind::PowerOff)
         expectRestartOnEitherNode(order);
     askAdministrator(order.plan);

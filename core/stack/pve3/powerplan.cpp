@@ -81,13 +81,10 @@ void checkTaken(NodeDraft &draft, Severity onlyCopy)
     allowUnfenced(draft);
     checkCopies(draft.plan, draft.node(), draft.snapshot, onlyCopy);
     checkGuests(draft.plan, draft.node(), draft.snapshot);
-    if (isVictim(draft)) {
-        // The guests may restart only after an acknowledgement, which cannot run before this ends.
-        for (GuestChange &change : draft.plan.changes.guests)
-            change.uncertain = true;
-    } else {
+    if (isVictim(draft))
+        expectStuckFencing(draft.plan, draft.node(), draft.snapshot);
+    else
         expectFailoverOutage(draft.plan, draft.node(), draft.snapshot);
-    }
     askAdministrator(draft.plan);
 }
 
