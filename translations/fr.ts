@@ -4,6 +4,14 @@
 <context>
     <name>Core</name>
     <message>
+        <source>%1 was powered on when %2 last queried its BMC. The action repeats that query first, and aborts if %1 is still on</source>
+        <translation>%1 était allumé la dernière fois que %2 a interrogé sa carte IPMI. L’action l’interroge d’abord à nouveau, et s’arrête si %1 est toujours allumé</translation>
+    </message>
+    <message>
+        <source>Verify that the BMC no longer reports %1 as powered on</source>
+        <translation>Vérifier que la carte IPMI n’indique plus que %1 est allumé</translation>
+    </message>
+    <message>
         <source>Failover starts only after the cluster has fenced %1. If fencing fails, acknowledge the fencing once %1 is powered off</source>
         <translation>La bascule ne commence qu’après le fencing de %1 par le cluster. Si le fencing échoue, acquittez-le une fois %1 éteint</translation>
     </message>

@@ -4,6 +4,7 @@
 
 #include "core/base/whendone.h"
 #include "core/collect/poweranswer.h"
+#include "core/model/membership.h"
 
 #include <QSet>
 #include <QThreadPool>
@@ -352,7 +353,7 @@ void Collector::publish()
 {
     m_publishedAt = m_clock.elapsed();
     m_store.apply(std::exchange(m_patches, {}));
-    m_fencePaths.pause(m_spared || fencing(*m_store.current()));
+    m_fencePaths.pause(m_spared || isFencingPending(*m_store.current()));
     answerRefreshed();
 }
 

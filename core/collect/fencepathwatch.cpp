@@ -232,17 +232,4 @@ void FencePathWatch::report(Path &path, const Expected<PowerState> &result)
         path.due = m_clock.elapsed() + again;
     emit answered(path.asker, path.node, power, duration);
 }
-
-bool fencing(const ClusterSnapshot &snapshot)
-{
-    const auto isPending
-        = [](const FenceEvent &event) { return event.outcome == FenceOutcome::Pending; };
-    return std::any_of(
-        snapshot.machines.cbegin(), snapshot.machines.cend(), [&](const Machine &one) {
-            const QList<FenceEvent> events
-                = one.pacemaker.value ? one.pacemaker.value->fencing : QList<FenceEvent>();
-            return (one.fenceDomain.value && one.fenceDomain.value->victimCount > 0)
-                || std::any_of(events.cbegin(), events.cend(), isPending);
-        });
-}
 } // namespace Core

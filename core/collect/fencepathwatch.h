@@ -66,7 +66,4 @@ private:
     BmcCertificateCheck m_checkCertificate;
     bool m_paused = false;
 };
-
-// By one node's word somebody is being fenced: the BMC's sessions are for the agents.
-bool fencing(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -100,4 +100,17 @@ bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot)
                                    return member && member->state == MemberState::Member;
                                });
 }
+
+bool isFencingPending(const ClusterSnapshot &snapshot)
+{
+    const auto isPending
+        = [](const FenceEvent &event) { return event.outcome == FenceOutcome::Pending; };
+    return std::any_of(
+        snapshot.machines.cbegin(), snapshot.machines.cend(), [&](const Machine &one) {
+            const QList<FenceEvent> events
+                = one.pacemaker.value ? one.pacemaker.value->fencing : QList<FenceEvent>();
+            return (one.fenceDomain.value && one.fenceDomain.value->victimCount > 0)
+                || std::any_of(events.cbegin(), events.cend(), isPending);
+        });
+}
 } // namespace Core

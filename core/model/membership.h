@@ -33,4 +33,7 @@ bool isLost(const Machine &node, const ClusterSnapshot &snapshot);
 bool isAnyQuorate(const ClusterSnapshot &snapshot);
 // By any node's current member list.
 bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot);
+
+// While true, no BMC is polled through a node: its sessions are left to the fence agents (rule 9).
+bool isFencingPending(const ClusterSnapshot &snapshot);
 } // namespace Core

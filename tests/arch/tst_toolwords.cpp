@@ -32,7 +32,6 @@ private slots:
         const QList<QString> known{u"core/action/node/overrideplan.cpp"_s,
                                    u"core/action/verbs/aftermath.cpp"_s,
                                    u"core/clusterconf/lintfacts.cpp"_s,
-                                   u"core/collect/fencepathwatch.cpp"_s,
                                    u"core/ctl/statusjson.cpp"_s,
                                    u"core/model/guests.cpp"_s,
                                    u"core/model/health.cpp"_s,

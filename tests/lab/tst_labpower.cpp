@@ -52,6 +52,7 @@ private slots:
     void aNodeThatHangsIsReset();
     void outOfTheClusterItIsSwitchedOffAndOn();
     void whatTheClusterCannotFenceIsSwitchedOffAndAcknowledged();
+    void aPowerCutIsAcknowledgedDespiteAnOldBmcReading();
 };
 
 void TstLabPower::theFenceIsSeenAlthoughTheLinkWasLost()
@@ -176,6 +177,31 @@ void TstLabPower::whatTheClusterCannotFenceIsSwitchedOffAndAcknowledged()
     QVERIFY(OpenLab::within([&] { // rgmanager goes on
         const auto guests = lab.machine(u"node1"_s).running;
         return guests.known() && guests.value->ids.contains(102);
+    }));
+}
+
+void TstLabPower::aPowerCutIsAcknowledgedDespiteAnOldBmcReading()
+{
+    OpenLab lab;
+    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY(lab.askedWithin(
+        [&] { return lab.machine(u"node2"_s).bmc.value(NodeName(u"node1"_s)).known(); }));
+    QVERIFY2(lab.lab({u"power-cut"_s, u"--with-bmc"_s, u"node2"_s}), lab.said().constData());
+    QVERIFY(lab.gaveUp(u"node2"_s));
+    QVERIFY(OpenLab::within([&] {
+        const FenceDomain domain
+            = lab.machine(u"node1"_s).fenceDomain.value.value_or(FenceDomain());
+        return domain.victimNow == 2 && !lab.bmc(u"node2"_s).known();
+    }));
+    const Planner acknowledge = [](const ClusterSnapshot &now) {
+        return planVerb({.kind = VerbKind::AckFence, .node = NodeName(u"node2"_s)}, now);
+    };
+    const ActionPlan plan = acknowledge(*lab.snapshot());
+    QVERIFY2(!plan.blocked(), told(plan).constData());
+    QCOMPARE(plan.confirmation.expected, u"absolutely node2"_s);
+    DONE(lab.done(acknowledge));
+    QVERIFY(OpenLab::within([&] {
+        return lab.machine(u"node1"_s).running.value.value_or(RunningGuests()).ids.contains(102);
     }));
 }
 

@@ -6,12 +6,27 @@
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/poweroffcheck.h"
 #include "core/model/clusterkind.h"
+#include "core/model/membership.h"
 
 namespace Core
 {
 namespace
 {
 constexpr const char *votesRule = "rule 5";
+
+// The nodes whose last reading was "on", and which will not poll again until the fencing ends.
+QList<NodeName> nodesWithOldReading(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    if (!isFencingPending(snapshot))
+        return {};
+    QList<NodeName> readers = nodesOf(snapshot);
+    readers.removeIf([&](const NodeName &reader) {
+        const Observed<BmcState> view = machineOf(snapshot, node).bmc.value(reader);
+        return !view.value || view.error || view.value->power != PowerState::On
+            || !stillSpeaks(reader, snapshot);
+    });
+    return readers;
+}
 } // namespace
 
 void checkDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
@@ -48,10 +63,26 @@ void askOverride(ActionPlan &plan, VerbKind kind)
     plan.changes.recovers = true;
 }
 
-void addProof(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+void requireDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
+                 const char *rule)
 {
-    if (powerProof(node, snapshot) == PowerProof::Off)
-        plan.steps.push_back(provenOffStep(bmcWayTo(node, snapshot)));
+    const QList<NodeName> readers = nodesWithOldReading(node, snapshot);
+    ClusterSnapshot current = snapshot;
+    for (const NodeName &reader : readers)
+        current.machines[node].bmc.remove(reader);
+    checkDead(plan, node, current, rule);
+    if (plan.blocked())
+        return;
+    for (const NodeName &reader : readers) {
+        warn(plan, "dead.recheck",
+             Message::tr("%1 was powered on when %2 last queried its BMC. The action repeats that "
+                         "query first, and aborts if %1 is still on",
+                         {node.text(), reader.text()}),
+             rule);
+        plan.steps.push_back(noLongerOnStep({node, reader}));
+    }
+    if (powerProof(node, current) == PowerProof::Off)
+        plan.steps.push_back(provenOffStep(bmcWayTo(node, current)));
 }
 
 // ---- quorum for one
@@ -83,9 +114,8 @@ ActionPlan planLowerVotes(const Verb &verb, const ClusterSnapshot &snapshot)
     for (const Machine &machine : snapshot.machines) {
         if (machine.kind != MachineKind::Node || machine.name == verb.node)
             continue;
-        checkDead(plan, machine.name, snapshot, votesRule);
+        requireDead(plan, machine.name, snapshot, votesRule);
         checkCopies(plan, machine.name, snapshot, Severity::Error);
-        addProof(plan, machine.name, snapshot);
     }
     plan.steps.push_back(
         lowerVotesStep(verb.node, !snapshot.machines.value(verb.node).pacemaker.value));

@@ -18,7 +18,10 @@ ActionPlan planLowerVotes(const Verb &verb, const ClusterSnapshot &snapshot);
 // BMC, or by the word of a person.
 void checkDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
                const char *rule);
+// The same check, plus the steps that query the BMC again. A reading that pending fencing keeps
+// from being renewed is repeated by a step, because it would otherwise block the plan forever.
+void requireDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
+                 const char *rule);
 // kind: by which what became of it is looked up when the program died in the middle.
 void askOverride(ActionPlan &plan, VerbKind kind);
-void addProof(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -14,6 +14,32 @@ constexpr auto powerOffTakes = 60s;
 constexpr auto betweenReadings = 1s; // the two readings of a power state
 constexpr auto quorumTakes = 60s;
 
+QString powerQueryPreview(const BmcWay &way)
+{
+    return (way.through.isEmpty() ? QStringLiteral("ipmi ")
+                                  : way.through.text() + QStringLiteral("# ipmitool "))
+        + QStringLiteral("chassis power status");
+}
+
+Expected<void> notReportedOff(const BmcWay &way)
+{
+    return unseen(Message::tr("The BMC does not report %1 as powered off. Nothing was changed",
+                              {way.of.text()}));
+}
+
+Expected<void> readsOffOrNothing(Shell &shell, const BmcWay &way)
+{
+    const Expected<PowerState> power = shell.power(way);
+    if (power)
+        return *power == PowerState::Off ? Expected<void>() : notReportedOff(way);
+    const ErrorKind kind = power.error().kind;
+    if (kind != ErrorKind::Unreachable && kind != ErrorKind::Timeout
+        && kind != ErrorKind::AuthRefused)
+        return tl::unexpected(power.error());
+    // A lost SSH connection fails in the same way, and proves nothing about the BMC.
+    return executed(shell, way.through, {.program = QStringLiteral("true")});
+}
+
 Expected<void> readsOffTwice(Shell &shell, const BmcWay &way)
 {
     for (int reading = 0; reading < 2; ++reading) {
@@ -23,8 +49,7 @@ Expected<void> readsOffTwice(Shell &shell, const BmcWay &way)
         if (!power)
             return tl::unexpected(power.error());
         if (*power != PowerState::Off)
-            return unseen(Message::tr(
-                "The BMC does not report %1 as powered off. Nothing was changed", {way.of.text()}));
+            return notReportedOff(way);
     }
     return {};
 }
@@ -33,11 +58,16 @@ Expected<void> readsOffTwice(Shell &shell, const BmcWay &way)
 Step provenOffStep(const BmcWay &way)
 {
     return lookStep({Message::tr("Verify that %1 is powered off (two readings)", {way.of.text()}),
-                     (way.through.isEmpty() ? QStringLiteral("ipmi ")
-                                            : way.through.text() + QStringLiteral("# ipmitool "))
-                         + QStringLiteral("chassis power status"),
-                     powerOffTakes},
+                     powerQueryPreview(way), powerOffTakes},
                     [way](Shell &shell) { return readsOffTwice(shell, way); });
+}
+
+Step noLongerOnStep(const BmcWay &way)
+{
+    return lookStep(
+        {Message::tr("Verify that the BMC no longer reports %1 as powered on", {way.of.text()}),
+         powerQueryPreview(way), powerOffTakes},
+        [way](Shell &shell) { return readsOffOrNothing(shell, way); });
 }
 
 Step lowerVotesStep(const NodeName &node, bool hasPvecm)

@@ -11,6 +11,8 @@ namespace Core
 {
 // Read twice in a row right before the rest; one other answer ends the action.
 Step provenOffStep(const BmcWay &way);
+// Queries a BMC through a node. Also passes if the BMC does not respond or rejects the login.
+Step noLongerOnStep(const BmcWay &way);
 // Verified by the quorum. The point of no return. Proxmox VE alone has pvecm: corosync's own tool
 // does the same.
 Step lowerVotesStep(const NodeName &node, bool hasPvecm = true);

@@ -196,12 +196,11 @@ void planConfirmed(NodeDraft &draft)
                     Message::tr("Pacemaker has no pending fencing of %1 to acknowledge",
                                 {draft.node().text()}),
                     "rule 7");
-    checkDead(draft.plan, draft.node(), draft.snapshot, "rule 7");
+    requireDead(draft.plan, draft.node(), draft.snapshot, "rule 7");
     checkCopies(draft.plan, draft.node(), draft.snapshot, Severity::Error);
     if (draft.plan.blocked())
         return;
     draft.plan.touches = {by};
-    addProof(draft.plan, draft.node(), draft.snapshot);
     const auto isSettled = [node = draft.node()](const ClusterSnapshot &now) {
         return nodeTold(node, now) && !isUnclean(node, now);
     };

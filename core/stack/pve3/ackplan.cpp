@@ -115,12 +115,11 @@ ActionPlan planAckFence(const Verb &verb, const ClusterSnapshot &snapshot)
         return plan;
     const NodeName fencer = fencerOf(verb.node, snapshot);
     checkFencer(plan, verb.node, fencer, snapshot);
-    checkDead(plan, verb.node, snapshot, ackRule);
+    requireDead(plan, verb.node, snapshot, ackRule);
     checkCopies(plan, verb.node, snapshot, Severity::Error);
     if (plan.blocked())
         return plan;
     plan.touches = {fencer};
-    addProof(plan, verb.node, snapshot);
     plan.steps.push_back(ackStep(fencer, verb.node));
     return plan;
 }

@@ -55,6 +55,16 @@ ActionPlan lower(const ClusterSnapshot &s)
 {
     return planLowerVotes(verb(VerbKind::JoinCluster, 1), s);
 }
+
+// The workstation reads "off", and the peer gets `peerReading`.
+struct TwoPathShell : FakeShell {
+    using FakeShell::FakeShell;
+    Expected<PowerState> power(const BmcWay &way) override
+    {
+        return way.through.isEmpty() ? PowerState::Off : peerReading;
+    }
+    Expected<PowerState> peerReading = PowerState::On;
+};
 } // namespace
 
 class TstOverridePlan : public QObject
@@ -66,6 +76,8 @@ private slots:
     void whatSpeaksAgainstTheAcknowledgement_data();
     void whatSpeaksAgainstTheAcknowledgement();
     void anOldWordOfADeadNodeProvesNothing();
+    void anOldReadingOfThePeerIsRepeated();
+    void theRepeatedReadingDecides();
     void staleCopiesAreSaid();
     void fencedThatDoesNotListenIsAFailure();
     void aNodeThatIsOnAfterAllEndsIt();
@@ -122,8 +134,8 @@ void TstOverridePlan::whatSpeaksAgainstTheAcknowledgement_data()
     row("its BMC says on", "dead.on",
         [](ClusterSnapshot &s) { printPowerStatus(s, PowerState::On); });
     row("one says off, one on", "dead.on", [](ClusterSnapshot &s) {
-        printPowerStatus(s, PowerState::Off);
-        printPowerStatus(s, PowerState::On, node(1));
+        printPowerStatus(s, PowerState::On);
+        printPowerStatus(s, PowerState::Off, node(1));
     });
     row("it answers", "dead.answers",
         [](ClusterSnapshot &s) { s.machines[node(2)].contact.state = ContactState::Connected; });
@@ -149,6 +161,46 @@ void TstOverridePlan::anOldWordOfADeadNodeProvesNothing()
     s.machines[node(2)].bmc[byWorkstation]
         = {BmcState{PowerState::Off}, Error{ErrorKind::Timeout, message("late"), {}}, {}};
     QVERIFY(has(ack(s), Severity::Error, "dead.attested"));
+}
+
+void TstOverridePlan::anOldReadingOfThePeerIsRepeated()
+{
+    ClusterSnapshot s = alone();
+    printPowerStatus(s, PowerState::On, node(1));
+    for (const ActionPlan &plan : {ack(s), lower(s)}) {
+        QVERIFY2(has(plan, Severity::Warning, "dead.recheck"), words(plan).constData());
+        QCOMPARE(previews(plan).mid(0, 2),
+                 QStringList(
+                     {u"node1# ipmitool chassis power status"_s, u"ipmi chassis power status"_s}));
+        TwoPathShell stillOn(s);
+        QCOMPARE(runPlan(plan, stillOn).step, 0);
+        QVERIFY(stillOn.sent.isEmpty());
+    }
+}
+
+void TstOverridePlan::theRepeatedReadingDecides()
+{
+    ClusterSnapshot s = fencing();
+    printPowerStatus(s, PowerState::On, node(1));
+    const ActionPlan plan = ack(s);
+    QCOMPARE(plan.confirmation.expected, u"absolutely node2"_s);
+    const auto passes = [&](const Expected<PowerState> &reading, const QList<NodeName> &cut = {}) {
+        TwoPathShell shell(s);
+        shell.peerReading = reading;
+        shell.cut = cut;
+        shell.answers[u"true"_s].exitCode = 0;
+        return runPlan(plan, shell).step > 0;
+    };
+    const auto error = [](ErrorKind kind) { return failure(kind, message("no reading")); };
+    QVERIFY(passes(PowerState::Off));
+    QVERIFY(passes(error(ErrorKind::Unreachable)));
+    QVERIFY(passes(error(ErrorKind::Timeout)));
+    QVERIFY(passes(error(ErrorKind::AuthRefused)));
+    QVERIFY(!passes(PowerState::On));
+    QVERIFY(!passes(PowerState::Cycling));
+    QVERIFY(!passes(error(ErrorKind::Refused))); // busy, or out of sessions
+    QVERIFY(!passes(error(ErrorKind::Cancelled)));
+    QVERIFY(!passes(error(ErrorKind::Unreachable), {node(1)}));
 }
 
 void TstOverridePlan::staleCopiesAreSaid()
@@ -230,6 +282,10 @@ void TstOverridePlan::whatSpeaksAgainstLoweringTheVotes_data()
     row("it is silent itself", "votes.cman", [](ClusterSnapshot &s) { silence(s, 1); });
     row("the other is on", "dead.on",
         [](ClusterSnapshot &s) { printPowerStatus(s, PowerState::On); });
+    row("the peer polls the BMC and reads on", "dead.on", [](ClusterSnapshot &s) {
+        s.machines[node(1)].fenceDomain.value = FenceDomain();
+        printPowerStatus(s, PowerState::On, node(1));
+    });
     row("the other answers", "dead.answers",
         [](ClusterSnapshot &s) { s.machines[node(2)].contact.state = ContactState::Connected; });
 }
