@@ -58,6 +58,23 @@ public:
     virtual void tell(const StepProgress &progress) = 0; // shown and logged, at 1 Hz
 };
 
+// Where the cluster must end up if a step fails. Every step of a plan with several steps has one.
+struct SafeState {
+    Message text; // the state, such as "node1 runs its guests again"
+    // The one command that leads there; empty if the failure already leaves the cluster there.
+    // CLUSTER stands for the cluster's name. Never translated.
+    QString command = {};
+    friend bool operator==(const SafeState &, const SafeState &) = default;
+};
+
+// The guests that a step can start, directly or through the HA manager.
+struct GuestStarts {
+    QList<int> guests = {};
+    bool haGuests = false; // any guest under HA
+    NodeName on = {}; // empty: the HA manager chooses
+    friend bool operator==(const GuestStarts &, const GuestStarts &) = default;
+};
+
 struct StepInfo {
     Message title;
     QString preview; // the exact command, never translated
@@ -84,13 +101,18 @@ struct StepInfo {
     StepEffect effect = {};
     // A warning about what this step leaves behind if the action is cancelled during or after it.
     Message leftOnCancel = {};
+    SafeState safeState = {};
+    GuestStarts starts = {};
     friend bool operator==(const StepInfo &, const StepInfo &) = default;
 };
-// Every step must be verifiable: both functions are required.
+// Every step must be verifiable: execute and verify are required.
 struct Step {
     StepInfo info;
     std::function<Expected<void>(Shell &)> execute;
     std::function<Expected<void>(Shell &)> verify;
+    // Takes the cluster to StepInfo::safeState after this step has failed, and verifies that state.
+    // Runs once. If it is missing or fails, the result names SafeState::command instead.
+    std::function<Expected<void>(Shell &)> recover = {};
 };
 
 enum class ConfirmationKind : quint8 { OneClick, TypeName };
