@@ -11,6 +11,7 @@
 #include "core/model/drbdlog.h"
 #include "core/model/filesystem.h"
 #include "core/model/guesttask.h"
+#include "core/model/hostsettings.h"
 #include "core/model/linkstats.h"
 #include "core/model/pacemakerfencer.h"
 #include "core/model/pacemakersimulation.h"
@@ -255,6 +256,7 @@ struct Machine {
     Observed<LogicalVolumes> logicalVolumes;
     Observed<IscsiSessions> iscsiSessions;
     Observed<IscsiTargets> iscsiTargets;
+    Observed<HostSettings> hostSettings;
     Views<BmcState> bmc; // this machine's BMC, by observer
     std::optional<PowerOrder> order; // kept until the machine responds again
     QMap<int, double> moves; // outgoing migrations started by this console, by guest: 0 to 1

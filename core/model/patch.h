@@ -86,6 +86,7 @@ constexpr std::tuple factPlaces{&Machine::quorum,
                                 &Machine::capacity,
                                 &Machine::iscsiSessions,
                                 &Machine::iscsiTargets,
+                                &Machine::hostSettings,
                                 &Machine::pacemakerPredictions,
                                 &Machine::pacemakerFencer};
 template <typename... T>
