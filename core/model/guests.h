@@ -27,6 +27,8 @@ struct GuestView {
     bool isTemplate = false;
     std::optional<Bytes> memory; // configured; none: unknown
     bool stopRequested = false; // by the HA configuration, whatever state the manager reports
+    // It has a process on two nodes, and the probes that would show a migration are still awaited.
+    bool mayRunTwice = false;
     friend bool operator==(const GuestView &, const GuestView &) = default;
 };
 // By id. Templates cannot run, so they are listed separately.
