@@ -43,6 +43,9 @@ struct ClusterTraits {
     QString servicePrefix = {}; // precedes the guest id in an HA service name
     QString containerTool = {}; // the equivalent of qm for containers
     bool movesLocalDisks = false; // during a migration
+    // Succeeds on a node that runs the HA manager. Set only for a manager that starts a guest
+    // without noticing its process on a node that has no manager.
+    std::optional<Command> haManagerCheck = {};
 };
 
 class Takeover;
@@ -73,6 +76,7 @@ public:
     const HaTool *haTool() const { return m_traits.haTool; }
     const QString &containerTool() const { return m_traits.containerTool; }
     bool movesLocalDisks() const { return m_traits.movesLocalDisks; }
+    const std::optional<Command> &haManagerCheck() const { return m_traits.haManagerCheck; }
     QString serviceName(int vmid) const { return m_traits.servicePrefix + QString::number(vmid); }
     Consequence withoutQuorum(const NodeName &node) const;
 

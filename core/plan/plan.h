@@ -120,6 +120,7 @@ struct Confirmation {
     ConfirmationKind kind = ConfirmationKind::TypeName;
     QString expected; // what must be typed
     bool reason = false; // also asks for a reason for the audit log, as something can be lost
+    bool stopsService = false; // as a side effect, so a script must pass `expected` too
     friend bool operator==(const Confirmation &, const Confirmation &) = default;
 };
 

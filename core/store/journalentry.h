@@ -18,6 +18,7 @@ struct JournalStep {
     QString preview; // the exact command
     bool pointOfNoReturn = false;
     StepEffect effect = {.kind = EffectKind::Unknown};
+    Message ifInterrupted = {}; // the way to its safe state; empty: none was declared
     friend bool operator==(const JournalStep &, const JournalStep &) = default;
 };
 
