@@ -41,6 +41,10 @@ struct SavedVolume {
     QString file; // on the discarded node; empty: the volume was given up
     QString checksum = {}; // SHA-256 of the file; empty: unknown
     QString baseline = {}; // SHA-256 of the volume as the repair left it; empty: unknown
+    // Where a restore saved the version that it replaces, and that version's SHA-256.
+    QString replacedFile = {};
+    QString replacedChecksum = {};
+    bool mixed = false; // a restore began to write this volume and did not reach its end
     friend bool operator==(const SavedVolume &, const SavedVolume &) = default;
 };
 
@@ -63,6 +67,9 @@ struct SavedCopy {
     qint64 lastTransition = 0;
     bool superseded = false; // the volumes were written after the repair
     bool restoring = false; // a restore began writing and has not ended
+    bool unreplicated = false; // it was restored while the peer had no usable disk
+    QMap<NodeName, qint64> startsAtRestore = {}; // like lastStarts, when `restoring` was set
+    QStringList disks = {}; // all of the guest's, as "STORAGE:VOLUME"; empty: unknown
     friend bool operator==(const SavedCopy &, const SavedCopy &) = default;
 };
 
