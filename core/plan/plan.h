@@ -64,6 +64,7 @@ struct SafeState {
     // The one command that leads there; empty if the failure already leaves the cluster there.
     // CLUSTER stands for the cluster's name. Never translated.
     QString command = {};
+    std::optional<Verb> verb = {}; // the request that the command makes, if it is a verb
     friend bool operator==(const SafeState &, const SafeState &) = default;
 };
 
