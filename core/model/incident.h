@@ -33,7 +33,8 @@ enum class Remedy : quint8 {
     PowerOn,
     RepairSplitBrain,
     ResetService,
-    PowerOff
+    PowerOff,
+    Rejoin
 };
 
 struct Incident {
