@@ -23,7 +23,7 @@ constexpr auto endsWithin = 3s; // what was told to end, or it is said to go on
 const QString around
     = QStringLiteral("LC_ALL=C; export LC_ALL; unset LANGUAGE; "
                      "PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin; "
-                     "export PATH; exec \"$@\"");
+                     "export PATH; umask go-w; exec \"$@\"");
 
 tl::unexpected<Error> noWay(const NodeName &to)
 {

@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 constexpr auto updatePaths = R"sh(R=$BINOME_ROOT
-state=$R/var/lib/binome/update run=$R/run/binome log=$R/var/log/binome-update.log
+state=$R/var/lib/binome/update run=$R/run/binome log=$R/var/lib/binome/update/log
 upgrading() { [ -e "$run/update.lock" ] && ! flock -n -s "$run/update.lock" true; }
 )sh";
 
@@ -59,13 +59,17 @@ echo end
 
 // debconf takes its defaults. dpkg gets no input, so it fails at a question about a configuration
 // file. The lock is not passed on, because a daemon that a package starts would keep it.
+// Any account that can open the lock can hold it, so its folder is private. /var/log only gets a
+// link to the log, because the syslog group can write there on Ubuntu.
 constexpr auto upgradeStart = R"sh(mkdir -p "$state" "$run" || exit
 ! upgrading || exit 0
+chmod 700 "$run" || exit
 exec 9>"$run/update.lock"
 flock -w 10 9 || exit
 rm -f "$state/status"
 [ ! -e "$log" ] || mv "$log" "$log.1"
 : >"$log" || exit
+ln -sfT --backup=simple --suffix=.1 "$log" "$R/var/log/binome-update.log"
 export DEBIAN_FRONTEND=noninteractive APT_LISTCHANGES_FRONTEND=none
 setsid sh -c '{
   [ -z "$(dpkg --audit)" ] || dpkg --configure -a
@@ -74,7 +78,9 @@ setsid sh -c '{
 echo $? >"$1"' sh "$state/status" </dev/null >>"$log" 2>&1 &
 )sh";
 
+// An upgrade that an older release started has its log in /var/log.
 constexpr auto upgradeFollow = R"sh(printed=0 running=yes
+[ -e "$log" ] || log=$R/var/log/binome-update.log
 while [ -n "$running" ]; do
   upgrading && sleep 0.5 || running=
   lines=$(wc -l <"$log") || exit 75
