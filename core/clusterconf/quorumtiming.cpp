@@ -28,20 +28,6 @@ std::chrono::milliseconds QuorumTiming::advisedToken() const
     return std::max<std::chrono::milliseconds>(whole, std::chrono::seconds(10));
 }
 
-// corosync counts its timeout from the last token that it saw, and holds an idle token for
-// 0.8 × token / (retransmits + 0.2), which is 19 % by default (totemconfig.c).
-std::chrono::milliseconds QuorumTiming::longestVoteTimeout() const
-{
-    const std::chrono::milliseconds held = token * 8 / (qint64(retransmits) * 10 + 2);
-    const std::chrono::milliseconds margin = token / 20;
-    return std::min(token * 3 / 4, token - held - margin);
-}
-
-std::chrono::milliseconds QuorumTiming::advisedVoteTimeout() const
-{
-    return std::min(2 * elected(), longestVoteTimeout());
-}
-
 std::optional<QuorumTiming> quorumTiming(const Document &document)
 {
     const ConfElement *disk = document.find({u"quorumd"});
@@ -51,12 +37,6 @@ std::optional<QuorumTiming> quorumTiming(const Document &document)
     const ConfElement *totem = document.find({u"totem"});
     if (const std::optional<int> token = totem ? given(*totem, u"token") : std::nullopt)
         timing.token = std::chrono::milliseconds(*token);
-    if (const int retransmits
-        = totem ? given(*totem, u"token_retransmits_before_loss_const").value_or(0) : 0)
-        timing.retransmits = retransmits;
-    const ConfElement *cman = document.find({u"cman"});
-    const std::optional<int> poll = cman ? given(*cman, u"quorum_dev_poll") : std::nullopt;
-    timing.voteTimeout = poll ? std::chrono::milliseconds(*poll) : timing.token;
     const int interval = std::max(1, given(*disk, u"interval").value_or(1));
     timing.interval = std::chrono::seconds(interval);
     const qint64 seconds = timing.token.count() / 1'000;

@@ -20,10 +20,6 @@ struct QuorumTiming {
     int tko = 0; // in intervals, as the next two
     int masterWait = 0;
     int upgradeWait = 0;
-    // quorum_dev_poll: how long cman keeps the disk's vote without news from qdiskd. The default is
-    // the token.
-    std::chrono::milliseconds voteTimeout{10'000};
-    int retransmits = 4; // token_retransmits_before_loss_const
     friend bool operator==(const QuorumTiming &, const QuorumTiming &) = default;
 
     // When a node is declared dead, when a master is found, when the quorum is told.
@@ -43,12 +39,6 @@ struct QuorumTiming {
     // qdiskd refuses a token below 10 s, whatever its own times.
     bool refused() const { return token < std::chrono::seconds(10) || token <= settled(); }
     bool tight() const { return token < leastToken() || token <= carefulToken(); }
-
-    // The longest voteTimeout with which an isolated node loses the vote before it misses its peer.
-    std::chrono::milliseconds longestVoteTimeout() const;
-    // At most longestVoteTimeout(), and longer than a master election where the token allows it.
-    std::chrono::milliseconds advisedVoteTimeout() const;
-    bool voteOutlastsToken() const { return voteTimeout > longestVoteTimeout(); }
 };
 
 // None: no <quorumd>.

@@ -56,9 +56,9 @@ struct QuorumDisk {
     std::optional<bool> allowKill;
     std::optional<bool> masterWins;
     int heuristics = 0;
-    // A node that loses the disk and its peer together may still count the disk's vote when it
-    // notices that the peer is gone (quorum_dev_poll).
-    bool voteOutlastsToken = false;
+    // quorum_dev_poll: how long cman keeps the vote after qdiskd stops confirming it. None: the
+    // token timeout.
+    std::optional<std::chrono::milliseconds> voteTimeout = {};
     friend bool operator==(const QuorumDisk &, const QuorumDisk &) = default;
 };
 // The QDevice of corosync 3 (corosync-qdevice), whose vote comes from another machine.

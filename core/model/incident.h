@@ -33,8 +33,7 @@ enum class Remedy : quint8 {
     PowerOn,
     RepairSplitBrain,
     ResetService,
-    PowerOff,
-    Rejoin
+    PowerOff
 };
 
 struct Incident {

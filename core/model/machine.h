@@ -113,8 +113,6 @@ struct FenceDomain {
 // QuorumState.
 struct ConfigFile {
     QByteArray sha256; // lower-case hex of /etc/pve/cluster.conf
-    // The membership service has not restarted since QuorumDisk::voteOutlastsToken was fixed.
-    bool runsOldVoteTimeout = false;
     friend bool operator==(const ConfigFile &, const ConfigFile &) = default;
 };
 

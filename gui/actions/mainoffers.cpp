@@ -117,8 +117,6 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         return Core::VerbKind::PowerOff;
     case Core::Remedy::ResetService:
         return Core::VerbKind::RecoverService;
-    case Core::Remedy::Rejoin:
-        return Core::VerbKind::JoinCluster;
     case Core::Remedy::None:
     case Core::Remedy::RepairSplitBrain:
         break;

@@ -30,8 +30,6 @@ QString remedyText(const Core::Incident &incident)
         return HealthBanner::tr("Power on %1…").arg(incident.node.text());
     case Core::Remedy::PowerOff:
         return HealthBanner::tr("Power off %1…").arg(incident.node.text());
-    case Core::Remedy::Rejoin:
-        return HealthBanner::tr("Rejoin %1…").arg(incident.node.text());
     case Core::Remedy::RepairSplitBrain:
         return HealthBanner::tr("Repair…");
     case Core::Remedy::ResetService:
