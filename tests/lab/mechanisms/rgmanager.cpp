@@ -76,19 +76,24 @@ bool ResourceGroups::mayStart(const Node &node) const
     return active(node) && node.fence.victims.empty();
 }
 
-// "Initializing services": it stops every one of them here first, whoever started it.
+// "Initializing services": rgmanager first stops each HA guest, on its own node only. That stop
+// fails if the guest's configuration has moved to the other node.
 void ResourceGroups::start(int id)
 {
     Node &node = m_world.node(id);
     if (!node.cman || node.rgmanager)
         return;
     for (const Service &service : m_world.services) {
-        if (service.owner != id && runsOn(*m_world.guest(service.vmid), id)) {
+        const Guest &guest = *m_world.guest(service.vmid);
+        if (service.owner != id && runsOn(guest, id) && guest.configNode == id) {
             m_guests.stop(service.vmid, id);
             m_guests.putAway(service.vmid, id);
         }
     }
     node.rgmanager = true;
+    // The arrival of an rgmanager is a transition, so services that could not start are retried.
+    for (Service &service : m_world.services)
+        service.failedAtRing = -1;
 }
 
 // Source: rgmanager 3.2.0, rg_doall: a thread a service, and it waits for all of them.
