@@ -3,6 +3,7 @@
 #include "core/action/guest/guestverbs.h"
 
 #include "core/action/guest/guestdraft.h"
+#include "core/action/safety/startguard.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/nodetask.h"
 #include "core/action/steps/verbtable.h"
@@ -41,9 +42,10 @@ Step qmStep(const GuestDraft &draft, const char *title, const QStringList &words
 // Its stop would be taken for a failure, and its start go on behind the back of its HA manager.
 void checkNotManaged(GuestDraft &draft)
 {
-    // What that has given up, or was told to leave, may be ended by hand.
+    // A guest that HA does not supervise may be stopped by hand.
     const auto state = draft.guest.service ? draft.guest.service->state : ServiceState::Unknown;
-    const bool left = state == ServiceState::Failed || state == ServiceState::Disabled;
+    const bool left = state == ServiceState::Failed || state == ServiceState::Disabled
+        || runsOutsideHa(draft.guest.id, draft.snapshot);
     if (left && draft.verb.kind != VerbKind::StartGuest)
         return;
     if (draft.guest.highlyAvailable)

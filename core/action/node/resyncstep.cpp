@@ -80,7 +80,10 @@ Step copiesStep(const NodeName &back, const NodeName &stayed)
         {.title = Message::tr("Wait for the copies of %1 to reconnect and resync", {back.text()}),
          .preview = QStringLiteral("cat /proc/drbd"),
          .timeout = connecting,
-         .mayStopWatching = true},
+         .mayStopWatching = true,
+         .safeState
+         = {Message::tr("no further command is sent. Move no guest to %1 until DRBD is in sync",
+                        {back.text()})}},
         [stayed](Shell &shell) { return follow(shell, stayed); });
 }
 } // namespace Core

@@ -2,10 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/haguests.h"
 
+#include "core/action/safety/startguard.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/nodeservices.h"
 #include "core/action/steps/olddatacheck.h"
 #include "core/action/steps/serviceorder.h"
+#include "core/clusterconf/reader.h"
 #include "core/model/firstof.h"
 
 #include <algorithm>
@@ -133,7 +135,14 @@ void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot 
         snapshot);
     if (ended.isEmpty())
         return;
-    expectStop(plan, ended);
+    for (const GuestView &guest : ended) {
+        if (firstWith(starting, &GuestView::id, guest.id))
+            expectRestart(plan, {guest}, {});
+        else if (guest.hosts.size() > 1)
+            expectAnything(plan, {guest});
+        else
+            expectStop(plan, {guest});
+    }
     addGuestFinding(
         plan, Severity::Warning, "services.ended",
         QT_TRANSLATE_N_NOOP(
@@ -163,5 +172,21 @@ void reportForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot)
                                     "prevent this, first set autostart=\"0\" in cluster.conf"),
                 {namesOf(disabled)}, int(disabled.size())),
         "rule 13");
+}
+
+void guardNewHaGuests(ActionPlan &plan, const QByteArray &newFile, const ClusterSnapshot &snapshot)
+{
+    const QList<HaGuest> current = snapshot.configuration.value_or(ClusterConfig()).haGuests;
+    const QList<HaGuest> next = readClusterConfig(newFile).value_or(ClusterConfig()).haGuests;
+    GuestStarts starts;
+    for (const HaGuest &guest : next) {
+        if (guest.autostart && !firstWith(current, &HaGuest::vmid, guest.vmid))
+            starts.guests << guest.vmid;
+    }
+    for (Step &step : plan.steps) {
+        if (step.info.pointOfNoReturn)
+            step.info.starts = starts;
+    }
+    blockSecondStarts(plan, snapshot);
 }
 } // namespace Core

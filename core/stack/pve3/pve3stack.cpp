@@ -10,6 +10,7 @@
 #include "core/parse/proxmoxve.h"
 #include "core/stack/pve3/activateplan.h"
 #include "core/stack/pve3/clusvcadm.h"
+#include "core/stack/pve3/haguests.h"
 #include "core/stack/pve3/pve3plan.h"
 #include "core/stack/pve3/pve3probes.h"
 #include "core/stack/pve3/rescueplan.h"
@@ -173,7 +174,9 @@ public:
     ActionPlan planActivation(const ActivationRequest &wish,
                               const ClusterSnapshot &snapshot) const override
     {
-        return planClusterConf(wish, snapshot);
+        ActionPlan plan = planClusterConf(wish, snapshot);
+        guardNewHaGuests(plan, wish.text, snapshot);
+        return plan;
     }
     Planner rescue(const ActivationRequest &wish, const ClusterSnapshot &snapshot) const override;
 };
@@ -200,7 +203,10 @@ Pve3Stack::Pve3Stack()
           {}},
          &clusvcadm(),
          pvevm,
-         QStringLiteral("pvectl")})
+         QStringLiteral("pvectl"),
+         /*movesLocalDisks=*/false,
+         Command{QStringLiteral("service"),
+                 {QStringLiteral("rgmanager"), QStringLiteral("status")}}})
 {
 }
 
@@ -290,7 +296,8 @@ GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
         return is(Fate::StaysDown,
                   QT_TRANSLATE_NOOP("Core", "the guest is frozen, so %1 will not recover it"),
                   {manager});
-    if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
+    if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty()
+        || guest.mayRunTwice)
         return is(
             Fate::Unknown,
             QT_TRANSLATE_NOOP("Core", "cannot predict whether %1 will recover a guest in state %2"),

@@ -176,9 +176,11 @@ void addStopOfRgmanager(ActionPlan &plan, const NodeName &node, const ClusterSna
 
 Step startRgmanagerStep(const NodeName &node)
 {
-    return scriptStep(
+    Step step = scriptStep(
         node, {QT_TRANSLATE_NOOP("Core", "Start rgmanager on %1"), "rgmanager", true, cmanTakes},
         seesRgmanager(node, true));
+    step.info.starts = {.haGuests = true, .on = node};
+    return step;
 }
 
 Step leaveDomainStep(const NodeName &node, const NodeName &stays)

@@ -125,6 +125,7 @@ private slots:
                                               u"healthy"_s, u"stop-nfs-fs"_s);
         QCOMPARE(logText(plan.impact().text), u"Stopped without failover: nfs-fs, nfs-ip"_s);
         QVERIFY(findingText(plan.findings, "impact.unasked").endsWith(u": nfs-ip"));
+        QVERIFY(plan.confirmation.stopsService);
     }
 
     void aStandbyThatStopsTheServiceIsNoSingleClick()
@@ -133,7 +134,8 @@ private slots:
             = simulatedPlan({VerbKind::Maintenance, n1}, u"restricted"_s, u"standby-n1"_s);
         QVERIFY(findingText(plan.findings, "impact.unasked")
                     .endsWith(u"app, db-clone, db-ip, nfs-fs, nfs-ip, web"));
-        QVERIFY((plan.confirmation == Confirmation{ConfirmationKind::TypeName, u"n1"_s, true}));
+        QVERIFY((plan.confirmation
+                 == Confirmation{.expected = u"n1"_s, .reason = true, .stopsService = true}));
     }
 
     void aMoveThatCannotWorkIsBlocked()

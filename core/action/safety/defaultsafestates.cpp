@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/safety/defaultsafestates.h"
+
+#include "core/action/drbd/drbdsteps.h"
+#include "core/action/safety/safestate.h"
+#include "core/action/steps/guestplan.h"
+#include "core/model/clusterkind.h"
+
+namespace Core
+{
+namespace
+{
+struct DefaultSafeState {
+    SafeState state;
+    Condition holds = {}; // none: it cannot be observed
+};
+
+Condition seesQuorateMember(const NodeName &node)
+{
+    return seesThat([node](const ClusterSnapshot &now) { return isSoundNode(node, now); },
+                    Message::tr("%1 is not a member of a quorate cluster", {node.text()}));
+}
+
+DefaultSafeState nodeIsMember(const Verb &remedy, const ClusterSnapshot &snapshot)
+{
+    return {
+        safeStateBy(Message::tr("%1 is in the cluster", {remedy.node.text()}), remedy, snapshot),
+        seesQuorateMember(remedy.node)};
+}
+
+// A failed fence is never repeated, and its victim may still write.
+DefaultSafeState victimIsHarmless(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const auto isHarmless = [node](const ClusterSnapshot &now) {
+        return isSoundNode(node, now) || nodesOff(now).contains(node);
+    };
+    return {safeStateBy(Message::tr("%1 is either in the cluster or powered off", {node.text()}),
+                        {VerbKind::PowerOff, node}, snapshot),
+            seesThat(isHarmless, Message::tr("no BMC confirms that %1 is off", {node.text()}))};
+}
+
+DefaultSafeState guestRunsOnce(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const GuestView guest = guestNumber(verb.vmid, snapshot).value_or(GuestView{.id = verb.vmid});
+    Verb remedy{.kind = guest.highlyAvailable ? VerbKind::EnableService : VerbKind::StartGuest,
+                .vmid = verb.vmid};
+    if (verb.kind == VerbKind::TakeOverGuest)
+        remedy = verb;
+    const auto runsOnce = [id = verb.vmid](const ClusterSnapshot &now) -> Expected<void> {
+        const QList<NodeName> hosts = guestNumber(id, now).value_or(GuestView()).hosts;
+        return seesGuestOn(id, {hosts.value(0)})(now);
+    };
+    return {safeStateBy(Message::tr("%1 runs on exactly one node", {guestName(guest)}), remedy,
+                        snapshot),
+            runsOnce};
+}
+
+DefaultSafeState resourceIsConnected(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return {safeStateBy(Message::tr("%1 is connected to its peer", {verb.resource.text()}),
+                        {.kind = VerbKind::Connect, .node = verb.node, .resource = verb.resource},
+                        snapshot),
+            seesTogether(verb.node, peerOf(snapshot, verb.node), verb.resource)};
+}
+
+DefaultSafeState defaultSafeState(const ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    using enum VerbKind;
+    const Verb &verb = *plan.verb;
+    const auto isOneOf
+        = [&verb](const QList<VerbKind> &kinds) { return kinds.contains(verb.kind); };
+    if (isOneOf({Fence, PowerOn, PowerCycle, PowerReset, RebootNode, ShutDownNode})
+        || isDrill(verb.kind))
+        return nodeIsMember({PowerOn, verb.node}, snapshot);
+    if (verb.kind == LeaveCluster)
+        return nodeIsMember({JoinCluster, verb.node}, snapshot);
+    if (isOneOf({Maintenance, EndMaintenance}))
+        return {inServiceState(verb.node, snapshot), seesInService(verb.node)};
+    if (verb.kind == StopBoth)
+        return {safeStateBy(Message::tr("both nodes are off"), verb, snapshot)};
+    if (verb.kind == ColdStart)
+        return {safeStateBy(Message::tr("both nodes are in the cluster"), verb, snapshot)};
+    if (verb.kind == EmptyNode)
+        return {{Message::tr("no further guest is moved off %1", {verb.node.text()})}};
+    if (isOneOf({Migrate, Relocate, RestartService, StartGuest, TakeOverGuest, EnableService,
+                 RecoverService})
+        && plan.changes.guests.contains(verb.vmid))
+        return guestRunsOnce(verb, snapshot);
+    if (isOneOf({Repair, Invalidate, Verify, Adjust}))
+        return resourceIsConnected(verb, snapshot);
+    // The other verbs plan only what is still missing, so running them again completes them.
+    return {safeStateBy(Message::tr("this action is complete"), verb, snapshot)};
+}
+
+void declareSafeState(Step &step, const DefaultSafeState &fallback)
+{
+    if (!step.info.safeState.text.isEmpty())
+        return;
+    step.info.safeState = fallback.state;
+    if (fallback.holds && !step.recover)
+        step.recover
+            = [holds = fallback.holds](Shell &shell) { return holds(*shell.freshSnapshot()); };
+}
+} // namespace
+
+SafeState inServiceState(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    return safeStateBy(Message::tr("%1 is in the cluster and can run guests", {node.text()}),
+                       {VerbKind::EndMaintenance, node}, snapshot);
+}
+
+Condition seesInService(const NodeName &node)
+{
+    return both(seesQuorateMember(node), [node](const ClusterSnapshot &now) -> Expected<void> {
+        if (kindOf(now).isInMaintenance(node, now))
+            return unseen(
+                Message::tr("%1 is still in standby or in maintenance mode", {node.text()}));
+        if (hasHaManager(node, now) != true)
+            return unseen(managerUnseen(node, now));
+        return {};
+    });
+}
+
+void addDefaultSafeStates(ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    if (!plan.verb || plan.steps.size() < 2)
+        return;
+    if (plan.verb->kind == VerbKind::Fence)
+        declareSafeState(plan.steps.front(), victimIsHarmless(plan.verb->node, snapshot));
+    const DefaultSafeState unchanged{{Message::tr("this action has changed nothing")}};
+    const DefaultSafeState fallback = defaultSafeState(plan, snapshot);
+    bool changed = false;
+    for (Step &step : plan.steps) {
+        const EffectKind effect = step.info.effect.kind;
+        changed = changed || (effect != EffectKind::Check && effect != EffectKind::Wait);
+        declareSafeState(step, changed ? fallback : unchanged);
+    }
+}
+} // namespace Core

@@ -1,0 +1,119 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/safety/safeguards.h"
+
+#include "core/action/safety/defaultsafestates.h"
+#include "core/action/safety/startguard.h"
+#include "core/model/clusterkind.h"
+
+namespace Core
+{
+namespace
+{
+// A migration or a drain is no start: the guest's process is handed over, or ends first.
+GuestStarts startsByVerb(const ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    using enum VerbKind;
+    const Verb &verb = *plan.verb;
+    switch (verb.kind) {
+    case StartGuest:
+    case TakeOverGuest:
+        return {.guests = {verb.vmid}, .on = plan.changes.guests.value(verb.vmid).to};
+    case EnableService:
+    case Relocate:
+    case RestartService:
+    case ThawService:
+    case RecoverService:
+    case ManageGuest:
+    case ClearBans:
+        return {.guests = {verb.vmid}};
+    // A node starts its HA manager when it boots, and most fences end with a boot.
+    case Fence:
+    case PowerOn:
+    case PowerCycle:
+    case PowerReset:
+    case RebootNode:
+    case DrillPowerLoss:
+    case DrillNetworkLoss:
+    case EndMaintenance:
+    case StartHa:
+    case LowerVotes:
+        return {.haGuests = true, .on = verb.node};
+    case JoinCluster: // a manager with a check of its own is started separately
+        return {.haGuests = !kindOf(snapshot).haManagerCheck(), .on = verb.node};
+    case AckFence:
+        return {.haGuests = true, .on = peerOf(snapshot, verb.node)};
+    case ColdStart:
+    case ArmHa:
+    case UpdateNodes:
+        return {.haGuests = true};
+    default:
+        return {};
+    }
+}
+
+void declareStarts(ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    const GuestStarts starts = startsByVerb(plan, snapshot);
+    for (Step &step : plan.steps) {
+        StepInfo &info = step.info;
+        const bool sends
+            = info.effect.kind != EffectKind::Check && info.effect.kind != EffectKind::Wait;
+        if (sends && !info.wayBack && info.starts == GuestStarts())
+            info.starts = starts;
+    }
+}
+
+// Whether an HA service stays down after the plan, although its stop was not the request.
+bool stopsServiceUnasked(const ActionPlan &plan, int id, const ClusterSnapshot &snapshot)
+{
+    const Verb &verb = *plan.verb;
+    const GuestChange change = plan.changes.guests.value(id);
+    if (change.kind != GuestChangeKind::Stops || change.until == StoppedUntil::NodeFenced)
+        return false;
+    const bool isGuestStop
+        = verb.kind == VerbKind::ShutdownGuest || verb.kind == VerbKind::StopGuest;
+    if (change.disabled || isGuestStop || verb.kind == VerbKind::StopBoth)
+        return false;
+    const NodeChange node = plan.changes.nodes.value(verb.node, NodeChange::Unpredicted);
+    const bool nodeStaysAway = node == NodeChange::Leaves || node == NodeChange::StopsServing;
+    if (change.until == StoppedUntil::NodeReturns && !nodeStaysAway)
+        return false;
+    // Pacemaker also runs resources that are not guests, such as a service address.
+    const std::optional<GuestView> guest = guestNumber(id, snapshot);
+    return !guest || guest->highlyAvailable;
+}
+
+void confirmStoppedServices(ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    for (auto guest = plan.changes.guests.cbegin(); guest != plan.changes.guests.cend(); ++guest) {
+        if (!stopsServiceUnasked(plan, guest.key(), snapshot))
+            continue;
+        Confirmation &confirmation = plan.confirmation;
+        confirmation.stopsService = true;
+        confirmation.kind = ConfirmationKind::TypeName;
+        if (confirmation.expected.isEmpty())
+            confirmation.expected
+                = plan.verb->node.isEmpty() ? guest->name : plan.verb->node.text();
+        return;
+    }
+}
+} // namespace
+
+ActionPlan withSafeguards(ActionPlan plan, const ClusterSnapshot &snapshot)
+{
+    if (!plan.verb || plan.blocked())
+        return plan;
+    declareStarts(plan, snapshot);
+    blockSecondStarts(plan, snapshot);
+    addDefaultSafeStates(plan, snapshot);
+    confirmStoppedServices(plan, snapshot);
+    if (plan.query) {
+        plan.query->complete
+            = [complete = plan.query->complete, snapshot](const Expected<CommandOutput> &output) {
+                  return withSafeguards(complete(output), snapshot);
+              };
+    }
+    return plan;
+}
+} // namespace Core

@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+// The one check that no step starts a guest that already runs elsewhere.
+namespace Core
+{
+// Blocks the plan if the snapshot shows that a step would start a second copy of a guest.
+void blockSecondStarts(ActionPlan &plan, const ClusterSnapshot &snapshot);
+
+// The same check on fresh facts, immediately before the step. It also refuses if it cannot find out
+// what a cluster member runs. Sends nothing for a step that starts no guest.
+Expected<void> checkStarts(Shell &shell, const StepInfo &step);
+
+// Whether the HA guest has a process that its HA manager does not supervise.
+bool runsOutsideHa(int guest, const ClusterSnapshot &snapshot);
+} // namespace Core
