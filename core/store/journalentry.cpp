@@ -74,16 +74,20 @@ StepEffect effectFrom(const QJsonValue &json)
 
 QJsonObject stepJson(const JournalStep &step)
 {
-    return {{u"title"_s, toJson(step.title)},
-            {u"preview"_s, step.preview},
-            {u"pointOfNoReturn"_s, step.pointOfNoReturn},
-            {u"effect"_s, effectJson(step.effect)}};
+    QJsonObject json{{u"title"_s, toJson(step.title)},
+                     {u"preview"_s, step.preview},
+                     {u"pointOfNoReturn"_s, step.pointOfNoReturn},
+                     {u"effect"_s, effectJson(step.effect)}};
+    if (!step.ifInterrupted.isEmpty())
+        json.insert(u"ifInterrupted"_s, toJson(step.ifInterrupted));
+    return json;
 }
 
 JournalStep stepFrom(const QJsonValue &step)
 {
     return {messageFrom(step[u"title"_s].toObject()), step[u"preview"_s].toString(),
-            step[u"pointOfNoReturn"_s].toBool(), effectFrom(step[u"effect"_s])};
+            step[u"pointOfNoReturn"_s].toBool(), effectFrom(step[u"effect"_s]),
+            messageFrom(step[u"ifInterrupted"_s].toObject())};
 }
 
 QJsonObject findingJson(const Finding &finding)

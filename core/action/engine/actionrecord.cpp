@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/actionrecord.h"
 
+#include "core/action/safety/safestate.h"
 #include "core/base/log.h"
 #include "core/plan/verbs.h"
 
@@ -38,9 +39,15 @@ JournalEntry entryOf(const ActionPlan &plan)
     entry.findings = plan.findings;
     if (plan.verb)
         entry.wish = wishJson(*plan.verb);
-    for (const Step &step : plan.steps)
-        entry.steps << JournalStep{step.info.title, clean(step.info.preview),
-                                   int(entry.steps.size()) == plan.noReturn(), step.info.effect};
+    for (const Step &step : plan.steps) {
+        const SafeState &safe = step.info.safeState;
+        entry.steps << JournalStep{.title = step.info.title,
+                                   .preview = clean(step.info.preview),
+                                   .pointOfNoReturn = int(entry.steps.size()) == plan.noReturn(),
+                                   .effect = step.info.effect,
+                                   .ifInterrupted
+                                   = safe.command.isEmpty() ? Message() : describeSafeState(safe)};
+    }
     return entry;
 }
 

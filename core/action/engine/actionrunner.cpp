@@ -187,6 +187,9 @@ void ActionRunner::lookUp(const ClusterSnapshot &snapshot)
         line.at = m_setup.clock->now();
         line.message
             = verb ? aftermath(*verb, snapshot) : Message::tr("Check the result on the cluster");
+        const Message wayOut = entry.steps.value(entry.outcome->step).ifInterrupted;
+        if (!wayOut.isEmpty())
+            line.message = Message::tr("%1. %2", {MessageList{line.message}, MessageList{wayOut}});
         entry.lines << line;
         m_setup.journal->add(entry.id, line);
     }

@@ -4,6 +4,9 @@
 
 #include "core/action/engine/actionwarnings.h"
 #include "core/action/engine/locksetup.h"
+#include "core/action/engine/replanning.h"
+#include "core/action/safety/safestate.h"
+#include "core/action/safety/startguard.h"
 #include "core/action/verbs/aftermath.h"
 #include "core/action/verbs/endstatecheck.h"
 
@@ -15,9 +18,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto planningTakes = 60s; // a machine that hangs is known to within this
-constexpr int looksBefore = 3; // at most, before a plan counts as changed
-constexpr auto betweenLooks = 200ms;
+constexpr auto recoveryTakes = 15min; // guests may have to stop on one node and start on the other
 
 Error error(ErrorKind kind, Message what)
 {
@@ -119,35 +120,15 @@ Outcome ActionWork::outcome()
     return outcome;
 }
 
-// An answer that came too late makes another plan as a change does: it is asked for once more
-// before it counts as one. A machine that has gone silent is not waited for again.
-ActionPlan ActionWork::plannedAgain()
-{
-    for (int look = 1;; ++look) {
-        const SnapshotPtr seen = m_shell.freshSnapshot();
-        m_plannedOn = seen;
-        ActionPlan now = m_run.planner()(*seen);
-        while (const std::optional<PlanQuery> query = now.query)
-            now = query->complete(m_shell.run(query->on, query->command));
-        const bool gone = std::ranges::any_of(m_run.plan().touches, [&](const NodeName &node) {
-            const ContactState contact = seen->machines.value(node).contact.state;
-            return contact == ContactState::Silent || contact == ContactState::Lost;
-        });
-        if (look == looksBefore || now.sameAs(m_run.plan()) || m_shell.blind() || gone
-            || !m_shell.sleepFor(betweenLooks))
-            return now;
-    }
-}
-
 Outcome ActionWork::lockedOutcome()
 {
-    m_shell.begin(planningTakes);
-    const ActionPlan now = plannedAgain();
+    const Expected<FreshPlan> now = planAgain(m_shell, m_run.planner(), m_run.plan());
     if (m_gate->cancelled())
         return {OutcomeKind::Cancelled, -1, {}};
-    if (const std::optional<Error> refused = refusal(now))
+    if (const std::optional<Error> refused = now ? refusal(now->plan) : now.error())
         return {OutcomeKind::Refused, -1, refused};
-    return approvedOutcome(now);
+    m_plannedOn = now->snapshot;
+    return approvedOutcome(now->plan);
 }
 
 Outcome ActionWork::approvedOutcome(const ActionPlan &plan)
@@ -165,6 +146,9 @@ Outcome ActionWork::approvedOutcome(const ActionPlan &plan)
     }
     if (outcome.kind == OutcomeKind::Done && plan.verb)
         outcome = withEndStateChecked(plan, outcome);
+    if (outcome.kind != OutcomeKind::Done && outcome.kind != OutcomeKind::Refused
+        && !m_gate->cancelled() && !m_gate->abandoned())
+        recover(plan, outcome);
     if (const std::optional<Error> lost = m_lock.loss(); lost && lost != outcome.error)
         note(ActionWarnings::fromError(QStringLiteral("action.leaseLost"), *lost));
     if (outcome.kind == OutcomeKind::Done)
@@ -206,9 +190,6 @@ Message ActionWork::result(const ActionPlan &plan)
 
 std::optional<Error> ActionWork::refusal(const ActionPlan &now)
 {
-    if (m_shell.blind())
-        return error(ErrorKind::Timeout,
-                     Message::tr("The cluster state could not be refreshed. No command was sent"));
     if (!now.sameAs(m_run.plan())) {
         post([now](ActionRun &run) { emit run.changed(now); });
         return error(
@@ -268,6 +249,24 @@ void ActionWork::goBack(const ActionPlan &plan, int after)
         if (ended && ended->error)
             note(ActionWarnings::fromError(QStringLiteral("action.wayback"), *ended->error));
     }
+}
+
+// Nothing more is sent if the user stopped the action, or if another console may be acting.
+void ActionWork::recover(const ActionPlan &plan, const Outcome &outcome)
+{
+    ActionShell shell = shellOf(outcome.step, m_gate->watchToken(), {});
+    if (outcome.step >= 0 && outcome.kind != OutcomeKind::Cancelled) {
+        const Step &failed = plan.steps[size_t(outcome.step)];
+        const bool mayAct = failed.recover && !m_gate->unwatched()
+            && m_lock.confirmBeforeStep(m_main, m_reach, m_gate->token());
+        shell.begin(recoveryTakes);
+        if (const auto state
+            = enterSafeState(shell, failed, mayAct ? Recovery::Run : Recovery::OnlyReport))
+            note(*state);
+    }
+    m_lockShell.begin(planningTakes);
+    if (const auto down = reportGuestsDown(*m_plannedOn, *m_lockShell.latestSnapshot()))
+        note(*down);
 }
 
 std::optional<Outcome> ActionWork::stoppedByLease(int index)
@@ -348,6 +347,10 @@ std::optional<Outcome> ActionWork::runStep(int index, const Step &step,
     ActionShell shell = shellOf(index, m_gate->token(), letNext);
     ActionShell watching = shellOf(
         index, step.info.mayStopWatching ? m_gate->watchToken() : m_gate->token(), letNext);
+    shell.begin(planningTakes);
+    if (const Expected<void> safe = checkStarts(shell, step.info); !safe)
+        return Outcome{m_gate->cancelled() ? OutcomeKind::Cancelled : OutcomeKind::Failed, index,
+                       safe.error()};
     if (std::optional<Outcome> ended = executed(shell, watching, index, step))
         return ended;
     if (std::optional<Outcome> ended = verified(watching, index, step))

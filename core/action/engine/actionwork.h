@@ -28,7 +28,6 @@ public:
     void refreshLock(ActionReach &reach) { m_lock.refresh(reach); } // main thread
 
 private:
-    ActionPlan plannedAgain(); // sets m_plannedOn
     Outcome lockedOutcome();
     Outcome approvedOutcome(const ActionPlan &plan);
     void note(const Finding &finding);
@@ -40,6 +39,7 @@ private:
     Outcome runSteps(const ActionPlan &plan);
     Outcome withEndStateChecked(const ActionPlan &plan, Outcome done);
     void goBack(const ActionPlan &plan, int after); // runs the remaining recovery steps
+    void recover(const ActionPlan &plan, const Outcome &outcome); // goes to the safe state
     std::optional<Outcome> stoppedByLease(int index); // none: the lease allows the step
     // Returns why the step does not start, or nullopt after reporting its start.
     std::optional<Outcome> unbegun(int index, const ActionPlan &plan);

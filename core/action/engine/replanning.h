@@ -1,0 +1,19 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/engine/actionshell.h"
+
+namespace Core
+{
+constexpr std::chrono::seconds planningTakes{60}; // a hung machine is detected within this time
+
+struct FreshPlan {
+    ActionPlan plan;
+    SnapshotPtr snapshot;
+};
+
+// Plans the request again on a fresh snapshot, and runs the plan's queries. Fails with Timeout if
+// the snapshot or a query came too late to compare the plan with `shown`.
+Expected<FreshPlan> planAgain(ActionShell &shell, const Planner &planner, const ActionPlan &shown);
+} // namespace Core
