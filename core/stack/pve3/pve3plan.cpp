@@ -13,9 +13,18 @@
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/nodeplan.h"
 #include "core/stack/pve3/powerplan.h"
+#include "core/stack/pve3/undodrain.h"
 
 namespace Core
 {
+namespace
+{
+ActionPlan planNodeServices(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return withDrainUndone(planNode(verb, snapshot), snapshot);
+}
+} // namespace
+
 PlanOfVerb planOnPve3(VerbKind kind)
 {
     using enum VerbKind;
@@ -24,7 +33,7 @@ PlanOfVerb planOnPve3(VerbKind kind)
         {planPower, verbsOfPower()},
         {planMigrate, {Migrate}},
         {planEmptyNode, {EmptyNode}},
-        {planNode, verbsOfNode()},
+        {planNodeServices, verbsOfNode()},
         {planBothNodes, {StopBoth, ColdStart}},
         {planGuest, verbsOfGuest()},
         {planService, verbsOfService()},
