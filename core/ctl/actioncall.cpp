@@ -4,6 +4,7 @@
 #include "core/ctl/texttable.h"
 
 #include "core/action/engine/planqueries.h"
+#include "core/action/safety/verbcommand.h"
 #include "core/action/verbs/endstatetext.h"
 #include "core/base/endsignals.h"
 #include "core/base/terminal.h"
@@ -55,6 +56,26 @@ QString planTableText(const PlanTable &table)
     for (const MessageList &row : table.rows)
         rows << renderedRow(row);
     return rendered(table.title) + u'\n' + textTable(rows, QStringLiteral("  "), widestColumn);
+}
+
+// Consecutive steps with the same safe state share a line.
+QString safeStatesText(const ActionPlan &plan)
+{
+    QString text;
+    for (size_t first = 0, end = 0; first < plan.steps.size(); first = end) {
+        const SafeState &state = plan.steps[first].info.safeState;
+        while (end < plan.steps.size() && plan.steps[end].info.safeState == state)
+            ++end;
+        if (state.text.isEmpty())
+            continue;
+        const QString steps = end == first + 1 ? QString::number(end)
+                                               : QStringLiteral("%1-%2").arg(first + 1).arg(end);
+        text += QStringLiteral("  %1  %2\n").arg(steps.leftJustified(5), rendered(state.text));
+        if (!state.command.isEmpty())
+            text += QStringLiteral("           %1\n").arg(state.command);
+    }
+    return text.isEmpty() ? text
+                          : rendered(Message::tr("Safe state if a step fails:")) + u'\n' + text;
 }
 
 // One action over the time of one call. Main thread.
@@ -156,7 +177,7 @@ private:
                     tell(which + rendered(progress.text) + u'\n');
                 });
         connect(run.get(), &ActionRun::noted, this, [this](const Finding &note) {
-            m_notes << rendered(note.text);
+            m_notes << withClusterName(rendered(note.text), m_options.cluster);
             tell(rendered(message(word(note.severity))) + QStringLiteral("  ") + m_notes.last()
                  + u'\n');
         });
@@ -220,7 +241,8 @@ private:
         for (const JournalEntry &entry : entries)
             complain(Message::tr(
                 "An earlier action was interrupted: %1. Current state: %2",
-                {MessageList{entry.title}, MessageList{entry.lines.constLast().message}}));
+                {MessageList{entry.title},
+                 withClusterName(rendered(entry.lines.constLast().message), m_options.cluster)}));
     }
 
     void printOutcome(const Outcome &outcome) const
@@ -290,6 +312,7 @@ QString planText(const ActionPlan &plan, const EndState &end)
                     .arg(rendered(info.title),
                          QString(info.preview).replace(u'\n', QStringLiteral("\n       ")));
     }
+    text += safeStatesText(plan);
     return plan.blocked() || !plan.verb ? text : text + endStateText(end);
 }
 

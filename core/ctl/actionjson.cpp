@@ -14,13 +14,22 @@ constexpr std::array roleWords{"observer", "operator", "administrator"};
 constexpr std::array resultWords{"done",      "not-confirmed", "failed",
                                  "cancelled", "refused",       "unknown"};
 
+void writeSafeState(JsonWriter &json, const SafeState &state)
+{
+    if (state.text.isEmpty())
+        return json.null();
+    json.object({{"state", rendered(state.text)}, {"command", orNull(state.command)}});
+}
+
 void writeStep(JsonWriter &json, const Step &step)
 {
-    json.object({{"title", rendered(step.info.title)},
-                 {"command", step.info.preview},
-                 {"timeoutSeconds", step.info.timeout},
-                 {"pointOfNoReturn", step.info.pointOfNoReturn},
-                 {"effect", [&step](JsonWriter &to) { writeEffect(to, step.info.effect); }}});
+    json.object(
+        {{"title", rendered(step.info.title)},
+         {"command", step.info.preview},
+         {"timeoutSeconds", step.info.timeout},
+         {"pointOfNoReturn", step.info.pointOfNoReturn},
+         {"effect", [&step](JsonWriter &to) { writeEffect(to, step.info.effect); }},
+         {"safeState", [&step](JsonWriter &to) { writeSafeState(to, step.info.safeState); }}});
 }
 
 void writeCells(JsonWriter &json, const QList<Message> &cells)

@@ -24,7 +24,9 @@ std::optional<QString> typedByYes(const ActionPlan &plan)
 {
     const bool overrides = plan.needs == UserRole::Administrator
         && plan.confirmation.kind == ConfirmationKind::TypeName;
-    return overrides ? std::nullopt : std::optional(plan.confirmation.expected);
+    if (overrides || plan.confirmation.stopsService)
+        return std::nullopt;
+    return plan.confirmation.expected;
 }
 
 std::optional<QString> typedByPerson(const ActionPlan &plan)
@@ -65,6 +67,7 @@ std::optional<int> takeActionOptions(QStringList &arguments, ActionOptions &opti
     options.plan = arguments.removeAll(QStringLiteral("--plan")) > 0;
     options.yes = arguments.removeAll(QStringLiteral("--yes")) > 0;
     options.json = arguments.removeAll(QStringLiteral("--json")) > 0;
+    options.cluster = arguments.value(0);
     return unknownOption(arguments, commandName);
 }
 
@@ -88,6 +91,11 @@ Expected<Approval> approvalOf(const ActionPlan &plan, const ActionOptions &optio
     }
     if (!options.yes)
         return failure(ErrorKind::Cancelled, Message::tr("Cancelled"));
+    if (plan.needs != UserRole::Administrator)
+        return failure(ErrorKind::Refused,
+                       Message::tr("This action leaves a service stopped, so --yes is not enough. "
+                                   "Add --confirm \"%1\"",
+                                   {plan.confirmation.expected}));
     return failure(ErrorKind::Refused,
                    Message::tr("This action overrides a cluster safeguard, so --yes is not enough. "
                                "Add --confirm \"%1\"",

@@ -14,6 +14,7 @@ struct ActionOptions {
     bool json = false; // one document on stdout, text on stderr
     std::optional<QString> confirm; // given for what a person would type
     QString reason;
+    QString cluster; // as the user named it, for the commands that a result suggests
     bool fencePaths = false; // by the command: the plan rests on them, and they are tried before it
     bool bypassesLock = false; // see Approval
     std::optional<std::chrono::seconds> longestWait; // for the first snapshot; none: toAct

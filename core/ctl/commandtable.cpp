@@ -234,8 +234,10 @@ constexpr std::array commands{
         "split-brain", runSplitBrain,
         QT_TRANSLATE_NOOP("Core", "show and repair a split brain, and restore saved copies"),
         "split-brain CLUSTER [--json] | CLUSTER RESOURCE --discard NODE [--folder FOLDER] "
-        "[--save VOLUMES] [--give-up VOLUMES] [--leave-copies] | CLUSTER RESOURCE --finish | "
-        "CLUSTER RESOURCE --acknowledge | CLUSTER --restore NAME [--from NODE] [--force] | "
+        "[--save VOLUMES] [--give-up VOLUMES] [--leave-copies] | CLUSTER RESOURCE --finish "
+        "[--folder FOLDER] | "
+        "CLUSTER RESOURCE --acknowledge | CLUSTER --restore NAME [--from NODE] [--folder FOLDER] "
+        "[--force] | "
         "CLUSTER --drop NAME [--from NODE] [--force] "
         "[--plan] [--yes] [--confirm TEXT] [--reason TEXT] [--json]",
         QT_TRANSLATE_NOOP(
@@ -297,7 +299,8 @@ QString helpText(const Subcommand &command)
                     "Core",
                     "--plan prints the plan without running it. --yes skips the prompts. --confirm "
                     "supplies the confirmation text, which is required in addition to --yes when a "
-                    "plan overrides a cluster safeguard. --json prints one JSON document."))
+                    "plan overrides a cluster safeguard or leaves another service stopped. --json "
+                    "prints one JSON document."))
             + u'\n';
     if (command.run == runParse) {
         QStringList names;

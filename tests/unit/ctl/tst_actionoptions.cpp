@@ -22,6 +22,7 @@ class TstActionOptions : public QObject
 private slots:
     void yesStandsForANameThatIsTyped();
     void aBlankReasonIsRefused();
+    void yesAloneStopsNoService();
     void yesOverridesNoInterlock();
     void anOverrideIsConfirmedByItsText();
     void optionsAreTakenOut();
@@ -69,6 +70,18 @@ void TstActionOptions::yesStandsForANameThatIsTyped()
     QVERIFY(approval);
     QCOMPARE(approval->typed, u"absolutely node2"_s);
     QCOMPARE(approval->reason, u"seen unplugged"_s);
+}
+
+void TstActionOptions::yesAloneStopsNoService()
+{
+    ActionPlan plan;
+    plan.confirmation = {.expected = u"node2"_s, .stopsService = true};
+    ActionOptions options = confirmed();
+    const Expected<Approval> refused = approvalOf(plan, options);
+    QVERIFY(!refused);
+    QVERIFY(logText(refused.error().what).endsWith(u"--confirm \"node2\""));
+    options.confirm = u"node2"_s;
+    QVERIFY(approvalOf(plan, options));
 }
 
 // The engine would accept it.
