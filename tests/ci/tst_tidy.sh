@@ -69,6 +69,20 @@ behaviour "a new source is found before it is committed or configured"
 expect rejects gui/new.cpp "$finding" bugprone-integer-division
 expect passes configure
 
+behaviour "a joint run rejects the same faults, and names only the faulty source"
+for fault in "$finding" 'int d() { return inner(); }' 'int n; int d(int n) { return n; }'; do
+    echo "// $fault" >>core/a.cpp
+    expect rejects core/b.cpp "$fault" 'FAILED: core/b.cpp'
+    expect printed '1 passed, 0 cached, 1 failed'
+done
+behaviour "a joint run rejects a fault in a header"
+echo '// changed' >>core/b.cpp
+expect rejects core/inner.h "inline $finding" 'FAILED: core/a.cpp'
+behaviour "sources whose private names clash are checked one by one"
+echo 'static int own() { return 0; } int e() { return own(); }' | tee -a core/a.cpp >>core/b.cpp
+expect passes .ci/tidy
+restore
+
 behaviour "moc runs for the check, and warnings in its output do not count"
 # shellcheck disable=SC2016 # the stub expands it
 echo 'echo "int qt_meta_data_Core__B;" >"$2"' >build/test/moc.sh
