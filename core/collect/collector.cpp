@@ -352,7 +352,13 @@ void Collector::queue(const Patch &patch)
 void Collector::publish()
 {
     m_publishedAt = m_clock.elapsed();
+    const QList<int> doubledBefore = m_store.current()->doubled.keys();
     m_store.apply(std::exchange(m_patches, {}));
+    // A second process raises no event until it is explained.
+    if (m_store.current()->doubled.keys() != doubledBefore) {
+        for (const auto &member : m_members)
+            member->probes.follow(EventKind::Guest);
+    }
     m_fencePaths.pause(m_spared || isFencingPending(*m_store.current()));
     answerRefreshed();
 }

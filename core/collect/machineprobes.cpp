@@ -300,10 +300,12 @@ void MachineProbes::askAll()
 
 void MachineProbes::follow(EventKind event)
 {
-    if (event != EventKind::Replication)
-        return;
-    for (const auto &schedule : m_schedules)
-        schedule->askBy(ofCopies, m_clock.elapsed() + logTakes);
+    for (const auto &schedule : m_schedules) {
+        if (event == EventKind::Replication)
+            schedule->askBy(ofCopies, m_clock.elapsed() + logTakes);
+        else if (event == EventKind::Guest) // for the lock that shows a migration
+            schedule->askBy({ProbeId(QStringLiteral("guest-storage"))}, m_clock.elapsed());
+    }
 }
 
 void MachineProbes::askAnew()

@@ -3,9 +3,12 @@
 #include "core/ctl/onecluster.h"
 
 #include "core/ctl/commandtable.h"
+#include "core/model/guests.h"
 #include "core/transport/certificatefingerprint.h"
 
 #include <QFileInfo>
+
+#include <algorithm>
 
 namespace Ctl
 {
@@ -16,6 +19,8 @@ namespace
 using namespace std::chrono_literals;
 
 constexpr auto lookEvery = 50ms;
+// The probes that settle a doubt run at least every 10 s. Other doubts can last indefinitely.
+constexpr auto doubtSettlesWithin = 20s;
 } // namespace
 
 void declineQuestions(Session &session, const QStringList &hostKeys)
@@ -107,9 +112,19 @@ bool OneCluster::complete()
     return m_session.fencePathsTried();
 }
 
+bool OneCluster::awaitsDoubt()
+{
+    if (std::ranges::none_of(guestsOf(*m_session.store().current()), &GuestView::mayRunTwice))
+        return false;
+    if (!m_inDoubt.isValid())
+        m_inDoubt.start();
+    return std::chrono::milliseconds(m_inDoubt.elapsed()) < doubtSettlesWithin;
+}
+
 void OneCluster::look()
 {
-    if (!complete() && std::chrono::milliseconds(m_clock.elapsed()) < m_longestWait)
+    if ((!complete() || awaitsDoubt())
+        && std::chrono::milliseconds(m_clock.elapsed()) < m_longestWait)
         return;
     m_timer.stop();
     emit ready();

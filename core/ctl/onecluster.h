@@ -53,6 +53,7 @@ signals:
 private:
     void look();
     bool complete(); // asks for what is missing
+    bool awaitsDoubt();
 
     Core::Session m_session;
     const std::chrono::seconds m_longestWait;
@@ -60,5 +61,6 @@ private:
     bool m_trying = false; // the fence paths
     QTimer m_timer;
     QElapsedTimer m_clock;
+    QElapsedTimer m_inDoubt; // since a guest was first seen that may run twice
 };
 } // namespace Ctl

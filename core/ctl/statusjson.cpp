@@ -201,6 +201,7 @@ void writeGuests(JsonWriter &json, const SnapshotStore &store, const QDateTime &
                     {"home", orNull(guest.home)},
                     {"hosts", guest.hosts},
                     {"movingTo", orNull(guest.movingTo)},
+                    {"mayRunTwice", guest.mayRunTwice},
                     {"ownerLost", guest.ownerLost},
                     {"state", factOf(state, guest.evidence.value(0), store)}});
         list.writeDetails(to, guest);

@@ -3,7 +3,9 @@
 #include "core/model/doubled.h"
 
 #include "core/model/freshfacts.h"
+#include "core/model/lostnode.h"
 #include "core/model/patch.h"
+#include "core/model/powerproof.h"
 
 #include <algorithm>
 #include <utility>
@@ -79,6 +81,16 @@ QMap<int, QList<NodeName>> hostsOfEach(const ClusterSnapshot &snapshot)
     }
     return hosts;
 }
+
+// A node that stops reporting has not stopped its instance.
+bool mayStillRunOnBoth(int guest, const ClusterSnapshot &snapshot)
+{
+    return std::ranges::all_of(nodesOf(snapshot), [&](const NodeName &name) {
+        const Machine &node = machineOf(snapshot, name);
+        return node.running.value && node.running.value->ids.contains(guest)
+            && !isProvenOff(node, snapshot) && !isLostToPeer(name, snapshot);
+    });
+}
 } // namespace
 
 bool isAwaited(const DoubledGuests &guests, const NodeName &machine, const ProbeId &probe)
@@ -103,10 +115,14 @@ DoubledGuests doubledGuests(const ClusterSnapshot &snapshot, const QList<Patch> 
     DoubledGuests now;
     const QMap<int, QList<NodeName>> hosts = hostsOfEach(snapshot);
     for (auto guest = hosts.cbegin(); guest != hosts.cend(); ++guest) {
-        if (guest->size() < 2)
-            continue;
         const auto known = snapshot.doubled.constFind(guest.key());
         const bool isNew = known == snapshot.doubled.cend();
+        if (guest->size() < 2) {
+            if (!isNew && !isToldToMove(guest.key(), snapshot)
+                && mayStillRunOnBoth(guest.key(), snapshot))
+                now.insert(guest.key(), *known);
+            continue;
+        }
         Doubled one = isNew ? Doubled{firstHost(*guest, snapshot, patches), {}} : *known;
         if (isNew || isToldToMove(guest.key(), snapshot)) {
             one.awaited = witnesses(guest.key(), *guest, snapshot);

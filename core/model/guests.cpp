@@ -6,6 +6,7 @@
 #include "core/model/freshfacts.h"
 #include "core/model/lostnode.h"
 #include "core/model/powerproof.h"
+#include "core/model/secondinstance.h"
 
 #include <QSet>
 
@@ -210,31 +211,6 @@ void takeHaRequest(GuestView &guest, const ClusterSnapshot &snapshot)
         guest.highlyAvailable = true;
 }
 
-// An HA manager may name the target as the owner from the first moment on. Until every
-// witness has spoken again a second process is taken for a migration: it began or ended just now.
-void takeMove(GuestView &guest, const ClusterSnapshot &snapshot)
-{
-    if (guest.hosts.isEmpty())
-        return;
-    const bool managed = guest.service && isToldToMove(guest.id, snapshot);
-    const NodeName owner = managed ? guest.service->owner.value_or(NodeName()) : NodeName();
-    if (guest.hosts.size() == 1) {
-        const Machine &host = machineOf(snapshot, guest.hosts.first());
-        if (!owner.isEmpty() && owner != host.name)
-            guest.movingTo = owner;
-        else if (managed && freshFact(host, host.pacemaker)) // which tells where it comes from
-            guest.movingTo = peerOf(snapshot, host.name);
-        return;
-    }
-    const Doubled seen = snapshot.doubled.value(guest.id);
-    if (seen.awaited.isEmpty() && !isToldToMove(guest.id, snapshot))
-        return;
-    const NodeName from = seen.first.isEmpty() ? guest.home : seen.first;
-    guest.movingTo = !owner.isEmpty() ? owner
-        : guest.hosts.first() == from ? guest.hosts.last()
-                                      : guest.hosts.first();
-}
-
 GuestView guestView(int id, const ClusterSnapshot &snapshot)
 {
     GuestView guest;
@@ -244,7 +220,7 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
     takeProcesses(guest, snapshot);
     takeService(guest, snapshot);
     takeHaRequest(guest, snapshot);
-    takeMove(guest, snapshot);
+    classifySecondInstance(guest, snapshot);
     for (const Machine &machine : snapshot.machines) {
         if (!guest.movingTo.isEmpty() && machine.moves.contains(id))
             guest.moved = machine.moves.value(id);
@@ -284,7 +260,7 @@ bool isContainer(int vmid, const ClusterSnapshot &snapshot)
 
 bool runsTwice(const GuestView &guest)
 {
-    return guest.hosts.size() > 1 && guest.movingTo.isEmpty();
+    return guest.hosts.size() > 1 && guest.movingTo.isEmpty() && !guest.mayRunTwice;
 }
 
 bool shouldRun(const GuestView &guest)

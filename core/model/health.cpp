@@ -12,6 +12,7 @@
 #include "core/model/readerfindings.h"
 #include "core/model/repairnotices.h"
 #include "core/model/resourceterms.h"
+#include "core/model/secondinstance.h"
 #include "core/model/verdicts.h"
 
 #include <algorithm>
@@ -300,7 +301,7 @@ Verdict guestsVerdict(const QList<GuestView> &guests, const ClusterSnapshot &sna
                             kindOf(snapshot).words().withoutQuorum,
                             {node.evidence}});
     }
-    return result;
+    return withOpenDoubts(std::move(result), guests, snapshot);
 }
 
 Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)

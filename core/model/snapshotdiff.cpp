@@ -244,11 +244,12 @@ void guestEvents(Events &events, const ClusterSnapshot &before, const ClusterSna
         if (was == old.cend())
             continue;
         const bool moves = !now.movingTo.isEmpty() && was->movingTo == now.movingTo;
-        const bool stands = was->hosts == now.hosts && was->movingTo == now.movingTo;
+        const bool stands
+            = was->hosts == now.hosts && was->movingTo == now.movingTo && !was->mayRunTwice;
         // That nobody looks into its process, or somebody again, is no event of the guest.
         const bool goesOn
             = stands && !now.hosts.isEmpty() && !isHalted(was->state) && !isHalted(now.state);
-        if ((!moves && !stands) || (was->state != now.state && !goesOn))
+        if (!now.mayRunTwice && ((!moves && !stands) || (was->state != now.state && !goesOn)))
             events << guestEvent(now);
         serviceEvent(events, *was, now, kindOf(after).words().haManager);
     }
@@ -262,7 +263,7 @@ bool guestFactsDiffer(const ClusterSnapshot &before, const ClusterSnapshot &afte
         if (old == before.machines.cend() || old->contact.state != now.contact.state
             || old->ha != now.ha || old->running != now.running || old->qemuStates != now.qemuStates
             || old->vms != now.vms || old->placements != now.placements
-            || old->guestStorage != now.guestStorage)
+            || old->guestStorage != now.guestStorage || old->guestTasks != now.guestTasks)
             return true;
     }
     return before.doubled != after.doubled;

@@ -254,10 +254,11 @@ bool hasGuestRecovered(const IncidentRecord &record, const ClusterView &view)
     if (!guest) // deleted
         return ha && ha->managerAnswers;
     if (record.type == IncidentType::GuestRunsTwice)
-        return std::ranges::all_of(nodesOf(*view.snapshot), [&view](const NodeName &name) {
-            const Machine &node = machineOf(*view.snapshot, name);
-            return answers(node) || isProvenOff(node, *view.snapshot);
-        });
+        return !guest->mayRunTwice
+            && std::ranges::all_of(nodesOf(*view.snapshot), [&view](const NodeName &name) {
+                   const Machine &node = machineOf(*view.snapshot, name);
+                   return answers(node) || isProvenOff(node, *view.snapshot);
+               });
     return guest->state == GuestState::Running
         || (guest->state == GuestState::Stopped && ha && ha->managerAnswers && !shouldRun(*guest));
 }

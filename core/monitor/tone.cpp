@@ -22,6 +22,8 @@ Tone guestTone(const GuestView &guest)
         return Tone::Bad;
     if (guest.service && guest.service->state == ServiceState::Failed)
         return Tone::Bad;
+    if (guest.mayRunTwice)
+        return Tone::Unknown;
     if (guest.state == GuestState::Running)
         return guest.service && guest.service->frozen ? Tone::Warning : Tone::Ok;
     if (guest.state == GuestState::Unknown || guest.ownerLost)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/taskindex.h"
 
+#include "core/model/secondinstance.h"
 #include "core/parse/cursor.h"
 #include "core/parse/pvehistory.h"
 
@@ -14,9 +15,13 @@ std::optional<GuestTask> readTask(const Lines &lines)
     if (!lines.line().startsWith("UPID:"))
         throw lines.failure(1, Message::tr("a task ID that starts with “UPID:”"));
     const std::optional<PveTask> task = parsePveTaskLine(lines.line());
-    if (!task || task->guest == 0 || !task->ended.isValid())
+    if (!task || task->guest == 0)
         return std::nullopt;
     const QByteArray type = task->type.toUtf8();
+    if (task->state == PveTaskState::Running && isOneOf(type, "qmigrate|vzmigrate"))
+        return GuestTask{.guest = task->guest, .endedAt = taskStillRunning};
+    if (!task->ended.isValid())
+        return std::nullopt;
     const bool succeeded
         = task->state == PveTaskState::Succeeded || task->state == PveTaskState::Warnings;
     const bool isStart = isOneOf(type, "qmstart|vzstart");

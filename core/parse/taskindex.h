@@ -10,6 +10,7 @@
 namespace Core
 {
 // Lines of /var/log/pve/tasks/index and active. Returns the guests' successful starts, and their
-// stops, shutdowns and migrations. Other tasks and unfinished ones are skipped.
+// stops, shutdowns and migrations. Other tasks are skipped, and so are unfinished ones
+// except migrations.
 Expected<GuestTasks> parseTaskIndex(QByteArrayView text);
 } // namespace Core

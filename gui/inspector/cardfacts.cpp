@@ -202,7 +202,7 @@ QString chipNote(const Core::GuestView &guest, const ClusterView &view)
         return guestWord(guest);
     if (Core::runsTwice(guest))
         return CardText::tr("running twice");
-    if (guest.ownerLost)
+    if (guest.ownerLost || guest.mayRunTwice)
         return CardText::tr("unknown");
     if (guest.service && guest.service->frozen
         && guest.service->state != Core::ServiceState::Failed)
@@ -255,6 +255,8 @@ QString guestWord(const Core::GuestView &guest)
     if (!guest.movingTo.isEmpty())
         return Words::joined({CardText::tr("migrating to %1").arg(guest.movingTo.text()),
                               guest.moved ? Words::percent(*guest.moved * 100) : QString()});
+    if (guest.mayRunTwice)
+        return CardText::tr("unknown");
     if (guest.hosts.size() > 1)
         return CardText::tr("running twice: %1").arg(Words::machines(guest.hosts));
     if (guest.state == Core::GuestState::Running)

@@ -20,6 +20,7 @@ private slots:
     void healthyClusterIsZeroAndEveryKeyIsThere();
     void tableIsForPeople();
     void silentNodeIsToldAndNotHealthy();
+    void aGuestThatRunsTwiceIsNotHealthy();
     void unreachableHostIs69();
     void unknownHostKeyIs77();
     void changedHostKeyIs77();
@@ -100,6 +101,20 @@ void TstLabStatus::silentNodeIsToldAndNotHealthy()
     const QJsonObject node2 = run.json()[u"machines"_s][1].toObject();
     QVERIFY(node2[u"contact"_s][u"value"_s].toString() != u"connected"_s);
     QVERIFY(node2[u"drbd"_s][u"value"_s].isNull());
+}
+
+void TstLabStatus::aGuestThatRunsTwiceIsNotHealthy()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.said().constData());
+    QVERIFY2(lab.lab({u"guest-start"_s, u"100"_s, u"node2"_s}), lab.said().constData());
+    QVERIFY(OpenLab::within([&] {
+        return QFile::exists(lab.folder() + u"/nodes/node2/var/run/qemu-server/100.pid"_s);
+    }));
+    const CtlRun status = ctl({u"status"_s, profileOf(lab), u"--lang"_s, u"en"_s});
+    QVERIFY2(status.out.contains("running on both nodes"), status.out.constData());
+    QCOMPARE(status.exit, 1);
+    QCOMPARE(ctl({u"check"_s, profileOf(lab), u"--only"_s, u"service"_s}).exit, 2);
 }
 
 void TstLabStatus::unreachableHostIs69()

@@ -9,6 +9,7 @@
 #include "core/model/nextfailure.h"
 #include "core/model/replicationjob.h"
 #include "core/model/resourceterms.h"
+#include "core/model/secondinstance.h"
 
 #include <algorithm>
 
@@ -24,7 +25,7 @@ std::optional<std::chrono::milliseconds> justRead(const EvidenceRef & /*proof*/)
 // HA is already doing something with it, whatever the plan does.
 bool isInTransition(const GuestView &guest)
 {
-    if (guest.hosts.size() > 1 || !guest.movingTo.isEmpty() || guest.ownerLost)
+    if (guest.hosts.size() > 1 || !guest.movingTo.isEmpty() || guest.ownerLost || guest.mayRunTwice)
         return true;
     if (!guest.service)
         return false;
@@ -43,6 +44,7 @@ public:
     EndState predict() const
     {
         EndState end;
+        end.alreadyDoubled = doubledAmong(m_guests);
         for (const GuestView &guest : m_guests)
             end.guests << guestState(guest);
         for (const NodeName &node : nodesOf(m_snapshot))
@@ -209,6 +211,10 @@ std::optional<Verdict> EndStatePredictor::service(const EndState &end, const Ver
 {
     if (changesHaRules() || m_verb.kind == VerbKind::DisarmHa || m_changes.recovers
         || m_changes.othersUnpredicted)
+        return std::nullopt;
+    const QuorumState *joining
+        = freshFact(m_snapshot, nodeThat(NodeChange::Joins), &Machine::quorum);
+    if (joining && !joining->quorate) // the current verdict is about the quorum that it will regain
         return std::nullopt;
     // Suspended I/O or a stopped clone decides the verdict; the guests say nothing about that.
     const Verdict ofGuests = guestsVerdict(m_guests, m_snapshot);

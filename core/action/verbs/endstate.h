@@ -40,6 +40,7 @@ struct EndState {
     VerdictEndState data;
     VerdictEndState failover;
     bool resources = false; // see usesResourceTerms()
+    QList<int> alreadyDoubled = {}; // guests whose second instance is not the plan's doing
 };
 
 // `snapshot` is the one from which the plan was made.

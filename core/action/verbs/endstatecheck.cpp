@@ -7,6 +7,7 @@
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/model/membership.h"
+#include "core/model/secondinstance.h"
 #include "core/model/verdicts.h"
 
 #include <algorithm>
@@ -61,14 +62,43 @@ bool isAsExpected(const GuestView &guest, const GuestEndState &expected)
     return expected.runs == Presence::Unpredicted || !expected.change || guest.hosts.isEmpty();
 }
 
+// Applies to every guest, also to one whose location is not predicted.
+EndStateDifference secondInstanceOf(const GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    const QString name = longGuestName(guest.id, guest.name);
+    if (runsTwice(guest))
+        return {Message::tr("%1 is running on several nodes: %2",
+                            {name, listOf(guest.hosts, &NodeName::text)})};
+    if (guest.mayRunTwice)
+        return {.text
+                = Message::tr("%1: %2", {name, MessageList{secondInstanceDoubt(guest, snapshot)}}),
+                .pending = true};
+    if (guest.hosts.isEmpty() || !guest.service || guest.service->state != ServiceState::Starting)
+        return {};
+    const NodeName target = guest.service->owner.value_or(NodeName());
+    if (!snapshot.machines.contains(target) || guest.hosts.contains(target))
+        return {};
+    return {.text = Message::tr("%1 is starting on %2 while it runs on %3",
+                                {name, target.text(), guest.hosts.first().text()}),
+            .pending = true};
+}
+
 void compareGuests(QList<EndStateDifference> &found, const EndState &expected,
                    const ClusterSnapshot &snapshot)
 {
     const QList<GuestView> guests = guestsOf(snapshot);
+    QList<int> reported;
+    for (const GuestView &guest : guests) {
+        const EndStateDifference second = secondInstanceOf(guest, snapshot);
+        if (second.text.isEmpty() || expected.alreadyDoubled.contains(guest.id))
+            continue;
+        found << second;
+        reported << guest.id;
+    }
     for (const GuestEndState &one : expected.guests) {
         const GuestView *seen = firstWith(guests, &GuestView::id, one.id);
         const GuestView guest = seen ? *seen : GuestView{.id = one.id};
-        if (!isAsExpected(guest, one))
+        if (!isAsExpected(guest, one) && !reported.contains(one.id))
             found.append({Message::tr("%1 is %2 instead of %3",
                                       {one.name, MessageList{whereItIs(guest)},
                                        MessageList{locationText(one)}}),
@@ -103,17 +133,25 @@ void compareVerdicts(QList<EndStateDifference> &found, const EndState &expected,
                      const ClusterSnapshot &snapshot)
 {
     const Health now = healthOnFreshFacts(snapshot);
-    const auto compare
-        = [&found](const VerdictEndState &verdict, const Verdict &actual, const Message &name) {
-              const bool staysGood = verdict.before.state == VerdictState::Ok && verdict.after
-                  && verdict.after->state == VerdictState::Ok;
-              if (staysGood && rank(actual.state) > rank(VerdictState::Unknown))
-                  found.append(
-                      {Message::tr("%1: %2", {MessageList{name}, MessageList{actual.headline}})});
-          };
-    compare(expected.service, now.service, Message::tr("Service"));
-    compare(expected.data, now.data, Message::tr("Data"));
-    compare(expected.failover, now.nextFailure, Message::tr("Failover"));
+    const auto compare = [&found](const VerdictEndState &verdict, const Verdict &actual,
+                                  const Message &name, VerdictState tolerated) {
+        const bool staysGood = verdict.before.state == VerdictState::Ok && verdict.after
+            && verdict.after->state == VerdictState::Ok;
+        if (!staysGood || rank(actual.state) <= rank(tolerated))
+            return;
+        Message text = actual.headline;
+        if (actual.state == VerdictState::Unknown && !actual.reason.isEmpty())
+            text = Message::tr("%1 (%2)", {MessageList{text}, MessageList{actual.reason}});
+        found.append({Message::tr("%1: %2", {MessageList{name}, MessageList{text}})});
+    };
+    // Facts are missing by design while a node leaves or boots. The Failover verdict also needs
+    // probes that are suspended during an action.
+    const bool changesNode = std::ranges::any_of(
+        expected.nodes, [](const NodeEndState &node) { return node.change.has_value(); });
+    const VerdictState atWorst = changesNode ? VerdictState::Unknown : VerdictState::Ok;
+    compare(expected.service, now.service, Message::tr("Service"), atWorst);
+    compare(expected.data, now.data, Message::tr("Data"), atWorst);
+    compare(expected.failover, now.nextFailure, Message::tr("Failover"), VerdictState::Unknown);
 }
 } // namespace
 
@@ -161,5 +199,12 @@ Expected<void> awaitEndState(Shell &shell, const EndState &expected)
                 Message::tr("All steps ran, but the cluster is not in the predicted state: %1",
                             {MessageList{difference.text}}));
     }
+}
+
+Expected<void> awaitSingleInstances(Shell &shell, const ClusterSnapshot &before)
+{
+    EndState expected;
+    expected.alreadyDoubled = doubledAmong(guestsOf(before));
+    return awaitEndState(shell, expected);
 }
 } // namespace Core

@@ -17,4 +17,6 @@ EndStateDifference differenceFrom(const EndState &expected, const ClusterSnapsho
 constexpr std::chrono::minutes endStateTakes{6}; // a failover on Proxmox VE needs up to 3 minutes
 // Waits while HA is working, and for a few polls otherwise. The error names the difference.
 Expected<void> awaitEndState(Shell &shell, const EndState &expected);
+// For a plan without an end state: fails if a guest runs twice, or may, that did not `before`.
+Expected<void> awaitSingleInstances(Shell &shell, const ClusterSnapshot &before);
 } // namespace Core

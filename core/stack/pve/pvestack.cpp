@@ -234,7 +234,8 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
         return is(Fate::StaysDown,
                   QT_TRANSLATE_NOOP("Core", "the guest is frozen, so %1 will not recover it"),
                   {words().haManager});
-    if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty())
+    if (guest.service->state != ServiceState::Started || !guest.movingTo.isEmpty()
+        || guest.mayRunTwice)
         return is(
             Fate::Unknown,
             QT_TRANSLATE_NOOP("Core", "cannot predict whether %1 will recover a guest in state %2"),

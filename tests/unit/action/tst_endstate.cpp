@@ -205,6 +205,37 @@ private slots:
         QVERIFY(differenceAfter(moveOf102, s).startsWith(u"Data: r2"));
     }
 
+    void aVerdictThatTurnsUnknownIsADifference()
+    {
+        ClusterSnapshot s = afterMoveOf102();
+        s.machines[node(2)].running = {};
+        s.machines[node(2)].vms = {};
+        QVERIFY(differenceAfter(moveOf102, s).startsWith(u"Service: "));
+    }
+
+    void aNewSecondInstanceIsADifferenceWhereNothingIsPredicted()
+    {
+        ActionPlan plan;
+        plan.changes.othersUnpredicted = true;
+        const EndState end = predictEndState(plan, protectedPair());
+        ClusterSnapshot twice = protectedPair();
+        twice.machines[node(1)].running.value->ids << 102;
+        QCOMPARE(logText(differenceFrom(end, twice).text),
+                 u"102 is running on several nodes: node1, node2"_s);
+        QVERIFY(differenceFrom(predictEndState(plan, twice), twice).text.isEmpty());
+
+        ClusterSnapshot starting = protectedPair();
+        place(starting, 102, 2, ServiceState::Starting);
+        starting.machines[node(1)].ha.value->services[2].owner = node(1);
+        ClusterSnapshot doubt = twice;
+        doubt.doubled = doubledGuests(twice, {});
+        ChangingCluster worsening({starting, doubt, twice});
+        QVERIFY(!awaitSingleInstances(worsening, protectedPair()));
+        ChangingCluster settling(QList<ClusterSnapshot>(20, doubt) << afterMoveOf102());
+        QVERIFY(awaitEndState(settling, end));
+        QCOMPARE(settling.waited, std::chrono::seconds(20));
+    }
+
     void aFenceWaitsForTheRestarts()
     {
         ClusterSnapshot recovering = protectedPair();

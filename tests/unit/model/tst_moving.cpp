@@ -1,9 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/snapshotdiff.h"
+#include "core/model/verdicts.h"
+#include "core/parse/taskindex.h"
 #include "tests/testmain.h"
+#include "tests/unit/pacemakerpair.h"
 #include "tests/unit/sample.h"
 
+#include <QRandomGenerator>
 #include <QTest>
 
 using namespace Core;
@@ -32,6 +36,11 @@ public:
         files.settings[guest].lock = word;
         return take(id, told(node(id), "guest-storage", files));
     }
+    MoveAnswers &tasks(int id, QByteArrayView active)
+    {
+        return take(id, told(node(id), "guest-tasks", parseTaskIndex(active).value()));
+    }
+    MoveAnswers &unreachable(int id) { return take(id, ContactFact{{ContactState::Lost}}); }
     // The answer was the same as before.
     MoveAnswers &again(int id, const char *probe)
     {
@@ -56,7 +65,7 @@ private:
         m_now = applied(before, Patch{node(id), node(id), {fact}});
         for (const Event &event : diff(before, m_now))
             m_alarms += event.severity == VerdictState::Ok ? 0 : 1;
-        m_alarms += verdict().state == VerdictState::Ok ? 0 : 1;
+        m_alarms += rank(verdict().state) > rank(VerdictState::Unknown) ? 1 : 0;
         return *this;
     }
 
@@ -65,6 +74,26 @@ private:
 };
 constexpr auto isMigrating = ServiceState::Migrating;
 constexpr auto isStarted = ServiceState::Started;
+
+// crm_mon lists "web" on the given nodes.
+void placeWeb(QByteArray &output, const QByteArrayList &nodes, const QByteArray &attributes)
+{
+    const qsizetype start = output.indexOf("<resource id=\"web\"");
+    QByteArray web
+        = R"(<resource id="web" resource_agent="ocf:heartbeat:VirtualDomain" role="Started" active="true" )"
+        + attributes + '>';
+    for (const QByteArray &name : nodes)
+        web += "<node name=\"" + name + "\"/>";
+    output.replace(start, output.indexOf("</resource>", start) - start, web);
+}
+
+ClusterSnapshot afterTwoMorePolls(ClusterSnapshot snapshot)
+{
+    using PacemakerPair::n1, PacemakerPair::n2;
+    for (const NodeName &name : {n1, n2, n1, n2})
+        snapshot = applied(snapshot, Patch{name, name, {}, ProbeId(QStringLiteral("crm-mon"))});
+    return snapshot;
+}
 } // namespace
 
 class TstMoving : public QObject
@@ -122,6 +151,77 @@ private slots:
         a.again(2, "qemu-pids");
         QVERIFY(runsTwice(a.guest()));
         QCOMPARE(a.verdict().state, VerdictState::Bad);
+    }
+
+    void aSecondInstanceIsNeverGoodInAnyOrderOfProbes()
+    {
+        for (quint32 seed = 0; seed < 10; ++seed) {
+            QRandomGenerator random(seed);
+            MoveAnswers a;
+            a.processes(2, {100, 102});
+            for (int poll = 0; poll < 200 && !runsTwice(a.guest()); ++poll) {
+                QCOMPARE(a.verdict().state, VerdictState::Unknown);
+                QVERIFY(a.guest().movingTo.isEmpty());
+                const int reporter = random.bounded(1, 3);
+                a.again(reporter, random.bounded(2) == 0 ? "clustat" : "qemu-pids");
+            }
+            QCOMPARE(a.verdict().state, VerdictState::Bad);
+        }
+    }
+
+    void aLockWithoutATaskIsNoMigration()
+    {
+        MoveAnswers a;
+        a.processes(1, {100, 101, 103}).lock(1, 103, QStringLiteral("migrate")).tasks(2, "");
+        a.tasks(1, "UPID:node1:01:02:00000001:qmigrate:103:root@pam: 0\n").processes(2, {102, 103});
+        QCOMPARE(a.verdict().state, VerdictState::Ok);
+        a.tasks(1,
+                "UPID:node1:01:02:00000001:qmigrate:103:root@pam: 1 00000020 unexpected status\n");
+        QCOMPARE(a.verdict().state, VerdictState::Unknown);
+    }
+
+    void losingContactDoesNotEndASecondInstance()
+    {
+        MoveAnswers a;
+        a.processes(2, {100, 102}).unreachable(2);
+        QVERIFY(a.guest().mayRunTwice);
+    }
+
+    void aNodeThatCannotListItsGuestsMayRunAny()
+    {
+        ClusterSnapshot s = healthy();
+        s.machines[node(1)].running.value->ids = {100, 101, 102, 103};
+        s.machines[node(2)].running = {};
+        s.machines[node(2)].vms = {};
+        QCOMPARE(logText(healthOf(s).service.reason),
+                 QStringLiteral("node2 does not report its running guests"));
+        QCOMPARE(healthOf(s).service.state, VerdictState::Unknown);
+    }
+
+    void aResourceThatIsActiveOnBothNodesIsGoodOnlyWhileItMigrates()
+    {
+        const auto serviceWith = [](const QByteArray &attributes) {
+            PacemakerPair::Outputs pair;
+            for (auto &outputs : pair.byNode)
+                placeWeb(outputs[QStringLiteral("crm-mon")], {"n1", "n2"}, attributes);
+            return healthOf(afterTwoMorePolls(pair.snapshot())).service.state;
+        };
+        QCOMPARE(serviceWith("managed='true' pending='Migrating'"), VerdictState::Ok);
+        QCOMPARE(serviceWith("managed='true'"), VerdictState::Unknown);
+        QCOMPARE(serviceWith("managed='false'"), VerdictState::Bad);
+    }
+
+    void aResourceInBothPartitionsRunsTwice()
+    {
+        PacemakerPair::Outputs pair;
+        QByteArray &first = pair.byNode[PacemakerPair::n1][QStringLiteral("crm-mon")];
+        QByteArray &second = pair.byNode[PacemakerPair::n2][QStringLiteral("crm-mon")];
+        placeWeb(first, {"n1"}, "managed='true'");
+        QCOMPARE(healthOf(pair.snapshot()).service.state, VerdictState::Ok); // an ordinary move
+        first.replace("id=\"2\" online=\"true\"", "id=\"2\" online=\"false\"");
+        second.replace("id=\"1\" online=\"true\"", "id=\"1\" online=\"false\"");
+        QCOMPARE(logText(healthOf(afterTwoMorePolls(pair.snapshot())).service.headline),
+                 QStringLiteral("Guest web running on both nodes"));
     }
 
     void aMigrationThatEndsBeforeItsLockIsReadIsNoAlarm()
