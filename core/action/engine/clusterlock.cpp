@@ -72,6 +72,20 @@ Finding notLocked(const NodeName &node, const QString &why)
             .source = why};
 }
 
+Finding leaseFolderWarning(const LeaseReply &reply, const NodeName &node)
+{
+    const char *text = reply.unshared
+        ? QT_TRANSLATE_NOOP("Core",
+                            "/var/lock on %1 is full or unsafe, so older releases of Binôme cannot "
+                            "see the action lock")
+        : QT_TRANSLATE_NOOP("Core",
+                            "Another account controlled /var/lock/binome on %1. It was renamed to "
+                            "binome.untrusted.*; check who created it");
+    return {.id = QStringLiteral("action.leaseFolder"),
+            .severity = Severity::Warning,
+            .text = message(text, {node.text()})};
+}
+
 // Whoever has the lock file may take over what an earlier holder of it left on the nodes.
 QString keyOf(const QString &lockFile)
 {
@@ -155,6 +169,8 @@ Expected<void> ClusterLock::lease(ActionShell &shell, const NodeName &node, cons
     // An answer that did not come back may have been "taken" too.
     if (taken || (!answer && shell.sent()))
         m_state->addNode(node);
+    if (reply.replacedFolder || reply.unshared)
+        m_notes << leaseFolderWarning(reply, node);
     if (!taken) {
         m_notes << notLocked(node, answer ? QString::fromUtf8(answer->err) : answer.error().detail);
     }

@@ -47,6 +47,8 @@ struct LeaseReply {
     Kind kind = Kind::Failed;
     QString owner; // Held and Lost: the other console; empty if unknown
     QDateTime since;
+    bool replacedFolder = false; // Granted: another account controlled the folder in /var/lock
+    bool unshared = false; // Granted: but not in /var/lock, where older releases look
 };
 LeaseReply parseLeaseReply(const QByteArray &output);
 } // namespace Core

@@ -77,7 +77,8 @@ struct PausedAction {
     }
     bool reboot(const NodeName &node)
     {
-        return QFileInfo(nodes.lease(node)).dir().removeRecursively();
+        return QFileInfo(nodes.lease(node)).dir().removeRecursively()
+            && QDir(nodes.reach.roots.value(node) + u"/var/run"_s).removeRecursively();
     }
     OutcomeKind bobActs()
     {
