@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/log.h"
 
+#include "core/base/secretpatterns.h"
+
 #include <QRegularExpression>
 
 namespace Core
@@ -18,15 +20,18 @@ QByteArray redacted(const QByteArray &text)
     // Latin-1 in and out keeps every byte, whatever the encoding of the tool was.
     // Quotation marks stay: what was an attribute of XML is to be one behind it, too. One that is
     // not closed covers the rest of its line. sudo's "a password is required" holds no secret.
+    // A blank separates the value only from an option or a few words, as a guest can have any name.
     static const QRegularExpression secrets(
-        QStringLiteral(
-            R"((passw(?:or)?d\w*|shared-secret|secret|snmp_priv_passwd|community)(?! is required\b)(\s*[=:]\s*|\s+)(["']?)((?<=")[^"]*(?=")|(?<=')[^']*(?=')|(?<=["'])[^\n]*|[^\s"'<>]+))"),
+        QStringLiteral(R"(((?:%1(?:\s*[=:]\s*|"\s*:\s*(?=")))"
+                       R"(|(?:--%1|passw(?:or)?d\w*|secret|community)(?! is required\b)\s+)["']?))"
+                       R"((?:(?<=")[^"]*(?=")|(?<=')[^']*(?=')|(?<=["'])[^\n]*|[^\s"'<>]+))")
+            .arg(secretNamePattern()),
         QRegularExpression::CaseInsensitiveOption);
-    static const QRegularExpression ipmitool(
-        QStringLiteral(R"((ipmitool\b[^\n]*?\s-P\s*)('[^']*'|"[^"]*"|\S+))"));
+    const QString mask = QStringLiteral("\\1***");
     QString latin = QString::fromLatin1(text);
-    latin.replace(secrets, QStringLiteral("\\1\\2\\3***"));
-    latin.replace(ipmitool, QStringLiteral("\\1***"));
+    for (const QRegularExpression &form : otherSecretForms())
+        latin.replace(form, mask);
+    latin.replace(secrets, mask);
     return latin.toLatin1();
 }
 } // namespace Core

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/base/paths.h"
 
+#include "core/base/privatefile.h"
+
 #include <QCoreApplication>
 #include <QDir>
 #include <QFileInfo>
@@ -20,6 +22,7 @@ QString made(QStandardPaths::StandardLocation location, const QString &name)
         folder = QStandardPaths::writableLocation(location) + QStringLiteral("/binome");
     const QString path = folder + u'/' + name;
     QDir().mkpath(path);
+    makeTreePrivate(path);
     return path;
 }
 } // namespace

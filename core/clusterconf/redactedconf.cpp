@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/redactedconf.h"
 
+#include "core/base/secretpatterns.h"
 #include "core/clusterconf/corosynctext.h"
 #include "core/clusterconf/reader.h"
 #include "core/clusterconf/secretmask.h"
@@ -15,10 +16,10 @@ namespace
 // A password whose "=" or first quote was lost while somebody typed.
 QString maskedRoughly(QString text)
 {
-    static const QRegularExpression words(
-        QStringLiteral(R"(((?<!["'])\b[\w.-]*(?:passw\w*|community|hexadecimal_kg|secret)\b)"
-                       R"([ \t]*[=:]?[ \t]*["']?)([^\s"'<>=/]+))"),
-        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression words(QStringLiteral(R"(((?<!["'])\b[\w.-]*%1\b)"
+                                                         R"([ \t]*[=:]?[ \t]*["']?)([^\s"'<>=/]+))")
+                                              .arg(secretNamePattern()),
+                                          QRegularExpression::CaseInsensitiveOption);
     return text.replace(words, QStringLiteral("\\1***"));
 }
 

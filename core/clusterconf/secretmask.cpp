@@ -2,27 +2,46 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/secretmask.h"
 
+#include "core/base/secretpatterns.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
+#include <utility>
 
 namespace Core
 {
+namespace
+{
+// A secret can contain text that looks like another one.
+QList<TextRange> withoutOverlaps(QList<TextRange> ranges)
+{
+    std::ranges::sort(ranges, {}, &TextRange::start);
+    QList<TextRange> merged;
+    for (const TextRange &range : std::as_const(ranges)) {
+        if (merged.isEmpty() || merged.last().end() <= range.start)
+            merged << range;
+        else
+            merged.last().size = std::max(merged.last().end(), range.end()) - merged.last().start;
+    }
+    return merged;
+}
+} // namespace
+
 bool isSecret(QStringView attributeName)
 {
-    const auto is
-        = [&](QStringView word) { return attributeName.compare(word, Qt::CaseInsensitive) == 0; };
-    return (attributeName.contains(u"passw", Qt::CaseInsensitive)
-            && !attributeName.endsWith(u"_script"))
-        || is(u"community") || is(u"hexadecimal_kg") || is(u"secret");
+    static const QRegularExpression name(secretNamePattern() + u'$',
+                                         QRegularExpression::CaseInsensitiveOption);
+    return name.match(attributeName.toString()).hasMatch() && !attributeName.endsWith(u"_script");
 }
 
 QList<TextRange> secretRanges(QStringView text)
 {
     // The quotes do not belong to the value; one that is not closed ends with the text.
     static const QRegularExpression pairs(
-        QStringLiteral(R"(([\w.-]*(?:passw\w*|community|hexadecimal_kg|secret))\s*=\s*)"
-                       R"((?:"([^"]*)|'([^']*)|((?:(?!/?>)[^\s"'])+)))"),
+        QStringLiteral(R"(([\w.-]*%1)\s*=\s*)"
+                       R"((?:"([^"]*)|'([^']*)|((?:(?!/?>)[^\s"'])+)))")
+            .arg(secretNamePattern()),
         QRegularExpression::CaseInsensitiveOption);
     const QString all = QString::fromRawData(text.data(), text.size());
     QList<TextRange> found;
@@ -32,16 +51,11 @@ QList<TextRange> secretRanges(QStringView text)
         if (isSecret(match.capturedView(1)) && match.capturedLength(value) > 0)
             found.append({match.capturedStart(value), match.capturedLength(value)});
     }
-    // The key of a cluster's network may stand in its corosync.conf itself.
-    static const QRegularExpression networkKey(QStringLiteral(R"(^[ \t]*key[ \t]*:[ \t]*(\S+))"),
-                                               QRegularExpression::MultilineOption);
-    for (auto matches = networkKey.globalMatch(all); matches.hasNext();) {
-        const QRegularExpressionMatch match = matches.next();
-        found.append({match.capturedStart(1), match.capturedLength(1)});
+    for (const QRegularExpression &form : otherSecretForms()) {
+        for (const QRegularExpressionMatch &match : form.globalMatch(all))
+            found.append({match.capturedEnd(1), match.capturedEnd() - match.capturedEnd(1)});
     }
-    std::sort(found.begin(), found.end(),
-              [](const TextRange &a, const TextRange &b) { return a.start < b.start; });
-    return found;
+    return withoutOverlaps(std::move(found));
 }
 
 QString masked(const QString &text)

@@ -3,6 +3,7 @@
 #include "core/config/clusterprofile.h"
 
 #include "core/base/paths.h"
+#include "core/base/privatefile.h"
 #include "core/base/wholefile.h"
 #include "core/config/jsonobjectreader.h"
 #include "core/config/safefile.h"
@@ -356,7 +357,7 @@ Expected<void> saveProfile(const ClusterProfile &profile, const QString &path)
     if (!before && before.error().kind == ErrorKind::Refused)
         return tl::unexpected(before.error());
     if (there && !before) {
-        if (Expected<void> aside = writeWhole(damagedOf(path), *there); !aside)
+        if (Expected<void> aside = writeWhole(damagedOf(path), *there, ownerOnly); !aside)
             return aside;
     }
     return replaceFile(path, content,

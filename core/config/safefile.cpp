@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/config/safefile.h"
 
+#include "core/base/privatefile.h"
 #include "core/base/wholefile.h"
 
 #include <QDir>
@@ -40,10 +41,10 @@ Expected<void> replaceFile(const QString &path, const QByteArray &content, const
     if (before && *before == content)
         return {};
     if (before && valid(*before)) {
-        if (Expected<void> kept = writeWhole(backupOf(path), *before); !kept)
+        if (Expected<void> kept = writeWhole(backupOf(path), *before, ownerOnly); !kept)
             return kept;
     }
-    return writeWhole(path, content);
+    return writeWhole(path, content, ownerOnly);
 }
 
 Error jsonError(const QByteArray &json, qsizetype offset, const QString &words)

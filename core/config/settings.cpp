@@ -4,6 +4,7 @@
 
 #include "core/base/log.h"
 #include "core/base/paths.h"
+#include "core/base/privatefile.h"
 #include "core/config/safefile.h"
 
 #include <QDir>
@@ -143,7 +144,10 @@ Expected<void> Settings::save()
 
 QString settingsPath()
 {
-    return QDir::cleanPath(profileFolder() + QStringLiteral("/../settings.json"));
+    QString path = QDir::cleanPath(profileFolder() + QStringLiteral("/../settings.json"));
+    makePrivate(path);
+    makePrivate(backupOf(path));
+    return path;
 }
 } // namespace Core
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/diagnostics/bundle.h"
 
+#include "core/base/privatefile.h"
 #include "core/base/wholefile.h"
 #include "core/clusterconf/secretmask.h"
 #include "core/diagnostics/filenames.h"
@@ -128,7 +129,7 @@ QList<ArchiveFile> bundleFiles(const Bundle &bundle)
 Expected<void> writeBundle(const Bundle &bundle, const QString &file)
 {
     return zipped(bundleFiles(bundle), bundle.at).and_then([&file](const QByteArray &archive) {
-        return writeWhole(file, archive);
+        return writeWhole(file, archive, ownerOnly);
     });
 }
 } // namespace Core

@@ -3,6 +3,7 @@
 #include "core/session/laststack.h"
 
 #include "core/base/log.h"
+#include "core/base/privatefile.h"
 #include "core/base/wholefile.h"
 #include "core/collect/snapshotstore.h"
 #include "core/model/firstof.h"
@@ -22,7 +23,8 @@ constexpr qint64 longestProviderList = 4096; // bytes
 void writeProviders(const QString &path, const QStringList &providers)
 {
     QDir().mkpath(QFileInfo(path).path());
-    if (const Expected<void> written = writeWhole(path, providers.join(u'\n').toUtf8()); !written)
+    if (const Expected<void> written = writeWhole(path, providers.join(u'\n').toUtf8(), ownerOnly);
+        !written)
         qCWarning(lcStore) << logText(written.error().what);
 }
 } // namespace

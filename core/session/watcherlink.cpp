@@ -37,12 +37,14 @@ Expected<ExchangeReply> replyIn(const Expected<CommandOutput> &output)
 } // namespace
 
 // Only root can read the folder of the systemd service. `ls` keeps binomectl from creating the
-// folder where no watcher has run.
+// folder where no watcher has run. The service's account could redirect root's writes with a link.
 Command exchangeCommand(const ClusterProfile &profile, const QString &login)
 {
     const bool isService = profile.watcherData.isEmpty();
     Command command = scriptCommand(
-        uR"(ls -d "$1/state" >/dev/null && BINOME_DATA="$1" exec binomectl incidents "$2" exchange)"_s,
+        uR"sh(ls -d "$1/state" >/dev/null || exit
+[ -z "$(find "$1/state" -type l ! -user "$(id -u)")" ] || { echo "$1/state contains a link of another account" >&2; exit 1; }
+BINOME_DATA="$1" exec binomectl incidents "$2" exchange)sh"_s,
         {isService ? u"/var/lib/binome-watch"_s : profile.watcherData, profile.name},
         isService && login != u"root");
     command.outputCap = largestExchangeMessage;

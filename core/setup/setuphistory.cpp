@@ -4,6 +4,7 @@
 
 #include "core/action/configuration/nodeconffile.h"
 #include "core/base/paths.h"
+#include "core/base/privatefile.h"
 #include "core/base/wholefile.h"
 #include "core/config/safefile.h"
 
@@ -51,7 +52,7 @@ Expected<void> SetupHistory::record(const QString &stage, StageState state, cons
     QDir().mkpath(QFileInfo(m_path).path());
     const QJsonObject stored{
         {u"formatVersion"_s, 1}, {u"settings"_s, m_settings}, {u"stages"_s, m_stages}};
-    return writeWhole(m_path, QJsonDocument(stored).toJson());
+    return writeWhole(m_path, QJsonDocument(stored).toJson(), ownerOnly);
 }
 
 std::optional<QDateTime> SetupHistory::failingSince(const QString &stage) const

@@ -3,6 +3,7 @@
 #include "core/store/recordingfolder.h"
 
 #include "core/base/paths.h"
+#include "core/base/privatefile.h"
 #include "core/base/wholefile.h"
 
 #include <QDir>
@@ -159,7 +160,7 @@ Expected<void> RecordingFolder::keep(const QString &cluster,
         array << QJsonArray{period.from.toMSecsSinceEpoch(), period.until.toMSecsSinceEpoch()};
     const QString path = keptPath(cluster);
     QDir().mkpath(QFileInfo(path).path());
-    return writeWhole(path, QJsonDocument(array).toJson(QJsonDocument::Compact));
+    return writeWhole(path, QJsonDocument(array).toJson(QJsonDocument::Compact), ownerOnly);
 }
 
 QList<RecordedPeriod> RecordingFolder::kept(const QString &cluster) const

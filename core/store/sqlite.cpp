@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/sqlite.h"
 
+#include "core/base/privatefile.h"
+
 #include <QDateTime>
 #include <QDir>
 #include <QFileInfo>
@@ -36,9 +38,12 @@ Expected<void> Sqlite::open(const QString &options)
     QSqlDatabase database = QSqlDatabase::addDatabase(QStringLiteral("QSQLITE"), m_connection);
     database.setDatabaseName(m_path);
     database.setConnectOptions(options);
-    if (database.open())
-        return {};
-    return failed(database.lastError());
+    if (!database.open())
+        return failed(database.lastError());
+    // Before the first statement, because new side files inherit the mode of the database.
+    for (const char *suffix : {"", "-wal", "-shm", "-journal"})
+        makePrivate(m_path + QLatin1StringView(suffix));
+    return {};
 }
 
 Expected<void> Sqlite::openOrBegin(const QString &options,
@@ -46,14 +51,7 @@ Expected<void> Sqlite::openOrBegin(const QString &options,
 {
     m_aside.clear();
     QDir().mkpath(QFileInfo(m_path).path());
-    const auto tried = [&] {
-        return open(options).and_then([&] {
-            const Expected<void> done = prepare();
-            // Names and addresses of machines and what commands printed are nobody else's.
-            QFile::setPermissions(m_path, QFile::ReadOwner | QFile::WriteOwner);
-            return done;
-        });
-    };
+    const auto tried = [&] { return open(options).and_then(prepare); };
     Expected<void> done = tried();
     if (!done && isDamage(done.error()))
         done = putAside().and_then([&](const QString &aside) {
