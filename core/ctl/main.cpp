@@ -3,6 +3,7 @@
 #include "core/base/terminal.h"
 #include "core/ctl/commandtable.h"
 #include "core/ctl/language.h"
+#include "core/transport/homefolder.h"
 
 #include <QCoreApplication>
 
@@ -73,6 +74,7 @@ int dispatch(QStringList arguments)
 
 int main(int argc, char **argv)
 {
+    Core::ensureHomeVariable();
     Core::prepareTerminal();
     QCoreApplication app(argc, argv);
     QCoreApplication::setApplicationName(QStringLiteral("binome")); // shares the window's files
