@@ -9,7 +9,9 @@
 #include "core/action/node/resyncstep.h"
 #include "core/action/node/wholeclusterconditions.h"
 #include "core/action/steps/expectations.h"
+#include "core/action/steps/memberconditions.h"
 #include "core/action/steps/serviceorder.h"
+#include "core/model/membership.h"
 #include "core/stack/pve3/haguests.h"
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/servicesteps.h"
@@ -23,6 +25,10 @@ namespace
 struct BothDraft : PlanDraft {
     NodeName other = peerOf(snapshot, verb.node);
     const NodeName &first() const { return verb.node; }
+    // For a stop, in order. An interrupted stop may have taken nodes out, or shut them down.
+    QList<NodeName> outside = {};
+    QList<NodeName> members = {};
+    QList<NodeName> running() const { return outside + members; }
 };
 
 // ---- down
@@ -67,7 +73,7 @@ Step secondaryStep(const NodeName &node, const ReplicationView &view, const QStr
 
 void addSecondaries(BothDraft &draft)
 {
-    for (const NodeName &node : {draft.first(), draft.other}) {
+    for (const NodeName &node : draft.running()) {
         for (const ReplicationView &view : replicationOf(draft.snapshot)) {
             const auto side = view.sides.constFind(node);
             if (side != view.sides.cend() && side->role == Role::Primary)
@@ -79,41 +85,51 @@ void addSecondaries(BothDraft &draft)
 
 void addDown(BothDraft &draft)
 {
-    const BmcWay first = bmcWayTo(draft.first(), draft.snapshot);
-    BmcWay last = bmcWayTo(draft.other, draft.snapshot);
-    last.through = NodeName(); // nobody else is up then
-    addStopOfRgmanager(draft.plan, draft.first(), draft.snapshot, true);
-    draft.add(leaveDomainStep(draft.first(), draft.other));
-    draft.add(stopCmanStep(draft.first(), draft.other));
-    draft.add(haltStep(first));
-    addStopOfRgmanager(draft.plan, draft.other, draft.snapshot, false);
-    draft.add(stopLastCmanStep(draft.other));
-    draft.add(haltStep(last));
+    const NodeName last = draft.running().constLast();
+    for (const NodeName &node : draft.running()) {
+        if (draft.members.contains(node)) {
+            addStopOfRgmanager(draft.plan, node, draft.snapshot, node != last);
+            if (node == last) {
+                draft.add(stopLastCmanStep(node));
+            } else {
+                draft.add(leaveDomainStep(node, last));
+                draft.add(stopCmanStep(node, last));
+            }
+        }
+        // No other node is left to query the last BMC.
+        draft.add(haltStep(node == last ? BmcWay(node) : bmcWayTo(node, draft.snapshot)));
+    }
 }
 
 void checkDown(BothDraft &draft)
 {
-    if (const QList<NodeName> off = nodesOff(draft.snapshot); !off.isEmpty())
-        return draft.block(
-            "node.off",
-            message( // the other one has a plan of its own
-                QT_TRANSLATE_NOOP(
-                    "Core",
-                    "%1 is already powered off. Shut down %2 to stop the rest of the cluster"),
-                {off.constFirst().text(), peerOf(draft.snapshot, off.constFirst()).text()}),
-            "rule 4");
-    checkNode(draft.plan, draft.first(), draft.snapshot);
-    checkNode(draft.plan, draft.other, draft.snapshot);
-    checkVotes(draft.plan, draft.first(), draft.snapshot);
-    // The last one to stop must be able to start alone.
-    checkCopies(draft.plan, draft.first(), draft.snapshot, Severity::Blocker);
-    reportBmcPath(draft.plan, bmcWayTo(draft.first(), draft.snapshot), draft.snapshot);
-    if (!bmcWayTo(draft.other, draft.snapshot).through.isEmpty())
+    for (const NodeName &node : {draft.first(), draft.other}) {
+        const Machine &machine = machineOf(draft.snapshot, node);
+        if (nodesOff(draft.snapshot).contains(node))
+            draft.note("node.off",
+                       Message::tr("The BMC reports that %1 is powered off", {node.text()}),
+                       "rule 4");
+        else
+            (answers(machine) && isOutsideCluster(machine) ? draft.outside : draft.members) << node;
+    }
+    const QList<NodeName> running = draft.running();
+    if (running.isEmpty())
+        return draft.block("node.silent", Message::tr("No node is reachable"));
+    for (const NodeName &node : std::as_const(draft.members))
+        checkNode(draft.plan, node, draft.snapshot);
+    if (draft.members.size() > 1)
+        checkVotes(draft.plan, draft.first(), draft.snapshot);
+    if (running.size() > 1) {
+        // The last one to stop must be able to start alone.
+        checkCopies(draft.plan, running.constFirst(), draft.snapshot, Severity::Blocker);
+        reportBmcPath(draft.plan, bmcWayTo(running.constFirst(), draft.snapshot), draft.snapshot);
+    }
+    if (!bmcWayTo(running.constLast(), draft.snapshot).through.isEmpty())
         draft.warn(
             "power.unseen",
             Message::tr(
                 "This computer cannot reach the BMC of %1, so the power-off will not be confirmed",
-                {draft.other.text()}),
+                {running.constLast().text()}),
             "rule 9");
 }
 
@@ -131,29 +147,29 @@ void planStopBoth(BothDraft &draft)
                message(QT_TRANSLATE_N_NOOP("Core",
                                            "%n guest(s) will be shut down without failover: %1. %2 "
                                            "stops last, so start it first"),
-                       {namesOf(stopping), draft.other.text()}, int(stopping.size())),
+                       {namesOf(stopping), draft.running().constLast().text()},
+                       int(stopping.size())),
                "rule 4");
     reportForgotten(draft.plan, draft.snapshot);
     expectStop(draft.plan, stopping, StoppedUntil::ClusterStarts);
     if (draft.plan.blocked())
         return;
     draft.add(conditionStep(Message::tr("Check that no guest is running on either node"),
-                            "ls /var/run/qemu-server", 60s,
-                            seesNoGuest({draft.first(), draft.other})));
+                            "ls /var/run/qemu-server", 60s, seesNoGuest(draft.running())));
     addSecondaries(draft);
     addDown(draft);
 }
 
 // ---- up
 
-void checkDownNow(BothDraft &draft, const NodeName &node)
+// An interrupted start may have powered the node on already.
+void addPowerOnIfOff(BothDraft &draft, const NodeName &node)
 {
     const Machine machine = draft.snapshot.machines.value(node);
     const Observed<BmcState> view = machine.bmc.value(Workstation());
     const bool told = view.value && !view.error;
     if (answers(machine))
-        return draft.block("power.on",
-                           Message::tr("%1 is already up and reachable", {node.text()}));
+        return draft.note("power.on", Message::tr("%1 is already up and reachable", {node.text()}));
     if (!told)
         return draft.block("power.unknown",
                            Message::tr("The power state of %1 is unknown. While both nodes are "
@@ -161,11 +177,12 @@ void checkDownNow(BothDraft &draft, const NodeName &node)
                                        {node.text()}),
                            "rule 9");
     if (view.value->power == PowerState::On)
-        draft.block(
+        return draft.warn(
             "power.hangs",
             Message::tr("%1 is unreachable but its BMC reports power on. It is booting or hung",
                         {node.text()}),
             "rule 4");
+    draft.add(powerStep(node, PowerState::On));
 }
 
 Condition seesServed(const NodeName &node)
@@ -180,8 +197,13 @@ Condition seesServed(const NodeName &node)
 void planColdStart(BothDraft &draft)
 {
     draft.plan.title = Message::tr("Start the whole cluster, %1 first", {draft.first().text()});
-    checkDownNow(draft, draft.first());
-    checkDownNow(draft, draft.other);
+    const auto hasStarted = [&draft](const NodeName &node) {
+        return isSoundNode(node, draft.snapshot) && seesInDomain(node, node, true)(draft.snapshot);
+    };
+    if (hasStarted(draft.first()) && hasStarted(draft.other))
+        return draft.block("power.on", Message::tr("Both nodes are already in the cluster"));
+    addPowerOnIfOff(draft, draft.first());
+    addPowerOnIfOff(draft, draft.other);
     draft.note(
         "start.order",
         Message::tr(
@@ -190,8 +212,6 @@ void planColdStart(BothDraft &draft)
         "rule 4");
     reportForgotten(draft.plan, draft.snapshot);
     draft.askName(draft.first().text());
-    draft.add(powerStep(draft.first(), PowerState::On));
-    draft.add(powerStep(draft.other, PowerState::On));
     draft.add(conditionStep(Message::tr("Wait for %1 and %2 to form a quorate cluster",
                                         {draft.first().text(), draft.other.text()}),
                             "cman_tool status", bootTakes,

@@ -111,7 +111,7 @@ private slots:
     void whatKeepsTheLastNodeUp();
     void maintenanceEndsWithoutTheOtherNode();
     void withoutQuorumNothingIsBroughtBack();
-    void stoppingBothPointsToTheOneThatRuns();
+    void stoppingBothContinuesWithTheLastNode();
     void stoppingBothSaysWhoStartsAgain();
     void bothStartWithoutAService();
     void bothJoinAFenceDomainThatNoneEntersByItself();
@@ -293,11 +293,15 @@ void TstLastNode::withoutQuorumNothingIsBroughtBack()
     QVERIFY(!planNode(verb(VerbKind::ShutDownNode, 1), s).blocked());
 }
 
-void TstLastNode::stoppingBothPointsToTheOneThatRuns()
+void TstLastNode::stoppingBothContinuesWithTheLastNode()
 {
     for (const int id : {1, 2}) {
         const ActionPlan plan = planBothNodes(verb(VerbKind::StopBoth, id), alone());
-        QVERIFY2(has(plan, Severity::Blocker, "node.off"), words(plan).constData());
+        QVERIFY2(!plan.blocked(), words(plan).constData());
+        QCOMPARE(logText(plan.steps.back().info.title),
+                 u"Shut down node1 and wait for power-off"_s);
+        for (const Step &step : plan.steps)
+            QVERIFY(step.info.effect.node != node(2));
     }
 }
 
