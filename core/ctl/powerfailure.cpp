@@ -6,6 +6,8 @@
 #include "core/ctl/actioncall.h"
 #include "core/ctl/commandtable.h"
 #include "core/ctl/onecluster.h"
+#include "core/model/freshfacts.h"
+#include "core/model/powerproof.h"
 #include "core/stack/stacks.h"
 
 namespace Ctl
@@ -19,6 +21,7 @@ namespace
 constexpr auto powerFailureCommand = "power-failure";
 constexpr std::chrono::seconds shortestDeadline = 1min;
 constexpr std::chrono::seconds longestDeadline = 4h;
+constexpr auto powerCutTakes = 15s; // until the BMCs have confirmed it
 
 struct PowerFailure {
     ClusterProfile profile;
@@ -30,14 +33,31 @@ struct PowerFailure {
 // The battery does not wait for another console. Only the ordered stop could conflict with it.
 enum class LockUse : quint8 { Take, Bypass };
 
-int runPlanner(const PowerFailure &failure, const Planner &planner, QDeadlineTimer until,
-               LockUse lock)
+struct PlanResult {
+    int exitCode = NotWell;
+    QList<NodeName> reached; // when the plan was made
+    QList<NodeName> missed; // unreachable, and not proven to be off
+};
+
+PlanResult runPlanner(const PowerFailure &failure, const Planner &planner, QDeadlineTimer until,
+                      LockUse lock)
 {
     ActionOptions options = failure.options;
     options.bypassesLock = lock == LockUse::Bypass;
     options.until = until;
-    return runAction(
-        failure.profile, options, [planner](Session &) { return planner; }, powerFailureCommand);
+    PlanResult result;
+    const auto make = [&](Session &session) {
+        const SnapshotPtr now = session.store().current();
+        for (const NodeName &node : nodesOf(*now)) {
+            if (answers(machineOf(*now, node)))
+                result.reached << node;
+            else if (!isProvenOff(machineOf(*now, node), *now))
+                result.missed << node;
+        }
+        return planner;
+    };
+    result.exitCode = runAction(failure.profile, options, make, powerFailureCommand);
+    return result;
 }
 
 Planner orderedStop(const NodeName &first)
@@ -49,33 +69,45 @@ Planner orderedStop(const NodeName &first)
             if (!plan.blocked())
                 break;
         }
-        return plan;
+        return onBattery(std::move(plan));
     };
+}
+
+// `nodes`: empty for all nodes.
+int shutDownDirectly(const PowerFailure &failure, const PowerDeadline &deadline,
+                     const QList<NodeName> &nodes)
+{
+    const Planner planner = [=](const ClusterSnapshot &now) {
+        return planImmediateShutdown(now, nodes.isEmpty() ? nodesOf(now) : nodes, deadline);
+    };
+    return runPlanner(failure, planner, deadline.cut + powerCutTakes, LockUse::Bypass).exitCode;
 }
 
 int shutDown(const PowerFailure &failure)
 {
-    // The last third is left to the operating systems.
-    const std::chrono::seconds orderedTime = failure.deadline * 2 / 3;
-    const QDeadlineTimer end(failure.deadline);
-    const QDeadlineTimer timersFire(orderedTime);
-    const int scheduled = runPlanner(
-        failure,
-        [=](const ClusterSnapshot &now) {
-            return planShutdownTimers(now, orderedTime, timersFire);
-        },
-        timersFire, LockUse::Bypass);
-    if (scheduled == Interrupted)
-        return scheduled;
-    const int stopped = runPlanner(failure, orderedStop(failure.first), timersFire, LockUse::Take);
+    const PowerDeadline deadline(failure.deadline);
+    const Planner timers
+        = [deadline](const ClusterSnapshot &now) { return planShutdownTimers(now, deadline); };
+    PlanResult scheduled = runPlanner(failure, timers, deadline.halt, LockUse::Bypass);
+    // A node that comes or goes at this moment outdates the plan.
+    if (scheduled.exitCode == NotAllowed && !failure.options.plan)
+        scheduled = runPlanner(failure, timers, deadline.halt, LockUse::Bypass);
+    if (scheduled.exitCode == Interrupted)
+        return Interrupted;
+    const PlanResult stopped
+        = runPlanner(failure, orderedStop(failure.first), deadline.halt, LockUse::Take);
     if (failure.options.plan)
-        return scheduled == Done ? stopped : scheduled;
-    if (stopped == Done || stopped == Interrupted)
-        return stopped;
+        return scheduled.exitCode == Done ? stopped.exitCode : scheduled.exitCode;
+    if (stopped.exitCode == Done && !stopped.missed.isEmpty()) // it may be booting
+        return shutDownDirectly(failure, deadline, stopped.missed) == Interrupted ? Interrupted
+                                                                                  : Done;
+    if (stopped.exitCode == Done || stopped.exitCode == Interrupted
+        || (scheduled.reached.isEmpty() && stopped.reached.isEmpty()))
+        return stopped.exitCode;
     complain(Message::tr("The ordered stop did not complete. Shutting down the nodes directly"));
-    const int halted = runPlanner(failure, planImmediateShutdown, end, LockUse::Bypass);
-    // The timers may have left no node to shut down.
-    return halted == Interrupted || (halted != Done && scheduled != Done) ? halted : NotWell;
+    const int halted = shutDownDirectly(failure, deadline, {});
+    return halted == Interrupted || (halted != Done && scheduled.exitCode != Done) ? halted
+                                                                                   : NotWell;
 }
 
 // Returns the exit code if the arguments are wrong.

@@ -2,115 +2,255 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/powerfailure.h"
 
+#include "core/action/steps/powersteps.h"
 #include "core/action/steps/steps.h"
+#include "core/base/nodescript.h"
 #include "core/model/freshfacts.h"
+
+#include <memory>
 
 namespace Core
 {
 using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr auto timerStartsWithin = 15s;
-constexpr auto emergencyHaltTakes = 15min;
+constexpr auto timerStartsWithin = 10s;
+constexpr auto preparationTakes = 20s; // `vzdump -stop` waits for 15 s
 
-// `shutdown +N` counts whole minutes and blocks logins. The path is resolved at once, so that a
-// missing program is reported.
-constexpr auto shutdownTimerScript
-    = R"(shutdown=$(command -v shutdown) && command -v setsid >/dev/null || exit 1
-setsid sh -c 'sleep "$1" && exec "$2" -h now' binome-poweroff "$1" "$shutdown" </dev/null >/dev/null 2>&1 &
-sleep 1
-kill -0 $!)";
+// /var/run is in memory, so a full disk does not prevent the shutdown.
+constexpr auto storeAndRunScript = R"sh(run=$BINOME_ROOT/var/run/binome-poweroff
+mkdir -p -m 700 "$run" && cat >"$run/script.$$" && mv "$run/script.$$" "$run/script" &&
+exec sh "$run/script" "$@")sh";
 
-Command shutdownTimer(std::chrono::seconds delay)
+Command powerFailureScript(const QStringList &arguments, std::chrono::seconds timeout)
 {
-    Command command = shellCommand(shutdownTimerScript, {QString::number(delay.count())});
-    command.timeout = timerStartsWithin / 2;
+    const QString script = nodeScript(u"pve-stop.sh"_s) + nodeScript(u"pacemaker-stop.sh"_s)
+        + nodeScript(u"power-failure.sh"_s);
+    Command command = shellCommand(storeAndRunScript, arguments, script.toUtf8());
+    command.shownAs = u"sh /var/run/binome-poweroff/script "_s + arguments.join(u' ');
+    command.timeout = timeout;
     return command;
 }
 
-ActionPlan planOnReachableNodes(const ClusterSnapshot &snapshot, Message title)
+Command shutdownTimer(std::chrono::seconds halt, std::chrono::seconds off)
 {
-    ActionPlan plan{.title = std::move(title), .madeFromRevision = snapshot.revision};
-    for (const NodeName &node : nodesOf(snapshot)) {
-        if (answers(machineOf(snapshot, node)))
-            plan.touches << node;
-        else
-            warn(plan, "node.silent",
-                 Message::tr("%1 is unreachable and will not be shut down", {node.text()}));
-    }
-    if (plan.touches.isEmpty())
-        block(plan, "node.silent", Message::tr("No node is reachable"));
+    return powerFailureScript(
+        {u"start"_s, QString::number(halt.count()), QString::number(off.count())},
+        timerStartsWithin);
+}
+
+std::chrono::seconds secondsUntil(QDeadlineTimer time)
+{
+    return std::chrono::floor<std::chrono::seconds>(time.remainingTimeAsDuration());
+}
+
+SafeState offByTheDeadline()
+{
+    return {Message::tr("The shutdown of the nodes continues")};
+}
+
+ActionPlan planOutageOf(const QList<NodeName> &nodes, const ClusterSnapshot &snapshot,
+                        Message title)
+{
+    ActionPlan plan{
+        .title = std::move(title), .touches = nodes, .madeFromRevision = snapshot.revision};
     plan.confirmation = {ConfirmationKind::TypeName, snapshot.clusterName, true};
-    for (const NodeName &node : std::as_const(plan.touches))
+    for (const NodeName &node : nodes)
         plan.changes.nodes.insert(node, NodeChange::Leaves);
     // With a list of guests, the plan would be refused as outdated whenever one of them stops.
     plan.changes.stopsAllGuests = true;
     return plan;
 }
 
-// A failure on one node must not keep the command from the other.
-Expected<void> runOnEach(Shell &shell, const QList<NodeName> &nodes,
-                         const std::function<Command()> &command)
+// A failure on one node must not keep the command from the other. The exit status is the only
+// proof, so a lost reply is a failure.
+Step stepOnEachNode(Message title, const QList<NodeName> &nodes, const Command &shown,
+                    const std::function<Command()> &command)
 {
-    Expected<void> result;
-    for (const NodeName &node : nodes) {
-        if (Expected<void> done = executed(shell, node, command()); !done && result)
-            result = std::move(done);
+    const auto execute = [nodes, command](Shell &shell) {
+        Expected<void> result;
+        for (const NodeName &node : nodes) {
+            if (const Expected<void> done = executed(shell, node, command()); !done && result)
+                result = failure(ErrorKind::CommandFailed, done.error().what, done.error().detail);
+        }
+        return result;
+    };
+    return {{.title = std::move(title),
+             .preview = previewOf(shown),
+             .timeout = 1min,
+             .pointOfNoReturn = true,
+             .safeState = offByTheDeadline()},
+            execute,
+            [](Shell &) { return Expected<void>(); }};
+}
+
+// Follows one node until it is off for good. A fence or a watchdog may restart it, which ends its
+// timer.
+class NodeShutdown
+{
+public:
+    NodeShutdown(NodeName node, const PowerDeadline &deadline)
+        : m_node(std::move(node)), m_deadline(deadline)
+    {
     }
-    return result;
+
+    // Sends the shutdown, once per boot.
+    void request(Shell &shell, const ClusterSnapshot &now)
+    {
+        if (!answers(machineOf(now, m_node))) {
+            if (m_phase == Phase::Accepted)
+                m_phase = Phase::Down;
+            return;
+        }
+        if (m_phase == Phase::Accepted)
+            return;
+        m_fenceKeepsItOff = freshFact(now, m_node, &Machine::pacemaker) != nullptr;
+        const Expected<void> sent
+            = executed(shell, m_node, shutdownTimer(0s, secondsUntil(m_deadline.off)))
+                  .or_else([&](const Error &error) -> Expected<void> {
+                      shell.tell({error.what, {}});
+                      if (error.kind != ErrorKind::CommandFailed)
+                          return tl::unexpected(error);
+                      m_fenceKeepsItOff = false;
+                      return executed(shell, m_node, {u"shutdown"_s, {u"-h"_s, u"now"_s}});
+                  });
+        m_phase = sent ? Phase::Accepted : Phase::Unknown;
+    }
+
+    Expected<void> checkOff(Shell &shell, const ClusterSnapshot &now, bool isLastCheck) const
+    {
+        const Machine &machine = machineOf(now, m_node);
+        const QList<Argument> name{m_node.text()};
+        const Observed<BmcState> bmc = machine.bmc.value(Workstation());
+        if (bmc.value && !bmc.error) {
+            const Expected<PowerState> power = shell.power(m_node);
+            if (power == PowerState::Off)
+                return {};
+            if (power && isLastCheck) {
+                shell.tell({Message::tr("Power off %1", name), {}});
+                return shell.setPower(m_node, PowerState::Off).and_then([&] {
+                    return readTwice(shell, m_node, PowerState::Off);
+                });
+            }
+            if (power)
+                return unseen(Message::tr("%1 has not gone down yet", name));
+        }
+        if (answers(machine))
+            return unseen(Message::tr("%1 has not gone down yet", name));
+        if (m_phase != Phase::Down)
+            return unseen(
+                Message::tr("%1 is unreachable, and no BMC confirms that it is off", name));
+        if (m_fenceKeepsItOff || isLastCheck)
+            return {};
+        return unseen(
+            Message::tr("Watching %1 until the deadline, in case a fence restarts it", name));
+    }
+
+private:
+    enum class Phase : quint8 { Unknown, Accepted, Down };
+
+    NodeName m_node;
+    PowerDeadline m_deadline;
+    Phase m_phase = Phase::Unknown;
+    bool m_fenceKeepsItOff = false; // the timer arranges this on Pacemaker only
+};
+
+Expected<void> keepNodesOff(Shell &shell, std::vector<NodeShutdown> &nodes, QDeadlineTimer cut)
+{
+    Message reported;
+    bool wereOff = false; // a power cycle also reads as off, for a moment
+    for (;;) {
+        const bool isLastCheck = cut.hasExpired();
+        const SnapshotPtr now = shell.latestSnapshot();
+        for (NodeShutdown &node : nodes)
+            node.request(shell, *now);
+        Expected<void> allOff;
+        for (const NodeShutdown &node : nodes) {
+            if (Expected<void> off = node.checkOff(shell, *now, isLastCheck); allOff)
+                allOff = std::move(off);
+        }
+        if (!allOff && !(allOff.error().what == reported))
+            shell.tell({reported = allOff.error().what, {}});
+        if (isLastCheck || (allOff && wereOff) || !shell.sleepFor(1s))
+            return allOff;
+        wereOff = allOff.has_value();
+    }
 }
 } // namespace
 
-ActionPlan planShutdownTimers(const ClusterSnapshot &snapshot, std::chrono::seconds shown,
-                              QDeadlineTimer when)
+PowerDeadline::PowerDeadline(std::chrono::seconds total)
+    : haltDelay(total * 2 / 3), offDelay(total - 6s), halt(haltDelay), off(offDelay),
+      cut(total - 3s)
 {
-    ActionPlan plan = planOnReachableNodes(snapshot, Message::tr("Schedule the shutdown"));
-    if (plan.blocked())
+}
+
+ActionPlan planShutdownTimers(const ClusterSnapshot &snapshot, const PowerDeadline &deadline)
+{
+    QList<NodeName> nodes = nodesOf(snapshot);
+    nodes.removeIf([&](const NodeName &node) { return !answers(machineOf(snapshot, node)); });
+    ActionPlan plan = planOutageOf(nodes, snapshot, Message::tr("Schedule the shutdown"));
+    for (const NodeName &node : nodesOf(snapshot)) {
+        if (!nodes.contains(node))
+            warn(plan, "node.silent", Message::tr("%1 is unreachable", {node.text()}));
+    }
+    if (nodes.isEmpty()) {
+        block(plan, "node.silent", Message::tr("No node is reachable"));
         return plan;
-    const auto remaining = [when] {
-        const auto left = std::chrono::floor<std::chrono::seconds>(when.remainingTimeAsDuration());
-        return shutdownTimer(std::max(left, std::chrono::seconds(2)));
-    };
-    // The script checks the timer. Its exit status is the only proof, so a lost reply is a failure.
-    const auto execute = [nodes = plan.touches, remaining](Shell &shell) {
-        return runOnEach(shell, nodes, remaining).map_error([](Error error) {
-            error.kind = ErrorKind::CommandFailed;
-            return error;
-        });
-    };
-    plan.steps.push_back({{.title = Message::tr("Start a shutdown timer on %1",
-                                                {listOf(plan.touches, &NodeName::text)}),
-                           .preview = previewOf(shutdownTimer(shown)),
-                           .timeout = timerStartsWithin,
-                           .pointOfNoReturn = true},
-                          execute,
-                          [](Shell &) { return Expected<void>(); }});
+    }
+    note(plan, "power.timers",
+         Message::tr("Each node begins to shut down after %1 s at the latest. After %2 s it powers "
+                     "off, even if guests are still running",
+                     {qint64(deadline.haltDelay.count()), qint64(deadline.offDelay.count())}));
+    const QList<Argument> names{listOf(nodes, &NodeName::text)};
+    // The plan shows the full delays, because it must not change while it is confirmed.
+    plan.steps.push_back(stepOnEachNode(
+        Message::tr("Start a shutdown timer on %1", names), nodes,
+        shutdownTimer(deadline.haltDelay, deadline.offDelay), [deadline] {
+            return shutdownTimer(secondsUntil(deadline.halt), secondsUntil(deadline.off));
+        }));
+    const auto prepare = [] { return powerFailureScript({u"prepare"_s}, preparationTakes); };
+    plan.steps.push_back(
+        stepOnEachNode(Message::tr("Prepare %1 for the shutdown and the next boot", names), nodes,
+                       prepare(), prepare));
     return plan;
 }
 
-ActionPlan planImmediateShutdown(const ClusterSnapshot &snapshot)
+ActionPlan onBattery(ActionPlan stop)
 {
-    ActionPlan plan = planOnReachableNodes(snapshot, Message::tr("Shut down all nodes at once"));
-    if (plan.blocked())
-        return plan;
-    const Command halt{QStringLiteral("shutdown"), {QStringLiteral("-h"), QStringLiteral("now")}};
-    const QList<NodeName> nodes = plan.touches;
-    const Condition areSilent = [nodes](const ClusterSnapshot &now) -> Expected<void> {
-        for (const NodeName &node : nodes) {
-            if (!now.machines.contains(node) || answers(machineOf(now, node)))
-                return unseen(Message::tr("%1 has not gone down yet", {node.text()}));
-        }
-        return {};
+    for (Step &step : stop.steps) {
+        step.info.safeState = offByTheDeadline();
+        step.recover = {};
+    }
+    return stop;
+}
+
+// The plan does not depend on which nodes are reachable, so that it is never refused as outdated.
+ActionPlan planImmediateShutdown(const ClusterSnapshot &snapshot, const QList<NodeName> &nodes,
+                                 const PowerDeadline &deadline)
+{
+    ActionPlan plan = planOutageOf(nodes, snapshot, Message::tr("Shut down all nodes at once"));
+    note(plan, "power.deadline",
+         Message::tr("A node that is still on at the deadline is powered off through its BMC, if "
+                     "it has one"));
+    const auto shutdowns = std::make_shared<std::vector<NodeShutdown>>();
+    for (const NodeName &node : nodes)
+        shutdowns->emplace_back(node, deadline);
+    const auto execute = [shutdowns](Shell &shell) {
+        for (NodeShutdown &node : *shutdowns)
+            node.request(shell, *shell.latestSnapshot());
+        return Expected<void>();
     };
-    plan.steps.push_back(
-        {{.title = Message::tr("Shut down %1", {listOf(nodes, &NodeName::text)}),
-          .preview = previewOf(halt),
-          .timeout = emergencyHaltTakes,
-          .pointOfNoReturn = true,
-          .mayStopWatching = true},
-         [nodes, halt](Shell &shell) { return runOnEach(shell, nodes, [&halt] { return halt; }); },
-         [areSilent](Shell &shell) { return awaitCondition(shell, areSilent); }});
+    plan.steps.push_back({{.title = Message::tr("Shut down %1", {listOf(nodes, &NodeName::text)}),
+                           .preview = previewOf(shutdownTimer(0s, deadline.offDelay)),
+                           .timeout = deadline.offDelay + 1min,
+                           .pointOfNoReturn = true,
+                           .mayStopWatching = true},
+                          execute,
+                          [shutdowns, cut = deadline.cut](Shell &shell) {
+                              return keepNodesOff(shell, *shutdowns, cut);
+                          }});
     return plan;
 }
 } // namespace Core

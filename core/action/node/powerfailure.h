@@ -10,11 +10,24 @@
 // state of the cluster blocks them while a node is reachable.
 namespace Core
 {
-// Each reachable node shuts itself down at `when`, even if this console or the network fails.
-// `shown` is the delay in the plan, which must not change while the plan is confirmed.
-ActionPlan planShutdownTimers(const ClusterSnapshot &snapshot, std::chrono::seconds shown,
-                              QDeadlineTimer when);
+struct PowerDeadline {
+    explicit PowerDeadline(std::chrono::seconds total);
 
-// Shuts down all reachable nodes at once.
-ActionPlan planImmediateShutdown(const ClusterSnapshot &snapshot);
+    std::chrono::seconds haltDelay; // the last third is left to the operating systems
+    std::chrono::seconds offDelay;
+    QDeadlineTimer halt; // the nodes begin to shut down by themselves
+    QDeadlineTimer off; // they stop waiting for their guests and services, and power off
+    QDeadlineTimer cut; // their BMCs cut the power
+};
+
+// Each reachable node keeps the deadline by itself, even if this console or the network fails.
+// See resources/node/power-failure.sh.
+ActionPlan planShutdownTimers(const ClusterSnapshot &snapshot, const PowerDeadline &deadline);
+
+// Replaces the safe states of an ordered stop, because nothing may start again on battery.
+ActionPlan onBattery(ActionPlan stop);
+
+// Shuts down `nodes` at once, and again if one of them boots before the deadline.
+ActionPlan planImmediateShutdown(const ClusterSnapshot &snapshot, const QList<NodeName> &nodes,
+                                 const PowerDeadline &deadline);
 } // namespace Core

@@ -6,6 +6,7 @@
 #include "core/action/node/nodesteps.h"
 #include "core/action/node/resyncstep.h"
 #include "core/action/node/wholeclusterconditions.h"
+#include "core/action/safety/safestate.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
 #include "core/model/clusterkind.h"
@@ -57,6 +58,20 @@ void expectGuestsStopped(WholeClusterDraft &draft)
                                {namesOf(manual)}));
 }
 
+// Silence proves a shutdown only if the node was still reachable when the command was sent.
+Step afterRoundTrip(const NodeName &node, Step halt)
+{
+    halt.execute = [node, send = halt.execute](Shell &shell) -> Expected<void> {
+        const Expected<void> reached
+            = executed(shell, node, {.program = QStringLiteral("true"), .timeout = 10s});
+        if (reached)
+            return send(shell);
+        return failure(shell.sent() ? ErrorKind::CommandFailed : reached.error().kind,
+                       Message::tr("%1 is unreachable and was not shut down", {node.text()}));
+    };
+    return halt;
+}
+
 void addShutdowns(WholeClusterDraft &draft)
 {
     for (const NodeName &node : std::as_const(draft.nodes)) {
@@ -73,7 +88,8 @@ void addShutdowns(WholeClusterDraft &draft)
                    Message::tr("No BMC can confirm the power-off of %1. It counts as shut down "
                                "when it no longer responds",
                                {node.text()}));
-        draft.add(haltWithoutBmcStep(node, isLast ? NodeName() : draft.nodes.constLast()));
+        draft.add(afterRoundTrip(
+            node, haltWithoutBmcStep(node, isLast ? NodeName() : draft.nodes.constLast())));
     }
 }
 
@@ -214,6 +230,14 @@ ActionPlan planWholeCluster(const Verb &verb, const ClusterSnapshot &snapshot,
         planOrderedStart(draft, steps);
     else
         planOrderedStop(draft, steps);
+    // The start works from any state in between. It begins with the node that stops last.
+    const Verb start{.kind = VerbKind::ColdStart,
+                     .node = verb.kind == VerbKind::ColdStart
+                         ? verb.node
+                         : draft.nodes.value(draft.nodes.size() - 1)};
+    for (Step &step : draft.plan.steps)
+        step.info.safeState = safeStateBy(
+            Message::tr("Both nodes are up, and HA is running normally"), start, snapshot);
     return draft.made();
 }
 } // namespace Core

@@ -3,6 +3,7 @@
 #include "core/stack/pacemaker/pacemakerwholecluster.h"
 
 #include "core/action/steps/steps.h"
+#include "core/base/nodescript.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/corosync/wholecluster.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
@@ -14,21 +15,16 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Standby is set one node at a time. Until both have it, this keeps the resources from moving.
-constexpr auto holdResourcesScript
-    = R"(crm_attribute --name stop-all-resources --update true || exit
-trap 'crm_attribute --name stop-all-resources --delete' EXIT
-)";
-// Pacemaker forgets this kind of standby when the node leaves. It reaches the CIB asynchronously.
-constexpr auto standbyUntilRebootScript
-    = R"sh(standby() { crm_attribute --name standby --lifetime reboot --node "$@"; }
-for node; do standby "$node" --update on || exit; done
-for node; do
-  tries=30
-  until [ "$(standby "$node" --query --quiet 2>/dev/null)" = on ]; do
-    [ $((tries -= 1)) -gt 0 ] && sleep 1 || exit 1
-  done
-done)sh";
+Command pacemakerStopCommand(const QString &function, const QStringList &nodes,
+                             const QString &change)
+{
+    Command command = scriptCommand(nodeScript(u"pacemaker-stop.sh"_s) + u"\"$@\""_s,
+                                    QStringList{function} + nodes);
+    command.shownAs = u"crm_attribute --name standby --lifetime reboot --node NODE %1 # %2"_s.arg(
+        change, nodes.join(u' '));
+    command.timeout = std::chrono::minutes(2);
+    return command;
+}
 
 QStringList activeResources(const PacemakerStatus &status, bool unmanagedOnly)
 {
@@ -41,16 +37,15 @@ QStringList activeResources(const PacemakerStatus &status, bool unmanagedOnly)
     return names;
 }
 
-Condition seesResourcesStopped(const NodeName &by)
+// Either node may report it, because a failed stop gets a node fenced.
+Expected<void> checkResourcesStopped(const ClusterSnapshot &now)
 {
-    return [by](const ClusterSnapshot &now) -> Expected<void> {
-        const PacemakerStatus *status = pacemakerOn(by, now);
-        if (!status)
-            return untold(Message::tr("No quorate node reports a Pacemaker status"));
-        if (const QStringList active = activeResources(*status, false); !active.isEmpty())
-            return unseen(Message::tr("Still running: %1", {active.join(u", "_s)}));
-        return {};
-    };
+    const PacemakerStatus *status = pacemakerOn(pacemakerNode(now), now);
+    if (!status)
+        return untold(Message::tr("No quorate node reports a Pacemaker status"));
+    if (const QStringList active = activeResources(*status, false); !active.isEmpty())
+        return unseen(Message::tr("Still running: %1", {active.join(u", "_s)}));
+    return {};
 }
 
 void stopAllResources(WholeClusterDraft &draft)
@@ -73,27 +68,35 @@ void stopAllResources(WholeClusterDraft &draft)
                         Message::tr("%1 is waiting for a node to be fenced", {by.text()}),
                         "rule 7");
     }
-    QByteArray script = standbyUntilRebootScript;
-    if (!status->options.stopsAll)
-        script.prepend(holdResourcesScript);
-    Command command = shellCommand(script.constData(), online);
-    command.timeout = std::chrono::minutes(2);
-    draft.add(managerStep(by, Message::tr("Stop all resources until the next boot"), command,
-                          seesResourcesStopped(by), pacemakerTakes));
+    draft.add(managerStep(by, Message::tr("Stop all resources until the next boot"),
+                          pacemakerStopCommand(u"stop_resources"_s, online, u"--update on"_s),
+                          checkResourcesStopped, pacemakerTakes));
 }
 
-// A node that has rebooted has lost this standby already.
+// Whether a stop has left anything behind is unknown until Pacemaker runs.
 void endStandbyUntilReboot(WholeClusterDraft &draft)
 {
-    for (const NodeName &node : std::as_const(draft.nodes)) {
-        const std::optional<PacemakerNode> state = nodeTold(node, draft.snapshot);
-        if (!state || !state->online || !state->standby)
-            continue;
-        draft.add(commandStep(Message::tr("Allow resources on %1 again", {node.text()}), node,
-                              {u"crm_attribute"_s,
-                               {u"--name"_s, u"standby"_s, u"--lifetime"_s, u"reboot"_s,
-                                u"--node"_s, node.text(), u"--delete"_s}}));
-    }
+    const NodeName by = draft.nodes.constFirst();
+    const QStringList names{by.text(), draft.nodes.constLast().text()};
+    const auto isOnline = [](const NodeName &node) {
+        return seesThat(
+            [node](const ClusterSnapshot &now) {
+                const std::optional<PacemakerNode> state = nodeTold(node, now);
+                return state && state->online && pacemakerOn(node, now);
+            },
+            Message::tr("%1 has not joined the cluster yet", {node.text()}));
+    };
+    Step step
+        = commandStep({.title = Message::tr("Allow resources on %1 again", {names.join(u", "_s)}),
+                       .timeout = pacemakerTakes,
+                       .mayStopWatching = true,
+                       .goesOnAlone = true},
+                      by, pacemakerStopCommand(u"release_resources"_s, names, u"--delete"_s));
+    step.execute = [ready = both(isOnline(by), isOnline(draft.nodes.constLast())),
+                    send = step.execute](Shell &shell) {
+        return awaitCondition(shell, ready).and_then([&] { return send(shell); });
+    };
+    draft.add(provenByAnswer(std::move(step)));
 }
 } // namespace
 

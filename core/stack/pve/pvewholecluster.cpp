@@ -24,9 +24,11 @@ constexpr auto allGuestsStopWithin = 30min;
 Step longCommandStep(Message title, const NodeName &on, Command command, Condition condition = {})
 {
     command.timeout = allGuestsStopWithin;
-    return commandStep(
+    const bool isObserved = bool(condition);
+    const Step step = commandStep(
         {.title = std::move(title), .timeout = allGuestsStopWithin, .pointOfNoReturn = true}, on,
         command, std::move(condition));
+    return isObserved ? step : provenByAnswer(step);
 }
 
 Condition seesOnlyHaGuestsOn(const NodeName &node)
@@ -126,6 +128,9 @@ void stopPveGuests(WholeClusterDraft &draft)
     checkManagerReports(draft);
     const NodeName by = *firstOf(
         draft.nodes, [&draft](const NodeName &node) { return isSoundNode(node, draft.snapshot); });
+    for (const NodeName &node : std::as_const(draft.nodes))
+        draft.add(longCommandStep(Message::tr("Cancel any running backup on %1", {node.text()}),
+                                  node, stopBackupsCommand()));
     for (const NodeName &node : std::as_const(draft.nodes))
         stopGuestsOutsideHa(draft, node);
     const QStringList services = stopHaGuests(draft, by);

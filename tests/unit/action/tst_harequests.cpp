@@ -110,6 +110,21 @@ private slots:
         QVERIFY(node.hasList());
     }
 
+    void theErrorOfAFailedStopIsCleared()
+    {
+        const HaNode node;
+        node.write(haModule, "1;");
+        node.write(stoppedList, "vm:100\nct:101\n");
+        node.write(u"/etc/pve/ha/manager_status"_s,
+                   R"({"service_status":{"vm:100":{"node":"n1","state":"error"},)"
+                   R"("ct:101":{"state":"stopped"},"vm:700":{"state":"error"}}})");
+        node.command(u"ha-manager"_s, R"(echo "$2 $4"
+[ "$4" != disabled ] || sed -i s/error/stopped/ "$BINOME_ROOT/etc/pve/ha/manager_status")");
+        QCOMPARE(node.execute(restoreHaServicesCommand()).output,
+                 "ct:101 started\nvm:100 disabled\nvm:100 started\n");
+        QVERIFY(!node.hasList());
+    }
+
     void nothingIsRestoredWithoutAList()
     {
         const Testing::Run run = HaNode().execute(restoreHaServicesCommand());

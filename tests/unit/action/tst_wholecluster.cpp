@@ -46,7 +46,9 @@ private slots:
     {
         const ActionPlan plan = wholeClusterPlan(VerbKind::StopBoth, pve2, PvePair().snapshot());
         QCOMPARE(stepTitles(plan),
-                 (QStringList{u"Ask the HA manager to stop its guests"_s,
+                 (QStringList{u"Cancel any running backup on pve2"_s,
+                              u"Cancel any running backup on pve1"_s,
+                              u"Ask the HA manager to stop its guests"_s,
                               u"Wait until the HA guests have stopped"_s,
                               u"Check that no guest is running on either node"_s,
                               u"Stop pve-ha-lrm on pve2"_s, u"Stop pve-ha-lrm on pve1"_s,
@@ -55,7 +57,7 @@ private slots:
                               u"Restore the requested state of the HA guests"_s,
                               u"Shut down pve2 and wait until it stops responding"_s,
                               u"Shut down pve1 and wait until it stops responding"_s}));
-        QVERIFY(plan.steps.front().info.preview.endsWith(u"vm:100 vm:101"));
+        QVERIFY(plan.steps.at(2).info.preview.endsWith(u"vm:100 vm:101"));
         QCOMPARE(plan.impact().harm, Harm::Down);
     }
 
@@ -98,17 +100,19 @@ private slots:
         QVERIFY(PvePair::told(plan).contains("pve2 is a cluster member"));
     }
 
-    void pacemakerKeepsAnExistingStopAllResources()
+    void everyStepNamesTheStartAsItsWayOut()
     {
-        const auto script = [](const PacemakerPair::Outputs &outputs) {
-            const ActionPlan plan
-                = wholeClusterPlan(VerbKind::StopBoth, PacemakerPair::n1, outputs.snapshot());
-            return plan.steps.at(0).info.preview;
-        };
-        QVERIFY(script(PacemakerPair::Outputs()).contains(u"stop-all-resources --delete"));
-        QVERIFY(!script(PacemakerPair::Outputs().replace("stop-all-resources=\"false\"",
-                                                         "stop-all-resources=\"true\""))
-                     .contains(u"stop-all-resources"));
+        for (const ClusterSnapshot &now :
+             {PvePair().snapshot(), PacemakerPair::Outputs().snapshot()}) {
+            const QList<NodeName> nodes = nodesOf(now);
+            const ActionPlan plan = wholeClusterPlan(VerbKind::StopBoth, nodes.first(), now);
+            QVERIFY(!plan.steps.empty());
+            for (const Step &step : plan.steps)
+                QCOMPARE(step.info.safeState.command,
+                         u"binomectl node CLUSTER cold-start "_s + nodes.last().text());
+            for (const Step &step : onBattery(plan).steps)
+                QVERIFY(step.info.safeState.command.isEmpty() && !step.recover);
+        }
     }
 
     void theStartUsesTheLastKnownClusterType()
@@ -132,24 +136,24 @@ private slots:
         PvePair pair;
         pair.dead = pve2;
         pair.registered[0] = false; // no quorum either
-        for (const ActionPlan &plan :
-             {planShutdownTimers(pair.snapshot(), 60s, QDeadlineTimer(60s)),
-              planImmediateShutdown(pair.snapshot())}) {
-            QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
-            QCOMPARE(plan.touches, QList{pve1});
-        }
-        QVERIFY(planImmediateShutdown(bothNodesOff()).blocked());
+        const ActionPlan plan = planShutdownTimers(pair.snapshot(), PowerDeadline(60s));
+        QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+        QCOMPARE(plan.touches, QList{pve1});
+        QVERIFY(planShutdownTimers(bothNodesOff(), PowerDeadline(60s)).blocked());
     }
 
     void aPowerFailureAnnouncesTheOutageWhicheverGuestsRun()
     {
         PvePair pair;
-        const ActionPlan timers = planShutdownTimers(pair.snapshot(), 60s, QDeadlineTimer(60s));
-        const ActionPlan shutdown = planImmediateShutdown(pair.snapshot());
+        const ActionPlan timers = planShutdownTimers(pair.snapshot(), PowerDeadline(60s));
+        const ActionPlan shutdown
+            = planImmediateShutdown(pair.snapshot(), {pve1, pve2}, PowerDeadline(60s));
         QCOMPARE(timers.impact().harm, Harm::Down);
         QCOMPARE(shutdown.impact().harm, Harm::Down);
         pair.running[0].clear();
-        QVERIFY(shutdown.sameAs(planImmediateShutdown(pair.snapshot())));
+        pair.dead = pve2;
+        QVERIFY(shutdown.sameAs(
+            planImmediateShutdown(pair.snapshot(), {pve1, pve2}, PowerDeadline(60s))));
     }
 
     void theStartAnnouncesNoRestartOfARunningNode()
@@ -164,8 +168,9 @@ private slots:
     void passingTimeDoesNotChangeTheTimerPlan()
     {
         const ClusterSnapshot now = PvePair().snapshot();
-        QVERIFY(planShutdownTimers(now, 60s, QDeadlineTimer(60s))
-                    .sameAs(planShutdownTimers(now, 60s, QDeadlineTimer(10s))));
+        PowerDeadline later(60s);
+        later.halt = later.off = QDeadlineTimer(10s);
+        QVERIFY(planShutdownTimers(now, PowerDeadline(60s)).sameAs(planShutdownTimers(now, later)));
     }
 };
 
