@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/corosync/nestedplan.h"
 
+#include "core/action/safety/safeguards.h"
+#include "core/action/safety/startguard.h"
 #include "core/model/firstof.h"
 
 namespace Core
@@ -51,7 +53,8 @@ Expected<void> awaitWithin(Shell &shell, std::chrono::milliseconds limit,
 Expected<ActionPlan> planNested(Shell &shell, const Planner &planner)
 {
     for (LimitedShell limited(shell, 1min);;) {
-        ActionPlan plan = planner(*shell.freshSnapshot());
+        const SnapshotPtr now = shell.freshSnapshot();
+        ActionPlan plan = withSafeguards(planner(*now), *now);
         while (const std::optional<PlanQuery> query = plan.query)
             plan = query->complete(shell.run(query->on, query->command));
         const Finding *problem = firstOf(
@@ -66,6 +69,8 @@ Expected<ActionPlan> planNested(Shell &shell, const Planner &planner)
 
 Expected<void> runNestedStep(Shell &shell, const Step &step)
 {
+    if (Expected<void> safe = checkStarts(shell, step.info); !safe)
+        return safe;
     LimitedShell executing(shell, step.info.timeout);
     const Expected<void> done = step.execute(executing);
     const bool replyLost = !done && shell.sent() && step.info.effect.kind != EffectKind::Check
@@ -80,13 +85,21 @@ Expected<void> runNestedStep(Shell &shell, const Step &step)
 Expected<void> runNested(Shell &shell, const ActionPlan &plan)
 {
     Expected<void> result;
+    const Step *failed = nullptr;
     for (const Step &step : plan.steps) {
-        if (!result && !step.info.wayBack)
+        if (failed && !step.info.wayBack)
             continue;
         shell.tell({step.info.title, {}});
-        const Expected<void> done = runNestedStep(shell, step);
-        if (result)
+        if (const Expected<void> done = runNestedStep(shell, step); !done && !failed) {
             result = done;
+            failed = &step;
+        }
+    }
+    if (failed && failed->recover
+        && shell.sleepFor(0ms)) { // not if the user has stopped the action
+        LimitedShell recovering(shell, failed->info.timeout);
+        const Expected<void> safe = failed->recover(recovering);
+        shell.tell({safe ? failed->info.safeState.text : safe.error().what, {}});
     }
     return result;
 }

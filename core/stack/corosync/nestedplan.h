@@ -41,6 +41,6 @@ Expected<void> awaitWithin(Shell &shell, std::chrono::milliseconds limit,
 Expected<ActionPlan> planNested(Shell &shell, const Planner &planner);
 // Executes and verifies a step as the engine does.
 Expected<void> runNestedStep(Shell &shell, const Step &step);
-// Runs each step once. After a failure, only the recovery steps run.
+// Runs each step once. After a failure, only the recovery steps run, then Step::recover.
 Expected<void> runNested(Shell &shell, const ActionPlan &plan);
 } // namespace Core

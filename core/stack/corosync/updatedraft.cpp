@@ -38,7 +38,7 @@ ActionPlan withUpdateSteps(UpdateDraft draft)
             plan.changes.nodes.insert(turn.node, NodeChange::ServesAgain);
     }
     plan.changes.failoverUnpredicted = true; // the steps wait for it
-    plan.steps = updateSteps(*draft.stack, draft.record, draft.turns, plan.touches);
+    plan.steps = updateSteps(*draft.stack, draft.record, draft.turns, draft.snapshot);
     return plan;
 }
 

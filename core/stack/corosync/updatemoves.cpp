@@ -129,6 +129,16 @@ QList<Verb> drainVerbs(const UpdateStack &stack, const NodeName &node,
     return verbs;
 }
 
+QList<int> recordedHaGuests(const UpdateRecord &record, const ClusterSnapshot &snapshot)
+{
+    QList<int> ids;
+    for (const GuestView &guest : guestsOf(snapshot)) {
+        if (guest.highlyAvailable && record.guests.contains(guest.id))
+            ids << guest.id;
+    }
+    return ids;
+}
+
 Expected<void> saveUpdateRecord(Shell &shell, const UpdateRecord &record)
 {
     const Command command = writeUpdateRecordCommand(updateRecordText(record));
@@ -154,10 +164,15 @@ Expected<void> drainNode(Shell &shell, const UpdateStack &stack, const UpdateRec
             done = awaitWithin(shell, 1h, both(isVacated, checkNoReplicationRunning));
         done = done.and_then([&] { return runUpdatePart(shell, stack, verb, record); });
     }
-    return done.and_then([&] {
+    done = done.and_then([&] {
         return awaitWithin(shell, recoveryTakes, [&](const ClusterSnapshot &now) {
             return checkDrained(stack, record.node, now);
         });
+    });
+    // A resumed update has not seen the moves, which may have failed.
+    return done.and_then([&] {
+        return awaitWithin(shell, 2 * stack.restart.most,
+                           seesNoneLeftDown(recordedHaGuests(record, *shell.latestSnapshot())));
     });
 }
 

@@ -13,6 +13,9 @@ namespace Core
 QList<Verb> drainVerbs(const UpdateStack &stack, const NodeName &node,
                        const ClusterSnapshot &snapshot);
 
+// The HA guests that ran when the update began.
+QList<int> recordedHaGuests(const UpdateRecord &record, const ClusterSnapshot &snapshot);
+
 // Each acts on `record.node`.
 Expected<void> drainNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);
 Expected<void> returnNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);

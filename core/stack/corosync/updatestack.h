@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/action/steps/verbtable.h"
+#include "core/stack/corosync/faileddrain.h"
 
 namespace Core
 {
@@ -21,6 +22,7 @@ struct UpdateStack {
     Expected<void> (*checkVacated)(const NodeName &node, const ClusterSnapshot &snapshot);
     // Whether the HA manager works on the node, in maintenance or not.
     bool (*runsManager)(const NodeName &node, const ClusterSnapshot &snapshot);
+    UndoDrain undoDrain;
     bool replicatesInMaintenance = false; // false: the HA manager runs the replication
     TimeRange restart; // the estimated outage of a guest that moves with a restart
     QString enterMaintenance; // a command for display, with %1 for the node

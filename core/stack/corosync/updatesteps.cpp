@@ -2,11 +2,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/corosync/updatesteps.h"
 
+#include "core/action/safety/safestate.h"
+#include "core/action/safety/verbcommand.h"
+#include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
+#include "core/model/clusterkind.h"
 #include "core/stack/corosync/updatemoves.h"
 #include "core/stack/corosync/updatereadiness.h"
 #include "core/stack/corosync/updatescripts.h"
 #include "core/stack/corosync/upgradenode.h"
+
+#include <memory>
 
 namespace Core
 {
@@ -20,15 +26,34 @@ constexpr auto updateStepTakes = 24h;
 
 using UpdateWork = std::function<Expected<void>(Shell &)>;
 
+// If the peer fails during an upgrade, only the administrator can judge whether the drained node
+// is fit to run the guests.
+Message withOutageAdvice(const Message &state, const ClusterSnapshot &now)
+{
+    QList<GuestView> down = guestsOf(now);
+    down.removeIf([](const GuestView &guest) {
+        return !guest.highlyAvailable || !shouldRun(guest) || !guest.hosts.isEmpty();
+    });
+    for (const NodeName &node : nodesOf(now)) {
+        if (!down.isEmpty() && answers(machineOf(now, node))
+            && kindOf(now).isInMaintenance(node, now))
+            return Message::tr("%1. Not seen running: %2. To let %3 take over, run “%4”",
+                               {MessageList{state}, namesOf(down), node.text(),
+                                commandFor({.kind = VerbKind::EndMaintenance, .node = node}, now)});
+    }
+    return state;
+}
+
 // A failure also reports the state of the cluster, and how to continue.
 UpdateWork reportingState(const UpdateStack &stack, UpdateWork work)
 {
     return [&stack, work = std::move(work)](Shell &shell) {
         return work(shell).map_error([&](Error error) {
+            const SnapshotPtr now = shell.latestSnapshot();
             error.what
                 = Message::tr("%1. Current state: %2. To resume, run “Update both nodes” again",
                               {MessageList{error.what},
-                               MessageList{updateStateText(stack, *shell.latestSnapshot())}});
+                               MessageList{withOutageAdvice(updateStateText(stack, *now), *now)}});
             return error;
         });
     };
@@ -54,16 +79,37 @@ Step updateStep(const UpdateStack &stack, StepInfo info, UpdateWork work)
                            [](Shell &) { return Expected<void>(); }});
 }
 
+// A node that an earlier run has drained may be partly upgraded. It only returns to service if a
+// guest is down.
+Step updateDrainStep(const UpdateStack &stack, const UpdateRecord &record)
+{
+    const NodeName node = record.node;
+    const auto wasDrained = std::make_shared<bool>(true);
+    Step step = updateStep(stack,
+                           updateStepInfo(Message::tr("Drain %1", {node.text()}),
+                                          stack.enterMaintenance.arg(node.text()), node),
+                           [&stack, record, wasDrained](Shell &shell) {
+                               const SnapshotPtr now = shell.freshSnapshot();
+                               *wasDrained = kindOf(*now).isInMaintenance(record.node, *now);
+                               return drainNode(shell, stack, record);
+                           });
+    step.recover = [&stack, record, wasDrained](Shell &shell) -> Expected<void> {
+        const SnapshotPtr now = shell.freshSnapshot();
+        const QList<int> guests = recordedHaGuests(record, *now);
+        if (*wasDrained && guestsLeftDown(guests, *now).isEmpty())
+            return refused(Message::tr("%1 stays out of service, because it may be partly upgraded",
+                                       {record.node.text()}));
+        return stack.undoDrain(shell, record.node, guests);
+    };
+    return step;
+}
+
 void addUpgradeSteps(std::vector<Step> &steps, const UpdateStack &stack, const UpdateRecord &record,
                      const QList<PackageChange> &changes)
 {
     const NodeName node = record.node;
     const QList<Argument> name{node.text()};
-    steps.push_back(
-        updateStep(stack,
-                   updateStepInfo(Message::tr("Drain %1", name),
-                                  stack.enterMaintenance.arg(node.text()), node),
-                   [&stack, record](Shell &shell) { return drainNode(shell, stack, record); }));
+    steps.push_back(updateDrainStep(stack, record));
     steps.push_back(updateStep(stack,
                                updateStepInfo(Message::tr("Upgrade the packages of %1", name),
                                               previewOf(startUpgradeCommand()), node),
@@ -111,7 +157,7 @@ void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const Up
 } // namespace
 
 std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &record,
-                              const QList<UpdateTurn> &turns, const QList<NodeName> &nodes)
+                              const QList<UpdateTurn> &turns, const ClusterSnapshot &snapshot)
 {
     std::vector<Step> steps;
     for (const UpdateTurn &turn : turns) {
@@ -134,7 +180,16 @@ std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &reco
         progress.phase = UpdatePhase::Returning;
         addReturnSteps(steps, stack, progress);
     }
-    steps.push_back(removeUpdateRecordStep(nodes));
+    steps.push_back(removeUpdateRecordStep(nodesOf(snapshot)));
+    const Verb resume{.kind = VerbKind::UpdateNodes, .node = record.first};
+    for (Step &step : steps) {
+        if (step.recover) // a drain
+            step.info.safeState = backInService(
+                {.kind = VerbKind::EndMaintenance, .node = step.info.effect.node}, snapshot);
+        else
+            step.info.safeState = safeStateBy(Message::tr("Both nodes are updated and in service"),
+                                              resume, snapshot);
+    }
     steps[firstChange].info.pointOfNoReturn = true;
     return steps;
 }

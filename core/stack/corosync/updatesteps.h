@@ -16,6 +16,6 @@ struct UpdateTurn {
 
 // `record` provides the guests and modules. `stack` must outlive the steps.
 std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &record,
-                              const QList<UpdateTurn> &turns, const QList<NodeName> &nodes);
+                              const QList<UpdateTurn> &turns, const ClusterSnapshot &snapshot);
 Step removeUpdateRecordStep(const QList<NodeName> &nodes);
 } // namespace Core

@@ -5,8 +5,10 @@
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
 #include "core/model/firstof.h"
+#include "core/stack/corosync/faileddrain.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/pacemaker/pacemakerchange.h"
+#include "core/stack/pacemaker/pacemakerdrain.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 #include "core/stack/pacemaker/pacemakersteps.h"
 
@@ -99,6 +101,9 @@ void planEmptied(NodeDraft &draft)
                              standbyCommand(draft.node())}},
                .goal = isEmptied(draft.node()),
                .subject = draft.node().text()});
+    draft.plan
+        = undoneOnFailure(std::move(draft.plan), undoStandby,
+                          {.kind = VerbKind::EndMaintenance, .node = draft.node()}, draft.snapshot);
 }
 
 // There are two: standby empties a node, and maintenance leaves alone what runs there.

@@ -9,9 +9,11 @@
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/stack/corosync/corosyncnode.h"
+#include "core/stack/corosync/faileddrain.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pacemaker/pacemakerchange.h"
+#include "core/stack/pacemaker/pacemakerdrain.h"
 #include "core/stack/pacemaker/pacemakerguests.h"
 #include "core/stack/pacemaker/pacemakermodes.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
@@ -176,6 +178,8 @@ void planLeft(NodeDraft &draft)
                .goal = hasLeft,
                .subject = node.text(),
                .standIn = {standbyCommand(node)}});
+    draft.plan = undoneOnFailure(std::move(draft.plan), undoLeave,
+                                 {.kind = VerbKind::JoinCluster, .node = node}, draft.snapshot);
 }
 
 // ---- the word of a person
@@ -248,6 +252,8 @@ PlanOfVerb planOnPacemaker(VerbKind kind)
     };
     if (rowOf(kind, nodeVerbs)) // fenced by Pacemaker itself, not by the BMC
         return planPacemakerNode;
+    if (kind == RebootNode || kind == ShutDownNode)
+        return planDrainedShutdown;
     if (hasForCorosyncNode(kind))
         return planCorosyncNode;
     return hasForDrbd(kind) ? planDrbd : planOf(kind, plans);

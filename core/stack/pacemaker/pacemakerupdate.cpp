@@ -4,6 +4,7 @@
 
 #include "core/parse/pacemakersimulation.h"
 #include "core/stack/corosync/updateplan.h"
+#include "core/stack/pacemaker/pacemakerdrain.h"
 #include "core/stack/pacemaker/pacemakerplan.h"
 #include "core/stack/pacemaker/pacemakerscripts.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
@@ -68,6 +69,7 @@ ActionPlan planPacemakerUpdate(const Verb &verb, const ClusterSnapshot &snapshot
         .hasMaintenance = [](const ClusterSnapshot &) { return true; },
         .checkVacated = checkEmptyStandby,
         .runsManager = runsPacemaker,
+        .undoDrain = undoStandby,
         .restart = {1s, 60s},
         .enterMaintenance = u"crm_standby --node %1 --update on"_s,
         .leaveMaintenance = u"crm_standby --node %1 --delete"_s,

@@ -5,9 +5,11 @@
 #include "core/action/guest/migrateplan.h"
 #include "core/action/guest/migrateroom.h"
 #include "core/action/node/nodedraft.h"
+#include "core/action/safety/safestate.h"
 #include "core/model/firstof.h"
 #include "core/stack/pve/offlinemove.h"
 #include "core/stack/pve/preflightstep.h"
+#include "core/stack/pve/pvedrain.h"
 #include "core/stack/pve/pveguests.h"
 #include "core/stack/pve/pvesteps.h"
 
@@ -46,6 +48,25 @@ void addFindingsOnce(ActionPlan &plan, const QList<Finding> &findings)
         if (!firstWith(plan.findings, &Finding::text, finding.text))
             addFinding(plan, finding);
     }
+}
+
+ActionPlan restartedOnFailure(ActionPlan move, const GuestView &guest, const NodeName &source,
+                              const ClusterSnapshot &snapshot)
+{
+    const Verb start{.kind
+                     = guest.highlyAvailable ? VerbKind::RecoverService : VerbKind::StartGuest,
+                     .vmid = guest.id};
+    for (Step &step : move.steps) {
+        if (step.info.effect.kind == EffectKind::Check)
+            continue;
+        step.info.safeState = safeStateBy(
+            Message::tr("The guests of %1 are running, on either node", {source.text()}), start,
+            snapshot);
+        step.recover = [source, guests = move.changes.guests.keys()](Shell &shell) {
+            return restartGuestsOn(shell, source, guests);
+        };
+    }
+    return move;
 }
 
 void mergeMove(NodeDraft &draft, ActionPlan move)
@@ -126,7 +147,9 @@ ActionPlan planPveEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
         if (draft.plan.changes.guests.contains(guest.id))
             continue; // an HA affinity rule moves it with an earlier guest
         const Verb move{.kind = VerbKind::Migrate, .target = target, .vmid = guest.id};
-        mergeMove(draft, planMoveOf(move, guest, snapshot));
+        mergeMove(
+            draft,
+            restartedOnFailure(planMoveOf(move, guest, snapshot), guest, verb.node, snapshot));
     }
     checkAllVms(draft, guests, target);
     noteStoppedGuests(draft);

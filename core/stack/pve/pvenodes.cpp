@@ -3,14 +3,17 @@
 #include "core/stack/pve/pvenodes.h"
 
 #include "core/action/node/nodedraft.h"
+#include "core/action/safety/safestate.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
 #include "core/model/firstof.h"
 #include "core/model/replicationjob.h"
 #include "core/model/takeover.h"
 #include "core/stack/corosync/corosyncnode.h"
+#include "core/stack/corosync/faileddrain.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/pvedrain.h"
 #include "core/stack/pve/pvesteps.h"
 
 #include <algorithm>
@@ -244,6 +247,30 @@ HaGoal goalAfterReboot(const LeavingNode &leaving, PveShutdownPolicy policy)
     return goal;
 }
 
+// A node that was shut down is never powered on unasked, because somebody may be working on it.
+Step guestsRunAgainStep(const Verb &verb, const HaGoal &goal, const ClusterSnapshot &snapshot)
+{
+    const NodeName node = verb.node;
+    Step step
+        = haWatchStep(Message::tr("Wait until the HA guests of %1 are running", {node.text()}),
+                      goal, emptyingTakes);
+    if (verb.kind != VerbKind::RebootNode) {
+        const Verb start{.kind = VerbKind::ColdStart,
+                         .node = goal.workers.constFirst()}; // needs no BMC
+        step.info.safeState = safeStateBy(
+            Message::tr("%1 is up and can take its guests back", {node.text()}), start, snapshot);
+        return step;
+    }
+    QList<int> guests;
+    for (const HaServiceGoal &service : goal.services)
+        guests << guestOfHaService(service.service);
+    step.info.safeState
+        = {Message::tr("The guests of %1 are running, on either node", {node.text()}),
+           QStringLiteral("binomectl ha CLUSTER recover VMID")};
+    step.recover = [=](Shell &shell) { return restartGuestsOn(shell, node, guests); };
+    return step;
+}
+
 std::vector<Step> planShutdownPolicy(ActionPlan &plan, const Verb &verb,
                                      const ClusterSnapshot &snapshot)
 {
@@ -277,9 +304,7 @@ std::vector<Step> planShutdownPolicy(ActionPlan &plan, const Verb &verb,
         goal = goalAfterReboot(leaving, policy);
     if (goal.services.isEmpty() || status->disarmed)
         return {};
-    return {
-        haWatchStep(Message::tr("Wait until the HA guests of %1 are running", {verb.node.text()}),
-                    goal, emptyingTakes)};
+    return {guestsRunAgainStep(verb, goal, snapshot)};
 }
 } // namespace
 
@@ -321,7 +346,10 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
                       {QStringLiteral("crm-command"), QStringLiteral("node-maintenance"),
                        begins ? QStringLiteral("enable") : QStringLiteral("disable"), node},
                       goal, emptyingTakes));
-    return plan;
+    if (!begins)
+        return plan;
+    return undoneOnFailure(std::move(plan), undoPveMaintenance,
+                           {.kind = VerbKind::EndMaintenance, .node = verb.node}, snapshot);
 }
 
 ActionPlan planPvePower(const Verb &verb, const ClusterSnapshot &snapshot)

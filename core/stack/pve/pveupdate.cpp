@@ -5,6 +5,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/stack/corosync/updateplan.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/pvedrain.h"
 #include "core/stack/pve/pveplan.h"
 
 #include <algorithm>
@@ -49,6 +50,7 @@ ActionPlan planPveUpdate(const Verb &verb, const ClusterSnapshot &snapshot)
         .hasMaintenance = hasHaGuests,
         .checkVacated = checkNoHaGuestLeft,
         .runsManager = runsHaDaemons,
+        .undoDrain = undoPveMaintenance,
         .replicatesInMaintenance = true,
         .restart = {10s, 90s}, // includes two rounds of the HA manager
         .enterMaintenance = u"ha-manager crm-command node-maintenance enable %1\n"

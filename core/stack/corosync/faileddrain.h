@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/steps/steps.h"
+
+// A drain that fails must not leave a guest down while the drained node could run it.
+namespace Core
+{
+// Puts the node back into service, and waits until `guests` run on either node. Can be repeated.
+using UndoDrain = Expected<void> (*)(Shell &shell, const NodeName &node, const QList<int> &guests);
+
+// `request` leads there, and names the node.
+SafeState backInService(const Verb &request, const ClusterSnapshot &snapshot);
+// Makes every step recover with `undo`, also in the plan that a query completes.
+ActionPlan undoneOnFailure(ActionPlan drain, UndoDrain undo, const Verb &request,
+                           const ClusterSnapshot &snapshot);
+
+QList<int> runningHaGuests(const ClusterSnapshot &snapshot);
+// Those of `guests` that run nowhere, unless HA was asked to stop them.
+QList<GuestView> guestsLeftDown(const QList<int> &guests, const ClusterSnapshot &snapshot);
+Condition seesNoneLeftDown(const QList<int> &guests);
+} // namespace Core

@@ -1,0 +1,114 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerdrain.h"
+
+#include "core/action/steps/guestplan.h"
+#include "core/model/firstof.h"
+#include "core/stack/corosync/corosyncnode.h"
+#include "core/stack/corosync/faileddrain.h"
+#include "core/stack/corosync/hamanager.h"
+#include "core/stack/pacemaker/pacemakerchange.h"
+#include "core/stack/pacemaker/pacemakersteps.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+// Names the resources among `guests` that do not run, or run on `except`.
+Message resourcesMissing(const QList<int> &guests, const PacemakerStatus &status,
+                         const NodeName &except = {})
+{
+    QStringList names;
+    for (const PacemakerResource &resource : guestResources(status)) {
+        const bool runs = resource.active && !resource.failed && !resource.nodes.contains(except);
+        if (guests.contains(numberOfName(resource.id)) && !runs
+            && resource.target != PacemakerRole::Stopped)
+            names << displayName(resource);
+    }
+    return names.isEmpty() ? Message() : Message::tr("Not running yet: %1", {names.join(u", "_s)});
+}
+
+Expected<void> awaitResourcesBack(Shell &shell, const NodeName &node, const QList<int> &guests)
+{
+    const auto goal = [&](const PacemakerStatus &status) {
+        const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
+        return member && member->standby
+            ? Message::tr("%1 is still in standby or in maintenance mode", {node.text()})
+            : resourcesMissing(guests, status);
+    };
+    return awaitEndState(shell, {.goal = goal});
+}
+
+QList<int> resourcesThatMove(const ActionPlan &plan, const NodeName &node,
+                             const ClusterSnapshot &snapshot)
+{
+    QList<int> moving;
+    for (const GuestView &guest : guestsOn(node, snapshot)) {
+        const GuestChange change = plan.changes.guests.value(guest.id);
+        if (guest.service && !guest.service->frozen && !change.to.isEmpty() && !change.uncertain)
+            moving << guest.id;
+    }
+    return moving;
+}
+} // namespace
+
+Expected<void> undoStandby(Shell &shell, const NodeName &node, const QList<int> &guests)
+{
+    NodeName by;
+    const auto findNode = [&by](const ClusterSnapshot &now) {
+        by = pacemakerNode(now);
+        return !by.isEmpty();
+    };
+    return awaitCondition(
+               shell, seesThat(findNode, Message::tr("No quorate node reports a Pacemaker status")))
+        .and_then([&] {
+            return executed(shell, by,
+                            {u"crm_standby"_s, {u"--node"_s, node.text(), u"--delete"_s}});
+        })
+        .and_then([&] { return awaitResourcesBack(shell, node, guests); });
+}
+
+Expected<void> undoLeave(Shell &shell, const NodeName &node, const QList<int> &guests)
+{
+    const auto isOnline = [&node](const ClusterSnapshot &now) {
+        const std::optional<PacemakerNode> member = nodeTold(node, now);
+        return member && member->online;
+    };
+    return executed(shell, node, joinCommand())
+        .and_then([&] {
+            return awaitCondition(
+                shell,
+                seesThat(isOnline,
+                         Message::tr("%1 has not joined the cluster yet", {node.text()})));
+        })
+        .and_then([&] { return awaitResourcesBack(shell, node, guests); });
+}
+
+ActionPlan planDrainedShutdown(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    ActionPlan plan = planCorosyncNode(verb, snapshot);
+    const NodeName node = verb.node;
+    const NodeName by = pacemakerNode(snapshot, node);
+    const QList<int> moving = resourcesThatMove(plan, node, snapshot);
+    const std::optional<PacemakerNode> member = nodeTold(node, snapshot);
+    if (plan.steps.empty() || moving.isEmpty() || by.isEmpty() || !member || member->standby
+        || isArmed(snapshot) != true)
+        return plan;
+    Command standby = standbyCommand(node);
+    standby.arguments << u"--lifetime"_s << u"reboot"_s;
+    const auto haveMoved
+        = [=](const PacemakerStatus &status) { return resourcesMissing(moving, status, node); };
+    Step drain = changeStep(by, {Message::tr("Move all resources off %1", {node.text()}), standby},
+                            {.goal = haveMoved});
+    Step &shutdown = plan.steps.front();
+    drain.info.safeState = shutdown.info.safeState
+        = backInService({.kind = VerbKind::EndMaintenance, .node = node}, snapshot);
+    drain.recover = shutdown.recover = [node, guests = runningHaGuests(snapshot)](Shell &shell) {
+        return undoStandby(shell, node, guests);
+    };
+    plan.steps.insert(plan.steps.begin(), std::move(drain));
+    return plan;
+}
+} // namespace Core

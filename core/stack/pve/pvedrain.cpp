@@ -1,0 +1,112 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/pvedrain.h"
+
+#include "core/action/steps/guestplan.h"
+#include "core/model/firstof.h"
+#include "core/stack/corosync/faileddrain.h"
+#include "core/stack/corosync/nestedplan.h"
+#include "core/stack/pve/haservices.h"
+#include "core/stack/pve/hawatch.h"
+#include "core/stack/pve/pveplan.h"
+
+namespace Core
+{
+using namespace std::chrono_literals;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr auto managerSettlesWithin = 10min;
+
+// A start that is about to fail has a process too, so the manager's confirmation decides.
+Condition seesManagerSettled(const QList<int> &guests)
+{
+    return [guests](const ClusterSnapshot &now) -> Expected<void> {
+        const PveHaStatus *status = currentHaStatus(now);
+        for (const GuestView &guest : guestsOf(now)) {
+            if (!guest.highlyAvailable || !guests.contains(guest.id))
+                continue;
+            const PveHaService *service = status && guest.service
+                ? firstWith(status->services, &PveHaService::name, guest.service->name)
+                : nullptr;
+            if (!service)
+                return untold(Message::tr("the HA manager status is unknown"));
+            const bool runs = service->state == PveServiceState::Started && service->running;
+            if (!runs && service->state != PveServiceState::Error
+                && service->state != PveServiceState::Stopped)
+                return unseen(Message::tr(
+                    "%1 is in state “%2” on %3",
+                    {service->name.text(), word(service->state), service->node.text()}));
+        }
+        return {};
+    };
+}
+
+Expected<void> runPveVerb(Shell &shell, const Verb &verb)
+{
+    return planNested(shell,
+                      [&](const ClusterSnapshot &now) { return planOnPve(verb.kind)(verb, now); })
+        .and_then([&](const ActionPlan &plan) { return runNested(shell, plan); });
+}
+
+Expected<void> clearHaError(Shell &shell, const NodeName &by, const GuestView &guest)
+{
+    if (!guest.service || guest.service->state != ServiceState::Failed)
+        return {};
+    const ServiceName name = guest.service->name;
+    return runNestedStep(
+        shell,
+        haCommandStep(by, Message::tr("Clear the HA error state of %1", {guestName(guest)}),
+                      {u"set"_s, name.text(), u"--state"_s, u"disabled"_s},
+                      {.services = {{name, HaGoalState::ErrorCleared}}}, managerSettlesWithin));
+}
+
+// The start is requested even if the move fails: a disabled guest would look stopped on purpose.
+Expected<void> restartGuestOn(Shell &shell, const NodeName &node, const GuestView &guest)
+{
+    if (Expected<void> cleared = clearHaError(shell, node, guest); !cleared)
+        return cleared;
+    if (guest.home != node) {
+        if (const Expected<void> moved
+            = runPveVerb(shell, {.kind = VerbKind::Migrate, .target = node, .vmid = guest.id});
+            !moved)
+            shell.tell({moved.error().what, {}});
+    }
+    return runPveVerb(
+        shell,
+        {.kind = guest.highlyAvailable ? VerbKind::EnableService : VerbKind::StartGuest,
+         .vmid = guest.id});
+}
+} // namespace
+
+Expected<void> restartGuestsOn(Shell &shell, const NodeName &node, const QList<int> &guests)
+{
+    Expected<void> result = awaitWithin(shell, managerSettlesWithin, seesManagerSettled(guests));
+    for (const GuestView &guest : guestsLeftDown(guests, *shell.freshSnapshot())) {
+        if (Expected<void> started = restartGuestOn(shell, node, guest); result)
+            result = std::move(started);
+    }
+    return result.and_then([&] { return awaitWithin(shell, 1min, seesNoneLeftDown(guests)); });
+}
+
+Expected<void> undoPveMaintenance(Shell &shell, const NodeName &node, const QList<int> &guests)
+{
+    const SnapshotPtr before = shell.freshSnapshot();
+    if (guests.isEmpty() && !isInHaMaintenance(node, *before))
+        return {}; // the manager is idle without guests
+    const auto hasEnded = [&node](const ClusterSnapshot &now) {
+        return haNodeOf(node, now) && !isInHaMaintenance(node, now);
+    };
+    // Sent in any case, because the request for maintenance may still be in the manager's queue.
+    return executed(shell, isSoundNode(node, *before) ? node : peerOf(*before, node),
+                    {u"ha-manager"_s,
+                     {u"crm-command"_s, u"node-maintenance"_s, u"disable"_s, node.text()}})
+        .and_then([&] {
+            return awaitWithin(
+                shell, managerSettlesWithin,
+                seesThat(hasEnded, Message::tr("%1 is in standby or maintenance", {node.text()})));
+        })
+        .and_then([&] { return restartGuestsOn(shell, node, guests); });
+}
+} // namespace Core

@@ -1,0 +1,14 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+// Restarts the guests that could not leave a node. Each function is an UndoDrain.
+namespace Core
+{
+// Waits while the HA manager tries by itself. A guest that is then down is moved to `node` and
+// started.
+Expected<void> restartGuestsOn(Shell &shell, const NodeName &node, const QList<int> &guests);
+Expected<void> undoPveMaintenance(Shell &shell, const NodeName &node, const QList<int> &guests);
+} // namespace Core
