@@ -16,6 +16,7 @@ setsid sh -c 'for daemon in pacemakerd corosync-qdevice corosync; do
 done
 touch "/shutdown$1"' sh "$1" </dev/null >/dev/null 2>&1 &
 END
+    printf '%s\n' '#!/bin/sh' 'touch /shutdown-h' | install -m 755 /dev/stdin "$world/$1/root/usr/sbin/poweroff"
 }
 
 # In the background. Notes each node in $world/shutdowns or $world/reboots.

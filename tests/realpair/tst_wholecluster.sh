@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # tst_wholecluster.sh BIN_FOLDER: stops and starts a real Pacemaker pair whose profile has no BMC, and shuts it down
-# for a power failure. BINOME_REALPAIR=all also waits for the timers on the nodes.
+# for a power failure.
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
@@ -80,18 +80,4 @@ act power-failure --deadline 300 || status=$?
 said 'unmanaged resources: web.*Shut down all nodes at once.*Done and verified'
 went_down "(n1 n2|n2 n1)"
 
-if [ "${BINOME_REALPAIR:-}" = all ]; then
-    behaviour "the nodes shut down before the deadline although the console is killed"
-    press_power_buttons
-    wait_for "$patience" on n1 crm_attribute --name maintenance-mode --delete
-    is_in_service
-    began=$SECONDS
-    "$binomectl" power-failure "$world/profile.json" --deadline 90 --yes --lang en >"$world/said" 2>&1 &
-    console=$!
-    wait_for "$patience" said 'Done and verified'
-    kill -KILL "$console"
-    went_down "(n1 n2|n2 n1)"
-    [ $((SECONDS - began)) -ge 55 ]
-    [ $((SECONDS - began)) -le 90 ]
-fi
 behaviour "finished"

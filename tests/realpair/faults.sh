@@ -1,0 +1,66 @@
+#!/usr/bin/env bash
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Faults for the nodes of machines.sh, and the true state of their resource. To be sourced after packages.sh.
+# shellcheck disable=SC2154
+
+# wrap FILE COMMANDS: they run before the program
+wrap()
+{
+    mkdir -p "${1%/*}/real"
+    mv "$1" "${1%/*}/real"
+    # shellcheck disable=SC2016
+    printf '%s\n' '#!/bin/sh' "$2" 'exec "${0%/*}/real/${0##*/}" "$@"' | install -m 755 /dev/stdin "$1"
+}
+
+# To run before the node first boots.
+# shellcheck disable=SC2016
+install_faults()
+{
+    local root=$world/$1/root program
+    wrap "$root/usr/lib/ocf/resource.d/pacemaker/Dummy" '[ ! -e "/fault-$1" ] || exit 1
+while [ "$1" = stop ] && [ -e /fault-hang ]; do sleep 1; done'
+    sed -i 's|<op id="web-monitor"|<op id="web-stop" name="stop" interval="0" timeout="1h"/>&|' "$root/var/lib/pacemaker/cib/cib.xml"
+    for program in usr/sbin/crm_attribute usr/bin/apt-get usr/local/bin/shutdown; do
+        wrap "$root/$program" '[ ! -e /fault-command ] || { echo "injected failure" >&2; exit 1; }'
+    done
+}
+
+# inject FAULT NODE CONSOLE_PROCESS
+inject()
+{
+    case $1 in
+    cut) unplug "$2" ;; # from the console and the quorum server
+    isolate) unplug "$2" && unplug "$2-cross" ;;
+    dead) power_off "$2" ;;
+    reset) is_off "$2" || { power_off "$2" && power_on "$2"; } ;;
+    console) kill -KILL "$3" ;;
+    *) touch "$world/$2/root/fault-$1" ;;
+    esac
+}
+
+reconnect() { { plug "$1" switch && plug "$1-cross" between; } 2>/dev/null || true; }
+
+# Ends every fault, and powers on both nodes. It does not touch the cluster's settings.
+repair_machines()
+{
+    local name
+    for name in n1 n2; do
+        rm -f "$world/$name"/root/fault-* "$world/$name/in-firmware"
+        reconnect "$name"
+        is_on "$name" || power_on "$name"
+    done
+}
+
+runs_web() { [ -e "/proc/$(process_of "$1")/root/run/web" ]; }
+web_is_running() { runs_web n1 || runs_web n2; }
+both_are_off() { is_off n1 && is_off n2; }
+
+# In the background. The third check rules out a move between the first two.
+watch_for_two_copies()
+{
+    while sleep 0.2; do
+        if runs_web n1 && runs_web n2 && runs_web n1; then touch "$world/ran-twice"; fi
+    done
+}
