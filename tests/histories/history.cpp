@@ -42,6 +42,7 @@ void History::pass(double seconds)
 Outcome History::act(const ActionPlan &plan, const Choice &choice)
 {
     const auto disturb = std::exchange(disturbance, {});
+    const auto announce = std::exchange(beforeStep, {});
     if (plan.blocked()) {
         for (const Finding &finding : plan.findings) {
             if (finding.severity == Severity::Blocker)
@@ -50,6 +51,7 @@ Outcome History::act(const ActionPlan &plan, const Choice &choice)
         return {OutcomeKind::Refused, -1, {}};
     }
     VirtualConsole console(m_cluster);
+    console.beforeStep = announce;
     console.beforeCommand
         = [&disturb](const Command &command) { return disturb ? disturb(command) : Mishap::None; };
     console.onCommand = [this](int node, const Command &command) {

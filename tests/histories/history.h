@@ -30,6 +30,8 @@ public:
 
     // Called before each command of the next action.
     std::function<Mishap(const Core::Command &)> disturbance;
+    // Called before each step of the next action.
+    std::function<void(int index, const Core::StepInfo &)> beforeStep;
 
     int doneCount(Choice::Kind kind) const { return m_done.value(kind); }
     Core::SnapshotPtr snapshot() { return m_cluster.snapshot(); }

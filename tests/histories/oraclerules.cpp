@@ -247,14 +247,21 @@ void Oracle::judgeDoneRepair(const Action &action)
     }
 }
 
-// Rule 4: every disk of the owner on a restored resource has the content of its copy.
+// Rule 4: every disk of the owner on a restored resource has the content of its copy, on both
+// nodes.
 void Oracle::judgeDoneRestore(const Action &action)
 {
     if (action.wroteUnderGuest)
         fail(u"the restore reports Done, but it wrote under a running guest"_s);
     for (const auto &[volume, content] : action.restored) {
-        if (!isOnADisk(volume, content))
-            fail(u"the restore reports Done, but %1 differs from its copy"_s.arg(text(volume)));
+        for (const int node : {1, 2}) {
+            const Lab::LogicalVolume *const there
+                = resourceOf(volume).side(node).group.find(volume.substr(volume.find('/') + 1));
+            if (!there || !m_book.includes(there->mark, content))
+                fail(u"the restore reports Done, but %1 on node%2 differs from its copy"_s
+                         .arg(text(volume))
+                         .arg(node));
+        }
         const Lab::Guest *const guest = guestOf(volume);
         for (const Lab::GuestDisk &disk : guest ? guest->disks : std::vector<Lab::GuestDisk>()) {
             if (disk.resource == resourceOf(volume).name

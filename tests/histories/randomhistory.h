@@ -19,6 +19,8 @@ public:
 
     // The oracle's faults, or that the operator could not finish. Empty: the history passes.
     QString play();
+    // Repairs, restores and drops until nothing is left to do. False: there was no way forward.
+    bool settle();
     History &history() { return m_history; }
 
 private:
@@ -31,7 +33,6 @@ private:
     void decide(const Core::SavedVersion &version);
     void settleResource(const QString &resource);
     bool isSettled();
-    bool settle();
 
     Dice m_dice;
     History m_history;

@@ -59,6 +59,8 @@ void VirtualConsole::begin(const StepInfo &step)
 
 Outcome VirtualConsole::runStep(const Step &step, int index)
 {
+    if (beforeStep)
+        beforeStep(index, step.info);
     begin(step.info);
     const Expected<void> executed = step.execute(*this);
     if (!executed && (!m_sent || !leavesOpen(executed.error())))
@@ -74,7 +76,7 @@ Expected<CommandOutput> VirtualConsole::run(const NodeName &on, const Command &c
     const Command typed = Testing::typed(command);
     const Mishap mishap = m_killed ? Mishap::Killed : beforeCommand(typed);
     m_killed = mishap == Mishap::Killed;
-    if (m_killed || mishap == Mishap::NotSent)
+    if (m_killed || mishap == Mishap::NotSent || !m_cluster.world().node(nodeNumber(on)).running())
         return connectionLost();
     m_sent = true;
     if (mishap == Mishap::Fails)

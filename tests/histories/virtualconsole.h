@@ -29,6 +29,7 @@ public:
 
     Core::Outcome runPlan(const Core::ActionPlan &plan);
 
+    std::function<void(int index, const Core::StepInfo &)> beforeStep; // optional
     std::function<Mishap(const Core::Command &)> beforeCommand;
     // For each command that runs; a detached task appears as a person would type it.
     std::function<void(int node, const Core::Command &)> onCommand;

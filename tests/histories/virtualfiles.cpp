@@ -73,6 +73,8 @@ std::optional<CommandOutput> VirtualFiles::runScript(int node, const Core::Comma
     const QStringList arguments = command.arguments.mid(3);
     if (script.contains(u"exec dd"))
         return copy(node, arguments);
+    if (script.contains(u"/slaves/")) // the lab stacks nothing but LVM on DRBD
+        return success();
     if (script.contains(u"sha256sum"))
         return checksum(node, arguments.value(0),
                         (arguments.value(1).toLongLong() << 20)

@@ -98,6 +98,10 @@ void VirtualProbes::update(Observed<T> &fact, const std::string &output, Parser 
         return;
     last = output;
     Expected<T> parsed = parse(QByteArrayView(output));
+    if (!parsed && !m_world.node(m_node).rgmanager) { // the node is still starting
+        fact = {std::nullopt, parsed.error(), {m_machine.name, {}, 0, 0}};
+        return;
+    }
     if (!parsed)
         qFatal("%s\n%s", qPrintable(logText(parsed.error().what)), output.c_str());
     report(fact, std::move(*parsed));
@@ -124,6 +128,10 @@ VirtualProbes::VirtualProbes(Lab::Simulation &simulation, const VirtualFiles &fi
 
 const Machine &VirtualProbes::poll()
 {
+    const bool running = m_world.node(m_node).running();
+    m_machine.contact.state = running ? ContactState::Connected : ContactState::Lost;
+    if (!running)
+        return m_machine;
     pollDrbd();
     pollKernelLog();
     pollGuests();
@@ -163,6 +171,8 @@ void VirtualProbes::pollDrbd()
 void VirtualProbes::pollKernelLog()
 {
     const Lab::Node &node = m_world.node(m_node);
+    if (std::exchange(m_bootsSeen, node.boots) != node.boots)
+        m_kernelLinesSeen = 0;
     const auto unseen = std::min<std::ptrdiff_t>(node.kernelLines - m_kernelLinesSeen,
                                                  std::ssize(node.kernelRing));
     if (unseen == 0)

@@ -43,6 +43,7 @@ private:
     bool m_volumesPolled = true;
     Core::Machine m_machine;
     std::map<const void *, std::string> m_lastOutputs; // by fact
+    int m_bootsSeen = 0;
     int m_kernelLinesSeen = 0;
     int m_drbdLinesSeen = 0;
 };
