@@ -93,16 +93,31 @@ awk -v cut=)"
         + QByteArray::number(context.rootPrefix.toUtf8().size()) + ' ' + withoutSecret + "\"$@\"\n";
 }
 
-// The previous file is included so that a log rotation does not hide an automatic discard.
+// The previous file is included so that a log rotation does not hide an automatic discard. Other
+// messages can push the time of a disconnection out of dmesg. The journal keeps it for longer, but
+// is slow, so it is read only while a resource is disconnected.
 QByteArray logScript(const MachineContext &context)
 {
     return "l=" + rooted(context, QStringLiteral("/var/log/kern.log"))
-        + "; u=" + rooted(context, QStringLiteral("/proc/uptime")) + R"(
+        + "; u=" + rooted(context, QStringLiteral("/proc/uptime"))
+        + "; d=" + rooted(context, QStringLiteral("/proc/drbd")) + R"sh(
 read -r up rest <"$u" || exit
 echo "now $(date '+%s %z') $up"
-if [ -r "$l" ]; then tail -q -c 1048576 "$l.1" "$l" 2>/dev/null; else dmesg; fi | grep -E 'drbd|d-con' | tail -n 500
+recent() {
+ if [ -r "$l" ]; then tail -q -c 1048576 "$l.1" "$l" 2>/dev/null; else dmesg; fi | grep -E 'drbd|d-con' | tail -n 500
+}
+losses() { grep -c 'conn( Connected ->'; }
+journal=
+if command -v journalctl >/dev/null && grep -qsE 'cs:(StandAlone|WFConnection)' "$d"; then
+ journal=$(timeout 8 journalctl -q -k -r -o short-iso 2>/dev/null | grep -E 'drbd|d-con' | head -n 500 | tac)
+fi
+if [ -n "$journal" ] && [ "$(printf '%s\n' "$journal" | losses)" -gt "$(recent | losses)" ]; then
+ printf '%s\n' "$journal"
+else
+ recent
+fi
 :
-)";
+)sh";
 }
 
 QList<Fact> stateFacts(const ProbeResult &result, const std::optional<Error> &failure)
