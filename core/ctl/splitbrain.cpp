@@ -118,7 +118,8 @@ Planner copyPlanner(const SplitBrainOptions &options)
     const CopyRequest request{.owner
                               = guest > 0 ? CopyOwner{.guest = guest} : CopyOwner{.name = name},
                               .from = NodeName(options.from.value_or(QString())),
-                              .force = options.force};
+                              .force = options.force,
+                              .folder = options.folder.value_or(QString())};
     const auto plan = options.restore ? planRestore : planDrop;
     return [request, plan](const ClusterSnapshot &now) { return plan(request, now); };
 }

@@ -30,6 +30,11 @@ Verdict copyVerdict(const SavedVersion &version)
                 Message::tr("%1 is partly restored", {owner}),
                 Message::tr("The disks contain a mix of two versions. Run the restore again."),
                 {}};
+    if (version.parts.constFirst().copy.unreplicated)
+        return {VerdictState::Warning,
+                Message::tr("%1: restored on one node", {owner}),
+                Message::tr("Drop the saved copy once both nodes are UpToDate."),
+                {}};
     if (version.state == CopyState::Superseded)
         return {VerdictState::Warning,
                 Message::tr("%1: saved data not restored", {owner}),

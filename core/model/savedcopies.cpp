@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/model/savedcopies.h"
 
+#include "core/model/copydisks.h"
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
 
@@ -40,7 +41,7 @@ CopyState stateOf(const SavedVersion &version, const ClusterSnapshot &snapshot)
     return state;
 }
 
-Message obstacleTo(const SavedVersion &version)
+Message obstacleTo(const SavedVersion &version, const ClusterSnapshot &snapshot)
 {
     for (const CopyPart &part : version.parts) {
         if (part.record.stage < RepairStage::Verified)
@@ -51,6 +52,10 @@ Message obstacleTo(const SavedVersion &version)
         if (const SavedVolume *lost = firstWith(part.copy.volumes, &SavedVolume::file, QString()))
             return Message::tr("%1 was not saved, so a restore would mix old and new disks.",
                                {lost->path});
+        if (const QStringList gone = detachedVolumesOf(part.copy, snapshot); !gone.isEmpty())
+            return Message::tr("The guest no longer uses %1. Move the disk back and restore, or "
+                               "recover the data by hand and drop the copy.",
+                               {gone.join(QStringLiteral(", "))});
     }
     return {};
 }
@@ -64,6 +69,39 @@ QString filesOf(const SavedCopy &copy)
     return files.join(QStringLiteral(", "));
 }
 
+// The task logs may have been rotated, so they are a hint and no proof.
+Message hintFromStarts(const CopyPart &part)
+{
+    const QList<NodeName> nodes = part.copy.lastStarts.keys();
+    if (nodes.isEmpty())
+        return Message::tr("The task logs show no start of the guest.");
+    if (nodes.size() > 1)
+        return Message::tr(
+            "The task logs show starts on both nodes: last on %1 at %2, and on %3 at %4.",
+            {nodes.first().text(),
+             datedTime(QDateTime::fromSecsSinceEpoch(part.copy.lastStarts.first())),
+             nodes.last().text(),
+             datedTime(QDateTime::fromSecsSinceEpoch(part.copy.lastStarts.last()))});
+    if (nodes.first() == part.record.discarded)
+        return Message::tr(
+            "The task logs show starts on %1 only, so the saved copy is probably newer.",
+            {nodes.first().text()});
+    return Message::tr(
+        "The task logs show starts on %1 only, so the current version is probably newer.",
+        {nodes.first().text()});
+}
+
+Message whyOriginIsUnknown(const CopyPart &part)
+{
+    if (part.copy.owner.guest > 0 && !part.record.splitAt.isValid() && !part.record.keptChanged)
+        return Message::tr("The time of the split brain is not in the kernel logs, so it is "
+                           "unknown where the guest ran meanwhile. %1",
+                           {MessageList{hintFromStarts(part)}});
+    return Message::tr(
+        "There is no evidence that writes occurred only on %1. The version from %2 may be newer.",
+        {part.record.discarded.text(), part.record.kept.text()});
+}
+
 Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot)
 {
     const CopyPart *waiting = firstOf(version.olderParts, [&](const CopyPart &older) {
@@ -73,6 +111,9 @@ Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot
         if (hasRunAgain(part.copy, snapshot))
             return Message::tr("The disks have been in use since the repair. Restoring will "
                                "overwrite the data written since then.");
+        if (const QStringList added = addedDisksOf(part.copy, snapshot); !added.isEmpty())
+            return Message::tr("The guest has new disks that the copy does not include: %1",
+                               {added.join(QStringLiteral(", "))});
         if (mayHaveRunAgain(part.copy, snapshot))
             return Message::tr("The guest's HA state has changed since the repair, so the guest "
                                "may have run in the meantime.");
@@ -81,9 +122,7 @@ Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot
                                "guest has run since: %1",
                                {filesOf(waiting->copy)});
         if (part.copy.origin != WriteOrigin::DiscardedSide)
-            return Message::tr("There is no evidence that writes occurred only on %1. The version "
-                               "from %2 may be newer.",
-                               {version.node.text(), part.record.kept.text()});
+            return whyOriginIsUnknown(part);
         if (firstWith(part.copy.volumes, &SavedVolume::baseline, QString()))
             return Message::tr("The repair recorded no checksum, so later writes to the disks "
                                "cannot be ruled out.");
@@ -151,7 +190,9 @@ QList<SavedVersion> savedVersions(const ClusterSnapshot &snapshot)
     }
     for (SavedVersion &version : versions) {
         version.state = stateOf(version, snapshot);
-        version.obstacle = obstacleTo(version);
+        version.obstacle = obstacleTo(version, snapshot);
+        version.usedSince = std::ranges::any_of(
+            version.parts, [&](const CopyPart &part) { return hasRunAgain(part.copy, snapshot); });
         version.objection = objectionTo(version, snapshot);
     }
     for (SavedVersion &version : versions) {

@@ -36,6 +36,7 @@ struct SavedVersion {
     CopyState state = CopyState::Waiting;
     Message obstacle = {}; // why Binôme cannot restore it; empty: it can
     Message objection = {}; // why a restore is not recommended; empty: it is
+    bool usedSince = false; // the owner has run, or its volumes were written, since the repair
 
     bool isRecommended() const { return obstacle.isEmpty() && objection.isEmpty(); }
     bool blocksStart() const { return owner.guest > 0 && state != CopyState::Superseded; }

@@ -85,7 +85,10 @@ QJsonObject volumeJson(const SavedVolume &volume)
             {u"bytes"_s, volume.size.value},
             {u"file"_s, volume.file},
             {u"sha256"_s, volume.checksum},
-            {u"baseline"_s, volume.baseline}};
+            {u"baseline"_s, volume.baseline},
+            {u"replacedFile"_s, volume.replacedFile},
+            {u"replacedSha256"_s, volume.replacedChecksum},
+            {u"mixed"_s, volume.mixed}};
 }
 
 SavedVolume volumeFrom(const QJsonValue &json)
@@ -94,7 +97,10 @@ SavedVolume volumeFrom(const QJsonValue &json)
             .size = {json[u"bytes"].toInteger()},
             .file = json[u"file"].toString(),
             .checksum = json[u"sha256"].toString(),
-            .baseline = json[u"baseline"].toString()};
+            .baseline = json[u"baseline"].toString(),
+            .replacedFile = json[u"replacedFile"].toString(),
+            .replacedChecksum = json[u"replacedSha256"].toString(),
+            .mixed = json[u"mixed"].toBool()};
 }
 
 QJsonObject copyJson(const SavedCopy &copy)
@@ -106,18 +112,31 @@ QJsonObject copyJson(const SavedCopy &copy)
             {u"lastStarts"_s, startsJson(copy.lastStarts)},
             {u"lastTransition"_s, copy.lastTransition},
             {u"superseded"_s, copy.superseded},
-            {u"restoring"_s, copy.restoring}};
+            {u"restoring"_s, copy.restoring},
+            {u"unreplicated"_s, copy.unreplicated},
+            {u"startsAtRestore"_s, startsJson(copy.startsAtRestore)},
+            {u"disks"_s, QJsonArray::fromStringList(copy.disks)}};
 }
 
 SavedCopy copyFrom(const QJsonValue &json)
 {
-    return {.owner = {json[u"guest"].toInt(), json[u"name"].toString()},
-            .origin = stateCalled<WriteOrigin>(json[u"origin"].toString()),
-            .volumes = fromArray(json[u"volumes"], volumeFrom),
-            .lastStarts = startsFrom(json[u"lastStarts"]),
-            .lastTransition = json[u"lastTransition"].toInteger(),
-            .superseded = json[u"superseded"].toBool(),
-            .restoring = json[u"restoring"].toBool()};
+    SavedCopy copy{.owner = {json[u"guest"].toInt(), json[u"name"].toString()},
+                   .origin = stateCalled<WriteOrigin>(json[u"origin"].toString()),
+                   .volumes = fromArray(json[u"volumes"], volumeFrom),
+                   .lastStarts = startsFrom(json[u"lastStarts"]),
+                   .lastTransition = json[u"lastTransition"].toInteger(),
+                   .superseded = json[u"superseded"].toBool(),
+                   .restoring = json[u"restoring"].toBool(),
+                   .unreplicated = json[u"unreplicated"].toBool(),
+                   .startsAtRestore = startsFrom(json[u"startsAtRestore"]),
+                   .disks = fromArray(json[u"disks"], stringFrom)};
+    // Older consoles save every volume before they write, and do not record which one they write.
+    if (copy.restoring && json[u"startsAtRestore"].isUndefined()) {
+        copy.startsAtRestore = copy.lastStarts;
+        for (SavedVolume &volume : copy.volumes)
+            volume.mixed = true;
+    }
+    return copy;
 }
 
 QJsonObject guestJson(const StoppedGuest &guest)

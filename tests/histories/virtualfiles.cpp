@@ -73,7 +73,8 @@ std::optional<CommandOutput> VirtualFiles::runScript(int node, const Core::Comma
     const QStringList arguments = command.arguments.mid(3);
     if (script.contains(u"exec dd"))
         return copy(node, arguments);
-    if (script.contains(u"/slaves/")) // the lab stacks nothing but LVM on DRBD
+    // The lab stacks nothing but LVM on DRBD, and root is its only account.
+    if (script.contains(u"/slaves/") || command.shownAs.startsWith(u"ls -ldn"))
         return success();
     if (script.contains(u"sha256sum"))
         return checksum(node, arguments.value(0),

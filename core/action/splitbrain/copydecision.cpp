@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/copydecision.h"
 
+#include "core/action/splitbrain/safestates.h"
 #include "core/action/steps/expectations.h"
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
@@ -44,7 +45,7 @@ void forgetGuest(RepairRecord &record, int guest)
 void removeVersions(const CopyDecision &decision)
 {
     for (const SharedRecord &record : decision.records) {
-        if (isDecided(decision, *record))
+        if (isDecided(decision, *record) && !decision.staysListed)
             record->copies.removeIf(
                 [&decision](const SavedCopy &copy) { return copy.owner == decision.owner; });
         if (decision.restart && hasStopped(*record, decision.owner.guest))
@@ -138,6 +139,13 @@ std::vector<Step> concludingSteps(const CopyDecision &decision, Message title,
         recordStep(std::move(title), decision.nodes, decision.records, [=](Shell &shell) {
             return update(shell).map([&decision] { removeVersions(decision); });
         })};
+    // The record may have reached one node, and the next command depends on that.
+    declareSafeState(
+        steps,
+        {Message::tr(
+             "no saved copy or unfinished repair is listed for %1, which may be stopped until then",
+             {decision.owner.text()}),
+         splitBrainCommandLine({})});
     if (!decision.restart)
         return steps;
     steps.push_back(restartStep(*decision.restart, *decision.tool));
@@ -149,6 +157,10 @@ std::vector<Step> concludingSteps(const CopyDecision &decision, Message title,
                                    }
                                    return Expected<void>();
                                }));
+    for (const SharedRecord &record : decision.records) {
+        if (hasStopped(*record, decision.owner.guest))
+            declareSafeState(steps, repairFinished(*record));
+    }
     return steps;
 }
 

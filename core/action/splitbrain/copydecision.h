@@ -13,6 +13,7 @@ struct CopyRequest {
     CopyOwner owner;
     NodeName from = {}; // the node that holds the copy; empty: whichever does
     bool force = false; // proceed although it is not recommended
+    QString folder = {}; // for the version that a restore replaces; empty: that of the copy
     friend bool operator==(const CopyRequest &, const CopyRequest &) = default;
 };
 
@@ -23,6 +24,7 @@ struct CopyDecision {
     QList<SharedRecord> records = {}; // that mention the owner
     std::optional<StoppedGuest> restart = {};
     const HaTool *tool = nullptr;
+    bool staysListed = false; // the peer cannot receive the restored data yet
 };
 
 CopyDecision decisionOf(const CopyRequest &request, const ClusterSnapshot &snapshot);

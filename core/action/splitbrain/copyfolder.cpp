@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/copyfolder.h"
 
+#include "core/base/nodescript.h"
 #include "core/parse/df.h"
 
 #include <QDir>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -24,7 +26,8 @@ bool isBelowAny(const QString &folder, const QStringList &parents)
 // The device mapper doubles the hyphens in a group's name.
 bool isReplicated(const QString &device, const FolderNeed &need)
 {
-    return need.drbdDevices.contains(device.mid(u"/dev/"_s.size()))
+    static const QRegularExpression drbdDevice(uR"(\A/dev/drbd\d+\z)"_s);
+    return device.startsWith(u"/dev/drbd/") || device.contains(drbdDevice)
         || std::ranges::any_of(need.groups, [&device](QString group) {
                return device.startsWith(u"/dev/%1/"_s.arg(group))
                    || device.startsWith(u"/dev/mapper/%1-"_s.arg(group.replace(u'-', u"--"_s)));
@@ -38,15 +41,20 @@ Message inMemory(const FolderNeed &need)
                        {need.folder, need.node.text()});
 }
 
+Message onDrbd(const FolderNeed &need)
+{
+    return Message::tr("%1 on %2 is on a DRBD device, where a resync could overwrite the copies. "
+                       "Choose a folder on another disk.",
+                       {need.folder, need.node.text()});
+}
+
 // Empty: the file system is suitable.
 Message problemWith(const FileSystem &system, const FolderNeed &need)
 {
     if (system.isInMemory())
         return inMemory(need);
     if (isReplicated(system.device, need))
-        return Message::tr("%1 on %2 is on the replicated disk itself. Choose a folder on another "
-                           "disk.",
-                           {need.folder, need.node.text()});
+        return onDrbd(need);
     if (system.free && *system.free < need.room)
         return Message::tr(
             "Not enough space in %1 on %2: %3 needed, %4 free on %5. Free some "
@@ -63,6 +71,13 @@ Command writableCommand(const FolderNeed &need)
 Command dfCommand(const FolderNeed &need)
 {
     return {u"df"_s, {u"-P"_s, u"-T"_s, u"-k"_s, u"--"_s, need.folder}};
+}
+
+Command drbdBelowCommand(const FileSystem &system)
+{
+    Command command = scriptCommand(nodeScript(u"drbd-below.sh"_s), {system.device, system.type});
+    command.shownAs = u"ls /sys/class/block/DEVICE/slaves"_s;
+    return command;
 }
 
 Command absenceCommand(const QString &file)
@@ -92,7 +107,12 @@ Expected<void> checkFileSystem(Shell &shell, const FolderNeed &need)
         return refused(Message::tr("%1 does not report the free space in %2",
                                    {need.node.text(), need.folder}));
     const Message problem = problemWith(rows->last(), need);
-    return problem.isEmpty() ? Expected<void>() : refused(problem);
+    if (!problem.isEmpty())
+        return refused(problem);
+    return ran(shell, need.node, drbdBelowCommand(rows->last()))
+        .and_then([&need](const CommandOutput &output) {
+            return output.out.contains("drbd") ? refused(onDrbd(need)) : Expected<void>();
+        });
 }
 
 Expected<void> checkOnNode(Shell &shell, const FolderNeed &need)
@@ -102,7 +122,8 @@ Expected<void> checkOnNode(Shell &shell, const FolderNeed &need)
                  Message::tr("The folder %1 on %2 is missing or not writable. Create it or choose "
                              "another.",
                              {need.folder, need.node.text()}))
-              .and_then([&] { return checkFileSystem(shell, need); });
+              .and_then([&] { return checkFileSystem(shell, need); })
+              .and_then([&] { return checkOnlyRootWrites(shell, need.node, need.folder); });
     for (auto file = need.files.cbegin(); fine && file != need.files.cend(); ++file)
         fine
             = passes(shell, need.node, absenceCommand(*file),
@@ -112,6 +133,12 @@ Expected<void> checkOnNode(Shell &shell, const FolderNeed &need)
 }
 } // namespace
 
+const FileSystem *fileSystemFor(const FolderNeed &need, const ClusterSnapshot &snapshot)
+{
+    const FileSystems *systems = freshFact(snapshot, need.node, &Machine::fileSystems);
+    return systems ? fileSystemOf(need.folder, *systems) : nullptr;
+}
+
 void checkFolder(ActionPlan &plan, const FolderNeed &need, const ClusterSnapshot &snapshot)
 {
     const char *const id = "splitbrain.save";
@@ -120,15 +147,35 @@ void checkFolder(ActionPlan &plan, const FolderNeed &need, const ClusterSnapshot
         return block(plan, id, Message::tr("“%1” is not an absolute path", {need.folder}));
     if (isBelowAny(need.folder, {u"/dev"_s, u"/proc"_s, u"/sys"_s}))
         return block(plan, id, inMemory(need));
-    const FileSystems *systems = freshFact(snapshot, need.node, &Machine::fileSystems);
-    const FileSystem *system = systems ? fileSystemOf(need.folder, *systems) : nullptr;
-    if (const Message problem = system ? problemWith(*system, need) : Message(); !problem.isEmpty())
+    FolderNeed withAllGroups = need;
+    const Machine &machine = machineOf(snapshot, need.node);
+    for (const PhysicalVolume &volume : machine.physicalVolumes.value.value_or(PhysicalVolumes())) {
+        if (isReplicated(volume.device, need))
+            withAllGroups.groups << volume.group;
+    }
+    const FileSystem *system = fileSystemFor(need, snapshot);
+    if (const Message problem = system ? problemWith(*system, withAllGroups) : Message();
+        !problem.isEmpty())
         block(plan, id, problem);
+}
+
+Expected<void> checkOnlyRootWrites(Shell &shell, const NodeName &node, const QString &path)
+{
+    const Command command = trustedPathCommand(path);
+    const Expected<CommandOutput> output = shell.run(node, command);
+    if (output && output->exitCode != 0 && !output->out.isEmpty())
+        return refused(
+            Message::tr("Another account can change %1 on %2, and could replace a copy. Run “chown "
+                        "root” and “chmod go-w” on it, or use another folder.",
+                        {QString::fromUtf8(output->out).trimmed(), node.text()}));
+    return unlessRefused(node, command, output).map([](const CommandOutput &) {});
 }
 
 Step folderStep(const FolderNeed &need, const std::function<Bytes()> &moreRoom)
 {
-    QStringList previews{previewOf(writableCommand(need)), previewOf(dfCommand(need))};
+    QStringList previews{previewOf(writableCommand(need)), previewOf(dfCommand(need)),
+                         previewOf(drbdBelowCommand({})),
+                         previewOf(trustedPathCommand(need.folder))};
     for (const QString &file : need.files)
         previews << previewOf(absenceCommand(file));
     return lookStep(

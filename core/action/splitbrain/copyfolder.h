@@ -12,13 +12,15 @@ struct FolderNeed {
     QString folder;
     QStringList files = {}; // will be created
     Bytes room = {}; // 0: not known yet
-    // Their contents may be overwritten, so the folder must not be on them.
-    QStringList drbdDevices = {}; // "drbd1"
-    QStringList groups = {};
+    QStringList groups = {}; // known to be on DRBD
 };
 
+// Null: the snapshot does not show it.
+const FileSystem *fileSystemFor(const FolderNeed &need, const ClusterSnapshot &snapshot);
 // Adds blockers, based on the file systems that the snapshot shows.
 void checkFolder(ActionPlan &plan, const FolderNeed &need, const ClusterSnapshot &snapshot);
+// Root opens a copy by name several times, so no other account may be able to swap it.
+Expected<void> checkOnlyRootWrites(Shell &shell, const NodeName &node, const QString &path);
 // Repeats the checks on the node, where symbolic links are followed. `moreRoom` returns sizes that
 // earlier steps have measured.
 Step folderStep(const FolderNeed &need, const std::function<Bytes()> &moreRoom = {});

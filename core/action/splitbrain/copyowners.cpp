@@ -3,6 +3,7 @@
 #include "core/action/splitbrain/copyowners.h"
 
 #include "core/action/drbd/drbddraft.h"
+#include "core/model/copydisks.h"
 #include "core/model/firstof.h"
 #include "core/model/savedcopies.h"
 
@@ -26,7 +27,8 @@ SavedCopy guestCopy(int guest, const Repair &repair, const ClusterSnapshot &snap
             .origin = writeOriginOf(guest, split, snapshot),
             .lastStarts = lastStartsOf(guest, snapshot),
             .lastTransition = lastTransitionOf(guest, snapshot),
-            .superseded = isRunningAnywhere(guest, snapshot)};
+            .superseded = isRunningAnywhere(guest, snapshot),
+            .disks = configuredDisksOf(guest, snapshot).value_or(QStringList())};
 }
 
 SavedVolume withBaseline(SavedVolume volume, const Repair &repair)
@@ -67,6 +69,19 @@ bool wasStopped(const SavedCopy &copy, const Repair &repair)
         && firstWith(*repair.victim.guests, &SplitGuest::id, copy.owner.guest);
 }
 
+bool hasFile(const SavedCopy &copy)
+{
+    return std::ranges::any_of(copy.volumes,
+                               [](const SavedVolume &one) { return !one.file.isEmpty(); });
+}
+
+bool differsFromBaseline(const SavedCopy &copy)
+{
+    return std::ranges::any_of(copy.volumes, [](const SavedVolume &one) {
+        return !one.file.isEmpty() && !one.baseline.isEmpty() && one.checksum != one.baseline;
+    });
+}
+
 QList<SavedCopy> guestCopies(const Repair &repair, const QMap<QString, SavedVolume> &files,
                              const ClusterSnapshot &snapshot)
 {
@@ -80,6 +95,12 @@ QList<SavedCopy> guestCopies(const Repair &repair, const QMap<QString, SavedVolu
                 copy.volumes << withBaseline(
                     files.value(volume.path(), {volume.path(), volume.size, {}}), repair);
         }
+        if (!hasFile(copy))
+            continue;
+        // No run of the guest explains the difference, so something else wrote to its disks.
+        if (copy.origin == WriteOrigin::KeptSide && differsFromBaseline(copy)
+            && !ranOnKeptSide(guest, repair.split, snapshot))
+            copy.origin = WriteOrigin::Unknown;
         const bool waits = waitsForCopyOf(repair.resource(), guest, snapshot);
         // It was not started since an earlier repair, whose copy is still its newest data.
         const bool idle = repair.victim.whole
@@ -112,7 +133,8 @@ QList<SavedCopy> volumeCopies(const Repair &repair, const QMap<QString, SavedVol
     QList<SavedCopy> copies;
     for (const SplitVolume &volume : repair.saved) {
         const WriteOrigin origin = originOfVolume(volume, repair);
-        if (volume.guests.isEmpty() && origin != WriteOrigin::KeptSide)
+        if (files.contains(volume.path()) && volume.guests.isEmpty()
+            && origin != WriteOrigin::KeptSide)
             copies << SavedCopy{.owner = {.name = volume.path()},
                                 .origin = origin,
                                 .volumes = {withBaseline(files.value(volume.path()), repair)}};

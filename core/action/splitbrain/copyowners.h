@@ -18,7 +18,8 @@ QList<SavedCopy> copiesByOwner(const Repair &repair, const QMap<QString, SavedVo
 // because the plan promised a restore.
 void forgetIdenticalCopies(RepairRecord &record);
 
-// The plan left out volumes whose guests stayed on the kept side. Fails if that no longer holds.
+// Volumes may have been given up because their guests stayed on the kept side. Fails if that no
+// longer holds.
 Expected<void> unsavedVolumesAreUnused(const Repair &repair, const ClusterSnapshot &snapshot);
 Message writtenMeanwhile(const Repair &repair);
 } // namespace Core

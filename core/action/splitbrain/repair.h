@@ -20,6 +20,8 @@ struct Repair {
     const HaTool *tool = nullptr; // null where the repair cannot stop and start guests
 
     QList<SplitVolume> saved = {};
+    // Those of `saved` that are skipped if the victim has still written nothing once it is frozen.
+    QStringList savedIfWritten = {};
     // The after-sb policy could make the kept side the target, so the victim is invalidated.
     bool invalidates = false;
     // The victim no longer has the data of the split, so any resync now is ordinary replication.

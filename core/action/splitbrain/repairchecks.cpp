@@ -149,13 +149,13 @@ void checkVolumes(ActionPlan &plan, const Repair &repair, const ClusterSnapshot 
 
 void checkSavedCopies(ActionPlan &plan, const Repair &repair, const ClusterSnapshot &snapshot)
 {
-    QList<SplitVolume> skipped = repair.victim.keptOnly;
-    skipped.removeIf([&repair](const SplitVolume &one) { return repair.saved.contains(one); });
-    if (!skipped.isEmpty())
-        note(plan, "splitbrain.unsaved",
-             Message::tr(
-                 "These volumes will not be saved, because their guests have only run on %2: %1",
-                 {listOf(skipped, &SplitVolume::path), repair.keptNode().text()}));
+    QList<SplitVolume> spare = repair.victim.keptOnly;
+    spare.removeIf([&repair](const SplitVolume &one) { return !repair.saved.contains(one); });
+    if (!spare.isEmpty())
+        note(plan, "splitbrain.precaution",
+             Message::tr("These volumes are saved only as a precaution, because their guests have "
+                         "only run on %2. Leave them out to save time and space: %1",
+                         {listOf(spare, &SplitVolume::path), repair.keptNode().text()}));
     if (repair.saved.isEmpty())
         return;
     const FolderNeed need = folderNeedOf(repair);

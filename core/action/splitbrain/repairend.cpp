@@ -25,8 +25,10 @@ bool waitsAfterRepair(int guest, const Repair &repair, const ClusterSnapshot &sn
     // writes may still be in it. The nodes do not show a record of release 0.1 yet.
     const bool waitsInRecord = std::ranges::any_of(
         QList{repair.record} + repair.earlier, [&](const SharedRecord &record) {
-            return (record == repair.record || record->revision == 0)
-                && firstWith(record->copies, &SavedCopy::owner, CopyOwner{.guest = guest});
+            const SavedCopy *copy
+                = firstWith(record->copies, &SavedCopy::owner, CopyOwner{.guest = guest});
+            return (record == repair.record || record->revision == 0) && copy
+                && !copy->unreplicated;
         });
     return savesDataOf(guest, repair) || waitsInRecord
         || std::ranges::any_of(savedVersions(snapshot), [&](const SavedVersion &version) {

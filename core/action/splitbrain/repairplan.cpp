@@ -7,8 +7,10 @@
 #include "core/action/splitbrain/copyowners.h"
 #include "core/action/splitbrain/discardsteps.h"
 #include "core/action/splitbrain/repairchecks.h"
+#include "core/action/splitbrain/repaircost.h"
 #include "core/action/splitbrain/repairend.h"
 #include "core/action/splitbrain/rolesteps.h"
+#include "core/action/splitbrain/safestates.h"
 #include "core/action/splitbrain/savesteps.h"
 #include "core/action/splitbrain/writeorigin.h"
 #include "core/action/steps/expectations.h"
@@ -106,7 +108,7 @@ QList<SplitVolume> savedVolumes(const SplitSide &victim, const RepairRequest &re
 {
     QList<SplitVolume> saved = victim.mustSave.value_or(QList<SplitVolume>());
     saved.removeIf([&](const SplitVolume &one) { return request.giveUp.contains(one.path()); });
-    for (const SplitVolume &volume : victim.volumes.value_or(victim.keptOnly)) {
+    for (const SplitVolume &volume : victim.volumes.value_or(QList<SplitVolume>())) {
         const bool wanted = request.save.contains(volume.path())
             || (volume.onlyHere && !request.giveUp.contains(volume.path()));
         if (wanted && !saved.contains(volume))
@@ -148,6 +150,23 @@ QList<StoppedGuest> guestsToStop(const Repair &repair)
     return stopped;
 }
 
+// A guest that the repair stops always gets a copy, because the plan promises a restore.
+QStringList volumesSavedIfWritten(const Repair &repair)
+{
+    QStringList paths;
+    if (repair.victim.lost != Bytes() || repair.victim.whole)
+        return paths;
+    const auto isStopped = [&repair](int guest) {
+        return firstWith(repair.record->stopped, &StoppedGuest::id, guest) != nullptr;
+    };
+    for (const SplitVolume &volume : repair.saved) {
+        if (!volume.onlyHere && !repair.record->alsoSaved.contains(volume.path())
+            && std::ranges::none_of(volume.guests, isStopped))
+            paths << volume.path();
+    }
+    return paths;
+}
+
 // Skips the numbers whose file names a repair of an earlier release has used.
 void chooseNumber(Repair &repair, const RepairRequest &request, const RepairRecords &earlier,
                   const ClusterSnapshot &snapshot)
@@ -184,6 +203,7 @@ Repair newRepair(const RepairRequest &request, const SplitBrain &brain,
         repair.record->demoted << repair.victimNode();
     chooseNumber(repair, request, earlier, snapshot);
     inherit(repair, earlier);
+    repair.savedIfWritten = volumesSavedIfWritten(repair);
     choosePromotions(repair, snapshot);
     chooseRestarts(repair, snapshot);
     repair.invalidates = needsInvalidation(repair, snapshot);
@@ -210,6 +230,7 @@ ActionPlan planListing(const Repair &repair, const ClusterSnapshot &snapshot)
         plan.steps.push_back(disconnectStep(repair.pair.own, repair.resource()));
     plan.steps.push_back(promoteStep(repair.pair.peer, repair.resource()));
     plan.steps.push_back(scanStep(repair.keptNode()));
+    declareSafeState(plan.steps, nothingOverwritten());
     return plan;
 }
 
@@ -218,9 +239,11 @@ void addDiscard(ActionPlan &plan, const Repair &repair, std::vector<Step> prepar
 {
     if (std::optional<Step> link = linkStep(repair, snapshot))
         plan.steps.push_back(*link);
+    declareSafeState(plan.steps, nothingOverwritten());
     append(plan.steps, std::move(preparation));
     append(plan.steps, discardSteps(repair));
     append(plan.steps, closingSteps(repair, RepairStage::Discarding));
+    declareSafeState(plan.steps, repairFinished(*repair.record));
 }
 
 ActionPlan planNewRepair(const RepairRequest &request, const SplitBrain &brain,
@@ -247,6 +270,7 @@ ActionPlan planNewRepair(const RepairRequest &request, const SplitBrain &brain,
     checkHandshake(plan, repair, brain.apart, snapshot);
     checkSaving(plan, repair, brain, snapshot);
     describeRestarts(plan, repair);
+    describeCost(plan, repair, snapshot);
     if (repair.tool || !repair.victimIsPrimary())
         addDiscard(plan, repair, saveSteps(repair), snapshot);
     return plan;
@@ -314,6 +338,7 @@ ActionPlan planResumption(RepairRecords unfinished, const std::optional<SplitBra
             Message::tr("Record the repair on both nodes"), repair.nodes(), {repair.record},
             [repair](Shell &shell) { return measureLegacyCopies(shell, *repair.record); }));
     append(plan.steps, closingSteps(repair, record.stage));
+    declareSafeState(plan.steps, repairFinished(*repair.record));
     return plan;
 }
 } // namespace
@@ -357,9 +382,9 @@ ActionPlan planRepair(const RepairRequest &request, const ClusterSnapshot &snaps
             snapshot);
     return planNewRepair({.resource = request.resource,
                           .victim = latest.discarded,
-                          .folder = latest.folder,
-                          .save = latest.alsoSaved,
-                          .giveUp = latest.givenUp,
+                          .folder = request.folder.isEmpty() ? latest.folder : request.folder,
+                          .save = latest.alsoSaved + request.save,
+                          .giveUp = latest.givenUp + request.giveUp,
                           .past = request.past},
                          *brain, unfinished, snapshot);
 }

@@ -4,8 +4,10 @@
 
 #include "core/action/splitbrain/restoresteps.h"
 #include "core/action/splitbrain/rolesteps.h"
+#include "core/action/splitbrain/safestates.h"
 #include "core/action/steps/guestplan.h"
 #include "core/model/autodiscard.h"
+#include "core/model/copydisks.h"
 #include "core/model/divergence.h"
 #include "core/model/firstof.h"
 
@@ -13,6 +15,8 @@
 
 namespace Core
 {
+using namespace Qt::StringLiterals;
+
 namespace
 {
 QList<ResourceName> restoredResources(const SavedVersion &version)
@@ -62,6 +66,8 @@ void checkNodes(ActionPlan &plan, const Restore &restore, const ClusterSnapshot 
 void checkUnused(ActionPlan &plan, const Restore &restore, const ClusterSnapshot &snapshot)
 {
     const QString id = restore.version.owner.text();
+    if (restore.guest() > 0 && restore.disks.isEmpty())
+        block(plan, "restore.unknown", Message::tr("The disks of guest %1 are unknown", {id}));
     const std::optional<GuestView> guest = guestNumber(restore.guest(), snapshot);
     if (guest && !guest->hosts.isEmpty())
         return block(plan, "restore.running",
@@ -131,11 +137,17 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
         note(plan, "restore.created",
              Message::tr("Nothing will be replaced, because the data existed only on %1",
                          {version.node.text()}));
+    else if (!restore.mixtures.isEmpty())
+        addOwnerFinding(
+            plan, Severity::Warning, "restore.replaced", version.owner,
+            Message::tr(
+                "These half-restored volumes will be overwritten without being saved again: %1",
+                {restore.mixtures.join(u", "_s)}));
     else
         addOwnerFinding(plan, Severity::Warning, "restore.replaced", version.owner,
-                        Message::tr("The current version (%1) will be saved in the same folder as "
-                                    "the copy, then replaced",
-                                    {MessageList{currentVersionOf(version, snapshot)}}));
+                        Message::tr("The current version (%1) will be saved in %2, then replaced",
+                                    {MessageList{currentVersionOf(version, snapshot)},
+                                     listOf(folderNeedsOf(restore), &FolderNeed::folder)}));
     for (const CopyPart &older : version.olderParts)
         addOwnerFinding(
             plan, Severity::Warning, "restore.older", version.owner,
@@ -186,6 +198,51 @@ std::vector<Step> prepareResources(ActionPlan &plan, Restore &restore,
     restore.groupsOnPeer.removeDuplicates();
     return steps;
 }
+
+// A guest that was started on a mixture has added writes of its own, which must be saved.
+QStringList unusedMixtures(const SavedVersion &version, const ClusterSnapshot &snapshot)
+{
+    QStringList paths;
+    for (const CopyPart &part : version.parts) {
+        if (!part.copy.restoring
+            || hasStartedSince(part.copy.startsAtRestore, version.owner.guest, snapshot))
+            continue;
+        for (const SavedVolume &volume : part.copy.volumes) {
+            if (volume.mixed)
+                paths << volume.path;
+        }
+    }
+    return paths;
+}
+
+// The guest need not stay down until the other node is repaired.
+void checkPeerDisks(ActionPlan &plan, Restore &restore, const ClusterSnapshot &snapshot)
+{
+    restore.decision.staysListed = nodesOff(snapshot).contains(restore.peer)
+        || std::ranges::any_of(restoredResources(restore.version),
+                               [&](const ResourceName &resource) {
+                                   return pairOf(snapshot, restore.node(), resource).peer.disk()
+                                       == DiskState::Diskless;
+                               });
+    if (restore.decision.staysListed)
+        warn(plan, "restore.oneNode",
+             Message::tr("%1 is powered off or has no disk, so the data will be restored on %2 "
+                         "only. The saved copy stays listed until you drop it.",
+                         {restore.peer.text(), restore.node().text()}));
+}
+
+SafeState restoreRepeated(const Restore &restore, const CopyRequest &request)
+{
+    QStringList arguments{u"--restore"_s, request.owner.text(), u"--from"_s, restore.node().text()};
+    if (!request.folder.isEmpty())
+        arguments << u"--folder"_s << request.folder;
+    if (request.force)
+        arguments << u"--force"_s;
+    return {Message::tr("%1 is restored on both nodes (until then it stays out of service, and its "
+                        "saved copy stays listed)",
+                        {request.owner.text()}),
+            splitBrainCommandLine(arguments)};
+}
 } // namespace
 
 QList<SavedVersion> assessedVersions(const ClusterSnapshot &snapshot)
@@ -219,7 +276,11 @@ ActionPlan planRestore(const CopyRequest &request, const ClusterSnapshot &snapsh
     Restore restore{.decision = decision, .version = decision.versions.first()};
     restore.peer = peerOf(snapshot, restore.node());
     restore.lastStarts = lastStartsOf(restore.guest(), snapshot);
+    restore.disks = configuredDisksOf(restore.guest(), snapshot).value_or(QStringList());
+    restore.folder = request.folder;
+    restore.mixtures = unusedMixtures(restore.version, snapshot);
     checkNodes(plan, restore, snapshot);
+    checkPeerDisks(plan, restore, snapshot);
     checkUnused(plan, restore, snapshot);
     for (const Apart &apart : resourcesInTheWay(restore.version, snapshot))
         block(plan, "restore.apart", reconnectFirst(apart), "", apart.evidence);
@@ -232,6 +293,7 @@ ActionPlan planRestore(const CopyRequest &request, const ClusterSnapshot &snapsh
                   {.resources = restoredResources(restore.version), .promoted = {restore.node()}},
                   snapshot);
     append(plan.steps, restoreSteps(restore));
+    declareSafeState(plan.steps, restoreRepeated(restore, request));
     return plan;
 }
 } // namespace Core

@@ -2,9 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/restoresteps.h"
 
-#include "core/action/drbd/drbdsteps.h"
 #include "core/action/splitbrain/nodecommands.h"
+#include "core/action/splitbrain/restorechecks.h"
 #include "core/model/firstof.h"
+
+#include <QDir>
+
+#include <algorithm>
 
 namespace Core
 {
@@ -12,161 +16,84 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// What the first steps find, for the later ones.
-struct Findings {
-    LogicalVolumes current; // on the node
-    LogicalVolumes onPeer;
-    QMap<QString, QString> checksums; // of the saved copies, by volume
-};
-using SharedFindings = std::shared_ptr<Findings>;
-
-QString groupOf(const SavedVolume &volume)
+QString replacedFolderOf(const Restore &restore, const SavedVolume &volume)
 {
-    return volume.path.section(u'/', 0, 0);
+    if (!restore.folder.isEmpty())
+        return restore.folder;
+    return volume.file.lastIndexOf(u'/') > 0 ? volume.file.section(u'/', 0, -2) : u"/"_s;
 }
 
 // The revision differs for each attempt, so no attempt overwrites what an earlier one saved.
-QString replacedFileOf(const SavedVolume &volume, const RepairRecord &record)
+QString replacedFileOf(const Restore &restore, const SavedVolume &volume,
+                       const RepairRecord &record)
 {
-    const QString base = volume.file.endsWith(u".raw") ? volume.file.chopped(4) : volume.file;
-    return u"%1-replaced-%2.raw"_s.arg(base, QString::number(record.revision));
+    const QString name = volume.file.section(u'/', -1);
+    return QDir::cleanPath(u"%1/%2-replaced-%3.raw"_s.arg(
+        replacedFolderOf(restore, volume), name.endsWith(u".raw") ? name.chopped(4) : name,
+        QString::number(record.revision)));
 }
 
-Expected<void> guestIsIdle(const Restore &restore, const ClusterSnapshot &now)
+Expected<void> storeRecords(Shell &shell, const Restore &restore)
 {
-    for (const NodeName &node : restore.decision.nodes) {
-        if (restore.guest() > 0 && !freshFact(now, node, &Machine::running))
-            return untold(Message::tr("the guests running on %1 are unknown", {node.text()}));
-    }
-    if (isRunningAnywhere(restore.guest(), now)
-        || hasStartedSince(restore.lastStarts, restore.guest(), now))
-        return unseen(Message::tr("Guest %1 was started during the restore. Stop it, then plan the "
-                                  "restore again.",
-                                  {restore.version.owner.text()}));
-    return {};
-}
-
-Expected<void> confirmGuestIdle(Shell &shell, const Restore &restore)
-{
-    return confirmCondition(
-        shell, [&restore](const ClusterSnapshot &now) { return guestIsIdle(restore, now); });
-}
-
-Expected<LogicalVolumes> listClosedVolumes(Shell &shell, const Restore &restore,
-                                           const NodeName &node, const QStringList &groups)
-{
-    Expected<LogicalVolumes> volumes
-        = groups.isEmpty() ? LogicalVolumes() : listVolumes(shell, node, groups);
-    if (!volumes)
-        return volumes;
-    for (const SavedVolume &saved : restore.version.volumes()) {
-        const LogicalVolume *volume = firstWith(*volumes, pathOf, saved.path);
-        if (volume && isOpen(*volume))
-            return unseen(
-                Message::tr("%1 is in use on %2. Unmount it or stop the processes that use it.",
-                            {saved.path, node.text()}));
-        if (volume && !isPlain(*volume))
-            return unseen(Message::tr("%1 now has a snapshot or is a thin volume, which a restore "
-                                      "could overflow. Remove the snapshot or restore it by hand.",
-                                      {saved.path}));
-    }
-    return volumes;
-}
-
-// Nothing has the volumes open on either node.
-Expected<void> confirmUnused(Shell &shell, const Restore &restore, Findings &found)
-{
-    return listClosedVolumes(shell, restore, restore.peer, restore.groupsOnPeer)
-        .and_then([&](const LogicalVolumes &onPeer) {
-            found.onPeer = onPeer;
-            return listClosedVolumes(shell, restore, restore.node(), restore.groups);
-        })
-        .and_then([&](const LogicalVolumes &current) {
-            found.current = current;
-            return confirmGuestIdle(shell, restore);
-        });
-}
-
-Expected<void> checkGroupSpace(Shell &shell, const Restore &restore, const Findings &found)
-{
-    const Expected<VolumeGroups> groups = listGroups(shell, restore.node(), restore.groups);
-    if (!groups)
-        return tl::unexpected(groups.error());
-    for (const VolumeGroup &group : *groups) {
-        Bytes growth;
-        for (const SavedVolume &saved : restore.version.volumes()) {
-            const LogicalVolume *now = firstWith(found.current, pathOf, saved.path);
-            if (groupOf(saved) == group.name)
-                growth.value += std::max<qint64>(0, saved.size.value - (now ? now->size.value : 0));
-        }
-        if (growth > group.free)
-            return refused(Message::tr("The volume group %1 needs %2 for the restored volumes, but "
-                                       "only %3 are free.",
-                                       {group.name, growth, group.free}));
+    for (const SharedRecord &record : restore.decision.records) {
+        if (Expected<void> stored = storeRecord(shell, restore.decision.nodes, *record); !stored)
+            return stored;
     }
     return {};
 }
 
-Step inspectStep(const Restore &restore, const SharedFindings &found)
+void changeVolume(const Restore &restore, const SavedVolume &saved,
+                  const std::function<void(SavedVolume &)> &change)
 {
-    return lookStep({.title = Message::tr("Check that the volumes are not in use"),
-                     .preview = previewOf(listVolumesCommand(restore.groups)) + u'\n'
-                         + previewOf(listGroupsCommand(restore.groups)),
-                     .timeout = 4 * lvmTimeout},
-                    [restore, found](Shell &shell) {
-                        return confirmUnused(shell, restore, *found).and_then([&] {
-                            return checkGroupSpace(shell, restore, *found);
-                        });
-                    });
+    changeCopies(restore.decision, [&](SavedCopy &copy) {
+        if (SavedVolume *volume = firstWith(copy.volumes, &SavedVolume::file, saved.file))
+            change(*volume);
+    });
 }
 
-Step verifyCopyStep(const Restore &restore, const SavedVolume &saved, const SharedFindings &found)
+Expected<void> recordMixed(Shell &shell, const Restore &restore, const SavedVolume &saved,
+                           bool mixed)
 {
-    const DataSource file{restore.node(), saved.file, saved.size};
-    const auto verify = [=](Shell &shell) -> Expected<void> {
-        const Expected<QString> checksum = verifyCopySize(shell, {file, saved.file}).and_then([&] {
-            return checksumOf(shell, file);
-        });
-        if (!checksum)
-            return tl::unexpected(checksum.error());
-        if (saved.size.value == 0 || (!saved.checksum.isEmpty() && *checksum != saved.checksum))
-            return refused(Message::tr("The copy %1 on %2 has changed since it was saved",
-                                       {saved.file, restore.node().text()}));
-        found->checksums.insert(saved.path, *checksum);
-        return {};
-    };
-    return lookStep({.title = Message::tr("Verify the copy %1", {saved.file}),
-                     .preview = previewOf(checksumCommand(file)),
-                     .timeout = copyTimeout},
-                    verify);
+    changeVolume(restore, saved, [mixed](SavedVolume &volume) { volume.mixed = mixed; });
+    return storeRecords(shell, restore);
+}
+
+Expected<void> reportNewerData(Shell &shell, const Restore &restore, const SavedVolume &saved,
+                               const RestoreProgress &found)
+{
+    const bool partly = found.hasWritten || restore.version.state == CopyState::PartlyRestored;
+    changeCopies(restore.decision, [partly](SavedCopy &copy) {
+        copy.superseded = true;
+        copy.restoring = partly;
+    });
+    static_cast<void>(recordMixed(shell, restore, saved, false));
+    return unseen(Message::tr("%1 has been written to since the repair, or removed, so the saved "
+                              "copy may not be the newest data. The volume was not overwritten.",
+                              {saved.path}));
 }
 
 // Catches writes that left no other trace, such as a start that the task index does not show.
-Expected<void> checkBaselines(Shell &shell, const Restore &restore, const Findings &found)
+Expected<void> checkBaselines(Shell &shell, const Restore &restore, RestoreProgress &found)
 {
-    if (restore.version.state != CopyState::Waiting)
-        return {};
     for (const SavedVolume &saved : restore.version.volumes()) {
-        const LogicalVolume *volume = firstWith(found.current, pathOf, saved.path);
-        if (saved.baseline.isEmpty() || !volume)
+        if (restore.mixtures.contains(saved.path))
             continue;
-        const Expected<QString> now = checksumOfVolume(shell, restore.node(), *volume);
+        const LogicalVolume *volume = firstWith(found.current, pathOf, saved.path);
+        const Expected<QString> now
+            = volume ? checksumOfVolume(shell, restore.node(), *volume) : absentVolume.toString();
         if (!now)
             return tl::unexpected(now.error());
-        if (*now == saved.baseline || *now == found.checksums.value(saved.path))
-            continue;
-        changeCopies(restore.decision, [](SavedCopy &copy) { copy.superseded = true; });
-        for (const SharedRecord &record : restore.decision.records)
-            static_cast<void>(storeRecord(shell, restore.decision.nodes, *record));
-        return unseen(
-            Message::tr("%1 has been written to since the repair, so the saved copy is no "
-                        "longer the newest data. Nothing was restored.",
-                        {saved.path}));
+        if (volume)
+            found.replaced.insert(saved.path,
+                                  {.path = saved.path, .size = volume->size, .checksum = *now});
+        if (!restore.version.usedSince && !saved.baseline.isEmpty() && *now != saved.baseline
+            && *now != found.checksums.value(saved.path))
+            return reportNewerData(shell, restore, saved, found);
     }
     return {};
 }
 
-Step baselineStep(const Restore &restore, const SharedFindings &found)
+Step baselineStep(const Restore &restore, const SharedRestoreProgress &found)
 {
     Step step = recordStep(
         Message::tr("Check for writes since the repair and log the restore attempt"),
@@ -185,27 +112,42 @@ Expected<void> whileActive(Shell &shell, const NodeName &node, const QString &vo
     return done ? closed : done;
 }
 
+// False if the volume is missing, or if a file already holds its contents.
+bool needsSaving(Shell &shell, const Restore &restore, const SavedVolume &saved,
+                 const RestoreProgress &found)
+{
+    const SavedVolume current = found.replaced.value(saved.path);
+    if (current.checksum.isEmpty() || current.checksum == found.checksums.value(saved.path))
+        return false;
+    return current.checksum != saved.replacedChecksum
+        || fileSize(shell, restore.node(), saved.replacedFile).value_or(Bytes()) != current.size;
+}
+
 Step saveReplacedStep(const Restore &restore, const SavedVolume &saved, const QString &file,
-                      const SharedFindings &found)
+                      const SharedRestoreProgress &found)
 {
     const CopyJob planned{{restore.node(), devicePath(saved.path), saved.size}, file};
-    // None: the volume does not exist.
-    const auto job = [planned, saved, found]() -> std::optional<CopyJob> {
-        const LogicalVolume *volume = firstWith(found->current, pathOf, saved.path);
-        if (!volume)
-            return std::nullopt;
-        return CopyJob{{planned.from.node, planned.from.path, volume->size}, planned.to};
+    const auto job = std::make_shared<std::optional<CopyJob>>();
+    const auto save = [=](Shell &shell) -> Expected<void> {
+        if (!needsSaving(shell, restore, saved, *found)) {
+            shell.tell({Message::tr("Skipped: the volume has no unsaved data"), std::nullopt});
+            return {};
+        }
+        CopyJob &copy = job->emplace(planned);
+        copy.from.size = found->replaced.value(saved.path).size;
+        return whileActive(shell, restore.node(), saved.path, [&] { return runCopy(shell, copy); });
     };
-    const auto save = [job, saved](Shell &shell) -> Expected<void> {
-        const std::optional<CopyJob> copy = job();
+    const auto verify = [=](Shell &shell) -> Expected<void> {
+        const std::optional<CopyJob> &copy = *job;
         if (!copy)
             return {};
-        return whileActive(shell, copy->from.node, saved.path,
-                           [&] { return runCopy(shell, *copy); });
-    };
-    const auto verify = [job](Shell &shell) {
-        const std::optional<CopyJob> copy = job();
-        return copy ? verifyCopySize(shell, *copy) : Expected<void>();
+        return verifyCopySize(shell, *copy).and_then([&] {
+            changeVolume(restore, saved, [&](SavedVolume &volume) {
+                volume.replacedFile = file;
+                volume.replacedChecksum = found->replaced.value(saved.path).checksum;
+            });
+            return storeRecords(shell, restore);
+        });
     };
     return {.info
             = {.title = Message::tr("Save the current %1 to %2", {saved.path, file}),
@@ -217,13 +159,19 @@ Step saveReplacedStep(const Restore &restore, const SavedVolume &saved, const QS
             .verify = verify};
 }
 
-Step beginWritingStep(const Restore &restore, const SharedFindings &found)
+Step beginWritingStep(const Restore &restore, const SharedRestoreProgress &found)
 {
+    const auto mark = [restore, found](SavedCopy &copy) {
+        copy.restoring = true;
+        copy.startsAtRestore = restore.lastStarts;
+        // Once it is created or extended, a volume matches neither version.
+        for (SavedVolume &volume : copy.volumes)
+            volume.mixed = found->replaced.value(volume.path).size < volume.size;
+    };
     Step step = recordStep(Message::tr("Mark the restore as started"), restore.decision.nodes,
-                           restore.decision.records, [restore, found](Shell &shell) {
-                               return confirmUnused(shell, restore, *found).map([&restore] {
-                                   changeCopies(restore.decision,
-                                                [](SavedCopy &copy) { copy.restoring = true; });
+                           restore.decision.records, [restore, found, mark](Shell &shell) {
+                               return confirmUnused(shell, restore, *found).map([&] {
+                                   changeCopies(restore.decision, mark);
                                });
                            });
     step.info.timeout += 2 * lvmTimeout;
@@ -231,7 +179,8 @@ Step beginWritingStep(const Restore &restore, const SharedFindings &found)
     return step;
 }
 
-Step resizeStep(const Restore &restore, const SavedVolume &saved, const SharedFindings &found)
+Step resizeStep(const Restore &restore, const SavedVolume &saved,
+                const SharedRestoreProgress &found)
 {
     const auto resize = [=](Shell &shell) -> Expected<void> {
         const LogicalVolume *volume = firstWith(found->current, pathOf, saved.path);
@@ -268,14 +217,36 @@ Step resizeStep(const Restore &restore, const SavedVolume &saved, const SharedFi
             .verify = verify};
 }
 
-Step writeStep(const Restore &restore, const SavedVolume &saved, const SharedFindings &found)
+// Hours may have passed since the volume was saved, and a write since then is in no file.
+Expected<void> checkStillAsSaved(Shell &shell, const Restore &restore, const SavedVolume &saved,
+                                 const RestoreProgress &found)
+{
+    const SavedVolume before = found.replaced.value(saved.path);
+    if (before.checksum.isEmpty())
+        return {};
+    return checksumOf(shell, {restore.node(), devicePath(saved.path), before.size})
+        .and_then([&](const QString &now) {
+            return now == before.checksum ? Expected<void>()
+                                          : reportNewerData(shell, restore, saved, found);
+        });
+}
+
+Step writeStep(const Restore &restore, const SavedVolume &saved, const SharedRestoreProgress &found)
 {
     const NodeName node = restore.node();
     const CopyJob job{{node, saved.file, saved.size}, devicePath(saved.path)};
     const auto write = [=](Shell &shell) {
         const auto idle = [&] { return confirmGuestIdle(shell, restore); };
         return whileActive(shell, node, saved.path, [&] {
-            return idle().and_then([&] { return runCopy(shell, job, idle); });
+            return checkStillAsSaved(shell, restore, saved, *found)
+                .and_then([&] { return confirmUnused(shell, restore, *found); })
+                .and_then([&] { return recordMixed(shell, restore, saved, true); })
+                .and_then(idle)
+                .and_then([&] {
+                    found->hasWritten = true;
+                    return runCopy(shell, job, idle);
+                })
+                .and_then([&] { return recordMixed(shell, restore, saved, false); });
         });
     };
     const auto verify = [=](Shell &shell) {
@@ -311,19 +282,6 @@ Bytes excessOf(const LogicalVolumes &current, const QList<SavedVolume> &volumes)
     return excess;
 }
 
-// If the link failed during the copy, the guest must not start on the peer, which has the old data.
-Expected<void> confirmReplicated(Shell &shell, const Restore &restore)
-{
-    Expected<void> seen;
-    if (!restore.decision.restart || restore.decision.restart->on == restore.node())
-        return seen;
-    for (const CopyPart &part : restore.version.parts) {
-        const Condition joined = seesTogether(restore.node(), restore.peer, part.record.resource);
-        seen = seen ? confirmCondition(shell, joined) : seen;
-    }
-    return seen;
-}
-
 // Copies from the other node no longer relate to what is on the disks.
 Expected<void> supersedeOtherCopies(const Restore &restore)
 {
@@ -331,6 +289,8 @@ Expected<void> supersedeOtherCopies(const Restore &restore)
         if (SavedCopy *copy = firstWith(record->copies, &SavedCopy::owner, restore.version.owner)) {
             copy->superseded = true;
             copy->restoring = false;
+            copy->unreplicated
+                = restore.decision.staysListed && record->discarded == restore.node();
         }
     }
     return {};
@@ -342,14 +302,19 @@ QList<FolderNeed> folderNeedsOf(const Restore &restore)
     QList<FolderNeed> needs;
     for (const CopyPart &part : restore.version.parts) {
         for (const SavedVolume &saved : part.copy.volumes) {
-            const QString folder
-                = saved.file.lastIndexOf(u'/') > 0 ? saved.file.section(u'/', 0, -2) : u"/"_s;
+            if (restore.mixtures.contains(saved.path))
+                continue;
+            const QString folder = replacedFolderOf(restore, saved);
             FolderNeed *need = firstWith(needs, &FolderNeed::folder, folder);
             if (!need)
                 need = &needs.emplaceBack(
                     FolderNeed{.node = restore.node(), .folder = folder, .groups = restore.groups});
-            need->files << replacedFileOf(saved, part.record);
-            need->room.value += saved.baseline == absentVolume ? 0 : saved.size.value;
+            need->files << replacedFileOf(restore, saved, part.record);
+            const bool isSaved = saved.baseline == absentVolume || !saved.replacedFile.isEmpty();
+            if (!isSaved
+                || (restore.version.usedSince
+                    && restore.version.state != CopyState::PartlyRestored))
+                need->room.value += saved.size.value;
         }
     }
     return needs;
@@ -357,7 +322,7 @@ QList<FolderNeed> folderNeedsOf(const Restore &restore)
 
 std::vector<Step> restoreSteps(const Restore &restore)
 {
-    const auto found = std::make_shared<Findings>();
+    const auto found = std::make_shared<RestoreProgress>();
     const QList<SavedVolume> volumes = restore.version.volumes();
     std::vector<Step> steps{inspectStep(restore, found)};
     for (const FolderNeed &need : folderNeedsOf(restore))
@@ -367,18 +332,25 @@ std::vector<Step> restoreSteps(const Restore &restore)
         steps.push_back(verifyCopyStep(restore, saved, found));
     steps.push_back(baselineStep(restore, found));
     for (const CopyPart &part : restore.version.parts) {
-        for (const SavedVolume &saved : part.copy.volumes)
-            steps.push_back(
-                saveReplacedStep(restore, saved, replacedFileOf(saved, part.record), found));
+        for (const SavedVolume &saved : part.copy.volumes) {
+            if (!restore.mixtures.contains(saved.path))
+                steps.push_back(saveReplacedStep(
+                    restore, saved, replacedFileOf(restore, saved, part.record), found));
+        }
     }
     steps.push_back(beginWritingStep(restore, found));
     for (const SavedVolume &saved : volumes)
         steps.push_back(resizeStep(restore, saved, found));
     for (const SavedVolume &saved : volumes)
         steps.push_back(writeStep(restore, saved, found));
+    if (!restore.decision.staysListed)
+        steps.push_back(verifyPeerStep(restore, found));
     const auto conclude = [restore](Shell &shell) {
         return confirmGuestIdle(shell, restore)
-            .and_then([&] { return confirmReplicated(shell, restore); })
+            .and_then([&] {
+                return restore.decision.staysListed ? Expected<void>()
+                                                    : confirmReplicated(shell, restore);
+            })
             .and_then([&] { return supersedeOtherCopies(restore); });
     };
     const Message title = Message::tr("Mark the restore as complete");

@@ -8,6 +8,7 @@
 #include "core/action/splitbrain/keptproof.h"
 #include "core/action/splitbrain/nodecommands.h"
 #include "core/action/splitbrain/rolesteps.h"
+#include "core/action/splitbrain/safestates.h"
 #include "core/model/firstof.h"
 
 #include <QDir>
@@ -22,6 +23,7 @@ namespace
 struct SaveProgress {
     QMap<QString, DataSource> backingDisks;
     QMap<QString, SavedVolume> copies;
+    bool victimHasWritten = true; // by DRBD's bitmap, once its guests are stopped
 };
 using SharedProgress = std::shared_ptr<SaveProgress>;
 
@@ -139,15 +141,16 @@ Step openRecordStep(const Repair &repair)
 }
 
 // Anything written after this moment is in no copy. The discard checks the counter again.
-Step noteCounterStep(const Repair &repair)
+Step noteCounterStep(const Repair &repair, const SharedProgress &progress)
 {
-    const auto note = [repair](const ClusterSnapshot &now) -> Expected<void> {
+    const auto note = [repair, progress](const ClusterSnapshot &now) -> Expected<void> {
         const QList<DrbdResource> volumes = volumesOf(now, repair.victimNode(), repair.resource());
         repair.record->writtenKiB = volumes.isEmpty() ? std::nullopt : writtenTo(volumes);
         if (!repair.record->writtenKiB)
             return untold(Message::tr("%1 does not report DRBD's write counter",
                                       {repair.victimNode().text()}));
-        if (repair.saved.isEmpty() && repair.victimWroteNothing() && outOfSync(volumes) != Bytes())
+        progress->victimHasWritten = outOfSync(volumes) != Bytes();
+        if (progress->victimHasWritten && repair.victimWroteNothing())
             return unseen(writtenMeanwhile(repair));
         return unsavedVolumesAreUnused(repair, now);
     };
@@ -205,20 +208,42 @@ Step recordCopiesStep(const Repair &repair, const SharedProgress &progress)
                       update);
 }
 
+Step onlyIfWritten(Step step, const NodeName &victim, const SharedProgress &progress)
+{
+    step.info.title = Message::tr("%1 if %2 has written any data",
+                                  {MessageList{step.info.title}, victim.text()});
+    step.execute = [progress, victim, execute = step.execute](Shell &shell) -> Expected<void> {
+        if (progress->victimHasWritten)
+            return execute(shell);
+        shell.tell(
+            {Message::tr("No data has been written on %1 since the split brain", {victim.text()}),
+             std::nullopt});
+        return {};
+    };
+    step.verify = [progress, verify = step.verify](Shell &shell) {
+        return progress->victimHasWritten ? verify(shell) : Expected<void>();
+    };
+    return step;
+}
+
 void addCopies(std::vector<Step> &steps, const Repair &repair, const SharedProgress &progress)
 {
-    steps.push_back(noteCounterStep(repair));
+    steps.push_back(noteCounterStep(repair, progress));
     // After the counter, which then shows any later change to the volumes.
     if (!repair.victim.whole && (repair.victimIsPrimary() || repair.promotesToRead()))
         steps.push_back(checkVolumesStep(repair, VolumeUse::MustBeClosed));
     for (const SplitVolume &volume : repair.saved) {
+        const auto add = [&](const Step &step) {
+            steps.push_back(repair.savedIfWritten.contains(volume.path())
+                                ? onlyIfWritten(step, repair.victimNode(), progress)
+                                : step);
+        };
         if (!repair.victim.whole)
-            steps.push_back(
-                commandStep({.title = Message::tr("Activate %1", {volume.path()}),
+            add(commandStep({.title = Message::tr("Activate %1", {volume.path()}),
                              .timeout = lvmTimeout,
                              .effect = {.kind = EffectKind::Activate, .object = volume.path()}},
                             repair.victimNode(), activateCommand(volume.path())));
-        steps.push_back(copyStep(repair, volume, progress));
+        add(copyStep(repair, volume, progress));
     }
     steps.push_back(recordCopiesStep(repair, progress));
 }
@@ -275,8 +300,6 @@ FolderNeed folderNeedOf(const Repair &repair)
 {
     FolderNeed need{
         .node = repair.victimNode(), .folder = repair.record->folder, .groups = repair.use.groups};
-    for (const DrbdResource &volume : repair.pair.volumes)
-        need.drbdDevices << u"drbd%1"_s.arg(volume.minor);
     for (const SplitVolume &volume : repair.saved) {
         need.files << copyFileOf(*repair.record, volume.path());
         if (!repair.victim.whole)
@@ -291,6 +314,7 @@ std::vector<Step> saveSteps(const Repair &repair)
     std::vector<Step> steps;
     addChecks(steps, repair, progress);
     steps.push_back(openRecordStep(repair));
+    declareSafeState(steps, nothingOverwritten());
     // First, because a side that still waits for its peer is exposed to the after-sb policy as soon
     // as its role changes.
     if (repair.pair.own.connection() != DrbdConnection::StandAlone)

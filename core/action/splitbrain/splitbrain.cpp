@@ -39,7 +39,7 @@ std::optional<QList<SplitGuest>> guestsOn(const Machine &machine, const Resource
                                  view->name,
                                  view->highlyAvailable,
                                  runsTwice(*view),
-                                 !view->movingTo.isEmpty(),
+                                 !view->movingTo.isEmpty() || view->mayRunTwice,
                                  !isManagedOn(*view, machine.name)};
     }
     return guests;
@@ -178,25 +178,13 @@ void weigh(SplitSide &side, const SplitSide &other, const SplitBrain &brain,
     side.mustSave = side.volumes || other.whole ? side.volumes : other.volumes;
     if (!side.mustSave)
         return;
-    if (side.lost == Bytes() && side.guests) { // but a running guest writes when it shuts down
-        side.mustSave->removeIf([&side](const SplitVolume &one) {
-            return side.whole ? side.guests->isEmpty() : !runsHere(side, one);
-        });
-        return;
-    }
+    // A running guest writes when it shuts down.
+    if (side.lost == Bytes() && side.guests && side.guests->isEmpty())
+        side.mustSave->clear();
     const SplitFacts split{.discarded = side.node, .kept = other.node, .since = brain.apart.since};
-    QList<SplitVolume> keptOnly, rest;
-    bool explained = false;
     for (const SplitVolume &volume : std::as_const(*side.mustSave)) {
-        (stayedOnOtherSide(volume, side, other, split, snapshot) ? keptOnly : rest) << volume;
-        explained = explained || std::ranges::any_of(volume.guests, [&](int guest) {
-                        return writeOriginOf(guest, split, snapshot) == WriteOrigin::DiscardedSide;
-                    });
-    }
-    // Writes that no guest accounts for could be anywhere.
-    if (explained) {
-        side.keptOnly = keptOnly;
-        side.mustSave = rest;
+        if (stayedOnOtherSide(volume, side, other, split, snapshot))
+            side.keptOnly << volume;
     }
 }
 

@@ -51,10 +51,10 @@ struct SplitSide {
     bool whole = false;
     Message whyWhole;
     // The volumes that may hold writes that the other side lacks. DRBD does not report where a side
-    // wrote, so these are all but `keptOnly`. For a Secondary they come from the other side's
+    // wrote, so these are all or none. For a Secondary they come from the other side's
     // list. None: neither side can list them.
     std::optional<QList<SplitVolume>> mustSave;
-    // Disks of guests that have run on the other node, and only there, since the split.
+    // Those of `mustSave` whose guests have run only on the other node since the split.
     QList<SplitVolume> keptOnly;
     friend bool operator==(const SplitSide &, const SplitSide &) = default;
 };

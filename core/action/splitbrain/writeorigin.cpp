@@ -93,4 +93,10 @@ WriteOrigin writeOriginOf(int guest, const SplitFacts &split, const ClusterSnaps
         return WriteOrigin::DiscardedSide;
     return WriteOrigin::Unknown;
 }
+
+bool ranOnKeptSide(int guest, const SplitFacts &split, const ClusterSnapshot &snapshot)
+{
+    const std::optional<GuestView> view = guestNumber(guest, snapshot);
+    return view && presenceOn(split.kept, *view, split.since, snapshot).active;
+}
 } // namespace Core

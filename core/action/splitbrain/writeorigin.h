@@ -17,4 +17,6 @@ struct SplitFacts {
 
 // Uses the running processes, the nodes' task indexes, the HA state and the repair records.
 WriteOrigin writeOriginOf(int guest, const SplitFacts &split, const ClusterSnapshot &snapshot);
+// Whether there is positive evidence that the guest ran there during the split.
+bool ranOnKeptSide(int guest, const SplitFacts &split, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -202,7 +202,9 @@ void TstSplitBrain::theLossIsToldPerSide()
     QCOMPARE(brain.sides[1].lost, std::optional(Bytes{3 * mib}));
     QCOMPARE(brain.sides[1].guests->first().id, 101);
     QVERIFY(brain.sides[1].guests->first().highlyAvailable);
-    QCOMPARE(pathsOf(brain.sides[1]), QStringList{QStringLiteral("r1vg/vm-101-disk-1")});
+    QCOMPARE(
+        pathsOf(brain.sides[1]),
+        QStringList({QStringLiteral("r1vg/vm-100-disk-1"), QStringLiteral("r1vg/vm-101-disk-1")}));
     QCOMPARE(brain.use.groups, QStringList{QStringLiteral("r1vg")});
     QCOMPARE(brain.sides[0].seqno.value(QStringLiteral("r1vg")), 7u);
 }

@@ -38,14 +38,21 @@ constexpr qint64 splitSecond = 1'400'000'000;
 
 RepairRecord fullRecord()
 {
-    const SavedCopy copy{
-        .owner = {.guest = 101},
-        .origin = WriteOrigin::DiscardedSide,
-        .volumes = {{u"vg/vm-101"_s, Bytes{8LL << 30}, u"/var/saved/a.raw"_s, u"aa"_s, u"bb"_s}},
-        .lastStarts = {{node(2), 7}},
-        .lastTransition = 8,
-        .superseded = true,
-        .restoring = true};
+    const SavedCopy copy{.owner = {.guest = 101},
+                         .origin = WriteOrigin::DiscardedSide,
+                         .volumes = {{u"vg/vm-101"_s,
+                                      Bytes{8LL << 30},
+                                      u"/var/saved/a.raw"_s,
+                                      u"aa"_s,
+                                      u"bb"_s,
+                                      {},
+                                      {},
+                                      true}},
+                         .lastStarts = {{node(2), 7}},
+                         .lastTransition = 8,
+                         .superseded = true,
+                         .restoring = true,
+                         .startsAtRestore = {{node(2), 7}}};
     return {.resource = r1,
             .number = 2,
             .revision = 5,
@@ -100,8 +107,16 @@ private slots:
         const QByteArray lines = repairRecordLine(fullRecord()) + repairRecordLine(minimal);
         QCOMPARE(parseRepairRecords(lines).value_or(RepairRecords()),
                  RepairRecords({fullRecord(), minimal}));
+        // Older consoles must find every key that they know.
+        const QByteArray extended
+            = QByteArray(formatOne)
+                  .replace("'baseline'",
+                           "'mixed':true,'replacedFile':'','replacedSha256':'','baseline'")
+                  .replace(
+                      "'restoring'",
+                      "'disks':[],'startsAtRestore':{'node2':7},'unreplicated':false,'restoring'");
         QCOMPARE(QJsonDocument::fromJson(repairRecordLine(fullRecord())),
-                 QJsonDocument::fromJson(json(formatOne)));
+                 QJsonDocument::fromJson(json(extended)));
     }
 
     void anImplausibleRecordIsRefused_data()
@@ -227,8 +242,8 @@ private slots:
         QTest::newRow("zram") << u"/dev/zram0"_s << u"ext4"_s << enough << QByteArray("in RAM");
         QTest::newRow("short") << u"/dev/sda3"_s << u"ext4"_s << enough - 1
                                << QByteArray("Not enough space");
-        QTest::newRow("replicated")
-            << u"/dev/mapper/r1vg-backup"_s << u"ext4"_s << enough << QByteArray("replicated disk");
+        QTest::newRow("replicated") << u"/dev/mapper/r1vg-backup"_s << u"ext4"_s << enough
+                                    << QByteArray("on a DRBD device");
     }
     void anUnsuitableFolderIsRefusedInThePlanAndOnTheNode()
     {

@@ -74,7 +74,7 @@ private slots:
     void aGuestThatRunsOnTheKeptSideIsNotStartedBesideIt();
     void aVolumeIsCopiedPieceByPiece();
     void aRepairSavesTheVictimAndKeepsTheOtherSide();
-    void aGuestThatStayedOnTheKeptSideIsSavedOnlyOnRequest();
+    void whatToSaveIsDecidedAfterTheGuestsStop();
     void anInterruptedRepairIsFinishedFromTheRecord_data();
     void anInterruptedRepairIsFinishedFromTheRecord();
 };
@@ -270,7 +270,7 @@ void TstSplitBrainRun::aVolumeIsCopiedPieceByPiece()
     RepairShell shell(bothWrote());
     const FakeRun run = runPlan(planRepair(saving(2), bothWrote()), shell);
     QVERIFY2(run.done(), why(run).constData());
-    const QStringList parts = shell.sent.filter(QStringLiteral("of=/var/saved"));
+    const QStringList parts = shell.sent.filter(u"of="_s + copy101);
     QCOMPARE(parts.size(), 8); // 1 GiB each
     QVERIFY(parts.first().contains(QStringLiteral("'skip=0' 'seek=0' 'conv=excl,fsync'")));
     QVERIFY(parts.last().contains(QStringLiteral("'skip=7168' 'seek=7168' 'conv=notrunc,fsync'")));
@@ -295,15 +295,16 @@ void TstSplitBrainRun::aRepairSavesTheVictimAndKeepsTheOtherSide()
     QVERIFY(unfinishedRepairs(shell.picture).isEmpty());
 }
 
-void TstSplitBrainRun::aGuestThatStayedOnTheKeptSideIsSavedOnlyOnRequest()
+void TstSplitBrainRun::whatToSaveIsDecidedAfterTheGuestsStop()
 {
-    const ActionPlan plan = planRepair(saving(2), bothWrote());
-    VERIFY_FINDING(plan, Note, "splitbrain.unsaved");
-    QVERIFY(!has(plan, Severity::Warning, "splitbrain.givenup"));
-    QVERIFY(previews(plan).filter(u"if="_s + disk100).isEmpty());
-    RepairRequest request = saving(2);
-    request.save = {u"r1vg/vm-100-disk-1"_s};
-    QCOMPARE(previews(planRepair(request, bothWrote())).filter(u"if="_s + disk100).size(), 1);
+    for (const qint64 written : {qint64(0), mib}) {
+        RepairShell shell;
+        wrote(shell.picture, 1, 40 * mib, 0);
+        shell.before(u"clusvcadm -d"_s, [&] { wrote(shell.picture, 1, 40 * mib, written); });
+        VERIFY_DONE(shell.repair());
+        QCOMPARE(shell.hasSent("of=/var/saved/r1-node2-r1vg-vm-100"), written > 0);
+        QCOMPARE(savedVersions(shell.picture).size(), 1);
+    }
 }
 
 void TstSplitBrainRun::anInterruptedRepairIsFinishedFromTheRecord_data()

@@ -87,6 +87,35 @@ class TstSplitBrainScripts : public QObject
 {
     Q_OBJECT
 private slots:
+    void drbdIsFoundBelowOtherDevices()
+    {
+        LocalShell shell;
+        for (const char *path :
+             {"dm-7/slaves/md0", "md0/slaves/a1", "md0/slaves/drbd2", "dm-8/slaves/a1"})
+            shell.box.write(u"/sys/class/block/"_s + QLatin1String(path), {});
+        const auto below = [&shell](const QString &device) {
+            return shell
+                .run(machine, scriptCommand(nodeScript(u"drbd-below.sh"_s), {device, u"ext4"_s}))
+                .value()
+                .out;
+        };
+        QCOMPARE(below(u"/dev/dm-7"_s), "drbd2\n");
+        QCOMPARE(below(u"/dev/dm-8"_s), "");
+    }
+
+    void theJournalDatesADisconnectionThatDmesgHasLost()
+    {
+        const Box box;
+        box.write(u"/proc/uptime"_s, "100.0 1.0\n");
+        box.write(u"/proc/drbd"_s, " 1: cs:StandAlone ro:Primary/Unknown\n");
+        box.command(u"dmesg"_s, "echo '[ 9.0] noise'");
+        box.command(u"journalctl"_s,
+                    "echo '2026-03-01T03:14:07+0100 n1 kernel: drbd r1: conn( Connected -> "
+                    "NetworkFailure )'");
+        QCOMPARE(probed<DrbdLog>(box, u"drbd-log"_s).value_or(DrbdLog()).entries.value(0).at,
+                 QDateTime(QDate(2026, 3, 1), QTime(2, 14, 7), Qt::UTC));
+    }
+
     void aChecksumCoversTheGivenSize()
     {
         LocalShell shell;
@@ -228,4 +257,5 @@ private slots:
 };
 
 BINOME_TEST(TstSplitBrainScripts)
+#include "core/base/nodescript.h"
 #include "tst_splitbrainscripts.moc"

@@ -221,7 +221,10 @@ void TstSplitBrainStops::aCopyOfAnEarlierRepairStopsIt()
     const FakeRun run = runPlan(planRepair(saving(2), bothWrote()), shell);
     QVERIFY2(why(run).contains(file.toUtf8()), why(run).constData());
     QVERIFY(shell.sent.filter(QStringLiteral("# clusvcadm ")).isEmpty()); // nobody was stopped
-    QVERIFY(shell.sent.filter(QStringLiteral("# ls ")).isEmpty()); // nor is the folder told
+    QVERIFY(shell.sent.filter(QStringLiteral("of=")).isEmpty());
+    // The folder's contents are not listed.
+    QCOMPARE(shell.sent.filter(QStringLiteral("# ls ")).filter(QStringLiteral("/var/saved")),
+             QStringList{QStringLiteral("node2# ls -ldn /var/saved")});
 }
 
 void TstSplitBrainStops::aShortCopyStopsIt()
