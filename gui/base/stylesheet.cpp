@@ -24,6 +24,9 @@ QWidget#center, QWidget#bannerRow { background: @window; }
 QFrame#replayBar { background: @linkFill; border-bottom: 1px solid @border; }
 QFrame#replayBar QLabel { background: transparent; }
 QFrame#panelCard { background: @panel; border: 1px solid @border; border-radius: 8px; }
+QFrame#choiceCard { background: @panel; border: 1px solid @border; border-radius: 8px; padding: 1px; }
+QFrame#choiceCard[chosen="true"] { border: 2px solid @link; padding: 0; }
+QFrame#choiceCard QRadioButton { font-weight: 600; }
 QFrame#tile { background: @sunken; border-radius: 6px; }
 QFrame#whatIf { background: @linkFill; border: 2px dashed @link; border-radius: 8px; }
 QFrame#whatIf QLabel { background: transparent; }

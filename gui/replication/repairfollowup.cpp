@@ -9,6 +9,7 @@
 #include <QFormLayout>
 #include <QFrame>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 
 #include <algorithm>
@@ -35,7 +36,7 @@ QPushButton *followUpButton(const QString &name, const QString &text)
     return button;
 }
 
-QLayout *versionTable(const RepairFollowUp::Copy &copy)
+QLayout *versionTable(const RepairFollowUp::Copy &copy, QLineEdit *folder)
 {
     const Core::SavedVersion &version = copy.version;
     QStringList files;
@@ -55,6 +56,10 @@ QLayout *versionTable(const RepairFollowUp::Copy &copy)
                .arg(version.node.text(), Core::datedTime(version.savedAt())));
     addRow(RepairFollowUp::tr("Current version"), Core::rendered(copy.current));
     addRow(RepairFollowUp::tr("Files"), files.join(u'\n'));
+    QLabel *folderLabel = textLabel(RepairFollowUp::tr("Save current version in"), "muted");
+    folderLabel->setWordWrap(false);
+    folderLabel->setBuddy(folder);
+    table->addRow(folderLabel, folder);
     return table;
 }
 
@@ -126,9 +131,18 @@ QWidget *RepairFollowUp::copyCard(const Copy &copy)
     const Core::CopyRequest request{
         .owner = version.owner, .from = version.node, .force = !version.isRecommended()};
     const QString name = version.owner.text();
-    QWidget *restore = planButton(
-        u"restore/"_s + name, version.isRecommended() ? tr("Restore…") : tr("Restore anyway…"),
-        [request](const Core::ClusterSnapshot &now) { return Core::planRestore(request, now); });
+    auto *folder = new QLineEdit;
+    folder->setObjectName(u"restoreFolder/"_s + name);
+    folder->setPlaceholderText(tr("the folder of the saved copy"));
+    folder->setEnabled(version.obstacle.isEmpty());
+    QPushButton *restore = followUpButton(
+        u"restore/"_s + name, version.isRecommended() ? tr("Restore…") : tr("Restore anyway…"));
+    connect(restore, &QPushButton::clicked, this, [this, request, folder] {
+        Core::CopyRequest chosen = request;
+        chosen.folder = folder->text().trimmed();
+        emit planWanted(
+            [chosen](const Core::ClusterSnapshot &now) { return Core::planRestore(chosen, now); });
+    });
     restore->setEnabled(version.obstacle.isEmpty());
     // The plan warns about a partly restored guest, and asks for its name.
     QWidget *drop = planButton(u"drop/"_s + name, tr("Drop the copy…"),
@@ -137,7 +151,7 @@ QWidget *RepairFollowUp::copyCard(const Copy &copy)
                                });
     return followUpCard(
         {textLabel(tr("%1: saved copy").arg(Core::rendered(Core::labelOf(version.owner))), "title"),
-         textLabel(adviceOn(version)), versionTable(copy), inRow({restore, drop, space})});
+         textLabel(adviceOn(version)), versionTable(copy, folder), inRow({restore, drop, space})});
 }
 
 QWidget *RepairFollowUp::warningCard(const Core::RepairNotice &notice)

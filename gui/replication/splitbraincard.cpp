@@ -4,6 +4,7 @@
 
 #include "gui/base/widgets.h"
 #include "gui/inspector/inspector.h"
+#include "gui/replication/splitbrainchoice.h"
 #include "gui/replication/splitbrainsaving.h"
 #include "gui/replication/splitbrainwords.h"
 
@@ -11,6 +12,7 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QRadioButton>
+#include <QToolButton>
 
 namespace Gui
 {
@@ -27,33 +29,34 @@ struct Line {
 QList<Line> comparison(const Core::SplitBrain &split)
 {
     namespace W = SplitBrainWords;
-    QList<Line> lines{{SplitBrainCard::tr("Changes since split brain"), W::changed},
-                      {SplitBrainCard::tr("State"), W::state},
-                      {SplitBrainCard::tr("Running guests"), W::guests},
-                      {SplitBrainCard::tr("Volume groups"),
-                       [split](const Core::SplitSide &side) { return W::groups(split, side); }},
-                      {SplitBrainCard::tr("Volumes on this node only"), W::onlyHere},
-                      {SplitBrainCard::tr("Last write seen"), W::lastWrite},
-                      {SplitBrainCard::tr("Data lost if discarded"),
-                       [](const Core::SplitSide &side) { return Core::rendered(side.loss); }}};
+    QList<Line> lines{
+        {SplitBrainCard::tr("Node"), [](const Core::SplitSide &side) { return side.node.text(); }},
+        {SplitBrainCard::tr("Changes since split brain"), W::changed},
+        {SplitBrainCard::tr("State"), W::state},
+        {SplitBrainCard::tr("Running guests"), W::guests},
+        {SplitBrainCard::tr("Volume groups"),
+         [split](const Core::SplitSide &side) { return W::groups(split, side); }},
+        {SplitBrainCard::tr("Volumes on this node only"), W::onlyHere},
+        {SplitBrainCard::tr("Last write seen"), W::lastWrite}};
     if (!split.usesLvm) // LVM has no part in it
-        lines.remove(3, 2);
+        lines.remove(4, 2);
     return lines;
 }
 } // namespace
 
 SplitBrainCard::SplitBrainCard(const Theme &theme, const Core::SplitBrain &split, QWidget *parent)
     : QFrame(parent), m_theme(theme), m_split(split), m_choice(new QButtonGroup(this)),
-      m_proposal(textLabel())
+      m_reason(textLabel())
 {
     setObjectName(QStringLiteral("panelCard"));
     if (split.apart.kind == Core::ApartKind::SplitBrain) {
         m_saving = new SplitBrainSaving(m_split.resource);
         connect(m_saving, &SplitBrainSaving::changed, this, &SplitBrainCard::chosen);
-        setLayout(inColumn({head(theme, split), m_proposal, sides(), m_saving}, 8, margins));
+        setLayout(
+            inColumn({head(theme, split), choices(), foldedComparison(), m_saving}, 8, margins));
     } else {
         setLayout(
-            inColumn({head(theme, split), m_proposal,
+            inColumn({head(theme, split), m_reason,
                       textLabel(tr("Discarding one copy does not fix this problem."), "muted")},
                      8, margins));
     }
@@ -75,46 +78,55 @@ QLayout *SplitBrainCard::head(const Theme &theme, const Core::SplitBrain &split)
     return inRow({{textLabel(split.resource.text(), "title"), 1}, badge}, -1);
 }
 
-QLayout *SplitBrainCard::sides()
+// A button's id is the index of the side that it discards.
+QLayout *SplitBrainCard::choices()
 {
+    QHBoxLayout *row = inRow({}, 12);
+    for (int victim = int(m_split.sides.size()) - 1; victim >= 0; --victim) {
+        m_choices << new SplitBrainChoice(m_theme);
+        m_choice->addButton(m_choices.last()->button(), victim);
+        row->addWidget(m_choices.last(), 1);
+    }
+    return row;
+}
+
+QLayout *SplitBrainCard::foldedComparison()
+{
+    auto *table = new QWidget;
     auto *grid = new QGridLayout;
     grid->setHorizontalSpacing(16);
     grid->setVerticalSpacing(4);
     grid->setColumnStretch(1, 1);
     grid->setColumnStretch(2, 1);
-    for (int i = 0; i < int(m_split.sides.size()); ++i) {
-        // The button is above the side that it keeps, and its id is the discarded side.
-        const QString node = m_split.sides[i].node.text();
-        const int other = int(m_split.sides.size()) - 1 - i;
-        const QString victim = m_split.sides[other].node.text();
-        auto *radio = new QRadioButton(SplitBrainWords::choice(m_split, m_split.sides[other].node));
-        radio->setObjectName(QStringLiteral("discard/%1/%2").arg(m_split.resource.text(), victim));
-        m_choice->addButton(radio, other);
-        grid->addWidget(radio, 0, i + 1);
-        m_marks << new Badge(m_theme);
-        m_marks.last()->setObjectName(
-            QStringLiteral("mark/%1/%2").arg(m_split.resource.text(), node));
-        m_marks.last()->hide();
-        grid->addWidget(m_marks.last(), 1, i + 1, Qt::AlignLeft);
-    }
     const QList<Line> lines = comparison(m_split);
     for (int row = 0; row < lines.size(); ++row) {
         QLabel *about = textLabel(lines[row].about, "muted");
         about->setWordWrap(false);
-        grid->addWidget(about, row + 2, 0, Qt::AlignTop);
+        grid->addWidget(about, row, 0, Qt::AlignTop);
         for (int i = 0; i < int(m_split.sides.size()); ++i) {
             m_told << textLabel();
-            grid->addWidget(m_told.last(), row + 2, i + 1, Qt::AlignTop);
+            grid->addWidget(m_told.last(), row, i + 1, Qt::AlignTop);
         }
     }
-    return grid;
+    table->setLayout(inColumn({grid, m_reason}));
+    QToolButton *fold = linkButton();
+    fold->setObjectName(QStringLiteral("compare/") + m_split.resource.text());
+    const auto setFolded = [fold, table](bool folded) {
+        table->setHidden(folded);
+        fold->setText(folded ? tr("Compare the two copies: states, volumes and last writes")
+                             : tr("Hide the comparison"));
+    };
+    setFolded(true);
+    connect(fold, &QToolButton::clicked, this,
+            [setFolded, table] { setFolded(!table->isHidden()); });
+    return inColumn({{fold, 0, Qt::AlignLeft}, table});
 }
 
 void SplitBrainCard::tell()
 {
     const bool split = m_split.apart.kind == Core::ApartKind::SplitBrain;
-    m_proposal->setText(split ? SplitBrainWords::proposal(m_split)
-                              : Core::rendered(m_split.apart.reason));
+    m_reason->setText(split ? SplitBrainWords::proposal(m_split)
+                            : Core::rendered(m_split.apart.reason));
     if (!split)
         return;
     auto told = m_told.cbegin();
@@ -122,13 +134,10 @@ void SplitBrainCard::tell()
         for (const Core::SplitSide &side : std::as_const(m_split.sides))
             (*told++)->setText(line.word(side));
     }
-    const qsizetype losses = m_told.size() - m_split.sides.size(); // in the last line
-    for (int i = 0; i < int(m_split.sides.size()); ++i) {
-        const Core::SplitSide &side = m_split.sides.at(i);
-        m_choice->button(i)->setAccessibleDescription(Core::rendered(side.loss));
-        const bool nothing = side.lost && side.lost->value == 0;
-        QLabel *loss = m_told.at(losses + i);
-        setStyleName(*loss, nothing ? QString() : QStringLiteral("errorText"));
+    for (qsizetype kept = 0; kept < m_choices.size(); ++kept) {
+        SplitBrainChoice *choice = m_choices.at(kept);
+        choice->setSides(m_split, m_split.sides.at(kept),
+                         m_split.sides.at(m_choice->id(choice->button())));
     }
 }
 
@@ -166,14 +175,9 @@ void SplitBrainCard::choose(const Core::NodeName &victim)
     }
 }
 
-// Marks each column, so that the kept side cannot be mistaken.
 void SplitBrainCard::update()
 {
     const Core::SplitSide *side = chosenSide();
-    for (int i = 0; side && i < int(m_marks.size()); ++i) {
-        const bool lost = i == m_choice->checkedId();
-        m_marks[i]->show(lost ? tr("overwritten") : tr("kept"), lost ? Tone::Bad : Tone::Ok);
-    }
     if (m_saving)
         m_saving->tell(side);
     if (side)

@@ -13,7 +13,7 @@ class QLabel;
 
 namespace Gui
 {
-class Badge;
+class SplitBrainChoice;
 class SplitBrainSaving;
 
 // One resource whose sides are apart: both beside each other, what each choice loses, and the
@@ -42,7 +42,8 @@ signals:
     void picked(); // a side, which may ask for more
 
 private:
-    QLayout *sides();
+    QLayout *choices();
+    QLayout *foldedComparison();
     void tell();
     void update();
     const Core::SplitSide *chosenSide() const;
@@ -50,9 +51,9 @@ private:
     const Theme &m_theme;
     Core::SplitBrain m_split;
     QButtonGroup *m_choice;
-    QLabel *m_proposal;
+    QLabel *m_reason;
     QList<QLabel *> m_told; // of each line of the comparison, side by side
-    QList<Badge *> m_marks; // of each side: kept or overwritten
+    QList<SplitBrainChoice *> m_choices; // in the order of the sides that they keep
     SplitBrainSaving *m_saving = nullptr;
 };
 } // namespace Gui

@@ -35,7 +35,7 @@ QList<SplitBrainSaving::Offer> SplitBrainSaving::offersOf(const Core::SplitSide 
 {
     const auto must = victim.mustSave.value_or(QList<Core::SplitVolume>());
     QList<Offer> offers;
-    for (const Core::SplitVolume &volume : victim.volumes.value_or(must + victim.keptOnly))
+    for (const Core::SplitVolume &volume : victim.volumes.value_or(must))
         offers << Offer{volume, must.contains(volume) || volume.onlyHere};
     return offers;
 }

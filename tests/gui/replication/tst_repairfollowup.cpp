@@ -6,6 +6,7 @@
 #include "tests/testmain.h"
 
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
 #include <QTest>
 
@@ -83,7 +84,11 @@ void TstRepairFollowUp::showsTheDatesOfBothVersions()
     QVERIFY(
         open.text().contains(u"data from node1, as of the split brain on 2026-03-01 12:00:00"_s));
     QCOMPARE(open.button(u"restore/150"_s)->text(), u"Restore…"_s);
+    open.dialog.findChild<QLineEdit *>(u"restoreFolder/150"_s)->setText(u"/elsewhere"_s);
     open.button(u"restore/150"_s)->click();
+    QVERIFY(std::ranges::any_of(open.plan.steps, [](const Step &step) {
+        return step.info.effect.file.startsWith(u"/elsewhere/");
+    }));
     QCOMPARE(open.plan.verb.value().kind, VerbKind::RestoreCopy);
     QCOMPARE(nextRepairOffer(*open.facts.snapshot()).value().verb.vmid, savedGuest);
     open.button(u"drop/150"_s)->click();
@@ -120,3 +125,5 @@ void TstRepairFollowUp::removesTheCardWhenAnotherConsoleHasDecided()
 
 BINOME_TEST(TstRepairFollowUp)
 #include "tst_repairfollowup.moc"
+
+#include <algorithm>

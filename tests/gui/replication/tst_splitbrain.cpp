@@ -4,7 +4,6 @@
 #include "gui/actions/journaltext.h"
 #include "gui/replication/splitbraincard.h"
 #include "gui/replication/splitbraindialog.h"
-#include "gui/replication/splitbrainsaving.h"
 #include "gui/replication/splitbrainwords.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
@@ -93,7 +92,6 @@ private slots:
     void theEvidenceIsShownAndWhatIsNoSplitBrainIsNamed();
     void commandOutputIsFoldedAndStaysOpenOnceUnfolded();
     void theRecommendationNamesTheKeptSideFirst();
-    void disksOfGuestsThatStayedOnTheKeptSideAreNotPreselected();
     void bothSidesStandBesideEachOther();
     void nothingIsChosenForThePerson();
     void theChoiceBecomesTheWish();
@@ -101,7 +99,8 @@ private slots:
     void nothingIsReplacedUnderTheHandWhileFiguresGrow();
     void withoutAFolderThereIsNoRepair();
     void theFolderOfATrainingNodeIsFilledIn();
-    void theColumnsSayWhatIsKept();
+    void eachChoiceStatesItsOwnConsequence();
+    void theShorterOutageIsMarked();
     void aTickThatIsTakenAwayIsALossByName();
     void aRepairThatStoppedHalfWayIsFinished();
     void aRepairIsSeenWhereAnotherListLay();
@@ -138,21 +137,6 @@ void TstSplitBrain::theRecommendationNamesTheKeptSideFirst()
         SplitBrainWords::proposal(split).startsWith(u"Recommended: Keep node1, discard node2"_s));
 }
 
-void TstSplitBrain::disksOfGuestsThatStayedOnTheKeptSideAreNotPreselected()
-{
-    const SplitVolume written{.group = u"vg"_s, .name = u"vm-103-disk-1"_s};
-    const SplitVolume untouched{.group = u"vg"_s, .name = u"vm-102-disk-1"_s};
-    const SplitSide victim{.node = SampleCluster::node(2),
-                           .volumes = QList<SplitVolume>{untouched, written},
-                           .mustSave = QList<SplitVolume>{written},
-                           .keptOnly = {untouched}};
-    SplitBrainSaving saving(r1);
-    saving.tell(&victim);
-    QVERIFY(saving.findChild<QCheckBox *>(u"save/vg/vm-103-disk-1"_s)->isChecked());
-    QVERIFY(!saving.findChild<QCheckBox *>(u"save/vg/vm-102-disk-1"_s)->isChecked());
-    QVERIFY(saving.findChild<QLabel *>(u"errorText"_s)->isHidden());
-}
-
 void TstSplitBrain::bothSidesStandBesideEachOther()
 {
     Open open;
@@ -161,8 +145,7 @@ void TstSplitBrain::bothSidesStandBesideEachOther()
     QVERIFY(open.allText().contains(u"2.0 GiB"_s));
     QVERIFY(open.radio(u"discard/r1/node1"_s));
     QVERIFY(open.radio(u"discard/r1/node2"_s));
-    // Each button stands above the side that it keeps.
-    QCOMPARE(open.radio(u"discard/r1/node2"_s)->text(), u"Keep node1, discard node2"_s);
+    QCOMPARE(open.radio(u"discard/r1/node2"_s)->text(), u"Keep node1"_s);
     const int left = open.radio(u"discard/r1/node2"_s)->mapTo(&open.dialog, QPoint()).x();
     const int right = open.radio(u"discard/r1/node1"_s)->mapTo(&open.dialog, QPoint()).x();
     QVERIFY(left < right);
@@ -264,20 +247,38 @@ void TstSplitBrain::theFolderOfATrainingNodeIsFilledIn()
     QCOMPARE(card.request().folder, u"/lab/node1/var/lib/vz/dump"_s);
 }
 
-void TstSplitBrain::theColumnsSayWhatIsKept()
+void TstSplitBrain::eachChoiceStatesItsOwnConsequence()
 {
-    Open open(splitVolumes());
-    open.button(u"next"_s)->click();
-    const auto mark = [&](const QString &node) {
-        const auto *badge = open.dialog.findChild<QWidget *>(u"mark/r1/"_s + node);
-        return badge && badge->isVisible() ? badge->accessibleName() : QString();
-    };
-    QCOMPARE(mark(u"node1"_s), QString());
-    open.radio(u"discard/r1/node2"_s)->click();
-    QTRY_COMPARE(mark(u"node1"_s), u"kept"_s); // a new card is seen in the next turn
-    QCOMPARE(mark(u"node2"_s), u"overwritten"_s);
-    open.radio(u"discard/r1/node1"_s)->click();
-    QCOMPARE(mark(u"node2"_s), u"kept"_s);
+    for (const int writer : {1, 2}) {
+        const int idle = 3 - writer;
+        ClusterSnapshot s = splitVolumes();
+        SampleCluster::drbd(s, writer, 1).counters.outOfSync = Bytes{153 << 20};
+        SampleCluster::drbd(s, idle, 1).counters.outOfSync = Bytes();
+        s.machines[node(idle)].running.value = RunningGuests();
+        Open open(s);
+        open.dialog.showPage(SplitBrainDialog::Choice);
+        const QRadioButton *safe = open.radio(u"discard/r1/node%1"_s.arg(idle));
+        const QRadioButton *harmful = open.radio(u"discard/r1/node%1"_s.arg(writer));
+        QVERIFY(!safe->parentWidget()->findChild<QLabel *>(u"errorText"_s));
+        QVERIFY(safe->accessibleDescription().startsWith(u"Recommended\nNothing is lost."));
+        QVERIFY(!safe->accessibleDescription().contains(u"Stops"));
+        const auto *loss = harmful->parentWidget()->findChild<QLabel *>(u"errorText"_s);
+        QVERIFY(loss && loss->text().startsWith(u"Overwrites 153"));
+        QVERIFY(harmful->accessibleDescription().contains(u"Stops %1"_s.arg(99 + writer)));
+        QTest::mouseClick(safe->parentWidget(), Qt::LeftButton);
+        QCOMPARE(open.dialog.findChild<SplitBrainCard *>()->victim(), std::optional(node(idle)));
+    }
+}
+
+void TstSplitBrain::theShorterOutageIsMarked()
+{
+    ClusterSnapshot s = splitVolumes();
+    for (const int id : {1, 2})
+        s.machines[node(id)].logicalVolumes.value->first().size = Bytes{64LL << 30};
+    Open open(s);
+    open.dialog.showPage(SplitBrainDialog::Choice);
+    QVERIFY(open.radio(u"discard/r1/node2"_s)->accessibleDescription().startsWith(u"Shortest"));
+    QVERIFY(open.radio(u"discard/r1/node1"_s)->accessibleDescription().startsWith(u"Overwrites"));
 }
 
 void TstSplitBrain::aTickThatIsTakenAwayIsALossByName()
@@ -286,12 +287,11 @@ void TstSplitBrain::aTickThatIsTakenAwayIsALossByName()
     open.button(u"next"_s)->click();
     open.radio(u"discard/r1/node2"_s)->click();
     open.dialog.findChild<QLineEdit *>(u"folder/r1"_s)->setText(u"/saved"_s);
-    // Guest 100 has run on node1 only, so its disk is offered but not selected.
-    QVERIFY(!open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-100-disk-1"_s)->isChecked());
+    // Guest 100 has run on node1 only, so its disk is saved as a precaution.
+    QVERIFY(open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-100-disk-1"_s)->isChecked());
     QVERIFY(!open.allText().contains(u"are not saved and will be lost"_s));
     auto *tick = open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-101-disk-1"_s);
     QVERIFY(tick && tick->isChecked());
-    open.dialog.findChild<QCheckBox *>(u"save/r1vg/vm-100-disk-1"_s)->click();
     tick->click();
     QTRY_VERIFY(open.allText().contains(
         u"Changes made on node2 to these volumes are not saved and will be lost: r1vg/vm-101-disk-1"_s));
@@ -302,7 +302,6 @@ void TstSplitBrain::aTickThatIsTakenAwayIsALossByName()
     const auto request = open.wanted.first().first().value<RepairRequest>();
     QCOMPARE(request.giveUp, QStringList{u"r1vg/vm-101-disk-1"_s});
     QCOMPARE(request.folder, u"/saved"_s);
-    QCOMPARE(request.save, QStringList{u"r1vg/vm-100-disk-1"_s});
 }
 
 void TstSplitBrain::aRepairThatStoppedHalfWayIsFinished()
