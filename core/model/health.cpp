@@ -8,6 +8,7 @@
 #include "core/model/drbdfindings.h"
 #include "core/model/drbdpolicy.h"
 #include "core/model/firstof.h"
+#include "core/model/hostfindings.h"
 #include "core/model/nextfailure.h"
 #include "core/model/readerfindings.h"
 #include "core/model/repairnotices.h"
@@ -328,7 +329,7 @@ Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age)
         addFinding(health.findings, QStringLiteral("health.nextFailure"), health.nextFailure);
     addConfigurationFinding(health.findings, snapshot);
     health.findings << drbdFindings(snapshot) << kindOf(snapshot).findings(snapshot) << paths
-                    << readerFindings(snapshot);
+                    << readerFindings(snapshot) << hostFindings(snapshot);
     std::ranges::stable_sort(health.findings, std::ranges::greater(), &Finding::severity);
     return health;
 }

@@ -5,6 +5,7 @@
 #include "core/provider/answers.h"
 #include "core/provider/drbd8probes.h"
 #include "core/provider/drbd9probes.h"
+#include "core/provider/hostprobes.h"
 #include "core/provider/iscsiprobes.h"
 #include "core/provider/lvmprobes.h"
 #include "core/provider/netprobes.h"
@@ -53,6 +54,8 @@ QList<Provider> machineProviders()
         {u"lvm"_s, {u"vgs"_s}, {}, {}, lvmProbes},
         {u"iscsi"_s, {u"iscsiadm"_s, u"tgt-admin"_s, u"tgtadm"_s}, {}, {}, iscsiProbes, {}},
         {u"qm"_s, {u"qm"_s}, {u"/etc/pve/.vmlist"_s}, {}, qmProbes},
+        // A machine of the training cluster has no operating system of its own.
+        {u"host"_s, {}, {u"/proc/self"_s}, {}, hostProbes},
     };
 }
 } // namespace Core

@@ -79,9 +79,11 @@ private slots:
         node.box.write(u"/proc/drbd"_s, "version: 9.2.0 (api:2)\n");
         node.box.command(u"crm_simulate"_s, "exit 0");
         node.box.command(u"ipmitool"_s, "exit 0");
+        node.box.command(u"pacemakerd"_s, "exit 0");
         node.setOutput(u"cibadmin"_s, "<node id=\"2\" uname=\"peer\"/>");
         QStringList ids{u"qnetd"_s};
-        for (const char *name : {"drbd8", "drbd9", "lvm", "iscsi", "corosync", "pacemaker"}) {
+        for (const char *name :
+             {"drbd8", "drbd9", "lvm", "iscsi", "corosync", "pacemaker", "host"}) {
             QVERIFY2(provider(name), name);
             for (const Probe &probe : provider(name)->probes({machine, MachineKind::Node, {}}))
                 ids << probe.id.text();
@@ -89,8 +91,9 @@ private slots:
         for (const QString &id : std::as_const(ids))
             node.box.run(id, u"dash"_s);
         QCOMPARE(node.refusals(), QByteArray());
-        for (const char *call : {"crm_mon --output", "stonith_admin --list peer", "lvs --no",
-                                 "corosync-quorumtool -s", "drbdadm get-gi r0", "drbdsetup status"})
+        for (const char *call :
+             {"crm_mon --output", "stonith_admin --list peer", "lvs --no", "corosync-quorumtool -s",
+              "drbdadm get-gi r0", "drbdsetup status", "drbdadm dump"})
             QVERIFY2(node.calls().contains(call), call);
     }
 
@@ -116,6 +119,16 @@ private slots:
         QCOMPARE(run.exitCode, 126);
         QVERIFY(run.errors.startsWith("This login is read-only"));
         QCOMPARE(node.calls(), QByteArray());
+    }
+
+    void theDrbdConfigurationIsReducedToItsFencing()
+    {
+        const RestrictedMachine node;
+        node.setOutput(u"drbdadm"_s,
+                       "  shared-secret hidden;\n  fencing resource-only;\n  fence-peer "
+                       "\"/sbin/fence -P hidden\";");
+        QCOMPARE(node.sudo(u"binome-query"_s, {u"drbdadm"_s, u"dump"_s}).output,
+                 "  fencing resource-only;\n  fence-peer \"/sbin/fence\n"_qba);
     }
 
     void aLinkGrantsNothingBehindSudo()

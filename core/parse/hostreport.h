@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/error.h"
+#include "core/model/hostsettings.h"
+
+#include <QByteArrayView>
+
+namespace Core
+{
+// The output of resources/node/host-settings.sh: lines of "NAME VALUE", of which the last is
+// "checked yes". Unknown names are ignored.
+Expected<HostSettings> parseHostSettings(QByteArrayView text);
+} // namespace Core
