@@ -162,6 +162,56 @@ std::vector<Step> creationSteps(const SetupState &state)
     return steps;
 }
 
+// The present and future HA guests that run on a node without rgmanager.
+QStringList unsupervisedGuests(const SetupState &state, const NodeName &node)
+{
+    if (state.of(node).has("rgmanager"))
+        return {};
+    const ClusterConfig config = configOf(state);
+    QStringList guests = runningGuests(state.of(node));
+    guests.removeIf([&](const QString &id) {
+        return id != guestIdOf(state.spec)
+            && std::ranges::count(config.haGuests, id.toInt(), &HaGuest::vmid) == 0;
+    });
+    return guests;
+}
+
+// rgmanager looks for running guests only on its own node, and starts all the others. It must
+// therefore start first where they run.
+QList<NodeName> managerStartOrder(const SetupState &state, ActionPlan &plan)
+{
+    QList<NodeName> nodes = state.spec.nodeNames();
+    if (unsupervisedGuests(state, nodes[0]).isEmpty()
+        && !unsupervisedGuests(state, nodes[1]).isEmpty())
+        std::ranges::reverse(nodes);
+    const QStringList guests = unsupervisedGuests(state, nodes[0]);
+    if (!guests.isEmpty()
+        && (state.of(nodes[1]).has("rgmanager") || !unsupervisedGuests(state, nodes[1]).isEmpty()))
+        block(plan, "setup.guest.twice",
+              Message::tr("rgmanager on %1 would start a second copy of these guests, which run on "
+                          "%2 without rgmanager: %3. Stop them or migrate them to %1 first.",
+                          {nodes[1].text(), nodes[0].text(), guests.join(u", ")}));
+    nodes.removeIf([&state](const NodeName &node) { return state.of(node).has("rgmanager"); });
+    return nodes;
+}
+
+// The step ends only when rgmanager has taken over the guests of its node.
+Step startManagerStep(const SetupState &state, const NodeName &node)
+{
+    QList<StateTest> tests{{node, visibleScript("service rgmanager status"),
+                            Message::tr("rgmanager is not running on %1", {node.text()})}};
+    for (const QString &id : unsupervisedGuests(state, node))
+        tests.append(
+            {node,
+             visibleScript(
+                 R"(clustat | grep "pvevm:$1 .* started" || qm status "$1" | grep stopped)", {id}),
+             Message::tr("rgmanager has not taken over guest %1.", {id})});
+    return testedStep({.title = Message::tr("Start rgmanager on %1", {node.text()}),
+                       .timeout = 5min,
+                       .starts = {.haGuests = true, .on = node}},
+                      {{node, visibleScript("service rgmanager start")}}, tests);
+}
+
 void addHaSteps(const SetupState &state, ActionPlan &plan)
 {
     const QString id = guestIdOf(state.spec);
@@ -172,14 +222,8 @@ void addHaSteps(const SetupState &state, ActionPlan &plan)
                 state,
                 [vmid = id.toInt()](const Document &conf) { return withGuestUnderHa(conf, vmid); },
                 plan));
-    for (const NodeName &node : state.spec.nodeNames()) {
-        if (!state.of(node).has("rgmanager"))
-            plan.steps.push_back(testedStep(
-                {.title = Message::tr("Start rgmanager on %1", {node.text()}), .timeout = 3min},
-                {{node, visibleScript("service rgmanager start")}},
-                {{node, visibleScript("service rgmanager status"),
-                  Message::tr("rgmanager is not running on %1", {node.text()})}}));
-    }
+    for (const NodeName &node : managerStartOrder(state, plan))
+        plan.steps.push_back(startManagerStep(state, node));
     const StateTest started{state.spec.nodes[0].name,
                             visibleScript(R"(clustat | grep "pvevm:$1 .* started")", {id}),
                             Message::tr("Guest %1 is not running.", {id})};
@@ -244,8 +288,15 @@ void undoVm(const StageRequest &request, ActionPlan &plan)
     const ConfEdit removal
         = [vmid = id.toInt()](const Document &conf) { return withoutGuestUnderHa(conf, vmid); };
     append(plan.steps, confChangeSteps(state, removal, plan));
-    if (!host.isEmpty())
-        plan.steps.push_back(startVmStep(host, id));
+    if (host.isEmpty())
+        return;
+    // qm passes the request to rgmanager while the guest is still under HA.
+    plan.steps.push_back(startVmStep(host, id));
+    const SafeState runsAgain = plan.steps.back().info.safeState;
+    for (Step &step : plan.steps) {
+        if (step.info.safeState == SafeState())
+            step.info.safeState = runsAgain;
+    }
 }
 
 std::vector<Step> allVmSteps(const SetupSpec &spec)

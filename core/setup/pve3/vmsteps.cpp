@@ -105,8 +105,13 @@ Step importStep(const SetupSpec &spec)
 
 Step startVmStep(const NodeName &node, const QString &id)
 {
-    return testedStep({.title = Message::tr("Start guest %1", {id}), .timeout = 2min},
-                      {{node, commandLine({u"qm"_s, u"start"_s, id})}},
+    const Command start = commandLine({u"qm"_s, u"start"_s, id});
+    return testedStep({.title = Message::tr("Start guest %1", {id}),
+                       .timeout = 2min,
+                       .safeState = {Message::tr("guest %1 runs on %2", {id, node.text()}),
+                                     previewOn(node, start)},
+                       .starts = {.guests = {id.toInt()}, .on = node}},
+                      {{node, start}},
                       {{node, visibleScript(R"(qm status "$1" | grep running)", {id}),
                         Message::tr("Guest %1 is not running.", {id})}});
 }

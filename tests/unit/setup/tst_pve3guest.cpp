@@ -54,6 +54,34 @@ private slots:
         QCOMPARE(commandsOf("guest", state), u"setup.guest.taken"_s);
     }
 
+    void rgmanagerStartsFirstWhereTheGuestRuns()
+    {
+        for (const NodeName &host : {n1, n2}) {
+            SetupState state = underHa();
+            setBoth(state, "rgmanager\nrunning");
+            set(state, host, "running 100");
+            const ActionPlan plan = planOf("guest", state);
+            QCOMPARE(blockersOf(plan), QString());
+            QCOMPARE(plan.steps.front().info.preview, host.text() + u"# service rgmanager start"_s);
+            QCOMPARE(plan.steps.front().info.starts, (GuestStarts{.haGuests = true, .on = host}));
+        }
+    }
+
+    void rgmanagerNeverRunsBesideAnUnsupervisedGuest()
+    {
+        SetupState onBoth = Pve3::stateAfter(
+            underHa(), [](const Document &conf) { return withGuestUnderHa(conf, 101); });
+        setBoth(onBoth, "rgmanager");
+        set(onBoth, n1, "running 101");
+        QCOMPARE(commandsOf("guest", onBoth), u"setup.guest.twice"_s);
+
+        SetupState notYetUnderHa = replicated();
+        setBoth(notYetUnderHa, "guest 100\nrecord-guest-100 created");
+        set(notYetUnderHa, n1, "rgmanager yes");
+        set(notYetUnderHa, n2, "running 100");
+        QCOMPARE(commandsOf("guest", notYetUnderHa), u"setup.guest.twice"_s);
+    }
+
     void aStoppedGuestIsNotGreen()
     {
         SetupState state = underHa();
