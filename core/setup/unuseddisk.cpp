@@ -3,6 +3,7 @@
 #include "core/setup/unuseddisk.h"
 
 #include "core/action/steps/steps.h"
+#include "core/base/nodescript.h"
 #include "core/setup/commonsettings.h"
 
 #include <algorithm>
@@ -33,19 +34,28 @@ if [ -e "$disk" ] && [ -e "$block/size" ]; then
   property() { udevadm info --query=property --name="$disk" | sed -n "s/^$1=//p"; }
   echo "disk-device $stable"
   echo "disk-sectors $(cat "$block/size")"
+  queue=$block/queue
+  [ ! -e "$block/partition" ] || queue=$block/../queue
+  echo "disk-sector-size $(cat "$queue/logical_block_size")"
   echo "disk-serial $({ property ID_SERIAL_SHORT; cat "$block/serial" "$block/device/serial"; } | head -n 1)"
   echo "disk-wwn $(property ID_WWN_WITH_EXTENSION)"
   echo "disk-model $(head -n 1 "$block/device/model")"
 )sh";
 
 // Reads the first and last MiB and 400 samples in between. The exclusive open fails if the kernel
-// has the device in use, even in another mount namespace.
+// has the device in use, even in another mount namespace, but not if a process or a loop device
+// has.
 constexpr auto probeDiskScript = R"sh(  used() { sed -n "s|^..*|disk-use $1 &|p"; }
   [ "$(cat "$block/ro")" = 0 ] || echo "disk-use read-only"
   ls "$block" | grep "^$name" | used partition
   ls "$block/holders" | used holder
   awk -v disk="/dev/$name" '$1 == disk { print $2 }' "$root/proc/mounts" | used mount
   awk -v disk="/dev/$name" '$1 == disk { print "swap" }' "$root/proc/swaps" | used mount
+  for loop in "$root"/sys/block/loop*; do
+    ! read -r file <"$loop/loop/backing_file" || [ "$file" != "/dev/$name" ] || echo "${loop##*/}"
+  done | used holder
+  users=$(diskUsers "$root/proc" "$disk") || echo "disk-use unchecked procfs"
+  echo "$users" | cut -d ' ' -f 3- | used process
   signatures=$(wipefs -n -p "$disk") || echo "disk-use unchecked wipefs"
   echo "$signatures" | grep -v '^#' | awk -F , '{ print $NF }' | sort -u | used signature
   for alias in $names; do echo "$alias"; done | {
@@ -66,6 +76,11 @@ constexpr auto probeDiskScript = R"sh(  used() { sed -n "s|^..*|disk-use $1 &|p"
 fi
 )sh";
 
+QByteArray diskProbes()
+{
+    return nodeScript(u"disk-users.sh"_s).toUtf8() + identifyDiskScript + probeDiskScript;
+}
+
 Message describeUse(const QString &line)
 {
     const QString kind = line.section(u' ', 0, 0);
@@ -82,6 +97,8 @@ Message describeUse(const QString &line)
         return Message::tr("%1 refers to it", {detail});
     if (kind == u"lvm" || kind == u"zfs")
         return Message::tr("it belongs to %1", {kind.toUpper()});
+    if (kind == u"process")
+        return Message::tr("%1 has it open", {detail});
     if (kind == u"busy")
         return Message::tr("it cannot be opened exclusively");
     if (kind == u"data")
@@ -124,14 +141,12 @@ QByteArray unusedDiskSurvey(const QString &device, const QString &root)
 {
     if (device.isEmpty())
         return listDisksScript;
-    return "root=" + quoted(root) + "\ndevice=" + quoted(device) + '\n' + identifyDiskScript
-        + probeDiskScript;
+    return "root=" + quoted(root) + "\ndevice=" + quoted(device) + '\n' + diskProbes();
 }
 
 QByteArray unusedDiskFunction()
 {
-    return QByteArray("probeDisk() {\nroot= device=$1\n") + identifyDiskScript + probeDiskScript
-        + "}\n";
+    return "probeDisk() {\nroot= device=$1\n" + diskProbes() + "}\n";
 }
 
 SurveyedDisk surveyedDisk(const MachineSurvey &survey)
@@ -141,6 +156,7 @@ SurveyedDisk surveyedDisk(const MachineSurvey &survey)
                       .wwn = survey.value("disk-wwn"),
                       .model = survey.value("disk-model"),
                       .size = qint64(survey.value("disk-sectors").left(15).toULongLong()) * 512,
+                      .sectorSize = survey.value("disk-sector-size").toInt(),
                       .uses = {}};
     for (const QString &line : survey.values("disk-use"))
         disk.uses << describeUse(line);
@@ -189,6 +205,17 @@ void checkUnusedDisks(const SetupState &state, const QList<NodeName> &nodes, Sta
                                 {Bytes{std::min(first.size, second.size)}}));
 }
 
+void checkSectorSizes(const QMap<NodeName, int> &sizes, StageReport &report)
+{
+    if (sizes.first() != 0 && sizes.last() != 0 && sizes.first() != sizes.last())
+        report.block("setup.disk.sectors",
+                     Message::tr("The disk of %1 has %2-byte sectors, but the disk of %3 has "
+                                 "%4-byte sectors. DRBD requires the same logical sector size. "
+                                 "Choose another disk, or reformat the blank one.",
+                                 {sizes.firstKey().text(), QString::number(sizes.first()),
+                                  sizes.lastKey().text(), QString::number(sizes.last())}));
+}
+
 QString warnOfOverwrite(const NodeName &node, const QString &device, const SurveyedDisk &disk,
                         ActionPlan &plan)
 {
@@ -235,7 +262,7 @@ Step onUnusedDisk(const NodeName &node, const SurveyedDisk &confirmed, Step step
         survey.facts = parseSurveyFacts(output->out);
         const SurveyedDisk found = surveyedDisk(survey);
         if (found.device != confirmed.device || found.serial != confirmed.serial
-            || found.size != confirmed.size)
+            || found.size != confirmed.size || found.sectorSize != confirmed.sectorSize)
             return refused(Message::tr("%1 on %2 is no longer the disk that was confirmed.",
                                        {confirmed.device, node.text()}));
         if (!found.uses.isEmpty())

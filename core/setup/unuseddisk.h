@@ -20,6 +20,7 @@ struct SurveyedDisk {
     QString wwn;
     QString model;
     qint64 size = 0; // bytes
+    int sectorSize = 0; // logical, in bytes; 0: not reported
     MessageList uses; // empty: unused
 };
 SurveyedDisk surveyedDisk(const MachineSurvey &survey);
@@ -32,6 +33,9 @@ void listDisks(const SetupState &state, StageReport &report);
 void checkUnusedDisks(const SetupState &state, const QList<NodeName> &nodes, StageReport &report);
 void checkUnusedDisk(const NodeName &node, const QString &device, const SurveyedDisk &disk,
                      StageReport &report);
+// Blocks if two replicas would differ in their logical sector size. DRBD passes each write to both
+// disks, and one with larger sectors rejects the small ones. ZFS replication has no such limit.
+void checkSectorSizes(const QMap<NodeName, int> &sizes, StageReport &report);
 // Returns the text that confirms this disk: its serial number, if it has one.
 QString warnOfOverwrite(const NodeName &node, const QString &device, const SurveyedDisk &disk,
                         ActionPlan &plan);

@@ -87,6 +87,10 @@ void checkNewStorage(const SetupState &state, StageReport &report)
             Message::tr(
                 "DRBD requires the replication addresses. Enter them in the Network stage."));
     checkUnusedDisks(state, nodesToPartition(state), report);
+    QMap<NodeName, int> sectorSizes;
+    for (const NodeName &node : state.spec.nodeNames())
+        sectorSizes.insert(node, surveyedDisk(state.of(node)).sectorSize);
+    checkSectorSizes(sectorSizes, report);
     if (!report.isBlocked() && partitionMebibytes(state) < smallestPartition)
         report.block("setup.disk.small",
                      Message::tr("The disks are too small for two partitions."));

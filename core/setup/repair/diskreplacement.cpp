@@ -80,6 +80,12 @@ public:
             checkVolume(volume);
         if (!m_report.isBlocked() && !m_result.volumesToCreate().isEmpty())
             placeVolumes();
+        for (const VolumeReplacement &volume : std::as_const(m_result.volumes)) {
+            if (!m_report.isBlocked())
+                checkSectorSizes({{m_result.node, newSectorSize(volume)},
+                                  {m_result.peer, volume.good.sectorSize}},
+                                 m_report);
+        }
         return m_result;
     }
 
@@ -91,6 +97,7 @@ private:
     void placeLogicalVolumes();
     void placePartitions();
     void placeOnWholeDisk();
+    int newSectorSize(const VolumeReplacement &volume) const;
     void requireNewDisk(qint64 size);
     void requireSize(const QString &device, qint64 size, qint64 required);
 
@@ -268,6 +275,15 @@ void ReplacementPlanner::placeOnWholeDisk()
         = std::ranges::find(m_result.volumes, false, &VolumeReplacement::reusesBacking);
     volume->device = m_result.newDisk.disk.device;
     requireNewDisk(volume->requiredSize());
+}
+
+int ReplacementPlanner::newSectorSize(const VolumeReplacement &volume) const
+{
+    if (volume.reusesBacking)
+        return volume.failed.sectorSize;
+    if (m_result.layout == BackingKind::LogicalVolume && !m_result.initializesDisk)
+        return groupSectorSize(m_survey, groupOf(volume));
+    return m_result.newDisk.disk.sectorSize;
 }
 
 void ReplacementPlanner::requireNewDisk(qint64 size)

@@ -45,6 +45,11 @@ Step whileBackingIs(BackingContent content, const NodeName &node, const VolumeRe
         const Expected<SurveyedVolume> found = readVolume(shell, node, volume.failed.target);
         if (!found)
             return tl::unexpected(found.error());
+        if (found->sectorSize != 0 && volume.good.sectorSize != 0
+            && found->sectorSize != volume.good.sectorSize)
+            return refused(Message::tr("%1 on %2 does not have the sector size of the other "
+                                       "replica. Nothing was written to it.",
+                                       {volume.device, node.text()}));
         if (found->isDetached() && found->backing == volume.device && found->content == content
             && found->backingSize >= volume.requiredSize())
             return {};

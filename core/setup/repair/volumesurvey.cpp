@@ -24,6 +24,7 @@ describeAttached() {
   block=/sys/class/block/$(kernelName "$backing")
   echo "sectors $(cat "/sys/block/drbd$minor/size")"
   echo "backing-sectors $(cat "$block/size")"
+  echo "disk-sector-size $(blockdev --getss "$backing")"
   if grep -qs ^LVM- "$block/dm/uuid"; then echo "kind volume"
   elif [ -e "$block/partition" ]; then echo "kind partition"
   elif [ -e "$block/device" ]; then echo "kind disk"; fi
@@ -85,6 +86,9 @@ volumeFacts=$(for resource in $(timeout 10 drbdadm sh-resources); do
   targets=$(drbdadm dump "$resource" | sed -n "s|^ *volume \([0-9]*\) {|$resource/\1|p" | sort -u)
   for target in ${targets:-$resource}; do encoded drbd-volume describeWithFile "$target"; done
 done)
+timeout 20 pvs --noheadings -o pv_name,vg_name | while read -r member name; do
+  [ -z "$name" ] || echo "lvm-sector-size $name $(blockdev --getss "$member")"
+done
 if [ -n "$volumeFacts" ]; then
   echo "$volumeFacts"
   holds has-parted command -v parted
@@ -218,6 +222,16 @@ NewDisk surveyedNewDisk(const MachineSurvey &survey)
     return found;
 }
 
+int groupSectorSize(const MachineSurvey &survey, const QString &group)
+{
+    int largest = 0;
+    for (const QString &line : survey.values("lvm-sector-size")) {
+        if (line.section(u' ', 0, 0) == group)
+            largest = std::max(largest, line.section(u' ', 1).toInt());
+    }
+    return largest;
+}
+
 Command volumeQuery(const QString &target)
 {
     const QByteArray script = "exec 2>/dev/null\n" + unusedDiskFunction() + volumeFunctions
@@ -248,6 +262,7 @@ SurveyedVolume parseVolume(QByteArrayView output)
         volume.file = facts.value("file");
         volume.fileText = facts.decoded("file-text");
     }
+    volume.sectorSize = facts.value("disk-sector-size").toInt();
     volume.pacemakerId = facts.value("pacemaker");
     volume.size = bytesOfSectors(facts.value("sectors"));
     volume.kind = backingKindOf(facts.value("kind"));

@@ -48,6 +48,7 @@ struct SurveyedVolume {
     bool hasInternalMetadata = false;
     DataGeneration generation;
     qint64 backingSize = 0;
+    int sectorSize = 0; // of the backing device; 0: not reported
     QString file; // empty unless exactly one file defines the resource
     QByteArray fileText; // without the shared secret
     QString pacemakerId; // empty: Pacemaker does not manage it
@@ -80,6 +81,8 @@ Setting newDiskSetting();
 QByteArray volumesSurvey(const SetupNode &node);
 QList<SurveyedVolume> surveyedVolumes(const MachineSurvey &survey);
 NewDisk surveyedNewDisk(const MachineSurvey &survey);
+// The largest logical sector size among the disks of a volume group; 0: no such group.
+int groupSectorSize(const MachineSurvey &survey, const QString &group);
 
 // Reads one volume again, for a step that is about to write.
 Command volumeQuery(const QString &target);

@@ -15,6 +15,14 @@ class TstPve3Storage : public QObject
     Q_OBJECT
 
 private slots:
+    void disksMustHaveTheSameSectorSize()
+    {
+        SetupState state = fenced();
+        set(state, n1, "disk-sector-size 512");
+        set(state, n2, "disk-sector-size 4096");
+        QCOMPARE(commandsOf("storage", state), u"setup.disk.sectors"_s);
+    }
+
     void thePartitionsFitTheSmallerDisk()
     {
         SetupState state = fenced();

@@ -65,6 +65,30 @@ class TstReplaceDisk : public QObject
 {
     Q_OBJECT
 private slots:
+    void theNewDiskMustHaveTheSectorSizeOfThePeer()
+    {
+        const QByteArrayList sizes{"disk-sector-size 512\n", "disk-sector-size 4096\n"};
+        const QByteArray volume = "backing /dev/data/r1\nkind volume\n";
+        for (const QByteArray &peer : sizes) {
+            for (const QByteArray &own : sizes) {
+                const QByteArray good = peer + Failed::good;
+                const QByteArray disk = own + Failed::blankDisk;
+                SetupState inGroup = Failed::state(volume + Failed::missing, volume + good, {});
+                StagePlans::setFact(inGroup, n2, "lvm-group", u"data 999999999"_s);
+                StagePlans::setFact(inGroup, n2, "lvm-sector-size",
+                                    u"data "_s
+                                        + QString::fromLatin1(own).trimmed().section(u' ', 1));
+                for (const SetupState &state :
+                     {Failed::state(Failed::missing, good, disk),
+                      Failed::state(Failed::missing, "kind disk\n" + good, disk),
+                      Failed::state(volume + Failed::missing, volume + good, disk),
+                      Failed::state(own + Failed::blankBacking, good, {}), inGroup})
+                    QCOMPARE(StagePlans::blockersOf(replacementPlan(state)),
+                             own == peer ? QString() : u"setup.disk.sectors"_s);
+            }
+        }
+    }
+
     void partitionsAreRecreatedAndThePeerIsNeverForced()
     {
         const ActionPlan plan = replacementPlan(Failed::state(Failed::missing));

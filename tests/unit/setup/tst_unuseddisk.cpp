@@ -31,6 +31,8 @@ public:
         write("/sys/class/block/sdx/ro", "0\n");
         write("/sys/class/block/sdx/serial", "S123\n");
         write("/dev/disk/by-id/other", {});
+        write("/proc/mounts", {});
+        write("/sys/class/block/sdx/queue/logical_block_size", "4096\n");
         QFile::link(root() + u"/dev/sdx"_s, root() + u"/dev/disk/by-id/ata-S123"_s);
     }
     QString root() const { return QDir(m_folder.path()).canonicalPath(); }
@@ -88,6 +90,7 @@ private slots:
         SetupState state = ServerWithDisk().surveyed();
         QCOMPARE(blockerOf(state), QString());
         QCOMPARE(surveyedDisk(state.of(n1)).device, u"/dev/disk/by-id/ata-S123"_s);
+        QCOMPARE(surveyedDisk(state.of(n1)).sectorSize, 4096);
         state.surveys[n2].facts.remove(u"disk-serial"_s);
         ActionPlan plan;
         confirmWithSerials(state, {n1, n2}, plan);
@@ -114,6 +117,7 @@ private slots:
         row("/sys/class/block/sdx/ro", "1", 0, "read-only");
         row("/sys/class/block/sdx/size", "99999", 0, "check with perl failed");
         row("/proc/mounts", "/dev/sdx /srv ext4 rw 0 0\n", 0, "used as /srv");
+        row("/sys/block/loop3/loop/backing_file", "/dev/sdx\n", 0, "used as loop3");
         row("/proc/swaps", "/dev/sdx partition 1 0 -2\n", 0, "used as swap");
         row("/etc/fstab", "/dev/disk/by-id/ata-S123 /srv ext4\n", 0, "fstab refers to it");
         row("/etc/drbd.d/r0.res", "disk /dev/sdx;\n", 0, "r0.res refers to it");
@@ -129,6 +133,20 @@ private slots:
         server.write(path, content, offset);
         const QString blocker = blockerOf(server.surveyed());
         QVERIFY2(blocker.contains(reported), qPrintable(blocker));
+    }
+
+    void aDiskThatAProcessHoldsOpenBlocks()
+    {
+        ServerWithDisk server;
+        const QString self = u"/proc/%1"_s.arg(QCoreApplication::applicationPid());
+        QVERIFY(QFile::link(self, server.root() + self));
+        QFile disk(server.root() + u"/dev/disk/by-id/ata-S123"_s);
+        QVERIFY(disk.open(QIODevice::ReadWrite));
+        const QString blocker = blockerOf(server.surveyed());
+        QVERIFY2(blocker.contains(self.section(u'/', -1) + u"] has it open"_s),
+                 qPrintable(blocker));
+        disk.close();
+        QCOMPARE(blockerOf(server.surveyed()), QString());
     }
 
     void aFailedProbeBlocks()
