@@ -6,6 +6,7 @@
 #include "core/clusterconf/corosynctext.h"
 #include "core/setup/clusterlinks.h"
 #include "core/setup/clustersteps.h"
+#include "core/setup/hoststeps.h"
 #include "core/setup/networkstage.h"
 #include "core/setup/serversstage.h"
 
@@ -65,7 +66,8 @@ void planCluster(const StageRequest &request, ActionPlan &plan)
     if (request.state.isPairUp())
         return planRunningPair(request, plan);
     plan.title = Message::tr("Start the cluster on both nodes");
-    plan.steps = createClusterSteps(request.state);
+    plan.steps = limitUnattendedUpgradesSteps(request.state);
+    append(plan.steps, createClusterSteps(request.state));
     if (hasResources(request.state)) {
         plan.changes.othersUnpredicted = true;
         warn(plan, "setup.cluster.starts",

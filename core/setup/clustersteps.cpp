@@ -109,6 +109,8 @@ std::vector<Step> createClusterSteps(const SetupState &state)
     steps.push_back(startStep(spec, u"pacemaker"_s, twoOnlineScript,
                               Message::tr("Pacemaker does not show both nodes online. Check "
                                           "“journalctl -u pacemaker” on each node.")));
+    steps.back().info.starts.haGuests
+        = state.of(source).has("stored-resources") || state.of(other).has("stored-resources");
     return steps;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/fencingsteps.h"
 
+#include "core/setup/reboot.h"
 #include "core/setup/setupsteps.h"
 #include "core/setup/surveyscript.h"
 
@@ -270,7 +271,8 @@ std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
         {.title = Message::tr("Fence %1 and wait for it to rejoin", {name}),
          .timeout = 15min,
          .pointOfNoReturn = true,
-         .mayStopWatching = true},
+         .mayStopWatching = true,
+         .safeState = nodeRunsAgain(spec, victim)},
         {{peer, commandLine({u"stonith_admin"_s, u"--reboot"_s, name, u"--timeout"_s, u"120"_s})}},
         rejoinTests(victim, bootId));
     Step save = testedStep(

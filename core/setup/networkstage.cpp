@@ -4,6 +4,8 @@
 
 #include "core/clusterconf/corosyncfacts.h"
 #include "core/clusterconf/corosyncrecipes.h"
+#include "core/model/hostfindings.h"
+#include "core/setup/interfacefiles.h"
 #include "core/setup/setupsteps.h"
 #include "core/setup/surveyscript.h"
 
@@ -104,6 +106,8 @@ void checkFreeInterface(const SetupState &state, const SetupNode &node, StageRep
                      Message::tr("%1 does not use /etc/network/interfaces.d. Configure %2 on %3 "
                                  "with its own network manager.",
                                  {node.name.text(), addressWithPrefix(node), name}));
+    else if (!survey.has("replication-saved"))
+        InterfaceFiles(state, node.name, name).checkAcceptsAddress(report);
 }
 
 void checkReplicationLink(const SetupState &state, const SetupNode &node, StageReport &report)
@@ -139,6 +143,10 @@ StageReport checkNetwork(const SetupState &state)
             checkClusterLink(state, node, report);
         if (spec.hasReplicationLink())
             checkReplicationLink(state, node, report);
+        for (const QString &address : state.of(node.name).values("dynamic-address")) {
+            if (address == node.clusterAddress || address == node.replicationAddress)
+                report.findings << leasedAddressFinding(node.name, address);
+        }
     }
     if (spec.hasReplicationLink()
         && spec.nodes[0].replicationAddress == spec.nodes[1].replicationAddress)
@@ -195,13 +203,6 @@ Step tryLinkStep(const SetupSpec &spec, const QList<SetupNode> &nodes)
     return step;
 }
 
-Step saveInterfaceStep(const SetupNode &node)
-{
-    const QString stanza = u"auto %1\niface %1 inet static\n    address %2\n"_s.arg(
-        node.replicationInterface, addressWithPrefix(node));
-    return writeStep({node.name, replicationLinkPath.toString(), stanza.toUtf8()}, {});
-}
-
 std::vector<Step> networkSteps(const SetupState &state)
 {
     QList<SetupNode> nodes = state.spec.nodes;
@@ -215,7 +216,8 @@ std::vector<Step> networkSteps(const SetupState &state)
         steps.push_back(tryLinkStep(state.spec, unaddressed));
     for (const SetupNode &node : std::as_const(nodes)) {
         if (!state.of(node.name).has("replication-saved"))
-            steps.push_back(saveInterfaceStep(node));
+            steps.push_back(InterfaceFiles(state, node.name, node.replicationInterface)
+                                .saveStep(addressWithPrefix(node)));
     }
     return steps;
 }
@@ -231,7 +233,10 @@ void undoNetwork(const StageRequest &request, ActionPlan &plan)
     plan.title = Message::tr("Remove the replication link");
     for (const SetupNode &node : request.state.spec.nodes) {
         const MachineSurvey &survey = request.state.of(node.name);
-        if (node.replicationInterface.isEmpty() || !survey.has("replication-ours"))
+        const std::optional<Step> restore
+            = InterfaceFiles(request.state, node.name, node.replicationInterface)
+                  .restoreStep(addressWithPrefix(node));
+        if (node.replicationInterface.isEmpty() || (!survey.has("replication-ours") && !restore))
             continue;
         if (survey.corosyncConf.contains(node.replicationAddress.toUtf8())
             || survey.has("unmanaged-data"))
@@ -241,13 +246,16 @@ void undoNetwork(const StageRequest &request, ActionPlan &plan)
         QList<MachineCommand> commands;
         if (hasReplicationAddress(request.state, node))
             commands.append({node.name, removeAddressCommand(node)});
-        commands.append({node.name, commandLine({u"rm"_s, replicationLinkPath.toString()})});
+        commands.append(
+            {node.name, commandLine({u"rm"_s, u"-f"_s, replicationLinkPath.toString()})});
         plan.steps.push_back(testedStep(
             {.title = Message::tr("Remove the address from %1", {node.name.text()})}, commands,
             {{node.name,
               visibleScript(R"(! test -e "$1" && ! ip -o address | grep -F " $2 ")",
                             {replicationLinkPath.toString(), addressWithPrefix(node)}),
               Message::tr("%1 still has the address.", {node.name.text()})}}));
+        if (restore)
+            plan.steps.push_back(*restore);
     }
 }
 } // namespace

@@ -3,6 +3,9 @@
 #include "core/setup/stages.h"
 
 #include "core/action/steps/steps.h"
+#include "core/setup/hoststeps.h"
+#include "core/setup/reboot.h"
+#include "core/setup/repair/volumesurvey.h"
 #include "core/setup/surveyscript.h"
 #include "core/setup/trainingroot.h"
 
@@ -10,6 +13,8 @@
 
 namespace Core
 {
+using namespace Qt::StringLiterals;
+
 namespace
 {
 // Why the stage cannot be judged; none if it can.
@@ -54,6 +59,41 @@ void addApplySteps(const Stage &stage, const StageRequest &request, ActionPlan &
         block(plan, "setup.waiting", report.summary);
 }
 
+// Every stage reads its progress from the machines, so the same command resumes it.
+SafeState resumedStage(const Stage &stage, StageDirection direction, const SetupState &state)
+{
+    const QString id = QString::fromLatin1(stage.id);
+    const bool applies = direction == StageDirection::Apply;
+    QStringList words{applies ? u"apply"_s : u"undo"_s, id};
+    if (applies && stage.check(state).needsPasswords)
+        words << (id == u"second-fencing" ? u"--pdu-password-file"_s : u"--bmc-password-file"_s)
+              << u"FILE"_s;
+    for (const SetupNode &node : state.spec.nodes) {
+        const QString disk = node.settings[newDiskSetting()];
+        if (id == u"replace-disk" && !disk.isEmpty() && !words.contains(u"--new-disk"))
+            words << u"--new-disk"_s << node.name.text() + u':' + disk;
+    }
+    const MessageList title{stage.title};
+    return {applies ? Message::tr("the stage “%1” is done", {title})
+                    : Message::tr("the stage “%1” is undone", {title}),
+            binomectlLine(u"setup"_s, words)};
+}
+
+void completeSteps(const Stage &stage, StageDirection direction, const SetupState &state,
+                   ActionPlan &plan)
+{
+    confineSteps(plan.steps, state.spec);
+    // Once the cluster exists, a node joins only after a reboot.
+    const NodeName joining = plan.changes.nodes.key(NodeChange::Joins);
+    if (!joining.isEmpty() && QLatin1StringView(stage.id) != u"cluster")
+        plan.steps.push_back(recheckStagesStep(state, joining));
+    const SafeState resumed = resumedStage(stage, direction, state);
+    for (Step &step : plan.steps) {
+        if (step.info.safeState == SafeState())
+            step.info.safeState = resumed;
+    }
+}
+
 // Surveys one machine for each query, then makes the plan.
 struct SurveyingPlanner {
     const Stage *stage;
@@ -82,8 +122,13 @@ struct SurveyingPlanner {
 
 StageReport checkStage(const Stage &stage, const SetupState &state)
 {
-    const std::optional<StageReport> unusable = unusableSurvey(stage, state);
-    return unusable ? *unusable : stage.check(state);
+    if (const std::optional<StageReport> unusable = unusableSurvey(stage, state))
+        return *unusable;
+    StageReport report = stage.check(state);
+    // The stage that fixes them is checked only on request.
+    if (QLatin1StringView(stage.id) == u"servers")
+        report.findings << hostFindings(surveyedHosts(state));
+    return report;
 }
 
 ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRequest &request)
@@ -97,7 +142,8 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
         stage.undo(request, plan);
     if (plan.steps.empty() && !plan.blocked())
         block(plan, "setup.nothing", Message::tr("There is nothing to undo."));
-    confineSteps(plan.steps, request.state.spec);
+    if (!plan.steps.empty())
+        completeSteps(stage, direction, request.state, plan);
     return plan;
 }
 

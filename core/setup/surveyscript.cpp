@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/surveyscript.h"
 
+#include "core/provider/hostprobes.h"
+#include "core/setup/interfacefiles.h"
 #include "core/setup/platform.h"
 #include "core/setup/repair/volumesurvey.h"
 #include "core/setup/trainingroot.h"
@@ -35,8 +37,9 @@ constexpr auto networkSurvey = R"sh(ip -o link | while read -r _ name rest; do
   name=${name%:}; fact interface "${name%@*}"
   case $rest in *' master '*) fact enslaved "${name%@*}";; esac
 done
-ip -o address show scope global | while read -r _ name _ address _; do
+ip -o address show scope global | while read -r _ name _ address flags; do
   fact address "${address%/*} $name"
+  case $address$flags in *.*/*' dynamic '*) fact dynamic-address "${address%/*}";; esac
 done
 routeTo() { ip -o route get "$1" | sed -n 's/.* dev \([^ ]*\).*/\1/p'; }
 fact cluster-route "$(routeTo "$peerAddress")"
@@ -86,6 +89,14 @@ encoded qnetd-clusters timeout 10 corosync-qnetd-tool -l
 // The time comes last: it is compared with the arrival of the output, and marks its end.
 constexpr auto surveyEnd = "fact time \"$(date +%s)\"\n";
 
+QByteArray hostSurvey()
+{
+    return "encoded host-settings timeout 40 sh -c "
+        + quoted(QString::fromUtf8(hostSettingsScript())) + R"sh(
+fact public-handler-lock "$(grep -L '^umask' /usr/local/sbin/binome-fence-peer)"
+)sh";
+}
+
 QByteArray nodeVariables(const SetupSpec &spec, const NodeName &name)
 {
     const SetupNode &peer = spec.peerOf(name);
@@ -133,7 +144,7 @@ QByteArray pacemakerSurvey(const SetupSpec &spec, const NodeName &machine)
     return machine == spec.quorumServer ? QByteArray() : QByteArray(fenceDeviceSurvey);
 }
 
-Command surveyCommand(const SetupSpec &spec, const NodeName &machine)
+Command surveyCommand(const SetupSpec &spec, const NodeName &machine, SurveyOutput output)
 {
     QByteArray script = commonSurvey;
     QStringList arguments;
@@ -148,14 +159,24 @@ Command surveyCommand(const SetupSpec &spec, const NodeName &machine)
         for (const Platform &platform : platforms)
             script += QByteArray("if ") + platform.test + "; then fact platform " + platform.id
                 + '\n' + platform.survey(spec, machine) + "fi\n";
-        if (!spec.isTraining()) // it does not simulate DRBD's metadata
-            script += volumesSurvey(spec.node(machine));
+        if (!spec.isTraining()) // it does not simulate DRBD's metadata or an operating system
+            script += volumesSurvey(spec.node(machine)) + interfaceFilesSurvey + hostSurvey();
         const Command guid = bmcGuidCommand(spec, spec.peerOf(machine).name);
         arguments << guid.program << guid.arguments;
     }
-    Command command = scriptCommand(QString::fromUtf8(script + surveyEnd), arguments);
+    script += surveyEnd;
+    if (output == SurveyOutput::Masked)
+        script = "printf secret=; {\n" + script + "} | base64 | tr -d '\\n'; echo\n";
+    Command command = scriptCommand(QString::fromUtf8(script), arguments);
     command.outputCap = 8 * 1024 * 1024;
     command.timeout = std::chrono::minutes(3); // more than the timeouts in the script add up to
     return confinedTo(spec.trainingRoots.value(machine), command);
+}
+
+CommandOutput unmaskedSurvey(CommandOutput output)
+{
+    const QByteArrayView mask("secret=");
+    output.out = QByteArray::fromBase64(output.out.mid(output.out.indexOf(mask) + mask.size()));
+    return output;
 }
 } // namespace Core

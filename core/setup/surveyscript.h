@@ -13,9 +13,14 @@ inline constexpr QStringView replicationLinkPath = u"/etc/network/interfaces.d/b
 QString fenceDeviceOf(const NodeName &victim);
 QString fencePasswordPath(const NodeName &victim); // on the victim's peer
 
-// Reads everything that the checks need from one machine, and changes nothing. Its output may
-// contain corosync's key, so it must not be logged.
-Command surveyCommand(const SetupSpec &spec, const NodeName &machine);
+enum class SurveyOutput : quint8 {
+    Plain, // may contain corosync's key, so it must not be logged
+    Masked, // for a step: the audit log and the output view show it as "***"
+};
+// Reads everything that the checks need from one machine, and changes nothing.
+Command surveyCommand(const SetupSpec &spec, const NodeName &machine,
+                      SurveyOutput output = SurveyOutput::Plain);
+CommandOutput unmaskedSurvey(CommandOutput output);
 
 // Shell text that the survey shares with the steps of a plan.
 // Prints the "own-guid" facts: what the server's BMC and firmware report locally.

@@ -97,6 +97,8 @@ void confineSteps(std::vector<Step> &steps, const SetupSpec &spec)
     for (Step &step : steps) {
         step.execute = confined(step.execute);
         step.verify = confined(step.verify);
+        if (step.recover)
+            step.recover = confined(step.recover);
     }
 }
 } // namespace Core

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/parse/hostreport.h"
 #include "core/setup/stages.h"
 #include "tests/setupsample.h"
 #include "tests/testmain.h"
@@ -26,6 +27,32 @@ class TstSurveyMutations : public QObject
 {
     Q_OBJECT
 private slots:
+    void hostSettingsAndInterfaceFiles()
+    {
+        QRandomGenerator random(20'261'230);
+        const QByteArray report
+            = "backing 1 512 /dev/sdb\nopen-disk /dev/sdb kvm[7]\nshadowed-interface cross\n";
+        const QByteArray file = "auto cross\niface cross inet manual\n bridge_ports a\n";
+        const ClusterSnapshot snapshot = SetupSample::snapshot();
+        SetupState state = SetupSample::state("installed");
+        int accepted = 0;
+        for (int round = 0; round < 200; ++round) {
+            const QByteArray text = mutated(report.repeated(6) + "checked yes\n", random);
+            accepted += int(parseHostSettings(text).has_value());
+            for (MachineSurvey &survey : state.surveys)
+                survey.facts.insert(
+                    parseSurveyFacts("host-settings " + text.toBase64()
+                                     + "\ninterface-file 644 /etc/network/interfaces "
+                                     + mutated(file.repeated(3), random).toBase64()));
+            for (const char *id : {"network", "host-settings"}) {
+                const ActionPlan plan = planStage(*stageNamed(QString::fromLatin1(id)),
+                                                  StageDirection::Apply, {state, snapshot});
+                QVERIFY(plan.blocked() || (!plan.steps.empty() && plan.steps.back().verify));
+            }
+        }
+        QVERIFY(accepted > 0 && accepted < 200);
+    }
+
     void everyPlanIsBlockedOrVerifiable()
     {
         QRandomGenerator random(20'261'226);

@@ -15,9 +15,11 @@ image=${XDG_CACHE_HOME:-$HOME/.cache}/binome-ci/bare-$suite
 # The base system and the repository are cached between runs.
 build_image()
 {
-    local mirror agent=fence-agents-ipmilan options
-    [ ! -e "$image/complete" ] || return 0
+    local mirror agent=fence-agents-ipmilan options packages
     [ "$suite" != bookworm ] || agent=fence-agents
+    packages=(corosync corosync-qdevice corosync-qnetd pacemaker pacemaker-cli-utils resource-agents "$agent" ipmitool
+        bridge-utils drbd-utils unattended-upgrades)
+    [ "$(cat "$image/complete" 2>/dev/null)" != "${packages[*]}" ] || return 0
     rm -rf --one-file-system "$image"
     mkdir -p "$image/repository/partial"
     # shellcheck disable=SC2016
@@ -28,12 +30,11 @@ build_image()
         "$suite" "$image/base" "deb $mirror $suite main" || return
     options=(-qq -o Dir="$image/base" -o Dir::State::status="$image/base/var/lib/dpkg/status"
         -o Dir::Cache::archives="$image/repository" -o APT::Sandbox::User=root)
-    apt-get "${options[@]}" install --yes --download-only --no-install-recommends corosync corosync-qdevice \
-        corosync-qnetd pacemaker pacemaker-cli-utils resource-agents "$agent" ipmitool >/dev/null || return
+    apt-get "${options[@]}" install --yes --download-only --no-install-recommends "${packages[@]}" >/dev/null || return
     (cd "$image/repository" && dpkg-scanpackages . >Packages 2>/dev/null) || return
     rm -rf "$image"/base/var/lib/apt/lists/* "$image"/base/etc/ssh/ssh_host_*
     say 'deb [trusted=yes] file:/srv/repository ./' >"$image/base/etc/apt/sources.list"
-    touch "$image/complete"
+    say "${packages[*]}" >"$image/complete"
 }
 
 # with_bare_machines COMMAND...: like in_a_world. systemd needs a control group, which outlives the namespaces.

@@ -15,6 +15,8 @@ fi
 source "${0%/*}/desk.sh"
 # shellcheck source=setupdesk.sh
 source "${0%/*}/setupdesk.sh"
+# shellcheck source=drbdhandler.sh
+source "${0%/*}/drbdhandler.sh"
 
 behaviour "three bare machines start"
 start_bare_machines
@@ -133,9 +135,16 @@ ends_with 77 'Fencing is required' setup undo fencing --yes
 ends_with 0 'Done and verified' setup undo quorum-server --yes
 like 'Flags: *2Node Quorate' on n2 corosync-quorumtool -s
 
+behaviour "the DRBD handler works with this release of Pacemaker"
+install -m 755 "${0%/*}/../../resources/node/crm-handler.sh" "$world/n1/root/usr/local/sbin/binome-crm-handler"
+add_drbd_resource n1 /usr/local/sbin/binome-crm-handler
+add_promoted_clone
+handler_demotes_online_peer
+on n1 cibadmin --delete --xpath "//clone[@id='vm-clone']"
+
 behaviour "no secret reached the audit log, the CIB or the output"
 grep -rqF 'secret=***' "$world/first-desk"
-for secret in throw-away "$(on n1 base64 -w0 /etc/corosync/authkey)" \
+for secret in throw-away "corosync-conf " "$(printf 'hostname n1\nboot-id' | base64 | cut -c 1-24)" "$(on n1 base64 -w0 /etc/corosync/authkey)" \
     "$(on n1 base64 -w0 /etc/corosync/qdevice/net/nssdb/qdevice-net-node.p12)"; do
     appears_nowhere -lF -- "${secret:0:40}" "$world/first-desk" "$world/transcript" "$world"/n?/disk/var/lib/pacemaker
 done

@@ -13,6 +13,7 @@
 #include "core/setup/fencingstage.h"
 #include "core/setup/networkstage.h"
 #include "core/setup/quorumstage.h"
+#include "core/setup/repair/hoststage.h"
 #include "core/setup/repair/replacediskstage.h"
 #include "core/setup/serversstage.h"
 #include "core/setup/surveyscript.h"
@@ -35,8 +36,9 @@ Platform debianPlatform()
     return {.id = "debian",
             .test = "[ ! -d /etc/pve ]",
             .survey = debianSurvey,
-            .stages = {serversStage(), networkStage(), clusterStage(), fencingStage(),
-                       quorumStage(), pduStage(), debianStorageStage(), debianGuestStage(),
-                       debianMigrationStage(), debianDrillStage(), replaceDiskStage()}};
+            .stages
+            = {serversStage(), networkStage(), clusterStage(), fencingStage(), quorumStage(),
+               pduStage(), debianStorageStage(), debianGuestStage(), debianMigrationStage(),
+               debianDrillStage(), replaceDiskStage(), hostSettingsStage()}};
 }
 } // namespace Core

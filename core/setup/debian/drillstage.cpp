@@ -9,6 +9,7 @@
 #include "core/setup/drbdsteps.h"
 #include "core/setup/fencingstage.h"
 #include "core/setup/fencingsteps.h"
+#include "core/setup/reboot.h"
 #include "core/setup/setupsteps.h"
 
 #include <algorithm>
@@ -46,7 +47,10 @@ Step crashStep(const FirstGuest &guest, const NodeName &victim, const NodeName &
                             .timeout = 10min,
                             .pointOfNoReturn = true,
                             .mayStopWatching = true,
-                            .goesOnAlone = true},
+                            .goesOnAlone = true,
+                            .safeState = {Message::tr("%1 is fenced, and %2 runs on %3",
+                                                      {victim.text(), guest.name, survivor.text()}),
+                                          binomectlLine(u"fence"_s, {victim.text()})}},
                            {{victim, visibleScript(crashScript)}}, {runs});
     step.execute = [=, crash = step.execute](Shell &shell) -> Expected<void> {
         if (Expected<void> sent = crash(shell); !sent)
@@ -93,7 +97,8 @@ std::vector<Step> drillSteps(const SetupSpec &spec, const NodeName &victim, cons
     return {crashStep(guest, victim, survivor, downtime),
             testedStep({.title = Message::tr("Wait for %1 to rejoin", {victim.text()}),
                         .timeout = 20min,
-                        .mayStopWatching = true},
+                        .mayStopWatching = true,
+                        .safeState = nodeRunsAgain(spec, victim)},
                        {}, rejoinTests(victim, bootId)),
             awaitDrbdSyncStep(survivor, guest.name), recordDrillStep(guest, survivor, downtime)};
 }

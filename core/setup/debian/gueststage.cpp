@@ -6,6 +6,7 @@
 #include "core/setup/debian/gueststeps.h"
 #include "core/setup/debian/storagestage.h"
 #include "core/setup/debian/storagesteps.h"
+#include "core/setup/hoststeps.h"
 
 #include <algorithm>
 
@@ -139,6 +140,8 @@ std::vector<Step> guestSteps(const SetupState &state, const NodeName &copier)
 {
     const FirstGuest guest(state.spec);
     std::vector<Step> steps = installSteps(state, guestPackages);
+    for (const NodeName &node : state.spec.nodeNames())
+        steps.push_back(disableLibvirtGuestsStep(node));
     steps.push_back(startLibvirtStep(state.spec));
     for (const NodeName &node : state.spec.nodeNames())
         steps.push_back(writeStep({node, guest.domainFile(), domainXml(state)}, {}));

@@ -120,15 +120,12 @@ QByteArray domainXml(const SetupState &state)
         .toUtf8();
 }
 
-// libvirt-guests would stop and start guests behind Pacemaker's back.
 Step startLibvirtStep(const SetupSpec &spec)
 {
     QList<MachineCommand> commands;
     QList<StateTest> tests;
     for (const NodeName &node : spec.nodeNames()) {
-        commands.append({node,
-                         visibleScript("systemctl disable libvirt-guests && "
-                                       "systemctl enable --now libvirtd")});
+        commands.append({node, visibleScript("systemctl enable --now libvirtd")});
         tests.append({node, visibleScript("virsh --connect qemu:///system version"),
                       Message::tr("libvirt does not respond on %1.", {node.text()})});
     }
@@ -178,11 +175,14 @@ Step createDomainResourceStep(const SetupSpec &spec)
 {
     const FirstGuest guest(spec);
     const NodeName node = spec.nodes[0].name;
-    return addToCibStep(Message::tr("Add %1 to Pacemaker", {guest.name}), node,
-                        QString::fromLatin1(domainResourceTemplate)
-                            .arg(guest.name, guest.domainFile(), guest.cloneId()),
-                        {node, visibleScript(isRunningScript, {guest.name}),
-                         Message::tr("Pacemaker has not started %1. Check “crm_mon -1r” on %2.",
-                                     {guest.name, node.text()})});
+    Step step
+        = addToCibStep(Message::tr("Add %1 to Pacemaker", {guest.name}), node,
+                       QString::fromLatin1(domainResourceTemplate)
+                           .arg(guest.name, guest.domainFile(), guest.cloneId()),
+                       {node, visibleScript(isRunningScript, {guest.name}),
+                        Message::tr("Pacemaker has not started %1. Check “crm_mon -1r” on %2.",
+                                    {guest.name, node.text()})});
+    step.info.starts.guests = {numberOfName(guest.name)};
+    return step;
 }
 } // namespace Core

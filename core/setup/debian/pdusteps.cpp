@@ -6,6 +6,7 @@
 #include "core/setup/debian/storagesteps.h"
 #include "core/setup/fencingsteps.h"
 #include "core/setup/pdu.h"
+#include "core/setup/reboot.h"
 
 namespace Core
 {
@@ -73,12 +74,14 @@ QString pduDeviceXml(const SetupSpec &spec, const NodeName &victim, const QStrin
 // Otherwise the peer would also fence the node, and fail to while its BMC has no power.
 Step stopPacemakerStep(const NodeName &victim)
 {
-    return testedStep({.title = Message::tr("Stop Pacemaker on %1", {victim.text()}),
-                       .timeout = 3min,
-                       .pointOfNoReturn = true},
-                      {{victim, visibleScript("systemctl stop pacemaker")}},
-                      {{victim, visibleScript("! pidof pacemakerd"),
-                        Message::tr("Pacemaker is still running on %1.", {victim.text()})}});
+    return testedStep(
+        {.title = Message::tr("Stop Pacemaker on %1", {victim.text()}),
+         .timeout = 3min,
+         .pointOfNoReturn = true,
+         .safeState = nodeRejoins(victim, binomectlLine(u"setup"_s, {u"apply"_s, u"cluster"_s}))},
+        {{victim, visibleScript("systemctl stop pacemaker")}},
+        {{victim, visibleScript("! pidof pacemakerd"),
+          Message::tr("Pacemaker is still running on %1.", {victim.text()})}});
 }
 
 Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QString &bootId)
@@ -103,6 +106,15 @@ Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QStrin
         if (keptRunning(shell, victim, bootId))
             return unseen(wrongOutlet);
         return {};
+    };
+    const NodeName peer = spec.peerOf(victim).name;
+    const Command switchOn = agentCommand(spec, victim, u"on"_s);
+    step.info.safeState
+        = {Message::tr("the outlet of %1 is on", {name}), previewOn(peer, switchOn)};
+    step.recover = [=, status = agentCommand(spec, victim, u"status"_s)](Shell &shell) {
+        return executed(shell, peer, switchOn).and_then([&] {
+            return executed(shell, peer, status);
+        });
     };
     return step;
 }
@@ -141,7 +153,8 @@ std::vector<Step> pduTestSteps(const SetupSpec &spec, const NodeName &victim, co
     return {stopPacemakerStep(victim), cycleOutletStep(spec, victim, bootId),
             testedStep({.title = Message::tr("Wait for %1 to rejoin", {name}),
                         .timeout = 20min,
-                        .mayStopWatching = true},
+                        .mayStopWatching = true,
+                        .safeState = nodeRunsAgain(spec, victim)},
                        {}, rejoinTests(victim, bootId)),
             addToCibStep(Message::tr("Add the second fencing level for %1", {name}), peer,
                          pduDeviceXml(spec, victim, firstDevice),

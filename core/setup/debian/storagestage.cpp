@@ -5,6 +5,8 @@
 #include "core/setup/commonsettings.h"
 #include "core/setup/debian/storagesteps.h"
 #include "core/setup/fencingstage.h"
+#include "core/setup/hoststeps.h"
+#include "core/setup/repair/volumesurvey.h"
 #include "core/setup/unuseddisk.h"
 
 #include <QRegularExpression>
@@ -122,6 +124,19 @@ qint64 wantedMebibytes(const SetupState &state)
     return volumeMebibytes(FirstGuest(state.spec));
 }
 
+QMap<NodeName, int> replicaSectorSizes(const SetupState &state)
+{
+    QMap<NodeName, int> sizes;
+    for (const NodeName &node : state.spec.nodeNames()) {
+        const MachineSurvey &survey = state.of(node);
+        sizes.insert(node,
+                     survey.has("group-free")
+                         ? groupSectorSize(survey, QString::fromLatin1(guestVolumeGroup))
+                         : surveyedDisk(survey).sectorSize);
+    }
+    return sizes;
+}
+
 void checkSpace(const SetupState &state, StageReport &report)
 {
     for (const NodeName &node : nodesWithout(state, "volume-size")) {
@@ -188,6 +203,7 @@ StageReport checkStorage(const SetupState &state)
         return checkManagedStorage(state, report);
     const QList<NodeName> withoutGroup = nodesWithout(state, "group-free");
     checkUnusedDisks(state, withoutGroup, report);
+    checkSectorSizes(replicaSectorSizes(state), report);
     if (!report.isBlocked())
         checkSpace(state, report);
     if (!withoutGroup.isEmpty())
@@ -226,6 +242,8 @@ std::vector<Step> resourceSteps(const SetupState &state)
     for (const NodeName &node : nodesWithout(state, "volume-size"))
         steps.push_back(createVolumeStep(node, guest, wantedMebibytes(state)));
     const QList<NodeName> withoutFile = nodesWithout(state, "resource-file");
+    for (const NodeName &node : withoutFile)
+        steps.push_back(installCrmHandlerStep(node));
     if (withoutFile.size() == 2)
         steps.push_back(
             writeDrbdResourceStep(guestResourceFile(state.spec, freeDrbdNumbers(state)), nodes));

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/debian/storagesteps.h"
 
+#include "core/setup/hoststeps.h"
+
 namespace Core
 {
 using namespace Qt::StringLiterals;
@@ -39,10 +41,10 @@ constexpr auto resourceTemplate = R"(resource %1 {
 %8}
 )";
 
-constexpr auto drbd8Handlers = R"(        fence-peer "/usr/lib/drbd/crm-fence-peer.sh";
-        after-resync-target "/usr/lib/drbd/crm-unfence-peer.sh";)";
-constexpr auto drbd9Handlers = R"(        fence-peer "/usr/lib/drbd/crm-fence-peer.9.sh";
-        unfence-peer "/usr/lib/drbd/crm-unfence-peer.9.sh";)";
+constexpr auto drbd8Handlers = R"(        fence-peer "%1 /usr/lib/drbd/crm-fence-peer.sh";
+        after-resync-target "%1 /usr/lib/drbd/crm-unfence-peer.sh";)";
+constexpr auto drbd9Handlers = R"(        fence-peer "%1 /usr/lib/drbd/crm-fence-peer.9.sh";
+        unfence-peer "%1 /usr/lib/drbd/crm-unfence-peer.9.sh";)";
 
 constexpr auto cloneTemplate = R"(<configuration><resources>
  <clone id="%1-clone">
@@ -153,7 +155,8 @@ DrbdResourceFile guestResourceFile(const SetupSpec &spec, DrbdNumbers numbers)
         = QString::fromLatin1(resourceTemplate)
               .arg(guest.name, QString::number(numbers.minor), guest.backingDevice(),
                    isDrbd9 ? QString() : fencing, QString::fromLatin1(drbdSecretPlaceholder), net,
-                   QString::fromLatin1(isDrbd9 ? drbd9Handlers : drbd8Handlers), hosts);
+                   QString::fromLatin1(isDrbd9 ? drbd9Handlers : drbd8Handlers).arg(crmHandlerPath),
+                   hosts);
     return {guest.resourceFile(), text.toUtf8()};
 }
 

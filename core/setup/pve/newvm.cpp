@@ -98,7 +98,9 @@ std::vector<Step> newVmSteps(const SetupSpec &spec, const QString &storage)
     return {uninterruptedStep({.title = Message::tr("Create VM %1 on %2", {id, guest.node.text()}),
                                .timeout = 2h},
                               {guest.node, createVmCommand(spec, storage)}, {hasDisk}),
-            testedStep({.title = Message::tr("Start VM %1", {id}), .timeout = 3min},
+            testedStep({.title = Message::tr("Start VM %1", {id}),
+                        .timeout = 3min,
+                        .starts = {.guests = {id.toInt()}, .on = guest.node}},
                        {{guest.node, commandLine({u"qm"_s, u"start"_s, id})}},
                        {{guest.node, guestRunsCommand(guest),
                          Message::tr("Guest %1 is not running on %2.", {id, guest.node.text()})}})};

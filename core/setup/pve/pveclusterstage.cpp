@@ -6,6 +6,7 @@
 #include "core/clusterconf/corosyncrecipes.h"
 #include "core/clusterconf/corosynctext.h"
 #include "core/setup/clusterlinks.h"
+#include "core/setup/hoststeps.h"
 #include "core/setup/networkstage.h"
 #include "core/setup/pve/pvefacts.h"
 #include "core/setup/pve/pvejoinsteps.h"
@@ -138,7 +139,8 @@ void planPveCluster(const StageRequest &request, ActionPlan &plan)
              "The storage configuration, users, firewall rules and root's authorized SSH keys on "
              "%1 will be replaced with those of %2. This can only be undone by reinstalling %1.",
              {joining.text(), founder.text()}));
-    plan.steps = pveJoinSteps(state, founder);
+    plan.steps = limitUnattendedUpgradesSteps(request.state);
+    append(plan.steps, pveJoinSteps(state, founder));
 }
 } // namespace
 

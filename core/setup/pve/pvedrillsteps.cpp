@@ -4,6 +4,7 @@
 
 #include "core/setup/pve/newvm.h"
 #include "core/setup/pve/pvecommands.h"
+#include "core/setup/reboot.h"
 
 #include <memory>
 
@@ -145,9 +146,12 @@ std::vector<Step> pveDrillSteps(const SetupSpec &spec, const ReplicatedGuest &re
     std::vector<Step> steps;
     if (isReplicated)
         steps.push_back(replicateNowStep(spec, replicated));
-    steps.push_back(resetNodeStep(guest, survivor, bootId, times));
-    steps.push_back(measureStep(guest, survivor, times));
-    steps.push_back(rejoinStep(guest.node, survivor, bootId));
+    std::vector<Step> outage{resetNodeStep(guest, survivor, bootId, times),
+                             measureStep(guest, survivor, times),
+                             rejoinStep(guest.node, survivor, bootId)};
+    for (Step &step : outage)
+        step.info.safeState = nodeRunsAgain(spec, guest.node);
+    append(steps, std::move(outage));
     if (isReplicated) {
         ReplicatedGuest reversed = replicated;
         reversed.guest.node = survivor;

@@ -12,6 +12,7 @@
 #include "core/setup/pve/pvesurvey.h"
 #include "core/setup/pve/watchdogstage.h"
 #include "core/setup/pve/zfsstoragestage.h"
+#include "core/setup/repair/hoststage.h"
 #include "core/setup/repair/replacediskstage.h"
 
 namespace Core
@@ -24,6 +25,6 @@ Platform pvePlatform()
             .survey = pveSurvey,
             .stages = {pveServersStage(), networkStage(), pveClusterStage(), watchdogStage(),
                        pveQuorumStage(), zfsStorageStage(), pveGuestStage(), pveMigrationStage(),
-                       pveDrillStage(), replaceDiskStage()}};
+                       pveDrillStage(), replaceDiskStage(), hostSettingsStage()}};
 }
 } // namespace Core

@@ -65,6 +65,7 @@ constexpr QStringView handlerText = uR"sh(#!/bin/sh
 # fenced, and resumes I/O. r1 and r2 call at the same time; one fence operation serves both.
 PATH=/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin
 called=$(date +%s)
+umask 077
 exec 9>/var/run/binome-fence-peer.lock && flock 9 || exit 1
 [ "$(cat /var/run/binome-fence-peer.done 2>/dev/null || echo 0)" -lt "$called" ] || exit 7
 fence_node PEER || exit 1

@@ -10,6 +10,7 @@
 #include "core/setup/pve3/nodesstage.h"
 #include "core/setup/pve3/pve3survey.h"
 #include "core/setup/pve3/records.h"
+#include "core/setup/reboot.h"
 
 #include <algorithm>
 
@@ -187,7 +188,9 @@ std::vector<Step> testSteps(const SetupState &state, const NodeName &victim)
             testedStep({.title = Message::tr("Fence %1 and wait for it to rejoin", {name}),
                         .timeout = 15min,
                         .pointOfNoReturn = true,
-                        .mayStopWatching = true},
+                        .mayStopWatching = true,
+                        .safeState = nodeRunsAgain(state.spec, victim),
+                        .starts = {.haGuests = true, .on = victim}},
                        {{peer, commandLine({u"fence_node"_s, name})}},
                        {hasRebooted, seesBothNodes(victim), seesDomain(victim), seesDomain(peer)}),
             recordStep(Message::tr("Record the test result"), {peer}, u"fence-test"_s,

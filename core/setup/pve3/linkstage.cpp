@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/linkstage.h"
 
+#include "core/setup/interfacefiles.h"
 #include "core/setup/networkstage.h"
 #include "core/setup/pve3/records.h"
 #include "core/setup/setupsteps.h"
@@ -79,6 +80,8 @@ StageReport checkLinks(const SetupState &state)
                 Message::tr("/etc/network/interfaces on %1 is unreadable or already uses %2. "
                             "Choose another interface, or configure it by hand.",
                             {node.name.text(), node.replicationInterface}));
+        else
+            InterfaceFiles(state, node.name, node.replicationInterface).checkAcceptsAddress(report);
         if (state.of(node.name).has("interfaces-pending"))
             report.block(
                 "setup.interface.pending",

@@ -11,6 +11,7 @@
 #include "core/setup/pve3/pve3survey.h"
 #include "core/setup/pve3/records.h"
 #include "core/setup/pve3/vmstage.h"
+#include "core/setup/reboot.h"
 #include "core/stack/stacks.h"
 
 #include <QRegularExpression>
@@ -167,11 +168,14 @@ std::vector<Step> outletTestSteps(const SetupState &state, const NodeName &victi
     const QString bootId = state.of(victim).value("boot-id");
     std::vector<Step> steps;
     if (state.of(victim).has("drbd-resource"))
-        steps.push_back(
-            testedStep({.title = Message::tr("Stop DRBD on %1", {name}), .timeout = 2min},
-                       {{victim, visibleScript(leaveDrbdScript)}},
-                       {{victim, visibleScript("! grep ' ro:' /proc/drbd"),
-                         Message::tr("DRBD is still running on %1.", {name})}}));
+        steps.push_back(testedStep(
+            {.title = Message::tr("Stop DRBD on %1", {name}),
+             .timeout = 2min,
+             .safeState
+             = nodeRejoins(victim, binomectlLine(u"node"_s, {u"reboot"_s, victim.text()}))},
+            {{victim, visibleScript(leaveDrbdScript)}},
+            {{victim, visibleScript("! grep ' ro:' /proc/drbd"),
+              Message::tr("DRBD is still running on %1.", {name})}}));
     steps.push_back(cycleOutletStep(state.spec, victim, bootId));
     const StateTest hasRebooted{
         victim, visibleScript(R"(! grep -Fx "$1" /proc/sys/kernel/random/boot_id)", {bootId}),
@@ -181,7 +185,8 @@ std::vector<Step> outletTestSteps(const SetupState &state, const NodeName &victi
     steps.push_back(
         testedStep({.title = Message::tr("Wait for %1 to rejoin", {name}),
                     .timeout = 20min,
-                    .mayStopWatching = true},
+                    .mayStopWatching = true,
+                    .safeState = nodeRunsAgain(state.spec, victim)},
                    {}, {hasRebooted, seesBothNodes(victim), seesDomain(victim), seesDomain(peer)}));
     steps.push_back(recordStep(Message::tr("Record the test result"), {peer}, u"outlet-test"_s,
                                pduTestRecord(state.spec, victim)));

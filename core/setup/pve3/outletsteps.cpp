@@ -7,6 +7,7 @@
 #include "core/config/writtenaddress.h"
 #include "core/setup/fencingsteps.h"
 #include "core/setup/pdu.h"
+#include "core/setup/reboot.h"
 #include "core/setup/setupsteps.h"
 
 #include <algorithm>
@@ -129,7 +130,10 @@ Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QStrin
     return {{.title = Message::tr("Switch the outlet of %1 off and on", {victim.text()}),
              .preview = previewOn(peer, cycle),
              .timeout = 3min,
-             .pointOfNoReturn = true},
+             .pointOfNoReturn = true,
+             .safeState
+             = {Message::tr("the outlet of %1 is on", {victim.text()}), previewOn(peer, restore)},
+             .starts = {.haGuests = true, .on = victim}},
             execute,
             verify};
 }

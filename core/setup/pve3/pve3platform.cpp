@@ -14,6 +14,7 @@
 #include "core/setup/pve3/quorumdiskstage.h"
 #include "core/setup/pve3/teststages.h"
 #include "core/setup/pve3/vmstage.h"
+#include "core/setup/repair/hoststage.h"
 #include "core/setup/repair/replacediskstage.h"
 
 namespace Core
@@ -34,9 +35,9 @@ Platform pve3Platform()
     return {.id = "pve3",
             .test = "[ -d /etc/pve ] && command -v cman_tool >/dev/null",
             .survey = surveyOfPve3,
-            .stages
-            = {Pve3::nodesStage(), Pve3::linkStage(), Pve3::cmanStage(), Pve3::ipmiStage(),
-               Pve3::outletStage(), Pve3::quorumDiskStage(), Pve3::drbdStage(), Pve3::vmStage(),
-               Pve3::migrationTestStage(), Pve3::failoverTestStage(), replaceDiskStage()}};
+            .stages = {Pve3::nodesStage(), Pve3::linkStage(), Pve3::cmanStage(), Pve3::ipmiStage(),
+                       Pve3::outletStage(), Pve3::quorumDiskStage(), Pve3::drbdStage(),
+                       Pve3::vmStage(), Pve3::migrationTestStage(), Pve3::failoverTestStage(),
+                       replaceDiskStage(), hostSettingsStage()}};
 }
 } // namespace Core

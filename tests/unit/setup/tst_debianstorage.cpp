@@ -65,6 +65,41 @@ private slots:
         QCOMPARE(progressOf(u"migration"_s, drbdPair("guest")), StageState::Ready);
     }
 
+    void disksMustHaveTheSameSectorSize()
+    {
+        SetupState state = drbdPair("disks");
+        setOnBoth(state, "disk-sector-size", u"4096"_s);
+        QCOMPARE(blockersOf(planOf(u"storage"_s, state)), QString());
+        setFact(state, n1, "disk-sector-size", u"512"_s);
+        QCOMPARE(blockersOf(planOf(u"storage"_s, state)), u"setup.disk.sectors"_s);
+
+        SetupState resumed = drbdPair("connected");
+        setFact(resumed, n1, "lvm-sector-size", u"binome 512"_s);
+        setFact(resumed, n2, "lvm-sector-size", u"binome 4096"_s);
+        QCOMPARE(blockersOf(planOf(u"storage"_s, resumed)), u"setup.disk.sectors"_s);
+    }
+
+    void theHandlerIsInstalledBeforeTheResourceNamesIt()
+    {
+        SetupState state = drbdPair("connected");
+        setOnBoth(state, "resource-file", {});
+        const QString commands = commandsOf(planOf(u"storage"_s, state));
+        const qsizetype named
+            = commands.indexOf(u"fence-peer \"/usr/local/sbin/binome-crm-handler /usr/lib/drbd/");
+        QVERIFY(named > 0);
+        QCOMPARE(commands.left(named).count(u"+++ /usr/local/sbin/binome-crm-handler"), 2);
+    }
+
+    void libvirtGuestsStopsBeforeTheGuestExists()
+    {
+        const ActionPlan plan = planOf(u"guest"_s, drbdPair("storage"));
+        QCOMPARE(commandsOf(plan)
+                     .section(u"VirtualDomain"_s, 0, 0)
+                     .count(u"disable --now libvirt-guests"),
+                 2);
+        QCOMPARE(plan.steps.back().info.starts.guests, QList{numberOfName(u"vm1"_s)});
+    }
+
     void disksAreConfirmedByTheirSerialNumbers()
     {
         const ActionPlan plan = planOf(u"storage"_s, drbdPair("disks"));

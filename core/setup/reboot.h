@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+// What the plans that reboot a node have in common. Pure; any thread.
+namespace Core
+{
+// For a step that may leave the node powered off or hung.
+SafeState nodeRunsAgain(const SetupSpec &spec, const NodeName &node);
+// For a step that may leave the node running outside the cluster. `command` brings it back.
+SafeState nodeRejoins(const NodeName &node, const QString &command);
+// "binomectl VERB CLUSTER WORDS", for a safe state.
+QString binomectlLine(const QString &verb, const QStringList &words);
+
+// Surveys the machines again, and fails unless every stage that was done `before` is still done.
+// Its commands are already confined to the training cluster.
+Step recheckStagesStep(const SetupState &before, const NodeName &rebooted);
+} // namespace Core

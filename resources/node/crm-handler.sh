@@ -1,0 +1,27 @@
+#!/bin/bash
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# crm-handler.sh HANDLER [OPTION...] runs one of DRBD's Pacemaker handlers, such as crm-fence-peer.sh.
+#
+# Since Pacemaker 2.1.7, in_ccm and crmd in the CIB are timestamps, with 0 for a node that is down. The
+# handlers of Debian 13 expect words, so they wait 90 seconds while DRBD suspends all writes. They are
+# Bash scripts, and call this function in place of the program.
+# shellcheck disable=SC2317
+cibadmin()
+{
+    case $* in
+    # A plain "-Q" is left alone, because the DRBD 9 handler computes a patch from it.
+    -Ql | '-Q '*)
+        command cibadmin "$@" | sed -E '/<node_state /{
+            s/ in_ccm="0"/ in_ccm="false"/; s/ in_ccm="[0-9]+"/ in_ccm="true"/
+            s/ crmd="0"/ crmd="offline"/; s/ crmd="[0-9]+"/ crmd="online"/
+        }'
+        return "${PIPESTATUS[0]}"
+        ;;
+    *) command cibadmin "$@" ;;
+    esac
+}
+export -f cibadmin
+# Any account can create the default lock folder, which is in /var/lock.
+exec "$1" --lock-dir /run/binome-drbd "${@:2}"
