@@ -211,6 +211,37 @@ void takeHaRequest(GuestView &guest, const ClusterSnapshot &snapshot)
         guest.highlyAvailable = true;
 }
 
+// Each node reports the resource on itself. The reports differ in age, so this also happens for a
+// moment during any move.
+void classifyPacemakerResource(GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    if (!snapshot.doubled.contains(guest.id) || !guest.movingTo.isEmpty() || guest.mayRunTwice)
+        return;
+    QList<NodeName> reporters;
+    bool partitioned = true;
+    bool activeOnBoth = true;
+    bool leftAlone = true;
+    for (const Teller<PacemakerStatus> &node : tellersOf(snapshot, &Machine::pacemaker)) {
+        const PacemakerResource *resource
+            = firstWith(node.told.resources, &PacemakerResource::id, guest.name.text());
+        const PacemakerNode *peer
+            = firstWith(node.told.nodes, &PacemakerNode::name, peerOf(snapshot, node.machine.name));
+        if (!resource || !peer) // the Data verdict covers a promoted role
+            return;
+        reporters << node.machine.name;
+        partitioned = partitioned && !peer->online;
+        activeOnBoth = activeOnBoth && resource->nodes.size() > 1;
+        leftAlone = leftAlone && (!resource->managed || resource->blocked) && !resource->failed;
+    }
+    if (reporters.size() < 2 || (!partitioned && !activeOnBoth))
+        return;
+    // A managed resource is also active on both nodes between migrate_to and migrate_from.
+    if ((partitioned || leftAlone) && snapshot.doubled.value(guest.id).awaited.isEmpty())
+        guest.hosts = reporters;
+    else
+        guest.mayRunTwice = true;
+}
+
 GuestView guestView(int id, const ClusterSnapshot &snapshot)
 {
     GuestView guest;
@@ -221,6 +252,7 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
     takeService(guest, snapshot);
     takeHaRequest(guest, snapshot);
     classifySecondInstance(guest, snapshot);
+    classifyPacemakerResource(guest, snapshot);
     for (const Machine &machine : snapshot.machines) {
         if (!guest.movingTo.isEmpty() && machine.moves.contains(id))
             guest.moved = machine.moves.value(id);

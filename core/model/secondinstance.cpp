@@ -34,38 +34,9 @@ NodeName migrationTargetOf(const GuestView &guest, const ClusterSnapshot &snapsh
     if (!owner.isEmpty() && (owner != host || guest.hosts.size() > 1))
         return owner;
     if (guest.hosts.size() == 1)
-        return freshFact(snapshot, host, &Machine::pacemaker) ? peerOf(snapshot, host) : NodeName();
+        return usesResourceTerms(snapshot) ? peerOf(snapshot, host) : NodeName();
     const NodeName first = snapshot.doubled.value(guest.id).first;
     return host == (first.isEmpty() ? guest.home : first) ? guest.hosts.last() : host;
-}
-
-// Each node reports the resource on itself. The reports differ in age, so this also happens for a
-// moment during any move.
-void classifyPacemakerResource(GuestView &guest, const ClusterSnapshot &snapshot)
-{
-    QList<NodeName> reporters;
-    bool partitioned = true;
-    bool activeOnBoth = true;
-    bool leftAlone = true;
-    for (const Teller<PacemakerStatus> &node : tellersOf(snapshot, &Machine::pacemaker)) {
-        const PacemakerResource *resource
-            = firstWith(node.told.resources, &PacemakerResource::id, guest.name.text());
-        const PacemakerNode *peer
-            = firstWith(node.told.nodes, &PacemakerNode::name, peerOf(snapshot, node.machine.name));
-        if (!resource || !peer) // the Data verdict covers a promoted role
-            return;
-        reporters << node.machine.name;
-        partitioned = partitioned && !peer->online;
-        activeOnBoth = activeOnBoth && resource->nodes.size() > 1;
-        leftAlone = leftAlone && (!resource->managed || resource->blocked) && !resource->failed;
-    }
-    if (!partitioned && !activeOnBoth)
-        return;
-    // A managed resource is also active on both nodes between migrate_to and migrate_from.
-    if ((partitioned || leftAlone) && snapshot.doubled.value(guest.id).awaited.isEmpty())
-        guest.hosts = reporters;
-    else
-        guest.mayRunTwice = true;
 }
 
 bool doBothNodesListGuests(const ClusterSnapshot &snapshot)
@@ -103,8 +74,6 @@ void classifySecondInstance(GuestView &guest, const ClusterSnapshot &snapshot)
         guest.mayRunTwice = !doubled->awaited.isEmpty();
     else if (!doBothNodesListGuests(snapshot))
         guest.mayRunTwice = true;
-    else if (tellersOf(snapshot, &Machine::pacemaker).size() > 1)
-        classifyPacemakerResource(guest, snapshot);
 }
 
 QList<int> doubledAmong(const QList<GuestView> &guests)

@@ -13,7 +13,7 @@ namespace Core
 constexpr qint64 taskStillRunning = std::numeric_limits<qint64>::max();
 
 // Decides whether the guest is migrating, runs twice, or may run twice. Requires its hosts and its
-// service, and sets `movingTo` or `mayRunTwice`, or adds the second host of a Pacemaker resource.
+// service, and sets `movingTo` or `mayRunTwice`.
 void classifySecondInstance(GuestView &guest, const ClusterSnapshot &snapshot);
 
 // The ids of the guests that run twice, or may.
