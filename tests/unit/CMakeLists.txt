@@ -4,7 +4,7 @@ binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster
     POSIX_ONLY tst_actionlock tst_actionrunner tst_actionshell tst_actionstory tst_binomectl_journal
         tst_cancelledaction tst_collector tst_command tst_conffiles tst_corosyncscripts tst_discovery tst_drbdscripts
         tst_fencepath tst_freshpicture tst_guestorder tst_harequests tst_hungprobes tst_lostlease tst_machineprobes tst_migrationlog tst_networktimer tst_nodelog
-        tst_probescripts tst_probestream tst_probetraces tst_pve3fencehandler tst_pvesetupscripts
+        tst_hostscript tst_probescripts tst_probestream tst_probetraces tst_pve3fencehandler tst_pvesetupscripts
         tst_nodepaths tst_powerfailure tst_privatestores tst_pvehistoryscripts tst_pvetraces
         tst_reader tst_readonlylogin tst_recording tst_remoteprocess tst_setupfiles tst_splitbrainscripts
         tst_stepsbeside tst_stopwatching tst_toldtraces tst_unseeneffect tst_unuseddisk tst_waysin)

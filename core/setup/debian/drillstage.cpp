@@ -52,6 +52,7 @@ Step crashStep(const FirstGuest &guest, const NodeName &victim, const NodeName &
                                                       {victim.text(), guest.name, survivor.text()}),
                                           binomectlLine(u"fence"_s, {victim.text()})}},
                            {{victim, visibleScript(crashScript)}}, {runs});
+    step.info.starts = {.haGuests = true, .on = victim};
     step.execute = [=, crash = step.execute](Shell &shell) -> Expected<void> {
         if (Expected<void> sent = crash(shell); !sent)
             return sent;

@@ -111,6 +111,7 @@ Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QStrin
     const Command switchOn = agentCommand(spec, victim, u"on"_s);
     step.info.safeState
         = {Message::tr("the outlet of %1 is on", {name}), previewOn(peer, switchOn)};
+    step.info.starts = {.haGuests = true, .on = victim};
     step.recover = [=, status = agentCommand(spec, victim, u"status"_s)](Shell &shell) {
         return executed(shell, peer, switchOn).and_then([&] {
             return executed(shell, peer, status);

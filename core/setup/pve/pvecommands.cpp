@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve/pvecommands.h"
 
+#include "core/action/safety/safeguards.h"
 #include "core/stack/pve/pveplan.h"
 
 namespace Core
@@ -77,7 +78,7 @@ Step pveForgetStep(const SetupSpec &spec, const QStringList &names)
 
 void addPveAction(const Verb &verb, const ClusterSnapshot &snapshot, ActionPlan &plan)
 {
-    ActionPlan action = planOnPve(verb.kind)(verb, snapshot);
+    ActionPlan action = withSafeguards(planOnPve(verb.kind)(verb, snapshot), snapshot);
     for (const Finding &finding : std::as_const(action.findings))
         addFinding(plan, finding);
     plan.title = action.title;

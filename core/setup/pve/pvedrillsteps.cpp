@@ -67,6 +67,7 @@ Step resetNodeStep(const PveSetupGuest &guest, const NodeName &survivor, const Q
                      {{survivor, visibleScript("corosync-quorumtool -s | grep '^Nodes: *1$'"),
                        Message::tr("%1 is still a member", {guest.node.text()})}});
     step.info.preview.prepend(fileDiff(holdPath, {}, holdUnit.toUtf8()) + u'\n');
+    step.info.starts = {.haGuests = true, .on = guest.node};
     const StateTest keepsQuorum{survivor, visibleScript(threeVotesScript),
                                 Message::tr("The other node would lose quorum. Restore the vote of "
                                             "the quorum server first.")};
