@@ -116,7 +116,7 @@ remove()
 root=$(stat -c %u:%g "$run/.") || exit 3
 if [ "$request" = held ]; then
     load_lease
-    is_unexpired
+    is_trusted "$folder" && is_unexpired
     exit
 fi
 
