@@ -32,11 +32,10 @@ bool leavesOpen(ErrorKind kind)
         || kind == ErrorKind::Cancelled;
 }
 
-bool complete(const ActionPlan &plan)
+bool startsGuests(const ActionPlan &plan)
 {
-    return !plan.steps.empty() && std::ranges::all_of(plan.steps, [](const Step &step) {
-        return step.execute && step.verify;
-    });
+    return std::ranges::any_of(plan.steps,
+                               [](const Step &step) { return step.info.starts != GuestStarts(); });
 }
 
 Error noAnswerAfterwards()
@@ -125,8 +124,13 @@ Outcome ActionWork::lockedOutcome()
     const Expected<FreshPlan> now = planAgain(m_shell, m_run.planner(), m_run.plan());
     if (m_gate->cancelled())
         return {OutcomeKind::Cancelled, -1, {}};
-    if (const std::optional<Error> refused = now ? refusal(now->plan) : now.error())
-        return {OutcomeKind::Refused, -1, refused};
+    if (!now)
+        return {OutcomeKind::Refused, -1, now.error()};
+    if (const Expected<void> runnable = checkRunnable(now->plan, m_run.plan()); !runnable) {
+        if (runnable.error().kind == ErrorKind::Stale)
+            post([plan = now->plan](ActionRun &run) { emit run.changed(plan); });
+        return {OutcomeKind::Refused, -1, runnable.error()};
+    }
     m_plannedOn = now->snapshot;
     return approvedOutcome(now->plan);
 }
@@ -144,7 +148,7 @@ Outcome ActionWork::approvedOutcome(const ActionPlan &plan)
         for (const Finding &warning : ActionWarnings::leftovers(plan, outcome.step))
             note(warning);
     }
-    if (outcome.kind == OutcomeKind::Done && plan.verb)
+    if (outcome.kind == OutcomeKind::Done && (plan.verb || startsGuests(plan)))
         outcome = withEndStateChecked(plan, outcome);
     if (outcome.kind != OutcomeKind::Done && outcome.kind != OutcomeKind::Refused
         && !m_gate->cancelled() && !m_gate->abandoned())
@@ -166,7 +170,9 @@ Outcome ActionWork::withEndStateChecked(const ActionPlan &plan, Outcome done)
 {
     ActionShell shell = shellOf(done.step, m_gate->watchToken(), {});
     shell.begin(endStateTakes);
-    const Expected<void> reached = awaitEndState(shell, predictEndState(plan, *m_plannedOn));
+    const Expected<void> reached = plan.verb
+        ? awaitEndState(shell, predictEndState(plan, *m_plannedOn))
+        : awaitSingleInstances(shell, *m_plannedOn);
     if (reached && !shell.blind())
         return done;
     if (m_gate->watchToken().stop_requested())
@@ -186,22 +192,6 @@ Message ActionWork::result(const ActionPlan &plan)
     if (m_lockShell.blind() || plan.verb->kind != VerbKind::Migrate || m_summary.isEmpty())
         return m_lockShell.blind() ? Message() : seen;
     return Message::tr("%1; %2", {MessageList{seen}, MessageList{m_summary}});
-}
-
-std::optional<Error> ActionWork::refusal(const ActionPlan &now)
-{
-    if (!now.sameAs(m_run.plan())) {
-        post([now](ActionRun &run) { emit run.changed(now); });
-        return error(
-            ErrorKind::Stale,
-            Message::tr("The cluster has changed since the plan was shown. No command was sent"));
-    }
-    if (now.blocked())
-        return error(ErrorKind::Refused, Message::tr("The plan is blocked. No command was sent"));
-    if (!complete(now))
-        return error(ErrorKind::Internal,
-                     Message::tr("The plan is empty or contains a step that cannot be verified"));
-    return std::nullopt;
 }
 
 Outcome ActionWork::runSteps(const ActionPlan &plan)

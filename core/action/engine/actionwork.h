@@ -35,7 +35,6 @@ private:
     void reportRun(int step, const CommandTrace &trace);
     void reportProgress(int step, const StepProgress &progress);
     Message result(const ActionPlan &plan); // of a completed action
-    std::optional<Error> refusal(const ActionPlan &now);
     Outcome runSteps(const ActionPlan &plan);
     Outcome withEndStateChecked(const ActionPlan &plan, Outcome done);
     void goBack(const ActionPlan &plan, int after); // runs the remaining recovery steps

@@ -50,4 +50,19 @@ Expected<FreshPlan> planAgain(ActionShell &shell, const Planner &planner, const 
             return FreshPlan{plan, snapshot};
     }
 }
+
+Expected<void> checkRunnable(const ActionPlan &fresh, const ActionPlan &shown)
+{
+    if (!fresh.sameAs(shown))
+        return failure(
+            ErrorKind::Stale,
+            Message::tr("The cluster has changed since the plan was shown. No command was sent"));
+    if (fresh.blocked())
+        return failure(ErrorKind::Refused, Message::tr("The plan is blocked. No command was sent"));
+    const auto isVerifiable = [](const Step &step) { return step.execute && step.verify; };
+    if (fresh.steps.empty() || !std::ranges::all_of(fresh.steps, isVerifiable))
+        return failure(ErrorKind::Internal,
+                       Message::tr("The plan is empty or contains a step that cannot be verified"));
+    return {};
+}
 } // namespace Core

@@ -7,6 +7,7 @@
 #include "core/model/clusterkind.h"
 #include "core/model/firstof.h"
 #include "core/model/membership.h"
+#include "core/model/powerproof.h"
 #include "core/model/secondinstance.h"
 #include "core/model/verdicts.h"
 
@@ -111,11 +112,16 @@ void compareMembers(QList<EndStateDifference> &found, const EndState &expected,
 {
     for (const NodeEndState &node : expected.nodes) {
         const bool isMember = isListedAsMember(node.name, snapshot);
+        const Machine &machine = machineOf(snapshot, node.name);
         if (node.member == Presence::Present && !isMember)
             found.append({Message::tr("%1 is not listed as a member", {node.name.text()})});
         else if (node.change == NodeChange::Leaves && isMember) // until its token expires
-            found.append({Message::tr("%1 is still a member", {node.name.text()}),
-                          !answers(machineOf(snapshot, node.name))});
+            found.append(
+                {Message::tr("%1 is still a member", {node.name.text()}), !answers(machine)});
+        else if (node.change == NodeChange::Joins && !answers(machine)) // it may have died again
+            found.append(
+                {Message::tr("%1 has joined the cluster, but is unreachable", {node.name.text()}),
+                 !isProvenOff(machine, snapshot)});
     }
     if (expected.voter.isEmpty())
         return;
