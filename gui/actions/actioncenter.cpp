@@ -5,6 +5,7 @@
 #include "core/action/engine/planqueries.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/repairoffer.h"
+#include "gui/actions/safetyoffers.h"
 #include "gui/actions/sheethost.h"
 #include "gui/actions/tasklist.h"
 #include "gui/base/openbox.h"
@@ -184,8 +185,8 @@ void ActionCenter::showAftermath(const Entry &entry) const
     ClusterView view;
     view.snapshot = m_clusters.value(entry.record->cluster()).facts->snapshot();
     view.guests = Core::guestsOf(*view.snapshot);
-    if (repairs)
-        aftermath.next = nextRepairOffer(*view.snapshot);
+    aftermath.next
+        = repairs ? nextRepairOffer(*view.snapshot) : safeStateOffer(*entry.record, *view.snapshot);
     for (const Core::GuestView &guest : view.guests) {
         if (guest.state != Core::GuestState::Stopped || !entry.runningBefore.contains(guest.id))
             continue;

@@ -3,12 +3,14 @@
 #include "gui/actions/actionsheet.h"
 
 #include "core/action/engine/approval.h"
+#include "core/action/safety/verbcommand.h"
 #include "gui/actions/actionoutput.h"
 #include "gui/actions/actiontext.h"
 #include "gui/actions/approvalfields.h"
 #include "gui/actions/plantext.h"
 #include "gui/actions/planview.h"
 #include "gui/actions/runbuttons.h"
+#include "gui/actions/safetyoffers.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
@@ -235,6 +237,8 @@ void ActionSheet::refill()
     m_clusterLabel->setText(tr("Cluster %1").arg(m_cluster));
     m_summary->setText(m_facts ? PlanText::summary(m_plan, *m_facts->snapshot()) : QString());
     m_planView->show(m_plan, m_before, m_facts);
+    if (asking() && m_facts)
+        m_aftermath.next = unblockingOffer(m_plan, *m_facts->snapshot());
     const QFontMetrics metrics(m_theme.font(TextSize::Body, true));
     m_confirm->setText(metrics.horizontalAdvance(title) <= widestConfirmText
                            ? withoutMnemonics(title)
@@ -261,6 +265,12 @@ void ActionSheet::refresh()
     m_confirm->setVisible(asking());
     m_close->setText(asking() ? tr("Cancel") : tr("Close"));
     m_next->setVisible(m_aftermath.next.has_value());
+    if (m_aftermath.next) {
+        const QString title = Core::rendered(m_aftermath.next->plan.title) + u'…';
+        const QFontMetrics metrics(m_theme.font(TextSize::Body, true));
+        m_next->setText(
+            withoutMnemonics(metrics.elidedText(title, Qt::ElideRight, widestNextText)));
+    }
     const QString ofRunButtons = m_runButtons->follow(m_record);
     if (m_record)
         m_planView->showProgress(*m_record);
@@ -305,17 +315,15 @@ void ActionSheet::refreshEnded()
         return;
     const Core::Outcome outcome = *m_record->outcome();
     QStringList lines{ActionText::explanation(outcome, m_plan, m_record->notes())};
+    for (const Core::Finding &note : m_record->notes()) {
+        if (note.id.startsWith(u"action.safeState"))
+            lines << Core::withClusterName(Core::rendered(note.text), m_cluster);
+    }
     lines << m_aftermath.outages;
     if (!m_aftermath.stopped.isEmpty())
         lines << tr("Still stopped after this action: %1.").arg(m_aftermath.stopped.join(u", "));
     m_notice->show(ActionText::judged(outcome).tone, ActionText::headline(outcome, m_plan),
                    lines.join(u'\n').trimmed());
-    if (m_aftermath.next) {
-        const QString title = Core::rendered(m_aftermath.next->plan.title) + u'…';
-        const QFontMetrics metrics(m_theme.font(TextSize::Body, true));
-        m_next->setText(
-            withoutMnemonics(metrics.elidedText(title, Qt::ElideRight, widestNextText)));
-    }
     m_again->setText(tr("Plan again"));
     m_again->setVisible(outcome.kind != Core::OutcomeKind::Done);
     m_why->hide();

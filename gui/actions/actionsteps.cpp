@@ -38,18 +38,24 @@ bool isIn(const Core::ActionPlan &plan, const Core::StepInfo &info)
 StepRow::StepRow(const Theme &theme, int step, const Core::StepInfo &info, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_info(info), m_sign(new QLabel),
       m_title(textLabel(ActionText::numbered(step, info.title))), m_state(textLabel({}, "muted")),
-      m_command(commandLabel(theme, info.preview)), m_progressText(textLabel({}, "muted")),
-      m_progress(new QProgressBar)
+      m_command(commandLabel(theme, info.preview)), m_safeState(textLabel({}, "muted")),
+      m_progressText(textLabel({}, "muted")), m_progress(new QProgressBar)
 {
     m_state->hide();
+    m_safeState->hide();
+    if (!info.safeState.text.isEmpty())
+        m_safeState->setText(
+            tr("Safe state if this step fails: %1").arg(Core::rendered(info.safeState.text)));
     m_sign->setFixedSize(stepSignSize, stepSignSize);
     m_sign->hide();
     m_progress->setTextVisible(false);
     m_progress->setRange(0, 1000);
     m_progress->hide();
     m_progressText->hide();
-    setLayout(inRow({{m_sign, 0, Qt::AlignTop},
-                     {inColumn({m_title, m_state, m_command, m_progress, m_progressText}, 2), 1}}));
+    setLayout(
+        inRow({{m_sign, 0, Qt::AlignTop},
+               {inColumn({m_title, m_state, m_command, m_safeState, m_progress, m_progressText}, 2),
+                1}}));
 }
 
 void StepRow::mark(const QString &word)
@@ -86,6 +92,7 @@ void StepRow::show(const StepRecord &record, std::chrono::milliseconds elapsed)
 void StepRow::setCommandVisible(bool visible)
 {
     m_command->setVisible(visible && !m_info.preview.isEmpty());
+    m_safeState->setVisible(visible && !m_safeState->text().isEmpty());
 }
 
 QString StepRow::stateText() const

@@ -30,6 +30,7 @@ private:
     QLabel *m_title;
     QLabel *m_state;
     QLabel *m_command;
+    QLabel *m_safeState;
     QLabel *m_progressText;
     QProgressBar *m_progress;
 };
