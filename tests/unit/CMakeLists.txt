@@ -6,7 +6,7 @@ binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster
         tst_fencepath tst_freshpicture tst_guestorder tst_harequests tst_hungprobes tst_lostlease tst_machineprobes tst_migrationlog tst_networktimer tst_nodelog
         tst_hostscript tst_probescripts tst_probestream tst_probetraces tst_pve3fencehandler tst_pvesetupscripts
         tst_nodepaths tst_powerfailure tst_privatestores tst_pvehistoryscripts tst_pvetraces
-        tst_reader tst_readonlylogin tst_recording tst_remoteprocess tst_setupfiles tst_splitbrainscripts
+        tst_reader tst_readonlylogin tst_recording tst_remoteprocess tst_safestate tst_setupfiles tst_splitbrainscripts
         tst_stepsbeside tst_stopwatching tst_toldtraces tst_unseeneffect tst_unuseddisk tst_waysin)
 add_dependencies(unit_tests binomectl)
 if(NOT WIN32) # they wait for shells, as long as a minute

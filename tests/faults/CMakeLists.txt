@@ -1,0 +1,7 @@
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+if(WIN32) # the training cluster is POSIX only
+    return()
+endif()
+binome_test_folder(faults LIBS binome_core binome_labmech TIMEOUT 600
+    SOURCES faultycluster.cpp faultyconsole.cpp labprobes.cpp labscripts.cpp verbcases.cpp ../histories/writebook.cpp)

@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/patch.h"
+#include "mechanisms/simulation.h"
+
+namespace Faults
+{
+Core::NodeName nodeName(int node);
+int nodeNumber(const Core::NodeName &node);
+bool isReachable(const Lab::World &world, int node);
+
+// Feeds the output of the training cluster to the product's probes, without advancing its time.
+class LabProbes
+{
+public:
+    explicit LabProbes(Lab::Simulation &simulation);
+    Core::SnapshotPtr poll();
+
+private:
+    QList<Core::Patch> pollNode(int node);
+
+    Lab::Simulation &m_simulation;
+    Core::ClusterSnapshot m_snapshot;
+    std::map<std::pair<int, std::string>, std::string> m_lastOutputs; // by node and probe
+};
+} // namespace Faults
