@@ -9,6 +9,7 @@
 #include "core/clusterconf/lintnodes.h"
 #include "core/clusterconf/lintquorumdisk.h"
 #include "core/clusterconf/lintservices.h"
+#include "core/clusterconf/lintstartup.h"
 #include "core/clusterconf/lintversion.h"
 #include "core/clusterconf/lintvotes.h"
 #include "core/clusterconf/schema.h"
@@ -34,7 +35,7 @@ LintResult unread(const char *source, std::optional<TextSpan> at, Message what, 
 
 constexpr auto rules = {judgeFile,        judgeVersion,    judgeNodes,   judgeVotes,
                         judgeNetwork,     judgeQuorumDisk, judgeFencing, judgeFenceMethods,
-                        judgeFenceDaemon, judgeServices,   judgeEffects};
+                        judgeFenceDaemon, judgeServices,   judgeEffects, judgeStartup};
 } // namespace
 
 quint32 LintContext::highestKnown() const
