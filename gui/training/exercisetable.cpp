@@ -190,8 +190,8 @@ Exercise Incidents::quorumServer()
         {{words("power-cut quorum")}},
         {{QT_TR_NOOP("The cluster expects three votes: one per node and one from the quorum disk. "
                      "Quorum needs two. How many votes does an isolated node have now?")},
-         {QT_TR_NOOP("cman removes the disk's vote after quorum_dev_poll, here the token timeout "
-                     "of 54 s. Check the votes."),
+         {QT_TR_NOOP(
+              "cman removes the disk's vote after quorum_dev_poll, here 30 s. Check the votes."),
           "node1", "cman_tool status"},
          {QT_TR_NOOP("A node without quorum does not fence, and rgmanager stops its HA guests.")},
          {QT_TR_NOOP("Restore power to the server."), "", "binome-lab boot quorum"}},

@@ -302,14 +302,16 @@ void TstClusterconf::changesAreShownAsADifference()
 void TstClusterconf::aNodeThatWasAwayTakesTheNewFile()
 {
     Scenario s;
+    s.event("set quorum-dev-poll 0");
     s.event("shutdown node2");
     s.run(30);
     stage(s, next(s, "token=\"54000\"", "token=\"30000\""));
     QCOMPARE(s.command("node1", "pvesh create /cluster/ha/changes").exit, 0);
     QVERIFY(!s.file("node2", "etc/cluster/cluster.conf").contains(QStringLiteral("30000")));
     s.simulation().setPower(2, true);
-    QVERIFY2(s.when([&] { return s.node(2).view.members.count(1) != 0; }, 200) > 0,
+    QVERIFY2(s.when([&] { return s.node(1).view.members.count(2) != 0; }, 200) > 0,
              qPrintable(s.log()));
+    QVERIFY(!s.node(2).view.members.count(1)); // until cman starts again
     QVERIFY(s.file("node2", "etc/cluster/cluster.conf").contains(QStringLiteral("30000")));
     QCOMPARE(s.out("node2", "cman_tool version"), QStringLiteral("6.2.0 config 6\n"));
 }

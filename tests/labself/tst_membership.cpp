@@ -59,6 +59,7 @@ void TstMembership::leavingInOrderIsSeenAtOnceAndFencesNobody()
 void TstMembership::losingTheDiskTakesItsVotesAfterTheToken()
 {
     Scenario s;
+    s.event("set quorum-dev-poll 0");
     s.event("qdisk-loss");
     s.run(52.9);
     QCOMPARE(s.node(1).view.totalVotes, 3);

@@ -93,6 +93,7 @@ void TstQuorumdisk::theVoteLapsesAfterQuorumDevPoll()
 void TstQuorumdisk::aShortSilenceKeepsTheVote()
 {
     Scenario s;
+    s.event("set quorum-dev-poll 0");
     s.event("cut iscsi:node1");
     s.run(40); // far beyond interval times tko
     s.event("heal iscsi:node1");
@@ -105,6 +106,7 @@ void TstQuorumdisk::aShortSilenceKeepsTheVote()
 void TstQuorumdisk::aStoppedQdiskdLeavesItsVoteForQuorumDevPoll()
 {
     Scenario s;
+    s.event("set quorum-dev-poll 0");
     s.event("qdiskd-stop node1");
     s.run(52.9);
     QVERIFY(s.node(1).view.qdiskMember && s.node(1).view.totalVotes == 3);

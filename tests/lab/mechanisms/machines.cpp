@@ -206,7 +206,7 @@ std::string Machines::startCman(int node)
 std::string Machines::startQdiskd(int id)
 {
     Node &node = m_world.node(id);
-    if (!node.cman || !node.conf.qdisk || node.qdiskd)
+    if (!node.cman || !node.conf.qdisk || node.qdiskd || node.view.rejectsPeer)
         return {};
     node.qdiskError = m_daemons.qdisk.refusal(node);
     node.qdiskd = node.qdiskError.empty();
@@ -220,7 +220,7 @@ std::string Machines::startQdiskd(int id)
 void Machines::startFenced(int id)
 {
     Node &node = m_world.node(id);
-    node.fenced = node.cman;
+    node.fenced = node.cman && !node.view.rejectsPeer; // the init script gives up before it
     if (node.fenced && m_world.settings.fenceJoin)
         m_daemons.fencing.join(id);
 }

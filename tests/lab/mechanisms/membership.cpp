@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "membership.h"
 
+#include "nodelog.h"
 #include "note.h"
 #include "votes.h"
 
@@ -78,7 +79,10 @@ void Membership::review()
         reviewLosses(node);
     const Node &a = m_world.node(1);
     const Node &b = m_world.node(2);
-    if (heard() && !(a.view.members.count(2) && b.view.members.count(1)))
+    const auto hasMet = [](const Node &node) {
+        return node.view.rejectsPeer || node.view.members.count(World::peerOf(node.id));
+    };
+    if (heard() && !(hasMet(a) && hasMet(b)))
         m_merge.ensureAfter(joinTime, [this] { merge(); });
     else
         m_merge.clear();
@@ -96,7 +100,9 @@ void Membership::reviewLosses(Node &node)
     }
     if (!heard()) {
         const Time token = node.conf.token;
-        alarm.ensureAfter(token + consensus(token), [this, &node, &peer] { lose(node, peer); });
+        const Time age = std::min(m_world.tokenAge, token / 5);
+        alarm.ensureAfter(token - age + consensus(token),
+                          [this, &node, &peer] { lose(node, peer); });
         return;
     }
     alarm.clear();
@@ -143,11 +149,14 @@ void Membership::merge()
     }
     loseFormer(a, b);
     loseFormer(b, a);
+    a.view.rejectsPeer = b.view.rejectsPeer = false;
     if (!sameVersion())
         return;
     m_world.ringSequence += 4;
-    admit(a, b);
-    admit(b, a);
+    if (!a.view.rejectsPeer)
+        admit(a, b);
+    if (!b.view.rejectsPeer)
+        admit(b, a);
     a.view.generation = b.view.generation = m_world.ringSequence;
     for (Node *node : {&a, &b}) {
         if (onMet)
@@ -156,7 +165,8 @@ void Membership::merge()
     note(m_world, m_queue.now(), "corosync: node1 and node2 form one membership");
 }
 
-// The one with the older configuration takes the newer file, or has to go.
+// The one with the older configuration takes the newer file, or has to go. pmxcfs delivers that
+// file only after a starting cman has rejected its peer. Source: cman 3.2.0, valid_transition_msg.
 bool Membership::sameVersion()
 {
     Node &a = m_world.node(1);
@@ -165,6 +175,15 @@ bool Membership::sameVersion()
         return true;
     Node &older = a.view.configVersion < b.view.configVersion ? a : b;
     const int wanted = std::max(a.view.configVersion, b.view.configVersion);
+    if (!older.fenced && older.confSeen != m_world.confSerial) {
+        const std::string conflict = "Node " + std::to_string(World::peerOf(older.id))
+            + " conflict, remote config version id=" + std::to_string(wanted)
+            + ", local=" + std::to_string(older.view.configVersion);
+        note(m_world, m_queue.now(), older.name + ": cman: " + conflict);
+        logLine(m_world, older.id, m_queue.now(), "corosync", "[CMAN  ] " + conflict);
+        older.view.rejectsPeer = true;
+        older.qdiskd = false; // it cannot read the configuration meanwhile
+    }
     if (onOlder)
         onOlder(older.id);
     if (older.view.configVersion == wanted)

@@ -68,6 +68,27 @@ bool running(World &world, const std::string &text)
     return true;
 }
 
+// quorum_dev_poll keeps its share of the token.
+bool tokenTimeout(World &world, const std::string &text)
+{
+    const Time before = world.settings.token;
+    if (!setting(&Settings::token)(world, text))
+        return false;
+    if (before > Time{0})
+        world.settings.quorumDevPoll
+            = world.settings.quorumDevPoll * world.settings.token.count() / before.count();
+    return true;
+}
+
+bool tokenAge(World &world, const std::string &text)
+{
+    int value = 0;
+    if (!number(text, value))
+        return false;
+    world.tokenAge = Time{value};
+    return true;
+}
+
 bool resyncRate(World &world, const std::string &text)
 {
     int value = 0;
@@ -186,7 +207,8 @@ bool heuristic(World &world, const std::string &text)
 const std::map<std::string, Setter> &setters()
 {
     static const std::map<std::string, Setter> table{
-        {"token", setting(&Settings::token)},
+        {"token", tokenTimeout},
+        {"token-age", tokenAge},
         {"expected-votes", setting(&Settings::expectedVotes)},
         {"two-node", setting(&Settings::twoNode)},
         {"master-wins", setting(&Settings::masterWins)},

@@ -165,6 +165,7 @@ World healthyWorld(const std::string &network)
     world.nodes = {healthyNode(1, network), healthyNode(2, network)};
     world.quorum.address = network + ".13";
     world.qdiskMaster = 1;
+    world.settings.quorumDevPoll = Time{30000};
     world.resources = {healthyResource(1), healthyResource(2)};
     world.guests
         = {healthyGuest(100, "intranet", 1, 2048, 20), healthyGuest(101, "mail", 1, 4096, 32),

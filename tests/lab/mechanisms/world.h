@@ -114,6 +114,8 @@ struct ClusterView {
     bool quorate = false;
     int generation = 0;
     int configVersion = 5;
+    // It met the peer with an older configuration, and ignores it until cman restarts.
+    bool rejectsPeer = false;
 };
 
 struct FenceRecord {
@@ -341,6 +343,9 @@ struct World {
     std::map<int, Migration> migrations;
     int qdiskMaster = 0;
     int ringSequence = 8;
+    // How long ago the nodes last saw the token when they lose each other. corosync holds an idle
+    // token for up to a fifth of its timeout.
+    Time tokenAge{0};
     int nextPid = 2210;
     int vmlistVersion = 4;
     int membersVersion = 6;

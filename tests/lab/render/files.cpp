@@ -267,6 +267,8 @@ Files nodeFiles(const World &world, const Node &self, Time now)
     if (self.stage != Stage::Up)
         return files;
     addPve(files, world, self);
+    if (self.cman)
+        files["var/run/cman.pid"] = std::to_string(1800 + self.cmanStart) + "\n";
     files["etc/pve/.rrd"] = statistics(world, now);
     addDrbd(files, world, self);
     addCapacity(files, world, self);

@@ -99,8 +99,9 @@ Answer startCman(const Call &call)
                     + "\ncman_tool: corosync daemon didn't start Check cluster logs for details\n"
                     + bad,
                 {}};
-    return wait(
-        call, Time{2000}, [call] { return before(good, startDisk(call)); }, said);
+    const auto proceed
+        = [call] { return before(good, call.at(2) == "join" ? Answer() : startDisk(call)); };
+    return wait(call, Time{2000}, proceed, said);
 }
 
 Answer leaveCluster(const Call &call, bool removed)
