@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/lintquorumdisk.h"
 
+#include "core/clusterconf/votetimeout.h"
+
 #include <algorithm>
 
 using namespace Qt::StringLiterals;
@@ -216,18 +218,33 @@ void judgeToken(LintSheet &sheet, const QuorumTiming &timing)
             tokenFix(sheet, timing));
 }
 
-void judgePoll(LintSheet &sheet, const QuorumTiming &timing)
+void judgePoll(LintSheet &sheet, int disk, const QuorumTiming &timing)
 {
+    if (timing.refused() || timing.tko == 0) // the right value depends on the fix for these
+        return;
     const int cman = sheet.document.indexOf({u"cman"});
-    const std::optional<int> poll
-        = cman < 0 ? std::nullopt : sheet.number(cman, u"quorum_dev_poll");
-    if (poll && std::chrono::milliseconds(*poll) != timing.token)
-        sheet.tell("qdisk.poll", Severity::Warning, sheet.place(cman, u"quorum_dev_poll"),
-                   "cman(5)",
-                   Message::tr("quorum_dev_poll (%1 ms) should equal the token timeout (%2 ms)",
-                               {QString::number(*poll), milliseconds(timing.token)}),
-                   Message::tr("if it is not set, cman uses the token timeout"),
-                   sheet.removing(cman, u"quorum_dev_poll"_s));
+    const TextRange place = sheet.place(cman < 0 ? disk : cman, u"quorum_dev_poll");
+    const VoteTimeout poll = voteTimeoutOf(sheet.document);
+    const Fix fix
+        = sheet.setting(u"cman"_s, u"quorum_dev_poll"_s, milliseconds(poll.advised), disk);
+    if (poll.configured > poll.longest)
+        sheet.tell(
+            "qdisk.poll", Severity::Warning, place, "cman/daemon/commands.c",
+            Message::tr(
+                "quorum_dev_poll (%1 ms, by default the token timeout) should be at most %2 ms",
+                {milliseconds(poll.configured), milliseconds(poll.longest)}),
+            Message::tr(
+                "an isolated node can keep the disk's vote long enough to fence the healthy node"),
+            fix);
+    else if (poll.configured <= timing.elected() && poll.configured < poll.advised)
+        sheet.tell(
+            "qdisk.poll", Severity::Warning, place, "qdisk/main.c",
+            Message::tr("quorum_dev_poll (%1 ms) should exceed the %2 ms that qdiskd takes to "
+                        "elect a master",
+                        {milliseconds(poll.configured), milliseconds(timing.elected())}),
+            Message::tr(
+                "a healthy node loses the disk's vote during an election or a short disk stall"),
+            fix);
 }
 
 void judgeNumbers(LintSheet &sheet, int disk, const QuorumTiming &timing)
@@ -265,7 +282,7 @@ void judgeQuorumDisk(LintSheet &sheet)
     judgeCount(sheet, disk);
     if (const std::optional<QuorumTiming> timing = quorumTiming(sheet.document)) {
         judgeToken(sheet, *timing);
-        judgePoll(sheet, *timing);
+        judgePoll(sheet, disk, *timing);
         judgeNumbers(sheet, disk, *timing);
     }
 }

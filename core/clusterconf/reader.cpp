@@ -90,6 +90,10 @@ private:
         disk.allowKill = switchOf(element, u"allow_kill");
         disk.masterWins = switchOf(element, u"master_wins");
         disk.heuristics = int(m_document.children(index, u"heuristic").size());
+        const ConfElement *cman = m_document.find({u"cman"});
+        if (const std::optional<int> poll
+            = cman ? numberOf(*cman, u"quorum_dev_poll") : std::nullopt)
+            disk.voteTimeout = std::chrono::milliseconds(*poll);
         return disk;
     }
 

@@ -5,6 +5,7 @@
 #include "core/clusterconf/draft.h"
 #include "core/clusterconf/numbers.h"
 #include "core/clusterconf/quorumtiming.h"
+#include "core/clusterconf/votetimeout.h"
 
 #include <algorithm>
 
@@ -238,6 +239,8 @@ Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskReques
     }
     addDisk(draft, wish);
     raiseToken(draft, wish.token);
+    draft.set(draft.indexOf({u"cman"}), "quorum_dev_poll",
+              QString::number(voteTimeoutOf(draft.document()).advised.count()));
     return draft.finished(highestKnown, stepsOfTheDisk(draft, wish));
 }
 

@@ -5,6 +5,7 @@
 #include "core/model/clusterkind.h"
 #include "core/model/freshfacts.h"
 #include "core/model/membership.h"
+#include "core/model/missedactivation.h"
 #include "core/model/powerproof.h"
 
 namespace Core
@@ -14,6 +15,8 @@ namespace
 Message afterQuorum(const ClusterSnapshot &snapshot, const QDateTime &now, const NodeName &node,
                     const NodeName &peer)
 {
+    if (isHalfJoined(node, snapshot))
+        return halfJoinedAdvice(node, snapshot);
     const auto reset = kindOf(snapshot).resetsAt(node, snapshot);
     if (reset && now < *reset)
         return Message::tr(

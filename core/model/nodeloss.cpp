@@ -3,6 +3,7 @@
 #include "core/model/nodeloss.h"
 
 #include "core/model/freshfacts.h"
+#include "core/model/isolatedvote.h"
 #include "core/model/membership.h"
 #include "core/model/timeline.h"
 #include "core/model/verdicts.h"
@@ -12,6 +13,24 @@
 
 namespace Core
 {
+namespace
+{
+void fenceFromIsolation(Prediction &prediction, const NodeName &isolated, const NodeName &healthy)
+{
+    prediction.designRisk = true;
+    prediction.timeline << timelineEntry(
+        VerdictState::Warning, "rule 20",
+        QT_TRANSLATE_NOOP("Core",
+                          "fence race: %1 keeps the quorum disk's vote too long; if it still "
+                          "reaches the BMC of %2, it can power off %2, and all HA guests stop"),
+        {isolated.text(), healthy.text()});
+    for (GuestFate &fate : prediction.guests)
+        setFate(fate, Fate::Unknown, "rule 20",
+                QT_TRANSLATE_NOOP("Core", "the surviving node cannot be predicted"));
+    appendGuestOutcomes(prediction, {});
+}
+} // namespace
+
 Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
                         const ClusterSnapshot &snapshot)
 {
@@ -149,6 +168,9 @@ void NodeLoss::loseNode(Prediction &told, const LostParts &loss) const
             == VerdictState::Ok;
     if (bothKeepQuorum)
         return raceToFence(told, loss);
+    if (!loss.cutOff.isEmpty() && !loss.bmcs.contains(stays)
+        && mayFenceWhenIsolated(lost, m_snapshot))
+        return fenceFromIsolation(told, lost, stays);
     failOver(told, checks, stays);
 }
 

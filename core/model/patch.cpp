@@ -82,8 +82,8 @@ struct FactInto {
         constexpr bool tells
             = std::is_same_v<T, QuorumState> || std::is_same_v<T, CorosyncVersions>;
         if (tells && machine.quorum.value && machine.corosyncVersions.value)
-            machine.quorum.value->configVersion
-                = int(machine.corosyncVersions.value->running.value(machine.quorum.value->nodeId));
+            machine.quorum.value->configVersion = int(machine.corosyncVersions.value->running.value(
+                machine.quorum.value->nodeId, quint32(machine.quorum.value->configVersion)));
     }
 };
 

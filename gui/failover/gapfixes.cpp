@@ -4,6 +4,7 @@
 
 #include "core/model/firstof.h"
 #include "core/model/freshfacts.h"
+#include "core/model/isolatedvote.h"
 #include "core/model/membership.h"
 #include "core/model/resourceterms.h"
 #include "core/stack/stacks.h"
@@ -200,6 +201,9 @@ private:
         const bool race = has(GuestImpact::FenceRace);
         if (race && includes(m_prediction, Core::FailureKind::ReplicationLink))
             return add({tr("Bond two network interfaces for the replication link")});
+        if (race && Core::mayFenceWhenIsolated(m_lost, m_snapshot))
+            return addChecks(tr("Shorten quorum_dev_poll, so that an isolated node loses quorum "
+                                "before it can fence"));
         if (race && !hasQuorumServer())
             addQuorumServer();
         if (race && Core::usesResourceTerms(*m_view.snapshot))

@@ -20,7 +20,8 @@ QByteArray edited()
 {
     QByteArray text = ConfSample::fenced(12);
     text.replace("<cman two_node=\"1\" expected_votes=\"1\"/>",
-                 "<cman expected_votes=\"3\"/>\n  <quorumd label=\"pve_quorum\" interval=\"1\" "
+                 "<cman expected_votes=\"3\" quorum_dev_poll=\"30000\"/>\n  <quorumd "
+                 "label=\"pve_quorum\" interval=\"1\" "
                  "tko=\"10\" votes=\"1\"/>\n  <totem token=\"54000\"/>");
     return text.replace("<device name=\"ipmi2\"/>", "<device name=\"ipmi3\"/>");
 }

@@ -96,7 +96,7 @@ ClusterConfig configuration()
     ClusterConfig config;
     config.name = QStringLiteral("pve-ha");
     config.version = 12;
-    QuorumDisk disk;
+    QuorumDisk disk{.voteTimeout = std::chrono::seconds(7)};
     disk.label = QStringLiteral("pve_quorum");
     disk.device = QStringLiteral("/dev/sdc1");
     disk.interval = 1;

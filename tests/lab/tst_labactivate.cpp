@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/model/incident.h"
 #include "tests/lab/ctlrun.h"
 #include "tests/lab/openlab.h"
 #include "tests/testmain.h"
@@ -22,6 +23,9 @@ private slots:
     void fileThatBreaksTheSchemaIsNotWritten();
     void someoneElsesPendingFileStops();
     void withoutQuorumNothingIsWritten();
+    void nodeThatMissedAnActivationRejoins();
+    void voteTimeoutIsReportedUntilCmanRestarts();
+    void unusablePathsAreRefused();
 
 private:
     static QByteArray fileOf(const OpenLab &lab, const QString &node, const QString &name);
@@ -153,6 +157,75 @@ void TstLabActivate::withoutQuorumNothingIsWritten()
     QCOMPARE(run.exit, 77);
     QVERIFY2(run.out.contains("have quorum, so /etc/pve is read-only"), run.out.constData());
     QVERIFY(fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf.new"_s).isEmpty());
+}
+
+void TstLabActivate::nodeThatMissedAnActivationRejoins()
+{
+    OpenLab lab;
+    QVERIFY2(lab.up(), lab.said().constData());
+    const auto run = [&lab](const QString &words) { return act(lab, words.split(u' ')); };
+    CtlRun done = run(u"node leave node2 --confirm node2"_s);
+    QVERIFY2(done.exit == 0, done.told().constData());
+    done = activate(lab, changed(lab, {}, {}), confirmed);
+    QVERIFY2(done.exit == 0 && done.out.contains("join node2"), done.out.constData());
+    done = run(u"node join node2"_s); // while cman is stopped
+    QVERIFY2(done.exit == 0, done.told().constData());
+
+    QCOMPARE(run(u"node leave node2 --confirm node2"_s).exit, 0);
+    QCOMPARE(activate(lab, changed(lab, {}, {}), confirmed).exit, 0);
+    QVERIFY2(lab.lab({u"do"_s, u"kill"_s, u"node2"_s}), lab.said().constData());
+    QVERIFY(OpenLab::within([&] {
+        const auto incident = incidentOf(*lab.snapshot(), QDateTime::currentDateTimeUtc());
+        return incident && logText(incident->next).contains(u"join node2")
+            && lab.replication(u"node2"_s) == DrbdConnection::Connected;
+    }));
+    done = run(u"node join node2"_s); // after cman has started with the old file
+    QVERIFY2(done.exit == 0, done.told().constData());
+    QVERIFY(OpenLab::within([&] {
+        return lab.machine(u"node2"_s).quorum.value.value_or(QuorumState()).memberCount == 2;
+    }));
+}
+
+void TstLabActivate::voteTimeoutIsReportedUntilCmanRestarts()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.said().constData());
+    QVERIFY(lab.lab({u"do"_s, u"set"_s, u"quorum-dev-poll"_s, u"0"_s}));
+    const auto status = [&lab] {
+        return ctl({u"status"_s, lab.folder() + u"/profile.json"_s, u"--lang"_s, u"en"_s}).out;
+    };
+    QVERIFY(status().contains("quorum_dev_poll is too long"));
+    const CtlRun fixed
+        = activate(lab, changed(lab, "<cman ", "<cman quorum_dev_poll='30000' "), confirmed);
+    QVERIFY2(fixed.exit == 0, fixed.told().constData());
+    QCOMPARE(act(lab, u"node leave node2 --confirm node2"_s.split(u' ')).exit, 0);
+    QCOMPARE(act(lab, u"node end-maintenance node2"_s.split(u' ')).exit, 0);
+    const QByteArray after = status();
+    QVERIFY2(after.contains("cman on node1 still uses")
+                 && after.contains("node1 keeps the quorum disk's vote"),
+             after.constData());
+    QVERIFY2(!after.contains("cman on node2 still uses")
+                 && !after.contains("node2 keeps the quorum disk's vote"),
+             after.constData());
+}
+
+void TstLabActivate::unusablePathsAreRefused()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.said().constData());
+    const auto withKey = [&lab](const QString &node, const QByteArray &key) {
+        QFile file(lab.folder() + u"/nodes/"_s + node + u"/etc/key"_s);
+        if (!file.open(QIODevice::WriteOnly) || file.write(key) < 0 || !file.flush())
+            return CtlRun();
+        return activate(lab, changed(lab, "/var/lib/pve-cluster/corosync.authkey", "/etc/key"),
+                        confirmed);
+    };
+    const QString logging = changed(lab, "<totem", "<logging logfile='/nodir/x.log'/><totem");
+    QVERIFY(activate(lab, logging, confirmed).told().contains("cannot be written"));
+    QVERIFY(withKey(u"node1"_s, QByteArray(128, 'a')).told().contains("would not start on node2"));
+    QVERIFY(withKey(u"node2"_s, QByteArray(128, 'b')).told().contains("differs between"));
+    QVERIFY(fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf"_s).contains("config_version=\"5\""));
+    QCOMPARE(withKey(u"node2"_s, QByteArray(128, 'a')).exit, 0);
 }
 
 BINOME_TEST(TstLabActivate)

@@ -14,7 +14,7 @@ using namespace Core;
 // Nothing to say about it, not even a note.
 inline const QByteArray good = R"(<?xml version="1.0"?>
 <cluster name="pair" config_version="14">
-  <cman expected_votes="3" keyfile="/var/lib/pve-cluster/corosync.authkey"/>
+  <cman expected_votes="3" keyfile="/var/lib/pve-cluster/corosync.authkey" quorum_dev_poll="30000"/>
   <totem token="54000"/>
   <quorumd label="ballot" interval="1" tko="10" votes="1" master_wins="1"/>
   <fence_daemon post_join_delay="60"/>

@@ -3,6 +3,8 @@
 #include "core/setup/pve3/quorumdiskstage.h"
 
 #include "core/clusterconf/draft.h"
+#include "core/clusterconf/quorumtiming.h"
+#include "core/clusterconf/votetimeout.h"
 #include "core/setup/pve3/cmanstage.h"
 #include "core/setup/pve3/confchange.h"
 #include "core/setup/pve3/fenceconf.h"
@@ -30,18 +32,37 @@ const Setting voteSetting{.key = "quorumDiskVote",
 
 // "cman reload" would lower the expected votes.
 constexpr auto restartScript = "service rgmanager stop; service cman stop && service cman start";
-const std::chrono::milliseconds diskToken = QuorumDiskRequest().token;
 
-bool isTokenShort(const SetupState &state)
+// The two timeouts of the quorum disk recipe that cman reads only when it starts.
+Expected<Recipe> withDiskTimeouts(const Document &document)
 {
-    return configOf(state).totemToken.value_or(0ms) < diskToken;
+    return withQuorumDisk(document, {.label = quorumDiskLabel.toString()})
+        .and_then([](const Recipe &recipe) { return Document::fromBytes(recipe.text); })
+        .and_then([&document](const Document &withDisk) {
+            const QuorumTiming timing = quorumTiming(withDisk).value_or(QuorumTiming());
+            Draft draft(document);
+            draft.set(draft.section("cman"), "quorum_dev_poll",
+                      QString::number(voteTimeoutOf(withDisk).configured.count()));
+            draft.set(draft.section("totem", "cman"), "token",
+                      QString::number(timing.token.count()));
+            return draft.finished(0, {});
+        });
 }
 
-Expected<Recipe> withLongToken(const Document &document)
+QStringList diskTimeoutsOf(const SetupState &state)
 {
-    Draft draft(document);
-    draft.set(draft.section("totem", "cman"), "token", QString::number(diskToken.count()));
-    return draft.finished(0, {});
+    const Expected<Document> document
+        = Document::fromBytes(state.of(state.spec.nodes[0].name).decoded("cluster-conf"));
+    const auto value = [&document](QStringView section, QStringView name) {
+        const ConfElement *element = document ? document->find({section}) : nullptr;
+        return element ? element->value(name) : QString();
+    };
+    return {value(u"cman", u"quorum_dev_poll"), value(u"totem", u"token")};
+}
+
+bool lacksDiskTimeouts(const SetupState &state)
+{
+    return diskTimeoutsOf(state) != diskTimeoutsOf(stateAfter(state, withDiskTimeouts));
 }
 
 bool isMasterWins(const SetupSpec &spec)
@@ -71,13 +92,12 @@ bool isDiskOnline(const SetupState &state)
     return votes > 0;
 }
 
-// cman reads the token timeout only when it starts.
 QList<NodeName> nodesToRestart(const SetupState &state)
 {
     QList<NodeName> nodes{state.spec.nodes[1].name, state.spec.nodes[0].name};
     if (configOf(state).quorumDisk)
         return {};
-    if (!isTokenShort(state))
+    if (!lacksDiskTimeouts(state))
         nodes.removeIf([&state](const NodeName &node) {
             return recordOn(state, node, u"quorum-disk"_s) != u"restart";
         });
@@ -204,7 +224,11 @@ std::vector<Step> restartSteps(const SetupState &state, const NodeName &node)
         restart.append({node, visibleScript("service rgmanager start")});
     return {testedStep({.title = Message::tr("Restart cman on %1", {node.text()}),
                         .timeout = 5min,
-                        .pointOfNoReturn = true},
+                        .pointOfNoReturn = true,
+                        .safeState
+                        = {Message::tr("%1 is running and has rejoined the cluster", {node.text()}),
+                           u"binomectl node CLUSTER join "_s + node.text()},
+                        .starts = {.haGuests = state.of(node).has("rgmanager"), .on = node}},
                        restart, {seesBothNodes(node), seesDomain(node)}),
             recordStep(Message::tr("Record the restart"), {node}, u"quorum-disk"_s, u"yes"_s)};
 }
@@ -244,11 +268,11 @@ void planQuorumDisk(const StageRequest &request, ActionPlan &plan)
     SetupState prepared = state;
     if (!nodesToRestart(state).isEmpty())
         checkRestartIsSafe(state, plan);
-    if (!configOf(state).quorumDisk && isTokenShort(state)) {
+    if (!configOf(state).quorumDisk && lacksDiskTimeouts(state)) {
         plan.steps.push_back(recordStep(Message::tr("Mark cman as requiring a restart"),
                                         spec.nodeNames(), u"quorum-disk"_s, u"restart"_s));
-        append(plan.steps, confChangeSteps(state, withLongToken, plan));
-        prepared = stateAfter(state, withLongToken);
+        append(plan.steps, confChangeSteps(state, withDiskTimeouts, plan));
+        prepared = stateAfter(state, withDiskTimeouts);
     }
     for (const NodeName &node : nodesToRestart(state))
         append(plan.steps, restartSteps(state, node));

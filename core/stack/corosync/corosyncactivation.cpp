@@ -5,6 +5,7 @@
 #include "core/action/configuration/nodeconffile.h"
 #include "core/action/steps/expectations.h"
 #include "core/clusterconf/lintfacts.h"
+#include "core/model/missedactivation.h"
 #include "core/model/nextconfiguration.h"
 #include "core/parse/corosyncconf.h"
 #include "core/stack/corosync/corosyncactivationsteps.h"
@@ -29,17 +30,19 @@ void findWriters(CorosyncDraft &draft)
             draft.members << machine.name;
         if (writes && (!draft.shared || draft.writers.isEmpty()))
             draft.writers << machine.name;
-        if (!quorum)
+        const bool receives = draft.shared ? quorum && quorum->quorate : writes;
+        if (!receives)
+            draft.warn("conf.member",
+                       Message::tr("%1 will miss this file, and may be unable to rejoin with its "
+                                   "old one. When it is back, run this command on it: %2",
+                                   {machine.name.text(),
+                                    corosyncRejoinCommand(machine.name, draft.snapshot)}));
+        else if (!quorum)
             draft.warn(
                 "conf.member",
-                draft.shared
-                    ? Message::tr("%1 is not in the quorate partition. The node will receive the "
-                                  "new file when it rejoins",
-                                  {machine.name.text()})
-                    : Message::tr(
-                        "corosync is not responding on %1. The node will keep its old file and may "
-                        "be unable to join the cluster until it receives the new one",
-                        {machine.name.text()}));
+                Message::tr(
+                    "corosync is not responding on %1. It will read the new file at its next start",
+                    {machine.name.text()}));
     }
     if (draft.writers.isEmpty())
         draft.find(Severity::Blocker, "conf.quorum",

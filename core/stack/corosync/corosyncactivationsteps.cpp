@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/corosync/corosyncactivationsteps.h"
 
+#include "core/action/configuration/confsafestate.h"
 #include "core/action/configuration/nodeconffile.h"
 #include "core/parse/cursor.h"
 #include "core/stack/corosync/corosyncactivationchecks.h"
@@ -100,6 +101,54 @@ Step placeStep(const CorosyncDraft &draft, const NodeName &node)
                     command, {node, path, sha256Of(draft.wish.text)}, LookAt::UntilSeen);
 }
 
+Expected<void> restoreFile(Shell &on, const LeftFile &previous, const QByteArray &installed)
+{
+    const Command restore = shellCommand(
+        R"(cp -p "$1.before" "$1.binome" && mv -f "$1.binome" "$1")", {previous.path});
+    return sumOn(on, previous.node, previous.path)
+        .and_then([&](const QByteArray &sum) {
+            return sum == installed && sum != previous.sha256 ? executed(on, previous.node, restore)
+                                                              : Expected<void>();
+        })
+        .and_then([&] {
+            return isThere(on, previous.node, previous.path, previous.sha256, previous.otherwise);
+        });
+}
+
+// Nothing has been reloaded yet. A node that kept the new file would load it alone at its next
+// start.
+Step restoringFiles(Step step, const CorosyncDraft &draft)
+{
+    step.info.safeState = {Message::tr("every node has its previous corosync.conf"),
+                           QStringLiteral("cp -p %1.before %1").arg(draft.files.local)};
+    QList<LeftFile> previous;
+    for (const NodeName &node : draft.writers)
+        previous.append(
+            {node, pathOn(draft, node, draft.files.local),
+             machineOf(draft.snapshot, node).configFile.value.value_or(ConfigFile()).sha256,
+             Message::tr("The previous corosync.conf was not restored on %1", {node.text()})});
+    step.recover = [previous, installed = sha256Of(draft.wish.text)](Shell &on) {
+        Expected<void> result;
+        for (const LeftFile &file : previous) {
+            const Expected<void> restored = restoreFile(on, file, installed);
+            if (result)
+                result = restored;
+        }
+        return result;
+    };
+    return step;
+}
+
+SafeState rolledBackState(const CorosyncDraft &draft)
+{
+    if (const std::optional<quint32> version = corosyncVersion(draft.running))
+        return {Message::tr("all nodes run the previous configuration"),
+                QStringLiteral("binomectl conf rollback CLUSTER %1").arg(*version)};
+    return {Message::tr("all nodes run the previous configuration. Run the command on each node"),
+            QStringLiteral("cp %1.before %2 && corosync-cfgtool -R")
+                .arg(draft.files.local, draft.files.committed)};
+}
+
 // Once, and every corosync of the cluster reads its own file again.
 Step reloadStep(const NodeName &node)
 {
@@ -121,10 +170,13 @@ void addActivationSteps(CorosyncDraft &draft)
         draft.add(sameFileStep(draft, node));
         draft.add(triedStep(draft, node));
     }
+    fillSafeStates(draft.plan.steps, configurationUnchanged());
     for (const NodeName &node : std::as_const(draft.writers))
-        draft.add(placeStep(draft, node));
+        draft.add(draft.shared ? placeStep(draft, node)
+                               : restoringFiles(placeStep(draft, node), draft));
     if (!draft.shared && !draft.members.isEmpty())
         draft.add(reloadStep(draft.members.first()));
     addVerificationSteps(draft);
+    fillSafeStates(draft.plan.steps, rolledBackState(draft));
 }
 } // namespace Core

@@ -4,6 +4,7 @@
 
 #include "core/model/firstof.h"
 #include "core/model/forcedquorum.h"
+#include "core/model/missedactivation.h"
 #include "core/parse/corosyncconf.h"
 #include "core/stack/corosync/corosyncactivation.h"
 #include "core/stack/corosync/corosyncfindings.h"
@@ -80,6 +81,21 @@ void addDrift(QList<Finding> &findings, const Machine &node)
             {node.name.text(), qint64(quorum->configVersion), qint64(*file->version)},
             node.configuration.evidence);
 }
+
+void addMissedVersion(QList<Finding> &findings, const Machine &node,
+                      const ClusterSnapshot &snapshot)
+{
+    const std::optional<int> version = missedVersion(node.name, snapshot);
+    if (!version)
+        return;
+    findings << findingOf(
+        "corosync.missed", Severity::Error,
+        QT_TRANSLATE_NOOP(
+            "Core",
+            "%1 cannot rejoin without version %2 of corosync.conf. Run this command on it: %3"),
+        {node.name.text(), qint64(*version), corosyncRejoinCommand(node.name, snapshot)},
+        node.configuration.evidence);
+}
 } // namespace
 
 QList<Finding> CorosyncStack::findings(const ClusterSnapshot &snapshot) const
@@ -95,6 +111,7 @@ QList<Finding> CorosyncStack::findings(const ClusterSnapshot &snapshot) const
         addVotesAndLinks(findings, machine);
         if (machine.providers.contains(QStringLiteral("corosync")))
             addDrift(findings, machine);
+        addMissedVersion(findings, machine, snapshot);
     }
     for (const Machine &machine : snapshot.machines)
         addQuorumServer(findings, machine, snapshot);

@@ -8,9 +8,11 @@
 #include "core/clusterconf/lintfacts.h"
 #include "core/clusterconf/meaning.h"
 #include "core/clusterconf/reader.h"
+#include "core/model/isolatedvote.h"
 #include "core/model/nextconfiguration.h"
 #include "core/model/votes.h"
 #include "core/stack/pve3/activatesteps.h"
+#include "core/stack/pve3/pathcheck.h"
 
 namespace Core
 {
@@ -33,11 +35,7 @@ void chooseNode(ConfDraft &draft)
                 draft.node = machine.name;
             continue;
         }
-        draft.warn("conf.member",
-                   Message::tr("%1 is not in the quorate partition. The node will receive the new "
-                               "file when it rejoins",
-                               {machine.name.text()}),
-                   "formats 1.3");
+        warnOfMissedVersion(draft.plan, machine.name);
     }
     if (draft.members.isEmpty())
         draft.block(
@@ -114,7 +112,31 @@ void announceRestarts(ConfDraft &draft)
     if (!restarts.isEmpty())
         draft.plan.title = Message::tr("%1 (%2)", {MessageList{draft.plan.title}, restarts});
 }
+
+void addSteps(ConfDraft &draft, quint32 version)
+{
+    const ClusterConfig current = draft.snapshot.configuration.value_or(ClusterConfig());
+    const ClusterConfig next = readClusterConfig(draft.wish.text).value_or(ClusterConfig());
+    const bool fixesVoteTimeout = hasUnsafeVoteTimeout(current) && !hasUnsafeVoteTimeout(next);
+    addPathCheck(draft.plan, draft.wish.text, draft.wish.rootPrefixes, draft.snapshot);
+    draft.add(
+        activationSteps({.wish = draft.wish,
+                         .node = draft.node,
+                         .members = draft.members,
+                         .version = version,
+                         .unsafeVersion = fixesVoteTimeout ? current.version : std::nullopt}));
+}
 } // namespace
+
+void warnOfMissedVersion(ActionPlan &plan, const NodeName &absent)
+{
+    warn(plan, "conf.member",
+         Message::tr(
+             "%1 is not in the quorate partition and will miss this version. It will need a second "
+             "start of cman to rejoin: once it is up, run “binomectl node CLUSTER join %1”",
+             {absent.text()}),
+         "formats 1.3");
+}
 
 quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot)
 {
@@ -156,7 +178,7 @@ ActionPlan planClusterConf(const ActivationRequest &wish, const ClusterSnapshot 
     announceRestarts(draft);
     draft.plan.touches = draft.members;
     if (!draft.plan.blocked())
-        draft.plan.steps = activationSteps({wish, draft.node, draft.members, version});
+        addSteps(draft, version);
     return draft.plan;
 }
 } // namespace Core

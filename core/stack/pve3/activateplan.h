@@ -15,4 +15,6 @@ ActionPlan planClusterConf(const ActivationRequest &wish, const ClusterSnapshot 
 // Adds the blockers and warnings for the text that apply to every activation method. Returns its
 // version, or 0 if that is unreadable.
 quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot);
+// Says how the absent node can rejoin afterwards.
+void warnOfMissedVersion(ActionPlan &plan, const NodeName &absent);
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/activatesteps.h"
 
+#include "core/action/configuration/confsafestate.h"
 #include "core/action/configuration/nodeconffile.h"
 #include "core/stack/pve3/clusterconffile.h"
 
@@ -67,13 +68,20 @@ Step validateStep(const ActivationTarget &target)
     const ConfPaths files = filesOf(target, target.node);
     const QByteArray sum = sha256Of(target.wish.text);
     Step step = fileStep(
-        {.title = Message::tr("Validate the file on %1", {target.node.text()})},
+        {.title
+         = Message::tr("Validate the file on %1", {listOf(target.members, &NodeName::text)})},
         validation(files.pending),
         {target.node, files.pending, sum,
          Message::tr("%1 on %2 was replaced in the meantime", {files.pending, target.node.text()})},
         LookAt::Once);
-    step.execute = [=, node = target.node](Shell &on) -> Expected<void> {
-        const Expected<void> valid = validates(on, node, files.pending);
+    // Each node looks up its own name and addresses in the file.
+    step.execute = [=, node = target.node, members = target.members,
+                    roots = target.wish.rootPrefixes](Shell &on) -> Expected<void> {
+        Expected<void> valid;
+        for (const NodeName &member : members) {
+            if (valid)
+                valid = validates(on, member, ConfPaths(roots.value(member)).pending);
+        }
         // Taken back while it is still ours, so that nobody activates it by accident.
         if (!valid && sumOn(on, node, files.pending) == Expected<QByteArray>(sum))
             static_cast<void>(on.run(node, shellCommand("rm -f \"$1\"", {files.pending})));
@@ -82,16 +90,30 @@ Step validateStep(const ActivationTarget &target)
     return step;
 }
 
+// cman does not report the quorum_dev_poll that it runs, so the health check reads this mark.
+Step markRestartStep(const ActivationTarget &target, const NodeName &node)
+{
+    const ConfPaths files = filesOf(target, node);
+    return commandStep(Message::tr("Mark cman on %1 as requiring a restart", {node.text()}), node,
+                       shellCommand(R"sh([ ! -e "$1" ] || echo "$3 $(cat "$1")" >"$2")sh",
+                                    {files.cmanPid, files.restartMark,
+                                     QString::number(target.unsafeVersion.value_or(0))}));
+}
+
 Step activateStep(const ActivationTarget &target)
 {
     const ConfPaths files = filesOf(target, target.node);
-    return fileStep({.title = Message::tr("Activate version %1", {qint64(target.version)}),
-                     .timeout = apiTakes,
-                     .pointOfNoReturn = true},
-                    {.program = QStringLiteral("pvesh"),
-                     .arguments = {QStringLiteral("create"), QStringLiteral("/cluster/ha/changes")},
-                     .timeout = apiTakes},
-                    {target.node, files.committed, sha256Of(target.wish.text)}, LookAt::UntilSeen);
+    return fileStep(
+        {.title = Message::tr("Activate version %1", {qint64(target.version)}),
+         .timeout = apiTakes,
+         .pointOfNoReturn = true,
+         .safeState = {Message::tr("the cluster runs either its previous configuration or version "
+                                   "%1. The configuration history shows which",
+                                   {qint64(target.version)})}},
+        {.program = QStringLiteral("pvesh"),
+         .arguments = {QStringLiteral("create"), QStringLiteral("/cluster/ha/changes")},
+         .timeout = apiTakes},
+        {target.node, files.committed, sha256Of(target.wish.text)}, LookAt::UntilSeen);
 }
 
 Step memberStep(const ActivationTarget &target, const NodeName &node)
@@ -110,15 +132,25 @@ Step memberStep(const ActivationTarget &target, const NodeName &node)
                               {node.text(), qint64(target.version)}),
          .preview = QStringLiteral("sha256sum ") + path + QStringLiteral("; cman_tool version"),
          .timeout = membersTake,
-         .mayStopWatching = true},
+         .mayStopWatching = true,
+         .safeState
+         = {Message::tr("%1 runs version %2. Run the command on %1",
+                        {node.text(), qint64(target.version)}),
+            QStringLiteral(
+                "cp /etc/pve/cluster.conf /etc/cluster/cluster.conf && cman_tool version -r -S")}},
         [=](Shell &on) { return awaited(on, [&] { return look(on); }); });
 }
 } // namespace
 
 std::vector<Step> activationSteps(const ActivationTarget &target)
 {
-    std::vector<Step> steps{compareStep(target), writeStep(target), validateStep(target),
-                            activateStep(target)};
+    std::vector<Step> steps{compareStep(target), writeStep(target), validateStep(target)};
+    if (target.unsafeVersion) {
+        for (const NodeName &node : target.members)
+            steps.push_back(markRestartStep(target, node));
+    }
+    fillSafeStates(steps, configurationUnchanged());
+    steps.push_back(activateStep(target));
     for (const NodeName &node : target.members)
         steps.push_back(memberStep(target, node));
     return steps;

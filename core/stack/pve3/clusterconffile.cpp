@@ -16,11 +16,13 @@ ConfPaths::ConfPaths(const QString &rootPrefix)
     pending = rootPrefix + files.pending;
     written = pending + QStringLiteral(".binome");
     local = rootPrefix + files.local;
+    cmanPid = rootPrefix + QStringLiteral("/var/run/cman.pid");
+    restartMark = rootPrefix + QStringLiteral("/var/run/binome-cman-restart");
 }
 
 Command validation(const QString &path)
 {
-    return {QStringLiteral("ccs_config_validate"), {QStringLiteral("-f"), path}};
+    return {QStringLiteral("ccs_config_validate"), {QStringLiteral("-l"), path}};
 }
 
 Expected<void> validates(Shell &on, const NodeName &node, const QString &path)

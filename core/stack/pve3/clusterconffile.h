@@ -14,9 +14,12 @@ struct ConfPaths {
     QString pending; // /etc/pve/cluster.conf.new
     QString written; // temporary file until the write completes
     QString local; // /etc/cluster/cluster.conf, which cman reads
+    QString cmanPid; // written by each start of cman
+    QString restartMark; // "VERSION PID" of a cman that runs an unsafe quorum_dev_poll
 };
 
-// Validates against the schema only. Omits -v, whose output would precede the reason.
+// Loads the file as cman does, and checks the schema. Omits -v, whose output would precede the
+// reason.
 Command validation(const QString &path);
 // Fails with the reason.
 Expected<void> validates(Shell &on, const NodeName &node, const QString &path);

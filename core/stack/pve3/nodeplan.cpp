@@ -5,13 +5,15 @@
 #include "core/action/drbd/drbdsteps.h"
 #include "core/action/guest/migrateplan.h"
 #include "core/action/node/nodesteps.h"
-#include "core/action/node/resyncstep.h"
+#include "core/action/safety/safestate.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/nodeservices.h"
 #include "core/action/steps/verbtable.h"
+#include "core/model/missedactivation.h"
 #include "core/parse/clustat.h"
 #include "core/stack/pve3/haguests.h"
 #include "core/stack/pve3/lastnodeplan.h"
+#include "core/stack/pve3/rejoinsteps.h"
 #include "core/stack/pve3/servicesteps.h"
 
 namespace Core
@@ -153,7 +155,8 @@ void planEndMaintenance(ServicesDraft &draft)
     checkBoth(draft);
     reportStarts(draft.plan, draft.node(), draft.snapshot);
     draft.askOneClick();
-    if (draft.isMember() && draft.inDomain() && !draft.lacksGroups())
+    const bool restarts = isHalfJoined(draft.node(), draft.snapshot);
+    if (!restarts && draft.isMember() && draft.inDomain() && !draft.lacksGroups())
         draft.block(
             "node.member",
             draft.groups()
@@ -163,13 +166,15 @@ void planEndMaintenance(ServicesDraft &draft)
                 : Message::tr("%1 is already a member of the cluster and the fence domain",
                               {draft.node().text()}),
             "rule 6");
-    if (!draft.isMember())
-        draft.add(startCmanStep(draft.node(), draft.stays));
-    if (!draft.inDomain())
-        draft.add(joinDomainStep(draft.node(), draft.stays));
-    if (draft.lacksGroups())
-        draft.add(startRgmanagerStep(draft.node()));
-    draft.add(copiesStep(draft.node(), draft.stays));
+    addJoining(draft);
+    if (draft.lacksGroups() || (restarts && draft.groups())) {
+        Step start = startRgmanagerStep(draft.node());
+        start.info.safeState
+            = safeStateBy(Message::tr("rgmanager is running on %1", {draft.node().text()}),
+                          {.kind = VerbKind::StartHa, .node = draft.node()}, draft.snapshot);
+        draft.add(std::move(start));
+    }
+    addResyncWait(draft);
 }
 
 // ---- one service
@@ -215,6 +220,9 @@ void planStopCman(ServicesDraft &draft)
 
 void planStartCman(ServicesDraft &draft)
 {
+    // The restart of cman stops rgmanager, which must then start again too.
+    if (isHalfJoined(draft.node(), draft.snapshot))
+        return planEndMaintenance(draft);
     draft.expect(NodeChange::Joins);
     checkBoth(draft);
     if (draft.isMember() && draft.inDomain())
@@ -223,9 +231,7 @@ void planStartCman(ServicesDraft &draft)
                                 {draft.node().text()}),
                     "rule 6");
     draft.askOneClick();
-    if (!draft.isMember())
-        draft.add(startCmanStep(draft.node(), draft.stays));
-    draft.add(joinDomainStep(draft.node(), draft.stays));
+    addJoining(draft);
 }
 
 // ---- the node itself

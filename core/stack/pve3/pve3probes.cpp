@@ -3,11 +3,13 @@
 #include "core/stack/pve3/pve3probes.h"
 
 #include "core/clusterconf/reader.h"
+#include "core/model/isolatedvote.h"
 #include "core/parse/clustat.h"
 #include "core/parse/cmantool.h"
 #include "core/parse/cursor.h"
 #include "core/parse/fencetool.h"
 #include "core/provider/answers.h"
+#include "core/stack/pve3/clusterconffile.h"
 
 namespace Core
 {
@@ -95,6 +97,22 @@ Expected<ConfigFile> parseSum(QByteArrayView text)
     return ConfigFile{sum.toByteArray()};
 }
 
+// The line that follows the checksum while cman awaits a restart; see ConfPaths::restartMark.
+Expected<CorosyncVersions> parseRestartMark(QByteArrayView text)
+{
+    const QByteArrayView prefix("\nquorum_dev_poll of version ");
+    CorosyncVersions versions;
+    if (const qsizetype at = text.indexOf(prefix); at >= 0)
+        versions.running.insert(quorumDiskMemberId,
+                                text.sliced(at + prefix.size()).trimmed().toUInt());
+    return parseSum(text).map([&versions](const ConfigFile &) { return versions; });
+}
+
+QList<Fact> sumFacts(const ProbeResult &result, const std::optional<Error> &failure)
+{
+    return {observedBy(result, failure, parseSum), observedBy(result, failure, parseRestartMark)};
+}
+
 // cluster.conf as pmxcfs shows it: its checksum often, the whole file now and then, and so the copy
 // that cman reads and the change that waits. An answer that did not change costs a line. The last
 // two are no facts of a picture; the history takes them, see ConfFeed.
@@ -106,11 +124,15 @@ QList<Probe> clusterConfProbes(const MachineContext &context)
     Probe sum;
     sum.id = ProbeId(u"clusterconf-sum"_s);
     sum.source = u"sha256sum /etc/pve/cluster.conf"_s;
-    sum.script = "exec sha256sum " + committed;
+    const ConfPaths paths{QString()};
+    sum.script = "sha256sum " + committed + " || exit\n{ read -r version old <"
+        + rooted(context, paths.restartMark) + " && read -r now <" + rooted(context, paths.cmanPid)
+        + R"(; } 2>/dev/null || exit 0
+[ "$old" != "$now" ] || echo "quorum_dev_poll of version $version")";
     sum.period = 2s;
     sum.channel = ProbeChannel::Slow;
     sum.traces = clusterFiles(context);
-    sum.facts = factsBy<parseSum>;
+    sum.facts = sumFacts;
     sum.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read cluster.conf on %1");
     Probe file = sum;
     file.id = ProbeId(u"clusterconf"_s);
@@ -132,6 +154,7 @@ QList<Probe> clusterConfProbes(const MachineContext &context)
     waiting.configuration = ConfPlace::Pending;
     waiting.script = "[ ! -e " + pending + " ] || exec cat " + pending;
     waiting.facts = nullptr;
+    sum.traces.files << context.rootPrefix + paths.cmanPid;
     return {sum, file, copy, waiting};
 }
 

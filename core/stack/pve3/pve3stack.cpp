@@ -11,6 +11,7 @@
 #include "core/stack/pve3/activateplan.h"
 #include "core/stack/pve3/clusvcadm.h"
 #include "core/stack/pve3/haguests.h"
+#include "core/stack/pve3/pve3findings.h"
 #include "core/stack/pve3/pve3plan.h"
 #include "core/stack/pve3/pve3probes.h"
 #include "core/stack/pve3/rescueplan.h"
@@ -140,6 +141,10 @@ class Pve3Stack : public Stack
 {
 public:
     Pve3Stack();
+    QList<Finding> findings(const ClusterSnapshot &snapshot) const override
+    {
+        return cmanFindings(snapshot);
+    }
     std::optional<FailoverTimes> times(const ClusterSnapshot &snapshot) const override;
     bool stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const override;
     Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,

@@ -9,6 +9,7 @@
 #include "core/model/membership.h"
 #include "core/model/votes.h"
 #include "core/stack/pve3/activateplan.h"
+#include "core/stack/pve3/pathcheck.h"
 #include "core/stack/pve3/rescuesteps.h"
 
 #include <algorithm>
@@ -60,6 +61,8 @@ void checkPeersOff(ActionPlan &plan, const RescueTarget &target, const ClusterSn
                           {machine.name.text()}),
               "rule 5");
     }
+    for (const NodeName &absent : target.off)
+        warnOfMissedVersion(plan, absent);
     reportRecovery(plan, target.wish.node, snapshot);
 }
 
@@ -153,8 +156,10 @@ ActionPlan planRescue(RescueWay way, const RescueRequest &wish, const ClusterSna
                       {qint64(target.version), wish.node.text()})
         : Message::tr("Rescue: version %1 of cluster.conf in local mode", {qint64(target.version)});
     plan.touches = target.reached;
-    if (!plan.blocked())
-        plan.steps = way == RescueWay::PeersOff ? peersOffSteps(target) : localModeSteps(target);
+    if (plan.blocked())
+        return plan;
+    addPathCheck(plan, wish.text, wish.rootPrefixes, snapshot);
+    append(plan.steps, way == RescueWay::PeersOff ? peersOffSteps(target) : localModeSteps(target));
     return plan;
 }
 } // namespace Core

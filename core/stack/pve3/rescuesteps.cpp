@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/rescuesteps.h"
 
+#include "core/action/configuration/confsafestate.h"
 #include "core/action/configuration/nodeconffile.h"
 #include "core/action/steps/poweroffcheck.h"
 #include "core/stack/pve3/activatesteps.h"
@@ -92,15 +93,34 @@ Step restoreStep(const RescueTarget &target)
                     {node, files.committed, sha256Of(target.wish.text)}, LookAt::Once);
 }
 
+// The pmxcfs that was started by hand holds the mount point and the lock until it has exited.
+Command normalModeCommand(const QString &committed)
+{
+    return shellCommand(
+        "killall pmxcfs; i=0; while [ -e \"$1\" ] && [ $i -lt 20 ]; do sleep 1; i=$((i+1)); done; "
+        "service pve-cluster start",
+        {committed});
+}
+
+// In local mode, /etc/pve is writable without quorum, so a failure must not leave it there.
+Step returningToNormalMode(Step step, const RescueTarget &target)
+{
+    const NodeName node = target.wish.node;
+    step.info.safeState = {Message::tr("pmxcfs runs in normal mode on %1", {node.text()}),
+                           QStringLiteral("killall -w pmxcfs; service pve-cluster start")};
+    step.recover = [node, path = filesOf(target, node).committed](Shell &on) {
+        return executed(on, node, normalModeCommand(path)).and_then([&] {
+            return executed(on, node, service("pve-cluster", "status"));
+        });
+    };
+    return step;
+}
+
 Step endLocalModeStep(const RescueTarget &target)
 {
     const NodeName node = target.wish.node;
     const QString path = filesOf(target, node).committed;
-    // The one that was started by hand holds the mount point and the lock until it has gone.
-    const Command command = shellCommand(
-        "killall pmxcfs; i=0; while [ -e \"$1\" ] && [ $i -lt 20 ]; do sleep 1; i=$((i+1)); done; "
-        "service pve-cluster start",
-        {path});
+    const Command command = normalModeCommand(path);
     return fileStep({.title = Message::tr("Start pmxcfs on %1 in normal mode", {node.text()}),
                      .timeout = restoreTakes},
                     command, {node, path, sha256Of(target.wish.text)}, LookAt::UntilSeen);
@@ -141,6 +161,7 @@ std::vector<Step> peersOffSteps(const RescueTarget &target)
     std::vector<Step> steps;
     for (const NodeName &node : target.off)
         steps.push_back(provenOffStep(node));
+    fillSafeStates(steps, configurationUnchanged());
     steps.push_back(lowerVotesStep(target.wish.node));
     ActivationRequest wish;
     wish.text = target.wish.text;
@@ -149,17 +170,32 @@ std::vector<Step> peersOffSteps(const RescueTarget &target)
     append(steps, activationSteps({wish, target.wish.node, {target.wish.node}, target.version}));
     if (target.votesRise)
         steps.push_back(lowerVotesStep(target.wish.node));
+    const QString node = target.wish.node.text();
+    fillSafeStates(
+        steps,
+        {.text = Message::tr("%1 has quorum on its own, and the other node stays off", {node}),
+         .command = QStringLiteral("binomectl node CLUSTER quorum-alone ") + node,
+         .verb = Verb{.kind = VerbKind::LowerVotes, .node = target.wish.node}});
     return steps;
 }
 
 std::vector<Step> localModeSteps(const RescueTarget &target)
 {
-    std::vector<Step> steps{validateStep(target), stopFileSystemStep(target), localModeStep(target),
-                            restoreStep(target), endLocalModeStep(target)};
+    std::vector<Step> steps{validateStep(target)};
+    fillSafeStates(steps, configurationUnchanged());
+    for (const auto makeStep : {stopFileSystemStep, localModeStep, restoreStep, endLocalModeStep})
+        steps.push_back(returningToNormalMode(makeStep(target), target));
     for (const NodeName &node : target.reached)
         steps.push_back(copyStep(target, node));
+    fillSafeStates(
+        steps,
+        {Message::tr(
+            "cman stays stopped on all nodes. Repeat the rescue with a higher config_version")});
     for (const NodeName &node : target.reached)
         steps.push_back(startStep(target, node));
+    fillSafeStates(steps,
+                   {Message::tr("cman runs with the new file. Run the command on each node"),
+                    previewOf(service("cman", "start"))});
     return steps;
 }
 } // namespace Core

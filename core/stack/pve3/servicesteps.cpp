@@ -3,12 +3,12 @@
 #include "core/stack/pve3/servicesteps.h"
 
 #include "core/action/drbd/drbdsteps.h"
-#include "core/action/node/resyncstep.h"
 #include "core/action/steps/memberconditions.h"
 #include "core/action/steps/nodeservices.h"
 #include "core/action/steps/preflight.h"
 #include "core/model/clusterkind.h"
 #include "core/stack/pve3/haguests.h"
+#include "core/stack/pve3/rejoinsteps.h"
 
 #include <algorithm>
 
@@ -251,8 +251,9 @@ Step joinDomainStep(const NodeName &node, const NodeName &stays)
 void addReturn(NodeDraft &draft, const char *title, Condition isBack)
 {
     draft.expect(NodeChange::Joins);
-    draft.add(conditionStep(message(title, {draft.node().text()}), "cman_tool nodes", bootTakes,
-                            std::move(isBack)));
-    draft.add(copiesStep(draft.node(), draft.stays));
+    draft.add(failingIfHalfJoined(conditionStep(message(title, {draft.node().text()}),
+                                                "cman_tool nodes", bootTakes, std::move(isBack)),
+                                  draft.node()));
+    addResyncWait(draft);
 }
 } // namespace Core

@@ -151,7 +151,8 @@ private:
         } else if (program == u"cman_tool")
             output.out = "6.2.0 config " + QByteArray::number(running.value(on)) + '\n';
         else if (program == u"service" && command.arguments.value(0) == u"pve-cluster")
-            mounted = false;
+            return command.arguments.value(1) == u"status" ? mounted
+                                                           : std::exchange(mounted, false);
         else if (program == u"service") {
             running[on] = files[on][localPath] == conf(6) ? 6 : 0;
             return on == node2; // the first waits for a quorum in vain
@@ -220,6 +221,7 @@ private slots:
     void localModeRestoresAndStartsEveryNode();
     void fileThatTheNodeRefusesChangesNothing();
     void unreachedNodeIsNamed();
+    void aFailureNeverLeavesLocalMode();
     void nameOfTheProfileIsNotTheClusters();
 };
 
@@ -384,6 +386,20 @@ void TstRescueplan::fileThatTheNodeRefusesChangesNothing()
     QCOMPARE(shell.files[node1].keys(), (QStringList{localPath, committedPath}));
     QCOMPARE(shell.files[node1][localPath], QByteArray("<broken"));
     QVERIFY(shell.mounted);
+}
+
+void TstRescueplan::aFailureNeverLeavesLocalMode()
+{
+    const ActionPlan plan = planRescue(RescueWay::LocalMode, wish(), stopped());
+    for (size_t failing = 0; failing < plan.steps.size(); ++failing) {
+        RescueShell shell;
+        for (size_t i = 0; i <= failing; ++i)
+            QVERIFY(plan.steps[i].execute(shell));
+        const Step &step = plan.steps[failing];
+        QVERIFY(!step.info.safeState.text.isEmpty());
+        QVERIFY(!step.recover || step.recover(shell));
+        QVERIFY(shell.mounted && !shell.localMode);
+    }
 }
 
 void TstRescueplan::unreachedNodeIsNamed()

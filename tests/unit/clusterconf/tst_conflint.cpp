@@ -25,6 +25,12 @@ QByteArray without(const QByteArray &from)
     return with(from, {});
 }
 
+// With the quorum_dev_poll that such a short token requires.
+QByteArray withToken(const QByteArray &token)
+{
+    return with("54000", token).replace("30000", QByteArray::number(token.toInt() * 3 / 4));
+}
+
 QByteArray twoNode(const QByteArray &cman)
 {
     return QByteArray(good)
@@ -166,7 +172,8 @@ void addNodeAndVoteMistakes()
         "conf.ttl");
     mistake("no label", without("label=\"ballot\" "), "qdisk.place");
     mistake("a device name", with("label=\"ballot\"", "device=\"/dev/sdc1\""), "qdisk.device");
-    mistake("poll unlike token", with("<cman ", "<cman quorum_dev_poll=\"10000\" "), "qdisk.poll");
+    mistake("poll shorter than an election", with("\"30000\"", "\"10000\""), "qdisk.poll");
+    mistake("poll as long as the token", without(" quorum_dev_poll=\"30000\""), "qdisk.poll");
     mistake("a number in words", with("interval=\"1\"", "interval=\"one\""), "qdisk.number");
     mistake("a tko of 0", with("tko=\"10\"", "tko=\"0\""), "qdisk.number");
     mistake("a short tko", with("tko=\"10\"", "tko=\"3\""), "qdisk.tko");
@@ -270,12 +277,12 @@ void TstConflint::eachMistakeHasItsFinding_data()
     mistake("C09 expected votes", with("expected_votes=\"3\"", "expected_votes=\"2\""), "C09");
     mistake("C09 missing", without(" expected_votes=\"3\""), "C09");
     mistake("C09 votes of the disk", with("votes=\"1\" master", "votes=\"2\" master"), "C09 C09");
-    mistake("C10 below 10 s", with("54000", "9000"), "C10");
-    mistake("C10 as long as the disk", with("54000", "17000"), "C10");
-    mistake("C10 below the laxer rule", with("54000", "17999"), "C10");
-    mistake("C10 between both rules", with("54000", "18000"), "C10");
-    mistake("C10 at the stricter rule", with("54000", "20000"), "C10");
-    mistake("C10 above both rules", with("54000", "20001"), "");
+    mistake("C10 below 10 s", withToken("9000"), "C10");
+    mistake("C10 as long as the disk", withToken("17000"), "C10");
+    mistake("C10 below the laxer rule", withToken("17999"), "C10");
+    mistake("C10 between both rules", withToken("18000"), "C10");
+    mistake("C10 at the stricter rule", withToken("20000"), "C10");
+    mistake("C10 above both rules", withToken("20001"), "");
     addDaemonAndFormatMistakes();
     addNodeAndVoteMistakes();
     addFencingAndHaMistakes();
@@ -296,8 +303,8 @@ void TstConflint::severityFollowsTheRule_data()
     const auto row = [](const char *name, const QByteArray &text, Severity severity) {
         QTest::newRow(name) << text << int(severity);
     };
-    row("as long as the disk", with("54000", "17000"), Severity::Blocker);
-    row("longer than the disk", with("54000", "17001"), Severity::Warning);
+    row("as long as the disk", withToken("17000"), Severity::Blocker);
+    row("longer than the disk", withToken("17001"), Severity::Warning);
     row("two_node with two votes", twoNode("two_node=\"1\" expected_votes=\"2\""),
         Severity::Warning);
     row("a disk more than expected", with("expected_votes=\"3\"", "expected_votes=\"2\""),
@@ -305,7 +312,7 @@ void TstConflint::severityFollowsTheRule_data()
     row("one vote is enough", with("expected_votes=\"3\"", "expected_votes=\"1\""),
         Severity::Error);
     row("UTF-16", inUtf16(good), Severity::Warning);
-    row("below the stricter rule", with("54000", "18000"), Severity::Warning);
+    row("below the stricter rule", withToken("18000"), Severity::Warning);
     row("no winner", without(" master_wins=\"1\""), Severity::Warning);
     row("allow_kill off", with("<quorumd ", "<quorumd allow_kill=\"0\" "), Severity::Note);
     row("not fenceable", with("<device name=\"bmc1\"/>", "<device name=\"bmc9\"/>"),
@@ -336,8 +343,9 @@ void TstConflint::fixesPutItRight_data()
     row("C09 no cman",
         without(
             "  <cman expected_votes=\"3\" keyfile=\"/var/lib/pve-cluster/corosync.authkey\"/>\n"));
-    row("C10", with("54000", "12000"));
-    row("C10 no totem", without("  <totem token=\"54000\"/>\n"));
+    row("C10", with("54000", "12000").replace("30000", "15500"));
+    row("qdisk.poll", without(" quorum_dev_poll=\"30000\""));
+    row("C10 no totem", without("  <totem token=\"54000\"/>\n").replace("30000", "15500"));
     row("C11", without(" master_wins=\"1\""));
     row("C13", with("<quorumd ", "<quorumd device=\"/dev/x\" "));
     row("C14", with("<fence_daemon ", "<fence_daemon clean_start=\"1\" "));

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/configuration/nodeconffile.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
 
@@ -99,6 +100,53 @@ private slots:
         now.machines[pve2].contact.state = ContactState::Silent;
         QVERIFY(PvePair::told(activationWith("host: qs", "host: qs2", now))
                     .contains("conf.member.unreachable"));
+    }
+
+    void anAbsentNodeIsToldHowToRejoin()
+    {
+        const QByteArray plan
+            = PvePair::told(activationWith("qs", "qs2", PvePair{.dead = pve2}.snapshot()));
+        QVERIFY2(plan.contains("scp pve1:/etc/corosync/corosync.conf"), plan.constData());
+
+        ClusterSnapshot now = PvePair().snapshot();
+        now.machines[pve2].quorum.error = Error{ErrorKind::CommandFailed, message("stopped"), {}};
+        now.machines[pve1].quorum.value->configVersion = 3;
+        QVERIFY(!PvePair::found(healthOf(now), u"corosync.missed"_s));
+        now.machines[pve1].quorum.value->configVersion = 4;
+        QVERIFY(PvePair::found(healthOf(now), u"corosync.missed"_s));
+    }
+
+    void aHalfInstalledFileIsTakenBack()
+    {
+        ClusterSnapshot now = underPacemaker();
+        for (const NodeName &node : {pve1, pve2})
+            now.machines[node].configFile.value->sha256 = sha256Of(runningOnPair);
+        const ActionPlan plan = activationWith("qs", "qs", now);
+        const Step *lastInstall = nullptr;
+        for (const Step &step : plan.steps) {
+            QVERIFY(!step.info.safeState.text.isEmpty());
+            lastInstall = step.recover ? &step : lastInstall;
+        }
+        QVERIFY(lastInstall);
+        struct RestoringShell : FixedOutputShell {
+            QList<NodeName> restored;
+            Expected<CommandOutput> run(const NodeName &on, const Command &command) override
+            {
+                if (command.arguments.value(1).contains(u".before")) {
+                    restored << on;
+                    output[on] = sha256Of(runningOnPair) + "  -";
+                }
+                return FixedOutputShell::run(on, command);
+            }
+        } shell;
+        shell.output[pve1]
+            = sha256Of(QByteArray(runningOnPair).replace("version: 3", "version: 4")) + "  -";
+        shell.output[pve2] = sha256Of(runningOnPair) + "  -";
+        QVERIFY(lastInstall->recover(shell));
+        QCOMPARE(shell.restored, QList<NodeName>{pve1});
+        shell.output[pve2] = sha256Of("someone else's file") + "  -";
+        QVERIFY(!lastInstall->recover(shell));
+        QCOMPARE(shell.restored, QList<NodeName>{pve1});
     }
 
     void aPendingRestartIsInThePlanAndItsTitle()

@@ -151,9 +151,9 @@ private slots:
         SetupState state = fenced();
         const QString commands = commandsOf("quorum-server", state);
         qsizetype at = 0;
-        for (const char *part : {"mkqdisk -c", "token=\"54000\"", "n2# service rgmanager stop",
-                                 "n1# service rgmanager stop", "expected_votes=\"3\"",
-                                 "master_wins=\"1\"", "qdiskd -Q"}) {
+        for (const char *part : {"mkqdisk -c", "quorum_dev_poll=\"30000\"", "token=\"54000\"",
+                                 "n2# service rgmanager stop", "n1# service rgmanager stop",
+                                 "expected_votes=\"3\"", "master_wins=\"1\"", "qdiskd -Q"}) {
             at = commands.indexOf(QLatin1StringView(part), at);
             QVERIFY2(at >= 0, part);
         }

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/pve3findings.h"
+
+#include "core/model/freshfacts.h"
+#include "core/model/isolatedvote.h"
+#include "core/model/missedactivation.h"
+
+namespace Core
+{
+namespace
+{
+QList<Finding> voteTimeoutFindings(const ClusterSnapshot &snapshot)
+{
+    QList<Finding> findings;
+    for (const Teller<ClusterConfig> &node : tellersOf(snapshot, &Machine::configuration)) {
+        const NodeName &name = node.machine.name;
+        if (!keepsVoteTooLong(name, snapshot))
+            continue;
+        if (hasUnsafeVoteTimeout(*snapshot.configuration))
+            return {{.id = QStringLiteral("qdisk.poll"),
+                     .severity = Severity::Warning,
+                     .text = Message::tr(
+                         "An isolated node can fence the healthy one, because quorum_dev_poll is "
+                         "too long. Apply the fix from the Configuration page or “binomectl lint”, "
+                         "activate the file, then restart cman on each node"),
+                     .evidence = {node.evidence}}};
+        findings << Finding{
+            .id = QStringLiteral("qdisk.poll.restart"),
+            .severity = Severity::Warning,
+            .text = Message::tr("cman on %1 still uses the old quorum_dev_poll. To restart cman, "
+                                "put %1 into maintenance, then end the maintenance",
+                                {name.text()}),
+            .evidence = {node.machine.configFile.evidence},
+            .about = name};
+    }
+    return findings;
+}
+} // namespace
+
+QList<Finding> cmanFindings(const ClusterSnapshot &snapshot)
+{
+    QList<Finding> findings = voteTimeoutFindings(snapshot);
+    for (const NodeName &node : nodesOf(snapshot)) {
+        if (isHalfJoined(node, snapshot))
+            findings << Finding{.id = QStringLiteral("cman.halfjoined"),
+                                .severity = Severity::Error,
+                                .text = halfJoinedAdvice(node, snapshot),
+                                .evidence = {machineOf(snapshot, node).members.evidence},
+                                .about = node};
+    }
+    return findings;
+}
+} // namespace Core

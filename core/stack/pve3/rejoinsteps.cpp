@@ -1,0 +1,144 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve3/rejoinsteps.h"
+
+#include "core/action/configuration/nodeconffile.h"
+#include "core/action/node/resyncstep.h"
+#include "core/model/missedactivation.h"
+#include "core/stack/pve3/clusterconffile.h"
+#include "core/stack/pve3/servicesteps.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto initScriptTakes = 120s;
+
+SafeState rejoinedState(const NodeName &node)
+{
+    return {.text = Message::tr("%1 has rejoined the cluster", {node.text()}),
+            .command = u"binomectl node CLUSTER join "_s + node.text(),
+            .verb = Verb{.kind = VerbKind::JoinCluster, .node = node}};
+}
+
+Condition runsNoHaGuest(const NodeName &node)
+{
+    return [node](const ClusterSnapshot &now) -> Expected<void> {
+        const RunningGuests *running = freshFact(now, node, &Machine::running);
+        if (!running || !now.configuration)
+            return untold(Message::tr("%1 has not reported its running guests", {node.text()}));
+        for (const HaGuest &guest : now.configuration->haGuests) {
+            if (running->ids.contains(guest.vmid))
+                return refused(Message::tr("Restarting the cluster services on %1 would stop HA "
+                                           "guest %2. Shut down that guest first",
+                                           {node.text(), QString::number(guest.vmid)}));
+        }
+        return {};
+    };
+}
+
+// An rgmanager that waits for quorum is invisible to clustat, but keeps cman from stopping.
+Step stopWaitingRgmanagerStep(const NodeName &node)
+{
+    return onlyIf(runsNoHaGuest(node),
+                  commandStep({.title = Message::tr("Stop rgmanager on %1", {node.text()}),
+                               .timeout = initScriptTakes,
+                               .pointOfNoReturn = true},
+                              node,
+                              {.program = u"service"_s,
+                               .arguments = {u"rgmanager"_s, u"stop"_s},
+                               .timeout = initScriptTakes}));
+}
+
+// "join" ends the init script before qdiskd and fenced, so the node cannot fence its peer.
+Step fetchVersionStep(const NodeName &node, int version)
+{
+    Step step
+        = commandStep({.title = Message::tr("Start cman on %1 to fetch version %2 of cluster.conf",
+                                            {node.text(), qint64(version)}),
+                       .timeout = initScriptTakes,
+                       .pointOfNoReturn = true},
+                      node,
+                      {.program = u"service"_s,
+                       .arguments = {u"cman"_s, u"start"_s, u"join"_s},
+                       .timeout = initScriptTakes});
+    step.verify = [node, version](Shell &shell) {
+        return awaited(shell, [&] { return runsIt(shell, node, version); });
+    };
+    return step;
+}
+
+// The steps after which the node has the new file and cman is stopped. Empty: it missed nothing.
+std::vector<Step> stepsBeforeSecondStart(NodeDraft &draft, bool inDomain)
+{
+    const NodeName &node = draft.node();
+    if (const std::optional<int> version = missedVersion(node, draft.snapshot))
+        return {fetchVersionStep(node, *version), stopCmanStep(node, draft.stays)};
+    if (!isHalfJoined(node, draft.snapshot))
+        return {};
+    checkVotes(draft.plan, node, draft.snapshot);
+    if (const Expected<void> empty = runsNoHaGuest(node)(draft.snapshot); !empty)
+        draft.block("node.rejoin.guests", empty.error().what);
+    std::vector<Step> steps{stopWaitingRgmanagerStep(node)};
+    if (inDomain)
+        steps.push_back(leaveDomainStep(node, draft.stays));
+    steps.push_back(stopCmanStep(node, draft.stays));
+    return steps;
+}
+
+// The peer lists a booting node before this console reaches it, and the two nodes are not polled at
+// the same moment, so one snapshot proves nothing.
+Expected<void> checkFullyJoined(Shell &shell, const NodeName &node)
+{
+    constexpr int mostPolls = 30;
+    SnapshotPtr now = shell.latestSnapshot();
+    for (int poll = 0; poll < mostPolls; ++poll) {
+        const QuorumState *quorum = freshFact(*now, node, &Machine::quorum);
+        if ((quorum && quorum->memberCount != 1) || !shell.sleepFor(1s))
+            break;
+        now = shell.freshSnapshot();
+    }
+    if (isHalfJoined(node, *now))
+        return unseen(halfJoinedAdvice(node, *now));
+    return {};
+}
+} // namespace
+
+void addJoining(NodeDraft &draft)
+{
+    const NodeName &node = draft.node();
+    const bool inDomain = seesInDomain(draft.stays, node, true)(draft.snapshot).has_value();
+    std::vector<Step> steps = stepsBeforeSecondStart(draft, inDomain);
+    const bool restarts = !steps.empty();
+    if (restarts)
+        draft.note(
+            "node.rejoin",
+            Message::tr("%1 needs a second start of cman to join with the current cluster.conf",
+                        {node.text()}));
+    if (restarts || !draft.isMember())
+        steps.push_back(startCmanStep(node, draft.stays));
+    if (restarts || !inDomain)
+        steps.push_back(joinDomainStep(node, draft.stays));
+    for (Step &step : steps)
+        step.info.safeState = rejoinedState(node);
+    draft.add(std::move(steps));
+}
+
+void addResyncWait(NodeDraft &draft)
+{
+    const Machine &peer = machineOf(draft.snapshot, draft.stays);
+    if (peer.drbd.value || peer.providers.isEmpty() || peer.providers.contains(u"drbd8"))
+        draft.add(copiesStep(draft.node(), draft.stays));
+}
+
+Step failingIfHalfJoined(Step step, const NodeName &node)
+{
+    step.verify = [node, isBack = step.verify](Shell &shell) {
+        return isBack(shell).and_then([&] { return checkFullyJoined(shell, node); });
+    };
+    return step;
+}
+} // namespace Core
