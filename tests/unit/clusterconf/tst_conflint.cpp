@@ -163,13 +163,13 @@ void addNodeAndVoteMistakes()
     mistake("three rings",
             with("<totem token=\"54000\"/>",
                  "<totem token=\"54000\"><interface/><interface/><interface/></totem>"),
-            "conf.rings");
+            "conf.rings conf.startup");
     mistake("broadcast", with("<cman ", "<cman broadcast=\"yes\" transport=\"udpu\" "),
             "conf.broadcast");
     mistake(
         "ttl",
         with("<totem token=\"54000\"/>", "<totem token=\"54000\"><interface ttl=\"256\"/></totem>"),
-        "conf.ttl");
+        "conf.startup conf.ttl");
     mistake("no label", without("label=\"ballot\" "), "qdisk.place");
     mistake("a device name", with("label=\"ballot\"", "device=\"/dev/sdc1\""), "qdisk.device");
     mistake("poll shorter than an election", with("\"30000\"", "\"10000\""), "qdisk.poll");

@@ -33,7 +33,7 @@ struct Look {
 Seen seen(const ProbeResult &result)
 {
     const Patch patch = patchOf(result);
-    return patch.facts.size() == 1 ? std::visit(Look(), patch.facts.first()) : Seen();
+    return patch.facts.isEmpty() ? Seen() : std::visit(Look(), patch.facts.first());
 }
 } // namespace
 
