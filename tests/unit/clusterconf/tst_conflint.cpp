@@ -163,7 +163,7 @@ void addNodeAndVoteMistakes()
     mistake("three rings",
             with("<totem token=\"54000\"/>",
                  "<totem token=\"54000\"><interface/><interface/><interface/></totem>"),
-            "conf.rings conf.startup");
+            "conf.rings conf.startup conf.startup conf.startup");
     mistake("broadcast", with("<cman ", "<cman broadcast=\"yes\" transport=\"udpu\" "),
             "conf.broadcast");
     mistake(
