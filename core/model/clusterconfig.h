@@ -56,8 +56,8 @@ struct QuorumDisk {
     std::optional<bool> allowKill;
     std::optional<bool> masterWins;
     int heuristics = 0;
-    // quorum_dev_poll: how long cman keeps the vote after qdiskd stops confirming it. None: the
-    // token timeout.
+    // quorum_dev_poll: how long a node keeps the vote after it has lost the disk. None: the token
+    // timeout.
     std::optional<std::chrono::milliseconds> voteTimeout = {};
     friend bool operator==(const QuorumDisk &, const QuorumDisk &) = default;
 };

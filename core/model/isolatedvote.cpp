@@ -36,10 +36,8 @@ bool keepsVoteTooLong(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     if (!snapshot.configuration || !snapshot.configuration->quorumDisk)
         return false;
-    const std::optional<CorosyncVersions> &versions
-        = machineOf(snapshot, node).corosyncVersions.value;
-    return hasUnsafeVoteTimeout(*snapshot.configuration)
-        || (versions && versions->running.contains(quorumDiskMemberId));
+    const std::optional<ConfigFile> &file = machineOf(snapshot, node).configFile.value;
+    return hasUnsafeVoteTimeout(*snapshot.configuration) || (file && file->runsOldVoteTimeout);
 }
 
 bool mayFenceWhenIsolated(const NodeName &node, const ClusterSnapshot &snapshot)

@@ -8,10 +8,6 @@
 // before then, it has quorum and fences the peer.
 namespace Core
 {
-// The member ID of the quorum disk. CorosyncVersions lists it while a node still applies the vote
-// timeout of that older version.
-constexpr quint32 quorumDiskMemberId = 0;
-
 // Whether that can happen with this file.
 bool hasUnsafeVoteTimeout(const ClusterConfig &config);
 // Whether that can happen with the timeout that the node runs.

@@ -113,6 +113,8 @@ struct FenceDomain {
 // QuorumState.
 struct ConfigFile {
     QByteArray sha256; // lower-case hex of /etc/pve/cluster.conf
+    // The membership service has not restarted since an unsafe vote timeout was fixed in the file.
+    bool runsOldVoteTimeout = false;
     friend bool operator==(const ConfigFile &, const ConfigFile &) = default;
 };
 

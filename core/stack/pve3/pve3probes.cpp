@@ -3,7 +3,6 @@
 #include "core/stack/pve3/pve3probes.h"
 
 #include "core/clusterconf/reader.h"
-#include "core/model/isolatedvote.h"
 #include "core/parse/clustat.h"
 #include "core/parse/cmantool.h"
 #include "core/parse/cursor.h"
@@ -94,23 +93,9 @@ Expected<ConfigFile> parseSum(QByteArrayView text)
                                  [](char c) { return isDigit(c) || (c >= 'a' && c <= 'f'); });
     if (sum.size() != hexDigits || !hex)
         return lines.failure(1, Message::tr("a SHA-256 checksum"));
-    return ConfigFile{sum.toByteArray()};
-}
-
-// The line that follows the checksum while cman awaits a restart; see ConfPaths::restartMark.
-Expected<CorosyncVersions> parseRestartMark(QByteArrayView text)
-{
-    const QByteArrayView prefix("\nquorum_dev_poll of version ");
-    CorosyncVersions versions;
-    if (const qsizetype at = text.indexOf(prefix); at >= 0)
-        versions.running.insert(quorumDiskMemberId,
-                                text.sliced(at + prefix.size()).trimmed().toUInt());
-    return parseSum(text).map([&versions](const ConfigFile &) { return versions; });
-}
-
-QList<Fact> sumFacts(const ProbeResult &result, const std::optional<Error> &failure)
-{
-    return {observedBy(result, failure, parseSum), observedBy(result, failure, parseRestartMark)};
+    // A second line follows while cman awaits a restart; see ConfPaths::restartMark.
+    return ConfigFile{.sha256 = sum.toByteArray(),
+                      .runsOldVoteTimeout = text.contains("\nquorum_dev_poll of version ")};
 }
 
 // cluster.conf as pmxcfs shows it: its checksum often, the whole file now and then, and so the copy
@@ -132,7 +117,7 @@ QList<Probe> clusterConfProbes(const MachineContext &context)
     sum.period = 2s;
     sum.channel = ProbeChannel::Slow;
     sum.traces = clusterFiles(context);
-    sum.facts = sumFacts;
+    sum.facts = factsBy<parseSum>;
     sum.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read cluster.conf on %1");
     Probe file = sum;
     file.id = ProbeId(u"clusterconf"_s);
