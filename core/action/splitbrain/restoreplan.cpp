@@ -231,6 +231,20 @@ void checkPeerDisks(ActionPlan &plan, Restore &restore, const ClusterSnapshot &s
                          {restore.peer.text(), restore.node().text()}));
 }
 
+// Done means that both nodes hold the data, so this restore ends as Not confirmed.
+Step missingReplicaStep(const Restore &restore)
+{
+    const QList<Argument> nodes{restore.node().text(), restore.peer.text()};
+    return watchStep(
+        {.title = Message::tr("Report that %1 lacks the restored data", {restore.peer.text()}),
+         .safeState = {Message::tr("the saved copy stays listed until you drop it")}},
+        [nodes](Shell &) -> Expected<void> {
+            return unseen(Message::tr("The data is restored on %1 only. Repair %2, wait for the "
+                                      "resync, then drop the saved copy",
+                                      nodes));
+        });
+}
+
 SafeState restoreRepeated(const Restore &restore, const CopyRequest &request)
 {
     QStringList arguments{u"--restore"_s, request.owner.text(), u"--from"_s, restore.node().text()};
@@ -294,6 +308,8 @@ ActionPlan planRestore(const CopyRequest &request, const ClusterSnapshot &snapsh
                   snapshot);
     append(plan.steps, restoreSteps(restore));
     declareSafeState(plan.steps, restoreRepeated(restore, request));
+    if (restore.decision.staysListed)
+        plan.steps.push_back(missingReplicaStep(restore));
     return plan;
 }
 } // namespace Core

@@ -128,7 +128,7 @@ private slots:
     {
         setDisks(now(), 1, DiskState::Diskless, DiskState::UpToDate);
         VERIFY_FINDING(planRestore(m_request, now()), Warning, "restore.oneNode");
-        VERIFY_DONE(restore());
+        VERIFY_FAILS(restore(), "restored on node2 only");
         QVERIFY(m_shell->runs(2, 101));
         QCOMPARE(rendered(repairNotices(now()).value(0).verdict.headline),
                  u"Guest 101: restored on one node"_s);
