@@ -38,7 +38,7 @@ void takeGuest(BothDraft &draft, const GuestView &guest)
 {
     const bool managed = guest.service.has_value() && guest.service->state != ServiceState::Disabled
         && guest.service->state != ServiceState::Failed;
-    if (!managed && guest.hosts.isEmpty())
+    if (guest.hosts.isEmpty() && (!managed || nodesOff(draft.snapshot).contains(guest.home)))
         return;
     if (managed && !guest.hosts.isEmpty())
         reportKilled(draft.plan, draft.snapshot);
