@@ -5,6 +5,7 @@
 #include "core/action/steps/powersteps.h"
 #include "core/action/steps/steps.h"
 #include "core/base/nodescript.h"
+#include "core/model/clusterkind.h"
 #include "core/model/freshfacts.h"
 
 #include <memory>
@@ -106,7 +107,7 @@ public:
         }
         if (m_phase == Phase::Accepted)
             return;
-        m_fenceKeepsItOff = freshFact(now, m_node, &Machine::pacemaker) != nullptr;
+        m_fenceKeepsItOff = kindOf(now).fencesByBmc() && !kindOf(now).hasFenceDomain();
         const Expected<void> sent
             = executed(shell, m_node, shutdownTimer(0s, secondsUntil(m_deadline.off)))
                   .or_else([&](const Error &error) -> Expected<void> {
