@@ -10,6 +10,8 @@
 #include "tests/lab/openlab.h"
 #include "tests/testmain.h"
 
+#include <QRegularExpression>
+
 using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
@@ -22,6 +24,7 @@ private slots:
     void maintenanceAndBackWithTheGuestsAlive();
     void shutDownAndRebootFromWithin();
     void theWholeClusterDownAndUp();
+    void aPowerFailureOutlastsAFailedStop();
     void refusals();
     void theBmcIsReachedThroughTheOtherNode();
 };
@@ -115,6 +118,23 @@ void TstLabNode::theWholeClusterDownAndUp()
         return quorum(u"node1"_s).known() && quorum(u"node1"_s).value->quorate
             && quorum(u"node2"_s).known() && quorum(u"node2"_s).value->quorate;
     }));
+}
+
+void TstLabNode::aPowerFailureOutlastsAFailedStop()
+{
+    OpenLab lab;
+    QVERIFY2(lab.started(), lab.said().constData());
+    const auto shows = [&lab](const QString &pattern) {
+        return lab.lab({u"status"_s})
+            && QString::fromUtf8(lab.said()).contains(QRegularExpression(pattern));
+    };
+    QVERIFY(lab.lab({u"do"_s, u"service-stop-fails"_s, u"100"_s}));
+    ENDED(act(lab, {u"power-failure"_s, u"--deadline"_s, u"90"_s}), 1);
+    QVERIFY2(shows(u"node1 +off"_s) && shows(u"node2 +off"_s), lab.said().constData());
+    QVERIFY(lab.lab({u"boot"_s, u"node1"_s}) && lab.lab({u"boot"_s, u"node2"_s}));
+    for (const int guest : {100, 101, 102})
+        QVERIFY2(OpenLab::within([&] { return shows(u"%1 .*running"_s.arg(guest)); }),
+                 lab.said().constData());
 }
 
 void TstLabNode::refusals()

@@ -47,13 +47,13 @@ repair_machines()
 {
     local name
     for name in n1 n2; do
-        rm -f "$world/$name"/root/fault-* "$world/$name/in-firmware"
+        rm -f "$world/$name/root"/fault-* "$world/$name/in-firmware"
         reconnect "$name"
         is_on "$name" || power_on "$name"
     done
 }
 
-runs_web() { [ -e "/proc/$(process_of "$1")/root/run/web" ]; }
+runs_web() { [ -e "/proc/$(process_of "$1")/root"/run/web ]; }
 web_is_running() { runs_web n1 || runs_web n2; }
 both_are_off() { is_off n1 && is_off n2; }
 

@@ -42,9 +42,10 @@ as_service() { on qs env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/b
 drain_battery()
 {
     on qs install -D -m 600 /etc/ssh/key /root/.ssh/id_ed25519
-    on qs tee /root/.ssh/known_hosts <"$world/known_hosts" >/dev/null
     sed -z -E 's/,\s*"(identityFile|knownHostsFile)": "[^"]*"//g' "$world/profile.json" \
         | install -D -m 600 /dev/stdin "$world/qs/root/etc/binome/pair.json"
+    as_service HOME=/root binomectl trust /etc/binome/pair.json "$(ssh-keygen -l -f "$world/key.pub" | cut -d ' ' -f 2)"
+    as_service HOME=/root binomectl power-failure /etc/binome/pair.json --deadline 300 --plan >/dev/null
     on qs install -d -o nut /run/nut
     ups_reports OL 1800
     as_service /sbin/upsdrvctl start
