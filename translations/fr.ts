@@ -3541,6 +3541,7 @@
     </message>
     <message>
         <source>%1 on %2 is on the replicated disk itself. Choose a folder on another disk.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 sur %2 se trouve sur le disque répliqué lui-même. Choisissez un dossier sur un autre disque.</translation>
     </message>
     <message>
@@ -3745,6 +3746,7 @@
     </message>
     <message>
         <source>These volumes will not be saved, because their guests have only run on %2: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Ces volumes ne seront pas sauvegardés, car leurs VM ne se sont exécutées que sur %2&#xa0;: %1</translation>
     </message>
     <message>
@@ -3898,6 +3900,7 @@
     </message>
     <message>
         <source>The current version (%1) will be saved in the same folder as the copy, then replaced</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La version actuelle (%1) sera sauvegardée dans le dossier de la copie de secours, puis remplacée</translation>
     </message>
     <message>
@@ -3946,6 +3949,7 @@
     </message>
     <message>
         <source>%1 has been written to since the repair, so the saved copy is no longer the newest data. Nothing was restored.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 a été modifié depuis la réparation&#xa0;: la copie de secours n’est plus la version la plus récente. Rien n’a été restauré.</translation>
     </message>
     <message>
@@ -6179,6 +6183,7 @@
     </message>
     <message>
         <source>%1 is not in the quorate partition. The node will receive the new file when it rejoins</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 n’est pas dans la partition qui a le quorum. Il recevra le nouveau fichier à sa réintégration</translation>
     </message>
     <message>
@@ -6670,6 +6675,7 @@
     </message>
     <message>
         <source>if it is not set, cman uses the token timeout</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>s’il n’est pas défini, cman utilise le délai du token</translation>
     </message>
     <message>
@@ -8616,6 +8622,7 @@
     </message>
     <message>
         <source>%1 is already powered off. Shut down %2 to stop the rest of the cluster</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 est déjà éteint. Arrêtez %2 pour terminer l’arrêt du cluster</translation>
     </message>
     <message>
@@ -8716,6 +8723,7 @@
     </message>
     <message>
         <source>--plan prints the plan without running it. --yes skips the prompts. --confirm supplies the confirmation text, which is required in addition to --yes when a plan overrides a cluster safeguard. --json prints one JSON document.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>--plan affiche le plan sans l’exécuter. --yes supprime les demandes de confirmation. --confirm fournit le texte de confirmation, exigé en plus de --yes quand un plan contourne une protection du cluster. --json affiche un document JSON.</translation>
     </message>
     <message>
@@ -9582,6 +9590,7 @@
     </message>
     <message>
         <source>corosync is not responding on %1. The node will keep its old file and may be unable to join the cluster until it receives the new one</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>corosync ne répond pas sur %1. Ce nœud gardera son ancien fichier et risque de ne pas pouvoir rejoindre le cluster avant d’avoir reçu le nouveau</translation>
     </message>
     <message>
@@ -13148,6 +13157,7 @@
     </message>
     <message>
         <source>quorum_dev_poll (%1 ms) should equal the token timeout (%2 ms)</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>quorum_dev_poll (%1 ms) devrait être égal au délai du token (%2 ms)</translation>
     </message>
     <message>
@@ -17069,6 +17079,670 @@
         <source>The command failed on %1: %2</source>
         <translation>La commande a échoué sur %1&#xa0;: %2</translation>
     </message>
+    <message>
+        <source>the cluster keeps its current configuration</source>
+        <translation>le cluster garde sa configuration actuelle</translation>
+    </message>
+    <message>
+        <source>/var/lock on %1 is full or unsafe, so older releases of Binôme cannot see the action lock</source>
+        <translation>/var/lock est plein ou non sécurisé sur %1&#xa0;: les anciennes versions de Binôme ne voient pas le verrou d’action</translation>
+    </message>
+    <message>
+        <source>Another account controlled /var/lock/binome on %1. It was renamed to binome.untrusted.*; check who created it</source>
+        <translation>Un autre compte contrôlait /var/lock/binome sur %1. Ce chemin a été renommé en binome.untrusted.*&#xa0;; vérifiez qui l’a créé</translation>
+    </message>
+    <message>
+        <source>The pre-checks on %1 did not finish within %2. Nothing was changed. Check the load and the disks of that machine</source>
+        <translation>Les vérifications préalables sur %1 ne se sont pas terminées en %2. Rien n’a été modifié. Vérifiez la charge et les disques de cette machine</translation>
+    </message>
+    <message>
+        <source>The shutdown of the nodes continues</source>
+        <translation>L’arrêt des nœuds se poursuit</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable, and no BMC confirms that it is off</source>
+        <translation>%1 est injoignable, et aucun BMC ne confirme qu’il est éteint</translation>
+    </message>
+    <message>
+        <source>Watching %1 until the deadline, in case a fence restarts it</source>
+        <translation>Surveillance de %1 jusqu’à l’échéance, au cas où un fencing le redémarrerait</translation>
+    </message>
+    <message>
+        <source>Each node begins to shut down after %1 s at the latest. After %2 s it powers off, even if guests are still running</source>
+        <translation>Chaque nœud commence à s’arrêter au plus tard après %1 s. Après %2 s, il s’éteint, même si des VM tournent encore</translation>
+    </message>
+    <message>
+        <source>Prepare %1 for the shutdown and the next boot</source>
+        <translation>Préparer %1 à l’arrêt et au prochain démarrage</translation>
+    </message>
+    <message>
+        <source>A node that is still on at the deadline is powered off through its BMC, if it has one</source>
+        <translation>Un nœud encore allumé à l’échéance est éteint par son BMC, s’il en a un</translation>
+    </message>
+    <message>
+        <source>no further command is sent. Move no guest to %1 until DRBD is in sync</source>
+        <translation>aucune autre commande n’est envoyée. Ne déplacez aucune VM vers %1 tant que DRBD n’est pas synchronisé</translation>
+    </message>
+    <message>
+        <source>%1 is in the cluster</source>
+        <translation>%1 est dans le cluster</translation>
+    </message>
+    <message>
+        <source>%1 is either in the cluster or powered off</source>
+        <translation>%1 est soit dans le cluster, soit éteint</translation>
+    </message>
+    <message>
+        <source>no BMC confirms that %1 is off</source>
+        <translation>aucune carte IPMI ne confirme que %1 est éteint</translation>
+    </message>
+    <message>
+        <source>%1 runs on exactly one node</source>
+        <translation>%1 tourne sur un seul nœud</translation>
+    </message>
+    <message>
+        <source>%1 is connected to its peer</source>
+        <translation>%1 est connectée à son pair</translation>
+    </message>
+    <message>
+        <source>both nodes are off</source>
+        <translation>les deux nœuds sont éteints</translation>
+    </message>
+    <message>
+        <source>both nodes are in the cluster</source>
+        <translation>les deux nœuds sont dans le cluster</translation>
+    </message>
+    <message>
+        <source>no further guest is moved off %1</source>
+        <translation>aucune autre VM ne quitte %1</translation>
+    </message>
+    <message>
+        <source>this action is complete</source>
+        <translation>cette action est terminée</translation>
+    </message>
+    <message>
+        <source>%1 is in the cluster and can run guests</source>
+        <translation>%1 est dans le cluster et peut héberger des VM</translation>
+    </message>
+    <message>
+        <source>this action has changed nothing</source>
+        <translation>cette action n’a rien modifié</translation>
+    </message>
+    <message>
+        <source>Safe state: %1</source>
+        <translation>État sûr&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>To reach the safe state (%1), run: %2</source>
+        <translation>Pour atteindre l’état sûr (%1), lancez&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Safe state reached: %1</source>
+        <translation>État sûr atteint&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The safe state (%1) was not confirmed</source>
+        <translation>L’état sûr (%1) n’a pas été confirmé</translation>
+    </message>
+    <message>
+        <source>Not recovered: %1. %2</source>
+        <translation>Situation non rétablie&#xa0;: %1. %2</translation>
+    </message>
+    <message>
+        <source>Running before this action, and now stopped or in an unknown state: %1</source>
+        <translation>En marche avant cette action, et maintenant à l’arrêt ou dans un état inconnu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Running on %2 outside the control of %3: %1. This action could start a second copy on the same disk. Shut down each of these guests first</source>
+        <translation>En marche sur %2 hors du contrôle de %3&#xa0;: %1. Cette action pourrait démarrer une seconde instance sur le même disque. Arrêtez d’abord chacune de ces VM</translation>
+    </message>
+    <message>
+        <source>The guests running on %1 are unknown, so this step could start a second copy. Restore the connection to %1 first</source>
+        <translation>Les VM en marche sur %1 sont inconnues&#xa0;: cette étape pourrait démarrer une seconde instance. Rétablissez d’abord la connexion à %1</translation>
+    </message>
+    <message>
+        <source>no saved copy or unfinished repair is listed for %1, which may be stopped until then</source>
+        <translation>plus aucune copie de secours ni réparation inachevée ne concerne %1, qui peut rester à l’arrêt d’ici là</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is on a DRBD device, where a resync could overwrite the copies. Choose a folder on another disk.</source>
+        <translation>%1 sur %2 se trouve sur un périphérique DRBD, où une resynchronisation pourrait écraser les copies. Choisissez un dossier sur un autre disque.</translation>
+    </message>
+    <message>
+        <source>Another account can change %1 on %2, and could replace a copy. Run “chown root” and “chmod go-w” on it, or use another folder.</source>
+        <translation>Un autre compte peut modifier %1 sur %2, et pourrait remplacer une copie. Appliquez-lui «&#xa0;chown root&#xa0;» et «&#xa0;chmod go-w&#xa0;», ou utilisez un autre dossier.</translation>
+    </message>
+    <message>
+        <source>These volumes are saved only as a precaution, because their guests have only run on %2. Leave them out to save time and space: %1</source>
+        <translation>Ces volumes ne sont sauvegardés que par précaution, car leurs VM n’ont tourné que sur %2. Excluez-les pour gagner du temps et de l’espace&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Guest %1 will be down for about %2 if it is restored right after the repair, assuming %3</source>
+        <translation>La VM %1 sera arrêtée environ %2 si elle est restaurée dès la fin de la réparation, sur la base de %3</translation>
+    </message>
+    <message>
+        <source>Guest %1 will be down for about %2, assuming %3</source>
+        <translation>La VM %1 sera arrêtée environ %2, sur la base de %3</translation>
+    </message>
+    <message>
+        <source>The free space in %1 is unknown. The copies need %2, and restoring them needs %3 more</source>
+        <translation>L’espace libre dans %1 est inconnu. Il faut %2 pour les copies, et %3 de plus pour les restaurer</translation>
+    </message>
+    <message>
+        <source>%1 has room for the copies (%2) and for restoring them (%3 more)</source>
+        <translation>%1 a assez d’espace pour les copies (%2) et pour leur restauration (%3 de plus)</translation>
+    </message>
+    <message>
+        <source>%1 has room for the copies (%2), but not for restoring them (%3 more). Free some space, or choose another folder now or for the restore.</source>
+        <translation>%1 a assez d’espace pour les copies (%2), mais pas pour leur restauration (%3 de plus). Libérez de l’espace, ou choisissez un autre dossier maintenant ou lors de la restauration.</translation>
+    </message>
+    <message>
+        <source>The disks of guest %1 are unknown</source>
+        <translation>Les disques de la VM %1 sont inconnus</translation>
+    </message>
+    <message>
+        <source>The disks of guest %1 were changed during the restore. Plan the restore again.</source>
+        <translation>Les disques de la VM %1 ont changé pendant la restauration. Relancez la restauration.</translation>
+    </message>
+    <message>
+        <source>The restored data is not confirmed on %1: %2. The saved copy stays listed. Reconnect or repair %3, then run the restore again.</source>
+        <translation>Les données restaurées ne sont pas confirmées sur %1&#xa0;: %2. La copie de secours reste dans la liste. Reconnectez ou réparez %3, puis relancez la restauration.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 differs from its saved copy after the restore</source>
+        <translation>%1 sur %2 diffère de sa copie de secours après la restauration</translation>
+    </message>
+    <message>
+        <source>Verify the restored data on %1</source>
+        <translation>Vérifier les données restaurées sur %1</translation>
+    </message>
+    <message>
+        <source>These half-restored volumes will be overwritten without being saved again: %1</source>
+        <translation>Ces volumes à moitié restaurés seront écrasés sans nouvelle sauvegarde&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The current version (%1) will be saved in %2, then replaced</source>
+        <translation>La version actuelle (%1) sera sauvegardée dans %2, puis remplacée</translation>
+    </message>
+    <message>
+        <source>%1 is powered off or has no disk, so the data will be restored on %2 only. The saved copy stays listed until you drop it.</source>
+        <translation>%1 est éteint ou sans disque&#xa0;: les données ne seront restaurées que sur %2. La copie de secours reste dans la liste jusqu’à son abandon.</translation>
+    </message>
+    <message>
+        <source>Report that %1 lacks the restored data</source>
+        <translation>Signaler que %1 n’a pas les données restaurées</translation>
+    </message>
+    <message>
+        <source>the saved copy stays listed until you drop it</source>
+        <translation>la copie sauvegardée reste dans la liste jusqu’à son abandon</translation>
+    </message>
+    <message>
+        <source>The data is restored on %1 only. Repair %2, wait for the resync, then drop the saved copy</source>
+        <translation>Les données ne sont restaurées que sur %1. Réparez %2, attendez la resynchronisation, puis abandonnez la copie sauvegardée</translation>
+    </message>
+    <message>
+        <source>%1 is restored on both nodes (until then it stays out of service, and its saved copy stays listed)</source>
+        <translation>la restauration de %1 est terminée sur les deux nœuds (d’ici là, le service reste interrompu et la copie de secours reste dans la liste)</translation>
+    </message>
+    <message>
+        <source>%1 has been written to since the repair, or removed, so the saved copy may not be the newest data. The volume was not overwritten.</source>
+        <translation>%1 a été modifié ou supprimé depuis la réparation&#xa0;: la copie de secours n’est peut-être plus la version la plus récente. Le volume n’a pas été écrasé.</translation>
+    </message>
+    <message>
+        <source>Skipped: the volume has no unsaved data</source>
+        <translation>Étape ignorée&#xa0;: le volume ne contient rien à sauvegarder</translation>
+    </message>
+    <message>
+        <source>this action has overwritten no data and stopped no guest</source>
+        <translation>cette action n’a écrasé aucune donnée et n’a arrêté aucune VM</translation>
+    </message>
+    <message>
+        <source>the repair of %1 is finished</source>
+        <translation>la réparation de %1 est terminée</translation>
+    </message>
+    <message>
+        <source>the repair of %1 is finished (until then, these guests may be stopped: %2)</source>
+        <translation>la réparation de %1 est terminée (d’ici là, ces VM peuvent rester arrêtées&#xa0;: %2)</translation>
+    </message>
+    <message>
+        <source>%1 if %2 has written any data</source>
+        <translation>%1 si %2 a écrit des données</translation>
+    </message>
+    <message>
+        <source>%1 is starting on %2 while it runs on %3</source>
+        <translation>%1 démarre sur %2 alors qu’il s’exécute sur %3</translation>
+    </message>
+    <message>
+        <source>%1 has joined the cluster, but is unreachable</source>
+        <translation>%1 a rejoint le cluster, mais est injoignable</translation>
+    </message>
+    <message>
+        <source>quorum_dev_poll (%1 ms, by default the token timeout) should be at most %2 ms</source>
+        <translation>quorum_dev_poll (%1 ms, par défaut le délai du token) ne devrait pas dépasser %2 ms</translation>
+    </message>
+    <message>
+        <source>an isolated node can keep the disk&apos;s vote long enough to fence the healthy node</source>
+        <translation>un nœud isolé peut garder le vote du disque assez longtemps pour éteindre le nœud sain</translation>
+    </message>
+    <message>
+        <source>quorum_dev_poll (%1 ms) should exceed the %2 ms that qdiskd takes to elect a master</source>
+        <translation>quorum_dev_poll (%1 ms) devrait dépasser les %2 ms nécessaires à qdiskd pour élire un maître</translation>
+    </message>
+    <message>
+        <source>a healthy node loses the disk&apos;s vote during an election or a short disk stall</source>
+        <translation>un nœud sain perd le vote du disque pendant une élection ou un bref blocage du disque</translation>
+    </message>
+    <message>
+        <source>%1 must be at least %2, not “%3”</source>
+        <translation>%1 doit valoir au moins %2, et non «&#xa0;%3&#xa0;»</translation>
+    </message>
+    <message>
+        <source>the token timeout is %1 ms, but corosync requires %2 ms for %3 retransmits</source>
+        <translation>le délai du token est de %1 ms, mais corosync exige %2 ms pour %3 retransmissions</translation>
+    </message>
+    <message>
+        <source>“%1” is not an %2 multicast address</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas une adresse multicast %2</translation>
+    </message>
+    <message>
+        <source>ttl cannot be used with the udpu transport</source>
+        <translation>ttl est incompatible avec le transport udpu</translation>
+    </message>
+    <message>
+        <source>the two rings require different addresses, or ports at least 2 apart</source>
+        <translation>les deux anneaux exigent des adresses différentes, ou des ports écartés d’au moins 2</translation>
+    </message>
+    <message>
+        <source>this interface conflicts with the rings that cman defines; use &lt;multicast&gt; and &lt;altname&gt; instead</source>
+        <translation>cette interface entre en conflit avec les anneaux définis par cman&#xa0;; utilisez plutôt &lt;multicast&gt; et &lt;altname&gt;</translation>
+    </message>
+    <message>
+        <source>“%1” is not the absolute path of a file</source>
+        <translation>«&#xa0;%1&#xa0;» n’est pas le chemin absolu d’un fichier</translation>
+    </message>
+    <message>
+        <source>%1 must exist on every node</source>
+        <translation>%1 doit exister sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>cman does not start without it; activation checks the reachable nodes</source>
+        <translation>sinon, cman ne démarre pas&#xa0;; l’activation vérifie les nœuds joignables</translation>
+    </message>
+    <message>
+        <source>Safe state if a step fails:</source>
+        <translation>État sûr en cas d’échec d’une étape&#xa0;:</translation>
+    </message>
+    <message>
+        <source>This action leaves a service stopped, so --yes is not enough. Add --confirm &quot;%1&quot;</source>
+        <translation>Cette action laisse un service à l’arrêt&#xa0;: --yes ne suffit pas. Ajoutez --confirm &quot;%1&quot;</translation>
+    </message>
+    <message>
+        <source>--plan prints the plan without running it. --yes skips the prompts. --confirm supplies the confirmation text, which is required in addition to --yes when a plan overrides a cluster safeguard or leaves another service stopped. --json prints one JSON document.</source>
+        <translation>--plan affiche le plan sans l’exécuter. --yes supprime les questions. --confirm fournit le texte de confirmation, exigé en plus de --yes lorsqu’un plan passe outre une protection du cluster ou laisse un autre service à l’arrêt. --json affiche un seul document JSON.</translation>
+    </message>
+    <message>
+        <source>The disk of drbd%1 has %2-byte sectors on %3 and %4-byte sectors on %5, so a small write will fail on %3. Detach the disk there, and replace it with one that has %4-byte sectors.</source>
+        <translation>Le disque de drbd%1 a des secteurs de %2 octets sur %3 et de %4 octets sur %5&#xa0;: une petite écriture échouera sur %3. Détachez-y le disque et remplacez-le par un disque à secteurs de %4 octets.</translation>
+    </message>
+    <message>
+        <source>%1 gets the address %2 from DHCP, and loses this link if the lease changes or expires. Configure it as a static address.</source>
+        <translation>%1 obtient l’adresse %2 par DHCP et perd ce lien si le bail change ou expire. Configurez-la en adresse statique.</translation>
+    </message>
+    <message>
+        <source>The DRBD handler %2 on %1 is too old for this Pacemaker. When the peer is lost, it delays writes or the failover for 90 seconds.</source>
+        <translation>Le script DRBD %2 de %1 est trop ancien pour ce Pacemaker. À la perte du pair, il retarde les écritures ou la bascule de 90 secondes.</translation>
+    </message>
+    <message>
+        <source>The DRBD handler %2 is missing on %1. When the peer is lost, writes stay suspended.</source>
+        <translation>Le script DRBD %2 est absent de %1. À la perte du pair, les écritures restent suspendues.</translation>
+    </message>
+    <message>
+        <source>Interface %2 on %1 does not start at boot, because its address is configured before the interface is created.</source>
+        <translation>L’interface %2 de %1 n’est pas activée au démarrage, car son adresse est configurée avant sa création.</translation>
+    </message>
+    <message>
+        <source>When %1 shuts down, libvirt-guests stops its guests before Pacemaker can move them.</source>
+        <translation>À l’arrêt de %1, libvirt-guests arrête ses VM avant que Pacemaker puisse les déplacer.</translation>
+    </message>
+    <message>
+        <source>unattended-upgrades can restart %1 or its cluster services while guests run there, by upgrading %2.</source>
+        <translation>En mettant à jour %2, unattended-upgrades peut redémarrer %1 ou ses services de cluster pendant que des VM s’y exécutent.</translation>
+    </message>
+    <message>
+        <source>%2 on %1 holds cluster storage, but %3 has it open for writing. Stop that process or remove the disk from its guest, then verify the data.</source>
+        <translation>%2 sur %1 porte du stockage du cluster, mais %3 l’a ouvert en écriture. Arrêtez ce processus ou retirez le disque de sa VM, puis vérifiez les données.</translation>
+    </message>
+    <message>
+        <source>%1 To fix this, apply Host settings on the Setup page, or run “binomectl setup CLUSTER apply host-settings”.</source>
+        <translation>%1 Pour corriger ce point, appliquez la phase Réglages des hôtes de l’assistant d’installation, ou exécutez «&#xa0;binomectl setup CLUSTER apply host-settings&#xa0;».</translation>
+    </message>
+    <message>
+        <source>%2 counts %1, but %1 counts only itself, as happens after a missed activation. Restart its cluster services with “binomectl node CLUSTER join %1”</source>
+        <translation>%2 compte %1, mais %1 ne compte que lui-même, comme après une activation manquée. Redémarrez ses services de cluster avec «&#xa0;binomectl node CLUSTER join %1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>fence race: %1 keeps the quorum disk&apos;s vote too long; if it still reaches the BMC of %2, it can power off %2, and all HA guests stop</source>
+        <translation>course au fencing&#xa0;: %1 garde trop longtemps le vote du disque de quorum&#xa0;; s’il atteint encore le BMC de %2, il peut éteindre %2, et tous les invités HA s’arrêtent</translation>
+    </message>
+    <message>
+        <source>%1: restored on one node</source>
+        <translation>%1&#xa0;: restauration sur un seul nœud</translation>
+    </message>
+    <message>
+        <source>Drop the saved copy once both nodes are UpToDate.</source>
+        <translation>Abandonnez la copie de secours quand les deux nœuds seront UpToDate.</translation>
+    </message>
+    <message>
+        <source>The guest no longer uses %1. Move the disk back and restore, or recover the data by hand and drop the copy.</source>
+        <translation>La VM n’utilise plus %1. Remettez le disque en place puis restaurez, ou récupérez les données à la main puis abandonnez la copie.</translation>
+    </message>
+    <message>
+        <source>The task logs show no start of the guest.</source>
+        <translation>Les journaux des tâches ne montrent aucun démarrage de la VM.</translation>
+    </message>
+    <message>
+        <source>The task logs show starts on both nodes: last on %1 at %2, and on %3 at %4.</source>
+        <translation>Les journaux des tâches montrent des démarrages sur les deux nœuds&#xa0;: le dernier sur %1 le %2, et sur %3 le %4.</translation>
+    </message>
+    <message>
+        <source>The task logs show starts on %1 only, so the saved copy is probably newer.</source>
+        <translation>Les journaux des tâches ne montrent des démarrages que sur %1&#xa0;: la copie de secours est probablement la plus récente.</translation>
+    </message>
+    <message>
+        <source>The task logs show starts on %1 only, so the current version is probably newer.</source>
+        <translation>Les journaux des tâches ne montrent des démarrages que sur %1&#xa0;: la version actuelle est probablement la plus récente.</translation>
+    </message>
+    <message>
+        <source>The time of the split brain is not in the kernel logs, so it is unknown where the guest ran meanwhile. %1</source>
+        <translation>L’heure du split-brain ne figure pas dans les journaux du noyau&#xa0;: impossible de savoir où la VM a tourné entre-temps. %1</translation>
+    </message>
+    <message>
+        <source>The guest has new disks that the copy does not include: %1</source>
+        <translation>La VM a de nouveaux disques, absents de la copie&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>it is active on both nodes and locked for a migration, but no migration task is running</source>
+        <translation>une instance est active sur chaque nœud avec un verrou de migration, mais aucune tâche de migration n’est en cours</translation>
+    </message>
+    <message>
+        <source>it was active on both nodes when one of them stopped reporting</source>
+        <translation>une instance était active sur chaque nœud quand l’un d’eux a cessé de répondre</translation>
+    </message>
+    <message>
+        <source>it is active on both nodes, and no migration is confirmed yet</source>
+        <translation>une instance est active sur chaque nœud, et aucune migration n’est encore confirmée</translation>
+    </message>
+    <message>
+        <source>%1: location unknown</source>
+        <translation>%1&#xa0;: emplacement inconnu</translation>
+    </message>
+    <message>
+        <source>%1 does not report its running guests</source>
+        <translation>%1 n’indique pas ses invités en cours d’exécution</translation>
+    </message>
+    <message>
+        <source>the last line of the host checks</source>
+        <translation>la dernière ligne des vérifications de l’hôte</translation>
+    </message>
+    <message>
+        <source>%1 is fenced, and %2 runs on %3</source>
+        <translation>le fencing de %1 est effectué et %2 s’exécute sur %3</translation>
+    </message>
+    <message>
+        <source>the outlet of %1 is on</source>
+        <translation>la prise de %1 est sous tension</translation>
+    </message>
+    <message>
+        <source>The change has no effect on %1 for %2. Check whether another configuration file overrides it.</source>
+        <translation>La modification est sans effet sur %1 pour %2. Vérifiez si un autre fichier de configuration l’emporte.</translation>
+    </message>
+    <message>
+        <source>Update the DRBD handlers on %1</source>
+        <translation>Mettre à jour les scripts DRBD sur %1</translation>
+    </message>
+    <message>
+        <source>Disable libvirt-guests on %1</source>
+        <translation>Désactiver libvirt-guests sur %1</translation>
+    </message>
+    <message>
+        <source>libvirt-guests is still active or enabled on %1.</source>
+        <translation>libvirt-guests est toujours démarré ou activé sur %1.</translation>
+    </message>
+    <message>
+        <source>The network configuration of %1 already uses %2. Choose another interface, or add the address by hand.</source>
+        <translation>La configuration réseau de %1 utilise déjà %2. Choisissez une autre interface ou ajoutez l’adresse manuellement.</translation>
+    </message>
+    <message>
+        <source>/etc/network/interfaces on %1 does not create %2, so the address would be lost at the next boot. Define the interface there first.</source>
+        <translation>/etc/network/interfaces sur %1 ne crée pas %2&#xa0;: l’adresse serait perdue au prochain démarrage. Définissez-y d’abord l’interface.</translation>
+    </message>
+    <message>
+        <source>Setup cannot change the configuration of %2 on %1. Move the settings in %3 to the stanza that creates %2, then delete that file.</source>
+        <translation>L’assistant ne peut pas modifier la configuration de %2 sur %1. Déplacez les réglages de %3 dans la section qui crée %2, puis supprimez ce fichier.</translation>
+    </message>
+    <message>
+        <source>%2 on %1 does not have the address %3.</source>
+        <translation>%2 sur %1 n’a pas l’adresse %3.</translation>
+    </message>
+    <message>
+        <source>%1 is running and has rejoined the cluster</source>
+        <translation>%1 fonctionne et a rejoint le cluster</translation>
+    </message>
+    <message>
+        <source>rgmanager on %1 would start a second copy of these guests, which run on %2 without rgmanager: %3. Stop them or migrate them to %1 first.</source>
+        <translation>rgmanager sur %1 démarrerait une seconde instance de ces VM, qui s’exécutent sur %2 sans rgmanager&#xa0;: %3. Arrêtez-les ou migrez-les d’abord vers %1.</translation>
+    </message>
+    <message>
+        <source>rgmanager has not taken over guest %1.</source>
+        <translation>rgmanager n’a pas pris en charge la VM %1.</translation>
+    </message>
+    <message>
+        <source>guest %1 runs on %2</source>
+        <translation>la VM %1 s’exécute sur %2</translation>
+    </message>
+    <message>
+        <source>%1 has booted and rejoined; if it is off, power it on by hand</source>
+        <translation>%1 a démarré et rejoint le cluster&#xa0;; s’il est éteint, allumez-le manuellement</translation>
+    </message>
+    <message>
+        <source>The stage “%1” no longer passes after the reboot of %2: %3</source>
+        <translation>La phase «&#xa0;%1&#xa0;» n’est plus valide après le redémarrage de %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>Check the earlier stages again</source>
+        <translation>Revérifier les phases précédentes</translation>
+    </message>
+    <message>
+        <source>every stage that this check reports has been repaired</source>
+        <translation>chaque phase signalée par cette vérification est réparée</translation>
+    </message>
+    <message>
+        <source>Running guests are not affected. From now on, shut down any guest that Pacemaker does not manage before you shut down %1.</source>
+        <translation>Les VM en cours d’exécution ne sont pas touchées. Désormais, arrêtez les VM que Pacemaker ne gère pas avant d’éteindre %1.</translation>
+    </message>
+    <message>
+        <source>Any account on %1 can hold the lock of the DRBD handler, which would keep writes suspended.</source>
+        <translation>Tout compte de %1 peut prendre le verrou du script DRBD, ce qui laisserait les écritures suspendues.</translation>
+    </message>
+    <message>
+        <source>Unsafe settings found</source>
+        <translation>Réglages dangereux détectés</translation>
+    </message>
+    <message>
+        <source>Requires a manual change</source>
+        <translation>Modification manuelle requise</translation>
+    </message>
+    <message>
+        <source>No unsafe settings</source>
+        <translation>Aucun réglage dangereux</translation>
+    </message>
+    <message>
+        <source>Fix the host settings</source>
+        <translation>Corriger les réglages des hôtes</translation>
+    </message>
+    <message>
+        <source>Host settings</source>
+        <translation>Réglages des hôtes</translation>
+    </message>
+    <message>
+        <source>Fixes settings of the nodes that would cause an outage at the next reboot, upgrade or failure. Guests keep running.</source>
+        <translation>Corrige les réglages des nœuds qui causeraient une interruption lors d’un redémarrage, d’une mise à jour ou d’une panne. Les VM continuent de fonctionner.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 does not have the sector size of the other replica. Nothing was written to it.</source>
+        <translation>%1 sur %2 n’a pas la taille de secteur de l’autre copie. Rien n’y a été écrit.</translation>
+    </message>
+    <message>
+        <source>the stage “%1” is done</source>
+        <translation>la phase «&#xa0;%1&#xa0;» est terminée</translation>
+    </message>
+    <message>
+        <source>the stage “%1” is undone</source>
+        <translation>la phase «&#xa0;%1&#xa0;» est annulée</translation>
+    </message>
+    <message>
+        <source>%1 has it open</source>
+        <translation>%1 l’a ouvert</translation>
+    </message>
+    <message>
+        <source>The disk of %1 has %2-byte sectors, but the disk of %3 has %4-byte sectors. DRBD requires the same logical sector size. Choose another disk, or reformat the blank one.</source>
+        <translation>Le disque de %1 a des secteurs de %2 octets, mais celui de %3 a des secteurs de %4 octets. DRBD exige la même taille de secteur logique. Choisissez un autre disque ou reformatez le disque vierge.</translation>
+    </message>
+    <message>
+        <source>%1 will miss this file, and may be unable to rejoin with its old one. When it is back, run this command on it: %2</source>
+        <translation>%1 ne recevra pas ce fichier et risque de ne pas pouvoir revenir avec l’ancien. À son retour, lancez-y cette commande&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>corosync is not responding on %1. It will read the new file at its next start</source>
+        <translation>corosync ne répond pas sur %1. Il lira le nouveau fichier à son prochain démarrage</translation>
+    </message>
+    <message>
+        <source>every node has its previous corosync.conf</source>
+        <translation>chaque nœud a son corosync.conf précédent</translation>
+    </message>
+    <message>
+        <source>The previous corosync.conf was not restored on %1</source>
+        <translation>Le corosync.conf précédent n’a pas été restauré sur %1</translation>
+    </message>
+    <message>
+        <source>all nodes run the previous configuration</source>
+        <translation>tous les nœuds utilisent la configuration précédente</translation>
+    </message>
+    <message>
+        <source>all nodes run the previous configuration. Run the command on each node</source>
+        <translation>tous les nœuds utilisent la configuration précédente. Lancez la commande sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>%1 cannot rejoin without version %2 of corosync.conf. Run this command on it: %3</source>
+        <translation>%1 ne peut pas revenir sans la version %2 de corosync.conf. Lancez-y cette commande&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>HA may use %1 again, and everything that ran there is running</source>
+        <translation>La HA peut de nouveau utiliser %1, et tout ce qui y tournait est en marche</translation>
+    </message>
+    <message>
+        <source>%1. Not seen running: %2. To let %3 take over, run “%4”</source>
+        <translation>%1. Fonctionnement non constaté&#xa0;: %2. Pour que %3 prenne le relais, lancez «&#xa0;%4&#xa0;»</translation>
+    </message>
+    <message>
+        <source>%1 stays out of service, because it may be partly upgraded</source>
+        <translation>%1 reste hors service, car sa mise à jour est peut-être incomplète</translation>
+    </message>
+    <message>
+        <source>Both nodes are updated and in service</source>
+        <translation>Les deux nœuds sont à jour et en service</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable and was not shut down</source>
+        <translation>%1 est injoignable et n’a pas été arrêté</translation>
+    </message>
+    <message>
+        <source>Both nodes are up, and HA is running normally</source>
+        <translation>Les deux nœuds sont en marche, et la HA fonctionne normalement</translation>
+    </message>
+    <message>
+        <source>The guests of %1 are running, on either node</source>
+        <translation>Les VM de %1 sont en marche, sur l’un ou l’autre nœud</translation>
+    </message>
+    <message>
+        <source>%1 is up and can take its guests back</source>
+        <translation>%1 est en marche et peut reprendre ses VM</translation>
+    </message>
+    <message>
+        <source>Cancel any running backup on %1</source>
+        <translation>Annuler toute sauvegarde en cours sur %1</translation>
+    </message>
+    <message>
+        <source>%1 is not in the quorate partition and will miss this version. It will need a second start of cman to rejoin: once it is up, run “binomectl node CLUSTER join %1”</source>
+        <translation>%1 n’est pas dans la partition qui a le quorum et manquera cette version. Il lui faudra un second démarrage de cman pour revenir&#xa0;: une fois le nœud démarré, lancez «&#xa0;binomectl node CLUSTER join %1&#xa0;»</translation>
+    </message>
+    <message>
+        <source>Mark cman on %1 as requiring a restart</source>
+        <translation>Noter que cman doit redémarrer sur %1</translation>
+    </message>
+    <message>
+        <source>the cluster runs either its previous configuration or version %1. The configuration history shows which</source>
+        <translation>le cluster utilise soit sa configuration précédente, soit la version %1. L’historique de la configuration indique laquelle</translation>
+    </message>
+    <message>
+        <source>%1 runs version %2. Run the command on %1</source>
+        <translation>%1 utilise la version %2. Lancez la commande sur %1</translation>
+    </message>
+    <message>
+        <source>Both nodes are already in the cluster</source>
+        <translation>Les deux nœuds font déjà partie du cluster</translation>
+    </message>
+    <message>
+        <source>cman would not start on %1: the key %2 is missing or shorter than 128 bytes. Copy the key to that node first</source>
+        <translation>cman ne démarrerait pas sur %1&#xa0;: la clé %2 est absente ou fait moins de 128 octets. Copiez d’abord la clé sur ce nœud</translation>
+    </message>
+    <message>
+        <source>cman would not start on %1: the log file %2 cannot be written. Create its folder or choose another path</source>
+        <translation>cman ne démarrerait pas sur %1&#xa0;: impossible d’écrire le journal %2. Créez son dossier ou choisissez un autre chemin</translation>
+    </message>
+    <message>
+        <source>Check the key and log files on %1</source>
+        <translation>Vérifier les fichiers de clé et de journal sur %1</translation>
+    </message>
+    <message>
+        <source>An isolated node can fence the healthy one, because quorum_dev_poll is too long. Apply the fix from the Configuration page or “binomectl lint”, activate the file, then restart cman on each node</source>
+        <translation>Un nœud isolé peut éteindre le nœud sain, car quorum_dev_poll est trop long. Appliquez la correction de la page Configuration ou de «&#xa0;binomectl lint&#xa0;», activez le fichier, puis redémarrez cman sur chaque nœud</translation>
+    </message>
+    <message>
+        <source>cman on %1 still uses the old quorum_dev_poll. To restart cman, put %1 into maintenance, then end the maintenance</source>
+        <translation>cman utilise encore l’ancien quorum_dev_poll sur %1. Pour redémarrer cman, passez %1 en maintenance, puis terminez la maintenance</translation>
+    </message>
+    <message>
+        <source>%1 has rejoined the cluster</source>
+        <translation>%1 a réintégré le cluster</translation>
+    </message>
+    <message>
+        <source>Restarting the cluster services on %1 would stop HA guest %2. Shut down that guest first</source>
+        <translation>Redémarrer les services de cluster sur %1 arrêterait l’invité HA %2. Arrêtez d’abord cet invité</translation>
+    </message>
+    <message>
+        <source>Start cman on %1 to fetch version %2 of cluster.conf</source>
+        <translation>Démarrer cman sur %1 pour récupérer la version %2 de cluster.conf</translation>
+    </message>
+    <message>
+        <source>%1 needs a second start of cman to join with the current cluster.conf</source>
+        <translation>%1 a besoin d’un second démarrage de cman pour rejoindre le cluster avec le cluster.conf actuel</translation>
+    </message>
+    <message>
+        <source>pmxcfs runs in normal mode on %1</source>
+        <translation>pmxcfs fonctionne en mode normal sur %1</translation>
+    </message>
+    <message>
+        <source>%1 has quorum on its own, and the other node stays off</source>
+        <translation>%1 a le quorum à lui seul, et l’autre nœud reste éteint</translation>
+    </message>
+    <message>
+        <source>cman stays stopped on all nodes. Repeat the rescue with a higher config_version</source>
+        <translation>cman reste arrêté sur tous les nœuds. Relancez la procédure de secours avec un config_version plus élevé</translation>
+    </message>
+    <message>
+        <source>cman runs with the new file. Run the command on each node</source>
+        <translation>cman fonctionne avec le nouveau fichier. Lancez la commande sur chaque nœud</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -19451,10 +20125,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Le cluster attend trois votes&#xa0;: un par nœud et un pour le disque de quorum. Le quorum en exige deux. De combien de votes dispose maintenant un nœud coupé du réseau&#xa0;?</translation>
     </message>
     <message>
-        <source>cman removes the disk&apos;s vote after quorum_dev_poll, here the token timeout of 54 s. Check the votes.</source>
-        <translation>cman retire le vote du disque à l’expiration du délai quorum_dev_poll, égal à celui du token (54 s). Vérifiez les votes.</translation>
-    </message>
-    <message>
         <source>A node without quorum does not fence, and rgmanager stops its HA guests.</source>
         <translation>Un nœud sans quorum ne lance pas de fencing, et rgmanager arrête ses VM en HA.</translation>
     </message>
@@ -19533,6 +20203,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Back up the recent changes of guest 101 now, or they will be lost. Then deactivate its volumes: DRBD stays Primary while they are open.</source>
         <translation>Sauvegardez maintenant les dernières modifications de la VM 101, sinon elles seront perdues. Désactivez ensuite ses volumes&#xa0;: DRBD reste Primary tant qu’ils sont ouverts.</translation>
+    </message>
+    <message>
+        <source>cman removes the disk&apos;s vote after quorum_dev_poll, here 30 s. Check the votes.</source>
+        <translation>cman retire le vote du disque après quorum_dev_poll, ici 30 s. Vérifiez les votes.</translation>
     </message>
 </context>
 <context>
@@ -19961,6 +20635,10 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>If the quorum server is lost, replace it</source>
         <translation>Si le serveur de quorum est perdu, remplacez-le</translation>
+    </message>
+    <message>
+        <source>Shorten quorum_dev_poll, so that an isolated node loses quorum before it can fence</source>
+        <translation>Réduire quorum_dev_poll pour qu’un nœud isolé perde le quorum avant de pouvoir lancer un fencing</translation>
     </message>
 </context>
 <context>
@@ -22939,6 +23617,14 @@ Les contrôles s’exécutent automatiquement sur les données remontées par le
         <source>If no one else is running the repair, finish it here. The repair will resume where it stopped.</source>
         <translation>Si personne d’autre n’exécute la réparation, terminez-la ici. Elle reprendra là où elle s’est arrêtée.</translation>
     </message>
+    <message>
+        <source>Save current version in</source>
+        <translation>Sauvegarder la version actuelle dans</translation>
+    </message>
+    <message>
+        <source>the folder of the saved copy</source>
+        <translation>le dossier de la copie de secours</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ReplaceOffers</name>
@@ -23763,14 +24449,6 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Dernière écriture détectée</translation>
     </message>
     <message>
-        <source>overwritten</source>
-        <translation>écrasé</translation>
-    </message>
-    <message>
-        <source>kept</source>
-        <translation>conservé</translation>
-    </message>
-    <message>
         <source>Changes since split brain</source>
         <translation>Écritures depuis le split-brain</translation>
     </message>
@@ -23783,12 +24461,67 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
         <translation>Volumes propres à ce nœud</translation>
     </message>
     <message>
-        <source>Data lost if discarded</source>
-        <translation>Perte en cas d’écrasement</translation>
-    </message>
-    <message>
         <source>Discarding one copy does not fix this problem.</source>
         <translation>Écraser une des copies ne résout pas ce problème.</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Nœud</translation>
+    </message>
+    <message>
+        <source>Compare the two copies: states, volumes and last writes</source>
+        <translation>Comparer les deux copies&#xa0;: états, volumes et dernières écritures</translation>
+    </message>
+    <message>
+        <source>Hide the comparison</source>
+        <translation>Masquer la comparaison</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::SplitBrainChoice</name>
+    <message>
+        <source>Not possible: the disk of %1 is %2.</source>
+        <translation>Impossible&#xa0;: le disque de %1 est %2.</translation>
+    </message>
+    <message>
+        <source>Overwrites an unknown amount of data on %1.</source>
+        <translation>Écrase une quantité inconnue de données sur %1.</translation>
+    </message>
+    <message>
+        <source>Nothing is lost. %1 has written nothing since the split brain.</source>
+        <translation>Aucune perte. %1 n’a rien écrit depuis le split-brain.</translation>
+    </message>
+    <message>
+        <source>Overwrites %1 written on %2.</source>
+        <translation>Écrase %1 de données écrites sur %2.</translation>
+    </message>
+    <message>
+        <source>Any guest that uses this resource on %1 must stop.</source>
+        <translation>Toute VM qui utilise cette ressource sur %1 doit être arrêtée.</translation>
+    </message>
+    <message>
+        <source>Stops %1 for about %2 (at %3). You restore the saved disks in the next step.</source>
+        <translation>Arrête %1 pendant environ %2 (à %3). Vous restaurerez les disques sauvegardés à l’étape suivante.</translation>
+    </message>
+    <message>
+        <source>Stops %1 until you have recovered the saved data.</source>
+        <translation>Arrête %1 jusqu’à la récupération des données sauvegardées.</translation>
+    </message>
+    <message>
+        <source>Keeps %1 running.</source>
+        <translation>Laisse %1 en service.</translation>
+    </message>
+    <message>
+        <source>Recommended</source>
+        <translation>Recommandé</translation>
+    </message>
+    <message>
+        <source>Shortest outage</source>
+        <translation>Arrêt le plus court</translation>
+    </message>
+    <message>
+        <source>Keep %1</source>
+        <translation>Conserver %1</translation>
     </message>
 </context>
 <context>
@@ -24030,6 +24763,13 @@ Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</trans
     <message>
         <source>unknown</source>
         <translation>inconnu</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::StepRow</name>
+    <message>
+        <source>Safe state if this step fails: %1</source>
+        <translation>État sûr si cette étape échoue&#xa0;: %1</translation>
     </message>
 </context>
 <context>
