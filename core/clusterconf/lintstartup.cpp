@@ -4,7 +4,7 @@
 
 #include "core/clusterconf/corosyncfacts.h"
 
-#include <QHostAddress>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <cstdlib>
@@ -31,6 +31,14 @@ QList<int> corosyncLoggers(const Document &document)
     daemons.removeIf(
         [&document](int daemon) { return valueAt(document, daemon, u"name") != u"corosync"; });
     return document.all({u"logging"}) + daemons;
+}
+
+// For a valid address: 224.0.0.0/4 or ff00::/8.
+bool isMulticastAddress(const QString &address)
+{
+    static const QRegularExpression prefix(uR"(^((22[4-9]|23\d)\.|ff[[:xdigit:]]{2}:))"_s,
+                                           QRegularExpression::CaseInsensitiveOption);
+    return address.contains(prefix);
 }
 
 class StartupRules
@@ -79,6 +87,11 @@ private:
 
     LintSheet &m_sheet;
     const int m_cman = m_sheet.document.indexOf({u"cman"});
+    const bool m_hasTwoRings
+        = !m_sheet.all({u"clusternodes", u"clusternode", u"altname"}).isEmpty();
+    const bool m_usesIpv6 = std::ranges::any_of(m_sheet.nodes, [this](int node) {
+        return addressKind(m_sheet.nameOf(node)) == AddressKind::Ipv6;
+    });
 };
 
 StartupRules::Setting StartupRules::firstSet(std::initializer_list<Setting> settings) const
@@ -152,9 +165,8 @@ void StartupRules::checkTotem(int totem)
     checkRange({totem, u"netmtu"}, smallestFrame, largestFrame);
     const int frame = std::clamp(numberOr({totem, u"netmtu"}, 1500), smallestFrame, largestFrame);
     checkRange({totem, u"max_messages"}, 1, queueBytes / frame);
-    const bool hasTwoRings = !m_sheet.all({u"clusternodes", u"clusternode", u"altname"}).isEmpty();
     checkWord({totem, u"rrp_mode"},
-              hasTwoRings ? u"active, passive"_s : u"none, active, passive"_s);
+              m_hasTwoRings ? u"active, passive"_s : u"none, active, passive"_s);
 }
 
 // The address must be of the nodes' family even with udpu. Proxmox VE 3 resolves names to IPv4.
@@ -163,14 +175,11 @@ void StartupRules::checkAddress(Setting address)
     const AddressKind kind = addressKind(text(address));
     if (address.element < 0 || isBroadcast() || kind == AddressKind::HostName)
         return;
-    const bool isIpv6 = std::ranges::any_of(m_sheet.nodes, [this](int node) {
-        return addressKind(m_sheet.nameOf(node)) == AddressKind::Ipv6;
-    });
-    if (kind != (isIpv6 ? AddressKind::Ipv6 : AddressKind::Ipv4)
-        || !(isUnicast() || QHostAddress(text(address)).isMulticast()))
+    if (kind != (m_usesIpv6 ? AddressKind::Ipv6 : AddressKind::Ipv4)
+        || !(isUnicast() || isMulticastAddress(text(address))))
         refuse(address,
                Message::tr("“%1” is not an %2 multicast address",
-                           {text(address), isIpv6 ? u"IPv6"_s : u"IPv4"_s}));
+                           {text(address), m_usesIpv6 ? u"IPv6"_s : u"IPv4"_s}));
 }
 
 void StartupRules::checkPort(Setting port)
@@ -213,8 +222,8 @@ void StartupRules::checkInterfaces(int totem)
 {
     const QList<int> rings = m_sheet.document.children(totem, u"interface");
     const QString mode = text({totem, u"rrp_mode"});
-    const bool hasFreeRing = rings.size() == 1 && (mode == u"active" || mode == u"passive")
-        && m_sheet.all({u"clusternodes", u"clusternode", u"altname"}).isEmpty();
+    const bool hasFreeRing
+        = rings.size() == 1 && (mode == u"active" || mode == u"passive") && !m_hasTwoRings;
     for (const int ring : rings) {
         if (!hasFreeRing || numberOr({ring, u"ringnumber"}, 0) != 1) {
             refuse({ring},
