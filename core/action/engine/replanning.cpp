@@ -34,7 +34,7 @@ Expected<FreshPlan> planAgain(ActionShell &shell, const Planner &planner, const 
         ActionPlan plan = planner(*snapshot);
         Message timedOut;
         while (const std::optional<PlanQuery> query = plan.query) {
-            shell.begin(query->command.timeout + planningTakes);
+            shell.begin(query->command.timeout);
             const Expected<CommandOutput> output = shell.run(query->on, query->command);
             if (!output && output.error().kind == ErrorKind::Timeout)
                 timedOut = Message::tr("The pre-checks on %1 did not finish within %2. Nothing was "
@@ -42,6 +42,7 @@ Expected<FreshPlan> planAgain(ActionShell &shell, const Planner &planner, const 
                                        {query->on.text(), query->command.timeout});
             plan = query->complete(output);
         }
+        shell.begin(planningTakes);
         const bool same = plan.sameAs(shown);
         if (!same && !timedOut.isEmpty())
             return failure(ErrorKind::Timeout, timedOut);
