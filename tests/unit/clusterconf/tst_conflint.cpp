@@ -135,7 +135,7 @@ void addDaemonAndFormatMistakes()
             with("?>\n", "?>\n<!DOCTYPE cluster SYSTEM \"http://127.0.0.1:1/x.dtd\">\n"),
             "conf.doctype");
     mistake("a comment", with("<rm>", "<rm><!-- x -->"), "conf.comments");
-    mistake("an ampersand", with("keyfile=\"", "keyfile=\"&amp;"), "conf.escape");
+    mistake("an ampersand", with("label=\"", "label=\"&amp;"), "conf.escape");
     mistake("a name of PVE's", with("<pvevm ", "<pvevm text=\"1\" "), "C01 conf.reserved");
 }
 
@@ -341,8 +341,8 @@ void TstConflint::fixesPutItRight_data()
     row("C08 votes", twoNode("two_node=\"1\""));
     row("C09", with("expected_votes=\"3\"", "expected_votes=\"2\""));
     row("C09 no cman",
-        without(
-            "  <cman expected_votes=\"3\" keyfile=\"/var/lib/pve-cluster/corosync.authkey\"/>\n"));
+        without("  <cman expected_votes=\"3\" keyfile=\"/var/lib/pve-cluster/corosync.authkey\" "
+                "quorum_dev_poll=\"30000\"/>\n"));
     row("C10", with("54000", "12000").replace("30000", "15500"));
     row("qdisk.poll", without(" quorum_dev_poll=\"30000\""));
     row("C10 no totem", without("  <totem token=\"54000\"/>\n").replace("30000", "15500"));
@@ -370,7 +370,9 @@ void TstConflint::fixesPutItRight()
     const LintResult result = lint(*document);
     const Finding *wrong = finding(result, id);
     QVERIFY2(wrong && wrong->fix, qPrintable(allWords(result)));
-    const Expected<Document> fixed = edited(*document, wrong->fix->edits);
+    Expected<Document> fixed = edited(*document, wrong->fix->edits);
+    if (fixed && !text.contains("<cman")) // quorum_dev_poll is missing too, and has its own fix
+        fixed = edited(*fixed, lint(*fixed).findings.value(0).fix.value_or(Fix()).edits);
     QVERIFY(fixed);
     const LintResult after = lint(*fixed);
     QVERIFY2(after.findings.isEmpty(), qPrintable(allWords(after)));

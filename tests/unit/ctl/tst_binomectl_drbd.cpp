@@ -50,7 +50,8 @@ void TstBinomectlDrbd::eachSideTellsWhatWouldBeLost()
     QCOMPARE(second[u"writtenAlone"_s].toInteger(), 3 * Sample::mib);
     QCOMPARE(second[u"guests"_s].toArray().size(), 1);
     const QJsonArray volumes = second[u"volumes"_s].toArray();
-    QCOMPARE(volumes.at(0)[u"mustSave"_s].toBool(true), false); // guest 100 stayed on node1
+    // Guest 100 stayed on node1, but another program may have written to its disk.
+    QCOMPARE(volumes.at(0)[u"mustSave"_s].toBool(), true);
     QCOMPARE(volumes.at(1)[u"mustSave"_s].toBool(), true);
 }
 
