@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/actionoffers.h"
 
+#include "core/action/safety/startguard.h"
 #include "core/stack/otherresources.h"
 #include "core/stack/pve/haoverview.h"
 #include "core/stack/stacks.h"
@@ -58,8 +59,12 @@ void addWhole(QList<ActionOffer> &offers, const Subject &subject, const ClusterV
     // An ignored guest behaves like one outside HA, but can still be removed from HA.
     const bool isIgnored = subject.kind == SubjectKind::Guest
         && Core::isIgnoredByHa(subject.id.toInt(), *view.snapshot);
+    // HA cannot stop a process that it does not supervise.
+    const bool isUnsupervised = places.contains(VerbPlace::HaGuest)
+        && Core::runsOutsideHa(subject.id.toInt(), *view.snapshot);
     for (const Core::VerbEntry &verb : Core::allVerbs()) {
-        if (places.contains(verb.place) || (verb.kind == VerbKind::ReleaseGuest && isIgnored))
+        if (places.contains(verb.place) || (verb.kind == VerbKind::ReleaseGuest && isIgnored)
+            || (verb.kind == VerbKind::ShutdownGuest && isUnsupervised))
             addOffer(offers, verbOn(subject, verb.kind), view);
     }
 }

@@ -54,10 +54,10 @@ HaManagers inferredManagers(const ClusterSnapshot &snapshot)
 {
     HaManagers managers = reportedManagers(snapshot);
     for (const NodeName &node : nodesOf(snapshot)) {
-        const bool wouldReport = isSoundNode(node, snapshot) && !isFencingPending(snapshot)
-            && freshFact(snapshot, node, &Machine::ha);
-        if (!managers.contains(node)
-            && (wouldReport || isOutsideCluster(machineOf(snapshot, node))))
+        const HaStatus *ha = freshFact(snapshot, node, &Machine::ha);
+        const bool isAbsent = ha && !ha->managerAnswers && isSoundNode(node, snapshot)
+            && !isFencingPending(snapshot);
+        if (!managers.contains(node) && (isAbsent || isOutsideCluster(machineOf(snapshot, node))))
             managers.insert(node, false);
     }
     return managers;

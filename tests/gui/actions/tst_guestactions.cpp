@@ -59,6 +59,7 @@ class TstGuestActions : public QObject
     Q_OBJECT
 private slots:
     void everyVerbOfAGuestIsOfferedOrSaysWhyNot();
+    void anUnsupervisedHaGuestCanBeShutDown();
     void noTwoEntriesOfAMenuReadTheSame();
     void aNodeIsOfferedAsAWhole();
     void anObserverIsToldWhy();
@@ -80,6 +81,22 @@ void TstGuestActions::everyVerbOfAGuestIsOfferedOrSaysWhyNot()
             QCOMPARE(whyNot(offer).startsWith(u"Blocked: "_s), offer.plan.blocked());
         }
     }
+}
+
+void TstGuestActions::anUnsupervisedHaGuestCanBeShutDown()
+{
+    ClusterSnapshot snapshot = SampleCluster::healthy();
+    const auto offersShutdown = [&snapshot] {
+        const ClusterView view = viewOf(std::make_shared<const ClusterSnapshot>(snapshot));
+        return std::ranges::any_of(
+            offersFor(guestSubject(100), view), [](const ActionOffer &offer) {
+                return offer.verb.kind == VerbKind::ShutdownGuest && !offer.plan.blocked();
+            });
+    };
+    QVERIFY(!offersShutdown());
+    for (const NodeName &node : nodesOf(snapshot))
+        snapshot.machines[node].ha.value = HaStatus{.quorate = true};
+    QVERIFY(offersShutdown());
 }
 
 void TstGuestActions::noTwoEntriesOfAMenuReadTheSame()
