@@ -17743,6 +17743,10 @@
         <source>cman runs with the new file. Run the command on each node</source>
         <translation>cman fonctionne avec le nouveau fichier. Lancez la commande sur chaque nœud</translation>
     </message>
+    <message>
+        <source>No start was observed for %1</source>
+        <translation>Aucun démarrage n’a été observé pour %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>

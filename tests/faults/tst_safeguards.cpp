@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "render/files.h"
 #include "tests/faults/faultyconsole.h"
 #include "tests/faults/verbcases.h"
 #include "tests/testmain.h"
@@ -114,6 +115,24 @@ private slots:
             QCOMPARE(Lab::hostOf(*cluster.world().guest(102)), 2);
             QCOMPARE(cluster.world().node(2).boots, 1);
         }
+    }
+
+    void aGuestBoundToItsNodeIsAnnouncedAsStopped()
+    {
+        FaultyCluster cluster(1);
+        QByteArray conf = QByteArray::fromStdString(
+            Lab::filesOf(cluster.world(), "node1", cluster.now())["etc/pve/cluster.conf"]);
+        conf.replace("config_version=\"", "config_version=\"1")
+            .replace(R"(vmid="102")", R"(vmid="102" domain="own")")
+            .replace("<rm>",
+                     R"(<rm><failoverdomains><failoverdomain name="own" restricted="1">)"
+                     R"(<failoverdomainnode name="node2"/></failoverdomain></failoverdomains>)");
+        QVERIFY(cluster.simulation().pmxcfs().commit(1, conf.toStdString()));
+        cluster.pass(30s);
+        const Verb leave{VerbKind::LeaveCluster, nodeName(2)};
+        QVERIFY(planOn(cluster, leave).confirmation.stopsService);
+        QCOMPARE(runVerb(cluster, leave).text(), QString());
+        QCOMPARE(Lab::hostOf(*cluster.world().guest(102)), 0);
     }
 
     void onlyAnUnrequestedStopNeedsAnExplicitConfirmation()

@@ -76,7 +76,7 @@ bool lacksRgmanager(const NodeName &node, const ClusterSnapshot &snapshot)
 bool reportStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
                  const ClusterSnapshot &snapshot)
 {
-    const QList<GuestView> stopping = guestsThat(
+    QList<GuestView> stopping = guestsThat(
         [&](const GuestView &guest) { return guest.service && isOwned(*guest.service, node); },
         snapshot);
     if (stopping.isEmpty())
@@ -92,6 +92,18 @@ bool reportStops(ActionPlan &plan, const NodeName &node, const NodeName &stays,
         expectStop(plan, stopping, StoppedUntil::NodeReturns);
         return true;
     }
+    QList<GuestView> stranded = stopping; // by a restricted failover domain, for example
+    stranded.removeIf([&](const GuestView &guest) {
+        return guest.service->frozen
+            || kindOf(snapshot).recovery(guest, stays, snapshot).fate != Fate::StaysDown;
+    });
+    if (!stranded.isEmpty())
+        warn(plan, "services.down",
+             Message::tr("Stopped without failover: %1", {namesOf(stranded)}), "rule 20");
+    expectStop(plan, stranded, StoppedUntil::NodeReturns);
+    stopping.removeIf([&stranded](const GuestView &guest) { return stranded.contains(guest); });
+    if (stopping.isEmpty())
+        return true;
     addGuestFinding(plan, Severity::Warning, "services.move",
                     QT_TRANSLATE_N_NOOP("Core",
                                         "%n HA guest(s) will restart on %1, with an outage: %2. "

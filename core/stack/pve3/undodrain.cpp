@@ -37,7 +37,7 @@ Expected<void> awaitHaGuests(Shell &shell, const QList<int> &ids)
         });
         idlePolls = starting ? 0 : idlePolls + 1;
         if (idlePolls == pollsWithoutStart || !shell.sleepFor(1s))
-            return unseen(Message::tr("Not running yet: %1", {namesOf(down)}));
+            return unseen(Message::tr("No start was observed for %1", {namesOf(down)}));
     }
 }
 
