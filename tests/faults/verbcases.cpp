@@ -107,63 +107,18 @@ bool nodeVerbHolds(const Verb &verb, const Lab::World &before, const Lab::World 
         return isMember && node.boots > before.node(node.id).boots;
     }
 }
-} // namespace
 
-QList<VerbCase> verbCases()
+QList<VerbCase> drbdCases()
 {
-    const auto node = [](VerbKind kind) { return Verb{kind, nodeName(2)}; };
-    const auto guest = [](VerbKind kind, int id) { return Verb{.kind = kind, .vmid = id}; };
-    const auto move = [](VerbKind kind, int id) {
-        return Verb{.kind = kind, .target = nodeName(1), .vmid = id};
-    };
     const auto drbd = [](VerbKind kind) {
         return Verb{.kind = kind,
                     .node = nodeName(2),
                     .resource = ResourceName(u"r1"_s),
                     .rate = {kind == SetRate ? 20.0 * 1024 * 1024 : 0}};
     };
-    const QString noManager = u"rgmanager-stop node2; wait 60; "_s;
-    const QString left = noManager + u"fence-leave node2; cman-stop node2; wait 30; "_s;
-    const QString off = u"shutdown node2; wait 200; "_s;
     const QString secondary = u"drbd-secondary node2 r1; wait 2; "_s;
     const QString syncing = secondary + u"drbd-invalidate node2 r1; wait 5; "_s;
-    return {{node(Fence)},
-            {node(PowerOn), off},
-            {node(PowerOff), left},
-            {node(PowerCycle), left},
-            {node(PowerReset), left},
-            {node(PowerSoft)},
-            {node(Identify)},
-            {node(EmptyNode)},
-            {node(Maintenance)},
-            {node(EndMaintenance), left},
-            {node(StopHa)},
-            {node(StartHa), noManager},
-            {node(LeaveCluster)},
-            {node(JoinCluster), left},
-            {node(RebootNode)},
-            {node(ShutDownNode)},
-            {node(StopBoth)},
-            {{ColdStart, nodeName(1)}, off + u"shutdown node1; wait 200"_s},
-            {node(AckFence), u"power-cut node2 --with-bmc; wait 90"_s},
-            {node(LowerVotes), u"power-cut quorum; power-off node1; wait 200"_s},
-            {node(DrillPowerLoss)},
-            {node(DrillNetworkLoss)},
-            {node(ActivateConfig)},
-            {move(Migrate, 102)},
-            {move(Migrate, 103)},
-            {move(Relocate, 102)},
-            {guest(StartGuest, 103), u"guest-stop 103"_s},
-            {guest(ShutdownGuest, 103)},
-            {guest(StopGuest, 103)},
-            {guest(ResetGuest, 103)},
-            {guest(EnableService, 102), u"service-disable 102; wait 30"_s},
-            {guest(DisableService, 102)},
-            {guest(RestartService, 102)},
-            {guest(FreezeService, 102)},
-            {guest(ThawService, 102), u"service-freeze 102"_s},
-            {guest(RecoverService, 102), u"service-stop-fails 102; guest-stop 102; wait 60"_s},
-            {drbd(Connect), secondary + u"drbd-disconnect node2 r1; wait 5"_s},
+    return {{drbd(Connect), secondary + u"drbd-disconnect node2 r1; wait 5"_s},
             {drbd(Disconnect), secondary},
             {drbd(PauseSync), syncing},
             {drbd(ResumeSync), syncing + u"drbd-pause node2 r1"_s},
@@ -176,6 +131,57 @@ QList<VerbCase> verbCases()
             {drbd(Detach), secondary},
             {drbd(Adjust)},
             {drbd(SetRate), syncing}};
+}
+} // namespace
+
+QList<VerbCase> verbCases()
+{
+    const auto node = [](VerbKind kind) { return Verb{kind, nodeName(2)}; };
+    const auto guest = [](VerbKind kind, int id) { return Verb{.kind = kind, .vmid = id}; };
+    const auto move = [](VerbKind kind, int id) {
+        return Verb{.kind = kind, .target = nodeName(1), .vmid = id};
+    };
+    const QString noManager = u"rgmanager-stop node2; wait 60; "_s;
+    const QString left = noManager + u"fence-leave node2; cman-stop node2; wait 30; "_s;
+    const QString off = u"shutdown node2; wait 200; "_s;
+    const QList<VerbCase> cases{
+        {node(Fence)},
+        {node(PowerOn), off},
+        {node(PowerOff), left},
+        {node(PowerCycle), left},
+        {node(PowerReset), left},
+        {node(PowerSoft)},
+        {node(Identify)},
+        {node(EmptyNode)},
+        {node(Maintenance)},
+        {node(EndMaintenance), left},
+        {node(StopHa)},
+        {node(StartHa), noManager},
+        {node(LeaveCluster)},
+        {node(JoinCluster), left},
+        {node(RebootNode)},
+        {node(ShutDownNode)},
+        {node(StopBoth)},
+        {{ColdStart, nodeName(1)}, off + u"shutdown node1; wait 200"_s},
+        {node(AckFence), u"power-cut node2 --with-bmc; wait 90"_s},
+        {node(LowerVotes), u"power-cut quorum; power-off node1; wait 200"_s},
+        {node(DrillPowerLoss)},
+        {node(DrillNetworkLoss)},
+        {node(ActivateConfig)},
+        {move(Migrate, 102)},
+        {move(Migrate, 103)},
+        {move(Relocate, 102)},
+        {guest(StartGuest, 103), u"guest-stop 103"_s},
+        {guest(ShutdownGuest, 103)},
+        {guest(StopGuest, 103)},
+        {guest(ResetGuest, 103)},
+        {guest(EnableService, 102), u"service-disable 102; wait 30"_s},
+        {guest(DisableService, 102)},
+        {guest(RestartService, 102)},
+        {guest(FreezeService, 102)},
+        {guest(ThawService, 102), u"service-freeze 102"_s},
+        {guest(RecoverService, 102), u"service-stop-fails 102; guest-stop 102; wait 60"_s}};
+    return cases + drbdCases();
 }
 
 ActionPlan planOn(FaultyCluster &cluster, const Verb &verb)
