@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/splitbrain/nodecommands.h"
 #include "core/action/splitbrain/recordsteps.h"
+#include "core/base/nodescript.h"
 #include "core/model/filesystem.h"
 #include "core/model/guesttask.h"
 #include "core/model/splitpolicy.h"
@@ -257,5 +258,4 @@ private slots:
 };
 
 BINOME_TEST(TstSplitBrainScripts)
-#include "core/base/nodescript.h"
 #include "tst_splitbrainscripts.moc"
