@@ -22,7 +22,7 @@ constexpr int commandsOfAnAction = 50; // about as many as the longest has
 // After a blocked repair the operator tries `drbdadm adjust` only 3 times in 10.
 constexpr int roundsToSettle = 64;
 
-bool isInSync(const Lab::Resource &resource)
+bool isFullyInSync(const Lab::Resource &resource)
 {
     return std::ranges::all_of(resource.sides, [](const Lab::DrbdSide &side) {
         return side.connection == Lab::Connection::Connected && side.disk == Lab::Disk::UpToDate;
@@ -157,21 +157,21 @@ void RandomHistory::settleResource(const QString &resource)
         if (!state.side(discarded).mounted.empty())
             m_history.happen(u"volume-unmount node%1 drbd1vg/backup"_s.arg(discarded));
         repair(m_history, {.resource = resource, .discardedNode = discarded});
-        if (isInSync(state) || m_dice.chance(70))
+        if (isFullyInSync(state) || m_dice.chance(70))
             return;
     }
     for (const int node : {1, 2}) {
         const QString side = u" node%1 %2"_s.arg(node).arg(resource);
         if (!Lab::connected(state.side(node).connection))
             m_history.happen(u"drbd-adjust"_s + side);
-        else if (isInSync(state) && state.side(node).role != Lab::Role::Primary)
+        else if (isFullyInSync(state) && state.side(node).role != Lab::Role::Primary)
             m_history.happen(u"drbd-primary"_s + side);
     }
 }
 
 bool RandomHistory::isSettled()
 {
-    return std::ranges::all_of(m_history.world().resources, isInSync)
+    return std::ranges::all_of(m_history.world().resources, isFullyInSync)
         && repairNotices(*m_history.snapshot()).isEmpty();
 }
 
@@ -184,7 +184,7 @@ bool RandomHistory::settle()
             return true;
         settleResource(u"r1"_s);
         settleResource(u"r2"_s);
-        if (!std::ranges::all_of(m_history.world().resources, isInSync))
+        if (!std::ranges::all_of(m_history.world().resources, isFullyInSync))
             continue;
         restoreRecommended(m_history);
         for (const SavedVersion &version : savedVersions(*m_history.snapshot()))

@@ -52,7 +52,7 @@ Expected<void> awaitDrained(Shell &shell, const UpdateStack &stack, const NodeNa
                        [&](const ClusterSnapshot &now) { return checkDrained(stack, node, now); });
 }
 
-QString firstCapture(const QString &pattern, const QString &log)
+QString firstMatchInLog(const QString &pattern, const QString &log)
 {
     return QRegularExpression(pattern, QRegularExpression::MultilineOption).match(log).captured(1);
 }
@@ -66,8 +66,8 @@ Message upgradeFailureText(const NodeName &node, int status, const QString &log)
     if (log.contains(u"at conffile prompt"))
         return Message::tr("The upgrade of %1 stopped at a question about %2. Run “dpkg "
                            "--configure -a” on the node and answer the question",
-                           {node.text(), firstCapture(u"^Configuration file '(.*)'"_s, log)});
-    const QString package = firstCapture(u"^dpkg: error processing \\w+ (\\S+)"_s, log);
+                           {node.text(), firstMatchInLog(u"^Configuration file '(.*)'"_s, log)});
+    const QString package = firstMatchInLog(u"^dpkg: error processing \\w+ (\\S+)"_s, log);
     if (!package.isEmpty())
         return Message::tr("The upgrade of %1 failed at package %2. See %3 on the node",
                            {node.text(), package.section(u'/', -1), logPath});
@@ -78,7 +78,7 @@ Message upgradeFailureText(const NodeName &node, int status, const QString &log)
 Expected<void> followUpgrade(Shell &shell, const NodeName &node)
 {
     const Shell::Heard showProgress = [&shell](const QByteArray &bytes) {
-        const QString package = firstCapture(u"^Setting up (\\S+) "_s, QString::fromUtf8(bytes));
+        const QString package = firstMatchInLog(u"^Setting up (\\S+) "_s, QString::fromUtf8(bytes));
         if (!package.isEmpty())
             shell.tell({Message::tr("Setting up %1", {package}), {}});
     };

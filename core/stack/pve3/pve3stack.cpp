@@ -25,7 +25,7 @@ namespace
 // The figures of rule 10.
 constexpr TimeRange consensus{0s, 2s};
 constexpr TimeRange agent{3s, 20s};
-constexpr TimeRange boot{13s, 44s}; // what is left of the 70 to 120 s
+constexpr TimeRange bootAfterFailover{13s, 44s}; // what is left of the 70 to 120 s
 constexpr auto usualToken = 10s; // cman's, where cluster.conf says nothing
 
 const ConfiguredNode *configuredNode(const ClusterSnapshot &snapshot, const NodeName &node)
@@ -220,7 +220,7 @@ std::optional<FailoverTimes> Pve3Stack::times(const ClusterSnapshot &snapshot) c
     if (!snapshot.configuration)
         return std::nullopt;
     const std::chrono::milliseconds token = snapshot.configuration->totemToken.value_or(usualToken);
-    return FailoverTimes{TimeRange{token, token} + consensus, agent, boot};
+    return FailoverTimes{TimeRange{token, token} + consensus, agent, bootAfterFailover};
 }
 
 bool Pve3Stack::stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &) const

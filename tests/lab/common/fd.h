@@ -6,6 +6,8 @@
 
 #include <utility>
 
+#include <cerrno>
+
 namespace Lab
 {
 
@@ -39,5 +41,11 @@ public:
 private:
     int m_fd = -1;
 };
+
+// Whether the call that has just failed should be repeated later.
+inline bool wouldBlock()
+{
+    return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR;
+}
 
 } // namespace Lab

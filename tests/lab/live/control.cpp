@@ -22,11 +22,6 @@ bool sameUser(int socket)
         && (peer.uid == ::geteuid() || peer.uid == 0);
 }
 
-bool wouldBlock()
-{
-    return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR;
-}
-
 } // namespace
 
 Control::~Control()

@@ -20,11 +20,6 @@ constexpr std::size_t window = 256 * 1024;
 constexpr int serverTries = 100; // of 20 ms: a server that is just starting
 constexpr Time serverRetry{20};
 
-bool wouldBlock()
-{
-    return errno == EAGAIN || errno == EWOULDBLOCK || errno == EINTR;
-}
-
 } // namespace
 
 TcpRelay::TcpRelay(Loop &loop, Endpoint published, Endpoint server)

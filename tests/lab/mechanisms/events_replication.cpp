@@ -41,7 +41,7 @@ Event onBacking(const char *usage, void (*action)(const Arguments &, Resource &,
             }};
 }
 
-Refusal splitBrain(const Arguments &a)
+Refusal causeSplitBrain(const Arguments &a)
 {
     Resource *resource = a.resource(1);
     if (!resource || a.number(2) < 0 || a.number(3) < 0)
@@ -197,7 +197,7 @@ void addReplication(Table &table)
           });
     table["drbd-option"] = {"drbd-option RESOURCE OPTION VALUE [NODE]", editFile};
     table["drbd-running"] = {"drbd-running NODE RESOURCE OPTION VALUE", changeRunning};
-    table["split-brain"] = {"split-brain RESOURCE KIB1 KIB2", splitBrain};
+    table["split-brain"] = {"split-brain RESOURCE KIB1 KIB2", causeSplitBrain};
 }
 
 } // namespace Lab

@@ -76,7 +76,7 @@ Answer awaitDomain(const Call &call, bool joining)
         });
 }
 
-Answer join(const Call &call)
+Answer joinDomain(const Call &call)
 {
     if (!call.self().cman)
         return fenceToolDied("can't connect to cman");
@@ -88,7 +88,7 @@ Answer join(const Call &call)
 }
 
 // A lock space in the kernel, as rgmanager has one, must go first.
-Answer leave(const Call &call)
+Answer leaveDomain(const Call &call)
 {
     if (call.self().rgmanager) {
         Answer answer = fenceToolDied("cannot leave due to active systems");
@@ -139,7 +139,7 @@ Answer fenceTool(const Call &call)
         return list(call);
     if (verb == "dump")
         return dump(call);
-    return verb == "join" ? join(call) : leave(call);
+    return verb == "join" ? joinDomain(call) : leaveDomain(call);
 }
 
 } // namespace Lab

@@ -127,7 +127,7 @@ Answer logOut(const Call &call)
             {}};
 }
 
-Answer nodes(const Call &call)
+Answer nodeRecords(const Call &call)
 {
     if (valueOf(call.arguments, "-n") == "node.startup")
         call.simulation.changeWorld().node(call.node).installed.iscsiAtBoot
@@ -173,7 +173,7 @@ Answer iscsiadm(const Call &call)
     if (mode == "session")
         return call.has("-u") || call.has("--logout") ? logOut(call) : sessions(call);
     if (mode == "node")
-        return nodes(call);
+        return nodeRecords(call);
     if (mode == "discovery")
         return discovery(call);
     return {7, {}, "iscsiadm: only the modes session, node and discovery are known here\n"};
