@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/collect/probescript.h"
 
+#include "core/base/nodescript.h"
 #include "core/collect/nodereader.h"
 
 #include <QRandomGenerator>
@@ -24,47 +25,6 @@ if timeout -k 1 9 true; then T='timeout -k 1'
 elif timeout 9 true; then T=timeout
 elif timeout -t 9 true; then T='timeout -t'
 else T=; fi
-)";
-
-// The same without Perl, as a quorum server may be: nine processes a question. stdout, the last
-// 4 KiB of stderr and the status stand in one pipe, before the cap, so that `head` can change none
-// of them. The status is looked for by `case` first: where it was cut off, "##" would try each end
-// of the output, a minute for 256 KiB.
-//
-// Durations from /proc/uptime, read by the shell itself: `date` would be a process, and busybox'
-// knows no fractions. "1${b#*.}": 08 would be taken for an octal number.
-//
-// `read -t` gives the loop the reader's console timeout. dash lacks it, but the distributions that
-// use dash always have Perl.
-constexpr auto byShell = R"(run() {
- { e=$( { BINOME=$m$p $T $t sh -c "$c" "$m$p" </dev/null 2>&1 >&5 5>&-; printf '\n%s' $?; } | tail -c 4096)
-  s=${e##*"$n"}; e=${e%"$n"*}; [ "$s" = 0 ] && e=
-  printf '%s\n%s %s %s.' "$e" $N ${#e} $s; } 5>&1 | head -c $k
-}
-ask() {
- shift $((i*10)); t=$1 k=$(($2+4160)) p=$3 c=$5
- eval "l=\$l$i"
- a=0.00; b=0.00; read a r </proc/uptime
- o=$(run)
- read b r </proc/uptime
- d=$(( (${b%.*}-${a%.*})*100+1${b#*.}-1${a#*.} ))
- case $o in *"$n$N "*) z=${o##*"$n$N "};; *) z=;; esac
- [ ${#o} -le $k ] || z=
- s=0
- case $z in ?*' '?*.) ;; *) eval "l$i="; echo "$i 0 $d !"; return;; esac
- s=${z#* }; s=${s%.}; e=${z%% *}
- if [ "$o" = "$l" ]; then echo "$i $s $d ="; return; fi
- eval "l$i=\$o"
- o=${o%"$n$N "*}
- printf '%s\n%s\n' "$i $s $d $((${#o}-e)) $e" "$o"
-}
-h=none; [ -n "$T" ] && h=shell; printf '%s 1 %s\n' $N $h
-w=; echo | read -t 9 -r q && w='-t 45'
-while read $w -r q; do
- case $q in !*) echo !; q=${q#!};; esac
- q=${q# }; q=${q#+}
- for i in $q; do ask "$@"; case $s in 124|137|143) break;; esac; done
-done
 )";
 
 // As the scripts take it.
@@ -107,7 +67,8 @@ Command channelCommand(const ChannelScript &channel, bool sudo)
     script
         += "\nif perl -e 'use strict; use warnings' 2>/dev/null; then exec perl -e \"$P\" $N $m ";
     script += mayHold(channel.kind) ? '1' : '0';
-    script += QByteArray(" \"$@\"; fi\n") + findTimeout + byShell;
+    script += QByteArray(" \"$@\"; fi\n") + findTimeout
+        + nodeScript(QStringLiteral("reader.sh")).toUtf8();
     Command command = shellCommand(script, sudo);
     command.arguments << QStringLiteral("sh") << nodeReader();
     return command;

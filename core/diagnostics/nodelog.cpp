@@ -2,35 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/diagnostics/nodelog.h"
 
+#include "core/base/nodescript.h"
+
 namespace Core
 {
 namespace
 {
-// $1 is the root. Each leaves what is to be run in the positional parameters. A file name gets
-// "./" before it: it may begin with a dash.
-//
-// Proxmox VE 3 has a log folder. Later clusters log to the journal, unless it has no line from
-// corosync; under a root prefix the journal would be the workstation's.
-constexpr auto clusterLogs = R"sh(r=$1
-cd "$r/var/log" || exit 1
-set --
-if [ ! -r cluster/fenced.log ] && [ -z "$r" ] \
-    && [ -n "$(journalctl -q -n 1 SYSLOG_IDENTIFIER=corosync 2>/dev/null)" ]; then
-    for p in corosync corosync-qdevice pmxcfs pve-ha-crm pve-ha-lrm watchdog-mux pacemakerd \
-        pacemaker-attrd pacemaker-based pacemaker-controld pacemaker-execd pacemaker-fenced \
-        pacemaker-schedulerd; do set -- "$@" "SYSLOG_IDENTIFIER=$p"; done
-    set -- journalctl -q --no-pager -n 400 -f "$@"
-else
-    for f in cluster/*.log corosync/*.log pacemaker/pacemaker.log; do
-        [ -r "$f" ] && set -- "$@" "./$f"
-    done
-    [ $# -gt 0 ] || {
-        echo 'no cluster log in the journal, /var/log/cluster, corosync/ or pacemaker/' >&2
-        exit 1
-    }
-    set -- tail -n 200 -F "$@"
-fi
-)sh";
+// $1 is the root prefix. Each script leaves the command to run in the positional parameters.
 constexpr auto systemLog = R"(r=$1
 if [ -r "$r/var/log/syslog" ]; then set -- tail -n 400 -F "$r/var/log/syslog"
 elif [ -r "$r/var/log/messages" ]; then set -- tail -n 400 -F "$r/var/log/messages"
@@ -54,20 +32,29 @@ kill $w 2>/dev/null
 exit $s
 )";
 
-struct KnownLog {
-    const char *script;
-    const char *title;
-};
-constexpr KnownLog knownLogs[] = {{clusterLogs, QT_TRANSLATE_NOOP("Core", "Cluster log of %1")},
-                                  {systemLog, QT_TRANSLATE_NOOP("Core", "System log of %1")},
-                                  {kernelLog, QT_TRANSLATE_NOOP("Core", "Kernel log of %1")}};
-static_assert(std::size(knownLogs) == std::size(allNodeLogs));
+constexpr const char *logTitles[] = {QT_TRANSLATE_NOOP("Core", "Cluster log of %1"),
+                                     QT_TRANSLATE_NOOP("Core", "System log of %1"),
+                                     QT_TRANSLATE_NOOP("Core", "Kernel log of %1")};
+static_assert(std::size(logTitles) == std::size(allNodeLogs));
+
+QString logSelection(NodeLog log)
+{
+    switch (log) {
+    case NodeLog::Cluster:
+        return nodeScript(QStringLiteral("cluster-log.sh"));
+    case NodeLog::System:
+        return QString::fromLatin1(systemLog);
+    case NodeLog::Kernel:
+        return QString::fromLatin1(kernelLog);
+    }
+    return {};
+}
 } // namespace
 
 Command followCommand(NodeLog log, const QString &rootPrefix)
 {
-    const QByteArray script = QByteArray(knownLogs[size_t(log)].script) + untilInputEnds;
-    Command command = scriptCommand(QString::fromLatin1(script), {rootPrefix});
+    Command command
+        = scriptCommand(logSelection(log) + QLatin1StringView(untilInputEnds), {rootPrefix});
     command.timeout = std::chrono::milliseconds(0);
     command.claim = Claim::Opened;
     return command;
@@ -75,6 +62,6 @@ Command followCommand(NodeLog log, const QString &rootPrefix)
 
 Message logTitle(NodeLog log, const NodeName &of)
 {
-    return message(knownLogs[size_t(log)].title, {of.text()});
+    return message(logTitles[size_t(log)], {of.text()});
 }
 } // namespace Core

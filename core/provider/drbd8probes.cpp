@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/provider/drbd8probes.h"
 
+#include "core/base/nodescript.h"
 #include "core/parse/drbdadm.h"
 #include "core/parse/drbdconf.h"
 #include "core/parse/drbdlog.h"
@@ -26,42 +27,6 @@ for r in $n; do
  for i in $m; do echo "$r $i $1"; done
 done
 )";
-
-// A line "NAME GENERATIONS" for each volume; of a resource that is not there now, none. DRBD 9
-// tells each volume once for each peer: the first one counts.
-constexpr auto generationsScript = R"(set -f
-n=$(drbdadm sh-resources) || exit
-for r in $n; do
- set --
- for g in $(drbdadm get-gi "$r" 2>/dev/null); do
-  case $g in *:*:*:*:*) set -- "$@" "$g";; esac
- done
- v=$# p=1
- [ $# -lt 2 ] || v=$(drbdadm sh-minor "$r" 2>/dev/null | wc -w)
- [ "$v" -lt 1 ] || [ $# -le "$v" ] || p=$(($# / v))
- while [ $# -ge "$p" ] && [ $# -gt 0 ]; do echo "$r $1"; shift "$p"; done
-done
-:
-)";
-
-// The after-sb options that the kernel has. The rest of the output contains the shared secret, and
-// stays on the node. DRBD 8.3 takes a device instead of a resource name.
-constexpr auto policiesScript = R"script(set -f
-n=$(drbdadm sh-resources) || exit
-for r in $n; do
- { drbdsetup show "$r" || drbdsetup "$(drbdadm sh-dev "$r")" show; } 2>/dev/null | {
-  linked= options=
-  while read -r key value rest; do
-   case $key in
-   _remote_host|connection) linked=1;;
-   after-sb-?pri) options="$options$key $value
-";;
-   esac
-  done
-  [ -z "$linked" ] || printf 'resource %s\n%s' "$r" "$options"
- }
-done
-)script";
 
 // The files, each behind a line with its name. What follows "shared-secret" never leaves the
 // machine, up to its semicolon, also over several lines; in a comment up to its end. mawk of
@@ -93,31 +58,12 @@ awk -v cut=)"
         + QByteArray::number(context.rootPrefix.toUtf8().size()) + ' ' + withoutSecret + "\"$@\"\n";
 }
 
-// The previous file is included so that a log rotation does not hide an automatic discard. Other
-// messages can push the time of a disconnection out of dmesg. The journal keeps it for longer, but
-// is slow, so it is read only while a resource is disconnected.
 QByteArray logScript(const MachineContext &context)
 {
     return "l=" + rooted(context, QStringLiteral("/var/log/kern.log"))
         + "; u=" + rooted(context, QStringLiteral("/proc/uptime"))
-        + "; d=" + rooted(context, QStringLiteral("/proc/drbd")) + R"sh(
-read -r up rest <"$u" || exit
-echo "now $(date '+%s %z') $up"
-recent() {
- if [ -r "$l" ]; then tail -q -c 1048576 "$l.1" "$l" 2>/dev/null; else dmesg; fi | grep -E 'drbd|d-con' | tail -n 500
-}
-losses() { grep -c 'conn( Connected ->'; }
-journal=
-if command -v journalctl >/dev/null && grep -qsE 'cs:(StandAlone|WFConnection)' "$d"; then
- journal=$(timeout 8 journalctl -q -k -r -o short-iso 2>/dev/null | grep -E 'drbd|d-con' | head -n 500 | tac)
-fi
-if [ -n "$journal" ] && [ "$(printf '%s\n' "$journal" | losses)" -gt "$(recent | losses)" ]; then
- printf '%s\n' "$journal"
-else
- recent
-fi
-:
-)sh";
+        + "; d=" + rooted(context, QStringLiteral("/proc/drbd")) + "\n"
+        + nodeScript(u"drbd-log.sh"_s).toUtf8();
 }
 
 QList<Fact> stateFacts(const ProbeResult &result, const std::optional<Error> &failure)
@@ -163,12 +109,13 @@ QList<Probe> drbd8Probes(const MachineContext &context)
             u"drbd-config"_s, u"/etc/drbd.d"_s, configScript(context),
             QT_TRANSLATE_NOOP("Core", "Cannot read the DRBD configuration on %1")),
         rareProbe<parseDrbdGenerations>(
-            u"drbd-generations"_s, u"drbdsetup show-gi"_s, generationsScript,
+            u"drbd-generations"_s, u"drbdsetup show-gi"_s,
+            nodeScript(u"drbd-generations.sh"_s).toUtf8(),
             QT_TRANSLATE_NOOP("Core", "drbdadm cannot read the generation identifiers on %1")),
         rareProbe<parseDrbdLog>(u"drbd-log"_s, u"dmesg"_s, logScript(context),
                                 QT_TRANSLATE_NOOP("Core", "The kernel log of %1 cannot be read")),
-        rareProbe<parseSplitPolicies>(u"drbd-policies"_s, u"drbdsetup show"_s, policiesScript,
-                                      nullptr),
+        rareProbe<parseSplitPolicies>(u"drbd-policies"_s, u"drbdsetup show"_s,
+                                      nodeScript(u"drbd-policies.sh"_s).toUtf8(), nullptr),
         repairRecordsProbe(context),
         fileSystemsProbe(context),
     };

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/provider/qmprobes.h"
 
+#include "core/base/nodescript.h"
 #include "core/parse/guestfiles.h"
 #include "core/parse/gueststorage.h"
 #include "core/parse/qm.h"
@@ -15,63 +16,18 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// Each guest whose pid file names a live process, without a process of its own for each, and each
-// container: one of LXC has a control group while it runs, and those of OpenVZ the kernel lists
-// itself, where Proxmox VE 3 looks, too (PVE/OpenVZ.pm, check_running). What may
-// not be read is a failure, never "no guest". The number of a QEMU that died may belong to
-// something else by now, so the process must have QEMU's name where the kernel tells one.
 QByteArray runningScript(const MachineContext &context)
 {
     return "R=" + rooted(context, QStringLiteral("/proc"))
         + "; D=" + rooted(context, QStringLiteral("/var/run/qemu-server"))
-        + "; G=" + rooted(context, QStringLiteral("/sys/fs/cgroup")) + R"(
-lost() { echo "cannot read $1" >&2; exit 1; }
-[ -d "$R" ] || lost "$R"
-if [ -d "$D" ]; then [ -r "$D" ] && [ -x "$D" ] || lost "$D"; fi
-for f in "$D"/*.pid; do
- p=; c=; i=${f##*/}; i=${i%.pid}
- case $i in ''|*[!0-9]*) continue;; esac
- if [ -e "$f" ] && ! [ -r "$f" ]; then lost "$f"; fi
- { read -r p <"$f"; } 2>/dev/null
- case $p in ''|*[!0-9]*) continue;; esac
- [ -d "$R/$p" ] || continue
- { read -r c <"$R/$p/comm"; } 2>/dev/null
- case $c in ''|*kvm*|*qemu*) echo "$i";; esac
-done
-for d in "$G"/lxc/[0-9]* "$G"/systemd/lxc/[0-9]*; do
- if [ -d "$d" ]; then echo "${d##*/}"; fi
-done
-v=$R/vz/vestat
-if [ -e "$v" ]; then
- [ -r "$v" ] || lost "$v"
- while read -r i c; do
-  case $i in ''|*[!0-9]*) ;; *) echo "$i";; esac
- done <"$v"
-fi
-:
-)";
+        + "; G=" + rooted(context, QStringLiteral("/sys/fs/cgroup")) + "\n"
+        + nodeScript(u"running-guests.sh"_s).toUtf8();
 }
 
-// qm of Proxmox VE 3 says "running" of a guest that stands still in its process. What QEMU itself
-// says is asked by pvestatd every 10 s, and pmxcfs keeps it for the whole cluster in lines
-// "pve2.3-vm/ID:UPTIME:NAME:STATE:TEMPLATE:TIME:..." (pvestatd, update_qemu_status), from release 9
-// on "pve-vm-9.0/ID:...". It tells of its node first, "pve2-node/NAME:UPTIME:LEVEL:TIME:...": when
-// that is older than a minute, pvestatd waits for a storage, and nobody tells of the guests.
-// The shell's own `read` would call into pmxcfs for each byte.
 QByteArray statesScript(const MachineContext &context)
 {
-    return "f=" + rooted(context, QStringLiteral("/etc/pve/.rrd"))
-        + "; node=" + quoted(context.name.text()) + R"(
-[ -r "$f" ] || { echo "cannot read $f" >&2; exit 1; }
-exec awk -F : -v node="$node" -v since=$((${BINOME_NOW:-$(date +%s)} - 60)) '
-function isRecent(time) { return time ~ /^[0-9]+$/ && time + 0 >= since + 0 }
-{ name = substr($1, index($1, "/") + 1) }
-/^(pve2-node\/|pve-node-)/ && name == node && isRecent($4) { reports = 1 }
-/^(pve2\.3-vm\/|pve-vm-)/ && isRecent($6) && $4 != "" && $4 != "stopped" {
- print name " qmpstatus: " $4
-}
-END { if (!reports) { print "pvestatd is silent" | "cat >&2"; exit 1 } }' "$f"
-)";
+    return "f=" + rooted(context, QStringLiteral("/etc/pve/.rrd")) + "; node="
+        + quoted(context.name.text()) + "\n" + nodeScript(u"guest-states.sh"_s).toUtf8();
 }
 
 // pmxcfs counts the changes of its files, and "vmlist" covers every guest's configuration. Without
@@ -96,23 +52,10 @@ grep -H -E '^(onboot:|ONBOOT=|\[)' -- "$@"
 )";
 }
 
-// Where the guests' disks lie, and what else decides whether they can be moved. A cluster without
-// storage.cfg has the local folder alone.
 QByteArray storageScript(const MachineContext &context)
 {
-    return "cd " + rooted(context, QStringLiteral("/etc/pve")) + R"( || exit 1
-set --
-for f in storage.cfg replication.cfg; do [ -e $f ] && set -- "$@" $f; done
-if [ $# -gt 0 ]; then
- grep -H -E '^([a-z]+:|[[:blank:]]+((vgname|pool|nodes|target|schedule|remove_job)[[:blank:]]|(shared|disable)([[:blank:]]|$)))' "$@"
- [ $? -lt 2 ] || exit 1
-fi
-set --
-for f in nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf; do [ -f "$f" ] && set -- "$@" "$f"; done
-[ $# -gt 0 ] || exit 0
-grep -H -E '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|serial|parallel|unused|net|mp)[0-9]+:|rootfs:|(memory|cpu|lock|vmstate|name|hostname|template):|\[)' -- "$@"
-[ $? -lt 2 ]
-)";
+    return "cd " + rooted(context, QStringLiteral("/etc/pve")) + " || exit 1\n"
+        + nodeScript(u"guest-storage.sh"_s).toUtf8();
 }
 
 // At most five lines per file, because cpuinfo repeats itself for each CPU. The list of online CPUs

@@ -30,19 +30,6 @@ constexpr auto isMergedScript = R"sh([ ! -e "$1" ] && ifquery "$2" | grep -qwF "
 ip -o address show dev "$2" | grep -F " $3 ")sh";
 } // namespace
 
-const char *const interfaceFilesSurvey = R"sh(interfaceFile() (
-  file=$(readlink -f "$1") && [ -f "$file" ] && [ "$2" -lt 5 ] && cd "${1%/*}" || exit
-  encoded "interface-file $(stat -c %a "$file") $file" cat "$file"
-  for sourced in $(sed -En 's/^\s*source\s+//p; s|^\s*source-directory\s+(\S+).*|\1/*|p' "$file"); do
-    case $sourced in /*) ;; *) sourced=./$sourced;; esac
-    interfaceFile "$sourced" $(($2 + 1))
-  done
-)
-interfaceFile /etc/network/interfaces 0
-holds interfaces-pending test -e /etc/network/interfaces.new
-grep -lE '^DEVTYPE=(bridge|bond|vlan)' /sys/class/net/*/uevent | cut -d / -f 5 | sed 's/^/virtual-interface /'
-)sh";
-
 InterfaceFiles::InterfaceFiles(const SetupState &state, const NodeName &node, QString name)
     : m_survey(state.of(node)), m_node(node), m_name(std::move(name))
 {

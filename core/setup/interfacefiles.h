@@ -7,9 +7,6 @@
 
 namespace Core
 {
-// The part of a node's survey that reads ifupdown's files.
-extern const char *const interfaceFilesSurvey;
-
 // The ifupdown configuration of one interface. An address for a bridge, a bond or a VLAN goes into
 // the stanza that creates it, because ifupdown fails on an earlier stanza for a missing device. Any
 // other interface gets setup's own file. Pure; any thread.

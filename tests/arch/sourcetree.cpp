@@ -18,6 +18,7 @@ namespace Arch
 namespace
 {
 constexpr qsizetype mostLines = 400;
+constexpr qsizetype mostScriptLines = 8;
 
 bool isNobodysSource(const QString &path)
 {
@@ -79,6 +80,19 @@ bool blocksTheWindow(const QString &text, QString &call)
     call = blocking.match(text).captured(1);
     return !call.isEmpty();
 }
+
+// ShellCheck sees only the scripts in resources/node.
+bool embedsALongScript(const QString &text)
+{
+    static const QRegularExpression rawString(u"R\"(\\w*)\\((.*?)\\)\\1\""_s,
+                                              QRegularExpression::DotMatchesEverythingOption);
+    static const QRegularExpression shell(u"\\b(fi|done|esac)\\b|\\$\\("_s);
+    for (const QRegularExpressionMatch &found : rawString.globalMatch(text)) {
+        if (found.captured(2).count(u'\n') > mostScriptLines && found.captured(2).contains(shell))
+            return true;
+    }
+    return false;
+}
 } // namespace
 
 QList<QString> projectFiles()
@@ -126,6 +140,9 @@ QList<QString> checkSource(const QString &file, const QString &text)
     const bool product = file.startsWith(u"core/") || file.startsWith(u"gui/");
     if (const qsizetype lines = text.count(u'\n'); product && lines > mostLines)
         complain(u"%1 lines: split it, %2 is the end"_s.arg(lines).arg(mostLines));
+    if (product && embedsALongScript(text))
+        complain(u"a shell script of more than %1 lines belongs in resources/node"_s.arg(
+            mostScriptLines));
     if (namesAnEmptyWord(text, word))
         complain(u"%1 says nothing of the trade"_s.arg(word));
     if (file.startsWith(u"gui/") && blocksTheWindow(text, word))

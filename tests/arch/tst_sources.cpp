@@ -84,6 +84,9 @@ private slots:
         QTest::newRow("too long") << u"gui/x.cpp"_s << licence + QString(400, u'\n');
         QTest::newRow("an empty word")
             << u"core/base/x.cpp"_s << licence + u"class LinkManager\n"_s;
+        QTest::newRow("a long script")
+            << u"core/base/x.cpp"_s
+            << licence + u"R\"sh("_s + u"if true; then :; fi\n"_s.repeated(9) + u")sh\""_s;
         QTest::newRow("a nested loop") << u"gui/x.cpp"_s << licence + u"    QEventLoop loop;\n"_s;
         QTest::newRow("a wait") << u"gui/x.cpp"_s << licence + u"    p.waitForFinished();\n"_s;
     }

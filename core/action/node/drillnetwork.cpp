@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/drillnetwork.h"
 
+#include "core/base/nodescript.h"
+
 namespace Core
 {
 using namespace std::chrono_literals;
@@ -30,51 +32,6 @@ constexpr Refusal refusals[] = {
          "The process that restores the network is not running on %1. Nothing was changed")},
 };
 
-// $1 interface, $2 seconds; behind them what has to be reached by it. Of a bridge the ports are
-// taken down that lead out, and it keeps its addresses and routes. Another interface loses its
-// routes with the link (IPv4 addresses stay), so they are put back; static IPv6 addresses and the
-// routes of other tables would be gone. It is tried for ten minutes.
-constexpr auto timerScript = R"script(i=$1 n=$2
-shift 2
-for a; do
- case $(ip route get "$a") in *" dev $i "*) ;; *) echo "$a" >&2; exit 65;; esac
-done
-cd "$BINOME_ROOT/sys/class/net" || exit
-p= r=
-if [ -d "$i/brif" ]; then
- for f in "$i"/brif/*; do
-  f=${f##*/}
-  if [ -e "$f/device" ] || [ -e "$f/bonding" ] || [ -e "$BINOME_ROOT/proc/net/vlan/$f" ]; then p="$p $f"; fi
- done
- [ -n "$p" ] || exit 66
-else
- six=$BINOME_ROOT/proc/net/if_inet6
- if [ -r "$six" ]; then
-  while read -r x x x scope x name; do
-   [ "$scope $name" != "00 $i" ] || exit 67
-  done <"$six"
- fi
- [ "$(ip rule show 2>/dev/null | wc -l)" -le 3 ] || exit 67
- p=$i
- r=$(ip route show dev "$i") || exit
-fi
-cd /
-setsid sh -c 'n=$1 r=$2
-shift 2
-sleep "$n"
-n=0
-while [ "$n" -lt 120 ]; do
- bad=
- for p; do ip link set dev "$p" up || bad=1; done
- [ -n "$bad" ] || break
- n=$((n + 1))
- sleep 5
-done
-printf "%s\n" "$r" | while read -r l; do
- [ -z "$l" ] || ip route replace $l dev "$1"
-done' sh "$n" "$r" $p </dev/null >/dev/null 2>&1 &
-echo $! $p)script";
-
 // $1 the timer; behind it the ports. The answer leaves first: it may go by one of them.
 constexpr auto downScript = R"script(t=$1
 kill -0 "$t" || exit 75
@@ -84,9 +41,9 @@ sleep 1
 kill -0 "$t" || exit
 for p; do ip link set dev "$p" down; done' sh "$@" </dev/null >/dev/null 2>&1 &)script";
 
-Command scriptOf(const char *script, const QStringList &words, const QString &shownAs)
+Command scriptOf(const QString &script, const QStringList &words, const QString &shownAs)
 {
-    Command command = shellCommand(script, words);
+    Command command = scriptCommand(script, words);
     command.shownAs = shownAs;
     return command;
 }
@@ -138,7 +95,8 @@ Expected<NetworkTimer> prepareCut(Shell &shell, const NetworkCut &cut)
     const QString seconds = QString::number(cut.lasts.count());
     const Expected<CommandOutput> output = shell.run(
         cut.node,
-        scriptOf(timerScript, QStringList{cut.interface, seconds} + cut.over,
+        scriptOf(nodeScript(QStringLiteral("network-timer.sh")),
+                 QStringList{cut.interface, seconds} + cut.over,
                  QStringLiteral("sleep %1; ip link set %2 up").arg(seconds, cut.interface)));
     if (!output)
         return tl::unexpected(output.error());
@@ -160,10 +118,10 @@ Expected<void> seesTimer(Shell &shell, const NodeName &node, const NetworkTimer 
 
 Expected<void> takeDown(Shell &shell, const NodeName &node, const NetworkTimer &timer)
 {
-    const Expected<CommandOutput> output
-        = shell.run(node,
-                    scriptOf(downScript, QStringList{timer.process} + timer.ports,
-                             QStringLiteral("ip link set %1 down").arg(timer.ports.join(u' '))));
+    const Expected<CommandOutput> output = shell.run(
+        node,
+        scriptOf(QString::fromLatin1(downScript), QStringList{timer.process} + timer.ports,
+                 QStringLiteral("ip link set %1 down").arg(timer.ports.join(u' '))));
     if (!output)
         return tl::unexpected(output.error());
     if (output->exitCode != 0)

@@ -3,6 +3,7 @@
 #include "core/action/steps/nodetask.h"
 
 #include "core/action/steps/memberconditions.h"
+#include "core/base/nodescript.h"
 
 #include <QUuid>
 
@@ -16,55 +17,11 @@ constexpr auto linkPatience = 600s;
 constexpr auto linkLooks = 2s;
 constexpr int forgotten = 75; // exit status of the script: it knows no such order
 
-// $1 key of this order, $2 guest, $3 type of the log, $4 lines of it that were read before; behind
-// them the order, or nothing to follow what was begun with that key. The folder is root's alone and
-// goes with a reboot, as the order does; a guest's next order takes those away that have ended. A
-// log of before belongs to somebody else, and an empty type to nobody. The log's end may be written
-// a moment after the command's, and is waited for two seconds; it is looked for before the lines
-// are counted, or those that come in between would stay unprinted.
-constexpr auto taskScript = R"script(key=$1 guest=$2 type=$3 n=$4
-shift 4
-umask 077
-run=$BINOME_ROOT/var/run/binome logs=$BINOME_ROOT/var/log/pve/tasks
-d=$run/guest-$guest-$key
-if [ $# -gt 0 ]; then
- for old in "$run/guest-$guest"-*/end; do rm -rf "${old%/end}"; done
- mkdir -p "$d" || exit
- ls -d "$logs"/*/*:"$type":"$guest":* >"$d/before" 2>/dev/null
- setsid sh -c 'd=$1; shift
-"$@" >"$d/out" 2>"$d/err"
-echo $? >"$d/code"; mv "$d/code" "$d/end"' sh "$d" "$@" </dev/null >/dev/null 2>&1 &
- echo $! >"$d/pid"
-fi
-[ -e "$d/pid" ] || exit 75
-f= ended=0
-while :; do
- over=
- [ ! -e "$d/end" ] && kill -0 "$(cat "$d/pid")" 2>/dev/null || ended=$((ended + 1))
- for t in "$logs"/*/*:"$type":"$guest":*; do
-  [ -f "$t" ] && ! grep -qxF "$t" "$d/before" && f=$t
- done
- if [ -n "$f" ]; then
-  [ $ended = 0 ] || case $(tail -n 1 "$f") in *"TASK "* | *" finished "* | *" aborted "*) over=1;; esac
-  c=$(wc -l <"$f")
-  if [ "$c" -gt "$n" ]; then sed -n "$((n + 1)),${c}p" "$f" || exit; n=$c; fi
- fi
- if [ $ended -gt 0 ]; then
-  [ -n "$f" ] && [ -z "$over" ] && [ $ended -lt 20 ] || break
-  sleep 0.1
- else sleep 0.3; fi
-done
-[ -n "$f" ] || cat "$d/out"
-cat "$d/err" >&2
-read r <"$d/end" || r=75
-exit "$r"
-)script";
-
 // Without words: what was begun with that key.
 Command taskCommand(const NodeTask &task, const QString &key, int lines, const QStringList &words)
 {
-    Command command = shellCommand(
-        taskScript,
+    Command command = scriptCommand(
+        nodeScript(QStringLiteral("guest-task.sh")),
         QStringList{key, QString::number(task.vmid), task.logType, QString::number(lines)} + words);
     command.timeout = task.order.timeout;
     command.outputCap = task.order.outputCap;
@@ -89,7 +46,6 @@ bool linkComesBack(Shell &shell, const NodeTask &task)
     }
     return false;
 }
-
 } // namespace
 
 Expected<CommandOutput> carriedOut(Shell &shell, const NodeTask &task, const Shell::Heard &heard,

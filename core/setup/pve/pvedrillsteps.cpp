@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve/pvedrillsteps.h"
 
+#include "core/base/nodescript.h"
 #include "core/setup/pve/newvm.h"
 #include "core/setup/pve/pvecommands.h"
 #include "core/setup/reboot.h"
@@ -25,23 +26,6 @@ ExecStartPre=-/usr/bin/timeout 300 /bin/sh -c 'while test -e %1; do sleep 1; don
 ExecStartPre=-/bin/rm -f %1
 )"_s.arg(holdPath);
 
-// Refuses if this is a later boot than the one that was confirmed, or if another guest has started
-// since. The timer lets the command return before the node dies.
-constexpr auto resetNodeScript = R"sh(hold=$3
-refuse() { rm -f "$hold"; echo "$1" >&2; exit 1; }
-grep -qxF "$1" /proc/sys/kernel/random/boot_id || refuse "the node has rebooted"
-for file in /var/run/qemu-server/*.pid; do
-  [ "${file##*/}" = "$2.pid" ] || [ ! -s "$file" ] || [ ! -d "/proc/$(cat "$file")" ] ||
-    refuse "another guest is running: $file"
-done
-for group in /sys/fs/cgroup/lxc/[0-9]*; do
-  [ "${group##*/}" = "$2" ] || [ ! -d "$group" ] || refuse "another guest is running: $group"
-done
-mkdir -p "${hold%/*}" && printf %s "$4" >"$hold" && sync "$hold" "${hold%/*}" &&
-  systemd-run --quiet --on-active=1 --timer-property=AccuracySec=10ms \
-    sh -c 'echo b >/proc/sysrq-trigger || systemctl reboot --force --force' ||
-  refuse "the reset was not scheduled")sh";
-
 // A reload would abort the pending start of corosync, so it waits for that start to end.
 constexpr auto releaseScript
     = R"(rm -f "$1" && systemctl start corosync && systemctl daemon-reload)";
@@ -57,7 +41,8 @@ using SharedDrillTimes = std::shared_ptr<DrillTimes>;
 Step resetNodeStep(const PveSetupGuest &guest, const NodeName &survivor, const QString &bootId,
                    const SharedDrillTimes &times)
 {
-    Command reset = shellCommand(resetNodeScript, {bootId, guest.idText(), holdPath, holdUnit});
+    Command reset = scriptCommand(nodeScript(u"reset-node.sh"_s),
+                                  {bootId, guest.idText(), holdPath, holdUnit});
     reset.shownAs = u"echo b >/proc/sysrq-trigger"_s;
     Step step
         = testedStep({.title = Message::tr("Reset %1 without a shutdown", {guest.node.text()}),

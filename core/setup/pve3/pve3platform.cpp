@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/pve3platform.h"
 
+#include "core/base/nodescript.h"
 #include "core/setup/pve3/cmanstage.h"
 #include "core/setup/pve3/drbdstage.h"
 #include "core/setup/pve3/drbdsurvey.h"
@@ -25,8 +26,8 @@ QByteArray surveyOfPve3(const SetupSpec &spec, const NodeName &machine)
 {
     if (machine == spec.quorumServer)
         return Pve3::targetSurvey;
-    return Pve3::nodeSurvey + Pve3::drbdSurvey(spec.node(machine)) + Pve3::vmSurvey(spec)
-        + Pve3::outletSurvey(spec);
+    return nodeScript(QStringLiteral("survey-pve3-node.sh")).toUtf8()
+        + Pve3::drbdSurvey(spec.node(machine)) + Pve3::vmSurvey(spec) + Pve3::outletSurvey(spec);
 }
 } // namespace
 

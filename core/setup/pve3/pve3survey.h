@@ -9,7 +9,6 @@
 // What setup reads from a Proxmox VE 3 node, in addition to the common survey. Pure; any thread.
 namespace Core::Pve3
 {
-extern const char *const nodeSurvey;
 extern const char *const targetSurvey; // for the quorum server
 
 ClusterConfig configOf(const SetupState &state); // the first node's cluster.conf; empty without one

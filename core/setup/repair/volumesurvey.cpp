@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/repair/volumesurvey.h"
 
+#include "core/base/nodescript.h"
 #include "core/setup/commonsettings.h"
 
 #include <QRegularExpression>
@@ -17,87 +18,6 @@ namespace
 constexpr qsizetype generationUuids = 4;
 constexpr QStringView justCreatedUuid = u"0000000000000004";
 constexpr QStringView emptyUuid = u"0000000000000000";
-
-// While a resource is down, "drbdadm dstate" prints the state that is stored in its metadata.
-constexpr auto volumeFunctions = R"sh(kernelName() { basename "$(readlink -f "$1")"; }
-describeAttached() {
-  block=/sys/class/block/$(kernelName "$backing")
-  echo "sectors $(cat "/sys/block/drbd$minor/size")"
-  echo "backing-sectors $(cat "$block/size")"
-  echo "disk-sector-size $(blockdev --getss "$backing")"
-  if grep -qs ^LVM- "$block/dm/uuid"; then echo "kind volume"
-  elif [ -e "$block/partition" ]; then echo "kind partition"
-  elif [ -e "$block/device" ]; then echo "kind disk"; fi
-  ! dd if="$backing" bs=4096 count=1 iflag=direct | grep -q LABELONE || echo "holds-lvm yes"
-}
-describeDetached() {
-  if ! timeout 10 dd if="$backing" of=/dev/null bs=4096 count=1 iflag=direct; then
-    echo "missing yes"; return
-  fi
-  probeDisk "$backing"
-}
-describeVolume() {
-  resource=${1%/*} disks=
-  connection=$(timeout 10 drbdadm cstate "$resource" | grep -vx Unconfigured | head -n 1)
-  [ -z "$connection" ] || disks=$(timeout 10 drbdadm dstate "$1")
-  printf 'target %s\nconnection %s\ndisks %s\n' "$1" "$connection" "$disks"
-  [ "$disks" != UpToDate/UpToDate ] || return 0
-  backing=$(drbdadm sh-ll-dev "$1") minor=$(drbdadm sh-minor "$1")
-  printf 'backing %s\nminor %s\nmetadata %s\n' "$backing" "$minor" "$(drbdadm sh-md-idx "$1")"
-  echo "role $(timeout 10 drbdadm role "$resource" | head -n 1)"
-  echo "generation $(timeout 20 drbdadm get-gi "$1" </dev/null | head -n 1)"
-  timeout 10 drbdadm status "$resource" | sed -n 's/.*replication:.*Sync.*/resync yes/p'
-  case $disks in '' | Diskless* | Failed*) describeDetached;; *) describeAttached;; esac
-}
-)sh";
-
-// The output of "drbdadm dump" and the resource files contain the shared secrets.
-constexpr auto allVolumesSurvey = R"sh(isOnNewDisk() {
-  [ -b "$1" ] || return
-  own=$(kernelName "$1") new=/sys/class/block/$(kernelName "$newDisk")
-  [ "$own" = "${new##*/}" ] || [ -e "$new/$own" ] || [ -e "$new/holders/$own" ]
-}
-describeWithFile() {
-  describeVolume "$1"
-  [ ! -b "$newDisk" ] || holds on-new-disk isOnNewDisk "$(drbdadm sh-ll-dev "$1")"
-  [ "$disks" != UpToDate/UpToDate ] || return 0
-  grep -lsE "^[[:space:]]*resource[[:space:]]+\"?$resource\"?([[:space:]{]|\$)" \
-    /etc/drbd.conf /etc/drbd.d/*.res | while read -r file; do
-    echo "file $(readlink -f "$file")"
-    encoded file-text perl -0777 -pe 's/(shared-secret\s+)("(\\.|[^"\\])*"|[^\s;]+)/$1"***"/g' "$file"
-  done
-  ! pidof pacemakerd >/dev/null || timeout 10 cibadmin --query --xpath \
-    "//primitive[.//nvpair[@name='drbd_resource' and @value='$resource']]" |
-    sed -n 's/.*<primitive\( [^>]*\)\? id="\([^"]*\)".*/pacemaker \2/p'
-}
-describeNewDisk() {
-  probeDisk "$newDisk"
-  for part in "$block/$name"*; do
-    [ -e "$part/partition" ] || continue
-    label=$(blkid -p -o value -s PART_ENTRY_NAME "/dev/${part##*/}")
-    case $label in binome-*) ;; *) continue;; esac
-    echo "partition $(cat "$part/partition") $label"
-    probeDisk "/dev/${part##*/}" | grep '^disk-use' | grep -qv ' file /etc/drbd' &&
-      echo "used-partition $label"
-  done
-  echo "group $(timeout 20 pvs --noheadings -o vg_name "$disk")"
-}
-volumeFacts=$(for resource in $(timeout 10 drbdadm sh-resources); do
-  targets=$(drbdadm dump "$resource" | sed -n "s|^ *volume \([0-9]*\) {|$resource/\1|p" | sort -u)
-  for target in ${targets:-$resource}; do encoded drbd-volume describeWithFile "$target"; done
-done)
-timeout 20 pvs --noheadings -o pv_name,vg_name | while read -r member name; do
-  [ -z "$name" ] || echo "lvm-sector-size $name $(blockdev --getss "$member")"
-done
-if [ -n "$volumeFacts" ]; then
-  echo "$volumeFacts"
-  holds has-parted command -v parted
-  encoded current-lvm-conf cat /etc/lvm/lvm.conf
-  timeout 20 vgs --noheadings --units b --nosuffix -o vg_name,vg_free | sed 's/^/lvm-group /'
-  timeout 20 lvs --noheadings --separator / -o vg_name,lv_name | sed 's/^/lvm-volume /'
-  [ -z "$newDisk" ] || encoded new-disk describeNewDisk
-fi
-)sh";
 
 MachineSurvey factsOf(QByteArrayView output)
 {
@@ -199,7 +119,8 @@ Setting newDiskSetting()
 QByteArray volumesSurvey(const SetupNode &node)
 {
     return "newDisk=" + quoted(node.settings[newDiskSetting()]) + '\n' + unusedDiskFunction()
-        + volumeFunctions + allVolumesSurvey;
+        + nodeScript(u"describe-volume.sh"_s).toUtf8()
+        + nodeScript(u"survey-drbd-volumes.sh"_s).toUtf8();
 }
 
 QList<SurveyedVolume> surveyedVolumes(const MachineSurvey &survey)
@@ -234,8 +155,8 @@ int groupSectorSize(const MachineSurvey &survey, const QString &group)
 
 Command volumeQuery(const QString &target)
 {
-    const QByteArray script = "exec 2>/dev/null\n" + unusedDiskFunction() + volumeFunctions
-        + "describeVolume \"$1\"; exit 0\n";
+    const QByteArray script = "exec 2>/dev/null\n" + unusedDiskFunction()
+        + nodeScript(u"describe-volume.sh"_s).toUtf8() + "describeVolume \"$1\"; exit 0\n";
     Command command = scriptCommand(QString::fromUtf8(script), {target});
     command.shownAs = u"drbdadm dstate %1; drbdadm get-gi %1"_s.arg(target);
     command.timeout = std::chrono::minutes(2);

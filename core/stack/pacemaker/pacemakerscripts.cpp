@@ -2,56 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pacemaker/pacemakerscripts.h"
 
+#include "core/base/nodescript.h"
+
 namespace Core
 {
 namespace
 {
-// The copy of the CIB holds passwords, so it stays in a private folder on the node. The second run
-// of crm_simulate covers what the scheduler only decides in a later transition. If that changes
-// anything, the state between the two is printed too.
-constexpr auto simulatorFunctions = R"sh(set -f; umask 077
-work=$(mktemp -d) || exit
-trap 'rm -rf "$work"' EXIT
-trap 'exit 143' HUP INT PIPE TERM
-status() {
-  text=$(CIB_file=$1 crm_mon --output-as=xml -1 2>/dev/null)
-  case $text in *'<pacemaker-result'*) ;; *) text=$(CIB_file=$1 crm_mon --as-xml) || exit;; esac
-  printf '%s\n' "$text" | sed '/<last_update /d; /<node_history>/,/<\/node_history>/d'
-}
-settle() {
-  crm_simulate --xml-file "$work/trial" --simulate --save-output "$work/next" "$@" >"$work/log" || exit
-  crm_simulate --xml-file "$work/next" --simulate --save-output "$work/trial" >"$work/later" || exit
-  grep -E '^ *\* (Restart|Migrate) ' "$work/log" | tr -d '<'
-  status "$work/trial"
-  grep -qE '^ *\* (Start|Stop|Move|Migrate|Promote|Demote) ' "$work/later" || return 0
-  echo "== interim"
-  status "$work/next"
-}
-cibadmin --query >"$work/cib" || exit
-echo "== basis"
-status "$work/cib" >"$work/basis"
-cat "$work/basis"
-)sh";
-
-// A lost network is simulated by setting the node's connectivity attributes to 0.
-constexpr auto lossSimulations = R"sh(attributes='pingd|ethmonitor-[^"]*'
-for id in $(sed -nE 's/.*<primitive.* id="([^"]*)".* type="(pingd?|ethmonitor)".*/\1/p' "$work/cib"); do
-  name=$(CIB_file=$work/cib crm_resource --resource "$id" --get-parameter name 2>/dev/null)
-  case $name in ''|*[!A-Za-z0-9_.-]*) ;; *) attributes="$attributes|$name";; esac
-done
-for node in $(sed -n 's/.*<node name="\([A-Za-z0-9_.-]*\)".* online="true".* type="member".*/\1/p' "$work/basis"); do
-  [ "$node" != "$self" ] || continue
-  cp "$work/cib" "$work/trial"
-  echo "== node-loss $node"
-  settle --node-fail "$node"
-  sed -E "/<node_state .*uname=\"$node\"/,/<\/node_state>/s/( name=\"($attributes)\" value=)\"[^\"]*\"/\1\"0\"/" \
-    "$work/cib" >"$work/trial"
-  ! cmp -s "$work/cib" "$work/trial" || continue
-  echo "== network-loss $node"
-  settle
-done
-)sh";
-
 // $1 and $2 are command lines whose words are already quoted.
 constexpr auto changeSimulations = R"sh(cp "$work/cib" "$work/trial"
 echo "== change"
@@ -98,7 +54,8 @@ QString commandLineOf(const QList<Command> &commands)
 
 QByteArray predictionsScript(const NodeName &self)
 {
-    return selfAssignment(self) + simulatorFunctions + lossSimulations;
+    return selfAssignment(self) + nodeScript(QStringLiteral("simulate-start.sh")).toUtf8()
+        + nodeScript(QStringLiteral("simulate-losses.sh")).toUtf8();
 }
 
 QByteArray fencerScript(const NodeName &self)
@@ -115,9 +72,9 @@ QByteArray fenceDevicesScript()
 
 Command trialCommand(const QList<Command> &change, const QList<Command> &followUp)
 {
-    Command command
-        = scriptCommand(QString::fromLatin1(QByteArray(simulatorFunctions) + changeSimulations),
-                        {commandLineOf(change), commandLineOf(followUp)});
+    Command command = scriptCommand(nodeScript(QStringLiteral("simulate-start.sh"))
+                                        + QLatin1StringView(changeSimulations),
+                                    {commandLineOf(change), commandLineOf(followUp)});
     command.timeout = std::chrono::seconds(15);
     command.outputCap = simulationOutputCap;
     command.shownAs = QStringLiteral("crm_simulate");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pvehistoryprobes.h"
 
+#include "core/base/nodescript.h"
 #include "core/parse/pvehistory.h"
 #include "core/provider/answers.h"
 
@@ -12,39 +13,9 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// The last 500 tasks, newest first, and the first error in the logs of the last 30 that failed.
-// `active` repeats the end of the index and adds the running tasks.
 QByteArray recentTasksScript(const QByteArray &folder)
 {
-    return "d=" + folder + R"sh(
-[ -d "$d" ] || exit 0
-cd "$d" || exit 1
-set --
-for f in index.1 index active; do [ -e $f ] && set -- "$@" $f; done
-[ $# -gt 0 ] || exit 0
-exec awk '
-function printFirstError(upid,  field, file, count, before, line) {
- split(upid, field, ":")
- file = "./" substr(field[5], 8, 1) "/" upid
- while (count++ < 5000 && (getline line <file) > 0) {
-  if (line ~ /ERROR: /) {
-   print "before " substr(before, 1, 500)
-   print "error " substr(line, 1, 500)
-   break
-  }
-  before = line
- }
- close(file)
-}
-/^UPID:/ && !index($1, "/") && !seen[$1]++ { task[++n] = substr($0, 1, 1000) }
-END {
- for (i = n; i > 0 && i > n - 500; i--) {
-  print task[i]
-  if (split(task[i], word, " ") > 2 && task[i] !~ / (OK|WARNINGS: [0-9]+)$/ && failed++ < 30)
-   printFirstError(word[1])
- }
-}' "$@"
-)sh";
+    return "d=" + folder + "\n" + nodeScript(u"pve-tasks.sh"_s).toUtf8();
 }
 
 // journalctl is expensive, so it runs only while the manager has given up on a guest.
@@ -58,26 +29,10 @@ exec journalctl -q --no-pager -o short-unix -p warning -t pve-ha-crm -t pve-ha-l
 )sh";
 }
 
-// vzdump overwrites a guest's log at each attempt. If one did not finish, the logs of the last 30
-// jobs may show an earlier success. A guest's log outlives the guest, and its id may be reused.
 QByteArray backupsScript(const MachineContext &context)
 {
-    return "d=" + rooted(context, u"/var/log/vzdump"_s) + R"sh(
-[ -d "$d" ] || exit 0
-cd "$d" || exit 1
-set -- *-*.log
-[ -e "$1" ] || exit 0
-finished='INFO: Finished Backup of VM '
-stat -c 'written %Y %n' -- "$@" || exit 1
-grep -a -H -e "$finished" -e 'ERROR: Backup of VM ' -- "$@"
-[ $? -lt 2 ] || exit 1
-unfinished=$(grep -a -L "$finished" -- "$@")
-cd ../pve/tasks 2>/dev/null || exit 0
-grep -a -h -s -E '^UPID:.*:(qm|vz)destroy:.* (OK|WARNINGS: [0-9]+)$' index.1 index
-[ -n "$unfinished" ] || exit 0
-ls -t ?/UPID:*:vzdump:* 2>/dev/null | head -n 30 | tr '\n' '\0' |
- xargs -0 -r grep -a -H "^$finished" | awk '!seen[$6]++'
-)sh";
+    return "d=" + rooted(context, u"/var/log/vzdump"_s) + "\n"
+        + nodeScript(u"pve-backups.sh"_s).toUtf8();
 }
 } // namespace
 

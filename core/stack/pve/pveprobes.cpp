@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pveprobes.h"
 
+#include "core/base/nodescript.h"
 #include "core/parse/proxmoxve.h"
 #include "core/parse/proxmoxveha.h"
 #include "core/provider/answers.h"
@@ -15,26 +16,10 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// One process for all files. The shell's own `read` would call into pmxcfs for each byte, and the
-// rest of datacenter.cfg may hold a proxy password. systemd keeps a link for each running unit; the
-// one of pve-cluster shows that this release does so.
 QByteArray haScript(const MachineContext &context)
 {
     return "u=" + rooted(context, u"/run/systemd/units/invocation"_s) + "; cd "
-        + rooted(context, u"/etc/pve"_s) + R"sh( || exit 1
-echo "now ${BINOME_NOW:-$(date +%s)}"
-if [ -L "$u:pve-cluster.service" ]; then
- for unit in pve-ha-lrm pve-ha-crm watchdog-mux; do
-  [ -L "$u:$unit.service" ] || echo "stopped $unit"
- done
-fi
-set -- .members
-for f in ha/manager_status ha/resources.cfg ha/groups.cfg ha/rules.cfg nodes/*/lrm_status \
- datacenter.cfg binome-stopped-guests; do
- [ -e "$f" ] && set -- "$@" "$f"
-done
-exec grep -H -E '^([{[:blank:]]|"cluster"|(ha|vm|ct|group|[a-z]+-affinity):)' -- "$@"
-)sh";
+        + rooted(context, u"/etc/pve"_s) + " || exit 1\n" + nodeScript(u"pve-ha.sh"_s).toUtf8();
 }
 
 // The age of a replica is judged by the node's own clock and time zone. Unlike cat, grep ends the

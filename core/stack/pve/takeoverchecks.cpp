@@ -4,6 +4,7 @@
 
 #include "core/action/guest/migrateroom.h"
 #include "core/action/node/overrideplan.h"
+#include "core/base/nodescript.h"
 #include "core/model/firstof.h"
 #include "core/model/forcedquorum.h"
 #include "core/model/powerproof.h"
@@ -19,22 +20,6 @@ namespace
 {
 constexpr auto lostNodeRule = "rule 7";
 constexpr auto lostDataRule = "rule 13";
-
-// $1 lost node, $2 guest, then the addresses of the lost node. Only the current boot counts,
-// because the other node may have been online while this one was down.
-constexpr auto takeoverEvidenceScript = R"sh(node=$1 guest=$2
-shift 2
-echo "now $(date +%s)"
-journalctl -q -b --no-pager -o cat -t pve-ha-crm -n 5000 |
- grep -F -e "node '$node': state changed" -e "got agent lock for node '$node'" |
- tail -n 20 | sed 's/^/ha /'
-zfs list -H -t snapshot -o name | grep -F "@__replicate_$guest-" | sed 's/^/replica /'
-for address; do
- ping -c 2 -w 2 -- "$address" | grep -q ' bytes from ' && echo "ping $address" &
-done
-wait
-echo end
-)sh";
 
 std::optional<QDateTime> replicaTimeOf(const GuestDisk &disk, const Storage &storage,
                                        const TakeoverEvidence &evidence)
@@ -139,8 +124,8 @@ Command takeoverEvidenceCommand(const NodeName &lost, int vmid, const ClusterSna
             addresses << node.address << node.otherAddresses;
     }
     addresses.removeAll(QString());
-    Command command = shellCommand(takeoverEvidenceScript,
-                                   QStringList{lost.text(), QString::number(vmid)} + addresses);
+    Command command = scriptCommand(nodeScript(u"takeover-evidence.sh"_s),
+                                    QStringList{lost.text(), QString::number(vmid)} + addresses);
     command.shownAs = u"journalctl -t pve-ha-crm; zfs list -t snapshot; ping"_s;
     return command;
 }

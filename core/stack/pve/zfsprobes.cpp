@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/zfsprobes.h"
 
+#include "core/base/nodescript.h"
 #include "core/parse/zfs.h"
 #include "core/provider/answers.h"
 
@@ -20,21 +21,9 @@ QByteArray zfsScriptStart(const MachineContext &context)
 )sh";
 }
 
-// Since ZFS 0.8 the kernel reports the health of a pool without taking a lock. The zfs and zpool
-// commands can block forever on a suspended pool, so they are not run then.
 QByteArray zfsPoolsScript(const MachineContext &context)
 {
-    return zfsScriptStart(context) + R"sh(found=; suspended=
-for f in "$k"/*/state; do
- { read -r health <"$f"; } 2>/dev/null || continue
- pool=${f%/state}; found=1
- printf '%s\t%s\n' "${pool##*/}" "$health"
- [ "$health" != SUSPENDED ] || suspended=1
-done
-[ -z "$suspended" ] || exit 0
-[ -n "$found" ] || zpool list -H -o name,health || exit
-exec zfs list -Hp -d 0 -o name,used,avail
-)sh";
+    return zfsScriptStart(context) + nodeScript(u"zfs-pools.sh"_s).toUtf8();
 }
 
 // Listing snapshots is slow, and is needed only while a source node cannot report its jobs.

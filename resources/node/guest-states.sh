@@ -1,0 +1,22 @@
+#!/bin/sh
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Prints QEMU's own state for each VM. $f is /etc/pve/.rrd and $node this node's name.
+#
+# On Proxmox VE 3, qm reports a paused guest as running. pvestatd queries QEMU every 10 s, and pmxcfs
+# keeps the result as "pve2.3-vm/ID:UPTIME:NAME:STATE:TEMPLATE:TIME:..." (update_qemu_status), or
+# "pve-vm-9.0/ID:..." from release 9. The node's own line, "pve2-node/NAME:UPTIME:LEVEL:TIME:...", is
+# written first. If it is over a minute old, pvestatd is waiting for a storage and updates no guest.
+# The shell's own `read` would call into pmxcfs for each byte.
+#
+# Inputs: f node
+[ -r "$f" ] || { echo "cannot read $f" >&2; exit 1; }
+exec awk -F : -v node="$node" -v since=$((${BINOME_NOW:-$(date +%s)} - 60)) '
+function isRecent(time) { return time ~ /^[0-9]+$/ && time + 0 >= since + 0 }
+{ name = substr($1, index($1, "/") + 1) }
+/^(pve2-node\/|pve-node-)/ && name == node && isRecent($4) { reports = 1 }
+/^(pve2\.3-vm\/|pve-vm-)/ && isRecent($6) && $4 != "" && $4 != "stopped" {
+ print name " qmpstatus: " $4
+}
+END { if (!reports) { print "pvestatd is silent" | "cat >&2"; exit 1 } }' "$f"

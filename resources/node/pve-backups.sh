@@ -1,0 +1,25 @@
+#!/bin/sh
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Prints the result of each guest's last backup. $d is /var/log/vzdump.
+#
+# vzdump overwrites a guest's log at each attempt. If one did not finish, the logs of the last 30
+# jobs may show an earlier success. A guest's log outlives the guest, and its id may be reused.
+#
+# shellcheck disable=SC2012,SC2035 # ls sorts the tasks by age, and their folders are named by one hex digit
+# Inputs: d
+[ -d "$d" ] || exit 0
+cd "$d" || exit 1
+set -- *-*.log
+[ -e "$1" ] || exit 0
+finished='INFO: Finished Backup of VM '
+stat -c 'written %Y %n' -- "$@" || exit 1
+grep -a -H -e "$finished" -e 'ERROR: Backup of VM ' -- "$@"
+[ $? -lt 2 ] || exit 1
+unfinished=$(grep -a -L "$finished" -- "$@")
+cd ../pve/tasks 2>/dev/null || exit 0
+grep -a -h -s -E '^UPID:.*:(qm|vz)destroy:.* (OK|WARNINGS: [0-9]+)$' index.1 index
+[ -n "$unfinished" ] || exit 0
+ls -t ?/UPID:*:vzdump:* 2>/dev/null | head -n 30 | tr '\n' '\0' |
+ xargs -0 -r grep -a -H "^$finished" | awk '!seen[$6]++'

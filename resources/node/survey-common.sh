@@ -1,0 +1,22 @@
+#!/bin/sh
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# The start of the setup survey on every machine. Defines the functions that the other parts use.
+# shellcheck disable=SC1091 # /etc/os-release is the node's
+fact() { printf '%s %s\n' "$1" "$2"; }
+encoded() { name=$1; shift; fact "$name" "$("$@" 2>/dev/null | base64 | tr -d '\n')"; }
+holds() { name=$1; shift; if "$@" >/dev/null 2>&1; then fact "$name" yes; fi; }
+checksum() { sha256sum | cut -d ' ' -f 1; }
+certificateSum() { certutil -L -n 'QNet CA' -r -d "$1" 2>/dev/null | checksum; }
+exec 2>/dev/null
+fact hostname "$(uname -n)"
+fact boot-id "$(cat /proc/sys/kernel/random/boot_id)"
+fact uid "$(id -u)"
+fact system "$(. /etc/os-release && echo "$ID $VERSION_ID")"
+holds systemd test -d /run/systemd/system
+[ -z "$(dpkg --audit)" ] || fact unfinished-packages yes
+for program in apt-get corosync-quorumtool pacemakerd crm_mon fence_ipmilan ipmitool \
+    corosync-qdevice-net-certutil corosync-qnetd-tool; do
+  ! command -v $program >/dev/null || fact program $program
+done

@@ -1,0 +1,39 @@
+#!/bin/sh
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Part of the setup survey: the cluster services, guests and BMC of a Proxmox VE 3 node.
+for program in drbdadm iscsiadm parted; do
+  ! command -v $program >/dev/null || fact program $program
+done
+fact own-address "$(hostname -i)"
+encoded interfaces cat /etc/network/interfaces
+encoded cluster-conf cat /etc/pve/cluster.conf
+holds interfaces-pending test -e /etc/network/interfaces.new
+sed -n 's/^InitiatorName=/initiator /p' /etc/iscsi/initiatorname.iscsi
+timeout 10 iscsiadm -m node | sed -n 's/^\(.*\):3260,.* iqn.2013-10.local.binome:.*/quorum-portal \1/p'
+holds cman-key test -e /var/lib/pve-cluster/corosync.authkey
+encoded cman timeout 10 cman_tool status
+timeout 10 fence_tool ls | sed -n 's/^member count */fence-members /p; s/^victim count */fence-victims /p'
+holds fence-join grep -E '^FENCE_JOIN="?yes' /etc/default/redhat-cluster-pve
+holds rgmanager timeout 10 service rgmanager status
+for file in /etc/pve/nodes/*/qemu-server/*.conf /etc/pve/nodes/*/openvz/*.conf; do
+  name=${file##*/}; [ ! -e "$file" ] || fact guest "${name%.conf}"
+done
+for file in /var/run/qemu-server/*.pid; do
+  name=${file##*/}; ! { read -r pid <"$file" && [ -d "/proc/$pid" ]; } || fact running "${name%.pid}"
+done
+timeout 10 vzlist -H -o ctid | sed 's/^ */running /'
+for file in /var/lib/binome/setup/*; do
+  ! read -r value <"$file" || fact "record-${file##*/}" "$value"
+done
+if ! grep -q '<fencedevice ' /etc/pve/cluster.conf && timeout 10 ipmitool raw 6 1 >/dev/null; then
+  for channel in 1 2 3 8; do
+    lan=$(timeout 10 ipmitool lan print $channel)
+    case $lan in *'IP Address'*) ;; *) continue;; esac
+    fact bmc-channel $channel
+    echo "$lan" | sed -n 's/^IP Address  *: /bmc-address /p'
+    timeout 10 ipmitool user list $channel | cut -c 1-21 | sed -n 's/^[0-9]/bmc-user &/p'
+    break
+  done
+fi

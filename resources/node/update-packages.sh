@@ -1,0 +1,26 @@
+#!/bin/sh
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Prints the free space, the state of the package manager, and the changes that an upgrade would make.
+#
+# Inputs: state R
+[ ! -e "$state/record" ] || echo "record $(head -c 100000 "$state/record" | tr -d '\n')"
+for path in /usr /var /boot; do
+  df -Pk "$R$path" 2>/dev/null | awk -v path="$path" 'NR == 2 { print "free", path, $4 }'
+done
+for manager in apt-get dnf zypper ''; do command -v "$manager" >/dev/null && break; done
+echo "manager $manager"
+if upgrading; then
+  echo upgrading
+elif [ "$manager" = apt-get ]; then
+  refreshed=$(stat -c %Y "$R/var/lib/apt/lists" "$R/var/lib/apt/lists/partial" 2>/dev/null | sort -n | tail -n 1)
+  [ -z "$refreshed" ] || echo "lists-age $(($(date +%s) - refreshed))"
+  dpkg-query -W -f '${db:Status-Abbrev}${binary:Package}\n' | sed -nE 's/^.([HUFWt].|.R)/unconfigured /p'
+  if changes=$(apt-get --simulate --fix-broken dist-upgrade 2>&1); then
+    printf '%s\n' "$changes" | grep -E '^(Inst|Remv) '
+  else
+    echo "apt-error $(printf '%s\n' "$changes" | tail -n 1)"
+  fi
+fi
+echo end
