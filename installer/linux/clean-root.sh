@@ -5,6 +5,7 @@
 # clean-root.sh SUITE [COMMAND...]: as root, tries what README says on another release of Debian (trixie is 13):
 # a root with nothing in it, the committed sources, `quickstart.sh run` and `quickstart.sh test`, or the COMMANDs
 # given. Packages come from the mirror that this machine uses; afterwards there is a network of its own, loopback only.
+# shellcheck disable=SC2016 # apt and the inner shell expand these
 set -Eeuo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 

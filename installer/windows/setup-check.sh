@@ -167,6 +167,7 @@ over_a_running_program()
     exec 8<>"$work/silence"
     "$here/wine.sh" "$folder/binomectl.exe" parse proc-drbd - <&8 >/dev/null 2>&1 &
     process=$!
+    # shellcheck disable=SC2016 # the inner shell expands $1
     timeout 60 bash -c 'until grep -q "binomectl[.]exe" "/proc/$1/maps"; do sleep 0.2; done' wait "$process" \
         || fail "binomectl does not stay to be written over"
     refused "$setup" /S /AllUsers "/D=$(windows_path "$folder")"

@@ -5,6 +5,7 @@
 # Shared by the benchmarks that measure the load on a node.
 
 consoles=()
+# shellcheck disable=SC2154 # the loop sets it
 trap 'for console in "${consoles[@]}"; do kill -- "-$console" 2>/dev/null || true; done' EXIT
 
 start_console()

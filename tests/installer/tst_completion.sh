@@ -15,6 +15,7 @@ mkdir -p "$work/binome/clusters"
 : >"$work/binome/clusters/atelier.json"
 : >"$work/binome/clusters/Site de Lyon.json"
 failures=0
+# shellcheck disable=SC2317 # the completions call it
 compopt() { :; } # of no use outside a completion
 
 # offers EXPECTED LINE...: the last word of LINE is the one that is typed.
@@ -75,6 +76,6 @@ offers dark binome --theme ''
 offers up binome-lab ''
 offers power-cut binome-lab power
 offers heal binome-lab h
-offers clock binome-lab do c
+offers clock binome-lab 'do' c
 offers lan:node1 binome-lab cut lan
 exit "$((failures > 0))"

@@ -64,7 +64,7 @@ publish_packages()
 prepare_for_updates()
 {
     local root=$world/$1/root
-    rm -rf "$root"/etc/apt/{sources.list.d,apt.conf.d,preferences.d}/* "$root/boot" "$root/etc/default/grub"*
+    rm -rf "$root"/etc/apt/{sources.list.d,apt.conf.d,preferences.d}/* "${root:?}/boot" "$root/etc/default/grub"*
     rm -f "$root"/etc/dpkg/dpkg.cfg{,.d/*} "$root/etc/apt/apt.conf" # they may answer questions
     mkdir -p "$root"/{boot,srv/repository,sys/module/drbd,var/lib/empty-dpkg/{info,updates}} "$root/var/lib/apt/lists"
     mv "$root/var/lib/dpkg" "$root/var/lib/unused-dpkg"

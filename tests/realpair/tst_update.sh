@@ -49,6 +49,7 @@ while [ -e /hold ]; do touch /holding; sleep 0.1; done
 END
 }
 
+# shellcheck disable=SC2016 # dpkg-query expands these
 version_on() { on "$1" dpkg-query -W -f '${Version} ${db:Status-Status}' application; }
 plan() { ctl node update-both n1 --plan "$@"; }
 said() { like "$1" cat "$world/said"; }
