@@ -1,11 +1,13 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Where BINOME_TOGETHER is on, the sources of a target are compiled jointly: the compiler reads Qt's headers
-# once for twelve files. Files of one folder stay together, so that a new file moves no other folder's units,
-# and names in anonymous namespaces have to be unique within a folder only. CMake's own unity build names the
-# files by absolute paths, with which a compiler cache finds nothing in another folder.
-# binome_together(TARGET [SOURCE...]): the sources named are compiled alone.
+# With BINOME_TOGETHER, the sources of a target are compiled jointly, so that the compiler reads Qt's
+# headers once per unit. A unit holds files of one folder only: a new file then moves no other folder's
+# units, and names in anonymous namespaces must be unique only within a folder. CMake's own unity build
+# uses absolute paths, with which a compiler cache finds nothing in another clone.
+set(sources_per_unit 24)
+
+# binome_together(TARGET [SOURCE...]): the listed sources are compiled alone.
 function(binome_together target)
     if(NOT BINOME_TOGETHER)
         return()
@@ -21,9 +23,6 @@ function(binome_together target)
         if(path MATCHES "_windows\\.cpp$") # the macros of windows.h would reach the other files
             continue()
         endif()
-        if(target MATCHES "_tests$" AND NOT path MATCHES "/tst_") # other programs share them
-            continue()
-        endif()
         set(text "#include \"${path}\"\n")
         set(head "")
         if(path MATCHES "/tst_([^/]+)\\.cpp$")
@@ -34,8 +33,8 @@ function(binome_together target)
                 continue()
             endif()
         endif()
-        math(EXPR unit "${count_${folder}}0 / 120")
-        math(EXPR count_${folder} "${count_${folder}}0 / 10 + 1")
+        math(EXPR unit "0${count_${folder}} / ${sources_per_unit}")
+        math(EXPR count_${folder} "0${count_${folder}} + 1")
         list(APPEND units ${folder}_${unit})
         string(APPEND head_${folder}_${unit} "${head}")
         string(APPEND text_${folder}_${unit} "${text}")

@@ -8,12 +8,30 @@ if(definitions)
     set_target_properties(Qt6::Test PROPERTIES INTERFACE_COMPILE_DEFINITIONS "${definitions}")
 endif()
 
-# One program a folder, made of every tst_*.cpp in it and below; each of them is its own ctest test,
-# so that one failure is one line and any of them runs alone: PROGRAM --class TstName.
+add_library(testplace STATIC place.cpp)
+target_compile_definitions(testplace PRIVATE BINOME_SOURCE_ROOT="${CMAKE_SOURCE_DIR}")
+target_include_directories(testplace PUBLIC ${CMAKE_SOURCE_DIR})
+target_link_libraries(testplace PRIVATE project_qt_options Qt6::Core)
+
+add_library(testmain STATIC testmain.cpp)
+target_link_libraries(testmain PUBLIC testplace PRIVATE project_qt_options Qt6::Test)
+if(BUILD_GUI)
+    find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
+    add_library(testmain_widgets STATIC testmain.cpp)
+    target_compile_definitions(testmain_widgets PRIVATE BINOME_TEST_WIDGETS)
+    target_link_libraries(testmain_widgets PUBLIC testplace PRIVATE project_qt_options Qt6::Test Qt6::Widgets)
+endif()
+
+# tests/run.sh gives ctest four slots per processor. A test takes slots by how much it computes.
+set(slots_computing 4)
+set(slots_live 2)
+set(slots_waiting 1)
+
+# One program per folder, made of every tst_*.cpp in it and below. Each file is its own ctest test,
+# and runs alone with PROGRAM --class TstName.
 # POSIX_ONLY: the classes that start what Windows does not have (sh as a node's shell, sshd, lupdate,
 # a TLS server with a key from a text).
-# WAITS: its classes wait for daemons and clocks more than they compute. ctest is given three places
-# a processor, of which they take one and the others three. What may take long begins first.
+# WAITS: its classes wait for daemons and clocks more than they compute.
 # LABELS: the default is the name of the folder. `live` marks tests on a running lab or a real
 # cluster, the only ones that tests/run.sh may retry.
 function(binome_test_folder folder)
@@ -28,14 +46,16 @@ function(binome_test_folder folder)
     endif()
     set(program ${folder}_tests)
     file(GLOB extra CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.h)
-    add_executable(${program} ${tests} ${extra} ${arg_SOURCES} ${CMAKE_SOURCE_DIR}/tests/testmain.cpp
-        ${CMAKE_SOURCE_DIR}/tests/place.cpp)
-    set_source_files_properties(${CMAKE_SOURCE_DIR}/tests/place.cpp PROPERTIES
-        COMPILE_DEFINITIONS BINOME_SOURCE_ROOT="${CMAKE_SOURCE_DIR}")
+    add_executable(${program} ${tests} ${extra} ${arg_SOURCES})
     binome_automoc(${program})
     binome_together(${program})
     if(NOT arg_PRECOMPILED)
         set(arg_PRECOMPILED binome_core)
+    endif()
+    if(arg_PRECOMPILED STREQUAL "binome_gui")
+        target_link_libraries(${program} PRIVATE testmain_widgets)
+    else()
+        target_link_libraries(${program} PRIVATE testmain)
     endif()
     if(arg_LIBS) # what links nothing of core has not its include folders either
         target_precompile_headers(${program} REUSE_FROM ${arg_PRECOMPILED})
@@ -47,20 +67,22 @@ function(binome_test_folder folder)
     if(NOT arg_LABELS)
         set(arg_LABELS ${folder})
     endif()
-    set(places 3)
-    if(arg_WAITS)
-        set(places 1)
+    set(slots ${slots_computing})
+    if("live" IN_LIST arg_LABELS)
+        set(slots ${slots_live})
+    elseif(arg_WAITS)
+        set(slots ${slots_waiting})
     endif()
+    if(NOT arg_TIMEOUT)
+        set(arg_TIMEOUT 600)
+    endif()
+    # Qt 6.4's watchdog can miss the start of a function, and then applies its limit to the whole class.
+    list(APPEND arg_ENVIRONMENT QTEST_FUNCTION_TIMEOUT=${arg_TIMEOUT}000)
     foreach(source ${tests})
         get_filename_component(name ${source} NAME_WE)
         add_test(NAME ${folder}.${name} COMMAND ${program} --class ${name})
-        set_tests_properties(${folder}.${name} PROPERTIES LABELS "${arg_LABELS}" PROCESSORS ${places})
-        if(arg_TIMEOUT)
-            set_tests_properties(${folder}.${name} PROPERTIES TIMEOUT ${arg_TIMEOUT} COST ${arg_TIMEOUT})
-        endif()
-        if(arg_ENVIRONMENT)
-            set_tests_properties(${folder}.${name} PROPERTIES ENVIRONMENT "${arg_ENVIRONMENT}")
-        endif()
+        set_tests_properties(${folder}.${name} PROPERTIES LABELS "${arg_LABELS}" PROCESSORS ${slots}
+            TIMEOUT ${arg_TIMEOUT} ENVIRONMENT "${arg_ENVIRONMENT}")
     endforeach()
 endfunction()
 
@@ -74,3 +96,12 @@ foreach(folder ${folders})
         add_subdirectory(${name})
     endif()
 endforeach()
+
+# ctest starts the longest tests first, by the durations that it has recorded. A new build has none.
+set(recorded ${CMAKE_BINARY_DIR}/Testing/Temporary/CTestCostData.txt)
+if(NOT EXISTS ${recorded})
+    file(STRINGS durations.txt durations REGEX "^[a-z]")
+    list(TRANSFORM durations REPLACE " +" " 1 ") # after one run
+    list(JOIN durations "\n" durations)
+    file(WRITE ${recorded} "${durations}\n---\n")
+endif()

@@ -56,6 +56,10 @@ suppressed=()
 if lintian-explain-tags appstream-metadata-validation-failed >/dev/null 2>&1; then
     suppressed=(--suppress-tags appstream-metadata-validation-failed)
 fi
+# See cmake/options.cmake.
+if grep -qs '^BINOME_SANITIZE:[A-Z]*=.' "${BINOME_BUILT:-none}/CMakeCache.txt"; then
+    suppressed+=(--suppress-tags hardening-no-pie)
+fi
 lintian --fail-on error,warning --tag-display-limit 0 "${suppressed[@]}" "$results"/*.deb \
     || fail "lintian is not content; its words are above"
 ls -l "$results"

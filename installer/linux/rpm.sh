@@ -22,7 +22,7 @@ command -v rpmbuild >/dev/null || fail "rpmbuild is missing (package rpm-build, 
 options=()
 case ${1:-} in
 built)
-    options+=(--define "built $(cd "${2:?which build folder?}" && pwd)")
+    options+=(--define "built $(cd "${2:?which build folder?}" && pwd)" --define "_binary_payload w1.gzdio")
     results=$root/build/packages-tried # not what anybody is given
     ;;
 '') ;;

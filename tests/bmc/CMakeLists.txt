@@ -7,7 +7,7 @@ if(WIN32)
     return()
 endif()
 find_package(Qt6 6.4 REQUIRED COMPONENTS Network)
-binome_test_folder(bmc WAITS LIBS binome_core TIMEOUT 90 LABELS fake
+binome_test_folder(bmc WAITS LIBS binome_core LABELS fake
     SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/ipmisim.cpp ${CMAKE_CURRENT_SOURCE_DIR}/strictbmc.cpp
             ${CMAKE_CURRENT_SOURCE_DIR}/scriptedredfish.cpp
     ENVIRONMENT TSAN_OPTIONS=die_after_fork=0)

@@ -12,10 +12,7 @@ endif()
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(LIBSSH REQUIRED IMPORTED_TARGET libssh)
 find_package(Threads REQUIRED)
-binome_test_folder(fake WAITS LIBS binome_core PkgConfig::LIBSSH Threads::Threads SOURCES ${fake_sources} TIMEOUT 120
+binome_test_folder(fake WAITS LIBS binome_core PkgConfig::LIBSSH Threads::Threads SOURCES ${fake_sources}
     POSIX_ONLY tst_oldservers tst_sshexec tst_sshhostkeys tst_sshjump tst_sshkeys tst_sshlogin tst_sshplaces
         tst_sshaliases tst_sshpeers tst_watcherlink)
 add_dependencies(fake_tests binomectl)
-if(NOT WIN32)
-    set_tests_properties(fake.tst_sshaliases PROPERTIES TIMEOUT 300) # about 150 logins
-endif()

@@ -20,13 +20,13 @@ field()
     awk -v field="$1:" -v package="$2" '
         /^(Source|Package):/ { inside = $2 == package }
         /^[A-Z]/ { wanted = inside && $1 == field; sub(/^[^:]*: */, "") }
-        wanted' "$linux/debian/control" | tr ',|' '\n\n' | sed 's/([^)]*)//; s/[[:space:]]//g; /^$/d; /^\$/d'
+        wanted' "$linux/debian/control" | tr ',|' '\n' | sed 's/([^)]*)//; s/[[:space:]]//g; /^$/d; /^\$/d'
 }
 listed() { awk -v purpose="$1" '$1 == purpose { print $2 }' "$linux/packages.list" | tr '|' '\n'; }
 
 # The compiler and Debian's own tools come with every package builder.
 while read -r name; do
-    case $name in g++ | clang | libgl1-mesa-dev | libegl1-mesa-dev) continue ;; esac
+    case $name in g++ | clang | lld | libgl1-mesa-dev | libegl1-mesa-dev) continue ;; esac
     grep -qxF "$name" < <(field Build-Depends binome) || missing "debian/control does not build-depend on $name"
 done < <(listed build)
 while read -r name; do

@@ -7,67 +7,79 @@ endif()
 add_compile_options(
     $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict>)
 
-# The laboratory links nothing of core/ and no Qt, so that the two can prove each other wrong.
+# The training cluster links nothing of core/ and no Qt, so that the two can prove each other wrong.
 set(CMAKE_AUTOMOC OFF)
+# The tests play hundreds of scenarios, which takes longer than optimizing the code does.
+option(BINOME_OPTIMIZE_LAB "Optimize the training cluster in a debug build" ${BINOME_TOGETHER})
+
 file(GLOB mechanisms CONFIGURE_DEPENDS mechanisms/*.cpp mechanisms/*.h render/*.cpp render/*.h)
-add_library(binome_labmech STATIC ${mechanisms})
-binome_together(binome_labmech)
-target_link_libraries(binome_labmech PUBLIC project_options)
-binome_precompile(binome_labmech ${precompiled_std})
-target_include_directories(binome_labmech PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-
 file(GLOB common CONFIGURE_DEPENDS common/*.cpp common/*.h)
-add_library(binome_labcommon STATIC ${common})
-binome_together(binome_labcommon)
-target_precompile_headers(binome_labcommon REUSE_FROM binome_labmech)
-target_link_libraries(binome_labcommon PUBLIC project_options)
-target_include_directories(binome_labcommon PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
-
 file(GLOB command CONFIGURE_DEPENDS command/*.cpp command/*.h)
-add_executable(binome-lab-command ${command})
-binome_together(binome-lab-command)
-target_precompile_headers(binome-lab-command REUSE_FROM binome_labmech)
-target_link_libraries(binome-lab-command PRIVATE binome_labcommon)
-# It starts many times a second; loading the shared C++ library is half of its life.
-if(NOT BINOME_SANITIZE)
-    target_link_options(binome-lab-command PRIVATE -static-libstdc++ -static-libgcc)
-endif()
-
-# What the scenarios say goes into the program itself.
 file(GLOB scenario CONFIGURE_DEPENDS scenario/*.cpp scenario/*.h)
+file(GLOB live CONFIGURE_DEPENDS live/*.cpp live/*.h)
+
+# The scenarios are embedded in the program.
 file(GLOB scenarios CONFIGURE_DEPENDS scenarios/*.scenario)
+set(catalog ${CMAKE_CURRENT_BINARY_DIR}/catalog.cpp)
 add_custom_command(
-    OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/catalog.cpp
-    COMMAND ${CMAKE_COMMAND} -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR}/scenarios
-            -DOUTPUT=${CMAKE_CURRENT_BINARY_DIR}/catalog.cpp
+    OUTPUT ${catalog}
+    COMMAND ${CMAKE_COMMAND} -DFOLDER=${CMAKE_CURRENT_SOURCE_DIR}/scenarios -DOUTPUT=${catalog}
             -P ${CMAKE_CURRENT_SOURCE_DIR}/scenario/embed.cmake
     DEPENDS ${scenarios} scenario/embed.cmake
     VERBATIM)
-add_library(binome_labscenario STATIC ${scenario} ${CMAKE_CURRENT_BINARY_DIR}/catalog.cpp)
-# Alone: within a joint unit a new text would count at the next build only.
-file(RELATIVE_PATH catalog ${CMAKE_SOURCE_DIR} ${CMAKE_CURRENT_BINARY_DIR}/catalog.cpp)
-binome_together(binome_labscenario ${catalog})
-target_precompile_headers(binome_labscenario REUSE_FROM binome_labmech)
-target_link_libraries(binome_labscenario PUBLIC binome_labmech)
 
-file(GLOB live CONFIGURE_DEPENDS live/*.cpp live/*.h)
-add_executable(binome-lab ${live})
-binome_together(binome-lab)
-target_precompile_headers(binome-lab REUSE_FROM binome_labmech)
-find_package(OpenSSL 3 REQUIRED) # for the Redfish service
-target_link_libraries(binome-lab PRIVATE binome_labscenario binome_labmech binome_labcommon OpenSSL::SSL)
-add_dependencies(binome-lab binome-lab-command)
-# A run of all tests plays hundreds of scenarios, and a live lab is awake many times a second: together they take
-# longer than the compiler does.
-option(BINOME_OPTIMIZE_LAB "Optimize the training cluster in a debug build" ${BINOME_TOGETHER})
-if(BINOME_OPTIMIZE_LAB)
-    foreach(program binome_labmech binome_labcommon binome_labscenario binome-lab binome-lab-command)
-        target_compile_options(${program} PRIVATE $<$<CONFIG:Debug>:-O1>)
+# binome_lab_target(TARGET MECHANISMS): MECHANISMS is the library that has the precompiled header.
+function(binome_lab_target target mechanisms)
+    # Within a joint unit, a changed scenario would count only at the next build.
+    file(RELATIVE_PATH alone ${CMAKE_SOURCE_DIR} ${catalog})
+    binome_together(${target} ${alone})
+    target_link_libraries(${target} PUBLIC project_options)
+    target_include_directories(${target} PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
+    if(target STREQUAL mechanisms)
+        binome_precompile(${target} ${precompiled_std})
+    else()
+        target_precompile_headers(${target} REUSE_FROM ${mechanisms})
+    endif()
+    if(BINOME_OPTIMIZE_LAB)
+        target_compile_options(${target} PRIVATE $<$<CONFIG:Debug>:-O1>)
+    endif()
+    if(mechanisms MATCHES "_plain$")
+        set_target_properties(${target} PROPERTIES BINOME_UNINSTRUMENTED ON)
+    endif()
+endfunction()
+
+function(binome_lab_libraries suffix)
+    add_library(binome_labmech${suffix} STATIC ${mechanisms})
+    add_library(binome_labcommon${suffix} STATIC ${common})
+    add_library(binome_labscenario${suffix} STATIC ${scenario} ${catalog})
+    foreach(library binome_labmech binome_labcommon binome_labscenario)
+        binome_lab_target(${library}${suffix} binome_labmech${suffix})
     endforeach()
+    target_link_libraries(binome_labscenario${suffix} PUBLIC binome_labmech${suffix})
+endfunction()
+
+binome_lab_libraries("")
+# The two programs stand in for a node's tools and run thousands of times in a live test, which a
+# sanitizer would slow severalfold. The tests that run in virtual time link the instrumented libraries.
+set(plain "")
+if(BINOME_SANITIZE)
+    set(plain _plain)
+    binome_lab_libraries(${plain})
 endif()
 
-binome_test_folder(lab WAITS LIBS binome_core LABELS lab live TIMEOUT 1800
-    ENVIRONMENT QTEST_FUNCTION_TIMEOUT=1200000)
+add_executable(binome-lab-command ${command})
+binome_lab_target(binome-lab-command binome_labmech${plain})
+target_link_libraries(binome-lab-command PRIVATE binome_labcommon${plain})
+# It starts many times a second; loading the shared C++ library would be half of its life.
+target_link_options(binome-lab-command PRIVATE -static-libstdc++ -static-libgcc)
+
+add_executable(binome-lab ${live})
+binome_lab_target(binome-lab binome_labmech${plain})
+find_package(OpenSSL 3 REQUIRED) # for the Redfish service
+target_link_libraries(binome-lab PRIVATE binome_labscenario${plain} binome_labcommon${plain} OpenSSL::SSL)
+add_dependencies(binome-lab binome-lab-command)
+
+binome_test_folder(lab LIBS binome_core LABELS lab live TIMEOUT 1800)
 if(TARGET lab_tests)
     add_dependencies(lab_tests binome-lab binomectl)
 endif()

@@ -4,18 +4,14 @@ if(WIN32) # the laboratory is POSIX only
     return()
 endif()
 # GCC accepts the precompiled header of core only with the definitions of Qt6::Sql.
-binome_test_folder(labself WAITS LIBS binome_labscenario binome_labmech binome_labcommon Qt6::Network Qt6::Sql
-    TIMEOUT 120)
+binome_test_folder(labself WAITS LIBS binome_labscenario binome_labmech binome_labcommon Qt6::Network Qt6::Sql)
 if(TARGET labself_tests)
     add_dependencies(labself_tests binome-lab)
-    # Virtual time: short enough for the sanitizers, too. They compute rather than wait, so each
-    # takes a whole processor.
+    # These run in virtual time, so they compute rather than wait.
     foreach(name commands eventqueue fencing membership migration nodelog recovery player replication scenarios
-            drbdhandshake drbdrules drbdtexts layouts volumes guestdisks)
-        set_tests_properties(labself.tst_${name} PROPERTIES LABELS "labself;lab-short" PROCESSORS 3)
+            drbdhandshake drbdrules drbdtexts anyorder layouts volumes guestdisks)
+        set_tests_properties(labself.tst_${name} PROPERTIES PROCESSORS ${slots_computing})
     endforeach()
-    # It plays every scenario six times, which takes minutes with the sanitizers.
-    set_tests_properties(labself.tst_scenarios PROPERTIES TIMEOUT 600 COST 600)
     foreach(name bothdrivers live livefence liveqm responders startstop)
         set_tests_properties(labself.tst_${name} PROPERTIES LABELS "labself;live")
     endforeach()
@@ -32,7 +28,7 @@ if(TARGET labself_tests)
         elseif(live)
             add_test(NAME labself.live.${name} COMMAND labself_tests --class tst_bothdrivers)
             set_tests_properties(labself.live.${name} PROPERTIES
-                ENVIRONMENT BINOME_LIVE_SCENARIO=${name} LABELS "labself;live" TIMEOUT 120 COST 120)
+                ENVIRONMENT BINOME_LIVE_SCENARIO=${name} LABELS "labself;live" TIMEOUT 600)
         endif()
     endforeach()
 endif()

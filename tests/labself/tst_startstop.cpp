@@ -142,7 +142,7 @@ void TstStartstop::aProcessMayEndWhileItIsRead()
     std::atomic<pid_t> last{0};
     std::thread shortLives([&last] {
         for (int i = 0; i < 2000; ++i) {
-            const pid_t child = ::fork();
+            const pid_t child = ::vfork(); // fork() would copy a sanitizer's huge page tables
             if (child == 0)
                 ::_exit(0);
             last = child;

@@ -2,11 +2,10 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 
 # A manual page that mandoc warns about does not look the same everywhere.
-find_program(MANDOC mandoc)
-if(MANDOC)
-    file(GLOB pages CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/man/*.[1-8])
-    add_test(NAME man.lint COMMAND ${MANDOC} -Tlint -Wwarning ${pages})
-    set_tests_properties(man.lint PROPERTIES LABELS man)
-else()
-    message(STATUS "mandoc is not installed: the manual pages are not checked")
+file(GLOB pages CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/man/*.[1-8])
+if(UNIX)
+    add_test(NAME man.lint COMMAND sh -c [[
+command -v mandoc >/dev/null || { echo "not run: mandoc is not installed"; exit 77; }
+exec mandoc -Tlint -Wwarning "$@"]] sh ${pages})
+    set_tests_properties(man.lint PROPERTIES LABELS man SKIP_RETURN_CODE 77)
 endif()

@@ -1,14 +1,13 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# One start of each cluster for all that is tried on it. They wait more than they compute, but longer than
-# most: they begin early.
+# One start of each cluster for all that is tried on it.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     foreach(name tst_realpair tst_generated tst_playedpve tst_corosyncstart tst_setup tst_missedincidents
             tst_update tst_wholecluster tst_faults tst_hostsettings)
         add_test(NAME realpair.${name}
                  COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/${name}.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
         set_tests_properties(realpair.${name} PROPERTIES LABELS "realpair;live"
-            SKIP_RETURN_CODE 77 TIMEOUT 1800 COST 900)
+            SKIP_RETURN_CODE 77 TIMEOUT 1800 PROCESSORS ${slots_live})
     endforeach()
 endif()

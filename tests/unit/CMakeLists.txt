@@ -13,5 +13,5 @@ if(NOT WIN32) # they wait for shells, as long as a minute
     set_tests_properties(unit.tst_actionlock unit.tst_collector unit.tst_freshpicture unit.tst_guestorder
         unit.tst_hungprobes unit.tst_machineprobes unit.tst_migrationlog unit.tst_networktimer unit.tst_probestream
         unit.tst_probetraces unit.tst_reader unit.tst_remoteprocess unit.tst_toldtraces unit.tst_unseeneffect
-        PROPERTIES PROCESSORS 1 COST 60)
+        PROPERTIES PROCESSORS ${slots_waiting})
 endif()

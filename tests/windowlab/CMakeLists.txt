@@ -7,9 +7,11 @@ if(BUILD_GUI)
     find_package(PkgConfig REQUIRED)
     pkg_check_modules(LIBSSH REQUIRED IMPORTED_TARGET libssh)
     find_package(Threads REQUIRED)
-    binome_test_folder(windowlab WAITS PRECOMPILED binome_gui LIBS binome_app binome_translations PkgConfig::LIBSSH Threads::Threads
-        SOURCES ../fake/sshserver.cpp ../fake/sshserver.h walkhands.cpp TIMEOUT 480
+    binome_test_folder(windowlab PRECOMPILED binome_gui LIBS binome_app binome_translations PkgConfig::LIBSSH Threads::Threads
+        SOURCES ../fake/sshserver.cpp ../fake/sshserver.h walkhands.cpp TIMEOUT 1200
         LABELS windowlab live ENVIRONMENT QT_QPA_PLATFORM=offscreen)
-    target_compile_definitions(windowlab_tests PRIVATE BINOME_TEST_WIDGETS)
+    if(BINOME_SANITIZE)
+        target_compile_definitions(windowlab_tests PRIVATE BINOME_SANITIZED)
+    endif()
     add_dependencies(windowlab_tests binome-lab)
 endif()
