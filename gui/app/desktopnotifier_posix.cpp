@@ -5,6 +5,7 @@
 #include "core/base/log.h"
 
 #include <QHash>
+#include <QThread>
 #include <QtDBus/QDBusConnection>
 #include <QtDBus/QDBusMessage>
 #include <QtDBus/QDBusPendingCallWatcher>
@@ -28,13 +29,12 @@ QString notificationMarkup(QString text)
 {
     return text.replace(u'&', "&amp;"_L1).replace(u'<', "&lt;"_L1).replace(u'>', "&gt;"_L1);
 }
-} // namespace
 
-class DesktopNotifier::Backend : public QObject
+class NotificationClient : public QObject
 {
     Q_OBJECT
 public:
-    explicit Backend(DesktopNotifier &owner) : m_owner(owner)
+    void subscribe()
     {
         QDBusConnection::sessionBus().connect(notificationService, notificationPath,
                                               notificationService, u"ActionInvoked"_s, this,
@@ -66,17 +66,49 @@ public:
         });
     }
 
+signals:
+    void clicked(const QString &cluster, const QString &incident);
+
 private slots:
     void actionInvoked(uint id)
     {
         const auto [cluster, incident] = m_shown.key(id);
         if (!incident.isEmpty())
-            emit m_owner.clicked(cluster, incident);
+            emit clicked(cluster, incident);
     }
 
 private:
-    DesktopNotifier &m_owner;
     QHash<std::pair<QString, QString>, uint> m_shown; // the service's id, by cluster and incident
+};
+} // namespace
+
+// Connecting to the bus and subscribing both wait for the bus, so the client has its own thread.
+class DesktopNotifier::Backend
+{
+public:
+    explicit Backend(DesktopNotifier &owner) : m_client(new NotificationClient)
+    {
+        m_client->moveToThread(&m_thread);
+        connect(&m_thread, &QThread::started, m_client, &NotificationClient::subscribe);
+        connect(&m_thread, &QThread::finished, m_client, &QObject::deleteLater);
+        connect(m_client, &NotificationClient::clicked, &owner, &DesktopNotifier::clicked);
+        m_thread.start();
+    }
+    ~Backend()
+    {
+        m_thread.quit();
+        m_thread.wait();
+    }
+
+    void show(const DesktopNotification &notification)
+    {
+        QMetaObject::invokeMethod(
+            m_client, [client = m_client, notification] { client->show(notification); });
+    }
+
+private:
+    QThread m_thread;
+    NotificationClient *const m_client; // deleted when the thread ends
 };
 
 DesktopNotifier::DesktopNotifier() = default;
