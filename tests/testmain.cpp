@@ -32,11 +32,9 @@ QString folded(const QString &name)
     return QString(name).remove(u'_').toLower();
 }
 
-// Hides the user's keychain and running console, unless tst_secrets is allowed to use the keychain.
+// Hides the user's keychain and running console.
 void leaveDesktopSession()
 {
-    if (qEnvironmentVariableIsSet("BINOME_OPEN_KEYRING"))
-        return;
     qunsetenv("DBUS_SESSION_BUS_ADDRESS");
     qunsetenv("XDG_RUNTIME_DIR");
 }

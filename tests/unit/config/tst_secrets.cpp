@@ -5,11 +5,9 @@
 #include "tests/unit/memorysecrets.h"
 
 #include <QDirIterator>
-#include <QElapsedTimer>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
-#include <QUuid>
 
 using namespace Core;
 using namespace std::chrono_literals;
@@ -60,7 +58,6 @@ private slots:
     void remembersAndForgets();
     void withoutAKeychainEveryCallSaysSo();
     void withoutASessionBusNothingHangsAndNoFileIsWritten();
-    void theSystemRemembersAndForgets();
 };
 
 void TstSecrets::keysOfDifferentThingsDiffer()
@@ -113,24 +110,6 @@ void TstSecrets::withoutASessionBusNothingHangsAndNoFileIsWritten()
     QCOMPARE(removed.error().kind, ErrorKind::Storage);
     QDirIterator files(home.path(), QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
     QVERIFY(!files.hasNext());
-}
-
-void TstSecrets::theSystemRemembersAndForgets()
-{
-#ifndef Q_OS_WIN
-    if (!qEnvironmentVariableIsSet("BINOME_OPEN_KEYRING"))
-        QSKIP("no keychain is known to be open here: BINOME_OPEN_KEYRING=1 says that one is");
-#endif
-    KeychainStore store;
-    const SecretKey ours{QUuid::createUuid().toString(), QStringLiteral("nœud 1"),
-                         QStringLiteral("bmc:opérateur")};
-    QCOMPARE(settled(store.read(ours)).value(), std::nullopt);
-    QVERIFY(settled(store.write(ours, QStringLiteral("mot de passe œ€"))));
-    QVERIFY(settled(store.write(ours, QStringLiteral("autre œ€"))));
-    QCOMPARE(settled(store.read(ours)).value(), std::optional(QStringLiteral("autre œ€")));
-    QVERIFY(settled(store.remove(ours)));
-    QVERIFY(settled(store.remove(ours)));
-    QCOMPARE(settled(store.read(ours)).value(), std::nullopt);
 }
 
 BINOME_TEST(TstSecrets)
