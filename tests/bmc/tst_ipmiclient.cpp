@@ -6,8 +6,6 @@
 #include "tests/bmc/strictbmc.h"
 #include "tests/testmain.h"
 
-#include <QElapsedTimer>
-
 using namespace Core;
 using namespace std::chrono_literals;
 
@@ -245,12 +243,16 @@ void TstIpmiClient::silenceIsUnreachableWithoutTheLibrarysPatience()
     QVERIFY(silent.bind(QHostAddress::LocalHost));
     IpmiClient bmc(m_loop, {QStringLiteral("127.0.0.1"), silent.localPort(), oper}, rightPassword(),
                    {.silence = 100ms});
-    QElapsedTimer time;
-    time.start();
+    // This request starts first, and ends when the library gives up.
+    LoopbackSocket otherSilent;
+    QVERIFY(otherSilent.bind(QHostAddress::LocalHost));
+    IpmiClient patient(m_loop, {QStringLiteral("127.0.0.1"), otherSilent.localPort(), oper},
+                       rightPassword(), {.silence = 1h});
+    const auto byTheLibrary = patient.power();
     const auto state = settled(bmc.power());
     QVERIFY(!state);
     QCOMPARE(state.error().kind, ErrorKind::Unreachable);
-    QVERIFY(time.elapsed() < 6'000); // the library alone says it after 7 s
+    QVERIFY(!byTheLibrary.isFinished());
     QVERIFY(silent.hasPendingDatagrams());
     // A power command that never left is plainly unreachable too, not an unknown outcome.
     const auto answer = settled(bmc.setPower(PowerState::Off));

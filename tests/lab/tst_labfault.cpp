@@ -7,6 +7,10 @@
 #include "tests/lab/midway.h"
 #include "tests/testmain.h"
 
+#include <QDir>
+
+#include <csignal>
+
 using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
@@ -72,26 +76,38 @@ void TstLabFault::calledBackInTime()
     QVERIFY(!migrating(103)(*lab.snapshot()).blocked());
 }
 
+// The process that runs the node's guest task, or 0; see resources/node/guest-task.sh.
+static pid_t taskShellOn(const OpenLab &lab, const QString &node)
+{
+    const QDir tasks(lab.folder() + u"/nodes/"_s + node + u"/var/run/binome"_s);
+    QFile pid(tasks.filePath(tasks.entryList({u"guest-*"_s}).value(0) + u"/pid"_s));
+    return pid.open(QIODevice::ReadOnly) ? pid.readAll().trimmed().toInt() : 0;
+}
+
 void TstLabFault::calledBackTooLate()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
     QVERIFY(lab.settled());
-    const ActionPlan plan = migrating(103)(*lab.snapshot());
-    QVERIFY(!plan.blocked());
-    const ActionRunPtr run = lab.session().actions().run(migrating(103), plan, {});
+    QVERIFY2(lab.lab({u"set"_s, u"migration-rate"_s, u"2000"_s}), lab.said().constData());
+    const ActionRunPtr run = lab.underWay(migrating(103));
     QString last;
     connect(run.get(), &ActionRun::progressed, this,
             [&](int, const StepProgress &now) { last = logText(now.text); });
-    QVERIFY(OpenLab::within([&] { // it answers there: QEMU has handed it over
-        const auto there = lab.machine(u"node1"_s).running;
-        const auto here = lab.machine(u"node2"_s).running;
-        return lab.lab({u"status"_s}) && lab.said().contains("103     running node1")
-            && there.known() && here.known();
-    }));
-    if (!run->recallable())
-        QSKIP("qm had ended already");
+    QString output;
+    connect(run.get(), &ActionRun::output, this, [&](int, const QString &line) { output += line; });
+    // While the shell around qm is stopped, the task cannot end before the cancel arrives.
+    pid_t shell = 0;
+    QVERIFY(OpenLab::within([&] { return (shell = taskShellOn(lab, u"node2"_s)) > 0; }));
+    QVERIFY(OpenLab::within([&] { return output.contains(u"starting migration"_s); }));
+    QCOMPARE(::kill(shell, SIGSTOP), 0);
+    QVERIFY2(lab.lab({u"set"_s, u"migration-rate"_s, u"1000000"_s}), lab.said().constData());
+    QVERIFY(OpenLab::labSays(
+        [&] { return lab.lab({u"status"_s}) && lab.said().contains("103     running node1"); }));
+    QVERIFY(run->recallable());
     run->recall();
+    QVERIFY(OpenLab::within([&] { return output.contains(u"qm monitor"_s); }));
+    QCOMPARE(::kill(shell, SIGCONT), 0);
     const Outcome outcome = outcomeOf(run);
     QCOMPARE(outcome.kind, OutcomeKind::Done);
     QVERIFY2(last.contains(u"Too late to cancel"_s), qPrintable(last));

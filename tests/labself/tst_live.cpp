@@ -5,7 +5,6 @@
 #include "tests/place.h"
 #include "tests/testmain.h"
 
-#include <QElapsedTimer>
 #include <QTcpSocket>
 #include <QTest>
 
@@ -200,9 +199,7 @@ void TstLive::killResetsAndTheNodeComesBack()
     socket.connectToHost(node[QStringLiteral("address")].toString(),
                          static_cast<quint16>(node[QStringLiteral("port")].toInt()));
     QVERIFY(socket.waitForReadyRead(5000));
-    QElapsedTimer timer;
     QCOMPARE(lab.run({QStringLiteral("kill"), QStringLiteral("node2")}), 0);
-    timer.start();
     QVERIFY(socket.state() == QAbstractSocket::UnconnectedState
             || socket.waitForDisconnected(5000));
     QCOMPARE(socket.error(), QAbstractSocket::RemoteHostClosedError);
@@ -304,12 +301,10 @@ void TstLive::aSurvivorFencesAndRecovers()
                       QStringLiteral("10000")}),
              0);
     QCOMPARE(lab.run({QStringLiteral("do"), QStringLiteral("hang"), QStringLiteral("node2")}), 0);
-    QVERIFY(LiveLab::eventually(
-        [&] {
-            return lab.ssh(QStringLiteral("node1"), QStringLiteral("clustat"))
-                .contains("pvevm:102                      node1                          started");
-        },
-        30000));
+    QVERIFY(LiveLab::eventually([&] {
+        return lab.ssh(QStringLiteral("node1"), QStringLiteral("clustat"))
+            .contains("pvevm:102                      node1                          started");
+    }));
     QVERIFY(lab.ssh(QStringLiteral("node1"), QStringLiteral("fence_tool ls -n"))
                 .contains("nodeid 2 member 0 victim 0 last fence master 1 how agent"));
 }

@@ -56,7 +56,7 @@ printf '%s\n' '[Service]' Type=oneshot RemainAfterExit=yes ExecStart=true 'ExecS
     '[Install]' WantedBy=multi-user.target >"$world/n1/root/usr/lib/systemd/system/libvirt-guests.service"
 on n1 systemctl start libvirt-guests
 on n1 cibadmin --create --scope resources --xml-text '<template id="domain" class="ocf" provider="heartbeat" type="VirtualDomain"/>'
-like '^dhcp fenceHandler interface libvirtGuests unattendedUpgrades$' host_warnings
+wait_for "$patience" like '^dhcp fenceHandler interface libvirtGuests unattendedUpgrades$' host_warnings
 
 behaviour "one stage fixes them without stopping a guest"
 on n1 ip address change "${address[n1]}/24" dev lan valid_lft forever preferred_lft forever

@@ -56,21 +56,31 @@ public:
 private:
     struct Spent {
         std::chrono::steady_clock::time_point clock;
+        qint64 computed = 0; // ns
         qint64 waited = 0; // ns, for a processor
     };
     static constexpr int mostFrames = 48;
+#ifdef BINOME_SANITIZED
+    static constexpr int slowdown = 3; // of computing, by the sanitizers
+#else
+    static constexpr int slowdown = 1;
+#endif
 
     Spent now() const
     {
         QFile file(QStringLiteral("/proc/self/task/%1/schedstat").arg(m_window));
         const QByteArray told = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-        return {std::chrono::steady_clock::now(), told.split(' ').value(1).toLongLong()};
+        const QList<QByteArray> fields = told.split(' ');
+        return {std::chrono::steady_clock::now(), fields.value(0).toLongLong(),
+                fields.value(1).toLongLong()};
     }
     Milliseconds since(const Spent &then) const
     {
         const Spent here = now();
         const auto all = std::chrono::nanoseconds(here.clock - then.clock).count();
-        return Milliseconds((all - (here.waited - then.waited)) / 1'000'000);
+        const qint64 computed = here.computed - then.computed;
+        const qint64 blocked = all - (here.waited - then.waited) - computed;
+        return Milliseconds((blocked + computed / slowdown) / 1'000'000);
     }
 
     void watch()

@@ -116,7 +116,9 @@ private slots:
                                                   "supplies are not looked at");
         banner->show(health);
         QCoreApplication::processEvents();
-        for (const VerdictCell *cell : banner->findChildren<VerdictCell *>())
+        const QList<VerdictCell *> cells = banner->findChildren<VerdictCell *>();
+        QCOMPARE(cells.size(), 3);
+        for (const VerdictCell *cell : cells)
             QVERIFY(cell->height() >= cell->heightForWidth(cell->width()));
     }
 };

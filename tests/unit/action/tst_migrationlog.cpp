@@ -6,7 +6,6 @@
 #include "tests/testmain.h"
 #include "tests/unit/foldernode.h"
 
-#include <QElapsedTimer>
 #include <QTest>
 
 using namespace Core;
@@ -83,19 +82,18 @@ rm "$BINOME_ROOT/moved"
 void TstMigrationLog::itIsFollowedWhileItRuns()
 {
     FolderNode node;
-    node.put(u"qm"_s, logged(firstLines) + awaiting("seen") + logged(lastLines));
-    node.linkHolds = [&node] {
-        if (!node.told.isEmpty() && !node.has("seen")) {
-            node.touch("live");
+    node.put(u"qm"_s,
+             logged(firstLines) + awaiting("seen")
+                 + "mv \"$BINOME_ROOT/seen\" \"$BINOME_ROOT/seen-while-running\"\n"
+                 + logged(lastLines));
+    bool seen = false;
+    node.linkHolds = [&] {
+        if (!node.told.isEmpty() && !std::exchange(seen, true))
             node.touch("seen");
-        }
         return true;
     };
-    QElapsedTimer time;
-    time.start();
     MOVED(moved(node, false));
-    QVERIFY2(time.elapsed() < 15'000, "the progress came at the end");
-    QVERIFY(node.has("live"));
+    QVERIFY(node.has("seen-while-running"));
     QVERIFY2(lastTold(node).contains(u"54 ms"_s), qPrintable(lastTold(node)));
 }
 

@@ -5,7 +5,6 @@
 #include "tests/fakecluster/faketransport.h"
 #include "tests/testmain.h"
 
-#include <QElapsedTimer>
 #include <QFile>
 #include <QTemporaryDir>
 #include <QTest>
@@ -347,12 +346,10 @@ void TstMachineProbes::whatMovedIsAskedAtOnce()
     asked.files.write(u"/log"_s, "one\n");
     asked.connectTo();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.answeredOnce(); }));
-    QElapsedTimer since;
-    since.start();
+    asked.clock.leapt -= 1h; // a pause after the last answer would now outlast the test
     asked.files.write(u"/told"_s, "up 2\n");
     asked.files.write(u"/log"_s, "one\ntwo\n");
-    QTRY_COMPARE(asked.results.last().output, QByteArray("up 2\n"));
-    QVERIFY2(since.elapsed() < 3800, qPrintable(QString::number(since.elapsed())));
+    QTRY_COMPARE_WITH_TIMEOUT(asked.results.last().output, QByteArray("up 2\n"), 60'000);
 }
 
 void TstMachineProbes::whatFollowsIsAskedAtOnce_data()

@@ -197,9 +197,13 @@ void TstProbeTraces::aLogThatNeverRestsIsToldOfSeldom()
     QElapsedTimer timer;
     timer.start();
     QVERIFY(QTest::qWaitFor(
-        [&] { return log.write("x") != 1 || !log.flush() || timer.hasExpired(3000); }));
-    QVERIFY(channel->moves >= 2);
-    QVERIFY2(channel->moves <= 40, qPrintable(QString::number(channel->moves)));
+        [&] {
+            return log.write("x") == 1 && log.flush() && channel->moves >= 2
+                && timer.hasExpired(3000);
+        },
+        60'000));
+    // A slower machine reports less often, so load cannot break this limit.
+    QVERIFY2(channel->moves <= timer.elapsed() / 75, qPrintable(QString::number(channel->moves)));
 }
 
 // Its inode may be that of the file that it follows: a disk gives it to the next one that is made.

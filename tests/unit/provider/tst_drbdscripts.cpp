@@ -111,6 +111,7 @@ void TstDrbdScripts::drbdSecretWithAnOpenQuote()
     const Box box;
     box.write(QStringLiteral("/etc/drbd.conf"), "shared-secret \"hush;\nhush;\n");
     const Run run = box.run(QStringLiteral("drbd-config"), QStringLiteral("dash"));
+    QVERIFY2(run.output.contains("shared-secret \"***\""), run.output.constData());
     QVERIFY2(!run.output.contains("hush"), run.output.constData());
 }
 
