@@ -44,6 +44,16 @@ inline QByteArray told(const Core::ActionPlan &plan)
     return lines.join(u'\n').toUtf8();
 }
 
+// A cluster that is still settling may change a plan once. A second change fails the test.
+constexpr int mostConfirmations = 2;
+
+// tests/run.sh lists these lines at the end of a run.
+inline void reportChangedPlan(const Core::ActionPlan &shown, const Core::ActionPlan &now)
+{
+    qInfo("PLAN CHANGED: %s\nfrom\n%s\nto\n%s", qUtf8Printable(logText(shown.title)),
+          told(shown).constData(), told(now).constData());
+}
+
 // The product on a laboratory of real sshd and ipmi_sim, ten times as fast as life; both are gone
 // with it.
 class OpenLab
@@ -151,18 +161,16 @@ public:
         const Core::ActionPlan shown = planner(*snapshot());
         const Core::ActionRunPtr run = session().actions().run(
             planner, shown, {shown.confirmation.expected, QStringLiteral("test")});
-        QObject::connect(run.get(), &Core::ActionRun::changed, [shown](const auto &now) {
-            qInfo("The plan changed from\n%s\nto\n%s", told(shown).constData(),
-                  told(now).constData());
-        });
+        QObject::connect(run.get(), &Core::ActionRun::changed,
+                         [shown](const auto &now) { reportChangedPlan(shown, now); });
         return run;
     }
-    // As a person does: a plan that something blocks is not confirmed yet (a reading may have
-    // become too old), and one that changed meanwhile is looked at and confirmed again.
+    // Like a user, waits until nothing blocks the plan (a reading may have become too old), and
+    // confirms a plan again if it has changed.
     Core::ActionRunPtr underWay(const Core::Planner &planner)
     {
         Core::ActionRunPtr run;
-        for (QDeadlineTimer patience(labPatience); !run || !patience.hasExpired();) {
+        for (int times = 0; times < mostConfirmations; ++times) {
             static_cast<void>(within([&] { return !planner(*snapshot()).blocked(); }));
             run = begun(planner);
             static_cast<void>(

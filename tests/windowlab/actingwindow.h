@@ -60,7 +60,7 @@ public:
     // and confirmed again, as a person does.
     bool confirm(Gui::ActionSheet &sheet, const QString &reason)
     {
-        for (int times = 0; times < 5 && (times == 0 || sheet.asking()); ++times) {
+        for (int times = 0; times < mostConfirmations && (times == 0 || sheet.asking()); ++times) {
             if (sheet.plan().blocked()) // perhaps by what was so some seconds ago
                 static_cast<void>(OpenLab::within([&] {
                     auto *newPlan = sheet.findChild<QPushButton *>(QStringLiteral("again"));
@@ -74,8 +74,11 @@ public:
             m_why = sheet.whyNot();
             if (!m_why.isEmpty())
                 return false;
+            const Core::ActionPlan shown = sheet.plan();
             sheet.confirm();
             OpenLab::within([&] { return sheet.asking() || sheet.record()->outcome(); });
+            if (sheet.asking())
+                reportChangedPlan(shown, sheet.plan());
         }
         m_why = told(sheet);
         return done(sheet);

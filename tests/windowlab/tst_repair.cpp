@@ -151,14 +151,18 @@ void TstRepair::confirm(ActionSheet &plan, const QString &reason)
 {
     QVERIFY2(!plan.plan().blocked(), qPrintable(plan.whyNot()));
     // A plan that changed meanwhile is read and confirmed again.
-    for (int times = 0; times < 5 && (times == 0 || plan.asking()); ++times) {
+    for (int times = 0; times < Testing::mostConfirmations && (times == 0 || plan.asking());
+         ++times) {
         if (auto *showNewPlan = plan.findChild<QPushButton *>(u"again"_s); !showNewPlan->isHidden())
             showNewPlan->click();
         plan.findChild<QLineEdit *>(u"typedName"_s)->setText(plan.plan().confirmation.expected);
         plan.findChild<QLineEdit *>(u"reason"_s)->setText(reason);
         QVERIFY2(plan.whyNot().isEmpty(), qPrintable(plan.whyNot()));
+        const Core::ActionPlan shown = plan.plan();
         plan.confirm();
         m_lab->within([&] { return plan.asking() || plan.record()->outcome(); });
+        if (plan.asking())
+            Testing::reportChangedPlan(shown, plan.plan());
     }
     QVERIFY2(!plan.asking(), "the plan changes again and again");
     QVERIFY2(plan.record()->outcome() && plan.record()->outcome()->kind == Core::OutcomeKind::Done,
