@@ -71,7 +71,7 @@ const QStringList confirmed{u"--yes"_s, u"--reason"_s, u"a longer delay"_s};
 void TstLabActivate::newVersionRunsOnBothNodes()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     const QString file = changed(lab, "expected_votes=\"3\"", "expected_votes='3'");
     QVERIFY(!file.isEmpty());
     const CtlRun run = activate(lab, file, confirmed);
@@ -92,7 +92,7 @@ void TstLabActivate::newVersionRunsOnBothNodes()
 void TstLabActivate::planAloneChangesNothing()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     const QByteArray before = fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf"_s);
     const CtlRun run = activate(lab, changed(lab, {}, {}), {u"--plan"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
@@ -105,7 +105,7 @@ void TstLabActivate::planAloneChangesNothing()
 void TstLabActivate::sameVersionIsRefused()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     const QString file = changed(lab, "expected_votes=\"3\"", "expected_votes='3'", false);
     const CtlRun run = activate(lab, file, confirmed);
     QCOMPARE(run.exit, 77);
@@ -116,7 +116,7 @@ void TstLabActivate::sameVersionIsRefused()
 void TstLabActivate::fileThatBreaksTheSchemaIsNotWritten()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     const QByteArray before = fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf"_s);
     const CtlRun run
         = activate(lab, changed(lab, "<fencedevices>", "<fencedevices surprise=\"1\">"), confirmed);
@@ -129,7 +129,7 @@ void TstLabActivate::fileThatBreaksTheSchemaIsNotWritten()
 void TstLabActivate::someoneElsesPendingFileStops()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY2(lab.lab({u"do"_s, u"conf-new"_s, u"node1"_s, u"post-join-delay"_s, u"30000"_s}),
              lab.said().constData());
     const QByteArray pending = fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf.new"_s);

@@ -16,7 +16,7 @@ private slots:
     void fingerprintsApplyToTheDiscoveredMachines()
     {
         OpenLab lab;
-        QVERIFY2(lab.up(), lab.said().constData());
+        QVERIFY2(lab.started(), lab.said().constData());
         const auto loaded = loadProfile(lab.folder() + u"/profile.json"_s);
         QVERIFY(loaded);
         const ProfileMachine first = loaded->profile.machines.first();

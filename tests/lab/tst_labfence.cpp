@@ -49,7 +49,7 @@ QString TstLabFence::acted(OpenLab &lab, VerbKind kind, int vmid)
 void TstLabFence::fencedNodeLeavesAndComesBack()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     const CtlRun run = act(lab, {u"fence"_s, u"node2"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
     QVERIFY(run.out.contains("Wait for node2 to rejoin"));
@@ -76,7 +76,7 @@ void TstLabFence::fencedNodeStaysOffAndIsSwitchedOn()
 void TstLabFence::deadBmcIsAFailureAndTheNodeStays()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY2(lab.lab({u"do"_s, u"bmc-cut"_s, u"node2"_s}), lab.said().constData());
     const CtlRun run = act(lab, {u"fence"_s, u"node2"_s});
     QVERIFY2(run.exit == 1, run.told().constData());
@@ -101,7 +101,7 @@ void TstLabFence::lastQuorumIsKept()
 void TstLabFence::memberIsNotSwitchedOff()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     const CtlRun run = act(lab, {u"power"_s, u"node2"_s, u"off"_s});
     QVERIFY2(run.exit == 77, run.told().constData());
     QVERIFY2(run.out.contains("node2 is a cluster member"), run.out.constData());
@@ -110,7 +110,7 @@ void TstLabFence::memberIsNotSwitchedOff()
 void TstLabFence::powerIsToldByBothWays()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     const QStringList status{u"power"_s, lab.folder() + u"/profile.json"_s, u"node2"_s,
                              u"status"_s};
     const CtlRun both = ctl(status + QStringList{u"--lang"_s, u"en"_s});

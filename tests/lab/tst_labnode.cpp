@@ -58,7 +58,7 @@ void TstLabNode::maintenanceAndBackWithTheGuestsAlive()
 void TstLabNode::shutDownAndRebootFromWithin()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     ENDED(act(lab, {u"node"_s, u"reboot"_s, u"node2"_s}), 0);
     ENDED(act(lab, {u"node"_s, u"stop-rgmanager"_s, u"node2"_s}), 0);
     ENDED(act(lab, {u"node"_s, u"leave"_s, u"node2"_s}), 0);

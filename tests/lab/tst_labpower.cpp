@@ -79,7 +79,7 @@ void TstLabPower::theFenceIsSeenAlthoughTheLinkWasLost()
 void TstLabPower::aBmcThatKnowsAnotherPasswordIsSaid()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY2(lab.lab({u"set"_s, u"fence-action"_s, u"off"_s}), lab.said().constData());
     QVERIFY2(lab.lab({u"do"_s, u"power-off"_s, u"node2"_s}), lab.said().constData());
     QVERIFY2(lab.lab({u"do"_s, u"bmc-password"_s, u"node2"_s, u"other"_s}), lab.said().constData());
@@ -117,7 +117,7 @@ void TstLabPower::aNodeThatHangsGetsNoOtherOrder()
 void TstLabPower::aNodeThatHangsIsFenced()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY2(lab.lab({u"do"_s, u"hang-sshd"_s, u"node2"_s}), lab.said().constData());
     const CtlRun run = act(lab, {u"fence"_s, u"node2"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
@@ -127,7 +127,7 @@ void TstLabPower::aNodeThatHangsIsFenced()
 void TstLabPower::aNodeThatHangsIsReset()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY2(lab.lab({u"do"_s, u"hang-sshd"_s, u"node2"_s}), lab.said().constData());
     const CtlRun run = act(lab, {u"power"_s, u"node2"_s, u"reset"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
@@ -137,7 +137,7 @@ void TstLabPower::aNodeThatHangsIsReset()
 void TstLabPower::outOfTheClusterItIsSwitchedOffAndOn()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     for (const QStringList &words : {QStringList{u"node"_s, u"maintenance"_s, u"node2"_s},
                                      QStringList{u"power"_s, u"node2"_s, u"off"_s},
                                      QStringList{u"power"_s, u"node2"_s, u"cycle"_s}}) {

@@ -52,7 +52,7 @@ int TstLabRollback::versionIn(const QByteArray &text)
 void TstLabRollback::earlierVersionRunsAgainUnderTheNextNumber()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     const QByteArray before = fileOf(lab, u"node1"_s, committed);
     const int first = versionIn(before);
     const CtlRun seen = conf(lab, {u"history"_s, u"--json"_s});
@@ -99,7 +99,7 @@ void TstLabRollback::earlierVersionRunsAgainUnderTheNextNumber()
 void TstLabRollback::brokenFileIsReplaced()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     const QByteArray before = fileOf(lab, u"node1"_s, committed);
     QVERIFY(conf(lab, {u"history"_s}).exit == 0);
     QByteArray broken = before;

@@ -17,6 +17,8 @@ class TstLabStatus : public QObject
 {
     Q_OBJECT
 private slots:
+    void initTestCase();
+    void cleanupTestCase() { m_unchanged.reset(); }
     void healthyClusterIsZeroAndEveryKeyIsThere();
     void tableIsForPeople();
     void silentNodeIsToldAndNotHealthy();
@@ -33,7 +35,15 @@ private:
     // The lab's profile, each machine changed.
     static QString changedProfile(const OpenLab &lab,
                                   const std::function<void(ProfileMachine &)> &change);
+
+    std::unique_ptr<OpenLab> m_unchanged; // shared by the tests that only read it
 };
+
+void TstLabStatus::initTestCase()
+{
+    m_unchanged = std::make_unique<OpenLab>();
+    QVERIFY2(m_unchanged->started(), m_unchanged->said().constData());
+}
 
 QString TstLabStatus::changedProfile(const OpenLab &lab,
                                      const std::function<void(ProfileMachine &)> &change)
@@ -49,8 +59,7 @@ QString TstLabStatus::changedProfile(const OpenLab &lab,
 
 void TstLabStatus::healthyClusterIsZeroAndEveryKeyIsThere()
 {
-    OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    const OpenLab &lab = *m_unchanged;
     const CtlRun run = ctl({u"status"_s, profileOf(lab), u"--json"_s});
     QVERIFY2(run.exit == 0, run.err.constData());
     const QJsonObject json = run.json();
@@ -82,8 +91,7 @@ void TstLabStatus::healthyClusterIsZeroAndEveryKeyIsThere()
 
 void TstLabStatus::tableIsForPeople()
 {
-    OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    const OpenLab &lab = *m_unchanged;
     const CtlRun run = ctl({u"status"_s, profileOf(lab), u"--lang"_s, u"en"_s});
     QCOMPARE(run.exit, 0);
     QVERIFY(run.out.contains("Service"));
@@ -94,7 +102,7 @@ void TstLabStatus::tableIsForPeople()
 void TstLabStatus::silentNodeIsToldAndNotHealthy()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY2(lab.lab({u"power-cut"_s, u"node2"_s}), lab.said().constData());
     const CtlRun run = ctl({u"status"_s, profileOf(lab), u"--json"_s});
     QVERIFY2(run.exit == 1 || run.exit == 69, QByteArray::number(run.exit).constData());
@@ -119,8 +127,7 @@ void TstLabStatus::aGuestThatRunsTwiceIsNotHealthy()
 
 void TstLabStatus::unreachableHostIs69()
 {
-    OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    const OpenLab &lab = *m_unchanged;
     const QString path
         = changedProfile(lab, [](ProfileMachine &machine) { machine.port = 1; }); // nobody listens
     const CtlRun run = ctl({u"status"_s, path, u"--json"_s});
@@ -131,8 +138,7 @@ void TstLabStatus::unreachableHostIs69()
 
 void TstLabStatus::unknownHostKeyIs77()
 {
-    OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    const OpenLab &lab = *m_unchanged;
     const QString path = changedProfile(lab, [&](ProfileMachine &machine) {
         machine.knownHostsFile = lab.folder() + u"/nobody_known"_s;
     });
@@ -143,8 +149,7 @@ void TstLabStatus::unknownHostKeyIs77()
 
 void TstLabStatus::changedHostKeyIs77()
 {
-    OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    const OpenLab &lab = *m_unchanged;
     QFile known(lab.folder() + u"/known_hosts"_s);
     QVERIFY(known.open(QIODevice::ReadOnly));
     QList<QByteArray> lines = known.readAll().trimmed().split('\n');
@@ -167,7 +172,7 @@ void TstLabStatus::changedHostKeyIs77()
 void TstLabStatus::watchPrintsALineAChange()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(), lab.said().constData());
+    QVERIFY2(lab.started(), lab.said().constData());
     QProcess process;
     process.start(Testing::program("binomectl"), {u"status"_s, profileOf(lab), u"--watch"_s});
     QByteArray out;
