@@ -5,36 +5,34 @@
 # Three freshly installed Debian machines with systemd, sshd and apt, and no cluster software. Their packages come
 # from a local repository, so apt-get runs the real maintainer scripts without a network. Source this file in place
 # of machines.sh, whose network and BMCs it uses. BINOME_BARE_SUITE selects the release (default: bookworm).
+# Started without arguments, it only builds the image.
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
 self=$(readlink -f "${BASH_SOURCE[0]}")
 suite=${BINOME_BARE_SUITE:-bookworm}
-image=${XDG_CACHE_HOME:-$HOME/.cache}/binome-ci/bare-$suite
+image=$images/bare-$suite
 
-# The base system and the repository are cached between runs.
-build_image()
+# fill_image PACKAGE...: the base system, and a repository with these packages
+fill_image()
 {
-    local mirror agent=fence-agents-ipmilan options packages
-    [ "$suite" != bookworm ] || agent=fence-agents
-    packages=(corosync corosync-qdevice corosync-qnetd pacemaker pacemaker-cli-utils resource-agents "$agent" ipmitool
-        bridge-utils drbd-utils unattended-upgrades)
-    [ "$(cat "$image/complete" 2>/dev/null)" != "${packages[*]}" ] || return 0
-    rm -rf --one-file-system "$image"
-    mkdir -p "$image/repository/partial"
-    # shellcheck disable=SC2016
-    mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Origin: Debian' | sed -n 1p)
-    mmdebstrap --quiet --variant=apt --skip=cleanup/apt/lists --aptopt='Acquire::Languages "none"' \
-        --include=systemd-sysv,dbus,openssh-server,ifupdown,iproute2,iputils-ping,procps \
-        --dpkgopt=force-unsafe-io --dpkgopt='path-exclude=/usr/share/'{doc,man,locale}'/*' \
-        "$suite" "$image/base" "deb $mirror $suite main" || return
-    options=(-qq -o Dir="$image/base" -o Dir::State::status="$image/base/var/lib/dpkg/status"
+    local options=(-qq -o Dir="$image/base" -o Dir::State::status="$image/base/var/lib/dpkg/status"
         -o Dir::Cache::archives="$image/repository" -o APT::Sandbox::User=root)
-    apt-get "${options[@]}" install --yes --download-only --no-install-recommends "${packages[@]}" >/dev/null || return
+    mkdir -p "$image/repository/partial"
+    bootstrap "$suite" "$image/base" --variant=apt --skip=cleanup/apt/lists \
+        --include=systemd-sysv,dbus,openssh-server,ifupdown,iproute2,iputils-ping,procps || return
+    apt-get "${options[@]}" install --yes --download-only --no-install-recommends "$@" >/dev/null || return
     (cd "$image/repository" && dpkg-scanpackages . >Packages 2>/dev/null) || return
     rm -rf "$image"/base/var/lib/apt/lists/* "$image"/base/etc/ssh/ssh_host_*
     say 'deb [trusted=yes] file:/srv/repository ./' >"$image/base/etc/apt/sources.list"
-    say "${packages[*]}" >"$image/complete"
+}
+build_image()
+{
+    local agent=fence-agents-ipmilan packages
+    [ "$suite" != bookworm ] || agent=fence-agents
+    packages=(corosync corosync-qdevice corosync-qnetd pacemaker pacemaker-cli-utils resource-agents "$agent" ipmitool
+        bridge-utils drbd-utils unattended-upgrades)
+    cached_image "$image" "${packages[*]}" fill_image "${packages[@]}"
 }
 
 # with_bare_machines COMMAND...: like in_a_world. systemd needs a control group, which outlives the namespaces.
@@ -45,8 +43,7 @@ with_bare_machines()
     for program in mmdebstrap dpkg-scanpackages flock; do
         command -v "$program" >/dev/null || skip "$program is not installed"
     done
-    mkdir -p "${image%/*}"
-    (flock 8 && build_image) 8>"$image.lock" || skip "the base system of $suite cannot be built"
+    build_image || skip "the base system of $suite cannot be built"
     BINOME_BARE_GROUP=$(awk '$3 == "cgroup2" { print $2; exit }' /proc/mounts)/binome-bare-$$
     export BINOME_BARE_GROUP
     mkdir "$BINOME_BARE_GROUP" 2>/dev/null || skip "control groups cannot be created here"
@@ -159,6 +156,7 @@ chassis()
 if [ "${BASH_SOURCE[0]}" = "$0" ]; then
     case ${2:-} in
     boot | init | firmware) "$2" "$1" ;;
+    '') build_image ;;
     *) chassis "$@" ;;
     esac
 fi

@@ -8,10 +8,12 @@
 binomectl=$1/binomectl
 patience=90 # of a machine that does much else meanwhile
 
+machine_names=(n1 n2 qs)
+
 write_profile()
 {
     local name kind machines=
-    for name in n1 n2 qs; do
+    for name in "${machine_names[@]}"; do
         kind=node
         [ "$name" != qs ] || kind=quorumServer
         machines+=${machines:+, }"{\"name\": \"$name\", \"kind\": \"$kind\", \"address\": \"${address[$name]}\",
@@ -40,9 +42,9 @@ act()
 }
 
 # Each takes an extended regular expression, in which "." is also the end of a line, and waits until the whole
-# answer is like it.
-binomectl_says() { wait_for "$patience" like "$1" ctl status; }
-pacemaker_says() { wait_for "$patience" like "$1" on n2 crm_mon -1r; }
+# answer is like it. Each poll is expensive, and would slow down the cluster that it waits for.
+binomectl_says() { poll_interval=2 wait_for "$patience" like "$1" ctl status; }
+pacemaker_says() { poll_interval=1 wait_for "$patience" like "$1" on n2 crm_mon -1r; }
 like() { [[ $("${@:2}") =~ $1 ]]; }
 
 behaviour() { say "$SECONDS s: $*"; }

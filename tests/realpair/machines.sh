@@ -9,6 +9,8 @@
 # files and their network lie within the namespaces of one process more, the world: when that ends, however
 # it ends, nothing is left, and two worlds do not know of each other.
 set -Eeuo pipefail
+# shellcheck source-path=SCRIPTDIR source=downloads.sh
+source "${BASH_SOURCE[0]%/*}/downloads.sh"
 
 self=$(readlink -f "${BASH_SOURCE[0]}")
 world=/media # covered by a file system in memory, for the world only
@@ -27,14 +29,14 @@ skip()
     exit 77
 }
 
-# wait_for SECONDS COMMAND...: until it succeeds
+# wait_for SECONDS COMMAND...: until it succeeds. $poll_interval is in seconds.
 wait_for()
 {
     local end=$((SECONDS + $1))
     shift
     until "$@" >/dev/null 2>&1; do
         [ "$SECONDS" -lt "$end" ] || return 1
-        sleep 0.2
+        sleep "${poll_interval:-0.2}"
     done
 }
 
@@ -76,6 +78,12 @@ fetch_packages()
         pacemaker-cli-utils python3-pexpect python3-pycurl sudo && (cd /var/cache/apt/archives && apt download $agents)
 }
 
+update_and_fetch_packages()
+{
+    apt update || true # a source that these packages do not need may be down
+    fetch_packages
+}
+
 # To be laid over this computer's own files, for the machines to see. Nothing is installed, no service
 # starts, and apt writes into the world only.
 unpack_packages()
@@ -85,7 +93,7 @@ unpack_packages()
     mount -t tmpfs packages /var/cache/apt
     mkdir -p /var/cache/apt/archives/partial "$image"/usr/{bin,sbin,lib}
     ln -s usr/bin usr/sbin usr/lib "$image"
-    fetch_packages || { apt update && fetch_packages; } \
+    fetch_packages || with_retries update_and_fetch_packages \
         || skip "the distribution's packages cannot be fetched: $(tail -n 1 "$world/apt.log")"
     exec 9<&-
     for package in /var/cache/apt/archives/*.deb; do

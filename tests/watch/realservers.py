@@ -47,7 +47,9 @@ def unpacked_packages():
         try:
             # promtool is a package of its own since Debian 13.
             separate = subprocess.check_output(["apt-cache", "pkgnames", "promtool"], text=True).split()
-            subprocess.run(["apt-get", "download", "prometheus", "prometheus-alertmanager", *separate],
+            downloads = pathlib.Path(__file__).resolve().parents[1] / "realpair/downloads.sh"
+            subprocess.run(["bash", "-c", 'source "$0"; with_retries apt-get download "$@"', downloads,
+                            "prometheus", "prometheus-alertmanager", *separate],
                            cwd=work, check=True, capture_output=True)
         except (OSError, subprocess.CalledProcessError) as error:
             skip(f"the distribution's packages cannot be fetched: {error}")
