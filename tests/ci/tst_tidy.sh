@@ -9,7 +9,7 @@ require git python3 clang++ clang-tidy
 
 mkdir -p "$work/project"/{.ci,core,gui} "$work/system"
 cd "$work/project" || exit 1
-cp "$source_folder/.ci/tidy" .ci/
+cp -r "$source_folder"/.ci/tidy{,lib} .ci/
 cp "$source_folder/"{.clang-tidy,.gitignore,cmake/together.cmake} .
 cat >CMakeLists.txt <<END
 cmake_minimum_required(VERSION 3.25)
@@ -61,8 +61,20 @@ behaviour "compiler warnings are errors"
 expect rejects core/b.cpp 'void d() { int unused; }' unused-variable
 expect rejects core/b.cpp 'int n; int d(int n) { return n; }' shadow
 expect rejects core/b.cpp 'int _Name;' reserved-identifier
-behaviour "a header is checked through a source, even one that includes it indirectly"
-expect rejects core/inner.h "inline $finding" 'FAILED: core/a.cpp'
+behaviour "a header is checked, even one that sources include only indirectly"
+expect rejects core/inner.h "inline $finding" 'FAILED: core/inner.h'
+behaviour "a header must compile on its own"
+expect rejects core/inner.h 'size_t size();' "unknown type name 'size_t'"
+behaviour "a header that loses an include must not break its source"
+sed -i /library/d core/a.h
+expect rejects core/a.h '' 'FAILED: core/a.cpp'
+behaviour "a template is checked as a source instantiates it"
+echo 'double half(int n) { return halve(n); }' >>core/a.cpp
+echo 'template <typename T> double halve(T n) { return n; }' >>core/a.h && commit
+sed -i 's|return n;|return 1.0 * (n / 2);|' core/a.h
+expect fails .ci/tidy --since HEAD
+expect printed bugprone-integer-division
+git reset -q --hard HEAD~
 behaviour "a file that nothing compiles fails"
 expect rejects core/unused.h 'int unused();' 'FAILED: core/unused.h'
 behaviour "a new source is found before it is committed or configured"
@@ -71,13 +83,18 @@ expect passes configure
 
 behaviour "a joint run rejects the same faults, and names only the faulty source"
 for fault in "$finding" 'int d() { return inner(); }' 'int n; int d(int n) { return n; }'; do
-    echo "// $fault" >>core/a.cpp
+    echo "int unique${#fault}();" >>core/a.cpp
     expect rejects core/b.cpp "$fault" 'FAILED: core/b.cpp'
     expect printed '1 passed, 0 cached, 1 failed'
 done
 behaviour "a joint run rejects a fault in a header"
-echo '// changed' >>core/b.cpp
-expect rejects core/inner.h "inline $finding" 'FAILED: core/a.cpp'
+echo 'int other();' >>core/a.h
+expect rejects core/inner.h "inline $finding" 'FAILED: core/inner.h'
+behaviour "headers that are precompiled for a folder do not hide a missing include"
+for name in d e f g; do printf '#include <stddef.h>\nsize_t %s();\n' "$name" >"core/$name.cpp"; done
+expect rejects core/b.cpp 'size_t size();' "unknown type name 'size_t'"
+expect printed '4 passed, 0 cached, 1 failed'
+expect passes configure
 behaviour "sources whose private names clash are checked one by one"
 echo 'static int own() { return 0; } int e() { return own(); }' | tee -a core/a.cpp >>core/b.cpp
 expect passes .ci/tidy
@@ -88,6 +105,28 @@ behaviour "moc runs for the check, and warnings in its output do not count"
 echo 'echo "int qt_meta_data_Core__B;" >"$2"' >build/test/moc.sh
 echo '#include "b.moc"' >>core/b.cpp
 expect passes .ci/tidy
+restore
+
+behaviour "a change of comments alone needs no check"
+sed -i '1i // A comment.' core/*.{h,cpp}
+expect passes .ci/tidy
+expect printed '0 required files; 4 changed only'
+restore
+behaviour "text that only looks like a comment is code"
+echo 'const char *text = "//";' >>core/b.cpp && commit
+sed -i 's|"//";|"//"; size_t size();|' core/b.cpp
+expect fails .ci/tidy --since HEAD
+git reset -q --hard HEAD~
+behaviour "comments that make a function too long are rejected"
+printf 'int d()\n{\n    return 0;\n}\n' >>core/b.cpp && commit
+sed -i "s|^    return 0;|$(printf '// A comment.\\n%.0s' {1..60})&|" core/b.cpp
+expect fails .ci/tidy --since HEAD
+expect printed readability-function-size
+git reset -q --hard HEAD~
+behaviour "a moved header needs no check, nor do the files that include it"
+git mv core/inner.h gui/ && sed -i 's|core/inner|gui/inner|' core/a.h
+expect passes .ci/tidy
+expect printed '0 required files; 2 changed only'
 restore
 
 behaviour "a failure is not cached"
@@ -101,15 +140,34 @@ expect passes configure
 expect passes .ci/tidy core/a.cpp
 expect printed '0 passed, 1 cached'
 
-behaviour "a change of any input invalidates the pass"
-for file in core/inner.h "$work/system/library.h" .clang-tidy; do
-    echo >>"$file"
+behaviour "a comment does not invalidate the pass"
+echo '// A comment.' >>core/inner.h
+expect passes .ci/tidy core/a.cpp
+expect printed '0 passed, 1 cached'
+
+behaviour "any other change of an input invalidates the pass"
+for change in 'core/inner.h:int more();' "$work/system/library.h:" .clang-tidy:; do
+    echo "${change#*:}" >>"${change%%:*}"
     expect passes .ci/tidy core/a.cpp
     expect printed '1 passed, 0 cached'
 done
 expect passes configure -DCMAKE_CXX_FLAGS=-DOTHER
 expect passes .ci/tidy core/a.cpp
 expect printed '1 passed, 0 cached'
+restore
+
+behaviour "the baseline advances only after a pass of committed changes, once it is far enough behind"
+echo 'int d();' >>gui/c.cpp
+expect passes .ci/tidy --advance 0
+commit
+expect passes .ci/tidy --advance 1
+echo "$finding" >>core/b.cpp && commit
+expect fails .ci/tidy --advance 0
+expect git diff --quiet
+expect test "$(git log --oneline -- .ci/baseline | wc -l)" = 1
+git reset -q --hard HEAD~
+expect passes .ci/tidy --advance 0
+expect test "$(cat .ci/baseline)" = "$(git rev-parse HEAD)"
 restore
 
 behaviour "committed changes count from the baseline, with no time limit"
@@ -121,7 +179,7 @@ expect passes .ci/tidy --since HEAD
 behaviour "without a known baseline every source is checked"
 echo 0123456789abcdef >.ci/baseline
 expect fails .ci/tidy
-expect printed '3 required sources'
+expect printed '5 required files'
 restore
 
 behaviour "a finding of the rotation is reported, and fails the next run until it is fixed"
