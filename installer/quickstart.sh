@@ -2,12 +2,16 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Binôme in one command, on Debian 12, Debian 13 or Ubuntu 24.04, as root or with sudo.
-#   installer/quickstart.sh run       build, start the training cluster and open the console on it
-#                                     (with --optimized: faster programs, from a much longer build)
-#   installer/quickstart.sh test      build and pass every test
-#   installer/quickstart.sh install   only install what is missing (with --ci: the checkers, too)
-# Each can be run again; what is already there is not done twice.
+# Builds, runs and tests Binôme on Debian 12, Debian 13 or Ubuntu 24.04. Run it as root or with sudo.
+#   installer/quickstart.sh run        build, and open the training cluster; without a display, run a short demo
+#       --optimized                    build faster programs, which takes much longer
+#       --tour                         save a screenshot of every page instead, in build/tour
+#   installer/quickstart.sh test       build, and run all tests
+#       --sanitized                    use the address and undefined-behaviour sanitizers, as CI does
+#   installer/quickstart.sh configure  only configure the build for the tests
+#   installer/quickstart.sh build      only build the tests
+#   installer/quickstart.sh install    only install the missing packages; --ci adds those that CI needs
+# Other options go to CMake. A repeated command continues where the previous one stopped.
 set -Eeuo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -22,7 +26,7 @@ fail()
 }
 stopped()
 {
-    printf 'quickstart: stopped while %s (exit status %s). The lines above say why; run the same command again once that is mended.\n' "$step" "$1" >&2
+    printf 'quickstart: failed while %s (exit status %s). Fix the error shown above, then run the same command again.\n' "$step" "$1" >&2
     exit "$1"
 }
 trap 'stopped $?' ERR
@@ -41,33 +45,33 @@ usage()
 check_system()
 {
     local id version name
-    begin "looking at this system"
-    [ -r /etc/os-release ] || fail "there is no /etc/os-release: Debian 12, Debian 13 or Ubuntu 24.04 is needed"
+    begin "checking the system"
+    [ -r /etc/os-release ] || fail "cannot identify the system, because /etc/os-release is missing. Use Debian 12, Debian 13 or Ubuntu 24.04."
     # shellcheck disable=SC1091
     read -r id version name < <(. /etc/os-release && printf '%s %s %s\n' "${ID:-unknown}" "${VERSION_ID:-?}" "${PRETTY_NAME:-}")
     case $id:$version in
     debian:12 | debian:13 | ubuntu:24.04) say "    $name" ;;
-    *) say "    $name: not one of Debian 12, Debian 13, Ubuntu 24.04; trying all the same" ;;
+    *) say "    $name is not supported (use Debian 12, Debian 13 or Ubuntu 24.04); continuing anyway" ;;
     esac
 }
 
 install_packages()
 {
     local list packages=$root/installer/linux/packages.sh
-    begin "looking for what is missing"
+    begin "checking the required packages"
     list=$(bash "$packages" missing "$@")
     if [ -z "$list" ]; then
-        say "    nothing"
+        say "    all are installed"
         return
     fi
     say "    missing: ${list//$'\n'/ }"
-    begin "installing packages; no service is started"
+    begin "installing packages (no service is started)"
     if [ "$(id -u)" = 0 ]; then
         bash "$packages" install "$@"
     elif command -v sudo >/dev/null; then
         sudo bash "$packages" install "$@"
     else
-        fail "packages are missing and this is neither root nor a machine with sudo; as root: bash $packages install $*"
+        fail "cannot install the missing packages without root or sudo. Run this as root: bash $packages install $*"
     fi
 }
 
@@ -77,7 +81,7 @@ use_utf8()
     if [ "$(locale charmap 2>/dev/null)" != UTF-8 ]; then export LC_ALL=C.UTF-8; fi
 }
 
-# sshd started by root wants this folder, which only its service would make.
+# When root starts sshd, it requires this folder. Normally its service creates it.
 allow_sshd()
 {
     if [ "$(id -u)" = 0 ]; then install -d -m 0755 /run/sshd; fi
@@ -93,18 +97,15 @@ configure()
         || { cat "$root/build/$preset-configure.log" >&2; false; }
 }
 
-# A line every ten seconds instead of one a file: how much is done, and how long the rest will take.
+# Replaces ninja's line per file with an estimate every ten seconds.
 progress()
 {
-    local line done all left next=0
+    local line finished all left next=$((SECONDS + 10))
     while IFS= read -r line; do
-        if [[ $line =~ ^\[([0-9]+)/([0-9]+)\] ]]; then
-            done=${BASH_REMATCH[1]} all=${BASH_REMATCH[2]}
-            if [ "$SECONDS" -lt "$next" ] || [ "$done" = 0 ]; then continue; fi
-            next=$((SECONDS + 10))
-            left=$(((SECONDS - since) * (all - done) / done))
-            if [ $((SECONDS - since)) -lt 5 ]; then continue; fi
-            say "    $done of $all steps, about $((left / 60)) min $((left % 60)) s left"
+        if [[ $line =~ ^\[([1-9][0-9]*)/([0-9]+)\] ]] && [ "$SECONDS" -ge "$next" ]; then
+            finished=${BASH_REMATCH[1]} all=${BASH_REMATCH[2]} next=$((SECONDS + 10))
+            left=$(((SECONDS - since) * (all - finished) / finished))
+            say "    $finished of $all steps, about $((left / 60)) min $((left % 60)) s left"
         fi
     done
 }
@@ -119,21 +120,7 @@ build()
     say "    built in $((SECONDS - since)) s"
 }
 
-open_console()
-{
-    local console=$root/build/$1/bin/binome pictures=$root/build/tour
-    if [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
-        begin "starting the training cluster and opening the console on it"
-        "$console" --demo
-        return
-    fi
-    begin "taking the tour off screen, since there is no display"
-    mkdir -p "$pictures"
-    QT_QPA_PLATFORM=offscreen "$console" --demo --tour "$pictures"
-    say "The pictures are in $pictures"
-}
-
-# build/release/bin is the documented place of the programs. An optimized build replaces these links.
+# build/release/bin is where earlier versions put the programs. An optimized build replaces these links.
 link_programs()
 {
     local program
@@ -145,41 +132,58 @@ link_programs()
 
 run()
 {
-    local preset=quick programs=(binome binome-lab binomectl)
-    if [ "${1:-}" = --optimized ]; then
-        preset=release
-        shift
-    elif [ -f build/release/bin/binome ] && [ ! -L build/release/bin/binome ]; then
-        preset=release # otherwise the programs there would be out of date
-    fi
+    local preset=quick programs=(binome binome-lab binomectl) tour='' option cmake_options=()
+    # Once an optimized build exists, it must be kept up to date.
+    if [ -f build/release/bin/binome ] && [ ! -L build/release/bin/binome ]; then preset=release; fi
+    for option; do
+        case $option in
+        --optimized) preset=release ;;
+        --tour) tour=$root/build/tour ;;
+        *) cmake_options+=("$option") ;;
+        esac
+    done
     check_system
     install_packages build run
-    configure "$preset" "$@"
+    configure "$preset" "${cmake_options[@]}"
     build "$preset" --target "${programs[@]}"
     link_programs "${programs[@]}"
     allow_sshd
-    say "    ready after $SECONDS s"
-    open_console "$preset"
+    say "    ready after $SECONDS s; the programs are in build/$preset/bin"
+    if [ -n "$tour" ]; then
+        begin "saving a screenshot of every page"
+        QT_QPA_PLATFORM=offscreen "build/$preset/bin/binome" --demo --tour "$tour"
+    elif [ -n "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
+        begin "opening the training cluster"
+        "build/$preset/bin/binome" --demo
+    else
+        begin "running the demo in the terminal, because there is no display"
+        installer/demo.sh "build/$preset/bin" "$root/build/demo"
+    fi
 }
 
-# What failed, once more at the end: in a long log nobody finds it again.
-failed_tests()
+# test_steps LAST_STEP OPTION...: configures, builds and tests, as far as LAST_STEP.
+test_steps()
 {
-    local code=$1
-    say "==> what the failed tests said"
-    grep -h -A 4 '^FAIL!' build/test/Testing/first-run.log | head -n 60 || true
-    stopped "$code"
-}
-
-run_tests()
-{
+    local last=$1 preset=test purposes=(build run test) option cmake_options=() status=0
+    for option in "${@:2}"; do
+        case $option in
+        --sanitized) preset=asan purposes+=(sanitize) ;;
+        *) cmake_options+=("$option") ;;
+        esac
+    done
     check_system
-    install_packages build run test
-    configure test "$@"
-    build test
+    install_packages "${purposes[@]}"
+    configure "$preset" "${cmake_options[@]}"
+    [ "$last" != configure ] || return 0
+    build "$preset"
     allow_sshd
-    begin "running every test"
-    tests/run.sh test || failed_tests $?
+    [ "$last" != build ] || return 0
+    begin "running all tests"
+    tests/run.sh "$preset" || status=$?
+    [ "$status" != 0 ] || return 0
+    # The failures are hard to find in a long log.
+    grep -ah -A 4 '^FAIL!' "build/$preset/Testing/first-run.log" | head -n 60 || true
+    stopped "$status"
 }
 
 cd "$root"
@@ -189,16 +193,16 @@ command=${1:-}
 [ $# -eq 0 ] || shift
 case $command in
 run) run "$@" ;;
-test) run_tests "$@" ;;
+configure | build | test) test_steps "$command" "$@" ;;
 install)
     check_system
     purposes=(build run test)
-    if [ "${1:-}" = --ci ]; then purposes+=(ci package); fi
+    if [ "${1:-}" = --ci ]; then purposes+=(sanitize ci package); fi
     install_packages "${purposes[@]}"
     ;;
 -h | --help | help) usage ;;
 *)
     usage >&2
-    fail "say run, test or install"
+    fail "unknown command \"$command\". Use one of the commands above."
     ;;
 esac

@@ -22956,6 +22956,18 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
 <context>
     <name>Gui::Options</name>
     <message>
+        <source>With --tour, save only these pages, in the current language and theme.</source>
+        <translation>Avec --tour, n’enregistre que ces pages, dans la langue et le thème en cours.</translation>
+    </message>
+    <message>
+        <source>--pages requires --tour.</source>
+        <translation>--pages nécessite --tour.</translation>
+    </message>
+    <message>
+        <source>--pages takes a list of these pages: %1</source>
+        <translation>--pages attend une liste de pages parmi : %1</translation>
+    </message>
+    <message>
         <source>Save a screenshot of every page in each language and theme, then exit.</source>
         <translation>Enregistrer une capture de chaque page dans chaque langue et chaque thème, puis quitter.</translation>
     </message>

@@ -248,7 +248,10 @@ void Application::walk()
         Core::writeTo(stdout, (Tour::report(saved, folder) + u'\n').toUtf8());
         QCoreApplication::exit(saved > 0 ? 0 : 1);
     });
-    tour->start();
+    if (m_options.pages.isEmpty())
+        tour->start();
+    else
+        tour->startOnPages(m_options.pages);
 }
 
 void Application::endTour()

@@ -2,8 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/app/options.h"
 
+#include "gui/window/panel.h"
+
 #include <QCommandLineParser>
 #include <QCoreApplication>
+
+#include <algorithm>
 
 namespace Gui
 {
@@ -33,6 +37,19 @@ Options ended(const QString &output, int exitCode)
     options.done = true;
     return options;
 }
+
+QString pagesError(const Options &options)
+{
+    if (options.tour.isEmpty())
+        return Text::tr("--pages requires --tour.");
+    QStringList known;
+    for (const Panel &page : Panel::all())
+        known << page.id;
+    const auto isKnown = [&known](const QString &page) { return known.contains(page); };
+    if (!options.pages.isEmpty() && std::ranges::all_of(options.pages, isKnown))
+        return {};
+    return Text::tr("--pages takes a list of these pages: %1").arg(known.join(u','));
+}
 } // namespace
 
 Options parsedOptions(const QStringList &arguments)
@@ -48,6 +65,10 @@ Options parsedOptions(const QStringList &arguments)
         QStringLiteral("tour"),
         Text::tr("Save a screenshot of every page in each language and theme, then exit."),
         QStringLiteral("folder"));
+    const QCommandLineOption pages(
+        QStringLiteral("pages"),
+        Text::tr("With --tour, save only these pages, in the current language and theme."),
+        QStringLiteral("page,..."));
     const QCommandLineOption replay(QStringLiteral("replay"),
                                     Text::tr("Play a recording without connecting to a cluster."),
                                     QStringLiteral("file"));
@@ -61,7 +82,7 @@ Options parsedOptions(const QStringList &arguments)
                                      Text::tr("Show the version."));
     QCommandLineParser parser;
     parser.setApplicationDescription(Text::tr("Console for two-node high-availability clusters."));
-    parser.addOptions({demo, replay, tour, language, theme, help, version});
+    parser.addOptions({demo, replay, tour, pages, language, theme, help, version});
     parser.addPositionalArgument(QStringLiteral("profile"),
                                  Text::tr("Name or file of a cluster to open."),
                                  QStringLiteral("[profile]"));
@@ -76,6 +97,10 @@ Options parsedOptions(const QStringList &arguments)
     options.demo = parser.isSet(demo);
     options.replay = parser.value(replay);
     options.tour = parser.value(tour);
+    options.pages = parser.value(pages).split(u',', Qt::SkipEmptyParts);
+    if (const QString error = parser.isSet(pages) ? pagesError(options) : QString();
+        !error.isEmpty())
+        return ended(error, wrongUsage);
     const bool good = take(parser.value(language), languages, options.language)
         && take(parser.value(theme), themes, options.theme)
         && parser.positionalArguments().size() <= 1;

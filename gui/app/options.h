@@ -16,6 +16,7 @@ struct Options {
     bool demo = false;
     QString replay; // file of a recording; empty: none
     QString tour; // folder; empty: no tour
+    QStringList pages; // ids of the only pages that the tour saves; empty: the full tour
     std::optional<Core::Language> language; // over the settings, for this run
     std::optional<Core::Theme> theme;
     // Set when the program has only to print and end.

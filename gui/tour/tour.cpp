@@ -109,6 +109,22 @@ void Tour::start()
     next();
 }
 
+void Tour::startOnPages(const QStringList &pages)
+{
+    QDir().mkpath(m_folder);
+    m_plainNames = true;
+    m_size = sizes[0];
+    // The Failover verdict is the last to be known.
+    const auto judged = [this] {
+        const OpenCluster *cluster = m_window.clusters().current();
+        return !cluster || cluster->view.health.nextFailure.state != Core::VerdictState::Unknown;
+    };
+    for (const QString &page : pages)
+        addWindow(
+            page, [this, page] { m_window.showPanel(page); }, judged);
+    next();
+}
+
 void Tour::addWindow(const QString &name, const std::function<void()> &show,
                      const std::function<bool()> &ready)
 {
@@ -358,8 +374,16 @@ void Tour::finish(const Step &step, QWidget *widget, int tries)
         const bool waits = step.ready && (tries == 0 || !step.ready()) && tries < mostTries;
         if (waits)
             return finish(step, widget, tries + 1);
-        for (const int scale : widget ? scales : QList<int>())
-            save(*widget, step.name, scale);
+        if (widget && m_plainNames) {
+            save(*widget, step.name, 1);
+        } else if (widget) {
+            const QString name = QStringLiteral("%1-%2x%3@")
+                                     .arg(step.name)
+                                     .arg(widget->width())
+                                     .arg(widget->height());
+            for (const int scale : scales)
+                save(*widget, name + QString::number(scale), scale);
+        }
         if (m_dialog)
             m_dialog->close();
         next();
@@ -372,12 +396,7 @@ void Tour::save(QWidget &widget, const QString &name, int scale)
     picture.setDevicePixelRatio(scale);
     picture.fill(Qt::transparent);
     widget.render(&picture);
-    const QString file = QStringLiteral("%1-%2x%3@%4.png")
-                             .arg(name)
-                             .arg(widget.width())
-                             .arg(widget.height())
-                             .arg(scale);
-    if (picture.save(QDir(m_folder).filePath(file)))
+    if (picture.save(QDir(m_folder).filePath(name + QStringLiteral(".png"))))
         ++m_saved;
 }
 } // namespace Gui

@@ -20,6 +20,8 @@ class Tour : public QObject
 public:
     Tour(QString folder, MainWindow &window, Core::Settings &settings, QObject *parent = nullptr);
     void start();
+    // Saves only these pages, as PAGE.png, at 1280x800 in the current language and theme.
+    void startOnPages(const QStringList &pages);
     static QString report(int saved, const QString &folder);
 
 signals:
@@ -56,6 +58,7 @@ private:
     QSize m_size;
     QList<Step> m_steps;
     QPointer<QWidget> m_dialog;
+    bool m_plainNames = false; // one picture per step, without size and scale in its name
     int m_saved = 0;
 };
 } // namespace Gui

@@ -45,6 +45,9 @@ private slots:
             << QStringList{QStringLiteral("--lang"), QStringLiteral("de")};
         QTest::newRow("unknown theme")
             << QStringList{QStringLiteral("--theme"), QStringLiteral("pink")};
+        QTest::newRow("pages without a tour") << QStringList{QStringLiteral("--pages=guests")};
+        QTest::newRow("unknown page")
+            << QStringList{QStringLiteral("--tour=x"), QStringLiteral("--pages=guests,vms")};
         QTest::newRow("two profiles") << QStringList{QStringLiteral("a"), QStringLiteral("b")};
     }
 
