@@ -2,17 +2,21 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# usage: tests/run.sh PRESET
-# Runs every test of a built preset. Tests with the label `live` depend on daemons and real time, so
-# up to five of them are retried once, alone. Any other failure is final, as is a crash, and any
-# failure in a build with sanitizers. Leaves in build/PRESET/Testing:
+# usage: tests/run.sh PRESET [CTEST_OPTION...]
+# Runs the tests of a built preset, and ends by listing those that were skipped. With CI=true, a
+# skipped test fails the run. So does a sanitizer's report from any process that a test started.
+#
+# Tests with the label `live` depend on daemons and real time, so up to five of them are retried
+# once, alone. Any other failure is final, as is a crash. Leaves in build/PRESET/Testing:
 #   first-run.log   the output of every test in the first run
 #   summary.log     the results of the first run, with the output of its failed tests
 #   retry.log       the output of the retried tests
 #   retried.txt     one line per retried test: its name, then "passed" or "failed"
+#   sanitizer.PID   the report of a sanitizer
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-preset=${1:?usage: tests/run.sh PRESET}
+preset=${1:?usage: tests/run.sh PRESET [CTEST_OPTION...]}
+shift
 results=build/$preset/Testing
 log=$results/Temporary/LastTest.log
 failures=$results/Temporary/LastTestsFailed.log
@@ -26,7 +30,13 @@ decoy=$(mktemp -d)
 trap 'rm -rf "$decoy"' EXIT
 export BINOME_DATA=$decoy/binome XDG_CONFIG_HOME=$decoy XDG_DATA_HOME=$decoy
 
+# Reports go to files, because a test may expect its program to fail and ignore the output.
+export ASAN_OPTIONS="log_path=\"$PWD/$results/sanitizer\":detect_stack_use_after_return=1"
+export UBSAN_OPTIONS="log_path=\"$PWD/$results/sanitizer\":print_stacktrace=1"
+export LSAN_OPTIONS="suppressions=\"$PWD/tests/leaks.supp\":print_suppressions=0"
+
 failed_tests() { if [ -e "$failures" ]; then sed 's/^[0-9]*://' "$failures"; fi; }
+sanitizer_reports() { grep -slE 'ERROR: [A-Za-z]+Sanitizer|runtime error:' "$results"/sanitizer.* || true; }
 
 # run_ctest LOG OPTION...: ctest overwrites its own log at each call, and keeps old failures.
 run_ctest()
@@ -41,8 +51,7 @@ run_ctest()
 may_retry()
 {
     local live name
-    if [ $# -eq 0 ] || [ $# -gt "$most_retries" ]; then return 1; fi
-    if grep -q '^BINOME_SANITIZE:[A-Z]*=.' "build/$preset/CMakeCache.txt"; then return 1; fi
+    if [ $# -eq 0 ] || [ $# -gt "$most_retries" ] || [ -n "$(sanitizer_reports)" ]; then return 1; fi
     if grep -aE "$crash_reports" "$summary"; then
         printf '==> no retry after a crash\n'
         return 1
@@ -65,19 +74,56 @@ retry()
     return "$status"
 }
 
+# marked_lines PATTERN: the matching lines of all tests, each behind the name of its test.
+marked_lines()
+{
+    { cat "$results"/{first-run,retry}.log 2>/dev/null || true; } | awk -v pattern="$1" '
+        $2 == "Testing:" { test = $3 }
+        match($0, pattern) { print "    " test ": " substr($0, RSTART + RLENGTH) }' | sort -u
+}
+
+# A script prints "not run: REASON" before it skips, and QtTest prints "SKIP". ctest's own list
+# covers a script that gives no reason.
+skipped_tests()
+{
+    local explained name
+    explained=$(marked_lines '^(not run: |SKIP   : )')
+    [ -z "$explained" ] || printf '%s\n' "$explained"
+    sed -nE 's/^\s+[0-9]+ - (\S+) \((Skipped|Disabled)\).*/\1/p' "$summary" | while read -r name; do
+        [[ $explained == *" $name: "* ]] || printf '    %s: no reason given\n' "$name"
+    done
+}
+
 mkdir -p "$results"
-rm -f "$results"/{first-run.log,summary.log,retry.log,retried.txt}
+rm -f "$results"/{first-run.log,summary.log,retry.log,retried.txt,sanitizer.*}
 status=0
-# Three slots per processor: see binome_test_folder in tests/CMakeLists.txt.
-run_ctest first-run.log --parallel "$((3 * $(nproc)))" --output-log "$summary" || status=$?
+# Four slots per processor: see tests/CMakeLists.txt.
+run_ctest first-run.log --parallel "$((4 * $(nproc)))" --output-log "$summary" "$@" || status=$?
 mapfile -t failed < <(failed_tests)
 if may_retry "${failed[@]}"; then
     status=0
     retry "${failed[@]}" || status=$?
 fi
+
+changed_plans=$(marked_lines 'PLAN CHANGED: ')
+[ -z "$changed_plans" ] || printf '==> plans that changed before they were confirmed:\n%s\n' "$changed_plans"
+while read -r report; do
+    printf '==> FAILED: a sanitizer wrote %s\n' "$report"
+    head -n 40 "$report"
+    status=1
+done < <(sanitizer_reports)
 if [ -e "$BINOME_DATA" ]; then
     printf "==> FAILED: a test wrote to the user's data folder. Set BINOME_DATA in that test.\n"
     (cd "$decoy" && find binome)
-    exit 1
+    status=1
+fi
+skipped=$(skipped_tests)
+if [ -z "$skipped" ]; then
+    printf '==> no test was skipped\n'
+elif [ "${CI:-}" = true ]; then
+    printf '==> FAILED: CI requires every test to run, but these were skipped:\n%s\n' "$skipped"
+    status=1
+else
+    printf '==> skipped:\n%s\n' "$skipped"
 fi
 exit "$status"

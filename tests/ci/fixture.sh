@@ -9,7 +9,7 @@ source_folder=$1
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 export XDG_CACHE_HOME=$work/cache GIT_CONFIG_GLOBAL=/dev/null
-unset BINOME_GREEN BINOME_CI_WINDOWS BINOME_CI_DEBIAN13 BINOME_TIDY_MINUTES "${!GIT_DIR@}" "${!GIT_INDEX@}"
+unset CI BINOME_GREEN BINOME_CI_WINDOWS BINOME_CI_DEBIAN13 BINOME_TIDY_MINUTES "${!GIT_DIR@}" "${!GIT_INDEX@}"
 failures=0
 
 require()

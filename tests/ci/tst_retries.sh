@@ -2,7 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_retries.sh SOURCE_FOLDER: which failures tests/run.sh retries, and how .ci/run reports them.
+# tst_retries.sh SOURCE_FOLDER: which failures tests/run.sh retries, what it does about skipped tests and
+# sanitizer reports, and how .ci/run orders and reports its stages.
 # shellcheck source=fixture.sh disable=SC2317 # functions are called through expect
 source "${0%/*}/fixture.sh"
 require git
@@ -10,7 +11,7 @@ require git
 mkdir -p "$work/project"/{.ci,tests,installer/windows}
 cd "$work/project" || exit 1
 cp "$source_folder/tests/run.sh" tests/
-cp "$source_folder/.ci/run" .ci/
+cp "$source_folder"/.ci/{run,stages.sh,baseline} .ci/
 cp "$source_folder/CMakePresets.json" .
 git init -q . && commit
 
@@ -18,36 +19,41 @@ git init -q . && commit
 stub() { printf '#!/usr/bin/env bash\n%s\n' "$2" >"$1" && chmod +x "$1"; }
 stub .ci/format true
 stub .ci/packages true
+stub .ci/shellcheck true
+stub tests/prepare.sh true
 stub .ci/tidy 'echo "clang-tidy: required: 7 passed"'
 stub installer/windows/build.sh false
 # shellcheck disable=SC2016 # the stubs expand these
 {
-    stub installer/quickstart.sh '[ "$1" != test ] || tests/run.sh test'
+    stub installer/quickstart.sh '[ "$1" != test ] || tests/run.sh asan'
     stub "$work/good" true
     stub "$work/broken" 'echo run >>"$1.runs"; false'
     stub "$work/flaky" 'echo run >>"$1.runs"; [ "$(wc -l <"$1.runs")" -gt 1 ] || { echo "first failure"; false; }'
     stub "$work/crashy" 'echo run >>"$1.runs"; ulimit -c 0; [ "$(wc -l <"$1.runs")" -gt 1 ] || kill -SEGV $$'
     stub "$work/crashychild" '"${0%child}" "$1" || exit 1'
+    stub "$work/skipping" 'echo "not run: no root"; exit 77'
+    stub "$work/silent" 'exit 77'
+    stub "$work/qskipping" 'echo "SKIP   : TstA::b() no shell"'
+    stub "$work/sanitized" 'echo run >>"$1.runs"; path=${ASAN_OPTIONS#*\"}; echo "==1==ERROR: AddressSanitizer: overflow" >"${path%%\"*}.1"'
     stub "$work/leaky" 'mkdir -p "$BINOME_DATA/state"'
 }
 mkdir "$work/bin"
 stub "$work/bin/cmake" true
+stub "$work/bin/ninja" true
 
 # suite PRESET NAME:STUB:LABELS...: a build folder with these tests.
 suite()
 {
-    local folder=build/$1 test name program labels sanitizers=
-    [ "$1" != asan ] || sanitizers=address
+    local folder=build/$1 test name program labels
     rm -rf "$folder" && mkdir -p "$folder"
-    echo "BINOME_SANITIZE:STRING=$sanitizers" >"$folder/CMakeCache.txt"
     for test in "${@:2}"; do
         IFS=: read -r name program labels <<<"$test"
         echo "add_test($name \"$work/$program\" $name)"
-        echo "set_tests_properties($name PROPERTIES LABELS \"${labels//,/;}\")"
+        echo "set_tests_properties($name PROPERTIES LABELS \"${labels//,/;}\" SKIP_RETURN_CODE 77)"
     done >"$folder/CTestTestfile.cmake"
 }
 ran() { [ "$(wc -l <"build/$1.runs")" = "$2" ]; }
-ci() { PATH=$work/bin:$PATH .ci/run; }
+ci() { PATH=$work/bin:$PATH .ci/run "$@"; }
 
 behaviour "a unit test is not retried"
 suite test unit.a:flaky:unit
@@ -55,7 +61,7 @@ expect fails tests/run.sh test
 expect ran test/unit.a 1
 
 behaviour "a lab test in virtual time is not retried"
-suite test labself.a:flaky:labself,lab-short
+suite test labself.a:flaky:labself
 expect fails tests/run.sh test
 expect ran test/labself.a 1
 
@@ -64,10 +70,28 @@ suite test unit.a:flaky:unit lab.a:flaky:lab,live
 expect fails tests/run.sh test
 expect ran test/unit.a 1
 
-behaviour "nothing is retried under the sanitizers"
-suite asan lab.a:flaky:lab-short,live
+behaviour "a sanitizer's report fails the run even if every test passed, and prevents a retry"
+suite asan lab.a:sanitized:live
 expect fails tests/run.sh asan
-expect ran asan/lab.a 1
+expect printed 'ERROR: AddressSanitizer'
+suite asan lab.a:sanitized:live lab.b:flaky:live
+expect fails tests/run.sh asan
+expect ran asan/lab.b 1
+
+behaviour "each kind of skip is listed with its reason, and fails the run only in CI"
+for skip in 'skipping:no root' 'silent:no reason given' 'qskipping:TstA::b\(\) no shell'; do
+    suite test unit.a:good:unit "real.a:${skip%%:*}:live"
+    expect passes tests/run.sh test
+    expect printed "^    real.a: ${skip#*:}"
+    CI=true expect fails tests/run.sh test
+    expect printed "^    real.a: ${skip#*:}"
+done
+
+behaviour "a download is retried before it is given up"
+with_retries() { BINOME_RETRY_PAUSES='0 0' bash -c 'source "$0"; with_retries "$@"' "$source_folder/tests/realpair/downloads.sh" "$@"; }
+expect passes with_retries "$work/flaky" build/flaky
+expect fails with_retries "$work/broken" build/broken
+expect ran broken 3
 
 behaviour "more than five failures are not retried"
 suite test lab.{a..f}:flaky:live
@@ -103,11 +127,10 @@ BINOME_DATA=$work/users expect fails tests/run.sh test
 expect test ! -e "$work/users"
 
 behaviour "a live test is retried once, its first log is kept, and the final table lists it"
-suite asan unit.a:good:unit
-suite test lab.a:flaky:lab,live unit.a:good:unit
+suite asan lab.a:flaky:lab,live arch.a:good:arch
 expect passes ci
-expect ran test/lab.a 2
-expect grep -q 'first failure' build/test/Testing/first-run.log
+expect ran asan/lab.a 2
+expect grep -q 'first failure' build/asan/Testing/first-run.log
 expect printed '^  lab\.a .* RETRIED, passed'
 expect printed '^clang-tidy and .* required: 7 passed'
 
@@ -116,16 +139,42 @@ expect passes ci
 expect not printed RETRIED
 
 behaviour "a failed retry fails CI and is in the final table"
-suite test lab.a:broken:live lab.b:flaky:live
+suite asan lab.a:broken:live lab.b:flaky:live arch.a:good:arch
 expect fails ci
-expect ran test/lab.a 2
+expect ran asan/lab.a 2
 expect printed '^  lab\.a .* RETRIED, failed'
 expect printed '^  lab\.b .* RETRIED, passed'
 
-behaviour "a failure of clang-tidy fails CI"
-suite test unit.a:good:unit
-stub .ci/tidy false
+behaviour "a skipped test fails CI"
+suite asan real.a:skipping:live arch.a:good:arch
 expect fails ci
-expect printed '^clang-tidy and .* FAILED'
+
+behaviour "the quick run has every test except the live ones"
+suite asan lab.a:broken:live unit.a:good:unit arch.a:good:arch
+expect passes ci quick
+suite asan unit.a:broken:unit arch.a:good:arch
+expect fails ci quick
+
+behaviour "a failure of a cheap check ends CI before the long tests start"
+for check in .ci/format .ci/shellcheck .ci/tidy; do
+    suite asan lab.a:broken:live arch.a:good:arch
+    cp "$check" "$work/kept" && stub "$check" false
+    expect fails ci
+    expect printed ' FAILED$'
+    expect test ! -e build/asan/lab.a.runs
+    cp "$work/kept" "$check"
+done
+suite asan lab.a:broken:live i18n.a:broken:i18n
+expect fails ci
+expect test ! -e build/asan/lab.a.runs
+
+behaviour "a failure in the background ends the stage that runs beside it"
+mkfifo "$work/never"
+stub "$work/endless" "read -r <'$work/never'"
+suite asan lab.a:endless:live arch.a:good:arch
+stub .ci/packages false
+expect fails ci
+expect printed '^packages.* FAILED$'
+expect printed '^all tests .* stopped$'
 
 finish
