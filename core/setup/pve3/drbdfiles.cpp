@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/drbdfiles.h"
 
+#include "core/base/nodescript.h"
 #include "core/setup/unuseddisk.h"
 
 #include <QRegularExpression>
@@ -60,17 +61,10 @@ constexpr QStringView hostText = uR"(    on %1 {
     }
 )";
 
-constexpr QStringView handlerText = uR"sh(#!/bin/sh
+// Setup compares the installed handler with this text.
+constexpr auto handlerHeader = R"sh(#!/bin/sh
 # DRBD freezes I/O and calls this when it loses its peer. Exit status 7 means that the peer was
 # fenced, and resumes I/O. r1 and r2 call at the same time; one fence operation serves both.
-PATH=/usr/local/sbin:/usr/sbin:/sbin:/usr/bin:/bin
-called=$(date +%s)
-umask 077
-exec 9>/var/run/binome-fence-peer.lock && flock 9 || exit 1
-[ "$(cat /var/run/binome-fence-peer.done 2>/dev/null || echo 0)" -lt "$called" ] || exit 7
-fence_node PEER || exit 1
-date +%s >/var/run/binome-fence-peer.done
-exit 7
 )sh";
 } // namespace
 
@@ -102,8 +96,9 @@ DrbdResourceFile resourceFile(const SetupSpec &spec, int number,
 
 NewFile fenceHandler(const SetupSpec &spec, const NodeName &node)
 {
+    QByteArray handler = handlerHeader + nodeScript(u"fence-peer.sh"_s).toUtf8();
     return {node, handlerPath.toString(),
-            handlerText.toUtf8().replace("PEER", quoted(spec.peerOf(node).name.text())), u"755"_s};
+            handler.replace("PEER", quoted(spec.peerOf(node).name.text())), u"755"_s};
 }
 
 QByteArray withHiddenPartitions(const QByteArray &lvmConf, const QString &disk)
