@@ -15,11 +15,11 @@
 #include "gui/replication/splitbraindialog.h"
 #include "gui/settings/clusterdialog.h"
 #include "gui/settings/lockprompt.h"
-#include "gui/settings/prompts.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/settings/updatedialog.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/tour/touractions.h"
+#include "gui/tour/toursamples.h"
 #include "gui/window/commandpalette.h"
 #include "gui/window/helpdialog.h"
 #include "gui/window/panel.h"
@@ -39,17 +39,6 @@ constexpr QSize sizes[] = {QSize(1280, 800), QSize(1920, 1080)};
 const QList<int> scales{1, 2};
 constexpr int settling = 40; // ms for layouts and posted events between two pictures
 constexpr int mostTries = 250; // of that time, for what is read first
-
-// What the dialogs show where no cluster tells it is plainly made up.
-const Core::NodeName node1(QStringLiteral("node1"));
-
-Core::ProfileMachine machine(const char *name, const char *address)
-{
-    Core::ProfileMachine made;
-    made.name = Core::NodeName(QString::fromLatin1(name));
-    made.address = QString::fromLatin1(address);
-    return made;
-}
 
 Subject firstOn(const QString &panel, const ClusterView &view)
 {
@@ -174,7 +163,7 @@ void Tour::planWindow()
         m_window.topology().setWhatIf(true);
         WhatIf &whatIf = m_window.topology().whatIf();
         whatIf.scene().setCaching(false);
-        whatIf.toggle({Core::FailureKind::Hang, node1});
+        whatIf.toggle({Core::FailureKind::Hang, Core::NodeName(QStringLiteral("node1"))});
         whatIf.setStep(int(whatIf.prediction().timeline.size()));
     });
     addWindow(QStringLiteral("tree"), [this] {
@@ -238,34 +227,10 @@ void Tour::planCurves()
 void Tour::planDialogs()
 {
     addDialog("add-cluster", [this] { return new ClusterDialog(&m_window); });
-    addDialog("add-cluster-review", [this] {
-        Core::ClusterProfile found{QStringLiteral("pve-ha"),
-                                   {machine("node1", "192.0.2.11"), machine("node2", "192.0.2.12"),
-                                    machine("quorum", "192.0.2.13")}};
-        found.machines.last().kind = Core::ProfileMachineKind::QuorumServer;
-        auto *dialog = new ClusterDialog(&m_window);
-        dialog->showProposal(
-            found,
-            {Core::Message::tr("Fence devices: %1. Their passwords are read "
-                               "from cluster.conf and kept in memory only.",
-                               {QStringLiteral("ipmi1 (192.0.2.21), ipmi2 (192.0.2.22)")})});
-        return dialog;
-    });
+    addDialog("add-cluster-review", [this] { return TourSamples::discoveredCluster(m_window); });
     addDialog("settings", [this] { return new SettingsDialog(m_settings, &m_window); });
-    addDialog("host-key", [this] {
-        return new HostKeyPrompt({0, node1, QStringLiteral("192.0.2.11"), 22,
-                                  QStringLiteral("ssh-ed25519"),
-                                  QStringLiteral("SHA256:") + QString(43, u'A'),
-                                  QStringLiteral("00") + QStringLiteral(":00").repeated(15)},
-                                 &m_window);
-    });
-    addDialog("password", [this] {
-        Core::SecretQuestion question;
-        question.machine = node1;
-        question.host = QStringLiteral("192.0.2.11");
-        question.user = QStringLiteral("root");
-        return new SecretPrompt(question, &m_window);
-    });
+    addDialog("host-key", [this] { return TourSamples::hostKeyPrompt(m_window); });
+    addDialog("password", [this] { return TourSamples::passwordPrompt(m_window); });
     addDialog("commands", [this] {
         return new CommandPalette(m_window.actions().paletteEntries(), &m_window);
     });

@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include <QWidget>
+
+// Dialogs that the tour fills with sample data, because the open cluster would not cause them.
+namespace Gui::TourSamples
+{
+QWidget *discoveredCluster(QWidget &window);
+QWidget *hostKeyPrompt(QWidget &window);
+QWidget *passwordPrompt(QWidget &window);
+} // namespace Gui::TourSamples
