@@ -148,6 +148,7 @@ end_tries() { [ ${#failed[@]} = 0 ] || fail "not passed: $(printf '%s; ' "${fail
 check_programs()
 {
     local name laboratory=$root/build/test/bin
+    [ -x "$laboratory/binome-lab" ] || laboratory=$root/build/asan/bin
     name=$results/binome-$(version)-windows-x86-64
     try "the installer" xvfb-run -a "$here/setup-check.sh" "$name-setup.exe" "$results/payload" "$name"
     if [ -x "$laboratory/binome-lab" ]; then

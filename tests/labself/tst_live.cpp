@@ -58,7 +58,7 @@ QList<int> TstLive::marked(const QString &folder)
 
 QString TstLive::stage(LiveLab &lab, const QString &name)
 {
-    for (const QJsonValue &value : lab.status()[QStringLiteral("machines")].toArray()) {
+    for (const QJsonValue value : lab.status()[QStringLiteral("machines")].toArray()) {
         if (value[QStringLiteral("name")].toString() == name)
             return value[QStringLiteral("stage")].toString();
     }

@@ -77,7 +77,7 @@ private:
 
 QJsonObject TstResponders::guest(LiveLab &lab)
 {
-    for (const QJsonValue &one : lab.status()[QStringLiteral("guests")].toArray()) {
+    for (const QJsonValue one : lab.status()[QStringLiteral("guests")].toArray()) {
         if (one[QStringLiteral("vmid")].toInt() == 103)
             return one.toObject();
     }

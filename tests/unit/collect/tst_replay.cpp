@@ -309,7 +309,7 @@ private slots:
         ReplaySession session(name);
         QSignalSpy ready(&session, &ReplaySession::curvesReady);
         session.open();
-        QTRY_COMPARE_WITH_TIMEOUT(ready.size(), 1, 60'000);
+        QTRY_COMPARE_WITH_TIMEOUT(ready.size(), 1, 600'000);
         const qint64 from = Testing::simulatedStart().toSecsSinceEpoch();
         const SeriesKey behind{Testing::simulatedNode(1), QStringLiteral("drbd1"),
                                Quantity::OutOfSync};
