@@ -175,18 +175,77 @@ void paintProxmoxPages(Gui::Theme &theme, const QDir &folder)
     save(*window.page().pages().page(QStringLiteral("tasks")), folder, QStringLiteral("tasks"));
 }
 
+// The sample cluster, with the probe output from which the CPU and RAM gauges are computed.
+class LoadedSource : public SampleCluster::Source
+{
+public:
+    using Source::Source;
+
+    Core::ProbeResult evidence(const Core::EvidenceRef &ref) const override
+    {
+        Core::ProbeResult result = Source::evidence(ref);
+        const int idleCpus = ref.machine == SampleCluster::node(1) ? 5 : 7;
+        if (ref.probe.text() == u"uptime")
+            result.output
+                = QByteArray::number(m_uptime) + ' ' + QByteArray::number(m_uptime * idleCpus);
+        else if (ref.probe.text() == u"capacity")
+            result.output = "0-7\n";
+        return result;
+    }
+
+    // The CPU gauge is the difference between two readings.
+    void publishTwice(Core::ClusterSnapshot snapshot)
+    {
+        constexpr quint64 gibibyte = 1 << 20; // in KiB
+        for (int reading = 0; reading < 2; ++reading) {
+            m_uptime += 10;
+            for (const int id : {1, 2}) {
+                Core::Machine &node = snapshot.machines[SampleCluster::node(id)];
+                const quint64 used = id == 1 ? 13 : 5;
+                node.uptime = SampleCluster::told(node.name, "uptime",
+                                                  Core::Uptime{std::chrono::seconds(m_uptime)});
+                node.capacity = SampleCluster::told(
+                    node.name, "capacity",
+                    Core::Capacity{.freeMemory = Core::fromKiB((32 - used) * gibibyte),
+                                   .usedMemory = Core::fromKiB(used * gibibyte)});
+            }
+            publish(snapshot);
+            QTest::qWait(300);
+        }
+    }
+
+private:
+    int m_uptime = 41 * 86400;
+};
+
+// The README's picture, at full size and twice the resolution. It is not part of the program.
+void paintFrontPage(Gui::Theme &theme, const QDir &folder)
+{
+    LoadedSource source(SampleCluster::resyncing());
+    Gui::MainWindow window(theme);
+    window.addCluster(QStringLiteral("pve-ha"), source);
+    window.topology().scene().setCaching(false); // a cache is made for one scale
+    window.resize(1280, 800);
+    window.show();
+    source.publishTwice(SampleCluster::resyncing());
+    QPixmap picture(window.size() * 2);
+    picture.setDevicePixelRatio(2);
+    window.render(&picture);
+    picture.save(folder.filePath(QStringLiteral("../overview.png")), "PNG", 0);
+}
+
 // node2 was fenced, and its guest without HA is down.
 void paintIncident(Gui::Theme &theme, const QDir &folder)
 {
-    SampleCluster::Source source(SampleCluster::healthy());
+    LoadedSource source(SampleCluster::healthy());
     source.pass(-std::chrono::minutes(40));
     Gui::MainWindow window(theme);
     window.addCluster(QStringLiteral("pve-ha"), source);
     source.pass(std::chrono::minutes(40));
-    source.publish(SampleCluster::fencedNode2());
-    source.pass(std::chrono::minutes(3));
     window.resize(1280, 800);
     window.show();
+    source.publishTwice(SampleCluster::fencedNode2());
+    source.pass(std::chrono::minutes(3));
     save(window, folder, QStringLiteral("start"));
 }
 } // namespace
@@ -194,6 +253,7 @@ void paintIncident(Gui::Theme &theme, const QDir &folder)
 void paintManual(Gui::Theme &theme, const QDir &folder)
 {
     folder.mkpath(QStringLiteral("."));
+    paintFrontPage(theme, folder);
     paintIncident(theme, folder);
     paintIncidentsPage(theme, folder);
     paintResync(theme, folder);
