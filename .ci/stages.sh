@@ -28,8 +28,9 @@ launch()
     shift
     set -m
     (
-        SECONDS=0
-        trap 'say "$? $SECONDS" >"$stage_files/$stage_name.end"' EXIT
+        # shellcheck disable=SC2034 # the trap reads it
+        began=$SECONDS
+        trap 'say "$? $((SECONDS - began))" >"$stage_files/$stage_name.end"' EXIT
         "$@"
     ) </dev/null &
     set +m
