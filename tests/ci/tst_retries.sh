@@ -170,11 +170,11 @@ expect test ! -e build/asan/lab.a.runs
 
 behaviour "a failure in the background ends the stage that runs beside it"
 mkfifo "$work/never"
-stub "$work/endless" "read -r <'$work/never'"
-suite asan lab.a:endless:live arch.a:good:arch
+suite asan arch.a:good:arch
+stub .ci/tidy "[[ \$* != *--rotate* ]] || read -r <'$work/never'"
 stub .ci/packages false
 expect fails ci
 expect printed '^packages.* FAILED$'
-expect printed '^all tests .* stopped$'
+expect not printed '=== all tests'
 
 finish
