@@ -39,7 +39,7 @@ stub installer/windows/build.sh false
 }
 mkdir "$work/bin"
 stub "$work/bin/cmake" true
-stub "$work/bin/ninja" true
+stub "$work/bin/ninja" "echo clang++"
 
 # suite PRESET NAME:STUB:LABELS...: a build folder with these tests.
 suite()
