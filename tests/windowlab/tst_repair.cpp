@@ -230,6 +230,10 @@ void TstRepair::aRepairLeadsToTheRecommendedRestore()
     };
     QVERIFY(m_lab->askedWithin([&] { return runsOn(102, u"node1"_s); }));
     QVERIFY(m_lab->lab({u"do"_s, u"split-brain"_s, u"r2"_s, u"4096"_s, u"4096"_s}));
+    // The plan states a limit for the loss. A guest that kept writing would outgrow that limit,
+    // and so change the plan before its confirmation.
+    for (const QString &id : {u"102"_s, u"103"_s})
+        QVERIFY(m_lab->lab({u"do"_s, u"set"_s, u"guest-write-rate"_s, id + u":0"_s}));
     QVERIFY(m_lab->askedWithin([this] { return split(u"r2"_s); }));
     m_window->actions().action(ActionId::SplitBrain)->trigger();
     auto *assistant = m_window->findChild<SplitBrainDialog *>();
