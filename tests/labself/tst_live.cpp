@@ -295,7 +295,7 @@ void TstLive::fenceNodePowersTheRealBmc()
 
 void TstLive::aSurvivorFencesAndRecovers()
 {
-    LiveLab lab(30);
+    LiveLab lab(1200); // the fenced node must not rejoin before the last check
     QVERIFY2(lab.up(), lab.said().constData());
     QCOMPARE(lab.run({QStringLiteral("do"), QStringLiteral("set"), QStringLiteral("token"),
                       QStringLiteral("10000")}),
