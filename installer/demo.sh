@@ -13,7 +13,14 @@ export BINOME_DATA=$work/data XDG_RUNTIME_DIR=$work QT_QPA_PLATFORM=offscreen
 
 lab() { "$bin/binome-lab" "$@" --dir "$work/lab"; }
 watcher=
-trap '[ -z "$watcher" ] || { kill "$watcher" && wait; }; lab down >/dev/null 2>&1 || true; rm -rf "$work"' EXIT
+clean_up()
+{
+    # Ctrl+C has already ended the watcher.
+    if [ -n "$watcher" ] && kill "$watcher" 2>/dev/null; then wait; fi
+    lab down >/dev/null 2>&1 || true
+    rm -rf "$work"
+}
+trap clean_up EXIT
 trap 'exit 130' INT TERM HUP
 trap 'echo "demo: failed while $step. See the error above." >&2' ERR
 
