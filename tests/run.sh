@@ -33,7 +33,6 @@ export BINOME_DATA=$decoy/binome XDG_CONFIG_HOME=$decoy XDG_DATA_HOME=$decoy
 # Reports go to files, because a test may expect its program to fail and ignore the output.
 export ASAN_OPTIONS="log_path=\"$PWD/$results/sanitizer\":detect_stack_use_after_return=1"
 export UBSAN_OPTIONS="log_path=\"$PWD/$results/sanitizer\":print_stacktrace=1"
-export LSAN_OPTIONS="suppressions=\"$PWD/tests/leaks.supp\":print_suppressions=0"
 
 failed_tests() { if [ -e "$failures" ]; then sed 's/^[0-9]*://' "$failures"; fi; }
 sanitizer_reports() { grep -slE 'ERROR: [A-Za-z]+Sanitizer|runtime error:' "$results"/sanitizer.* || true; }
