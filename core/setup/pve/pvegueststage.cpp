@@ -170,7 +170,7 @@ void undoPveGuest(const StageRequest &request, ActionPlan &plan)
     if (addedToHa)
         plan.steps.push_back(pveForgetStep(state.spec, {guest->record("ha")}));
     if (addedJob)
-        plan.steps.push_back(deleteJobStep(replicatedGuestOf(*guest, state)));
+        plan.steps.push_back(deleteJobStep(state.spec, replicatedGuestOf(*guest, state)));
     plan.title = Message::tr("Remove guest %1 from HA and replication", {guest->idText()});
     plan.confirmation = {ConfirmationKind::TypeName, guest->idText(), false};
     plan.changes.failoverUnpredicted = true;

@@ -19,9 +19,6 @@ struct ReplicatedGuest {
 ReplicatedGuest replicatedGuestOf(const PveSetupGuest &guest, const SetupState &state);
 
 Step createJobStep(const SetupSpec &spec, const ReplicatedGuest &replicated);
-// Runs the job once, from whichever node has the guest by then. Verified by the snapshot of each
-// volume on the other node.
 Step replicateNowStep(const SetupSpec &spec, const ReplicatedGuest &replicated);
-// Deletes the job and the replica.
-Step deleteJobStep(const ReplicatedGuest &replicated);
+Step deleteJobStep(const SetupSpec &spec, const ReplicatedGuest &replicated);
 } // namespace Core

@@ -1,0 +1,73 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/steps/testedstep.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+Expected<void> awaitTest(Shell &shell, const StateTest &test,
+                         std::chrono::steady_clock::time_point end)
+{
+    for (std::chrono::milliseconds pause = 250ms;; pause = std::min(pause + 250ms, 2000ms)) {
+        const Expected<CommandOutput> output = shell.run(test.on, test.command);
+        if (output && output->exitCode == 0)
+            return {};
+        if (std::chrono::steady_clock::now() >= end || !shell.sleepFor(pause))
+            return unseen(test.otherwise);
+    }
+}
+} // namespace
+
+Expected<void> awaitTests(Shell &shell, const QList<StateTest> &tests,
+                          std::optional<std::chrono::seconds> limit)
+{
+    const auto end = limit ? std::chrono::steady_clock::now() + *limit
+                           : std::chrono::steady_clock::time_point::max();
+    for (const StateTest &test : tests) {
+        if (Expected<void> passed = awaitTest(shell, test, end); !passed)
+            return passed;
+    }
+    return {};
+}
+
+Command visibleScript(const char *script, const QStringList &arguments)
+{
+    Command command = shellCommand(script, arguments);
+    command.shownAs = QString::fromUtf8(script);
+    if (!arguments.isEmpty())
+        command.shownAs.prepend(previewOf(commandLine(QStringList{u"set"_s, u"--"_s} + arguments))
+                                + u'\n');
+    return command;
+}
+
+Command commandLine(const QStringList &words)
+{
+    return {.program = words.first(), .arguments = words.mid(1)};
+}
+
+QString previewOn(const NodeName &machine, const Command &command)
+{
+    return machine.text() + u"# "_s + previewOf(command);
+}
+
+Step testedStep(StepInfo info, const QList<MachineCommand> &commands, const QList<StateTest> &tests)
+{
+    QStringList lines;
+    for (const MachineCommand &one : commands)
+        lines << previewOn(one.on, one.command);
+    info.preview = lines.join(u'\n');
+    const auto execute = [commands, timeout = info.timeout](Shell &shell) -> Expected<void> {
+        for (MachineCommand one : commands) {
+            one.command.timeout = timeout;
+            if (Expected<void> done = executed(shell, one.on, one.command); !done)
+                return done;
+        }
+        return {};
+    };
+    return {std::move(info), execute, [tests](Shell &shell) { return awaitTests(shell, tests); }};
+}
+} // namespace Core

@@ -1,0 +1,74 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/jobsteps.h"
+
+#include "core/action/steps/testedstep.h"
+#include "core/stack/pve/replicationrun.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto hasJobScript = R"(grep -xF "local: $1" /etc/pve/replication.cfg)";
+
+constexpr auto hasSnapshotsScript = R"sh(snapshots=$(zfs list -H -t snapshot -o name) || exit
+job=$1; shift
+for volume; do echo "$snapshots" | grep -F "/$volume@__replicate_${job}_" || exit; done)sh";
+
+ReplicationRun replicationRunOf(const GuestJob &job)
+{
+    return {job.guest, job.id, {job.source, job.target}};
+}
+
+Expected<void> verifyReplica(Shell &shell, const GuestJob &job)
+{
+    const auto state = replicationRunOf(job).read(shell);
+    if (!state || !state->copy.last || state->copy.failures > 0)
+        return unseen(Message::tr("The replication has not finished yet."));
+    const NodeName &target = state->source == job.source ? job.target : job.source;
+    const StateTest hasSnapshots{
+        target, visibleScript(hasSnapshotsScript, QStringList{job.id} + job.volumes),
+        Message::tr("%1 has no replica of %2.", {target.text(), job.volumes.join(u", ")})};
+    return awaitTests(shell, {hasSnapshots}, 10s);
+}
+} // namespace
+
+Step createJobStep(const GuestJob &job, std::chrono::minutes interval, const QString &comment)
+{
+    const Command create
+        = commandLine({u"pvesr"_s, u"create-local-job"_s, job.id, job.target.text(),
+                       u"--schedule"_s, u"*/%1"_s.arg(interval.count()), u"--comment"_s, comment});
+    return testedStep({.title = Message::tr("Create the replication job %1", {job.id})},
+                      {{job.source, create}},
+                      {{job.source, visibleScript(hasJobScript, {job.id}),
+                        Message::tr("The replication job %1 does not exist.", {job.id})}});
+}
+
+Step runJobStep(const GuestJob &job)
+{
+    return {{.title = Message::tr("Replicate guest %1 now", {QString::number(job.guest)}),
+             .preview = previewOn(job.source, replicationRunOf(job).command()),
+             .timeout = 12h},
+            [job](Shell &shell) { return replicationRunOf(job).execute(shell); },
+            [job](Shell &shell) { return verifyReplica(shell, job); }};
+}
+
+Step deleteJobStep(const GuestJob &job)
+{
+    const NodeName &source = job.source;
+    return testedStep(
+        {.title = Message::tr("Delete the replication job %1 and its replica", {job.id}),
+         .timeout = 10min,
+         .pointOfNoReturn = true,
+         .mayStopWatching = true},
+        {{source, commandLine({u"pvesr"_s, u"delete"_s, job.id})}},
+        {{source,
+          visibleScript(
+              R"(test -e /etc/pve/.members && ! grep -xF "local: $1" /etc/pve/replication.cfg)",
+              {job.id}),
+          Message::tr("The replication job %1 still exists.", {job.id})}});
+}
+} // namespace Core

@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+// Creates, runs and deletes the storage replication job of a guest.
+namespace Core
+{
+struct GuestJob {
+    int guest = 0;
+    QString id; // "100-0"
+    NodeName source;
+    NodeName target;
+    QStringList volumes = {}; // "vm-100-disk-0"
+};
+
+Step createJobStep(const GuestJob &job, std::chrono::minutes interval, const QString &comment);
+// Runs the job once, from whichever node has the guest by then. Verified by the snapshot of each
+// volume on the other node.
+Step runJobStep(const GuestJob &job);
+// Deletes the job and the replica.
+Step deleteJobStep(const GuestJob &job);
+} // namespace Core
