@@ -214,7 +214,8 @@ constexpr std::array commands{
             "recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, "
             "stop, reset or take-over (from a failed Proxmox VE node). On Proxmox VE 4 to 9, add "
             "puts a guest under HA and remove takes it "
-            "out. On Pacemaker, clear removes the constraints that ban it from a node.")},
+            "out; protect replicates the guests VMID... and puts them under HA, and unprotect "
+            "undoes that. On Pacemaker, clear removes the constraints that ban it from a node.")},
     Subcommand{"replication", runReplication,
                QT_TRANSLATE_NOOP("Core", "list ZFS pools and replication jobs"),
                "replication CLUSTER [--json]",

@@ -36,6 +36,18 @@ int guestIn(const QString &word)
 // The verb, or what is missing for one.
 using Order = std::variant<Verb, Message>;
 
+Order orderOnGuests(VerbKind kind, const QStringList &words)
+{
+    QList<int> guests;
+    for (const QString &word : words) {
+        if (!guests.contains(guestIn(word)))
+            guests << guestIn(word);
+    }
+    if (guests.isEmpty() || guests.contains(0))
+        return Message::tr("expected CLUSTER, ACTION and a guest ID");
+    return Verb{.kind = kind, .vmid = guests.first(), .moreGuests = guests.mid(1)};
+}
+
 // `orderOf` is given what is left behind the options, the cluster first.
 template <typename OrderOf>
 int runOrder(const char *command, QStringList arguments, OrderOf orderOf, bool json = false)
@@ -121,6 +133,8 @@ int runHa(const QStringList &arguments)
         return printHaStatus(query.at(0), json);
     return runOrder("ha", arguments, [](const QStringList &words) -> Order {
         const std::optional<VerbKind> kind = kindIn("ha", words.value(1));
+        if (kind && takesSeveralGuests(*kind))
+            return orderOnGuests(*kind, words.mid(2));
         const int guest = guestIn(words.value(2));
         if (words.size() < 3 || words.size() > 4 || !kind || guest == 0)
             return Message::tr("expected CLUSTER, ACTION and a guest ID");

@@ -57,7 +57,8 @@ bool intends(const Verb &verb, const IncidentCondition &condition)
             return condition.guest == verb.vmid;
         return reconfigures
             || isOneOf(verb.kind,
-                       {StopHa, DisarmHa, FreezeService, ReleaseGuest, PauseSync, Secondary});
+                       {StopHa, DisarmHa, FreezeService, ReleaseGuest, UnprotectGuest, PauseSync,
+                        Secondary});
     case IncidentType::Maintenance:
         return isOneOf(verb.kind, {Maintenance, RebootNode, ShutDownNode, StopHa, DisarmHa});
     default:

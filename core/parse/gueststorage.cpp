@@ -115,7 +115,8 @@ QList<GuestCopy> copyJobsOf(const QList<PveSection> &sections)
         GuestCopy job{.guest = section.name.section(u'-', 0, 0).toInt(), // "local: 100-0"
                       .target = NodeName(section.value("target")),
                       .disabled = section.isTrue("disable"),
-                      .id = section.name};
+                      .id = section.name,
+                      .isOurs = section.value("comment").startsWith(u"binome-")};
         if (const QString schedule = section.value("schedule"); !schedule.isEmpty())
             job.schedule = schedule;
         jobs << job;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/plan/verbs.h"
 
+#include <QJsonArray>
 #include <algorithm>
 
 namespace Core
@@ -65,6 +66,8 @@ constexpr VerbEntry verbEntries[] = {
     {ClearBans, "clearBans", "ha clear", On::HaGuest, Then::Guest},
     {ManageGuest, "manageGuest", "ha add", On::PlainGuest, Then::Guest, true},
     {ReleaseGuest, "releaseGuest", "ha remove", On::HaGuest, Then::Guest, true},
+    {ProtectGuest, "protectGuest", "ha protect", On::AnyGuest, Then::Guest, true},
+    {UnprotectGuest, "unprotectGuest", "ha unprotect", On::AnyGuest, Then::Guest},
     {Connect, "connect", "drbd connect", On::DrbdSide, Then::Copies},
     {Disconnect, "disconnect", "drbd disconnect", On::DrbdSide, Then::Copies},
     {PauseSync, "pauseSync", "drbd pause-sync", On::DrbdSide, Then::Copies},
@@ -107,11 +110,17 @@ const VerbEntry &entryOf(VerbKind kind)
 
 QJsonObject wishJson(const Verb &verb)
 {
-    return {{u"verb"_s, QString::fromLatin1(entryOf(verb.kind).word)},
-            {u"node"_s, verb.node.text()},
-            {u"target"_s, verb.target.text()},
-            {u"vmid"_s, verb.vmid},
-            {u"resource"_s, verb.resource.text()}};
+    QJsonObject json{{u"verb"_s, QString::fromLatin1(entryOf(verb.kind).word)},
+                     {u"node"_s, verb.node.text()},
+                     {u"target"_s, verb.target.text()},
+                     {u"vmid"_s, verb.vmid},
+                     {u"resource"_s, verb.resource.text()}};
+    QJsonArray more;
+    for (const int guest : verb.moreGuests)
+        more << guest;
+    if (!more.isEmpty())
+        json.insert(u"moreGuests"_s, more);
+    return json;
 }
 
 std::optional<Verb> wishFrom(const QJsonObject &json)
@@ -125,6 +134,9 @@ std::optional<Verb> wishFrom(const QJsonObject &json)
         verb.target = NodeName(json[u"target"_s].toString());
         verb.vmid = json[u"vmid"_s].toInt();
         verb.resource = ResourceName(json[u"resource"_s].toString());
+        const QJsonArray more = json[u"moreGuests"_s].toArray();
+        for (const auto &guest : more)
+            verb.moreGuests << guest.toInt();
         return verb;
     }
     return std::nullopt;

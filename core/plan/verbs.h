@@ -70,6 +70,8 @@ enum class VerbKind : quint8 {
     // Proxmox VE 4 to 9 and Pacemaker
     ManageGuest, // put under HA
     ReleaseGuest, // removed from HA; it keeps running
+    ProtectGuest, // replicates it, then puts it under HA
+    UnprotectGuest, // reverses ProtectGuest
     DisarmHa, // disables fencing and recovery on the whole cluster
     ArmHa,
     ClearBans, // Pacemaker: removes the constraints that commands left on a guest
@@ -89,6 +91,10 @@ constexpr bool isDrill(VerbKind kind)
 {
     return kind == VerbKind::DrillPowerLoss || kind == VerbKind::DrillNetworkLoss;
 }
+constexpr bool takesSeveralGuests(VerbKind kind)
+{
+    return kind == VerbKind::ProtectGuest || kind == VerbKind::UnprotectGuest;
+}
 struct Verb {
     VerbKind kind = VerbKind::Fence;
     NodeName node; // what it acts on, or the source
@@ -96,6 +102,8 @@ struct Verb {
     int vmid = 0;
     ResourceName resource;
     Rate rate; // SetRate
+    QList<int> moreGuests = {}; // besides `vmid`; see takesSeveralGuests()
+    QList<int> guests() const { return QList{vmid} + moreGuests; }
     friend bool operator==(const Verb &, const Verb &) = default;
 };
 

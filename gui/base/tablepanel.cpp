@@ -165,9 +165,10 @@ void TablePanel::keyPressEvent(QKeyEvent *event)
 {
     if (!event->matches(QKeySequence::Copy))
         return QTableView::keyPressEvent(event);
-    const QModelIndexList selected = selectionModel()->selectedRows();
-    QGuiApplication::clipboard()->setText(selected.isEmpty() ? asText()
-                                                             : rowText(selected.first().row()));
+    QStringList lines;
+    for (const QModelIndex &row : selectionModel()->selectedRows())
+        lines << rowText(row.row());
+    QGuiApplication::clipboard()->setText(lines.isEmpty() ? asText() : lines.join(u'\n'));
 }
 
 QString TablePanel::hiddenDetails() const
@@ -264,18 +265,27 @@ void TablePanel::followSelection(const Subject &subject)
     const bool there
         = current.isValid() && m_rows.subjectAt(m_sorted->mapToSource(current).row()) == subject;
     if (!there)
-        setCurrentIndex(wanted);
+        selectionModel()->setCurrentIndex(
+            wanted, QItemSelectionModel::ClearAndSelect | QItemSelectionModel::Rows);
 }
 
 void TablePanel::selectionChanged(const QItemSelection &selected, const QItemSelection &deselected)
 {
     QTableView::selectionChanged(selected, deselected);
     const QModelIndexList rows = selectionModel()->selectedRows();
-    if (rows.isEmpty() || !hasFocus())
+    if (rows.size() != 1 || !hasFocus())
         return;
     const Subject subject = m_rows.subjectAt(m_sorted->mapToSource(rows.first()).row());
     if (subject.kind != SubjectKind::Nothing)
         m_selection.select(subject);
+}
+
+QList<Subject> TablePanel::selectedSubjects() const
+{
+    QList<Subject> subjects;
+    for (const QModelIndex &row : selectionModel()->selectedRows())
+        subjects << m_rows.subjectAt(sourceRow(row.row()));
+    return subjects;
 }
 
 int TablePanel::currentSource() const
@@ -308,7 +318,8 @@ void TablePanel::contextMenuEvent(QContextMenuEvent *event)
     const QModelIndex row = keyboard ? currentIndex() : indexAt(place);
     if (!row.isValid())
         return;
-    setCurrentIndex(row);
+    if (!selectionModel()->isSelected(row))
+        setCurrentIndex(row);
     emit menuWanted(m_rows.subjectAt(m_sorted->mapToSource(row).row()),
                     viewport()->mapToGlobal(place));
 }

@@ -14,7 +14,7 @@ namespace Gui
 class RowFilter;
 
 // A table that shares the window's selection. A click on a heading sorts it, and Ctrl+C copies the
-// selected row, or all rows if none is selected. A cell shows the first line of its text; the
+// selected rows, or all rows if none is selected. A cell shows the first line of its text; the
 // tooltip has all lines.
 class TablePanel : public QTableView
 {
@@ -36,6 +36,7 @@ public:
     int sourceRow(int shownRow) const;
     void selectSource(int row);
 
+    QList<Subject> selectedSubjects() const;
     QString asText() const; // headings and filtered rows, separated by tabs
     // The filling cell of the selected row, if the table does not show all of its text.
     QString hiddenDetails() const;

@@ -282,7 +282,7 @@ private:
                 addRecipe(text, ConfRecipeId::GuestUnderHa, guest.id);
             else
                 addPlan(text, tr("Set up…"),
-                        {.kind = Core::VerbKind::ManageGuest, .vmid = guest.id});
+                        {.kind = Core::VerbKind::ProtectGuest, .vmid = guest.id});
         }
         if (count > guestsFixedByName)
             addGuests(tr("Put %n more guest(s) under HA", nullptr, int(count - guestsFixedByName)));

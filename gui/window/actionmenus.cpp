@@ -6,10 +6,7 @@
 #include "core/model/prediction/clusterkind.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actioncenter.h"
-#include "gui/actions/journalmodel.h"
 #include "gui/actions/mainoffers.h"
-#include "gui/actions/sheethost.h"
-#include "gui/replication/splitbraindialog.h"
 #include "gui/topology/topologyscene.h"
 #include "gui/training/trainingfaults.h"
 #include "gui/window/menuentries.h"
@@ -90,6 +87,29 @@ void ActionMenus::open(const Subject &subject, const QPoint &at, const QList<Act
         menu->addAction(m_actions.action(id));
     MenuEntries::enforceLimit(*menu);
     menu->popup(at);
+}
+
+bool ActionMenus::openForGuests(const QList<Subject> &guests, const QPoint &at)
+{
+    const OpenCluster *cluster = m_clusters.current();
+    QList<int> ids;
+    for (const Subject &guest : guests) {
+        if (guest.kind == SubjectKind::Guest)
+            ids << guest.id.toInt();
+    }
+    if (ids.size() < 2 || !cluster
+        || !Core::hasVerb(VerbKind::ProtectGuest, *cluster->view.snapshot))
+        return false;
+    std::ranges::sort(ids);
+    auto *menu = new QMenu(&m_window);
+    menu->setAttribute(Qt::WA_DeleteOnClose);
+    menu->setToolTipsVisible(true);
+    for (const VerbKind kind : {VerbKind::ProtectGuest, VerbKind::UnprotectGuest}) {
+        const Core::Verb verb{.kind = kind, .vmid = ids.first(), .moreGuests = ids.mid(1)};
+        menu->addAction(actionOf(offerOf(verb, cluster->view), menu));
+    }
+    menu->popup(at);
+    return true;
 }
 
 void ActionMenus::addEntries(QMenu &menu, const Subject &subject)
@@ -346,47 +366,4 @@ void ActionMenus::moveGuest(int guest, const Core::NodeName &target)
         ask(moveOffer(guest, target, cluster->view).planner);
 }
 
-QString ActionMenus::whyNoSplitBrain()
-{
-    const OpenCluster *cluster = m_clusters.current();
-    if (!cluster)
-        return OpenClusters::whyNone();
-    m_repairs.take(m_journal.entries());
-    return cluster->view.apart.isEmpty() && !needsAssistant(cluster->view)
-            && m_repairs.unfinished(cluster->name, *cluster->view.snapshot).isEmpty()
-        ? tr("No disconnected DRBD resource was found.")
-        : QString();
-}
-
-void ActionMenus::openSplitBrain()
-{
-    const OpenCluster *cluster = m_clusters.current();
-    if (!cluster)
-        return;
-    if (m_splitBrain && m_splitBrain->isVisible()) { // a closed one goes in the next turn
-        m_splitBrain->raise();
-        return m_splitBrain->activateWindow();
-    }
-    auto *dialog = new SplitBrainDialog(m_theme, *cluster->source, &m_window);
-    dialog->setMemory(m_repairs, cluster->name);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    const auto plan = [this, dialog, name = cluster->name](const Core::Planner &planner) {
-        m_center.ask(name, planner);
-        m_center.host().suspend(*dialog);
-    };
-    connect(dialog, &SplitBrainDialog::planWanted, &m_center, plan);
-    connect(dialog, &SplitBrainDialog::repairWanted, &m_center,
-            [this, plan, name = cluster->name](const Core::RepairRequest &request) {
-                plan(m_repairs.planner(name, request));
-            });
-    closeSplitBrain(); // it may be hidden behind a sheet
-    m_splitBrain = dialog;
-    dialog->show();
-}
-
-void ActionMenus::closeSplitBrain()
-{
-    if (m_splitBrain)
-        m_splitBrain->close();
-}
 } // namespace Gui

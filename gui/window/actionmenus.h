@@ -33,6 +33,8 @@ public:
     TrainingFaults &faults() const { return *m_faults; }
     // Opens a context menu at a screen position, with `more` at its end.
     void open(const Subject &subject, const QPoint &at, const QList<ActionId> &more = {});
+    // False: there are not several guests, or no action applies to several.
+    bool openForGuests(const QList<Subject> &guests, const QPoint &at);
     QList<PaletteEntry> paletteEntries(const QList<ActionOffer> &planned, QObject *parent);
 
     QString whyNot(Core::VerbKind kind, const Subject &subject) const; // empty: it can be asked for

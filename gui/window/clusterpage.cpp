@@ -106,6 +106,7 @@ void ClusterPage::addPages()
         if (panel.table.rows)
             addTable(panel);
     }
+    m_tables[QStringLiteral("guests")]->setSelectionMode(QAbstractItemView::ExtendedSelection);
     TablePanel &events = *m_tables[QStringLiteral("events")];
     events.setOpensAtTop();
     m_events = static_cast<EventModel *>(&events.rows());

@@ -130,10 +130,13 @@ void MainWindow::connectSelected()
 {
     connect(&m_selection, &Selection::changed, this, &MainWindow::refreshSelected);
     for (const TablePanel *table : findChildren<TablePanel *>())
-        connect(table, &TablePanel::menuWanted, this, [this](const Subject &of, const QPoint &at) {
-            m_selection.select(of);
-            m_menus->open(of, at);
-        });
+        connect(table, &TablePanel::menuWanted, this,
+                [this, table](const Subject &of, const QPoint &at) {
+                    if (m_menus->openForGuests(table->selectedSubjects(), at))
+                        return;
+                    m_selection.select(of);
+                    m_menus->open(of, at);
+                });
     ProblemsPage *problems = &m_page->problems();
     connect(problems, &ProblemsPage::remedyRequested, m_menus, &ActionMenus::askRemedy);
     connect(problems, &ProblemsPage::menuRequested, this,

@@ -74,6 +74,8 @@ public:
         {SetRate, QT_TR_NOOP("Configured rate")},
         {ManageGuest, QT_TR_NOOP("Add to HA")},
         {ReleaseGuest, QT_TR_NOOP("Remove from HA")},
+        {ProtectGuest, QT_TR_NOOP("Protect")},
+        {UnprotectGuest, QT_TR_NOOP("Remove protection")},
         {DisarmHa, QT_TR_NOOP("Disarm HA")},
         {ArmHa, QT_TR_NOOP("Arm HA")},
         {ClearBans, QT_TR_NOOP("Clear constraints")},
@@ -145,7 +147,8 @@ QStringList MenuEntries::path(const Core::Verb &verb, const Subject &subject)
         return {tr("Cluster services")};
     if (place == Core::VerbPlace::WholeCluster || isOneOf({DisarmHa, ArmHa}))
         return {tr("Whole cluster")};
-    if (isOneOf({FreezeService, ThawService, RecoverService, ClearBans, ManageGuest, ReleaseGuest}))
+    if (isOneOf({FreezeService, ThawService, RecoverService, ClearBans, ManageGuest, ReleaseGuest,
+                 ProtectGuest, UnprotectGuest}))
         return {haTitle()};
     return {};
 }

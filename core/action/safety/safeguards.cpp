@@ -25,8 +25,9 @@ GuestStarts startsByVerb(const ActionPlan &plan, const ClusterSnapshot &snapshot
     case ThawService:
     case RecoverService:
     case ManageGuest:
+    case ProtectGuest:
     case ClearBans:
-        return {.guests = {verb.vmid}};
+        return {.guests = verb.guests()};
     // A node starts its HA manager when it boots, and most fences end with a boot.
     case Fence:
     case PowerOn:

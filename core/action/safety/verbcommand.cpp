@@ -47,6 +47,8 @@ QString commandFor(const Verb &verb, const ClusterSnapshot &snapshot)
         ? guestNumber(verb.vmid, snapshot).value_or(GuestView()).name
         : VmName();
     QStringList words = commandWords(verb, shortGuestName(verb.vmid, name));
+    for (const int guest : verb.moreGuests)
+        words << QString::number(guest);
     words.removeAll(QString());
     if (words.isEmpty())
         return {};

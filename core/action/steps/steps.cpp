@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/steps/steps.h"
 
+#include "core/model/facts/firstof.h"
+
 #include <algorithm>
 #include <memory>
 
@@ -265,6 +267,14 @@ Step provenByAnswer(Step step)
         return see(shell);
     };
     return step;
+}
+
+void addFindingsOnce(ActionPlan &plan, const QList<Finding> &findings)
+{
+    for (const Finding &finding : findings) {
+        if (!firstWith(plan.findings, &Finding::text, finding.text))
+            addFinding(plan, finding);
+    }
 }
 
 void askAdministrator(ActionPlan &plan)

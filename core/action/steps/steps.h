@@ -15,6 +15,8 @@ ActionPlan planFor(const Verb &verb, const ClusterSnapshot &snapshot, Message ti
 
 // In the order of their weight, the heaviest first.
 void addFinding(ActionPlan &plan, Finding finding);
+// Skips those whose text the plan already has.
+void addFindingsOnce(ActionPlan &plan, const QList<Finding> &findings);
 // `rule`: where it comes from.
 void addFinding(ActionPlan &plan, Severity severity, const char *id, Message text,
                 const char *rule = "", const QList<EvidenceRef> &evidence = {});

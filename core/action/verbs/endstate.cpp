@@ -67,9 +67,9 @@ private:
     bool changesHaRules() const
     {
         using enum VerbKind;
-        static const QList<VerbKind> verbs{FreezeService, ThawService,   RecoverService,
-                                           ManageGuest,   ReleaseGuest,  ClearBans,
-                                           ArmHa,         ActivateConfig};
+        static const QList<VerbKind> verbs{
+            FreezeService, ThawService, RecoverService, ManageGuest,  ReleaseGuest,
+            ClearBans,     ArmHa,       ActivateConfig, ProtectGuest, UnprotectGuest};
         return verbs.contains(m_verb.kind);
     }
     NodeName nodeThat(NodeChange change) const { return m_changes.nodes.key(change); }

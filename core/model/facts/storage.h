@@ -74,6 +74,7 @@ struct GuestCopy {
     bool disabled = false;
     QString schedule = QStringLiteral("*/15"); // a calendar event
     QString id = {}; // "100-0"
+    bool isOurs = false; // Binôme created it
     friend bool operator==(const GuestCopy &, const GuestCopy &) = default;
 };
 struct GuestStorage {

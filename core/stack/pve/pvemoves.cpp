@@ -42,14 +42,6 @@ ActionPlan planMoveOf(const Verb &verb, const GuestView &guest, const ClusterSna
     return planLiveMigration(verb, guest, snapshot);
 }
 
-void addFindingsOnce(ActionPlan &plan, const QList<Finding> &findings)
-{
-    for (const Finding &finding : findings) {
-        if (!firstWith(plan.findings, &Finding::text, finding.text))
-            addFinding(plan, finding);
-    }
-}
-
 ActionPlan restartedOnFailure(ActionPlan move, const GuestView &guest, const NodeName &source,
                               const ClusterSnapshot &snapshot)
 {

@@ -10,6 +10,7 @@
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/protectplan.h"
 #include "core/stack/pve/pveguests.h"
 #include "core/stack/pve/pvemembership.h"
 #include "core/stack/pve/pvemoves.h"
@@ -105,6 +106,8 @@ PlanOfVerb planOnPve(VerbKind kind)
         {planForceQuorum, {LowerVotes}},
         {planRestoreVotes, {RestoreVotes}},
         {planMembership, {ManageGuest, ReleaseGuest}},
+        {planProtect, {ProtectGuest}},
+        {planUnprotect, {UnprotectGuest}},
         {planHaSwitched, {DisarmHa, ArmHa}},
         {planPveMove, {Migrate}},
         {planPveEmptyNode, {EmptyNode}},

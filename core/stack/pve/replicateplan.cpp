@@ -28,27 +28,6 @@ QSet<QString> replicatedPoolsOf(int guest, const GuestStorage &files)
     return pools;
 }
 
-// The texts contain no figures, because a plan that changes must be confirmed again.
-void checkJobPools(PlanDraft &draft, const GuestStorage &files)
-{
-    const QSet<QString> pools = replicatedPoolsOf(draft.verb.vmid, files);
-    for (const PoolStatus &status : poolsOf(draft.snapshot)) {
-        if (status.state == PoolState::Healthy || !pools.contains(status.pool.name)
-            || !draft.plan.touches.contains(status.node))
-            continue;
-        const MessageList problem{status.verdict.headline};
-        const QList<EvidenceRef> &evidence = status.verdict.evidence;
-        if (status.state == PoolState::Full)
-            block(draft.plan, "replicate.pool",
-                  Message::tr("%1. Free some space first.", {problem}), "", evidence);
-        else if (status.state >= PoolState::NotImported)
-            block(draft.plan, "replicate.pool",
-                  Message::tr("%1. Restore the pool first.", {problem}), "", evidence);
-        else
-            warn(draft.plan, "replicate.pool", status.verdict.headline, "", evidence);
-    }
-}
-
 void checkJobState(PlanDraft &draft, const GuestCopy &job, const NodeName &source)
 {
     if (job.disabled)
@@ -95,6 +74,27 @@ Step replicateStep(const GuestCopy &job, const NodeName &source)
 }
 } // namespace
 
+// The texts contain no figures, because a plan that changes must be confirmed again.
+void checkJobPools(PlanDraft &draft, int guest, const GuestStorage &files)
+{
+    const QSet<QString> pools = replicatedPoolsOf(guest, files);
+    for (const PoolStatus &status : poolsOf(draft.snapshot)) {
+        if (status.state == PoolState::Healthy || !pools.contains(status.pool.name)
+            || !draft.plan.touches.contains(status.node))
+            continue;
+        const MessageList problem{status.verdict.headline};
+        const QList<EvidenceRef> &evidence = status.verdict.evidence;
+        if (status.state == PoolState::Full)
+            block(draft.plan, "replicate.pool",
+                  Message::tr("%1. Free some space first.", {problem}), "", evidence);
+        else if (status.state >= PoolState::NotImported)
+            block(draft.plan, "replicate.pool",
+                  Message::tr("%1. Restore the pool first.", {problem}), "", evidence);
+        else
+            warn(draft.plan, "replicate.pool", status.verdict.headline, "", evidence);
+    }
+}
+
 ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
@@ -120,7 +120,7 @@ ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot)
         draft.evidence = {machineOf(snapshot, source).pveCopies.evidence};
         checkNode(draft.plan, source, snapshot);
         checkNode(draft.plan, job->target, snapshot);
-        checkJobPools(draft, files);
+        checkJobPools(draft, verb.vmid, files);
         checkJobState(draft, *job, source);
         draft.add(replicateStep(*job, source));
     }

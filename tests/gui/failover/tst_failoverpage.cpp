@@ -304,7 +304,7 @@ private slots:
                 [&planned](const Core::Verb &verb) { planned = verb; });
         QVERIFY(desk.fix(u"Put 101 under HA"_s));
         desk.fix(u"Put 101 under HA"_s)->click();
-        QCOMPARE(planned, (Core::Verb{.kind = Core::VerbKind::ManageGuest, .vmid = 101}));
+        QCOMPARE(planned, (Core::Verb{.kind = Core::VerbKind::ProtectGuest, .vmid = 101}));
     }
 
     void pacemakerHasResources()

@@ -1,0 +1,287 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/protectplan.h"
+
+#include "core/action/guest/guestdraft.h"
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/memberconditions.h"
+#include "core/action/steps/preflight.h"
+#include "core/base/shortlist.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/health/replicationjob.h"
+#include "core/model/prediction/failuremodel.h"
+#include "core/stack/pve/jobsteps.h"
+#include "core/stack/pve/pvemembership.h"
+#include "core/stack/pve/replicateplan.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr auto protectedJobInterval = 5min;
+
+struct ProtectDraft : PlanDraft {
+    QList<GuestView> guests = {};
+    GuestStorage files = {};
+
+    NodeName peerOf(const GuestView &guest) const { return Core::peerOf(snapshot, guest.home); }
+    // Its target is the guest's own node for a moment after a failover.
+    const GuestCopy *jobOf(const GuestView &guest) const
+    {
+        return firstWith(files.copies, &GuestCopy::guest, guest.id);
+    }
+};
+
+ProtectDraft protectDraft(const Verb &verb, const ClusterSnapshot &snapshot, const char *title)
+{
+    ProtectDraft draft{{verb, snapshot, planFor(verb, snapshot)}};
+    QStringList names;
+    for (const int id : verb.guests()) {
+        const Verb one{.kind = verb.kind, .vmid = id};
+        const GuestDraft found = guestDraft(one, snapshot, title);
+        addFindingsOnce(draft.plan, found.plan.findings);
+        draft.guests << found.guest;
+        names << longGuestName(id, found.guest.name);
+    }
+    draft.plan.title = message(title, {shortList(names)});
+    draft.plan.touches = nodesOf(snapshot);
+    draft.plan.changes.dataUnpredicted = true;
+    for (const NodeName &node : nodesOf(snapshot))
+        checkNode(draft.plan, node, snapshot);
+    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    if (draft.plan.touches.size() != 2)
+        draft.block("protect.pair", Message::tr("This action requires exactly two nodes"));
+    else if (nodes.empty())
+        draft.block("replicate.unknown", Message::tr("No node has reported the replication jobs"));
+    else
+        draft.files = nodes.front().told;
+    return draft;
+}
+
+bool needsReplica(const GuestDisk &disk, const GuestStorage &files)
+{
+    const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
+    return storage && isLocal(disk, *storage) && isReplicable(disk, *storage);
+}
+
+GuestJob plannedJobOf(const ProtectDraft &draft, const GuestView &guest)
+{
+    const GuestCopy *existing = draft.jobOf(guest);
+    GuestJob job{guest.id, existing ? existing->id : u"%1-0"_s.arg(guest.id), guest.home,
+                 draft.peerOf(guest)};
+    for (const GuestDisk &disk : draft.files.disks) {
+        if (disk.guest == guest.id && needsReplica(disk, draft.files))
+            job.volumes << disk.volume.section(u'/', -1);
+    }
+    return job;
+}
+
+// For a restart, a disk with a replica is as good as a shared one.
+ClusterSnapshot withReplicasMade(const ProtectDraft &draft)
+{
+    GuestStorage files = draft.files;
+    for (GuestDisk &disk : files.disks)
+        disk.markedShared = disk.markedShared || needsReplica(disk, draft.files);
+    ClusterSnapshot snapshot = draft.snapshot;
+    for (Machine &node : snapshot.machines) {
+        if (node.guestStorage.value)
+            node.guestStorage.value = files;
+    }
+    return snapshot;
+}
+
+// Returns whether every need of the guest could be checked.
+bool checkProtectable(ProtectDraft &draft, const GuestView &guest, const Takeover &takeover)
+{
+    const NodeName peer = draft.peerOf(guest);
+    bool checked = true;
+    for (const GuestFate &fate :
+         {takeover.disksOn(peer, guest, false), takeover.networksOn(peer, guest)}) {
+        const QList<Argument> words{guestName(guest), peer.text(), MessageList{fate.why}};
+        if (fate.fate == Fate::Unknown)
+            draft.warn("protect.unchecked", Message::tr("%1 may not start on %2: %3", words));
+        else if (fate.fate != Fate::Restarts)
+            draft.block("protect.unfit", Message::tr("%1 could not start on %2: %3", words));
+        checked = checked && fate.fate == Fate::Restarts;
+    }
+    return checked;
+}
+
+// Without a third vote, HA resets the healthy node when the other one fails.
+void checkRoomForProtection(ProtectDraft &draft, const NodeName &node, const Takeover &takeover)
+{
+    if (const auto votes = votesWithout(node, draft.snapshot);
+        !votes || votes->left < votes->needed)
+        draft.block("protect.votes",
+                    Message::tr("If %1 failed, the other node would lose quorum and be reset by "
+                                "HA. Add a quorum server, or restore its vote",
+                                {node.text()}));
+    if (!firstWith(draft.guests, &GuestView::home, node))
+        return;
+    QList<GuestView> moving = guestsOn(node, draft.snapshot);
+    moving.removeIf([&draft](const GuestView &guest) {
+        return !guest.highlyAvailable && !firstWith(draft.guests, &GuestView::id, guest.id);
+    });
+    const Consequence memory = takeover.memoryFor(moving, peerOf(draft.snapshot, node));
+    if (memory.state == VerdictState::Warning)
+        draft.block("protect.memory", memory.text);
+}
+
+// The scheduler may have made the copy while the earlier steps ran.
+Step firstCopyStep(const GuestJob &job)
+{
+    Step step = runJobStep(job);
+    step.execute = [id = job.id, run = step.execute](Shell &shell) {
+        const SnapshotPtr now = shell.freshSnapshot();
+        const QList<GuestCopy> jobs = replicationJobsOf(*now);
+        const GuestCopy *made = firstWith(jobs, &GuestCopy::id, id);
+        return made && judgeReplication(*made, *now).state == ReplicaState::Current
+            ? Expected<void>()
+            : run(shell);
+    };
+    return step;
+}
+
+// All jobs are created first, so that the scheduler needs no pause between the copies.
+void addFirstReplications(ProtectDraft &draft)
+{
+    std::vector<Step> runs;
+    for (const GuestView &guest : std::as_const(draft.guests)) {
+        const GuestJob job = plannedJobOf(draft, guest);
+        const GuestCopy *existing = draft.jobOf(guest);
+        if (job.volumes.isEmpty()
+            || (existing
+                && judgeReplication(*existing, draft.snapshot).state == ReplicaState::Current))
+            continue;
+        checkJobPools(draft, guest.id, draft.files);
+        if (!existing)
+            draft.add(createJobStep(job, protectedJobInterval, u"binome-protect"_s));
+        else if (existing->disabled)
+            draft.block(
+                "replicate.disabled",
+                Message::tr("The job is disabled. Enable it first: pvesr enable %1", {job.id}));
+        runs.push_back(firstCopyStep(job));
+    }
+    if (!draft.plan.steps.empty())
+        draft.note("protect.loss",
+                   Message::tr(
+                       "A failover loses the changes since the last replication: about %1 at most.",
+                       {std::chrono::milliseconds(protectedJobInterval)}));
+    draft.add(std::move(runs));
+    for (Step &step : draft.plan.steps)
+        step.info.leftOnCancel = Message::tr("The replication jobs keep running. Protect the "
+                                             "guests again to continue, or remove the protection");
+}
+
+// The command names the guest's state, which may have changed during a long first copy.
+void addMembershipChange(ProtectDraft &draft, VerbKind kind, const GuestView &guest,
+                         const ClusterSnapshot &snapshot)
+{
+    const ActionPlan part = planMembership({.kind = kind, .vmid = guest.id}, snapshot);
+    addFindingsOnce(draft.plan, part.findings);
+    for (Step step : part.steps) {
+        step.info.mayBeLeftOut = true;
+        draft.add(onlyIf(seesGuestOn(guest.id, guest.hosts), std::move(step)));
+    }
+}
+
+Condition seesGuestsProtected(const QList<int> &guests)
+{
+    return [guests](const ClusterSnapshot &now) -> Expected<void> {
+        const FailureModel model(now, replicationOf(now));
+        for (const int id : guests) {
+            const NodeName host = guestNumber(id, now).value_or(GuestView()).hosts.value(0);
+            const QList<GuestFate> fates = host.isEmpty()
+                ? QList<GuestFate>()
+                : model.predict({{FailureKind::Hang, host}}).guests;
+            const GuestFate *fate = firstWith(fates, &GuestFate::id, id);
+            if (!fate)
+                return unseen(Message::tr("%1 is not running", {QString::number(id)}));
+            if (fate->fate != Fate::Restarts)
+                return unseen(Message::tr("The failover of %1 is not ready: %2",
+                                          {fate->name, MessageList{fate->why}}));
+        }
+        return {};
+    };
+}
+
+// With a fault in a pool, the replica may be the only good copy.
+void addReplicaDeletion(ProtectDraft &draft, const GuestView &guest)
+{
+    PlanDraft original{draft.verb, draft.snapshot};
+    original.plan.touches = {guest.home};
+    checkJobPools(original, guest.id, draft.files);
+    if (!original.plan.findings.isEmpty()
+        || !freshFact(draft.snapshot, guest.home, &Machine::zfsPools))
+        draft.block("protect.original",
+                    Message::tr("The replica of %1 is not deleted, because its pool on %2 is not "
+                                "known to be healthy",
+                                {guestName(guest), guest.home.text()}));
+    draft.warn("protect.replica",
+               Message::tr("The replica of %1 on %2 will be deleted. Its disks on %3 are kept",
+                           {guestName(guest), draft.peerOf(guest).text(), guest.home.text()}));
+    draft.askName(QString::number(draft.verb.vmid));
+    Step step = deleteJobStep(plannedJobOf(draft, guest));
+    step.info.mayBeLeftOut = true;
+    draft.add(onlyIf(seesGuestAssignedTo(guest.id, guest.home), std::move(step)));
+}
+} // namespace
+
+ActionPlan planProtect(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    ProtectDraft draft = protectDraft(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Protect %1"));
+    if (draft.plan.blocked())
+        return draft.plan;
+    addFirstReplications(draft);
+    if (draft.plan.steps.empty()
+        && std::ranges::all_of(draft.guests, &GuestView::highlyAvailable)) {
+        draft.block("protect.done",
+                    Message::tr("Already under HA, with nothing left to replicate: %1",
+                                {namesOf(draft.guests)}));
+        return draft.plan;
+    }
+    const ClusterSnapshot replicated = withReplicasMade(draft);
+    const Takeover takeover(replicated, replicationOf(replicated));
+    QList<int> provable; // a stopped guest has no prediction
+    for (const GuestView &guest : std::as_const(draft.guests)) {
+        if (checkProtectable(draft, guest, takeover) && !guest.hosts.isEmpty())
+            provable << guest.id;
+        if (!guest.highlyAvailable && !draft.plan.blocked())
+            addMembershipChange(draft, VerbKind::ManageGuest, guest, replicated);
+    }
+    for (const NodeName &node : nodesOf(snapshot))
+        checkRoomForProtection(draft, node, takeover);
+    if (!provable.isEmpty())
+        draft.add(conditionStep(
+            Message::tr("Check that these guests would fail over: %1", {numbersOf(provable)}),
+            "binomectl risk", 3min, seesGuestsProtected(provable)));
+    return draft.made();
+}
+
+ActionPlan planUnprotect(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    ProtectDraft draft
+        = protectDraft(verb, snapshot, QT_TRANSLATE_NOOP("Core", "Remove the protection of %1"));
+    if (draft.plan.blocked())
+        return draft.plan;
+    for (const GuestView &guest : std::as_const(draft.guests)) {
+        if (guest.highlyAvailable)
+            addMembershipChange(draft, VerbKind::ReleaseGuest, guest, snapshot);
+        const GuestCopy *job = draft.jobOf(guest);
+        if (job && job->isOurs)
+            addReplicaDeletion(draft, guest);
+        else if (job)
+            draft.note(
+                "protect.kept",
+                Message::tr("The replication job %1 is kept, because Binôme did not create it",
+                            {job->id}));
+    }
+    if (draft.plan.steps.empty() && !draft.plan.blocked())
+        draft.block("protect.done", Message::tr("There is nothing to undo."));
+    return draft.made();
+}
+} // namespace Core
