@@ -174,7 +174,8 @@ Expected<GuestSettings> settingsNow(Shell &shell, const Move &move)
               return parseGuestSettings(output.out);
           });
     if (guest && !guest->lock.isEmpty())
-        return refused(Message::tr("%1 is locked: %2", {move.name, guest->lock}));
+        return refused(Message::tr("%1 is locked: %2", {move.name, guest->lock}),
+                       QStringLiteral("lock: ") + guest->lock);
     const QString devices = guest ? blockingDevicesOf(move, *guest) : QString();
     if (!devices.isEmpty())
         return refused(Message::tr("%1 uses local devices on %2: %3",

@@ -6,6 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/stack/corosync/faileddrain.h"
 #include "core/stack/corosync/nestedplan.h"
+#include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/hawatch.h"
 #include "core/stack/pve/pveplan.h"
@@ -88,6 +89,33 @@ Expected<void> restartGuestsOn(Shell &shell, const NodeName &node, const QList<i
             result = std::move(started);
     }
     return result.and_then([&] { return awaitWithin(shell, 1min, seesNoneLeftDown(guests)); });
+}
+
+Step returningLockedGuests(Step step, const NodeName &node, const QList<int> &guests)
+{
+    const auto migrated = std::make_shared<bool>(false);
+    step.execute = [=, endMaintenance = step.execute](Shell &shell) {
+        Expected<void> done = endMaintenance(shell);
+        *migrated = failedOnGuestLock(done);
+        if (!*migrated)
+            return done;
+        done = awaitCondition(shell, seesManagerSettled(guests));
+        for (const int guest : guests) {
+            if (done && !seesGuestOn(guest, {node})(*shell.freshSnapshot()))
+                done
+                    = runPveVerb(shell, {.kind = VerbKind::Migrate, .target = node, .vmid = guest});
+        }
+        return done;
+    };
+    step.verify = [=, verify = step.verify](Shell &shell) {
+        if (!*migrated)
+            return verify(shell);
+        Condition areBack = seesManagerSettled(guests);
+        for (const int guest : guests)
+            areBack = both(areBack, seesGuestOn(guest, {node}));
+        return awaitWithin(shell, 1min, areBack);
+    };
+    return step;
 }
 
 Expected<void> undoPveMaintenance(Shell &shell, const NodeName &node, const QList<int> &guests)

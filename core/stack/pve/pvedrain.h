@@ -4,11 +4,14 @@
 
 #include "core/plan/plan.h"
 
-// Restarts the guests that could not leave a node. Each function is an UndoDrain.
+// Handles the guests that could not leave a node, or return to it.
 namespace Core
 {
 // Waits while the HA manager tries by itself. A guest that is then down is moved to `node` and
 // started.
 Expected<void> restartGuestsOn(Shell &shell, const NodeName &node, const QList<int> &guests);
 Expected<void> undoPveMaintenance(Shell &shell, const NodeName &node, const QList<int> &guests);
+// The manager tries only once to move a guest back after a maintenance. If one was locked, this
+// step migrates those that stayed away.
+Step returningLockedGuests(Step step, const NodeName &node, const QList<int> &guests);
 } // namespace Core

@@ -7,6 +7,7 @@
 #include "core/action/node/nodedraft.h"
 #include "core/action/safety/safestate.h"
 #include "core/model/facts/firstof.h"
+#include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/offlinemove.h"
 #include "core/stack/pve/preflightstep.h"
 #include "core/stack/pve/pvedrain.h"
@@ -63,8 +64,8 @@ ActionPlan restartedOnFailure(ActionPlan move, const GuestView &guest, const Nod
 
 void mergeMove(NodeDraft &draft, ActionPlan move)
 {
-    move.findings.removeIf([](const Finding &one) { // checkAllVms() covers them together
-        return one.id == u"migrate.memory" || one.id == u"migrate.asked";
+    move.findings.removeIf([](const Finding &one) { // these are reported for all guests together
+        return one.id == u"migrate.memory" || one.id == u"migrate.asked" || one.id == u"guest.busy";
     });
     addFindingsOnce(draft.plan, move.findings);
     draft.plan.changes.guests.insert(move.changes.guests);
@@ -91,7 +92,9 @@ void checkAllVms(NodeDraft &draft, const QList<GuestView> &guests, const NodeNam
         return;
     ActionPlan checked;
     checkRoom(checked, moves, draft.snapshot);
-    checked.findings.removeIf([](const Finding &one) { return one.id == u"migrate.asked"; });
+    checked.findings.removeIf([](const Finding &one) {
+        return one.id == u"migrate.asked" || one.id == u"migrate.locked";
+    });
     addFindingsOnce(draft.plan, checked.findings);
 }
 
@@ -139,12 +142,13 @@ ActionPlan planPveEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
         if (draft.plan.changes.guests.contains(guest.id))
             continue; // an HA affinity rule moves it with an earlier guest
         const Verb move{.kind = VerbKind::Migrate, .target = target, .vmid = guest.id};
-        mergeMove(
-            draft,
-            restartedOnFailure(planMoveOf(move, guest, snapshot), guest, verb.node, snapshot));
+        mergeMove(draft,
+                  restartedOnFailure(planAroundLocks(planPveMove, move, snapshot), guest, verb.node,
+                                     snapshot));
     }
     checkAllVms(draft, guests, target);
     noteStoppedGuests(draft);
+    noteGuestLocks(draft.plan, snapshot);
     if (guests.size() > 1)
         draft.note("migrate.between",
                    Message::tr("If you cancel, the remaining guests are not migrated. Guests "

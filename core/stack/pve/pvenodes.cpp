@@ -11,6 +11,7 @@
 #include "core/model/prediction/takeover.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/faileddrain.h"
+#include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/pvedrain.h"
@@ -346,14 +347,21 @@ ActionPlan planPveMaintenance(const Verb &verb, const ClusterSnapshot &snapshot)
                       {QStringLiteral("crm-command"), QStringLiteral("node-maintenance"),
                        begins ? QStringLiteral("enable") : QStringLiteral("disable"), node},
                       goal, emptyingTakes));
-    if (!begins)
+    if (!begins) {
+        plan.steps.back()
+            = returningLockedGuests(plan.steps.back(), verb.node, plan.changes.guests.keys());
         return plan;
+    }
     return undoneOnFailure(std::move(plan), undoPveMaintenance,
                            {.kind = VerbKind::EndMaintenance, .node = verb.node}, snapshot);
 }
 
 ActionPlan planPvePower(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    return planCorosyncNodeWith(verb, snapshot, planShutdownPolicy);
+    ActionPlan plan = planCorosyncNodeWith(verb, snapshot, planShutdownPolicy);
+    if (plan.changes.nodes.contains(verb.node) && isBackupRunningOn(verb.node, snapshot))
+        warn(plan, "node.backup",
+             Message::tr("A backup is running on %1, and will fail", {verb.node.text()}));
+    return plan;
 }
 } // namespace Core

@@ -9,6 +9,7 @@
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/corosync/quorumplans.h"
+#include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/protectplan.h"
 #include "core/stack/pve/pveguests.h"
@@ -102,20 +103,22 @@ PlanOfVerb planOnPve(VerbKind kind)
 {
     using enum VerbKind;
     static const QList<VerbPlans> plans{
-        {planPveMaintenance, {Maintenance, EndMaintenance}},
+        {aroundLocks<planPveMaintenance>, {Maintenance, EndMaintenance}},
         {planForceQuorum, {LowerVotes}},
         {planRestoreVotes, {RestoreVotes}},
         {planMembership, {ManageGuest, ReleaseGuest}},
         {planProtect, {ProtectGuest}},
         {planUnprotect, {UnprotectGuest}},
         {planHaSwitched, {DisarmHa, ArmHa}},
-        {planPveMove, {Migrate}},
+        {aroundLocks<planPveMove>, {Migrate}},
         {planPveEmptyNode, {EmptyNode}},
         {planTakeOver, {TakeOverGuest}},
+        {aroundLocks<planPlainGuest>, {ShutdownGuest}},
         {planPlainGuest, verbsOfGuest()},
         {planReplicate, {Replicate}},
         {planPveUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate}},
         {planPveWholeCluster, {StopBoth, ColdStart}},
+        {aroundLocks<planManaged>, {Relocate, DisableService}},
         {planManaged, verbsOfManaged()},
     };
     if (hasForCorosyncNode(kind))

@@ -1,0 +1,177 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/guestlocks.h"
+
+#include "core/action/steps/steps.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/stack/corosync/nestedplan.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+constexpr std::chrono::milliseconds longestLockWait = 1h;
+constexpr int attemptsAgainstLocks = 5;
+
+struct AwaitedLocks {
+    QList<int> guests;
+    bool ofReplication = true; // which prevents only a move
+};
+
+// A lock without a running task is a leftover, which no wait would end.
+bool isBeingBackedUp(int guest, const ClusterSnapshot &snapshot)
+{
+    for (const Teller<GuestStorage> &node : tellersOf(snapshot, &Machine::guestStorage)) {
+        if (node.told.settings.value(guest).lock == u"backup"
+            && isBackupRunningOn(node.machine.name, snapshot))
+            return true;
+    }
+    return false;
+}
+
+// Empty: the guest is not locked.
+Message lockingTaskOf(int guest, const AwaitedLocks &locks, const ClusterSnapshot &snapshot)
+{
+    const QList<Argument> id{QString::number(guest)};
+    if (isBeingBackedUp(guest, snapshot))
+        return Message::tr("The backup of guest %1 is in progress", id);
+    for (const Teller<PveCopies> &source : tellersOf(snapshot, &Machine::pveCopies)) {
+        if (locks.ofReplication && firstOf(source.told, [guest](const PveCopy &job) {
+                return job.guest == guest && job.running;
+            }))
+            return Message::tr("The replication of guest %1 is in progress", id);
+    }
+    return {};
+}
+
+// By the configuration, so that a task that starts or ends does not change the plan.
+bool mayBeLocked(const AwaitedLocks &locks, const ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(snapshot.machines, [&](const Machine &node) {
+        const QList<GuestCopy> jobs = node.guestStorage.value.value_or(GuestStorage()).copies;
+        const bool replicates
+            = firstOf(jobs, [&](const GuestCopy &job) { return locks.guests.contains(job.guest); });
+        return (replicates && locks.ofReplication)
+            || !node.pveBackupJobs.value.value_or(PveBackupJobs()).jobs.isEmpty()
+            || isBackupRunningOn(node.name, snapshot);
+    });
+}
+
+// One guest after the other, because frequent jobs may never be idle all at once.
+Expected<void> awaitGuestLocks(Shell &shell, const AwaitedLocks &locks)
+{
+    LimitedShell limited(shell, longestLockWait);
+    SnapshotPtr now = shell.freshSnapshot();
+    for (const int guest : locks.guests) {
+        Message reported;
+        for (Message task = lockingTaskOf(guest, locks, *now); !task.isEmpty();
+             task = lockingTaskOf(guest, locks, *now)) {
+            if (std::exchange(reported, task) != task)
+                shell.tell({task, {}});
+            if (!limited.sleepFor(1s))
+                return refused(Message::tr("%1. Try again when it has ended", {MessageList{task}}));
+            now = shell.latestSnapshot();
+        }
+    }
+    return {};
+}
+
+// A task can start between the wait and the command.
+void repeatAfterGuestLocks(Step &step, const AwaitedLocks &locks)
+{
+    step.info.timeout += std::chrono::ceil<std::chrono::seconds>(longestLockWait);
+    step.execute = [locks, send = step.execute](Shell &shell) {
+        Expected<void> done = send(shell);
+        for (int attempt = 1; attempt < attemptsAgainstLocks && failedOnGuestLock(done);
+             ++attempt) {
+            if (shell.recallAsked() || !shell.sleepFor(3s) || !awaitGuestLocks(shell, locks))
+                break;
+            done = send(shell);
+        }
+        return done;
+    };
+}
+
+ClusterSnapshot withoutBackupLocks(const ClusterSnapshot &snapshot)
+{
+    ClusterSnapshot unlocked = snapshot;
+    for (const Teller<GuestStorage> &node : tellersOf(snapshot, &Machine::guestStorage)) {
+        for (const auto &[guest, settings] : node.told.settings.asKeyValueRange()) {
+            if (settings.lock == u"backup" && isBeingBackedUp(guest, snapshot))
+                unlocked.machines[node.machine.name]
+                    .guestStorage.value->settings[guest]
+                    .lock.clear();
+        }
+    }
+    return unlocked;
+}
+
+void addLockNote(ActionPlan &plan, const AwaitedLocks &locks, const ClusterSnapshot &snapshot)
+{
+    Message state = Message::tr("A backup or replication may delay this action");
+    for (const int guest : locks.guests) {
+        if (const Message task = lockingTaskOf(guest, locks, snapshot); !task.isEmpty())
+            state = task;
+    }
+    note(plan, "guest.busy",
+         Message::tr("%1. The action waits for up to %2", {MessageList{state}, longestLockWait}));
+}
+
+Step lockWaitStep(const AwaitedLocks &locks)
+{
+    return lookStep({.title = Message::tr("Wait for running backups and replications of %1",
+                                          {numbersOf(locks.guests)}),
+                     .preview = u"pvenode task list --source active\npvesr status"_s,
+                     .timeout = std::chrono::ceil<std::chrono::seconds>(longestLockWait + 1min)},
+                    [locks](Shell &shell) { return awaitGuestLocks(shell, locks); });
+}
+} // namespace
+
+bool isBackupRunningOn(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PveTasks *tasks = freshFact(snapshot, node, &Machine::pveTasks);
+    return tasks && firstOf(*tasks, [](const PveTask &task) {
+               return task.type == u"vzdump" && task.state == PveTaskState::Running;
+           });
+}
+
+void noteGuestLocks(ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    if (const AwaitedLocks locks{plan.changes.guests.keys()}; mayBeLocked(locks, snapshot))
+        addLockNote(plan, locks, snapshot);
+}
+
+bool failedOnGuestLock(const Expected<void> &result)
+{
+    if (result
+        || (result.error().kind != ErrorKind::CommandFailed
+            && result.error().kind != ErrorKind::Refused))
+        return false;
+    // The reason in a task's log is an argument of the message.
+    const QString output = logText(result.error().what) + result.error().detail;
+    return output.contains(u"is locked (backup)") || output.contains(u"lock: backup")
+        || (output.contains(u"/pve-migrate-") && output.contains(u"' - got timeout"));
+}
+
+ActionPlan planAroundLocks(PlanOfVerb planner, const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    using enum VerbKind;
+    ActionPlan plan = planner(verb, withoutBackupLocks(snapshot));
+    AwaitedLocks locks{.guests = plan.changes.guests.keys(),
+                       .ofReplication = verb.kind != ShutdownGuest && verb.kind != DisableService};
+    if (verb.vmid != 0 && !locks.guests.contains(verb.vmid))
+        locks.guests << verb.vmid;
+    if (plan.steps.empty() || locks.guests.isEmpty() || !mayBeLocked(locks, snapshot))
+        return plan;
+    if (verb.kind == Migrate || verb.kind == Relocate) {
+        for (Step &step : plan.steps)
+            repeatAfterGuestLocks(step, locks);
+    }
+    addLockNote(plan, locks, snapshot);
+    plan.steps.insert(plan.steps.begin(), lockWaitStep(locks));
+    return plan;
+}
+} // namespace Core

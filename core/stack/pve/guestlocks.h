@@ -1,0 +1,24 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/steps/verbtable.h"
+
+// A backup or a replication locks its guest, and Proxmox VE then fails a migration or a shutdown.
+namespace Core
+{
+// Plans as if the running backups had ended. The plan first waits for the locks of the guests that
+// it changes, and repeats a move that finds its guest locked all the same.
+ActionPlan planAroundLocks(PlanOfVerb planner, const Verb &verb, const ClusterSnapshot &snapshot);
+template <PlanOfVerb planner>
+ActionPlan aroundLocks(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return planAroundLocks(planner, verb, snapshot);
+}
+
+// Shows the task that locks one of the guests that the plan moves.
+void noteGuestLocks(ActionPlan &plan, const ClusterSnapshot &snapshot);
+// Such a command has changed nothing.
+bool failedOnGuestLock(const Expected<void> &result);
+bool isBackupRunningOn(const NodeName &node, const ClusterSnapshot &snapshot);
+} // namespace Core
