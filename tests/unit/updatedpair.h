@@ -33,7 +33,7 @@ public:
 
     Core::ActionPlan plan(Core::VerbKind kind = Core::VerbKind::UpdateNodes)
     {
-        Core::ActionPlan made = Core::planVerb({.kind = kind, .node = pve1}, pair.snapshot());
+        Core::ActionPlan made = Core::planVerb({.kind = kind, .node = pve1}, snapshot());
         while (const std::optional<Core::PlanQuery> query = made.query)
             made = query->complete(run(query->on, query->command));
         return made;
@@ -74,7 +74,7 @@ public:
     Core::SnapshotPtr freshSnapshot() override
     {
         ++pair.managerTime;
-        return std::make_shared<const Core::ClusterSnapshot>(pair.snapshot());
+        return std::make_shared<const Core::ClusterSnapshot>(snapshot());
     }
     bool sleepFor(std::chrono::milliseconds) override
     {
@@ -84,6 +84,14 @@ public:
     void tell(const Core::StepProgress &) override { }
 
 private:
+    Core::ClusterSnapshot snapshot() const
+    {
+        Core::ClusterSnapshot cluster = pair.snapshot();
+        for (const Core::NodeName &node : {pve1, pve2})
+            cluster.machines[node].zfsPools.value = Core::ZfsPools();
+        return cluster;
+    }
+
     static QByteArray surveyOf(const Node &node)
     {
         return "running " + node.runningKernel + "\nboot " + node.bootKernel + '\n'
@@ -110,6 +118,11 @@ private:
             node.runningKernel = node.bootKernel;
             if (!node.returnsFromReboot)
                 pair.dead = on;
+        } else if (command.arguments.contains(u"--state"_s)) {
+            changes << command.arguments[1] + u' ' + command.arguments.last();
+            m_isStopped[command.arguments[1] == u"vm:101" ? 1 : 0]
+                = command.arguments.last() == u"stopped";
+            setMaintenance(QByteArray(pair.maintenanceOf));
         } else if (command.arguments.contains(u"node-maintenance"_s)) {
             const bool enables = command.arguments.contains(u"enable"_s);
             changes << command.arguments.last() + (enables ? u" out"_s : u" in"_s);
@@ -128,6 +141,10 @@ private:
             const int host = isAway ? 1 - home : home;
             const QByteArray id = QByteArray::number(100 + home);
             pair.nodeStates[home] = isAway ? "maintenance" : "online";
+            if (m_isStopped[home]) {
+                services << PvePair::service("vm:" + id, names[home], "stopped", {});
+                continue;
+            }
             pair.running[host] += id + '\n';
             services << PvePair::service(
                 "vm:" + id, names[host], "started",
@@ -136,5 +153,7 @@ private:
         }
         pair.services = services.join(',');
     }
+
+    bool m_isStopped[2] = {false, false};
 };
 } // namespace Testing

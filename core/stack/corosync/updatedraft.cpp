@@ -7,6 +7,7 @@
 #include "core/stack/corosync/packagechecks.h"
 #include "core/stack/corosync/updatemoves.h"
 #include "core/stack/corosync/updateoutage.h"
+#include "core/stack/corosync/updatereadiness.h"
 
 #include <algorithm>
 
@@ -111,6 +112,32 @@ void takeDrain(UpdateDraft &draft, const NodeName &node, const ActionPlan &drain
     }
 }
 
+ClusterSnapshot beforeDrains(const UpdateDraft &draft)
+{
+    return withGuestsShutDown(draft.snapshot, draft.stack->immovableGuests(draft.snapshot).keys());
+}
+
+// A guest that an interrupted update has shut down keeps its mark, so that it is started again.
+void markStayingGuests(UpdateDraft &draft)
+{
+    const QMap<int, Message> immovable = draft.stack->immovableGuests(draft.snapshot);
+    for (const GuestView &guest : guestsOf(draft.snapshot)) {
+        const UpdateTurn *turn = firstWith(draft.turns, &UpdateTurn::node, guest.hosts.value(0));
+        if (!turn || turn->from != UpdatePhase::Upgrading)
+            continue;
+        UpdatedGuest &recorded = draft.record.guests[guest.id];
+        recorded.stays = immovable.contains(guest.id);
+        if (!recorded.stays)
+            continue;
+        recorded.home = turn->node;
+        draft.plan.confirmation.stopsService = true;
+        warn(draft.plan, "update.shutdown",
+             Message::tr(
+                 "%1 will be shut down while %2 is updated, because it cannot migrate: %3",
+                 {guestName(guest), turn->node.text(), MessageList{immovable.value(guest.id)}}));
+    }
+}
+
 ActionPlan withDrains(const UpdateDraft &draft, const QList<Verb> &verbs);
 
 // `drain` is the plan of the first verb, and may have queries of its own.
@@ -132,7 +159,7 @@ ActionPlan withDrains(const UpdateDraft &draft, const QList<Verb> &verbs)
     if (verbs.isEmpty())
         return withRebalancing(draft);
     const Verb &verb = verbs.first();
-    return withDrain(draft, verbs, draft.stack->planOf(verb.kind)(verb, draft.snapshot));
+    return withDrain(draft, verbs, draft.stack->planOf(verb.kind)(verb, beforeDrains(draft)));
 }
 } // namespace
 
@@ -143,6 +170,7 @@ ActionPlan completeUpdatePlan(UpdateDraft draft)
         if (!guest.hosts.isEmpty() && !draft.record.guests.contains(guest.id))
             draft.record.guests.insert(guest.id, {.home = guest.hosts.first()});
     }
+    markStayingGuests(draft);
     // While a node is out of service, no drain can be planned. The record has the first prediction.
     const bool canDrain = std::ranges::none_of(draft.plan.touches, [&](const NodeName &node) {
         return kindOf(draft.snapshot).isInMaintenance(node, draft.snapshot);
@@ -150,7 +178,7 @@ ActionPlan completeUpdatePlan(UpdateDraft draft)
     QList<Verb> verbs;
     for (const UpdateTurn &turn : std::as_const(draft.turns)) {
         if (canDrain && turn.from == UpdatePhase::Upgrading && !draft.plan.blocked())
-            verbs << drainVerbs(*draft.stack, turn.node, draft.snapshot);
+            verbs << drainVerbs(*draft.stack, turn.node, beforeDrains(draft));
     }
     return withDrains(draft, verbs);
 }

@@ -17,7 +17,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto replicationTakes = 30min;
 constexpr auto recoveryTakes = 10min; // until a problem other than a resync counts as lasting
 
 Expected<ActionPlan> planUpdatePart(Shell &shell, const UpdateStack &stack, const Verb &verb)
@@ -34,7 +33,7 @@ Expected<void> checkAsApproved(const ActionPlan &plan, const UpdateRecord &recor
         const auto approved = record.guests.constFind(change.key());
         const bool mayRestart
             = approved != record.guests.cend() && (!approved->live || approved->dependent);
-        if (change->kind == GuestChangeKind::Stops
+        if ((change->kind == GuestChangeKind::Stops && !record.guests.value(change.key()).stays)
             || (change->kind == GuestChangeKind::Restarts && !mayRestart))
             return refused(Message::tr("“%1” would interrupt %2, which the plan did not predict",
                                        {MessageList{plan.title}, change->name}));
@@ -48,6 +47,29 @@ Expected<void> runUpdatePart(Shell &shell, const UpdateStack &stack, const Verb 
     return planUpdatePart(shell, stack, verb).and_then([&](const ActionPlan &plan) {
         return checkAsApproved(plan, record).and_then([&] { return runNested(shell, plan); });
     });
+}
+
+QList<GuestView> stayingGuestsOf(const UpdateRecord &record, const ClusterSnapshot &snapshot)
+{
+    QList<GuestView> guests = guestsOf(snapshot);
+    guests.removeIf([&record](const GuestView &guest) {
+        const UpdatedGuest recorded = record.guests.value(guest.id);
+        return !recorded.stays || recorded.home != record.node;
+    });
+    return guests;
+}
+
+Expected<void> shutDownStayingGuests(Shell &shell, const UpdateStack &stack,
+                                     const UpdateRecord &record)
+{
+    Expected<void> done;
+    for (const GuestView &guest : stayingGuestsOf(record, *shell.latestSnapshot())) {
+        const VerbKind kind
+            = guest.highlyAvailable ? VerbKind::DisableService : VerbKind::ShutdownGuest;
+        if (done && guest.hosts.contains(record.node))
+            done = runUpdatePart(shell, stack, {.kind = kind, .vmid = guest.id}, record);
+    }
+    return done;
 }
 
 // Some administrators do not let the cluster start at boot, and an upgrade may leave it stopped.
@@ -133,7 +155,8 @@ QList<int> recordedHaGuests(const UpdateRecord &record, const ClusterSnapshot &s
 {
     QList<int> ids;
     for (const GuestView &guest : guestsOf(snapshot)) {
-        if (guest.highlyAvailable && record.guests.contains(guest.id))
+        if (guest.highlyAvailable && record.guests.contains(guest.id)
+            && !record.guests.value(guest.id).stays)
             ids << guest.id;
     }
     return ids;
@@ -157,11 +180,12 @@ Expected<void> drainNode(Shell &shell, const UpdateStack &stack, const UpdateRec
     };
     const Condition isVacated
         = [&](const ClusterSnapshot &now) { return stack.checkVacated(record.node, now); };
-    Expected<void> done = awaitWhileCopying(shell, both(mayDrain, checkNoReplicationRunning));
+    Expected<void> done = awaitWhileCopying(shell, mayDrain);
     done = done.and_then([&] { return saveUpdateRecord(shell, record); });
+    done = done.and_then([&] { return shutDownStayingGuests(shell, stack, record); });
     for (const Verb &verb : drainVerbs(stack, record.node, *shell.latestSnapshot())) {
         if (done && verb.kind == VerbKind::EmptyNode)
-            done = awaitWithin(shell, 1h, both(isVacated, checkNoReplicationRunning));
+            done = awaitWithin(shell, 1h, isVacated);
         done = done.and_then([&] { return runUpdatePart(shell, stack, verb, record); });
     }
     done = done.and_then([&] {
@@ -176,21 +200,44 @@ Expected<void> drainNode(Shell &shell, const UpdateStack &stack, const UpdateRec
     });
 }
 
+Expected<void> startStayingGuests(Shell &shell, const UpdateStack &stack,
+                                  const UpdateRecord &record)
+{
+    Expected<void> result;
+    const SnapshotPtr now = shell.freshSnapshot();
+    for (const GuestView &guest : stayingGuestsOf(record, *now)) {
+        if (!guest.hosts.isEmpty()
+            || (guest.highlyAvailable && kindOf(*now).isInMaintenance(record.node, *now)))
+            continue;
+        const VerbKind kind
+            = guest.highlyAvailable ? VerbKind::EnableService : VerbKind::StartGuest;
+        const Expected<void> started
+            = runUpdatePart(shell, stack, {.kind = kind, .vmid = guest.id}, record);
+        // After a reboot, the node may have been faster.
+        if (!started && !seesGuestOn(guest.id, {record.node})(*shell.freshSnapshot()))
+            result = started;
+    }
+    return result;
+}
+
 Expected<void> returnNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record)
 {
     Expected<void> done = saveUpdateRecord(shell, record).and_then([&] {
         return awaitManager(shell, stack, record);
     });
+    const auto startStaying = [&] { return startStayingGuests(shell, stack, record); };
+    done = done.and_then(startStaying);
     // The guests return as soon as maintenance ends, so their data must be there first.
     if (done && stack.replicatesInMaintenance)
         done = rerunLateReplications(shell, stack, record).and_then([&] {
-            return awaitWhileCopying(shell, both(checkDataInSync, checkNoReplicationRunning));
+            return awaitWhileCopying(shell, checkDataInSync);
         });
     const SnapshotPtr now = shell.freshSnapshot();
     if (!done || !kindOf(*now).isInMaintenance(record.node, *now))
         return done;
     return runUpdatePart(shell, stack, {.kind = VerbKind::EndMaintenance, .node = record.node},
-                         record);
+                         record)
+        .and_then(startStaying);
 }
 
 Expected<void> awaitRedundancy(Shell &shell, const UpdateStack &stack)
@@ -208,10 +255,7 @@ Expected<void> moveGuestsBack(Shell &shell, const UpdateStack &stack, const Upda
         const std::optional<GuestView> view = guestNumber(guest.key(), *now);
         if (!view || view->hosts.isEmpty() || view->hosts.contains(record.node))
             continue;
-        const Expected<void> moved
-            = awaitWithin(shell, replicationTakes, checkNoReplicationRunning).and_then([&] {
-                  return moveGuestBack(shell, stack, record, guest.key());
-              });
+        const Expected<void> moved = moveGuestBack(shell, stack, record, guest.key());
         if (!moved)
             return moved;
         now = shell.freshSnapshot(); // other members of its group have moved with it

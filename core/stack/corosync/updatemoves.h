@@ -13,12 +13,15 @@ namespace Core
 QList<Verb> drainVerbs(const UpdateStack &stack, const NodeName &node,
                        const ClusterSnapshot &snapshot);
 
-// The HA guests that ran when the update began.
+// The HA guests that ran when the update began, and keep running during it.
 QList<int> recordedHaGuests(const UpdateRecord &record, const ClusterSnapshot &snapshot);
 
 // Each acts on `record.node`.
 Expected<void> drainNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);
 Expected<void> returnNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);
+// Starts the guests that the drain shut down. HA starts none on a node in maintenance.
+Expected<void> startStayingGuests(Shell &shell, const UpdateStack &stack,
+                                  const UpdateRecord &record);
 Expected<void> moveGuestsBack(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);
 
 inline constexpr std::chrono::hours resyncTakes{6};

@@ -41,6 +41,14 @@ TimeRange outageOfRestarts(const UpdateStack &stack, int restarts)
     return {stack.restart.least * restarts, stack.restart.most * restarts};
 }
 
+QList<Message> predictShutdown(ActionPlan &plan, const GuestView &guest, const NodeName &node)
+{
+    plan.changes.guests.insert(
+        guest.id, {.kind = GuestChangeKind::Restarts, .name = guestName(guest), .to = node});
+    return {message("%1", {guestName(guest)}), message("%1", {qint64(0)}),
+            Message::tr("the whole update of %1", {node.text()})};
+}
+
 QList<Message> outageRow(const UpdateStack &stack, const QStringList &names, int moves,
                          int restarts)
 {
@@ -55,7 +63,13 @@ void predictUpdateOutage(ActionPlan &plan, const UpdateStack &stack, const Updat
                          const QList<UpdateTurn> &turns, const ClusterSnapshot &snapshot)
 {
     std::map<std::pair<int, int>, QStringList, std::greater<>> names; // by restarts and moves
+    QList<QList<Message>> rows;
     for (const GuestView &view : guestsOf(snapshot)) {
+        if (const UpdatedGuest guest = record.guests.value(view.id); guest.stays) {
+            if (firstWith(turns, &UpdateTurn::node, guest.home))
+                rows << predictShutdown(plan, view, guest.home);
+            continue;
+        }
         if (view.hosts.isEmpty() || !record.guests.contains(view.id))
             continue;
         const GuestJourney journey
@@ -69,16 +83,17 @@ void predictUpdateOutage(ActionPlan &plan, const UpdateStack &stack, const Updat
              .name = guestName(view),
              .to = journey.end});
     }
-    if (names.empty())
+    if (names.empty() && rows.isEmpty())
         return;
-    if (const int mostRestarts = names.begin()->first.first; mostRestarts > 0)
-        plan.changes.outage = outageOfRestarts(stack, mostRestarts);
+    // The duration of an upgrade, and so of a shutdown, is not predicted.
+    if (rows.isEmpty() && names.begin()->first.first > 0)
+        plan.changes.outage = outageOfRestarts(stack, names.begin()->first.first);
     PlanTable table{
         .id = QStringLiteral("outage"),
         .title = Message::tr("Predicted outage"),
         .columns = {usesResourceTerms(snapshot) ? Message::tr("Resources") : Message::tr("Guests"),
                     Message::tr("Moves"), Message::tr("Total outage of each")},
-        .rows = {}};
+        .rows = rows};
     for (const auto &[counts, group] : names)
         table.rows << outageRow(stack, group, counts.second, counts.first);
     plan.tables << table;

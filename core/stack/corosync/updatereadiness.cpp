@@ -53,6 +53,24 @@ Expected<void> checkDataInSync(const ClusterSnapshot &snapshot)
     return replicationIsCurrent(snapshot);
 }
 
+ClusterSnapshot withGuestsShutDown(ClusterSnapshot snapshot, const QList<int> &guests)
+{
+    for (Machine &node : snapshot.machines) {
+        if (node.running.value)
+            node.running.value->ids.removeIf([&guests](int id) { return guests.contains(id); });
+        if (!node.ha.value || !node.pveHa.value)
+            continue;
+        for (PveHaService &service : node.pveHa.value->services) {
+            const HaService *listed
+                = firstWith(node.ha.value->services, &HaService::name, service.name);
+            if (listed && guests.contains(listed->guest))
+                service.state = PveServiceState::Stopped;
+        }
+        node.ha.value = haStatusOf(*node.pveHa.value);
+    }
+    return snapshot;
+}
+
 Expected<void> checkRedundant(const UpdateStack &stack, const ClusterSnapshot &snapshot)
 {
     const QList<NodeName> nodes = nodesOf(snapshot);
@@ -62,11 +80,16 @@ Expected<void> checkRedundant(const UpdateStack &stack, const ClusterSnapshot &s
     }
     if (const Expected<void> inSync = checkDataInSync(snapshot); !inSync)
         return inSync;
+    const QList<int> staying = stack.immovableGuests(snapshot).keys();
+    const auto movesUnderHa = [&staying](const GuestView &guest) {
+        return guest.highlyAvailable && !staying.contains(guest.id);
+    };
     // Failover is never ready without a guest under HA, but each node must keep quorum alone.
-    if (!nodes.isEmpty() && std::ranges::none_of(guestsOf(snapshot), &GuestView::highlyAvailable))
+    if (!nodes.isEmpty() && std::ranges::none_of(guestsOf(snapshot), movesUnderHa))
         return checkQuorumAlone(snapshot);
     // The update moves each guest before it changes the node, and stops if a move fails.
-    return checkVerdictOk(Message::tr("Failover"), failoverWithoutUncheckedSettings(snapshot));
+    return checkVerdictOk(Message::tr("Failover"),
+                          failoverWithoutUncheckedSettings(withGuestsShutDown(snapshot, staying)));
 }
 
 Expected<void> checkNoReplicationRunning(const ClusterSnapshot &snapshot)

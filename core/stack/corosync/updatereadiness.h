@@ -9,7 +9,10 @@ namespace Core
 {
 // DRBD is UpToDate on both nodes, the pools are healthy and every replication job is current.
 Expected<void> checkDataInSync(const ClusterSnapshot &snapshot);
-// Both nodes are in service, the data is in sync and Failover is ready.
+// The cluster as it will be when these guests have been shut down.
+ClusterSnapshot withGuestsShutDown(ClusterSnapshot snapshot, const QList<int> &guests);
+// Both nodes are in service, the data is in sync and Failover is ready for the guests that can
+// move.
 Expected<void> checkRedundant(const UpdateStack &stack, const ClusterSnapshot &snapshot);
 Expected<void> checkNoReplicationRunning(const ClusterSnapshot &snapshot);
 // The node is a quorate member with a working HA manager, and is not in maintenance.

@@ -32,7 +32,8 @@ QByteArray updateRecordText(const UpdateRecord &record)
         guests << QJsonObject{{u"id"_s, guest.key()},
                               {u"home"_s, guest->home.text()},
                               {u"live"_s, guest->live},
-                              {u"dependent"_s, guest->dependent}};
+                              {u"dependent"_s, guest->dependent},
+                              {u"stays"_s, guest->stays}};
     QJsonObject modules;
     for (auto module = record.modules.cbegin(); module != record.modules.cend(); ++module)
         modules.insert(module.key(), *module);
@@ -62,7 +63,8 @@ std::optional<UpdateRecord> parseUpdateRecord(const QByteArray &text)
         record.guests.insert(guest[u"id"_s].toInt(),
                              {.home = NodeName(guest[u"home"_s].toString()),
                               .live = guest[u"live"_s].toBool(),
-                              .dependent = guest[u"dependent"_s].toBool()});
+                              .dependent = guest[u"dependent"_s].toBool(),
+                              .stays = guest[u"stays"_s].toBool()});
     }
     const QJsonObject modules = json[u"modules"_s].toObject();
     for (auto module = modules.begin(); module != modules.end(); ++module)

@@ -17,6 +17,7 @@ struct UpdatedGuest {
     NodeName home; // where it runs after the update
     bool live = false; // it migrates without an outage
     bool dependent = false; // it also restarts when resources of the other node move
+    bool stays = false; // it cannot move, and is shut down for the turn of its node
     friend bool operator==(const UpdatedGuest &, const UpdatedGuest &) = default;
 };
 

@@ -29,5 +29,8 @@ struct UpdateStack {
     QString leaveMaintenance;
     QString moveGuest;
     std::optional<PlacementSimulation> rebalancing = {}; // none: it never rebalances
+    // The running guests that cannot move to the other node, each with the reason.
+    QMap<int, Message> (*immovableGuests)(const ClusterSnapshot &snapshot)
+        = [](const ClusterSnapshot &) { return QMap<int, Message>(); };
 };
 } // namespace Core

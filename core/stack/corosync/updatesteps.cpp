@@ -99,7 +99,9 @@ Step updateDrainStep(const UpdateStack &stack, const UpdateRecord &record)
         if (*wasDrained && guestsLeftDown(guests, *now).isEmpty())
             return refused(Message::tr("%1 stays out of service, because it may be partly upgraded",
                                        {record.node.text()}));
-        return stack.undoDrain(shell, record.node, guests);
+        const Expected<void> undone = stack.undoDrain(shell, record.node, guests);
+        const Expected<void> started = startStayingGuests(shell, stack, record);
+        return undone ? started : undone;
     };
     return step;
 }

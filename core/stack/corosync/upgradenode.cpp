@@ -130,8 +130,11 @@ Expected<void> rebootDrainedNode(Shell &shell, const UpdateStack &stack, const N
     const Verb verb{.kind = VerbKind::RebootNode, .node = node};
     const Planner planner
         = [&](const ClusterSnapshot &now) { return stack.planOf(verb.kind)(verb, now); };
-    return awaitWithin(shell, 30min, checkNoReplicationRunning)
-        .and_then([&] { return awaitDrained(shell, stack, node); })
+    // Frequent jobs may never be idle together. One that the reboot interrupts is run again later.
+    if (Expected<void> idle = awaitWithin(shell, 30min, checkNoReplicationRunning);
+        !idle && !shell.sleepFor(0ms))
+        return idle;
+    return awaitDrained(shell, stack, node)
         .and_then([&] { return planNested(shell, planner); })
         .and_then([&](const ActionPlan &) { return executed(shell, node, requestRebootCommand()); })
         .and_then([&] {

@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve/pveupdate.h"
 
+#include "core/action/guest/migrateroom.h"
 #include "core/action/steps/guestplan.h"
 #include "core/stack/corosync/updateplan.h"
+#include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/pvedrain.h"
 #include "core/stack/pve/pveplan.h"
@@ -36,6 +38,48 @@ Expected<void> checkNoHaGuestLeft(const NodeName &node, const ClusterSnapshot &s
     return {};
 }
 
+// Empty: nothing is known against a migration.
+Message migrationObstacleOf(const GuestView &guest, const GuestStorage &files,
+                            const ClusterSnapshot &snapshot)
+{
+    const NodeName host = guest.hosts.first();
+    const NodeName peer = peerOf(snapshot, host);
+    const PveHaStatus *status = guest.service ? currentHaStatus(snapshot) : nullptr;
+    if (const PveHaRule *rule = status ? ruleAgainst(guest.service->name, peer, *status) : nullptr)
+        return Message::tr("a rule bans it from %1: %2", {peer.text(), rule->name});
+    const GuestSettings settings = files.settings.value(guest.id);
+    QStringList devices = settings.devices;
+    for (const GuestDisk &disk : files.disks) {
+        if (disk.guest != guest.id)
+            continue;
+        const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
+        if (storage && !isOn(*storage, peer))
+            return Message::tr("storage %2 is not enabled for node %1 in storage.cfg",
+                               {peer.text(), storage->id});
+        if (disk.storage.isEmpty() && !disk.markedShared)
+            devices << disk.slot;
+    }
+    if (!devices.isEmpty())
+        return Message::tr("it uses local devices on %1: %2", {host.text(), devices.join(u", ")});
+    const Capacity *here = freshFact(snapshot, host, &Machine::capacity);
+    const Capacity *there = freshFact(snapshot, peer, &Machine::capacity);
+    if (usesHostProcessor(settings) && here && there && here->processor != there->processor)
+        return Message::tr("it uses the host CPU, and the nodes have different CPUs");
+    return {};
+}
+
+QMap<int, Message> immovablePveGuests(const ClusterSnapshot &snapshot)
+{
+    QMap<int, Message> guests;
+    for (const Teller<GuestStorage> &node : tellersOf(snapshot, &Machine::guestStorage)) {
+        for (const GuestView &guest : guestsOn(node.machine.name, snapshot)) {
+            if (const Message why = migrationObstacleOf(guest, node.told, snapshot); !why.isEmpty())
+                guests.insert(guest.id, why);
+        }
+    }
+    return guests;
+}
+
 bool runsHaDaemons(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     return freshFact(snapshot, node, &Machine::pveHa)
@@ -56,7 +100,8 @@ ActionPlan planPveUpdate(const Verb &verb, const ClusterSnapshot &snapshot)
         .enterMaintenance = u"ha-manager crm-command node-maintenance enable %1\n"
                             "qm|pct migrate VMID NODE"_s,
         .leaveMaintenance = u"ha-manager crm-command node-maintenance disable %1"_s,
-        .moveGuest = u"qm|pct migrate VMID %1"_s};
+        .moveGuest = u"qm|pct migrate VMID %1"_s,
+        .immovableGuests = immovablePveGuests};
     return planUpdateVerb(stack, verb, snapshot);
 }
 } // namespace Core

@@ -59,6 +59,34 @@ private slots:
         VERIFY_MENTIONS(updateFindings(cluster.plan()), "Both nodes are up to date");
     }
 
+    void aGuestThatCannotMigrateIsShutDownForItsNodesTurn()
+    {
+        for (const char *line : {"hostpci0: 0000:01:00.0", "usb0: host=1-2", "scsi1: /dev/sdb"}) {
+            UpdatedPair cluster;
+            cluster.pair.storage += "nodes/pve2/qemu-server/101.conf:" + QByteArray(line) + '\n';
+            const ActionPlan plan = cluster.plan();
+            QVERIFY(plan.confirmation.stopsService);
+            VERIFY_MENTIONS(tableText(plan, u"outage"_s), "101, 0, the whole update of pve2");
+            cluster.nodes[pve2].upgrade.exitCode = 100;
+            QVERIFY(!cluster.carryOut(plan).isEmpty());
+            cluster.nodes[pve2].upgrade.exitCode = 0;
+            QCOMPARE(cluster.carryOut(cluster.plan()), QString());
+            QCOMPARE(
+                cluster.changes.mid(3).join(u", "_s),
+                u"pve1 in, vm:101 stopped, pve2 out, pve2 upgrade, pve2 upgrade, pve2 reboot, pve2 in, vm:101 started"_s);
+        }
+    }
+
+    void guestsThatARuleKeepsApartAreNeverDownTogether()
+    {
+        UpdatedPair cluster;
+        cluster.pair.haRules
+            = "resource-affinity: dns\n\taffinity negative\n\tresources vm:100,vm:101";
+        QCOMPARE(cluster.carryOut(cluster.plan()), QString());
+        QCOMPARE(cluster.changes.filter(u"vm:"_s).join(u", "_s),
+                 u"vm:100 stopped, vm:100 started, vm:101 stopped, vm:101 started"_s);
+    }
+
     void aNodeThatIsUpToDateStaysInService()
     {
         UpdatedPair cluster;
@@ -130,15 +158,16 @@ private slots:
         QCOMPARE(cluster.changes.last(), u"pve1 in"_s);
     }
 
-    void aReplicationInProgressDelaysTheDrain()
+    void aReplicationInProgressDelaysTheDrainOfItsNode()
     {
         UpdatedPair cluster;
-        cluster.pair.copies
-            = R"({"101":{"local/pve1":{"last_sync":1797810000,"pid":7,"ptime":9}}})";
+        cluster.nodes[pve1].pending.clear();
+        cluster.pair.storage += "replication.cfg:local: 101-0\nreplication.cfg:\ttarget pve1\n";
+        cluster.pair.copies = R"({"101":{"local/pve1":{"last_sync":1797810000,"pid":7}}})";
         bool waited = false;
         cluster.afterSleep = [&] {
             waited = waited || cluster.changes.isEmpty();
-            cluster.pair.copies.clear();
+            cluster.pair.copies.replace(",\"pid\":7", "");
         };
         QCOMPARE(cluster.carryOut(cluster.plan()), QString());
         QVERIFY(waited);
