@@ -5,6 +5,7 @@
 # Prints the free space, the state of the package manager, and the changes that an upgrade would make.
 #
 # Inputs: state R
+never=999999999
 [ ! -e "$state/record" ] || echo "record $(head -c 100000 "$state/record" | tr -d '\n')"
 for path in /usr /var /boot; do
   df -Pk "$R$path" 2>/dev/null | awk -v path="$path" 'NR == 2 { print "free", path, $4 }'
@@ -14,8 +15,10 @@ echo "manager $manager"
 if upgrading; then
   echo upgrading
 elif [ "$manager" = apt-get ]; then
-  refreshed=$(stat -c %Y "$R/var/lib/apt/lists" "$R/var/lib/apt/lists/partial" 2>/dev/null | sort -n | tail -n 1)
-  [ -z "$refreshed" ] || echo "lists-age $(($(date +%s) - refreshed))"
+  # A failed refresh changes the folders too, so only a downloaded list or a stamp counts.
+  refreshed=$(find "$R/var/lib/apt/lists" "$R/var/lib/apt/periodic/update-success-stamp" "$state/refreshed" \
+    -maxdepth 1 ! -type d ! -name lock -printf '%Cs\n' 2>/dev/null | sort -n | tail -n 1)
+  if [ -n "$refreshed" ]; then echo "lists-age $(($(date +%s) - refreshed))"; else echo "lists-age $never"; fi
   if [ -d "$R/etc/pve" ]; then
     # apt keeps the list of a source that stopped working. The list has the date of its publication.
     lists=$(find "$R/var/lib/apt/lists" -maxdepth 1 -name '*_pve*_binary-*Packages*' -printf '%Ts\n' | sort -n | tail -n 1)

@@ -47,8 +47,10 @@ package=$'Package: pve-manager\nVersion: 9.2\nArchitecture: all'
 printf '%s\n' "$package" 'Status: install ok installed' >"$world/var/lib/dpkg/status"
 if apt-get -qq update 2>/dev/null; then false; fi
 [[ $(package_survey) == *no-proxmox-source* ]]
+[[ $(package_survey) == *"lists-age 999999999"* ]]
 printf '%s\n' "$package" 'Filename: pve-manager.deb' 'Size: 1' >"$list"
 touch -d '-17000000 seconds' "$list"
 apt-get -qq update
 [[ $(package_survey) != *no-proxmox-source* ]]
+[[ $(package_survey) != *"lists-age 999999999"* ]]
 [[ $(package_survey) == *"proxmox-age 1700"* ]]

@@ -37,11 +37,12 @@ Command packageSurveyCommand()
                         u"apt-get --simulate dist-upgrade"_s, 50s);
 }
 
+// apt leaves no trace of a successful refresh that finds nothing new.
 Command refreshListsCommand()
 {
-    return {.program = u"apt-get"_s,
-            .arguments = {u"-o"_s, u"APT::Update::Error-Mode=any"_s, u"update"_s},
-            .timeout = 10min};
+    const QByteArray refresh = "apt-get -o APT::Update::Error-Mode=any update";
+    return updateScript(refresh + R"( && mkdir -p "$state" && touch "$state/refreshed")",
+                        QString::fromLatin1(refresh), 10min);
 }
 
 Command downloadPackagesCommand()
