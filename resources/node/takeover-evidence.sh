@@ -13,8 +13,10 @@ journalctl -q -b --no-pager -o cat -t pve-ha-crm -n 5000 |
  grep -F -e "node '$node': state changed" -e "got agent lock for node '$node'" |
  tail -n 20 | sed 's/^/ha /'
 zfs list -H -t snapshot -o name | grep -F "@__replicate_$guest-" | sed 's/^/replica /'
+# Proxmox VE's firewall drops ping, but lets the nodes reach each other over SSH.
 for address; do
  ping -c 2 -w 2 -- "$address" | grep -q ' bytes from ' && echo "ping $address" &
+  ssh-keyscan -T 2 -- "$address" 2>/dev/null | grep -q . && echo "ping $address" &
 done
 wait
 echo end

@@ -126,7 +126,7 @@ Command takeoverEvidenceCommand(const NodeName &lost, int vmid, const ClusterSna
     addresses.removeAll(QString());
     Command command = scriptCommand(nodeScript(u"takeover-evidence.sh"_s),
                                     QStringList{lost.text(), QString::number(vmid)} + addresses);
-    command.shownAs = u"journalctl -t pve-ha-crm; zfs list -t snapshot; ping"_s;
+    command.shownAs = u"journalctl -t pve-ha-crm; zfs list -t snapshot; ping; ssh-keyscan"_s;
     return command;
 }
 
@@ -163,7 +163,7 @@ void checkLostNodeIsDown(GuestDraft &draft, const NodeName &lost, const Takeover
     const QList<Argument> words{lost.text(), draft.name()};
     if (evidence && !evidence->pinged.isEmpty())
         return draft.block("dead.pings",
-                           Message::tr("%1 still replies to ping at %2. Repair its cluster "
+                           Message::tr("%1 still replies to ping or SSH at %2. Repair its cluster "
                                        "connection, or power it off",
                                        {lost.text(), evidence->pinged.first()}),
                            lostNodeRule);
