@@ -55,6 +55,7 @@ qt_add_resources(binome_core schema PREFIX /schema BASE ${CMAKE_SOURCE_DIR}/reso
     FILES ${CMAKE_SOURCE_DIR}/resources/schema/cluster.words ${CMAKE_SOURCE_DIR}/resources/schema/corosync.words)
 qt_add_resources(binome_core messages PREFIX /messages BASE ${CMAKE_SOURCE_DIR}/translations
     FILES ${CMAKE_SOURCE_DIR}/translations/messages.jsonl)
-file(GLOB node_scripts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/node/*.pl ${CMAKE_SOURCE_DIR}/resources/node/*.sh)
+file(GLOB node_scripts CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/node/*.pl ${CMAKE_SOURCE_DIR}/resources/node/*.sh
+    ${CMAKE_SOURCE_DIR}/resources/node/binome-query)
 qt_add_resources(binome_core node PREFIX /node BASE ${CMAKE_SOURCE_DIR}/resources/node
     FILES ${node_scripts})

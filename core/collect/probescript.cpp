@@ -27,6 +27,12 @@ elif timeout -t 9 true; then T='timeout -t'
 else T=; fi
 )";
 
+// A read-only login lists in $BINOME_PROBES the probes that are installed to run as root.
+constexpr auto installedProbes = R"(V='case ,$BINOME_PROBES, in *,$probe,*)
+exec sudo -n /usr/local/lib/binome/binome-query binome probe $probe;; esac
+'
+)";
+
 // As the scripts take it.
 QByteArray wordsOf(const Probe &probe)
 {
@@ -34,8 +40,9 @@ QByteArray wordsOf(const Probe &probe)
     const QByteArray script
         = probe.file.isEmpty() ? probe.script : "exec cat " + quoted(probe.file);
     return ' ' + QByteArray::number(seconds) + ' ' + QByteArray::number(probe.outputCap) + ' '
-        + plainId(probe.id) + ' ' + quoted(probe.file) + ' ' + quoted(QString::fromUtf8(script))
-        + ' ' + QByteArray::number(qint64(probe.traces.stands.count())) + ' '
+        + plainId(probe.id) + ' ' + quoted(probe.file) + " \"${BINOME_PROBES:+probe="
+        + plainId(probe.id) + ";$V}\"" + quoted(QString::fromUtf8(script)) + ' '
+        + QByteArray::number(qint64(probe.traces.stands.count())) + ' '
         + quoted(probe.traces.files.join(u'\n')) + ' ' + quoted(probe.traces.underWay) + ' '
         + quoted(probe.traces.whole) + ' ' + QByteArray::number(probe.traces.wholeFactor);
 }
@@ -60,8 +67,8 @@ bool mayHold(ProbeChannel kind)
 // The reader is an argument, because quoting it inside the script would make it much longer.
 Command channelCommand(const ChannelScript &channel, bool sudo)
 {
-    QByteArray script
-        = QByteArray(prologue) + "N=" + channel.nonce + " m=" + channel.marker + " P=$1\nset --";
+    QByteArray script = QByteArray(prologue) + installedProbes + "N=" + channel.nonce
+        + " m=" + channel.marker + " P=$1\nset --";
     for (const Probe &probe : channel.probes)
         script += wordsOf(probe);
     script

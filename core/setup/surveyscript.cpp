@@ -4,6 +4,7 @@
 
 #include "core/base/nodescript.h"
 #include "core/provider/hostprobes.h"
+#include "core/setup/monitorstage.h"
 #include "core/setup/platform.h"
 #include "core/setup/repair/volumesurvey.h"
 #include "core/setup/trainingroot.h"
@@ -101,6 +102,8 @@ Command surveyCommand(const SetupSpec &spec, const NodeName &machine, SurveyOutp
         const Command guid = bmcGuidCommand(spec, spec.peerOf(machine).name);
         arguments << guid.program << guid.arguments;
     }
+    if (!spec.isTraining())
+        script += monitorLoginSurvey();
     script += surveyEnd;
     if (output == SurveyOutput::Masked)
         script = "printf secret=; {\n" + script + "} | base64 | tr -d '\\n'; echo\n";

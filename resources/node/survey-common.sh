@@ -17,6 +17,6 @@ fact system "$(. /etc/os-release && echo "$ID $VERSION_ID")"
 holds systemd test -d /run/systemd/system
 [ -z "$(dpkg --audit)" ] || fact unfinished-packages yes
 for program in apt-get corosync-quorumtool pacemakerd crm_mon fence_ipmilan ipmitool \
-    corosync-qdevice-net-certutil corosync-qnetd-tool; do
+    corosync-qdevice-net-certutil corosync-qnetd-tool sudo; do
   ! command -v $program >/dev/null || fact program $program
 done

@@ -11,6 +11,7 @@
 #include "core/setup/debian/pdusteps.h"
 #include "core/setup/debian/storagestage.h"
 #include "core/setup/fencingstage.h"
+#include "core/setup/monitorstage.h"
 #include "core/setup/networkstage.h"
 #include "core/setup/quorumstage.h"
 #include "core/setup/repair/hoststage.h"
@@ -39,6 +40,6 @@ Platform debianPlatform()
             .stages
             = {serversStage(), networkStage(), clusterStage(), fencingStage(), quorumStage(),
                pduStage(), debianStorageStage(), debianGuestStage(), debianMigrationStage(),
-               debianDrillStage(), replaceDiskStage(), hostSettingsStage()}};
+               debianDrillStage(), monitorLoginStage(), replaceDiskStage(), hostSettingsStage()}};
 }
 } // namespace Core

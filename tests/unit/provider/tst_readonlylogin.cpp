@@ -100,13 +100,29 @@ private slots:
     void anythingElseIsRefused_data()
     {
         QTest::addColumn<QStringList>("query");
-        for (const char *query :
-             {"", "sh|-c|id", "cibadmin|--erase", "cibadmin|--query|--erase", "crm_node|-R|n1",
-              "stonith_admin|--reboot|n2", "stonith_admin|--list|n2|--reboot|n2",
-              "stonith_admin|--list|n2 --reboot n2", "stonith_admin|--list|n2\n--reboot\nn2",
-              "stonith_admin|--list|-Bn2", "stonith_admin|--list|", "drbdadm|down|r0",
-              "drbdadm|get-gi|-c/tmp/conf", "drbdsetup|show|*", "corosync-cfgtool|-R", "dmesg|-C",
-              "lvs|--config|x", "iscsiadm|-m|session|-u", "./dmesg"})
+        for (const char *query : {"",
+                                  "sh|-c|id",
+                                  "cibadmin|--erase",
+                                  "cibadmin|--query|--erase",
+                                  "crm_node|-R|n1",
+                                  "stonith_admin|--reboot|n2",
+                                  "stonith_admin|--list|n2|--reboot|n2",
+                                  "stonith_admin|--list|n2 --reboot n2",
+                                  "stonith_admin|--list|n2\n--reboot\nn2",
+                                  "stonith_admin|--list|-Bn2",
+                                  "stonith_admin|--list|",
+                                  "drbdadm|down|r0",
+                                  "drbdadm|get-gi|-c/tmp/conf",
+                                  "drbdsetup|show|*",
+                                  "corosync-cfgtool|-R",
+                                  "dmesg|-C",
+                                  "lvs|--config|x",
+                                  "iscsiadm|-m|session|-u",
+                                  "./dmesg",
+                                  "binome|probe|",
+                                  "binome|probe|vmlist|x",
+                                  "binome|probe|../x",
+                                  "binome|probe|-c"})
             QTest::newRow(QByteArray(query).replace('\n', "\\n").prepend('>').constData())
                 << QString::fromLatin1(query).split(u'|');
     }

@@ -39,12 +39,14 @@ private slots:
     void progressIsReadFromTheMachines()
     {
         QCOMPARE(Pair("bare").states(),
-                 "done ready waiting waiting waiting waiting waiting waiting waiting");
+                 "done ready waiting waiting waiting waiting waiting waiting waiting skipped");
         QCOMPARE(Pair("cluster").states(),
-                 "done done done done ready ready waiting waiting waiting");
-        QCOMPARE(Pair("storage").states(), "done done done done done done ready waiting waiting");
-        QCOMPARE(Pair("guest").states(), "done done done done done done done ready waiting");
-        QCOMPARE(Pair("complete").states(), "done done done done done done done done done");
+                 "done done done done ready ready waiting waiting waiting skipped");
+        QCOMPARE(Pair("storage").states(),
+                 "done done done done done done ready waiting waiting skipped");
+        QCOMPARE(Pair("guest").states(),
+                 "done done done done done done done ready waiting skipped");
+        QCOMPARE(Pair("complete").states(), "done done done done done done done done done skipped");
     }
 
     void aFinishedStageHasNothingToRun()
@@ -52,7 +54,18 @@ private slots:
         const Pair pair("complete");
         for (const Stage &stage : platformOf(pair).stages)
             QCOMPARE(findings(pair.plan(stage.id)),
-                     stage.isRepair ? "setup.waiting" : "setup.done");
+                     stage.isRepair || QByteArray(stage.id) == "monitor-login" ? "setup.waiting"
+                                                                               : "setup.done");
+    }
+
+    void theReadOnlyLoginGetsItsProbesBeforeItsKey()
+    {
+        Pair pair("complete");
+        pair.spec.settings.given.insert(u"monitorKey"_s, u"ssh-ed25519 AAAA1; ssh-rsa AAAA2"_s);
+        const QByteArray text = commands(pair.plan("monitor-login"));
+        QVERIFY(text.contains(",pve-ha,") && text.contains(",guest-storage,"));
+        QVERIFY(text.indexOf("+ restrict ssh-rsa AAAA2") > text.indexOf("sshd -t"));
+        QVERIFY(!text.contains("drbd-config")); // it holds the shared secret
     }
 
     void anOldClusterBuiltByHandIsNotBlocked()
@@ -63,7 +76,7 @@ private slots:
             node = {.name = node.name, .clusterAddress = node.clusterAddress};
             pair.fact(node.name, "pve-version", "5.4-15").fact(node.name, "record", "");
         }
-        QCOMPARE(pair.states(), "done done done done done skipped skipped skipped skipped");
+        QCOMPARE(pair.states(), "done done done done done skipped skipped skipped skipped skipped");
     }
 
     void aReleaseThatIsTooOldIsNamed()

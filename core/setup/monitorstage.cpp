@@ -1,0 +1,218 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/monitorstage.h"
+
+#include "core/action/configuration/nodeconffile.h"
+#include "core/base/nodescript.h"
+#include "core/provider/provider.h"
+#include "core/setup/setupsteps.h"
+#include "core/stack/stacks.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+const QString monitorQueryPath = u"/usr/local/lib/binome/binome-query"_s;
+const QString monitorProbesPath = u"/usr/local/lib/binome/probes"_s;
+const QString monitorSudoPath = u"/etc/sudoers.d/binome-monitor"_s;
+const QString monitorSshdPath = u"/etc/ssh/sshd_config.d/binome-monitor.conf"_s;
+const QString monitorKeysPath = u"/var/lib/binome-monitor/.ssh/authorized_keys"_s;
+
+constexpr auto monitorSudoRules = R"(Defaults:binome-monitor env_reset, !log_allowed, !pam_session
+binome-monitor ALL=(root) NOPASSWD: /usr/local/lib/binome/binome-query
+)";
+constexpr QStringView monitorSshdRules = uR"(Match User binome-monitor
+    SetEnv PATH=/usr/local/lib/binome/tools:/usr/bin:/bin BINOME_PROBES=%1
+    DisableForwarding yes
+    PermitTTY no
+)";
+
+Setting monitorKeySetting()
+{
+    return {.key = "monitorKey",
+            .label = Message::tr("Public SSH key"),
+            .example = "ssh-ed25519 AAAA",
+            .pattern = "((ssh|ecdsa)-[a-z0-9-]+ AAAA[A-Za-z0-9+/=]+( [ -:<-~]*)?(; ?|$))+",
+            .invalid = Message::tr(
+                "“%1” must be the line of a .pub file. Separate several keys with semicolons.")};
+}
+
+// The group www-data can read /etc/pve, but also the private key of the web interface. So the
+// probes that read those files run as root instead.
+QList<Probe> privilegedProbesOf(const SetupState &state, const NodeName &machine)
+{
+    QList<Probe> probes;
+    if (machine == state.spec.quorumServer)
+        return probes;
+    const bool isPve = state.of(machine).value("platform") == u"pve";
+    for (const auto &provider : allProviders()) {
+        for (const Probe &probe : provider->probes({machine, MachineKind::Node, {}})) {
+            const bool readsPve = provider->id == u"proxmoxve" || provider->id == u"qm"
+                || probe.id.text() == u"corosync-conf";
+            if ((isPve && readsPve) || probe.id.text() == u"disk-health")
+                probes << probe;
+        }
+    }
+    return probes;
+}
+
+// The key is the last one, so that nobody can log in before the limits apply.
+QList<NewFile> monitorFilesOf(const SetupState &state, const NodeName &machine)
+{
+    QStringList ids;
+    QByteArray probes = "cd / || exit\ncase $1 in\n";
+    for (const Probe &probe : privilegedProbesOf(state, machine)) {
+        ids << probe.id.text();
+        probes += quoted(ids.last()) + ") exec sh -c " + quoted(QString::fromUtf8(probe.script))
+            + ";;\n";
+    }
+    probes += "*) exit 126;;\nesac\n";
+    QByteArray keys;
+    for (const QString &key :
+         state.spec.settings[monitorKeySetting()].split(u';', Qt::SkipEmptyParts))
+        keys += "restrict " + key.trimmed().toUtf8() + '\n';
+    return {{machine, monitorQueryPath, "#!/bin/sh\n" + nodeScript(u"binome-query"_s).toUtf8(),
+             u"755"_s},
+            {machine, monitorProbesPath, probes},
+            {machine, monitorSudoPath, monitorSudoRules, u"440"_s},
+            {machine, monitorSshdPath, monitorSshdRules.arg(ids.join(u',')).toUtf8()},
+            {machine, monitorKeysPath, keys}};
+}
+
+bool isMonitorFileCurrent(const NewFile &file, const SetupState &state)
+{
+    return state.of(file.on)
+        .values("monitor-file")
+        .contains(QString::fromLatin1(sha256Of(file.content)) + u' ' + file.path);
+}
+
+bool isMonitorLoginCurrent(const SetupState &state, const NodeName &machine)
+{
+    return state.of(machine).has("monitor-account")
+        && std::ranges::all_of(monitorFilesOf(state, machine), [&state](const NewFile &file) {
+               return isMonitorFileCurrent(file, state);
+           });
+}
+
+Command monitorLoginCommand(const QString &action, const QString &shownAs)
+{
+    Command command = scriptCommand(nodeScript(u"monitor-login.sh"_s), {action});
+    command.shownAs = shownAs;
+    return command;
+}
+
+std::vector<Step> monitorLoginSteps(const SetupState &state, const NodeName &machine)
+{
+    const QList<Argument> name{machine.text()};
+    std::vector<Step> steps;
+    if (!state.of(machine).hasProgram("sudo"))
+        steps.push_back(installStep(machine, {{"sudo", "sudo"}}, state.of(machine)));
+    steps.push_back(
+        testedStep({.title = Message::tr("Create the account binome-monitor on %1", name)},
+                   {{machine, monitorLoginCommand(u"create"_s, u"useradd binome-monitor"_s)}},
+                   {{machine, commandLine({u"id"_s, u"binome-monitor"_s}),
+                     Message::tr("The account was not created.")}}));
+    const Step activate = testedStep(
+        {.title = Message::tr("Check and load the SSH and sudo rules of %1", name)},
+        {{machine,
+          monitorLoginCommand(u"activate"_s, u"sshd -t && visudo -c && systemctl reload ssh"_s)}},
+        {{machine, monitorLoginCommand(u"check"_s, u"sshd -T -C user=binome-monitor"_s),
+          Message::tr("sshd on %1 does not accept binome-monitor. Include sshd_config.d in its "
+                      "configuration, and add the account to any AllowUsers or AllowGroups list.",
+                      name)}});
+    for (const NewFile &file : monitorFilesOf(state, machine)) {
+        const bool isKeys = file.path == monitorKeysPath;
+        if (isKeys)
+            steps.push_back(activate);
+        if (isMonitorFileCurrent(file, state))
+            continue;
+        steps.push_back(
+            writeStep(file, isKeys ? state.of(machine).decoded("monitor-keys") : QByteArray()));
+        if (file.path == monitorQueryPath || file.path == monitorProbesPath) // hundreds of lines
+            steps.back().info.preview = previewOn(machine, writeCommand(file));
+    }
+    return steps;
+}
+
+StageReport checkMonitorLogin(const SetupState &state)
+{
+    if (state.spec.settings[monitorKeySetting()].isEmpty())
+        return {.state = StageState::Skipped, .summary = Message::tr("No key entered")};
+    if (!state.isPairUp()) // only the tools that are installed get a link
+        return waitingForCluster();
+    StageReport report;
+    bool isCurrent = true;
+    for (const NodeName &machine : state.spec.machines()) {
+        if (!state.surveys.contains(machine))
+            report.warn("setup.monitor.unreachable",
+                        Message::tr("%1 is unreachable, and is left out.", {machine.text()}));
+        else if (!isMonitorLoginCurrent(state, machine))
+            isCurrent = false;
+    }
+    if (!isCurrent)
+        return report.concluded(StageState::Ready, Message::tr("Login missing or out of date"));
+    report.note("setup.monitor.use",
+                Message::tr("In the profile of the watcher or of a read-only console, set the user "
+                            "to binome-monitor, without sudo."));
+    return report.concluded(StageState::Done, Message::tr("Login installed"));
+}
+
+void planMonitorLogin(const StageRequest &request, ActionPlan &plan)
+{
+    plan.title = Message::tr("Install the read-only login");
+    for (const NodeName &machine : request.state.surveys.keys()) {
+        if (!isMonitorLoginCurrent(request.state, machine))
+            append(plan.steps, monitorLoginSteps(request.state, machine));
+    }
+}
+
+void undoMonitorLogin(const StageRequest &request, ActionPlan &plan)
+{
+    plan.title = Message::tr("Remove the read-only login");
+    warn(plan, "setup.monitor.removed",
+         Message::tr("Watchers and consoles that log in as binome-monitor will be disconnected."));
+    for (const NodeName &machine : request.state.spec.machines()) {
+        const MachineSurvey &survey = request.state.of(machine);
+        if (!request.state.surveys.contains(machine))
+            warn(plan, "setup.monitor.unreachable",
+                 Message::tr("%1 is unreachable, and is left out.", {machine.text()}));
+        if (!survey.has("monitor-account") && !survey.has("monitor-file"))
+            continue;
+        plan.steps.push_back(testedStep(
+            {.title = Message::tr("Delete the account binome-monitor and its files on %1",
+                                  {machine.text()}),
+             .pointOfNoReturn = true},
+            {{machine, monitorLoginCommand(u"remove"_s, u"userdel --force binome-monitor"_s)}},
+            {{machine,
+              visibleScript(R"(! id binome-monitor && test ! -e "$1")", {monitorQueryPath}),
+              Message::tr("The account was not deleted.")}}));
+    }
+}
+} // namespace
+
+QByteArray monitorLoginSurvey()
+{
+    return "holds monitor-account id binome-monitor\nencoded monitor-keys cat "
+        + quoted(monitorKeysPath) + '\n'
+        + shellLine({u"sha256sum"_s,
+                     {monitorQueryPath, monitorProbesPath, monitorSudoPath, monitorSshdPath,
+                      monitorKeysPath}})
+        + " | sed 's/  / /; s/^/monitor-file /'\n";
+}
+
+Stage monitorLoginStage()
+{
+    return {.id = "monitor-login",
+            .title = Message::tr("Read-only login"),
+            .purpose
+            = Message::tr("Creates an account that can monitor the cluster but not change it, so "
+                          "that the watcher and read-only consoles need no root key."),
+            .check = checkMonitorLogin,
+            .plan = planMonitorLogin,
+            .undo = undoMonitorLogin,
+            .allSteps = [](const SetupSpec &) { return std::vector<Step>(); },
+            .settings = {monitorKeySetting()}};
+}
+} // namespace Core

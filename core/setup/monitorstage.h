@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/stage.h"
+
+namespace Core
+{
+// Creates the read-only login on every machine, and its undo removes it.
+Stage monitorLoginStage();
+QByteArray monitorLoginSurvey(); // the part of the survey script that the stage needs
+} // namespace Core

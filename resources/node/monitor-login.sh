@@ -1,0 +1,49 @@
+#!/bin/sh
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+#
+# Usage: monitor-login.sh create|activate|check|remove
+#
+# Manages the account of the read-only login; see docs/security.md. Its files are written between
+# "create" and "activate", except for its key, which comes last.
+set -eu
+user=binome-monitor lib=/usr/local/lib/binome
+home=/var/lib/$user sshd_file=/etc/ssh/sshd_config.d/$user.conf sudo_file=/etc/sudoers.d/$user
+
+case $1 in
+create)
+  id $user >/dev/null 2>&1 || useradd --no-create-home --home-dir $home --password '*' --shell /bin/sh $user
+  # On Proxmox VE, the journal shows when the files of /etc/pve change.
+  [ ! -d /etc/pve ] || usermod --append --groups systemd-journal $user
+  install -d -m 755 -o root -g root $home $home/.ssh $lib $lib/tools
+  for tool in corosync-quorumtool corosync-cfgtool corosync-cmapctl corosync-qnetd-tool crm_mon crm_node \
+    cibadmin stonith_admin drbdadm drbdsetup vgs pvs lvs iscsiadm dmesg; do
+    if command -v $tool >/dev/null; then ln -sf ../binome-query $lib/tools/$tool; fi
+  done
+  ;;
+activate)
+  # A file that an older sshd or sudo rejects would lock the administrator out.
+  if ! { sshd -t && visudo -c -q -f $sudo_file; }; then
+    rm -f $sshd_file $sudo_file
+    exit 1
+  fi
+  systemctl try-reload-or-restart ssh
+  ;;
+check)
+  settings=$(sshd -T -C user=$user,host=localhost,addr=127.0.0.1)
+  echo "$settings" | grep -q "^setenv PATH=$lib/tools"
+  for list in allowusers allowgroups; do
+    if echo "$settings" | grep -q "^$list "; then echo "$settings" | grep -q "^$list $user"; fi
+  done
+  sudo -l -U $user $lib/binome-query
+  ;;
+remove)
+  rm -f $home/.ssh/authorized_keys $sudo_file
+  if id $user >/dev/null 2>&1; then
+    pkill -KILL -u $user || true
+    userdel --force $user
+  fi
+  rm -rf "${home:?}" "${lib:?}/tools" $lib/probes $sshd_file $lib/binome-query
+  systemctl try-reload-or-restart ssh
+  ;;
+esac
