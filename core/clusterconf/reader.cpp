@@ -53,7 +53,12 @@ public:
         if (const ConfElement *totem = m_document.find({u"totem"})) {
             if (const std::optional<int> token = numberOf(*totem, u"token"))
                 config.totemToken = std::chrono::milliseconds(*token);
+            if (const std::optional<int> consensus = leadingNumber(totem->value(u"consensus")))
+                config.totemConsensus = std::chrono::milliseconds(*consensus);
         }
+        if (const ConfElement *daemon = m_document.find({u"fence_daemon"}))
+            config.postFailDelay = std::chrono::seconds(
+                leadingNumber(daemon->value(u"post_fail_delay")).value_or(0));
         config.quorumDisk = quorumDisk();
         config.nodes = nodes();
         config.fenceDevices = fenceDevices();

@@ -41,7 +41,8 @@ bool expectsOutage(const IncidentRecord &record, const IncidentCondition &guest,
     if (!record.planned || !guest.isHaGuest)
         return true;
     const ClusterKind &kind = kindOf(*moment.view.snapshot);
-    const FailoverTimes times = kind.times(*moment.view.snapshot).value_or(FailoverTimes());
+    const FailoverTimes times
+        = kind.times(NodeName(record.subject), *moment.view.snapshot).value_or(FailoverTimes());
     const QDateTime fenced = record.from.addMSecs((times.noticed + times.fenced).most.count());
     return moment.now < guestStartDeadline(record, fenced, kind);
 }

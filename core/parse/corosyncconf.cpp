@@ -24,6 +24,12 @@ QString textOf(const KeyValue &pair)
     return QString::fromUtf8(pair.value);
 }
 
+std::optional<std::chrono::milliseconds> millisecondsIn(const KeyValue &pair)
+{
+    const std::optional<int> count = number<int>(pair.value);
+    return count ? std::optional(std::chrono::milliseconds(*count)) : std::nullopt;
+}
+
 void takeTotem(ClusterConfig &config, const KeyValue &pair)
 {
     if (pair.key == QByteArrayView("cluster_name"))
@@ -31,8 +37,9 @@ void takeTotem(ClusterConfig &config, const KeyValue &pair)
     else if (pair.key == QByteArrayView("config_version"))
         config.version = number<quint32>(pair.value);
     else if (pair.key == QByteArrayView("token"))
-        if (const auto token = number<int>(pair.value))
-            config.totemToken = std::chrono::milliseconds(*token);
+        config.totemToken = millisecondsIn(pair);
+    else if (pair.key == QByteArrayView("consensus"))
+        config.totemConsensus = millisecondsIn(pair);
 }
 
 void takeNode(ConfiguredNode &node, const KeyValue &pair)
@@ -69,6 +76,8 @@ void takeDevice(ClusterConfig &config, const KeyValue &pair)
         config.quorumServer->host = textOf(pair);
     else if (pair.key == QByteArrayView("algorithm"))
         config.quorumServer->algorithm = textOf(pair);
+    else if (pair.key == QByteArrayView("timeout"))
+        config.quorumServer->timeout = millisecondsIn(pair).value_or(QuorumServer().timeout);
 }
 
 void takePair(ClusterConfig &config, const QByteArray &section, const KeyValue &pair)

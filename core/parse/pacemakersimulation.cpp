@@ -101,7 +101,7 @@ public:
     PacemakerFencer result() const
     {
         PacemakerFencer fencer = m_fencer;
-        fencer.watchdogFencing = m_hasWatchdog && m_hasWatchdogTimeout;
+        fencer.watchdogFencing = m_hasWatchdog && !fencer.watchdogTimeout.isEmpty();
         for (const Resource &resource : m_resources) {
             const Resource *base = firstWith(m_resources, &Resource::id, resource.templateId);
             const Resource &typed = base ? *base : resource;
@@ -143,16 +143,15 @@ private:
         else if (name == u"have-watchdog")
             m_hasWatchdog = value == u"true";
         else if (name.endsWith(u"-watchdog-timeout"))
-            m_hasWatchdogTimeout = nonZero;
+            m_fencer.watchdogTimeout = nonZero ? value : QString();
         else if (name == u"priority-fencing-delay")
-            m_fencer.priorityDelay = nonZero;
+            m_fencer.priorityDelay = nonZero ? value : QString();
     }
 
     PacemakerFencer m_fencer;
     QList<Resource> m_resources;
     bool m_inResource = false;
     bool m_hasWatchdog = false;
-    bool m_hasWatchdogTimeout = false;
 };
 
 // One id a line, and a summary such as "1 fence device found".

@@ -87,7 +87,7 @@ void expectOutage(ActionPlan &plan, const TimeRange &outage)
 
 void expectFailoverOutage(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const std::optional<FailoverTimes> times = kindOf(snapshot).times(snapshot);
+    const std::optional<FailoverTimes> times = kindOf(snapshot).times(node, snapshot);
     if (times && !servicesOwnedBy(node, snapshot).isEmpty())
         expectOutage(plan, times->noticed + times->fenced + times->booted);
 }

@@ -66,6 +66,7 @@ struct QuorumServer {
     QString host;
     QString algorithm; // "ffsplit", "lms"
     int votes = 1;
+    std::chrono::milliseconds timeout{10'000};
     friend bool operator==(const QuorumServer &, const QuorumServer &) = default;
 };
 struct HaGuest {
@@ -89,6 +90,8 @@ struct ClusterConfig {
     QList<HaGuest> haGuests;
     std::optional<QuorumServer> quorumServer;
     bool haManager = true; // has HA resources; the manager does not start without any
+    std::optional<std::chrono::milliseconds> totemConsensus = {};
+    std::chrono::seconds postFailDelay{0}; // before any fencing; cluster.conf only
     friend bool operator==(const ClusterConfig &, const ClusterConfig &) = default;
 };
 } // namespace Core

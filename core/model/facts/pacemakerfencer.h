@@ -34,7 +34,8 @@ struct PacemakerFencer {
     // By target: the devices that this node can use. No entry if the fencer did not answer.
     QMap<NodeName, QStringList> eligible;
     bool watchdogFencing = false; // SBD resets a lost node within a known time
-    bool priorityDelay = false; // priority-fencing-delay is set
+    QString watchdogTimeout; // this and the next: a duration as the CIB has it; empty: zero
+    QString priorityDelay;
     QString ownBmcAddress; // read inside the node; empty: unavailable
     friend bool operator==(const PacemakerFencer &, const PacemakerFencer &) = default;
 };

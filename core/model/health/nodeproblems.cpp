@@ -81,7 +81,7 @@ std::chrono::milliseconds NodeJudgement::token() const
     if (m_snapshot.configuration && m_snapshot.configuration->totemToken)
         return *m_snapshot.configuration->totemToken;
     const ClusterKind &kind = kindOf(m_snapshot);
-    const std::optional<FailoverTimes> times = kind.times(m_snapshot);
+    const std::optional<FailoverTimes> times = kind.times(m_node.name, m_snapshot);
     return times && kind.fencesByBmc() ? times->noticed.most : defaultToken;
 }
 
@@ -222,7 +222,7 @@ std::optional<Problem> NodeJudgement::awaitingWatchdog() const
         = message(QT_TRANSLATE_N_NOOP(
                       "Core", "%1 unreachable; %n guest(s) down (%2) until its watchdog expires"),
                   {m_node.name.text(), down.names}, down.count);
-    const std::optional<FailoverTimes> times = kindOf(m_snapshot).times(m_snapshot);
+    const std::optional<FailoverTimes> times = kindOf(m_snapshot).times(m_node.name, m_snapshot);
     if (times && canRestart)
         problem.nextStep = expectedRestart(times->noticed.most + times->fenced.most);
     return withOutage(problem, down);

@@ -95,7 +95,9 @@ public:
     // Why the user must not change the DRBD role on the node; empty if that is allowed.
     virtual Message keepsDrbdRole(const NodeName &, const ClusterSnapshot &) const { return {}; }
 
-    virtual std::optional<FailoverTimes> times(const ClusterSnapshot &) const
+    // Includes the delays that are configured for the loss of that node.
+    virtual std::optional<FailoverTimes> times(const NodeName & /*lost*/,
+                                               const ClusterSnapshot &) const
     {
         return std::nullopt;
     }

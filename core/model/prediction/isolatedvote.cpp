@@ -9,9 +9,7 @@
 
 namespace Core
 {
-namespace
-{
-// In seconds. None: the node has no fence device.
+
 std::optional<int> delayBeforeFencing(const NodeName &victim, const ClusterConfig &config)
 {
     const ConfiguredNode *node = firstWith(config.nodes, &ConfiguredNode::name, victim);
@@ -21,7 +19,6 @@ std::optional<int> delayBeforeFencing(const NodeName &victim, const ClusterConfi
                                           node->methods.first().devices.value(0).name);
     return device ? device->delay.value_or(0) : 0;
 }
-} // namespace
 
 // corosync can miss a peer a fifth of the token timeout early.
 bool hasUnsafeVoteTimeout(const ClusterConfig &config)

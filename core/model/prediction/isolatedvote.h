@@ -8,6 +8,8 @@
 // before then, it has quorum and fences the peer.
 namespace Core
 {
+// In seconds. None: the node has no fence device.
+std::optional<int> delayBeforeFencing(const NodeName &victim, const ClusterConfig &config);
 // Whether that can happen with this file.
 bool hasUnsafeVoteTimeout(const ClusterConfig &config);
 // Whether that can happen with the timeout that the node runs.

@@ -137,7 +137,7 @@ SurvivorChecks NodeLoss::checkSurvivor(const LostParts &loss, const NodeName &st
         checks.fencing.turn = Turn::Fenced;
     else if (checks.fencing.state == VerdictState::Warning)
         checks.fencing.turn = Turn::NotFenced;
-    if (const std::optional<FailoverTimes> times = m_kind.times(m_snapshot)) {
+    if (const std::optional<FailoverTimes> times = m_kind.times(lost, m_snapshot)) {
         checks.quorum.after = times->noticed;
         if (checks.fencing.state == VerdictState::Ok)
             checks.fencing.after = times->noticed + times->fenced;
@@ -239,7 +239,7 @@ void NodeLoss::failOver(Prediction &told, const SurvivorChecks &checks, const No
         if (const std::optional<GuestFate> effect = m_kind.sideEffect(guest, stays, m_snapshot))
             adopt(fate, *effect);
     });
-    const std::optional<FailoverTimes> times = m_kind.times(m_snapshot);
+    const std::optional<FailoverTimes> times = m_kind.times(checks.fencing.node, m_snapshot);
     appendGuestOutcomes(
         told, times ? std::optional(times->noticed + times->fenced + times->booted) : std::nullopt);
     told.timeline << m_kind.otherLosses(stays, m_snapshot);

@@ -135,4 +135,14 @@ Expected<Peers> CorosyncStack::peersByConf(const QByteArray &conf)
                                   "node power, enter login@address in the BMC field.")}};
     });
 }
+
+// The token may have been waiting for a fifth of its timeout already. The consensus timeout
+// follows, which is 1.2 token timeouts by default (corosync.conf(5)).
+TimeRange CorosyncStack::lossNoticedAfter(const ClusterConfig &config)
+{
+    const auto shortest = config.totemToken.value_or(std::chrono::seconds(1)); // corosync 2
+    const auto longest = config.totemToken.value_or(std::chrono::seconds(3));
+    return {shortest * 8 / 10 + config.totemConsensus.value_or(shortest * 12 / 10),
+            longest + config.totemConsensus.value_or(longest * 12 / 10)};
+}
 } // namespace Core

@@ -265,10 +265,11 @@ std::optional<DelayRange> fencingDelayOf(const NodeName &victim, const ClusterSn
     const Machine &by = machineOf(snapshot, peerOf(snapshot, victim));
     const PacemakerStatus *status = pacemakerOn(by.name, snapshot);
     const PacemakerFencer *fencer = freshFact(by, by.pacemakerFencer);
-    if (!status || !fencer || fencer->priorityDelay)
+    if (!status || !fencer)
         return std::nullopt;
     const FencingPath path(victim, by, *status, *fencer);
-    DelayRange range;
+    // The priority delay depends on the resources that each node runs by then.
+    DelayRange range{.most = secondsOf(fencer->priorityDelay, victim)};
     for (const StonithDevice &device :
          path.working(path.eligible().value_or(QList<StonithDevice>()), false)) {
         const auto seconds
@@ -306,6 +307,22 @@ NodeName delayedNode(const ClusterSnapshot &snapshot)
             return node;
     }
     return {};
+}
+
+std::optional<TimeRange> waitBeforeFenced(const NodeName &victim, const ClusterSnapshot &snapshot)
+{
+    DelayRange wait = fencingDelayOf(victim, snapshot).value_or(DelayRange());
+    const PacemakerFencer *fencer
+        = freshFact(snapshot, peerOf(snapshot, victim), &Machine::pacemakerFencer);
+    if (fencer && fencer->watchdogFencing) {
+        const double timeout = secondsOf(fencer->watchdogTimeout, victim);
+        if (timeout <= 0)
+            return std::nullopt;
+        wait.most += timeout;
+        wait.least += fencer->devices.isEmpty() ? timeout : 0;
+    }
+    return TimeRange{std::chrono::milliseconds(qRound64(wait.least * 1000)),
+                     std::chrono::milliseconds(qRound64(wait.most * 1000))};
 }
 
 bool isBroken(const PacemakerResource &device, const PacemakerStatus &status)

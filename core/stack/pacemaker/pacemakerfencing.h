@@ -11,6 +11,8 @@ Consequence pacemakerFencing(const NodeName &victim, bool bmcDied, const NodeNam
                              const ClusterSnapshot &snapshot);
 // The node whose fencing is delayed longer than the other's can be. Empty: neither.
 NodeName delayedNode(const ClusterSnapshot &snapshot);
+// The configured delays and SBD's timeout. None: SBD chooses its timeout itself.
+std::optional<TimeRange> waitBeforeFenced(const NodeName &victim, const ClusterSnapshot &snapshot);
 // The device has failed and has not started again since.
 bool isBroken(const PacemakerResource &device, const PacemakerStatus &status);
 // The newest completed attempt to fence the node, if it failed.

@@ -22,7 +22,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr TimeRange corosyncToken{1s, 3s}; // of corosync 2 and 3, where corosync.conf says nothing
 constexpr TimeRange agentCuts{2s, 20s};
 constexpr TimeRange resourceStarts{1s, 44s};
 
@@ -59,7 +58,8 @@ class PacemakerStack : public CorosyncStack
 {
 public:
     PacemakerStack();
-    std::optional<FailoverTimes> times(const ClusterSnapshot &snapshot) const override;
+    std::optional<FailoverTimes> times(const NodeName &lost,
+                                       const ClusterSnapshot &snapshot) const override;
     bool stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const override;
     bool awaitsFencing(const NodeName &victim, const NodeName &by,
                        const ClusterSnapshot &snapshot) const override;
@@ -162,15 +162,20 @@ PacemakerStack::PacemakerStack()
 {
 }
 
-std::optional<FailoverTimes> PacemakerStack::times(const ClusterSnapshot &snapshot) const
+std::optional<FailoverTimes> PacemakerStack::times(const NodeName &lost,
+                                                   const ClusterSnapshot &snapshot) const
 {
     if (!snapshot.configuration)
         return std::nullopt;
-    // The token, then 1.2 of it until the others agree (corosync.conf(5)).
-    const std::optional<std::chrono::milliseconds> token = snapshot.configuration->totemToken;
-    return FailoverTimes{TimeRange{token.value_or(corosyncToken.least),
-                                   token.value_or(corosyncToken.most) * 22 / 10},
-                         agentCuts, resourceStarts};
+    const std::optional<TimeRange> delay = waitBeforeFenced(lost, snapshot);
+    if (!delay)
+        return std::nullopt;
+    const TimeRange noticed = lossNoticedAfter(*snapshot.configuration);
+    // The quorum server votes only when it has missed the node too, after 1.2 of its timeout.
+    const std::optional<QuorumServer> &server = snapshot.configuration->quorumServer;
+    const TimeRange vote{0s,
+                         server ? std::max(server->timeout * 12 / 10 - noticed.most, 0ms) : 0ms};
+    return FailoverTimes{noticed, vote + *delay + agentCuts, resourceStarts};
 }
 
 bool PacemakerStack::stopsWithoutQuorum(const GuestView &guest,

@@ -105,7 +105,8 @@ class PveStack : public CorosyncStack
 {
 public:
     PveStack();
-    std::optional<FailoverTimes> times(const ClusterSnapshot &snapshot) const override;
+    std::optional<FailoverTimes> times(const NodeName &lost,
+                                       const ClusterSnapshot &snapshot) const override;
     bool stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const override;
     std::optional<QDateTime> resetsAt(const NodeName &node,
                                       const ClusterSnapshot &snapshot) const override;
@@ -174,9 +175,14 @@ PveStack::PveStack()
 {
 }
 
-std::optional<FailoverTimes> PveStack::times(const ClusterSnapshot &) const
+std::optional<FailoverTimes> PveStack::times(const NodeName &,
+                                             const ClusterSnapshot &snapshot) const
 {
-    return FailoverTimes{givenUp, lockRunsOut, guestBoots};
+    // The manager cannot work until corosync has formed the new membership.
+    const ClusterConfig config = snapshot.configuration.value_or(ClusterConfig());
+    const std::chrono::milliseconds slower
+        = lossNoticedAfter(config).most - lossNoticedAfter({}).most;
+    return FailoverTimes{givenUp + TimeRange{0s, std::max(slower, 0ms)}, lockRunsOut, guestBoots};
 }
 
 // The reset takes what is not under HA with it.

@@ -5,6 +5,7 @@
 #include "core/clusterconf/reader.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
+#include "core/model/prediction/isolatedvote.h"
 #include "core/model/prediction/takeover.h"
 #include "core/parse/iscsi.h"
 #include "core/parse/proxmoxve.h"
@@ -23,7 +24,7 @@ using namespace std::chrono_literals;
 namespace
 {
 // The figures of rule 10.
-constexpr TimeRange consensus{0s, 2s};
+constexpr auto usualConsensus = 2s;
 constexpr TimeRange agent{3s, 20s};
 constexpr TimeRange bootAfterFailover{13s, 44s}; // what is left of the 70 to 120 s
 constexpr auto usualToken = 10s; // cman's, where cluster.conf says nothing
@@ -145,7 +146,8 @@ public:
     {
         return cmanFindings(snapshot);
     }
-    std::optional<FailoverTimes> times(const ClusterSnapshot &snapshot) const override;
+    std::optional<FailoverTimes> times(const NodeName &lost,
+                                       const ClusterSnapshot &snapshot) const override;
     bool stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const override;
     Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
                         const ClusterSnapshot &snapshot) const override;
@@ -215,12 +217,20 @@ Pve3Stack::Pve3Stack()
 {
 }
 
-std::optional<FailoverTimes> Pve3Stack::times(const ClusterSnapshot &snapshot) const
+std::optional<FailoverTimes> Pve3Stack::times(const NodeName &lost,
+                                              const ClusterSnapshot &snapshot) const
 {
-    if (!snapshot.configuration)
+    if (!snapshot.configuration
+        || snapshot.configuration->postFailDelay < 0s) // fenced waits for ever
         return std::nullopt;
-    const std::chrono::milliseconds token = snapshot.configuration->totemToken.value_or(usualToken);
-    return FailoverTimes{TimeRange{token, token} + consensus, agent, bootAfterFailover};
+    const ClusterConfig &config = *snapshot.configuration;
+    const std::chrono::milliseconds token = config.totemToken.value_or(usualToken);
+    const std::chrono::seconds delay
+        = config.postFailDelay + std::chrono::seconds(delayBeforeFencing(lost, config).value_or(0));
+    // The token may have been waiting for a fifth of its timeout already.
+    return FailoverTimes{{token * 8 / 10, token + config.totemConsensus.value_or(usualConsensus)},
+                         TimeRange{delay, delay} + agent,
+                         bootAfterFailover};
 }
 
 bool Pve3Stack::stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &) const

@@ -106,6 +106,23 @@ private slots:
         QVERIFY(plan.steps[3].info.wayBack);
     }
 
+    void theOutageIncludesTheDelaysOfTheLostNode()
+    {
+        using namespace std::chrono_literals;
+        ClusterSnapshot s = proven();
+        const auto outage = [&s](int id) {
+            return planDrill({VerbKind::DrillPowerLoss, node(id)}, s).changes.outage;
+        };
+        const TimeRange plain = outage(1).value_or(TimeRange());
+        ClusterConfig config = s.configuration.value_or(ClusterConfig());
+        config.postFailDelay = 120s;
+        config.nodes[0].methods[0].devices[0].name = u"delayed"_s;
+        config.fenceDevices << FenceDevice{.name = u"delayed"_s, .delay = 20};
+        s.configuration = config;
+        QCOMPARE(outage(1), (plain + TimeRange{140s, 140s}));
+        QCOMPARE(outage(2), (plain + TimeRange{120s, 120s}));
+    }
+
     void onlyAHealthyClusterIsTested_data()
     {
         QTest::addColumn<Change>("change");

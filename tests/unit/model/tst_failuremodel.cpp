@@ -279,8 +279,8 @@ private slots:
         QCOMPARE(
             fates(told),
             (QMap<int, Fate>{{100, Fate::Restarts}, {101, Fate::Restarts}, {102, Fate::GoesOn}}));
-        QCOMPARE(told.timeline.first().after, (TimeRange{54s, 56s}));
-        QCOMPARE(told.timeline.last().after, (TimeRange{70s, 120s}));
+        QCOMPARE(told.timeline.first().after, (TimeRange{43'200ms, 56s}));
+        QCOMPARE(told.timeline.last().after, (TimeRange{59'200ms, 120s}));
         for (const Consequence &line : told.timeline) {
             QVERIFY(!line.rule.isEmpty());
             QVERIFY(!line.evidence.isEmpty());
