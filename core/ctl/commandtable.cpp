@@ -196,6 +196,7 @@ constexpr std::array commands{
             "quorum-alone), test-power-loss (power NODE off "
             "to test failover, then on again) or test-network-loss (the same with its network). On "
             "Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, "
+            "test-quorum-loss (without NODE) briefly disconnects the quorum server, "
             "refresh-packages downloads the package lists, update-both upgrades each node in turn "
             "(NODE first) or resumes an update, and abandon-update forgets an unfinished one.")},
     Subcommand{

@@ -103,6 +103,8 @@ int runNode(const QStringList &arguments)
 {
     return runOrder("node", arguments, [](const QStringList &words) -> Order {
         const std::optional<VerbKind> kind = kindIn("node", words.value(1));
+        if (words.size() == 2 && kind == VerbKind::DrillQuorumLoss)
+            return Verb{.kind = *kind};
         if (words.size() != 3 || !kind)
             return Message::tr("expected CLUSTER, ACTION and NODE");
         return Verb{.kind = *kind, .node = NodeName(words.at(2))};

@@ -44,7 +44,7 @@ bool intends(const Verb &verb, const IncidentCondition &condition)
     case IncidentType::ClusterUnreachable:
         return stopsCluster;
     case IncidentType::QuorumServerLost:
-        return stopsCluster || reconfigures;
+        return stopsCluster || reconfigures || verb.kind == DrillQuorumLoss;
     case IncidentType::ReplicationLost:
         return isOneOf(verb.kind, {Disconnect, Detach, Repair, Invalidate, Adjust});
     case IncidentType::GuestFailure:

@@ -49,6 +49,8 @@ constexpr VerbEntry verbEntries[] = {
      Then::MemberAndPower},
     {DrillNetworkLoss, "drillNetworkLoss", "node test-network-loss", On::WholeCluster,
      Then::MemberAndPower},
+    {DrillQuorumLoss, "drillQuorumLoss", "node test-quorum-loss", On::WholeCluster,
+     Then::BothInService},
     {Migrate, "migrate", "", On::AnyGuest, Then::Guest},
     {Replicate, "replicate", "", On::AnyGuest, Then::Replica},
     {StartGuest, "startGuest", "ha start", On::PlainGuest, Then::Guest, true},

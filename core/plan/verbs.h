@@ -81,6 +81,7 @@ enum class VerbKind : quint8 {
     // Failover drills on a healthy cluster
     DrillPowerLoss, // powers `node` off, then on again
     DrillNetworkLoss, // disconnects its network, then restores it
+    DrillQuorumLoss, // disconnects both nodes from the quorum server
     // After a split brain
     RestoreCopy,
     DropCopy,
@@ -89,7 +90,8 @@ enum class VerbKind : quint8 {
 constexpr VerbKind lastVerb = VerbKind::AcknowledgeLoss;
 constexpr bool isDrill(VerbKind kind)
 {
-    return kind == VerbKind::DrillPowerLoss || kind == VerbKind::DrillNetworkLoss;
+    return kind == VerbKind::DrillPowerLoss || kind == VerbKind::DrillNetworkLoss
+        || kind == VerbKind::DrillQuorumLoss;
 }
 constexpr bool takesSeveralGuests(VerbKind kind)
 {

@@ -84,6 +84,7 @@ public:
         {AbandonUpdate, QT_TR_NOOP("Abandon the unfinished update")},
         {DrillPowerLoss, QT_TR_NOOP("Test a power loss")},
         {DrillNetworkLoss, QT_TR_NOOP("Test a network loss")},
+        {DrillQuorumLoss, QT_TR_NOOP("Test the loss of the quorum server")},
     };
 };
 } // namespace

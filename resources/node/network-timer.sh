@@ -16,6 +16,7 @@
 i=$1 n=$2
 shift 2
 for a; do
+  case $a in *:*) ;; *[!0-9.]*) a=$(getent ahosts "$a" | sed -n '1s/ .*//p');; esac
  case $(ip route get "$a") in *" dev $i "*) ;; *) echo "$a" >&2; exit 65;; esac
 done
 cd "$BINOME_ROOT/sys/class/net" || exit

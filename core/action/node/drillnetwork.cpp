@@ -3,6 +3,7 @@
 #include "core/action/node/drillnetwork.h"
 
 #include "core/base/nodescript.h"
+#include "core/model/facts/links.h"
 
 namespace Core
 {
@@ -73,14 +74,17 @@ Expected<NetworkCut> networkCutOf(const NodeName &node, const ClusterSnapshot &s
     const IscsiSessions *disks = freshFact(machine, machine.iscsiSessions);
     NetworkCut cut{node, {}, {}};
     for (const NetInterface &one : interfaces ? *interfaces : NetInterfaces()) {
-        if (own && !own->nodeAddresses.isEmpty()
-            && one.addresses.contains(own->nodeAddresses.constFirst()))
+        if (own && one.addresses.contains(clusterAddresses(machine).value(0)))
             cut.interface = one.name;
     }
-    if (cut.interface.isEmpty() || !others || others->nodeAddresses.isEmpty())
+    if (cut.interface.isEmpty() || !own || !others || clusterAddresses(peer).isEmpty())
         return refused(
             Message::tr("The cluster network interface of %1 is unknown", {node.text()}));
-    cut.over << others->nodeAddresses.constFirst();
+    cut.over << clusterAddresses(peer).constFirst();
+    if (snapshot.configuration && snapshot.configuration->quorumServer) {
+        cut.over << snapshot.configuration->quorumServer->host;
+        return cut;
+    }
     if (own->quorumDeviceVotes.value_or(0) > 0 && (!disks || disks->isEmpty()))
         return refused(Message::tr("%1 may still reach the quorum disk while its network is down, "
                                    "so the nodes could fence each other",

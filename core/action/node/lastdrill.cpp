@@ -13,7 +13,7 @@ std::optional<LastDrill> lastDrill(const QList<JournalEntry> &entries, const QSt
     for (const JournalEntry &entry : entries) {
         const std::optional<Verb> verb = wishFrom(entry.wish);
         if (entry.cluster != cluster || !verb || verb->kind != drill.kind
-            || verb->node != drill.node)
+            || (!drill.node.isEmpty() && verb->node != drill.node))
             continue;
         for (const JournalLine &line : entry.lines) {
             if (const std::optional<bool> came = isAsPredicted(line.message))
@@ -27,6 +27,8 @@ std::optional<Verb> drillOf(const QList<Failure> &failures)
 {
     using enum FailureKind;
     const Failure lost = failures.value(0);
+    if (failures.size() == 1 && lost.kind == QuorumDisk)
+        return Verb{VerbKind::DrillQuorumLoss};
     if (failures.size() != 1 || lost.node.isEmpty())
         return std::nullopt;
     if (lost.kind == Network)

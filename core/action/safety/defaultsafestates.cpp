@@ -116,7 +116,9 @@ Condition seesInService(const NodeName &node)
         if (kindOf(now).isInMaintenance(node, now))
             return unseen(
                 Message::tr("%1 is still in standby or in maintenance mode", {node.text()}));
-        if (hasHaManager(node, now) != true)
+        // Only some managers list the nodes on which they run.
+        if (!hasHaManager(node, now).value_or(kindOf(now).haManager(node, now).state
+                                              == VerdictState::Ok))
             return unseen(managerUnseen(node, now));
         return {};
     });

@@ -35,15 +35,6 @@ template <typename T> Observed<LinkEnd> endOf(LinkEnd end, const Observed<T> &so
     return {std::move(end), source.error, source.evidence};
 }
 
-// Where the machine speaks to the others of its cluster: with corosync, on the first of its links.
-QStringList clusterAddresses(const Machine &machine)
-{
-    const CorosyncLinks links = machine.corosyncLinks.value.value_or(CorosyncLinks());
-    if (!links.peers.isEmpty() && !links.peers.first().links.isEmpty())
-        return {links.peers.first().links.first().from};
-    return machine.quorum.value ? machine.quorum.value->nodeAddresses : QStringList();
-}
-
 // Up for an end means that its own tools count the peer as a member.
 Observed<LinkEnd> clusterEnd(const Machine &machine, const NodeName &peer)
 {
@@ -137,6 +128,14 @@ Link voteLink(const Machine &node, const NodeName &server, const ClusterSnapshot
     return link;
 }
 } // namespace
+
+QStringList clusterAddresses(const Machine &machine)
+{
+    const CorosyncLinks links = machine.corosyncLinks.value.value_or(CorosyncLinks());
+    if (!links.peers.isEmpty() && !links.peers.first().links.isEmpty())
+        return {links.peers.first().links.first().from};
+    return machine.quorum.value ? machine.quorum.value->nodeAddresses : QStringList();
+}
 
 QList<Link> linksOf(const ClusterSnapshot &snapshot)
 {

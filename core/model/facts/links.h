@@ -8,4 +8,6 @@ namespace Core
 {
 // Derives the links between the machines from the facts.
 QList<Link> linksOf(const ClusterSnapshot &snapshot);
+// The machine's own addresses on the cluster network; with corosync, on its first link.
+QStringList clusterAddresses(const Machine &machine);
 } // namespace Core

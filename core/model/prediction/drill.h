@@ -42,7 +42,7 @@ private:
     Prediction m_prediction;
     QDateTime m_began;
     QDateTime m_seen;
-    GuestOutages m_outages;
+    GuestOutages m_outages{GuestOutages::Scope::AllGuests};
     HeardOutages m_heard;
     bool m_ended = false;
 };

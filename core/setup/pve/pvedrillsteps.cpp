@@ -6,6 +6,7 @@
 #include "core/setup/pve/newvm.h"
 #include "core/setup/pve/pvecommands.h"
 #include "core/setup/reboot.h"
+#include "core/stack/pve/rejoinhold.h"
 
 #include <memory>
 
@@ -16,19 +17,6 @@ using namespace std::chrono_literals;
 
 namespace
 {
-const QString holdPath = u"/etc/systemd/system/corosync.service.d/binome-drill.conf"_s;
-
-// HA restarts the guest in place if its node is back within a minute or two. This drop-in delays
-// corosync at the next boot until the file is removed, and removes itself after five minutes.
-const QString holdUnit = uR"([Service]
-TimeoutStartSec=400
-ExecStartPre=-/usr/bin/timeout 300 /bin/sh -c 'while test -e %1; do sleep 1; done'
-ExecStartPre=-/bin/rm -f %1
-)"_s.arg(holdPath);
-
-// A reload would abort the pending start of corosync, so it waits for that start to end.
-constexpr auto releaseScript
-    = R"(rm -f "$1" && systemctl start corosync && systemctl daemon-reload)";
 
 constexpr auto threeVotesScript = "corosync-quorumtool -s | grep -c ' A,V,' | grep -x 2";
 
@@ -42,7 +30,7 @@ Step resetNodeStep(const PveSetupGuest &guest, const NodeName &survivor, const Q
                    const SharedDrillTimes &times)
 {
     Command reset = scriptCommand(nodeScript(u"reset-node.sh"_s),
-                                  {bootId, guest.idText(), holdPath, holdUnit});
+                                  {bootId, guest.idText(), RejoinHold::path, RejoinHold::unit});
     reset.shownAs = u"echo b >/proc/sysrq-trigger"_s;
     Step step
         = testedStep({.title = Message::tr("Reset %1 without a shutdown", {guest.node.text()}),
@@ -51,7 +39,7 @@ Step resetNodeStep(const PveSetupGuest &guest, const NodeName &survivor, const Q
                      {{guest.node, reset}},
                      {{survivor, visibleScript("corosync-quorumtool -s | grep '^Nodes: *1$'"),
                        Message::tr("%1 is still a member", {guest.node.text()})}});
-    step.info.preview.prepend(fileDiff(holdPath, {}, holdUnit.toUtf8()) + u'\n');
+    step.info.preview.prepend(fileDiff(RejoinHold::path, {}, RejoinHold::unit.toUtf8()) + u'\n');
     step.info.starts = {.haGuests = true, .on = guest.node};
     const StateTest keepsQuorum{survivor, visibleScript(threeVotesScript),
                                 Message::tr("The other node would lose quorum. Restore the vote of "
@@ -100,7 +88,7 @@ Step rejoinStep(const NodeName &victim, const NodeName &survivor, const QString 
                                            {victim.text()}),
                       .timeout = 20min,
                       .mayStopWatching = true},
-                     {{victim, visibleScript(releaseScript, {holdPath})}},
+                     {{victim, visibleScript(RejoinHold::releaseScript, {RejoinHold::path})}},
                      {{survivor, votes, apart},
                       {victim, votes, apart},
                       {victim, visibleScript(R"(grep '"quorate": 1' /etc/pve/.members)"), apart}});

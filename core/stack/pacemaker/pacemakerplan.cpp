@@ -8,12 +8,14 @@
 #include "core/action/steps/guestplan.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/stack/corosync/corosyncdrill.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/faileddrain.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pacemaker/pacemakerchange.h"
 #include "core/stack/pacemaker/pacemakerdrain.h"
+#include "core/stack/pacemaker/pacemakerdrill.h"
 #include "core/stack/pacemaker/pacemakerguests.h"
 #include "core/stack/pacemaker/pacemakermodes.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
@@ -246,6 +248,8 @@ PlanOfVerb planOnPacemaker(VerbKind kind)
         {planResource, verbsOfResource()},
         {planForceQuorum, {LowerVotes}},
         {planRestoreVotes, {RestoreVotes}},
+        {planPacemakerDrill, {DrillPowerLoss, DrillNetworkLoss}},
+        {planQuorumDrill, {DrillQuorumLoss}},
         {planWatched, {DisarmHa, ArmHa}},
         {planPacemakerUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate}},
         {planPacemakerWholeCluster, {StopBoth, ColdStart}},

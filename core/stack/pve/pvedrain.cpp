@@ -44,13 +44,6 @@ Condition seesManagerSettled(const QList<int> &guests)
     };
 }
 
-Expected<void> runPveVerb(Shell &shell, const Verb &verb)
-{
-    return planNested(shell,
-                      [&](const ClusterSnapshot &now) { return planOnPve(verb.kind)(verb, now); })
-        .and_then([&](const ActionPlan &plan) { return runNested(shell, plan); });
-}
-
 Expected<void> clearHaError(Shell &shell, const NodeName &by, const GuestView &guest)
 {
     if (!guest.service || guest.service->state != ServiceState::Failed)

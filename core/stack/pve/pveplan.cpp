@@ -6,12 +6,15 @@
 #include "core/action/guest/guestdraft.h"
 #include "core/action/guest/guestverbs.h"
 #include "core/model/facts/lostnode.h"
+#include "core/stack/corosync/corosyncdrill.h"
 #include "core/stack/corosync/corosyncnode.h"
 #include "core/stack/corosync/hamanager.h"
+#include "core/stack/corosync/nestedplan.h"
 #include "core/stack/corosync/quorumplans.h"
 #include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/protectplan.h"
+#include "core/stack/pve/pvedrill.h"
 #include "core/stack/pve/pveguests.h"
 #include "core/stack/pve/pvemembership.h"
 #include "core/stack/pve/pvemoves.h"
@@ -109,6 +112,8 @@ PlanOfVerb planOnPve(VerbKind kind)
         {planMembership, {ManageGuest, ReleaseGuest}},
         {planProtect, {ProtectGuest}},
         {planUnprotect, {UnprotectGuest}},
+        {planPveNodeDrill, {DrillPowerLoss, DrillNetworkLoss}},
+        {planQuorumDrill, {DrillQuorumLoss}},
         {planHaSwitched, {DisarmHa, ArmHa}},
         {aroundLocks<planPveMove>, {Migrate}},
         {planPveEmptyNode, {EmptyNode}},
@@ -124,5 +129,12 @@ PlanOfVerb planOnPve(VerbKind kind)
     if (hasForCorosyncNode(kind))
         return planPvePower;
     return hasForDrbd(kind) ? planDrbd : planOf(kind, plans);
+}
+
+Expected<void> runPveVerb(Shell &shell, const Verb &verb)
+{
+    return planNested(shell,
+                      [&](const ClusterSnapshot &now) { return planOnPve(verb.kind)(verb, now); })
+        .and_then([&](const ActionPlan &plan) { return runNested(shell, plan); });
 }
 } // namespace Core

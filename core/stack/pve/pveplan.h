@@ -9,4 +9,6 @@
 namespace Core
 {
 PlanOfVerb planOnPve(VerbKind kind); // null: it has no such action
+// Plans and runs the verb inside a step of another plan.
+Expected<void> runPveVerb(Shell &shell, const Verb &verb);
 } // namespace Core

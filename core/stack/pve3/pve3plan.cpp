@@ -8,11 +8,11 @@
 #include "core/action/node/overrideplan.h"
 #include "core/stack/pve3/ackplan.h"
 #include "core/stack/pve3/bothnodesplan.h"
-#include "core/stack/pve3/drillplan.h"
 #include "core/stack/pve3/fenceplan.h"
 #include "core/stack/pve3/haplan.h"
 #include "core/stack/pve3/nodeplan.h"
 #include "core/stack/pve3/powerplan.h"
+#include "core/stack/pve3/pve3drill.h"
 #include "core/stack/pve3/undodrain.h"
 
 namespace Core

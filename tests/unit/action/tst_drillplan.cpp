@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/lastdrill.h"
 #include "core/model/facts/freshfacts.h"
-#include "core/stack/pve3/drillplan.h"
+#include "core/stack/pve3/pve3drill.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/provensample.h"

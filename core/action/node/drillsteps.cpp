@@ -1,15 +1,17 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/pve3/drillsteps.h"
+#include "core/action/node/drillsteps.h"
 
+#include "core/action/node/drillplan.h"
 #include "core/action/node/guestcalls.h"
 #include "core/action/node/nodedraft.h"
 #include "core/action/node/resyncstep.h"
 #include "core/action/steps/guestplan.h"
 #include "core/base/clock.h"
+#include "core/model/health/resourceterms.h"
+#include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/parse/guestfiles.h"
-#include "core/stack/pve3/drillplan.h"
 
 #include <algorithm>
 #include <memory>
@@ -30,6 +32,7 @@ constexpr auto guestBoots = 2min; // at most, before nobody waits for its answer
 struct Test : DrillRequest {
     explicit Test(const DrillRequest &wish) : DrillRequest(wish) { }
     bool isOfNetwork() const { return verb.kind == VerbKind::DrillNetworkLoss; }
+    HeardOutages heard() const { return calls ? calls->heard() : HeardOutages(); }
     NetworkTimer timer;
     std::unique_ptr<GuestCalls> calls;
     std::optional<Drill> drill;
@@ -64,7 +67,7 @@ Step callStep(const TestPtr &test)
 Condition isStillSafe(const TestPtr &test)
 {
     return [test](const ClusterSnapshot &now) -> Expected<void> {
-        const ActionPlan again = planDrill(test->verb, now);
+        const ActionPlan again = planNodeDrill(test->methodOf, test->verb, now);
         if (again.blocked())
             return failure(ErrorKind::Refused, again.findings.constFirst().text);
         test->drill.emplace(predictionOf(test->verb, now), now, SystemClock().now());
@@ -89,11 +92,9 @@ Step timerStep(const TestPtr &test)
             [test](Shell &shell) { return seesTimer(shell, test->verb.node, test->timer); }};
 }
 
-Expected<void> cutOff(Shell &shell, Test &test, const Condition &isSafe)
+// Also from the survivor, whose last proof of its fence path may be minutes old.
+Expected<void> checkBmcsReportOn(Shell &shell, const Test &test)
 {
-    if (const Expected<void> safe = awaitSoon(shell, isSafe, looksAgain); !safe)
-        return safe;
-    // The way of its fencing, too: a proof may be some minutes old.
     for (const BmcWay &way : {test.way, BmcWay(test.way.of, test.survivor)}) {
         const Expected<PowerState> power = shell.power(way);
         if (!power)
@@ -102,9 +103,22 @@ Expected<void> cutOff(Shell &shell, Test &test, const Condition &isSafe)
             return refused(Message::tr(
                 "The BMC of %1 does not report power on. Nothing was changed", {way.of.text()}));
     }
+    return {};
+}
+
+Expected<void> cutOff(Shell &shell, Test &test, const Condition &isSafe)
+{
+    Expected<void> safe = awaitSoon(shell, isSafe, looksAgain);
+    if (safe && !test.method.reset)
+        safe = checkBmcsReportOn(shell, test);
+    if (!safe)
+        return safe;
     test.cut = true;
-    return test.isOfNetwork() ? takeDown(shell, test.verb.node, test.timer)
-                              : shell.setPower(test.way, PowerState::Off);
+    if (test.isOfNetwork())
+        return takeDown(shell, test.verb.node, test.timer);
+    if (test.method.reset)
+        return executed(shell, test.verb.node, *test.method.reset);
+    return shell.setPower(test.way, PowerState::Off);
 }
 
 // Its fencing may switch it on before anybody read it off: what counts is that the other node
@@ -112,38 +126,40 @@ Expected<void> cutOff(Shell &shell, Test &test, const Condition &isSafe)
 Step cutStep(const TestPtr &test)
 {
     Step step = powerStep(test->way, PowerState::Off);
-    step.info.title = test->isOfNetwork()
-        ? Message::tr("Repeat the pre-checks and disconnect the network of %1",
-                      {test->verb.node.text()})
-        : Message::tr("Repeat the pre-checks and power off %1", {test->verb.node.text()});
-    if (test->isOfNetwork())
+    const QList<Argument> node{test->verb.node.text()};
+    if (test->isOfNetwork()) {
+        step.info.title
+            = Message::tr("Repeat the pre-checks and disconnect the network of %1", node);
         step.info.preview = QStringLiteral("ip link set %1 down").arg(test->network.interface);
+    } else if (test->method.reset) {
+        step.info.title
+            = Message::tr("Repeat the pre-checks and reset %1 without a shutdown", node);
+        step.info.preview = previewOf(*test->method.reset);
+    } else {
+        step.info.title = Message::tr("Repeat the pre-checks and power off %1", node);
+    }
     step.info.timeout = lossTakes;
     step.execute
         = [test, isSafe = isStillSafe(test)](Shell &shell) { return cutOff(shell, *test, isSafe); };
     step.verify = [test](Shell &shell) {
-        return awaitCondition(shell, seesGone(test->survivor, test->victim));
+        return awaitCondition(shell, [&test](const ClusterSnapshot &now) {
+            if (test->drill) // a node that boots quickly is silent only now
+                test->drill->record(now, SystemClock().now());
+            return seesGone(test->survivor, test->victim)(now);
+        });
     };
     return step;
 }
 
-// By its own word; it tries for ever, and nobody is helped by waiting on.
-bool waitsToFence(const NodeName &survivor, const ClusterSnapshot &now)
-{
-    const FenceDomain *domain = freshFact(now, survivor, &Machine::fenceDomain);
-    return domain && (domain->victimCount > 0 || domain->victimNow != 0);
-}
-
 Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
 {
-    const Expected<void> fenced = seesInDomain(test.survivor, test.verb.node, false)(now);
-    if (!fenced && !seesBack(test.survivor, test.victim)(now))
-        return fenced;
-    const RunningGuests *running = freshFact(now, test.survivor, &Machine::running);
-    if (!running)
+    if (!answers(machineOf(now, test.survivor)))
         return unseen(Message::tr("%1 does not report its guests", {test.survivor.text()}));
+    if (const Expected<void> fenced = test.method.isFenced(now); !fenced)
+        return fenced;
     for (const GuestFate &guest : test.drill->prediction().guests) {
-        if (guest.to == test.survivor && !running->ids.contains(guest.id))
+        if (guest.to == test.survivor
+            && !guestNumber(guest.id, now).value_or(GuestView()).hosts.contains(test.survivor))
             return unseen(Message::tr("Guest %1 is not running on %2 yet",
                                       {guest.name, test.survivor.text()}));
     }
@@ -153,7 +169,7 @@ Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
 // A guest's process is there before its system answers.
 bool isSilent(const Test &test)
 {
-    const HeardOutages heard = test.calls->heard();
+    const HeardOutages heard = test.heard();
     return std::ranges::any_of(test.drill->prediction().guests, [&](const GuestFate &guest) {
         const std::optional<GuestOutage> outage = heard.value(guest.id);
         return guest.to == test.survivor && outage && !outage->until.isValid();
@@ -173,7 +189,8 @@ Expected<void> followFailover(Shell &shell, Test &test)
             shell.tell({waitsFor = seen.error().what, {}});
         if (seen && !tookOver.isValid())
             tookOver = at;
-        if (test.drill->isOver() && waitsToFence(test.survivor, *now))
+        if (test.drill->isOver() && kindOf(*now).fencesByBmc()
+            && kindOf(*now).awaitsFencing(test.verb.node, test.survivor, *now))
             return unseen(Message::tr("%1 did not fence %2 within the predicted time, so the "
                                       "guests of %2 have not been recovered",
                                       {test.survivor.text(), test.verb.node.text()}));
@@ -188,14 +205,15 @@ void reportResult(Shell &shell, const Test &test)
     shell.tell({resultOf(*test.drill), 1.0});
 }
 
-Step failoverStep(const TestPtr &test)
+Step failoverStep(const TestPtr &test, std::chrono::milliseconds fencingTakes)
 {
     return watchStep({Message::tr("Wait for %1 to fence %2 and recover the HA guests",
                                   {test->survivor.text(), test->verb.node.text()}),
-                      QStringLiteral("fence_tool ls\nclustat"), failoverTakes},
+                      test->method.statusCommand,
+                      failoverTakes + std::chrono::floor<std::chrono::minutes>(fencingTakes)},
                      [test](Shell &shell) {
                          const Expected<void> seen = followFailover(shell, *test);
-                         test->drill->hear(test->calls->heard());
+                         test->drill->hear(test->heard());
                          test->drill->end();
                          test->calls.reset();
                          reportResult(shell, *test);
@@ -242,11 +260,10 @@ Step wayBackStep(const TestPtr &test)
     return step;
 }
 
-Step lastStep(const TestPtr &test)
+Step endingWithResult(Step step, const TestPtr &test)
 {
-    Step step = copiesStep(test->verb.node, test->survivor);
-    step.verify = [test, areTogether = step.verify](Shell &shell) {
-        const Expected<void> seen = areTogether(shell);
+    step.verify = [test, verify = step.verify](Shell &shell) {
+        const Expected<void> seen = verify(shell);
         reportResult(shell, *test);
         return seen;
     };
@@ -256,23 +273,32 @@ Step lastStep(const TestPtr &test)
 
 Prediction predictionOf(const Verb &drill, const ClusterSnapshot &snapshot)
 {
+    if (drill.kind == VerbKind::DrillQuorumLoss)
+        return FailureModel(snapshot, replicationOf(snapshot))
+            .predict({{FailureKind::QuorumDisk, {}}});
     const FailureKind kind
         = drill.kind == VerbKind::DrillNetworkLoss ? FailureKind::Network : FailureKind::PowerLoss;
     return FailureModel(snapshot, replicationOf(snapshot)).predict({{kind, drill.node}});
 }
 
-std::vector<Step> drillSteps(const DrillRequest &wish)
+std::vector<Step> drillSteps(const DrillRequest &request, const ClusterSnapshot &snapshot)
 {
-    const auto test = std::make_shared<Test>(wish);
-    std::vector<Step> steps{callStep(test)};
+    const auto test = std::make_shared<Test>(request);
+    const ClusterKind &kind = kindOf(snapshot);
+    std::vector<Step> steps = request.method.preparation;
+    if (!usesResourceTerms(snapshot)) // Pacemaker does not know the addresses of its guests
+        steps.push_back(callStep(test));
     if (test->isOfNetwork())
         steps.push_back(timerStep(test));
-    const Step joins
-        = conditionStep(Message::tr("Wait for %1 to rejoin", {wish.verb.node.text()}),
-                        "cman_tool nodes", bootTakes, seesBack(wish.survivor, wish.victim));
-    for (const Step &step :
-         {cutStep(test), failoverStep(test), wayBackStep(test), joins, lastStep(test)})
-        steps.push_back(step);
+    steps.push_back(cutStep(test));
+    steps.push_back(failoverStep(
+        test, kind.times(request.verb.node, snapshot).value_or(FailoverTimes()).fenced.most));
+    if (kind.fencesByBmc() && request.hasBmc)
+        steps.push_back(wayBackStep(test));
+    append(steps, request.method.recovery);
+    if (!replicationOf(snapshot).isEmpty())
+        steps.push_back(copiesStep(request.verb.node, request.survivor));
+    steps.back() = endingWithResult(steps.back(), test);
     return steps;
 }
 } // namespace Core

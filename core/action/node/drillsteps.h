@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/action/node/drillnetwork.h"
+#include "core/action/node/drillplan.h"
 #include "core/model/prediction/prediction.h"
 
 namespace Core
@@ -10,13 +11,16 @@ namespace Core
 struct DrillRequest {
     Verb verb;
     BmcWay way; // used to power it off and on
+    bool hasBmc = false;
     NodeName survivor;
     Member victim; // as the survivor lists it beforehand
     NetworkCut network; // for a network drill
+    DrillMethod method;
+    DrillMethodOf methodOf = nullptr; // to plan once more before the failure
 };
 Prediction predictionOf(const Verb &drill, const ClusterSnapshot &snapshot);
 
 // Steps for the failure, the failover, the recovery and the node's return. The final message
 // compares the result with the prediction.
-std::vector<Step> drillSteps(const DrillRequest &wish);
+std::vector<Step> drillSteps(const DrillRequest &request, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -1,11 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/stack/pve3/drillplan.h"
+#include "core/action/node/drillplan.h"
 
+#include "core/action/node/drillsteps.h"
 #include "core/action/node/nodedraft.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
-#include "core/stack/pve3/drillsteps.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/health/replicationjob.h"
+#include "core/model/facts/firstof.h"
 
 #include <algorithm>
 
@@ -35,6 +38,11 @@ void checkWhole(ActionPlan &plan, const ClusterSnapshot &snapshot)
                               {copy.name.text()}),
                   "rule 13", copy.evidence);
     }
+    if (const Expected<void> current = replicationIsCurrent(snapshot); !current)
+        block(plan, "drill.copy",
+              Message::tr("The test requires current replicas: %1",
+                          {MessageList{current.error().what}}),
+              "rule 13");
 }
 
 void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot)
@@ -46,6 +54,15 @@ void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &
               Message::tr("The cluster may not survive this test: %1",
                           {MessageList{sentenceOf(*cause)}}),
               "rule 20", cause->evidence);
+    // A fence delay may favour the disconnected node, and a second link keeps it in the cluster.
+    const Consequence *fence = firstWith(told.timeline, &Consequence::turn, Turn::Fenced);
+    if (verb.kind == VerbKind::DrillNetworkLoss && !plan.blocked()
+        && (!fence || fence->node != verb.node))
+        block(plan, "drill.foretold",
+              Message::tr("The cluster is not predicted to fence %1 after this failure. Test a "
+                          "power loss instead",
+                          {verb.node.text()}),
+              "rule 20");
 }
 
 // The power is cut and comes back by the same way.
@@ -74,7 +91,19 @@ void reportCut(ActionPlan &plan, const Expected<NetworkCut> &cut)
 }
 } // namespace
 
-ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot)
+void checkReadyForDrill(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    for (const NodeName &node : nodesOf(snapshot)) {
+        if (!isSoundNode(node, snapshot))
+            checkNode(plan, node, snapshot); // which says why
+    }
+    if (verb.kind != VerbKind::DrillQuorumLoss)
+        checkVotes(plan, verb.node, snapshot);
+    checkWhole(plan, snapshot);
+    checkPrediction(plan, verb, snapshot);
+}
+
+ActionPlan planNodeDrill(DrillMethodOf methodOf, const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool network = verb.kind == VerbKind::DrillNetworkLoss;
     ActionPlan plan = nodePlan(
@@ -86,25 +115,29 @@ ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot)
         return plan;
     const NodeName survivor = peerOf(snapshot, verb.node);
     const BmcWay way = bmcWayTo(verb.node, snapshot);
-    for (const NodeName &one : {verb.node, survivor}) {
-        if (!isSoundNode(one, snapshot))
-            checkNode(plan, one, snapshot); // which says why
-    }
-    checkVotes(plan, verb.node, snapshot);
-    checkWhole(plan, snapshot);
-    checkPrediction(plan, verb, snapshot);
-    checkWay(plan, way, snapshot);
+    checkReadyForDrill(plan, verb, snapshot);
     const Expected<NetworkCut> cut = networkCutOf(verb.node, snapshot);
     if (network)
         reportCut(plan, cut);
     checkGuests(plan, verb.node, snapshot);
     expectFailoverOutage(plan, verb.node, snapshot);
+    const DrillMethod method = methodOf(plan, verb, snapshot);
+    if (!method.reset)
+        checkWay(plan, way, snapshot);
     if (plan.blocked())
         return plan;
     plan.touches << survivor;
     plan.changes.nodes.insert(verb.node, NodeChange::Joins);
     const Member victim = memberOf(snapshot, survivor, verb.node).value_or(Member());
-    plan.steps = drillSteps({verb, way, survivor, victim, network ? *cut : NetworkCut()});
+    plan.steps = drillSteps({.verb = verb,
+                             .way = way,
+                             .hasBmc = !machineOf(snapshot, verb.node).bmc.isEmpty(),
+                             .survivor = survivor,
+                             .victim = victim,
+                             .network = network ? *cut : NetworkCut(),
+                             .method = method,
+                             .methodOf = methodOf},
+                            snapshot);
     return plan;
 }
 } // namespace Core

@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/action/node/drillplan.h"
+
+namespace Core
+{
+// The node resets itself, so no BMC is needed. The caller adds the node's return.
+DrillMethod selfResetMethod(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot);
+// Both nodes lose the vote of the quorum server for a short time.
+ActionPlan planQuorumDrill(const Verb &verb, const ClusterSnapshot &snapshot);
+} // namespace Core

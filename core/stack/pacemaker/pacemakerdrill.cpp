@@ -1,0 +1,67 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pacemaker/pacemakerdrill.h"
+
+#include "core/action/node/nodedraft.h"
+#include "core/action/safety/defaultsafestates.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/stack/corosync/corosyncdrill.h"
+#include "core/stack/corosync/nestedplan.h"
+#include "core/stack/pacemaker/pacemakerplan.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// Some administrators do not let the cluster start at boot.
+Expected<void> rejoinAfterDrill(Shell &shell, const NodeName &node)
+{
+    const Condition hasBooted = seesThat(
+        [&node](const ClusterSnapshot &now) { return answers(machineOf(now, node)); },
+        Message::tr("%1 did not respond after the reset. Check its console.", {node.text()}));
+    if (Expected<void> booted = awaitCondition(shell, hasBooted); !booted)
+        return booted;
+    if (Expected<void> joined = awaitWithin(shell, 90s, seesInService(node));
+        joined || !shell.sleepFor(0ms))
+        return joined;
+    const Verb join{.kind = VerbKind::JoinCluster, .node = node};
+    return planNested(shell,
+                      [&join](const ClusterSnapshot &now) {
+                          return planOnPacemaker(join.kind)(join, now);
+                      })
+        .and_then([&shell](const ActionPlan &plan) { return runNested(shell, plan); });
+}
+
+DrillMethod pacemakerDrillMethod(ActionPlan &plan, const Verb &verb,
+                                 const ClusterSnapshot &snapshot)
+{
+    const NodeName node = verb.node;
+    if (machineOf(snapshot, node).bmc.isEmpty())
+        warn(plan, "drill.way",
+             Message::tr("Binôme knows no BMC of %1. If fencing leaves the node off, you must "
+                         "power it on yourself",
+                         {node.text()}));
+    if (const Expected<void> serves = seesInService(node)(snapshot); !serves && !plan.blocked())
+        block(plan, "drill.standby", serves.error().what);
+    DrillMethod method = selfResetMethod(plan, verb, snapshot);
+    method.statusCommand = u"crm_mon -1"_s;
+    method.recovery.push_back(
+        {{.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster", {node.text()}),
+          .preview = method.statusCommand,
+          .timeout = bootTakes,
+          .mayStopWatching = true,
+          .goesOnAlone = true},
+         [node](Shell &shell) { return rejoinAfterDrill(shell, node); },
+         [node](Shell &shell) { return awaitWithin(shell, 1min, seesInService(node)); }});
+    return method;
+}
+} // namespace
+
+ActionPlan planPacemakerDrill(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return planNodeDrill(pacemakerDrillMethod, verb, snapshot);
+}
+} // namespace Core

@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/pvedrill.h"
+
+#include "core/action/node/nodedraft.h"
+#include "core/action/steps/expectations.h"
+#include "core/action/steps/guestplan.h"
+#include "core/action/steps/testedstep.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/health/replicationjob.h"
+#include "core/stack/corosync/corosyncdrill.h"
+#include "core/stack/corosync/nestedplan.h"
+#include "core/stack/pve/guestlocks.h"
+#include "core/stack/pve/haservices.h"
+#include "core/stack/pve/jobsteps.h"
+#include "core/stack/pve/pveplan.h"
+#include "core/stack/pve/rejoinhold.h"
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// The timer removes the file if the drill ends before the node boots.
+constexpr auto holdRejoinScript
+    = R"sh(setsid sh -c 'sleep 600; rm -f "$0"' "$1" </dev/null >/dev/null 2>&1 &
+mkdir -p "${1%/*}" && printf %s "$2" >"$1" && sync "$1" "${1%/*}")sh";
+
+Step holdRejoinStep(const NodeName &node)
+{
+    return testedStep(
+        {.title
+         = Message::tr("Make %1 wait for the failover at its next boot, for 5 minutes at most",
+                       {node.text()})},
+        {{node, visibleScript(holdRejoinScript, {RejoinHold::path, RejoinHold::unit})}},
+        {{node, commandLine({u"test"_s, u"-s"_s, RejoinHold::path}),
+          Message::tr("%1 was not changed.", {RejoinHold::path})}});
+}
+
+Step releaseRejoinStep(const NodeName &node)
+{
+    const Command release = visibleScript(RejoinHold::releaseScript, {RejoinHold::path});
+    const StateTest booted{
+        node, commandLine({u"true"_s}),
+        Message::tr("%1 did not respond after the reset. Check its console.", {node.text()})};
+    const auto serves = [node](const ClusterSnapshot &now) {
+        const std::optional<PveHaNode> state = haNodeOf(node, now);
+        return isSoundNode(node, now) && state && state->state == PveNodeState::Online
+            && haDaemonFaultOf(node, now).isEmpty();
+    };
+    Step step = commandStep(
+        {.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster", {node.text()}),
+         .timeout = bootTakes,
+         .mayStopWatching = true,
+         .goesOnAlone = true},
+        node, release,
+        seesThat(serves, Message::tr("%1 has not joined the cluster yet", {node.text()})));
+    step.execute = [booted, send = step.execute](Shell &shell) {
+        return awaitTests(shell, {booted}).and_then([&] { return send(shell); });
+    };
+    return step;
+}
+
+// The node may start the guest by itself at the same time, so only the result counts.
+Step startAfterDrillStep(const GuestView &guest, const NodeName &node)
+{
+    const Condition runs = seesGuestOn(guest.id, {node});
+    const auto start = [runs, id = guest.id](Shell &shell) {
+        return runs(*shell.freshSnapshot()).or_else([&](const Error &) {
+            const Expected<void> started
+                = runPveVerb(shell, {.kind = VerbKind::StartGuest, .vmid = id});
+            return runs(*shell.freshSnapshot()) ? Expected<void>() : started;
+        });
+    };
+    return {{.title = Message::tr("Start %1 on %2", {guestName(guest), node.text()}),
+             .preview = u"%1 start %2"_s.arg(guest.isContainer ? u"pct"_s : u"qm"_s).arg(guest.id),
+             .timeout = 5min,
+             .mayBeLeftOut = true},
+            start,
+            [runs](Shell &shell) { return awaitWithin(shell, 1min, runs); }};
+}
+
+// A job that failed while the node was down would be retried only minutes later.
+Step resumeReplicationStep()
+{
+    const auto rerun = [](Shell &shell) {
+        Expected<void> done;
+        for (const GuestCopy &job : replicationJobsOf(*shell.freshSnapshot())) {
+            const SnapshotPtr now = shell.freshSnapshot();
+            if (done && !job.disabled && judgeReplication(job, *now).state != ReplicaState::Current)
+                done = runNestedStep(
+                    shell, runJobStep({job.guest, job.id, peerOf(*now, job.target), job.target}));
+        }
+        return done;
+    };
+    return {{.title = Message::tr("Bring the replicas up to date"),
+             .preview = u"pvesr schedule-now JOB"_s,
+             .timeout = 1h,
+             .mayStopWatching = true,
+             .goesOnAlone = true},
+            rerun,
+            [](Shell &shell) { return awaitWithin(shell, 3min, replicationIsCurrent); }};
+}
+
+DrillMethod pveDrillMethod(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    const NodeName &node = verb.node;
+    const QList<GuestView> guests = guestsOn(node, snapshot);
+    const QList<GuestCopy> jobs = replicationJobsOf(snapshot);
+    if (std::ranges::none_of(guests, &GuestView::highlyAvailable))
+        block(plan, "drill.idle",
+              Message::tr("%1 runs no HA guest, so nothing would fail over", {node.text()}));
+    if (isBackupRunningOn(node, snapshot))
+        block(plan, "drill.backup",
+              Message::tr("A backup is running on %1. Test the failover when it has ended",
+                          {node.text()}));
+    DrillMethod method = selfResetMethod(plan, verb, snapshot);
+    method.statusCommand = u"ha-manager status"_s;
+    method.recovery.push_back(releaseRejoinStep(node));
+    QList<GuestView> replicated;
+    for (const GuestView &guest : guests) {
+        if (!guest.highlyAvailable) {
+            expectStop(plan, {guest}, StoppedUntil::NodeReturns);
+            method.recovery.push_back(startAfterDrillStep(guest, node));
+        } else if (const GuestCopy *job = firstWith(jobs, &GuestCopy::guest, guest.id)) {
+            method.preparation.push_back(runJobStep({guest.id, job->id, node, job->target}));
+            replicated << guest;
+        }
+    }
+    if (!replicated.isEmpty())
+        warn(plan, "drill.loss",
+             Message::tr("These guests are replicated first, one after the other. Each permanently "
+                         "loses what it writes after its replication has begun: %1",
+                         {namesOf(replicated)}),
+             "rule 13");
+    method.preparation.push_back(holdRejoinStep(node));
+    if (!jobs.isEmpty())
+        method.recovery.push_back(resumeReplicationStep());
+    return method;
+}
+} // namespace
+
+ActionPlan planPveNodeDrill(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    return planNodeDrill(pveDrillMethod, verb, snapshot);
+}
+} // namespace Core

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/testmain.h"
+#include "tests/unit/pveguests.h"
+#include "tests/unit/pveworkday.h"
+#include "tests/unit/zfspair.h"
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+class TstPveDrill : public QObject
+{
+    Q_OBJECT
+private slots:
+    void theDrillReplicatesFirstAndNeedsNoBmc()
+    {
+        const ActionPlan plan = nodePlanOf(VerbKind::DrillPowerLoss, pve2, ZfsPair().snapshot());
+        QCOMPARE(blockersOf(plan), QString());
+        QCOMPARE(commandsOf(plan).first(), u"pve2# pvesr schedule-now 101-0"_s);
+        QCOMPARE(commandsOf(plan).value(plan.noReturn()), u"echo b >/proc/sysrq-trigger"_s);
+        QVERIFY(findingTextOf(plan, "drill.loss").endsWith(u"101"));
+    }
+
+    void noDrillStartsOnAClusterWithAFault()
+    {
+        QList<ZfsPair> faults(4);
+        faults[0].pve.copies = ZfsPair::stateFile(86'400);
+        faults[1].pools[0] = ZfsPair::pool("DEGRADED");
+        faults[2].pve.thirdVote = "A,NV,NMW";
+        faults[3].pve.dead = pve1;
+        for (const VerbKind kind : {VerbKind::DrillPowerLoss, VerbKind::DrillQuorumLoss}) {
+            QCOMPARE(blockersOf(nodePlanOf(kind, pve2, ZfsPair().snapshot())), QString());
+            for (const ZfsPair &pair : std::as_const(faults))
+                QVERIFY(nodePlanOf(kind, pve2, pair.snapshot()).steps.empty());
+        }
+    }
+
+    void aBackupIsNotInterrupted()
+    {
+        const ClusterSnapshot busy = withOutput(ZfsPair().snapshot(), pve2, "pve-tasks",
+                                                TaskLine{"pve2", "vzdump", "", 60, {}}.text());
+        QCOMPARE(blockersOf(nodePlanOf(VerbKind::DrillPowerLoss, pve2, busy)), u"drill.backup"_s);
+    }
+};
+
+BINOME_TEST(TstPveDrill)
+#include "tst_pvedrill.moc"
