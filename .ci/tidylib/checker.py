@@ -13,14 +13,15 @@ import time
 from enum import Enum
 from pathlib import Path
 
-from .cpptext import quoted_includes, read, system_headers
+from .cpptext import certain_includes, quoted_includes, read
 from .passcache import PassCache
 from .project import ROOT, run
+from .sharing import shared_headers
 
 FINDING = re.compile(r"^(/.+?):\d+:\d+: error: ", re.MULTILINE)
 # Most of clang-tidy's time goes into Qt's headers, which a joint unit reads only once.
 JOINT_SOURCES = 24
-JOINT_HEADERS = 100
+JOINT_HEADERS = 400
 JOINT_IN_ROTATION = 6  # a group that has started is finished after the deadline
 # A header defines functions for the files that include it.
 HEADER_FLAGS = ["-Wno-unused-function", "-Wno-unneeded-internal-declaration"]
@@ -44,18 +45,6 @@ def joint_unit(files: list[str]) -> str:
             include = f"namespace {name} {{\n{include}}}\n"
         body += include
     return head + body
-
-
-def shared_headers(headers_of: dict[str, set[str]]) -> set[str]:
-    """The system headers that are most worth precompiling for the files that include them all."""
-    best: set[str] = set()
-    best_saving = 0
-    common = set().union(*headers_of.values())
-    for others, headers in enumerate(sorted(headers_of.values(), key=len, reverse=True)):
-        common = common & headers
-        if (others - 1) * len(common) > best_saving:
-            best, best_saving = common, (others - 1) * len(common)
-    return best
 
 
 class Group:
@@ -89,14 +78,19 @@ class Group:
         return {path for path in paths if not path.startswith((f"{ROOT}/", f"{self.folder}/"))}
 
     def compile_each(self, files: list[str]) -> dict[str, set[str] | str]:
-        """A file gets the precompiled header only if it includes all of its contents anyway."""
-        headers_of = {file: system_headers(file, self.flags) for file in files}
-        shared = shared_headers(headers_of)
+        shared_of = shared_headers({file: certain_includes(file, self.flags) for file in files})
+        results = {}
+        for shared in set(shared_of.values()):
+            results |= self.compile_sharing([f for f in files if shared_of[f] == shared], shared)
+        return results
+
+    def compile_sharing(self, files: list[str], shared: frozenset[str]) -> dict[str, set[str] | str]:
         precompiled = self.folder / "shared.pch"
         shared_inputs: set[str] | str = "nothing is shared"
         if shared:
             header = self.folder / "shared.h"
-            header.write_text("".join(f"#include {name}\n" for name in sorted(shared)))
+            header.write_text("".join(f"#include {name}\n" if name.startswith("<") else
+                                      f'#include "{ROOT / name}"\n' for name in sorted(shared)))
             shared_inputs = self.compile("-fpch-instantiate-templates", "-x", "c++-header", header,
                                          "-o", precompiled)
         results = {}
@@ -106,7 +100,7 @@ class Group:
                 includer = self.folder / "header.cpp"
                 includer.write_text(joint_unit([file]))
                 arguments = ["-fsyntax-only", *HEADER_FLAGS, includer]
-            if isinstance(shared_inputs, set) and shared <= headers_of[file]:
+            if isinstance(shared_inputs, set):
                 inputs = self.compile("-include-pch", precompiled, *arguments)
                 if isinstance(inputs, set):
                     results[file] = inputs | shared_inputs
@@ -147,10 +141,11 @@ class Checker:
         self.cache = PassCache(build, [self.tidy, *sorted(Path(__file__).parent.glob("*.py"))])
 
     def groups(self, files: list[str], largest: int) -> list[list[str]]:
-        """The headers or sources of one folder and target, in the order of their first file."""
+        """The headers of one target, or the sources of one folder, in the order of their first file."""
         folders: dict[tuple[str, ...], list[str]] = {}
         for file in files:
-            key = (Path(file).suffix, os.path.dirname(file), *self.flags[file])
+            folder_name = "" if file.endswith(".h") else os.path.dirname(file)
+            key = (Path(file).suffix, folder_name, *self.flags[file])
             folders.setdefault(key, []).append(file)
         groups = []
         for key, folder in folders.items():

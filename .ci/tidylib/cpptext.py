@@ -88,9 +88,16 @@ def project_headers(source: str, flags: list[str]) -> dict[str, int]:
     return depths
 
 
-def system_headers(source: str, flags: list[str]) -> set[str]:
-    """The system headers that a file certainly includes, itself or through the project's headers."""
-    folders = [flag[2:] for flag in flags if flag.startswith("-I")]
+def certain_includes(source: str, flags: list[str]) -> frozenset[str]:
+    """The headers that a file certainly includes, itself or through the project's headers.
+
+    A system header has its angle brackets, and a header of the project is a path.
+    """
+    return includes_below(source, *(flag[2:] for flag in flags if flag.startswith("-I")))
+
+
+@functools.cache
+def includes_below(source: str, *folders: str) -> frozenset[str]:
     found = set()
     queue = [source]
     for file in queue:
@@ -100,4 +107,4 @@ def system_headers(source: str, flags: list[str]) -> set[str]:
             elif header := resolve(include.strip('"'), os.path.dirname(file), *folders):
                 if header not in queue:
                     queue.append(header)
-    return found
+    return frozenset(found.union(queue[1:]))
