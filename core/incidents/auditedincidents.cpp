@@ -62,9 +62,9 @@ RepairHistory repairHistoryOf(const IncidentRecord &splitBrain, QList<JournalEnt
     std::ranges::stable_sort(actions, {}, &JournalEntry::at);
     RepairHistory history;
     for (const JournalEntry &action : std::as_const(actions)) {
-        const std::optional<Verb> verb = wishFrom(action.wish);
+        // Its verb is also that of the resync after a verify.
         const bool isRepair
-            = !verb && findingCalled(action, u"splitbrain.loss"_s) && !action.lines.isEmpty();
+            = findingCalled(action, u"splitbrain.loss"_s) && !action.lines.isEmpty();
         if (action.at < splitBrain.from)
             continue;
         if (isRepair && splitBrain.until.isValid() && action.at > splitBrain.until)

@@ -66,7 +66,7 @@ bool intends(const Verb &verb, const IncidentCondition &condition)
     }
 }
 
-// The setup and the split-brain repair have no verb. They restart services and stop guests.
+// The setup has no verb. It restarts services and stops guests.
 bool isExpectedWithoutVerb(const IncidentCondition &condition)
 {
     // A problem that outlasts the action must not stay silent as planned.
@@ -192,7 +192,7 @@ bool isEffectOfAction(const std::optional<Verb> &verb, const Problem &problem)
     using enum ProblemKind;
     const bool isOfRepair = problem.kind == SplitBrain || problem.kind == Diverging
         || problem.kind == RepairUnfinished || problem.kind == SavedCopy;
-    if (!verb || isOneOf(verb->kind, {VerbKind::RestoreCopy, VerbKind::DropCopy}))
+    if (!verb || isOneOf(verb->kind, {VerbKind::Repair, VerbKind::RestoreCopy, VerbKind::DropCopy}))
         return isOfRepair;
     if (problem.kind == QuorumLost)
         return intends(*verb, {.type = IncidentType::QuorumLost});

@@ -3,6 +3,8 @@
 #include "core/action/drbd/drbdpair.h"
 #include "core/action/engine/actionrunner.h"
 #include "core/action/steps/guestplan.h"
+#include "core/incidents/auditedincidents.h"
+#include "core/incidents/incidentactions.h"
 #include "core/model/health/savedcopies.h"
 #include "core/store/journal.h"
 #include "gui/actions/journalpanel.h"
@@ -245,6 +247,8 @@ void TstRepair::aRepairLeadsToTheRecommendedRestore()
     assistant->showPage(SplitBrainDialog::Repair);
     assistant->findChild<QPushButton *>(u"repair/r2"_s)->click();
     auto *repairSheet = m_window->findChild<ActionSheet *>();
+    QVERIFY(
+        Core::isEffectOfAction(repairSheet->plan().verb, {.kind = Core::ProblemKind::SplitBrain}));
     confirm(*repairSheet, u"node1 has the file server"_s);
     QVERIFY(Core::waitsForSavedCopy(103, *m_lab->snapshot()));
 
@@ -259,6 +263,12 @@ void TstRepair::aRepairLeadsToTheRecommendedRestore()
     confirm(*restoreSheet, {});
     QVERIFY(runsOn(103, u"node2"_s));
     QVERIFY(Core::savedVersions(*m_lab->snapshot()).isEmpty());
+    const auto entries = m_lab->session().journal().entries();
+    QVERIFY(m_lab->within([&] { return entries.isFinished(); }));
+    Core::IncidentRecord incident{.type = Core::IncidentType::SplitBrain};
+    Core::completeFromAuditLog(incident, entries.result().value());
+    QCOMPARE(incident.outages.value(0).guest, u"103"_s);
+    QVERIFY(incident.dataLossIsAudited); // its amount depends on whether 102 had to be given up
 }
 
 BINOME_TEST(TstRepair)
