@@ -34,6 +34,13 @@ void ActionTraces::followPower(ActionRun &run, const Verb &verb)
         if (run.plan().steps[size_t(step)].info.pointOfNoReturn)
             tell(true, false);
     });
+    // The guests are down once the fence has succeeded, long before the node is back.
+    connect(&run, &ActionRun::progressed, this,
+            [&run, verb, tell](int step, const StepProgress &progress) {
+                if (verb.kind == VerbKind::Fence && step == run.plan().noReturn()
+                    && progress.fraction >= 1.0)
+                    tell(true, true);
+            });
     connect(&run, &ActionRun::finished, this, [tell](const Outcome &outcome) {
         const bool done = outcome.kind == OutcomeKind::Done;
         tell(done || outcome.kind == OutcomeKind::NotConfirmed, done);

@@ -31,7 +31,7 @@ QString actionOf(const ClusterConfig &configuration, const FenceDeviceUse &use)
 Step fenceStep(const Member &victim, const NodeName &survivor)
 {
     // The node's death is the next step's matter: here its answer to anything would do harm.
-    return commandStep(
+    Step step = commandStep(
         {.title = Message::tr("Fence %2 from %1", {survivor.text(), victim.name.text()}),
          .timeout = leavingTakes,
          .pointOfNoReturn = true},
@@ -40,6 +40,13 @@ Step fenceStep(const Member &victim, const NodeName &survivor)
          .arguments = {victim.name.text()},
          .timeout = agentTakes},
         seesGone(survivor, victim));
+    step.execute = [node = victim.name, fence = step.execute](Shell &shell) {
+        return fence(shell).map([&] {
+            shell.tell(
+                {Message::tr("The fence agent reports that %1 is fenced", {node.text()}), 1.0});
+        });
+    };
+    return step;
 }
 
 void predict(NodeDraft &draft, AfterFence after)
