@@ -84,6 +84,9 @@ Message summaryOf(const IncidentRecord &record)
 {
     const MessageList downtime = longestDowntimes(record);
     const QList<Argument> words{record.from, record.until, MessageList{record.title}, downtime};
+    if (downtime.isEmpty() && hasUnknownEnd(record))
+        return Message::tr("Resolved (began %1, end unknown): %2",
+                           {record.from, MessageList{record.title}});
     // Blocked I/O, for example, interrupts guests that keep their process.
     if (downtime.isEmpty() && (record.type == IncidentType::Problem || !record.guests.isEmpty()))
         return Message::tr("Resolved (%1 to %2): %3", words.first(3));
