@@ -90,6 +90,17 @@ Effect ofANode(const ConfElement &element, QStringView attribute, bool added)
         return added ? Effect::Live : Effect::Cluster;
     return attribute == u"votes" ? Effect::Live : Effect::Cluster;
 }
+
+// fenced reads its delays again, but keeps a value that was removed.
+Effect ofFenceDaemon(const ConfElement &daemon, QStringView attribute, bool added)
+{
+    const auto isDelay
+        = [](QStringView name) { return name == u"post_join_delay" || name == u"post_fail_delay"; };
+    const bool setsDelay = attribute.isEmpty()
+        ? added && std::ranges::all_of(daemon.attributes, isDelay, &ConfAttribute::name)
+        : isDelay(attribute) && !daemon.value(attribute).isEmpty();
+    return setsDelay ? Effect::Live : Effect::Cluster;
+}
 } // namespace
 
 QString identityOf(const ConfElement &element)
@@ -190,6 +201,8 @@ Effect effectOf(const Document &document, int element, QStringView attribute, bo
         return Effect::ServiceManager;
     if (section == u"rm" || section == u"logging" || section == u"fencedevices")
         return Effect::Live;
+    if (section == u"fence_daemon")
+        return ofFenceDaemon(there, attribute, added);
     if (section == u"clusternodes")
         return ofANode(there, attribute, added);
     if (section == u"quorumd")

@@ -331,6 +331,8 @@ void TstActivatePlan::aNeededRestartIsInThePlanAndItsTitle()
     request.running = conf(5);
     QVERIFY(!has(planActivation(request, cluster(5)), u"conf.restart"_s));
     request.text = conf(6, "pve", "<fence_daemon post_join_delay='30'/>");
+    QVERIFY(!has(planActivation(request, cluster(5)), u"conf.restart"_s));
+    request.running = conf(5, "pve", "<fence_daemon post_join_delay='20' post_fail_delay='9'/>");
     const ActionPlan plan = planActivation(request, cluster(5));
     QVERIFY(has(plan, u"conf.restart"_s));
     QVERIFY(logText(plan.title).endsWith(u"(needs a restart of cman on all nodes)"));
