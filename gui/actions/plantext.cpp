@@ -20,6 +20,19 @@ struct Text {
 
 constexpr qsizetype mostRows = 6; // more would push the warnings out of sight
 
+// Empty unless the action does something abrupt that its effects do not show.
+QString causeSentence(const Core::Verb &verb)
+{
+    using enum Core::VerbKind;
+    if (verb.kind == Fence || verb.kind == PowerOff || verb.kind == PowerCycle)
+        return Text::tr("The power of %1 is cut.").arg(verb.node.text());
+    if (verb.kind == PowerReset || verb.kind == DrillPowerLoss)
+        return Text::tr("%1 stops at once, without a shutdown.").arg(verb.node.text());
+    if (verb.kind == DrillNetworkLoss)
+        return Text::tr("%1 loses its network, and is then fenced.").arg(verb.node.text());
+    return {};
+}
+
 QString nodeSentence(const Core::NodeName &node, Core::NodeChange change,
                      const Core::ClusterSnapshot &snapshot)
 {
@@ -131,7 +144,8 @@ QString summary(const Core::ActionPlan &plan, const Core::ClusterSnapshot &snaps
 {
     if (!plan.verb || plan.blocked())
         return {};
-    QStringList sentences;
+    QStringList sentences{causeSentence(*plan.verb)};
+    sentences.removeAll(QString());
     for (auto node = plan.changes.nodes.cbegin(); node != plan.changes.nodes.cend(); ++node)
         sentences << nodeSentence(node.key(), node.value(), snapshot);
     sentences << guestSentence(plan, Core::usesResourceTerms(snapshot));
