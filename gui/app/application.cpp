@@ -138,6 +138,8 @@ void Application::openFirst()
 {
     if (m_options.demo && m_options.profile == Training::pacemaker)
         m_options.replay = Training::recordingOf(Training::pacemaker);
+    else if (m_options.demo && m_options.profile == Training::proxmox)
+        m_options.replay = Training::recordingOf(Training::proxmox);
     else if (m_options.demo && Training::program().isEmpty())
         m_options.replay = Training::recordingOf(Training::failover);
     if (!m_options.replay.isEmpty()) {

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/app/openrecording.h"
 
+#include "gui/training/training.h"
+
 #include <QFileInfo>
 
 namespace Gui
@@ -70,6 +72,8 @@ ReplayState OpenRecording::state() const
     state.complete = m_complete;
     state.curvesReady = m_curvesReady;
     state.gaps = m_gaps;
+    if (m_file == Training::recordingOf(Training::proxmox))
+        state.origin = tr("Real Proxmox VE 9; simulated guests, ZFS and watchdog.");
     if (const Core::Replay *replay = m_session.replay()) {
         state.started = replay->recording().header.started;
         state.duration = replay->duration();

@@ -23,6 +23,7 @@ struct ReplayState {
     bool curvesReady = false; // up to its end
     // Stretches in which nothing was recorded, from and to.
     QList<std::pair<std::chrono::milliseconds, std::chrono::milliseconds>> gaps;
+    QString origin; // what a demo simulated; empty for other recordings
     friend bool operator==(const ReplayState &, const ReplayState &) = default;
 };
 

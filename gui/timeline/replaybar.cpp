@@ -150,7 +150,8 @@ void ReplayBar::setControl(ReplayControl *control)
 
 QString ReplayBar::sentence(const ReplayState &state) const
 {
-    QStringList parts{tr("This is the past. Actions are not available.")};
+    QStringList parts{state.origin.isEmpty() ? tr("This is the past. Actions are not available.")
+                                             : state.origin};
     if (!state.complete)
         parts << tr("The recording is still being written, or was cut short.");
     if (!state.curvesReady)

@@ -19,9 +19,10 @@ public:
     static QString program(); // empty: not installed
     static QString whyNot(); // why it is not live here, and what plays instead; else empty
     // Recordings that are part of the program. The first is for where the cluster is not live; the
-    // other was made on a real pair.
+    // others were made on the real cluster software.
     static constexpr QLatin1StringView failover{"failover"};
     static constexpr QLatin1StringView pacemaker{"pacemaker"};
+    static constexpr QLatin1StringView proxmox{"proxmox"};
     static QString recordingOf(QLatin1StringView story);
     static bool isOurs(const QString &recording);
     static constexpr QLatin1StringView setup{"setup"}; // the argument of --demo for Start::Bare

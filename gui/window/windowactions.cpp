@@ -35,6 +35,7 @@ public:
     static constexpr Spec specs[] = {
         {ActionId::AddCluster, 0, QT_TR_NOOP("&Add cluster…"), "Ctrl+N"},
         {ActionId::OpenTraining, 0, QT_TR_NOOP("Open the &training cluster"), ""},
+        {ActionId::OpenProxmoxPair, 0, QT_TR_NOOP("Play the Pro&xmox VE demo"), ""},
         {ActionId::OpenPacemakerPair, 0, QT_TR_NOOP("Play the &Pacemaker demo"), ""},
         {ActionId::OpenRecording, 0, QT_TR_NOOP("Open a rec&ording…"), "Ctrl+O"},
         {ActionId::CloseCluster, 0, QT_TR_NOOP("&Close this cluster"), "Ctrl+W"},

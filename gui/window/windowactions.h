@@ -17,6 +17,7 @@ namespace Gui
 enum class ActionId : quint8 {
     AddCluster,
     OpenTraining,
+    OpenProxmoxPair,
     OpenPacemakerPair,
     OpenRecording,
     CloseCluster,

@@ -62,6 +62,9 @@ WindowCommands::WindowCommands(MainWindow &window, ActionMenus &menus, MachineAc
 
 void WindowCommands::connectClusters()
 {
+    m_actions.on(ActionId::OpenProxmoxPair, m_window, [this] {
+        emit m_window.recordingRequested(Training::recordingOf(Training::proxmox));
+    });
     m_actions.on(ActionId::OpenPacemakerPair, m_window, [this] {
         emit m_window.recordingRequested(Training::recordingOf(Training::pacemaker));
     });

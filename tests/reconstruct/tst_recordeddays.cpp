@@ -1,0 +1,80 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/collect/replay.h"
+#include "core/incidents/incidentstore.h"
+#include "core/monitor/clustermonitor.h"
+#include "tests/place.h"
+#include "tests/testmain.h"
+
+#include <QFile>
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+// What a console concludes from a recording of Proxmox VE 9.2's own programs.
+struct ReplayedDay {
+    explicit ReplayedDay(const QString &path)
+    {
+        QFile file(Testing::source(path));
+        if (!file.open(QIODevice::ReadOnly))
+            return;
+        Replay replay(std::make_shared<Recording>(readRecording(file).value()));
+        ClusterMonitor monitor(replay.store(), replay.clock());
+        while (replay.position() < replay.duration()) {
+            replay.advance(4s);
+            take(monitor.view());
+        }
+        incidents = monitor.incidents().records();
+    }
+
+    void take(const ClusterView &view)
+    {
+        last = view.health;
+        for (const Problem &problem : view.health.problems)
+            problems << problem.id();
+        for (const GuestView &guest : view.guests) {
+            sawGuestTwice = sawGuestTwice || runsTwice(guest);
+            QString &way = ways[guest.id];
+            if (guest.hosts.size() == 1 && !way.endsWith(guest.hosts.first().text()))
+                way += u'>' + guest.hosts.first().text();
+        }
+    }
+
+    QMap<int, QString> ways; // the nodes of each guest: ">n1>n2"
+    QSet<QString> problems;
+    QList<IncidentRecord> incidents;
+    Health last;
+    bool sawGuestTwice = false;
+};
+} // namespace
+
+class TstRecordedDays : public QObject
+{
+    Q_OBJECT
+private slots:
+    // 105 was migrated, and a disk of n2 failed. n1 was then killed, and 100 started 188 s later.
+    void theDemoShowsWhatWasDone()
+    {
+        const ReplayedDay day(u"resources/training/proxmox.binrec"_s);
+        QCOMPARE(day.ways.size(), 12);
+        QCOMPARE(day.ways.keys(u">n1>n2"_s), (QList{100, 105}));
+        QVERIFY(!day.sawGuestTwice);
+        QCOMPARE(day.problems.values().filter(u"pool.degraded"_s).size(), 1);
+        const auto failure
+            = std::ranges::find(day.incidents, IncidentType::NodeFailure, &IncidentRecord::type);
+        QVERIFY(failure != day.incidents.end());
+        const IncidentOutage outage = failure->outages.value(0);
+        QCOMPARE(outage.guest, u"100"_s);
+        QVERIFY(std::abs(outage.from.secsTo(outage.until) - 188) < 10);
+        QCOMPARE(failure->dataLoss, DataLoss::Some);
+        QCOMPARE(day.last.data.state, VerdictState::Ok);
+        QCOMPARE(day.last.nextFailure.state, VerdictState::Ok);
+    }
+};
+
+BINOME_TEST(TstRecordedDays)
+#include "tst_recordeddays.moc"
