@@ -128,6 +128,25 @@ private slots:
         QCOMPARE(incidentsText(cluster.incidents()), QString());
     }
 
+    // n1 is fenced for a failed stop, and boots within the token timeout.
+    void logsReadDuringAFenceGiveNoSecondIncident()
+    {
+        const QByteArrayList fenced = capturedLog(u"failedstop-n1"_s).split('\n');
+        const QByteArrayList peer = capturedLog(u"failedstop-n2"_s).split('\n');
+        constexpr int linesUntilTheDecision = 6;
+        for (int own = linesUntilTheDecision; own < fenced.size(); ++own) {
+            for (int others = 0; others < peer.size(); others += 3) {
+                LoggedCluster cluster(u"n1"_s, u"n2"_s, {u"web"_s});
+                cluster.context.now.setTime({13, 22, 30});
+                cluster.read(u"n1"_s, "==\n" + fenced.first(own).join('\n') + '\n');
+                cluster.read(u"n2"_s, "==\n" + peer.first(others).join('\n') + '\n');
+                for (const IncidentRecord &record : cluster.incidents())
+                    QVERIFY2(record.type == IncidentType::NodeFailure,
+                             qPrintable(incidentsText({record})));
+            }
+        }
+    }
+
     void idsAreUnique()
     {
         const QList<IncidentRecord> records = capturedCluster(u"pacemaker2"_s).incidents();

@@ -14,6 +14,7 @@ namespace
 {
 constexpr auto failuresRepeatWithin = 10min;
 constexpr auto failureLeadsSeparationBy = 30s;
+constexpr auto fenceFollowsWithin = 2min;
 
 struct LoggedFailure {
     LogEvent event;
@@ -58,6 +59,17 @@ QList<LoggedFailure> failuresIn(const LogEvents &events, const QList<LoggedOutag
     std::ranges::stable_sort(failures, std::less(),
                              [](const LoggedFailure &one) { return one.event.at; });
     return failures;
+}
+
+// The logs were read between the decision to fence and the loss of the node, whose incident will
+// include this failure.
+bool awaitsItsFence(const LogEvent &failure, const LogEvents &log, const LogContext &context)
+{
+    return context.now - failure.at <= fenceFollowsWithin
+        && std::ranges::any_of(log, [&failure](const LogEvent &event) {
+               return event.kind == LogEventKind::FenceDecided && event.node == failure.machine
+                   && event.at >= failure.at;
+           });
 }
 
 bool continuesSeries(const FailureSeries &series, const LogEvent &failure)
@@ -159,8 +171,10 @@ QList<IncidentRecord> resourceFailuresIn(const LogEvents &events,
     }
     QList<IncidentRecord> records;
     for (const QList<FailureSeries> &all : std::as_const(bySubject)) {
-        for (const FailureSeries &series : all)
-            records << incidentOfSeries(series, events, context);
+        for (const FailureSeries &series : all) {
+            if (!awaitsItsFence(series.failures.first(), events, context))
+                records << incidentOfSeries(series, events, context);
+        }
     }
     return records;
 }
