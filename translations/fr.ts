@@ -15405,10 +15405,6 @@
         <translation>la configuration de %1 se trouve sur %2</translation>
     </message>
     <message>
-        <source>For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, stop, reset or take-over (from a failed Proxmox VE node). On Proxmox VE 4 to 9, add puts a guest under HA and remove takes it out. On Pacemaker, clear removes the constraints that ban it from a node.</source>
-        <translation>Pour un service HA, ACTION vaut enable, disable, relocate, restart, freeze, thaw ou recover (depuis l’état failed). Pour une VM hors HA, ACTION vaut start, shutdown, stop, reset ou take-over (reprise depuis un nœud Proxmox VE en panne). Sous Proxmox VE 4 à 9, add met une VM sous HA et remove l’en retire. Sous Pacemaker, clear supprime les contraintes qui l’excluent d’un nœud.</translation>
-    </message>
-    <message>
         <source>Quorum is forced on %1: no protection against a split brain</source>
         <translation>Quorum forcé sur %1&#xa0;: aucune protection contre un split-brain</translation>
     </message>
@@ -15511,10 +15507,6 @@
     <message>
         <source>The replica is %1 old</source>
         <translation>Le réplica date de %1</translation>
-    </message>
-    <message>
-        <source>%1 still replies to ping at %2. Repair its cluster connection, or power it off</source>
-        <translation>%1 répond encore au ping sur %2. Rétablissez sa liaison avec le cluster, ou éteignez-le</translation>
     </message>
     <message>
         <source>HA has not fenced %1 yet, so %2 may still be running there. Fencing takes two to three minutes</source>
@@ -16892,10 +16884,6 @@
     <message>
         <source>no node reports a replication job for guest %1</source>
         <translation>aucun nœud ne signale de tâche de réplication pour la VM %1</translation>
-    </message>
-    <message>
-        <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo quorum-alone), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, refresh-packages downloads the package lists, update-both upgrades each node in turn (NODE first) or resumes an update, and abandon-update forgets an unfinished one.</source>
-        <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster, refresh-packages télécharge les listes de paquets, update-both met à jour les nœuds l’un après l’autre (NODE en premier) ou reprend une mise à jour, et abandon-update abandonne une mise à jour inachevée.</translation>
     </message>
     <message>
         <source>The old disk of %1 has writes to %2 that %3 never received. Recover the data you need, then remove that disk.</source>
@@ -18583,6 +18571,250 @@
     <message>
         <source>The incident on cluster %1 began on %2. Its end is unknown.</source>
         <translation>L’incident du cluster %1 a commencé le %2. Sa fin est inconnue.</translation>
+    </message>
+    <message>
+        <source>The test requires current replicas: %1</source>
+        <translation>Le test exige des répliques à jour&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The cluster is not predicted to fence %1 after this failure. Test a power loss instead</source>
+        <translation>D’après la prévision, cette panne ne déclencherait pas le fencing de %1. Testez plutôt une coupure de courant</translation>
+    </message>
+    <message>
+        <source>Repeat the pre-checks and reset %1 without a shutdown</source>
+        <translation>Refaire les vérifications et réinitialiser %1 sans arrêt propre</translation>
+    </message>
+    <message>
+        <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo quorum-alone), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, test-quorum-loss (without NODE) briefly disconnects the quorum server, refresh-packages downloads the package lists, update-both upgrades each node in turn (NODE first) or resumes an update, and abandon-update forgets an unfinished one.</source>
+        <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster, test-quorum-loss (sans NODE) déconnecte brièvement le serveur de quorum, refresh-packages télécharge les listes de paquets, update-both met à jour les nœuds l’un après l’autre (NODE en premier) ou reprend une mise à jour, et abandon-update abandonne une mise à jour inachevée.</translation>
+    </message>
+    <message>
+        <source>For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, stop, reset or take-over (from a failed Proxmox VE node). On Proxmox VE 4 to 9, add puts a guest under HA and remove takes it out; protect replicates the guests VMID... and puts them under HA, and unprotect undoes that. On Pacemaker, clear removes the constraints that ban it from a node.</source>
+        <translation>Pour un service HA, ACTION vaut enable, disable, relocate, restart, freeze, thaw ou recover (depuis l’état failed). Pour une VM hors HA, ACTION vaut start, shutdown, stop, reset ou take-over (reprise depuis un nœud Proxmox VE en panne). Sous Proxmox VE 4 à 9, add met une VM sous HA et remove l’en retire&#xa0;; protect réplique les VM VMID... et les met sous HA, et unprotect annule cela. Sous Pacemaker, clear supprime les contraintes qui l’excluent d’un nœud.</translation>
+    </message>
+    <message>
+        <source>Resolved (began %1, end unknown): %2</source>
+        <translation>Résolu (début&#xa0;: %1, fin inconnue)&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Public SSH key</source>
+        <translation>Clé SSH publique</translation>
+    </message>
+    <message>
+        <source>“%1” must be the line of a .pub file. Separate several keys with semicolons.</source>
+        <translation>«&#xa0;%1&#xa0;» doit être la ligne d’un fichier .pub. Séparez plusieurs clés par des points-virgules.</translation>
+    </message>
+    <message>
+        <source>Create the account binome-monitor on %1</source>
+        <translation>Créer le compte binome-monitor sur %1</translation>
+    </message>
+    <message>
+        <source>The account was not created.</source>
+        <translation>Le compte n’a pas été créé.</translation>
+    </message>
+    <message>
+        <source>Check and load the SSH and sudo rules of %1</source>
+        <translation>Vérifier et charger les règles SSH et sudo de %1</translation>
+    </message>
+    <message>
+        <source>sshd on %1 does not accept binome-monitor. Include sshd_config.d in its configuration, and add the account to any AllowUsers or AllowGroups list.</source>
+        <translation>Sur %1, sshd n’accepte pas binome-monitor. Incluez sshd_config.d dans sa configuration et ajoutez le compte à toute liste AllowUsers ou AllowGroups.</translation>
+    </message>
+    <message>
+        <source>No key entered</source>
+        <translation>Aucune clé saisie</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable, and is left out.</source>
+        <translation>%1 est injoignable et n’est pas traité.</translation>
+    </message>
+    <message>
+        <source>Login missing or out of date</source>
+        <translation>Compte absent ou périmé</translation>
+    </message>
+    <message>
+        <source>In the profile of the watcher or of a read-only console, set the user to binome-monitor, without sudo.</source>
+        <translation>Dans le profil du service de surveillance ou d’une console en lecture seule, indiquez l’utilisateur binome-monitor, sans sudo.</translation>
+    </message>
+    <message>
+        <source>Login installed</source>
+        <translation>Compte installé</translation>
+    </message>
+    <message>
+        <source>Install the read-only login</source>
+        <translation>Installer le compte en lecture seule</translation>
+    </message>
+    <message>
+        <source>Remove the read-only login</source>
+        <translation>Supprimer le compte en lecture seule</translation>
+    </message>
+    <message>
+        <source>Watchers and consoles that log in as binome-monitor will be disconnected.</source>
+        <translation>Les services de surveillance et les consoles qui utilisent binome-monitor seront déconnectés.</translation>
+    </message>
+    <message>
+        <source>Delete the account binome-monitor and its files on %1</source>
+        <translation>Supprimer le compte binome-monitor et ses fichiers sur %1</translation>
+    </message>
+    <message>
+        <source>The account was not deleted.</source>
+        <translation>Le compte n’a pas été supprimé.</translation>
+    </message>
+    <message>
+        <source>Read-only login</source>
+        <translation>Compte en lecture seule</translation>
+    </message>
+    <message>
+        <source>Creates an account that can monitor the cluster but not change it, so that the watcher and read-only consoles need no root key.</source>
+        <translation>Crée un compte qui peut surveiller le cluster sans le modifier. Le service de surveillance et les consoles en lecture seule n’ont alors pas besoin de la clé de root.</translation>
+    </message>
+    <message>
+        <source>%1 has no vote from a quorum server</source>
+        <translation>%1 n’a le vote d’aucun serveur de quorum</translation>
+    </message>
+    <message>
+        <source>%1 still has the vote of the quorum server</source>
+        <translation>%1 a toujours le vote du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Disconnect both nodes from the quorum server, and watch the guests</source>
+        <translation>Déconnecter les deux nœuds du serveur de quorum et surveiller les VM</translation>
+    </message>
+    <message>
+        <source>Reconnect the quorum server</source>
+        <translation>Reconnecter le serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Compare the result with the prediction</source>
+        <translation>Comparer le résultat à la prévision</translation>
+    </message>
+    <message>
+        <source>Test failover: hard reset %1</source>
+        <translation>Tester la bascule&#xa0;: réinitialiser %1 de force</translation>
+    </message>
+    <message>
+        <source>Test the loss of the quorum server</source>
+        <translation>Tester la perte du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>If a node fails during the test, the other one loses quorum until it has reconnected. Each node reconnects by itself after %1 at most</source>
+        <translation>Si un nœud tombe en panne pendant le test, l’autre perd le quorum jusqu’à sa reconnexion. Chaque nœud se reconnecte seul après %1 au plus</translation>
+    </message>
+    <message>
+        <source>both nodes have the vote of the quorum server</source>
+        <translation>les deux nœuds ont le vote du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>%1 will be shut down while %2 is updated, because it cannot migrate: %3</source>
+        <translation>%1 sera arrêtée pendant la mise à jour de %2, car elle ne peut pas migrer&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>the whole update of %1</source>
+        <translation>toute la mise à jour de %1</translation>
+    </message>
+    <message>
+        <source>Binôme knows no BMC of %1. If fencing leaves the node off, you must power it on yourself</source>
+        <translation>Binôme ne connaît aucun BMC pour %1. Si le fencing laisse le nœud éteint, vous devrez le rallumer vous-même</translation>
+    </message>
+    <message>
+        <source>The backup of guest %1 is in progress</source>
+        <translation>La sauvegarde de la VM %1 est en cours</translation>
+    </message>
+    <message>
+        <source>%1. Try again when it has ended</source>
+        <translation>%1. Réessayez lorsqu’elle sera terminée</translation>
+    </message>
+    <message>
+        <source>A backup or replication may delay this action</source>
+        <translation>Une sauvegarde ou une réplication peut retarder cette action</translation>
+    </message>
+    <message>
+        <source>%1. The action waits for up to %2</source>
+        <translation>%1. L’action attend %2 au plus</translation>
+    </message>
+    <message>
+        <source>Wait for running backups and replications of %1</source>
+        <translation>Attendre les sauvegardes et réplications en cours de %1</translation>
+    </message>
+    <message>
+        <source>%1 may not start on %2: %3</source>
+        <translation>%1 risque de ne pas démarrer sur %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>%1 could not start on %2: %3</source>
+        <translation>%1 ne pourrait pas démarrer sur %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>If %1 failed, the other node would lose quorum and be reset by HA. Add a quorum server, or restore its vote</source>
+        <translation>En cas de panne de %1, l’autre nœud perdrait le quorum et la HA le réinitialiserait. Ajoutez un serveur de quorum ou rétablissez son vote</translation>
+    </message>
+    <message>
+        <source>The replication jobs keep running. Protect the guests again to continue, or remove the protection</source>
+        <translation>Les tâches de réplication restent actives. Relancez la protection pour continuer, ou retirez-la</translation>
+    </message>
+    <message>
+        <source>The replica of %1 is not deleted, because its pool on %2 is not known to be healthy</source>
+        <translation>La réplique de %1 n’est pas supprimée, car rien ne prouve que son pool sur %2 est sain</translation>
+    </message>
+    <message>
+        <source>The replica of %1 on %2 will be deleted. Its disks on %3 are kept</source>
+        <translation>La réplique de %1 sur %2 sera supprimée. Ses disques sur %3 sont conservés</translation>
+    </message>
+    <message>
+        <source>Protect %1</source>
+        <translation>Protéger %1</translation>
+    </message>
+    <message>
+        <source>Already under HA, with nothing left to replicate: %1</source>
+        <translation>Déjà sous HA, sans rien d’autre à répliquer&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Check that these guests would fail over: %1</source>
+        <translation>Vérifier que ces VM basculeraient&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Remove the protection of %1</source>
+        <translation>Retirer la protection de %1</translation>
+    </message>
+    <message>
+        <source>The replication job %1 is kept, because Binôme did not create it</source>
+        <translation>La tâche de réplication %1 est conservée, car Binôme ne l’a pas créée</translation>
+    </message>
+    <message>
+        <source>Make %1 wait for the failover at its next boot, for 5 minutes at most</source>
+        <translation>Faire attendre la bascule à %1 lors de son prochain démarrage, 5 minutes au plus</translation>
+    </message>
+    <message>
+        <source>Bring the replicas up to date</source>
+        <translation>Mettre les répliques à jour</translation>
+    </message>
+    <message>
+        <source>%1 runs no HA guest, so nothing would fail over</source>
+        <translation>%1 n’exécute aucune VM en HA&#xa0;: rien ne basculerait</translation>
+    </message>
+    <message>
+        <source>A backup is running on %1. Test the failover when it has ended</source>
+        <translation>Une sauvegarde est en cours sur %1. Testez la bascule lorsqu’elle sera terminée</translation>
+    </message>
+    <message>
+        <source>These guests are replicated first, one after the other. Each permanently loses what it writes after its replication has begun: %1</source>
+        <translation>Ces VM sont d’abord répliquées, l’une après l’autre. Chacune perd définitivement ce qu’elle écrit après le début de sa réplication&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>A backup is running on %1, and will fail</source>
+        <translation>Une sauvegarde est en cours sur %1 et échouera</translation>
+    </message>
+    <message>
+        <source>it uses the host CPU, and the nodes have different CPUs</source>
+        <translation>elle utilise le processeur de l’hôte, qui diffère d’un nœud à l’autre</translation>
+    </message>
+    <message>
+        <source>%1 still replies to ping or SSH at %2. Repair its cluster connection, or power it off</source>
+        <translation>%1 répond encore au ping ou à SSH à l’adresse %2. Réparez sa connexion au cluster ou éteignez-le</translation>
+    </message>
+    <message>
+        <source>The fence agent reports that %1 is fenced</source>
+        <translation>L’agent de fencing confirme le fencing de %1</translation>
     </message>
 </context>
 <context>
@@ -23624,6 +23856,18 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <source>Replicate now</source>
         <translation>Répliquer maintenant</translation>
     </message>
+    <message>
+        <source>Protect</source>
+        <translation>Protéger</translation>
+    </message>
+    <message>
+        <source>Remove protection</source>
+        <translation>Retirer la protection</translation>
+    </message>
+    <message>
+        <source>Test the loss of the quorum server</source>
+        <translation>Tester la perte du serveur de quorum</translation>
+    </message>
 </context>
 <context>
     <name>Gui::NodeGauges</name>
@@ -23763,6 +24007,10 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <source>%1, recording</source>
         <translation>%1, enregistrement</translation>
     </message>
+    <message>
+        <source>Real Proxmox VE 9; simulated guests, ZFS and watchdog.</source>
+        <translation>Proxmox VE 9 réel&#xa0;; VM, ZFS et watchdog simulés.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::OpenSessions</name>
@@ -23849,8 +24097,8 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <translation>Afficher la version.</translation>
     </message>
     <message>
-        <source>Open the training cluster. With the argument &quot;pacemaker&quot;, play a recorded Pacemaker cluster. With &quot;setup&quot;, open a training cluster that is not set up yet.</source>
-        <translation>Ouvrir le cluster d’entraînement. Avec l’argument «&#xa0;pacemaker&#xa0;», rejouer l’enregistrement d’un cluster Pacemaker. Avec «&#xa0;setup&#xa0;», ouvrir un cluster d’entraînement à installer.</translation>
+        <source>Open the training cluster. With the argument &quot;proxmox&quot; or &quot;pacemaker&quot;, play a recording of such a cluster. With &quot;setup&quot;, open a training cluster that is not set up yet.</source>
+        <translation>Ouvrir le cluster d’entraînement. Avec l’argument «&#xa0;proxmox&#xa0;» ou «&#xa0;pacemaker&#xa0;», rejouer l’enregistrement d’un tel cluster. Avec «&#xa0;setup&#xa0;», ouvrir un cluster d’entraînement à installer.</translation>
     </message>
 </context>
 <context>
@@ -24225,6 +24473,18 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
             <numerusform>%n ressource</numerusform>
             <numerusform>%n ressources</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>The power of %1 is cut.</source>
+        <translation>L’alimentation de %1 est coupée.</translation>
+    </message>
+    <message>
+        <source>%1 stops at once, without a shutdown.</source>
+        <translation>%1 s’arrête net, sans arrêt propre.</translation>
+    </message>
+    <message>
+        <source>%1 loses its network, and is then fenced.</source>
+        <translation>%1 perd son réseau, puis subit un fencing.</translation>
     </message>
 </context>
 <context>
@@ -26657,6 +26917,10 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>Replace the &amp;quorum server…</source>
         <translation>Remplacer le serveur de &amp;quorum…</translation>
+    </message>
+    <message>
+        <source>Play the Pro&amp;xmox VE demo</source>
+        <translation>Lire la démonstration Pro&amp;xmox VE</translation>
     </message>
 </context>
 <context>
