@@ -250,6 +250,10 @@ void TstLoggedCauses::addStorageCases()
         "peer",
         u"a 02:00:00 kernel: drbd r0 b: conn( Connected -> NetworkFailure )|a 02:03:00 kernel: drbd r0 b: conn( Connecting -> Connected )"_s,
         u"02:00:00 to 02:03:00 Replication interrupted: The nodes lost their DRBD connection while both were running."_s);
+    addCase("replication during a migration",
+            u"a 02:00:00 pvescheduler[5]: 100-0: got unexpected replication job error - "
+            "can't lock file '/var/lock/pve-manager/pve-migrate-100' - got timeout"_s,
+            {});
     addCase(
         "replication job",
         u"a 02:00:00 pvescheduler[5]: 100-0: got unexpected replication job error - out of space|"

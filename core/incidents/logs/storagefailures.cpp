@@ -82,6 +82,9 @@ QList<IncidentRecord> replicaFailuresIn(const LogEvents &events,
         if (event.kind != LogEventKind::ReplicaJobFailed
             || std::ranges::any_of(separations, explainsIt))
             continue;
+        if (event.detail.contains(
+                u"/pve-migrate-")) // a migration holds the lock, and replicates itself
+            continue;
         QList<LogEvents> &series = byGuest[event.subject];
         if (series.isEmpty() || event.at - series.last().last().at > longestReplicationRetry)
             series.append(LogEvents());
