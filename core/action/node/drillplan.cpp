@@ -6,9 +6,9 @@
 #include "core/action/node/nodedraft.h"
 #include "core/action/steps/expectations.h"
 #include "core/action/steps/guestplan.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
-#include "core/model/facts/firstof.h"
 
 #include <algorithm>
 
