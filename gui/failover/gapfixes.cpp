@@ -7,6 +7,7 @@
 #include "core/model/facts/membership.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/isolatedvote.h"
+#include "core/model/prediction/replicationcut.h"
 #include "core/stack/stacks.h"
 
 #include <QCoreApplication>
@@ -217,6 +218,11 @@ private:
             add({tr("Bond two network interfaces on separate switches")});
         if (has(GuestImpact::Unreachable) && Core::usesResourceTerms(*m_view.snapshot))
             add({tr("Add a ping resource and a location constraint based on it")});
+        if (std::ranges::any_of(m_prediction.timeline, Core::isLosslessSplitBrain)) {
+            add({tr("Let DRBD fence the peer: set “fencing resource-and-stonith” and a fence-peer "
+                    "handler")});
+            add({tr("Bond two network interfaces for the replication link")});
+        }
         if (has(GuestImpact::SplitBrainRisk))
             addGuests(tr("Run all guests that share a DRBD resource on the same node"));
     }

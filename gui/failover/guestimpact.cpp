@@ -40,7 +40,8 @@ QHash<int, GuestImpact> replicationCutImpacts(const ClusterView &view)
     running.removeIf([](const Core::GuestView &guest) { return guest.hosts.isEmpty(); });
     QHash<int, GuestImpact> impacts;
     for (const Core::ReplicationView &resource : view.replication) {
-        const QList<Core::Consequence> steps = Core::afterCut(running, {resource}, takeover);
+        QList<Core::Consequence> steps = Core::afterCut(running, {resource}, takeover);
+        steps.removeIf(Core::isLosslessSplitBrain);
         const auto hasStep = [&steps](Core::VerdictState state) {
             return Core::firstWith(steps, &Core::Consequence::state, state) != nullptr;
         };

@@ -8,6 +8,7 @@
 #include "core/model/facts/powerprobe.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/failuremodel.h"
+#include "core/model/prediction/replicationcut.h"
 #include "core/model/prediction/sharedparts.h"
 
 #include <algorithm>
@@ -91,7 +92,9 @@ QList<Prediction> hurtingPairs(const QList<Prediction> &single, const ClusterSna
         if (!one.shared.isEmpty())
             continue;
         const Failure failure = one.failures.value(0);
-        if (one.state == VerdictState::Ok && standsForItsLike(failure))
+        const bool stopsNothing = one.state == VerdictState::Ok
+            || (one.designRisk && std::ranges::any_of(one.timeline, isLosslessSplitBrain));
+        if (stopsNothing && standsForItsLike(failure))
             (failure.kind == FailureKind::Hang ? nodes : silent) << failure;
     }
     const FailureModel model(snapshot, copies);
@@ -99,7 +102,11 @@ QList<Prediction> hurtingPairs(const QList<Prediction> &single, const ClusterSna
     for (qsizetype i = 0; i < silent.size(); ++i) {
         for (const Failure &second : silent.mid(i + 1) + nodes) {
             const Prediction both = model.predict({silent[i], second});
-            if (rank(both.state) > rank(VerdictState::Unknown))
+            const auto addsHarm = [](const Consequence &entry) {
+                return rank(entry.state) > rank(VerdictState::Unknown)
+                    && !isLosslessSplitBrain(entry);
+            };
+            if (std::ranges::any_of(both.timeline, addsHarm))
                 pairs << both;
         }
     }

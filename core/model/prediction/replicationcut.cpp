@@ -3,6 +3,7 @@
 #include "core/model/prediction/replicationcut.h"
 
 #include "core/base/shortlist.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/health/drbdpolicy.h"
 #include "core/model/prediction/timeline.h"
 
@@ -15,6 +16,9 @@ namespace Core
 namespace
 {
 constexpr int listedAtMost = 4;
+constexpr auto copiesDiverge = QT_TRANSLATE_NOOP(
+    "Core",
+    "both nodes keep running, but the copies of %1 diverge; the split brain needs a manual repair");
 
 struct Writers {
     QHash<ResourceName, QSet<NodeName>> nodes;
@@ -72,6 +76,11 @@ struct Copies {
 };
 } // namespace
 
+bool isLosslessSplitBrain(const Consequence &entry)
+{
+    return qstrcmp(entry.text.source, copiesDiverge) == 0;
+}
+
 bool replicates(const ReplicationView &copy)
 {
     return std::ranges::any_of(
@@ -108,10 +117,7 @@ QList<Consequence> afterCut(const QList<GuestView> &guests, const QList<Replicat
             lines, VerdictState::Unknown, "rule 18",
             QT_TRANSLATE_NOOP("Core", "the DRBD resources used by %1 could not be identified"));
     }
-    diverging.tell(lines, VerdictState::Ok, "rule 14",
-                   QT_TRANSLATE_NOOP("Core",
-                                     "both nodes keep running, but the copies of %1 diverge; the "
-                                     "split brain needs a manual repair"));
+    diverging.tell(lines, VerdictState::Warning, "rule 14", copiesDiverge);
     behind.tell(lines, VerdictState::Ok, "rule 16",
                 QT_TRANSLATE_NOOP(
                     "Core", "both nodes keep running, and %1 resyncs when the link is restored"));
@@ -132,12 +138,16 @@ void cutReplicationLink(Prediction &prediction, const QList<GuestView> &guests,
         else
             unfenced << copy;
     }
-    prediction.timeline << afterCut(guests, unfenced, takeover);
+    QList<Consequence> entries = afterCut(guests, unfenced, takeover);
+    // While the writers are unknown, so is the cost of the split brain.
+    if (firstWith(entries, &Consequence::state, VerdictState::Unknown))
+        entries.removeIf(isLosslessSplitBrain);
+    prediction.timeline << entries;
+    prediction.designRisk = std::ranges::all_of(prediction.timeline, [](const Consequence &entry) {
+        return entry.state == VerdictState::Ok || isLosslessSplitBrain(entry);
+    });
     if (fenced.names.isEmpty())
         return;
-    prediction.designRisk = std::ranges::all_of(prediction.timeline, [](const Consequence &line) {
-        return line.state == VerdictState::Ok;
-    });
     fenced.tell(prediction.timeline, VerdictState::Warning, "rule 14",
                 QT_TRANSLATE_NOOP("Core",
                                   "DRBD suspends writes to %1 until one node has fenced the other; "

@@ -18,4 +18,7 @@ QList<Consequence> afterCut(const QList<GuestView> &guests, const QList<Replicat
 void cutReplicationLink(Prediction &prediction, const QList<GuestView> &guests,
                         const QList<ReplicationView> &copies, const Takeover &takeover,
                         const ClusterSnapshot &snapshot);
+
+// The copies diverge, but only one node writes to each resource.
+bool isLosslessSplitBrain(const Consequence &entry);
 } // namespace Core

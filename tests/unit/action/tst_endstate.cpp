@@ -113,7 +113,7 @@ private slots:
         QCOMPARE(logText(rowsOf(end).at(1).after), u"neither stopped nor started"_s);
         QCOMPARE(afterwards(end, u"Members"_s), u"node1, node2"_s);
         QCOMPARE(afterwards(end, u"Votes"_s), u"3 (quorum needs 2)"_s);
-        QCOMPARE(afterwards(end, u"Failover"_s), u"Ready, 2 design risks"_s);
+        QCOMPARE(afterwards(end, u"Failover"_s), u"Ready, 3 design risks"_s);
         QCOMPARE(differenceAfter(moveOf102, afterMoveOf102()), QString());
     }
 
@@ -141,7 +141,7 @@ private slots:
     {
         ClusterSnapshot s = protectedPair();
         s.machines[node(2)].capacity.value->freeMemory = Bytes{2 * gibibyte};
-        QCOMPARE(afterwards(endOf(moveOf102, s), u"Failover"_s), u"Ready, 2 design risks"_s);
+        QCOMPARE(afterwards(endOf(moveOf102, s), u"Failover"_s), u"Ready, 3 design risks"_s);
     }
 
     void maintenanceTakesAMemberAndItsVote()

@@ -61,6 +61,12 @@ private slots:
         QVERIFY(!riskIds(withQuorumDisk({})).contains(u"cluster-link"));
     }
 
+    void aCertainSplitBrainIsARiskEvenIfNothingIsLost()
+    {
+        QVERIFY(riskIds(proven()).contains(u"replication-link"));
+        QCOMPARE(freshHealthOf(proven()).nextFailure.state, VerdictState::Ok);
+    }
+
     void drbdFencingTurnsACutLinkIntoADesignRisk()
     {
         ClusterSnapshot snapshot = proven();

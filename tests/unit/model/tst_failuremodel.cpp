@@ -389,9 +389,10 @@ private slots:
     void aCutLinkCostsDataOnlyWhereBothNodesWrite()
     {
         ClusterSnapshot s = proven();
-        QCOMPARE(prediction(s, {linkCut}).state, VerdictState::Ok);
+        QVERIFY(prediction(s, {linkCut}).designRisk);
         s.machines[node(1)].running.value->ids = {100};
         s.machines[node(2)].running.value->ids = {101, 102}; // 101 is not at home
+        QVERIFY(!prediction(s, {linkCut}).designRisk);
         QCOMPARE(prediction(s, {linkCut}).state, VerdictState::Warning);
     }
 
