@@ -276,6 +276,12 @@ QList<ConfChange> changesOf(const CorosyncText &before, const CorosyncText &afte
     for (const CorosyncChange &change : corosyncChanges(before, after, release)) {
         ConfChange one;
         one.effect = effectOf(change.applies);
+        // The quorum server refuses a node whose algorithm or tie breaker differs from its peer's,
+        // and two servers could vote for different nodes.
+        const bool changesVoting = change.applies == Applies::OnQdeviceRestart
+            && QStringList{u"algorithm"_s, u"tie_breaker"_s, u"host"_s, u"port"_s}.contains(
+                change.key());
+        one.needsClusterStop = change.applies >= Applies::OnClusterRestart || changesVoting;
         one.text = changeText({change.subject, change.key()}, valueOf(change.before),
                               valueOf(change.after), change.path == u"totem.key");
         if (change.applies >= Applies::OnClusterRestart)

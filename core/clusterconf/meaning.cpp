@@ -124,6 +124,7 @@ private:
         ConfChange change;
         const bool added = pair.after >= 0;
         change.effect = effect(pair, {}, added);
+        change.needsClusterStop = needsClusterStop(change.effect, one(pair), {});
         const Document &document = added ? m_after : m_before;
         const QString content = contentOf(document, one(pair));
         change.text = added ? Message::tr("%1 added (%2)", {MessageList{subject(pair)}, content})
@@ -159,6 +160,7 @@ private:
         const QString name = after ? after->name : before->name;
         ConfChange change;
         change.effect = effect(pair, name, !before);
+        change.needsClusterStop = needsClusterStop(change.effect, one(pair), name);
         if (before)
             change.before = m_before.span(before->range);
         if (after)

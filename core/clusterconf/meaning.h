@@ -26,6 +26,7 @@ struct ConfChange {
     Effect effect = Effect::Cluster;
     std::optional<TextSpan> before; // where it stands; none: not there
     std::optional<TextSpan> after;
+    bool needsClusterStop = false; // the nodes cannot restart one at a time
     friend bool operator==(const ConfChange &, const ConfChange &) = default;
 };
 

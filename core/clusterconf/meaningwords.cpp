@@ -209,4 +209,19 @@ Effect effectOf(const Document &document, int element, QStringView attribute, bo
         return ofTheDisk(there, attribute, added);
     return there.name == u"cman" ? ofCman(there, attribute, added) : Effect::Cluster;
 }
+
+// With different cycles on the nodes, one qdiskd may evict the other.
+bool needsClusterStop(Effect effect, const ConfElement &element, QStringView attribute)
+{
+    if ((effect != Effect::Cluster && effect != Effect::QuorumDaemon)
+        || element.name == u"heuristic" || element.name == u"fence_daemon")
+        return false;
+    const auto mayDiffer = [](QStringView name) {
+        return name == u"token" || name == u"consensus" || name == u"quorum_dev_poll"
+            || name == u"master_wins" || name == u"min_score";
+    };
+    if (!attribute.isEmpty())
+        return !mayDiffer(attribute);
+    return !std::ranges::all_of(element.attributes, mayDiffer, &ConfAttribute::name);
+}
 } // namespace Core

@@ -28,4 +28,7 @@ Message changeText(const QList<Argument> &subject, const std::optional<QString> 
 
 // When a change of this attribute, or with an empty name of the element itself, is in force.
 Effect effectOf(const Document &document, int element, QStringView attribute, bool added);
+
+// Whether a node that has restarted with the change may fail to work with one that has not.
+bool needsClusterStop(Effect effect, const ConfElement &element, QStringView attribute);
 } // namespace Core

@@ -38,13 +38,14 @@ bool intends(const Verb &verb, const IncidentCondition &condition)
             || (verb.node.text() == condition.subject
                 && isOneOf(verb.kind,
                            {Fence, PowerOff, PowerCycle, PowerReset, PowerSoft, Maintenance,
-                            LeaveCluster, RebootNode, ShutDownNode, DrillPowerLoss,
+                            LeaveCluster, RestartDaemons, RebootNode, ShutDownNode, DrillPowerLoss,
                             DrillNetworkLoss}));
     case IncidentType::QuorumLost:
     case IncidentType::ClusterUnreachable:
         return stopsCluster;
     case IncidentType::QuorumServerLost:
-        return stopsCluster || reconfigures || verb.kind == DrillQuorumLoss;
+        return stopsCluster || reconfigures
+            || isOneOf(verb.kind, {DrillQuorumLoss, RestartDaemons});
     case IncidentType::ReplicationLost:
         return isOneOf(verb.kind, {Disconnect, Detach, Repair, Invalidate, Adjust});
     case IncidentType::GuestFailure:
@@ -60,7 +61,8 @@ bool intends(const Verb &verb, const IncidentCondition &condition)
                        {StopHa, DisarmHa, FreezeService, ReleaseGuest, UnprotectGuest, PauseSync,
                         Secondary});
     case IncidentType::Maintenance:
-        return isOneOf(verb.kind, {Maintenance, RebootNode, ShutDownNode, StopHa, DisarmHa});
+        return isOneOf(verb.kind,
+                       {Maintenance, RebootNode, ShutDownNode, StopHa, DisarmHa, RestartDaemons});
     default:
         return false;
     }
@@ -162,7 +164,8 @@ QList<JournalEntry> withoutSpentRestarts(QList<JournalEntry> actions, const QDat
             || action.endedAt.secsTo(healthyAt) <= lastSignOfLifeLeads)
             return false;
         const std::optional<Verb> verb = wishFrom(action.wish);
-        return verb && isOneOf(verb->kind, {StopBoth, ColdStart, RebootNode, UpdateNodes});
+        return verb
+            && isOneOf(verb->kind, {StopBoth, ColdStart, RebootNode, UpdateNodes, RestartDaemons});
     });
     return actions;
 }
@@ -182,8 +185,8 @@ bool isNodeOverdue(const JournalEntry &action, const QDateTime &now)
     const std::optional<Verb> verb = wishFrom(action.wish);
     const bool restartsNode = verb
         && isOneOf(verb->kind,
-                   {RebootNode, PowerCycle, PowerReset, DrillPowerLoss, DrillNetworkLoss,
-                    UpdateNodes});
+                   {RestartDaemons, RebootNode, PowerCycle, PowerReset, DrillPowerLoss,
+                    DrillNetworkLoss, UpdateNodes});
     return restartsNode && action.outcome && action.endedAt.secsTo(now) > nodeReturnsWithin;
 }
 

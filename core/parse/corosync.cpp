@@ -204,6 +204,10 @@ Expected<CorosyncVersions> parseCorosyncVersions(QByteArrayView text)
         Lines lines(text);
         while (lines.nextFilled()) {
             Cursor cursor = lines.cursor();
+            if (cursor.skip("runtime.config.totem.token (u32) = "))
+                versions.token = std::chrono::milliseconds(nextCount(cursor));
+            else if (cursor.skip("runtime.config.totem.consensus (u32) = "))
+                versions.consensus = std::chrono::milliseconds(nextCount(cursor));
             if (!cursor.skip("runtime.") || !cursor.skipPast("members."))
                 continue;
             const std::optional<quint32> id = number<quint32>(cursor.until('.'));

@@ -29,6 +29,8 @@ constexpr VerbEntry verbEntries[] = {
     {StartHa, "startRgmanager", "node start-rgmanager", On::NodeServices, Then::Manager},
     {LeaveCluster, "stopCman", "node leave", On::NodeServices, Then::Member},
     {JoinCluster, "startCman", "node join", On::NodeServices, Then::Member},
+    {RestartDaemons, "restartDaemons", "node restart-services", On::NodeServices,
+     Then::MemberAndManager},
     {LowerVotes, "lowerVotes", "node quorum-alone", On::Node, Then::Votes},
     {RestoreVotes, "restoreVotes", "node quorum-restore", On::Node, Then::Votes},
     {StopBoth, "stopBoth", "node stop-both", On::WholeCluster, Then::BothPowers},

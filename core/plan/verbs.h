@@ -29,6 +29,7 @@ enum class VerbKind : quint8 {
     StartHa,
     LeaveCluster, // stops the HA manager first
     JoinCluster, // without the HA manager, where that is started separately
+    RestartDaemons, // so that a changed setting takes effect
     RebootNode,
     ShutDownNode,
     StopBoth, // `node` first, then the other

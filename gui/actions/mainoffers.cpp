@@ -117,6 +117,10 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         return Core::VerbKind::PowerOff;
     case Core::Remedy::ResetService:
         return Core::VerbKind::RecoverService;
+    case Core::Remedy::RestartDaemons:
+        return Core::VerbKind::RestartDaemons;
+    case Core::Remedy::RunDrill:
+        return Core::VerbKind::DrillPowerLoss;
     case Core::Remedy::None:
     case Core::Remedy::RepairSplitBrain:
         break;

@@ -7,6 +7,7 @@
 #include "core/model/facts/membership.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/isolatedvote.h"
+#include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/replicationcut.h"
 #include "core/stack/stacks.h"
 
@@ -54,6 +55,8 @@ public:
             addParts(tr("Connect the devices that depend on %1 to a second power supply or switch, "
                         "then update the settings")
                          .arg(m_prediction.shared));
+        if (gap)
+            fixPendingRestarts();
         fixQuorum();
         fixFencing();
         fixLinks();
@@ -158,6 +161,17 @@ private:
             addSetup(tr("Add a quorum server (QDevice)"));
     }
 
+    void fixPendingRestarts()
+    {
+        if (!has(GuestImpact::FenceRace) && !has(GuestImpact::FenceLoop))
+            return;
+        for (const Core::Problem &problem : m_view.health.problems) {
+            if (problem.remedy == Core::Remedy::RestartDaemons)
+                addPlan(Core::rendered(problem.title), tr("Restart services…"),
+                        {.kind = Core::VerbKind::RestartDaemons, .node = problem.node});
+        }
+    }
+
     void fixQuorum()
     {
         if (!has(Core::Turn::LosesQuorum) || !m_prediction.shared.isEmpty())
@@ -210,7 +224,9 @@ private:
         if (race && Core::usesResourceTerms(*m_view.snapshot))
             add({tr("Delay the fencing of one node (pcmk_delay_base)")});
         const bool loop = includes(m_prediction, Core::FailureKind::ClusterLink);
-        if (loop || (race && usesClusterConf() && hasQuorumServer()))
+        const std::optional<Core::QuorumDisk> disk
+            = m_snapshot.configuration.value_or(Core::ClusterConfig()).quorumDisk;
+        if ((loop || race) && disk && !Core::hasMasterWins(*disk))
             addPage(tr("Set master_wins on the quorum disk, without heuristics, so that only one "
                        "node keeps quorum"),
                     tr("Edit…"), QStringLiteral("configuration"));

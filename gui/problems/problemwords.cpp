@@ -95,6 +95,10 @@ QString remedyText(const Core::Problem &problem)
         return ProblemWords::tr("Power on %1…").arg(problem.node.text());
     case Core::Remedy::PowerOff:
         return ProblemWords::tr("Power off %1…").arg(problem.node.text());
+    case Core::Remedy::RestartDaemons:
+        return ProblemWords::tr("Restart services…");
+    case Core::Remedy::RunDrill:
+        return ProblemWords::tr("Run a drill…");
     case Core::Remedy::RepairSplitBrain:
         return ProblemWords::tr("Repair…");
     case Core::Remedy::ResetService:

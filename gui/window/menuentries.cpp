@@ -81,6 +81,7 @@ public:
         {ClearBans, QT_TR_NOOP("Clear constraints")},
         {RefreshPackages, QT_TR_NOOP("Refresh package lists")},
         {UpdateNodes, QT_TR_NOOP("Update both nodes, starting with this one")},
+        {RestartDaemons, QT_TR_NOOP("Restart the cluster services")},
         {AbandonUpdate, QT_TR_NOOP("Abandon the unfinished update")},
         {DrillPowerLoss, QT_TR_NOOP("Test a power loss")},
         {DrillNetworkLoss, QT_TR_NOOP("Test a network loss")},

@@ -85,6 +85,8 @@ bool nodeVerbHolds(const Verb &verb, const Lab::World &before, const Lab::World 
     case EndMaintenance:
     case StartHa:
         return isMember && node.rgmanager && node.fence.joined;
+    case RestartDaemons:
+        return isMember && node.rgmanager && node.qdiskConf.masterWins;
     case JoinCluster:
         return isMember && node.fence.joined;
     case PowerOn:
@@ -155,6 +157,7 @@ QList<VerbCase> verbCases()
         {node(EmptyNode)},
         {node(Maintenance)},
         {node(EndMaintenance), left},
+        {node(RestartDaemons), u"conf-new node1 master-wins 1; conf-activate node1; wait 20"_s},
         {node(StopHa)},
         {node(StartHa), noManager},
         {node(LeaveCluster)},

@@ -198,13 +198,14 @@ void TstLabActivate::voteTimeoutIsReportedUntilCmanRestarts()
     const CtlRun fixed
         = activate(lab, changed(lab, "<cman ", "<cman quorum_dev_poll='30000' "), confirmed);
     QVERIFY2(fixed.exit == 0, fixed.told().constData());
-    QCOMPARE(act(lab, u"node leave node2 --confirm node2"_s.split(u' ')).exit, 0);
-    QCOMPARE(act(lab, u"node end-maintenance node2"_s.split(u' ')).exit, 0);
-    const QByteArray after = status();
-    QVERIFY2(after.contains("cman on node1 still uses")
+    const CtlRun restart = act(lab, u"node restart-services node2 --confirm node2"_s.split(u' '));
+    QVERIFY2(restart.exit == 0, restart.told().constData());
+    const QByteArray after = status()
+        + ctl({u"problems"_s, lab.folder() + u"/profile.json"_s, u"--lang"_s, u"en"_s}).out;
+    QVERIFY2(after.contains("Restart pending on node1")
                  && after.contains("node1 keeps the quorum disk's vote"),
              after.constData());
-    QVERIFY2(!after.contains("cman on node2 still uses")
+    QVERIFY2(!after.contains("Restart pending on node2")
                  && !after.contains("node2 keeps the quorum disk's vote"),
              after.constData());
 }

@@ -75,7 +75,7 @@ DefaultSafeState defaultSafeState(const ActionPlan &plan, const ClusterSnapshot 
         return nodeIsMember({PowerOn, verb.node}, snapshot);
     if (verb.kind == LeaveCluster)
         return nodeIsMember({JoinCluster, verb.node}, snapshot);
-    if (isOneOf({Maintenance, EndMaintenance}))
+    if (isOneOf({Maintenance, EndMaintenance, RestartDaemons}))
         return {inServiceState(verb.node, snapshot), seesInService(verb.node)};
     if (verb.kind == StopBoth)
         return {safeStateBy(Message::tr("both nodes are off"), verb, snapshot)};

@@ -37,6 +37,7 @@ GuestStarts startsByVerb(const ActionPlan &plan, const ClusterSnapshot &snapshot
     case DrillPowerLoss:
     case DrillNetworkLoss:
     case EndMaintenance:
+    case RestartDaemons:
     case StartHa:
     case LowerVotes:
         return {.haGuests = true, .on = verb.node};

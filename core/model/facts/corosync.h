@@ -8,6 +8,7 @@
 #include <QMap>
 #include <QStringList>
 
+#include <chrono>
 #include <optional>
 
 // The state that corosync 3 reports on one node, under Proxmox VE 5 to 9 or Pacemaker.
@@ -84,6 +85,9 @@ struct CorosyncLinks {
 // The running config_version by node id. It may differ from the version in the node's file.
 struct CorosyncVersions {
     QMap<quint32, quint32> running;
+    // The timeouts that the queried node uses; none: not reported.
+    std::optional<std::chrono::milliseconds> token = {};
+    std::optional<std::chrono::milliseconds> consensus = {};
     friend bool operator==(const CorosyncVersions &, const CorosyncVersions &) = default;
 };
 

@@ -24,6 +24,7 @@
 #include "core/model/facts/service.h"
 #include "core/model/facts/smartstatus.h"
 #include "core/model/facts/splitpolicy.h"
+#include "core/model/facts/startupsettings.h"
 #include "core/model/facts/storage.h"
 #include "core/model/facts/vm.h"
 #include "core/model/facts/zfs.h"
@@ -115,8 +116,6 @@ struct FenceDomain {
 // QuorumState.
 struct ConfigFile {
     QByteArray sha256; // lower-case hex of /etc/pve/cluster.conf
-    // The membership service has not restarted since an unsafe vote timeout was fixed in the file.
-    bool runsOldVoteTimeout = false;
     friend bool operator==(const ConfigFile &, const ConfigFile &) = default;
 };
 
@@ -239,6 +238,7 @@ struct Machine {
     Observed<FenceDomain> fenceDomain;
     Observed<ConfigFile> configFile;
     Observed<ClusterConfig> configuration; // of its own copy of cluster.conf
+    Observed<QList<StartupSettings>> startupSettings;
     Observed<DrbdStatus> drbd;
     Observed<DrbdNames> drbdNames;
     Observed<DrbdConfig> drbdConfig;

@@ -9,6 +9,7 @@
 #include "core/model/health/hostfindings.h"
 #include "core/model/health/readerfindings.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/model/prediction/loadedconfig.h"
 
 #include <QHash>
 
@@ -148,7 +149,7 @@ Problems checkProblems(const QList<Finding> &results, const ClusterSnapshot &sna
         problem.consequence = result.text;
         problem.nextStep = result.reason;
     }
-    return problems;
+    return problems + pendingRestartProblems(snapshot);
 }
 
 Problems adviceFrom(const QList<Finding> &results)

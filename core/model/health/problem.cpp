@@ -57,6 +57,8 @@ constexpr std::array problemKindCodes{
     KindCode{ProblemKind::BackupFailed, "backup.failed"},
     KindCode{ProblemKind::BackupOverdue, "backup.overdue"},
     KindCode{ProblemKind::NoBackupJob, "backup.noJob"},
+    KindCode{ProblemKind::RestartPending, "configuration.restartPending"},
+    KindCode{ProblemKind::FailoverUntested, "failover.untested"},
     KindCode{ProblemKind::GuestCannotFailOver, "failover.guest"},
     KindCode{ProblemKind::NoFailover, "failover.blocked"},
     KindCode{ProblemKind::NoHaGuest, "failover.noHaGuest"},

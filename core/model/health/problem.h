@@ -72,6 +72,8 @@ enum class ProblemKind : quint8 {
     NoHaGuest,
     FailoverUnknown,
     DesignRisk,
+    RestartPending,
+    FailoverUntested,
 
     Check // any other check result; has the code of its check
 };
@@ -84,12 +86,16 @@ enum class Remedy : quint8 {
     PowerOn,
     RepairSplitBrain,
     ResetService,
-    PowerOff
+    PowerOff,
+    RestartDaemons,
+    RunDrill
 };
 
 template <>
 inline constexpr auto enumWords<Remedy> = std::array{
-    "", "ack-fence", "lower-votes", "power-on", "repair-split-brain", "reset-service", "power-off"};
+    "",          "ack-fence",          "lower-votes",
+    "power-on",  "repair-split-brain", "reset-service",
+    "power-off", "restart-services",   "test-power-loss"};
 
 // A user's decision to live with a problem. It silences the alerts, and changes no verdict.
 struct Acceptance {

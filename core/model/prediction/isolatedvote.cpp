@@ -5,6 +5,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
+#include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/votes.h"
 
 namespace Core
@@ -31,10 +32,8 @@ bool hasUnsafeVoteTimeout(const ClusterConfig &config)
 
 bool keepsVoteTooLong(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    if (!snapshot.configuration || !snapshot.configuration->quorumDisk)
-        return false;
-    const std::optional<ConfigFile> &file = machineOf(snapshot, node).configFile.value;
-    return hasUnsafeVoteTimeout(*snapshot.configuration) || (file && file->runsOldVoteTimeout);
+    const std::optional<ClusterConfig> loaded = loadedConfigOf(node, snapshot);
+    return loaded && hasUnsafeVoteTimeout(*loaded);
 }
 
 bool mayFenceWhenIsolated(const NodeName &node, const ClusterSnapshot &snapshot)

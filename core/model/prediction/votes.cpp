@@ -4,6 +4,9 @@
 
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
+#include "core/model/prediction/loadedconfig.h"
+
+#include <algorithm>
 
 namespace Core
 {
@@ -82,13 +85,13 @@ std::optional<VotesLeft> votesLeft(const NodeName &observer, const VotesGone &go
     return VotesLeft{left, quorum.quorum};
 }
 
-// master_wins is on by default unless the disk has explicit votes, and off if it has heuristics.
+// One node without master_wins is enough, because the other one may be the master.
 bool bothKeepQuorumDisk(const ClusterSnapshot &snapshot)
 {
-    if (!snapshot.configuration || !snapshot.configuration->quorumDisk)
-        return false;
-    const QuorumDisk &disk = *snapshot.configuration->quorumDisk;
-    return disk.heuristics > 0 || (disk.votes && !disk.masterWins.value_or(false));
+    return std::ranges::any_of(nodesOf(snapshot), [&snapshot](const NodeName &node) {
+        const std::optional<ClusterConfig> loaded = loadedConfigOf(node, snapshot);
+        return loaded && loaded->quorumDisk && !hasMasterWins(*loaded->quorumDisk);
+    });
 }
 
 std::optional<QuorumState> quorumUnder(const ClusterConfig &next, const Machine &node)

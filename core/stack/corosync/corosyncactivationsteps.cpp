@@ -6,6 +6,7 @@
 #include "core/action/configuration/nodeconffile.h"
 #include "core/parse/cursor.h"
 #include "core/stack/corosync/corosyncactivationchecks.h"
+#include "core/stack/corosync/corosyncrestart.h"
 
 namespace Core
 {
@@ -170,6 +171,7 @@ void addActivationSteps(CorosyncDraft &draft)
         draft.add(sameFileStep(draft, node));
         draft.add(triedStep(draft, node));
     }
+    draft.add(saveStartupCopySteps(draft.wish, draft.members, corosyncDaemons()));
     fillSafeStates(draft.plan.steps, configurationUnchanged());
     for (const NodeName &node : std::as_const(draft.writers))
         draft.add(draft.shared ? placeStep(draft, node)

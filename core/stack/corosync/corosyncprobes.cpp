@@ -6,6 +6,7 @@
 #include "core/parse/corosyncconf.h"
 #include "core/parse/corosynclinks.h"
 #include "core/provider/answers.h"
+#include "core/stack/corosync/corosyncrestart.h"
 
 #include <QCryptographicHash>
 
@@ -26,10 +27,12 @@ constexpr auto linksScript = R"(t=$(corosync-cfgtool -n)
 printf '%s\n' "$t")";
 // corosync 2 has no such map, and says so.
 constexpr auto linkStatsScript = "exec corosync-cmapctl -m stats stats.knet.node";
-// The second one is the name that corosync 2 has for it.
-constexpr auto versionsScript = R"(t=$(corosync-cmapctl runtime.members)
-[ "$t" ] || exec corosync-cmapctl runtime.totem.pg.mrp.srp.members
-printf '%s\n' "$t")";
+// The last key is that of corosync 2. An older binome-query refuses the first query.
+constexpr auto versionsScript
+    = R"(t=$(corosync-cmapctl runtime.members runtime.config.totem. 2>/dev/null) ||
+    t=$(corosync-cmapctl runtime.members)
+printf '%s\n' "$t"
+case $t in *runtime.members*) ;; *) exec corosync-cmapctl runtime.totem.pg.mrp.srp.members ;; esac)";
 
 // Proxmox VE keeps the file in /etc/pve and copies it to where corosync reads it.
 QByteArray confScript(const MachineContext &context)
@@ -109,6 +112,11 @@ QList<Fact> confFacts(const ProbeResult &result, const std::optional<Error> &fai
     return {told, file};
 }
 
+Expected<QList<StartupSettings>> parseCorosyncStartup(QByteArrayView output)
+{
+    return parseStartupCopies(output, corosyncDaemons());
+}
+
 QList<Probe> corosyncProbes(const MachineContext &context)
 {
     Probe quorum;
@@ -151,9 +159,14 @@ QList<Probe> corosyncProbes(const MachineContext &context)
     versions.source = u"corosync-cmapctl runtime.members"_s;
     versions.script = versionsScript;
     versions.period = conf.period;
+    // Debian's default cluster leaves a log file behind that corosync may no longer write.
+    versions.traces = clusterLogs(context);
     versions.traces.stands = 5min;
     versions.facts = factsBy<parseCorosyncVersions>;
-    return {quorum, links, linkStats, conf, versions};
+    Probe startup = startupProbe(context, corosyncDaemons(), conf.source);
+    startup.id = ProbeId(u"corosync-startup"_s);
+    startup.facts = factsBy<parseCorosyncStartup>;
+    return {quorum, links, linkStats, conf, versions, startup};
 }
 
 // reads the file that an edit begins from

@@ -64,6 +64,7 @@ void addDrift(QList<Finding> &findings, const Machine &node)
 {
     const QuorumState *quorum = freshFact(node, node.quorum);
     const ClusterConfig *file = freshFact(node, node.configuration);
+    const CorosyncVersions *running = freshFact(node, node.corosyncVersions);
     if (answers(node) && node.configuration.error
         && node.configuration.error->kind == ErrorKind::ParseFailed)
         findings << findingOf("corosync.broken", Severity::Error,
@@ -80,6 +81,14 @@ void addDrift(QList<Finding> &findings, const Machine &node)
                 "%1 has loaded version %2 of corosync.conf, but the file on disk is version %3"),
             {node.name.text(), qint64(quorum->configVersion), qint64(*file->version)},
             node.configuration.evidence);
+    else if (running && running->token && file && file->totemToken && file->nodes.size() == 2
+             && running->token != file->totemToken)
+        findings << findingOf(
+            "corosync.version", Severity::Warning,
+            QT_TRANSLATE_NOOP("Core",
+                              "%1 uses a token timeout of %2, but corosync.conf has %3. To load "
+                              "the file, run “corosync-cfgtool -R”"),
+            {node.name.text(), *running->token, *file->totemToken}, node.corosyncVersions.evidence);
 }
 
 void addMissedVersion(QList<Finding> &findings, const Machine &node,

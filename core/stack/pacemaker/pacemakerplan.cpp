@@ -251,7 +251,7 @@ PlanOfVerb planOnPacemaker(VerbKind kind)
         {planPacemakerDrill, {DrillPowerLoss, DrillNetworkLoss}},
         {planQuorumDrill, {DrillQuorumLoss}},
         {planWatched, {DisarmHa, ArmHa}},
-        {planPacemakerUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate}},
+        {planPacemakerUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate, RestartDaemons}},
         {planPacemakerWholeCluster, {StopBoth, ColdStart}},
     };
     if (rowOf(kind, nodeVerbs)) // fenced by Pacemaker itself, not by the BMC

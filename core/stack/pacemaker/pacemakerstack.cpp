@@ -4,6 +4,7 @@
 
 #include "core/clusterconf/fencedevicebmcs.h"
 #include "core/model/facts/firstof.h"
+#include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/takeover.h"
 #include "core/parse/pacemakersimulation.h"
 #include "core/stack/corosync/corosyncprobes.h"
@@ -165,14 +166,15 @@ PacemakerStack::PacemakerStack()
 std::optional<FailoverTimes> PacemakerStack::times(const NodeName &lost,
                                                    const ClusterSnapshot &snapshot) const
 {
-    if (!snapshot.configuration)
+    const std::optional<ClusterConfig> config = loadedConfigOf(peerOf(snapshot, lost), snapshot);
+    if (!config)
         return std::nullopt;
     const std::optional<TimeRange> delay = waitBeforeFenced(lost, snapshot);
     if (!delay)
         return std::nullopt;
-    const TimeRange noticed = lossNoticedAfter(*snapshot.configuration);
+    const TimeRange noticed = lossNoticedAfter(*config);
     // The quorum server votes only when it has missed the node too, after 1.2 of its timeout.
-    const std::optional<QuorumServer> &server = snapshot.configuration->quorumServer;
+    const std::optional<QuorumServer> &server = config->quorumServer;
     const TimeRange vote{0s,
                          server ? std::max(server->timeout * 12 / 10 - noticed.most, 0ms) : 0ms};
     return FailoverTimes{noticed, vote + *delay + agentCuts, resourceStarts};

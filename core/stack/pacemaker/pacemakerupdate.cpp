@@ -3,6 +3,7 @@
 #include "core/stack/pacemaker/pacemakerupdate.h"
 
 #include "core/parse/pacemakersimulation.h"
+#include "core/stack/corosync/corosyncrestart.h"
 #include "core/stack/corosync/updateplan.h"
 #include "core/stack/pacemaker/pacemakerdrain.h"
 #include "core/stack/pacemaker/pacemakerplan.h"
@@ -75,6 +76,8 @@ ActionPlan planPacemakerUpdate(const Verb &verb, const ClusterSnapshot &snapshot
         .leaveMaintenance = u"crm_standby --node %1 --delete"_s,
         .moveGuest = u"crm_resource --resource RESOURCE --move --node %1"_s,
         .rebalancing = PlacementSimulation{bothStandbysTrial, placementAfterStandbys}};
+    if (verb.kind == VerbKind::RestartDaemons)
+        return planCorosyncRestart(stack, verb, snapshot);
     return planUpdateVerb(stack, verb, snapshot);
 }
 } // namespace Core

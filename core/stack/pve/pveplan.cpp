@@ -121,7 +121,7 @@ PlanOfVerb planOnPve(VerbKind kind)
         {aroundLocks<planPlainGuest>, {ShutdownGuest}},
         {planPlainGuest, verbsOfGuest()},
         {planReplicate, {Replicate}},
-        {planPveUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate}},
+        {planPveUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate, RestartDaemons}},
         {planPveWholeCluster, {StopBoth, ColdStart}},
         {aroundLocks<planManaged>, {Relocate, DisableService}},
         {planManaged, verbsOfManaged()},

@@ -3,6 +3,7 @@
 #include "core/stack/pve/pvestack.h"
 
 #include "core/model/health/poolhealth.h"
+#include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/takeover.h"
 #include "core/parse/proxmoxve.h"
 #include "core/stack/corosync/corosyncprobes.h"
@@ -175,11 +176,12 @@ PveStack::PveStack()
 {
 }
 
-std::optional<FailoverTimes> PveStack::times(const NodeName &,
+std::optional<FailoverTimes> PveStack::times(const NodeName &lost,
                                              const ClusterSnapshot &snapshot) const
 {
     // The manager cannot work until corosync has formed the new membership.
-    const ClusterConfig config = snapshot.configuration.value_or(ClusterConfig());
+    const ClusterConfig config
+        = loadedConfigOf(peerOf(snapshot, lost), snapshot).value_or(ClusterConfig());
     const std::chrono::milliseconds slower
         = lossNoticedAfter(config).most - lossNoticedAfter({}).most;
     return FailoverTimes{givenUp + TimeRange{0s, std::max(slower, 0ms)}, lockRunsOut, guestBoots};

@@ -4,6 +4,7 @@
 
 #include "core/action/guest/migrateroom.h"
 #include "core/action/steps/guestplan.h"
+#include "core/stack/corosync/corosyncrestart.h"
 #include "core/stack/corosync/updateplan.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
@@ -102,6 +103,8 @@ ActionPlan planPveUpdate(const Verb &verb, const ClusterSnapshot &snapshot)
         .leaveMaintenance = u"ha-manager crm-command node-maintenance disable %1"_s,
         .moveGuest = u"qm|pct migrate VMID %1"_s,
         .immovableGuests = immovablePveGuests};
+    if (verb.kind == VerbKind::RestartDaemons)
+        return planCorosyncRestart(stack, verb, snapshot);
     return planUpdateVerb(stack, verb, snapshot);
 }
 } // namespace Core

@@ -8,7 +8,6 @@
 #include "core/clusterconf/lintfacts.h"
 #include "core/clusterconf/meaning.h"
 #include "core/clusterconf/reader.h"
-#include "core/model/prediction/isolatedvote.h"
 #include "core/model/prediction/nextconfiguration.h"
 #include "core/model/prediction/votes.h"
 #include "core/stack/pve3/activatesteps.h"
@@ -115,16 +114,9 @@ void announceRestarts(ConfDraft &draft)
 
 void addSteps(ConfDraft &draft, quint32 version)
 {
-    const ClusterConfig current = draft.snapshot.configuration.value_or(ClusterConfig());
-    const ClusterConfig next = readClusterConfig(draft.wish.text).value_or(ClusterConfig());
-    const bool fixesVoteTimeout = hasUnsafeVoteTimeout(current) && !hasUnsafeVoteTimeout(next);
     addPathCheck(draft.plan, draft.wish.text, draft.wish.rootPrefixes, draft.snapshot);
-    draft.add(
-        activationSteps({.wish = draft.wish,
-                         .node = draft.node,
-                         .members = draft.members,
-                         .version = version,
-                         .unsafeVersion = fixesVoteTimeout ? current.version : std::nullopt}));
+    draft.add(activationSteps(
+        {.wish = draft.wish, .node = draft.node, .members = draft.members, .version = version}));
 }
 } // namespace
 

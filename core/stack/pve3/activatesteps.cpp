@@ -90,16 +90,6 @@ Step validateStep(const ActivationTarget &target)
     return step;
 }
 
-// cman does not report the quorum_dev_poll that it runs, so the health check reads this mark.
-Step markRestartStep(const ActivationTarget &target, const NodeName &node)
-{
-    const ConfPaths files = filesOf(target, node);
-    return commandStep(Message::tr("Mark cman on %1 as requiring a restart", {node.text()}), node,
-                       shellCommand(R"sh([ ! -e "$1" ] || echo "$3 $(cat "$1")" >"$2")sh",
-                                    {files.cmanPid, files.restartMark,
-                                     QString::number(target.unsafeVersion.value_or(0))}));
-}
-
 Step activateStep(const ActivationTarget &target)
 {
     const ConfPaths files = filesOf(target, target.node);
@@ -145,10 +135,7 @@ Step memberStep(const ActivationTarget &target, const NodeName &node)
 std::vector<Step> activationSteps(const ActivationTarget &target)
 {
     std::vector<Step> steps{compareStep(target), writeStep(target), validateStep(target)};
-    if (target.unsafeVersion) {
-        for (const NodeName &node : target.members)
-            steps.push_back(markRestartStep(target, node));
-    }
+    append(steps, saveStartupCopySteps(target.wish, target.members, cmanDaemons()));
     fillSafeStates(steps, configurationUnchanged());
     steps.push_back(activateStep(target));
     for (const NodeName &node : target.members)

@@ -12,8 +12,6 @@ struct ActivationTarget {
     NodeName node; // where it is written
     QList<NodeName> members; // currently reachable
     quint32 version = 0;
-    // The running version, if the new one fixes its quorum_dev_poll.
-    std::optional<quint32> unsafeVersion = {};
 };
 // Steps to compare, write, validate, activate and check each member. They copy the data they need.
 std::vector<Step> activationSteps(const ActivationTarget &target);

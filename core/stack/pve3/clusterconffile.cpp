@@ -3,6 +3,7 @@
 #include "core/stack/pve3/clusterconffile.h"
 
 #include "core/action/steps/steps.h"
+#include "core/clusterconf/reader.h"
 #include "core/parse/cmantool.h"
 #include "core/parse/cursor.h"
 #include "core/stack/pve3/pve3stack.h"
@@ -16,8 +17,6 @@ ConfPaths::ConfPaths(const QString &rootPrefix)
     pending = rootPrefix + files.pending;
     written = pending + QStringLiteral(".binome");
     local = rootPrefix + files.local;
-    cmanPid = rootPrefix + QStringLiteral("/var/run/cman.pid");
-    restartMark = rootPrefix + QStringLiteral("/var/run/binome-cman-restart");
 }
 
 Command validation(const QString &path)
@@ -53,5 +52,13 @@ Expected<void> runsIt(Shell &on, const NodeName &node, int version)
     return unseen(Message::tr("%1 is still using configuration version %2. Check its syslog for "
                               "the cause, then run “cman_tool version -r” on that node",
                               {node.text(), qint64(*running)}));
+}
+
+ClusterDaemons cmanDaemons()
+{
+    return {{DaemonRole::Membership, QStringLiteral("cman"), QStringLiteral("/var/run/cman.pid"),
+             Effect::Cluster, readClusterConfig},
+            {DaemonRole::ThirdVote, QStringLiteral("qdiskd"), QStringLiteral("/var/run/qdiskd.pid"),
+             Effect::QuorumDaemon, readClusterConfig}};
 }
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/action/configuration/startupcopies.h"
 #include "core/plan/plan.h"
 
 // The cluster.conf of a node. Blocking, on the action's thread.
@@ -14,8 +15,6 @@ struct ConfPaths {
     QString pending; // /etc/pve/cluster.conf.new
     QString written; // temporary file until the write completes
     QString local; // /etc/cluster/cluster.conf, which cman reads
-    QString cmanPid; // written by each start of cman
-    QString restartMark; // "VERSION PID" of a cman that runs an unsafe quorum_dev_poll
 };
 
 // Loads the file as cman does, and checks the schema. Omits -v, whose output would precede the
@@ -25,4 +24,6 @@ Command validation(const QString &path);
 Expected<void> validates(Shell &on, const NodeName &node, const QString &path);
 // Checks that the node's cman runs that version; fails with Stale if it runs another.
 Expected<void> runsIt(Shell &on, const NodeName &node, int version);
+
+ClusterDaemons cmanDaemons();
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pve3/nodeplan.h"
 
+#include "core/action/configuration/startupcopies.h"
 #include "core/action/drbd/drbdsteps.h"
 #include "core/action/guest/migrateplan.h"
 #include "core/action/node/nodesteps.h"
@@ -177,6 +178,20 @@ void planEndMaintenance(ServicesDraft &draft)
     addResyncWait(draft);
 }
 
+// The init script of cman also restarts qdiskd and fenced.
+void planRestartDaemons(ServicesDraft &draft)
+{
+    checkRestartIsPending(draft.plan, draft.node(), draft.snapshot);
+    planMaintenance(draft);
+    if (draft.plan.blocked())
+        return;
+    draft.expect(NodeChange::Joins);
+    draft.add(startCmanStep(draft.node(), draft.stays));
+    draft.add(joinDomainStep(draft.node(), draft.stays));
+    if (draft.groups())
+        draft.add(startRgmanagerStep(draft.node()));
+}
+
 // ---- one service
 
 void planStopRgmanager(ServicesDraft &draft)
@@ -256,6 +271,8 @@ constexpr VerbRow<ServicesDraft> nodeVerbs[] = {
     {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into maintenance"), planMaintenance},
     {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End maintenance on %1"),
      planEndMaintenance},
+    {VerbKind::RestartDaemons, QT_TRANSLATE_NOOP("Core", "Restart the cluster services of %1"),
+     planRestartDaemons},
     {VerbKind::StopHa, QT_TRANSLATE_NOOP("Core", "Stop rgmanager on %1"), planStopRgmanager},
     {VerbKind::StartHa, QT_TRANSLATE_NOOP("Core", "Start rgmanager on %1"), planStartRgmanager},
     {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Take %1 out of the cluster"), planStopCman},

@@ -12,29 +12,16 @@ namespace
 {
 QList<Finding> voteTimeoutFindings(const ClusterSnapshot &snapshot)
 {
-    QList<Finding> findings;
-    for (const Teller<ClusterConfig> &node : tellersOf(snapshot, &Machine::configuration)) {
-        const NodeName &name = node.machine.name;
-        if (!keepsVoteTooLong(name, snapshot))
-            continue;
-        if (hasUnsafeVoteTimeout(*snapshot.configuration))
-            return {{.id = QStringLiteral("qdisk.poll"),
-                     .severity = Severity::Warning,
-                     .text = Message::tr(
-                         "An isolated node can fence the healthy one, because quorum_dev_poll is "
-                         "too long. Apply the fix from the Configuration page or “binomectl lint”, "
-                         "activate the file, then restart cman on each node"),
-                     .evidence = {node.evidence}}};
-        findings << Finding{
-            .id = QStringLiteral("qdisk.poll.restart"),
-            .severity = Severity::Warning,
-            .text = Message::tr("cman on %1 still uses the old quorum_dev_poll. To restart cman, "
-                                "put %1 into maintenance, then end the maintenance",
-                                {name.text()}),
-            .evidence = {node.machine.configFile.evidence},
-            .about = name};
-    }
-    return findings;
+    const std::vector<Teller<ClusterConfig>> nodes = tellersOf(snapshot, &Machine::configuration);
+    if (nodes.empty() || !snapshot.configuration || !hasUnsafeVoteTimeout(*snapshot.configuration))
+        return {};
+    return {
+        {.id = QStringLiteral("qdisk.poll"),
+         .severity = Severity::Warning,
+         .text = Message::tr("An isolated node can fence the healthy one, because quorum_dev_poll "
+                             "is too long. Apply the fix from the Configuration page or “binomectl "
+                             "lint”, activate the file, then restart cman on each node"),
+         .evidence = {nodes.front().evidence}}};
 }
 } // namespace
 

@@ -93,9 +93,12 @@ Expected<ConfigFile> parseSum(QByteArrayView text)
                                  [](char c) { return isDigit(c) || (c >= 'a' && c <= 'f'); });
     if (sum.size() != hexDigits || !hex)
         return lines.failure(1, Message::tr("a SHA-256 checksum"));
-    // A second line follows while cman awaits a restart; see ConfPaths::restartMark.
-    return ConfigFile{.sha256 = sum.toByteArray(),
-                      .runsOldVoteTimeout = text.contains("\nquorum_dev_poll of version ")};
+    return ConfigFile{.sha256 = sum.toByteArray()};
+}
+
+Expected<QList<StartupSettings>> parseCmanStartup(QByteArrayView output)
+{
+    return parseStartupCopies(output, cmanDaemons());
 }
 
 // cluster.conf as pmxcfs shows it: its checksum often, the whole file now and then, and so the copy
@@ -109,11 +112,7 @@ QList<Probe> clusterConfProbes(const MachineContext &context)
     Probe sum;
     sum.id = ProbeId(u"clusterconf-sum"_s);
     sum.source = u"sha256sum /etc/pve/cluster.conf"_s;
-    const ConfPaths paths{QString()};
-    sum.script = "sha256sum " + committed + " || exit\n{ read -r version old <"
-        + rooted(context, paths.restartMark) + " && read -r now <" + rooted(context, paths.cmanPid)
-        + R"(; } 2>/dev/null || exit 0
-[ "$old" != "$now" ] || echo "quorum_dev_poll of version $version")";
+    sum.script = "exec sha256sum " + committed;
     sum.period = 2s;
     sum.channel = ProbeChannel::Slow;
     sum.traces = clusterFiles(context);
@@ -139,8 +138,10 @@ QList<Probe> clusterConfProbes(const MachineContext &context)
     waiting.configuration = ConfPlace::Pending;
     waiting.script = "[ ! -e " + pending + " ] || exec cat " + pending;
     waiting.facts = nullptr;
-    sum.traces.files << context.rootPrefix + paths.cmanPid;
-    return {sum, file, copy, waiting};
+    Probe startup = startupProbe(context, cmanDaemons(), local);
+    startup.id = ProbeId(u"clusterconf-startup"_s);
+    startup.facts = factsBy<parseCmanStartup>;
+    return {sum, file, copy, waiting, startup};
 }
 
 } // namespace

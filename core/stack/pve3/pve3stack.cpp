@@ -6,6 +6,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/prediction/isolatedvote.h"
+#include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/takeover.h"
 #include "core/parse/iscsi.h"
 #include "core/parse/proxmoxve.h"
@@ -223,7 +224,8 @@ std::optional<FailoverTimes> Pve3Stack::times(const NodeName &lost,
     if (!snapshot.configuration
         || snapshot.configuration->postFailDelay < 0s) // fenced waits for ever
         return std::nullopt;
-    const ClusterConfig &config = *snapshot.configuration;
+    const ClusterConfig config
+        = loadedConfigOf(peerOf(snapshot, lost), snapshot).value_or(ClusterConfig());
     const std::chrono::milliseconds token = config.totemToken.value_or(usualToken);
     const std::chrono::seconds delay
         = config.postFailDelay + std::chrono::seconds(delayBeforeFencing(lost, config).value_or(0));

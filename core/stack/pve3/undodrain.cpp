@@ -70,7 +70,8 @@ ActionPlan withDrainUndone(ActionPlan plan, const ClusterSnapshot &snapshot)
     using enum VerbKind;
     const Verb verb = plan.verb.value_or(Verb());
     const bool drains
-        = QList{Maintenance, StopHa, LeaveCluster, RebootNode, ShutDownNode}.contains(verb.kind);
+        = QList{Maintenance, RestartDaemons, StopHa, LeaveCluster, RebootNode, ShutDownNode}
+              .contains(verb.kind);
     if (!drains || plan.steps.empty() || isForLastNode(verb, snapshot)
         || hasHaManager(verb.node, snapshot) != true)
         return plan;

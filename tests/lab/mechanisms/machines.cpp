@@ -210,6 +210,7 @@ std::string Machines::startQdiskd(int id)
         return {};
     node.qdiskError = m_daemons.qdisk.refusal(node);
     node.qdiskd = node.qdiskError.empty();
+    ++node.qdiskdStart;
     node.qdiskConf = node.conf;
     if (!node.qdiskError.empty())
         note(m_world, m_queue.now(), node.name + ": qdiskd: " + node.qdiskError);

@@ -197,6 +197,7 @@ struct Node {
     int cmanStart = 0; // counts the starts of cman
     Time cmanSince{0};
     bool qdiskd = false;
+    int qdiskdStart = 0; // counts the starts of qdiskd
     bool fenced = false;
     bool rgmanager = false;
     bool drbdLoaded = false;

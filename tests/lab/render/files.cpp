@@ -269,6 +269,9 @@ Files nodeFiles(const World &world, const Node &self, Time now)
     addPve(files, world, self);
     if (self.cman)
         files["var/run/cman.pid"] = std::to_string(1800 + self.cmanStart) + "\n";
+    if (self.qdiskd)
+        files["var/run/qdiskd.pid"]
+            = std::to_string(2800 + self.cmanStart + self.qdiskdStart) + "\n";
     files["etc/pve/.rrd"] = statistics(world, now);
     addDrbd(files, world, self);
     addCapacity(files, world, self);

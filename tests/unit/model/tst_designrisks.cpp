@@ -29,9 +29,12 @@ QStringList riskIds(const ClusterSnapshot &snapshot)
     return ids;
 }
 
-ClusterSnapshot withQuorumDisk(const QuorumDisk &disk)
+ClusterSnapshot withQuorumDisk(const QuorumDisk &disk, int diskVotesOfNode2 = 1)
 {
     ClusterSnapshot snapshot = proven();
+    QuorumState &quorum = *snapshot.machines[node(2)].quorum.value;
+    quorum.quorumDeviceVotes = diskVotesOfNode2;
+    quorum.totalVotes = 2 + diskVotesOfNode2;
     ClusterConfig config = snapshot.configuration.value_or(ClusterConfig());
     config.quorumDisk = disk;
     snapshot.configuration = config;
@@ -56,9 +59,18 @@ private slots:
     {
         QVERIFY(riskIds(withQuorumDisk({.votes = 1})).contains(u"cluster-link"));
         QVERIFY(riskIds(withQuorumDisk({.heuristics = 1})).contains(u"cluster-link"));
-        QVERIFY(
-            !riskIds(withQuorumDisk({.votes = 1, .masterWins = true})).contains(u"cluster-link"));
-        QVERIFY(!riskIds(withQuorumDisk({})).contains(u"cluster-link"));
+        QVERIFY(!riskIds(withQuorumDisk({.votes = 1, .masterWins = true}, 0))
+                     .contains(u"cluster-link"));
+        QVERIFY(!riskIds(withQuorumDisk({}, 0)).contains(u"cluster-link"));
+    }
+
+    void theRiskStaysUntilMasterWinsIsInEffect()
+    {
+        const ClusterSnapshot edited = withQuorumDisk({.votes = 1, .masterWins = true});
+        QVERIFY(riskIds(edited).contains(u"cluster-link"));
+        QCOMPARE(std::ranges::count(freshHealthOf(edited).problems, Remedy::RestartDaemons,
+                                    &Problem::remedy),
+                 2);
     }
 
     void aCertainSplitBrainIsARiskEvenIfNothingIsLost()
