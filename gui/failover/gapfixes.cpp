@@ -219,7 +219,8 @@ private:
         if (race && Core::mayFenceWhenIsolated(m_lost, m_snapshot))
             return addChecks(tr("Shorten quorum_dev_poll, so that an isolated node loses quorum "
                                 "before it can fence"));
-        if (race && !hasQuorumServer())
+        const bool decidedRace = m_prediction.designRisk && has(Core::Turn::Fenced);
+        if ((race || decidedRace) && !hasQuorumServer())
             addQuorumServer();
         if (race && Core::usesResourceTerms(*m_view.snapshot))
             add({tr("Delay the fencing of one node (pcmk_delay_base)")});

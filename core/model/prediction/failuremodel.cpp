@@ -128,11 +128,9 @@ void FailureModel::cutClusterLink(Prediction &told) const
 {
     if (bothKeepQuorumDisk(m_snapshot)) {
         fenceEachOther(told);
-        told.timeline << timelineEntry(
-            VerdictState::Warning, "rule 20",
-            QT_TRANSLATE_NOOP("Core",
-                              "fence loop: the fenced node reboots and fences the other; keep one "
-                              "node powered off until the link is repaired"));
+        if (const NodeName winner = m_kind.fenceRaceWinner(m_snapshot); !winner.isEmpty())
+            told.timeline.last() = wonFenceRace(winner);
+        told.timeline << fenceLoop();
         return;
     }
     const char *const missing

@@ -11,6 +11,11 @@
 namespace Core
 {
 
+namespace
+{
+constexpr qint64 decisiveLead = 10; // seconds in which an agent cuts the power
+} // namespace
+
 std::optional<int> delayBeforeFencing(const NodeName &victim, const ClusterConfig &config)
 {
     const ConfiguredNode *node = firstWith(config.nodes, &ConfiguredNode::name, victim);
@@ -38,7 +43,6 @@ bool keepsVoteTooLong(const NodeName &node, const ClusterSnapshot &snapshot)
 
 bool mayFenceWhenIsolated(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    constexpr qint64 decisiveLead = 10; // seconds in which an agent cuts the power
     const Machine &machine = machineOf(snapshot, node);
     const QuorumState *quorum = freshFact(machine, machine.quorum);
     if (!keepsVoteTooLong(node, snapshot) || !quorum || quorum->quorumDeviceVotes.value_or(0) == 0
@@ -50,5 +54,17 @@ bool mayFenceWhenIsolated(const NodeName &node, const ClusterSnapshot &snapshot)
     const int ownDelay = delayBeforeFencing(node, *snapshot.configuration).value_or(0);
     return votes && votes->left >= votes->needed && peerDelay
         && *peerDelay < ownDelay + decisiveLead;
+}
+
+NodeName winnerByFenceDelay(const ClusterSnapshot &snapshot)
+{
+    const ClusterConfig config = snapshot.configuration.value_or(ClusterConfig());
+    for (const NodeName &node : nodesOf(snapshot)) {
+        const std::optional<int> own = delayBeforeFencing(node, config);
+        const std::optional<int> peer = delayBeforeFencing(peerOf(snapshot, node), config);
+        if (own && peer && *own >= *peer + decisiveLead)
+            return node;
+    }
+    return {};
 }
 } // namespace Core

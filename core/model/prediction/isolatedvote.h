@@ -17,4 +17,7 @@ bool keepsVoteTooLong(const NodeName &node, const ClusterSnapshot &snapshot);
 // Whether the node, once cut off from its peer and the disk, may be the first to fence. Assumes
 // that it still reaches the peer's fence device.
 bool mayFenceWhenIsolated(const NodeName &node, const ClusterSnapshot &snapshot);
+
+// The node whose fence delay is long enough to decide a race; empty if there is none.
+NodeName winnerByFenceDelay(const ClusterSnapshot &snapshot);
 } // namespace Core

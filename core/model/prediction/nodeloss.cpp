@@ -75,6 +75,24 @@ Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
     return lost;
 }
 
+Consequence wonFenceRace(const NodeName &winner)
+{
+    return timelineEntry(
+        VerdictState::Ok, "rule 20",
+        QT_TRANSLATE_NOOP(
+            "Core", "both nodes keep quorum; %1 survives because it is protected by a fence delay"),
+        {winner.text()});
+}
+
+Consequence fenceLoop()
+{
+    return timelineEntry(
+        VerdictState::Warning, "rule 20",
+        QT_TRANSLATE_NOOP("Core",
+                          "fence loop: the fenced node reboots and fences the other; keep one node "
+                          "powered off until the link is repaired"));
+}
+
 // Nothing decides between two nodes that both have quorum and reach the other one's BMC.
 void fenceEachOther(Prediction &told)
 {
@@ -197,11 +215,7 @@ void NodeLoss::raceToFence(Prediction &told, const LostParts &loss) const
         appendGuestOutcomes(told, {});
         return;
     }
-    told.timeline = {timelineEntry(
-        VerdictState::Ok, "rule 20",
-        QT_TRANSLATE_NOOP(
-            "Core", "both nodes keep quorum; %1 survives because it is protected by a fence delay"),
-        {winner.text()})};
+    told.timeline = {wonFenceRace(winner)};
     decide(told, [](const GuestView &guest, GuestFate &fate) {
         fate = {.id = fate.id, .name = fate.name, .evidence = guest.evidence};
     });
@@ -210,6 +224,20 @@ void NodeLoss::raceToFence(Prediction &told, const LostParts &loss) const
               .bmcs = loss.bmcs,
               .disk = loss.disk,
               .link = loss.link});
+    if (std::ranges::any_of(told.timeline, [](const Consequence &entry) {
+            return entry.state != VerdictState::Ok;
+        }))
+        return;
+    told.designRisk = true;
+    if (loss.cutOff.contains(winner))
+        told.timeline << timelineEntry(
+            VerdictState::Warning, "rule 20",
+            QT_TRANSLATE_NOOP("Core",
+                              "if %1 can still fence its peer, all guests end up on the node that "
+                              "has no network"),
+            {winner.text()});
+    else if (m_kind.hasFenceDomain()) // a booting node does not wait for its peer
+        told.timeline << fenceLoop();
 }
 
 void NodeLoss::loseQuorum(Prediction &told, const NodeName &lost, const NodeName &stays) const

@@ -23,6 +23,8 @@ Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
                         const ClusterSnapshot &snapshot);
 // Both nodes keep quorum, and nothing decides which one survives.
 void fenceEachOther(Prediction &told);
+Consequence wonFenceRace(const NodeName &winner);
+Consequence fenceLoop();
 
 // Predicts the loss of a node. Everything passed to the constructor must outlive it.
 class NodeLoss

@@ -171,6 +171,10 @@ public:
     GuestFate recovery(const GuestView &guest, const NodeName &to,
                        const ClusterSnapshot &snapshot) const override;
 
+    NodeName fenceRaceWinner(const ClusterSnapshot &snapshot) const override
+    {
+        return winnerByFenceDelay(snapshot);
+    }
     QList<Provider> providers() const override { return pve3Providers(); }
     bool runsWith(const QStringList &providers) const override
     {

@@ -4,6 +4,7 @@
 #include "core/ctl/commandtable.h"
 #include "core/model/facts/patch.h"
 #include "core/model/prediction/designrisks.h"
+#include "core/model/prediction/failuremodel.h"
 #include "core/parse/drbdconf.h"
 #include "tests/testmain.h"
 #include "tests/unit/provensample.h"
@@ -62,6 +63,21 @@ private slots:
         QVERIFY(!riskIds(withQuorumDisk({.votes = 1, .masterWins = true}, 0))
                      .contains(u"cluster-link"));
         QVERIFY(!riskIds(withQuorumDisk({}, 0)).contains(u"cluster-link"));
+    }
+
+    void aFenceDelayDecidesTheRaceButLeavesTheRisk()
+    {
+        ClusterSnapshot snapshot = proven();
+        loseThirdVote(snapshot);
+        for (const int id : {1, 2})
+            snapshot.machines[node(id)].quorum.value->quorum = 1;
+        snapshot.configuration->fenceDevices.first().delay = 15;
+        for (const int id : {1, 2}) {
+            const Prediction cut = FailureModel(snapshot, replicationOf(snapshot))
+                                       .predict({{FailureKind::Network, node(id)}});
+            QVERIFY(logText(cut.timeline.first().text).contains(u"node1 survives"));
+            QVERIFY(cut.designRisk);
+        }
     }
 
     void theRiskStaysUntilMasterWinsIsInEffect()
