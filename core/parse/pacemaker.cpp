@@ -172,6 +172,18 @@ void takeFailCount(const XmlText &xml, PacemakerStatus &status)
                                   scoreOf(xml.attribute("migration-threshold"))});
 }
 
+void takeStartTime(const XmlText &xml, PacemakerStatus &status)
+{
+    const QString task = xml.attribute("task");
+    const QString time = xml.attribute("exec-time");
+    if ((task != u"start" && task != u"promote") || xml.attribute("rc") != u"0"
+        || !time.endsWith(u"ms"))
+        return;
+    std::chrono::milliseconds &longest
+        = status.startTimes[baseId(xml.idOfNearest({QStringLiteral("resource_history")}))];
+    longest = std::max(longest, std::chrono::milliseconds(time.chopped(2).toUInt()));
+}
+
 struct Known {
     const char *parent; // null: any
     const char *name;
@@ -189,6 +201,7 @@ constexpr std::array elements{
     Known{"fence_history", "fence_event", takeFencing},
     Known{"bans", "ban", takeBan},
     Known{"node", "resource_history", takeFailCount},
+    Known{"resource_history", "operation_history", takeStartTime},
 };
 
 void takeElement(const XmlText &xml, PacemakerStatus &status)

@@ -69,6 +69,7 @@ wait $!
 reported=${BASH_REMATCH[1]} least=${BASH_REMATCH[2]} most=${BASH_REMATCH[3]} outage=$(cat "$world/outage")
 behaviour "outage $outage s, reported $reported s, predicted $least to $most s"
 ((outage >= least - 1 && outage <= most && reported >= outage - 2))
+((most <= 2 * least || most - least <= 15))
 [ "$(sort -u "$world/fenced")" = n1 ]
 like 'Online: \[ n1 n2 \]' on n2 crm_mon -1
 

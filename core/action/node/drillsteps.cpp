@@ -189,7 +189,10 @@ Expected<void> followFailover(Shell &shell, Test &test)
             shell.tell({waitsFor = seen.error().what, {}});
         if (seen && !tookOver.isValid())
             tookOver = at;
-        if (test.drill->isOver() && kindOf(*now).fencesByBmc()
+        // Pacemaker gives a slow fence agent a minute by default.
+        const QDateTime deadline
+            = test.drill->ends().addSecs(kindOf(*now).hasFenceDomain() ? 0 : 60);
+        if (at >= deadline && kindOf(*now).fencesByBmc()
             && kindOf(*now).awaitsFencing(test.verb.node, test.survivor, *now))
             return unseen(Message::tr("%1 did not fence %2 within the predicted time, so the "
                                       "guests of %2 have not been recovered",

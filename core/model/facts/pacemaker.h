@@ -6,7 +6,9 @@
 
 #include <QDateTime>
 #include <QList>
+#include <QMap>
 
+#include <chrono>
 #include <optional>
 
 // The state that Pacemaker 2 and 3 report on one node.
@@ -157,6 +159,8 @@ struct PacemakerStatus {
     QList<PacemakerBan> bans;
     QList<PacemakerFailCount> failCounts;
     QStringList promotableClones;
+    QMap<QString, std::chrono::milliseconds> startTimes
+        = {}; // of the last start or promotion, by resource
     friend bool operator==(const PacemakerStatus &, const PacemakerStatus &) = default;
 };
 

@@ -23,8 +23,29 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr TimeRange agentCuts{2s, 20s};
-constexpr TimeRange resourceStarts{1s, 44s};
+constexpr TimeRange agentCuts{2s, 10s};
+constexpr TimeRange typicalStart{1s, 44s};
+
+// At worst the resources start one after the other, and take twice as long as the last time,
+// because they recover from a crash.
+TimeRange timeToStartResourcesOf(const NodeName &lost, const ClusterSnapshot &snapshot)
+{
+    constexpr auto scheduling = 3s;
+    const PacemakerStatus *status = pacemakerOn(peerOf(snapshot, lost), snapshot);
+    if (!status)
+        return typicalStart;
+    TimeRange time{0s, scheduling};
+    bool isComplete = true;
+    for (const PacemakerResource &resource : status->resources) {
+        if (!resource.nodes.contains(lost)
+            || (!isGuest(resource) && resource.role != PacemakerRole::Promoted))
+            continue;
+        isComplete = isComplete && status->startTimes.contains(baseId(resource.id));
+        time.most += 2 * status->startTimes.value(baseId(resource.id));
+    }
+    return isComplete ? time
+                      : TimeRange{typicalStart.least, time.most - scheduling + typicalStart.most};
+}
 
 // Other resources reserve no memory of their own.
 bool isVirtualMachine(const PacemakerResource &resource)
@@ -177,7 +198,8 @@ std::optional<FailoverTimes> PacemakerStack::times(const NodeName &lost,
     const std::optional<QuorumServer> &server = config->quorumServer;
     const TimeRange vote{0s,
                          server ? std::max(server->timeout * 12 / 10 - noticed.most, 0ms) : 0ms};
-    return FailoverTimes{noticed, vote + *delay + agentCuts, resourceStarts};
+    return FailoverTimes{noticed, vote + *delay + agentCuts,
+                         timeToStartResourcesOf(lost, snapshot)};
 }
 
 bool PacemakerStack::stopsWithoutQuorum(const GuestView &guest,
