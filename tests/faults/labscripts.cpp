@@ -55,6 +55,17 @@ Lab::Answer startCommand(Lab::Simulation &simulation, int node, const Core::Comm
 {
     if (command.shownAs.contains(u"ip link set"))
         return switchNetwork(simulation, node, command);
+    if (command.shownAs.endsWith(u"--name qdiskd")) {
+        const std::string name = simulation.world().nameOf(node);
+        simulation.queue().after(std::chrono::seconds(command.arguments.last().toInt()),
+                                 [&simulation, node] {
+                                     const Lab::Node &self = simulation.world().node(node);
+                                     if (self.running() && self.cman && !self.qdiskd)
+                                         simulation.machines().startQdiskd(node);
+                                 });
+        return Lab::runCommand(simulation, name,
+                               {"start-stop-daemon", "--stop", "--name", "qdiskd"});
+    }
     const Core::Command typed = Testing::typed(command);
     if (typed.program.isEmpty())
         return {unknownTask, {}, {}};

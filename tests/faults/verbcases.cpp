@@ -100,6 +100,8 @@ bool nodeVerbHolds(const Verb &verb, const Lab::World &before, const Lab::World 
         return node.stage == Lab::Stage::Off && peer.stage == Lab::Stage::Off;
     case ColdStart:
         return isMember && node.rgmanager && peer.rgmanager;
+    case DrillQuorumLoss:
+        return node.qdiskd && peer.qdiskd && node.qdiskdStart > before.node(node.id).qdiskdStart;
     case AckFence:
         return peer.fence.victims.empty();
     case ActivateConfig:
@@ -170,6 +172,7 @@ QList<VerbCase> verbCases()
         {node(LowerVotes), u"power-cut quorum; power-off node1; wait 200"_s},
         {node(DrillPowerLoss)},
         {node(DrillNetworkLoss)},
+        {node(DrillQuorumLoss)},
         {node(ActivateConfig)},
         {move(Migrate, 102)},
         {move(Migrate, 103)},

@@ -2,13 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/corosync/corosyncdrill.h"
 
-#include "core/action/node/drillsteps.h"
+#include "core/action/node/quorumdrill.h"
 #include "core/action/steps/guestplan.h"
-#include "core/base/clock.h"
 #include "core/base/nodescript.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/prediction/clusterkind.h"
-#include "core/model/prediction/drill.h"
 
 namespace Core
 {
@@ -18,105 +16,12 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto longestQuorumCut = 120s;
-constexpr int pollsWithoutVote = 10;
-
-using SharedDrill = std::shared_ptr<std::optional<Drill>>;
-
-Condition seesThirdVote(bool given)
-{
-    return [given](const ClusterSnapshot &now) -> Expected<void> {
-        for (const NodeName &node : nodesOf(now)) {
-            const QuorumState *quorum = freshFact(now, node, &Machine::quorum);
-            if (!quorum)
-                return unseen(Message::tr("%1 does not report its votes", {node.text()}));
-            if ((quorum->quorumDeviceVotes.value_or(0) > 0) != given)
-                return unseen(
-                    given
-                        ? Message::tr("%1 has no vote from a quorum server", {node.text()})
-                        : Message::tr("%1 still has the vote of the quorum server", {node.text()}));
-        }
-        return {};
-    };
-}
 
 Command quorumCutCommand(const QStringList &arguments, const QString &ruleAction)
 {
     Command command = scriptCommand(nodeScript(u"drill-quorum.sh"_s), arguments);
     command.shownAs = u"ip rule %1 ipproto tcp dport PORT blackhole"_s.arg(ruleAction);
     return command;
-}
-
-// A failure on one node does not skip the other.
-Expected<void> executedOnBothNodes(Shell &shell, const Command &command)
-{
-    Expected<void> result;
-    for (const NodeName &node : nodesOf(*shell.latestSnapshot())) {
-        if (Expected<void> done = executed(shell, node, command); !done)
-            result = std::move(done);
-    }
-    return result;
-}
-
-Expected<void> watchWithoutVote(Shell &shell, Drill &drill)
-{
-    for (int polls = 0; polls < pollsWithoutVote;) {
-        const SnapshotPtr now = shell.freshSnapshot();
-        drill.record(*now, SystemClock().now());
-        for (const NodeName &node : nodesOf(*now)) {
-            if (!isSoundNode(node, *now))
-                return unseen(
-                    Message::tr("%1 is not a member of a quorate cluster", {node.text()}));
-        }
-        const Expected<void> lost = seesThirdVote(false)(*now);
-        polls += lost ? 1 : 0;
-        if (!shell.sleepFor(1s))
-            return lost;
-    }
-    return {};
-}
-
-Step quorumCutStep(const Verb &verb, const SharedDrill &drill)
-{
-    const Command cut
-        = quorumCutCommand({u"cut"_s, QString::number(longestQuorumCut.count())}, u"add"_s);
-    const auto execute = [=](Shell &shell) {
-        const SnapshotPtr now = shell.latestSnapshot();
-        drill->emplace(predictionOf(verb, *now), *now, SystemClock().now());
-        return executedOnBothNodes(shell, cut);
-    };
-    const auto verify = [drill](Shell &shell) {
-        return watchWithoutVote(shell, drill->value()).map([&] { drill->value().end(); });
-    };
-    return {
-        {.title = Message::tr("Disconnect both nodes from the quorum server, and watch the guests"),
-         .preview = previewOf(cut),
-         .timeout = longestQuorumCut,
-         .pointOfNoReturn = true},
-        execute,
-        verify};
-}
-
-Step quorumRestoreStep()
-{
-    const Command restore = quorumCutCommand({u"restore"_s}, u"del"_s);
-    return {{.title = Message::tr("Reconnect the quorum server"),
-             .preview = previewOf(restore),
-             .timeout = 2min,
-             .wayBack = true},
-            [restore](Shell &shell) { return executedOnBothNodes(shell, restore); },
-            [](Shell &shell) { return awaitCondition(shell, seesThirdVote(true)); }};
-}
-
-// A step of its own, so that a drill that failed gets no result.
-Step quorumResultStep(const SharedDrill &drill)
-{
-    return watchStep({.title = Message::tr("Compare the result with the prediction"),
-                      .preview = u"binomectl status"_s},
-                     [drill](Shell &shell) {
-                         drill->value().record(*shell.freshSnapshot(), SystemClock().now());
-                         shell.tell({resultOf(drill->value()), 1.0});
-                         return Expected<void>();
-                     });
 }
 } // namespace
 
@@ -137,25 +42,10 @@ DrillMethod selfResetMethod(ActionPlan &plan, const Verb &verb, const ClusterSna
 
 ActionPlan planQuorumDrill(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    ActionPlan plan = planFor(verb, snapshot, Message::tr("Test the loss of the quorum server"));
-    plan.needs = UserRole::Administrator;
-    plan.touches = nodesOf(snapshot);
-    if (const Expected<void> votes = seesThirdVote(true)(snapshot); !votes)
-        block(plan, "drill.vote", votes.error().what);
-    checkReadyForDrill(plan, verb, snapshot);
-    if (plan.blocked())
-        return plan;
-    warn(plan, "drill.vote",
-         Message::tr("If a node fails during the test, the other one loses quorum until it has "
-                     "reconnected. Each node reconnects by itself after %1 at most",
-                     {std::chrono::milliseconds(longestQuorumCut)}));
-    const auto drill = std::make_shared<std::optional<Drill>>();
-    plan.steps = {quorumCutStep(verb, drill), quorumRestoreStep(), quorumResultStep(drill)};
-    for (Step &step : plan.steps) {
-        step.info.safeState = {Message::tr("both nodes have the vote of the quorum server"),
-                               u"binomectl problems CLUSTER"_s};
-        step.recover = [](Shell &shell) { return seesThirdVote(true)(*shell.freshSnapshot()); };
-    }
-    return plan;
+    return planQuorumLoss(
+        {.cut = quorumCutCommand({u"cut"_s, QString::number(longestQuorumCut.count())}, u"add"_s),
+         .restore = quorumCutCommand({u"restore"_s}, u"del"_s),
+         .longest = longestQuorumCut},
+        verb, snapshot);
 }
 } // namespace Core

@@ -4,7 +4,9 @@
 
 #include "core/action/node/drillplan.h"
 #include "core/action/node/nodedraft.h"
+#include "core/action/node/quorumdrill.h"
 #include "core/action/steps/memberconditions.h"
+#include "core/action/steps/steps.h"
 
 namespace Core
 {
@@ -29,5 +31,26 @@ DrillMethod cmanDrillMethod(ActionPlan & /*plan*/, const Verb &verb,
 ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     return planNodeDrill(cmanDrillMethod, verb, snapshot);
+}
+
+// qdiskd logs out when it stops. If the iSCSI link were cut instead, the first node to reconnect
+// could evict the other, and io_timeout would reboot both.
+ActionPlan planQuorumDiskDrill(const Verb &verb, const ClusterSnapshot &snapshot)
+{
+    using namespace std::chrono_literals;
+    constexpr auto stopScript
+        = R"(setsid sh -c 'sleep "$0"; qdiskd -Q' "$1" </dev/null >/dev/null 2>&1 &
+start-stop-daemon --stop --retry TERM/25 --name qdiskd)";
+    const ClusterConfig config = snapshot.configuration.value_or(ClusterConfig());
+    const std::chrono::milliseconds voteLasts
+        = std::max(config.totemToken.value_or(10s),
+                   config.quorumDisk.value_or(QuorumDisk()).voteTimeout.value_or(0s));
+    const std::chrono::seconds longest = std::chrono::ceil<std::chrono::minutes>(voteLasts) + 1min;
+    Command stop = shellCommand(stopScript, {QString::number(longest.count())});
+    stop.shownAs = QStringLiteral("start-stop-daemon --stop --name qdiskd");
+    return planQuorumLoss({.cut = stop,
+                           .restore = {QStringLiteral("qdiskd"), {QStringLiteral("-Q")}},
+                           .longest = longest},
+                          verb, snapshot);
 }
 } // namespace Core

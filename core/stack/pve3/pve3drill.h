@@ -11,4 +11,6 @@ namespace Core
 // network. The peer takes over as usual, and the node returns. Blocked unless the failure model
 // predicts that this failure is survived and all the facts it needs are known. Pure.
 ActionPlan planDrill(const Verb &verb, const ClusterSnapshot &snapshot);
+
+ActionPlan planQuorumDiskDrill(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

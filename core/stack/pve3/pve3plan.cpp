@@ -40,6 +40,7 @@ PlanOfVerb planOnPve3(VerbKind kind)
         {planAckFence, {AckFence}},
         {planLowerVotes, {LowerVotes}},
         {planDrill, {DrillPowerLoss, DrillNetworkLoss}},
+        {planQuorumDiskDrill, {DrillQuorumLoss}},
     };
     return hasForDrbd(kind) ? planDrbd : planOf(kind, plans);
 }
