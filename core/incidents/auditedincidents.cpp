@@ -179,6 +179,7 @@ void attributeToAction(IncidentRecord &record, const QList<JournalEntry> &action
     record.severity = VerdictState::Warning;
     record.title = Message::tr("Node %1 taken offline", {record.subject});
     record.cause = plannedCause(*action);
+    record.drill = drillWordOf(*action);
     record.causeEvidence = {timelineOf(*action).constFirst()};
     record.from = std::max(record.from, action->at);
     for (IncidentOutage &outage : record.outages)

@@ -226,4 +226,10 @@ QList<TimelineEntry> timelineOf(const JournalEntry &action)
                                  .commands = commandsRunBy(action)};
     return entries;
 }
+
+QString drillWordOf(const JournalEntry &action)
+{
+    const std::optional<Verb> verb = wishFrom(action.wish);
+    return verb && isDrill(verb->kind) ? QString::fromLatin1(entryOf(verb->kind).word) : QString();
+}
 } // namespace Core

@@ -28,4 +28,7 @@ Message plannedCause(const JournalEntry &action);
 
 // The start of the action with its reason and, once it has ended, its result with its commands.
 QList<TimelineEntry> timelineOf(const JournalEntry &action);
+
+// The value for IncidentRecord::drill; empty for other actions.
+QString drillWordOf(const JournalEntry &action);
 } // namespace Core

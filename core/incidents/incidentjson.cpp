@@ -176,6 +176,7 @@ QJsonObject incidentToJson(const IncidentRecord &record)
             {u"origin"_s, originCodes[size_t(record.origin)]},
             {u"severity"_s, severityCodes[size_t(record.severity)]},
             {u"planned"_s, record.planned},
+            {u"drill"_s, record.drill},
             {u"from"_s, isoTime(record.from)},
             {u"until"_s, isoTime(record.until)},
             {u"title"_s, messageOrNull(record.title)},
@@ -234,7 +235,8 @@ Expected<IncidentRecord> incidentFromJson(const QJsonObject &object)
         .nextStep = messageOrEmpty(object["nextStep"_L1]),
         .causeIsStated = object["causeIsStated"_L1].toBool(),
         .dataLossIsAudited = object["dataLossIsAudited"_L1].toBool(),
-        .endedByAcceptance = object["endedByAcceptance"_L1].toBool()};
+        .endedByAcceptance = object["endedByAcceptance"_L1].toBool(),
+        .drill = object["drill"_L1].toString()};
     if (const QJsonValue acknowledgement = object["acknowledgement"_L1]; acknowledgement.isObject())
         record.acknowledgement = incidentNoteFrom(acknowledgement.toObject());
     if (!validId.match(record.id).hasMatch())

@@ -176,6 +176,8 @@ IncidentRecord completed(IncidentRecord record, const IncidentRecord &other)
         if (!(record.*moment).at.isValid())
             record.*moment = other.*moment;
     }
+    if (record.drill.isEmpty())
+        record.drill = other.drill;
     if (record.problems.isEmpty())
         record.problems = other.problems;
     noteReplicaRestarts(record);

@@ -95,6 +95,7 @@ struct IncidentRecord {
     bool causeIsStated = false; // by the cluster or a BMC, rather than inferred
     bool dataLossIsAudited = false; // it follows from the repair in the audit log
     bool endedByAcceptance = false; // its problem is still there
+    QString drill = {}; // the verb of the drill that caused it, as in the audit log
     friend bool operator==(const IncidentRecord &, const IncidentRecord &) = default;
 };
 } // namespace Core

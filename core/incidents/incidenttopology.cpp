@@ -3,6 +3,7 @@
 #include "core/incidents/incidenttopology.h"
 
 #include "core/base/messagejson.h"
+#include "core/incidents/failoverproofs.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/clusterview.h"
 
@@ -81,7 +82,7 @@ QList<TopologyItem> topologyItemsFromJson(const QJsonValue &array)
 
 IncidentTopology incidentTopologyOf(const ClusterView &view, const QDateTime &at)
 {
-    IncidentTopology topology{.at = at};
+    IncidentTopology topology{.at = at, .settings = failoverSettingsOf(*view.snapshot)};
     for (const Machine &machine : view.snapshot->machines) {
         topology.machines << TopologyItem{.name = machine.name.text(),
                                           .tone = toneOf(stateOf(machine, *view.snapshot)),
@@ -113,7 +114,8 @@ QJsonObject topologyToJson(const IncidentTopology &topology)
     return {{u"at"_s, topology.at.toUTC().toString(Qt::ISODateWithMs)},
             {u"machines"_s, topologyItemsToJson(topology.machines)},
             {u"guests"_s, topologyItemsToJson(topology.guests)},
-            {u"replication"_s, topologyItemsToJson(topology.replication)}};
+            {u"replication"_s, topologyItemsToJson(topology.replication)},
+            {u"settings"_s, topology.settings}};
 }
 
 IncidentTopology topologyFromJson(const QJsonObject &object)
@@ -121,6 +123,7 @@ IncidentTopology topologyFromJson(const QJsonObject &object)
     return {.at = QDateTime::fromString(object[u"at"].toString(), Qt::ISODateWithMs),
             .machines = topologyItemsFromJson(object[u"machines"]),
             .guests = topologyItemsFromJson(object[u"guests"]),
-            .replication = topologyItemsFromJson(object[u"replication"])};
+            .replication = topologyItemsFromJson(object[u"replication"]),
+            .settings = object[u"settings"].toObject()};
 }
 } // namespace Core

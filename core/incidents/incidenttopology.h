@@ -25,6 +25,7 @@ struct IncidentTopology {
     QList<TopologyItem> machines = {};
     QList<TopologyItem> guests = {}; // a guest that runs on two nodes is listed twice
     QList<TopologyItem> replication = {};
+    QJsonObject settings = {}; // see failoverSettingsOf()
     friend bool operator==(const IncidentTopology &, const IncidentTopology &) = default;
 };
 

@@ -162,6 +162,12 @@ bool IncidentTracker::isDueAcrossRestart(const IncidentCondition &condition,
 bool IncidentTracker::isDue(const IncidentCondition &condition, const QDateTime &firstSeen,
                             const QDateTime &now) const
 {
+    // This drill is shorter than the usual delay.
+    if (condition.type == IncidentType::QuorumServerLost) {
+        if (const JournalEntry *action = plannedBy(m_actions.all(), condition, firstSeen);
+            action && !drillWordOf(*action).isEmpty())
+            return true;
+    }
     // The problems that a session starts with become due together, so that they are announced once.
     const bool isInitial = isTrackedByProblem(condition.type, condition.subject)
         && !condition.isUnknown && condition.severity == VerdictState::Warning

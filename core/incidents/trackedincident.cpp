@@ -61,6 +61,7 @@ TrackedIncident::TrackedIncident(const IncidentCondition &condition, const QDate
         m_plannedBy = action->id;
         m_record.planned = true;
         m_record.cause = plannedCause(*action);
+        m_record.drill = drillWordOf(*action);
         m_record.causeEvidence = {timelineOf(*action).first()};
     }
     if (condition.removesOnlyMargin || m_record.type == IncidentType::QuorumServerLost)

@@ -4,6 +4,7 @@
 
 #include "core/collect/snapshotstore.h"
 #include "core/incidents/acceptances.h"
+#include "core/incidents/failoverproofs.h"
 #include "core/incidents/incidentstore.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/incidenttracker.h"
@@ -48,7 +49,10 @@ ClusterMonitor::ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime
     // Queued, because the tracker must not have its view replaced while it changes the store.
     connect(m_incidents.get(), &IncidentStore::changed, this, &ClusterMonitor::takeAcceptances,
             Qt::QueuedConnection);
-    connect(m_incidents.get(), &IncidentStore::loaded, this, &ClusterMonitor::assess);
+    connect(m_incidents.get(), &IncidentStore::loaded, this, [this] {
+        m_hasStoredIncidents = true;
+        assess();
+    });
     connect(m_incidents.get(), &IncidentStore::ended, this, &ClusterMonitor::summarize);
     connect(m_incidents.get(), &IncidentStore::loaded, this, &ClusterMonitor::amendLanes);
     startTracking();
@@ -90,12 +94,14 @@ void ClusterMonitor::assess()
     const QDateTime now = m_now();
     m_assessedAt = now;
     m_acceptances = m_incidents->acceptances();
+    const Problems untested
+        = m_hasStoredIncidents ? untestedFailover(m_incidents->records(), m_view, now) : Problems();
     m_view.health
         = m_assessment.health(*m_view.snapshot,
                               {.age = m_age,
                                .now = now,
                                .remembered = m_fenceLoop.problems(now) + m_failures.problems(now)
-                                   + m_configuration.problems() + m_setupProblems,
+                                   + m_configuration.problems() + m_setupProblems + untested,
                                .acceptances = m_acceptances});
     const QHash<QString, Since> earlier = std::exchange(m_problemAges, {});
     const Since fresh{now, m_opened.secsTo(now) <= firstPollsEndWithin};

@@ -105,5 +105,6 @@ private:
     QTimer m_incidentTimer;
     std::unique_ptr<PastRecorder> m_recorder;
     bool m_restored = false;
+    bool m_hasStoredIncidents = false; // not so for a recording
 };
 } // namespace Core

@@ -13,6 +13,7 @@ namespace Core
 class ClusterMonitor;
 class MachineTools;
 struct ConfReader;
+struct IncidentRecord;
 } // namespace Core
 
 namespace Gui
@@ -28,6 +29,7 @@ public:
     using QObject::QObject;
     virtual Core::SnapshotPtr snapshot() const = 0; // never null
     virtual Core::ClusterMonitor &monitor() = 0; // its view, events and incidents
+    virtual const QList<Core::IncidentRecord> &incidents() const = 0; // the latest first
     virtual Core::ProbeResult evidence(const Core::EvidenceRef &ref) const = 0; // empty: none yet
     virtual std::optional<std::chrono::milliseconds> age(const Core::EvidenceRef &ref) const = 0;
     virtual Core::PathState path(const Core::NodeName &machine) const = 0;

@@ -3,6 +3,8 @@
 #pragma once
 
 #include "core/clusterconf/confreader.h"
+#include "core/incidents/incidentstore.h"
+#include "core/monitor/clustermonitor.h"
 #include "gui/base/clustersource.h"
 
 namespace Gui
@@ -21,6 +23,10 @@ public:
     }
     Core::SnapshotPtr snapshot() const override { return m_store.current(); }
     Core::ClusterMonitor &monitor() override { return m_monitor; }
+    const QList<Core::IncidentRecord> &incidents() const override
+    {
+        return m_monitor.incidents().records();
+    }
     Core::ProbeResult evidence(const Core::EvidenceRef &ref) const override
     {
         return m_store.evidence(ref.machine, ref.probe);

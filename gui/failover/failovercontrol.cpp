@@ -3,6 +3,7 @@
 #include "gui/failover/failovercontrol.h"
 
 #include "core/action/node/lastdrill.h"
+#include "core/incidents/failoverproofs.h"
 #include "core/model/prediction/failuremodel.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actioncenter.h"
@@ -98,11 +99,22 @@ DrillStatus FailoverControl::drillStatus(const QList<Core::Failure> &failures) c
 {
     if (!m_source || m_source->replay())
         return {.text = tr("Drills are not available in a recording.")};
-    if (m_training)
-        return trialStatus(failures);
+    const std::optional<Core::FailoverProof> proof
+        = Core::lastProofOf(failures, m_source->incidents(), *m_view.snapshot);
+    const QString proved = proof ? Core::rendered(Core::sentenceOf(*proof)) : QString();
+    if (m_training) {
+        const DrillStatus trial = trialStatus(failures);
+        return {trial.offer, trial.text.isEmpty() ? proved : trial.text};
+    }
     const std::optional<Core::Verb> verb = Core::drillOf(failures);
     if (!verb || !Core::hasVerb(verb->kind, *m_view.snapshot))
-        return {.text = tr("No drill is available for this failure on this cluster.")};
+        return {.text
+                = proof ? proved : tr("No drill is available for this failure on this cluster.")};
+    // The audit log also has the drills whose incident has not ended, or is from an older release.
+    const std::optional<Core::LastDrill> own = Core::lastDrill(m_auditLog.entries(), m_name, *verb);
+    constexpr qint64 incidentLeads = 5; // seconds: it starts at the last sign of life
+    if (proof && (!own || proof->at.secsTo(own->at) <= incidentLeads))
+        return {DrillStatus::Offer::Plan, proved};
     const std::optional<Fact> last = lastDrill(failures);
     return {DrillStatus::Offer::Plan,
             last ? last->value : tr("This failure has not been tested in a drill yet.")};

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/failover/failoverpage.h"
 
+#include "core/incidents/failoverproofs.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/prediction/designrisks.h"
 #include "gui/base/languagechange.h"
@@ -140,8 +141,12 @@ void FailoverPage::showScenarios()
                           .checking = m_source->awaitsFirstPoll(),
                           .sortColumn = m_matrix->horizontalHeader()->sortIndicatorSection(),
                           .sortOrder = m_matrix->horizontalHeader()->sortIndicatorOrder()};
-    for (Scenario &scenario : content.scenarios)
+    for (Scenario &scenario : content.scenarios) {
         checkEvidenceAge(scenario, agesOf(*m_source));
+        if (const auto proof = Core::lastProofOf(scenario.prediction.failures,
+                                                 m_source->incidents(), *m_view.snapshot))
+            scenario.lastSeen = proof->at.toLocalTime().date();
+    }
     const std::optional<Scenario> before = selected() ? std::optional(*selected()) : std::nullopt;
     m_model->setContent(content);
 

@@ -146,13 +146,16 @@ QVariant MatrixModel::rowHeader(const Scenario &scenario, int role) const
     QString badge;
     if (scenario.prediction.designRisk)
         badge = scenario.prediction.accepted ? tr("Accepted") : tr("Design risk");
+    else if (scenario.lastSeen.isValid())
+        badge = tr("Last: %1").arg(QLocale().toString(scenario.lastSeen, QLocale::ShortFormat));
     switch (role) {
     case Qt::DisplayRole:
         return scenario.title();
     case Qt::ToolTipRole:
     case Qt::AccessibleTextRole:
         return Words::joined(
-            {scenario.title(), badge.isEmpty() ? toneWord(scenario.tone()) : badge});
+            {scenario.title(),
+             scenario.prediction.designRisk ? QString() : toneWord(scenario.tone()), badge});
     case MatrixToneRole:
         return int(scenario.tone());
     case BadgeRole:

@@ -4,6 +4,8 @@
 
 #include "gui/failover/guestimpact.h"
 
+#include <QDate>
+
 namespace Gui
 {
 enum class FailureDepth : quint8 { Single, Double };
@@ -13,6 +15,7 @@ struct Scenario {
     Core::Prediction prediction;
     QList<GuestImpact> impacts; // one for each of prediction.guests
     std::optional<Core::EvidenceRef> staleEvidence = {}; // too old to prove a good outcome
+    QDate lastSeen = {}; // in a drill or a real incident
 
     GuestImpact impact(qsizetype guest) const; // never a proven restart on stale evidence
     std::optional<Core::TimeRange> outage() const; // of the guests that restart

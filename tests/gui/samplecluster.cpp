@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/gui/samplecluster.h"
 
+#include "core/incidents/incidentstore.h"
 #include "core/model/health/snapshotdiff.h"
 #include "core/parse/drbdlog.h"
 #include "core/stack/stacks.h"
@@ -327,6 +328,12 @@ ClusterSnapshot named(ClusterSnapshot snapshot, const QString &name)
 Source::Source(ClusterSnapshot snapshot)
     : m_snapshot(std::make_shared<const ClusterSnapshot>(std::move(snapshot)))
 {
+}
+
+const QList<IncidentRecord> &Source::incidents() const
+{
+    static const QList<IncidentRecord> none;
+    return m_monitor ? m_monitor->incidents().records() : none;
 }
 
 ClusterMonitor &Source::monitor()

@@ -54,6 +54,7 @@ public:
     explicit Source(ClusterSnapshot snapshot);
     SnapshotPtr snapshot() const override { return m_snapshot; }
     ClusterMonitor &monitor() override; // created on first use: it calls virtual functions
+    const QList<IncidentRecord> &incidents() const override;
     ProbeResult evidence(const EvidenceRef &ref) const override;
     std::optional<std::chrono::milliseconds> age(const EvidenceRef &ref) const override;
     PathState path(const NodeName &machine) const override;

@@ -1,0 +1,163 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/incidents/failoverproofs.h"
+
+#include "core/model/facts/firstof.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/plan/verbs.h"
+
+#include <QCryptographicHash>
+
+#include <algorithm>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+
+namespace
+{
+QString settingsDigest(QStringList values)
+{
+    values.sort();
+    return QString::fromLatin1(
+        QCryptographicHash::hash(values.join(u'\n').toUtf8(), QCryptographicHash::Sha256)
+            .toHex()
+            .first(16));
+}
+
+QStringList fencingSettings(const PacemakerFencer &fencer)
+{
+    QStringList values{u"watchdog "_s + fencer.watchdogTimeout,
+                       u"priority "_s + fencer.priorityDelay};
+    for (const StonithDevice &device : fencer.devices)
+        values << (QStringList{device.id, device.agent} + device.parameters.keys()
+                   + device.parameters.values())
+                      .join(u' ');
+    for (const FencingLevel &level : fencer.levels)
+        values << (QStringList{level.target, level.targetPattern} + level.devices).join(u' ');
+    return values;
+}
+
+// An orderly shutdown proves nothing. A node that is lost for any other reason is fenced, as after
+// a crash.
+std::optional<Failure> failureShownBy(const IncidentRecord &incident)
+{
+    if (!incident.until.isValid() || (incident.planned && incident.drill.isEmpty()))
+        return std::nullopt;
+    const bool isNetworkDrill
+        = incident.drill == QLatin1StringView(entryOf(VerbKind::DrillNetworkLoss).word);
+    switch (incident.type) {
+    case IncidentType::NodeFailure:
+    case IncidentType::FencingFailure:
+        return Failure{isNetworkDrill ? FailureKind::Network : FailureKind::Hang,
+                       NodeName(incident.subject)};
+    case IncidentType::QuorumServerLost:
+        return Failure{FailureKind::QuorumDisk, {}};
+    case IncidentType::SplitBrain:
+        return Failure{FailureKind::ReplicationLink, {}};
+    default:
+        return std::nullopt;
+    }
+}
+
+// Guests outside HA wait for their node, so they count only if no failover was predicted.
+std::optional<std::chrono::milliseconds> longestFailoverOutage(const IncidentRecord &incident)
+{
+    const bool hasPredictions = std::ranges::any_of(
+        incident.outages, [](const IncidentOutage &one) { return one.predicted.has_value(); });
+    std::chrono::milliseconds longest{0};
+    for (const IncidentOutage &outage : incident.outages) {
+        if (hasPredictions && !outage.predicted)
+            continue;
+        if (!outage.until.isValid())
+            return std::nullopt;
+        longest = std::max(longest, std::chrono::milliseconds(outage.from.msecsTo(outage.until)));
+    }
+    return longest;
+}
+
+std::optional<bool> haveSettingsChanged(const QJsonObject &then, const QJsonObject &now)
+{
+    std::optional<bool> changed;
+    for (const QString &group : then.keys()) {
+        if (now.contains(group))
+            changed = changed.value_or(false) || then[group] != now[group];
+    }
+    return changed;
+}
+} // namespace
+
+QJsonObject failoverSettingsOf(const ClusterSnapshot &snapshot)
+{
+    QJsonObject digests;
+    if (const auto files = tellersOf(snapshot, &Machine::configFile); !files.empty())
+        digests.insert(u"file"_s, settingsDigest({QString::fromLatin1(files.front().told.sha256)}));
+    if (const auto fencers = tellersOf(snapshot, &Machine::pacemakerFencer); !fencers.empty())
+        digests.insert(u"fencing"_s, settingsDigest(fencingSettings(fencers.front().told)));
+    if (const HaStatus *ha = haView(snapshot); ha && ha->managerAnswers) {
+        QStringList services;
+        for (const HaService &service : ha->services)
+            services << service.name.text();
+        digests.insert(u"services"_s, settingsDigest(services));
+    }
+    return digests;
+}
+
+std::optional<FailoverProof> lastProofOf(const QList<Failure> &failures,
+                                         const QList<IncidentRecord> &incidents,
+                                         const ClusterSnapshot &snapshot)
+{
+    Failure wanted = failures.value(0);
+    if (wanted.kind == FailureKind::PowerLoss)
+        wanted.kind = FailureKind::Hang;
+    const IncidentRecord *incident = firstOf(
+        incidents, [&wanted](const IncidentRecord &one) { return failureShownBy(one) == wanted; });
+    if (failures.size() != 1 || !incident)
+        return std::nullopt;
+    return FailoverProof{.at = incident->from,
+                         .isDrill = !incident->drill.isEmpty(),
+                         .title = incident->title,
+                         .outage = longestFailoverOutage(*incident),
+                         .settingsChanged = haveSettingsChanged(incident->before.settings,
+                                                                failoverSettingsOf(snapshot))};
+}
+
+Message sentenceOf(const FailoverProof &proof)
+{
+    Message outage = Message::tr("The length of the outage is unknown.");
+    if (proof.outage)
+        outage = proof.outage->count() == 0 ? Message::tr("No guest outage was recorded.")
+                                            : Message::tr("Longest outage: %1.", {*proof.outage});
+    Message settings = Message::tr("The configuration of that time is unknown.");
+    if (proof.settingsChanged)
+        settings = *proof.settingsChanged
+            ? Message::tr("The configuration has changed since.")
+            : Message::tr("The cluster file, the fencing and the HA list are unchanged.");
+    const Message event = proof.isDrill
+        ? Message::tr("Last drill: %1.", {proof.at})
+        : Message::tr("Last incident: %1 (%2).", {proof.at, MessageList{proof.title}});
+    return message("%1 %2 %3", {MessageList{event}, MessageList{outage}, MessageList{settings}});
+}
+
+Problems untestedFailover(const QList<IncidentRecord> &incidents, const ClusterView &view,
+                          const QDateTime &now)
+{
+    const GuestView *guest = firstOf(view.guests, [](const GuestView &one) {
+        return one.highlyAvailable && !one.hosts.isEmpty();
+    });
+    const auto isRecentFailover = [since = now.addYears(-1)](const IncidentRecord &one) {
+        return one.type == IncidentType::NodeFailure && one.from > since
+            && (!one.planned || !one.drill.isEmpty()) && !one.outages.isEmpty();
+    };
+    if (!guest || std::ranges::any_of(incidents, isRecentFailover))
+        return {};
+    return {{.kind = ProblemKind::FailoverUntested,
+             .state = VerdictState::Ok,
+             .title = Message::tr("No recent failover test"),
+             .consequence
+             = Message::tr("Binôme has no record of a drill or a real failover in the last year"),
+             .nextStep = Message::tr("Run a drill from the Failover page"),
+             .remedy = Remedy::RunDrill,
+             .node = guest->hosts.first()}};
+}
+} // namespace Core

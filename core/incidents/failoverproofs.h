@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/incidents/incidentrecord.h"
+#include "core/model/health/clusterview.h"
+#include "core/model/prediction/prediction.h"
+
+// What drills and real incidents have shown about the failover. Pure.
+namespace Core
+{
+// The last time that a failure really happened.
+struct FailoverProof {
+    QDateTime at;
+    bool isDrill = false;
+    Message title; // of its incident
+    std::optional<std::chrono::milliseconds>
+        outage; // the longest, which may be zero; none: unknown
+    std::optional<bool> settingsChanged; // none: they were not observed
+};
+
+// A digest for each known group of settings that decides a failover.
+QJsonObject failoverSettingsOf(const ClusterSnapshot &snapshot);
+
+// `incidents` has the latest one first.
+std::optional<FailoverProof> lastProofOf(const QList<Failure> &failures,
+                                         const QList<IncidentRecord> &incidents,
+                                         const ClusterSnapshot &snapshot);
+Message sentenceOf(const FailoverProof &proof);
+
+// Advice if no guest has failed over for a year.
+Problems untestedFailover(const QList<IncidentRecord> &incidents, const ClusterView &view,
+                          const QDateTime &now);
+} // namespace Core
