@@ -72,7 +72,7 @@ Message changeText(const GuestChange &change, const MessageList &names,
     case GuestChangeKind::Migrates:
         return Message::tr("Migrated live to %2, without an outage: %1", {names, change.to.text()});
     case GuestChangeKind::Starts:
-        return Message::tr("Started: %1", {names});
+        return Message::tr("Will start: %1", {names});
     case GuestChangeKind::Unpredicted:
         break;
     }

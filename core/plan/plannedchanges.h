@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/facts/clusterconfig.h"
 #include "core/model/prediction/prediction.h"
 
 #include <QMap>
@@ -39,6 +40,7 @@ struct PlannedChanges {
     bool dataUnpredicted = false; // the plan repairs the replication
     bool recovers = false; // HA resumes its work and starts stopped guests
     bool failoverUnpredicted = false;
+    std::optional<ClusterConfig> configuration = {}; // that the plan activates
     friend bool operator==(const PlannedChanges &, const PlannedChanges &) = default;
 };
 

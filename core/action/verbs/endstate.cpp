@@ -2,14 +2,13 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/verbs/endstate.h"
 
+#include "core/action/verbs/eventualfailover.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/health/resourceterms.h"
 #include "core/model/health/secondinstance.h"
 #include "core/model/prediction/clusterkind.h"
-#include "core/model/prediction/designrisks.h"
-#include "core/model/prediction/nextfailure.h"
 
 #include <algorithm>
 
@@ -30,6 +29,11 @@ bool isInTransition(const GuestView &guest)
     if (!guest.service)
         return false;
     return guest.hosts.isEmpty() ? shouldRun(guest) : guest.service->state != ServiceState::Started;
+}
+
+bool hasUnpredictedGuest(const EndState &end)
+{
+    return firstWith(end.guests, &GuestEndState::runs, Presence::Unpredicted) != nullptr;
 }
 
 class EndStatePredictor
@@ -54,6 +58,11 @@ public:
         end.service = {now.service, service(end, now.service)};
         end.data = {now.data, data(now.data)};
         end.failover = {now.nextFailure, failover(end, now.nextFailure)};
+        if (!end.failover.after) {
+            end.failover.after = eventualFailover(
+                {m_verb, m_changes, withMemoryMoved(end), guestsAfter(end), now.nextFailure});
+            end.failover.isEventual = true;
+        }
         return end;
     }
 
@@ -84,7 +93,7 @@ private:
     GuestEndState changedGuestState(GuestEndState end, const GuestView &guest) const;
     NodeEndState nodeState(const NodeName &node) const;
     void countVotes(EndState &end) const;
-    std::optional<QList<GuestView>> guestsAfter(const EndState &end) const;
+    QList<GuestView> guestsAfter(const EndState &end) const;
     std::optional<Verdict> service(const EndState &end, const Verdict &now) const;
     std::optional<Verdict> data(const Verdict &now) const;
     std::optional<Verdict> failover(const EndState &end, const Verdict &now) const;
@@ -176,16 +185,14 @@ void EndStatePredictor::countVotes(EndState &end) const
     }
 }
 
-// None: some guest that matters is not predicted.
-std::optional<QList<GuestView>> EndStatePredictor::guestsAfter(const EndState &end) const
+// A guest that is not predicted stays as it is.
+QList<GuestView> EndStatePredictor::guestsAfter(const EndState &end) const
 {
     QList<GuestView> guests = m_guests;
     for (qsizetype i = 0; i < guests.size(); ++i) {
         GuestView &guest = guests[i];
         const GuestEndState &after = end.guests[i];
-        if (after.runs == Presence::Unpredicted)
-            return std::nullopt;
-        if (!after.change)
+        if (after.runs == Presence::Unpredicted || !after.change)
             continue;
         const GuestChange change = m_changes.guests.value(guest.id);
         const bool runs = after.runs == Presence::Present;
@@ -226,13 +233,12 @@ std::optional<Verdict> EndStatePredictor::service(const EndState &end, const Ver
             return Verdict{VerdictState::Bad,
                            Message::tr("Stopped on every node: %1", {one->name})};
     }
-    const std::optional<QList<GuestView>> guests = guestsAfter(end);
-    if (!guests)
+    if (hasUnpredictedGuest(end))
         return std::nullopt;
     if (m_changes.guests.isEmpty())
         return changesReplication() && now.state != VerdictState::Ok ? std::nullopt
                                                                      : std::optional(now);
-    return guestsVerdict(*guests, m_snapshot);
+    return guestsVerdict(guestsAfter(end), m_snapshot);
 }
 
 std::optional<Verdict> EndStatePredictor::data(const Verdict &now) const
@@ -248,7 +254,7 @@ std::optional<Verdict> EndStatePredictor::data(const Verdict &now) const
                                return !kindOf(m_snapshot).keepsDrbdRole(node, m_snapshot).isEmpty();
                            });
     if (changesReplication() || membersChange || m_changes.recovers
-        || (followsHa && m_changes != PlannedChanges()))
+        || (followsHa && m_changes != PlannedChanges{.configuration = m_changes.configuration}))
         return std::nullopt;
     return now;
 }
@@ -295,14 +301,9 @@ std::optional<Verdict> EndStatePredictor::failover(const EndState &end, const Ve
             && (guest.on.isEmpty()
                 || !localDisksOf(guest.id, guest.on, m_snapshot).replicated.isEmpty());
     });
-    const std::optional<QList<GuestView>> guests = guestsAfter(end);
-    if (!guests || isOpen)
+    if (hasUnpredictedGuest(end) || isOpen)
         return std::nullopt;
-    const ClusterSnapshot after = withMemoryMoved(end);
-    const QList<ReplicationView> copies = replicationOf(after);
-    const QList<Prediction> failures = failuresOf(after, copies, *guests);
-    return nextFailureVerdict(failures, justRead,
-                              openRiskCount(designRisksOf(failures, after, copies)));
+    return failoverVerdictOf(withMemoryMoved(end), guestsAfter(end));
 }
 } // namespace
 

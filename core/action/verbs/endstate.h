@@ -29,6 +29,7 @@ struct NodeEndState {
 struct VerdictEndState {
     Verdict before;
     std::optional<Verdict> after = {}; // none: not predicted
+    bool isEventual = false; // it may be reached after the action has ended, so it is not verified
 };
 
 struct EndState {

@@ -143,7 +143,7 @@ void compareVerdicts(QList<EndStateDifference> &found, const EndState &expected,
                                   const Message &name, VerdictState tolerated) {
         const bool staysGood = verdict.before.state == VerdictState::Ok && verdict.after
             && verdict.after->state == VerdictState::Ok;
-        if (!staysGood || rank(actual.state) <= rank(tolerated))
+        if (!staysGood || verdict.isEventual || rank(actual.state) <= rank(tolerated))
             return;
         Message text = actual.headline;
         if (actual.state == VerdictState::Unknown && !actual.reason.isEmpty())

@@ -6,6 +6,7 @@
 #include "core/model/health/verdicts.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/model/prediction/failuremodel.h"
+#include "core/model/prediction/loadedconfig.h"
 #include "core/model/prediction/nextfailure.h"
 #include "core/model/prediction/votes.h"
 
@@ -134,5 +135,17 @@ QList<Finding> nextFailureUnder(const ClusterConfig &next, const ClusterSnapshot
             QStringLiteral("rule 20")};
     }
     return findings;
+}
+
+ClusterSnapshot afterActivation(const ClusterConfig &next, const ClusterSnapshot &snapshot)
+{
+    ClusterSnapshot after = underConfiguration(next, snapshot);
+    for (const NodeName &node : nodesOf(snapshot)) {
+        const std::optional<ClusterConfig> loaded = loadedConfigOf(node, snapshot);
+        after.machines[node].startupSettings.value
+            = QList<StartupSettings>{{.role = DaemonRole::Membership, .config = loaded},
+                                     {.role = DaemonRole::ThirdVote, .config = loaded}};
+    }
+    return after;
 }
 } // namespace Core

@@ -11,4 +11,7 @@ namespace Core
 // Lists the single failures whose outcome would change: a warning if it gets worse or becomes
 // unknown, a note if it improves.
 QList<Finding> nextFailureUnder(const ClusterConfig &next, const ClusterSnapshot &snapshot);
+
+// The cluster right after the activation, before any daemon has restarted.
+ClusterSnapshot afterActivation(const ClusterConfig &next, const ClusterSnapshot &snapshot);
 } // namespace Core

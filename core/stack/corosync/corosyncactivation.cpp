@@ -219,6 +219,7 @@ void warnOfNextFailure(CorosyncDraft &draft)
         for (const ConfiguredNode &node : next->nodes)
             *next->expectedVotes += node.votes;
     }
+    draft.plan.changes.configuration = *next;
     for (Finding &finding : nextFailureUnder(*next, draft.snapshot))
         addFinding(draft.plan, std::move(finding));
 }

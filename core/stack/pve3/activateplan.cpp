@@ -162,6 +162,7 @@ ActionPlan planClusterConf(const ActivationRequest &wish, const ClusterSnapshot 
     checkCommitted(draft);
     const quint32 version = checkNewConf(draft.plan, wish.text, snapshot);
     if (const Expected<ClusterConfig> next = readClusterConfig(wish.text)) {
+        draft.plan.changes.configuration = *next;
         checkQuorumStays(draft, *next);
         for (Finding &finding : nextFailureUnder(*next, snapshot))
             addFinding(draft.plan, std::move(finding));

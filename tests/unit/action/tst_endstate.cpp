@@ -113,7 +113,7 @@ private slots:
         QCOMPARE(logText(rowsOf(end).at(1).after), u"neither stopped nor started"_s);
         QCOMPARE(afterwards(end, u"Members"_s), u"node1, node2"_s);
         QCOMPARE(afterwards(end, u"Votes"_s), u"3 (quorum needs 2)"_s);
-        QCOMPARE(afterwards(end, u"Failover"_s), u"Ready, 3 design risks"_s);
+        QCOMPARE(afterwards(end, u"Failover"_s), u"Ready, 4 design risks"_s);
         QCOMPARE(differenceAfter(moveOf102, afterMoveOf102()), QString());
     }
 
@@ -137,11 +137,43 @@ private slots:
         QVERIFY(logText(end.failover.after->reason).contains(u"guests on both nodes write to r1"));
     }
 
+    void failoverIsPredictedAfterAFence()
+    {
+        const EndState end = endOf({VerbKind::Fence, node(2)});
+        QCOMPARE(afterwards(end, u"Failover"_s),
+                 u"Ready, 4 design risks, once the cluster has settled"_s);
+    }
+
+    void failoverIsPredictedAfterARepair()
+    {
+        ClusterSnapshot split = protectedPair();
+        for (const int id : {1, 2})
+            Sample::drbd(split, id, 1).peers
+                = {{.connection = DrbdConnection::StandAlone, .disk = DiskState::DUnknown}};
+        ActionPlan plan;
+        plan.verb = Verb{
+            .kind = VerbKind::Repair, .node = node(2), .resource = Sample::drbd(split, 1, 1).name};
+        const VerdictEndState failover = predictEndState(plan, split).failover;
+        QVERIFY(failover.before.state != VerdictState::Ok);
+        QCOMPARE(failover.after.value().state, VerdictState::Ok);
+    }
+
+    void failoverIsPredictedAfterAnActivation()
+    {
+        const ClusterSnapshot pair = protectedPair();
+        ActionPlan plan;
+        plan.verb = Verb{VerbKind::ActivateConfig};
+        plan.changes.configuration = pair.configuration;
+        QCOMPARE(predictEndState(plan, pair).failover.after.value().state, VerdictState::Ok);
+        plan.changes.configuration->nodes.first().methods.clear();
+        QCOMPARE(predictEndState(plan, pair).failover.after.value().state, VerdictState::Warning);
+    }
+
     void memoryMovesWithTheGuest()
     {
         ClusterSnapshot s = protectedPair();
         s.machines[node(2)].capacity.value->freeMemory = Bytes{2 * gibibyte};
-        QCOMPARE(afterwards(endOf(moveOf102, s), u"Failover"_s), u"Ready, 3 design risks"_s);
+        QCOMPARE(afterwards(endOf(moveOf102, s), u"Failover"_s), u"Ready, 4 design risks"_s);
     }
 
     void maintenanceTakesAMemberAndItsVote()

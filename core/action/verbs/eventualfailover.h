@@ -1,0 +1,25 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/model/facts/guests.h"
+#include "core/model/health/verdict.h"
+#include "core/plan/plan.h"
+
+namespace Core
+{
+// With every proof taken as fresh.
+Verdict failoverVerdictOf(const ClusterSnapshot &snapshot, const QList<GuestView> &guests);
+
+struct PlannedCluster {
+    Verb verb;
+    PlannedChanges changes;
+    ClusterSnapshot snapshot; // as it is now, with the free memory after the moves
+    QList<GuestView> guests; // where they will run
+    Verdict failoverNow;
+};
+
+// The Failover verdict once nodes have booted and resyncs have ended. None: it depends on decisions
+// of the HA manager that cannot be foreseen.
+std::optional<Verdict> eventualFailover(PlannedCluster cluster);
+} // namespace Core
