@@ -157,6 +157,8 @@ struct ActionPlan {
     // Set while the plan is provisional. It is good enough for a menu, but is completed before it
     // is confirmed and again before it runs.
     std::optional<PlanQuery> query;
+    // Of a drill, for steps that are added to it: the longest failover. None: not measured.
+    std::function<std::optional<std::chrono::seconds>()> measuredOutage = {};
     bool blocked() const;
     Impact impact() const { return impactOf(changes); }
     // The first step that ends something a cancel cannot restore, or -1 if there is none, as with

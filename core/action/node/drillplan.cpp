@@ -9,6 +9,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
+#include "core/model/prediction/loadedconfig.h"
 
 #include <algorithm>
 
@@ -99,6 +100,14 @@ void checkReadyForDrill(ActionPlan &plan, const Verb &verb, const ClusterSnapsho
     }
     if (verb.kind != VerbKind::DrillQuorumLoss)
         checkVotes(plan, verb.node, snapshot);
+    // After its boot, the node would no longer work with its peer.
+    for (const StartupSettings &daemon : pendingRestartsOn(verb.node, snapshot)) {
+        if (daemon.needsClusterStop)
+            block(plan, "restart.whole",
+                  Message::tr("The nodes cannot restart one at a time after this change: %1. Stop "
+                              "the whole cluster, then start it again",
+                              {daemon.changes}));
+    }
     checkWhole(plan, snapshot);
     checkPrediction(plan, verb, snapshot);
 }
@@ -129,15 +138,16 @@ ActionPlan planNodeDrill(DrillMethodOf methodOf, const Verb &verb, const Cluster
     plan.touches << survivor;
     plan.changes.nodes.insert(verb.node, NodeChange::Joins);
     const Member victim = memberOf(snapshot, survivor, verb.node).value_or(Member());
-    plan.steps = drillSteps({.verb = verb,
-                             .way = way,
-                             .hasBmc = !machineOf(snapshot, verb.node).bmc.isEmpty(),
-                             .survivor = survivor,
-                             .victim = victim,
-                             .network = network ? *cut : NetworkCut(),
-                             .method = method,
-                             .methodOf = methodOf},
-                            snapshot);
+    addDrillSteps(plan,
+                  {.verb = verb,
+                   .way = way,
+                   .hasBmc = !machineOf(snapshot, verb.node).bmc.isEmpty(),
+                   .survivor = survivor,
+                   .victim = victim,
+                   .network = network ? *cut : NetworkCut(),
+                   .method = method,
+                   .methodOf = methodOf},
+                  snapshot);
     return plan;
 }
 } // namespace Core

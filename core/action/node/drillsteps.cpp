@@ -33,6 +33,7 @@ struct Test : DrillRequest {
     explicit Test(const DrillRequest &wish) : DrillRequest(wish) { }
     bool isOfNetwork() const { return verb.kind == VerbKind::DrillNetworkLoss; }
     HeardOutages heard() const { return calls ? calls->heard() : HeardOutages(); }
+    PlannedChanges confirmed;
     NetworkTimer timer;
     std::unique_ptr<GuestCalls> calls;
     std::optional<Drill> drill;
@@ -70,6 +71,13 @@ Condition isStillSafe(const TestPtr &test)
         const ActionPlan again = planNodeDrill(test->methodOf, test->verb, now);
         if (again.blocked())
             return failure(ErrorKind::Refused, again.findings.constFirst().text);
+        for (auto guest = again.changes.guests.cbegin(); guest != again.changes.guests.cend();
+             ++guest) {
+            if (!test->confirmed.guests.contains(guest.key()))
+                return refused(
+                    Message::tr("“%1” would interrupt %2, which the plan did not predict",
+                                {MessageList{again.title}, guest->name}));
+        }
         test->drill.emplace(predictionOf(test->verb, now), now, SystemClock().now());
         return {};
     };
@@ -263,6 +271,17 @@ Step wayBackStep(const TestPtr &test)
     return step;
 }
 
+std::optional<std::chrono::seconds> longestFailover(const Test &test)
+{
+    std::optional<std::chrono::seconds> longest;
+    for (const DrillGuest &guest : test.drill ? test.drill->guests() : QList<DrillGuest>()) {
+        if (guest.expected && guest.down && guest.down->until.isValid())
+            longest = std::max(longest.value_or(1s),
+                               std::chrono::seconds(guest.down->from.secsTo(guest.down->until)));
+    }
+    return longest;
+}
+
 Step endingWithResult(Step step, const TestPtr &test)
 {
     step.verify = [test, verify = step.verify](Shell &shell) {
@@ -284,9 +303,10 @@ Prediction predictionOf(const Verb &drill, const ClusterSnapshot &snapshot)
     return FailureModel(snapshot, replicationOf(snapshot)).predict({{kind, drill.node}});
 }
 
-std::vector<Step> drillSteps(const DrillRequest &request, const ClusterSnapshot &snapshot)
+void addDrillSteps(ActionPlan &plan, const DrillRequest &request, const ClusterSnapshot &snapshot)
 {
     const auto test = std::make_shared<Test>(request);
+    test->confirmed = plan.changes;
     const ClusterKind &kind = kindOf(snapshot);
     std::vector<Step> steps = request.method.preparation;
     if (!usesResourceTerms(snapshot)) // Pacemaker does not know the addresses of its guests
@@ -302,6 +322,7 @@ std::vector<Step> drillSteps(const DrillRequest &request, const ClusterSnapshot 
     if (!replicationOf(snapshot).isEmpty())
         steps.push_back(copiesStep(request.verb.node, request.survivor));
     steps.back() = endingWithResult(steps.back(), test);
-    return steps;
+    plan.steps = std::move(steps);
+    plan.measuredOutage = [test] { return longestFailover(*test); };
 }
 } // namespace Core

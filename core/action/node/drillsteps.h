@@ -22,5 +22,5 @@ Prediction predictionOf(const Verb &drill, const ClusterSnapshot &snapshot);
 
 // Steps for the failure, the failover, the recovery and the node's return. The final message
 // compares the result with the prediction.
-std::vector<Step> drillSteps(const DrillRequest &request, const ClusterSnapshot &snapshot);
+void addDrillSteps(ActionPlan &plan, const DrillRequest &request, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -2,16 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve/pvedrillstage.h"
 
-#include "core/action/steps/expectations.h"
-#include "core/action/steps/guestplan.h"
-#include "core/model/prediction/clusterkind.h"
+#include "core/action/steps/steps.h"
 #include "core/setup/pve/pvecommands.h"
-#include "core/setup/pve/pvedrillsteps.h"
+#include "core/setup/pve/pvefacts.h"
 #include "core/setup/pve/pvegueststage.h"
 #include "core/setup/pve/pvemigrationstage.h"
 #include "core/setup/pve/watchdogstage.h"
 #include "core/setup/quorumstage.h"
-#include "core/stack/pve/pvesteps.h"
+#include "core/setup/setupdrill.h"
 
 namespace Core
 {
@@ -37,10 +35,7 @@ void checkDrillIsSafe(const PveSetupGuest &guest, const SetupState &state, Stage
         report.block("setup.fence.quorum",
                      Message::tr("The other node would lose quorum. Restore the vote of the quorum "
                                  "server first."));
-    if (!victim.has("boot-id"))
-        report.block("setup.fence.boot",
-                     Message::tr("%1 reports no boot ID, so a reboot cannot be verified.",
-                                 {guest.node.text()}));
+
     report.findings << watchdogStage().check(state).findings;
 }
 
@@ -64,42 +59,20 @@ StageReport checkPveDrill(const SetupState &state)
                         report.concluded(StageState::Ready, Message::tr("Failover not tested")));
 }
 
-// HA must be able to start the guest on the node that stays.
-void checkRecovery(const PveSetupGuest &guest, const NodeName &survivor,
-                   const ClusterSnapshot &snapshot, ActionPlan &plan)
-{
-    if (haManagerNode(snapshot).isEmpty())
-        return blockWithoutHaManager(plan);
-    if (checkArmed(plan, snapshot) || checkHaTarget(plan, survivor, snapshot))
-        return;
-    const std::optional<GuestView> view = guestNumber(guest.id, snapshot);
-    if (!view || !view->service || view->service->state != ServiceState::Started)
-        return block(plan, "setup.drill.state",
-                     Message::tr("HA does not report guest %1 as started.", {guest.idText()}));
-    if (const GuestFate fate = kindOf(snapshot).recovery(*view, survivor, snapshot);
-        fate.fate == Fate::StaysDown)
-        block(plan, "setup.drill.state",
-              Message::tr("HA would not be able to start the guest on %1: %2",
-                          {survivor.text(), MessageList{fate.why}}));
-    expectRestart(plan, {*view}, survivor);
-    expectFailoverOutage(plan, guest.node, snapshot);
-}
-
 void planPveDrill(const StageRequest &request, ActionPlan &plan)
 {
-    const SetupState &state = request.state;
-    const PveSetupGuest guest = chosenPveGuest(state).value_or(PveSetupGuest());
-    const QString &victim = guest.node.text();
-    plan.title = Message::tr("Reset %1 and measure the failover", {victim});
-    plan.confirmation = {ConfirmationKind::TypeName, victim, false};
-    plan.changes.nodes.insert(guest.node, NodeChange::Joins);
-    warn(plan, "setup.drill.reset",
-         Message::tr("%1 will be reset without a clean shutdown. Guest %2 will lose any data that "
-                     "has not been replicated.",
-                     {victim, guest.idText()}));
-    checkRecovery(guest, state.spec.peerOf(guest.node).name, request.snapshot, plan);
-    plan.steps = pveDrillSteps(state.spec, replicatedGuestOf(guest, state),
-                               state.of(guest.node).value("boot-id"));
+    const PveSetupGuest guest = chosenPveGuest(request.state).value_or(PveSetupGuest());
+    const auto record
+        = [spec = request.state.spec, name = guest.record("drill")](const QString &seconds) {
+              Step step = pveRecordStep(spec, name, seconds + QStringLiteral(" TIME"));
+              step.execute = [=](Shell &shell) {
+                  const QString time = QString::number(QDateTime::currentSecsSinceEpoch());
+                  return executed(shell, spec.nodes[0].name,
+                                  pveRecordCommand(name, seconds + u' ' + time));
+              };
+              return step;
+          };
+    planMeasuredDrill(guest.node, request, record, plan);
 }
 
 void undoPveDrill(const StageRequest &request, ActionPlan &plan)
@@ -112,11 +85,8 @@ void undoPveDrill(const StageRequest &request, ActionPlan &plan)
 
 std::vector<Step> allPveDrillSteps(const SetupSpec &spec)
 {
-    ReplicatedGuest replicated = replicatedGuestOf(newPveGuest(spec), {spec});
-    if (replicated.guest.id == 0)
-        return {};
-    replicated.volumes << QStringLiteral("vm-%1-disk-0").arg(replicated.guest.id);
-    return pveDrillSteps(spec, replicated, {});
+    return newPveGuest(spec).id == 0 ? std::vector<Step>()
+                                     : manualDrillSteps(spec, "watch ha-manager status");
 }
 } // namespace
 

@@ -6,8 +6,8 @@
 #include "core/setup/pve3/records.h"
 #include "core/setup/pve3/vmstage.h"
 #include "core/setup/pve3/vmsteps.h"
+#include "core/setup/setupdrill.h"
 #include "core/setup/setupsteps.h"
-#include "core/stack/stacks.h"
 
 namespace Core::Pve3
 {
@@ -15,17 +15,6 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// The stage's own findings stay, and the record is written only after every step has passed.
-void takePlan(const Verb &verb, const StageRequest &request, Step record, ActionPlan &plan)
-{
-    const QList<Finding> own = plan.findings;
-    plan = planVerb(verb, request.snapshot);
-    for (const Finding &finding : own)
-        addFinding(plan, finding);
-    if (!plan.blocked())
-        plan.steps.push_back(std::move(record));
-}
-
 Step shownStep(Message title, const NodeName &node, const QString &command)
 {
     return testedStep({.title = std::move(title)},
@@ -55,14 +44,14 @@ void planMigration(const StageRequest &request, ActionPlan &plan)
     const SetupSpec &spec = request.state.spec;
     const NodeName host = guestHost(request.state);
     const NodeName target = spec.peerOf(host).name;
-    takePlan({.kind = VerbKind::Migrate,
-              .node = host,
-              .target = target,
-              .vmid = guestIdOf(spec).toInt()},
-             request,
-             recordStep(Message::tr("Record the test result"), {target}, migrationRecord(spec),
-                        u"passed"_s),
-             plan);
+    planActionThen({.kind = VerbKind::Migrate,
+                    .node = host,
+                    .target = target,
+                    .vmid = guestIdOf(spec).toInt()},
+                   request,
+                   recordStep(Message::tr("Record the test result"), {target},
+                              migrationRecord(spec), u"passed"_s),
+                   plan);
 }
 
 std::vector<Step> allMigrationSteps(const SetupSpec &spec)
@@ -104,7 +93,7 @@ void planDrills(const StageRequest &request, ActionPlan &plan)
 {
     const bool isPower = hasPassedNetworkDrill(request.state);
     const NodeName victim = guestHost(request.state);
-    takePlan(
+    planActionThen(
         {.kind = isPower ? VerbKind::DrillPowerLoss : VerbKind::DrillNetworkLoss, .node = victim},
         request,
         recordStep(Message::tr("Record the test result"), {request.state.spec.peerOf(victim).name},

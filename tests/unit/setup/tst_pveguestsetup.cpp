@@ -212,15 +212,15 @@ private slots:
                  "Requires a running guest");
     }
 
-    void theDrillReplicatesThenResetsOnce()
+    void theDrillResetsOnceAndRecordsItsResult()
     {
         const ActionPlan plan = beforeDrill().plan("drill");
         QCOMPARE(plan.confirmation, (Confirmation{ConfirmationKind::TypeName, u"pve1"_s, false}));
         QCOMPARE(plan.impact().harm, Harm::Outage);
         const QByteArray text = commands(plan);
-        QVERIFY(text.startsWith("pve1# pvesr schedule-now"));
+        QCOMPARE(plan.verb.value().kind, VerbKind::DrillPowerLoss);
         QCOMPARE(text.count("sysrq-trigger"), 1);
-        QVERIFY(text.indexOf("pve2# pvesr schedule-now") > text.indexOf("sysrq-trigger"));
+        QVERIFY(text.indexOf("drill-100") > text.indexOf("sysrq-trigger"));
     }
 
     void anUnsafeDrillIsRefused()
@@ -235,7 +235,7 @@ private slots:
         QVERIFY(pair.plan("drill").blocked());
         pair = beforeDrill();
         pair.monitored.nodeStates[1] = "maintenance";
-        QCOMPARE(findings(pair.plan("drill")), "service.target");
+        QCOMPARE(findings(pair.plan("drill")), "drill.foretold");
     }
 
     void theDrillResultComesFromTheCluster()

@@ -1,12 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pmxcfsfile.h"
-#include "core/setup/pve/pvedrillsteps.h"
 #include "core/setup/pve/pvejoinsteps.h"
 #include "core/setup/pve/pvesurvey.h"
+#include "core/setup/pve/replicationsteps.h"
+#include "core/stack/stacks.h"
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/setup/pvesample.h"
+#include "tests/unit/zfspair.h"
 
 #include <QDir>
 #include <QProcess>
@@ -30,8 +32,8 @@ class FolderNodes : public Testing::FakeShell
 public:
     FolderNodes() : FakeShell({})
     {
-        for (const char *name : {"systemd-run", "systemctl", "journalctl", "pvesr", "ssh", "zfs",
-                                 "zpool", "qm", "sync"})
+        for (const char *name : {"setsid", "systemd-run", "systemctl", "journalctl", "pvesr", "ssh",
+                                 "zfs", "zpool", "qm", "sync"})
             tool(name, {});
         tool("corosync-quorumtool", "echo ' A,V,NMW'; echo ' A,V,NMW'; echo 'Nodes: 1'");
         write(pve1, "/proc/sys/kernel/random/boot_id", "first\n");
@@ -97,12 +99,6 @@ private:
 ReplicatedGuest guest100(const QStringList &volumes)
 {
     return {{.id = 100, .node = pve1}, u"100-0"_s, volumes};
-}
-
-// Without volumes they are: reset, measure, rejoin and record.
-std::vector<Step> drillSteps()
-{
-    return pveDrillSteps(specWith({}).value(), guest100({}), u"first"_s);
 }
 
 QByteArray jobState(const QByteArray &fields)
@@ -215,51 +211,18 @@ private slots:
     void theResetHoldsTheNodeOutUntilItIsReleased()
     {
         FolderNodes nodes;
-        const std::vector<Step> steps = drillSteps();
-        nodes.write(pve1, "/var/run/qemu-server/100.pid", "1\n");
-        QCOMPARE(nodes.outcomeOf(steps[0]), "done");
-        QCOMPARE(nodes.log(pve1).count("sysrq-trigger"), 1);
-        QVERIFY(nodes.outcomeOf(steps[2]).startsWith("pve1 did not respond"));
+        const ActionPlan drill
+            = planVerb({VerbKind::DrillPowerLoss, pve1}, Testing::ZfsPair().snapshot());
+        std::vector<Step> steps = drill.steps;
+        std::erase_if(
+            steps, [](const Step &step) { return !step.info.preview.toUtf8().contains(holdFile); });
+        QCOMPARE(steps.size(), 2U);
+        QCOMPARE(nodes.outcomeOf(steps.front()), "done");
         QVERIFY(nodes.read(pve1, holdFile).contains("ExecStartPre"));
-        nodes.write(pve1, "/proc/sys/kernel/random/boot_id", "second\n");
-        nodes.write(pve1, "/etc/pve/.members", "\"quorate\": 1");
-        QCOMPARE(nodes.outcomeOf(steps[2]), "done");
+        QVERIFY(steps.back().execute(nodes));
         QCOMPARE(nodes.read(pve1, holdFile), "");
         // systemd fails a start that is still pending when its drop-in is unloaded.
         QVERIFY(nodes.log(pve1).contains("systemctl start corosync\nsystemctl daemon-reload"));
-    }
-
-    void theResetIsRefusedIfAnythingChangedSinceThePlan()
-    {
-        const QList<std::function<void(FolderNodes &)>> changes{
-            [](FolderNodes &nodes) { nodes.write(pve1, "/var/run/qemu-server/101.pid", "1\n"); },
-            [](FolderNodes &nodes) {
-                nodes.write(pve1, "/sys/fs/cgroup/lxc/200/cgroup.procs", {});
-            },
-            [](FolderNodes &nodes) { nodes.write(pve1, "/proc/sys/kernel/random/boot_id", "new"); },
-            [](FolderNodes &nodes) { nodes.tool("corosync-quorumtool", "echo ' A,NV,NMW'"); }};
-        for (const auto &change : changes) {
-            FolderNodes nodes;
-            change(nodes);
-            QVERIFY(!drillSteps().front().execute(nodes));
-            QVERIFY(!nodes.log(pve1).contains("systemd-run"));
-            QCOMPARE(nodes.read(pve1, holdFile), "");
-        }
-    }
-
-    void theFailoverEndsWhenTheGuestRunsOnTheOtherNode()
-    {
-        FolderNodes nodes;
-        const std::vector<Step> steps = drillSteps();
-        QCOMPARE(nodes.outcomeOf(steps[0]), "done");
-        nodes.tool("qm", "echo status: stopped");
-        QVERIFY(nodes.outcomeOf(steps[1]).startsWith("HA did not start guest 100 on pve2"));
-        nodes.tool("qm", "echo status: running");
-        QCOMPARE(nodes.outcomeOf(steps[1]), "done");
-        QVERIFY(steps[3].execute(nodes));
-        const QByteArrayList record = nodes.read(pve1, "/etc/pve/binome/drill-100").split(' ');
-        QVERIFY(record.first().toInt() < 60);
-        QVERIFY(QDateTime::currentSecsSinceEpoch() - record.last().toLongLong() < 60);
     }
 };
 

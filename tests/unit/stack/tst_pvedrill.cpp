@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/pveguests.h"
 #include "tests/unit/pveworkday.h"
@@ -41,6 +42,25 @@ private slots:
         const ClusterSnapshot busy = withOutput(ZfsPair().snapshot(), pve2, "pve-tasks",
                                                 TaskLine{"pve2", "vzdump", "", 60, {}}.text());
         QCOMPARE(blockersOf(nodePlanOf(VerbKind::DrillPowerLoss, pve2, busy)), u"drill.backup"_s);
+    }
+
+    void theResetIsRefusedIfAnythingChangedSinceThePlan()
+    {
+        const ClusterSnapshot healthy = ZfsPair().snapshot();
+        ZfsPair voteless;
+        voteless.pve.thirdVote = "A,NV,NMW";
+        const auto resets = [&healthy](const ClusterSnapshot &now) {
+            const ActionPlan plan = nodePlanOf(VerbKind::DrillPowerLoss, pve2, healthy);
+            FakeShell shell(now);
+            shell.obeys = false;
+            static_cast<void>(plan.steps.at(size_t(plan.noReturn())).execute(shell));
+            return !shell.sent.isEmpty();
+        };
+        QVERIFY(resets(healthy));
+        QVERIFY(!resets(voteless.snapshot()));
+        QVERIFY(!resets(withOutput(healthy, pve2, "running-guests", "101\n200\n")));
+        QVERIFY(!resets(
+            withOutput(healthy, pve2, "pve-tasks", TaskLine{"pve2", "vzdump", "", 60, {}}.text())));
     }
 };
 
