@@ -85,7 +85,12 @@ void Courier::sendNext()
 void Courier::finish(const QString &alertId, const Expected<void> &result)
 {
     m_succeeded = result.has_value();
+    emit attempted(result ? Message() : result.error().what);
     if (result) {
+        for (const Alert &alert : m_outbox.queue(name())) {
+            if (alert.id == alertId)
+                emit delivered(alert);
+        }
         m_outbox.remove(name(), alertId);
         m_failures.clear();
         m_retryDelay = 0s;

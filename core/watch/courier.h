@@ -23,6 +23,8 @@ public:
 
 signals:
     void notice(const Core::Message &text);
+    void attempted(const Core::Message &error); // empty: it succeeded
+    void delivered(const Watch::Alert &alert); // one that was queued
 
 private:
     std::optional<Alert> takeNext();

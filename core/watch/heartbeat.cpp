@@ -33,6 +33,7 @@ void Heartbeat::beat()
 
 void Heartbeat::report(const Message &problem)
 {
+    emit attempted(problem);
     if (std::exchange(m_problem, problem) == problem)
         return;
     emit notice(problem.isEmpty()

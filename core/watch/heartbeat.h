@@ -22,6 +22,7 @@ public:
 
 signals:
     void notice(const Core::Message &text);
+    void attempted(const Core::Message &error); // empty: it succeeded
 
 private:
     void beat();

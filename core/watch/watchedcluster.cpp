@@ -133,6 +133,16 @@ void WatchedCluster::announce()
         m_heldAlertsPoll.start(heldAlertsInterval);
 }
 
+QStringList WatchedCluster::unreachableMachines()
+{
+    QStringList names;
+    for (const Machine &machine : m_session.monitor().view().snapshot->machines) {
+        if (machine.contact.state != ContactState::Connected)
+            names << machine.name.text();
+    }
+    return names;
+}
+
 void WatchedCluster::reportContacts()
 {
     for (const Machine &machine : m_session.monitor().view().snapshot->machines) {

@@ -23,6 +23,8 @@ public:
     void open();
     void addMetrics(MetricSet &metrics);
     QList<Alert> openAlerts() const;
+    const QString &clusterName() const { return m_config.profile.name; }
+    QStringList unreachableMachines();
 
 signals:
     void notice(const Core::Message &text);

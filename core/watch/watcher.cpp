@@ -21,6 +21,7 @@ using namespace std::chrono_literals;
 
 constexpr auto refreshInterval = 60s;
 constexpr auto metricsFileInterval = 15s;
+constexpr auto statusFileInterval = 5s;
 constexpr auto stuckAfter = 300s;
 
 constexpr Gauge generatedAt{"binome_watch_timestamp_seconds", "When these metrics were generated."};
@@ -42,14 +43,20 @@ QStringList namesOf(const QList<NamedTarget> &targets)
 
 Watcher::Watcher(WatchConfig config)
     : m_config(std::move(config)), m_lock(stateFolder() + QStringLiteral("/watch.lock")),
-      m_outbox(stateFolder() + QStringLiteral("/alerts.db"), namesOf(m_config.targets))
+      m_outbox(stateFolder() + QStringLiteral("/alerts.db"), namesOf(m_config.targets)),
+      m_status(stateFolder() + QStringLiteral("/watch-status.json"))
 {
+    connect(&m_statusTimer, &QTimer::timeout, this, &Watcher::writeStatusFile);
     connect(&m_outbox, &Outbox::notice, this, &Watcher::notice);
     connect(&m_refreshTimer, &QTimer::timeout, this, &Watcher::refreshTargets);
     connect(&m_metricsFileTimer, &QTimer::timeout, this, &Watcher::writeMetricsFile);
 }
 
-Watcher::~Watcher() = default;
+Watcher::~Watcher()
+{
+    if (m_statusTimer.isActive())
+        writeStatusFile();
+}
 
 Expected<void> Watcher::start()
 {
@@ -65,6 +72,7 @@ Expected<void> Watcher::start()
         connect(cluster.get(), &WatchedCluster::notice, this, &Watcher::notice);
         cluster->open();
     }
+    m_statusTimer.start(statusFileInterval);
     if (!m_config.metrics.file.isEmpty()) {
         writeMetricsFile();
         m_metricsFileTimer.start(metricsFileInterval);
@@ -104,12 +112,22 @@ void Watcher::startDelivery()
     for (const NamedTarget &target : m_config.targets) {
         auto &courier = m_couriers.emplace_back(std::make_unique<Courier>(target, m_outbox));
         connect(courier.get(), &Courier::notice, this, &Watcher::notice);
+        connect(courier.get(), &Courier::attempted, this,
+                [this, name = target.name](const Message &error) {
+                    m_status.recordAttempt(name, error);
+                });
+        connect(courier.get(), &Courier::delivered, this,
+                [this, name = target.name](const Alert &alert) {
+                    m_status.recordDelivery(name, alert);
+                });
     }
     m_refreshTimer.start(refreshInterval);
     if (!m_config.heartbeat)
         return;
     m_heartbeat = std::make_unique<Heartbeat>(*m_config.heartbeat, [this] { return canDeliver(); });
     connect(m_heartbeat.get(), &Heartbeat::notice, this, &Watcher::notice);
+    connect(m_heartbeat.get(), &Heartbeat::attempted, this,
+            [this](const Message &error) { m_status.recordHeartbeat(error); });
 }
 
 void Watcher::refreshTargets()
@@ -155,6 +173,19 @@ void Watcher::writeMetricsFile()
         = QFile::ReadOwner | QFile::WriteOwner | QFile::ReadGroup | QFile::ReadOther;
     const Expected<void> written = writeWhole(m_config.metrics.file, metricsText(), readable);
     if (!std::exchange(m_metricsFileFails, !written) && !written)
+        emit notice(written.error().what);
+}
+
+void Watcher::writeStatusFile()
+{
+    QMap<QString, QList<Alert>> queues;
+    for (const NamedTarget &target : m_config.targets)
+        queues.insert(target.name, m_outbox.queue(target.name));
+    QMap<QString, QStringList> unreachable;
+    for (const auto &cluster : m_clusters)
+        unreachable.insert(cluster->clusterName(), cluster->unreachableMachines());
+    const Expected<void> written = m_status.save(queues, unreachable);
+    if (!std::exchange(m_statusFileFails, !written) && !written)
         emit notice(written.error().what);
 }
 } // namespace Watch

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/watch/outbox.h"
+#include "core/watch/statusfile.h"
 #include "core/watch/watchconfig.h"
 
 #include <QLockFile>
@@ -38,16 +39,20 @@ private:
     bool canDeliver() const;
     QByteArray metricsText();
     void writeMetricsFile();
+    void writeStatusFile();
 
     const WatchConfig m_config;
     QLockFile m_lock;
     Outbox m_outbox;
+    StatusFile m_status;
     std::vector<std::unique_ptr<Courier>> m_couriers;
     std::vector<std::unique_ptr<WatchedCluster>> m_clusters;
     std::unique_ptr<Heartbeat> m_heartbeat;
     std::unique_ptr<MetricsServer> m_metricsServer;
     QTimer m_refreshTimer;
     QTimer m_metricsFileTimer;
+    QTimer m_statusTimer;
     bool m_metricsFileFails = false;
+    bool m_statusFileFails = false;
 };
 } // namespace Watch
