@@ -14,8 +14,12 @@ namespace Watch
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-QString ConfigFolders::pathOf(const QString &name) const
+QString ConfigFolders::pathOf(QString name) const
 {
+    // The service cannot read its own folder, only the copies.
+    const QString serviceFolder = u"/etc/binome/watch/"_s;
+    if (!credentials.isEmpty() && name.startsWith(serviceFolder) && !QFileInfo(name).isReadable())
+        name.remove(0, serviceFolder.size());
     if (!credentials.isEmpty() && QDir::isRelativePath(name)) {
         // LoadCredential=binome:FOLDER stores FOLDER/a/b under the name binome_a_b.
         for (const QString &credential : {name, u"binome_"_s + QString(name).replace(u'/', u'_')}) {

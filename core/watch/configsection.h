@@ -10,7 +10,7 @@ namespace Watch
 struct ConfigFolders {
     QString configuration;
     QString credentials = {}; // $CREDENTIALS_DIRECTORY; empty outside systemd
-    QString pathOf(const QString &name) const;
+    QString pathOf(QString name) const;
 };
 
 // One object of the watcher's configuration. After the first error, values read as empty.
