@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The packages binome and binome-lab for the very distribution this runs on, in build/packages.
+# The packages binome, binome-cli and binome-lab for the very distribution this runs on, in build/packages.
 #   deb.sh            build them; what is missing for that is named, not installed
 #   deb.sh install    install what is missing first, as root (no service is started)
 #   deb.sh built BUILD_FOLDER   pack what is built there, unoptimised if it is: to try the packaging only
