@@ -87,6 +87,8 @@ public:
         : m_name(profile.name), m_options(options), m_make(std::move(make)), m_command(commandName),
           m_cluster(profile, options.longestWait.value_or(toAct), options.fencePaths)
     {
+        if (options.watcher)
+            m_cluster.session().connectWatcher();
         connect(&m_cluster, &OneCluster::ready, this, [this] {
             if (const std::optional<int> ended = begin())
                 QCoreApplication::exit(*ended);

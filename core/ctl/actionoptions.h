@@ -16,6 +16,7 @@ struct ActionOptions {
     QString reason;
     QString cluster; // as the user named it, for the commands that a result suggests
     bool fencePaths = false; // by the command: the plan rests on them, and they are tried before it
+    bool watcher = false; // by the command: the plan runs on the watcher's machine
     bool bypassesLock = false; // see Approval
     std::optional<std::chrono::seconds> longestWait; // for the first snapshot; none: toAct
     QDeadlineTimer until = QDeadlineTimer(QDeadlineTimer::Forever); // then it is given up

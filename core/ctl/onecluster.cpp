@@ -103,7 +103,7 @@ OneCluster::OneCluster(const ClusterProfile &profile, std::chrono::seconds longe
 
 bool OneCluster::complete()
 {
-    if (!m_session.settled())
+    if (!m_session.settled() || m_session.isConnectingWatcher())
         return false;
     if (!m_fencePaths)
         return true;

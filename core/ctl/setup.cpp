@@ -62,6 +62,7 @@ struct SetupCall {
     tl::expected<QList<StageStatus>, int> checkedStages() const
     {
         OneCluster cluster(withoutBmcs(profile), toObserve, false, hostKeys);
+        cluster.session().connectWatcher();
         SetupChecks checks(profile, cluster.session().actions());
         QObject::connect(&cluster, &OneCluster::ready, &checks, &SetupChecks::check);
         QObject::connect(&checks, &SetupChecks::finished, &checks,
@@ -99,6 +100,7 @@ struct SetupCall {
             = stagePlanner(planned, direction, spec, usesPdu ? pduPasswords : bmcPasswords);
         ActionOptions wanted = options;
         wanted.fencePaths = QLatin1StringView(planned.id) == u"drill"; // its prediction needs them
+        wanted.watcher = planned.readsWatcher;
         return runAction(
             withoutBmcs(profile), wanted, [&planner](Session &) { return planner; }, "setup");
     }

@@ -263,15 +263,33 @@ IncidentStore &Session::storedIncidents()
     return m_monitor.incidents();
 }
 
+Transport *Session::connectWatcher()
+{
+    if (!m_reach.watcher() && !m_profile.watcher.isEmpty()) {
+        const SshEndpoint endpoint = watcherEndpointOf(m_profile);
+        const auto transport = std::make_shared<SshSession>(endpoint);
+        m_prompts.listenTo(*transport);
+        m_reach.setWatcher(transport, endpoint.user != u"root");
+        transport->open();
+    }
+    return m_reach.watcher().get();
+}
+
+bool Session::isConnectingWatcher() const
+{
+    const TransportState state
+        = m_reach.watcher() ? m_reach.watcher()->state() : TransportState::Closed;
+    return state == TransportState::Connecting || state == TransportState::NeedsAnswer;
+}
+
 const WatcherLink *Session::shareIncidents()
 {
     if (m_watcherLink || m_profile.watcher.isEmpty())
         return m_watcherLink.get();
-    const SshEndpoint endpoint = watcherEndpointOf(m_profile);
-    auto transport = std::make_unique<SshSession>(endpoint);
-    m_prompts.listenTo(*transport);
+    connectWatcher();
     m_watcherLink = std::make_unique<WatcherLink>(
-        std::move(transport), exchangeCommand(m_profile, endpoint.user), storedIncidents());
+        m_reach.watcher(), exchangeCommand(m_profile, watcherEndpointOf(m_profile).user),
+        storedIncidents());
     connect(m_watcherLink.get(), &WatcherLink::failed, this, &Session::historyFailed);
     return m_watcherLink.get();
 }

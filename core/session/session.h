@@ -64,6 +64,9 @@ public:
     void readLogs(std::function<void(const QList<Error> &)> done);
     // Exchanges incidents with the profile's watcher from now on. Null if it names none.
     const WatcherLink *shareIncidents();
+    // Lets actions run on the watcher's machine. Null if the profile names none.
+    Transport *connectWatcher();
+    bool isConnectingWatcher() const;
     // keepIncidents() and shareIncidents(), and also restores and stores events and graphs.
     void keepHistory(HistoryPriority priority = HistoryPriority::Foreground);
     // For a one-shot command: gives the monitor the stored history without writing to the file,

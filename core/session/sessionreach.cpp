@@ -46,6 +46,23 @@ MachineContext SessionReach::context(const NodeName &of) const
 
 bool SessionReach::sudo(const NodeName &of) const
 {
-    return machineOf(m_profile, of).elevation == Elevation::Sudo;
+    return isOutsideWatcher(of) ? m_watcherNeedsSudo
+                                : machineOf(m_profile, of).elevation == Elevation::Sudo;
+}
+
+void SessionReach::setWatcher(std::shared_ptr<Transport> transport, bool needsSudo)
+{
+    m_watcher = std::move(transport);
+    m_watcherNeedsSudo = needsSudo;
+}
+
+bool SessionReach::isOutsideWatcher(const NodeName &name) const
+{
+    return name.text() == m_profile.watcher && !machineCalled(m_profile.machines, name.text());
+}
+
+Transport *SessionReach::transport(const NodeName &of)
+{
+    return isOutsideWatcher(of) ? m_watcher.get() : m_collector.transport(of);
 }
 } // namespace Core

@@ -14,8 +14,12 @@ class SessionReach final : public ActionReach
 public:
     SessionReach(const ClusterProfile &profile, Collector &collector);
 
+    // Makes a watcher outside the cluster reachable under its address.
+    void setWatcher(std::shared_ptr<Transport> transport, bool needsSudo);
+    const std::shared_ptr<Transport> &watcher() const { return m_watcher; }
+
     QList<NodeName> machines() const override;
-    Transport *transport(const NodeName &of) override { return m_collector.transport(of); }
+    Transport *transport(const NodeName &of) override;
     Bmc *bmc(const BmcWay &way) override { return m_collector.bmc(way); }
     MachineContext context(const NodeName &of) const override;
     bool sudo(const NodeName &of) const override;
@@ -24,8 +28,12 @@ public:
     void spare(const QList<NodeName> &machines) override { m_collector.spare(machines); }
 
 private:
+    bool isOutsideWatcher(const NodeName &name) const;
+
     const ClusterProfile &m_profile;
     Collector &m_collector;
+    std::shared_ptr<Transport> m_watcher;
+    bool m_watcherNeedsSudo = false;
 };
 
 MachineKind kindOf(const ProfileMachine &machine);

@@ -51,7 +51,7 @@ BINOME_DATA="$1" exec binomectl incidents "$2" exchange)sh"_s,
     return command;
 }
 
-WatcherLink::WatcherLink(std::unique_ptr<Transport> transport, Command command,
+WatcherLink::WatcherLink(std::shared_ptr<Transport> transport, Command command,
                          IncidentStore &store)
     : m_transport(std::move(transport)), m_command(std::move(command)), m_store(store)
 {

@@ -23,7 +23,7 @@ class WatcherLink : public QObject
     Q_OBJECT
 public:
     // The store outlives the link. The first exchange starts once the store has loaded.
-    WatcherLink(std::unique_ptr<Transport> transport, Command command, IncidentStore &store);
+    WatcherLink(std::shared_ptr<Transport> transport, Command command, IncidentStore &store);
 
 signals:
     void synchronized(); // nothing is left to send or to receive
@@ -36,7 +36,7 @@ private:
     QList<IncidentRecord> unsentAnnotations() const;
     bool hasUnsentChanges() const;
 
-    const std::unique_ptr<Transport> m_transport;
+    const std::shared_ptr<Transport> m_transport;
     const Command m_command;
     IncidentStore &m_store;
     QTimer m_timer;

@@ -25,6 +25,7 @@ binome-monitor ALL=(root) NOPASSWD: /usr/local/lib/binome/binome-query
 )";
 constexpr QStringView monitorSshdRules = uR"(Match User binome-monitor
     SetEnv PATH=/usr/local/lib/binome/tools:/usr/bin:/bin BINOME_PROBES=%1
+    AuthorizedKeysFile .ssh/authorized_keys .ssh/watcher_keys
     DisableForwarding yes
     PermitTTY no
 )";
@@ -73,12 +74,14 @@ QList<NewFile> monitorFilesOf(const SetupState &state, const NodeName &machine)
     for (const QString &key :
          state.spec.settings[monitorKeySetting()].split(u';', Qt::SkipEmptyParts))
         keys += "restrict " + key.trimmed().toUtf8() + '\n';
-    return {{machine, monitorQueryPath, "#!/bin/sh\n" + nodeScript(u"binome-query"_s).toUtf8(),
-             u"755"_s},
-            {machine, monitorProbesPath, probes},
-            {machine, monitorSudoPath, monitorSudoRules, u"440"_s},
-            {machine, monitorSshdPath, monitorSshdRules.arg(ids.join(u',')).toUtf8()},
-            {machine, monitorKeysPath, keys}};
+    QList<NewFile> files{{machine, monitorQueryPath,
+                          "#!/bin/sh\n" + nodeScript(u"binome-query"_s).toUtf8(), u"755"_s},
+                         {machine, monitorProbesPath, probes},
+                         {machine, monitorSudoPath, monitorSudoRules, u"440"_s},
+                         {machine, monitorSshdPath, monitorSshdRules.arg(ids.join(u',')).toUtf8()}};
+    if (!keys.isEmpty()) // another workstation may have entered some
+        files.append({machine, monitorKeysPath, keys});
+    return files;
 }
 
 bool isMonitorFileCurrent(const NewFile &file, const SetupState &state)
@@ -124,14 +127,15 @@ std::vector<Step> monitorLoginSteps(const SetupState &state, const NodeName &mac
                       name)}});
     for (const NewFile &file : monitorFilesOf(state, machine)) {
         const bool isKeys = file.path == monitorKeysPath;
-        if (isKeys)
+        if (!isMonitorFileCurrent(file, state)) {
+            steps.push_back(
+                writeStep(file, isKeys ? state.of(machine).decoded("monitor-keys") : QByteArray()));
+            if (file.path == monitorQueryPath
+                || file.path == monitorProbesPath) // hundreds of lines
+                steps.back().info.preview = previewOn(machine, writeCommand(file));
+        }
+        if (file.path == monitorSshdPath)
             steps.push_back(activate);
-        if (isMonitorFileCurrent(file, state))
-            continue;
-        steps.push_back(
-            writeStep(file, isKeys ? state.of(machine).decoded("monitor-keys") : QByteArray()));
-        if (file.path == monitorQueryPath || file.path == monitorProbesPath) // hundreds of lines
-            steps.back().info.preview = previewOn(machine, writeCommand(file));
     }
     return steps;
 }
@@ -162,10 +166,8 @@ StageReport checkMonitorLogin(const SetupState &state)
 void planMonitorLogin(const StageRequest &request, ActionPlan &plan)
 {
     plan.title = Message::tr("Install the read-only login");
-    for (const NodeName &machine : request.state.surveys.keys()) {
-        if (!isMonitorLoginCurrent(request.state, machine))
-            append(plan.steps, monitorLoginSteps(request.state, machine));
-    }
+    for (const NodeName &machine : request.state.surveys.keys())
+        append(plan.steps, missingMonitorLoginSteps(request.state, machine));
 }
 
 void undoMonitorLogin(const StageRequest &request, ActionPlan &plan)
@@ -191,6 +193,12 @@ void undoMonitorLogin(const StageRequest &request, ActionPlan &plan)
     }
 }
 } // namespace
+
+std::vector<Step> missingMonitorLoginSteps(const SetupState &state, const NodeName &machine)
+{
+    return isMonitorLoginCurrent(state, machine) ? std::vector<Step>()
+                                                 : monitorLoginSteps(state, machine);
+}
 
 QByteArray monitorLoginSurvey()
 {

@@ -9,4 +9,7 @@ namespace Core
 // Creates the read-only login on every machine, and its undo removes it.
 Stage monitorLoginStage();
 QByteArray monitorLoginSurvey(); // the part of the survey script that the stage needs
+
+// Installs or updates the login on one machine. Empty if it is current.
+std::vector<Step> missingMonitorLoginSteps(const SetupState &state, const NodeName &machine);
 } // namespace Core

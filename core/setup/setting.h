@@ -24,5 +24,6 @@ struct Setting {
     const char *pattern = ".*"; // a regular expression for the whole value
     Message invalid = {}; // with %1 for the key
     QList<SettingChoice> choices = {}; // if there are any, they replace the pattern
+    const char *localFiles = ""; // set for a file on the workstation: "*.deb"
 };
 } // namespace Core

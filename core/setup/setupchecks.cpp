@@ -38,7 +38,12 @@ void SetupChecks::check()
     m_daily.start();
     const quint64 run = ++m_run;
     const auto state = std::make_shared<SetupState>(SetupState{*m_spec});
-    m_pending = m_spec->machines().size();
+    m_pending = m_spec->machines().size() + 1;
+    readWatcher([this, run, state] {
+        state->watcher = m_watcher;
+        if (run == m_run && --m_pending == 0)
+            finish(*state);
+    });
     for (const NodeName &machine : m_spec->machines()) {
         whenDone(m_source.answer({machine, surveyCommand(*m_spec, machine), {}}), this,
                  [this, run, state, machine](const Expected<CommandOutput> &output) {
@@ -52,9 +57,32 @@ void SetupChecks::check()
     emit started();
 }
 
+void SetupChecks::checkWatcher()
+{
+    readWatcher([] {});
+}
+
+void SetupChecks::readWatcher(const std::function<void()> &then)
+{
+    if (m_profile.watcher.isEmpty() || (m_spec && m_spec->isTraining()))
+        return then();
+    whenDone(m_source.answer({NodeName(m_profile.watcher), watcherSurveyCommand(), {}}), this,
+             [this, then](const Expected<CommandOutput> &output) {
+                 m_watcher = output.and_then(parseWatcherState);
+                 emit watcherRead();
+                 then();
+             });
+}
+
 Problems SetupChecks::problems() const
 {
     Problems problems;
+    if (m_spec && !m_spec->isTraining() && m_profile.watcher.isEmpty())
+        problems << Problem{.state = VerdictState::Ok,
+                            .title = Message::tr("No watcher is known for this cluster"),
+                            .consequence = Message::tr(
+                                "Without one, nobody is alerted while this window is closed"),
+                            .specificCode = QStringLiteral("alerts.noWatcher")};
     for (const StageStatus &status : m_stages) {
         if (!status.failingSince)
             continue;

@@ -30,6 +30,8 @@ public:
     const Expected<SetupSpec> &spec() const { return m_spec; } // an error: nothing can be checked
     // Surveys all machines in parallel. The result of a check that is still running is dropped.
     void check();
+    void checkWatcher(); // alone, which is much cheaper
+    const std::optional<Expected<WatcherState>> &watcher() const { return m_watcher; }
     bool isChecking() const { return m_pending > 0; }
     const QList<StageStatus> &stages() const { return m_stages; } // Unknown before the first result
     const QList<StageStatus> &repairs() const { return m_repairs; } // empty before the first result
@@ -37,13 +39,15 @@ public:
     const QDateTime &checkedAt() const { return m_checkedAt; }
     // "Setup: 2 of 5 stages done" while the cluster does not exist yet; otherwise empty.
     Message progress() const;
-    Problems problems() const; // the stages that passed earlier and no longer do
+    Problems problems() const; // stages that no longer pass, and a missing watcher
 
 signals:
     void started();
     void finished();
+    void watcherRead();
 
 private:
+    void readWatcher(const std::function<void()> &then);
     void listStages(const Platform &platform);
     void finish(const SetupState &state);
 
@@ -53,6 +57,7 @@ private:
     QList<StageStatus> m_stages;
     QList<StageStatus> m_repairs;
     std::optional<SetupState> m_state;
+    std::optional<Expected<WatcherState>> m_watcher;
     QDateTime m_checkedAt;
     QTimer m_daily;
     quint64 m_run = 0;

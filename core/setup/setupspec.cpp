@@ -166,6 +166,7 @@ QList<NodeName> SetupSpec::machines() const
 Expected<SetupSpec> setupSpecOf(const ClusterProfile &profile)
 {
     SetupSpec spec;
+    spec.profile = profile;
     JsonObjectReader reader = setupReader(profile.unknown, {});
     const QString derivedName
         = QString(profile.name).replace(QRegularExpression(u"[^A-Za-z0-9]"_s), u"-"_s);
@@ -243,6 +244,7 @@ void setQuorumServer(ClusterProfile &profile, const QString &written)
 ClusterProfile exportedSetup(ClusterProfile profile)
 {
     profile.acceptedRisks.clear();
+    setSetupValue(profile.unknown, u"watcherPackage"_s, {});
     for (ProfileMachine &machine : profile.machines) {
         machine.identityFile.clear();
         machine.knownHostsFile.clear();

@@ -42,7 +42,9 @@ struct SetupSpec {
     QString platform; // for the runbook when no node was surveyed; may be empty
     SettingValues settings;
     QMap<NodeName, QString> trainingRoots; // the folder of each machine; empty on real machines
+    ClusterProfile profile; // of which the watcher gets a copy
 
+    NodeName watcher() const { return NodeName(profile.watcher); } // empty: none
     bool isTraining() const { return !trainingRoots.isEmpty(); }
     QList<NodeName> nodeNames() const { return {nodes[0].name, nodes[1].name}; }
     QList<NodeName> machines() const;

@@ -56,6 +56,7 @@ struct Stage {
     // lupdate 6.8 finds the wrong context for Message::tr in this initializer.
     Message passwordLabel = message(QT_TRANSLATE_NOOP("Core", "BMC password"));
     bool isRepair = false; // not part of the setup: runs only by name, and is hidden if Skipped
+    bool readsWatcher = false; // its plans need SetupState::watcher
 };
 
 StageReport waitingForCluster();

@@ -101,10 +101,26 @@ struct SurveyingPlanner {
     BmcPasswords passwords;
     SnapshotPtr snapshot;
 
+    ActionPlan readWatcher(const SetupState &state) const
+    {
+        ActionPlan plan = emptyPlan(*stage, state.spec);
+        plan.query = PlanQuery{
+            state.spec.watcher(), watcherSurveyCommand(),
+            [planner = *this, state](const Expected<CommandOutput> &output) {
+                SetupState more = state;
+                more.watcher = output.and_then(parseWatcherState);
+                return planStage(*planner.stage, planner.direction, {more, *planner.snapshot});
+            }};
+        return plan;
+    }
+
     ActionPlan next(const SetupState &state) const
     {
         const qsizetype surveyed = state.surveys.size() + state.failures.size();
         const NodeName machine = state.spec.machines().value(surveyed);
+        if (machine.isEmpty() && stage->readsWatcher && !state.watcher
+            && !state.spec.watcher().isEmpty())
+            return readWatcher(state);
         if (machine.isEmpty())
             return planStage(*stage, direction, {state, *snapshot, passwords});
         ActionPlan plan = emptyPlan(*stage, state.spec);

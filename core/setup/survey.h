@@ -6,6 +6,7 @@
 #include "core/model/facts/corosync.h"
 #include "core/model/facts/pacemaker.h"
 #include "core/setup/setupspec.h"
+#include "core/setup/watcherstate.h"
 
 #include <QMap>
 
@@ -40,6 +41,7 @@ struct SetupState {
     SetupSpec spec;
     QMap<NodeName, MachineSurvey> surveys = {};
     QMap<NodeName, Error> failures = {}; // machines without a survey
+    std::optional<Expected<WatcherState>> watcher = {}; // none: not read
 
     void add(const NodeName &machine, const Expected<CommandOutput> &output,
              const QDateTime &received);

@@ -107,6 +107,13 @@ void OpenSessions::addSetup(OpenSession &open)
     };
     connect(&session->store(), &Core::SnapshotStore::published, checks, checkFirst);
     connect(&m_window.page(), &ClusterPage::aged, checks, checkFirst);
+    if (const Core::Transport *watcher = session->connectWatcher())
+        connect(watcher, &Core::Transport::stateChanged, checks,
+                [checks](Core::TransportState state) {
+                    if (state == Core::TransportState::Ready
+                        && (checks->state() || checks->isChecking()))
+                        checks->check();
+                });
     connect(&session->actions(), &Core::ActionRunner::began, checks,
             [this, session, checks](const Core::ActionRunPtr &run) {
                 // The migration and drill stages run ordinary actions.

@@ -116,6 +116,8 @@ ProblemFix fixOf(const Core::Problem &problem)
         return {ProblemWords::tr("Edit"), u"configuration"_s};
     if (code == u"setup.failed" || code.startsWith(u"health.host."))
         return {ProblemWords::tr("Show setup"), u"setup"_s};
+    if (code == u"alerts.noWatcher")
+        return {ProblemWords::tr("Set up alerts"), u"alerts"_s};
     if (code == u"fence.path")
         return {ProblemWords::tr("Show fencing"), u"power"_s};
     if (isAboutNextFailure(problem) && problem.kind != Core::ProblemKind::Check)

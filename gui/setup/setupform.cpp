@@ -6,9 +6,11 @@
 #include "gui/base/widgets.h"
 
 #include <QComboBox>
+#include <QFileDialog>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPushButton>
 
 #include <algorithm>
 
@@ -74,6 +76,8 @@ void SetupForm::load(const Core::Stage &stage, const Core::ClusterProfile &profi
         addFencingFields();
     } else if (id == u"quorum-server") {
         addQuorumFields();
+    } else if (stage.readsWatcher) {
+        addWatcherField();
     }
     for (const Core::Setting &setting : stage.settings)
         addSetting(setting);
@@ -93,6 +97,8 @@ void SetupForm::addSetting(const Core::Setting &setting)
     const QList<QLineEdit *> fields = setting.scope == Core::SettingScope::Node
         ? addNodeRow(key, label)
         : QList{addClusterRow(key, label, Core::setupValue(m_profile.unknown, key), store)};
+    if (*setting.localFiles != '\0')
+        addBrowseButton(fields.first(), QString::fromLatin1(setting.localFiles));
     const QString defaultValue = QString::fromLatin1(setting.defaultValue);
     const QString example = QString::fromLatin1(setting.example);
     for (QLineEdit *field : fields) {
@@ -186,6 +192,29 @@ void SetupForm::addQuorumFields()
         Core::setQuorumServer);
     whenLanguageChanges(
         field, [field] { field->setPlaceholderText(tr("Address, or user@address:port")); });
+}
+
+void SetupForm::addWatcherField()
+{
+    QLineEdit *field = addClusterRow(
+        u"watcher"_s, [] { return tr("Watcher's machine"); }, m_profile.watcher,
+        [](Core::ClusterProfile &kept, const QString &text) { kept.watcher = text; });
+    whenLanguageChanges(field, [field] {
+        field->setPlaceholderText(tr("user@address:port, or the name of the quorum server"));
+    });
+}
+
+void SetupForm::addBrowseButton(QLineEdit *field, const QString &pattern)
+{
+    auto *button = worded(new QPushButton, [] { return tr("Browse…"); });
+    connect(button, &QPushButton::clicked, field, [this, field, pattern] {
+        auto *dialog = new QFileDialog(this, field->accessibleName(), field->text(), pattern);
+        dialog->setAttribute(Qt::WA_DeleteOnClose);
+        dialog->setFileMode(QFileDialog::ExistingFile);
+        connect(dialog, &QFileDialog::fileSelected, field, &QLineEdit::setText);
+        dialog->open();
+    });
+    m_grid->addWidget(button, m_grid->rowCount() - 1, 2);
 }
 
 void SetupForm::addNodeHeadings()

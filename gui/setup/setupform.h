@@ -45,6 +45,8 @@ private:
     void addNetworkFields();
     void addFencingFields();
     void addQuorumFields();
+    void addWatcherField();
+    void addBrowseButton(QLineEdit *field, const QString &pattern);
     void addSetting(const Core::Setting &setting);
     void addChoice(const Core::Setting &setting, const Store &store);
     void addPasswordRow();

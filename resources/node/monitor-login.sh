@@ -38,7 +38,7 @@ check)
   sudo -l -U $user $lib/binome-query
   ;;
 remove)
-  rm -f $home/.ssh/authorized_keys $sudo_file
+  rm -f $home/.ssh/authorized_keys $home/.ssh/watcher_keys $sudo_file
   if id $user >/dev/null 2>&1; then
     pkill -KILL -u $user || true
     userdel --force $user

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/debian/debianplatform.h"
 
+#include "core/setup/alertsstage.h"
 #include "core/setup/clusterstage.h"
 #include "core/setup/debian/drillstage.h"
 #include "core/setup/debian/gueststage.h"
@@ -37,9 +38,9 @@ Platform debianPlatform()
     return {.id = "debian",
             .test = "[ ! -d /etc/pve ]",
             .survey = debianSurvey,
-            .stages
-            = {serversStage(), networkStage(), clusterStage(), fencingStage(), quorumStage(),
-               pduStage(), debianStorageStage(), debianGuestStage(), debianMigrationStage(),
-               debianDrillStage(), monitorLoginStage(), replaceDiskStage(), hostSettingsStage()}};
+            .stages = {serversStage(), networkStage(), clusterStage(), fencingStage(),
+                       quorumStage(), pduStage(), debianStorageStage(), debianGuestStage(),
+                       debianMigrationStage(), debianDrillStage(), monitorLoginStage(),
+                       alertsStage(), replaceDiskStage(), hostSettingsStage()}};
 }
 } // namespace Core

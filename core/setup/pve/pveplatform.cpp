@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve/pveplatform.h"
 
+#include "core/setup/alertsstage.h"
 #include "core/setup/monitorstage.h"
 #include "core/setup/networkstage.h"
 #include "core/setup/pve/pveclusterstage.h"
@@ -24,9 +25,9 @@ Platform pvePlatform()
     return {.id = "pve",
             .test = "[ -d /etc/pve ] && command -v ha-manager >/dev/null",
             .survey = pveSurvey,
-            .stages
-            = {pveServersStage(), networkStage(), pveClusterStage(), watchdogStage(),
-               pveQuorumStage(), zfsStorageStage(), pveGuestStage(), pveMigrationStage(),
-               pveDrillStage(), monitorLoginStage(), replaceDiskStage(), hostSettingsStage()}};
+            .stages = {pveServersStage(), networkStage(), pveClusterStage(), watchdogStage(),
+                       pveQuorumStage(), zfsStorageStage(), pveGuestStage(), pveMigrationStage(),
+                       pveDrillStage(), monitorLoginStage(), alertsStage(), replaceDiskStage(),
+                       hostSettingsStage()}};
 }
 } // namespace Core

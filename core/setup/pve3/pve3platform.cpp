@@ -3,6 +3,7 @@
 #include "core/setup/pve3/pve3platform.h"
 
 #include "core/base/nodescript.h"
+#include "core/setup/alertsstage.h"
 #include "core/setup/pve3/cmanstage.h"
 #include "core/setup/pve3/drbdstage.h"
 #include "core/setup/pve3/drbdsurvey.h"
@@ -39,6 +40,6 @@ Platform pve3Platform()
             .stages = {Pve3::nodesStage(), Pve3::linkStage(), Pve3::cmanStage(), Pve3::ipmiStage(),
                        Pve3::outletStage(), Pve3::quorumDiskStage(), Pve3::drbdStage(),
                        Pve3::vmStage(), Pve3::migrationTestStage(), Pve3::failoverTestStage(),
-                       replaceDiskStage(), hostSettingsStage()}};
+                       alertsStage(), replaceDiskStage(), hostSettingsStage()}};
 }
 } // namespace Core

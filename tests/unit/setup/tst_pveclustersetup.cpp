@@ -38,15 +38,17 @@ class TstPveClusterSetup : public QObject
 private slots:
     void progressIsReadFromTheMachines()
     {
-        QCOMPARE(Pair("bare").states(),
-                 "done ready waiting waiting waiting waiting waiting waiting waiting skipped");
+        QCOMPARE(
+            Pair("bare").states(),
+            "done ready waiting waiting waiting waiting waiting waiting waiting skipped skipped");
         QCOMPARE(Pair("cluster").states(),
-                 "done done done done ready ready waiting waiting waiting skipped");
+                 "done done done done ready ready waiting waiting waiting skipped skipped");
         QCOMPARE(Pair("storage").states(),
-                 "done done done done done done ready waiting waiting skipped");
+                 "done done done done done done ready waiting waiting skipped skipped");
         QCOMPARE(Pair("guest").states(),
-                 "done done done done done done done ready waiting skipped");
-        QCOMPARE(Pair("complete").states(), "done done done done done done done done done skipped");
+                 "done done done done done done done ready waiting skipped skipped");
+        QCOMPARE(Pair("complete").states(),
+                 "done done done done done done done done done skipped skipped");
     }
 
     void aFinishedStageHasNothingToRun()
@@ -54,8 +56,9 @@ private slots:
         const Pair pair("complete");
         for (const Stage &stage : platformOf(pair).stages)
             QCOMPARE(findings(pair.plan(stage.id)),
-                     stage.isRepair || QByteArray(stage.id) == "monitor-login" ? "setup.waiting"
-                                                                               : "setup.done");
+                     stage.isRepair || stage.readsWatcher || QByteArray(stage.id) == "monitor-login"
+                         ? "setup.waiting"
+                         : "setup.done");
     }
 
     void theReadOnlyLoginGetsItsProbesBeforeItsKey()
@@ -76,7 +79,8 @@ private slots:
             node = {.name = node.name, .clusterAddress = node.clusterAddress};
             pair.fact(node.name, "pve-version", "5.4-15").fact(node.name, "record", "");
         }
-        QCOMPARE(pair.states(), "done done done done done skipped skipped skipped skipped skipped");
+        QCOMPARE(pair.states(),
+                 "done done done done done skipped skipped skipped skipped skipped skipped");
     }
 
     void aReleaseThatIsTooOldIsNamed()

@@ -1,0 +1,156 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/setup/watcherstate.h"
+
+#include "core/action/steps/steps.h"
+#include "core/base/nodescript.h"
+#include "core/config/safefile.h"
+#include "core/setup/survey.h"
+
+#include <QCryptographicHash>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QRegularExpression>
+
+namespace Core
+{
+using namespace Qt::StringLiterals;
+using namespace std::chrono_literals;
+
+namespace
+{
+QString hexSumOf(const QByteArray &content)
+{
+    return QString::fromLatin1(
+        QCryptographicHash::hash(content, QCryptographicHash::Sha256).toHex());
+}
+
+Expected<void> checkWatching(const WatcherState &state, const QString &cluster,
+                             const QList<NodeName> &nodes)
+{
+    const QString lastLine = state.log.trimmed().section(u'\n', -1);
+    if (!state.isRunning)
+        return unseen(Message::tr("The watcher is not running. Its last log line: %1", {lastLine}));
+    const std::optional<QStringList> unreachable = state.unreachableMachinesOf(cluster);
+    for (const NodeName &node : nodes) {
+        if (!unreachable || unreachable->contains(node.text()))
+            return unseen(Message::tr(
+                "The watcher has not reported a connection to %1. Its last log line: %2",
+                {node.text(), lastLine}));
+    }
+    return {};
+}
+} // namespace
+
+qsizetype WatcherState::indexOfCluster(const QString &name) const
+{
+    const QJsonArray clusters = configuration[u"clusters"].toArray();
+    for (qsizetype index = 0; index < clusters.size(); ++index) {
+        if (clusterOfProfile.value(clusters[index][u"profile"].toString().section(u'/', -1))
+            == name)
+            return index;
+    }
+    return -1;
+}
+
+bool WatcherState::watches(const QString &cluster) const
+{
+    return isRunning
+        && (isStatusCurrent ? unreachableMachinesOf(cluster).has_value()
+                            : indexOfCluster(cluster) >= 0);
+}
+
+std::optional<QStringList> WatcherState::unreachableMachinesOf(const QString &cluster) const
+{
+    const QJsonValue names = status[u"unreachable"][cluster];
+    if (!isStatusCurrent || !names.isArray())
+        return std::nullopt;
+    return names.toVariant().toStringList();
+}
+
+Command watcherCommand(const QStringList &arguments)
+{
+    Command command = scriptCommand(nodeScript(u"watcher.sh"_s), arguments);
+    command.shownAs = u"watcher.sh "_s + arguments.first();
+    command.timeout = 10min;
+    return command;
+}
+
+Command watcherSurveyCommand()
+{
+    Command command = watcherCommand({u"survey"_s});
+    command.timeout = 30s;
+    command.outputCap = 4LL << 20;
+    return command;
+}
+
+Expected<WatcherState> parseWatcherState(const CommandOutput &output)
+{
+    const MachineSurvey survey{.facts = parseSurveyFacts(output.out)};
+    if (!survey.has("end"))
+        return failure(ErrorKind::CommandFailed,
+                       Message::tr("exit status %1 (%2)",
+                                   {qint64(output.exitCode),
+                                    QString::fromUtf8(output.err).trimmed().left(300)}));
+    const qint64 pid = survey.value("pid").toLongLong();
+    WatcherState state{.systemdVersion = survey.value("systemd").toInt(),
+                       .isInstalled = survey.has("installed"),
+                       .isEnabled = survey.has("enabled"),
+                       .isRunning = pid > 0,
+                       .configurationText = survey.decoded("configuration"),
+                       .status = QJsonDocument::fromJson(survey.decoded("status")).object(),
+                       .log = QString::fromUtf8(survey.decoded("log"))};
+    state.isStatusCurrent = state.isRunning && state.status.value(u"pid").toInteger() == pid;
+    QJsonParseError error;
+    const QJsonDocument configuration = QJsonDocument::fromJson(state.configurationText, &error);
+    if (!state.configurationText.isEmpty() && !configuration.isObject())
+        return failure(
+            ErrorKind::ParseFailed,
+            Message::tr("%1: %2",
+                        {u"/etc/binome/watch/watch.json"_s,
+                         MessageList{jsonError(state.configurationText, error.offset, {}).what}}));
+    state.configuration = configuration.object();
+    for (const QString &line : survey.values("profile")) {
+        const QJsonDocument profile
+            = QJsonDocument::fromJson(QByteArray::fromBase64(line.section(u' ', 0, 0).toLatin1()));
+        state.clusterOfProfile.insert(line.section(u' ', 1), profile[u"name"].toString());
+    }
+    return state;
+}
+
+// watch.json comes after the files that it needs, and before the deletions.
+Command watcherFilesCommand(const QString &action, const WatcherState &before,
+                            const WatcherFiles &files)
+{
+    Command command = watcherCommand({action, hexSumOf(before.configurationText)});
+    command.input = "watch.json " + QJsonDocument(files.configuration).toJson().toBase64() + '\n';
+    for (auto file = files.others.cbegin(); file != files.others.cend(); ++file) {
+        const QByteArray line = file.key().toUtf8() + ' ' + file->toBase64() + '\n';
+        command.input.insert(file->isEmpty() ? command.input.size() : 0, line);
+    }
+    command.input += "end\n";
+    return command;
+}
+
+QString watcherFileName(const QString &owner, const QString &suffix)
+{
+    static const QRegularExpression unsafe(u"[^A-Za-z0-9]"_s);
+    return u"%1-%2.%3"_s.arg(owner.left(40).replace(unsafe, u"_"_s),
+                             hexSumOf(owner.toUtf8()).first(6), suffix);
+}
+
+// Without the configuration, which would reach the audit log.
+Expected<void> awaitWatcher(Shell &shell, const NodeName &machine, const QString &cluster,
+                            const QList<NodeName> &nodes)
+{
+    constexpr int attempts = 20;
+    Expected<void> seen = unseen(Message::tr("Not checked"));
+    for (int attempt = 0; !seen && attempt < attempts && shell.sleepFor(3s); ++attempt)
+        seen = shell.run(machine, watcherCommand({u"status"_s}))
+                   .and_then(parseWatcherState)
+                   .and_then([&](const WatcherState &state) {
+                       return checkWatching(state, cluster, nodes);
+                   });
+    return seen;
+}
+} // namespace Core

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+#include <QJsonObject>
+
+namespace Core
+{
+// The service on the watcher's machine.
+struct WatcherState {
+    int systemdVersion = 0;
+    bool isInstalled = false;
+    bool isEnabled = false;
+    bool isRunning = false;
+    QByteArray configurationText; // empty: no watch.json; may hold secret URLs
+    QJsonObject configuration;
+    QMap<QString, QString> clusterOfProfile; // by file name
+    QJsonObject status; // see binomectl-watch(1); empty for a watcher of version 0.1.0
+    bool isStatusCurrent = false; // the running process wrote it
+    QString log;
+
+    qsizetype indexOfCluster(const QString &name) const; // in "clusters"; -1: not found
+    bool watches(const QString &cluster) const;
+    std::optional<QStringList> unreachableMachinesOf(const QString &cluster) const; // none: unknown
+};
+
+// One action of resources/node/watcher.sh.
+Command watcherCommand(const QStringList &arguments);
+Command watcherSurveyCommand();
+Expected<WatcherState> parseWatcherState(const CommandOutput &output);
+
+struct WatcherFiles {
+    QJsonObject configuration;
+    QMap<QString, QByteArray> others = {}; // by name; empty content deletes the file
+};
+// `action` is "apply", "stop" or "test". The files travel on standard input.
+Command watcherFilesCommand(const QString &action, const WatcherState &before,
+                            const WatcherFiles &files);
+
+// A name for a file of a cluster or target, whatever characters its own name has.
+QString watcherFileName(const QString &owner, const QString &suffix);
+
+// Waits until the service runs and reaches these nodes of the cluster.
+Expected<void> awaitWatcher(Shell &shell, const NodeName &machine, const QString &cluster = {},
+                            const QList<NodeName> &nodes = {});
+} // namespace Core
