@@ -38,7 +38,7 @@ class RowModel : public QAbstractTableModel
     Q_OBJECT
 public:
     using QAbstractTableModel::QAbstractTableModel;
-    virtual void show(const ClusterView &view, const ClusterSource &source) = 0;
+    virtual void show(const ClusterView & /*view*/, const ClusterSource & /*source*/) { }
     void retranslate(); // headings; rows come with the next show()
 
     int rowCount(const QModelIndex &parent = {}) const override;

@@ -135,4 +135,13 @@ void setStyleProperty(QWidget &widget, const char *property, bool value)
     widget.setProperty(property, value);
     polish(widget);
 }
+
+QFrame *panelCard(QLayout *content)
+{
+    auto *card = new QFrame;
+    card->setObjectName(QStringLiteral("panelCard"));
+    content->setContentsMargins(8, 8, 8, 8);
+    card->setLayout(content);
+    return card;
+}
 } // namespace Gui

@@ -6,6 +6,7 @@
 
 #include <initializer_list>
 
+class QFrame;
 class QLabel;
 class QMenu;
 class QPlainTextEdit;
@@ -54,6 +55,7 @@ QToolButton *linkButton(QWidget *parent = nullptr, Qt::FocusPolicy focus = Qt::T
 // A menu that a click opens below the button, which owns it. QToolButton's own one holds the window
 // in a second event loop for as long as it is open.
 QMenu *menuBelow(QToolButton &button);
+QFrame *panelCard(QLayout *content);
 QScrollArea *scrolled(QWidget *content); // from top to bottom only
 
 // What the style sheet goes by, changed while the widget is shown.

@@ -125,7 +125,7 @@ QLayout *SetupPage::buildButtons()
     connect(m_primary, &QPushButton::clicked, this, [this] {
         if (!m_form->isModified())
             return requestPlan(Core::StageDirection::Apply);
-        if (selected().stage->isRepair)
+        if (selected().stage->isRepair || selected().stage->readsWatcher)
             m_wantedStage = QString::fromLatin1(selected().stage->id);
         emit saveRequested();
     });

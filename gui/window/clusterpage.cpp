@@ -8,6 +8,7 @@
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/actionoffers.h"
 #include "gui/actions/journalpanel.h"
+#include "gui/alerts/alertspage.h"
 #include "gui/base/tablepage.h"
 #include "gui/base/tablepanel.h"
 #include "gui/base/widgets.h"
@@ -25,6 +26,7 @@
 #include "gui/tables/taskspage.h"
 #include "gui/timeline/replaybar.h"
 #include "gui/timeline/timeline.h"
+#include "gui/timeline/timelinecard.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/exercisepanel.h"
 #include "gui/training/trial.h"
@@ -35,23 +37,9 @@
 
 #include <QEvent>
 #include <QGuiApplication>
-#include <QToolButton>
 
 namespace Gui
 {
-namespace
-{
-constexpr int ranges[] = {10, 60, 360, 1440}; // minutes on the time axis
-
-QFrame *pageCard(QLayout *content)
-{
-    auto *card = new QFrame;
-    card->setObjectName(QStringLiteral("panelCard"));
-    content->setContentsMargins(8, 8, 8, 8);
-    card->setLayout(content);
-    return card;
-}
-} // namespace
 
 ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters &clusters,
                          ActionCenter &center, QWidget &window)
@@ -62,7 +50,7 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
       m_inspector(new Inspector(theme, this)),
       m_inspectorCard(new InspectorCard(*m_inspector, this)),
       m_pageRow(inRow({{m_pages, 1}, m_inspectorCard}, 10)), m_timeline(new Timeline(theme, this)),
-      m_range(linkButton(this)), m_replication(new ReplicationPanel(theme, selection, this)),
+      m_replication(new ReplicationPanel(theme, selection, this)),
       m_journal(new JournalPanel(theme, this)),
       m_configurations(new Configurations(theme, center, window)),
       m_exercises(new ExercisePanel(theme, this)), m_failover(new FailoverPage(theme, this)),
@@ -70,7 +58,7 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
           new FailoverControl(*m_failover, m_picture, center, m_journal->model(), this)),
       m_setup(new SetupPage(theme, this)), m_incidents(new IncidentsPage(theme, this)),
       m_problems(new ProblemsPage(theme, this)), m_ha(new HaPage(theme, selection, this)),
-      m_tasks(new TasksPage(theme, this))
+      m_tasks(new TasksPage(theme, this)), m_alerts(new AlertsPage(theme, this))
 {
     setLayout(inColumn(
         {m_replayBar, {inColumn({m_banner, {m_pageRow, 1}}, 10, {12, 12, 12, 12}), 1}}, 0));
@@ -86,10 +74,8 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
 
 QWidget *ClusterPage::overview()
 {
-    QFrame *timeline = pageCard(inRow({{m_timeline, 1}, {m_range, 0, Qt::AlignTop}}, 0));
-    timeline->setMaximumHeight(200);
     auto *page = new QWidget;
-    page->setLayout(inColumn({{&m_picture, 5}, {timeline, 1}}, 10));
+    page->setLayout(inColumn({{&m_picture, 5}, {timelineCard(*m_timeline), 1}}, 10));
     return page;
 }
 
@@ -100,8 +86,9 @@ void ClusterPage::addPages()
     m_pages->add(QStringLiteral("failover"), m_failover, m_failover);
     m_pages->add(QStringLiteral("replication"), m_replication, m_replication);
     m_pages->add(QStringLiteral("incidents"), m_incidents, m_incidents);
-    m_pages->add(QStringLiteral("ha"), pageCard(inColumn({m_ha})), m_ha);
-    m_pages->add(QStringLiteral("tasks"), pageCard(inColumn({m_tasks})), m_tasks);
+    m_pages->add(QStringLiteral("alerts"), m_alerts, m_alerts);
+    m_pages->add(QStringLiteral("ha"), panelCard(inColumn({m_ha})), m_ha);
+    m_pages->add(QStringLiteral("tasks"), panelCard(inColumn({m_tasks})), m_tasks);
     for (const Panel &panel : Panel::all()) {
         if (panel.table.rows)
             addTable(panel);
@@ -110,11 +97,11 @@ void ClusterPage::addPages()
     TablePanel &events = *m_tables[QStringLiteral("events")];
     events.setOpensAtTop();
     m_events = static_cast<EventModel *>(&events.rows());
-    m_pages->add(QStringLiteral("journal"), pageCard(inColumn({m_journal})), m_journal);
-    m_pages->add(QStringLiteral("configuration"), pageCard(inColumn({m_configurations})),
+    m_pages->add(QStringLiteral("journal"), panelCard(inColumn({m_journal})), m_journal);
+    m_pages->add(QStringLiteral("configuration"), panelCard(inColumn({m_configurations})),
                  m_configurations);
     m_pages->add(QStringLiteral("setup"), m_setup, m_setup);
-    m_pages->add(QStringLiteral("training"), pageCard(inColumn({m_exercises})), m_exercises);
+    m_pages->add(QStringLiteral("training"), panelCard(inColumn({m_exercises})), m_exercises);
 }
 
 void ClusterPage::setSheet(QWidget *sheet)
@@ -150,7 +137,7 @@ void ClusterPage::addTable(const Panel &panel)
     auto *page = new TablePage(m_theme, *panel.table.rows(this), m_selection, this);
     page->table().setFillingColumn(panel.table.filling);
     m_tables.insert(panel.id, &page->table());
-    m_pages->add(panel.id, pageCard(inColumn({page})), page);
+    m_pages->add(panel.id, panelCard(inColumn({page})), page);
 }
 
 void ClusterPage::connectParts()
@@ -177,16 +164,15 @@ void ClusterPage::connectParts()
         if (const OpenCluster *cluster = m_clusters.current())
             m_center.ask(cluster->name, offerOf(verb, cluster->view).planner);
     });
-    connect(m_setup, &SetupPage::planRequested, this, [this](const Core::Planner &planner) {
-        m_center.ask(m_clusters.currentName(), planner);
+    const auto ask
+        = [this](const Core::Planner &planner) { m_center.ask(m_clusters.currentName(), planner); };
+    connect(m_setup, &SetupPage::planRequested, this, ask);
+    connect(m_alerts, &AlertsPage::planRequested, this, ask);
+    connect(m_alerts, &AlertsPage::setupRequested, this, [this] {
+        m_pages->showPage(QStringLiteral("setup"));
+        m_setup->showStage(QStringLiteral("alerts"));
     });
     connect(m_timeline, &Timeline::picked, &m_selection, &Selection::select);
-    connect(m_range, &QToolButton::clicked, this, [this] {
-        const auto *wider
-            = std::upper_bound(std::begin(ranges), std::end(ranges), m_timeline->range().count());
-        m_timeline->setRange(std::chrono::minutes(wider == std::end(ranges) ? ranges[0] : *wider));
-        m_range->setText(Core::durationText(m_timeline->range()));
-    });
     connect(&m_picture, &TopologyPanel::whatIfChanged, this, &ClusterPage::takeWhatIf);
     connect(&m_picture.whatIf(), &WhatIf::touched, this, [this] {
         m_selection.select({}); // the inspector tells of what was touched last
@@ -204,6 +190,7 @@ void ClusterPage::refresh()
     m_incidents->setCluster(m_clusters.currentName(), cluster ? cluster->source : nullptr);
     m_problems->setSource(cluster ? cluster->source : nullptr);
     m_setup->show(cluster ? cluster->setup() : nullptr, cluster ? cluster->view.snapshot : nullptr);
+    m_alerts->setChecks(cluster ? cluster->setupChecks : nullptr);
     if (!cluster) {
         m_replication->clear();
         return m_timeline->show(nullptr, {});
@@ -373,8 +360,6 @@ Trial &ClusterPage::trial() const
 
 void ClusterPage::retranslate()
 {
-    m_range->setText(Core::durationText(m_timeline->range()));
-    m_range->setToolTip(tr("Change the time range"));
     nameTables();
     m_picture.retranslate();
     m_inspector->retranslate();

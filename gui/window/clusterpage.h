@@ -8,11 +8,11 @@
 #include <QTimer>
 
 class QHBoxLayout;
-class QToolButton;
 
 namespace Gui
 {
 class ActionCenter;
+class AlertsPage;
 class Configurations;
 class EventModel;
 class ExercisePanel;
@@ -106,7 +106,6 @@ private:
     QHBoxLayout *m_pageRow;
     QWidget *m_sheet = nullptr;
     Timeline *m_timeline;
-    QToolButton *m_range; // of the timeline
     ReplicationPanel *m_replication;
     EventModel *m_events = nullptr;
     QMap<QString, TablePanel *> m_tables;
@@ -120,6 +119,7 @@ private:
     ProblemsPage *m_problems;
     HaPage *m_ha;
     TasksPage *m_tasks;
+    AlertsPage *m_alerts;
     QTimer m_second;
     QTimer m_awaitRelease;
 };

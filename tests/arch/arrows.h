@@ -107,6 +107,7 @@ inline const QList<Arrow> arrows{
      false},
     {u"gui/inspector"_s, {u"gui/base"_s}},
     {u"gui/incidents"_s, {u"gui/base"_s}},
+    {u"gui/alerts"_s, {u"gui/base"_s}},
     {u"gui/machines"_s, {u"gui/base"_s}},
     {u"gui/settings"_s, {u"gui/base"_s}},
     {u"gui/training"_s, {u"gui/inspector"_s}},
@@ -122,7 +123,7 @@ inline const QList<Arrow> arrows{
     // Its fixes open recipes and plans; its failures open the simulation and drills.
     {u"gui/failover"_s, {u"gui/configuration"_s, u"gui/topology"_s, u"gui/training"_s}},
     {u"gui/window"_s,
-     {u"gui/configuration"_s, u"gui/failover"_s, u"gui/help"_s, u"gui/incidents"_s,
+     {u"gui/alerts"_s, u"gui/configuration"_s, u"gui/failover"_s, u"gui/help"_s, u"gui/incidents"_s,
       u"gui/problems"_s, u"gui/replication"_s, u"gui/setup"_s, u"gui/tables"_s, u"gui/timeline"_s,
       u"gui/topology"_s, u"gui/training"_s}},
     {u"gui/tour"_s, {u"gui/settings"_s, u"gui/window"_s}},

@@ -67,7 +67,7 @@ private slots:
         QVERIFY(desk.listsSetup());
         QCOMPARE(desk.part<QListWidget>("stages").currentItem()->text(),
                  u"Network\nReplication link missing"_s);
-        QCOMPARE(Core::rendered(desk.checks.progress()), u"Setup: 1 of 11 stages done"_s);
+        QCOMPARE(Core::rendered(desk.checks.progress()), u"Setup: 1 of 12 stages done"_s);
         desk.machines.moment = "cluster";
         desk.check();
         QVERIFY(desk.part<QListWidget>("stages").currentItem()->text().startsWith(u"Fencing"));

@@ -111,7 +111,8 @@ private slots:
             QCOMPARE(window.topology().view().zoom(), 1.0);
             for (const QTableView *table : window.findChildren<QTableView *>()) {
                 // The resource table is as high as its rows, and leaves the rest to the graphs.
-                if (!table->isVisible() || page == u"replication"_s)
+                // The targets and the sent alerts share a page in the same way.
+                if (!table->isVisible() || page == u"replication"_s || page == u"alerts"_s)
                     continue;
                 const int rowHeight = table->verticalHeader()->defaultSectionSize();
                 QTRY_VERIFY2(table->viewport()->height() >= 12 * rowHeight, qPrintable(page));

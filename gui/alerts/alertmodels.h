@@ -1,0 +1,34 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/watcherstate.h"
+#include "gui/base/rowmodel.h"
+
+namespace Gui
+{
+// The watcher's targets, in the order of Core::alertTargetsOf().
+class TargetModel : public RowModel
+{
+    Q_OBJECT
+public:
+    using RowModel::RowModel;
+    void setWatcher(const Core::WatcherState &watcher);
+
+protected:
+    QStringList headings() const override;
+};
+
+// The alerts that are waiting, then those that were sent.
+class SentAlertModel : public RowModel
+{
+    Q_OBJECT
+public:
+    enum Column { Time, Alert, Targets };
+    using RowModel::RowModel;
+    void setWatcher(const Core::WatcherState &watcher);
+
+protected:
+    QStringList headings() const override;
+};
+} // namespace Gui

@@ -1,0 +1,219 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/alerts/alertspage.h"
+
+#include "gui/alerts/alertmodels.h"
+#include "gui/alerts/targetdialog.h"
+#include "gui/base/actionnotice.h"
+#include "gui/base/languagechange.h"
+#include "gui/base/tablepage.h"
+#include "gui/base/tablepanel.h"
+#include "gui/base/widgets.h"
+#include "gui/base/wrappingrow.h"
+
+#include <QLabel>
+#include <QPlainTextEdit>
+#include <QPushButton>
+
+namespace Gui
+{
+using namespace Qt::StringLiterals;
+
+AlertsPage::AlertsPage(const Theme &theme, QWidget *parent)
+    : QWidget(parent), m_theme(theme), m_state(new ActionNotice(theme)),
+      m_log(worded(new QPushButton, [] { return tr("Show its log"); })), m_setUp(new QPushButton),
+      m_targets(new TargetModel(this)), m_sent(new SentAlertModel(this)),
+      m_targetTable(new TablePage(theme, *m_targets, m_selection)),
+      m_sentTable(new TablePage(theme, *m_sent, m_selection))
+{
+    m_state->addButton(m_log);
+    m_state->addButton(m_setUp);
+    m_targetTable->setCompact(5);
+    m_sentTable->table().setFillingColumn(SentAlertModel::Alert);
+    QLabel *sentTitle = worded(textLabel({}, "title"), [] { return tr("Sent and waiting"); });
+    setLayout(inColumn({m_state,
+                        panelCard(inColumn({buildTargetButtons(), m_targetTable})),
+                        {panelCard(inColumn({sentTitle, {m_sentTable, 1}})), 1}},
+                       10));
+
+    connect(m_setUp, &QPushButton::clicked, this, &AlertsPage::setupRequested);
+    connect(m_log, &QPushButton::clicked, this, &AlertsPage::showLog);
+    connect(m_targetTable->table().selectionModel(), &QItemSelectionModel::selectionChanged, this,
+            &AlertsPage::updateButtons);
+    m_poll.setSingleShot(true);
+    connect(&m_poll, &QTimer::timeout, this, &AlertsPage::poll);
+    whenLanguageChanges(this, [this] {
+        m_targetTable->table().setAccessibleName(tr("Where alerts go"));
+        m_sentTable->table().setAccessibleName(tr("Sent and waiting"));
+        m_targets->retranslate();
+        m_sent->retranslate();
+        refresh();
+    });
+}
+
+QLayout *AlertsPage::buildTargetButtons()
+{
+    const auto rowButton = [this](const QString &name, const std::function<QString()> &text,
+                                  const std::function<void(const Core::AlertTarget &)> &run) {
+        auto *button = worded(new QPushButton, text);
+        button->setObjectName(name);
+        connect(button, &QPushButton::clicked, this, [this, run] {
+            if (const std::optional<Core::AlertTarget> target = selectedTarget())
+                run(*target);
+        });
+        m_rowButtons << button;
+        return button;
+    };
+    QPushButton *test = rowButton(
+        u"testTarget"_s, [] { return tr("Send a test…"); },
+        [this](const Core::AlertTarget &target) {
+            emit planRequested(Core::targetTestPlanner(machine(), target));
+        });
+    QPushButton *edit = rowButton(
+        u"editTarget"_s, [] { return tr("Edit…"); },
+        [this](const Core::AlertTarget &target) { editTarget(target); });
+    QPushButton *remove = rowButton(
+        u"removeTarget"_s, [] { return tr("Remove…"); },
+        [this](const Core::AlertTarget &target) {
+            emit planRequested(Core::targetChangePlanner(machine(), {.before = target}));
+        });
+    m_add = worded(new QPushButton, [] { return tr("Add a target…"); });
+    m_add->setObjectName(u"addTarget"_s);
+    m_add->setProperty("role", u"primary"_s);
+    connect(m_add, &QPushButton::clicked, this, [this] { editTarget({}); });
+    QLabel *title = worded(textLabel({}, "title"), [] { return tr("Where alerts go"); });
+    title->setWordWrap(false);
+    return inRow({new WrappingRow(inRow({title}), inRow({test, edit, remove, m_add}))});
+}
+
+void AlertsPage::setChecks(Core::SetupChecks *checks)
+{
+    if (checks == m_checks && (checks || !m_setUp->isEnabled()))
+        return;
+    if (m_checks)
+        m_checks->disconnect(this);
+    m_checks = checks;
+    if (checks)
+        connect(checks, &Core::SetupChecks::watcherRead, this, &AlertsPage::refresh);
+    refresh();
+    poll();
+}
+
+void AlertsPage::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    poll();
+}
+
+void AlertsPage::poll()
+{
+    if (m_checks && isVisible())
+        m_checks->checkWatcher();
+}
+
+void AlertsPage::refresh()
+{
+    m_watcher = m_checks && m_checks->watcher()
+        ? m_checks->watcher()->value_or(Core::WatcherState())
+        : Core::WatcherState();
+    m_targets->setWatcher(m_watcher);
+    m_sent->setWatcher(m_watcher);
+    const QString unread = tr("This list appears when the watcher is set up and reachable.");
+    m_targetTable->table().setEmptyText(m_watcher.configuration.isEmpty()
+                                            ? unread
+                                            : tr("No target yet. Add one to receive alerts."));
+    m_sentTable->table().setEmptyText(
+        m_watcher.status.isEmpty() ? unread
+                                   : tr("The watcher has sent no alert. Tests are not listed."));
+    if (m_targets->rowCount() > 0 && !selectedTarget())
+        m_targetTable->table().selectSource(0);
+    showState();
+    updateButtons();
+    m_poll.start(std::chrono::seconds(10)); // after the reply, so that polls cannot pile up
+}
+
+void AlertsPage::showState()
+{
+    const QString name = machine().text();
+    if (!m_checks || (m_checks->spec() && m_checks->spec()->isTraining()))
+        return m_state->show(Tone::Neutral, tr("No watcher"),
+                             tr("Alerts can be set up only for a real cluster."));
+    if (!name.isEmpty() && !m_checks->watcher())
+        return m_state->show(Tone::Unknown, tr("Checking…"), name);
+    if (!name.isEmpty() && !*m_checks->watcher())
+        return m_state->show(Tone::Unknown, tr("The watcher on %1 cannot be read").arg(name),
+                             Core::rendered(m_checks->watcher()->error().what));
+    const Core::ClusterProfile &profile = m_checks->profile();
+    if (!profile.watcherData.isEmpty())
+        return m_state->show(Tone::Unknown, tr("The watcher is managed by hand"),
+                             tr("This page shows only the service binome-watch."));
+    if (!m_watcher.isRunning && m_watcher.indexOfCluster(profile.name) >= 0)
+        return m_state->show(Tone::Bad, tr("The watcher on %1 is not running").arg(name),
+                             tr("No alert is sent. Its log may show why."));
+    if (!m_watcher.watches(profile.name))
+        return m_state->show(
+            Tone::Warning, tr("No watcher is known for this cluster"),
+            tr("Set one up on a Linux machine to be alerted while this window is closed."));
+    const QString headline = tr("Watched from %1").arg(name);
+    const std::optional<QStringList> unreachable = m_watcher.unreachableMachinesOf(profile.name);
+    if (!unreachable)
+        m_state->show(
+            Tone::Unknown, headline,
+            tr("The watcher has not reported its state. It is starting, or needs an upgrade."));
+    else if (!unreachable->isEmpty())
+        m_state->show(Tone::Warning, headline,
+                      tr("The watcher cannot reach %1.").arg(unreachable->join(u", ")));
+    else if (m_targets->rowCount() == 0)
+        m_state->show(Tone::Warning, headline, tr("No target yet. Add one to receive alerts."));
+    else
+        m_state->show(Tone::Ok, headline, tr("The watcher is connected to every machine."));
+}
+
+void AlertsPage::updateButtons()
+{
+    const bool isSetUp = m_checks
+        && (m_watcher.indexOfCluster(m_checks->profile().name) >= 0
+            || m_watcher.watches(m_checks->profile().name));
+    m_setUp->setText(isSetUp ? tr("Move or remove…") : tr("Set up…"));
+    m_setUp->setEnabled(m_checks);
+    m_log->setVisible(!m_watcher.log.isEmpty());
+    m_add->setEnabled(isSetUp);
+    for (QPushButton *button : std::as_const(m_rowButtons))
+        button->setEnabled(isSetUp && selectedTarget());
+}
+
+void AlertsPage::showLog()
+{
+    auto *dialog = new QDialog(this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(tr("Log of the watcher"));
+    QPlainTextEdit *text = quotedText(m_theme);
+    text->setAccessibleName(dialog->windowTitle());
+    text->setPlainText(m_watcher.log);
+    text->moveCursor(QTextCursor::End);
+    dialog->setLayout(inColumn({text}));
+    dialog->resize(900, 500);
+    dialog->open();
+}
+
+void AlertsPage::editTarget(const std::optional<Core::AlertTarget> &target)
+{
+    auto *dialog = new TargetDialog(target, this);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, target, on = machine()] {
+        emit planRequested(Core::targetChangePlanner(on, {target, dialog->target()}));
+    });
+    dialog->open();
+}
+
+std::optional<Core::AlertTarget> AlertsPage::selectedTarget() const
+{
+    const QList<Core::AlertTarget> targets = Core::alertTargetsOf(m_watcher);
+    const int row = m_targetTable->table().currentSource();
+    return row >= 0 && row < targets.size() ? std::optional(targets[row]) : std::nullopt;
+}
+
+Core::NodeName AlertsPage::machine() const
+{
+    return Core::NodeName(m_checks ? m_checks->profile().watcher : QString());
+}
+} // namespace Gui

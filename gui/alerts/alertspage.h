@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/setup/alerttargets.h"
+#include "core/setup/setupchecks.h"
+#include "gui/base/subject.h"
+
+#include <QPointer>
+#include <QWidget>
+
+class QPushButton;
+
+namespace Gui
+{
+class ActionNotice;
+class SentAlertModel;
+class TablePage;
+class TargetModel;
+class Theme;
+
+// The watcher of the current cluster, its targets, and the alerts that were sent or are waiting.
+class AlertsPage : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit AlertsPage(const Theme &theme, QWidget *parent = nullptr);
+
+    void setChecks(Core::SetupChecks *checks); // null: a recording, or no cluster
+
+signals:
+    void planRequested(const Core::Planner &planner);
+    void setupRequested();
+
+protected:
+    void showEvent(QShowEvent *event) override;
+
+private:
+    QLayout *buildTargetButtons();
+    void poll();
+    void refresh();
+    void showState();
+    void updateButtons();
+    void showLog();
+    void editTarget(const std::optional<Core::AlertTarget> &target);
+    std::optional<Core::AlertTarget> selectedTarget() const;
+    Core::NodeName machine() const;
+
+    const Theme &m_theme;
+    QPointer<Core::SetupChecks> m_checks;
+    Core::WatcherState m_watcher; // empty unless it was read
+    Selection m_selection; // the rows are no part of the cluster
+    ActionNotice *m_state;
+    QPushButton *m_log;
+    QPushButton *m_setUp;
+    QPushButton *m_add = nullptr;
+    QList<QPushButton *> m_rowButtons;
+    TargetModel *m_targets;
+    SentAlertModel *m_sent;
+    TablePage *m_targetTable;
+    TablePage *m_sentTable;
+    QTimer m_poll;
+};
+} // namespace Gui
