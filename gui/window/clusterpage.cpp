@@ -33,6 +33,7 @@
 #include "gui/window/configurations.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/inspectorcard.h"
+#include "gui/window/pagetabs.h"
 #include "gui/window/panel.h"
 
 #include <QEvent>
@@ -46,10 +47,12 @@ ClusterPage::ClusterPage(Theme &theme, Selection &selection, const OpenClusters 
     : QWidget(&window), m_theme(theme), m_selection(selection), m_clusters(clusters),
       m_center(center), m_replayBar(new ReplayBar(theme, this)),
       m_banner(new HealthBanner(theme, this)), m_pages(new PageStack(this)),
+      m_tabs(new PageTabs(clusters, *m_pages, this)),
       m_picture(*new TopologyPanel(theme, selection, this)),
       m_inspector(new Inspector(theme, this)),
       m_inspectorCard(new InspectorCard(*m_inspector, this)),
-      m_pageRow(inRow({{m_pages, 1}, m_inspectorCard}, 10)), m_timeline(new Timeline(theme, this)),
+      m_pageRow(inRow({{inColumn({m_tabs, {m_pages, 1}}, 6), 1}, m_inspectorCard}, 10)),
+      m_timeline(new Timeline(theme, this)),
       m_replication(new ReplicationPanel(theme, selection, this)),
       m_journal(new JournalPanel(theme, this)),
       m_configurations(new Configurations(theme, center, window)),

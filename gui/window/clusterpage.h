@@ -25,6 +25,7 @@ class Inspector;
 class InspectorCard;
 class JournalPanel;
 class OpenClusters;
+class PageTabs;
 class ProblemsPage;
 class ReplayBar;
 class ReplicationPanel;
@@ -54,6 +55,7 @@ public:
     void setSheet(QWidget *sheet);
 
     PageStack &pages() const { return *m_pages; }
+    PageTabs &tabs() const { return *m_tabs; }
     TopologyPanel &topology() const { return m_picture; }
     HealthBanner &banner() const { return *m_banner; }
     Inspector &inspector() const { return *m_inspector; }
@@ -100,6 +102,7 @@ private:
     ReplayBar *m_replayBar;
     HealthBanner *m_banner;
     PageStack *m_pages;
+    PageTabs *m_tabs;
     TopologyPanel &m_picture;
     Inspector *m_inspector;
     InspectorCard *m_inspectorCard;

@@ -19,6 +19,7 @@
 #include "gui/window/connectionbar.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/menucorner.h"
+#include "gui/window/pagetabs.h"
 #include "gui/window/panel.h"
 #include "gui/window/rolemenu.h"
 #include "gui/window/sidebar.h"
@@ -277,19 +278,7 @@ void MainWindow::refreshSidebar()
                                  .tone = m_clusters.tone(name),
                                  .toolTip = m_clusters.trouble(name)};
     m_sidebar->setClusters(clusters, currentCluster());
-    const OpenCluster *cluster = m_clusters.current();
-    QList<SidebarEntry> panels;
-    for (const Panel &panel : cluster ? Panel::all() : QList<Panel>()) {
-        const PanelBadge badge = panel.badge ? panel.badge(*cluster) : PanelBadge();
-        if ((!panel.isTraining() || m_clusters.isTraining())
-            && (!panel.isSetup() || cluster->setup()) && panel.appliesTo(cluster->view))
-            panels << SidebarEntry{.id = panel.id,
-                                   .text = panel.titleOn(cluster->view),
-                                   .icon = QString::fromLatin1(panel.icon),
-                                   .tone = badge.tone,
-                                   .badge = badge.text};
-    }
-    m_sidebar->setPanels(panels, currentPanel());
+    m_page->tabs().refresh(*m_sidebar);
 }
 
 WindowState MainWindow::state() const

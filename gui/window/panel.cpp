@@ -76,7 +76,7 @@ PanelBadge setupBadge(const OpenCluster &cluster)
 
 struct PanelList {
     static QList<Panel> clusterPages();
-    static QList<Panel> proxmoxPages();
+    static QList<Panel> activityPages();
     static QList<Panel> toolPages();
     Q_DECLARE_TR_FUNCTIONS(Gui::Panel)
 };
@@ -124,7 +124,8 @@ QList<Panel> PanelList::clusterPages()
          .icon = "node",
          .inspects = true,
          .table = {made<NodeModel>, QT_TR_NOOP("No machines.\nEdit the cluster to add its nodes."),
-                   NodeModel::State}},
+                   NodeModel::State},
+         .pageTitle = QT_TR_NOOP("Nodes and power")},
         {.id = QStringLiteral("power"),
          .title = QT_TR_NOOP("Power and fencing"),
          .inMenu = QT_TR_NOOP("&Power and fencing"),
@@ -133,11 +134,48 @@ QList<Panel> PanelList::clusterPages()
          .inspects = true,
          .table = {made<PowerModel>,
                    QT_TR_NOOP("No BMC has been checked.\nBMC addresses come from the fencing "
-                              "configuration. To add one yourself, edit the cluster.")}},
+                              "configuration. To add one yourself, edit the cluster.")},
+         .tabOf = "nodes"},
     };
 }
 
-QList<Panel> PanelList::proxmoxPages()
+QList<Panel> PanelList::activityPages()
+{
+    return {
+        {.id = QStringLiteral("events"),
+         .title = QT_TR_NOOP("Events"),
+         .inMenu = QT_TR_NOOP("&Events"),
+         .keys = "Ctrl+7",
+         .icon = "clock",
+         .inspects = true,
+         .table = {made<EventModel>,
+                   QT_TR_NOOP("No events yet.\nState changes of nodes, guests and replication are "
+                              "listed here while the cluster is open."),
+                   EventModel::Event},
+         .pageTitle = QT_TR_NOOP("Activity")},
+        {.id = QStringLiteral("tasks"),
+         .title = QT_TR_NOOP("Tasks"),
+         .inMenu = QT_TR_NOOP("Tas&ks"),
+         .keys = "Ctrl+Shift+K",
+         .icon = "console",
+         .needsProxmoxVe = true,
+         .tabOf = "events"},
+        {.id = QStringLiteral("journal"),
+         .title = QT_TR_NOOP("Audit log"),
+         .inMenu = QT_TR_NOOP("&Audit log"),
+         .keys = "Ctrl+9",
+         .icon = "journal",
+         .tabOf = "events"},
+        {.id = QStringLiteral("training"),
+         .title = QT_TR_NOOP("Exercises"),
+         .inMenu = QT_TR_NOOP("E&xercises"),
+         .keys = "Ctrl+8",
+         .icon = "training",
+         .inspects = true},
+    };
+}
+
+QList<Panel> PanelList::toolPages()
 {
     return {
         {.id = QStringLiteral("ha"),
@@ -145,19 +183,8 @@ QList<Panel> PanelList::proxmoxPages()
          .inMenu = QT_TR_NOOP("High availabilit&y"),
          .keys = "Ctrl+Shift+A",
          .icon = "ha",
-         .needsProxmoxVe = true},
-        {.id = QStringLiteral("tasks"),
-         .title = QT_TR_NOOP("Tasks"),
-         .inMenu = QT_TR_NOOP("Tas&ks"),
-         .keys = "Ctrl+Shift+K",
-         .icon = "console",
-         .needsProxmoxVe = true},
-    };
-}
-
-QList<Panel> PanelList::toolPages()
-{
-    return {
+         .needsProxmoxVe = true,
+         .tabOf = "failover"},
         {.id = QStringLiteral("incidents"),
          .title = QT_TR_NOOP("Incidents"),
          .inMenu = QT_TR_NOOP("&Incidents"),
@@ -169,16 +196,6 @@ QList<Panel> PanelList::toolPages()
          .inMenu = QT_TR_NOOP("Aler&ts"),
          .keys = "Ctrl+Shift+N",
          .icon = "bell"},
-        {.id = QStringLiteral("events"),
-         .title = QT_TR_NOOP("Events"),
-         .inMenu = QT_TR_NOOP("&Events"),
-         .keys = "Ctrl+7",
-         .icon = "clock",
-         .inspects = true,
-         .table = {made<EventModel>,
-                   QT_TR_NOOP("No events yet.\nState changes of nodes, guests and replication are "
-                              "listed here while the cluster is open."),
-                   EventModel::Event}},
         {.id = QStringLiteral("configuration"),
          .title = QT_TR_NOOP("Configuration"),
          .inMenu = QT_TR_NOOP("&Configuration"),
@@ -190,17 +207,6 @@ QList<Panel> PanelList::toolPages()
          .keys = "Ctrl+Shift+P",
          .icon = "settings",
          .badge = setupBadge},
-        {.id = QStringLiteral("journal"),
-         .title = QT_TR_NOOP("Audit log"),
-         .inMenu = QT_TR_NOOP("&Audit log"),
-         .keys = "Ctrl+9",
-         .icon = "journal"},
-        {.id = QStringLiteral("training"),
-         .title = QT_TR_NOOP("Exercises"),
-         .inMenu = QT_TR_NOOP("E&xercises"),
-         .keys = "Ctrl+8",
-         .icon = "training",
-         .inspects = true},
     };
 }
 } // namespace
@@ -218,7 +224,7 @@ bool Panel::appliesTo(const ClusterView &view) const
 const QList<Panel> &Panel::all()
 {
     static const QList<Panel> panels
-        = PanelList::clusterPages() + PanelList::proxmoxPages() + PanelList::toolPages();
+        = PanelList::clusterPages() + PanelList::toolPages() + PanelList::activityPages();
     return panels;
 }
 

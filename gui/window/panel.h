@@ -34,9 +34,12 @@ struct Panel {
     PanelBadge (*badge)(const OpenCluster &) = nullptr;
     PanelTable table = {};
     bool needsProxmoxVe = false; // 4 to 9
+    const char *tabOf = nullptr; // the id of the first tab of its page; null: it is the first
+    const char *pageTitle = nullptr; // on a first tab; null: its own title
 
     QString titleOn(const ClusterView &view) const; // translated, in the words of the stack
     bool appliesTo(const ClusterView &view) const; // to its type of cluster
+    QString pageId() const { return tabOf ? QString::fromLatin1(tabOf) : id; }
     bool isTraining() const { return id == u"training"; } // only on the training cluster
     bool isSetup() const { return id == u"setup"; } // only where OpenCluster::setup() applies
 

@@ -85,6 +85,18 @@ private slots:
         QCOMPARE(pages->selectedItems(), current);
     }
 
+    void aShortcutLeadsToItsTabOfAJoinedPage()
+    {
+        Laptop laptop;
+        const auto *pages = laptop.window.findChild<QListWidget *>(u"panelList"_s);
+        laptop.trigger(actionOfPanel(u"journal"_s));
+        QCOMPARE(pages->currentItem()->text(), u"Activity"_s);
+        laptop.window.findChild<QWidget *>(u"pageTabs"_s)->findChild<QAbstractButton *>()->click();
+        QCOMPARE(laptop.window.currentPanel(), u"events"_s);
+        laptop.trigger(actionOfPanel(u"power"_s));
+        QCOMPARE(pages->currentItem()->text(), u"Nodes and power"_s);
+    }
+
     void theFirstWindowFitsTheScreen()
     {
         Theme theme;

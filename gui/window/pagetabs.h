@@ -1,0 +1,31 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/window/sidebar.h"
+
+#include <QWidget>
+
+namespace Gui
+{
+class OpenClusters;
+class PageStack;
+class Switcher;
+
+// The tabs of the current page. Hidden if it has only one.
+class PageTabs : public QWidget
+{
+public:
+    PageTabs(const OpenClusters &clusters, PageStack &pages, QWidget *parent);
+
+    // Also lists the pages of the current cluster in the sidebar.
+    void refresh(Sidebar &sidebar);
+
+private:
+    const OpenClusters &m_clusters;
+    PageStack &m_pages;
+    Switcher *m_tabs;
+    int m_tabCount = 0; // including hidden ones
+    QStringList m_ids;
+};
+} // namespace Gui
