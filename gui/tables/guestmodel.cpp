@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/tables/guestmodel.h"
 
+#include "core/model/health/replicationjob.h"
 #include "core/stack/pve/clustertasks.h"
 #include "core/stack/pve/guestbackups.h"
 #include "core/stack/pve/guestfailures.h"
 #include "gui/base/columnwidths.h"
+#include "gui/base/sourceages.h"
 #include "gui/base/words.h"
+#include "gui/failover/scenario.h"
 #include "gui/inspector/cardfacts.h"
 #include "gui/inspector/guestfacts.h"
 #include "gui/inspector/otherresourcefacts.h"
@@ -53,6 +56,48 @@ Cell guestStateCell(const Core::GuestView &guest, const QMap<int, Core::GuestFai
     return cell;
 }
 
+QHash<int, Cell> replicaCells(const Core::ClusterSnapshot &snapshot)
+{
+    QHash<int, Cell> cells;
+    for (const Core::GuestCopy &job : Core::replicationJobsOf(snapshot)) {
+        const Core::ReplicationJob replica = Core::judgeReplication(job, snapshot);
+        const bool isLate = replica.state >= Core::ReplicaState::Disabled;
+        Cell &cell = cells[job.guest];
+        cell = {.text = GuestModel::tr("unknown"),
+                .tone = isLate ? Tone::Warning : Tone::Neutral,
+                .sign = isLate,
+                .order = -1LL};
+        if (replica.age) {
+            cell.text = GuestModel::tr("%1 old").arg(
+                Core::durationText(std::chrono::ceil<std::chrono::minutes>(*replica.age)));
+            cell.order = qlonglong(replica.age->count());
+        }
+    }
+    return cells;
+}
+
+// The same as the guest's cell on the Failover page.
+QHash<int, Cell> failoverCells(const ClusterView &view, const ClusterSource &source)
+{
+    QHash<int, Cell> cells;
+    for (const Core::Prediction &prediction : view.health.failures) {
+        if (!prediction.shared.isEmpty() || !includes(prediction, Core::FailureKind::Hang))
+            continue;
+        Scenario scenario{prediction, guestImpacts(prediction, view)};
+        checkEvidenceAge(scenario, agesOf(source));
+        for (qsizetype index = 0; index < prediction.guests.size(); ++index) {
+            const Core::GuestFate &guest = prediction.guests[index];
+            const Tone tone = impactTone(scenario.impact(index));
+            if (!guest.requirements.isEmpty()) // it runs on the node that fails
+                cells.insert(guest.id,
+                             {.text = impactText(scenario.impact(index), scenario.outage()),
+                              .tone = tone,
+                              .sign = tone != Tone::Neutral});
+        }
+    }
+    return cells;
+}
+
 // Sorts by age, with the unknown ones after the oldest.
 Cell backupCell(const Core::GuestBackup &backup, const QDateTime &now)
 {
@@ -67,16 +112,25 @@ Cell backupCell(const Core::GuestBackup &backup, const QDateTime &now)
 
 QStringList GuestModel::headings() const
 {
-    return {tr("ID"),         tr("Name"),     tr("State"),
-            tr("Usual node"), tr("HA state"), tr("Last HA change"),
-            tr("Memory"),     tr("Type"),     tr("Last backup")};
+    return {tr("ID"),
+            tr("Name"),
+            tr("State"),
+            tr("Usual node"),
+            tr("HA state"),
+            tr("Last HA change"),
+            tr("Memory"),
+            tr("Type"),
+            tr("Last backup"),
+            tr("Replica"),
+            tr("If its node fails")};
 }
 
 QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    // Proxmox VE 4 to 9 has too many columns to fit beside the inspector, which repeats these.
-    if (role == secondaryColumnRole)
-        return usesColumn(Type) && (section == UsualNode || section == Memory || section == Type);
+    // The inspector repeats these, and they do not fit beside it.
+    if (role == secondaryColumnRole && usesColumn(section))
+        return QList<int>{UsualNode, HaSince, Memory, Type}.contains(section)
+            || (usesColumn(Type) && (section == Ha || section == Replica));
     if (section == UsualNode && orientation == Qt::Horizontal && role == Qt::ToolTipRole)
         return tr("The node where the guest was first detected, or the last node where it ran for "
                   "a full week");
@@ -91,11 +145,13 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
     const Core::ClusterSnapshot &snapshot = *view.snapshot;
     // The HA manager of Proxmox VE 4 to 9 does not report when a service changed.
     setUnusedColumns(Core::isProxmoxVe4OrLater(snapshot) ? QList<int>{HaSince}
-                                                         : QList<int>{Type, Backup});
+                                                         : QList<int>{Type, Backup, Replica});
     const QDateTime now = source.now();
     const QDate today = now.toLocalTime().date();
     const auto failures = Core::guestFailuresOf(view.guests, snapshot, now);
     const auto backups = Core::guestBackupsOf(snapshot);
+    const QHash<int, Cell> replicas = replicaCells(snapshot);
+    const QHash<int, Cell> failovers = failoverCells(view, source);
     QList<Row> rows;
     for (const Core::GuestView &guest : view.guests + Core::templatesOf(snapshot)) {
         rows << Row{
@@ -109,7 +165,9 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
              haSinceCell(guest, today),
              memoryCell(guest.memory.value_or(Core::Bytes())),
              plainCell(guestTypeWord(guest)),
-             backupCell(backups.value(guest.id), now)}};
+             backupCell(backups.value(guest.id), now),
+             replicas.value(guest.id),
+             failovers.value(guest.id)}};
     }
     for (const Core::OtherResource &other : Core::otherResources(snapshot)) {
         const InspectorFacts facts = otherResourceFacts(other);
@@ -122,6 +180,8 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
                      {},
                      {},
                      memoryCell({}),
+                     {},
+                     {},
                      {},
                      {}}};
     }

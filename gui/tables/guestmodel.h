@@ -11,7 +11,19 @@ class GuestModel : public RowModel
 {
     Q_OBJECT
 public:
-    enum Column { Id, Name, State, UsualNode, Ha, HaSince, Memory, Type, Backup };
+    enum Column {
+        Id,
+        Name,
+        State,
+        UsualNode,
+        Ha,
+        HaSince,
+        Memory,
+        Type,
+        Backup,
+        Replica,
+        Failover
+    };
 
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;

@@ -11,6 +11,7 @@
 #include "gui/training/trainingfaults.h"
 #include "gui/window/menuentries.h"
 #include "gui/window/replaceoffers.h"
+#include "gui/window/rowbuttons.h"
 
 #include <QMenu>
 
@@ -280,6 +281,28 @@ void ActionMenus::fill(Inspector &inspector, const Subject &subject)
     inspector.setActions(cluster ? buttonsOf(subject, *cluster) : QList<InspectorAction>(),
                          isData(subject) || subject.kind == SubjectKind::Machine
                              || subject.kind == SubjectKind::Guest);
+}
+
+void ActionMenus::fill(RowButtons &buttons, const Subject &subject)
+{
+    const OpenCluster *cluster = m_clusters.current();
+    if (!cluster || subject.kind != buttons.kind() || !buttons.isVisible())
+        return buttons.setRowActions({});
+    QList<InspectorAction> actions = buttonsOf(subject, *cluster);
+    const Core::GuestView *guest
+        = subject.kind == SubjectKind::Guest ? guestOf(cluster->view, subject.id.toInt()) : nullptr;
+    // The first tool of a guest is its console, and that of a machine its log.
+    if (const ToolOffer tool = m_machines.offersFor(subject).value(0); !tool.shortTitle.isEmpty())
+        actions << InspectorAction{tool.shortTitle, Core::rendered(tool.title), tool.whyNot,
+                                   tool.open};
+    if (guest && !guest->highlyAvailable
+        && Core::hasVerb(VerbKind::ProtectGuest, *cluster->view.snapshot)) {
+        const ActionOffer offer
+            = offerOf({.kind = VerbKind::ProtectGuest, .vmid = guest->id}, cluster->view);
+        actions << InspectorAction{tr("Protect…"), Core::rendered(offer.plan.title), whyNot(offer),
+                                   [this, planner = offer.planner] { ask(planner); }};
+    }
+    buttons.setRowActions(actions);
 }
 
 // Planned once per snapshot, not every second.

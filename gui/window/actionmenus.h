@@ -12,6 +12,7 @@
 namespace Gui
 {
 class JournalModel;
+class RowButtons;
 class TopologyScene;
 class TrainingFaults;
 struct FaultOffer;
@@ -28,6 +29,7 @@ public:
 
     void fill(QMenu &menu, const Subject &subject); // anew
     void fill(Inspector &inspector, const Subject &subject); // its buttons
+    void fill(RowButtons &buttons, const Subject &subject);
     void fill(TopologyScene &scene); // the buttons on its cards and links
     void clickButton(const Subject &subject, ButtonRole role); // one of the scene's
     TrainingFaults &faults() const { return *m_faults; }

@@ -35,6 +35,7 @@
 #include "gui/window/inspectorcard.h"
 #include "gui/window/pagetabs.h"
 #include "gui/window/panel.h"
+#include "gui/window/rowbuttons.h"
 
 #include <QEvent>
 #include <QGuiApplication>
@@ -89,8 +90,9 @@ void ClusterPage::addPages()
     m_pages->add(QStringLiteral("failover"), m_failover, m_failover);
     m_pages->add(QStringLiteral("replication"), m_replication, m_replication);
     m_pages->add(QStringLiteral("incidents"), m_incidents, m_incidents);
-    m_pages->add(QStringLiteral("alerts"), m_alerts, m_alerts);
-    m_pages->add(QStringLiteral("ha"), panelCard(inColumn({m_ha})), m_ha);
+    m_pages->add(QStringLiteral("alerts"), m_alerts, m_alerts->findChild<TablePanel *>());
+    m_pages->add(QStringLiteral("ha"), panelCard(inColumn({m_ha})),
+                 m_ha->findChild<TablePanel *>());
     m_pages->add(QStringLiteral("tasks"), panelCard(inColumn({m_tasks})), m_tasks);
     for (const Panel &panel : Panel::all()) {
         if (panel.table.rows)
@@ -140,7 +142,10 @@ void ClusterPage::addTable(const Panel &panel)
     auto *page = new TablePage(m_theme, *panel.table.rows(this), m_selection, this);
     page->table().setFillingColumn(panel.table.filling);
     m_tables.insert(panel.id, &page->table());
-    m_pages->add(panel.id, panelCard(inColumn({page})), page);
+    QVBoxLayout *column = inColumn({{page, 1}}, 4);
+    if (panel.table.buttonsFor != SubjectKind::Nothing)
+        column->insertWidget(0, new RowButtons(panel.table.buttonsFor));
+    m_pages->add(panel.id, panelCard(column), page);
 }
 
 void ClusterPage::connectParts()

@@ -22,6 +22,7 @@
 #include "gui/window/pagetabs.h"
 #include "gui/window/panel.h"
 #include "gui/window/rolemenu.h"
+#include "gui/window/rowbuttons.h"
 #include "gui/window/sidebar.h"
 #include "gui/window/welcomepage.h"
 #include "gui/window/whynotice.h"
@@ -56,7 +57,7 @@ MainWindow::MainWindow(Theme &theme, QWidget *parent)
       m_pages(new QStackedWidget(this)), m_welcome(new WelcomePage(this)),
       m_connections(new ConnectionBar(this)), m_roles(new RoleMenu(*m_center, m_clusters, this)),
       m_corner(new MenuCorner(*m_actions, *m_roles, *menuBar())), m_selected(new QMenu(this)),
-      m_whyNotice(new WhyNotice(theme, *this))
+      m_whyNotice(new WhyNotice(theme, *this)), m_rowButtons(findChildren<RowButtons *>())
 {
     setObjectName(QStringLiteral("window"));
     resize(firstSize(*screen()));
@@ -97,7 +98,7 @@ void MainWindow::connectParts()
     connect(&m_clusters, &OpenClusters::listChanged, this, &MainWindow::refreshSidebar);
     connect(&m_page->pages(), &PageStack::currentChanged, this, [this] {
         refreshSidebar();
-        m_commands->updateReasons();
+        refreshSelected();
     });
     connect(m_page, &ClusterPage::aged, this, &MainWindow::refreshConnections);
     connect(&m_page->banner(), &HealthBanner::repairWanted, m_menus, &ActionMenus::openSplitBrain);
@@ -138,6 +139,9 @@ void MainWindow::connectSelected()
                     m_selection.select(of);
                     m_menus->open(of, at);
                 });
+    for (const RowButtons *buttons : std::as_const(m_rowButtons))
+        connect(buttons, &RowButtons::menuWanted, this,
+                [this](const QPoint &at) { m_menus->open(m_selection.subject(), at); });
     ProblemsPage *problems = &m_page->problems();
     connect(problems, &ProblemsPage::remedyRequested, m_menus, &ActionMenus::askRemedy);
     connect(problems, &ProblemsPage::menuRequested, this,
@@ -265,6 +269,8 @@ void MainWindow::refreshSelected()
     m_corner->showRole(m_center->role(currentCluster()));
     if (m_clusters.current()) // else nobody sees the inspector
         m_menus->fill(inspector(), m_selection.subject());
+    for (RowButtons *buttons : std::as_const(m_rowButtons))
+        m_menus->fill(*buttons, m_selection.subject());
     m_menus->fill(topology().scene());
     m_page->showFacts();
 }

@@ -22,6 +22,7 @@ class ConnectionBar;
 class MachineAccess;
 class MenuCorner;
 class RoleMenu;
+class RowButtons;
 class Sidebar;
 class WelcomePage;
 class WhyNotice;
@@ -111,6 +112,7 @@ private:
     MenuCorner *m_corner;
     QMenu *m_selected; // what can be done to it
     WhyNotice *m_whyNotice;
+    QList<RowButtons *> m_rowButtons;
     bool m_leaving = false; // drafts and actions may be left
 };
 } // namespace Gui

@@ -21,6 +21,7 @@ struct PanelTable {
     RowModel *(*rows)(QObject *parent) = nullptr; // null: the page makes its widget
     const char *whenEmpty = nullptr; // source
     int filling = -1; // the column that takes the room that the others leave
+    SubjectKind buttonsFor = SubjectKind::Nothing;
 };
 
 // A page of the window, as the navigation, menus, palette, manual and tour list it.

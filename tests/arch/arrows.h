@@ -119,7 +119,7 @@ inline const QList<Arrow> arrows{
     {u"gui/configuration"_s, {u"gui/actions"_s}},
     {u"gui/replication"_s, {u"gui/actions"_s}},
     {u"gui/setup"_s, {u"gui/actions"_s}},
-    {u"gui/tables"_s, {u"gui/actions"_s}},
+    {u"gui/tables"_s, {u"gui/actions"_s, u"gui/failover/scenario.h"_s}},
     // Its fixes open recipes and plans; its failures open the simulation and drills.
     {u"gui/failover"_s, {u"gui/configuration"_s, u"gui/topology"_s, u"gui/training"_s}},
     {u"gui/window"_s,

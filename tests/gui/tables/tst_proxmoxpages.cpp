@@ -55,8 +55,10 @@ private slots:
         ProxmoxDesk desk(u"guests"_s);
         const QStringList lines = desk.table().asText().split(u'\n');
         QCOMPARE(lines.size(), 5);
-        QCOMPARE(lines[0], u"ID\tName\tState\tUsual node\tHA state\tMemory\tType\tLast backup"_s);
-        QVERIFY(lines[1].endsWith(u"VM\t20 h ago"));
+        QCOMPARE(
+            lines[0],
+            u"ID\tName\tState\tUsual node\tHA state\tMemory\tType\tLast backup\tReplica\tIf its node fails"_s);
+        QVERIFY(lines[1].contains(u"VM\t20 h ago\t"));
         QVERIFY(lines[2].contains(u"Start failed on pve2: zfs error"));
         QVERIFY(lines[3].startsWith(u"200\tdns\trunning on pve1"));
         QVERIFY(lines[3].contains(u"512 MiB\tContainer"));

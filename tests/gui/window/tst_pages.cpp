@@ -10,6 +10,7 @@
 
 #include <QDockWidget>
 #include <QListWidget>
+#include <QPushButton>
 #include <QScreen>
 #include <QTest>
 
@@ -95,6 +96,22 @@ private slots:
         QCOMPARE(laptop.window.currentPanel(), u"events"_s);
         laptop.trigger(actionOfPanel(u"power"_s));
         QCOMPARE(pages->currentItem()->text(), u"Nodes and power"_s);
+    }
+
+    void theGuestsPageOffersTheActionsOfItsSelectedRow()
+    {
+        Laptop laptop;
+        laptop.window.showPanel(u"guests"_s);
+        const auto button = [&laptop](const QString &text) -> const QPushButton * {
+            for (const QPushButton *one : laptop.page(u"guests"_s).findChildren<QPushButton *>()) {
+                if (one->text() == text)
+                    return one;
+            }
+            return nullptr;
+        };
+        QVERIFY(button(u"Migrate…"_s) && !button(u"More…"_s)->isEnabled());
+        laptop.window.selection().select(guestSubject(101));
+        QVERIFY(button(u"Console"_s) && button(u"More…"_s)->isEnabled());
     }
 
     void theFirstWindowFitsTheScreen()

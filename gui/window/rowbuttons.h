@@ -1,0 +1,32 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "gui/inspector/inspector.h"
+
+#include <QWidget>
+
+class QPushButton;
+
+namespace Gui
+{
+// The common actions on the selected row of a table, and a menu with the others.
+class RowButtons : public QWidget
+{
+    Q_OBJECT
+public:
+    explicit RowButtons(SubjectKind kind, QWidget *parent = nullptr);
+
+    SubjectKind kind() const { return m_kind; }
+    void setRowActions(const QList<InspectorAction> &actions); // empty: no row is selected
+
+signals:
+    void menuWanted(const QPoint &at); // on the screen
+
+private:
+    const SubjectKind m_kind;
+    QList<InspectorAction> m_actions;
+    QList<QPushButton *> m_buttons; // reused, so that one keeps the focus
+    QPushButton *m_more;
+};
+} // namespace Gui
