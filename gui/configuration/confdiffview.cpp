@@ -62,6 +62,23 @@ QList<QTextLayout::FormatRange> formatsOf(const Tokens &tokens, const DiffCell &
     }
     return formats;
 }
+
+// Returns the height of the text.
+int wrapDiffLine(QTextLayout &layout, int width)
+{
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    layout.setTextOption(option);
+    qreal height = 0;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(width);
+        line.setPosition({0, height});
+        height += line.height();
+    }
+    layout.endLayout();
+    return qCeil(height);
+}
 } // namespace
 
 // ---- the model
@@ -171,11 +188,8 @@ void ConfDiffDelegate::paint(QPainter *painter, const QStyleOptionViewItem &opti
     } else {
         QTextLayout layout(text, m_theme.fixed());
         layout.setFormats(formatsOf(tokens, cell));
-        layout.beginLayout();
-        QTextLine line = layout.createLine();
-        line.setLineWidth(1'000'000);
-        layout.endLayout();
-        layout.draw(painter, QPointF(inner.left(), inner.center().y() - line.height() / 2 + 1));
+        wrapDiffLine(layout, inner.width());
+        layout.draw(painter, QPointF(inner.left(), inner.top() + 2));
     }
     painter->restore();
 }
@@ -192,7 +206,7 @@ ConfDiffView::ConfDiffView(const Theme &theme, QWidget *parent)
     setSelectionMode(ExtendedSelection);
     setEditTriggers(NoEditTriggers);
     setWordWrap(false);
-    setHorizontalScrollMode(ScrollPerPixel);
+    setVerticalScrollMode(ScrollPerPixel);
     verticalHeader()->hide();
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     horizontalHeader()->setHighlightSections(false);
@@ -214,10 +228,9 @@ void ConfDiffView::restyle()
 void ConfDiffView::setRows(DiffRows rows, const QStringList &titles)
 {
     m_model->setRows(std::move(rows), titles);
-    const bool oneText = m_model->columnCount() == 3;
     const int digits = QFontMetrics(m_theme.fixed()).horizontalAdvance(QStringLiteral("00000"));
     for (int column = 0; column < m_model->columnCount(); ++column) {
-        const bool stretched = m_model->isText(column) && !oneText;
+        const bool stretched = m_model->isText(column);
         horizontalHeader()->setSectionResizeMode(
             column, stretched ? QHeaderView::Stretch : QHeaderView::Fixed);
         if (!m_model->isText(column))
@@ -228,14 +241,24 @@ void ConfDiffView::setRows(DiffRows rows, const QStringList &titles)
 
 void ConfDiffView::fitText()
 {
-    if (m_model->columnCount() != 3)
-        return;
-    qsizetype longest = 0;
-    for (const DiffRow &row : m_model->rows())
-        longest = std::max(longest, row.cells.constFirst().text.size());
-    const QFontMetrics metrics(m_theme.fixed());
-    const int wanted = int(longest + signWidth + 1) * metrics.horizontalAdvance(u'0') + 2 * margin;
-    setColumnWidth(2, std::max(wanted, viewport()->width() - columnWidth(0) - columnWidth(1)));
+    const int characterWidth = QFontMetrics(m_theme.fixed()).horizontalAdvance(u'0');
+    for (int row = 0; row < m_model->rowCount(); ++row) {
+        int height = verticalHeader()->defaultSectionSize();
+        for (int column = 1; column < m_model->columnCount(); ++column) {
+            const QModelIndex index = m_model->index(row, column);
+            const DiffCell &cell = m_model->cellAt(index);
+            const int width = columnWidth(column) - 2 * margin;
+            // Tabs and wide characters take more than one cell.
+            const bool surelyFits = 2 * (cell.text.size() + signWidth) * characterWidth < width
+                && !cell.text.contains(u'\t');
+            if (!m_model->isText(column) || surelyFits)
+                continue;
+            QTextLayout layout(index.data().toString(), m_theme.fixed());
+            layout.setFormats(formatsOf(m_theme.colors(), cell));
+            height = std::max(height, wrapDiffLine(layout, width) + 4);
+        }
+        setRowHeight(row, height);
+    }
 }
 
 void ConfDiffView::resizeEvent(QResizeEvent *event)

@@ -63,7 +63,7 @@ protected:
 
 private:
     void restyle();
-    void fitText(); // one text has the width of its longest line, and that of the view at least
+    void fitText(); // makes each row as tall as its wrapped lines
     void copySelection();
 
     const Theme &m_theme;

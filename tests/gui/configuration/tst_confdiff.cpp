@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/base/theme.h"
 #include "gui/configuration/confcomparepage.h"
 #include "gui/configuration/confdiffview.h"
 #include "gui/configuration/confhistorypage.h"
@@ -294,6 +295,23 @@ void TstConfdiff::historyOffersWhatFitsTheSelection()
     page.list().clearSelection();
     page.list().topLevelItem(1)->setSelected(true);
     QCOMPARE(page.rollBackButton().toolTip(), u"why"_s);
+}
+
+void aLongLineWrapsSoThatItsEndIsVisible()
+{
+    const Gui::Theme theme;
+    Gui::ConfDiffView view(theme);
+    Gui::DiffRows rows(1);
+    rows.first().cells.resize(2);
+    rows.first().cells.last().kind = Gui::DiffKind::Changed;
+    rows.first().cells.last().text = QString(300, u'x');
+    view.setRows(rows, {QStringLiteral("a"), QStringLiteral("b")});
+    view.resize(700, 600);
+    view.show();
+    const QFontMetrics metrics(theme.fixed());
+    QTRY_VERIFY(view.rowHeight(0) / metrics.height() * view.columnWidth(3)
+                >= 300 * metrics.horizontalAdvance(u'x'));
+    QVERIFY(view.columnViewportPosition(3) + view.columnWidth(3) <= view.width());
 }
 
 BINOME_TEST(TstConfdiff)
