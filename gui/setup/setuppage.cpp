@@ -86,10 +86,15 @@ QWidget *SetupPage::buildDetails()
     m_steps = quotedText(m_theme);
     m_steps->setObjectName(u"nextSteps"_s);
     m_steps->setMinimumHeight(120);
+    m_commands = worded(linkButton(), [] { return tr("Show or hide the commands"); });
+    m_commands->setObjectName(u"showCommands"_s);
+    m_commands->setCheckable(true);
+    connect(m_commands, &QToolButton::toggled, this, &SetupPage::refresh);
     auto *content = new QWidget;
     content->setObjectName(u"panelText"_s);
-    QVBoxLayout *column
-        = inColumn({m_state, m_findings, m_notes, m_form, m_error, {m_steps, 1}}, 10);
+    QVBoxLayout *column = inColumn(
+        {m_state, m_findings, m_notes, m_form, m_error, inRow({m_commands, space}), {m_steps, 1}},
+        10);
     column->addStretch();
     content->setLayout(column);
     return setupCard(
@@ -286,6 +291,7 @@ void SetupPage::refreshState()
     m_form->setPasswordsVisible(m_selectedWasReady && status.report.needsPasswords);
     m_steps->setPlainText(stepsText());
     m_steps->setVisible(!m_steps->document()->isEmpty());
+    m_commands->setVisible(!m_steps->isHidden());
 }
 
 QString SetupPage::stepsText() const
@@ -296,10 +302,13 @@ QString SetupPage::stepsText() const
     const Core::ActionPlan plan
         = Core::planStage(*selected().stage, Core::StageDirection::Apply, {*state, *m_snapshot});
     QStringList steps;
-    for (const Core::Step &step : plan.steps)
-        steps << u"%1. %2\n%3"_s.arg(QString::number(steps.size() + 1),
-                                     Core::rendered(step.info.title), step.info.preview);
-    return steps.join(u"\n\n");
+    for (const Core::Step &step : plan.steps) {
+        steps << u"%1. %2"_s.arg(QString::number(steps.size() + 1),
+                                 Core::rendered(step.info.title));
+        if (m_commands->isChecked())
+            steps.last() += u'\n' + step.info.preview + u'\n';
+    }
+    return steps.join(u'\n');
 }
 
 QString SetupPage::settingsError() const

@@ -78,6 +78,7 @@ private:
     ActionFindings *m_findings = nullptr;
     SetupForm *m_form = nullptr;
     QLabel *m_error = nullptr;
+    QToolButton *m_commands = nullptr;
     QPlainTextEdit *m_steps = nullptr;
     QList<QToolButton *> m_exports;
     QPushButton *m_undo = nullptr;

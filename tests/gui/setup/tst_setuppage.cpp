@@ -14,6 +14,7 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
@@ -170,6 +171,14 @@ private slots:
         desk.machines.moment = "cluster";
         desk.check();
         QCOMPARE(failingStages(desk.checks), 1);
+    }
+
+    void commandsAreFoldedUntilTheyAreWanted()
+    {
+        SetupDesk desk("bare");
+        QVERIFY(!desk.part<QPlainTextEdit>("nextSteps").toPlainText().contains(u"apt-get"));
+        desk.part<QAbstractButton>("showCommands").click();
+        QVERIFY(desk.part<QPlainTextEdit>("nextSteps").toPlainText().contains(u"apt-get"));
     }
 };
 
