@@ -14,6 +14,7 @@
 #include "tests/gui/confsource.h"
 #include "tests/gui/pveworkdaysource.h"
 #include "tests/gui/resyncsource.h"
+#include "tests/gui/watchersample.h"
 #include "tests/incidentsample.h"
 #include "tests/setupsample.h"
 #include "tests/unit/provensample.h"
@@ -107,9 +108,10 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
     window.resize(narrow);
     for (const QString &panel : Gui::MainWindow::panelIds().mid(1)) {
         if (panel == u"replication" || panel == u"setup" || panel == u"incidents" || panel == u"ha"
-            || panel == u"tasks")
+            || panel == u"tasks" || panel == u"alerts")
             continue; // see the functions below
-        if (panel == QStringLiteral("failover")) // the other samples leave requirements unchecked
+        if (panel == u"failover"
+            || panel == u"guests") // the other samples leave requirements unchecked
             source.publish(Sample::proven());
         else
             source.publish(SampleCluster::resyncing());
@@ -135,8 +137,8 @@ void paintResync(Gui::Theme &theme, const QDir &folder)
 void paintSetup(Gui::Theme &theme, const QDir &folder)
 {
     SampleCluster::Source source(SetupSample::snapshot());
-    SetupSample::Machines machines("cluster");
-    Core::SetupChecks checks(SetupSample::profile(), machines);
+    SetupSample::WatchedMachines machines;
+    Core::SetupChecks checks(SetupSample::WatchedMachines::watchedProfile(), machines);
     Gui::MainWindow window(theme);
     window.addCluster(checks.profile().name, source);
     window.setSetupChecks(checks.profile().name, checks);
@@ -144,9 +146,10 @@ void paintSetup(Gui::Theme &theme, const QDir &folder)
     window.show();
     checks.check();
     static_cast<void>(QTest::qWaitFor([&] { return !checks.isChecking(); }));
-    const QString panel = QStringLiteral("setup");
-    window.showPanel(panel);
-    save(*window.page().pages().page(panel), folder, panel);
+    for (const QString &panel : {QStringLiteral("setup"), QStringLiteral("alerts")}) {
+        window.showPanel(panel);
+        save(*window.page().pages().page(panel), folder, panel);
+    }
 }
 
 void paintIncidentsPage(Gui::Theme &theme, const QDir &folder)

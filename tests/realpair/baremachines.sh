@@ -32,6 +32,7 @@ build_image()
     [ "$suite" != bookworm ] || agent=fence-agents
     packages=(corosync corosync-qdevice corosync-qnetd pacemaker pacemaker-cli-utils resource-agents "$agent" ipmitool
         bridge-utils drbd-utils unattended-upgrades)
+    [ "$suite" != bookworm ] || packages+=(sudo) # for the read-only login
     cached_image "$image" "${packages[*]}" fill_image "${packages[@]}"
 }
 
@@ -103,6 +104,8 @@ mount_system_folders()
     mount -t cgroup2 cgroup sys/fs/cgroup
     mount -t tmpfs -o mode=755 dev dev
     mkdir -m 1777 dev/shm
+    mount --mkdir -t devpts -o newinstance devpts dev/pts # for units with PrivateDevices
+    ln -s pts/ptmx dev/ptmx
     for device in null zero full random urandom tty; do
         touch "dev/$device"
         mount --bind "/dev/$device" "dev/$device"
@@ -133,6 +136,7 @@ init()
     mkdir -p old
     pivot_root . old
     umount --lazy old
+    mount --make-rshared / # systemd mounts the credentials of a unit from another namespace
     exec env -i container=namespaces PATH=/usr/sbin:/usr/bin \
         setpriv --bounding-set=-sys_time,-sys_module /usr/lib/systemd/systemd --show-status=no
 }

@@ -17,6 +17,8 @@ source "${0%/*}/desk.sh"
 source "${0%/*}/setupdesk.sh"
 # shellcheck source=drbdhandler.sh
 source "${0%/*}/drbdhandler.sh"
+# shellcheck source=alerts.sh
+source "${0%/*}/alerts.sh"
 
 behaviour "three bare machines start"
 start_bare_machines
@@ -104,6 +106,17 @@ cp -r "$BINOME_DATA" "$world/first-desk"
 export BINOME_DATA=$world/other-desk
 ends_with 0 'quorum: connected' trust "$(fingerprint n1)" "$(fingerprint n2)" "$(fingerprint qs)"
 ends_with 0 '^servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup apply --yes
+cmp "$world/fenced" "$world/fenced-by-setup"
+
+[ "$suite" != bookworm ] || test_alerts
+
+behaviour "a setting that corosync reads at startup is pending until its node has restarted"
+on n1 cat /etc/corosync/corosync.conf | sed 's/config_version: .*/config_version: 20\n    netmtu: 1400/' >"$world/new.conf"
+"$binomectl" conf activate "$world/profile.json" "$world/new.conf" --yes --reason test >"$world/said"
+like 'Restart pending on n1.*Restart pending on n2' ctl problems
+ends_with 0 'Done and verified' node restart-services n1 --yes --confirm n1
+like '= 1400' on n1 corosync-cmapctl -g totem.netmtu
+ends_with 77 'No change is known to wait' node restart-services n1 --yes --confirm n1
 cmp "$world/fenced" "$world/fenced-by-setup"
 
 behaviour "a check that no longer holds says since when, and its plan repairs it"

@@ -14,4 +14,8 @@ if(BUILD_GUI)
         target_compile_definitions(windowlab_tests PRIVATE BINOME_SANITIZED)
     endif()
     add_dependencies(windowlab_tests binome-lab)
+
+    add_executable(alerts_driver alertsdriver.cpp) # for tests/realpair/alerts.sh
+    target_precompile_headers(alerts_driver REUSE_FROM binome_gui)
+    target_link_libraries(alerts_driver PRIVATE project_qt_options Qt6::Test binome_app binome_translations)
 endif()

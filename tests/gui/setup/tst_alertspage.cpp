@@ -1,0 +1,105 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/alerts/alertspage.h"
+#include "gui/alerts/targetdialog.h"
+#include "gui/base/actionnotice.h"
+#include "gui/base/tablepanel.h"
+#include "gui/base/theme.h"
+#include "tests/gui/watchersample.h"
+#include "tests/testmain.h"
+
+#include <QJsonDocument>
+#include <QLineEdit>
+#include <QSignalSpy>
+
+using namespace Gui;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+struct AlertsDesk {
+    Core::WatcherState read()
+    {
+        page.setChecks(&checks);
+        QSignalSpy done(&checks, &Core::SetupChecks::watcherRead);
+        checks.checkWatcher();
+        done.wait();
+        return checks.watcher().value().value_or(Core::WatcherState());
+    }
+
+    Tone tone()
+    {
+        read();
+        return page.findChild<ActionNotice *>()->tone();
+    }
+
+    Theme theme;
+    SetupSample::WatchedMachines machines;
+    Core::SetupChecks checks{SetupSample::WatchedMachines::watchedProfile(), machines};
+    AlertsPage page{theme};
+};
+} // namespace
+
+class TstAlertsPage : public QObject
+{
+    Q_OBJECT
+private slots:
+    void itShowsDeliveriesButNoSecret()
+    {
+        AlertsDesk desk;
+        desk.read();
+        QString text;
+        for (const TablePanel *table : desk.page.findChildren<TablePanel *>())
+            text += table->asText();
+        QVERIFY(text.contains(u"HTTP 404") && text.contains(u"Waiting for teams"));
+        QVERIFY(!text.contains(u"hunter2"));
+    }
+
+    void itIsGreenOnlyOnTheReportOfTheRunningWatcher()
+    {
+        AlertsDesk desk;
+        QCOMPARE(desk.tone(), Tone::Ok);
+        desk.machines.pid = "8";
+        QCOMPARE(desk.tone(), Tone::Unknown);
+        desk.machines.pid = "0";
+        QCOMPARE(desk.tone(), Tone::Bad);
+        desk.machines.configuration = "{,";
+        QCOMPARE(desk.tone(), Tone::Unknown);
+    }
+
+    void anEditKeepsWhatWasWrittenByHand()
+    {
+        AlertsDesk desk;
+        const Core::WatcherState watcher = desk.read();
+        QCOMPARE(Core::alertTargetsOf(watcher).size(), 2);
+        for (const Core::AlertTarget &target : Core::alertTargetsOf(watcher))
+            QCOMPARE(Core::filesAfter({target, TargetDialog(target, nullptr).target()}, watcher)
+                         .value()
+                         .configuration,
+                     watcher.configuration);
+    }
+
+    void aSecretGoesToAFileThatIsDeletedWithItsTarget()
+    {
+        AlertsDesk desk;
+        const Core::WatcherState watcher = desk.read();
+        const Core::AlertTarget teams = Core::alertTargetsOf(watcher).first();
+        const TargetDialog dialog(teams, nullptr);
+        dialog.findChild<QLineEdit *>(u"urlFile"_s)->setText(u"https://example.org/hunter3"_s);
+        const Core::WatcherFiles files
+            = Core::filesAfter({teams, dialog.target()}, watcher).value();
+        QCOMPARE(files.others.values(), QByteArrayList{"https://example.org/hunter3\n"});
+        desk.machines.configuration = QJsonDocument(files.configuration).toJson();
+        QVERIFY(!desk.machines.configuration.contains("hunter"));
+
+        const Core::WatcherState changed = desk.read();
+        QVERIFY(!Core::filesAfter({.before = teams}, changed));
+        QCOMPARE(Core::filesAfter({.before = Core::alertTargetsOf(changed).first()}, changed)
+                     .value()
+                     .others,
+                 (QMap<QString, QByteArray>{{files.others.firstKey(), {}}}));
+    }
+};
+
+BINOME_TEST(TstAlertsPage)
+#include "tst_alertspage.moc"
