@@ -212,22 +212,27 @@ Condition seesGuestsProtected(const QList<int> &guests)
 // With a fault in a pool, the replica may be the only good copy.
 void addReplicaDeletion(ProtectDraft &draft, const GuestView &guest)
 {
-    PlanDraft original{draft.verb, draft.snapshot};
-    original.plan.touches = {guest.home};
-    checkJobPools(original, guest.id, draft.files);
-    if (!original.plan.findings.isEmpty()
-        || !freshFact(draft.snapshot, guest.home, &Machine::zfsPools))
-        draft.block("protect.original",
-                    Message::tr("The replica of %1 is not deleted, because its pool on %2 is not "
-                                "known to be healthy",
-                                {guestName(guest), guest.home.text()}));
+    const Condition isOriginalHealthy = seesThat(
+        [verb = draft.verb, files = draft.files, guest](const ClusterSnapshot &now) {
+            PlanDraft original{verb, now};
+            original.plan.touches = {guest.home};
+            checkJobPools(original, guest.id, files);
+            return original.plan.findings.isEmpty()
+                && freshFact(now, guest.home, &Machine::zfsPools);
+        },
+        Message::tr(
+            "The replica of %1 is not deleted, because its pool on %2 is not known to be healthy",
+            {guestName(guest), guest.home.text()}));
+    if (const Expected<void> healthy = isOriginalHealthy(draft.snapshot); !healthy)
+        draft.block("protect.original", healthy.error().what);
     draft.warn("protect.replica",
                Message::tr("The replica of %1 on %2 will be deleted. Its disks on %3 are kept",
                            {guestName(guest), draft.peerOf(guest).text(), guest.home.text()}));
     draft.askName(QString::number(draft.verb.vmid));
     Step step = deleteJobStep(plannedJobOf(draft, guest));
     step.info.mayBeLeftOut = true;
-    draft.add(onlyIf(seesGuestAssignedTo(guest.id, guest.home), std::move(step)));
+    draft.add(onlyIf(both(seesGuestAssignedTo(guest.id, guest.home), isOriginalHealthy),
+                     std::move(step)));
 }
 } // namespace
 

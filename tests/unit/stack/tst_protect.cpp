@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/safety/verbcommand.h"
+#include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 #include "tests/unit/pveguests.h"
 #include "tests/unit/zfspair.h"
@@ -77,8 +78,12 @@ private slots:
         QCOMPARE(commandsOf(undo()),
                  (QStringList{u"ha-manager remove vm:101"_s, u"pve2# pvesr delete 101-0"_s}));
         QCOMPARE(undo().confirmation.expected, u"101"_s);
+        const ActionPlan confirmed = undo();
         pair.pools[1] = ZfsPair::pool("DEGRADED");
         QCOMPARE(blockersOf(undo()), u"protect.original"_s);
+        FakeShell shell(pair.snapshot());
+        QVERIFY(!confirmed.steps.back().execute(shell));
+        QVERIFY(shell.sent.isEmpty());
     }
 };
 
