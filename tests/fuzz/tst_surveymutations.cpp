@@ -1,7 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/parse/hostreport.h"
+#include "core/setup/alerttargets.h"
 #include "core/setup/stages.h"
+#include "core/stack/corosync/corosyncrestart.h"
 #include "tests/setupsample.h"
 #include "tests/testmain.h"
 
@@ -76,6 +78,32 @@ private slots:
             }
         }
         QVERIFY(runnable > 0);
+    }
+
+    void watcherSurveysAndStartupCopies()
+    {
+        QRandomGenerator random(20'261'231);
+        const QByteArray json
+            = R"({"pid": 7, "clusters": [{"profile": "a"}], "targets": [{"type": "mail"}, 1]})"
+            + QByteArray(900, ' ');
+        const QByteArray conf = "totem {\n netmtu: 1500\n}\n" + QByteArray(400, '\n');
+        int accepted = 0;
+        for (int round = 0; round < 200; ++round) {
+            const QByteArray value = mutated(json, random).toBase64();
+            const auto watcher
+                = parseWatcherState({.out = "pid 7\nconfiguration " + value + "\nstatus " + value
+                                         + "\nprofile " + value + " a\nend 1\n"});
+            accepted += int(watcher.has_value());
+            for (const AlertTarget &target : alertTargetsOf(watcher.value_or(WatcherState())))
+                QVERIFY(filesAfter({.before = target}, *watcher));
+            const auto daemons = parseStartupCopies(
+                mutated("\n==> binome-startup-corosync\n" + conf + "\n==> current\n" + conf,
+                        random),
+                corosyncDaemons());
+            QVERIFY(daemons ? daemons->size() <= 1
+                            : daemons.error().kind == ErrorKind::ParseFailed);
+        }
+        QVERIFY(accepted > 0 && accepted < 200);
     }
 };
 

@@ -1,9 +1,12 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/config/safefile.h"
 #include "core/watch/courier.h"
+#include "core/watch/statusfile.h"
 #include "tests/testmain.h"
 #include "tests/watch/watchsample.h"
 
+#include <QJsonDocument>
 #include <QMutex>
 #include <QSemaphore>
 #include <QTemporaryDir>
@@ -132,6 +135,23 @@ private slots:
         QTRY_VERIFY_WITH_TIMEOUT(rig.outbox.queue(u"one"_s).isEmpty(), patience);
         courier.refresh({alertAbout(nodeFailure(u"a"_s))});
         QTRY_COMPARE_WITH_TIMEOUT(target->received(), u"opened:a ended:b opened:a"_s, patience);
+    }
+
+    void deliveriesStayInTheStatusFileAcrossARestart()
+    {
+        Rig rig;
+        const QString path = rig.folder.filePath(u"status.json"_s);
+        StatusFile status(path);
+        const Courier courier({u"one"_s, workingTarget()}, rig.outbox);
+        connect(&courier, &Courier::delivered, this,
+                [&status](const Alert &alert) { status.recordDelivery(u"one"_s, alert); });
+        rig.queue(u"a"_s, AlertEvent::Opened);
+        QTRY_VERIFY_WITH_TIMEOUT(rig.outbox.queue(u"one"_s).isEmpty(), patience);
+        QVERIFY(status.save({}, {}));
+        QVERIFY(StatusFile(path).save({{u"two"_s, rig.outbox.queue(u"two"_s)}}, {}));
+        const QJsonDocument saved = QJsonDocument::fromJson(readSmallFile(path).value());
+        QCOMPARE(saved[u"delivered"][0][u"targets"][0].toString(), u"one"_s);
+        QCOMPARE(saved[u"waiting"][0][u"targets"][0].toString(), u"two"_s);
     }
 };
 
