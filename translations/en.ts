@@ -831,6 +831,16 @@
     </message>
 </context>
 <context>
+    <name>Gui::TargetModel</name>
+    <message numerus="yes">
+        <source>%n alert(s) waiting</source>
+        <translation>
+            <numerusform>%n alert waiting</numerusform>
+            <numerusform>%n alerts waiting</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::TaskStrip</name>
     <message numerus="yes">
         <source>%n more</source>

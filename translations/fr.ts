@@ -2353,7 +2353,7 @@
     </message>
     <message>
         <source>%1 would stay down</source>
-        <translation>%1 à l’arrêt</translation>
+        <translation>arrêt prévu de %1</translation>
     </message>
     <message>
         <source>%1 would restart</source>
@@ -4399,6 +4399,7 @@
     </message>
     <message>
         <source>Started: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Démarrage&#xa0;: %1</translation>
     </message>
     <message>
@@ -11740,10 +11741,12 @@
     </message>
     <message>
         <source>%1 has not started on %2. Check the fencing of %3 with “crm_mon -1r” on %2.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 n’a pas démarré sur %2. Vérifiez le fencing de %3 avec «&#xa0;crm_mon -1r&#xa0;» sur %2.</translation>
     </message>
     <message>
         <source>Crash %1 and wait for %2 to start on %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Provoquer un plantage de %1 et attendre le démarrage de %2 sur %3</translation>
     </message>
     <message>
@@ -11772,6 +11775,7 @@
     </message>
     <message>
         <source>A kernel crash cannot be triggered on %1, because it is a container or reports no boot ID.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Impossible de provoquer un plantage du noyau sur %1&#xa0;: c’est un conteneur, ou il ne fournit pas d’identifiant de démarrage.</translation>
     </message>
     <message>
@@ -11780,10 +11784,12 @@
     </message>
     <message>
         <source>Failover drill: crash %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Test de bascule&#xa0;: plantage de %1</translation>
     </message>
     <message>
         <source>A kernel crash will be triggered on %1. %2 will lose any unsaved data, as in a power failure.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Un plantage du noyau de %1 va être provoqué. %2 perdra ses données non enregistrées, comme lors d’une coupure de courant.</translation>
     </message>
     <message>
@@ -12841,14 +12847,17 @@
     </message>
     <message>
         <source>HA does not report guest %1 as started.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La HA n’indique pas que la VM %1 est démarrée.</translation>
     </message>
     <message>
         <source>Reset %1 and measure the failover</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Réinitialiser %1 et mesurer la bascule</translation>
     </message>
     <message>
         <source>%1 will be reset without a clean shutdown. Guest %2 will lose any data that has not been replicated.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 sera réinitialisé sans arrêt propre. La VM %2 perdra les données qui n’ont pas encore été répliquées.</translation>
     </message>
     <message>
@@ -12861,10 +12870,12 @@
     </message>
     <message>
         <source>HA did not start guest %1 on %2. Check “ha-manager status” and “journalctl -u pve-ha-crm -u pve-ha-lrm” there.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La HA n’a pas démarré la VM %1 sur %2. Consultez «&#xa0;ha-manager status&#xa0;» et «&#xa0;journalctl -u pve-ha-crm -u pve-ha-lrm&#xa0;» sur ce nœud.</translation>
     </message>
     <message>
         <source>Wait until guest %1 runs on %2</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Attendre le démarrage de la VM %1 sur %2</translation>
     </message>
     <message>
@@ -12873,6 +12884,7 @@
     </message>
     <message>
         <source>%1 has not rejoined the cluster. Check “systemctl status corosync corosync-qdevice” there.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 n’a pas réintégré le cluster. Consultez «&#xa0;systemctl status corosync corosync-qdevice&#xa0;» sur ce nœud.</translation>
     </message>
     <message>
@@ -17482,6 +17494,7 @@
     </message>
     <message>
         <source>%1 is fenced, and %2 runs on %3</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>le fencing de %1 est effectué et %2 s’exécute sur %3</translation>
     </message>
     <message>
@@ -17674,6 +17687,7 @@
     </message>
     <message>
         <source>Mark cman on %1 as requiring a restart</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Noter que cman doit redémarrer sur %1</translation>
     </message>
     <message>
@@ -17706,6 +17720,7 @@
     </message>
     <message>
         <source>cman on %1 still uses the old quorum_dev_poll. To restart cman, put %1 into maintenance, then end the maintenance</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>cman utilise encore l’ancien quorum_dev_poll sur %1. Pour redémarrer cman, passez %1 en maintenance, puis terminez la maintenance</translation>
     </message>
     <message>
@@ -18586,6 +18601,7 @@
     </message>
     <message>
         <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo quorum-alone), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, test-quorum-loss (without NODE) briefly disconnects the quorum server, refresh-packages downloads the package lists, update-both upgrades each node in turn (NODE first) or resumes an update, and abandon-update forgets an unfinished one.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster, test-quorum-loss (sans NODE) déconnecte brièvement le serveur de quorum, refresh-packages télécharge les listes de paquets, update-both met à jour les nœuds l’un après l’autre (NODE en premier) ou reprend une mise à jour, et abandon-update abandonne une mise à jour inachevée.</translation>
     </message>
     <message>
@@ -18816,6 +18832,266 @@
         <source>The fence agent reports that %1 is fenced</source>
         <translation>L’agent de fencing confirme le fencing de %1</translation>
     </message>
+    <message>
+        <source>Record the settings that %1 keeps until it restarts</source>
+        <translation>Enregistrer les réglages que %1 garde jusqu’à son redémarrage</translation>
+    </message>
+    <message>
+        <source>No change is known to wait for a restart on %1</source>
+        <translation>Aucune modification connue n’attend un redémarrage sur %1</translation>
+    </message>
+    <message>
+        <source>The nodes cannot restart one at a time after this change: %1. Stop the whole cluster, then start it again</source>
+        <translation>Les nœuds ne peuvent pas redémarrer l’un après l’autre après cette modification&#xa0;: %1. Arrêtez tout le cluster, puis redémarrez-le</translation>
+    </message>
+    <message>
+        <source>This takes effect on %1: %2</source>
+        <translation>Prend effet sur %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>No failover until %1 is back</source>
+        <translation>Pas de bascule avant le retour de %1</translation>
+    </message>
+    <message>
+        <source>Possible once %1 is in service and passes its checks</source>
+        <translation>Possible une fois %1 en service et vérifié</translation>
+    </message>
+    <message>
+        <source>At risk until %1 is in sync again</source>
+        <translation>Compromise jusqu’à la resynchronisation de %1</translation>
+    </message>
+    <message>
+        <source>once %1 is in sync</source>
+        <translation>une fois %1 synchronisé</translation>
+    </message>
+    <message>
+        <source>once the cluster has settled</source>
+        <translation>une fois le cluster stabilisé</translation>
+    </message>
+    <message>
+        <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, restart-services (after a change), stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo quorum-alone), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). test-quorum-loss (without NODE) briefly disconnects the quorum server. On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, refresh-packages downloads the package lists, update-both upgrades each node in turn (NODE first) or resumes an update, and abandon-update forgets an unfinished one.</source>
+        <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, restart-services (après une modification), stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). test-quorum-loss (sans NODE) déconnecte brièvement le serveur de quorum. Sous Proxmox VE 4–9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster, refresh-packages télécharge les listes de paquets, update-both met à jour chaque nœud à son tour (NODE en premier) ou reprend une mise à jour, et abandon-update abandonne une mise à jour inachevée.</translation>
+    </message>
+    <message>
+        <source>The length of the outage is unknown.</source>
+        <translation>La durée de la coupure est inconnue.</translation>
+    </message>
+    <message>
+        <source>Longest outage: %1.</source>
+        <translation>Plus longue coupure&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>The configuration of that time is unknown.</source>
+        <translation>La configuration de l’époque est inconnue.</translation>
+    </message>
+    <message>
+        <source>The configuration has changed since.</source>
+        <translation>La configuration a changé depuis.</translation>
+    </message>
+    <message>
+        <source>The cluster file, the fencing and the HA list are unchanged.</source>
+        <translation>Le fichier du cluster, le fencing et la liste HA n’ont pas changé.</translation>
+    </message>
+    <message>
+        <source>Last drill: %1.</source>
+        <translation>Dernier test&#xa0;: %1.</translation>
+    </message>
+    <message>
+        <source>Last incident: %1 (%2).</source>
+        <translation>Dernier incident&#xa0;: %1 (%2).</translation>
+    </message>
+    <message>
+        <source>No recent failover test</source>
+        <translation>Aucun test de bascule récent</translation>
+    </message>
+    <message>
+        <source>Binôme has no record of a drill or a real failover in the last year</source>
+        <translation>Binôme n’a enregistré ni test ni bascule réelle depuis un an</translation>
+    </message>
+    <message>
+        <source>Run a drill from the Failover page</source>
+        <translation>Lancez un test depuis la page Bascule</translation>
+    </message>
+    <message>
+        <source>Restart pending on %1</source>
+        <translation>Redémarrage en attente sur %1</translation>
+    </message>
+    <message>
+        <source>Not in effect yet: %1</source>
+        <translation>Pas encore en vigueur&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Stop the whole cluster, then start it again</source>
+        <translation>Arrêtez tout le cluster, puis redémarrez-le</translation>
+    </message>
+    <message>
+        <source>Restart the cluster services, one node at a time</source>
+        <translation>Redémarrez les services de cluster, un nœud à la fois</translation>
+    </message>
+    <message>
+        <source>master_wins (both nodes still have the vote of the quorum disk)</source>
+        <translation>master_wins (les deux nœuds ont encore le vote du disque de quorum)</translation>
+    </message>
+    <message>
+        <source>if %1 can still fence its peer, all guests end up on the node that has no network</source>
+        <translation>si %1 peut encore fencer l’autre nœud, toutes les VM se retrouvent sur le nœud sans réseau</translation>
+    </message>
+    <message>
+        <source>Will start: %1</source>
+        <translation>Démarrage prévu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Package, if not installed</source>
+        <translation>Paquet, s’il n’est pas installé</translation>
+    </message>
+    <message>
+        <source>Install %1 on %2</source>
+        <translation>Installer %1 sur %2</translation>
+    </message>
+    <message>
+        <source>binomectl does not start on %1.</source>
+        <translation>binomectl ne démarre pas sur %1.</translation>
+    </message>
+    <message>
+        <source>%1 must be a readable file of %2 at most</source>
+        <translation>%1 doit être un fichier lisible de %2 au plus</translation>
+    </message>
+    <message>
+        <source>Authorize the watcher&apos;s SSH key on %1</source>
+        <translation>Autoriser la clé SSH du service de surveillance sur %1</translation>
+    </message>
+    <message>
+        <source>%1 returned no public key</source>
+        <translation>%1 n’a renvoyé aucune clé publique</translation>
+    </message>
+    <message>
+        <source>Add the cluster to watch.json, and start the watcher</source>
+        <translation>Ajouter le cluster à watch.json et démarrer la surveillance</translation>
+    </message>
+    <message>
+        <source>%1 needs systemd 251 or later, as in Debian 12.</source>
+        <translation>%1 nécessite systemd 251 ou plus récent, comme sous Debian 12.</translation>
+    </message>
+    <message>
+        <source>binome-cli is not installed on %1. Choose its package file.</source>
+        <translation>binome-cli n’est pas installé sur %1. Choisissez le fichier du paquet.</translation>
+    </message>
+    <message>
+        <source>A watcher on %1 cannot report the failure of that node. Prefer a machine outside the cluster.</source>
+        <translation>Un service de surveillance sur %1 ne peut pas signaler la panne de ce nœud. Préférez une machine extérieure au cluster.</translation>
+    </message>
+    <message>
+        <source>Not on the training cluster</source>
+        <translation>Pas sur le cluster d’entraînement</translation>
+    </message>
+    <message>
+        <source>No machine entered</source>
+        <translation>Aucune machine indiquée</translation>
+    </message>
+    <message>
+        <source>The watcher is managed by hand</source>
+        <translation>La surveillance est gérée à la main</translation>
+    </message>
+    <message>
+        <source>Cluster not watched</source>
+        <translation>Cluster non surveillé</translation>
+    </message>
+    <message>
+        <source>The watcher cannot reach %1</source>
+        <translation>La surveillance ne joint pas %1</translation>
+    </message>
+    <message>
+        <source>No alert is sent until you add a target on the Alerts page or in watch.json.</source>
+        <translation>Aucune alerte ne part tant que vous n’avez pas ajouté de destination sur la page Alertes ou dans watch.json.</translation>
+    </message>
+    <message>
+        <source>Watched from %1</source>
+        <translation>Surveillé depuis %1</translation>
+    </message>
+    <message>
+        <source>Set up the watcher on %1</source>
+        <translation>Installer la surveillance sur %1</translation>
+    </message>
+    <message>
+        <source>The watcher connects to the machines directly, without a jump host.</source>
+        <translation>Le service de surveillance se connecte directement aux machines, sans hôte de rebond.</translation>
+    </message>
+    <message>
+        <source>This platform has no read-only login, so %1 gets a root key for the cluster.</source>
+        <translation>Cette plateforme n’a pas de compte en lecture seule&#xa0;: %1 reçoit une clé root du cluster.</translation>
+    </message>
+    <message>
+        <source>Stop watching this cluster</source>
+        <translation>Ne plus surveiller ce cluster</translation>
+    </message>
+    <message>
+        <source>No alert will be sent for this cluster. The targets are kept.</source>
+        <translation>Aucune alerte ne sera envoyée pour ce cluster. Les destinations sont conservées.</translation>
+    </message>
+    <message>
+        <source>Remove the cluster and its key from %1</source>
+        <translation>Retirer le cluster et sa clé de %1</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alertes</translation>
+    </message>
+    <message>
+        <source>Runs the watcher on a Linux machine outside the cluster, which sends alerts while this window is closed.</source>
+        <translation>Installe le service de surveillance sur une machine Linux extérieure au cluster, pour envoyer des alertes quand cette fenêtre est fermée.</translation>
+    </message>
+    <message>
+        <source>Someone else has changed or removed %1</source>
+        <translation>Quelqu’un d’autre a modifié ou retiré %1</translation>
+    </message>
+    <message>
+        <source>Save the alert target %1</source>
+        <translation>Enregistrer la destination %1</translation>
+    </message>
+    <message>
+        <source>Remove the alert target %1</source>
+        <translation>Retirer la destination %1</translation>
+    </message>
+    <message>
+        <source>Validate and write watch.json, then restart the watcher</source>
+        <translation>Valider et écrire watch.json, puis redémarrer la surveillance</translation>
+    </message>
+    <message>
+        <source>Send a test to %1</source>
+        <translation>Envoyer un test à %1</translation>
+    </message>
+    <message>
+        <source>No watcher is known for this cluster</source>
+        <translation>Aucune surveillance connue pour ce cluster</translation>
+    </message>
+    <message>
+        <source>Without one, nobody is alerted while this window is closed</source>
+        <translation>Sans elle, personne n’est alerté quand cette fenêtre est fermée</translation>
+    </message>
+    <message>
+        <source>The watcher is not running. Its last log line: %1</source>
+        <translation>Le service de surveillance est arrêté. Dernière ligne de son journal&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>The watcher has not reported a connection to %1. Its last log line: %2</source>
+        <translation>Le service de surveillance n’a signalé aucune connexion à %1. Dernière ligne de son journal&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>%1 has not rejoined with the new settings and all its votes</source>
+        <translation>%1 n’est pas revenu avec les nouveaux réglages et tous ses votes</translation>
+    </message>
+    <message>
+        <source>Restart %1 on %2</source>
+        <translation>Redémarrer %1 sur %2</translation>
+    </message>
+    <message>
+        <source>Restart the cluster services of %1</source>
+        <translation>Redémarrer les services de cluster de %1</translation>
+    </message>
+    <message>
+        <source>%1 uses a token timeout of %2, but corosync.conf has %3. To load the file, run “corosync-cfgtool -R”</source>
+        <translation>%1 utilise un délai de token de %2, alors que corosync.conf indique %3. Pour charger le fichier, lancez «&#xa0;corosync-cfgtool -R&#xa0;»</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -19042,6 +19318,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Replace…</source>
         <translation>Remplacer…</translation>
+    </message>
+    <message>
+        <source>Protect…</source>
+        <translation>Protéger…</translation>
     </message>
 </context>
 <context>
@@ -19294,6 +19574,117 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>The last command may have run. Check %1</source>
         <translation>La dernière commande a peut-être été exécutée. Vérifiez %1</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::AlertsPage</name>
+    <message>
+        <source>Show its log</source>
+        <translation>Voir le journal</translation>
+    </message>
+    <message>
+        <source>Sent and waiting</source>
+        <translation>Alertes envoyées et en attente</translation>
+    </message>
+    <message>
+        <source>Where alerts go</source>
+        <translation>Destinations des alertes</translation>
+    </message>
+    <message>
+        <source>Send a test…</source>
+        <translation>Tester…</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Modifier…</translation>
+    </message>
+    <message>
+        <source>Remove…</source>
+        <translation>Retirer…</translation>
+    </message>
+    <message>
+        <source>Add a target…</source>
+        <translation>Ajouter une destination…</translation>
+    </message>
+    <message>
+        <source>This list appears when the watcher is set up and reachable.</source>
+        <translation>Cette liste apparaît quand le service de surveillance est installé et joignable.</translation>
+    </message>
+    <message>
+        <source>No target yet. Add one to receive alerts.</source>
+        <translation>Aucune destination. Ajoutez-en une pour recevoir les alertes.</translation>
+    </message>
+    <message>
+        <source>The watcher has sent no alert. Tests are not listed.</source>
+        <translation>Aucune alerte n’a été envoyée. Les tests ne figurent pas ici.</translation>
+    </message>
+    <message>
+        <source>No watcher</source>
+        <translation>Aucune surveillance</translation>
+    </message>
+    <message>
+        <source>Alerts can be set up only for a real cluster.</source>
+        <translation>Les alertes ne se configurent que pour un cluster réel.</translation>
+    </message>
+    <message>
+        <source>Checking…</source>
+        <translation>Vérification…</translation>
+    </message>
+    <message>
+        <source>The watcher on %1 cannot be read</source>
+        <translation>Impossible d’interroger la surveillance sur %1</translation>
+    </message>
+    <message>
+        <source>The watcher is managed by hand</source>
+        <translation>La surveillance est gérée à la main</translation>
+    </message>
+    <message>
+        <source>This page shows only the service binome-watch.</source>
+        <translation>Cette page ne montre que le service binome-watch.</translation>
+    </message>
+    <message>
+        <source>The watcher on %1 is not running</source>
+        <translation>La surveillance est arrêtée sur %1</translation>
+    </message>
+    <message>
+        <source>No alert is sent. Its log may show why.</source>
+        <translation>Aucune alerte n’est envoyée. Son journal peut en indiquer la raison.</translation>
+    </message>
+    <message>
+        <source>No watcher is known for this cluster</source>
+        <translation>Aucune surveillance connue pour ce cluster</translation>
+    </message>
+    <message>
+        <source>Set one up on a Linux machine to be alerted while this window is closed.</source>
+        <translation>Installez-la sur une machine Linux pour recevoir des alertes quand cette fenêtre est fermée.</translation>
+    </message>
+    <message>
+        <source>Watched from %1</source>
+        <translation>Surveillé depuis %1</translation>
+    </message>
+    <message>
+        <source>The watcher has not reported its state. It is starting, or needs an upgrade.</source>
+        <translation>Le service n’a pas indiqué son état. Il démarre, ou doit être mis à jour.</translation>
+    </message>
+    <message>
+        <source>The watcher cannot reach %1.</source>
+        <translation>Le service ne joint pas %1.</translation>
+    </message>
+    <message>
+        <source>The watcher is connected to every machine.</source>
+        <translation>Le service est connecté à toutes les machines.</translation>
+    </message>
+    <message>
+        <source>Move or remove…</source>
+        <translation>Déplacer ou retirer…</translation>
+    </message>
+    <message>
+        <source>Set up…</source>
+        <translation>Configurer…</translation>
+    </message>
+    <message>
+        <source>Log of the watcher</source>
+        <translation>Journal du service de surveillance</translation>
     </message>
 </context>
 <context>
@@ -19748,13 +20139,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>The machine that runs binomectl watch. Binôme reads its incidents, and shares notes and acknowledgements through it.</source>
         <translation>La machine qui exécute binomectl watch. Binôme y lit les incidents et y partage les notes et les acquittements.</translation>
-    </message>
-</context>
-<context>
-    <name>Gui::ClusterPage</name>
-    <message>
-        <source>Change the time range</source>
-        <translation>Changer la période affichée</translation>
     </message>
 </context>
 <context>
@@ -21729,6 +22113,14 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>Show problems</source>
         <translation>Voir les problèmes</translation>
     </message>
+    <message>
+        <source>Restart services…</source>
+        <translation>Redémarrer les services…</translation>
+    </message>
+    <message>
+        <source>Let DRBD fence the peer: set “fencing resource-and-stonith” and a fence-peer handler</source>
+        <translation>Laissez DRBD fencer l’autre nœud&#xa0;: configurez «&#xa0;fencing resource-and-stonith&#xa0;» et un gestionnaire fence-peer</translation>
+    </message>
 </context>
 <context>
     <name>Gui::GuestImpact</name>
@@ -21855,6 +22247,22 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <source>From the vzdump logs of the nodes. Unknown does not mean that there is no backup</source>
         <translation>D’après les journaux vzdump des nœuds. «&#xa0;Inconnu&#xa0;» ne signifie pas qu’il n’existe aucune sauvegarde</translation>
     </message>
+    <message>
+        <source>unknown</source>
+        <translation>inconnu</translation>
+    </message>
+    <message>
+        <source>%1 old</source>
+        <translation>il y a %1</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>Réplique</translation>
+    </message>
+    <message>
+        <source>If its node fails</source>
+        <translation>Si son nœud tombe</translation>
+    </message>
 </context>
 <context>
     <name>Gui::GuestOutages</name>
@@ -21948,9 +22356,9 @@ Les VM en HA peuvent tourner sur l’un ou l’autre nœud. Les règles se crée
     </message>
     <message>
         <source>The HA rules are unknown.
-They appear once a Proxmox VE node reports them. Check the connections on the Machines page.</source>
+They appear once a Proxmox VE node reports them. Check the connections on the Nodes and power page.</source>
         <translation>Les règles HA sont inconnues.
-Elles s’affichent dès qu’un nœud Proxmox VE les transmet. Vérifiez les connexions sur la page Machines.</translation>
+Elles s’affichent dès qu’un nœud Proxmox VE les transmet. Vérifiez les connexions sur la page Nœuds et BMC.</translation>
     </message>
 </context>
 <context>
@@ -23526,6 +23934,10 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
             <numerusform>%n VM&#xa0;: %1</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Last: %1</source>
+        <translation>Dernière&#xa0;: %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::MenuCorner</name>
@@ -23867,6 +24279,10 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
     <message>
         <source>Test the loss of the quorum server</source>
         <translation>Tester la perte du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Restart the cluster services</source>
+        <translation>Redémarrer les services de cluster</translation>
     </message>
 </context>
 <context>
@@ -24224,9 +24640,9 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
     </message>
     <message>
         <source>No guests found.
-They appear once a node reports them. If some are missing, check the connections on the Machines page.</source>
+They appear once a node reports them. If some are missing, check the connections on the Nodes and power page.</source>
         <translation>Aucune VM trouvée.
-Elles s’affichent dès qu’un nœud les signale. S’il en manque, vérifiez les connexions sur la page Machines.</translation>
+Elles s’affichent dès qu’un nœud les signale. S’il en manque, vérifiez les connexions sur la page Nœuds et BMC.</translation>
     </message>
     <message>
         <source>No machines.
@@ -24289,6 +24705,22 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Pro&amp;blems</source>
         <translation>Pr&amp;oblèmes</translation>
+    </message>
+    <message>
+        <source>Nodes and power</source>
+        <translation>Nœuds et BMC</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>Activité</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alertes</translation>
+    </message>
+    <message>
+        <source>Aler&amp;ts</source>
+        <translation>Alerte&amp;s</translation>
     </message>
 </context>
 <context>
@@ -24776,6 +25208,18 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <source>Show machine</source>
         <translation>Voir la machine</translation>
     </message>
+    <message>
+        <source>Restart services…</source>
+        <translation>Redémarrer les services…</translation>
+    </message>
+    <message>
+        <source>Run a drill…</source>
+        <translation>Lancer un test…</translation>
+    </message>
+    <message>
+        <source>Set up alerts</source>
+        <translation>Configurer les alertes</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ProblemsPage</name>
@@ -25063,9 +25507,9 @@ Les contrôles portent automatiquement sur les données fournies par les nœuds.
     </message>
     <message>
         <source>No replication data.
-Resources and jobs appear here once a node reports them. If nothing appears, check the connections on the Machines page.</source>
+Resources and jobs appear here once a node reports them. If nothing appears, check the connections on the Nodes and power page.</source>
         <translation>Aucune donnée de réplication.
-Les ressources et les tâches s’affichent dès qu’un nœud les signale. Si rien ne s’affiche, vérifiez les connexions sur la page Machines.</translation>
+Les ressources et les tâches s’affichent dès qu’un nœud les signale. Si rien ne s’affiche, vérifiez les connexions sur la page Nœuds et BMC.</translation>
     </message>
     <message>
         <source>This cluster has no DRBD resource and no ZFS replication job.
@@ -25095,9 +25539,9 @@ C’est normal avec un stockage partagé. Une VM sur disque local doit être ré
     </message>
     <message>
         <source>The DRBD configuration has not been read.
-If it does not appear, check the connections on the Machines page.</source>
+If it does not appear, check the connections on the Nodes and power page.</source>
         <translation>La configuration de DRBD n’a pas été lue.
-Si elle n’apparaît pas, vérifiez les connexions sur la page Machines.</translation>
+Si elle n’apparaît pas, vérifiez les connexions sur la page Nœuds et BMC.</translation>
     </message>
     <message>
         <source>Not replicated (%1)</source>
@@ -25233,6 +25677,29 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
     <message>
         <source>&amp;Administrator: can also override a blocker, with a reason</source>
         <translation>&amp;Administrateur&#xa0;: peut aussi passer outre un blocage, avec un motif</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::RowButtons</name>
+    <message>
+        <source>Migrate…</source>
+        <translation>Migrer…</translation>
+    </message>
+    <message>
+        <source>Shut down…</source>
+        <translation>Arrêter…</translation>
+    </message>
+    <message>
+        <source>Fence…</source>
+        <translation>Fencer…</translation>
+    </message>
+    <message>
+        <source>Select a row first.</source>
+        <translation>Sélectionnez d’abord une ligne.</translation>
+    </message>
+    <message>
+        <source>More…</source>
+        <translation>Plus…</translation>
     </message>
 </context>
 <context>
@@ -25479,6 +25946,25 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
     </message>
 </context>
 <context>
+    <name>Gui::SentAlertModel</name>
+    <message>
+        <source>Time</source>
+        <translation>Heure</translation>
+    </message>
+    <message>
+        <source>Alert</source>
+        <translation>Alerte</translation>
+    </message>
+    <message>
+        <source>Delivered to</source>
+        <translation>Remise à</translation>
+    </message>
+    <message>
+        <source>Waiting for %1</source>
+        <translation>En attente pour %1</translation>
+    </message>
+</context>
+<context>
     <name>Gui::SequenceView</name>
     <message>
         <source>Requirements for a restart</source>
@@ -25622,6 +26108,18 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
         <source>Address, or user@address:port</source>
         <translation>Adresse, ou utilisateur@adresse:port</translation>
     </message>
+    <message>
+        <source>Watcher&apos;s machine</source>
+        <translation>Machine de surveillance</translation>
+    </message>
+    <message>
+        <source>user@address:port, or the name of the quorum server</source>
+        <translation>utilisateur@adresse:port, ou le nom du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Browse…</source>
+        <translation>Parcourir…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::SetupPage</name>
@@ -25672,6 +26170,10 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
     <message>
         <source>Setup is available once a node is connected.</source>
         <translation>L’installation est disponible dès qu’un nœud est connecté.</translation>
+    </message>
+    <message>
+        <source>Show or hide the commands</source>
+        <translation>Afficher ou masquer les commandes</translation>
     </message>
 </context>
 <context>
@@ -26144,6 +26646,143 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
 </context>
 <context>
+    <name>Gui::TargetDialog</name>
+    <message>
+        <source>Critical only</source>
+        <translation>Critiques seulement</translation>
+    </message>
+    <message>
+        <source>Warning and critical</source>
+        <translation>Avertissements et critiques</translation>
+    </message>
+    <message>
+        <source>Save…</source>
+        <translation>Enregistrer…</translation>
+    </message>
+    <message>
+        <source>Edit the alert target</source>
+        <translation>Modifier la destination</translation>
+    </message>
+    <message>
+        <source>Add an alert target</source>
+        <translation>Ajouter une destination</translation>
+    </message>
+    <message>
+        <source>Type</source>
+        <translation>Type</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Annuler</translation>
+    </message>
+    <message>
+        <source>Passwords, tokens and URLs are stored only on the watcher&apos;s machine.</source>
+        <translation>Les mots de passe, jetons et URL ne sont stockés que sur la machine de surveillance.</translation>
+    </message>
+    <message>
+        <source>Mail</source>
+        <translation>E-mail</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Commande</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Nom</translation>
+    </message>
+    <message>
+        <source>Mail server</source>
+        <translation>Serveur de messagerie</translation>
+    </message>
+    <message>
+        <source>Encryption</source>
+        <translation>Chiffrement</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Aucun</translation>
+    </message>
+    <message>
+        <source>Port</source>
+        <translation>Port</translation>
+    </message>
+    <message>
+        <source>Sender</source>
+        <translation>Expéditeur</translation>
+    </message>
+    <message>
+        <source>Recipients</source>
+        <translation>Destinataires</translation>
+    </message>
+    <message>
+        <source>URL</source>
+        <translation>URL</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>Sujet</translation>
+    </message>
+    <message>
+        <source>Token</source>
+        <translation>Jeton</translation>
+    </message>
+    <message>
+        <source>User</source>
+        <translation>Utilisateur</translation>
+    </message>
+    <message>
+        <source>Password</source>
+        <translation>Mot de passe</translation>
+    </message>
+    <message>
+        <source>Receives</source>
+        <translation>Reçoit</translation>
+    </message>
+    <message>
+        <source>Unchanged</source>
+        <translation>Inchangé</translation>
+    </message>
+    <message>
+        <source>Optional</source>
+        <translation>Facultatif</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::TargetModel</name>
+    <message numerus="yes">
+        <source>%n alert(s) waiting</source>
+        <translation>
+            <numerusform>%n alerte en attente</numerusform>
+            <numerusform>%n alertes en attente</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No alert yet</source>
+        <translation>Aucune alerte pour l’instant</translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Inconnu</translation>
+    </message>
+    <message>
+        <source>A request every %1</source>
+        <translation>Une requête, intervalle de %1</translation>
+    </message>
+    <message>
+        <source>Target</source>
+        <translation>Destination</translation>
+    </message>
+    <message>
+        <source>Receives</source>
+        <translation>Reçoit</translation>
+    </message>
+    <message>
+        <source>Last delivery</source>
+        <translation>Dernier envoi</translation>
+    </message>
+</context>
+<context>
     <name>Gui::TaskLogPane</name>
     <message>
         <source>Task log</source>
@@ -26310,6 +26949,10 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
             <numerusform>%n autre</numerusform>
             <numerusform>%n autres</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Change the time range</source>
+        <translation>Changer la période affichée</translation>
     </message>
 </context>
 <context>

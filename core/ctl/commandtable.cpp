@@ -190,13 +190,14 @@ constexpr std::array commands{
         QT_TRANSLATE_NOOP(
             "Core",
             "ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, "
-            "leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops "
+            "leave, join, restart-services (after a change), stop-rgmanager, start-rgmanager, "
+            "reboot, shutdown, stop-both (NODE stops "
             "first), cold-start (NODE, which stopped last, is powered on first), quorum-alone "
             "(pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo "
             "quorum-alone), test-power-loss (power NODE off "
-            "to test failover, then on again) or test-network-loss (the same with its network). On "
+            "to test failover, then on again) or test-network-loss (the same with its network). "
+            "test-quorum-loss (without NODE) briefly disconnects the quorum server. On "
             "Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, "
-            "test-quorum-loss (without NODE) briefly disconnects the quorum server, "
             "refresh-packages downloads the package lists, update-both upgrades each node in turn "
             "(NODE first) or resumes an update, and abandon-update forgets an unfinished one.")},
     Subcommand{
