@@ -10,6 +10,7 @@
 #include "core/ctl/onecluster.h"
 #include "core/ctl/statusjson.h"
 #include "core/incidents/acceptances.h"
+#include "core/incidents/failoverproofs.h"
 #include "core/incidents/incidentfile.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
@@ -220,7 +221,12 @@ Problems listedProblems(Session &session)
             problem.since->at = std::min(problem.since->at, open->from);
         problems << problem;
     }
-    return problems;
+    // This monitor has not read the stored incidents.
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    Problems untested = untestedFailover(stored.records, monitor.view(), now);
+    applyAcceptances(untested, monitor.incidents().acceptances(), now);
+    return firstWith(problems, &Problem::kind, ProblemKind::FailoverUntested) ? problems
+                                                                              : problems + untested;
 }
 
 void writeProblem(JsonWriter &json, const Problem &problem)
