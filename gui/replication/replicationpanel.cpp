@@ -205,7 +205,7 @@ void ReplicationPanel::arrange()
     jobs().setEmptyText(
         m_view.health.data.applies
             ? tr("No replication data.\nResources and jobs appear here once a node reports them. "
-                 "If nothing appears, check the connections on the Machines page.")
+                 "If nothing appears, check the connections on the Nodes and power page.")
             : tr("This cluster has no DRBD resource and no ZFS replication job.\nThat is normal "
                  "with shared storage. Guests on local disks need replication to fail over."));
     updateHeadline();
@@ -264,8 +264,9 @@ void ReplicationPanel::retranslate()
     lastFailover().setAccessibleName(tr("Last failover"));
     lastFailover().setEmptyText(tr("No restart on a replica has been recorded."));
     m_policies->table().setAccessibleName(tr("DRBD policies"));
-    m_policies->table().setEmptyText(tr("The DRBD configuration has not been read.\nIf it does not "
-                                        "appear, check the connections on the Machines page."));
+    m_policies->table().setEmptyText(
+        tr("The DRBD configuration has not been read.\nIf it does not "
+           "appear, check the connections on the Nodes and power page."));
     arrange();
     fillTables();
 }

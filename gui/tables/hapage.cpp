@@ -36,7 +36,6 @@ HaPage::HaPage(const Theme &theme, Selection &selection, QWidget *parent)
     addRow(m_policy, [] { return tr("Shutdown policy"); });
     m_nodes->setCompact(4);
     setLayout(inColumn({m_summary, m_nodes, {m_rules, 1}}, 16));
-    setFocusProxy(m_rules);
     whenLanguageChanges(this, [this] {
         m_nodes->table().setAccessibleName(tr("HA state of the nodes"));
         m_nodes->table().rows().retranslate();
@@ -64,6 +63,6 @@ void HaPage::show(const ClusterView &view, const ClusterSource &source)
         overview.rules ? tr("No HA rule or group is enabled.\nHA guests may run on either node. "
                             "Rules are added in the Proxmox VE web interface.")
                        : tr("The HA rules are unknown.\nThey appear once a Proxmox VE node reports "
-                            "them. Check the connections on the Machines page."));
+                            "them. Check the connections on the Nodes and power page."));
 }
 } // namespace Gui
