@@ -141,7 +141,7 @@ void TstLabSetup::binomectlCompletesTheArticle()
     QVERIFY(!lab.said().contains("\"quorumDisk\":true"));
     QCOMPARE(lab.said().count("quorum lost"), 1);
     QCOMPARE(statesOf(ctl(setupWords(lab, {u"check"_s, u"--json"_s}))),
-             u"done done done done skipped ready done ready done done"_s);
+             u"done done done done skipped ready done ready done done skipped"_s);
 }
 
 void TstLabSetup::theBuiltClusterHasNothingToSetUp()
@@ -150,7 +150,8 @@ void TstLabSetup::theBuiltClusterHasNothingToSetUp()
     QVERIFY2(lab.started(), lab.said().constData());
     const CtlRun check = ctl(setupWords(lab, {u"check"_s, u"--json"_s}));
     ENDED(check, 0);
-    QCOMPARE(statesOf(check), u"done done done done skipped done done skipped skipped skipped"_s);
+    QCOMPARE(statesOf(check),
+             u"done done done done skipped done done skipped skipped skipped skipped"_s);
     QVERIFY(!QFile::exists(lab.folder() + u"/refused"_s));
 }
 

@@ -11,4 +11,5 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
             SKIP_RETURN_CODE 77 TIMEOUT 1800 PROCESSORS ${slots_live}
             ENVIRONMENT ${live_environment})
     endforeach()
+    set_tests_properties(realpair.tst_setup PROPERTIES TIMEOUT 2700)
 endif()

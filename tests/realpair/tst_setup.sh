@@ -108,6 +108,11 @@ ends_with 0 'quorum: connected' trust "$(fingerprint n1)" "$(fingerprint n2)" "$
 ends_with 0 '^servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup apply --yes
 cmp "$world/fenced" "$world/fenced-by-setup"
 
+behaviour "a check that no longer holds says since when, and its plan repairs it"
+on n2 systemctl stop corosync-qdevice
+ends_with 1 'vote missing.*Failing since' setup check
+ends_with 0 'quorum-server +done' setup apply --yes
+
 [ "$suite" != bookworm ] || test_alerts
 
 behaviour "a setting that corosync reads at startup is pending until its node has restarted"
@@ -118,11 +123,6 @@ ends_with 0 'Done and verified' node restart-services n1 --yes --confirm n1
 like '= 1400' on n1 corosync-cmapctl -g totem.netmtu
 ends_with 77 'No change is known to wait' node restart-services n1 --yes --confirm n1
 cmp "$world/fenced" "$world/fenced-by-setup"
-
-behaviour "a check that no longer holds says since when, and its plan repairs it"
-on n2 systemctl stop corosync-qdevice
-ends_with 1 'vote missing.*Failing since' setup check
-ends_with 0 'quorum-server +done' setup apply --yes
 
 behaviour "a lost quorum server is replaced by one with another address and authority, and quorum is kept"
 since=$(date +%s)
