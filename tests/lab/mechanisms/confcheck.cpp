@@ -31,9 +31,11 @@ const WordSet ipmi{"action",  "auth",     "cipher",        "delay",         "ipa
                    "verbose", "debug",    "port",          "secure",        "ipmitool_path",
                    "agent"};
 
-const std::map<std::string, Rule> &rules()
+using Rules = std::map<std::string, Rule>;
+
+Rules membershipRules()
 {
-    static const std::map<std::string, Rule> table{
+    return {
         {"cluster",
          {{"name", "config_version"},
           {"name", "config_version"},
@@ -77,6 +79,12 @@ const std::map<std::string, Rule> &rules()
         {"device", {ipmi, {"name"}, {}}},
         {"fencedevices", {{}, {}, {"fencedevice"}}},
         {"fencedevice", {ipmi, {"name", "agent"}, {}}},
+    };
+}
+
+Rules resourceRules()
+{
+    return {
         {"rm",
          {{"log_level", "status_child_max", "status_poll_interval", "transition_throttling",
            "central_processing", "log_facility", "disabled"},
@@ -95,6 +103,15 @@ const std::map<std::string, Rule> &rules()
           {"vmid"},
           {}}},
     };
+}
+
+const Rules &rules()
+{
+    static const Rules table = [] {
+        Rules all = membershipRules();
+        all.merge(resourceRules());
+        return all;
+    }();
     return table;
 }
 

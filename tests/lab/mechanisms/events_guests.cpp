@@ -36,6 +36,32 @@ Refusal migrateGuest(const Arguments &a)
                   "it is being migrated");
 }
 
+void addServices(Table &table)
+{
+    table["service-disable"]
+        = {"service-disable ID", [](const Arguments &a) {
+               return answer(a.simulation.groups().disable(a.number(1)), "no such service");
+           }};
+    table["service-enable"]
+        = {"service-enable ID [NODE]", [](const Arguments &a) {
+               return answer(a.simulation.groups().enable(a.number(1), a.node(2)),
+                             "cannot be enabled there");
+           }};
+    table["service-freeze"]
+        = {"service-freeze ID", [](const Arguments &a) {
+               return answer(a.simulation.groups().freeze(a.number(1), true), "no such service");
+           }};
+    table["service-unfreeze"]
+        = {"service-unfreeze ID", [](const Arguments &a) {
+               return answer(a.simulation.groups().freeze(a.number(1), false), "no such service");
+           }};
+    table["service-migrate"]
+        = {"service-migrate ID NODE", [](const Arguments &a) {
+               return answer(a.node(2) && a.simulation.groups().migrate(a.number(1), a.node(2)),
+                             "cannot be migrated there");
+           }};
+}
+
 } // namespace
 
 void addGuests(Table &table)
@@ -86,28 +112,7 @@ void addGuests(Table &table)
                                          a.simulation.migrations().cancel(a.number(1));
                                          return std::nullopt;
                                      }};
-    table["service-disable"]
-        = {"service-disable ID", [](const Arguments &a) {
-               return answer(a.simulation.groups().disable(a.number(1)), "no such service");
-           }};
-    table["service-enable"]
-        = {"service-enable ID [NODE]", [](const Arguments &a) {
-               return answer(a.simulation.groups().enable(a.number(1), a.node(2)),
-                             "cannot be enabled there");
-           }};
-    table["service-freeze"]
-        = {"service-freeze ID", [](const Arguments &a) {
-               return answer(a.simulation.groups().freeze(a.number(1), true), "no such service");
-           }};
-    table["service-unfreeze"]
-        = {"service-unfreeze ID", [](const Arguments &a) {
-               return answer(a.simulation.groups().freeze(a.number(1), false), "no such service");
-           }};
-    table["service-migrate"]
-        = {"service-migrate ID NODE", [](const Arguments &a) {
-               return answer(a.node(2) && a.simulation.groups().migrate(a.number(1), a.node(2)),
-                             "cannot be migrated there");
-           }};
+    addServices(table);
 }
 
 } // namespace Lab

@@ -77,7 +77,8 @@ void Fencing::byHand(int observer, int victim, FenceRun::Done done)
 {
     const int life = m_world.node(observer).boots;
     runFencing(m_port, m_world, observer, victim,
-               [this, observer, victim, life, done](FenceOutcome outcome, const auto &results) {
+               [this, observer, victim, life, done = std::move(done)](FenceOutcome outcome,
+                                                                      const auto &results) {
                    if (m_world.node(observer).boots != life)
                        return; // it fenced itself, or died meanwhile
                    if (outcome == FenceOutcome::Success)
