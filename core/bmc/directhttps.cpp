@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/bmc/directhttps.h"
 
+#include "core/bmc/lastrequest.h"
 #include "core/bmc/redfisherrors.h"
 
 #include <QNetworkProxy>
@@ -35,12 +36,10 @@ void DirectHttps::send(const HttpRequest &request, Handler done)
 
 void DirectHttps::closeWith(const HttpRequest &request)
 {
-    if (m_stage != Stage::Idle && m_stage != Stage::Waiting)
-        return;
-    m_socket->disconnect(this);
-    m_socket->write(serializedRequest(request, httpAuthority(m_address.host, m_address.port)));
-    m_socket->flush();
+    // The BMC may have closed the kept connection, and at exit no event loop runs to notice it.
     drop();
+    if (!m_trustedCertificate.isEmpty())
+        sendLastRequest(m_address, m_trustedCertificate, request);
 }
 
 void DirectHttps::open()
@@ -80,6 +79,7 @@ void DirectHttps::onEncrypted()
         return fail(tlsFailed(m_address));
     if (const Expected<void> trusted = m_check(certificate); !trusted)
         return fail(trusted.error());
+    m_trustedCertificate = certificate;
     write();
 }
 
@@ -96,6 +96,9 @@ void DirectHttps::onData(HttpInput input)
         return drop();
     if (m_stage != Stage::Waiting)
         return;
+    // The timer cannot fire while the socket keeps delivering data.
+    if (m_deadline.remainingTime() == 0)
+        return onTimeout();
     m_received += m_socket->readAll();
     const Expected<std::optional<HttpResponse>> parsed = parseHttpResponse(m_received, input);
     if (!parsed)
@@ -125,7 +128,8 @@ void DirectHttps::onSocketError()
     if (!m_received.isEmpty() || m_socket->bytesAvailable() > 0)
         return onData(HttpInput::Ended);
     // A BMC may close a kept connection just as a request leaves.
-    if (std::exchange(m_reusesConnection, false) && m_request.method == "GET") {
+    const bool isRepeatable = m_request.method == "GET" || m_request.method == "DELETE";
+    if (std::exchange(m_reusesConnection, false) && isRepeatable) {
         drop();
         return open();
     }

@@ -47,6 +47,7 @@ private:
     HttpRequest m_request;
     Handler m_done;
     bool m_reusesConnection = false;
+    QByteArray m_trustedCertificate; // the last one that passed the check
     QByteArray m_received;
     QTimer m_deadline;
 };

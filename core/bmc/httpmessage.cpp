@@ -66,12 +66,21 @@ HttpBody joinedChunks(QByteArrayView rest)
     }
 }
 
+// Joining a long body after each of its small chunks would take quadratic time.
+bool isWorthJoining(QByteArrayView chunks, HttpInput input)
+{
+    constexpr qsizetype shortBody = 4096;
+    constexpr qsizetype tail = 64;
+    return input == HttpInput::Ended || chunks.size() <= shortBody
+        || chunks.last(tail).contains("\r\n\r\n");
+}
+
 HttpBody httpBodyOf(const HttpResponse &head, QByteArrayView rest, HttpInput input)
 {
     if (head.status == 204 || head.status == 304)
         return QByteArray();
     if (head.headers.value("transfer-encoding").toLower().contains("chunked"))
-        return joinedChunks(rest);
+        return isWorthJoining(rest, input) ? joinedChunks(rest) : HttpBody(std::nullopt);
     if (!head.headers.contains("content-length"))
         return input == HttpInput::Ended ? HttpBody(rest.toByteArray()) : HttpBody(std::nullopt);
     bool isNumber = false;

@@ -14,7 +14,8 @@ namespace Core
 using CertificateCheck = std::function<Expected<void>(const QByteArray &certificate)>;
 
 // HTTPS to one BMC, one request at a time. No byte of a request leaves before the certificate has
-// passed the check, redirects are not followed, and only a GET is ever sent again. Main thread.
+// passed the check, redirects are not followed, and only a GET or a DELETE is ever sent again. Main
+// thread.
 class HttpsChannel : public QObject
 {
 public:
@@ -27,7 +28,7 @@ public:
 
     // Calls `done` once, from the event loop, unless the channel is deleted first.
     virtual void send(const HttpRequest &request, Handler done) = 0;
-    // Sends a last request if a connection is open, without waiting for the response.
+    // Sends a last request in the background, which outlives the channel.
     virtual void closeWith(const HttpRequest &) { }
 };
 } // namespace Core

@@ -4,78 +4,33 @@
 
 #include "core/bmc/redfisherrors.h"
 #include "core/bmc/redfishjson.h"
-
-#include <QPromise>
+#include "core/bmc/redfishredirects.h"
 
 namespace Core
 {
 using namespace Qt::StringLiterals;
 
-// One call of the interface, which may take several requests.
-class RedfishClient::Call
+namespace
 {
-public:
-    explicit Call(BmcAddress address) : m_address(std::move(address)) { }
-    virtual ~Call() = default;
-    Q_DISABLE_COPY_MOVE(Call)
-
-    virtual void fail(const Error &error) = 0;
-    void cancel() { fail(cancellation()); }
-    void markCommandSent() { m_commandSent = true; }
-    bool isStopped() const { return m_stop.stop_requested(); }
-    // `onStop` runs in the thread that requests the stop.
-    void watch(std::stop_token stop, std::function<void()> onStop)
-    {
-        m_stop = std::move(stop);
-        m_onStop.emplace(m_stop, std::move(onStop));
-    }
-
-protected:
-    Error cancellation() const { return stopped(m_commandSent, m_address); }
-
-private:
-    const BmcAddress m_address;
-    bool m_commandSent = false;
-    std::stop_token m_stop;
-    std::optional<std::stop_callback<std::function<void()>>> m_onStop;
-};
-
-template <typename T> class RedfishClient::TypedCall final : public Call
-{
-public:
-    explicit TypedCall(const BmcAddress &address) : Call(address) { m_promise.start(); }
-    ~TypedCall() override { finish(tl::unexpected(cancellation())); }
-    Q_DISABLE_COPY_MOVE(TypedCall)
-
-    QFuture<Expected<T>> future() const { return m_promise.future(); }
-    void fail(const Error &error) override { finish(tl::unexpected(error)); }
-    void finish(const Expected<T> &result)
-    {
-        if (std::exchange(m_finished, true))
-            return;
-        m_promise.addResult(result);
-        m_promise.finish();
-    }
-
-private:
-    QPromise<Expected<T>> m_promise;
-    bool m_finished = false;
-};
+// With the usual pause of one second, a power cycle fits in the minute that its step allows.
+constexpr int powerOffPolls = 25;
+constexpr int busyBmcRetries = 10;
+} // namespace
 
 RedfishClient::RedfishClient(std::unique_ptr<HttpsChannel> channel, const BmcAddress &address,
-                             Password password, RedfishAuth auth, std::chrono::milliseconds idle)
-    : m_address(address), m_systemPath(redfishPath(address.system)),
-      m_session(std::move(channel), address, std::move(password), auth, idle)
+                             Password password, RedfishAuth auth, RedfishTiming timing)
+    : m_address(address), m_pause(timing.pause), m_systemPath(redfishPath(address.system)),
+      m_session(std::move(channel), address, std::move(password), auth, timing)
 {
 }
 
 RedfishClient::~RedfishClient() = default;
 
 template <typename T>
-std::shared_ptr<RedfishClient::TypedCall<T>> RedfishClient::newCall(std::stop_token stop)
+std::shared_ptr<TypedRedfishCall<T>> RedfishClient::newCall(std::stop_token stop)
 {
-    auto call = std::make_shared<TypedCall<T>>(m_address);
-    const auto cancel = [weak = std::weak_ptr<Call>(call)] {
+    auto call = std::make_shared<TypedRedfishCall<T>>(m_address);
+    const auto cancel = [weak = std::weak_ptr<RedfishCall>(call)] {
         if (const CallPtr alive = weak.lock())
             alive->cancel();
     };
@@ -109,8 +64,7 @@ void RedfishClient::getSystem(const CallPtr &call, const ResourceHandler &next)
 {
     if (!m_systemPath.isEmpty())
         return get(m_systemPath, call, next);
-    // DSP0266 fixes the path of this collection.
-    get("/redfish/v1/Systems", call, [this, call, next](const QJsonObject &systems) {
+    get(redfishSystemsPath, call, [this, call, next](const QJsonObject &systems) {
         const Expected<QByteArray> path = onlySystemIn(systems, m_address);
         if (!path)
             return call->fail(path.error());
@@ -119,8 +73,29 @@ void RedfishClient::getSystem(const CallPtr &call, const ResourceHandler &next)
     });
 }
 
-void RedfishClient::command(const Expected<HttpRequest> &request, Effect effect,
-                            const std::shared_ptr<TypedCall<void>> &call)
+// Reading the system before a command also renews a closed connection, which the command itself
+// could not do without the risk of arriving twice.
+void RedfishClient::getSystemWithResetTypes(const CallPtr &call, const ResourceHandler &next)
+{
+    getSystem(call, [this, call, next](const QJsonObject &system) {
+        const QByteArray path = resetInfoPath(system);
+        if (path.isEmpty())
+            return next(system);
+        // The list is optional, so a fence must not depend on it.
+        const auto done = [this, system, next](const HttpsChannel::Result &result) {
+            QJsonObject info;
+            if (result)
+                info = redfishResourceIn(*result, m_address).value_or(QJsonObject());
+            next(withResetInfo(system, info));
+        };
+        m_session.submit({.request = {.path = path},
+                          .mayLeave = [call] { return !call->isStopped(); },
+                          .done = done});
+    });
+}
+
+void RedfishClient::command(const Expected<HttpRequest> &request, const CallPtr &call,
+                            const Continuation &next, const RefusalHandler &onConflict)
 {
     if (!request)
         return call->fail(request.error());
@@ -130,21 +105,71 @@ void RedfishClient::command(const Expected<HttpRequest> &request, Effect effect,
         call->markCommandSent();
         return true;
     };
-    const auto done = [this, call, effect](const HttpsChannel::Result &result) {
+    const auto done = [this, call, next, onConflict](const HttpsChannel::Result &result) {
         if (!result) {
             const auto &[error, sent] = result.error();
             return call->fail(sent ? outcomeUnknown(m_address, logText(error.what)) : error);
         }
         const int status = result->status;
-        const bool declinedForState = status == 400 || status == 409;
-        if ((status / 100 == 2 && !isWebPage(result->body))
-            || (declinedForState && effect == Effect::AlreadySo))
-            return call->finish({});
+        if (status / 100 == 2 && !isWebPage(result->body))
+            return next();
+        if (onConflict && (status == 400 || status == 409))
+            return onConflict(*result);
         const Error error = statusError(*result, m_address);
         const bool rejected = status / 100 == 4 || status == 501 || status == 503;
         call->fail(rejected ? error : outcomeUnknown(m_address, error.detail));
     };
     m_session.submit({.request = *request, .mayLeave = mayLeave, .done = done});
+}
+
+void RedfishClient::switchPower(PowerState wanted, int retries, const CallPtr &call,
+                                const Continuation &next)
+{
+    getSystemWithResetTypes(call, [this, wanted, retries, call, next](const QJsonObject &system) {
+        const bool isAsWanted = powerStateOf(system, m_address) == wanted;
+        const auto onConflict
+            = [this, isAsWanted, wanted, retries, call, next](const HttpResponse &refusal) {
+                  if (isAsWanted)
+                      return next();
+                  if (retries == 0 || !reportsPowerTransition(refusal))
+                      return call->fail(statusError(refusal, m_address));
+                  QTimer::singleShot(m_pause, this, [this, wanted, retries, call, next] {
+                      switchPower(wanted, retries - 1, call, next);
+                  });
+              };
+        command(requestFor(wanted, system, m_address), call, next, onConflict);
+    });
+}
+
+void RedfishClient::cyclePower(const QJsonObject &system, const CallPtr &call,
+                               const Continuation &next)
+{
+    const auto powerOn
+        = [this, call, next] { switchPower(PowerState::On, busyBmcRetries, call, next); };
+    if (powerStateOf(system, m_address) == PowerState::Off)
+        return powerOn();
+    if (listsResetType(system, u"PowerCycle"_s))
+        return command(requestFor(PowerState::Cycling, system, m_address), call, next);
+    // Never power off a server that this BMC cannot power on again.
+    if (const auto request = requestFor(PowerState::On, system, m_address); !request)
+        return call->fail(request.error());
+    switchPower(PowerState::Off, busyBmcRetries, call, [this, call, powerOn] {
+        call->markPoweredOff();
+        awaitPowerOff(powerOffPolls, call, powerOn);
+    });
+}
+
+// The first pause also keeps the server off for a second, as an IPMI power cycle does.
+void RedfishClient::awaitPowerOff(int polls, const CallPtr &call, const Continuation &next)
+{
+    const auto check = [this, polls, call, next](const QJsonObject &system) {
+        if (powerStateOf(system, m_address) == PowerState::Off)
+            return next();
+        if (polls <= 1)
+            return call->fail(powerStaysOn(m_address));
+        awaitPowerOff(polls - 1, call, next);
+    };
+    QTimer::singleShot(m_pause, this, [this, call, check] { getSystem(call, check); });
 }
 
 QFuture<Expected<PowerState>> RedfishClient::power(std::stop_token stop)
@@ -156,24 +181,29 @@ QFuture<Expected<PowerState>> RedfishClient::power(std::stop_token stop)
     return call->future();
 }
 
-// Reading the system first also renews an expired session and a closed connection, which the
-// command itself could not do without being sent twice.
 QFuture<Expected<void>> RedfishClient::setPower(PowerState wanted, std::stop_token stop)
 {
     const auto call = newCall<void>(std::move(stop));
-    getSystem(call, [this, call, wanted](const QJsonObject &system) {
-        const bool alreadySo = powerStateOf(system, m_address) == wanted;
-        command(requestFor(wanted, system, m_address),
-                alreadySo ? Effect::AlreadySo : Effect::Changes, call);
-    });
+    const Continuation succeed = [call] { call->finish({}); };
+    if (wanted == PowerState::Cycling)
+        getSystemWithResetTypes(call, [this, call, succeed](const QJsonObject &system) {
+            cyclePower(system, call, succeed);
+        });
+    else
+        switchPower(wanted, busyBmcRetries, call, succeed);
     return call->future();
 }
 
 QFuture<Expected<void>> RedfishClient::order(BmcOrder order, std::stop_token stop)
 {
     const auto call = newCall<void>(std::move(stop));
-    getSystem(call, [this, call, order](const QJsonObject &system) {
-        command(requestFor(order, system, m_address), Effect::Changes, call);
+    getSystemWithResetTypes(call, [this, call, order](const QJsonObject &system) {
+        const Continuation succeed = [call] { call->finish({}); };
+        const Expected<HttpRequest> request = requestFor(order, system, m_address);
+        const bool isOn = powerStateOf(system, m_address) == PowerState::On;
+        if (!request && order == BmcOrder::Reset && isOn)
+            return cyclePower(system, call, succeed);
+        command(request, call, succeed);
     });
     return call->future();
 }
@@ -195,17 +225,18 @@ QFuture<Expected<QJsonObject>> RedfishClient::resource(const QByteArray &path)
 void probeRedfish(HttpsChannel &channel, const BmcAddress &address,
                   std::function<void(const Expected<void> &)> done)
 {
-    channel.send({.path = redfishRootPath, .headers = redfishHeaders()},
-                 [address, done = std::move(done)](const HttpsChannel::Result &result) {
-                     if (!result)
-                         return done(tl::unexpected(result.error().error));
-                     const Expected<QJsonObject> root = redfishResourceIn(*result, address);
-                     if (!root)
-                         return done(tl::unexpected(root.error()));
-                     if (!root->contains(u"RedfishVersion"))
-                         return done(tl::unexpected(notRedfish(address, u"RedfishVersion"_s)));
-                     done({});
-                 });
+    sendFollowingRedirects(
+        channel, address, {.path = redfishRootPath, .headers = redfishHeaders()},
+        [address, done = std::move(done)](const HttpsChannel::Result &result) {
+            if (!result)
+                return done(tl::unexpected(result.error().error));
+            const Expected<QJsonObject> root = redfishResourceIn(*result, address);
+            if (!root)
+                return done(tl::unexpected(root.error()));
+            if (!root->contains(u"RedfishVersion"))
+                return done(tl::unexpected(notRedfish(address, u"RedfishVersion"_s)));
+            done({});
+        });
 }
 } // namespace Core
 

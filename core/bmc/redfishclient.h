@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/bmc/redfishcall.h"
 #include "core/bmc/redfishsession.h"
 
 #include <QJsonObject>
@@ -9,17 +10,19 @@
 namespace Core
 {
 // A BMC that speaks Redfish, over any channel. Errors are those of Bmc, and HostKeyChanged for a
-// certificate that is not trusted. A command is sent at most once. Main thread.
+// certificate that is not trusted. A command is sent again only if the BMC has reported that it
+// refused it. Main thread.
 class RedfishClient final : public Bmc
 {
     Q_OBJECT
 public:
     RedfishClient(std::unique_ptr<HttpsChannel> channel, const BmcAddress &address,
                   Password password, RedfishAuth auth = RedfishAuth::Session,
-                  std::chrono::milliseconds idle = std::chrono::seconds(30));
+                  RedfishTiming timing = {});
     ~RedfishClient() override; // calls in flight end as Cancelled
 
     QFuture<Expected<PowerState>> power(std::stop_token stop = {}) override;
+    // Cycling sends ForceOff and then On, unless the BMC lists PowerCycle.
     QFuture<Expected<void>> setPower(PowerState wanted, std::stop_token stop = {}) override;
     QFuture<Expected<void>> order(BmcOrder order, std::stop_token stop = {}) override;
 
@@ -27,20 +30,25 @@ public:
     QFuture<Expected<QJsonObject>> resource(const QByteArray &path);
 
 private:
-    class Call;
-    template <typename T> class TypedCall;
-    using CallPtr = std::shared_ptr<Call>;
+    using CallPtr = std::shared_ptr<RedfishCall>;
     using ResourceHandler = std::function<void(const QJsonObject &)>;
+    using Continuation = std::function<void()>;
+    using RefusalHandler = std::function<void(const HttpResponse &)>;
 
-    template <typename T> std::shared_ptr<TypedCall<T>> newCall(std::stop_token stop);
-    // These fail the call, or pass the resource on.
+    template <typename T> std::shared_ptr<TypedRedfishCall<T>> newCall(std::stop_token stop);
+    // Each of these either fails the call or continues with `next`.
     void get(const QByteArray &path, const CallPtr &call, const ResourceHandler &next);
     void getSystem(const CallPtr &call, const ResourceHandler &next);
-    enum class Effect : quint8 { Changes, AlreadySo };
-    void command(const Expected<HttpRequest> &request, Effect effect,
-                 const std::shared_ptr<TypedCall<void>> &call);
+    void getSystemWithResetTypes(const CallPtr &call, const ResourceHandler &next);
+    // `onConflict` takes a refusal with status 400 or 409; without it, the call fails.
+    void command(const Expected<HttpRequest> &request, const CallPtr &call,
+                 const Continuation &next, const RefusalHandler &onConflict = {});
+    void switchPower(PowerState wanted, int retries, const CallPtr &call, const Continuation &next);
+    void cyclePower(const QJsonObject &system, const CallPtr &call, const Continuation &next);
+    void awaitPowerOff(int polls, const CallPtr &call, const Continuation &next);
 
     const BmcAddress m_address;
+    const std::chrono::milliseconds m_pause;
     QByteArray m_systemPath; // empty until it is found
     RedfishSession m_session;
 };

@@ -36,11 +36,10 @@ const BmcTrouble webPage{
     QT_TRANSLATE_NOOP("Core",
                       "The BMC %1 returned a web page instead of Redfish data. Check the address, "
                       "and that Redfish is enabled.")};
-const BmcTrouble sessionExpired{
-    ErrorKind::Refused,
+const BmcTrouble powerStaysOn{
+    ErrorKind::Timeout,
     QT_TRANSLATE_NOOP("Core",
-                      "The BMC %1 rejected the command because the session had expired. Run the "
-                      "action again.")};
+                      "The BMC %1 accepted the power-off command, but still reports power on.")};
 
 namespace
 {
@@ -65,6 +64,12 @@ constexpr BmcTrouble redfishForbidden{
 constexpr BmcTrouble redfishUnavailable{
     ErrorKind::Refused,
     QT_TRANSLATE_NOOP("Core", "The Redfish service of the BMC %1 is busy or restarting.")};
+
+constexpr BmcTrouble redirectedElsewhere{
+    ErrorKind::ParseFailed,
+    QT_TRANSLATE_NOOP("Core",
+                      "The BMC %1 redirects to another host or to a web page. Check the address, "
+                      "and that Redfish is enabled.")};
 
 // The message ids and texts of an error response (DSP0266, "Error responses").
 QString errorTextIn(const HttpResponse &response)
@@ -108,6 +113,11 @@ bool reportsSessionLimit(const HttpResponse &response)
     return errorTextIn(response).contains(limit);
 }
 
+bool reportsPowerTransition(const HttpResponse &response)
+{
+    return errorTextIn(response).contains(u"InvalidOperationForSystemState");
+}
+
 // The BMC's own text is left out, because it may quote the password.
 Error loginError(const HttpResponse &response, const BmcAddress &bmc)
 {
@@ -129,7 +139,9 @@ Error statusError(const HttpResponse &response, const BmcAddress &bmc)
         return redfishForbidden(bmc, detail);
     if (response.status == 503)
         return redfishUnavailable(bmc, detail);
-    if (response.status / 100 == 3 || isWebPage(response.body))
+    if (response.status / 100 == 3)
+        return redirectedElsewhere(bmc, detail);
+    if (isWebPage(response.body))
         return webPage(bmc, detail);
     return {ErrorKind::CommandFailed,
             Message::tr("The BMC %1 rejected the request: %2", {bmcLabel(bmc), detail}), detail};

@@ -14,11 +14,13 @@ extern const BmcTrouble connectionClosed;
 extern const BmcTrouble otherCertificateKey;
 extern const BmcTrouble notRedfish;
 extern const BmcTrouble webPage;
-extern const BmcTrouble sessionExpired; // at the moment of a command, which is not sent again
+extern const BmcTrouble powerStaysOn;
 Error slowBmc(const BmcAddress &bmc, std::chrono::milliseconds limit);
 Error unreadableResponse(const BmcAddress &bmc, const Error &httpError);
 
 bool reportsSessionLimit(const HttpResponse &response);
+// iLO refuses a power command for a few seconds after the previous one.
+bool reportsPowerTransition(const HttpResponse &response);
 // Why the BMC refused a login: the password, a locked account or a password that must be changed.
 Error loginError(const HttpResponse &response, const BmcAddress &bmc);
 // For any other response that is not a success.

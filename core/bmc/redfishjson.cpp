@@ -6,6 +6,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QUrl>
 
 namespace Core
 {
@@ -13,6 +14,14 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
+constexpr QStringView resetActionKey = u"#ComputerSystem.Reset";
+constexpr QStringView resetTypesKey = u"ResetType@Redfish.AllowableValues";
+
+QJsonObject resetActionOf(const QJsonObject &system)
+{
+    return system.value(u"Actions")[resetActionKey].toObject();
+}
+
 tl::unexpected<Error> notOffered(const QString &command, const BmcAddress &bmc)
 {
     return failure(ErrorKind::Refused,
@@ -30,9 +39,9 @@ HttpRequest jsonRequest(const QByteArray &method, const QByteArray &path, const 
 Expected<HttpRequest> resetRequest(const QStringList &types, const QJsonObject &system,
                                    const BmcAddress &bmc)
 {
-    const QJsonValue action = system.value(u"Actions")[u"#ComputerSystem.Reset"];
+    const QJsonObject action = resetActionOf(system);
     const QByteArray target = redfishPath(action[u"target"]);
-    const QJsonArray allowed = action[u"ResetType@Redfish.AllowableValues"].toArray();
+    const QJsonArray allowed = action[resetTypesKey].toArray();
     for (const QString &type : types) {
         if (!target.isEmpty() && (allowed.isEmpty() || allowed.contains(type)))
             return jsonRequest("POST", target, {{u"ResetType"_s, type}});
@@ -125,6 +134,44 @@ Expected<PowerState> powerStateOf(const QJsonObject &system, const BmcAddress &b
         return PowerState::On;
     return failure(ErrorKind::ParseFailed,
                    Message::tr("The BMC %1 did not report a power state.", {bmcLabel(bmc)}), state);
+}
+
+QByteArray sessionPathIn(const HttpResponse &login, const QByteArray &sessionsPath)
+{
+    const QUrl location = QUrl::fromEncoded(login.headers.value("location"));
+    const QJsonObject session = QJsonDocument::fromJson(login.body).object();
+    QByteArray path = redfishPath(location.path(QUrl::FullyEncoded));
+    if (path.isEmpty())
+        path = redfishLink(session);
+    const QString id = session.value(u"Id").toString();
+    if (!path.isEmpty() || id.isEmpty())
+        return path;
+    const QByteArray separator = sessionsPath.endsWith('/') ? "" : "/";
+    return redfishPath(QString::fromUtf8(sessionsPath + separator + QUrl::toPercentEncoding(id)));
+}
+
+QByteArray resetInfoPath(const QJsonObject &system)
+{
+    const QJsonObject action = resetActionOf(system);
+    return action.contains(resetTypesKey) ? QByteArray()
+                                          : redfishPath(action[u"@Redfish.ActionInfo"]);
+}
+
+QJsonObject withResetInfo(QJsonObject system, const QJsonObject &actionInfo)
+{
+    QJsonObject action = resetActionOf(system);
+    const QJsonArray parameters = actionInfo.value(u"Parameters").toArray();
+    for (const QJsonValue parameter : parameters) {
+        if (parameter[u"Name"].toString() == u"ResetType")
+            action.insert(resetTypesKey, parameter[u"AllowableValues"]);
+    }
+    system.insert(u"Actions", QJsonObject{{resetActionKey.toString(), action}});
+    return system;
+}
+
+bool listsResetType(const QJsonObject &system, const QString &type)
+{
+    return resetActionOf(system).value(resetTypesKey).toArray().contains(type);
 }
 
 Expected<HttpRequest> requestFor(PowerState wanted, const QJsonObject &system,

@@ -11,6 +11,7 @@
 namespace Core
 {
 constexpr auto redfishRootPath = "/redfish/v1/";
+constexpr auto redfishSystemsPath = "/redfish/v1/Systems";
 
 bool isWebPage(const QByteArray &body);
 // The resource in the response to a GET, or why there is none.
@@ -27,6 +28,14 @@ QByteArray nextPageOf(const QJsonObject &collection); // empty on the last page
 // another server of the same enclosure.
 Expected<QByteArray> onlySystemIn(const QJsonObject &systems, const BmcAddress &bmc);
 Expected<PowerState> powerStateOf(const QJsonObject &system, const BmcAddress &bmc);
+
+// The path of the new session in the response to a login. Empty if the BMC names none.
+QByteArray sessionPathIn(const HttpResponse &login, const QByteArray &sessionsPath);
+
+// Some BMCs list their reset types in an ActionInfo resource. Empty if the system has its own list.
+QByteArray resetInfoPath(const QJsonObject &system);
+QJsonObject withResetInfo(QJsonObject system, const QJsonObject &actionInfo);
+bool listsResetType(const QJsonObject &system, const QString &type);
 
 // Refused if the system does not offer the command.
 Expected<HttpRequest> requestFor(PowerState wanted, const QJsonObject &system,

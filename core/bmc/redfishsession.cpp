@@ -4,9 +4,9 @@
 
 #include "core/bmc/redfisherrors.h"
 #include "core/bmc/redfishjson.h"
+#include "core/bmc/redfishredirects.h"
 
 #include <QJsonDocument>
-#include <QUrl>
 
 namespace Core
 {
@@ -18,19 +18,19 @@ QByteArrayList redfishHeaders()
 }
 
 RedfishSession::RedfishSession(std::unique_ptr<HttpsChannel> channel, BmcAddress address,
-                               Password password, RedfishAuth auth, std::chrono::milliseconds idle)
+                               Password password, RedfishAuth auth, RedfishTiming timing)
     : m_channel(std::move(channel)), m_address(std::move(address)), m_password(std::move(password)),
-      m_auth(auth), m_basic(auth == RedfishAuth::Basic)
+      m_auth(auth), m_timing(timing), m_basic(auth == RedfishAuth::Basic)
 {
     m_idle.setSingleShot(true);
-    m_idle.setInterval(idle);
+    m_idle.setInterval(timing.idle);
     connect(&m_idle, &QTimer::timeout, this, &RedfishSession::logOut);
 }
 
 RedfishSession::~RedfishSession()
 {
-    if (!m_sessionPath.isEmpty())
-        m_channel->closeWith(withHeaders({.method = "DELETE", .path = m_sessionPath}));
+    if (m_logout)
+        m_channel->closeWith(*m_logout);
 }
 
 void RedfishSession::submit(Job job)
@@ -47,12 +47,12 @@ void RedfishSession::advance()
         return m_idle.start();
     m_idle.stop();
     m_busy = true;
-    if (m_refusal)
+    if (m_refusal && !m_refusalEnds.hasExpired())
         failAll(*m_refusal);
-    else if (m_basic || !m_token.isEmpty())
-        sendFirst();
+    else if (!m_hasReadRoot)
+        readServiceRoot();
     else
-        findSessionService();
+        logIn();
 }
 
 HttpRequest RedfishSession::withHeaders(HttpRequest request) const
@@ -70,34 +70,47 @@ HttpRequest RedfishSession::withHeaders(HttpRequest request) const
 }
 
 // The service root needs no login, so the password is not sent to what is not a Redfish service.
-void RedfishSession::findSessionService()
+void RedfishSession::readServiceRoot()
 {
-    m_channel->send(withHeaders({.path = redfishRootPath}), [this](const auto &result) {
-        if (!result)
-            return failAll(result.error().error);
-        if (result->status == 401)
-            return useBasicAuth();
-        const Expected<QJsonObject> root = redfishResourceIn(*result, m_address);
-        if (!root)
-            return failAll(root.error());
-        const QByteArray sessions = redfishLink(root->value(u"Links")[u"Sessions"]);
-        if (!sessions.isEmpty())
-            logIn(sessions);
-        else if (root->contains(u"Systems"))
-            useBasicAuth();
-        else
-            failAll(notRedfish(m_address, u"ServiceRoot"_s));
-    });
+    sendFollowingRedirects(*m_channel, m_address,
+                           {.path = redfishRootPath, .headers = redfishHeaders()},
+                           [this](const auto &result) {
+                               if (result)
+                                   takeServiceRoot(*result);
+                               else
+                                   failAll(result.error().error);
+                           });
 }
 
-void RedfishSession::logIn(const QByteArray &sessionsPath)
+void RedfishSession::takeServiceRoot(const HttpResponse &response)
 {
+    if (response.status == 401) {
+        m_hasReadRoot = true;
+        return useBasicAuth();
+    }
+    const Expected<QJsonObject> root = redfishResourceIn(response, m_address);
+    if (!root)
+        return failAll(root.error());
+    m_systemsPath = redfishLink(root->value(u"Systems"));
+    m_sessionsPath = redfishLink(root->value(u"Links")[u"Sessions"]);
+    if (m_sessionsPath.isEmpty() && !root->contains(u"Systems"))
+        return failAll(notRedfish(m_address, u"ServiceRoot"_s));
+    m_hasReadRoot = true;
+    logIn();
+}
+
+void RedfishSession::logIn()
+{
+    if (m_basic || !m_token.isEmpty())
+        return sendFirst();
+    if (m_sessionsPath.isEmpty())
+        return useBasicAuth();
     const QJsonObject login{{u"UserName"_s, m_address.user},
                             {u"Password"_s, QString::fromUtf8(m_password.view())}};
     const HttpRequest request{.method = "POST",
-                              .path = sessionsPath,
+                              .path = m_sessionsPath,
                               .body = QJsonDocument(login).toJson(QJsonDocument::Compact)};
-    m_channel->send(withHeaders(request), [this](const auto &result) {
+    sendFollowingRedirects(*m_channel, m_address, withHeaders(request), [this](const auto &result) {
         if (result)
             takeLogin(*result);
         else
@@ -109,11 +122,11 @@ void RedfishSession::takeLogin(const HttpResponse &response)
 {
     const int status = response.status;
     const QByteArray token = response.headers.value("x-auth-token");
-    if (status / 100 == 2 && isHttpWord(token)) {
-        const QUrl location(QString::fromLatin1(response.headers.value("location")));
+    if ((status / 100 == 2 || status == 303) && isHttpWord(token)) {
         m_token = token;
         m_tokenIsNew = true;
-        m_sessionPath = redfishPath(location.path(QUrl::FullyEncoded));
+        if (const QByteArray path = sessionPathIn(response, m_sessionsPath); !path.isEmpty())
+            m_logout = withHeaders({.method = "DELETE", .path = path});
         return sendFirst();
     }
     if (status / 100 == 2 || status == 404 || status == 405 || status == 501
@@ -135,14 +148,20 @@ void RedfishSession::sendFirst()
 {
     if (!m_jobs.front().mayLeave())
         return finishFirst(tl::unexpected(HttpsChannel::Failure{stopped(false, m_address), false}));
-    m_channel->send(withHeaders(m_jobs.front().request), [this](const auto &result) {
+    HttpRequest request = withHeaders(m_jobs.front().request);
+    if (request.path == redfishSystemsPath && !m_systemsPath.isEmpty())
+        request.path = m_systemsPath;
+    const auto done = [this](const HttpsChannel::Result &result) {
         if (result && result->status == 401)
             takeUnauthorized(*result);
         else if (result && rejectsBasicLogin(*result))
             refuse(*result);
         else
             finishFirst(result);
-    });
+    };
+    sendFollowingRedirects(*m_channel, m_address, request, done,
+                           request.method == "GET" ? RequestEffect::Harmless
+                                                   : RequestEffect::Command);
 }
 
 // Some BMCs answer a wrong password with 400 or 403. After one success, these concern the request.
@@ -151,24 +170,31 @@ bool RedfishSession::rejectsBasicLogin(const HttpResponse &response) const
     return m_basic && !m_hasSucceeded && (response.status == 400 || response.status == 403);
 }
 
+// With 401, the BMC states that it did not execute the request, so even a command can be repeated.
 void RedfishSession::takeUnauthorized(const HttpResponse &response)
 {
     if (m_basic || m_tokenIsNew)
         return refuse(response);
     m_token.clear();
-    m_sessionPath.clear();
-    if (m_jobs.front().request.method == "GET")
-        findSessionService();
+    // The token has probably expired. If the 401 was a glitch, its session is still open.
+    if (const std::optional<HttpRequest> logout = std::exchange(m_logout, {}))
+        m_channel->send(*logout, [this](const auto &) { logIn(); });
     else
-        finishFirst(tl::unexpected(HttpsChannel::Failure{sessionExpired(m_address), false}));
+        logIn();
 }
 
 void RedfishSession::refuse(const HttpResponse &response)
 {
     const Error error = loginError(response, m_address);
-    m_refusal = error;
+    const bool mayBeGlitch = m_hasSucceeded && error.kind == ErrorKind::AuthRefused;
+    const size_t earlier = m_refusals++;
     m_token.clear();
-    m_sessionPath.clear();
+    if (mayBeGlitch && earlier == 0)
+        return QTimer::singleShot(m_timing.pause, this, &RedfishSession::logIn);
+    m_refusal = error;
+    m_refusalEnds = QDeadlineTimer(QDeadlineTimer::Forever);
+    if (mayBeGlitch && earlier <= m_timing.loginRetries.size())
+        m_refusalEnds.setRemainingTime(m_timing.loginRetries.at(earlier - 1));
     failAll(error);
 }
 
@@ -188,8 +214,10 @@ void RedfishSession::finishFirst(const HttpsChannel::Result &result)
     m_jobs.pop_front();
     m_tokenIsNew = false;
     // The service root answers without checking the login.
-    if (result && result->status / 100 == 2 && job.request.path != redfishRootPath)
+    if (result && result->status / 100 == 2 && job.request.path != redfishRootPath) {
         m_hasSucceeded = true;
+        m_refusals = 0;
+    }
     job.done(result);
     m_busy = false;
     advance();
@@ -197,14 +225,13 @@ void RedfishSession::finishFirst(const HttpsChannel::Result &result)
 
 void RedfishSession::logOut()
 {
-    const HttpRequest request = withHeaders({.method = "DELETE", .path = m_sessionPath});
     m_token.clear();
-    m_sessionPath.clear();
     m_basic = m_auth == RedfishAuth::Basic;
-    if (request.path.isEmpty())
+    if (!m_logout)
         return;
     m_busy = true;
-    m_channel->send(request, [this](const auto &) {
+    sendFollowingRedirects(*m_channel, m_address, *m_logout, [this](const auto &) {
+        m_logout.reset();
         m_busy = false;
         advance();
     });

@@ -6,8 +6,10 @@
 #include "core/bmc/httpschannel.h"
 #include "core/bmc/password.h"
 
+#include <QDeadlineTimer>
 #include <QTimer>
 
+#include <array>
 #include <deque>
 #include <memory>
 
@@ -18,9 +20,18 @@ enum class RedfishAuth : quint8 {
     Basic, // leaves nothing behind on the BMC, for channels that cannot log out
 };
 
+struct RedfishTiming {
+    std::chrono::milliseconds idle = std::chrono::seconds(30); // before the logout
+    std::chrono::milliseconds pause = std::chrono::seconds(1); // before a request is repeated
+    // Between the further attempts with a password that has worked and is now refused.
+    std::array<std::chrono::milliseconds, 3> loginRetries{
+        std::chrono::minutes(4), std::chrono::minutes(30), std::chrono::hours(6)};
+};
+
 // Authenticated requests to one Redfish service, one after another. A BMC has few session slots, so
-// the session ends after a pause. Credentials that the BMC refused are never sent again: it would
-// lock the account, which the cluster may need for fencing. Main thread.
+// the session ends after a pause. Refused logins can lock the account, which the cluster may need
+// for fencing. A password that has never worked is therefore sent once. One that has worked is
+// tried again a few times, because BMCs return an isolated 401 after a restart. Main thread.
 class RedfishSession : public QObject
 {
 public:
@@ -32,15 +43,16 @@ public:
     };
 
     RedfishSession(std::unique_ptr<HttpsChannel> channel, BmcAddress address, Password password,
-                   RedfishAuth auth, std::chrono::milliseconds idle);
+                   RedfishAuth auth, RedfishTiming timing);
     ~RedfishSession() override;
 
     void submit(Job job);
 
 private:
     void advance();
-    void findSessionService();
-    void logIn(const QByteArray &sessionsPath);
+    void readServiceRoot();
+    void takeServiceRoot(const HttpResponse &response);
+    void logIn();
     void takeLogin(const HttpResponse &response);
     void useBasicAuth();
     void sendFirst();
@@ -56,14 +68,20 @@ private:
     const BmcAddress m_address;
     const Password m_password;
     const RedfishAuth m_auth;
+    const RedfishTiming m_timing;
     std::deque<Job> m_jobs;
     bool m_busy = false; // the channel has a request
     bool m_basic = false;
     bool m_hasSucceeded = false; // the BMC has accepted the login
     QByteArray m_token;
-    QByteArray m_sessionPath;
+    bool m_hasReadRoot = false;
+    QByteArray m_systemsPath; // as the service root links them; empty: it does not
+    QByteArray m_sessionsPath;
+    std::optional<HttpRequest> m_logout; // set while the BMC may hold a session
     bool m_tokenIsNew = false; // obtained for the first job, so it cannot have expired
+    size_t m_refusals = 0; // since the last success
     std::optional<Error> m_refusal;
+    QDeadlineTimer m_refusalEnds;
     QTimer m_idle;
 };
 

@@ -74,7 +74,7 @@ void RedfishReader::enqueueMembers(const QJsonObject &page, Handler pageHandler,
 void RedfishReader::advance()
 {
     if (m_queue.empty())
-        enqueue(hardwareLogAmong(std::exchange(m_logServices, {})), &RedfishReader::takeLogService);
+        tryNextSources();
     if (!m_client)
         m_report.trouble = Error{ErrorKind::Stale, Message::tr("The BMC login has changed"), {}};
     if (m_queue.empty() || !m_client)
@@ -95,6 +95,24 @@ void RedfishReader::advance()
              });
 }
 
+// enqueue() skips what was already read. The log comes first, because a Sensors collection can use
+// up the requests.
+void RedfishReader::tryNextSources()
+{
+    const auto tryIf = [this](bool isNeeded, const QByteArray &path, Handler handler) {
+        if (isNeeded && m_queue.empty())
+            enqueue(path, handler);
+    };
+    const auto link = [this](QStringView key) { return redfishLink(m_chassis.value(key)); };
+    const bool needsEvents = m_report.events.isEmpty();
+    for (const QByteArray &log : hardwareLogsAmong(m_logServices))
+        tryIf(needsEvents, log, &RedfishReader::takeLogService);
+    tryIf(needsEvents, link(u"LogServices"), &RedfishReader::takeLogServices);
+    tryIf(!m_hasSupplies, link(u"PowerSubsystem"), &RedfishReader::takePowerSubsystem);
+    tryIf(!m_hasThermalLines, link(u"ThermalSubsystem"), &RedfishReader::takeThermalSubsystem);
+    tryIf(!m_hasThermalLines, link(u"Sensors"), &RedfishReader::takeSensors);
+}
+
 void RedfishReader::takeSystem(const QJsonObject &system)
 {
     const QJsonValue links = system.value(u"Links");
@@ -106,10 +124,8 @@ void RedfishReader::takeSystem(const QJsonObject &system)
 
 void RedfishReader::takeChassis(const QJsonObject &chassis)
 {
-    if (chassis.contains(u"Power"))
-        enqueue(redfishLink(chassis.value(u"Power")), &RedfishReader::takePower);
-    else
-        enqueue(redfishLink(chassis.value(u"PowerSubsystem")), &RedfishReader::takePowerSubsystem);
+    m_chassis = chassis;
+    enqueue(redfishLink(chassis.value(u"Power")), &RedfishReader::takePower);
     enqueue(redfishLink(chassis.value(u"Thermal")), &RedfishReader::takeThermal);
 }
 
@@ -132,13 +148,51 @@ void RedfishReader::takeSupplies(const QJsonObject &page)
 
 void RedfishReader::takeSupply(const QJsonObject &supply)
 {
+    m_hasSupplies = true;
     if (m_report.sensors.size() < maxRedfishSensors)
         m_report.sensors << powerSupplyLine(supply);
 }
 
 void RedfishReader::takeThermal(const QJsonObject &thermal)
 {
-    m_report.sensors << thermalLines(thermal).mid(0, maxRedfishSensors);
+    addThermalLines(thermalLines(thermal));
+}
+
+void RedfishReader::takeThermalSubsystem(const QJsonObject &subsystem)
+{
+    enqueue(redfishLink(subsystem.value(u"ThermalMetrics")), &RedfishReader::takeThermalMetrics);
+    enqueue(redfishLink(subsystem.value(u"Fans")), &RedfishReader::takeFans);
+}
+
+void RedfishReader::takeThermalMetrics(const QJsonObject &metrics)
+{
+    addThermalLines(thermalMetricLines(metrics));
+}
+
+void RedfishReader::takeFans(const QJsonObject &page)
+{
+    enqueueMembers(page, &RedfishReader::takeFans, &RedfishReader::takeFan);
+}
+
+void RedfishReader::takeFan(const QJsonObject &fanResource)
+{
+    addThermalLines(fanLines(fanResource));
+}
+
+void RedfishReader::takeSensors(const QJsonObject &page)
+{
+    enqueueMembers(page, &RedfishReader::takeSensors, &RedfishReader::takeSensor);
+}
+
+void RedfishReader::takeSensor(const QJsonObject &sensor)
+{
+    addThermalLines(sensorLines(sensor));
+}
+
+void RedfishReader::addThermalLines(const QList<SensorLine> &lines)
+{
+    m_hasThermalLines = m_hasThermalLines || !lines.isEmpty();
+    m_report.sensors << lines.mid(0, maxRedfishSensors - m_report.sensors.size());
 }
 
 void RedfishReader::takeManager(const QJsonObject &manager)

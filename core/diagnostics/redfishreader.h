@@ -16,7 +16,7 @@ class RedfishClient;
 
 // Reads identity, power supplies, temperatures, fans and the hardware log over Redfish, one
 // resource at a time. It makes at most 300 requests and keeps the newest 1000 entries, so pages
-// that link in a circle or never end come to an end.
+// that link in a circle or never end come to an end. Where a source is empty, it tries the next.
 class RedfishReader final : public BmcReader
 {
 public:
@@ -28,6 +28,7 @@ private:
     void enqueue(const QByteArray &path, Handler handler);
     void enqueueMembers(const QJsonObject &page, Handler pageHandler, Handler memberHandler);
     void advance();
+    void tryNextSources();
     void takeSystem(const QJsonObject &system);
     void takeChassis(const QJsonObject &chassis);
     void takePower(const QJsonObject &power);
@@ -35,6 +36,13 @@ private:
     void takeSupplies(const QJsonObject &page);
     void takeSupply(const QJsonObject &supply);
     void takeThermal(const QJsonObject &thermal);
+    void takeThermalSubsystem(const QJsonObject &subsystem);
+    void takeThermalMetrics(const QJsonObject &metrics);
+    void takeFans(const QJsonObject &page);
+    void takeFan(const QJsonObject &fanResource);
+    void takeSensors(const QJsonObject &page);
+    void takeSensor(const QJsonObject &sensor);
+    void addThermalLines(const QList<SensorLine> &lines);
     void takeManager(const QJsonObject &manager);
     void takeLogServices(const QJsonObject &page);
     void takeLogService(const QJsonObject &service);
@@ -47,6 +55,9 @@ private:
     std::deque<std::pair<QByteArray, Handler>> m_queue;
     QSet<QByteArray> m_requested;
     QSet<QByteArray> m_entryPaths;
-    QByteArrayList m_logServices; // until one is chosen
+    QByteArrayList m_logServices;
+    QJsonObject m_chassis;
+    bool m_hasSupplies = false;
+    bool m_hasThermalLines = false;
 };
 } // namespace Core

@@ -22,20 +22,25 @@ enum IpmiCode : quint8 {
     SupplyInputLost = 1 << 3,
 };
 
+SensorHealth redfishHealth(const QJsonValue &value)
+{
+    const QString health = value.toString();
+    if (health == u"OK")
+        return SensorHealth::Ok;
+    if (health == u"Warning")
+        return SensorHealth::Warning;
+    return health == u"Critical" ? SensorHealth::Critical : SensorHealth::Unknown;
+}
+
 SensorLine redfishSensorLine(const QJsonObject &resource, quint8 type)
 {
-    const QString health = resource.value(u"Status")[u"Health"].toString();
     SensorLine line;
     line.sensor.type = type;
-    line.sensor.name = redfishText(resource.value(u"Name"));
-    if (line.sensor.name.isEmpty())
-        line.sensor.name = redfishText(resource.value(u"FanName"));
-    if (health == u"OK")
-        line.reading.health = SensorHealth::Ok;
-    else if (health == u"Warning")
-        line.reading.health = SensorHealth::Warning;
-    else if (health == u"Critical")
-        line.reading.health = SensorHealth::Critical;
+    for (const char *key : {"Name", "FanName", "DeviceName"}) {
+        if (line.sensor.name.isEmpty())
+            line.sensor.name = redfishText(resource.value(QLatin1String(key)));
+    }
+    line.reading.health = redfishHealth(resource.value(u"Status")[u"Health"]);
     return line;
 }
 
@@ -96,6 +101,46 @@ QList<SensorLine> thermalLines(const QJsonObject &thermal)
     return lines;
 }
 
+QList<SensorLine> thermalMetricLines(const QJsonObject &metrics)
+{
+    QList<SensorLine> lines;
+    const QJsonArray readings = metrics.value(u"TemperatureReadingsCelsius").toArray();
+    for (const QJsonValue reading : readings) {
+        SensorLine line = redfishSensorLine(reading.toObject(), TemperatureSensor);
+        if (line.sensor.name.isEmpty())
+            line.sensor.name = redfishText(reading[u"DataSourceUri"]).section(u'/', -1);
+        line.sensor.unit = CelsiusUnit;
+        line.reading.value = redfishNumber(reading[u"Reading"]);
+        lines << line;
+    }
+    return lines;
+}
+
+QList<SensorLine> fanLines(const QJsonObject &fanResource)
+{
+    if (isAbsentPart(fanResource))
+        return {};
+    const QJsonValue speed = fanResource.value(u"SpeedPercent");
+    SensorLine line = redfishSensorLine(fanResource, FanSensor);
+    line.sensor.unit = RpmUnit;
+    line.sensor.percent = !speed[u"SpeedRPM"].isDouble();
+    line.reading.value
+        = redfishNumber(line.sensor.percent ? speed[u"Reading"] : speed[u"SpeedRPM"]);
+    return {line};
+}
+
+QList<SensorLine> sensorLines(const QJsonObject &sensor)
+{
+    const QString type = sensor.value(u"ReadingType").toString();
+    const bool isTemperature = type == u"Temperature";
+    if (isAbsentPart(sensor) || (!isTemperature && type != u"Rotational"))
+        return {};
+    SensorLine line = redfishSensorLine(sensor, isTemperature ? TemperatureSensor : FanSensor);
+    line.sensor.unit = isTemperature ? CelsiusUnit : RpmUnit;
+    line.reading.value = redfishNumber(sensor.value(u"Reading"));
+    return {line};
+}
+
 SelRecord logEntryRecord(const QJsonObject &entry)
 {
     SelRecord record;
@@ -103,6 +148,8 @@ SelRecord logEntryRecord(const QJsonObject &entry)
         = QDateTime::fromString(entry.value(u"Created").toString(), Qt::ISODate);
     if (created.isValid())
         record.at = created.toSecsSinceEpoch() + created.offsetFromUtc();
+    record.ended = entry.value(u"EntryCode").toString() == u"Deassert";
+    record.severity = redfishHealth(entry.value(u"Severity"));
     record.source = redfishText(entry.value(u"SensorType"));
     for (const char *key : {"Message", "MessageId", "Name"}) {
         if (record.text.isEmpty())
@@ -113,15 +160,16 @@ SelRecord logEntryRecord(const QJsonObject &entry)
     return record;
 }
 
-QByteArray hardwareLogAmong(const QByteArrayList &paths)
+QByteArrayList hardwareLogsAmong(const QByteArrayList &paths)
 {
+    QByteArrayList logs;
     for (const char *id : {"/sel", "/iml", "/eventlog", "/platformlog", "/standardlog", "/log1"}) {
         for (const QByteArray &path : paths) {
             const QByteArray lower = path.toLower();
             if (lower.endsWith(id) || lower.endsWith(QByteArray(id) + '/'))
-                return path;
+                logs << path;
         }
     }
-    return paths.value(0);
+    return logs.isEmpty() ? paths.mid(0, 1) : logs;
 }
 } // namespace Core

@@ -12,7 +12,11 @@ namespace Core
 QString identityOf(const QJsonObject &system); // manufacturer, model and serial number
 SensorLine powerSupplyLine(const QJsonObject &supply);
 QList<SensorLine> thermalLines(const QJsonObject &thermal); // its temperatures and fans
+// Newer BMCs replace Thermal with ThermalSubsystem and Sensors.
+QList<SensorLine> thermalMetricLines(const QJsonObject &metrics);
+QList<SensorLine> fanLines(const QJsonObject &fanResource); // empty if the fan is absent
+QList<SensorLine> sensorLines(const QJsonObject &sensor); // empty unless a temperature or a fan
 SelRecord logEntryRecord(const QJsonObject &entry);
-// Of the paths of log services, the one that most likely holds hardware events. Empty: none.
-QByteArray hardwareLogAmong(const QByteArrayList &paths);
+// The log services that may hold hardware events, the most likely one first.
+QByteArrayList hardwareLogsAmong(const QByteArrayList &paths);
 } // namespace Core

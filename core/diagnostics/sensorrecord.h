@@ -70,9 +70,10 @@ struct SelRecord {
     bool ended = false; // the state went away again
     quint8 offset = 0; // which state, 0..15
     QByteArray data; // the bytes of the event, 3; of an OEM record 6 or 13
-    // A Redfish entry has only `at` and these two, in the BMC's own words.
+    // A Redfish entry has only `at`, `ended` and these three. The texts are the BMC's own.
     QString source = {};
     QString text = {};
+    SensorHealth severity = SensorHealth::Unknown;
     friend bool operator==(const SelRecord &, const SelRecord &) = default;
 };
 // The 16 bytes of an entry of the system event log (32.1). ParseFailed: another length.

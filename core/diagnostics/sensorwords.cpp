@@ -125,7 +125,15 @@ QString eventSource(const SelRecord &record, const QHash<quint8, QString> &names
 
 QString eventText(const SelRecord &record)
 {
-    return record.text.isEmpty() ? rendered(selMeaning(record)) : record.text;
+    if (record.text.isEmpty())
+        return rendered(selMeaning(record));
+    if (record.ended)
+        return rendered(Message::tr("cleared: %1", {record.text}));
+    if (record.severity == SensorHealth::Critical)
+        return rendered(Message::tr("critical: %1", {record.text}));
+    if (record.severity == SensorHealth::Warning)
+        return rendered(Message::tr("warning: %1", {record.text}));
+    return record.text;
 }
 
 QList<Message> stateWords(const SensorRecord &sensor, quint16 states)
