@@ -28,6 +28,7 @@ struct Alert {
     QDateTime until = {};
     QString title = {}; // one line
     QString message = {};
+    QStringList recipients = {}; // of a mail that others have received already; empty: all
     AlertAudience audience = AlertAudience::All; // not stored
     friend bool operator==(const Alert &, const Alert &) = default;
 };

@@ -14,6 +14,9 @@ using namespace Qt::StringLiterals;
 // Without an end, Alertmanager would resolve the alert five minutes after the watcher stops.
 constexpr qint64 firingSeconds = 24 * 3600;
 constexpr qint64 testFiringSeconds = 5 * 60;
+// Alertmanager notifies nobody of an alert that it never saw firing. This is longer than its
+// default group_interval of five minutes.
+constexpr qint64 missedFiringSeconds = 6 * 60;
 
 QJsonObject postableAlert(const Alert &alert, const QString &severity, const QDateTime &end)
 {
@@ -44,7 +47,7 @@ AlertmanagerTarget::AlertmanagerTarget(Server server) : m_server(std::move(serve
     m_server.url = url.toString(QUrl::FullyEncoded);
 }
 
-Core::Expected<void> AlertmanagerTarget::send(const Alert &alert, const SendLimits &limits) const
+SendResult AlertmanagerTarget::send(const Alert &alert, const SendLimits &limits) const
 {
     const QJsonDocument body(alertmanagerAlerts(alert, QDateTime::currentDateTimeUtc()));
     return httpPostJson(m_server, body.toJson(QJsonDocument::Compact), limits);
@@ -55,7 +58,7 @@ QJsonArray alertmanagerAlerts(const Alert &alert, const QDateTime &now)
     QDateTime end
         = now.addSecs(alert.event == AlertEvent::Test ? testFiringSeconds : firingSeconds);
     if (alert.event == AlertEvent::Ended)
-        end = now;
+        end = alert.previousSeverity.isEmpty() ? now.addSecs(missedFiringSeconds) : now;
     QJsonArray alerts{postableAlert(alert, alert.severity, end)};
     // Labels identify an alert, so the one with the former severity has to be resolved.
     if (!alert.previousSeverity.isEmpty() && alert.previousSeverity != alert.severity)

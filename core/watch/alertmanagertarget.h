@@ -12,8 +12,13 @@ class AlertmanagerTarget final : public Target
 {
 public:
     explicit AlertmanagerTarget(Server server); // with Alertmanager's base URL
-    Core::Expected<void> send(const Alert &alert, const SendLimits &limits) const override;
+    SendResult send(const Alert &alert, const SendLimits &limits) const override;
     bool needsRefresh() const override { return true; }
+    // Alertmanager's default group_wait is 30 seconds.
+    std::chrono::milliseconds notificationDelay() const override
+    {
+        return std::chrono::seconds(40);
+    }
 
 private:
     Server m_server;

@@ -14,7 +14,7 @@ BackgroundSender::~BackgroundSender()
     stop();
 }
 
-QFuture<Core::Expected<void>> BackgroundSender::start(Request request)
+QFuture<SendResult> BackgroundSender::start(Request request)
 {
     return QtFuture::makeReadyFuture().then(&m_thread, [this, request = std::move(request)] {
         return request({m_timeout, m_cancelled});

@@ -13,12 +13,12 @@ namespace Watch
 class BackgroundSender
 {
 public:
-    using Request = std::function<Core::Expected<void>(const SendLimits &)>;
+    using Request = std::function<SendResult(const SendLimits &)>;
 
     explicit BackgroundSender(std::chrono::seconds timeout);
     ~BackgroundSender();
 
-    QFuture<Core::Expected<void>> start(Request request);
+    QFuture<SendResult> start(Request request);
     void stop(); // gives a running request a moment to finish, then cancels it
 
 private:

@@ -12,7 +12,7 @@ class CommandTarget final : public Target
 {
 public:
     explicit CommandTarget(QStringList command); // the program, then its arguments
-    Core::Expected<void> send(const Alert &alert, const SendLimits &limits) const override;
+    SendResult send(const Alert &alert, const SendLimits &limits) const override;
 
 private:
     const QStringList m_command;

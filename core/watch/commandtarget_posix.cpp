@@ -31,7 +31,7 @@ CommandTarget::CommandTarget(QStringList command) : m_command(std::move(command)
 {
 }
 
-Expected<void> CommandTarget::send(const Alert &alert, const SendLimits &limits) const
+SendResult CommandTarget::send(const Alert &alert, const SendLimits &limits) const
 {
     const QJsonObject fields = toJson(alert);
     QProcess process;

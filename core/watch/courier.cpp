@@ -11,6 +11,11 @@ namespace Watch
 using namespace Core;
 using namespace std::chrono_literals;
 
+namespace
+{
+constexpr int deferredMailDays = 5; // as mail servers do (RFC 5321, 4.5.4.1)
+} // namespace
+
 Courier::Courier(NamedTarget target, Outbox &outbox)
     : m_target(std::move(target)), m_outbox(outbox), m_sender(m_target.timeout)
 {
@@ -29,8 +34,8 @@ Courier::Courier(NamedTarget target, Outbox &outbox)
 Courier::~Courier()
 {
     m_sender.stop();
-    if (!m_sendingId.isEmpty() && m_sending.result())
-        m_outbox.remove(name(), m_sendingId);
+    if (m_sendingAlert)
+        updateQueue(*m_sendingAlert, m_sending.result());
 }
 
 void Courier::refresh(const QList<Alert> &open)
@@ -43,17 +48,25 @@ void Courier::refresh(const QList<Alert> &open)
         sendNext();
 }
 
+bool Courier::isHeld(const Alert &alert) const
+{
+    return alert.event == AlertEvent::Ended
+        && !m_notifiesAt.value({alert.cluster, alert.incident}).hasExpired();
+}
+
 // Prefers the alert with the fewest failures, so that one that the target always rejects does not
 // block those of other incidents.
 std::optional<Alert> Courier::takeNext()
 {
     std::optional<Alert> next;
-    QSet<std::pair<QString, QString>> waiting;
+    QSet<IncidentKey> waiting;
+    QSet<IncidentKey> waitingForSome; // recipients
     for (const Alert &alert : m_outbox.queue(name())) {
-        if (waiting.contains({alert.cluster, alert.incident}))
+        QSet<IncidentKey> &earlier = alert.recipients.isEmpty() ? waiting : waitingForSome;
+        if (earlier.contains({alert.cluster, alert.incident}))
             continue;
-        waiting.insert({alert.cluster, alert.incident});
-        if (!next || m_failures.value(alert.id) < m_failures.value(next->id))
+        earlier.insert({alert.cluster, alert.incident});
+        if (!isHeld(alert) && (!next || m_failures.value(alert.id) < m_failures.value(next->id)))
             next = alert;
     }
     m_refreshes.removeIf([&waiting](const Alert &alert) {
@@ -66,45 +79,84 @@ std::optional<Alert> Courier::takeNext()
 
 void Courier::sendNext()
 {
-    if (!m_sendingId.isEmpty())
+    if (m_sendingAlert)
         return;
+    if (!m_pause.hasExpired())
+        return m_retry.start(int(m_pause.remainingTime()));
     const std::optional<Alert> alert = takeNext();
-    if (!alert)
+    if (!alert) {
+        if (!m_outbox.queue(name()).isEmpty()) // held
+            m_retry.start(1s);
         return;
+    }
     m_retry.stop();
-    m_sendingId = alert->id;
+    m_sendingAlert = alert;
     m_sending
         = m_sender.start([target = m_target.target, alert = *alert](const SendLimits &limits) {
               return target->send(alert, limits);
           });
-    whenDone(m_sending, this, [this](const Expected<void> &result) {
-        finish(std::exchange(m_sendingId, {}), result);
+    whenDone(m_sending, this, [this, alert = *alert](const SendResult &result) {
+        m_sendingAlert.reset();
+        finish(alert, result);
     });
 }
 
-void Courier::finish(const QString &alertId, const Expected<void> &result)
+bool Courier::updateQueue(const Alert &alert, const SendResult &result)
 {
+    const std::optional<QStringList> remaining
+        = result ? QStringList() : result.error().remainingRecipients;
+    const bool hasExpired = !alert.recipients.isEmpty()
+        && alert.at.addDays(deferredMailDays) < QDateTime::currentDateTimeUtc();
+    if (hasExpired || (remaining && remaining->isEmpty())) {
+        m_outbox.remove(name(), alert.id);
+        return true;
+    }
+    if (remaining)
+        m_outbox.limitRecipients(name(), alert.id, *remaining);
+    return false;
+}
+
+void Courier::finish(const Alert &alert, const SendResult &result)
+{
+    const bool wasQueued = std::ranges::count(m_outbox.queue(name()), alert.id, &Alert::id) > 0;
     m_succeeded = result.has_value();
     emit attempted(result ? Message() : result.error().what);
-    if (result) {
-        for (const Alert &alert : m_outbox.queue(name())) {
-            if (alert.id == alertId)
-                emit delivered(alert);
-        }
-        m_outbox.remove(name(), alertId);
-        m_failures.clear();
-        m_retryDelay = 0s;
-        if (!std::exchange(m_reportedFailure, {}).isEmpty())
-            emit notice(Message::tr("Target %1 accepts alerts again.", {name()}));
-        return sendNext();
-    }
-    if (std::ranges::count(m_outbox.queue(name()), alertId, &Alert::id) > 0)
-        ++m_failures[alertId];
-    else
+    if (wasQueued && alert.recipients.isEmpty() && (result || result.error().remainingRecipients))
+        emit delivered(alert);
+    if (!wasQueued && !result)
         m_refreshes.clear(); // the next refresh replaces them
-    if (std::exchange(m_reportedFailure, result.error().what) != result.error().what)
+    if (!updateQueue(alert, result))
+        return scheduleRetry(alert, result.error());
+    if (!result)
+        emit notice(Message::tr("Target %1 did not deliver “%2” to everyone: %3.",
+                                {name(), alert.title, MessageList{result.error().what}}));
+    else if (!std::exchange(m_reportedFailure, {}).isEmpty())
+        emit notice(Message::tr("Target %1 accepts alerts again.", {name()}));
+    m_notifiesAt.removeIf([](const auto &entry) { return entry.value().hasExpired(); });
+    if (wasQueued && alert.event == AlertEvent::Opened)
+        m_notifiesAt.insert({alert.cluster, alert.incident},
+                            QDeadlineTimer(m_target.target->notificationDelay()));
+    m_failures.clear();
+    m_retryDelay = 0s;
+    sendNext();
+}
+
+void Courier::scheduleRetry(const Alert &alert, const SendError &error)
+{
+    const QList<Alert> queue = m_outbox.queue(name());
+    if (std::ranges::count(queue, alert.id, &Alert::id) > 0)
+        ++m_failures[alert.id];
+    if (std::exchange(m_reportedFailure, error.what) != error.what)
         emit notice(Message::tr("Cannot send to target %1: %2. Retrying.",
-                                {name(), MessageList{result.error().what}}));
+                                {name(), MessageList{error.what}}));
+    m_pause = QDeadlineTimer(error.retryAfter);
+    // The server works, so the alerts that nobody has received yet need not wait.
+    const bool isPartial = error.remainingRecipients || !alert.recipients.isEmpty();
+    const auto isUntried = [this](const Alert &one) {
+        return one.recipients.isEmpty() && !m_failures.contains(one.id);
+    };
+    if (isPartial && std::ranges::any_of(queue, isUntried))
+        return m_retry.start(1s);
     m_retryDelay = std::clamp(2 * m_retryDelay, 1s, 60s);
     m_retry.start(m_retryDelay);
 }

@@ -5,10 +5,12 @@
 #include "core/watch/backgroundsender.h"
 #include "core/watch/outbox.h"
 
+#include <QDeadlineTimer>
+
 namespace Watch
 {
 // Delivers the queued alerts of one target, and retries until the target accepts them. The alerts
-// of one incident keep their order. Main thread.
+// of one incident keep their order, but a deferred mail recipient delays no other. Main thread.
 class Courier : public QObject
 {
     Q_OBJECT
@@ -27,9 +29,14 @@ signals:
     void delivered(const Watch::Alert &alert); // one that was queued
 
 private:
+    using IncidentKey = std::pair<QString, QString>; // cluster and incident
+
+    bool isHeld(const Alert &alert) const;
     std::optional<Alert> takeNext();
     void sendNext();
-    void finish(const QString &alertId, const Core::Expected<void> &result);
+    bool updateQueue(const Alert &alert, const SendResult &result); // false: it stays queued
+    void finish(const Alert &alert, const SendResult &result);
+    void scheduleRetry(const Alert &alert, const SendError &error);
 
     const NamedTarget m_target;
     Outbox &m_outbox;
@@ -38,8 +45,10 @@ private:
     std::chrono::seconds m_retryDelay{0};
     std::optional<bool> m_succeeded;
     Core::Message m_reportedFailure;
-    QString m_sendingId; // empty: idle
-    QFuture<Core::Expected<void>> m_sending;
+    QDeadlineTimer m_pause; // from Retry-After
+    QHash<IncidentKey, QDeadlineTimer> m_notifiesAt; // see Target::notificationDelay()
+    std::optional<Alert> m_sendingAlert;
+    QFuture<SendResult> m_sending;
     QTimer m_retry;
     BackgroundSender m_sender;
 };

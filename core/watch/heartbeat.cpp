@@ -25,7 +25,7 @@ void Heartbeat::beat()
     m_sending = true;
     const auto request
         = [server = m_config.server](const SendLimits &limits) { return httpGet(server, limits); };
-    whenDone(m_sender.start(request), this, [this](const Expected<void> &result) {
+    whenDone(m_sender.start(request), this, [this](const SendResult &result) {
         m_sending = false;
         report(result ? Message() : result.error().what);
     });

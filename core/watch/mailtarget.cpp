@@ -48,9 +48,16 @@ MailTarget::MailTarget(Server server, MailSecurity security, Envelope envelope)
 {
 }
 
-Core::Expected<void> MailTarget::send(const Alert &alert, const SendLimits &limits) const
+SendResult MailTarget::send(const Alert &alert, const SendLimits &limits) const
 {
-    return smtpSend(m_server, m_security, m_envelope, mailOf(alert, m_envelope), limits);
+    Envelope envelope = m_envelope;
+    envelope.to.removeDuplicates();
+    if (!alert.recipients.isEmpty())
+        envelope.to.removeIf(
+            [&alert](const QString &one) { return !alert.recipients.contains(one); });
+    if (envelope.to.isEmpty()) // the remaining recipients are no longer configured
+        return {};
+    return smtpSend(m_server, m_security, envelope, mailOf(alert, m_envelope), limits);
 }
 
 bool isMailAddress(const QString &text)

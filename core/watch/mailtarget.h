@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/watch/transfer.h"
+#include "core/watch/smtp.h"
 
 namespace Watch
 {
@@ -10,7 +10,7 @@ class MailTarget final : public Target
 {
 public:
     MailTarget(Server server, MailSecurity security, Envelope envelope);
-    Core::Expected<void> send(const Alert &alert, const SendLimits &limits) const override;
+    SendResult send(const Alert &alert, const SendLimits &limits) const override;
 
 private:
     const Server m_server;

@@ -4,6 +4,7 @@
 
 #include "core/incidents/incidentjson.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace Watch
@@ -71,7 +72,10 @@ Expected<void> Outbox::load()
             m_announcements[cluster] << Announcement{cluster, row.value(1).toString(), *record};
     };
     const auto takeAlert = [this](const QSqlQuery &row) {
-        m_queues[row.value(0).toString()] << alertFromJson(storedObject(row.value(1)));
+        const QJsonObject stored = storedObject(row.value(1));
+        Alert alert = alertFromJson(stored);
+        alert.recipients = stored[u"recipients"].toVariant().toStringList();
+        m_queues[row.value(0).toString()] << alert;
     };
     return m_database.read(u"SELECT name, since FROM clusters"_s, {}, takeCluster)
         .and_then([&] {
@@ -149,6 +153,21 @@ void Outbox::forgetOldAnnouncements(const QDateTime &now)
                     {one.cluster, one.record.id}};
         }
         all.removeIf(isOld);
+    }
+    save();
+}
+
+void Outbox::limitRecipients(const QString &target, const QString &alertId,
+                             const QStringList &recipients)
+{
+    for (Alert &alert : m_queues[target]) {
+        if (alert.id != alertId)
+            continue;
+        alert.recipients = recipients;
+        QJsonObject stored = toJson(alert);
+        stored.insert(u"recipients", QJsonArray::fromStringList(recipients));
+        m_unsaved << Write{u"UPDATE queue SET alert = ? WHERE target = ? AND alert_id = ?"_s,
+                           {storedText(stored), target, alertId}};
     }
     save();
 }

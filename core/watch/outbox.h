@@ -43,6 +43,8 @@ public:
     void setFilter(const QString &target, std::function<bool(const Alert &)> wants);
     void enqueue(const Alert &alert);
     QList<Alert> queue(const QString &target) const { return m_queues.value(target); }
+    void limitRecipients(const QString &target, const QString &alertId,
+                         const QStringList &recipients);
     void remove(const QString &target, const QString &alertId);
 
 signals:

@@ -15,15 +15,26 @@ struct SendLimits {
     const std::atomic_bool &cancelled;
 };
 
+struct SendError : Core::Error {
+    SendError(Core::Error error) : Core::Error(std::move(error)) { } // a plain failure
+
+    std::chrono::seconds retryAfter{0}; // as the server requested
+    // Set if some mail recipients need no further attempt. It lists the others, and may be empty.
+    std::optional<QStringList> remainingRecipients;
+};
+using SendResult = tl::expected<void, SendError>;
+
 // A destination of alerts.
 class Target
 {
 public:
     virtual ~Target() = default;
     // Blocks; any thread. The error never contains a secret or a URL.
-    virtual Core::Expected<void> send(const Alert &alert, const SendLimits &limits) const = 0;
+    virtual SendResult send(const Alert &alert, const SendLimits &limits) const = 0;
     // Whether the target forgets an open incident unless it is sent again regularly.
     virtual bool needsRefresh() const { return false; }
+    // How long an incident must stay open at the target before it notifies anyone.
+    virtual std::chrono::milliseconds notificationDelay() const { return {}; }
 };
 
 struct NamedTarget {

@@ -9,6 +9,7 @@
 #include "core/watch/webhooktarget.h"
 
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QUrl>
 
 namespace Watch
@@ -34,12 +35,16 @@ Server readLogin(ConfigSection &section)
 
 Envelope readEnvelope(ConfigSection &section)
 {
-    const Envelope envelope{section.requiredText(u"from"_s), section.texts(u"to"_s)};
+    const Envelope envelope{section.requiredText(u"from"_s), section.texts(u"to"_s),
+                            section.text(u"heloName"_s, {})};
     const Message required = Message::tr("An address such as ops@example.org is required.");
     if (!isMailAddress(envelope.from))
         section.reject(u"from"_s, required);
     if (envelope.to.isEmpty() || !std::ranges::all_of(envelope.to, isMailAddress))
         section.reject(u"to"_s, required);
+    static const QRegularExpression hostName(uR"(\A([A-Za-z0-9.-]{0,255}|\[[\w.:]+\])\z)"_s);
+    if (!hostName.match(envelope.heloName).hasMatch())
+        section.reject(u"heloName"_s, Message::tr("A host name or an IP address is required."));
     return envelope;
 }
 

@@ -4,7 +4,7 @@
 
 #include "core/watch/target.h"
 
-// HTTP and SMTP requests, through libcurl. They block; any thread.
+// HTTP requests, through libcurl. They block; any thread.
 namespace Watch
 {
 struct Server {
@@ -16,15 +16,7 @@ struct Server {
 };
 
 // These succeed for a 2xx status only, and follow no redirect.
-Core::Expected<void> httpGet(const Server &server, const SendLimits &limits);
-Core::Expected<void> httpPostJson(const Server &server, const QByteArray &json,
-                                  const SendLimits &limits);
+SendResult httpGet(const Server &server, const SendLimits &limits);
+SendResult httpPostJson(const Server &server, const QByteArray &json, const SendLimits &limits);
 
-enum class MailSecurity : quint8 { StartTls, Tls, None };
-struct Envelope {
-    QString from;
-    QStringList to;
-};
-Core::Expected<void> smtpSend(const Server &server, MailSecurity security, const Envelope &envelope,
-                              const QByteArray &mail, const SendLimits &limits);
 } // namespace Watch

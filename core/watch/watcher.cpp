@@ -146,7 +146,9 @@ bool Watcher::canDeliver() const
     const QDateTime limit = QDateTime::currentDateTimeUtc().addSecs(-stuckAfter.count());
     const auto isStuck = [&](const NamedTarget &target) {
         const QList<Alert> queue = m_outbox.queue(target.name);
-        return !queue.isEmpty() && queue.first().at < limit;
+        return std::ranges::any_of(queue, [&limit](const Alert &alert) {
+            return alert.recipients.isEmpty() && alert.at < limit;
+        });
     };
     return m_config.targets.isEmpty() || !std::ranges::all_of(m_config.targets, isStuck);
 }

@@ -11,7 +11,7 @@ WebhookTarget::WebhookTarget(Server server, std::optional<BodyTemplate> body, QS
 {
 }
 
-Core::Expected<void> WebhookTarget::send(const Alert &alert, const SendLimits &limits) const
+SendResult WebhookTarget::send(const Alert &alert, const SendLimits &limits) const
 {
     const QJsonDocument body(m_body ? m_body->render(alert, m_topic) : toJson(alert));
     return httpPostJson(m_server, body.toJson(QJsonDocument::Compact), limits);

@@ -12,7 +12,7 @@ class WebhookTarget final : public Target
 public:
     // Without a template, the body is toJson(Alert).
     WebhookTarget(Server server, std::optional<BodyTemplate> body, QString topic);
-    Core::Expected<void> send(const Alert &alert, const SendLimits &limits) const override;
+    SendResult send(const Alert &alert, const SendLimits &limits) const override;
 
 private:
     const Server m_server;
