@@ -5,6 +5,8 @@
 #include "core/config/writtenaddress.h"
 #include "core/transport/sshdestination.h"
 
+#include <algorithm>
+
 namespace Core
 {
 namespace
@@ -41,11 +43,33 @@ SshEndpoint writtenEndpoint(const QString &text, const ProfileMachine &behind)
     return endpoint;
 }
 
+// The machines of a cluster often share the alias of the first one. Profiles of earlier releases do
+// not record whose it is, so there it must be unshared, or be the machine's name.
+bool ownsAlias(const ProfileMachine &machine, const QList<ProfileMachine> &machines)
+{
+    const auto sharesAlias = [&machine](const ProfileMachine &other) {
+        return other.name != machine.name && other.sshAlias == machine.sshAlias;
+    };
+    if (machine.sshAliasAddress.isEmpty())
+        return machine.sshAlias == machine.name.text()
+            || (machine.kind == ProfileMachineKind::Node
+                && std::ranges::none_of(machines, sharesAlias));
+    return machine.sshAliasAddress == machine.address
+        && std::ranges::none_of(machines, [&](const ProfileMachine &other) {
+               return sharesAlias(other) && other.sshAliasAddress == other.address;
+           });
+}
+
 // behind: the machines that were passed on the way here.
 SshEndpoint chained(const ProfileMachine &machine, const ClusterProfile &profile,
                     QList<NodeName> behind)
 {
     SshEndpoint endpoint = directEndpoint(machine);
+    endpoint.ownsAlias = !machine.sshAlias.isEmpty() && ownsAlias(machine, profile.machines);
+    for (const ProfileMachine &other : profile.machines) {
+        if (other.name != machine.name && other.port == machine.port)
+            endpoint.otherHosts << other.address;
+    }
     if (machine.jumpHost.isEmpty())
         return endpoint;
     const ProfileMachine *const named = machineCalled(profile.machines, machine.jumpHost);

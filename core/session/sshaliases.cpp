@@ -27,6 +27,7 @@ ProfileMachine resolvedMachine(ProfileMachine entered, const SshEndpoint &found)
     if (found.user != entered.user)
         entered.elevation = Elevation::Sudo; // only root is ever replaced
     entered.address = found.host;
+    entered.sshAliasAddress = found.host;
     entered.port = found.port;
     entered.user = found.user;
     return entered;

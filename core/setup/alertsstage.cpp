@@ -57,6 +57,7 @@ ClusterProfile profileForWatcher(const SetupState &state)
         machine.elevation = Elevation::None;
         machine.identityFile = machine.knownHostsFile = machine.sshAlias = machine.jumpHost
             = machine.bmc = QString();
+        machine.sshAliasAddress.clear();
         machine.unknown = {};
     }
     return profile;

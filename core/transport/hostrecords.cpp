@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/hostrecords.h"
 
+#include "core/transport/revokedkeys.h"
 #include "core/transport/sshsettings.h"
 
 #include <QDir>
@@ -13,6 +14,7 @@ Expected<HostRecords> HostRecords::read(const SshEndpoint &endpoint)
 {
     const SshSettings settings = endpoint.settings ? *endpoint.settings : SshSettings();
     HostRecords records;
+    records.m_revokedKeysFile = settings.revokedKeysFile;
     if (settings.hostKeyAlias.isEmpty()) {
         records.m_name = endpoint.host;
         records.m_port = endpoint.port;
@@ -40,8 +42,30 @@ Expected<HostRecords> HostRecords::read(const SshEndpoint &endpoint)
     return records;
 }
 
+// As in OpenSSH, a list that cannot be read revokes every key.
+Expected<void> HostRecords::checkRevocation(const HostKey &key) const
+{
+    if (m_revokedKeysFile.isEmpty())
+        return {};
+    const Expected<QByteArray> content = readKnownHosts(m_revokedKeysFile);
+    std::optional<bool> revoked;
+    if (content && QFileInfo::exists(m_revokedKeysFile))
+        revoked = isKeyRevoked(*content, key);
+    if (!revoked)
+        return failure(ErrorKind::HostKeyChanged,
+                       Message::tr("The host key of %1 cannot be checked, because the "
+                                   "RevokedHostKeys file %2 is missing or damaged",
+                                   {m_name, QDir::toNativeSeparators(m_revokedKeysFile)}));
+    if (*revoked)
+        return tl::unexpected(
+            mismatch({m_revokedKeysFile, {}}, key, {HostKeyVerdict::Revoked, {}}));
+    return {};
+}
+
 Expected<bool> HostRecords::knows(const HostKey &key) const
 {
+    if (const Expected<void> allowed = checkRevocation(key); !allowed)
+        return tl::unexpected(allowed.error());
     bool known = false;
     std::optional<Error> changed;
     for (const File &file : m_files) {

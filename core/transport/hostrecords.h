@@ -25,11 +25,13 @@ private:
         QString path;
         QByteArray text;
     };
+    Expected<void> checkRevocation(const HostKey &key) const;
     Error mismatch(const File &file, const HostKey &key, const HostKeyCheck &check) const;
 
     QString m_name; // HostKeyAlias, or the host
     int m_port = 22;
     QList<File> m_files; // Binôme's own first
+    QString m_revokedKeysFile;
     QByteArrayList m_keyTypes;
 };
 

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/sshalgorithms.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace Core
@@ -19,7 +21,9 @@ const AlgorithmList lists[] = {
     {SSH_OPTIONS_KEY_EXCHANGE, SSH_OPTIONS_KEY_EXCHANGE,
      "curve25519-sha256,curve25519-sha256@libssh.org,ecdh-sha2-nistp256,ecdh-sha2-nistp384,"
      "ecdh-sha2-nistp521,diffie-hellman-group18-sha512,diffie-hellman-group16-sha512,"
-     "diffie-hellman-group-exchange-sha256,diffie-hellman-group14-sha256",
+     "diffie-hellman-group-exchange-sha256,diffie-hellman-group14-sha256,"
+     // libssh ignores these until it supports them.
+     "mlkem768x25519-sha256,sntrup761x25519-sha512,sntrup761x25519-sha512@openssh.com",
      "diffie-hellman-group14-sha1,diffie-hellman-group1-sha1"},
     {SSH_OPTIONS_CIPHERS_C_S, SSH_OPTIONS_CIPHERS_S_C,
      "chacha20-poly1305@openssh.com,aes256-gcm@openssh.com,aes128-gcm@openssh.com,aes256-ctr,"
@@ -33,6 +37,7 @@ const AlgorithmList lists[] = {
      "sk-ssh-ed25519@openssh.com,sk-ecdsa-sha2-nistp256@openssh.com,rsa-sha2-512,rsa-sha2-256,"
      "ssh-ed25519-cert-v01@openssh.com,ecdsa-sha2-nistp256-cert-v01@openssh.com,"
      "ecdsa-sha2-nistp384-cert-v01@openssh.com,ecdsa-sha2-nistp521-cert-v01@openssh.com,"
+     "sk-ssh-ed25519-cert-v01@openssh.com,sk-ecdsa-sha2-nistp256-cert-v01@openssh.com,"
      "rsa-sha2-512-cert-v01@openssh.com,rsa-sha2-256-cert-v01@openssh.com",
      "ssh-rsa,ssh-rsa-cert-v01@openssh.com"},
 };
@@ -61,6 +66,22 @@ QByteArray preferredFirst(QByteArrayList algorithms, const QByteArrayList &keyTy
     return algorithms.join(',');
 }
 } // namespace
+
+AlgorithmMismatch algorithmMismatch(const QString &libraryError)
+{
+    static const QRegularExpression serverList(QStringLiteral("server \\[([^\\]]*)"));
+    static const QRegularExpression postQuantum(QStringLiteral("sntrup|mlkem|mldsa"));
+    const QByteArray offered = serverList.match(libraryError).captured(1).toLatin1();
+    QByteArrayList legacy = hostKeyTypes(true);
+    for (const AlgorithmList &list : lists)
+        legacy << QByteArray(list.old).split(',');
+    const auto isOffered
+        = [names = offered.split(',')](const QByteArray &one) { return names.contains(one); };
+    if (offered.isEmpty() || std::ranges::any_of(legacy, isOffered))
+        return AlgorithmMismatch::OnlyLegacy;
+    return QString::fromLatin1(offered).contains(postQuantum) ? AlgorithmMismatch::TooNew
+                                                              : AlgorithmMismatch::Unsupported;
+}
 
 bool setAlgorithms(ssh_session session, bool legacy, const QByteArrayList &preferredKeyTypes)
 {

@@ -8,6 +8,10 @@
 
 namespace Core
 {
+enum class AlgorithmMismatch : quint8 { OnlyLegacy, TooNew, Unsupported };
+// Why a negotiation failed, judged by the server's list in libssh's error.
+AlgorithmMismatch algorithmMismatch(const QString &libraryError);
+
 // What may be negotiated. The lists are written here and not left to the library, whose defaults
 // differ between its releases and between distributions. `legacy` adds, behind everything else,
 // what OpenSSH 6.0 (Debian 7, Proxmox VE 3) offers at best: SHA-1 signatures,

@@ -80,6 +80,18 @@ bool setOptions(ssh_session session, const SshEndpoint &endpoint)
 const QString noMatch = QStringLiteral("no match for method");
 const QString badSignature = QStringLiteral("verify server hostkey signature");
 
+Message noCommonAlgorithm(const SshEndpoint &endpoint, const QString &detail)
+{
+    const AlgorithmMismatch mismatch = algorithmMismatch(detail);
+    if (mismatch == AlgorithmMismatch::TooNew)
+        return Message::tr("%1 offers only SSH algorithms that are too new for Binôme's SSH "
+                           "library. Add curve25519-sha256 to KexAlgorithms in its sshd_config");
+    if (mismatch == AlgorithmMismatch::Unsupported || endpoint.legacyAlgorithms)
+        return Message::tr("%1 and Binôme have no SSH algorithm in common");
+    return Message::tr("%1 offers only legacy SSH algorithms. To connect anyway, "
+                       "allow legacy algorithms for this machine");
+}
+
 Error exchangeError(const SshEndpoint &endpoint, ssh_session session, const QByteArray &greeting,
                     const QString &detail)
 {
@@ -100,11 +112,7 @@ Error exchangeError(const SshEndpoint &endpoint, ssh_session session, const QByt
             Message::tr("%1 closed the connection on port %2 before sending the SSH banner"));
     const bool noCommon = detail.contains(noMatch) || detail.contains(QLatin1String("RSA key"));
     if (noCommon)
-        return error(ErrorKind::Refused,
-                     endpoint.legacyAlgorithms
-                         ? Message::tr("%1 and Binôme have no SSH algorithm in common")
-                         : Message::tr("%1 offers only legacy SSH algorithms. To connect anyway, "
-                                       "allow legacy algorithms for this machine"));
+        return error(ErrorKind::Refused, noCommonAlgorithm(endpoint, detail));
     if (detail.contains(badSignature))
         return unprovenHostKey(endpoint.host, hasCryptoPolicy(), detail);
     return error(ErrorKind::Unreachable,

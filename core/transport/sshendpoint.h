@@ -4,6 +4,8 @@
 
 #include "core/base/error.h"
 
+#include <QStringList>
+
 #include <chrono>
 #include <memory>
 
@@ -36,6 +38,9 @@ struct SshEndpoint {
     // The name to look up in the OpenSSH configuration before connecting; empty: no lookup.
     QString configName = {};
     std::shared_ptr<const SshSettings> settings = {}; // the result of that lookup; null: none
+    // `configName` names this very machine, so its HostName counts even if `host` differs.
+    bool ownsAlias = false;
+    QStringList otherHosts = {}; // of the cluster's other machines, where an alias never leads
 };
 
 // What went wrong on the way there; in the sentence %1 is its host, %2 its port.

@@ -9,6 +9,8 @@
 #include <QFileInfo>
 #include <QtEndian>
 
+#include <algorithm>
+
 namespace Core
 {
 QStringList defaultKeyFiles()
@@ -120,6 +122,34 @@ SshKey withCertificate(const SshKey &key, const SshKey &certificate)
     if (ssh_pki_copy_cert_to_privkey(certificate.get(), copy.get()) != SSH_OK)
         return {};
     return copy;
+}
+
+// OpenSSH's format holds the key type in clear, even with a passphrase.
+bool isFidoKey(const QString &path)
+{
+    const QByteArray header = "-----BEGIN OPENSSH PRIVATE KEY-----";
+    QByteArray text = keyText(path);
+    QByteArray decoded;
+    if (text.startsWith(header))
+        decoded = QByteArray::fromBase64(text.remove(0, header.size()));
+    const bool isFido = decoded.contains("sk-ssh-ed25519@") || decoded.contains("sk-ecdsa-sha2-");
+    wipe(text);
+    wipe(decoded);
+    return isFido;
+}
+
+std::optional<Message> fidoKeyAdvice(QStringList paths)
+{
+    const QString folder = QDir::homePath() + QStringLiteral("/.ssh/");
+    if (paths.isEmpty())
+        paths = {folder + QStringLiteral("id_ed25519_sk"), folder + QStringLiteral("id_ecdsa_sk")};
+    const auto key = std::find_if(paths.cbegin(), paths.cend(), isFidoKey);
+    if (key == paths.cend())
+        return std::nullopt;
+    return Message::tr(
+        "The login failed. %1 is a FIDO key, which Binôme can use only through an SSH agent. Load "
+        "it with ssh-add; if it is loaded, check that the server accepts it",
+        {QDir::toNativeSeparators(*key)});
 }
 
 std::optional<Message> wrongKeyFormat(const QString &path)

@@ -28,6 +28,10 @@ std::vector<SshKey> certificatesFor(const SshKey &key, const QStringList &files)
 // A copy of a private key that logs in with the certificate. Null on failure.
 SshKey withCertificate(const SshKey &key, const SshKey &certificate);
 
+bool isFidoKey(const QString &path); // a private key that only its token can use
+// What to do if one of the files is a FIDO key. Without files, the default ones are checked.
+std::optional<Message> fidoKeyAdvice(QStringList paths);
+
 // What to do if the file is a PuTTY key or a public key; none for any other file.
 std::optional<Message> wrongKeyFormat(const QString &path);
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/transport/sshlogin.h"
 
+#include "core/transport/loginprompt.h"
 #include "core/transport/sshcontrol.h"
 #include "core/transport/sshkeyfiles.h"
 #include "core/transport/sshplatform.h"
@@ -9,7 +10,6 @@
 
 #include <QDeadlineTimer>
 #include <QFileInfo>
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -20,27 +20,6 @@ namespace
 constexpr int attempts = 3; // of one secret, as ssh's NumberOfPasswordPrompts
 const QString agentName = QStringLiteral("agent"); // among the keys, for the person
 constexpr int mostRounds = 8; // partial successes in a row; no sane server wants as many
-
-// The same answer serves the next login. Not "Password & verification code:", nor any other prompt:
-// what is worth keeping besides is not known, and an old code counts as a failed login.
-bool asksForPassword(const QString &prompt)
-{
-    static const QRegularExpression plain(
-        QStringLiteral("^\\s*(?:\\S+'s )?password(?: for \\S+)?\\s*:\\s*$"),
-        QRegularExpression::CaseInsensitiveOption);
-    return plain.match(prompt).hasMatch();
-}
-
-// As much of a server's words as is worth reading, without what could move a cursor.
-QString shownText(const QString &words)
-{
-    constexpr qsizetype most = 2000;
-    QString text = words.left(most);
-    text.remove(u'\r');
-    text.replace(u'\t', u' ');
-    text.removeIf([](QChar one) { return one != u'\n' && !one.isPrint(); });
-    return text.trimmed();
-}
 } // namespace
 
 SshLogin::SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker)
@@ -114,7 +93,9 @@ std::optional<Message> SshLogin::keyFormatProblem() const
         return problem;
     if (!m_tried.isEmpty() && m_tried != QStringList{agentName})
         return std::nullopt;
-    return wrongKeyFormat(m_settings.identityFiles.value(0));
+    if (std::optional<Message> problem = wrongKeyFormat(m_settings.identityFiles.value(0)))
+        return problem;
+    return fidoKeyAdvice(namedKeyFiles());
 }
 
 // One pass over the methods; after a partial success the server offers others, so it starts anew.
@@ -217,7 +198,7 @@ SshLogin::Outcome SshLogin::withKeys(bool mayAsk)
 // Keys that open without a passphrase when `mayAsk` is false, the locked ones when it is true.
 SshLogin::Outcome SshLogin::withKey(const QString &path, bool mayAsk)
 {
-    if (m_spent.contains(path) || wrongKeyFormat(path))
+    if (m_spent.contains(path) || wrongKeyFormat(path) || isFidoKey(path))
         return Outcome::Denied;
     const SshKey key = importedKey(path, nullptr);
     if (key)
@@ -342,7 +323,7 @@ bool SshLogin::promptAnswered(unsigned number, int attempt)
 // Kept until something is asked, and for the refusal.
 void SshLogin::hear(const QString &words)
 {
-    const QString text = shownText(words);
+    const QString text = printableServerText(words);
     if (!text.isEmpty())
         m_said.append(text);
 }

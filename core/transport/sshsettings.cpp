@@ -100,6 +100,7 @@ void expandSshPaths(SshSettings &settings, const SshTokens &tokens)
         for (QString &path : *paths)
             path = expandedSshPath(path, tokens);
     }
+    settings.revokedKeysFile = expandedSshPath(settings.revokedKeysFile, tokens);
     if (settings.agentSocket)
         settings.agentSocket = expandedSshPath(*settings.agentSocket, tokens);
 }
@@ -173,6 +174,8 @@ void takeSshOption(SshSettings &settings, const QString &key, const QString &pri
         settings.agentSocket = agentSocketOf(value);
     else if (key == u"hostkeyalias")
         settings.hostKeyAlias = value;
+    else if (key == u"revokedhostkeys")
+        settings.revokedKeysFile = value;
     else if (key == u"userknownhostsfile" || key == u"globalknownhostsfile")
         settings.knownHostsFiles << knownHostsPaths(value);
 }
@@ -193,6 +196,8 @@ Expected<SshSettings> parseSshSettings(const QByteArray &output)
 
 bool borrowsSettings(const SshEndpoint &endpoint, const SshSettings &settings)
 {
+    if (endpoint.ownsAlias && !endpoint.otherHosts.contains(settings.hostName, Qt::CaseInsensitive))
+        return false;
     return !isSameHost(endpoint.host, settings.hostName)
         && !isSameHost(endpoint.host, SshDestination::fromText(endpoint.configName).host);
 }

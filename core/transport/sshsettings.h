@@ -24,6 +24,7 @@ struct SshSettings {
     std::optional<QString> agentSocket; // none: SSH_AUTH_SOCK; empty: no agent
     QString hostKeyAlias;
     QStringList knownHostsFiles; // the user's and the system's; never written
+    QString revokedKeysFile;
 
     bool hasProxy() const { return !proxyJump.isEmpty() || !proxyCommand.isEmpty(); }
     bool hasProxyOrKeys() const { return hasProxy() || !identityFiles.isEmpty() || agentSocket; }
@@ -36,8 +37,8 @@ void takeSshOption(SshSettings &settings, const QString &key, const QString &pri
 // user or valid port.
 Expected<SshSettings> parseSshSettings(const QByteArray &output);
 
-// Whether the endpoint has another address than the host whose settings it uses, as the second node
-// of a cluster does with the settings of the first.
+// Whether the endpoint uses the settings of another host, as the second node of a cluster does with
+// those of the first. Otherwise, the configured HostName replaces its address.
 bool borrowsSettings(const SshEndpoint &endpoint, const SshSettings &settings);
 
 // The endpoint with these settings applied, their tokens expanded, and `configName` cleared. Jump
