@@ -2,15 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/config/clusterprofile.h"
 
-#include "core/base/paths.h"
-#include "core/base/privatefile.h"
-#include "core/base/wholefile.h"
+#include "core/config/jsonfile.h"
 #include "core/config/jsonobjectreader.h"
-#include "core/config/safefile.h"
+#include "core/config/nearmiss.h"
 #include "core/config/writtenaddress.h"
 
-#include <QDir>
-#include <QFile>
 #include <QJsonDocument>
 #include <QRegularExpression>
 #include <QSet>
@@ -20,7 +16,7 @@ namespace Core
 namespace
 {
 constexpr int formatVersion = 1;
-const QString suffix = QStringLiteral(".json");
+constexpr qsizetype mostMachines = 100;
 const QStringList kinds{QStringLiteral("node"), QStringLiteral("quorumServer")};
 const QStringList roles{QStringLiteral("observer"), QStringLiteral("operator"),
                         QStringLiteral("administrator")};
@@ -30,6 +26,7 @@ const std::pair<QString, QString ProfileMachine::*> optionalTexts[]{
     {QStringLiteral("rootPrefix"), &ProfileMachine::rootPrefix},
     {QStringLiteral("jumpHost"), &ProfileMachine::jumpHost},
     {QStringLiteral("sshAlias"), &ProfileMachine::sshAlias},
+    {QStringLiteral("sshAliasAddress"), &ProfileMachine::sshAliasAddress},
     {QStringLiteral("bmc"), &ProfileMachine::bmc},
     {QStringLiteral("supply"), &ProfileMachine::supply},
     {QStringLiteral("switch"), &ProfileMachine::networkSwitch},
@@ -99,7 +96,25 @@ void checkMachine(const ProfileMachine &machine, JsonObjectReader &reader)
                     Message::tr("“%1” is not the login and address of a BMC."));
 }
 
-Expected<ProfileMachine> machineFrom(const QJsonValue &value, qsizetype index)
+// Such a key cannot be ignored like the others: the machine would be dialled directly.
+Expected<void> checkNoStrayJumpHost(const JsonObjectReader &reader, const QString &place)
+{
+    static const QStringList names{QStringLiteral("jumpHost"), QStringLiteral("proxyJump"),
+                                   QStringLiteral("sshJumpHost"), QStringLiteral("jumpServer"),
+                                   QStringLiteral("bastionHost")};
+    for (const QString &key : reader.unknownKeys()) {
+        if (!nearMiss(key, names).isEmpty())
+            return failure(ErrorKind::Refused,
+                           Message::tr("Unknown key “%1”. Write “jumpHost” in each machine that "
+                                       "needs one, or remove this key to connect directly.",
+                                       {place + key.left(80)}),
+                           {}, {.key = place + key});
+    }
+    return {};
+}
+
+Expected<ProfileMachine> machineFrom(const QJsonValue &value, qsizetype index,
+                                     QList<Error> &warnings)
 {
     JsonObjectReader reader(value.toObject(), place(index));
     ProfileMachine machine;
@@ -113,17 +128,26 @@ Expected<ProfileMachine> machineFrom(const QJsonValue &value, qsizetype index)
     for (const auto &[key, text] : optionalTexts)
         machine.*text = reader.text(key, {});
     machine.unknown = reader.rest();
+    reader.allow(QStringLiteral("setup"));
+    warnings << reader.unknownKeyWarnings();
     checkMachine(machine, reader);
     if (reader.failed())
         return tl::unexpected(reader.error());
-    return machine;
+    if (!machine.jumpHost.isEmpty())
+        return machine;
+    return checkNoStrayJumpHost(reader, place(index)).map([&machine] { return machine; });
 }
 
-Expected<QList<ProfileMachine>> machinesFrom(const QJsonArray &array)
+Expected<QList<ProfileMachine>> machinesFrom(const QJsonArray &array, QList<Error> &warnings)
 {
+    if (array.size() > mostMachines)
+        return failure(
+            ErrorKind::ParseFailed,
+            Message::tr("A profile can have at most %1 machines.", {qint64(mostMachines)}), {},
+            {.key = QStringLiteral("machines")});
     QList<ProfileMachine> machines;
     for (qsizetype i = 0; i < array.size(); ++i) {
-        const Expected<ProfileMachine> machine = machineFrom(array.at(i), i);
+        const Expected<ProfileMachine> machine = machineFrom(array.at(i), i, warnings);
         if (!machine)
             return tl::unexpected(machine.error());
         machines.append(*machine);
@@ -167,16 +191,13 @@ void checkWatcher(const ClusterProfile &profile, JsonObjectReader &reader)
                     Message::tr("“%1” must be empty or an absolute path."));
 }
 
-Expected<void> checkVersion(QJsonObject &object)
+Expected<void> checkVersion(JsonObjectReader &reader)
 {
-    JsonObjectReader reader(object, {});
     const int version
         = reader.integer(QStringLiteral("formatVersion"), 0, 1, std::numeric_limits<int>::max());
     if (version == 0)
-        reader.fail(QStringLiteral("formatVersion"), Message::tr("“%1” is missing or empty."));
-    if (reader.failed())
-        return tl::unexpected(reader.error());
-    object = reader.rest();
+        reader.fail(QStringLiteral("formatVersion"),
+                    Message::tr("“%1” is missing. Add it with the value 1."));
     if (version > formatVersion)
         return failure(ErrorKind::Refused,
                        Message::tr("This profile was written by a newer release."),
@@ -184,15 +205,37 @@ Expected<void> checkVersion(QJsonObject &object)
     return {};
 }
 
-Expected<QJsonObject> objectFrom(const QByteArray &json)
+Expected<ClusterProfile> profileFrom(const QJsonObject &object, QList<Error> &warnings)
 {
-    QJsonParseError error;
-    const QJsonDocument document = QJsonDocument::fromJson(json, &error);
-    if (error.error != QJsonParseError::NoError)
-        return tl::unexpected(jsonError(json, error.offset, error.errorString()));
-    if (!document.isObject())
-        return tl::unexpected(jsonError(json, 0, QStringLiteral("not an object")));
-    return document.object();
+    JsonObjectReader reader(object, {});
+    if (const Expected<void> version = checkVersion(reader); !version)
+        return tl::unexpected(version.error());
+    ClusterProfile profile;
+    profile.name = reader.requiredText(QStringLiteral("name"));
+    if (profile.name.size() > 64 || profile.name != profile.name.trimmed())
+        reader.fail(
+            QStringLiteral("name"),
+            Message::tr("“%1” is longer than 64 characters, or starts or ends with a space."));
+    profile.ipmiFromWorkstation = reader.flag(QStringLiteral("ipmiFromWorkstation"), true);
+    profile.role = UserRole(reader.word(QStringLiteral("role"), roles, 0));
+    profile.acceptedRisks = reader.texts(QStringLiteral("acceptedRisks"));
+    profile.watcher = reader.text(QStringLiteral("watcher"), {});
+    profile.watcherData = reader.text(QStringLiteral("watcherData"), {});
+    checkWatcher(profile, reader);
+    const Expected<QList<ProfileMachine>> machines
+        = machinesFrom(reader.requiredArray(QStringLiteral("machines")), warnings);
+    reader.allow(QStringLiteral("setup"));
+    reader.allow(QStringLiteral("$schema"));
+    warnings = reader.unknownKeyWarnings() + warnings;
+    if (machines)
+        checkTogether(*machines, reader);
+    if (reader.failed())
+        return tl::unexpected(reader.error());
+    if (!machines)
+        return tl::unexpected(machines.error());
+    profile.machines = *machines;
+    profile.unknown = reader.rest();
+    return checkNoStrayJumpHost(reader, {}).map([&profile] { return profile; });
 }
 
 // An absent key and its default are the same, so defaults are not written.
@@ -215,37 +258,6 @@ QJsonObject toObject(const ProfileMachine &machine)
         object[QStringLiteral("legacyAlgorithms")] = true;
     return object;
 }
-
-QString damagedOf(const QString &path)
-{
-    return path + QStringLiteral(".damaged");
-}
-
-// Names that Windows keeps for devices, whatever follows the dot; and a dot in front hides a file.
-bool isAwkwardFileName(const QString &name)
-{
-    static const QRegularExpression device(
-        QStringLiteral("^(?:\\.|(?:con|prn|aux|nul|com\\d|lpt\\d)(?:\\.|$))"),
-        QRegularExpression::CaseInsensitiveOption);
-    return device.match(name).hasMatch();
-}
-
-// Characters that some file system refuses are written as %XX; others stay, since escaping them all
-// would make names longer than file systems allow.
-QString fileName(const QString &name)
-{
-    const bool awkward = isAwkwardFileName(name);
-    QString file;
-    for (const QChar c : name) {
-        const bool kept
-            = c.unicode() > 127 || c.isLetterOrNumber() || QStringLiteral(" ._-+()").contains(c);
-        if (kept && !(awkward && file.isEmpty()))
-            file.append(c);
-        else
-            file.append(QStringLiteral("%%1").arg(int(c.unicode()), 2, 16, QLatin1Char('0')));
-    }
-    return file;
-}
 } // namespace
 
 const ProfileMachine *machineCalled(const QList<ProfileMachine> &machines, const QString &name)
@@ -256,37 +268,24 @@ const ProfileMachine *machineCalled(const QList<ProfileMachine> &machines, const
     return found == machines.end() ? nullptr : &*found;
 }
 
+Expected<CheckedProfile> checkProfile(const QByteArray &json)
+{
+    const Expected<JsonFile> file = JsonFile::parse(json);
+    if (!file)
+        return tl::unexpected(file.error());
+    QList<Error> unknownKeys;
+    const Expected<ClusterProfile> profile = profileFrom(file->root(), unknownKeys);
+    if (!profile)
+        return tl::unexpected(file->located(withMisspeltKey(profile.error(), unknownKeys)));
+    CheckedProfile checked{*profile, file->warnings()};
+    for (const Error &warning : std::as_const(unknownKeys))
+        checked.warnings << file->located(warning).what;
+    return checked;
+}
+
 Expected<ClusterProfile> profileFromJson(const QByteArray &json)
 {
-    Expected<QJsonObject> object = objectFrom(json);
-    if (!object)
-        return tl::unexpected(object.error());
-    if (const Expected<void> version = checkVersion(*object); !version)
-        return tl::unexpected(version.error());
-    JsonObjectReader reader(*object, {});
-    ClusterProfile profile;
-    profile.name = reader.requiredText(QStringLiteral("name"));
-    if (profile.name.size() > 64 || profile.name != profile.name.trimmed())
-        reader.fail(
-            QStringLiteral("name"),
-            Message::tr("“%1” is longer than 64 characters, or starts or ends with a space."));
-    profile.ipmiFromWorkstation = reader.flag(QStringLiteral("ipmiFromWorkstation"), true);
-    profile.role = UserRole(reader.word(QStringLiteral("role"), roles, 0));
-    profile.acceptedRisks = reader.texts(QStringLiteral("acceptedRisks"));
-    profile.watcher = reader.text(QStringLiteral("watcher"), {});
-    profile.watcherData = reader.text(QStringLiteral("watcherData"), {});
-    checkWatcher(profile, reader);
-    const Expected<QList<ProfileMachine>> machines
-        = machinesFrom(reader.requiredArray(QStringLiteral("machines")));
-    if (machines)
-        checkTogether(*machines, reader);
-    if (reader.failed())
-        return tl::unexpected(reader.error());
-    if (!machines)
-        return tl::unexpected(machines.error());
-    profile.machines = *machines;
-    profile.unknown = reader.rest();
-    return profile;
+    return checkProfile(json).map(&CheckedProfile::profile);
 }
 
 QByteArray toJson(const ClusterProfile &profile)
@@ -318,75 +317,13 @@ std::optional<ProfileFault> faultIn(const ClusterProfile &profile)
         return std::nullopt;
     static const QRegularExpression machineKey(QStringLiteral("^machines\\[(\\d+)\\]\\.(.+)$"));
     ProfileFault fault;
-    fault.why = readBack.error().what;
-    fault.key = readBack.error().position.value_or(ErrorPosition()).key;
+    const ErrorPosition position = readBack.error().position.value_or(ErrorPosition());
+    fault.why = position.problem;
+    fault.key = position.key;
     if (const auto match = machineKey.match(fault.key); match.hasMatch()) {
         fault.machine = match.captured(1).toInt();
         fault.key = match.captured(2);
     }
     return fault;
-}
-
-Expected<LoadedProfile> loadProfile(const QString &path)
-{
-    const Expected<QByteArray> content = readSmallFile(path);
-    if (!content)
-        return tl::unexpected(content.error());
-    const Expected<ClusterProfile> profile = profileFromJson(*content);
-    if (profile)
-        return LoadedProfile{*profile, path, {}};
-    if (profile.error().kind == ErrorKind::Refused)
-        return tl::unexpected(profile.error());
-    const Expected<ClusterProfile> before = readSmallFile(backupOf(path)).and_then(profileFromJson);
-    if (!before)
-        return tl::unexpected(profile.error()); // what is wrong with the file itself
-    const Message what = Message::tr("The cluster profile %1 is damaged, so its previous version "
-                                     "is used. The damaged file will be kept as %2.",
-                                     {path, damagedOf(path)});
-    return LoadedProfile{*before, path, Error{ErrorKind::ParseFailed, what, {}}};
-}
-
-// What would not be read back is not written, and what a newer release wrote is not written over.
-Expected<void> saveProfile(const ClusterProfile &profile, const QString &path)
-{
-    const QByteArray content = toJson(profile);
-    if (const auto readBack = profileFromJson(content); !readBack)
-        return tl::unexpected(readBack.error());
-    const Expected<QByteArray> there = readSmallFile(path);
-    const auto before = there.and_then(profileFromJson);
-    if (!before && before.error().kind == ErrorKind::Refused)
-        return tl::unexpected(before.error());
-    if (there && !before) {
-        if (Expected<void> aside = writeWhole(damagedOf(path), *there, ownerOnly); !aside)
-            return aside;
-    }
-    return replaceFile(path, content,
-                       [](const QByteArray &old) { return profileFromJson(old).has_value(); });
-}
-
-Expected<void> removeProfile(const QString &path)
-{
-    for (const QString &file : {backupOf(path), damagedOf(path), path}) {
-        QFile gone(file);
-        if (gone.exists() && !gone.remove())
-            return failure(ErrorKind::Storage, Message::tr("%1 cannot be removed.", {file}),
-                           gone.errorString());
-    }
-    return {};
-}
-
-QString profilePath(const QString &name)
-{
-    return profileFolder() + u'/' + fileName(name) + suffix;
-}
-
-QStringList profileFiles()
-{
-    QStringList paths;
-    const QDir folder(profileFolder());
-    for (const QString &name :
-         folder.entryList({u'*' + suffix}, QDir::Files | QDir::Hidden, QDir::Name))
-        paths.append(folder.filePath(name));
-    return paths;
 }
 } // namespace Core

@@ -36,6 +36,9 @@ struct ProfileMachine {
     QJsonObject unknown; // keys of a newer release, kept when written back
     // The host in the OpenSSH configuration whose proxy and keys apply; empty: it is not read.
     QString sshAlias = {};
+    // The address of the alias when it was stored. The alias is this machine's own if that is
+    // still `address`; the other machines only borrow its settings.
+    QString sshAliasAddress = {};
     friend bool operator==(const ProfileMachine &, const ProfileMachine &) = default;
 };
 
@@ -55,31 +58,21 @@ struct ClusterProfile {
 
 const ProfileMachine *machineCalled(const QList<ProfileMachine> &machines, const QString &name);
 
-// {"formatVersion":1,"name":...,"machines":[...]}; unknown keys kept. ParseFailed with the line for
-// JSON, with the key for a wrong value; Refused for a newer formatVersion that this release must
-// not write over.
+// Unknown keys are kept. ParseFailed, with the position. Refused: a newer formatVersion, which this
+// release must not overwrite, or a misspelt jump host.
 Expected<ClusterProfile> profileFromJson(const QByteArray &json);
+struct CheckedProfile {
+    ClusterProfile profile;
+    MessageList warnings; // unknown and duplicate keys
+};
+Expected<CheckedProfile> checkProfile(const QByteArray &json);
 QByteArray toJson(const ClusterProfile &profile);
 
 // The first thing in a profile that would not be read back.
 struct ProfileFault {
     qsizetype machine = -1; // -1: in the profile itself
     QString key; // as in the file
-    Message why; // its only argument is what is wrong, to be named as it is best known
+    Message why; // its first argument is the key, which a form may replace with the value
 };
 std::optional<ProfileFault> faultIn(const ClusterProfile &profile);
-
-// Files: written by QSaveFile, the previous one kept as .bak and read when the file itself is
-// damaged, which is then told. The damaged one is put aside as .damaged before it is written over.
-// Storage on I/O errors.
-struct LoadedProfile {
-    ClusterProfile profile;
-    QString path;
-    std::optional<Error> trouble; // a sentence for the person; none: all is well
-};
-Expected<LoadedProfile> loadProfile(const QString &path);
-Expected<void> saveProfile(const ClusterProfile &profile, const QString &path);
-Expected<void> removeProfile(const QString &path); // with what was kept beside it
-QString profilePath(const QString &name); // file of a profile called `name` in profileFolder()
-QStringList profileFiles(); // every profile in profileFolder(), by name
 } // namespace Core

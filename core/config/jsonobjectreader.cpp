@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/config/jsonobjectreader.h"
 
+#include "core/config/nearmiss.h"
+
 #include <algorithm>
 
 namespace Core
@@ -22,14 +24,45 @@ JsonObjectReader::JsonObjectReader(QJsonObject object, QString place)
 
 QJsonValue JsonObjectReader::take(const QString &key)
 {
+    allow(key);
     QJsonValue value = m_object.value(key);
     m_object.remove(key);
     return value;
 }
 
+void JsonObjectReader::allow(const QString &key)
+{
+    if (!m_knownKeys.contains(key))
+        m_knownKeys << key;
+}
+
+QStringList JsonObjectReader::unknownKeys() const
+{
+    QStringList keys = m_object.keys();
+    keys.removeIf([this](const QString &key) { return m_knownKeys.contains(key); });
+    return keys;
+}
+
+QList<Error> JsonObjectReader::unknownKeyWarnings() const
+{
+    constexpr qsizetype mostWarnings = 10;
+    constexpr qsizetype longestKey = 80;
+    QList<Error> warnings;
+    for (const QString &key : unknownKeys().mid(0, mostWarnings)) {
+        const QString name = m_place + key.left(longestKey).simplified();
+        const QString meant = nearMiss(key, m_knownKeys);
+        const Message text = meant.isEmpty()
+            ? Message::tr("Unknown key “%1”. The allowed keys are: %2.",
+                          {name, m_knownKeys.join(QStringLiteral(", "))})
+            : Message::tr("Unknown key “%1”. Did you mean “%2”?", {name, meant});
+        warnings << Error{ErrorKind::ParseFailed, text, {}, ErrorPosition{.key = m_place + key}};
+    }
+    return warnings;
+}
+
 void JsonObjectReader::fail(const QString &key, Message why)
 {
-    why.args = {m_place + key};
+    why.args.prepend(m_place + key);
     if (!m_error)
         m_error = Error{ErrorKind::ParseFailed, why, {}, ErrorPosition{.key = m_place + key}};
 }
@@ -63,7 +96,9 @@ int JsonObjectReader::integer(const QString &key, int absent, int smallest, int 
     const bool whole = value.isDouble() && number >= smallest && number <= largest
         && double(int(number)) == number;
     if (!whole) {
-        fail(key, Message::tr("“%1” must be an integer in the allowed range."));
+        fail(key,
+             Message::tr("“%1” must be an integer from %2 to %3, without quotes.",
+                         {QString::number(smallest), QString::number(largest)}));
         return absent;
     }
     return int(number);
@@ -84,7 +119,7 @@ int JsonObjectReader::word(const QString &key, const QStringList &words, int abs
         return absent;
     const qsizetype found = value.isString() ? words.indexOf(value.toString()) : -1;
     if (found < 0)
-        fail(key, Message::tr("“%1” has a value that this release does not support."));
+        fail(key, Message::tr("“%1” must be one of: %2.", {words.join(QStringLiteral(", "))}));
     return found < 0 ? absent : int(found);
 }
 
@@ -108,5 +143,23 @@ QJsonArray JsonObjectReader::requiredArray(const QString &key)
     if (!value.isArray())
         fail(key, Message::tr("“%1” must be a list."));
     return value.toArray();
+}
+
+Error withMisspeltKey(const Error &error, const QList<Error> &unknownKeyWarnings)
+{
+    if (error.kind != ErrorKind::ParseFailed || !error.position)
+        return error;
+    const QString &path = error.position->key;
+    const qsizetype keyStart = path.lastIndexOf(u'.') + 1;
+    for (const Error &warning : unknownKeyWarnings) {
+        const QString other = warning.position.value_or(ErrorPosition()).key;
+        const bool isSibling
+            = other.startsWith(path.first(keyStart)) && other.lastIndexOf(u'.') + 1 == keyStart;
+        const QString key = path.sliced(keyStart);
+        if (isSibling
+            && !nearMiss(other.sliced(keyStart), {key, key + QStringLiteral("File")}).isEmpty())
+            return warning;
+    }
+    return error;
 }
 } // namespace Core

@@ -9,9 +9,8 @@
 
 namespace Core
 {
-// Reads an object key by key: what was asked for is taken out, so that what remains is unknown and
-// can be kept. The first wrong value decides the error, which names its key; then everything reads
-// as its default.
+// Reads an object key by key, and keeps the unread keys. The first wrong value becomes the error,
+// which names its key and the allowed values. A wrong value reads as its default.
 class JsonObjectReader
 {
 public:
@@ -25,16 +24,26 @@ public:
     QStringList texts(const QString &key); // empty if absent
     QJsonArray requiredArray(const QString &key);
 
-    void fail(const QString &key, Message why); // why: with %1 for the key
+    void allow(const QString &key); // known, but read elsewhere or not at all
+
+    void fail(const QString &key, Message why); // the key is inserted as its first argument
     bool failed() const { return m_error.has_value(); }
     const Error &error() const { return *m_error; }
     QJsonObject rest() const { return m_object; }
+    QStringList unknownKeys() const;
+    // One warning for each of the first unknown keys, with the key that was probably meant.
+    QList<Error> unknownKeyWarnings() const;
 
 private:
     QJsonValue take(const QString &key);
 
     QJsonObject m_object;
     const QString m_place;
+    QStringList m_knownKeys;
     std::optional<Error> m_error;
 };
+
+// An error about a missing key is often caused by a misspelling. Returns the warning about that
+// misspelt key if there is one, and else the error.
+Error withMisspeltKey(const Error &error, const QList<Error> &unknownKeyWarnings);
 } // namespace Core

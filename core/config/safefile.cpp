@@ -46,17 +46,4 @@ Expected<void> replaceFile(const QString &path, const QByteArray &content, const
     }
     return writeWhole(path, content, ownerOnly);
 }
-
-Error jsonError(const QByteArray &json, qsizetype offset, const QString &words)
-{
-    const QByteArrayView before
-        = QByteArrayView(json).first(qBound(qsizetype(0), offset, json.size()));
-    const qint64 line = before.count('\n') + 1;
-    const qsizetype start = before.lastIndexOf('\n') + 1;
-    const qsizetype end = json.indexOf('\n', start);
-    const QByteArray excerpt = json.mid(start, end < 0 ? -1 : end - start).left(80);
-    return {ErrorKind::ParseFailed, Message::tr("Line %1 is not valid JSON.", {line}),
-            words + QStringLiteral(": ") + QString::fromUtf8(excerpt),
-            ErrorPosition{.line = int(line), .column = int(before.size() - start) + 1}};
-}
 } // namespace Core

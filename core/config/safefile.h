@@ -20,7 +20,4 @@ Expected<QByteArray> readSmallFile(const QString &path);
 Expected<void> replaceFile(const QString &path, const QByteArray &content, const Valid &valid);
 
 QString backupOf(const QString &path);
-
-// The place of a JSON parse error, as a ParseFailed with line and excerpt.
-Error jsonError(const QByteArray &json, qsizetype offset, const QString &words);
 } // namespace Core

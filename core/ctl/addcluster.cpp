@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/addcluster.h"
 
+#include "core/config/profilefile.h"
 #include "core/config/writtenaddress.h"
 #include "core/ctl/actionoptions.h"
 #include "core/ctl/commandtable.h"

@@ -5,6 +5,7 @@
 #include "core/base/terminal.h"
 #include "core/bmc/ipmierrors.h"
 #include "core/clusterconf/fencedevicebmcs.h"
+#include "core/config/profilefile.h"
 #include "core/ctl/commandtable.h"
 #include "core/ctl/jsonwriter.h"
 #include "core/ctl/onecluster.h"

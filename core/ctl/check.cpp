@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/check.h"
 
+#include "core/config/profilefile.h"
 #include "core/ctl/checkreport.h"
 #include "core/ctl/onecluster.h"
 

@@ -5,6 +5,7 @@
 #include "core/base/terminal.h"
 #include "core/base/username.h"
 #include "core/base/wholefile.h"
+#include "core/config/profilefile.h"
 #include "core/ctl/actionoptions.h"
 #include "core/ctl/addcluster.h"
 #include "core/ctl/commandtable.h"

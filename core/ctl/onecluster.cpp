@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/onecluster.h"
 
+#include "core/config/profilefile.h"
 #include "core/ctl/commandtable.h"
 #include "core/model/facts/guests.h"
 #include "core/transport/certificatefingerprint.h"

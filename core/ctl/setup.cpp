@@ -3,6 +3,7 @@
 #include "core/ctl/setup.h"
 
 #include "core/base/terminal.h"
+#include "core/config/profilefile.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/addcluster.h"
 #include "core/ctl/commandtable.h"

@@ -80,12 +80,15 @@ void BmcLogins::expect(const QList<ProfileMachine> &machines)
 
 void BmcLogins::lookUp(const NodeName &node, const FenceLogin &login)
 {
+    using Known = Expected<std::optional<QString>>;
+    const QFuture<Known> password = m_provided.contains(node)
+        ? QtFuture::makeReadyFuture(Known(m_provided.value(node)))
+        : m_secrets.read(bmcKey(m_cluster, node));
     ++m_looking;
-    whenDone(m_secrets.read(bmcKey(m_cluster, node)), this,
-             [this, node, login](const Expected<std::optional<QString>> &known) {
-                 --m_looking;
-                 takePassword(node, login, known);
-             });
+    whenDone(password, this, [this, node, login](const Known &known) {
+        --m_looking;
+        takePassword(node, login, known);
+    });
 }
 
 void BmcLogins::takePassword(const NodeName &node, FenceLogin login,

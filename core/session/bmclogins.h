@@ -9,22 +9,24 @@
 #include "core/store/confhistory.h"
 
 #include <QHash>
+#include <QMap>
 #include <QSet>
 
 namespace Core
 {
-// The logins of the BMCs that no node tells. On most clusters no file names a BMC, and a person
-// wrote its login and address into the profile. With Proxmox VE 3 they stand in cluster.conf, which
-// lies on the nodes: for a console that starts while none answers, as after a power failure, what
-// the last one seen here said is taken from its history. The passwords come from the keychain,
-// where they are put whenever one is known to be right. One that is not there, or is refused, is
-// asked of a person; with Proxmox VE 3 once no node answers. Main thread.
+// The BMC logins that no node reports. Their addresses come from the profile. On Proxmox VE 3 they
+// are in cluster.conf, so a console that starts while both nodes are down uses its last recorded
+// version. A password comes from provide() or from the keychain, where it is saved once a BMC has
+// accepted it. The user is asked for one that is missing or refused; on Proxmox VE 3, only when no
+// node is reachable. Main thread.
 class BmcLogins : public QObject
 {
     Q_OBJECT
 public:
     BmcLogins(QString cluster, BmcWatch &bmcs, SecretStore &secrets, LoginPrompts &prompts);
 
+    // Call it first. These passwords take precedence over the keychain, and are never saved.
+    void provide(QMap<NodeName, QString> passwords) { m_provided = std::move(passwords); }
     void recall(ConfHistory &history); // at the start
     void expect(const QList<ProfileMachine> &machines); // what the profile has of them
     bool settled() const { return m_looking == 0; } // nothing more will be recalled
@@ -54,6 +56,7 @@ private:
     BmcWatch &m_bmcs;
     SecretStore &m_secrets;
     LoginPrompts &m_prompts;
+    QMap<NodeName, QString> m_provided;
     int m_looking = 0;
     std::map<NodeName, FenceLogin> m_missing; // without the right password
     QSet<NodeName> m_written; // in the profile: no node will tell them

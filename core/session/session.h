@@ -43,6 +43,11 @@ public:
     const ClusterProfile &profile() const { return m_profile; }
     SnapshotStore &store() { return m_store; }
     ClusterMonitor &monitor() { return m_monitor; }
+    // Before open(). They take precedence over the keychain.
+    void useBmcPasswords(const QMap<NodeName, QString> &passwords)
+    {
+        m_bmcLogins.provide(passwords);
+    }
     void open(); // connects to every machine
     void close() { m_collector.close(); }
     void refresh() { m_collector.refresh(); } // F5: every probe now, the heavy ones too

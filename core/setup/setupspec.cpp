@@ -34,10 +34,11 @@ JsonObjectReader setupReader(const QJsonObject &owner, const QString &place)
 // A misspelled key would silently leave out part of the setup.
 Expected<void> finishReading(JsonObjectReader &reader)
 {
-    if (!reader.rest().isEmpty())
-        reader.fail(reader.rest().keys().first(), Message::tr("“%1” is not a known setting."));
+    const QList<Error> unknown = reader.unknownKeyWarnings();
     if (reader.failed())
-        return tl::unexpected(reader.error());
+        return tl::unexpected(withMisspeltKey(reader.error(), unknown));
+    if (!unknown.isEmpty())
+        return tl::unexpected(unknown.first());
     return {};
 }
 
@@ -48,11 +49,11 @@ void readSetting(JsonObjectReader &reader, const Setting &setting, SettingValues
     if (value.isEmpty())
         return;
     values.given.insert(key, value);
-    const bool isChoice = std::ranges::any_of(setting.choices, [&](const SettingChoice &choice) {
-        return value == QLatin1StringView(choice.value);
-    });
-    if (!setting.choices.isEmpty() && !isChoice)
-        reader.fail(key, Message::tr("“%1” is not one of the possible values."));
+    QStringList choices;
+    for (const SettingChoice &choice : setting.choices)
+        choices << QString::fromLatin1(choice.value);
+    if (!choices.isEmpty() && !choices.contains(value))
+        reader.fail(key, Message::tr("“%1” must be one of: %2.", {choices.join(u", "_s)}));
     else if (!matchesWhole(value, QString::fromLatin1(setting.pattern)))
         reader.fail(key, setting.invalid);
 }
@@ -176,8 +177,12 @@ Expected<SetupSpec> setupSpecOf(const ClusterProfile &profile)
                     Message::tr("“%1” may contain only letters, digits and hyphens."));
     spec.ipmiCipher = reader.integer(u"ipmiCipher"_s, spec.ipmiCipher, 1, 17);
     spec.platform = reader.text(u"platform"_s, {});
-    if (!spec.platform.isEmpty() && !platformNamed(spec.platform))
-        reader.fail(u"platform"_s, Message::tr("“%1” is not one of the possible values."));
+    QStringList platforms;
+    for (const Platform &platform : allPlatforms())
+        platforms << QString::fromLatin1(platform.id);
+    if (!spec.platform.isEmpty() && !platforms.contains(spec.platform))
+        reader.fail(u"platform"_s,
+                    Message::tr("“%1” must be one of: %2.", {platforms.join(u", "_s)}));
     spec.settings = readSettings(reader, SettingScope::Cluster);
     const Expected<void> read
         = finishReading(reader).and_then([&] { return readMachines(profile, spec); }).and_then([&] {

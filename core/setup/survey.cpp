@@ -82,7 +82,8 @@ Expected<MachineSurvey> parseSurvey(const CommandOutput &output, const QDateTime
                        QString::fromUtf8(output.err));
     if (survey.value("uid") != u"0")
         return failure(ErrorKind::Refused,
-                       Message::tr("Setup requires root. Log in as root, or enable sudo."));
+                       Message::tr("Setup requires root. Log in as root, or enable sudo for this "
+                                   "machine in Binôme (“elevation”: “sudo” in the profile)."));
     survey.clockOffset = std::chrono::seconds(time - received.toSecsSinceEpoch());
     const auto decoded = [&survey](const char *name) {
         return QByteArray::fromBase64(survey.facts.take(QLatin1StringView(name)).value(0).toUtf8());

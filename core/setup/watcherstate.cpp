@@ -4,7 +4,7 @@
 
 #include "core/action/steps/steps.h"
 #include "core/base/nodescript.h"
-#include "core/config/safefile.h"
+#include "core/config/jsonfile.h"
 #include "core/setup/survey.h"
 
 #include <QCryptographicHash>
@@ -101,18 +101,18 @@ Expected<WatcherState> parseWatcherState(const CommandOutput &output)
                        .status = QJsonDocument::fromJson(survey.decoded("status")).object(),
                        .log = QString::fromUtf8(survey.decoded("log"))};
     state.isStatusCurrent = state.isRunning && state.status.value(u"pid").toInteger() == pid;
-    QJsonParseError error;
-    const QJsonDocument configuration = QJsonDocument::fromJson(state.configurationText, &error);
-    if (!state.configurationText.isEmpty() && !configuration.isObject())
-        return failure(
-            ErrorKind::ParseFailed,
-            Message::tr("%1: %2",
-                        {u"/etc/binome/watch/watch.json"_s,
-                         MessageList{jsonError(state.configurationText, error.offset, {}).what}}));
-    state.configuration = configuration.object();
+    if (!state.configurationText.isEmpty()) {
+        const Expected<JsonFile> file = JsonFile::parse(state.configurationText);
+        if (!file)
+            return failure(
+                ErrorKind::ParseFailed,
+                Message::tr("%1: %2",
+                            {u"/etc/binome/watch/watch.json"_s, MessageList{file.error().what}}));
+        state.configuration = file->root();
+    }
     for (const QString &line : survey.values("profile")) {
-        const QJsonDocument profile
-            = QJsonDocument::fromJson(QByteArray::fromBase64(line.section(u' ', 0, 0).toLatin1()));
+        const QByteArray text = QByteArray::fromBase64(line.section(u' ', 0, 0).toLatin1());
+        const QJsonObject profile = JsonFile::parse(text).value_or(JsonFile()).root();
         state.clusterOfProfile.insert(line.section(u' ', 1), profile[u"name"].toString());
     }
     return state;

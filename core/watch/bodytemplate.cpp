@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/bodytemplate.h"
 
-#include "core/config/safefile.h"
+#include "core/config/jsonfile.h"
 
 #include <QDir>
 #include <QJsonArray>
@@ -69,13 +69,12 @@ QJsonValue filledValue(const QJsonValue &value, const QJsonObject &fields, const
 
 Expected<BodyTemplate> BodyTemplate::parse(const QByteArray &json)
 {
-    QJsonParseError error;
-    const QJsonDocument document = QJsonDocument::fromJson(json, &error);
-    if (error.error != QJsonParseError::NoError)
-        return tl::unexpected(jsonError(json, error.offset, error.errorString()));
+    const Expected<JsonFile> file = JsonFile::parse(json);
+    if (!file)
+        return tl::unexpected(file.error());
     BodyTemplate parsed;
-    parsed.m_root = document.object();
-    if (!document.isObject() || parsed.m_root.contains(chooseKey))
+    parsed.m_root = file->root();
+    if (parsed.m_root.contains(chooseKey))
         return failure(ErrorKind::ParseFailed, Message::tr("A template must be a JSON object."));
     return parsed.check(parsed.m_root).map([&parsed] { return parsed; });
 }

@@ -2,12 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/configsection.h"
 
-#include "core/config/safefile.h"
+#include "core/config/textfile.h"
 
 #include <QDir>
 #include <QUrl>
-
-#include <algorithm>
 
 namespace Watch
 {
@@ -35,6 +33,12 @@ ConfigSection::ConfigSection(const QJsonObject &object, const QString &place, Co
 {
 }
 
+bool ConfigSection::has(const QString &key)
+{
+    allow(key);
+    return rest().contains(key);
+}
+
 QString ConfigSection::path(const QString &key)
 {
     if (!has(key))
@@ -52,17 +56,13 @@ QString ConfigSection::secret(const QString &key)
     const QString file = path(key);
     if (file.isEmpty())
         return {};
-    const Expected<QByteArray> content = readSmallFile(file);
-    if (!content) {
-        reject(key, content.error().what);
+    const Expected<QStringList> lines = readSecretLines(file);
+    if (!lines) {
+        reject(key, lines.error().what);
         return {};
     }
-    QString line = QString::fromUtf8(*content);
-    while (line.endsWith(u'\n') || line.endsWith(u'\r'))
-        line.chop(1);
-    const auto isControl = [](QChar one) { return one.category() == QChar::Other_Control; };
-    if (!line.isEmpty() && std::ranges::none_of(std::as_const(line), isControl))
-        return line;
+    if (lines->size() == 1)
+        return lines->first();
     reject(key, Message::tr("%1 must contain exactly one line.", {file}));
     return {};
 }
@@ -70,9 +70,10 @@ QString ConfigSection::secret(const QString &key)
 QString ConfigSection::textOrSecret(const QString &key)
 {
     const QString fileKey = key + u"File"_s;
-    if (has(key) && has(fileKey))
+    const bool hasFile = has(fileKey);
+    if (has(key) && hasFile)
         reject(key, Message::tr("Cannot be combined with “%1”.", {fileKey}));
-    return has(fileKey) ? secret(fileKey) : text(key, {});
+    return hasFile ? secret(fileKey) : text(key, {});
 }
 
 QString ConfigSection::httpUrl()
@@ -96,14 +97,11 @@ void ConfigSection::reject(const QString &key, const Message &why)
                         ErrorPosition{.key = m_keyPrefix + key}};
 }
 
-Expected<void> ConfigSection::finish()
+Expected<void> ConfigSection::finish() const
 {
-    if (const QStringList unread = rest().keys(); !unread.isEmpty())
-        reject(unread.first().left(80), Message::tr("Unknown key."));
-    if (m_rejection)
-        return tl::unexpected(*m_rejection);
-    if (failed())
-        return tl::unexpected(error());
-    return {};
+    if (!m_rejection && !failed())
+        return {};
+    return tl::unexpected(
+        withMisspeltKey(m_rejection ? *m_rejection : error(), unknownKeyWarnings()));
 }
 } // namespace Watch

@@ -19,7 +19,7 @@ class ConfigSection : public Core::JsonObjectReader
 public:
     ConfigSection(const QJsonObject &object, const QString &place, ConfigFolders folders);
 
-    bool has(const QString &key) const { return rest().contains(key); } // and is not read yet
+    bool has(const QString &key); // and it is not read yet
     QString path(const QString &key); // of a readable file; empty if the key is absent
     QString secret(const QString &key); // the only line of the file that the key names
     QString textOrSecret(const QString &key); // from `key`, or from the file in `key` + "File"
@@ -27,7 +27,7 @@ public:
     const ConfigFolders &folders() const { return m_folders; }
 
     void reject(const QString &key, const Core::Message &why);
-    Core::Expected<void> finish(); // the first error; a key that was not read is one
+    Core::Expected<void> finish() const; // the first error
 
 private:
     const QString m_keyPrefix;

@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/watchconfig.h"
 
+#include "core/config/bmcpasswordfile.h"
+#include "core/config/jsonfile.h"
 #include "core/config/safefile.h"
 #include "core/watch/targetconfig.h"
 
 #include <QDir>
-#include <QJsonDocument>
 #include <QUrl>
 
 namespace Watch
@@ -26,13 +27,25 @@ void addCluster(ConfigSection &section, WatchConfig &config)
     const QString file = section.path(u"profile"_s);
     if (file.isEmpty())
         return section.fail(u"profile"_s, Message::tr("“%1” is missing or empty."));
-    const Expected<ClusterProfile> profile = readSmallFile(file).and_then(profileFromJson);
-    if (!profile)
-        return section.reject(u"profile"_s, profile.error().what);
-    WatchedClusterConfig cluster{.profile = *profile,
+    const Expected<CheckedProfile> checked = readSmallFile(file).and_then(checkProfile);
+    const auto inFile = [&file](const Message &text) {
+        return Message::tr("%1: %2", {file, MessageList{text}});
+    };
+    if (!checked)
+        return section.reject(u"profile"_s, inFile(checked.error().what));
+    for (const Message &warning : checked->warnings)
+        config.warnings << inFile(warning);
+    const ClusterProfile &profile = checked->profile;
+    WatchedClusterConfig cluster{.profile = profile,
                                  .hostKeys = section.texts(u"hostKeys"_s),
-                                 .password = section.secret(u"passwordFile"_s),
-                                 .bmcPassword = section.secret(u"bmcPasswordFile"_s)};
+                                 .password = section.secret(u"passwordFile"_s)};
+    if (const QString passwordFile = section.path(u"bmcPasswordFile"_s); !passwordFile.isEmpty()) {
+        const auto passwords = readNodePasswords(passwordFile, profile);
+        if (passwords)
+            cluster.bmcPasswords = *passwords;
+        else
+            section.reject(u"bmcPasswordFile"_s, passwords.error().what);
+    }
     cluster.profile.role = UserRole::Viewer;
     cluster.profile.watcher.clear(); // a profile copied from a console names this machine
     if (const QString identity = section.path(u"identityFile"_s); !identity.isEmpty()) {
@@ -40,9 +53,9 @@ void addCluster(ConfigSection &section, WatchConfig &config)
             machine.identityFile = identity;
     }
     for (const WatchedClusterConfig &other : std::as_const(config.clusters)) {
-        if (other.profile.name == profile->name)
+        if (other.profile.name == profile.name)
             section.reject(u"profile"_s,
-                           Message::tr("The name %1 is already in use.", {profile->name}));
+                           Message::tr("The name %1 is already in use.", {profile.name}));
     }
     config.clusters << cluster;
 }
@@ -83,8 +96,8 @@ void setMetrics(ConfigSection &section, WatchConfig &config)
 class NestedSections
 {
 public:
-    NestedSections(WatchConfig &config, const ConfigFolders &folders)
-        : m_config(config), m_folders(folders)
+    NestedSections(WatchConfig &config, const ConfigFolders &folders, const JsonFile &file)
+        : m_config(config), m_folders(folders), m_file(file)
     {
     }
 
@@ -93,13 +106,19 @@ public:
         if (!m_result || value.isUndefined())
             return;
         if (!value.isObject()) {
-            m_result
-                = failure(ErrorKind::ParseFailed, Message::tr("“%1” must be an object.", {key}));
+            m_result = failure(ErrorKind::ParseFailed,
+                               Message::tr("“%1” must be an object.", {key}), {}, {.key = key});
             return;
         }
         ConfigSection section(value.toObject(), key + u'.', m_folders);
         read(section, m_config);
+        finish(section);
+    }
+    void finish(const ConfigSection &section)
+    {
         m_result = section.finish();
+        for (const Error &warning : section.unknownKeyWarnings())
+            m_config.warnings << m_file.located(warning).what;
     }
     void readList(const QJsonArray &items, const QString &key, SectionReader read)
     {
@@ -111,21 +130,21 @@ public:
 private:
     WatchConfig &m_config;
     const ConfigFolders &m_folders;
+    const JsonFile &m_file;
     Expected<void> m_result;
 };
 } // namespace
 
 Expected<WatchConfig> parseWatchConfig(const QByteArray &json, const ConfigFolders &folders)
 {
-    QJsonParseError error;
-    const QJsonDocument document = QJsonDocument::fromJson(json, &error);
-    if (error.error != QJsonParseError::NoError) // without the excerpt, which may hold a URL
-        return failure(ErrorKind::ParseFailed, jsonError(json, error.offset, {}).what);
-    QJsonObject root = document.object();
-    const QJsonValue heartbeat = root.take(u"heartbeat");
-    const QJsonValue metrics = root.take(u"metrics");
-    ConfigSection section(root, {}, folders);
+    const Expected<JsonFile> file = JsonFile::parse(json);
+    if (!file)
+        return tl::unexpected(file.error());
+    ConfigSection section(file->root(), {}, folders);
+    for (const QString &key : {u"heartbeat"_s, u"metrics"_s, u"$schema"_s})
+        section.allow(key);
     WatchConfig config;
+    config.warnings = file->warnings();
     const QStringList languages{u"en"_s, u"fr"_s};
     config.language = languages.value(section.word(u"language"_s, languages, -1));
     const QJsonArray clusters = section.requiredArray(u"clusters"_s);
@@ -139,14 +158,15 @@ Expected<WatchConfig> parseWatchConfig(const QByteArray &json, const ConfigFolde
         section.reject(
             u"targets"_s,
             Message::tr("The list takes %1 to %2 items.", {qint64(0), qint64(mostTargets)}));
-    if (const Expected<void> valid = section.finish(); !valid)
-        return tl::unexpected(valid.error());
-    NestedSections nested(config, folders);
+    NestedSections nested(config, folders, *file);
+    nested.finish(section);
     nested.readList(clusters, u"clusters"_s, addCluster);
     nested.readList(targets, u"targets"_s, addTarget);
-    nested.readObject(heartbeat, u"heartbeat"_s, setHeartbeat);
-    nested.readObject(metrics, u"metrics"_s, setMetrics);
-    return nested.result().map([&config] { return config; });
+    nested.readObject(file->root()[u"heartbeat"], u"heartbeat"_s, setHeartbeat);
+    nested.readObject(file->root()[u"metrics"], u"metrics"_s, setMetrics);
+    if (!nested.result())
+        return tl::unexpected(file->located(nested.result().error()));
+    return config;
 }
 
 Expected<WatchConfig> loadWatchConfig(const QString &file)

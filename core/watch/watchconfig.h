@@ -7,6 +7,7 @@
 #include "core/watch/transfer.h"
 
 #include <QHostAddress>
+#include <QMap>
 
 namespace Watch
 {
@@ -14,7 +15,7 @@ struct WatchedClusterConfig {
     Core::ClusterProfile profile; // always with the read-only role
     QStringList hostKeys = {}; // fingerprints of unknown host keys to accept
     QString password = {}; // of the SSH login or of its key
-    QString bmcPassword = {};
+    QMap<Core::NodeName, QString> bmcPasswords = {};
 };
 
 struct HeartbeatConfig {
@@ -35,6 +36,7 @@ struct WatchConfig {
     QList<NamedTarget> targets;
     std::optional<HeartbeatConfig> heartbeat;
     MetricsConfig metrics;
+    Core::MessageList warnings; // unknown and duplicate keys, here and in the profiles
 };
 
 // Error::what names the key and contains no secret.

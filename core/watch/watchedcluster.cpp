@@ -45,6 +45,7 @@ WatchedCluster::~WatchedCluster()
 
 void WatchedCluster::open()
 {
+    m_session.useBmcPasswords(m_config.bmcPasswords);
     m_session.keepIncidents();
     m_session.open();
     m_session.tryFencePathsWhenSettled();
@@ -85,9 +86,8 @@ void WatchedCluster::answerHostKey(const HostKeyQuestion &question)
 void WatchedCluster::answerSecret(const SecretQuestion &question)
 {
     const bool bmc = question.kind == SecretKind::BmcPassword;
-    const QString &secret = bmc ? m_config.bmcPassword : m_config.password;
-    if (!secret.isEmpty() && question.attempt == 1 && !question.forOnce)
-        return m_session.answerSecret(question.id, secret, false);
+    if (!bmc && !m_config.password.isEmpty() && question.attempt == 1 && !question.forOnce)
+        return m_session.answerSecret(question.id, m_config.password, false);
     report(Message::tr("%1: the password is missing or was refused; check %2",
                        {question.machine.text(),
                         bmc ? QStringLiteral("bmcPasswordFile") : QStringLiteral("passwordFile")}));
@@ -154,7 +154,20 @@ void WatchedCluster::reportContacts()
             state = contact.error->what;
         if (!state.isEmpty() && std::exchange(m_reportedContacts[machine.name], state) != state)
             report(Message::tr("%1: %2", {machine.name.text(), MessageList{state}}));
+        reportBmcRefusal(machine);
     }
+}
+
+void WatchedCluster::reportBmcRefusal(const Machine &machine)
+{
+    Message refusal;
+    for (const Observed<BmcState> &view : machine.bmc) {
+        if (view.error && view.error->kind == ErrorKind::AuthRefused)
+            refusal = view.error->what;
+    }
+    if (std::exchange(m_reportedBmcRefusals[machine.name], refusal) != refusal
+        && !refusal.isEmpty())
+        report(Message::tr("%1: %2", {machine.name.text(), MessageList{refusal}}));
 }
 
 // A console leaves a refused login to its user, but a service has to try again by itself.

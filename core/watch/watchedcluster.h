@@ -36,6 +36,7 @@ private:
     void takeLease(bool held);
     void announce();
     void reportContacts();
+    void reportBmcRefusal(const Core::Machine &machine);
     void recover();
     void reportAlerts(const QList<Alert> &alerts);
     void report(const Core::Message &text);
@@ -44,6 +45,7 @@ private:
     Core::Session m_session;
     Announcer m_announcer;
     QHash<Core::NodeName, Core::Message> m_reportedContacts;
+    QHash<Core::NodeName, Core::Message> m_reportedBmcRefusals;
     Core::Message m_reportedStorageProblem;
     LeaseCheck m_leaseCheck;
     QDeadlineTimer m_actionEffects{0}; // until when a console's action explains new incidents

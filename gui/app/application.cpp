@@ -4,6 +4,7 @@
 
 #include "core/base/terminal.h"
 #include "core/base/whendone.h"
+#include "core/config/profilefile.h"
 #include "core/monitor/samplehistory.h"
 #include "gui/app/crashreport.h"
 #include "gui/base/languagechange.h"

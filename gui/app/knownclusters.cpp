@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/app/knownclusters.h"
 
+#include "core/config/profilefile.h"
 #include "core/session/secretkeys.h"
 #include "gui/app/answers.h"
 #include "gui/base/openbox.h"
@@ -61,6 +62,11 @@ QString KnownClusters::open(const QString &nameOrFile)
     }
     if (loaded->trouble)
         m_notices.say(*loaded->trouble);
+    else if (!loaded->warnings.isEmpty())
+        m_notices.say(
+            Core::Error{Core::ErrorKind::ParseFailed,
+                        Core::message("%1: %2", {loaded->path, loaded->warnings.mid(0, 3)}),
+                        {}});
     m_sessions.open(loaded->profile, loaded->path);
     return loaded->profile.name;
 }

@@ -3,6 +3,7 @@
 #include "gui/app/opensessions.h"
 
 #include "core/action/engine/actionrunner.h"
+#include "core/config/profilefile.h"
 #include "core/session/profileparts.h"
 #include "gui/actions/journalpanel.h"
 #include "gui/actions/tasklist.h"

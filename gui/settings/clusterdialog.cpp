@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/settings/clusterdialog.h"
 
+#include "core/config/profilefile.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/openbox.h"
 #include "gui/base/widgets.h"
@@ -255,7 +256,7 @@ QString ClusterDialog::fault() const
     const Core::ProfileMachine machine = profile.machines.value(fault->machine);
     const QString ofCluster = fault->key == u"watcher" ? profile.watcher : profile.name;
     const QString text = named ? typed(machine, fault->key) : ofCluster;
-    fault->why.args = {text};
+    fault->why.args = QList<Core::Argument>{text} + fault->why.args.mid(1);
     const QString why = text.isEmpty() ? missing(fault->key) : rendered(fault->why, locale());
     return named && !first ? tr("%1: %2").arg(machine.name.text(), why) : why;
 }

@@ -4,6 +4,7 @@
 
 #include "core/base/paths.h"
 #include "core/config/clusterprofile.h"
+#include "core/config/profilefile.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>

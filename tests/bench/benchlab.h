@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/config/clusterprofile.h"
+#include "core/config/profilefile.h"
 #include "tests/place.h"
 
 #include <QProcess>

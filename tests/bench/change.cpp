@@ -6,6 +6,7 @@
 // bench_change PROFILE NODE QUESTION WORD COMMAND-ON COMMAND-OFF [CHANGES [PAUSE-MS]]
 // as in: bench_change pair.json n1 crm-mon 'maintenance-mode="true"' 'ssh n1 crm_attribute ...' ...
 #include "core/config/clusterprofile.h"
+#include "core/config/profilefile.h"
 #include "core/session/session.h"
 #include "tests/bench/asked.h"
 

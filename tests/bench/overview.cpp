@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 // Opens a healthy cluster in the window, off screen, and prints the milliseconds until the overview
 // is painted with its final guests and verdicts. Usage: bench_overview PROFILE GUEST-COUNT
+#include "core/config/profilefile.h"
 #include "core/ctl/onecluster.h"
 #include "gui/base/storesource.h"
 #include "gui/base/theme.h"

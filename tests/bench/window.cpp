@@ -5,6 +5,7 @@
 // lab to the painted change, over real SSH; and what the program itself takes of the computer while
 // the lab is quiet. Usage: bench_window [CHANGES [QUIET-SECONDS]]
 #include "core/config/clusterprofile.h"
+#include "core/config/profilefile.h"
 #include "core/session/session.h"
 #include "gui/base/storesource.h"
 #include "gui/base/theme.h"

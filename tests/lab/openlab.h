@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/action/engine/actionrunner.h"
+#include "core/config/profilefile.h"
 #include "core/session/session.h"
 #include "core/store/journal.h"
 #include "tests/place.h"

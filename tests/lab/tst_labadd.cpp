@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/config/profilefile.h"
 #include "core/transport/hostkeys.h"
 #include "tests/lab/ctlrun.h"
 #include "tests/lab/openlab.h"

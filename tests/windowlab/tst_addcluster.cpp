@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/config/profilefile.h"
 #include "gui/app/application.h"
 #include "gui/settings/clusterdialog.h"
 #include "gui/settings/machinetable.h"

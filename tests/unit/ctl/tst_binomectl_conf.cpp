@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/redactedconf.h"
+#include "core/config/profilefile.h"
 #include "core/store/confhistory.h"
 #include "tests/place.h"
 #include "tests/testmain.h"

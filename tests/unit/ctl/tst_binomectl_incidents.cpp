@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/config/profilefile.h"
 #include "core/incidents/incidentfile.h"
 #include "tests/place.h"
 #include "tests/testmain.h"

@@ -3,6 +3,7 @@
 #include "core/base/messagecatalog.h"
 #include "core/collect/replay.h"
 #include "core/config/clusterprofile.h"
+#include "core/config/profilefile.h"
 #include "core/config/settings.h"
 #include "core/model/health/health.h"
 #include "core/plan/verbs.h"
