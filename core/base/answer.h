@@ -10,8 +10,8 @@
 
 namespace Core
 {
-// The one result of an asynchronous call, whatever happens to who holds it: the first that is
-// given, Cancelled when nobody gives any. Any thread.
+// The single result of an asynchronous call, delivered even if the holder is destroyed: the first
+// value given, or Cancelled if none is. Any thread.
 template <typename T> class Answer
 {
 public:

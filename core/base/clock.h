@@ -8,8 +8,8 @@
 
 namespace Core
 {
-// Injectable time. `elapsed` never jumps (for ages and time-outs), `now` is the workstation's
-// calendar time in UTC (for words and records).
+// Injectable time source. `elapsed` is monotonic (for ages and timeouts); `now` is the
+// workstation's calendar time in UTC (for display and records).
 class Clock
 {
 public:

@@ -29,7 +29,7 @@ QByteArray quoted(const QString &word)
     QByteArray bytes = word.toUtf8();
     if (const qsizetype nul = bytes.indexOf('\0'); nul >= 0)
         bytes.truncate(nul);
-    // "=" alone would make the first word an assignment, so a plain word may not hold one in front.
+    // A word that contains "=" is quoted, or the first word could be read as an assignment.
     const bool plain = !bytes.isEmpty() && !bytes.contains('=')
         && std::all_of(bytes.cbegin(), bytes.cend(), isPlainByte);
     if (plain)

@@ -12,14 +12,14 @@ namespace Core
 {
 class Dispatch;
 
-// sshd serves ten commands of one connection at a time (MaxSessions). The less a command matters,
-// the more of these places it leaves free for others.
+// sshd runs at most ten commands at a time on one connection (MaxSessions). The lower a command's
+// priority, the more of these slots it must leave free.
 enum class Claim : quint8 {
-    Asking, // ends soon
-    Acting, // part of an action: the last places are kept for it
-    Standing, // a probe's channel, for as long as the connection lasts
-    Opened, // by a person, for as long as they look; turned away when there is no place
-    Beside, // the same work goes on without it; turned away first
+    Asking, // a short query
+    Acting, // part of an action; the last slots are reserved for it
+    Standing, // a probe's channel, open for the life of the connection
+    Opened, // a view that the user keeps open; refused if no slot is free
+    Beside, // optional, as the work continues without it; refused first
 };
 
 // A remote command as data. It reaches a shell only through shellLine(), which quotes every word.
@@ -27,11 +27,11 @@ struct Command {
     QString program;
     QStringList arguments;
     QByteArray input; // standard input, then closed
-    std::chrono::milliseconds timeout{30'000}; // from the moment at which it is sent
+    std::chrono::milliseconds timeout{30'000}; // counted from when it is sent
     qint64 outputCap = 256 * 1024; // bytes of stdout kept; more is ParseFailed
-    QString shownAs = {}; // in place of a long script around it, what a person would type
+    QString shownAs = {}; // the short form to display in place of a long wrapper script
     Claim claim = Claim::Asking;
-    std::shared_ptr<Dispatch> dispatch; // told what becomes of it; may be null
+    std::shared_ptr<Dispatch> dispatch; // tracks whether it was sent; may be null
     friend bool operator==(const Command &, const Command &) = default;
 };
 
@@ -42,7 +42,7 @@ struct CommandOutput {
     std::chrono::milliseconds duration{0};
 };
 
-// `sh -c SCRIPT sh ARGUMENTS`: $1 is the first of them. asRoot: by sudo, which asks for nothing.
+// `sh -c SCRIPT sh ARGUMENTS`: $1 is the first argument. asRoot: runs it with non-interactive sudo.
 Command scriptCommand(const QString &script, const QStringList &arguments = {},
                       bool asRoot = false);
 
@@ -52,6 +52,6 @@ QByteArray quoted(const QString &word);
 
 // The command as one shell line, every word quoted unless it is plainly safe.
 QByteArray shellLine(const Command &command);
-// What people read of it, on the screen and in the journal. Never handed to a shell.
+// The command as displayed on screen and in the audit log. Never passed to a shell.
 QByteArray shownLine(const Command &command);
 } // namespace Core

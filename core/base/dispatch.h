@@ -10,13 +10,13 @@
 
 namespace Core
 {
-// What became of one command, told across threads: by the way to its machine, to whoever waits for
-// the answer. Who gives up knows for sure whether the machine was asked.
+// The delivery state of one command, shared between the transport's thread and the waiting caller.
+// A caller that gives up can determine for certain whether the command was sent.
 class Dispatch
 {
 public:
-    // By the sender, just before the request goes out, perhaps more than once. False: it was taken
-    // back and must not be sent. tellsEnd: whether told() follows when it is ended before its time.
+    // The sender calls this just before sending, possibly more than once. False: the command was
+    // withdrawn and must not be sent. `tellsEnd`: whether told() is called if it is ended early.
     bool leave(bool tellsEnd = false)
     {
         const std::lock_guard lock(m_mutex);
@@ -30,7 +30,7 @@ public:
         const std::lock_guard lock(m_mutex);
         return m_state == State::Left;
     }
-    // By whoever waits. True: it has not left, and never will.
+    // Called by the waiting side. True: the command has not been sent, and never will be.
     bool takeBack()
     {
         const std::lock_guard lock(m_mutex);
@@ -39,14 +39,14 @@ public:
         return m_state == State::TakenBack;
     }
 
-    // Whether the process ended that was told to.
+    // Reports whether the process exited after it was asked to terminate.
     void told(bool ended)
     {
         const std::lock_guard lock(m_mutex);
         m_ended = ended;
         m_told.notify_all();
     }
-    // Blocks until told(); none: nobody tells, or not by then.
+    // Blocks until told() is called. None: no report is expected, or none arrived in time.
     std::optional<bool> awaitEnd(std::chrono::steady_clock::time_point until,
                                  const std::stop_token &stop = {})
     {

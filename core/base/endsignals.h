@@ -4,12 +4,12 @@
 
 #include <functional>
 
-// Ctrl+C in the terminal, and an end asked for by the system: one file a platform
-// (endsignals_posix.cpp, _windows.cpp).
+// Handles Ctrl+C and termination requests from the system. Implemented per platform in
+// endsignals_posix.cpp and endsignals_windows.cpp.
 namespace Core
 {
-// The first one calls `asked` from the event loop of the main thread and ends nothing by itself;
-// the second one ends the program at once. Once, after the QCoreApplication is made. On Windows
-// Ctrl+C alone: a program with a window is asked to end by a message to it, which Qt answers.
+// The first signal only calls `asked` from the main event loop; the second terminates the program
+// at once. Call once, after creating the QCoreApplication. On Windows this covers only Ctrl+C: a
+// GUI program is asked to quit by a window message, which Qt handles.
 void onEndSignal(std::function<void()> asked);
 } // namespace Core

@@ -16,7 +16,7 @@ namespace
 constexpr int endSignals[] = {SIGINT, SIGTERM, SIGHUP};
 int toSelf[2] = {-1, -1};
 
-// Nothing else may be done in a signal handler.
+// A signal handler cannot safely do more than this.
 void wake(int)
 {
     const char byte = 0;
@@ -27,7 +27,7 @@ void wake(int)
 void onEndSignal(std::function<void()> asked)
 {
     if (::socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, toSelf) != 0)
-        return; // the signals end the program at once, as before
+        return; // the signals keep their default action
     auto *notifier = new QSocketNotifier(toSelf[1], QSocketNotifier::Read, qApp);
     QObject::connect(notifier, &QSocketNotifier::activated, qApp,
                      [notifier, asked = std::move(asked)] {
@@ -38,7 +38,7 @@ void onEndSignal(std::function<void()> asked)
                      });
     struct sigaction action = {};
     action.sa_handler = wake;
-    action.sa_flags = SA_RESTART | SA_RESETHAND; // the second one ends it, whatever the loop does
+    action.sa_flags = SA_RESTART | SA_RESETHAND; // a second signal always terminates
     for (const int signal : endSignals)
         ::sigaction(signal, &action, nullptr);
 }

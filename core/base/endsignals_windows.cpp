@@ -15,7 +15,7 @@ namespace
 std::function<void()> onAsked;
 std::atomic<bool> wasAsked = false;
 
-// On a thread that Windows makes for it. FALSE: the program ends at once.
+// Runs on a thread that Windows creates. Returning FALSE terminates the program at once.
 BOOL WINAPI wake(DWORD event)
 {
     if ((event != CTRL_C_EVENT && event != CTRL_BREAK_EVENT) || wasAsked.exchange(true))

@@ -13,15 +13,14 @@ namespace Core
 // Branch on the kind, show the sentence, log the detail.
 enum class ErrorKind : quint8 {
     Unreachable, // no route, refused, reset, name not found
-    AuthRefused, // the host answered and refused every way to log in; a BMC refused user or
-                 // password
+    AuthRefused, // the host rejected every login method, or a BMC rejected the credentials
     HostKeyChanged, // also: not yet trusted
     Timeout,
     Cancelled,
-    CommandFailed, // ran, and its exit status says no
-    ParseFailed, // answered something that cannot be understood
+    CommandFailed, // it ran, and its exit status reports a failure
+    ParseFailed, // the output cannot be parsed
     Refused, // the other side understood and declined (privilege, preflight, lock)
-    Stale, // the state it was made for is gone
+    Stale, // the state that it was prepared for has changed
     Storage,
     Internal,
 };
@@ -39,7 +38,7 @@ struct ErrorPosition {
 struct Error {
     ErrorKind kind = ErrorKind::Internal;
     Message what;
-    QString detail; // raw words of the tool or library, never translated, redacted by the maker
+    QString detail; // raw text from the tool or library; never translated; redacted by its creator
     std::optional<ErrorPosition> position = {};
     friend bool operator==(const Error &, const Error &) = default;
 };

@@ -11,7 +11,7 @@ namespace Core
 {
 namespace
 {
-// With its line end, so that a missing one at the end of the text is a difference.
+// Keeps the line endings, so that a missing final newline is a difference.
 QList<QStringView> wholeLines(QStringView text)
 {
     QList<QStringView> lines;
@@ -29,14 +29,14 @@ QStringView withoutEnd(QStringView line)
     return line.endsWith(u'\n') ? line.chopped(1) : line;
 }
 
-// Comparing each line with each is for changes that somebody reads, not for another file: what is
-// beyond this is paired in order.
+// Comparing all pairs of lines is only worthwhile for small edits, not for an unrelated file.
+// Beyond this limit, lines are paired in order.
 constexpr int mostComparisons = 1'500;
 
 struct Texts {
     const QList<QStringView> before;
     const QList<QStringView> after;
-    int comparisons = mostComparisons; // that are left
+    int comparisons = mostComparisons; // remaining
 };
 
 LineRow paired(const Texts &texts, int before, int after)
@@ -46,8 +46,8 @@ LineRow paired(const Texts &texts, int before, int after)
     return {before, after, marks.before, marks.after};
 }
 
-// The pairs of lines of a hunk with most words in common, in order (Needleman and Wunsch, without
-// a price for what is left alone).
+// Pairs the lines of a hunk that share the most words, in order (Needleman-Wunsch without a gap
+// penalty).
 std::vector<Match> alikePairs(const Texts &texts, const LineHunk &hunk)
 {
     const size_t columns = size_t(hunk.afterCount) + 1;

@@ -7,16 +7,16 @@
 
 namespace Core
 {
-// A stretch of one line, in QChars from its start.
+// A range within one line, in QChars from its start.
 struct LinePart {
     qsizetype start = 0;
     qsizetype size = 0;
     friend bool operator==(const LinePart &, const LinePart &) = default;
 };
 
-// A row of the side-by-side view; line numbers count from 0, -1: nothing stands on that side.
-// Both there: the same line, changed; its words that differ are marked. A row of two lines that
-// have little in common has no marks.
+// A row of the side-by-side view. Line numbers count from 0; -1 means no line on that side. If both
+// are set, the line was changed and the differing words are marked, unless the two lines have
+// little in common.
 struct LineRow {
     int before = -1;
     int after = -1;
@@ -25,9 +25,9 @@ struct LineRow {
     friend bool operator==(const LineRow &, const LineRow &) = default;
 };
 
-// Neighbouring lines that were removed, added or changed; between two hunks both texts are alike.
+// Adjacent lines that were removed, added or changed. The texts are identical between two hunks.
 struct LineHunk {
-    int before = 0; // first line, from 0; with a count of 0: it stands in front of that line
+    int before = 0; // first line, from 0; with a count of 0, the hunk precedes that line
     int beforeCount = 0;
     int after = 0;
     int afterCount = 0;
@@ -35,12 +35,11 @@ struct LineHunk {
     friend bool operator==(const LineHunk &, const LineHunk &) = default;
 };
 
-// The lines without '\n'; a carriage return stays. A line end at the very end starts no line.
+// Splits the text at '\n' and keeps carriage returns. A final newline does not start a new line.
 QList<QStringView> linesOf(QStringView text);
 
-// What differs, by line. A last line without its line end differs from one with it. The smallest
-// set of changes for texts that resemble each other; for large ones that share only lines which
-// stand there many times, some change that is right but not the smallest, so that two texts of
-// 10,000 lines never take long. Any thread.
+// Compares two texts line by line. A missing final newline counts as a difference. The result is
+// minimal for similar texts. For large texts that share only frequently repeated lines it is
+// correct but not minimal, so that texts of 10,000 lines never take long. Any thread.
 QList<LineHunk> lineDiff(QStringView before, QStringView after);
 } // namespace Core

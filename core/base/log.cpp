@@ -17,10 +17,10 @@ Q_LOGGING_CATEGORY(lcGui, "binome.gui", QtInfoMsg)
 
 QByteArray redacted(const QByteArray &text)
 {
-    // Latin-1 in and out keeps every byte, whatever the encoding of the tool was.
-    // Quotation marks stay: what was an attribute of XML is to be one behind it, too. One that is
-    // not closed covers the rest of its line. sudo's "a password is required" holds no secret.
-    // A blank separates the value only from an option or a few words, as a guest can have any name.
+    // Converting through Latin-1 preserves every byte, whatever the tool's encoding. Quotation
+    // marks are kept so that XML attributes stay valid; an unclosed quote extends to the end of its
+    // line. sudo's "a password is required" contains no secret. A space counts as a separator only
+    // after an option or a few keywords, as a guest can have any name.
     static const QRegularExpression secrets(
         QStringLiteral(R"(((?:%1(?:\s*[=:]\s*|"\s*:\s*(?=")))"
                        R"(|(?:--%1|passw(?:or)?d\w*|secret|community)(?! is required\b)\s+)["']?))"

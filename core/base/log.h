@@ -4,7 +4,7 @@
 
 #include <QLoggingCategory>
 
-// Categories, one a subject: "binome.ssh" and so on. Never log a secret: redacted() first.
+// One logging category per subject, such as "binome.ssh". Never log a secret: use redacted().
 namespace Core
 {
 Q_DECLARE_LOGGING_CATEGORY(lcSsh)
@@ -14,7 +14,7 @@ Q_DECLARE_LOGGING_CATEGORY(lcStore)
 Q_DECLARE_LOGGING_CATEGORY(lcConfig)
 Q_DECLARE_LOGGING_CATEGORY(lcGui)
 
-// The text with what looks like a secret replaced by "***": passwd=, password:, shared-secret
-// "...", -P WORD of ipmitool. For logs, recordings and everything that leaves the machine.
+// Replaces likely secrets with "***": passwd=, password:, shared-secret "...", ipmitool's -P WORD.
+// For logs, recordings and anything that leaves the machine.
 QByteArray redacted(const QByteArray &text);
 } // namespace Core

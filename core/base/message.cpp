@@ -33,7 +33,7 @@ struct Renderer {
         return source;
     }
 
-    // One decimal below 100, none above: three significant figures are what an operator compares.
+    // One decimal below 100, none above: three significant figures are enough for comparison.
     QString scaled(double value, const std::array<const char *, 5> &units) const
     {
         size_t unit = 0;

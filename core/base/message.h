@@ -13,9 +13,8 @@
 
 namespace Core
 {
-// Numbers, sizes and times stay values inside a Message until it is shown: a size is "12.4 GiB" in
-// one language and « 12,4 Gio » in the other, so text made early would keep the first language for
-// ever.
+// A Message keeps numbers, sizes and times as values until it is shown. A size is "12.4 GiB" in
+// English and « 12,4 Gio » in French, so formatting it early would fix the language.
 struct Rate {
     double bytesPerSecond = 0;
     friend bool operator==(const Rate &, const Rate &) = default;
@@ -34,7 +33,7 @@ struct Message {
     int n = -1;
     bool isEmpty() const { return *source == '\0'; }
 
-#ifdef LUPDATE // reads it, and so knows the context of the next one
+#ifdef LUPDATE // lupdate reads this to learn the context of the next tr()
     Q_DECLARE_TR_FUNCTIONS(Core)
 #endif
     static Message tr(const char *source, QList<Argument> args = {});
@@ -50,8 +49,8 @@ inline Message Message::tr(const char *source, QList<Argument> args)
     return message(source, std::move(args));
 }
 
-// The sentence in the language of the installed translators, numbers by `locale`. Called by the
-// window and by binomectl only; main thread (translators are not thread-safe to replace).
+// Translates the message with the installed translators and formats numbers with `locale`. Only for
+// the window and binomectl. Main thread, as replacing translators is not thread-safe.
 QString rendered(const Message &message, const QLocale &locale = QLocale());
 QString rendered(const Argument &argument, const QLocale &locale = QLocale());
 

@@ -9,8 +9,8 @@
 
 namespace Core
 {
-// A name that cannot be mixed up with another kind of name. Holds the text exactly as the cluster
-// spells it; comparison is by code point, as clusters and DRBD compare.
+// A strongly typed name. Holds the text exactly as the cluster spells it, and compares by code
+// point, as clusters and DRBD do.
 template <typename Tag> class Name
 {
 public:
@@ -29,7 +29,7 @@ private:
 using NodeName = Name<struct NodeTag>; // any machine: cluster member or quorum server
 using VmName = Name<struct VmTag>;
 using ResourceName = Name<struct ResourceTag>; // DRBD resource
-using ServiceName = Name<struct ServiceTag>; // of HA, with its prefix: "vm:100"
+using ServiceName = Name<struct ServiceTag>; // HA service, with its prefix: "vm:100"
 using ProbeId = Name<struct ProbeTag>;
 
 // An amount of data in bytes; shown with binary units.

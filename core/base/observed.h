@@ -11,15 +11,15 @@
 
 namespace Core
 {
-// Who says so: this workstation (its own SSH or IPMI path), or a machine whose tool answered.
+// The source of a fact: this workstation (over its own SSH or IPMI connection), or the machine
+// whose tool reported it.
 struct Workstation {
     friend bool operator==(Workstation, Workstation) { return true; }
     friend bool operator<(Workstation, Workstation) { return false; }
 };
 using Observer = std::variant<Workstation, NodeName>;
 
-// Where a fact can be read again: lines of the last output of a probe of a machine (from 1; 0 =
-// whole).
+// Locates a fact in the last output of a machine's probe. Lines count from 1; 0 means all of it.
 struct EvidenceRef {
     NodeName machine;
     ProbeId probe;
@@ -28,10 +28,10 @@ struct EvidenceRef {
     friend bool operator==(const EvidenceRef &, const EvidenceRef &) = default;
 };
 
-// A fact with its source. Neither value nor error: never asked or never answered, which is
-// "unknown". A value beside an error: the last known value, and why it could not be read again.
-// Equality ignores time on purpose: ages live in the snapshot store, so that an unchanged answer
-// changes no snapshot.
+// A fact with its source. With neither value nor error it is unknown: never queried or never
+// answered. With both, the value is the last known one and the error says why it is not current.
+// Equality ignores time: the snapshot store keeps the ages, so that unchanged output does not
+// change the snapshot.
 template <typename T> struct Observed {
     std::optional<T> value;
     std::optional<Error> error;
@@ -40,6 +40,6 @@ template <typename T> struct Observed {
     friend bool operator==(const Observed &, const Observed &) = default;
 };
 
-// Facts that more than one observer can tell are kept per observer and never merged when stored.
+// A fact that several observers can report is stored per observer and never merged.
 template <typename T> using Views = QMap<Observer, Observed<T>>;
 } // namespace Core

@@ -6,13 +6,12 @@
 
 namespace Core
 {
-// Where the product's files live: all in the folder that the variable BINOME_DATA names, else in
-// the portable folder where there is one, else by QStandardPaths. Folders are made on first use; of
-// one that cannot be made the path is told all the same, so that whoever opens a file there says
-// which.
-QString profileFolder(); // one JSON file a cluster
-QString stateFolder(); // journal, history, known hosts, recordings
+// The program's data folders: under $BINOME_DATA if set, else in the portable folder if it exists,
+// else from QStandardPaths. Folders are created on first use. If that fails the path is still
+// returned, so that the caller's error message can name it.
+QString profileFolder(); // one JSON file per cluster
+QString stateFolder(); // audit log, history, known hosts, recordings
 
-// The folder binome-data beside the program, on a stick for example; empty: there is none.
+// The folder binome-data next to the program, for example on a USB drive; empty if there is none.
 QString portableFolder(const QString &programFolder);
 } // namespace Core

@@ -8,15 +8,15 @@ namespace Core
 {
 namespace
 {
-// Time and memory grow with its square: two versions of a file differ in less, and of two files
-// nobody reads the smallest difference.
+// Time and memory grow with the square of this limit. Two versions of a file differ by less, and
+// unrelated files do not need a minimal diff.
 constexpr int mostChanges = 2'000;
 
-// The furthest place in a on each diagonal (a - b) after so many changes, from the lowest diagonal,
-// two apart.
+// The furthest index in a on each diagonal (a - b) after a given number of changes. Starts at the
+// lowest diagonal and advances by two.
 using Round = std::vector<int>;
 
-// Whether place i of the next round is reached by leaving out an element of b, not one of a.
+// Whether entry i of the next round is reached by skipping an element of b rather than of a.
 bool skipsB(const Round &round, int i)
 {
     return i == 0 || (i < int(round.size()) && round[size_t(i) - 1] < round[size_t(i)]);
@@ -27,14 +27,14 @@ int nextPlace(const Round &round, int i)
     return skipsB(round, i) ? round[size_t(i)] : round[size_t(i) - 1] + 1;
 }
 
-// Adds what is common from `from` on, and says how far it came. Source: E. W. Myers, "An O(ND)
-// Difference Algorithm and Its Variations", 1986.
+// Appends the matches starting at `from`, and returns the position reached. Source: E. W. Myers,
+// "An O(ND) Difference Algorithm and Its Variations", 1986.
 Match goOn(std::vector<Match> &matches, const Match &from, const Match &end,
            const std::function<bool(int, int)> &same)
 {
     std::vector<Round> rounds;
     Match best = from;
-    int changes = 0; // at the best place, as is its index in that round
+    int changes = 0; // the round of `best`; `index` is its position in that round
     int index = 0;
     const auto diagonal = [&from](int d, int i) { return from.a - from.b + 2 * i - d; };
     for (int d = 0; d <= mostChanges && !(best == end); ++d) {

@@ -14,8 +14,8 @@ struct Match {
     friend bool operator==(const Match &, const Match &) = default;
 };
 
-// What two sequences of these lengths have in common, in order: the longest, unless they differ in
-// more than 2,000 places. `same` compares an element of each.
+// Returns a common subsequence of two sequences of lengths `a` and `b`. It is the longest one
+// unless they differ in more than 2,000 places. `same` compares an element of each.
 std::vector<Match> commonSequence(int a, int b, const std::function<bool(int, int)> &same);
 template <typename List> std::vector<Match> commonSequence(const List &a, const List &b)
 {

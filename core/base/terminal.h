@@ -7,14 +7,14 @@
 
 #include <cstdio>
 
-// The terminal, or what stands for it: one file a platform (terminal_posix.cpp, _windows.cpp).
-// Text is UTF-8 and bytes are not changed on their way. Main thread.
+// Standard input and output, implemented per platform (terminal_posix.cpp, _windows.cpp). Text is
+// UTF-8, and bytes pass through unchanged. Main thread.
 namespace Core
 {
-// Once, first thing in main(). On Windows: line ends stay as they are, and a program with a window
-// writes to the terminal it was started from, if there is one.
+// Call once, at the start of main(). On Windows it disables newline conversion, and attaches a GUI
+// program to the terminal that started it, if any.
 void prepareTerminal();
 
 void writeTo(std::FILE *to, const QByteArray &utf8); // stdout or stderr
-QString lineFrom(std::FILE *from); // without blanks at its ends; empty: an empty line, or the end
+QString lineFrom(std::FILE *from); // trimmed; empty for an empty line or at the end of input
 } // namespace Core

@@ -25,7 +25,7 @@ bool isTerminal(HANDLE handle)
     return handle && handle != INVALID_HANDLE_VALUE && ::GetConsoleMode(handle, &mode);
 }
 
-// A program with a window is started without the terminal, unless its output was redirected.
+// A GUI program starts without a terminal, unless its output is redirected.
 void takeParentsTerminal()
 {
     if (handleOf(stdout) || !::AttachConsole(ATTACH_PARENT_PROCESS))
@@ -48,13 +48,13 @@ void prepareTerminal()
     }
 }
 
-// A terminal takes UTF-16: that way its code page does not matter and need not be changed.
+// Writes UTF-16 to a terminal, so that its code page does not matter and need not be changed.
 void writeTo(std::FILE *to, const QByteArray &utf8)
 {
     const HANDLE handle = handleOf(to);
     if (!isTerminal(handle)) {
         std::fwrite(utf8.constData(), 1, size_t(utf8.size()), to);
-        std::fflush(to); // also through a pipe: who follows an action wants the line now
+        std::fflush(to); // so that progress also appears at once through a pipe
         return;
     }
     std::fflush(to);

@@ -4,9 +4,9 @@
 
 #include <QString>
 
-// Who works on this workstation: one file a platform (username_posix.cpp, _windows.cpp).
+// The name of the local user, implemented per platform (username_posix.cpp, _windows.cpp).
 namespace Core
 {
-// By the environment, else by the system: timers and services have no USER. Any thread.
+// From the environment, else from the system, as timers and services have no USER. Any thread.
 QString userName();
 } // namespace Core

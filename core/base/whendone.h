@@ -8,10 +8,10 @@
 
 namespace Core
 {
-// Calls handler(result) in the thread of `context` when the future has its result; nothing when
-// `context` is gone by then. QFuture::then(context, ...) of Qt 6.4 asserts in that case
-// (qfuture_impl.h, Continuation::create), and what closes while something is asked is ordinary
-// here. Called in the thread of `context`.
+// Calls handler(result) in the thread of `context` when the future finishes, or does nothing if
+// `context` has been destroyed. Qt 6.4's QFuture::then(context, ...) asserts in that case
+// (qfuture_impl.h, Continuation::create), and objects here are often closed during a request. Call
+// it in the thread of `context`.
 template <typename T, typename Handler>
 void whenDone(const QFuture<T> &future, QObject *context, Handler handler)
 {

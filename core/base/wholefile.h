@@ -10,14 +10,13 @@ class QSaveFile;
 
 namespace Core
 {
-// Puts the content in the place of the file, or leaves the file as it was: Storage, with the
-// system's reason. whenNew: the permissions of a file that was not there; none: the system's. Any
-// thread; blocks while it writes.
+// Replaces the file atomically. On failure the file is unchanged and the error is Storage, with the
+// system's reason. `whenNew`: the permissions of a new file; none: the system default. Any thread;
+// blocks while it writes.
 Expected<void> writeWhole(const QString &path, const QByteArray &content,
                           QFileDevice::Permissions whenNew = {});
 
-// The end of what was written piece by piece; false: the file is as it was. commit() alone takes a
-// disk that is full only when its buffer is flushed for a success, and puts a cut file in place
-// (Qt 6.4).
+// Commits a file that was written in pieces; false: the file is unchanged. In Qt 6.4, commit()
+// alone misses a disk-full error during the final flush and installs a truncated file.
 bool committed(QSaveFile &file);
 } // namespace Core

@@ -11,7 +11,7 @@ namespace Core
 {
 namespace
 {
-// Letters that are looked at where no mark tells it: all of them plain ones with a zero beside.
+// The number of characters checked if there is no byte order mark. All must be ASCII.
 constexpr qsizetype lettersWithoutMark = 8;
 
 bool alternates(QByteArrayView bytes, qsizetype zeroAt)
@@ -40,7 +40,7 @@ QByteArray inUtf8(QByteArrayView bytes, QStringConverter::Encoding encoding)
 {
     constexpr qsizetype piece = 64 * 1024;
     QStringDecoder decoder(encoding);
-    QStringEncoder encoder(QStringConverter::Utf8); // knows a pair that two pieces share
+    QStringEncoder encoder(QStringConverter::Utf8); // handles surrogates split across chunks
     QByteArray text;
     text.reserve(bytes.size() / 2);
     for (qsizetype at = 0; at < bytes.size(); at += piece) {

@@ -7,13 +7,13 @@
 
 #include <optional>
 
-// Tools print UTF-8 or bytes that look like it; Windows saves UTF-16, as its PowerShell does for
-// everything behind a ">".
+// Tools print UTF-8 or a similar encoding, but Windows saves UTF-16, for example when PowerShell
+// redirects output with ">".
 namespace Core
 {
-// UTF-16 or UTF-32, told by the mark in front or by a zero beside each of the first letters. None:
-// letters of single bytes, or UTF-8.
+// Detects UTF-16 or UTF-32 from the byte order mark, or from a zero byte beside each of the first
+// characters. None: a single-byte encoding or UTF-8.
 std::optional<QStringConverter::Encoding> wideEncoding(QByteArrayView bytes);
-// The same text in UTF-8, without a mark. Needs no more room than its result.
+// Converts to UTF-8 without a byte order mark. Needs no more memory than the result.
 QByteArray inUtf8(QByteArrayView bytes, QStringConverter::Encoding encoding);
 } // namespace Core

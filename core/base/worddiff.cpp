@@ -50,7 +50,7 @@ Words wordsOf(QStringView line)
     return words;
 }
 
-// Neighbouring words are one mark.
+// Adjacent words are merged into one mark.
 void mark(QList<LinePart> &marks, QStringView line, const Words &words, qsizetype from,
           qsizetype end)
 {

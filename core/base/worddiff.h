@@ -11,9 +11,9 @@ struct WordMarks {
     QList<LinePart> after;
 };
 
-// The words that differ in two versions of a line; a word is a run of letters, digits, '_' and
-// '-', or a run of blanks, or one other character. None when they have little in common, or when a
-// line is longer than anybody reads (16384 characters).
+// The words that differ between two versions of a line. A word is a run of letters, digits, '_' and
+// '-', a run of blanks, or one other character. Returns no marks if the lines have little in
+// common, or if one exceeds 16384 characters.
 WordMarks wordMarks(QStringView before, QStringView after);
 
 // From 0 (nothing in common, or too little to be the same line) to 1; blanks do not count.
