@@ -66,7 +66,7 @@ public:
     void refreshAges(); // re-evaluates the problems and verdicts, which depend on the time
     void setSetupProblems(const Problems &problems); // of the latest setup check
     void noteConsoleAction(); // some console holds the cluster's action lock
-    void followAuditLog(Journal &journal, const QString &cluster); // for what people did
+    void followAuditLog(Journal &journal, const QString &cluster); // to record users' actions
 
     // Restores the past from an open history, then stores every change there. Null stops that,
     // and is required before the history is destroyed.

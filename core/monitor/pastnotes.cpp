@@ -83,7 +83,7 @@ void take(QMap<int, GuestHome> &homes, const QJsonObject &json)
            timeFrom(json[u"since"_s])};
 }
 
-// Lanes as they are put together, note by note.
+// Rebuilds the lanes from the stored notes.
 class PastLanes
 {
 public:

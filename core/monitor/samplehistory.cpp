@@ -26,7 +26,7 @@ constexpr qint64 sampleRestarted = 375;
 constexpr qint64 sampleResyncStart = 900;
 constexpr qint64 sampleResyncEnd = 1500;
 constexpr qint64 sampleEnd = 1800;
-constexpr qint64 sampleAge = 2700; // of its start; leaves it apart from this session's incidents
+constexpr qint64 sampleAge = 2700; // of its start; keeps it apart from this session's incidents
 constexpr double sampleResyncRate = 8.0 * 1024 * 1024;
 
 class SampleStory

@@ -92,7 +92,7 @@ Lane &StateHistory::laneOf(const Subject &subject, const QString &title)
 {
     if (const auto lane = find(subject); lane != m_lanes.end())
         return *lane;
-    // machines, then resources, then guests, whatever the order of arrival
+    // Machines, then resources, then guests, regardless of the order of arrival.
     const auto before = std::find_if(m_lanes.begin(), m_lanes.end(), [&](const Lane &known) {
         return std::pair(laneOrder(subject), title)
             < std::pair(laneOrder(known.subject), known.title);

@@ -38,7 +38,7 @@ public:
     void record(const ClusterView &view, const QDateTime &at);
     // Prepends lanes from the stored history.
     void bringBack(const QList<Lane> &older);
-    // Marks the unknown spans of guests as down where they lie within an outage.
+    // Marks the unknown spans of guests as down where they fall within an outage.
     void amend(const QList<IncidentOutage> &outages);
     void clear();
     const QList<Lane> &lanes() const { return m_lanes; }
@@ -49,7 +49,7 @@ private:
     void forgetRenamed(const ClusterView &view);
     void endSilent(const ClusterView &view, const QDateTime &at);
     QList<Lane>::iterator find(const Subject &subject);
-    Lane &laneOf(const Subject &subject, const QString &title); // made when there is none
+    Lane &laneOf(const Subject &subject, const QString &title); // created if missing
     void note(const Subject &subject, const QString &title, Tone tone, const QDateTime &at);
 
     QList<Lane> m_lanes;

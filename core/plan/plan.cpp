@@ -32,7 +32,7 @@ bool ActionPlan::watches(int step) const
 
 bool ActionPlan::sameAs(const ActionPlan &other) const
 {
-    // A note only informs: its figures (what is left of a resync) move by themselves.
+    // A note is informational, and its figures (such as resync progress) change by themselves.
     const auto sameFinding = [](const Finding &a, const Finding &b) {
         const bool sameText = a.severity == Severity::Note
             ? QByteArrayView(a.text.source) == QByteArrayView(b.text.source)

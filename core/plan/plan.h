@@ -157,7 +157,7 @@ struct ActionPlan {
     // Set while the plan is provisional. It is good enough for a menu, but is completed before it
     // is confirmed and again before it runs.
     std::optional<PlanQuery> query;
-    // Of a drill, for steps that are added to it: the longest failover. None: not measured.
+    // For steps that are added to a drill: the longest failover. None: not measured.
     std::function<std::optional<std::chrono::seconds>()> measuredOutage = {};
     bool blocked() const;
     Impact impact() const { return impactOf(changes); }

@@ -7,7 +7,7 @@
 
 #include <QMap>
 
-// What a plan changes. Everything that it does not list is expected to stay as it is.
+// The changes that a plan makes. Anything not listed is expected to stay as it is.
 namespace Core
 {
 enum class GuestChangeKind : quint8 { Unpredicted, Starts, Migrates, Restarts, Stops };
@@ -44,12 +44,12 @@ struct PlannedChanges {
     friend bool operator==(const PlannedChanges &, const PlannedChanges &) = default;
 };
 
-// What the users of the guests notice.
+// The impact on the users of the guests.
 enum class Harm : quint8 {
     None,
     Pause, // less than a second
     Outage, // guests stop, and start again by themselves
-    Down, // guests stop, and stay stopped
+    Down, // guests stop and stay stopped
 };
 struct Impact {
     Harm harm = Harm::None; // the worst for any guest

@@ -15,8 +15,8 @@ using enum VerbKind;
 using On = VerbPlace;
 using Then = Afterwards;
 
-// What a person does in the cluster's place stands behind the verb whose place it takes; of DRBD
-// first what is done often, then what throws something away.
+// A manual override follows the verb that it replaces. For DRBD, common verbs come first and
+// destructive ones last.
 constexpr VerbEntry verbEntries[] = {
     {EmptyNode, "emptyNode", "", On::Node, Then::Guests},
     {Maintenance, "maintenance", "node maintenance", On::Node, Then::MemberAndGuests},

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// What would prevent an incident of this kind, or shorten it.
+// Measures that would prevent or shorten an incident of this kind.
 MessageList recommendationsFor(const IncidentRecord &incident);
 } // namespace Core

@@ -44,7 +44,7 @@ QList<AwaitedAnswer> processLists(const QList<NodeName> &hosts, const ClusterSna
     return lists;
 }
 
-// Who can still say something that decides.
+// The probes whose next result can decide between a migration and a second instance.
 QList<AwaitedAnswer> witnesses(int guest, const QList<NodeName> &hosts,
                                const ClusterSnapshot &snapshot)
 {
@@ -60,7 +60,7 @@ QList<AwaitedAnswer> witnesses(int guest, const QList<NodeName> &hosts,
     return all;
 }
 
-// The one that did not just tell of a new process.
+// The host that did not just report a new process.
 NodeName firstHost(const QList<NodeName> &hosts, const ClusterSnapshot &snapshot,
                    const QList<Patch> &patches)
 {

@@ -31,7 +31,7 @@ std::optional<SyncProgress> progressOf(const Drbd9PeerVolume &volume)
     const double rest = std::clamp(1 - sync.percent / 100, 0.0, 1.0);
     sync.total = volume.total.value_or(rest > 0 ? Bytes{qint64(double(sync.left.value) / rest)}
                                                 : sync.left);
-    if (verifies) // out of sync is what it has found
+    if (verifies) // outOfSync holds the differences found, not the work left
         sync.left = Bytes{qint64(double(sync.total.value) * rest)};
     sync.finish = volume.finish;
     sync.speed = volume.speed;
@@ -40,7 +40,7 @@ std::optional<SyncProgress> progressOf(const Drbd9PeerVolume &volume)
     return sync;
 }
 
-// As /proc/drbd of release 8 writes it: "r/s a p u d s".
+// In the format of DRBD 8's /proc/drbd: "r/s a p u d s".
 QString flagsOf(const Drbd9Resource &told, const std::optional<Drbd9Pause> &paused)
 {
     if (!paused)
@@ -50,7 +50,8 @@ QString flagsOf(const Drbd9Resource &told, const std::optional<Drbd9Pause> &paus
         + flag(paused->there, u'p') + flag(paused->here, u'u') + QStringLiteral("--");
 }
 
-// Where all is calm an answer stands for a while, and the rates between two would be wrong.
+// Omits the I/O counters in the steady state: the output is then refreshed rarely, so rates derived
+// from it would be wrong.
 DrbdCounters countersOf(const Drbd9Volume &own, const Drbd9PeerVolume &peer)
 {
     if (peer.replication == Drbd9Replication::Established)
@@ -86,7 +87,7 @@ DrbdResource sideOf(const Drbd9Resource &told, const Drbd9Volume &own)
             side.peers << DrbdPeer{peer.name, asInDrbd8(peer, volume), peer.role, volume.disk,
                                    progressOf(volume)};
             if (!holdsACopy(side.peers.last()))
-                continue; // of it the whole volume is counted
+                continue; // a diskless peer counts the whole volume as out of sync
             if (!side.counters.outOfSync)
                 side.counters = countersOf(own, volume);
             if (side.flags.isEmpty())

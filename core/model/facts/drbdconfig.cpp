@@ -31,7 +31,7 @@ std::optional<Bytes> drbdRate(const QString &value)
     const qsizetype unit = units.indexOf(value.back().toLower());
     bool ok = false;
     const qint64 number = (unit < 0 ? value : value.chopped(1)).toLongLong(&ok);
-    constexpr qint64 most = qint64(1) << 30; // times GiB still fits
+    constexpr qint64 most = qint64(1) << 30; // so that a value in GiB cannot overflow
     if (!ok || number < 0 || number > most)
         return std::nullopt;
     return Bytes{number << (10 * (unit < 0 ? 1 : unit + 1))};

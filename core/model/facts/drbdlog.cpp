@@ -8,7 +8,7 @@ namespace Core
 {
 namespace
 {
-constexpr quint64 justCreated = 4; // UUID_JUST_CREATED: metadata made, never a peer
+constexpr quint64 justCreated = 4; // UUID_JUST_CREATED: new metadata, never connected
 constexpr size_t current = 0;
 constexpr size_t bitmap = 1;
 
@@ -25,7 +25,7 @@ bool isUnused(quint64 id)
     return id == 0 || id == justCreated;
 }
 
-// The other's current generation is one that this side had before.
+// Whether `ancestor`, the other side's current generation, is an earlier generation of this side.
 bool descendsFrom(const std::array<quint64, 4> &side, quint64 ancestor)
 {
     return std::find(side.begin() + bitmap, side.end(), ancestor) != side.end();

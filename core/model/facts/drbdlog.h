@@ -59,8 +59,8 @@ struct DrbdLog {
 QList<DrbdLogEntry> entriesAbout(const ResourceName &resource, int minor, const DrbdLog &log);
 std::optional<Bytes> amountOf(const DrbdLogEntry &entry); // its `bits`
 
-// Current, bitmap, younger and older history (drbdmeta(8)). The lowest bit says "was Primary" and
-// is no part of the identity.
+// The current, bitmap and two history UUIDs (drbdmeta(8)). The lowest bit means "was Primary" and
+// is not part of the identity.
 struct DrbdGeneration {
     ResourceName resource;
     int volume = 0;

@@ -8,7 +8,7 @@ namespace Core
 {
 namespace
 {
-// A node tells what its own HA manager knows: without one there are no services to be seen.
+// A node reports only the state of its own HA manager, so without one it lists no services.
 int worth(const HaStatus &told)
 {
     return (told.quorate ? 2 : 0) + (told.managerAnswers ? 1 : 0);

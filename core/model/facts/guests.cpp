@@ -42,16 +42,15 @@ const Vm *vmOn(const Machine &machine, int id)
     return machine.vms.value ? firstWith(*machine.vms.value, &Vm::id, id) : nullptr;
 }
 
-// Each node tells what Pacemaker runs on all of them, at moments of its own: two of them together
-// would lose a guest that moves, or see it twice. So one is listened to.
-// What ran on a node that was lost is told to run there until it was fenced, also when it is up
-// again.
+// Every node reports Pacemaker's resources on all nodes, but at different times. Combining two
+// reports could miss a moving guest or count it twice, so only one is used. Pacemaker lists the
+// resources of a lost node as running until it is fenced, even if it is up again.
 std::optional<bool> byPacemaker(const Machine &node, int id, const ClusterSnapshot &snapshot)
 {
     EvidenceRef evidence;
     const HaService *service = serviceOf(id, snapshot, &evidence);
     if (!service || (service->owner && !snapshot.machines.contains(*service->owner)))
-        return std::nullopt; // Pacemaker may call a node otherwise than the console does
+        return std::nullopt; // Pacemaker may use a different name for the node
     if (service->owner != node.name)
         return false;
     const Members *members = freshFact(snapshot, evidence.machine, &Machine::members);
@@ -59,8 +58,8 @@ std::optional<bool> byPacemaker(const Machine &node, int id, const ClusterSnapsh
     return member && member->state != MemberState::Member ? std::nullopt : std::optional(true);
 }
 
-// A live process is the proof; `qm list`, which has no containers, stands in where process ids
-// cannot be read. What is off runs nothing.
+// A live process is the proof. `qm list`, which omits containers, is the fallback if process ids
+// cannot be read. A powered-off machine runs nothing.
 std::optional<bool> runsOn(const Machine &machine, int id, bool off,
                            const ClusterSnapshot &snapshot)
 {
@@ -125,16 +124,16 @@ void takeSettings(GuestView &guest, const ClusterSnapshot &snapshot)
         guest.memory = settings->memory;
 }
 
-// pvestatd of the node waits, as it does for a storage that is lost: nobody tells which guests
-// stand still.
+// The node's pvestatd is blocked, for example by a lost storage, so it is unknown which guests are
+// halted.
 bool saysNothing(const Machine &machine)
 {
     const std::optional<Error> &untold = machine.qemuStates.error;
     return answers(machine) && untold && untold->kind == ErrorKind::CommandFailed;
 }
 
-// Its process lives there; the guest in it may stand still, until somebody says otherwise. Where it
-// was said is the proof then.
+// The guest has a process on this machine. It counts as running unless it is reported halted, in
+// which case that report becomes the evidence.
 void takeState(GuestView &guest, const Machine &machine)
 {
     EvidenceRef evidence

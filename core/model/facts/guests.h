@@ -40,7 +40,7 @@ bool isTemplate(int vmid, const ClusterSnapshot &snapshot);
 bool isContainer(int vmid, const ClusterSnapshot &snapshot); // of OpenVZ or LXC, by .vmlist
 // Whether the guest runs on two nodes outside a migration. This is the most severe condition.
 bool runsTwice(const GuestView &guest);
-// Operator rule 19: true for an HA guest that is not disabled, a guest that starts with its node,
-// and a guest that ran until its node was powered off.
+// Rule 19: true for an HA guest that is not disabled, a guest that starts with its node, and a
+// guest that ran until its node was powered off.
 bool shouldRun(const GuestView &guest);
 } // namespace Core

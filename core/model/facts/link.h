@@ -15,19 +15,19 @@ constexpr bool leadsToQuorumServer(LinkKind kind)
     return kind == LinkKind::Iscsi || kind == LinkKind::ThirdVote;
 }
 
-// What one end (or an observer) knows of a link. `up` is judged from the protocol on it
-// (membership, DRBD's connection state, an IPMI answer, the iSCSI session), never from carrier
+// A link as seen by one end or by an observer. `up` is derived from the protocol on the link
+// (membership, DRBD's connection state, an IPMI reply, the iSCSI session), never from the carrier
 // alone.
 struct LinkEnd {
     std::optional<bool> up;
     std::optional<bool> carrier;
     QString interface; // "eth0"; empty: not found
     QString address;
-    std::optional<int> speedMbit; // as the kernel says, Mb/s
+    std::optional<int> speedMbit; // as the kernel reports it, Mb/s
     friend bool operator==(const LinkEnd &, const LinkEnd &) = default;
 };
 
-// Replication: one link a resource (`resource`). Ipmi: from observer `a` to the BMC of `b`.
+// Replication: one link per resource (`resource`). Ipmi: from observer `a` to the BMC of `b`.
 struct Link {
     LinkKind kind = LinkKind::ClusterNetwork;
     NodeName a;

@@ -12,7 +12,7 @@ namespace Core
 {
 namespace
 {
-// The interface that carries one of the addresses, with what the kernel says of it.
+// The interface that has one of the addresses, with its state as the kernel reports it.
 LinkEnd endAt(const Machine &machine, const QStringList &addresses)
 {
     LinkEnd end;
@@ -35,7 +35,7 @@ template <typename T> Observed<LinkEnd> endOf(LinkEnd end, const Observed<T> &so
     return {std::move(end), source.error, source.evidence};
 }
 
-// Up for an end means that its own tools count the peer as a member.
+// An end is up if its own tools count the peer as a member.
 Observed<LinkEnd> clusterEnd(const Machine &machine, const NodeName &peer)
 {
     LinkEnd end = endAt(machine, clusterAddresses(machine));
@@ -73,7 +73,7 @@ Observed<LinkEnd> replicationEnd(const Machine &machine, const QString &address,
     return endOf(std::move(end), machine.drbd);
 }
 
-// Found by hashes: clusters with a thousand resources exist, and this runs for every answer.
+// Uses hash lookups: a cluster can have a thousand resources, and this runs for every probe result.
 QList<Link> replicationLinks(const ClusterSnapshot &snapshot)
 {
     QList<Link> links;
@@ -114,7 +114,7 @@ QList<Link> ipmiLinks(const Machine &machine)
     return links;
 }
 
-// Judged by the vote that the node gets, not by a session or a round trip.
+// The state depends on whether the node gets the vote, not on a session or a round trip.
 Link voteLink(const Machine &node, const NodeName &server, const ClusterSnapshot &snapshot)
 {
     LinkEnd end;

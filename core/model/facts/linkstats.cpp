@@ -8,9 +8,9 @@ namespace Core
 {
 namespace
 {
-constexpr qint64 calmAfter = 3600; // s
+constexpr qint64 calmAfter = 3600; // seconds
 
-// Fewer than before: corosync was started anew, and counts from there.
+// A lower count than before means that corosync has restarted and reset its counter.
 LinkLosses lossesOf(const LinkStats &now, const QDateTime &at, const LinkStats &before,
                     const QDateTime &askedBefore)
 {

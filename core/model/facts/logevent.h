@@ -34,13 +34,13 @@ enum class LogEventKind : quint8 {
     QuorumDiskBack,
 
     FenceDecided, // by the scheduler, for the reason in `detail`
-    FenceOrdered, // by a person
+    FenceOrdered, // by a user
     FenceRequested,
     FenceDelayed, // by `duration`
     FenceAgentError,
     FenceFailed,
     Fenced,
-    FenceConfirmed, // by a person
+    FenceConfirmed, // by a user
     ToldOfOwnFence, // after it had rejoined
     WatchdogExpired,
     WatchdogFenced, // the peer's watchdog must have reset it by now

@@ -4,7 +4,7 @@
 
 #include "core/model/facts/guests.h"
 
-// What the surviving node proves about a node that is unreachable.
+// Conclusions about an unreachable node from the reports of the surviving node.
 namespace Core
 {
 // Whether the node is unreachable, and its peer has quorum without it. The node may still be

@@ -100,12 +100,12 @@ template <>
 inline constexpr auto enumWords<FenceWait> = std::array{"unknown", "none", "quorum", "messages",
                                                         "fencing"};
 static_assert(enumWords<FenceWait>.size() == size_t(FenceWait::Fencing) + 1);
-// fence_tool ls on one machine. "Not there" is exit 1 without output: an error, not an empty
-// domain.
+// The output of `fence_tool ls` on one machine. Exit status 1 without output is an error, not an
+// empty domain.
 struct FenceDomain {
     int memberCount = 0;
     int victimCount = 0;
-    int victimNow = 0; // node id, 0 nobody
+    int victimNow = 0; // node id; 0: none
     int masterId = 0;
     FenceWait wait = FenceWait::Unknown;
     QList<int> members; // node ids
@@ -170,14 +170,14 @@ struct IscsiTarget {
     int id = 0;
     QString name; // IQN
     QString state; // "ready"
-    QStringList backingStores; // paths, the controller LUN without one left out
+    QStringList backingStores; // paths; omits the controller LUN, which has none
     QStringList initiators; // addresses connected now
     QStringList acl;
     friend bool operator==(const IscsiTarget &, const IscsiTarget &) = default;
 };
 using IscsiTargets = QList<IscsiTarget>;
 
-// A BMC as an observer reached it. Errors of the path live in Observed::error.
+// A BMC's state as one observer read it. Connection errors are in Observed::error.
 struct BmcState {
     PowerState power = PowerState::Unknown;
     friend bool operator==(const BmcState &, const BmcState &) = default;

@@ -11,8 +11,8 @@ namespace Core
 {
 namespace
 {
-// The tool ran to its end and said no. A time-out, a lost connection or missing rights prove
-// nothing.
+// The tool ran to completion and reported a failure. A timeout, a lost connection or missing rights
+// prove nothing.
 template <typename T> bool saidNo(const Machine &node, const Observed<T> &fact)
 {
     return answers(node) && fact.error && fact.error->kind == ErrorKind::CommandFailed
@@ -25,7 +25,7 @@ std::optional<bool> countsQuorumDisk(const Machine &node, const ClusterSnapshot 
     if (!node.quorum.value)
         return std::nullopt;
     const std::optional<int> own = node.quorum.value->quorumDeviceVotes;
-    if (!own || *own > 0 || node.corosync.value) // corosync's has no master
+    if (!own || *own > 0 || node.corosync.value) // a QDevice has no master
         return own.value_or(0) > 0;
     const bool another = std::ranges::any_of(
         tellersOf(snapshot, &Machine::quorum),

@@ -31,7 +31,7 @@ bool isLost(const Machine &node, const ClusterSnapshot &snapshot);
 
 // Whether any node currently reports quorum.
 bool isAnyQuorate(const ClusterSnapshot &snapshot);
-// By any node's current member list.
+// According to the current member list of any node.
 bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot);
 
 // While true, no BMC is polled through a node: its sessions are left to the fence agents (rule 9).
@@ -39,7 +39,7 @@ bool isFencingPending(const ClusterSnapshot &snapshot);
 
 bool reportsQuorum(const Machine &node);
 
-// By the report of one node that has quorum.
+// According to one node that has quorum.
 bool haveAllNodesJoined(const ClusterSnapshot &snapshot);
 
 // Both nodes are reachable, and each considers the other one gone.

@@ -19,7 +19,7 @@ bool isOutdated(PowerState reading, const Observer &observer, const PowerOrder &
     return reading == PowerState::Off && observer != Observer(Workstation());
 }
 
-// An error says why the fact could not be read again; what was known stays, visibly old.
+// An error records why the fact could not be read again. The last value is kept, marked as stale.
 template <typename T> void replace(Observed<T> &target, const Observed<T> &fact)
 {
     if (fact.value || !fact.error || !target.value)
@@ -78,7 +78,7 @@ struct FactInto {
                 && machine.pacemakerPredictions.value
                 && sameSchedulerInput(*machine.pacemaker.value,
                                       machine.pacemakerPredictions.value->basis);
-        // The running version: told with the votes, or elsewhere.
+        // The running version comes with the quorum state, or from a separate probe.
         constexpr bool tells
             = std::is_same_v<T, QuorumState> || std::is_same_v<T, CorosyncVersions>;
         if (tells && machine.quorum.value && machine.corosyncVersions.value)
@@ -105,8 +105,8 @@ struct Volume {
     int number = 0;
 };
 
-// drbdadm tells the minors of a resource in the order of its volumes. Until the machine's own has
-// answered the other one's counts: a resource must not stand there under two names.
+// drbdadm lists the minors of a resource in volume order. The peer's list is used until the
+// machine's own is available, so that a resource never appears under two names.
 QHash<int, Volume> volumesOf(const Machine &machine, const Machine &peer)
 {
     QHash<int, Volume> volumes;
@@ -117,8 +117,7 @@ QHash<int, Volume> volumesOf(const Machine &machine, const Machine &peer)
     return volumes;
 }
 
-// Whether the name is already there is looked up first: writing copies a list that another snapshot
-// shares.
+// Checks each name before writing it, because a write detaches a list that another snapshot shares.
 void nameResourcesOf(Machine &machine, const Machine &other)
 {
     const QHash<int, Volume> volumes = volumesOf(machine, other);

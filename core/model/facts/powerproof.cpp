@@ -43,7 +43,7 @@ OrderedState orderedState(const Machine &machine, const ClusterSnapshot &snapsho
         return OrderedState::Booting;
     if (!machine.order->seen)
         return OrderedState::GoingDown;
-    return proof == PowerProof::On ? OrderedState::None : OrderedState::Off; // on again, unasked
+    return proof == PowerProof::On ? OrderedState::None : OrderedState::Off; // turned on externally
 }
 
 bool isKnownOff(const Machine &machine, const ClusterSnapshot &snapshot)

@@ -10,7 +10,7 @@ namespace Core
 enum class PowerProof : quint8 { NotTold, Off, On };
 PowerProof powerProof(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// A report from a node that has since become unreachable proves nothing (operator rule 21).
+// A report from a node that has since become unreachable proves nothing (rule 21).
 bool stillSpeaks(const Observer &observer, const ClusterSnapshot &snapshot);
 
 // A powered-off machine runs nothing; any other unreachable machine may be running anything.

@@ -8,7 +8,7 @@ namespace Core
 {
 namespace
 {
-// A guest that is stopped was told so: one that failed is in `error`.
+// A stopped guest was stopped on request; a failed one is in `error`.
 ServiceState sharedState(PveServiceState state)
 {
     switch (state) {

@@ -8,8 +8,8 @@ namespace Core
 {
 std::optional<Since> modeSince(const NodeName &node, PveModeTurns turns)
 {
-    // A node that starts again in maintenance may count as online until its HA manager has spoken.
-    constexpr qint64 restart = 120; // s
+    // A node that restarts in maintenance may count as online until its HA manager reports.
+    constexpr qint64 restart = 120; // seconds
     std::ranges::sort(turns.list,
                       [](const PveModeTurn &a, const PveModeTurn &b) { return a.at > b.at; });
     std::optional<qint64> began;

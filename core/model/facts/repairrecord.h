@@ -107,7 +107,7 @@ struct RepairRecord {
     // These explain a later difference: the write counter, and the guests' latest starts.
     std::optional<quint64> keptWrittenKiB = {};
     QMap<int, QMap<NodeName, qint64>> keptStarts = {};
-    bool keptChanged = false; // the proof failed, and nobody has acknowledged it
+    bool keptChanged = false; // the verification failed, and no user has acknowledged it
     friend bool operator==(const RepairRecord &, const RepairRecord &) = default;
 };
 using RepairRecords = QList<RepairRecord>;

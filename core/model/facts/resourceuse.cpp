@@ -19,7 +19,7 @@ bool isDevice(const QString &path, const ResourceName &resource, int minor)
         || (!resource.isEmpty() && (path == byResource || path.startsWith(byResource + u'/')));
 }
 
-// The volume that one of the nodes knows by this minor; without a name where none tells it.
+// The volume that has this minor on one of the nodes. Its name is empty if no node reports it.
 DrbdResource volumeOf(const ClusterSnapshot &snapshot, const ResourceName &resource, int minor)
 {
     for (const Machine &machine : snapshot.machines) {
@@ -32,7 +32,7 @@ DrbdResource volumeOf(const ClusterSnapshot &snapshot, const ResourceName &resou
     return {};
 }
 
-// The nodes may number its device differently.
+// The volume may have a different minor on each node.
 int minorOn(const Machine &machine, const DrbdResource &volume, int minor)
 {
     for (const DrbdResource &one : machine.drbd.value.value_or(DrbdStatus()).resources) {
@@ -42,7 +42,7 @@ int minorOn(const Machine &machine, const DrbdResource &volume, int minor)
     return minor;
 }
 
-// LVM cannot open the device of a Secondary, so that its silence says nothing there.
+// LVM cannot open the device of a Secondary, so an empty result there proves nothing.
 bool canRead(const Machine &machine, int minor)
 {
     const DrbdStatus *drbd = freshFact(machine, machine.drbd);
@@ -76,7 +76,7 @@ void takeDisks(ResourceUse &use, const GuestStorage &files, const ResourceName &
 {
     for (const GuestDisk &disk : files.disks) {
         const Storage *storage = firstWith(files.storages, &Storage::id, disk.storage);
-        // "local" is there without being configured.
+        // "local" exists without being configured.
         if (!storage && !disk.storage.isEmpty() && disk.storage != QStringLiteral("local"))
             use.guestsKnown = false;
         const bool below = storage ? use.groups.contains(storage->volumeGroup)

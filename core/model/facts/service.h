@@ -40,7 +40,7 @@ struct HaService {
     std::optional<NodeName> lastOwner;
     bool frozen = false; // not recovered if its node dies
     bool partial = false;
-    std::optional<QDateTime> since; // last transition, node's clock; clustat text does not say
+    std::optional<QDateTime> since; // last transition, node's clock; not in clustat's text output
     int guest = 0; // 0: not a guest service
     QString told = {}; // the manager's own state name, if it differs from that of `state`
     friend bool operator==(const HaService &, const HaService &) = default;
@@ -64,7 +64,7 @@ struct HaRequest {
     friend bool operator==(const HaRequest &, const HaRequest &) = default;
 };
 
-// What clustat says on one machine: its view of the members and the HA services.
+// The output of clustat on one machine: its view of the members and the HA services.
 struct HaStatus {
     QString cluster;
     bool quorate = false;

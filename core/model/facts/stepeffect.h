@@ -27,7 +27,7 @@ enum class EffectKind : quint8 {
     WriteVolume,
     Record, // updates the repair record on the nodes
 };
-// Stored in audit logs: a word never changes.
+// Stored in audit logs, so these values must never change.
 template <>
 inline constexpr auto enumWords<EffectKind> = std::array{
     "unknown",  "change",     "check",    "wait",         "stopGuest",   "startGuest",
@@ -35,7 +35,7 @@ inline constexpr auto enumWords<EffectKind> = std::array{
     "activate", "deactivate", "saveCopy", "resizeVolume", "writeVolume", "record"};
 static_assert(enumWords<EffectKind>.size() == size_t(EffectKind::Record) + 1);
 
-// What a step does, for programs. Its title and command are for display only.
+// The machine-readable effect of a step. Its title and command are for display only.
 struct StepEffect {
     EffectKind kind = EffectKind::Change;
     NodeName node = {}; // empty: several, or none

@@ -35,7 +35,8 @@ bool isReplicable(const GuestDisk &disk, const Storage &storage)
     return storage.type == u"zfspool" && !disk.skipsReplication && owner.toInt() == disk.guest;
 }
 
-// "vm-100-disk-1" is its name; of "pm-12cf742a_100" what stands before the guest (linstor-proxmox).
+// The volume name, such as "vm-100-disk-1"; for "pm-12cf742a_100", the part before the guest id
+// (linstor-proxmox).
 ResourceName linstorResourceOf(const GuestDisk &disk, const Storage &storage)
 {
     if (storage.type != u"drbd")

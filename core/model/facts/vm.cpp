@@ -6,10 +6,10 @@ namespace Core
 {
 namespace
 {
-constexpr int highestOwn = 999'999'999; // that Proxmox VE gives
+constexpr int highestOwn = 999'999'999; // the highest Proxmox VE guest id
 }
 
-// FNV-1a: the same on every console and after each start.
+// FNV-1a, so that the id is the same on every console and after a restart.
 int numberOfName(const QString &name)
 {
     quint32 sum = 2'166'136'261U;

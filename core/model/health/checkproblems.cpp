@@ -25,7 +25,7 @@ struct FaultCheck {
     QLatin1StringView id;
     const char *title;
     VerdictKind verdict = VerdictKind::None;
-    Severity least = Severity::Warning; // a lesser result of this check is advice
+    Severity least = Severity::Warning; // a less severe result is only advice
 };
 
 constexpr std::array faultChecks{
@@ -95,12 +95,12 @@ void addConfigurationFinding(QList<Finding> &findings, const ClusterSnapshot &sn
     }
 }
 
-// BMCs that the fencing node cannot use, found before fencing is needed (operator rule 9). The last
-// results of an unreachable node are stale, so they are ignored.
+// Finds BMCs that the fencing node cannot use, before fencing is needed (rule 9). The last results
+// of an unreachable node are stale, so they are ignored.
 QList<Finding> fencePathFindings(const ClusterSnapshot &snapshot)
 {
     QList<Finding> findings;
-    // Only fenced uses this very path. Pacemaker has its own devices, which it monitors.
+    // Only the fenced daemon uses this path. Pacemaker has its own devices, which it monitors.
     const bool fences = kindOf(snapshot).hasFenceDomain();
     for (const Machine &machine : snapshot.machines) {
         for (auto view = machine.bmc.cbegin(); view != machine.bmc.cend(); ++view) {

@@ -10,7 +10,7 @@ namespace Core
 // One for each node without quorum, unless it is only rejoining.
 Problems lostQuorumProblems(const ClusterSnapshot &snapshot, const QDateTime &now);
 
-// The quorum server, forced quorum, separated nodes, and a cluster that is out of sight.
+// Covers the quorum server, forced quorum, separated nodes and an unreachable cluster.
 Problems clusterProblems(const ClusterSnapshot &snapshot);
 
 // `checks` provide the stack's own description of each mode.

@@ -127,7 +127,7 @@ void addDrbdAdvice(Problem &problem, const Problems &all, bool linkDown)
     }
 }
 
-// No resource hides behind another one that is as bad.
+// Also names the other resources in the same state, so that none is hidden.
 Verdict withOtherResources(const Problem &problem, const Problems &all)
 {
     Verdict wording{problem.state, problem.title, problem.consequence, problem.evidence};
@@ -223,7 +223,7 @@ Problem unknownReplication()
 DataHealth dataHealthOf(const ClusterSnapshot &snapshot, const QList<ReplicationView> &replication,
                         const QList<Apart> &apart)
 {
-    QList<PoolStatus> down; // these lead the verdict, because they are why the jobs fail
+    QList<PoolStatus> down; // these come first in the verdict, as they make the jobs fail
     QList<PoolStatus> weak;
     QList<EvidenceRef> downEvidence;
     for (const PoolStatus &status : poolsOf(snapshot)) {
@@ -272,7 +272,7 @@ Problems repairProblems(const QList<RepairNotice> &notices, const ClusterSnapsho
             problem.kind = ProblemKind::SavedCopy;
         if (notice.guest > 0)
             problem.subject = QString::number(notice.guest);
-        // Guests stay stopped until somebody decides.
+        // Guests stay stopped until the user decides.
         if (notice.kind == NoticeKind::Unfinished || waitsForSavedCopy(notice.guest, snapshot)) {
             problem.summary = problem.title;
             problem.nextStep = problem.consequence;

@@ -19,7 +19,7 @@ struct Told {
     QList<DrbdLogEntry> log; // of this resource, since it was last connected; oldest first
 };
 
-// The lines since the sides parted: the loss of the connection is the first of them.
+// The log entries since the disconnection, starting with the loss of the connection.
 QList<DrbdLogEntry> logOf(const Machine &machine, const DrbdResource &side)
 {
     QList<DrbdLogEntry> entries;
@@ -50,7 +50,7 @@ EvidenceRef lineOf(const Told &told, const DrbdLogEntry &entry)
     return evidence;
 }
 
-// What the side itself counts; a side that lost its bitmap was still told about at the handshake.
+// Uses the side's own counter. If it has lost its bitmap, uses the amount logged at the handshake.
 std::optional<Bytes> changedOn(const Told &told, const QList<Told> &all)
 {
     if (told.side.counters.outOfSync)
@@ -84,9 +84,9 @@ Kinship kinshipOf(const QList<Told> &all)
 struct Sign {
     DrbdLogKind line;
     ApartKind kind;
-    const char *words; // %1: the node that tells
+    const char *words; // %1: the reporting node
 };
-// What outranks what when both were seen since the sides parted.
+// In order of precedence, for when several were logged since the disconnection.
 constexpr std::array signs{
     Sign{DrbdLogKind::SplitBrain, ApartKind::SplitBrain,
          QT_TRANSLATE_NOOP("Core",
@@ -174,7 +174,7 @@ void setSince(Apart &apart, const QList<Told> &all)
     }
 }
 
-// The peer's log remembers the role that this side had when they parted.
+// The peer's log records the role that this side had at the disconnection.
 bool wasPrimary(const Told &told, const QList<Told> &all)
 {
     if (told.side.role == Role::Primary)

@@ -10,7 +10,7 @@ namespace Core
 {
 namespace
 {
-// A BMC that hangs where its machine does follows it from then on.
+// A BMC that is attached to the same parts as its machine follows the machine from then on.
 void join(HangsOn &on, PartKind kind)
 {
     QStringList &own = on.*namesOf(kind, true);
@@ -111,7 +111,7 @@ void DrawnParts::hang(const Hanger &hanger, const Part &part)
     const auto on = m_told.find(hanger.machine);
     if (on == m_told.end() || carries(part, hanger))
         return;
-    add(part); // it stays when this is taken off again
+    add(part); // so that the part remains after it is detached again
     ((*on).*namesOf(part.kind, hanger.bmc)) << part.name;
     join(*on, part.kind);
 }

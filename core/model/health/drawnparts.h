@@ -27,7 +27,7 @@ public:
     // A node's BMC is on the same part unless it is listed separately.
     QList<Hanger> hangersOf(const Part &part) const;
     bool carries(const Part &part, const Hanger &hanger) const;
-    // Something depends on it and on no other part of its kind.
+    // Whether a machine or BMC depends on this part and on no other of its kind.
     bool isOnlyOneOf(const Part &part) const;
     const QMap<NodeName, HangsOn> &told() const { return m_told; } // to be saved
 

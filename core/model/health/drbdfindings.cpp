@@ -62,7 +62,7 @@ void judgeResource(QList<Finding> &findings, const DrbdResourceConfig &resource,
                                "%1 resolves a dual-primary split brain automatically "
                                "(after-sb-2pri %2). Writes are discarded without confirmation"),
              {policy});
-    // Never with a finite time as advice: it starts a side alone on what may be the older copy.
+    // Never advise a finite timeout: it could start one side alone on the older copy.
     const QString wait = valueOf(resource, "startup/wfc-timeout");
     if (!isManaged && (wait.isEmpty() || wait == QStringLiteral("0")))
         find("C23", Severity::Warning,
@@ -96,7 +96,7 @@ void judge(QList<Finding> &findings, const Teller<DrbdConfig> &node,
             {resources.first().name.text()}, node.evidence);
 }
 
-// Where a setting stands is nothing to differ about.
+// Omits the file positions, which do not count as a difference.
 QMap<QString, QString> values(const DrbdResourceConfig &resource)
 {
     QMap<QString, QString> all;
@@ -120,7 +120,7 @@ void judgeDifferences(QList<Finding> &findings, const Teller<DrbdConfig> &a,
     }
 }
 
-// What both nodes' files say is one finding with two evidences.
+// Merges identical results from both nodes into one, with the evidence of each.
 QList<Finding> merged(const QList<Finding> &findings)
 {
     QList<Finding> result;

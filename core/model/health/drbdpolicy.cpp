@@ -88,8 +88,8 @@ constexpr std::array meanings{
     Meaning{"startup/become-primary-on", "both",
             QT_TRANSLATE_NOOP("Core", "at boot both sides become Primary")},
 };
-// In the order of the panel, with what holds where the option is not given; the words are for a
-// value that no line above has.
+// The options in display order, with their defaults. The text is the fallback for a value that is
+// not in `meanings`.
 constexpr std::array options{
     Meaning{"net/protocol", "", QT_TRANSLATE_NOOP("Core", "protocol %1")},
     Meaning{"net/after-sb-0pri", "disconnect",

@@ -18,7 +18,7 @@ void take(DrbdRuns &runs, const DrbdLogEntry &entry)
         runs.verify = entry.at;
         runs.differing = {};
     }
-    // Told in the next line; the other node, whose clock may differ, tells the same run again.
+    // The amount is on the next log line. The peer, whose clock may differ, logs the same run.
     if (entry.kind == DrbdLogKind::VerifyFound && runs.verify.isValid())
         runs.differing = amountOf(entry).value_or(Bytes());
 }

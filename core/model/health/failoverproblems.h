@@ -8,8 +8,8 @@
 
 namespace Core
 {
-// What would go wrong at the next failure: for a single guest where the reason is its own, else for
-// the failure as a whole. `verdict` is the result of nextFailureVerdict() for these failures.
+// The problems that the next failure would cause: per guest if the reason is specific to it, else
+// per failure. `verdict` is the result of nextFailureVerdict() for these failures.
 Problems failoverProblems(const QList<Prediction> &failures, const Verdict &verdict,
                           const QList<GuestView> &guests);
 

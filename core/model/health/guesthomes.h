@@ -6,15 +6,14 @@
 
 #include <utility>
 
-// Tracks each guest's home node (operator rule 18). On another node, the guest writes to the other
-// side of its DRBD resource. The cluster does not record this: /etc/pve only shows the current
-// node.
+// Tracks each guest's home node (rule 18). On another node, the guest writes to the other side of
+// its DRBD resource. The cluster does not record this: /etc/pve only shows the current node.
 namespace Core
 {
 struct GuestHome {
     NodeName node; // where it was first seen
     NodeName now; // where it was seen last
-    QDateTime since; // on `now` since; UTC
+    QDateTime since; // when it was first seen on `now`; UTC
     bool isAway() const { return now != node; }
     friend bool operator==(const GuestHome &, const GuestHome &) = default;
 };
@@ -22,7 +21,7 @@ struct GuestHome {
 class GuestHomes
 {
 public:
-    static constexpr std::chrono::hours settled{7 * 24}; // then the node becomes the home
+    static constexpr std::chrono::hours settled{7 * 24}; // time until a new node becomes the home
 
     void record(const QList<GuestView> &guests, const QDateTime &at);
     // Homes saved by an earlier session take precedence over first sightings in this one.

@@ -64,7 +64,7 @@ void GuestOutages::follow(const GuestView &guest, const ClusterSnapshot &snapsho
     const Machine &host = machineOf(snapshot, m_hosts.value(guest.id));
     if (host.name.isEmpty())
         return; // never seen to run
-    // Until when its node was heard, where that is why nobody sees the guest.
+    // If its node is unreachable, the outage starts at the last contact with that node.
     const QDateTime gone = answers(host) ? at : host.contact.since.value_or(at);
     if (!m_absent.contains(guest.id))
         m_absent.insert(guest.id, {gone, host.name, guest.name, false});

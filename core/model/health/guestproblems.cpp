@@ -53,7 +53,7 @@ Problem aboutGuest(ProblemKind kind, const GuestView &guest, VerdictState state,
     return problem;
 }
 
-// Guests with the same problem. The verdict counts and names them, so none hides behind the first.
+// Guests with the same problem. The verdict counts and names all of them, not only the first.
 class GuestGroup
 {
 public:

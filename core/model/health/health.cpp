@@ -23,7 +23,7 @@ namespace Core
 {
 namespace
 {
-// A verdict is the worst problem that affects it. Of equal ones, the first in the list leads.
+// A verdict reflects the worst problem that affects it; among equals, the first in the list.
 Verdict verdictFrom(const Problems &problems, VerdictKind kind, const Verdict &good)
 {
     const Problem *worst = nullptr;
@@ -39,7 +39,7 @@ Verdict verdictFrom(const Problems &problems, VerdictKind kind, const Verdict &g
     return verdict;
 }
 
-// Jobs, pools and repairs fail independently, so the reason names those that do not lead.
+// Jobs, pools and repairs fail independently, so the reason lists those not in the headline.
 Verdict withOtherDataProblems(Verdict data, const Problems &problems)
 {
     using enum ProblemKind;

@@ -14,8 +14,8 @@
 
 namespace Core
 {
-// The problems of a cluster, and the three verdicts that follow from them (operator rules 13, 16,
-// 19 and 21). This is the only place that merges the observers' views.
+// The problems of a cluster, and the three verdicts that follow from them (rules 13, 16, 19 and
+// 21). This is the only place that merges the observers' views.
 struct Health {
     Verdict service;
     Verdict data;
@@ -28,7 +28,7 @@ struct Health {
     friend bool operator==(const Health &, const Health &) = default;
 };
 
-// What a snapshot does not contain.
+// The inputs that are not part of a snapshot.
 struct HealthContext {
     AgeOf age = {}; // without it no evidence counts as fresh, so Failover is never Ok
     QDateTime now = {}; // UTC; if it is invalid, nothing is overdue

@@ -17,10 +17,10 @@ namespace
 {
 using namespace std::chrono_literals;
 
-// Operator rule 10, from the last sign of life on.
+// The phases of a failover (rule 10), counted from the node's last sign of life.
 constexpr std::chrono::milliseconds defaultToken = 10s; // if the configuration has none
-constexpr auto agentTakes = 20s; // fence_ipmilan until the power was seen off
-constexpr auto startTakes = 10s; // of the HA manager, until the guest has a process
+constexpr auto agentTakes = 20s; // for fence_ipmilan to confirm the power-off
+constexpr auto startTakes = 10s; // for the HA manager to start the guest's process
 constexpr auto longestFencing = 180s;
 constexpr auto membershipLagsTokenBy = 15s;
 constexpr auto powerOnTakes = 30s;
@@ -31,7 +31,7 @@ struct MissingGuests {
     Argument names;
 };
 
-// What is wrong with one node, as its peer and its BMC report it.
+// Assesses one node from the reports of its peer and its BMC.
 class NodeJudgement
 {
 public:
@@ -228,7 +228,7 @@ std::optional<Problem> NodeJudgement::awaitingWatchdog() const
     return withOutage(problem, down);
 }
 
-// Fenced, or left: its guests start on the other node, or have done so.
+// The node was fenced or has left. Its guests are starting or have started on the other node.
 Problem NodeJudgement::afterFencing() const
 {
     const MissingGuests down = missing([](const GuestView &guest) {

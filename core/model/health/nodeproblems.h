@@ -11,7 +11,7 @@ namespace Core
 // has left yet.
 bool hasLeftCluster(const Machine &node, const ClusterSnapshot &snapshot);
 
-// At most one problem for each node that is out of the cluster or out of sight. `now` determines
+// At most one problem for each node that has left the cluster or is unreachable. `now` determines
 // whether something is overdue; if it is invalid, nothing is.
 Problems nodeProblems(const ClusterSnapshot &snapshot, const QList<GuestView> &guests,
                       const QDateTime &now);

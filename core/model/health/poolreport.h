@@ -4,7 +4,7 @@
 
 #include "core/model/health/poolhealth.h"
 
-// What `zpool status` adds to the health of a pool.
+// The pool health details from `zpool status`.
 namespace Core
 {
 // Data errors, disk errors and resilvering, none of which changes the state ONLINE.

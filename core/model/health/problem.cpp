@@ -105,7 +105,7 @@ QStringList kindCodes()
 
 QString topicOf(const QString &id)
 {
-    // These last until somebody clears them, and must not hide a later fault of the pool.
+    // These persist until they are cleared, and must not hide a later fault of the pool.
     if (id.startsWith("pool.corrupted"_L1) || id.startsWith("pool.disk-errors"_L1))
         return id;
     const qsizetype colon = id.indexOf(u':');

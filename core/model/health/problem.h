@@ -97,12 +97,12 @@ inline constexpr auto enumWords<Remedy> = std::array{
     "power-on",  "repair-split-brain", "reset-service",
     "power-off", "restart-services",   "test-power-loss"};
 
-// A user's decision to live with a problem. It silences the alerts, and changes no verdict.
+// A user's decision to accept a problem. It silences the alerts but changes no verdict.
 struct Acceptance {
     QString problem; // its id
     VerdictState state = VerdictState::Ok; // of the problem at that time
     QDateTime at = {}; // of two decisions about a problem, the later one counts
-    QDateTime until = {}; // invalid: for good
+    QDateTime until = {}; // invalid: no expiry
     QString author = {};
     QString reason = {};
 
@@ -126,7 +126,7 @@ struct Problem {
     ResourceName resource = {};
     int guest = 0;
     QString specificCode = {}; // empty: the code of its kind
-    // How its verdict reads when this problem leads it. None: as the title and the consequence.
+    // The verdict's text if this is its main problem. None: use the title and the consequence.
     std::optional<Verdict> wording = {};
     bool isPassing = false; // the cluster is making progress on it, so it raises no alert
     std::optional<Since> since = {};
@@ -142,7 +142,7 @@ struct Problem {
 
 using Problems = QList<Problem>;
 
-// Takes its state and its sentences from a verdict on one thing.
+// Takes the state and the texts from the verdict on a single item.
 Problem problemFrom(ProblemKind kind, const QString &subject, VerdictKind verdict,
                     const Verdict &judgement);
 
@@ -152,8 +152,8 @@ QString severityWord(VerdictState state);
 // The codes of all kinds that have one.
 QStringList kindCodes();
 
-// The same for the ids of a problem before and after it changes, as from a degraded to a suspended
-// pool.
+// A key that stays the same when a problem's id changes, for example when a degraded pool becomes
+// suspended.
 QString topicOf(const QString &id);
 
 bool isNodeProblem(ProblemKind kind); // the node is out of the cluster, or may be about to be

@@ -24,7 +24,7 @@ bool isCheck(const Problem &problem, std::initializer_list<QLatin1StringView> co
         && std::ranges::find(codes, problem.specificCode) != codes.end();
 }
 
-// That no guest is under HA holds whatever else happens.
+// Excludes NoHaGuest, which is independent of any other problem.
 bool isLostFailover(const Problem &problem)
 {
     return isFailoverProblem(problem.kind) && problem.kind != ProblemKind::NoHaGuest;

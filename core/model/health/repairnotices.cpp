@@ -114,7 +114,7 @@ RepairNotice discardNotice(const AutoDiscard &discard)
             .node = discard.node};
 }
 
-// A probe that merely timed out keeps its last value, and says nothing new.
+// A probe that only timed out keeps its last value and produces no notice.
 void addUnreadable(QList<RepairNotice> &notices, const Machine &machine)
 {
     const std::optional<Error> &error = machine.repairRecords.error;

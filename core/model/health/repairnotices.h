@@ -9,7 +9,7 @@ namespace Core
 {
 enum class NoticeKind : quint8 { Unreadable, Unfinished, SavedCopy, KeptChanged, AutoDiscard };
 
-// Something that a split brain left behind and that needs the user's decision.
+// A leftover of a split brain that needs the user's decision.
 struct RepairNotice {
     NoticeKind kind = NoticeKind::Unfinished;
     Verdict verdict;

@@ -10,8 +10,8 @@
 
 #include <algorithm>
 
-// Rules 13 to 17 and 22 of the trade: UpToDate beside StandAlone is not green, "behind" is for
-// one-sided change only, Diskless is red.
+// Rules 13 to 17 and 22: UpToDate with StandAlone is not Ok, "behind" applies only if one side has
+// changed, and Diskless is critical.
 namespace Core
 {
 namespace
@@ -90,8 +90,8 @@ bool upToDate(const Side &side)
     return side.resource->disk == DiskState::UpToDate;
 }
 
-// A copy that waits for the rest of a resync goes on with it by itself: what both sides count as
-// out of sync then is the same blocks. So it is after a verification.
+// An interrupted resync resumes by itself, and both sides then count the same blocks as out of
+// sync, so this is not divergence. The same applies after a verification.
 bool wentOwnWays(const Apart &apart, const Side &a, const Side &b)
 {
     if (a.resource->disk == DiskState::Inconsistent || b.resource->disk == DiskState::Inconsistent)
@@ -113,7 +113,7 @@ void judgeOwnWays(ReplicationView &view, const Side &a, const Side &b)
                   "Core", "link lost in dual-primary: the nodes will not reconnect automatically"));
 }
 
-// Which of two sides that do not replicate has the older copy; null: nothing tells.
+// Returns the disconnected side that has the older copy, or null if that cannot be determined.
 const Side *olderOf(const Side &a, const Side &b)
 {
     if (upToDate(a) != upToDate(b))
@@ -171,8 +171,8 @@ void judgeConnected(ReplicationView &view, const Side &a, const Side &b)
     }
 }
 
-// Whose copy a resync left half done when the link broke: what is counted then was not written
-// since, it is what is missing there. Empty: nobody's.
+// The node whose resync was interrupted by the link failure; empty if none. The out-of-sync amount
+// is then the data that it still lacks, not new writes.
 NodeName unfinishedCopy(const Side &side, const NodeName &absent)
 {
     if (side.outOfSync().value == 0)
@@ -182,7 +182,7 @@ NodeName unfinishedCopy(const Side &side, const NodeName &absent)
     return side.resource->peers.value(0).disk == DiskState::Inconsistent ? absent : NodeName();
 }
 
-// One side is out of sight: what the other says is evidence, but of one side only.
+// One side is unreachable, so the evidence comes from the other side only.
 void judgeAlone(ReplicationView &view, const Side &side, const NodeName &absent)
 {
     if (isConnected(side.connection())) {
@@ -197,15 +197,15 @@ void judgeAlone(ReplicationView &view, const Side &side, const NodeName &absent)
         judge(view, VerdictState::Warning,
               QT_TRANSLATE_NOOP("Core", "not replicating, %1 is unreachable"), {absent.text()});
     } else {
-        // DRBD counts together what a verification found and what was written since.
+        // DRBD's counter includes both verification differences and later writes.
         judge(view, VerdictState::Warning,
               QT_TRANSLATE_NOOP("Core", "%1 is unreachable and at least %2 behind"),
               {absent.text(), side.outOfSync()});
     }
 }
 
-// The peer is gone, but the log of this side still tells that both had gone their own way: what the
-// other holds alone is not known, and is not nothing.
+// The peer is unreachable, but this side's log shows a split brain. The amount changed on the peer
+// is unknown, but not zero.
 void judgeSplitBrain(ReplicationView &view, const Side &side, const NodeName &absent,
                      const Apart &apart)
 {

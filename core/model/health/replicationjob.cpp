@@ -19,9 +19,8 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// The age up to which a replica is on schedule: the interval in which it was made, as much again
-// within limits for a run that starts late, and time for the runs themselves. None: the schedule
-// cannot be evaluated.
+// The maximum age of a replica that is on schedule: its interval, plus a bounded second interval
+// for a late start, plus the duration of the runs. None: the schedule cannot be evaluated.
 std::optional<std::chrono::seconds> allowedAge(const QString &schedule, const PveCopy &copy)
 {
     using std::chrono::seconds;

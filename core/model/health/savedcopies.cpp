@@ -69,7 +69,7 @@ QString filesOf(const SavedCopy &copy)
     return files.join(QStringLiteral(", "));
 }
 
-// The task logs may have been rotated, so they are a hint and no proof.
+// The task logs may have been rotated, so they are only a hint.
 Message hintFromStarts(const CopyPart &part)
 {
     const QList<NodeName> nodes = part.copy.lastStarts.keys();

@@ -13,13 +13,13 @@ namespace
 {
 using Events = QList<Event>;
 
-// Of one machine, in its two pictures.
+// One machine in two successive snapshots.
 struct Change {
     const Machine &before;
     const Machine &after;
     Events &events;
 
-    // %1 is the machine, what comes behind it stands in `more`.
+    // %1 is the machine; `more` holds the remaining arguments.
     void add(EventKind kind, VerdictState severity, const char *text,
              const QList<Argument> &more = {}, const EvidenceRef &evidence = {},
              const QString &subject = {}) const
@@ -83,7 +83,7 @@ void quorumEvents(const Change &change)
                    now.quorate ? QT_TRANSLATE_NOOP("Core", "%1 has quorum again")
                                : QT_TRANSLATE_NOOP("Core", "quorum lost on %1"),
                    {}, evidence);
-    // Zero votes stand on every node but the master under master_wins: no loss.
+    // With master_wins, every node but the master reports zero votes. That is not a loss.
     const bool counts = now.quorumDeviceVotes.has_value();
     if (old.quorumDeviceVotes.has_value() != counts)
         change.add(EventKind::Quorum, counts ? VerdictState::Ok : VerdictState::Warning,
@@ -233,7 +233,7 @@ void serviceEvent(Events &events, const GuestView &before, const GuestView &afte
                     after.evidence.value(0)};
 }
 
-// Guests are told once for the cluster, not once an observer.
+// Guest events are reported once per cluster, not once per observer.
 void guestEvents(Events &events, const ClusterSnapshot &before, const ClusterSnapshot &after)
 {
     QMap<int, GuestView> old;
@@ -246,7 +246,7 @@ void guestEvents(Events &events, const ClusterSnapshot &before, const ClusterSna
         const bool moves = !now.movingTo.isEmpty() && was->movingTo == now.movingTo;
         const bool stands
             = was->hosts == now.hosts && was->movingTo == now.movingTo && !was->mayRunTwice;
-        // That nobody looks into its process, or somebody again, is no event of the guest.
+        // A process state that becomes unknown, or known again, is not a guest event.
         const bool goesOn
             = stands && !now.hosts.isEmpty() && !isHalted(was->state) && !isHalted(now.state);
         if (!now.mayRunTwice && ((!moves && !stands) || (was->state != now.state && !goesOn)))
@@ -255,7 +255,7 @@ void guestEvents(Events &events, const ClusterSnapshot &before, const ClusterSna
     }
 }
 
-// Whether anything that guests are judged by differs; most publications change counters only.
+// Whether any fact that determines the guests' state differs. Most updates change only counters.
 bool guestFactsDiffer(const ClusterSnapshot &before, const ClusterSnapshot &after)
 {
     for (const Machine &now : after.machines) {

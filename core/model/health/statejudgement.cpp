@@ -8,8 +8,8 @@
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/replication.h"
 
-// How one thing stands, for its lamp. Unknown is not down: a machine that does not answer us is
-// never red for that alone; its own BMC saying "off" is another matter.
+// The indicator state of one item. Unknown is not down: a machine is never critical just because it
+// is unreachable, but it is if its BMC reports it off.
 namespace Core
 {
 namespace
@@ -27,7 +27,7 @@ VerdictState nodeState(const Machine &machine, const ClusterSnapshot &snapshot)
     return amber ? VerdictState::Warning : VerdictState::Ok;
 }
 
-// The quorum server does its work when a node counts its vote.
+// The quorum server is working if a node counts its vote.
 VerdictState quorumServerState(const ClusterSnapshot &snapshot)
 {
     VerdictState state = VerdictState::Unknown;
@@ -40,8 +40,8 @@ VerdictState quorumServerState(const ClusterSnapshot &snapshot)
     return state;
 }
 
-// The workstation's path to a BMC is optional: bad only when it worked before. A node's is the one
-// that fencing takes (rule 9).
+// The workstation's path to a BMC is optional, so it is bad only if it worked before or access is
+// refused. A node's path is the one that fencing uses (rule 9).
 VerdictState ipmiState(const Observed<LinkEnd> &end, const Machine &machine,
                        const Observer &observer)
 {
@@ -75,7 +75,7 @@ VerdictState endsState(const Link &link, const ClusterSnapshot &snapshot)
 VerdictState stateOf(const Machine &machine, const ClusterSnapshot &snapshot)
 {
     if (orderedState(machine, snapshot) == OrderedState::Off)
-        return VerdictState::Warning; // a person wanted it so; the margin is gone all the same
+        return VerdictState::Warning; // intentional, but redundancy is still lost
     if (!answers(machine))
         return isProvenOff(machine, snapshot) ? VerdictState::Bad : VerdictState::Unknown;
     return machine.kind == MachineKind::QuorumServer ? quorumServerState(snapshot)
@@ -95,6 +95,6 @@ VerdictState stateOf(const Link &link, const ClusterSnapshot &snapshot)
     }
     const bool dead = isKnownOff(machineOf(snapshot, link.a), snapshot)
         || isKnownOff(machineOf(snapshot, link.b), snapshot);
-    return dead ? VerdictState::Unknown : endsState(link, snapshot); // no cable leads to it now
+    return dead ? VerdictState::Unknown : endsState(link, snapshot); // one end is powered off
 }
 } // namespace Core

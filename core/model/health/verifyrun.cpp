@@ -19,7 +19,7 @@ quint64 endOf(const BlockRange &range)
     return range.start + std::min(range.length, room);
 }
 
-// Ascending, what overlaps or touches made one.
+// Sorts the ranges and merges those that overlap or touch.
 BlockRanges ordered(BlockRanges ranges)
 {
     std::ranges::sort(ranges,
@@ -91,7 +91,7 @@ QList<VerifyRun> verifyRuns(const DrbdLog &log, const ResourceName &resource, in
     QList<VerifyRun> runs;
     bool open = false;
     for (const DrbdLogEntry &entry : entriesAbout(resource, minor, log)) {
-        // A run may go on from where the last one was aborted; its blocks are its own.
+        // A run may resume where an aborted one stopped, but it counts only its own blocks.
         if (entry.kind == DrbdLogKind::VerifyBegan)
             runs << VerifyRun{entry.at, {}, false, {}, entry.line};
         else if (!open || (entry.kind != DrbdLogKind::OutOfSync && !isEnd(entry.kind)))

@@ -85,7 +85,7 @@ bool startsAgain(const Machine &node, const ClusterSnapshot &snapshot)
         return false;
     const QuorumState own = node.quorum.value.value_or(QuorumState());
     const ClusterKind &kind = kindOf(snapshot);
-    return own.totalVotes >= std::max(own.quorum, 1) // the others count it already
+    return own.totalVotes >= std::max(own.quorum, 1) // it already has enough votes
         || (kind.fencesByBmc() && isDeniedByPeer(node, snapshot)
             && !kind.awaitsFencing(node.name, peer, snapshot)
             && kind.fencing(node.name, false, peer, snapshot).state != VerdictState::Warning);

@@ -120,9 +120,9 @@ public:
     }
     // The reason that the cluster gives for fencing the node, other than its absence; else empty.
     virtual Message fenceReason(const NodeName &, const ClusterSnapshot &) const { return {}; }
-    // The problems of what the stack runs besides guests, and a stop of the whole cluster.
+    // The problems of the stack's resources other than guests, and a stop of the whole cluster.
     virtual Problems problems(const ClusterSnapshot &) const { return {}; }
-    // The good Service verdict, extended to what the stack runs besides guests.
+    // The Ok Service verdict, extended to the stack's resources other than guests.
     virtual Verdict goodService(const Verdict &ofGuests, const ClusterSnapshot &) const
     {
         return ofGuests;
@@ -162,7 +162,7 @@ public:
     {
         return std::nullopt;
     }
-    // What else is lost when `survivor` is left alone, besides guests.
+    // The losses other than guests when only `survivor` remains.
     virtual QList<Consequence> otherLosses(const NodeName & /*survivor*/,
                                            const ClusterSnapshot &) const
     {

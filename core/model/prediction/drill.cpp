@@ -12,10 +12,10 @@ namespace Core
 namespace
 {
 using namespace std::chrono_literals;
-constexpr std::chrono::milliseconds slack = 5s; // until the picture shows it
-// What is foretold ends when the guest's system answers; what is seen, when its process is there.
+constexpr std::chrono::milliseconds slack = 5s; // until a snapshot shows the change
+// A predicted outage ends when the guest responds; an observed one, when its process exists.
 constexpr std::chrono::milliseconds boots = 15s;
-constexpr std::chrono::milliseconds shortest = 30s; // where nothing has a time of its own
+constexpr std::chrono::milliseconds shortest = 30s; // if no event has a predicted time
 
 // isAsPredicted() relies on the codes of these two: reword them with `messagecodes.py reword`.
 constexpr const char *asPredicted = QT_TRANSLATE_NOOP("Core", "as predicted, %1");
@@ -30,7 +30,7 @@ bool isWithin(const DrillGuest &guest)
         && lasted <= guest.expected->most + slack;
 }
 
-// "2 min" and a half would stand beside "at most 2 min" as if it were the same.
+// Uses seconds, because 2.5 minutes rounded to "2 min" would seem to match "at most 2 min".
 Argument exactly(std::chrono::milliseconds time)
 {
     if (time >= 10min)
@@ -103,7 +103,7 @@ DrillGuest Drill::judged(const GuestFate &fate) const
         if (outage.guest == fate.id && !guest.down)
             guest.down = outage;
     }
-    // Who answers all the time while the cluster saw the guest down is another at its address.
+    // If the address always responded while the guest was down, it belongs to another host.
     const auto heard = m_heard.constFind(fate.id);
     guest.heard = heard != m_heard.cend() && (*heard || !guest.down);
     if (guest.heard)

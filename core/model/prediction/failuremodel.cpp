@@ -73,7 +73,7 @@ LostParts FailureModel::lossOf(const QList<Failure> &failures) const
         loss.link = loss.link || failure.kind == FailureKind::ReplicationLink;
     }
     loss.cutOff.removeIf([&](const NodeName &node) { return loss.nodes.contains(node); });
-    const bool apart = loss.nodes.isEmpty() && loss.cutOff.size() > 1; // as without their switch
+    const bool apart = loss.nodes.isEmpty() && loss.cutOff.size() > 1; // like a switch failure
     loss.nodes << (apart ? QList<NodeName>() : loss.cutOff);
     loss.unreached.removeIf([&](const NodeName &node) { return loss.nodes.contains(node); });
     loss.disk = loss.disk || (!loss.nodes.isEmpty() && !loss.unreached.isEmpty());
@@ -105,7 +105,7 @@ Prediction FailureModel::predict(const QList<Failure> &failures) const
     return told;
 }
 
-// ---- both nodes go on
+// ---- both nodes stay up
 
 void FailureModel::keepNodes(Prediction &told, const LostParts &loss) const
 {
@@ -178,7 +178,7 @@ void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nod
         {nodes.first().text()});
 }
 
-// Each node without the quorum disk; `apart`: without the other one, too.
+// Counts each node's votes without the quorum disk and, if `apart`, without its peer.
 void FailureModel::countAlone(Prediction &told, bool apart) const
 {
     QList<NodeName> quorate;

@@ -13,13 +13,13 @@ namespace
 using Milliseconds = std::chrono::milliseconds;
 using namespace std::chrono_literals;
 
-constexpr Milliseconds usual = 5min; // whose mean the rest is expected to keep to
+constexpr Milliseconds usual = 5min; // averaging window for the estimate
 constexpr Milliseconds present = 10s;
-constexpr Milliseconds justBefore = 30s; // a person who looked then sees what moved since
-constexpr double surprise = 0.2; // share of the remaining time by which an end moves unnoticed
+constexpr Milliseconds justBefore = 30s; // window for reporting a changed estimate
+constexpr double surprise = 0.2; // smallest reported change, as a share of the remaining time
 
-// Mean over the last `time` before a sample, or over what there is. What is added to the amount
-// takes nothing back of what was copied.
+// The mean rate over the `time` before a sample, or over all earlier samples if they cover less.
+// Growth of the remaining amount is not subtracted from the amount copied.
 Rate rateUntil(const QList<SyncSample> &samples, qsizetype last, Milliseconds time)
 {
     qint64 copied = 0;
@@ -30,7 +30,7 @@ Rate rateUntil(const QList<SyncSample> &samples, qsizetype last, Milliseconds ti
     return {seconds > 0 ? double(copied) / seconds : 0};
 }
 
-// The moment since which nothing was copied.
+// The last time at which any data was copied.
 Milliseconds lastProgress(const QList<SyncSample> &samples)
 {
     for (qsizetype i = samples.size() - 1; i > 0; --i) {
@@ -40,7 +40,7 @@ Milliseconds lastProgress(const QList<SyncSample> &samples)
     return samples.first().at;
 }
 
-// How fast it was before it stood still says little.
+// Drops the samples before the last stall, as the earlier rate is a poor predictor.
 QList<SyncSample> sinceStall(const QList<SyncSample> &samples)
 {
     for (qsizetype i = samples.size() - 1; i > 0; --i) {
@@ -51,9 +51,9 @@ QList<SyncSample> sinceStall(const QList<SyncSample> &samples)
     return samples;
 }
 
-// From the fastest and the slowest stretch that was seen, an eighth of the rest long: of a long one
-// the extremes even out. And the less was seen of the whole, the less is known of its end: half of
-// the rest to each side at the begin, a quarter of it half way.
+// Uses the fastest and slowest rates over windows of an eighth of the remaining time, since
+// extremes average out in a long resync. The minimum margin on each side shrinks with progress:
+// half of the remaining time at the start, a quarter of it at the midpoint.
 void setRange(Forecast &forecast, const QList<SyncSample> &samples)
 {
     const Milliseconds expected = *forecast.remaining;
@@ -75,7 +75,7 @@ void setRange(Forecast &forecast, const QList<SyncSample> &samples)
         forecast.latest = std::max(*last, expected + margin);
 }
 
-// Where /proc/drbd has a letter for it.
+// A cause that has a flag letter in /proc/drbd.
 struct FlagCause {
     qsizetype position;
     char16_t letter;
@@ -139,7 +139,7 @@ Forecast withoutNotice(const QList<SyncSample> &samples, const SyncConditions &c
     return result;
 }
 
-// What a person who looked a moment ago would not understand without a word.
+// Explains a recent jump in the estimate or in the remaining amount.
 Message noticeOf(const QList<SyncSample> &samples, const SyncConditions &conditions,
                  const Forecast &said)
 {
@@ -186,7 +186,7 @@ Forecast forecast(const QList<SyncSample> &samples, const SyncConditions &condit
 
 std::optional<std::chrono::milliseconds> timeToCopy(Bytes amount, Rate rate)
 {
-    constexpr double longest = 10.0 * 365 * 86'400; // s
+    constexpr double longest = 10.0 * 365 * 86'400; // seconds
     if (!(rate.bytesPerSecond * longest > double(amount.value)))
         return std::nullopt;
     return Milliseconds(std::llround(double(amount.value) / rate.bytesPerSecond * 1000));

@@ -13,7 +13,7 @@ namespace Core
 
 namespace
 {
-constexpr qint64 decisiveLead = 10; // seconds in which an agent cuts the power
+constexpr qint64 decisiveLead = 10; // seconds that an agent needs to cut the power
 } // namespace
 
 std::optional<int> delayBeforeFencing(const NodeName &victim, const ClusterConfig &config)

@@ -21,7 +21,7 @@ bool isUnderHa(const ClusterConfig &config, int guest)
     return firstWith(config.haGuests, &HaGuest::vmid, guest);
 }
 
-// A guest that is new under HA is started at once, and so it is found where it runs.
+// A guest that is added to HA is started at once, so the new service is placed where it runs.
 HaService newService(int guest, const ClusterSnapshot &snapshot)
 {
     HaService service;
@@ -47,7 +47,7 @@ void changeServices(HaStatus &ha, const ClusterConfig &now, const ClusterConfig 
     }
 }
 
-// What a path to the devices of a node is made of, as far as the file says it without secrets.
+// The settings that determine access to a node's fence devices, excluding secrets.
 QList<FenceDevice> fencedWith(const ClusterConfig &config, const NodeName &name)
 {
     QList<FenceDevice> used;
@@ -60,7 +60,7 @@ QList<FenceDevice> fencedWith(const ClusterConfig &config, const NodeName &name)
                 continue;
             used << *device;
             used.last().name.clear();
-            used.last().delay.reset(); // of the order, and not of the way to it
+            used.last().delay.reset(); // these affect the command, not access to the device
             used.last().action.clear();
             used.last().method.clear();
         }
@@ -68,7 +68,7 @@ QList<FenceDevice> fencedWith(const ClusterConfig &config, const NodeName &name)
     return used;
 }
 
-// Nodes that are lost in one way or another end alike for the one that stays: told once.
+// Different failures of one node have the same effect on the survivor, so only one is reported.
 bool isTold(const QList<Prediction> &told, const Prediction &one)
 {
     const NodeName node = one.failures.value(0).node;
@@ -77,7 +77,7 @@ bool isTold(const QList<Prediction> &told, const Prediction &one)
     });
 }
 
-// Greater than nothing: a guest ends worse than today. Less: one ends better, and none worse.
+// Positive: a guest's outcome is worse than now. Negative: one is better, and none is worse.
 int compared(const Prediction &then, const Prediction &now)
 {
     int change = rank(then.state) - rank(now.state);
@@ -89,8 +89,8 @@ int compared(const Prediction &then, const Prediction &now)
     return change;
 }
 
-// The picture as it will be told once the cluster runs that file: votes and quorum, guests under
-// HA, and no proof any more of a way to a fence device that changed.
+// The expected snapshot once the cluster runs that file. Updates the votes, the quorum and the HA
+// guests, and drops the access checks of fence devices that changed.
 ClusterSnapshot underConfiguration(const ClusterConfig &next, ClusterSnapshot snapshot)
 {
     const ClusterConfig now = snapshot.configuration.value_or(ClusterConfig());

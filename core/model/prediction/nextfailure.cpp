@@ -13,8 +13,8 @@
 
 #include <algorithm>
 
-// Whether the cluster would survive the next failure: what the failure model says of each, in one
-// verdict.
+// Combines the predictions of the failure model into one verdict: whether the cluster would survive
+// the next failure.
 namespace Core
 {
 using namespace std::chrono_literals;
@@ -49,7 +49,7 @@ void addWeakness(QList<Verdict> &found, const Machine &node, const ClusterSnapsh
              machineOf(snapshot, peer).members.evidence);
 }
 
-// A node is lost in several ways that end alike for the other one: one of them speaks for all.
+// The ways of losing a node have the same effect on its peer, so one kind represents them all.
 bool standsForItsLike(const Failure &failure)
 {
     return failure.kind != FailureKind::PowerLoss && failure.kind != FailureKind::Network;
@@ -86,7 +86,7 @@ QList<Prediction> failuresOf(const ClusterSnapshot &snapshot, const QList<Replic
 QList<Prediction> hurtingPairs(const QList<Prediction> &single, const ClusterSnapshot &snapshot,
                                const QList<ReplicationView> &copies)
 {
-    QList<Failure> silent; // what fails without anybody noticing
+    QList<Failure> silent; // failures that go unnoticed
     QList<Failure> nodes;
     for (const Prediction &one : single) {
         if (!one.shared.isEmpty())
@@ -118,10 +118,10 @@ QList<Prediction> hurtingPairs(const QList<Prediction> &single, const ClusterSna
 
 namespace
 {
-constexpr std::chrono::milliseconds pathIsFresh = 15min; // rule 20; it is tried every 5
-constexpr std::chrono::milliseconds factIsFresh = 3min; // the slowest is asked once a minute
+constexpr std::chrono::milliseconds pathIsFresh = 15min; // rule 20; tested every 5 minutes
+constexpr std::chrono::milliseconds factIsFresh = 3min; // the slowest probe runs once a minute
 
-// Each answer once, however many of its lines were leaned on.
+// Lists each probe output once, however many of its lines are cited.
 QList<EvidenceRef> proofsOf(const QList<Prediction> &failures)
 {
     QList<EvidenceRef> proofs;
@@ -155,7 +155,7 @@ Message unprotectedOf(const QList<Prediction> &failures)
     return numbersOf({{}, VerdictState::Ok, {}, guests.values()}, Fate::Unprotected);
 }
 
-// With what nobody told and which therefore was not looked at.
+// Also names the failures that were not checked because no supplies or switches are described.
 Message oldestProof(const QList<Prediction> &failures, std::chrono::milliseconds oldest)
 {
     const auto looked = [&failures](FailureKind kind) {
@@ -173,7 +173,7 @@ Message oldestProof(const QList<Prediction> &failures, std::chrono::milliseconds
     return message(text, {oldest});
 }
 
-// Nothing speaks against it: it is as good as the oldest of its proofs.
+// No failure is fatal, so the verdict depends on the age of the oldest evidence.
 Verdict survives(const QList<Prediction> &failures, const AgeOf &age, int openRisks)
 {
     const QList<EvidenceRef> proofs = proofsOf(failures);

@@ -93,7 +93,7 @@ Consequence fenceLoop()
                           "powered off until the link is repaired"));
 }
 
-// Nothing decides between two nodes that both have quorum and reach the other one's BMC.
+// Both nodes have quorum and can reach each other's BMC, so either may win.
 void fenceEachOther(Prediction &told)
 {
     told.designRisk = true;
@@ -107,7 +107,7 @@ void fenceEachOther(Prediction &told)
                 QT_TRANSLATE_NOOP("Core", "the surviving node cannot be predicted"));
 }
 
-// A line that is good when the node that stays is there, by its own word.
+// A timeline entry that is Ok if the surviving node itself reports that it is in the cluster.
 Consequence NodeLoss::survivor(const NodeName &lost, const NodeName &stays) const
 {
     const Machine &gone = machineOf(m_snapshot, lost);

@@ -36,7 +36,7 @@ public:
     {
     }
 
-    // `told` has one fate for each guest, in the same order.
+    // The prediction must have one fate for each guest, in the same order.
     void loseNode(Prediction &told, const LostParts &loss) const;
 
 private:

@@ -21,7 +21,7 @@ struct UnmetNeed {
 QList<UnmetNeed> unmetNeedsOn(const Machine &node, int guest, NeedGroup group);
 bool providesDevice(const Machine &node, int guest, const QString &key);
 bool hasUncheckedSettings(const ClusterSnapshot &snapshot);
-// An unchecked setting keeps Failover unknown for good. This is the verdict on everything else.
+// An unchecked setting keeps Failover unknown permanently. This is the verdict on everything else.
 Verdict failoverWithoutUncheckedSettings(ClusterSnapshot snapshot);
 // None if the storage is active, or if the node does not report its storages.
 std::optional<UnmetNeed> inactiveStorageOn(const Machine &node, const QString &storage);

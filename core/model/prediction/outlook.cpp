@@ -16,7 +16,7 @@ Message wouldHappen(const Prediction &loss)
 {
     const Message outcome = outcomeOf(loss);
     const Message cause = sentenceOf(*causeOf(loss));
-    if (outcome == cause) // no guest runs that could stay down
+    if (outcome == cause) // no running guest could stay down
         return Message::tr("if %1 fails now, %2", {MessageList{nameOf(loss)}, MessageList{cause}});
     return Message::tr("if %1 fails now, %2, because %3",
                        {MessageList{nameOf(loss)}, MessageList{outcome}, MessageList{cause}});
@@ -25,7 +25,7 @@ Message wouldHappen(const Prediction &loss)
 
 std::optional<Event> Outlook::record(const ClusterSnapshot &snapshot)
 {
-    // How old a proof is has no part in it: that changes without any event.
+    // The age of the evidence is ignored, because it changes without any event.
     const AgeOf fresh = [](const EvidenceRef &) { return std::chrono::milliseconds(0); };
     const QList<Prediction> failures = failuresOf(snapshot, replicationOf(snapshot));
     const Verdict verdict = nextFailureVerdict(failures, fresh);

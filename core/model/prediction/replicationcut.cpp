@@ -22,7 +22,7 @@ constexpr auto copiesDiverge = QT_TRANSLATE_NOOP(
 
 struct Writers {
     QHash<ResourceName, QSet<NodeName>> nodes;
-    QStringList unplaced; // guests of which nobody tells where they write
+    QStringList unplaced; // guests whose DRBD resources are unknown
 };
 
 Writers writersOf(const QList<GuestView> &guests, const Takeover &takeover)
@@ -87,8 +87,8 @@ bool replicates(const ReplicationView &copy)
         copy.sides, [](const DrbdResource &side) { return isConnected(connectionOf(side)); });
 }
 
-// While both sides are Primary a cut makes them diverge, even if nothing is written. That costs no
-// data as long as the guests of one node alone write to a resource: its copy is the one to keep.
+// If both sides are Primary, a link failure makes them diverge even without writes. No data is lost
+// as long as only one node's guests write to a resource: that node's copy is kept.
 QList<Consequence> afterCut(const QList<GuestView> &guests, const QList<ReplicationView> &copies,
                             const Takeover &takeover)
 {

@@ -38,7 +38,7 @@ QList<SharedPart> sharedParts(const ClusterSnapshot &snapshot, const ClusterKind
     for (const PartKind one : {PartKind::Supply, PartKind::Switch}) {
         Parts parts;
         for (const Machine &machine : snapshot.machines) {
-            // Of a node that does not answer nobody knows what is lost with it.
+            // The effect of losing an unreachable node cannot be predicted.
             if (machine.kind == MachineKind::QuorumServer
                 || (answers(machine) && !isLost(machine, snapshot)))
                 hang(parts, machine, one, kind.fencesByBmc());

@@ -15,9 +15,9 @@ namespace Core
 {
 namespace
 {
-constexpr Bytes usualMemory{512LL * 1024 * 1024}; // qm.conf(5), where its file says nothing
+constexpr Bytes usualMemory{512LL * 1024 * 1024}; // the default in qm.conf(5)
 
-// The worst of what is found decides: a guest that does not start needs no current data.
+// The worst outcome wins: stale data is irrelevant for a guest that does not start.
 void worsen(GuestFate &fate, Fate to, const char *rule, const char *why,
             const QList<Argument> &words = {})
 {
@@ -105,7 +105,7 @@ Takeover::Takeover(const ClusterSnapshot &snapshot, const QList<ReplicationView>
         m_disks[disk.guest] << disk;
 }
 
-// Of a Secondary LVM tells nothing: one node that does is enough.
+// LVM reports nothing on a Secondary, so the report of one node is enough.
 void Takeover::takeGroups(const Teller<PhysicalVolumes> &by)
 {
     QHash<QString, qsizetype> devices = m_devices;
@@ -360,7 +360,7 @@ Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &
                    QT_TRANSLATE_NOOP("Core", "%1 has %2 of free memory; %3 required"),
                    {to.text(), there->freeMemory, needed});
     }
-    // Nobody tells what each of them takes: no more than all that the other node uses now.
+    // Per-guest memory is unknown, so the other node's total usage is the upper bound.
     for (const Machine &other : m_snapshot.machines) {
         const Capacity used = other.capacity.value.value_or(Capacity());
         if (other.name == to || !used.usedMemory)

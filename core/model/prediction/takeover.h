@@ -8,8 +8,8 @@
 
 namespace Core
 {
-// Checks what guests need to run on another node: data, storages, bridges and memory (operator
-// rules 13 and 20). The snapshot must outlive this object.
+// Checks what guests need to run on another node: data, storages, bridges and memory (rules 13 and
+// 20). The snapshot must outlive this object.
 class Takeover
 {
 public:
@@ -21,7 +21,7 @@ public:
     GuestFate allReplicasOn(const NodeName &to, const GuestView &guest, bool apart) const;
     // Its bridges and passed-through devices.
     GuestFate networksOn(const NodeName &to, const GuestView &guest) const;
-    // Whether there is room for all of them at once.
+    // Whether the node has enough memory for all of them at once.
     Consequence memoryFor(const QList<GuestView> &guests, const NodeName &to) const;
     // The first resource for which `lost` has data that `to` lacks, whether or not a guest uses it.
     std::optional<Consequence> dataLeftOn(const NodeName &lost, const NodeName &to) const;

@@ -23,9 +23,9 @@ int diskVotesIn(const ClusterConfig &config)
     return config.quorumDisk ? config.quorumDisk->votes.value_or(int(config.nodes.size()) - 1) : 0;
 }
 
-// With master_wins the disk's votes are its master's alone; any other node that reaches the disk
-// tells 0 of them (main.c of the disk's daemon, register_device). Without that master they are the
-// survivor's: at once when it leaves in order, and before the token is over when it dies.
+// With master_wins only the master gets the disk's votes; other nodes that reach the disk report 0
+// (register_device in the disk daemon's main.c). The survivor takes them over at once if the master
+// leaves cleanly, and before the token timeout if it dies.
 int diskVotesToCome(const Machine &survivor)
 {
     const bool waits = survivor.quorum.value->quorumDeviceVotes == 0;
@@ -108,13 +108,13 @@ std::optional<QuorumState> quorumUnder(const ClusterConfig &next, const Machine 
                 ? votesIn(next, member.name)
                 : 0;
     }
-    if (diskNow > 0) { // its daemon reads its votes again, too
+    if (diskNow > 0) { // its daemon also rereads its votes
         then.quorumDeviceVotes = next.quorumServer ? next.quorumServer->votes : diskVotesIn(next);
         then.totalVotes += *then.quorumDeviceVotes;
     }
     if (then.nodeVotes)
         then.nodeVotes = votesIn(next, node.name);
-    if (next.expectedVotes.value_or(0) > 0) // else the number stays as it is
+    if (next.expectedVotes.value_or(0) > 0) // otherwise it is unchanged
         then.expectedVotes = *next.expectedVotes;
     const bool two = next.twoNode && then.memberCount <= 2;
     then.quorum = two ? 1 : std::max((then.expectedVotes + 2) / 2, (then.totalVotes + 2) / 2);
