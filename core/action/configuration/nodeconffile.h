@@ -4,28 +4,27 @@
 
 #include "core/action/steps/steps.h"
 
-// What the plans that write the configuration of a cluster ask of a node. Blocking, on the action's
-// thread.
+// Node commands for the plans that write the cluster configuration. They block the action's thread.
 namespace Core
 {
 QByteArray sha256Of(const QByteArray &text); // lower-case hex
-// Of a file there. No content travels, so that no password of a fence device does. Empty: no such
-// file, or an empty one.
+// The checksum of a file on the node. The content is not transferred, because it may hold fence
+// device passwords. Empty: the file is missing or empty.
 Expected<QByteArray> sumOn(Shell &on, const NodeName &node, const QString &path);
-// Stale: `otherwise`.
+// Fails with Stale and the message `otherwise` unless the file has the `wanted` checksum.
 Expected<void> isThere(Shell &on, const NodeName &node, const QString &path,
                        const QByteArray &wanted, const Message &otherwise);
-// Looks until it is so, or the step's time is over; the last look's error then.
+// Repeats the check until it passes or the step times out, and then returns the last result.
 Expected<void> awaited(Shell &on, const std::function<Expected<void>()> &look);
 
-// What a step leaves on a node.
+// The file that a step is expected to leave on a node.
 struct LeftFile {
     NodeName node;
     QString path;
-    QByteArray sha256; // empty: no such file any more
-    Message otherwise = {}; // empty: that it is not the new file
+    QByteArray sha256; // empty: the file must be gone
+    Message otherwise = {}; // the mismatch error; empty: a default text
 };
 enum class LookAt : quint8 { Once, UntilSeen };
-// The command runs there, and the file is looked at afterwards. The preview is the command.
+// Runs the command on the node, then verifies the file. The preview shows the command.
 Step fileStep(StepInfo info, const Command &command, LeftFile left, LookAt look);
 } // namespace Core

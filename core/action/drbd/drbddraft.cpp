@@ -58,7 +58,7 @@ bool DrbdDraft::blockedWhileBothPrimary(const char *id)
     return !both || *both;
 }
 
-// An option by its names since 8.4 and before.
+// Looks up an option by its name since 8.4 and by its older name.
 bool DrbdDraft::configured(const char *key, const char *older, QString *value) const
 {
     const DrbdResourceConfig *config = configOf(snapshot, node(), name());

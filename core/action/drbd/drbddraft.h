@@ -5,7 +5,7 @@
 #include "core/action/drbd/drbdsteps.h"
 #include "core/action/steps/plandraft.h"
 
-// A plan in the making, for the planners of DRBD's verbs alone.
+// A plan under construction. Internal to the DRBD planners.
 namespace Core
 {
 struct DrbdDraft : PlanDraft {
@@ -15,25 +15,26 @@ struct DrbdDraft : PlanDraft {
     const NodeName &node() const { return pair.own.node; }
     const NodeName &peer() const { return pair.peer.node; }
     const ResourceName &name() const { return pair.name; }
-    ResourceName link() const { return linkOf(pair.own, pair.name); } // with the other node
+    ResourceName link() const { return linkOf(pair.own, pair.name); } // to the peer
     DrbdSyntax syntax() const { return *pair.own.syntax; }
     bool isDrbd9() const { return syntax() == DrbdSyntax::Since9; }
     bool has(const ResourceName &volume) const; // "r1", "r1/1"
 
-    // What can be lost asks for more than a click.
+    // An action that can lose data requires more than a click to confirm.
     void askName(const QString &expected) { PlanDraft::askName(expected, true); }
     void noteSlowdown();
-    // "drbdadm VERB RESOURCE" on the own side, %1 of the title. `what`: empty, the whole resource.
+    // Adds "drbdadm VERB RESOURCE" on the own side; %1 in the title is the node. An empty
+    // `what` means the whole resource.
     void order(const char *title, const char *drbdVerb, Condition condition,
                const ResourceName &what = {});
-    void blockNothing(const QString &state); // it is so already
+    void blockNothing(const QString &state); // the state already holds
     void blockNoConfig(const NodeName &on);
-    bool blockedWhileBothPrimary(const char *id); // rule 14; also when it is not known
+    bool blockedWhileBothPrimary(const char *id); // rule 14; also if the roles are unknown
     bool configured(const char *key, const char *older, QString *value = nullptr) const;
 };
 
-// By how much the copies of all these volumes differ; none: not told.
+// The total out-of-sync size of these volumes; none: not reported.
 std::optional<Bytes> outOfSync(const QList<DrbdResource> &volumes);
-// KiB that were written to their disks; none: not told.
+// KiB written to the disks of these volumes; none: not reported.
 std::optional<quint64> writtenTo(const QList<DrbdResource> &volumes);
 } // namespace Core

@@ -44,7 +44,7 @@ bool isNamed(const DrbdResource &one, const ResourceName &name)
             || name.text() == one.name.text() + u'/' + QString::number(one.volume));
 }
 
-// The poorest copy, then the one that is busy.
+// Prefers the worst disk state, then a busy volume.
 std::optional<DrbdResource> worstOf(const QList<DrbdResource> &volumes)
 {
     const auto rank = [](const DrbdResource &one) {
@@ -92,8 +92,8 @@ Message troubleOf(const ClusterSnapshot &snapshot, const DrbdSide &own,
     return notKnown(own, *status, resource);
 }
 
-// DRBD 9 may have more peers than the pair: all plans look at the first one with a copy. It goes by
-// the host's name, which may have a domain.
+// DRBD 9 may have further peers; all plans use the first one with a disk. A peer is identified by
+// its host name, which may include a domain.
 bool isFirstPeer(const DrbdSide &side, const NodeName &other)
 {
     const auto host = [](const NodeName &name) { return name.text().section(u'.', 0, 0); };
@@ -145,8 +145,8 @@ DiskState DrbdPair::peerDisk() const
     return isConnected(own.connection()) ? own.state->peers.first().disk : DiskState::Unknown;
 }
 
-// The own side's word of its peer counts as much as the peer's: while they disagree, the worse
-// holds.
+// The own side's view of its peer counts as much as the peer's report. If they disagree, the worse
+// case is assumed.
 std::optional<bool> DrbdPair::bothPrimary() const
 {
     if (own.role() == Role::Secondary)

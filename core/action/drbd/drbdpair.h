@@ -5,11 +5,11 @@
 #include "core/model/facts/resourceuse.h"
 #include "core/plan/plan.h"
 
-// Both sides of a resource as plans look at them: facts of machines that answer, or nothing.
+// Both sides of a resource, for the planners. Only facts from reachable machines are used.
 namespace Core
 {
-// Which words drbdadm and drbdsetup understand. 8.4 changed them, and nothing that they print tells
-// it but the release.
+// The command syntax of drbdadm and drbdsetup. It changed in 8.4, and can be detected only from the
+// version number.
 enum class DrbdSyntax : quint8 {
     Before84, // "drbdadm -- --discard-my-data connect r0"
     Since84, // "drbdadm connect --discard-my-data r0"
@@ -18,8 +18,8 @@ enum class DrbdSyntax : quint8 {
 
 struct DrbdSide {
     NodeName node;
-    // None: the machine does not answer or does not tell. Of several volumes, the one that is worst
-    // off.
+    // None: the machine is unreachable or reports no state. With several volumes, the one in the
+    // worst state.
     std::optional<DrbdResource> state;
     std::optional<DrbdSyntax> syntax;
     EvidenceRef evidence;
@@ -31,38 +31,38 @@ struct DrbdSide {
 
 struct DrbdPair {
     ResourceName name; // "r1", or "r1/1" for that volume alone
-    int minor = -1; // of the volume that speaks for the own side
+    int minor = -1; // of the volume that represents the own side
     QList<DrbdResource> volumes; // of the own side
     DrbdSide own;
     DrbdSide peer;
-    Message trouble; // why the own side is not known well enough to plan; empty: it is
+    Message trouble; // why the own side is too uncertain to plan; empty: no problem
 
-    Role peerRole() const; // as the peer says it, else as the own side sees it while connected
+    Role peerRole() const; // reported by the peer, else by the own side while connected
     DiskState peerDisk() const;
-    // Both Primary, as far as anybody tells; none: not known.
+    // Whether either node reports both sides as Primary; none: unknown.
     std::optional<bool> bothPrimary() const;
     QList<EvidenceRef> evidence() const;
-    QString look() const; // what a person types to see what a step waits for
+    QString look() const; // the command that shows the state a step waits for
 };
 DrbdPair pairOf(const ClusterSnapshot &snapshot, const NodeName &node,
                 const ResourceName &resource);
-// Who lives on any of its volumes.
+// The guests and volume groups that use any volume of the resource.
 ResourceUse useOf(const ClusterSnapshot &snapshot, const DrbdPair &pair);
-// Its volumes on that node, told now.
+// The resource's volumes, as that node currently reports them.
 QList<DrbdResource> volumesOf(const ClusterSnapshot &snapshot, const NodeName &node,
                               const ResourceName &resource);
-// The one of them that is worst off; none when nothing is told now.
+// The volume in the worst state; none if the node currently reports none.
 std::optional<DrbdResource> sideOf(const ClusterSnapshot &snapshot, const NodeName &node,
                                    const ResourceName &resource);
 // The configuration of the resource on that node; null when it is not known.
 const DrbdResourceConfig *configOf(const ClusterSnapshot &snapshot, const NodeName &node,
                                    const ResourceName &resource);
 
-// "r1" of "r1/1"
+// Returns "r1" for "r1/1".
 ResourceName withoutVolume(const ResourceName &resource);
-// "r1:node2", "r1:node2/1" of DRBD 9; of a release that has one peer "r1".
+// "r1:node2" or "r1:node2/1" on DRBD 9; "r1" on a release with a single peer.
 ResourceName withPeer(const DrbdSide &side, const ResourceName &resource);
-// What drbdadm calls the link to the other node: "r1", and "r1:node2" where there are several.
+// drbdadm's name for the connection to the other node: "r1", or "r1:node2" with several peers.
 ResourceName linkOf(const DrbdSide &side, const ResourceName &resource);
 // `drbdsetup show`. The audit log masks the shared secret in its output.
 Command showCommand(const DrbdSide &side, const ResourceName &resource, int minor);

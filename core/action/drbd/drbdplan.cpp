@@ -19,7 +19,7 @@ struct Planned {
     VerbKind kind;
     const char *title; // %1 the resource, %2 the node
     void (*plan)(DrbdDraft &);
-    bool ofVolumes = true; // false: a connection and a role are the whole resource's
+    bool ofVolumes = true; // false: connections and roles apply to the whole resource
 };
 constexpr Planned planners[]{
     {VerbKind::Connect, QT_TRANSLATE_NOOP("Core", "Connect %1 on %2"), planConnect, false},
@@ -41,7 +41,7 @@ constexpr Planned planners[]{
     {VerbKind::SetRate, QT_TRANSLATE_NOOP("Core", "Set the resync rate of %1"), planSetRate},
 };
 
-// A menu offers several.
+// The title includes the rate, because a menu offers several.
 Message rateTitle(const Verb &verb)
 {
     return verb.rate.bytesPerSecond > 0

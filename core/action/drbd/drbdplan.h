@@ -8,8 +8,8 @@ namespace Core
 {
 bool hasForDrbd(VerbKind kind);
 
-// The plan of any verb of one DRBD resource (Connect to SetRate) on verb.node. Pure: no I/O, no
-// clock, any thread. What is not known blocks, since DRBD's own refusal may come too late. SetRate
-// with a rate of 0 returns to the configured one. Another kind of verb gives a blocked plan.
+// Plans any verb of one DRBD resource (Connect to SetRate) on verb.node. Pure: no I/O, no clock,
+// any thread. An unknown state blocks the plan, since DRBD's own refusal may come too late. SetRate
+// with a rate of 0 restores the configured rate. Any other verb gives a blocked plan.
 ActionPlan planDrbd(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -23,7 +23,7 @@ void judgeLastCopy(DrbdDraft &draft)
                     "rule 8");
 }
 
-// The kernel of 8.3 takes a connection down to change its options, that of 9 to change its paths.
+// DRBD 8.3 drops a connection to change its options, and DRBD 9 to change its paths.
 bool reconnects(const QByteArray &commands)
 {
     for (const QByteArray &line : commands.split('\n')) {

@@ -10,8 +10,8 @@ void planAttach(DrbdDraft &draft);
 void planDetach(DrbdDraft &draft);
 void planAdjust(DrbdDraft &draft);
 
-// Blocks where adjusting would connect copies that nobody has looked at.
+// Blocks the plan if adjusting would connect copies that have not been checked.
 void judgeAdjust(DrbdDraft &draft, const DrbdSide &side);
-// Refuses when adjusting would take the connection or the disk away (rule 14).
+// Refuses if adjusting would disconnect the resource or detach the disk (rule 14).
 Step dryAdjustStep(const DrbdDraft &draft, const NodeName &on);
 } // namespace Core

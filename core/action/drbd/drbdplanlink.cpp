@@ -12,7 +12,7 @@ namespace Core
 {
 namespace
 {
-// What speaks most against it comes first.
+// Ranks the strongest reason against connecting first.
 int rankOf(ApartKind kind)
 {
     if (kind == ApartKind::SplitBrain)
@@ -22,7 +22,7 @@ int rankOf(ApartKind kind)
     return kind == ApartKind::Unknown ? 2 : 3;
 }
 
-// Of several volumes one may have gone its own way, and all connect at once.
+// All volumes connect at once, and any one of them may have diverged.
 std::optional<Apart> apartOf(const DrbdDraft &draft)
 {
     std::optional<Apart> worst;
@@ -33,7 +33,7 @@ std::optional<Apart> apartOf(const DrbdDraft &draft)
     return worst;
 }
 
-// DRBD would drop the connection again, or, by an after-sb policy, throw one side away by itself.
+// DRBD would drop the connection again, or discard one side automatically under an after-sb policy.
 void judgeApart(DrbdDraft &draft, const Apart &apart)
 {
     switch (apart.kind) {
@@ -82,7 +82,7 @@ bool policyDiscards(const DrbdDraft &draft)
     return false;
 }
 
-// Rule 13: the side left behind may be started from as if it were current.
+// Rule 13: a guest may later start on the stale side as if it were current.
 void judgeStaleRestart(DrbdDraft &draft)
 {
     if (!draft.use.guestsKnown) {

@@ -9,17 +9,17 @@
 
 #include <cmath>
 
-// A resync rate for now, and the return to the configured one.
+// Sets a temporary resync rate, or restores the configured one.
 namespace Core
 {
 using namespace std::chrono_literals;
 
 namespace
 {
-constexpr double slowest = 4.0 * 1024; // bytes a second, drbdsetup(8): 1 to 4194304 KiB
+constexpr double slowest = 4.0 * 1024; // bytes per second; drbdsetup(8): 1 to 4194304 KiB
 constexpr double fastest = 4194304.0 * 1024;
 
-// The dynamic controller ignores a rate, so it is switched off where it is on.
+// The dynamic controller ignores a fixed rate, so the plan disables it if it is enabled.
 bool controlled(const DrbdDraft &draft, const DrbdSide &side)
 {
     const DrbdResourceConfig *config = configOf(draft.snapshot, side.node, draft.name());
@@ -54,7 +54,7 @@ Command backCommand(const DrbdDraft &draft, const DrbdSide &side)
                    withoutVolume(draft.name()));
 }
 
-// wanted: none when the default has to hold, of which no release prints the same.
+// `wanted` is nullopt for the default rate, which each release prints differently.
 Expected<void> showsRate(Shell &shell, const NodeName &node, const Command &show,
                          const std::optional<Rate> &wanted)
 {
@@ -87,7 +87,7 @@ Rate asRate(const std::optional<Bytes> &bytes)
     return {double(bytes.value_or(Bytes()).value)};
 }
 
-// What the rate would mean, before it is applied.
+// Reports the expected effect of the rate before it is applied.
 void reportForecast(DrbdDraft &draft, Rate wished)
 {
     const DrbdSide &side = draft.pair.own;

@@ -17,7 +17,7 @@ bool connectedNow(const DrbdDraft &draft)
     return isConnected(draft.pair.own.connection());
 }
 
-// DRBD 9 does not tell which one runs; C where its files say nothing.
+// DRBD 9 does not report the active protocol. It is C unless the configuration sets another.
 QString protocolOf(const DrbdDraft &draft)
 {
     const std::optional<char> running = draft.pair.own.state->protocol;
@@ -46,7 +46,7 @@ void reportPromotion(DrbdDraft &draft)
                                "when a guest starts (auto-promote)"));
 }
 
-// Pain point P28: the kernel refuses, or the second writer is one too many.
+// P28: either the kernel refuses a second Primary, or a second writer is unsafe.
 void judgeTwoPrimaries(DrbdDraft &draft)
 {
     const DrbdResourceConfig *config = configOf(draft.snapshot, draft.node(), draft.name());
@@ -124,7 +124,7 @@ void judgeGuests(DrbdDraft &draft)
 {
     const std::optional<QList<int>> running
         = runningOn(draft.snapshot.machines.value(draft.node()), draft.use);
-    // Clusters of today need not tell it, and DRBD refuses while a guest writes.
+    // Newer clusters may not report this, and DRBD itself refuses while a guest writes.
     if (!running)
         draft.find(draft.isDrbd9() ? Severity::Warning : Severity::Blocker, "drbd.guests",
                    Message::tr("cannot determine which guests on %1 have disks on %2",
@@ -225,7 +225,7 @@ Step invalidateStep(const DrbdDraft &draft)
     const ResourceName &resource = draft.name();
     Step step = commandStep(
         Message::tr("Invalidate the copy on %1", {node.text()}), node,
-        // Where the source is named, DRBD 9 throws nothing away when it is gone just then.
+        // With the source named, DRBD 9 discards nothing if that peer has just gone.
         drbdadm(draft.syntax(), QStringLiteral("invalidate"), withPeer(draft.pair.own, resource)),
         seesTogether(node, peer, resource));
     step.info.pointOfNoReturn = true;
@@ -233,7 +233,7 @@ Step invalidateStep(const DrbdDraft &draft)
     const Condition good
         = sees(peer, resource, message("%1", {word(DiskState::UpToDate)}),
                [](const DrbdResource &side) { return side.disk == DiskState::UpToDate; });
-    // Without a connection DRBD throws it away, too, and copies nothing.
+    // DRBD also discards the data while disconnected, and then copies nothing.
     const Condition together = seesTogether(node, peer, resource);
     return onlyIf(both(both(secondary, good), together), std::move(step));
 }

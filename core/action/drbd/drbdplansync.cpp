@@ -18,7 +18,7 @@ namespace
 constexpr int dependencyFlag = 1;
 constexpr int peerFlag = 2;
 constexpr int userFlag = 3;
-constexpr auto verificationTakes = 72h; // at most; a person may cancel the watching before
+constexpr auto verificationTakes = 72h; // at most; the user may stop watching earlier
 constexpr auto logComesWithin = 90s; // the kernel log is read once a minute
 
 bool hasFlag(const DrbdResource &volume, int flag, char16_t letter)
@@ -42,8 +42,8 @@ Condition seesPaused(const NodeName &node, const ResourceName &resource, bool pa
     });
 }
 
-// What has to be paused, or resumed. DRBD refuses it for a volume that is so already, and leaves
-// the next ones out.
+// The volumes that still have to be paused or resumed. DRBD refuses the command for a volume that
+// is already in that state, and skips the remaining ones.
 QList<ResourceName> notYet(const DrbdDraft &draft, bool paused)
 {
     QList<ResourceName> volumes;
@@ -78,7 +78,7 @@ void judgeAlgorithm(DrbdDraft &draft)
 {
     const bool known = configOf(draft.snapshot, draft.node(), draft.name());
     if (!known && draft.isDrbd9())
-        return; // LINSTOR keeps its files elsewhere; DRBD itself refuses where none is set
+        return; // LINSTOR keeps its files elsewhere; DRBD itself refuses if none is set
     if (!known)
         draft.blockNoConfig(draft.node());
     else if (!draft.configured("net/verify-alg", "syncer/verify-alg"))
@@ -101,7 +101,7 @@ void reportLastRun(DrbdDraft &draft)
 
 Condition seesVerifying(const NodeName &node, const ResourceName &resource)
 {
-    // A small device may be done before anybody looks.
+    // A small device may finish before the first poll.
     return sees(node, resource, message("%1", {word(DrbdConnection::VerifyS)}),
                 [](const DrbdResource &side) {
                     const DrbdConnection now = connectionOf(side);
@@ -110,7 +110,7 @@ Condition seesVerifying(const NodeName &node, const ResourceName &resource)
                 });
 }
 
-// The end of the run in the kernel log, which is read seldom.
+// Waits for the result in the kernel log, which is polled infrequently.
 Expected<void> awaitResult(Shell &shell, const ResourceName &resource, int minor,
                            const QDateTime &before)
 {
@@ -127,7 +127,7 @@ Expected<void> awaitResult(Shell &shell, const ResourceName &resource, int minor
                    Message::tr("The verification finished, but the kernel log shows no result"));
 }
 
-// DRBD 9 counts what it found in its status.
+// DRBD 9 reports the out-of-sync count in its status.
 Expected<void> reportDifference(Shell &shell, const ClusterSnapshot &seen, const NodeName &node,
                                 const ResourceName &resource)
 {
@@ -141,7 +141,7 @@ Expected<void> reportDifference(Shell &shell, const ClusterSnapshot &seen, const
     return {};
 }
 
-// The picture that shows its end.
+// Returns the snapshot that shows the end of the verification.
 Expected<SnapshotPtr> followVerify(Shell &shell, const NodeName &node, const ResourceName &resource)
 {
     for (SnapshotPtr seen = shell.freshSnapshot();; seen = shell.latestSnapshot()) {
@@ -177,7 +177,7 @@ Step resultStep(const DrbdDraft &draft)
         });
 }
 
-// A Primary that loses its peer begins a new generation, so that the other side is copied from it.
+// A Primary that loses its peer starts a new generation, which makes it the next sync source.
 void judgeRepairRoles(DrbdDraft &draft)
 {
     const bool kept = draft.pair.peerRole() == Role::Primary;
@@ -226,7 +226,7 @@ Step reconnectStep(const DrbdDraft &draft)
         drbdadm(draft.syntax(), QStringLiteral("connect"), resource),
         seesTogether(victim, kept, resource));
     step.info.pointOfNoReturn = true;
-    // Just before the copies meet again: who is overwritten must still be who was named.
+    // Checked right before reconnecting: the side to be overwritten must still be the one named.
     return onlyIf(
         both(seesRole(victim, resource, Role::Secondary), seesRole(kept, resource, Role::Primary)),
         std::move(step));

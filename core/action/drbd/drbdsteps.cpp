@@ -10,7 +10,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto resyncTakes = 72h; // at most; a person may cancel the watching before
+constexpr auto resyncTakes = 72h; // at most; the user may stop watching earlier
 
 tl::unexpected<Error> notTold(const NodeName &node, const ResourceName &resource)
 {

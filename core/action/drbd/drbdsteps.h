@@ -5,17 +5,16 @@
 #include "core/action/drbd/drbdpair.h"
 #include "core/action/steps/steps.h"
 
-// Steps that several of DRBD's plans are made of. Each is verified on pictures asked for after its
-// command.
+// Steps shared by several DRBD plans. Each is verified on snapshots requested after its command.
 namespace Core
 {
 // Sees every snapshot of a resync, and ends the wait by returning an error.
 using SyncGuard = std::function<Expected<void>(Shell &, const ClusterSnapshot &)>;
-// Until both sides are Connected, UpToDate and without a difference; tells how far it is. An error
-// as soon as a side drops the connection.
+// Waits until both sides are Connected, UpToDate and in sync, and reports progress. Fails as soon
+// as a side drops the connection.
 Step syncStep(Message title, const DrbdPair &pair, const SyncGuard &guard = {});
 
-// Of each volume of the resource.
+// The condition must hold for each volume of the resource.
 Condition sees(const NodeName &node, const ResourceName &resource, const Message &wanted,
                const std::function<bool(const DrbdResource &)> &is);
 Condition seesRole(const NodeName &node, const ResourceName &resource, Role role);
@@ -24,6 +23,6 @@ Condition seesConnecting(const NodeName &node,
                          const ResourceName &resource); // anything but StandAlone
 Condition seesTogether(const NodeName &a, const NodeName &b, const ResourceName &resource);
 
-// The resync or verification as the side that tells the most sees it.
+// The progress of a resync or verification, from the side that reports the most detail.
 StepProgress progressOf(const SyncProgress &sync);
 } // namespace Core

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr qsizetype outputKept = 64 * 1024; // bytes a command; its beginning says what went wrong
+constexpr qsizetype outputKept = 64 * 1024; // bytes per command; errors show at the start
 
 QString clean(const QString &text)
 {

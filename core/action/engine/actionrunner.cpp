@@ -80,7 +80,7 @@ void ActionRun::recall()
 struct ActionRunner::Running {
     ActionRunPtr run;
     std::unique_ptr<ActionWork> work;
-    QTimer refresher; // of the lease on the nodes
+    QTimer refresher; // renews the lease on the nodes
     std::jthread thread;
     ~Running()
     {
@@ -210,7 +210,7 @@ void ActionRunner::finishLater(const ActionRunPtr &run, const Error &error)
 
 void ActionRunner::finish(ActionRun *run, const Outcome &outcome)
 {
-    const std::unique_ptr<Running> ended = std::move(m_running); // joins at the end of this
+    const std::unique_ptr<Running> ended = std::move(m_running); // joined when this returns
     m_released = ended->work->released();
     m_reach.spare({});
     run->m_outcome = outcome;

@@ -16,10 +16,10 @@ using namespace std::chrono;
 
 namespace
 {
-constexpr auto lookEvery = 200ms; // at what a command prints, while it runs
-constexpr auto endsWithin = 3s; // what was told to end, or it is said to go on
+constexpr auto lookEvery = 200ms; // polls the output of a running command
+constexpr auto endsWithin = 3s; // else an aborted command is reported as running
 
-// Around every command; its words arrive as "$@", so that nothing is quoted twice.
+// Wraps every command. The arguments are passed as "$@", so nothing is quoted twice.
 const QString around
     = QStringLiteral("LC_ALL=C; export LC_ALL; unset LANGUAGE; "
                      "PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin; "
@@ -31,7 +31,7 @@ tl::unexpected<Error> noWay(const NodeName &to)
                    Message::tr("%1 is not connected. No command was sent", {to.text()}));
 }
 
-// Cuts what arrives into lines.
+// Splits incoming output into lines.
 class PrintedLines
 {
 public:
@@ -56,7 +56,7 @@ private:
     QByteArray m_rest;
 };
 
-// What arrives in the main thread, until the action's thread asks for it.
+// Buffers output received in the main thread until the action's thread takes it.
 class Letters
 {
 public:
@@ -81,7 +81,7 @@ private:
     QByteArray m_waiting;
 };
 
-// An answer that nobody of us cancelled: the session was closed under it, to dial anew.
+// A cancellation that we did not request means that the session was closed to reconnect.
 template <typename T> Expected<T> unlessStopped(Expected<T> answer, const std::stop_token &stop)
 {
     if (!answer && answer.error().kind == ErrorKind::Cancelled && !stop.stop_requested())
@@ -104,7 +104,7 @@ Command elevated(const Command &command, const MachineContext &context, bool sud
     whole.program = sudo ? QStringLiteral("sudo") : QStringLiteral("sh");
     whole.arguments
         = sudo ? QStringList{QStringLiteral("-n"), QStringLiteral("sh")} : QStringList();
-    if (!context.rootPrefix.isEmpty()) { // where a script finds the machine's own files
+    if (!context.rootPrefix.isEmpty()) { // where scripts find the machine's files
         const QString root = QStringLiteral("BINOME_ROOT=") + context.rootPrefix;
         whole.arguments = sudo
             ? QStringList{QStringLiteral("-n"), QStringLiteral("env"), root, QStringLiteral("sh")}
@@ -136,7 +136,7 @@ Error ActionShell::giveUp()
     return {ErrorKind::Timeout, Message::tr("This step timed out"), {}};
 }
 
-// left: for its machine. answered: so that what it did is known.
+// `left`: the request was sent to its machine. `answered`: its result is known.
 void ActionShell::note(bool left, bool answered)
 {
     m_sent = m_sent || left;
@@ -173,7 +173,7 @@ Expected<T> ActionShell::asked(Ask ask, const std::function<void()> &meanwhile)
         answer = awaited->take(m_stop, m_deadline);
     if (answer)
         return std::move(*answer);
-    stop.request_stop(); // what it left behind there is ended
+    stop.request_stop(); // ends what still runs on the machine
     return tl::unexpected(giveUp());
 }
 
@@ -186,7 +186,7 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
                                             const Heard &heard)
 {
     if (const Expected<void> allowed = maySend(); !allowed) {
-        note(false, false); // or a step that stops halfway would count as sent, and be verified
+        note(false, false); // else a step stopped halfway would count as sent, and be verified
         return tl::unexpected(allowed.error());
     }
     const auto left = duration_cast<milliseconds>(m_deadline - steady_clock::now());
@@ -228,7 +228,7 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
     return result;
 }
 
-// A command that was given up is told to end there; one that does not is worth a word.
+// An abandoned command is terminated on the node. The error says so if it keeps running.
 void ActionShell::reportRunningCommand(const NodeName &on, Dispatch &dispatch, Error &error)
 {
     const bool givenUp = error.kind == ErrorKind::Timeout || error.kind == ErrorKind::Cancelled;
@@ -249,7 +249,7 @@ Expected<PowerState> ActionShell::power(const BmcWay &of)
                          m_stop);
 }
 
-// tell(bmc, stop) gives the order, in the main thread.
+// The callable (bmc, stop) sends the request, in the main thread.
 template <typename Tell> Expected<void> ActionShell::told(const BmcWay &of, Tell tell)
 {
     if (Expected<void> allowed = maySend(); !allowed) {

@@ -25,7 +25,7 @@ Error error(ErrorKind kind, Message what)
     return {kind, std::move(what), {}};
 }
 
-// The link or the time was lost: whether the machine did it is not known from this.
+// After a lost connection or a timeout, it is unknown whether the command ran.
 bool leavesOpen(ErrorKind kind)
 {
     return kind == ErrorKind::Unreachable || kind == ErrorKind::Timeout
@@ -157,7 +157,7 @@ Outcome ActionWork::approvedOutcome(const ActionPlan &plan)
         note(ActionWarnings::fromError(QStringLiteral("action.leaseLost"), *lost));
     if (outcome.kind == OutcomeKind::Done)
         outcome.result = result(plan);
-    // Left open when the program ends in the middle: the next start finds it and says so.
+    // If the program exits midway the entry stays open, and the next start reports it.
     if (m_gate->abandoned() && outcome.kind != OutcomeKind::Done)
         return {OutcomeKind::Unknown, outcome.step, outcome.error};
     if (const Expected<void> kept = m_record.conclude(outcome); !kept)
@@ -196,7 +196,7 @@ Message ActionWork::result(const ActionPlan &plan)
 
 Outcome ActionWork::runSteps(const ActionPlan &plan)
 {
-    std::optional<StepThread> ahead; // has let the one after it begin, and is still on its way
+    std::optional<StepThread> ahead; // still running, but the next step may start
     for (int i = 0; i < int(plan.steps.size()); ++i) {
         std::optional<Outcome> refused = stoppedByLease(i);
         if (!refused)
@@ -221,7 +221,7 @@ Outcome ActionWork::runSteps(const ActionPlan &plan)
     return {OutcomeKind::Done, int(plan.steps.size()) - 1, {}};
 }
 
-// The outcome stays that of the step that ended it.
+// The outcome remains that of the step that ended the action.
 void ActionWork::goBack(const ActionPlan &plan, int after)
 {
     for (int i = after + 1; i < int(plan.steps.size()); ++i) {
@@ -283,7 +283,7 @@ std::optional<Outcome> ActionWork::unbegun(int index, const ActionPlan &plan)
                                          "steps are not rolled back"))};
     if (m_gate->unwatched())
         return noLongerWatched(index);
-    // Half of an action is worse than one that the journal cannot follow to its end.
+    // A half-done action is worse than an incomplete audit log.
     if (const Expected<void> kept = m_record.stepBegan(index); !kept) {
         if (index == 0 || !m_gate->committed())
             return Outcome{OutcomeKind::Failed, index, kept.error()};
@@ -296,8 +296,8 @@ std::optional<Outcome> ActionWork::unbegun(int index, const ActionPlan &plan)
     return std::nullopt;
 }
 
-// The end of a step that fails finds the next one perhaps begun: what would meet the same trouble
-// is called back, where that can be.
+// When a step fails, the next one may have started already. It would hit the same problem, so it is
+// aborted if possible.
 StepThread ActionWork::begun(int index, const ActionPlan &plan)
 {
     const Step &step = plan.steps[size_t(index)];
@@ -362,13 +362,13 @@ std::optional<Outcome> ActionWork::executed(ActionShell &shell, ActionShell &wat
         return noLongerWatched(index);
     if (m_gate->cancelled())
         return Outcome{OutcomeKind::Cancelled, index, done.error()};
-    // The step itself has seen that it was called back in time.
+    // The step itself confirmed that the abort came in time.
     if (m_gate->recalled(index) && done.error().kind == ErrorKind::Cancelled)
         return Outcome{OutcomeKind::Cancelled, index, done.error()};
     if (const std::optional<Error> lost = m_lock.loss())
         return Outcome{sending.sent() ? OutcomeKind::NotConfirmed : OutcomeKind::Failed, index,
                        lost};
-    // It left and its answer did not come back: what it did is to be seen, never to be repeated.
+    // The command was sent but its reply was lost: verify its effect, and never repeat it.
     if (!sending.sent() || !leavesOpen(done.error().kind)
         || step.info.effect.kind == EffectKind::Check)
         return Outcome{OutcomeKind::Failed, index, done.error()};

@@ -86,7 +86,7 @@ Finding leaseFolderWarning(const LeaseReply &reply, const NodeName &node)
             .text = message(text, {node.text()})};
 }
 
-// Whoever has the lock file may take over what an earlier holder of it left on the nodes.
+// The holder of the lock file may take over leases that an earlier holder left on the nodes.
 QString keyOf(const QString &lockFile)
 {
     const QString action = QUuid::createUuid().toString(QUuid::Id128);
@@ -138,7 +138,7 @@ Expected<void> ClusterLock::lockFile()
         return {};
     QDir().mkpath(QFileInfo(m_setup.file).path());
     m_file = std::make_unique<QLockFile>(m_setup.file);
-    m_file->setStaleLockTime(0); // a crash leaves a lock whose process is gone: that is enough
+    m_file->setStaleLockTime(0); // after a crash, the dead process marks the lock as stale
     if (acquireLockFile(*m_file, 1s))
         return {};
     qint64 pid = 0;
@@ -166,7 +166,7 @@ Expected<void> ClusterLock::lease(ActionShell &shell, const NodeName &node, cons
         return heldBy(reply, node);
     m_state->record(node, reply, requestedAt);
     const bool taken = reply.kind == LeaseReply::Kind::Granted;
-    // An answer that did not come back may have been "taken" too.
+    // The lease may have been granted even though the reply was lost.
     if (taken || (!answer && shell.sent()))
         m_state->addNode(node);
     if (reply.replacedFolder || reply.unshared)
@@ -191,7 +191,7 @@ QFuture<bool> ClusterLock::release(QObject &main, ActionReach &reach, const std:
         released->addResult(true);
         released->finish();
     };
-    // What cannot be given back is over by itself.
+    // A lease that cannot be released expires by itself.
     const auto give
         = [reach = &reach, words, over] { runOnConnectedNodes(*reach, words, {}, over); };
     if (words.isEmpty()) {

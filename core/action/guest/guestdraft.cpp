@@ -48,7 +48,7 @@ GuestDraft guestDraft(const Verb &verb, const ClusterSnapshot &snapshot, const c
 void checkStart(GuestDraft &draft, const NodeName &on)
 {
     if (!isSoundNode(on, draft.snapshot))
-        return; // a blocker says so
+        return; // already reported as a blocker
     checkStartsOn(draft.plan, {draft.guest}, on, draft.snapshot);
     checkRoles(draft, on);
     askAdministrator(draft.plan);

@@ -7,7 +7,7 @@
 
 namespace Core
 {
-// A plan about one guest, for the planners of guests and services alone.
+// A plan for one guest. Internal to the guest and service planners.
 struct GuestDraft : PlanDraft {
     GuestView guest;
 
@@ -15,16 +15,16 @@ struct GuestDraft : PlanDraft {
     bool isContainer() const { return Core::isContainer(guest.id, snapshot); }
     NodeName node() const { return guest.hosts.isEmpty() ? guest.home : guest.hosts.constFirst(); }
     void askNumber(bool reason = false) { askName(QString::number(guest.id), reason); }
-    // Of one that has a service.
+    // Only for a guest that has an HA service.
     ServiceState state() const { return guest.service->state; }
     NodeName owner() const { return guest.service->owner.value_or(NodeName()); }
 };
 
-// With the title, which has the guest's name and the target's; a blocker when there is none.
+// Formats the title with the guest's and the target's names. Blocked if the guest does not exist.
 GuestDraft guestDraft(const Verb &verb, const ClusterSnapshot &snapshot, const char *title);
-// It is about to start there: on the data of that copy. After the plan has its confirmation, since
-// an old copy is an administrator's to decide.
+// Checks the copy of the data on which the guest would start. Call this after setting the plan's
+// confirmation, since starting on an old copy requires an administrator.
 void checkStart(GuestDraft &draft, const NodeName &on);
-// Before a start: who counts as running nothing for being off is seen off twice again.
+// Before a start, a node assumed to run nothing because it is off must read as off twice again.
 void addProofs(GuestDraft &draft);
 } // namespace Core

@@ -15,9 +15,9 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto starting = 120s; // qm's own time-out is 30 s, behind a lock
+constexpr auto starting = 120s; // qm's own timeout is 30 s, after taking a lock
 constexpr auto shuttingDown = 180s; // a guest's own shutdown; qm gives up after 60 s
-// qm asks QEMU for 60 s, sends SIGTERM, and SIGKILL 10 s later (qemu-server, vm_stop).
+// qm waits 60 s for QEMU, sends SIGTERM, and SIGKILL 10 s later (qemu-server, vm_stop).
 constexpr auto stopping = 100s;
 
 QString toolOf(const GuestDraft &draft)
@@ -39,7 +39,7 @@ Step qmStep(const GuestDraft &draft, const char *title, const QStringList &words
                     std::move(condition));
 }
 
-// Its stop would be taken for a failure, and its start go on behind the back of its HA manager.
+// The HA manager would treat a direct stop as a failure, and would not know of a direct start.
 void checkNotManaged(GuestDraft &draft)
 {
     // A guest that HA does not supervise may be stopped by hand.
@@ -83,9 +83,9 @@ void planShutdown(GuestDraft &draft)
                      {QStringLiteral("shutdown")}, shuttingDown, seesGuestOn(draft.guest.id, {})));
 }
 
-// `qm stop` of a guest that is under HA is an order to the HA manager: the power button first, for
-// 75 s, and nothing where no manager runs. `qm shutdown` is never handed on. To pvectl a time-out
-// of 0 is none at all (PVE/Tools.pm, run_command).
+// For an HA guest, `qm stop` is a request to the HA manager, which tries the power button for 75 s
+// first; without a running manager nothing happens. `qm shutdown` is never forwarded. pvectl treats
+// a timeout of 0 as no timeout (PVE/Tools.pm, run_command).
 QStringList stopWords(const GuestDraft &draft)
 {
     if (!draft.guest.highlyAvailable)

@@ -6,8 +6,8 @@
 
 namespace Core
 {
-// StartGuest, ShutdownGuest, StopGuest, ResetGuest of `vmid`, by qm on its node. What the cluster's
-// HA manager runs is started and stopped through its service, or the manager would undo it. Pure;
+// Plans StartGuest, ShutdownGuest, StopGuest or ResetGuest for `vmid`, using qm on its node. An HA
+// guest is started and stopped through its service, or the HA manager would undo the change. Pure;
 // any thread.
 ActionPlan planGuest(const Verb &verb, const ClusterSnapshot &snapshot);
 QList<VerbKind> verbsOfGuest();

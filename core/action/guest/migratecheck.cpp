@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-// What stands in the way of a live migration.
+// The pre-checks of a live migration.
 namespace Core
 {
 namespace
@@ -79,7 +79,7 @@ void checkRoles(const Draft &draft, const ReplicationView &view, const DrbdResou
                     "P28");
 }
 
-// Both copies have to be one: the guest goes on with the target's at once.
+// Both copies must be identical, because the guest switches to the target's copy at once.
 void checkResource(const Draft &draft, const ReplicationView &view)
 {
     const auto here = view.sides.constFind(draft.move.source);
@@ -136,11 +136,11 @@ void blockKept(const Draft &draft, const GuestDisk &disk)
           "P29", {draft.evidenceOf(disk)});
 }
 
-// The resource below a volume group or a path; none: it lies elsewhere.
+// The DRBD resource under a volume group or a path; null: the disk is not on DRBD.
 const ReplicationView *resourceBelow(const QList<ReplicationView> &views, const GuestDisk &disk,
                                      const ClusterSnapshot &snapshot)
 {
-    // Another node may have told it, with that line elsewhere.
+    // Another node may have reported the disk, at a different line.
     const auto same = [&](const GuestDisk &one) {
         return one.guest == disk.guest && one.slot == disk.slot && one.storage == disk.storage
             && one.volume == disk.volume;
@@ -153,7 +153,7 @@ const ReplicationView *resourceBelow(const QList<ReplicationView> &views, const 
     return nullptr;
 }
 
-// qm goes by the word of storage.cfg, whatever lies below.
+// qm trusts storage.cfg, regardless of the underlying device.
 void checkMark(const Draft &draft, const GuestDisk &disk, const Storage *storage)
 {
     if (disk.storage.isEmpty())
@@ -188,7 +188,7 @@ void checkElsewhere(const Draft &draft, const GuestDisk &disk, const Storage *st
              "P29");
 }
 
-// Whether it is there or not, qm goes by storage.cfg (pve-storage, storage_check_node).
+// qm follows storage.cfg whether or not the storage exists (pve-storage, storage_check_node).
 void checkPermitted(const Draft &draft, const GuestDisk &disk, const Storage *storage)
 {
     for (const NodeName &node : {draft.move.source, draft.move.target}) {
@@ -200,8 +200,8 @@ void checkPermitted(const Draft &draft, const GuestDisk &disk, const Storage *st
     }
 }
 
-// What carries the guest's number on a storage of the node alone counts as its disk for the qm of
-// Proxmox VE 3, though nothing names it any more (vdisk_list).
+// On Proxmox VE 3, qm treats any volume with the guest's ID on local storage as one of its disks,
+// even if nothing refers to it any more (vdisk_list).
 void checkLeftOver(const Draft &draft, const GuestStorage &files)
 {
     const LogicalVolumes *volumes
@@ -229,7 +229,7 @@ const Storage *storageOf(const GuestStorage &files, const GuestDisk &disk)
     return firstWith(files.storages, &Storage::id, disk.storage);
 }
 
-// The image in a CD drive stays.
+// The image in a CD drive is not copied.
 bool goesAlong(const GuestDisk &disk, const Storage *storage)
 {
     return storage && !isShared(*storage) && !disk.volume.startsWith(QStringLiteral("iso/"));
@@ -240,7 +240,7 @@ void reportCopied(const Draft &draft, const QList<GuestDisk> &disks)
     QStringList names;
     QList<EvidenceRef> evidence;
     for (const GuestDisk &disk : disks) {
-        if (disk.volume.contains(QStringLiteral("-cloudinit"))) // some MiB
+        if (disk.volume.contains(QStringLiteral("-cloudinit"))) // only a few MiB
             continue;
         names << nameOf(disk);
         evidence << draft.evidenceOf(disk);
@@ -254,7 +254,7 @@ void reportCopied(const Draft &draft, const QList<GuestDisk> &disks)
              "P29", evidence);
 }
 
-// A snapshot goes along only where the storage replication has it on the other node.
+// A snapshot can move only if storage replication has copied it to the other node.
 bool keepsItHere(const Draft &draft, const GuestDisk &kept, const GuestStorage &files)
 {
     if (const Storage *const storage = storageOf(files, kept); storage && isShared(*storage))
@@ -316,7 +316,7 @@ void checkMove(ActionPlan &plan, const Move &move, const GuestView &guest,
 {
     const Draft draft{plan, move, snapshot};
     checkProcesses(plan, guest, 1, snapshot);
-    if (isContainer(move.vmid, snapshot)) // of OpenVZ: those of LXC have a plan of their own
+    if (isContainer(move.vmid, snapshot)) // OpenVZ; LXC containers have their own plan
         return draft.block(
             "migrate.container",
             Message::tr(

@@ -6,11 +6,11 @@
 
 namespace Core
 {
-// Disks of it are on the source alone, and go with it: since Proxmox VE 5 qm copies them while the
-// guest runs, when it is told to.
+// Whether the guest has local disks that move with it. Since Proxmox VE 5, qm can copy them on
+// request while the guest runs.
 bool copiesDisks(int vmid, const NodeName &source, const ClusterSnapshot &snapshot);
 
-// What stands in the way, into the plan.
+// Adds the obstacles to the migration to the plan.
 void checkMove(ActionPlan &plan, const Move &move, const GuestView &guest,
                const ClusterSnapshot &snapshot);
 } // namespace Core

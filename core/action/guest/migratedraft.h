@@ -6,25 +6,25 @@
 #include "core/model/facts/storage.h"
 #include "core/model/prediction/clusterkind.h"
 
-// One guest on its way, for the planners of migrations alone.
+// One guest migration. Internal to the migration planners.
 namespace Core
 {
 struct Move {
     int vmid = 0;
-    QString name; // as people see it
+    QString name; // for display
     NodeName source;
     NodeName target;
-    const HaTool *manager = nullptr; // of the HA manager that runs it, and moves it; null: qm does
+    const HaTool *manager = nullptr; // of the HA manager that migrates it; null: qm does
     bool copiesDisks = false; // see copiesDisks()
     bool movesSerialSockets = true; // false on Proxmox VE 3
 };
 
-// One line of what told the fact; all of it when that line is not known.
+// Refers to one line of the fact's probe output, or to all of it if the line is unknown.
 template <typename T> EvidenceRef lineOf(const Observed<T> &fact, int line)
 {
     return {fact.evidence.machine, fact.evidence.probe, line, line};
 }
 
-// qm.conf(5): of a guest whose file does not say.
+// qm.conf(5): the default for a guest whose configuration sets no memory.
 inline constexpr Bytes defaultMemory{512LL << 20};
 } // namespace Core

@@ -25,7 +25,7 @@ Move moveOf(const GuestView &guest, const NodeName &source, const NodeName &targ
             target,
             guest.service ? kindOf(snapshot).haTool() : nullptr,
             copiesDisks(guest.id, source, snapshot),
-            kindOf(snapshot).movesLocalDisks()}; // both came after Proxmox VE 3
+            kindOf(snapshot).movesLocalDisks()}; // both were added after Proxmox VE 3
 }
 
 void checkPair(ActionPlan &plan, const NodeName &source, const NodeName &target,
@@ -38,7 +38,7 @@ void checkPair(ActionPlan &plan, const NodeName &source, const NodeName &target,
     checkNode(plan, target, snapshot);
 }
 
-// Beyond the point of no return there is no cancel, but most migrations can be called back.
+// The action cannot be cancelled past the point of no return, but most migrations can be aborted.
 void reportRecall(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot)
 {
     const auto managed = [](const Move &move) { return move.manager != nullptr; };

@@ -4,14 +4,14 @@
 
 #include "core/plan/plan.h"
 
-// Guests moved while they run (pain points P28 and P29). Pure; any thread.
+// Live migration of guests (P28 and P29). Pure; any thread.
 namespace Core
 {
-// `vmid` to `target` (empty: the other node of two): by the HA manager that runs the guest, else
-// by qm. Its log is followed; then the guest is seen on the target and only there.
+// Migrates `vmid` to `target` (empty: the other node of two), through its HA manager if it has one,
+// else with qm. The plan follows the log, then verifies that the guest runs only on the target.
 ActionPlan planMigrate(const Verb &verb, const ClusterSnapshot &snapshot);
 
-// Every guest that runs on `node` to the other one, a step each. Blocked as a whole when one of
-// them cannot go.
+// Migrates every guest running on `node` to the other node, one step each. The whole plan is
+// blocked if any guest cannot move.
 ActionPlan planEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -4,7 +4,7 @@
 
 #include "core/parse/guestfiles.h"
 
-// What the last answers say of a guest's settings and of the room for it, before anybody confirms.
+// Checks a guest's settings and the target's capacity in the last poll, before the user confirms.
 namespace Core
 {
 const GuestSettings *settingsOf(const Move &move, const ClusterSnapshot &snapshot)
@@ -57,7 +57,7 @@ void checkSettings(ActionPlan &plan, const Move &move, const GuestSettings &gues
             rule, {lineOf(source.guestStorage, guest.deviceLine)});
 }
 
-// Types that every processor which runs KVM can be.
+// CPU types that every KVM-capable processor supports.
 bool isCommonType(const GuestSettings &guest)
 {
     static const QStringList common{QString(), QStringLiteral("kvm64"), QStringLiteral("kvm32"),
@@ -133,7 +133,7 @@ void checkRoom(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot
     }
     if (targetTold && guestsTold)
         checkMemory(plan, target, needed);
-    // The picture may be ten seconds old.
+    // The snapshot may be ten seconds old.
     if (sourceTold && targetTold && guestsTold)
         note(plan, "migrate.asked",
              Message::tr("The first step rechecks locks, devices, CPUs and memory. The migration "
@@ -183,7 +183,7 @@ Expected<GuestSettings> settingsNow(Shell &shell, const Move &move)
     return guest;
 }
 
-// A guest that was given the processor as it is breaks on another one.
+// A guest that uses the host's CPU type breaks on a different processor.
 Expected<void> checkProcessor(Shell &shell, const Move &move, const Capacity &target)
 {
     const Expected<Capacity> source = capacityOf(shell, move.source);

@@ -6,16 +6,16 @@
 
 namespace Core
 {
-// Locks, devices, processors and memory as the picture has them: in the way, or a warning, or room
-// enough; and a note of what the picture does not tell. The step below asks again.
+// Checks locks, devices, processors and memory in the snapshot, and adds blockers or warnings. A
+// note lists the facts that the snapshot lacks. roomStep() checks again on the nodes.
 void checkRoom(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot);
 void checkLockAndDevices(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot);
 // Host devices without a cluster-wide mapping. Proxmox VE's own pre-check decides on mapped ones.
 QStringList unmappedDevicesOf(const GuestSettings &guest);
-const GuestSettings *settingsOf(const Move &move, const ClusterSnapshot &snapshot); // null: untold
+const GuestSettings *settingsOf(const Move &move, const ClusterSnapshot &snapshot); // null: unknown
 bool usesHostProcessor(const GuestSettings &guest);
 
-// Nothing is changed by it: the guests' files and the target are read, and it fails when a file is
-// locked, a guest holds on to its node's devices or processor, or the target has too little memory.
+// A read-only step that reads the guests' configurations and the target's capacity. Fails if a
+// guest is locked or depends on its node's devices or processor, or if the target lacks memory.
 Step roomStep(const QList<Move> &moves);
 } // namespace Core

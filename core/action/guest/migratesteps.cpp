@@ -6,20 +6,20 @@
 #include "core/action/guest/migrationwatch.h"
 #include "core/action/steps/nodetask.h"
 
-// A live migration as it runs: its command, its log, and where the guest is afterwards.
+// Runs a live migration: sends the command, follows its log, and verifies where the guest runs.
 namespace Core
 {
 using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto settling = 30s; // until every node's process list and the HA manager have followed
-constexpr auto migrationTakes = 3600s; // of a big guest over a slow line
+constexpr auto settling = 30s; // for the process lists and the HA manager to catch up
+constexpr auto migrationTakes = 3600s; // for a large guest over a slow link
 constexpr qint64 logCap = 4 * 1024 * 1024; // a line every two seconds, for hours
-constexpr auto copyTakes = 12h; // of its disks
-constexpr qint64 copyLogCap = 64 * 1024 * 1024; // a line a second for each of them
+constexpr auto copyTakes = 12h; // for the guest's disks
+constexpr qint64 copyLogCap = 64 * 1024 * 1024; // one line per second per disk
 
-// As a person would type it on the source: by its HA manager, or by qm.
+// The command as a user would type it on the source: the HA manager's tool, or qm.
 Command migrationCommand(const Move &move)
 {
     Command command{.program = QStringLiteral("qm"),
@@ -35,11 +35,11 @@ Command migrationCommand(const Move &move)
     return command;
 }
 
-// QEMU alone decides between the call back and the last pass, at once: while it still copies, it
-// stops that and the guest goes on; afterwards the command does nothing. qm sees the cancelled
-// migration at its next look, stops what waits on the target and takes its lock away, as after any
-// that failed (qemu-server of Proxmox VE 3, QemuMigrate.pm). A signal to qm itself could meet it
-// between two of its last steps.
+// QEMU resolves the race between the cancel and the final pass atomically. While it is still
+// copying, it stops and the guest keeps running; later the command has no effect. qm notices the
+// cancel at its next poll, stops the process on the target and removes its lock, as after any
+// failed migration (qemu-server of Proxmox VE 3, QemuMigrate.pm). A signal to qm itself could
+// interrupt it between two of its final steps.
 Command recallOf(const Move &move)
 {
     return {.program = QStringLiteral("qm"),
@@ -66,7 +66,7 @@ Condition seesMoved(const Move &move)
                         : there;
 }
 
-// The log's own reason; else what the command says.
+// The reason given in the log, or else the command's output.
 Argument reasonOf(const Move &move, const CommandOutput &output, const Expected<Migration> &log)
 {
     if (log && !log->reason.isEmpty())
@@ -77,7 +77,7 @@ Argument reasonOf(const Move &move, const CommandOutput &output, const Expected<
     return words.trimmed().section(u'\n', -1);
 }
 
-// A migration that ended with problems may have moved the guest all the same: looked up.
+// A migration that ended with problems may still have moved the guest, so check where it runs.
 Expected<void> afterTrouble(Shell &shell, const Move &move, const CommandOutput &output,
                             const Expected<Migration> &log)
 {
@@ -100,7 +100,7 @@ void reportTooLate(Shell &shell, const Move &move)
          1.0});
 }
 
-// Called back, and qm has ended: where is the guest?
+// Finds where the guest runs after a cancel, once qm has exited.
 Expected<void> afterRecall(Shell &shell, const Move &move)
 {
     const Expected<void> back = awaitSoon(
@@ -129,19 +129,19 @@ Expected<void> migrate(Shell &shell, const Move &move)
         return std::chrono::duration_cast<MigrationWatch::Time>(
             std::chrono::steady_clock::now().time_since_epoch());
     };
-    // Carried out by the source itself; what is heard is the log of its task, as it grows.
+    // The source runs the task detached, and we follow its log as it grows.
     const NodeTask task{move.source, move.vmid, migrationCommand(move), move.target,
                         QStringLiteral("qmigrate")};
     const auto hear = [&](const QByteArray &bytes) {
         if (const std::optional<StepProgress> progress = watch.take(bytes, now()))
             shell.tell(*progress);
         if (watch.arrived())
-            shell.letNextBegin(); // the line is free while it tidies up
-        // Before QEMU copies there is nothing that it could cancel.
+            shell.letNextBegin(); // the link is free during the cleanup
+        // There is nothing to cancel until QEMU starts copying.
         if (recalled || move.manager || !watch.copying(now()) || !shell.recallAsked())
             return;
-        // Once; what it answers is in the journal, and proves nothing. Over a link that was
-        // lost just now it did not arrive.
+        // Sent once; the reply goes to the audit log and proves nothing. It is sent again only if
+        // the connection was down.
         const Expected<CommandOutput> told = shell.run(move.source, recallOf(move));
         recalled = told || told.error().kind != ErrorKind::Unreachable;
     };
@@ -173,7 +173,7 @@ Step moveStep(const Move &move)
                   .pointOfNoReturn = true,
                   .mayBeLeftOut = true,
                   .mayBeginEarly = true,
-                  .mayStopWatching = move.copiesDisks, // for hours, perhaps
+                  .mayStopWatching = move.copiesDisks, // may take hours
                   .goesOnAlone = move.copiesDisks};
     if (move.manager)
         info.noRecall = Message::tr("the HA manager does not support cancellation");

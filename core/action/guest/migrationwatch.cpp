@@ -12,8 +12,8 @@ namespace
 // follow.
 constexpr QByteArrayView arrivedLine("migration status: completed\n");
 constexpr QByteArrayView begunLine(" starting online/live migration on ");
-constexpr auto orderTakes = std::chrono::seconds(1); // half a dozen words to QEMU's monitor
-constexpr int kept = 8; // reports: 16 s at QEMU's slow pace, enough to see whether less is left
+constexpr auto orderTakes = std::chrono::seconds(1); // a few commands to QEMU's monitor
+constexpr int kept = 8; // reports; 16 s at QEMU's slow interval, enough to show a trend
 
 double seconds(MigrationWatch::Time time)
 {
@@ -51,8 +51,8 @@ std::optional<StepProgress> MigrationWatch::take(const QByteArray &bytes, Time n
     return told(m_points.last());
 }
 
-// "drive-scsi0: transferred 1.0 GiB of 8.0 GiB (12.50%) in 10s", a line a second for each disk,
-// perhaps for hours: the last one is told as it is, and none is kept.
+// "drive-scsi0: transferred 1.0 GiB of 8.0 GiB (12.50%) in 10s" comes once a second per disk,
+// possibly for hours. The last such line is shown verbatim, and none is stored.
 std::optional<StepProgress> MigrationWatch::takeDisks(qsizetype from)
 {
     std::optional<StepProgress> told;
@@ -70,7 +70,6 @@ std::optional<StepProgress> MigrationWatch::takeDisks(qsizetype from)
     return told;
 }
 
-// Less is left than at any report before; while few are known, it is taken to.
 bool MigrationWatch::copying(Time now) const
 {
     return m_read > 0 || (m_begun && now - *m_begun >= orderTakes);
@@ -82,6 +81,7 @@ int MigrationWatch::resumed()
     return int(m_log.count('\n')) + m_diskLines;
 }
 
+// The remainder has reached a new low in the recent reports. Assumed while there are few reports.
 bool MigrationWatch::converges() const
 {
     if (m_points.size() < kept || !m_points.last().progress.remaining)
@@ -101,7 +101,7 @@ double MigrationWatch::ratePerSecond(const Point &now) const
     return time > 0 && sent > 0 ? sent / time : 0;
 }
 
-// What was sent and is still not less: the guest wrote it again.
+// Data that was sent without reducing the remainder was rewritten by the guest.
 double MigrationWatch::dirtiedPerSecond(const Point &now) const
 {
     const Point &first = m_points.first();

@@ -7,21 +7,23 @@
 
 namespace Core
 {
-// What the growing log of a migration tells a person: how much is sent and left, how fast, until
-// when, or that the guest writes faster than the line carries. Pure; the time is handed in.
+// Turns the growing log of a migration into progress: bytes sent and remaining, rate, expected end,
+// or a warning that the guest writes faster than the link transfers. Pure; the caller supplies the
+// time.
 class MigrationWatch
 {
 public:
-    using Time = std::chrono::milliseconds; // of any clock that goes forward
-    // As it arrives, cut anywhere. Something new to tell, or none.
+    using Time = std::chrono::milliseconds; // from any monotonic clock
+    // Takes log output, which may be split anywhere. Returns the new progress, if any.
     std::optional<StepProgress> take(const QByteArray &bytes, Time now);
-    // QEMU copies, so that it can be told to stop: it has told of its progress, or qm began it a
-    // moment ago. The order itself goes to it some milliseconds after that line.
+    // Whether QEMU is copying, and so can be cancelled: it has reported progress, or qm logged the
+    // start a moment ago. QEMU receives the command some milliseconds after that log line.
     bool copying(Time now) const;
-    // The guest is over there: what follows needs the line no more.
+    // The guest runs on the target, and the remaining work does not need the link.
     bool arrived() const { return m_arrived; }
     const QByteArray &log() const { return m_log; }
-    // The link was cut, perhaps in a line: the lines that are whole, behind which to go on.
+    // Call after a lost connection. Drops a partial last line, and returns the number of complete
+    // lines, after which to resume.
     int resumed();
 
 private:
@@ -32,17 +34,17 @@ private:
     std::optional<StepProgress> takeDisks(qsizetype from);
     StepProgress told(const Point &now) const;
     bool converges() const;
-    double ratePerSecond(const Point &now) const; // of what is sent; 0: not known yet
+    double ratePerSecond(const Point &now) const; // bytes sent; 0: not known yet
     double dirtiedPerSecond(const Point &now) const;
 
-    QByteArray m_log; // without the lines of disks that are copied
+    QByteArray m_log; // without the disk copy progress lines
     int m_diskLines = 0;
     bool m_arrived = false;
-    std::optional<Time> m_begun; // when the line was read that QEMU is told to copy
-    qsizetype m_read = 0; // reports of the log taken so far
-    QList<Point> m_points; // the last ones
+    std::optional<Time> m_begun; // when the log announced the start of QEMU's copy
+    qsizetype m_read = 0; // progress reports read so far
+    QList<Point> m_points; // the most recent reports
 };
 
-// How a migration that ended well went: "moved in 1 min, frozen for 54 ms".
+// Summarises a successful migration: "moved in 1 min, frozen for 54 ms".
 std::optional<StepProgress> migrationSummary(const Migration &migration);
 } // namespace Core

@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// What the scripts say where they changed nothing.
+// Exit statuses with which the scripts report that they changed nothing.
 constexpr int noTimer = 75;
 struct Refusal {
     int code;
@@ -33,7 +33,7 @@ constexpr Refusal refusals[] = {
          "The process that restores the network is not running on %1. Nothing was changed")},
 };
 
-// $1 the timer; behind it the ports. The answer leaves first: it may go by one of them.
+// $1 is the timer, followed by the ports. The reply is sent first, as it may use one of them.
 constexpr auto downScript = R"script(t=$1
 kill -0 "$t" || exit 75
 setsid sh -c 't=$1

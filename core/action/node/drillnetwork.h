@@ -6,27 +6,27 @@
 
 namespace Core
 {
-// A node takes its own network down, and a process that began there before brings it back, whether
-// anybody reaches the node by then or not. A boot does so, too.
+// A node takes its own network down. A process started there beforehand restores it, even if the
+// node is unreachable by then. A reboot also restores it.
 struct NetworkCut {
     NodeName node;
-    QString interface; // with its address on the cluster network
-    QStringList over; // addresses that it reaches by this alone: the other node, the quorum disk
-    std::chrono::seconds lasts{300}; // unless it is fenced before
+    QString interface; // has the node's address on the cluster network
+    QStringList over; // addresses reached only through it: the other node, the quorum disk
+    std::chrono::seconds lasts{300}; // unless the node is fenced first
     friend bool operator==(const NetworkCut &, const NetworkCut &) = default;
 };
-// Refused: it is not known what would have to be taken down.
+// Fails with Refused if it is unknown which interface to take down.
 Expected<NetworkCut> networkCutOf(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// As the node named it.
+// The restore timer, as reported by the node.
 struct NetworkTimer {
     QString process;
     QStringList ports;
 };
-// Starts what brings it back, and changes nothing else. Refused where the cut would not be the one
-// that is meant, or would lose more than the link.
+// Starts the timer that restores the network, and changes nothing else. Fails with Refused if the
+// cut would not be the intended one, or would lose more than the link.
 Expected<NetworkTimer> prepareCut(Shell &shell, const NetworkCut &cut);
 Expected<void> seesTimer(Shell &shell, const NodeName &node, const NetworkTimer &timer);
-// Takes the ports down a moment after it has answered, and only while the timer runs.
+// Takes the ports down shortly after replying, and only while the timer is running.
 Expected<void> takeDown(Shell &shell, const NodeName &node, const NetworkTimer &timer);
 } // namespace Core

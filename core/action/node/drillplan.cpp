@@ -18,7 +18,7 @@ namespace Core
 namespace
 {
 
-// Both sides follow each other and have nothing left to copy or to compare.
+// Both sides are replicating, with nothing left to resync or verify.
 bool isWhole(const ReplicationView &copy)
 {
     const auto isWholeSide = [](const DrbdResource &side) {
@@ -66,7 +66,7 @@ void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &
               "rule 20");
 }
 
-// The power is cut and comes back by the same way.
+// The power is switched off and on through the same BMC route.
 void checkWay(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot)
 {
     const Observer by = way.through.isEmpty() ? Observer(Workstation()) : Observer(way.through);
@@ -96,7 +96,7 @@ void checkReadyForDrill(ActionPlan &plan, const Verb &verb, const ClusterSnapsho
 {
     for (const NodeName &node : nodesOf(snapshot)) {
         if (!isSoundNode(node, snapshot))
-            checkNode(plan, node, snapshot); // which says why
+            checkNode(plan, node, snapshot); // reports the reason
     }
     if (verb.kind != VerbKind::DrillQuorumLoss)
         checkVotes(plan, verb.node, snapshot);

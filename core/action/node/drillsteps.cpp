@@ -22,13 +22,13 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto lossTakes = 180s; // the token, three times over
-constexpr auto failoverTakes = 10min; // it needs two, unless a guest has its file systems checked
-constexpr auto looksAgain = 10s; // for an answer that came late
-constexpr auto between = 200ms; // of what the console sees anyway
-constexpr auto guestBoots = 2min; // at most, before nobody waits for its answer
+constexpr auto lossTakes = 180s; // three times the token timeout
+constexpr auto failoverTakes = 10min; // normally two, unless a guest runs fsck
+constexpr auto looksAgain = 10s; // allows for a late reply
+constexpr auto between = 200ms; // between reads of the latest snapshot
+constexpr auto guestBoots = 2min; // longest wait for a guest to respond
 
-// What the steps know of each other.
+// State shared by the steps.
 struct Test : DrillRequest {
     explicit Test(const DrillRequest &wish) : DrillRequest(wish) { }
     bool isOfNetwork() const { return verb.kind == VerbKind::DrillNetworkLoss; }
@@ -37,14 +37,14 @@ struct Test : DrillRequest {
     NetworkTimer timer;
     std::unique_ptr<GuestCalls> calls;
     std::optional<Drill> drill;
-    bool cut = false; // the order left
+    bool cut = false; // the command was sent
 };
 using TestPtr = std::shared_ptr<Test>;
 
 constexpr auto askAddresses
     = R"(cd "$BINOME_ROOT/etc/pve/qemu-server" && grep -H ^net -- *.conf; cat "$BINOME_ROOT/proc/net/arp")";
 
-// Guests that are not found are followed by the cluster's word alone.
+// Guests whose address is not found are tracked only through the cluster's status.
 Step callStep(const TestPtr &test)
 {
     const StepInfo info{Message::tr("Find the guests of %1 and test access from this computer",
@@ -64,7 +64,7 @@ Step callStep(const TestPtr &test)
     });
 }
 
-// The whole plan once more, right before the order; the measuring begins with that picture.
+// Plans again right before the command is sent. The measurement starts from that snapshot.
 Condition isStillSafe(const TestPtr &test)
 {
     return [test](const ClusterSnapshot &now) -> Expected<void> {
@@ -83,7 +83,7 @@ Condition isStillSafe(const TestPtr &test)
     };
 }
 
-// Nothing is lost yet.
+// This step disconnects nothing yet.
 Step timerStep(const TestPtr &test)
 {
     const auto lasts = test->network.lasts;
@@ -129,8 +129,8 @@ Expected<void> cutOff(Shell &shell, Test &test, const Condition &isSafe)
     return shell.setPower(test.way, PowerState::Off);
 }
 
-// Its fencing may switch it on before anybody read it off: what counts is that the other node
-// missed it.
+// Fencing may power the node on again before it is ever read as off. The step is therefore verified
+// by the other node reporting the loss.
 Step cutStep(const TestPtr &test)
 {
     Step step = powerStep(test->way, PowerState::Off);
@@ -151,7 +151,7 @@ Step cutStep(const TestPtr &test)
         = [test, isSafe = isStillSafe(test)](Shell &shell) { return cutOff(shell, *test, isSafe); };
     step.verify = [test](Shell &shell) {
         return awaitCondition(shell, [&test](const ClusterSnapshot &now) {
-            if (test->drill) // a node that boots quickly is silent only now
+            if (test->drill) // a node that boots quickly is unreachable only now
                 test->drill->record(now, SystemClock().now());
             return seesGone(test->survivor, test->victim)(now);
         });
@@ -174,7 +174,7 @@ Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
     return {};
 }
 
-// A guest's process is there before its system answers.
+// A guest's process exists before its operating system responds.
 bool isSilent(const Test &test)
 {
     const HeardOutages heard = test.heard();
@@ -193,7 +193,7 @@ Expected<void> followFailover(Shell &shell, Test &test)
         const QDateTime at = SystemClock().now();
         test.drill->record(*now, at);
         const Expected<void> seen = hasTakenOver(test, *now);
-        if (!seen && !(seen.error().what == waitsFor)) // once each: the journal keeps it
+        if (!seen && !(seen.error().what == waitsFor)) // once each; it is logged
             shell.tell({waitsFor = seen.error().what, {}});
         if (seen && !tookOver.isValid())
             tookOver = at;
@@ -232,8 +232,8 @@ Step failoverStep(const TestPtr &test, std::chrono::milliseconds fencingTakes)
                      });
 }
 
-// What else went wrong matters less than this. A node that lost its network has its power still,
-// unless its fencing took it.
+// This takes precedence over other errors. A node that lost its network is still powered on, unless
+// it was fenced.
 Expected<void> reportStaysOff(const Test &test, const Expected<void> &isOn)
 {
     if (isOn)
@@ -248,7 +248,7 @@ Expected<void> reportStaysOff(const Test &test, const Expected<void> &isOn)
                    isOn.error().detail);
 }
 
-// Most fence devices reboot, which has done it already.
+// Most fence devices reboot the node, so it is usually on already.
 Step wayBackStep(const TestPtr &test)
 {
     Step step = powerStep(test->way, PowerState::On);

@@ -15,8 +15,8 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto callEvery = 200ms;
-constexpr auto waits = 3s; // Windows asks a closed port three times before it believes it
-constexpr qint64 shortest = 1000; // ms; less is a lost packet
+constexpr auto waits = 3s; // Windows tries a closed port three times before it fails
+constexpr qint64 shortest = 1000; // ms; a shorter gap is a lost packet
 } // namespace
 
 void Answers::add(const QDateTime &at)
@@ -35,7 +35,7 @@ std::optional<GuestOutage> Answers::longestSilence(int guest, const QDateTime &n
     return m_from.isValid() ? std::optional(GuestOutage{guest, m_from, m_until}) : std::nullopt;
 }
 
-// Lives in the thread.
+// Lives in the worker thread.
 class GuestCalls::Caller : public QObject
 {
 public:
@@ -52,7 +52,7 @@ private:
     void timerEvent(QTimerEvent *) override { callAll(); }
     void callAll()
     {
-        const QMap<int, Place> guests = m_guests; // an answer may come at once, and changes them
+        const QMap<int, Place> guests = m_guests; // a copy: an immediate reply changes the map
         for (auto guest = guests.cbegin(); guest != guests.cend(); ++guest) {
             for (const quint16 port : guest->ports)
                 call(guest.key(), guest->address, port);
@@ -61,7 +61,7 @@ private:
     void call(int guest, const QHostAddress &address, quint16 port)
     {
         auto *socket = new QTcpSocket(this);
-        socket->setProxy(QNetworkProxy::NoProxy); // one would answer in the guest's place
+        socket->setProxy(QNetworkProxy::NoProxy); // a proxy would respond instead of the guest
         connect(socket, &QTcpSocket::connected, this,
                 [=, this] { answered(*socket, guest, port); });
         connect(socket, &QTcpSocket::errorOccurred, this, [=, this](auto error) {

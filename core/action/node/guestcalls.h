@@ -11,34 +11,34 @@
 
 namespace Core
 {
-// When somebody answered. Fed in the order of time.
+// Records when a guest responded. Times must be added in order.
 class Answers
 {
 public:
     void add(const QDateTime &at);
-    // The longest time without one, of a second or more; `until` is invalid while it lasts.
+    // The longest gap of at least a second between responses; `until` is invalid while it lasts.
     std::optional<GuestOutage> longestSilence(int guest, const QDateTime &now) const;
 
 private:
     QDateTime m_last;
-    QDateTime m_from; // of the longest silence that ended
+    QDateTime m_from; // of the longest completed gap
     QDateTime m_until;
 };
 
-// Calls guests five times a second, as who uses them would, and notes when they answer. A port that
-// refuses is an answer too: its system lives. In a thread of its own from the first to the last
-// moment of the object; any other thread asks and deletes it.
+// Connects to guests five times a second, like a client, and records when they respond. A refused
+// connection counts as a response, since the system is up. Runs on its own thread for the object's
+// lifetime; any other thread may query and delete it.
 class GuestCalls
 {
 public:
     struct Place {
         QHostAddress address;
-        // All are tried until one answers, which is kept.
-        QList<quint16> ports{9, 80, 443, 3389}; // the first wakes nobody where it is closed
+        // All ports are tried until one responds, and that one is used from then on.
+        QList<quint16> ports{9, 80, 443, 3389}; // the first disturbs no service if it is closed
     };
     explicit GuestCalls(const QMap<int, Place> &guests);
     ~GuestCalls();
-    HeardOutages heard() const; // of those that ever answered
+    HeardOutages heard() const; // for the guests that responded at least once
 
 private:
     class Caller;

@@ -10,14 +10,14 @@ namespace Core
 {
 struct LastDrill {
     QDateTime at; // UTC, workstation's clock
-    Message result; // what came beside what was foretold
+    Message result; // the result, compared with the prediction
     bool asPredicted = false;
 };
-// The newest test of that kind and node that came to a result, whatever became of the node's
-// return; by the journal's entries, the newest first.
+// The latest drill of that kind on that node that produced a result, whether or not the node came
+// back. `entries` are audit log entries, newest first.
 std::optional<LastDrill> lastDrill(const QList<JournalEntry> &entries, const QString &cluster,
                                    const Verb &drill);
 
-// The test of just these failures; none: there is none.
+// The drill that tests exactly these failures, if there is one.
 std::optional<Verb> drillOf(const QList<Failure> &failures);
 } // namespace Core

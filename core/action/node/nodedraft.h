@@ -7,15 +7,15 @@
 #include "core/action/steps/powersteps.h"
 #include "core/action/steps/preflight.h"
 
-// What the planners of a whole node share.
+// Helpers shared by the planners of node actions.
 namespace Core
 {
-// Boot with all that may come before the cluster: firmware, file system check, DRBD's wait for its
+// Covers everything before the cluster starts: firmware, file system check, and DRBD's wait for its
 // peer.
 constexpr std::chrono::minutes bootTakes{20};
 
-// With the title, which has the node's name; its name and a reason have to be typed. A blocker when
-// it is no node.
+// Formats the title with the node's name. The user must type that name and a reason. Blocked if the
+// machine is not a node.
 inline ActionPlan nodePlan(const Verb &verb, const ClusterSnapshot &snapshot, const char *title)
 {
     ActionPlan plan = planFor(verb, snapshot, message(title, {verb.node.text()}));

@@ -4,17 +4,17 @@
 
 #include "core/action/steps/steps.h"
 
-// A node that goes down and comes up, whatever cluster it is in.
+// Steps that shut down and boot a node, on any stack.
 namespace Core
 {
-// By its own init; `way`: of the power that is seen off afterwards.
+// Shuts the node down through its init system, then verifies through `way` that it is off.
 Step haltStep(const BmcWay &way);
 // Verified when the node no longer responds and `peer` no longer lists it as a member. An empty
 // `peer` means that the node is the last one.
 Step haltWithoutBmcStep(const NodeName &node, const NodeName &peer);
-// Verified by its uptime, which begins anew, or by its silence.
+// Verified when the node's uptime restarts, or when it becomes unreachable.
 Step rebootStep(const NodeName &node);
-// That it is up anew by its own word, where no other node tells of its return. `snapshot`: of
-// before.
+// Waits for the node itself to report a new boot, for when no other node can report its return.
+// `snapshot` is from before the reboot.
 Step bootStep(const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -85,7 +85,7 @@ void requireDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
         plan.steps.push_back(provenOffStep(bmcWayTo(node, current)));
 }
 
-// ---- quorum for one
+// ---- quorum for a single node
 
 namespace
 {

@@ -6,15 +6,14 @@
 #include "core/plan/plan.h"
 #include "core/store/journalentry.h"
 
-// What an action does to the power of machines, for the picture: see PowerOrder. Without a time it
-// came to nothing, and what was told of it is taken back.
+// Records in the snapshot how an action changes the power of machines; see PowerOrder. A missing
+// time means that the command had no effect, and withdraws the earlier record.
 namespace Core
 {
-// A patch for each machine whose power the verb is about, by whom the action touches; none for
-// other verbs.
+// For a power verb, a patch for each affected machine in `touches`. Empty for other verbs.
 QList<Patch> powerOrders(const Verb &verb, const QList<NodeName> &touches,
                          const std::optional<QDateTime> &at, bool seen);
-// The last one of each machine, by the journal's entries of this cluster, the newest first. What
-// was not seen to be done tells nothing afterwards.
+// The last power command for each machine, from this cluster's audit log entries (newest first).
+// Commands whose effect was not verified give no information.
 QList<Patch> powerOrders(const QList<JournalEntry> &entries, const QString &cluster);
 } // namespace Core

@@ -12,13 +12,13 @@ using namespace std::chrono_literals;
 namespace
 {
 using Clock = std::chrono::steady_clock;
-constexpr auto connecting = 15min; // behind the boot of the node, which waits for its peer
+constexpr auto connecting = 15min; // includes the node's boot, which waits for its peer
 constexpr auto followed = 2min;
 
 struct Copies {
     Message apart; // a resource that is not connected
     bool alone = false; // and will not connect by itself
-    std::optional<SyncProgress> sync; // the one with most left
+    std::optional<SyncProgress> sync; // the resync with the most remaining
     bool differ = false;
 };
 
@@ -53,7 +53,7 @@ Copies copiesOn(const NodeName &stayed, const ClusterSnapshot &now)
 
 Expected<void> follow(Shell &shell, const NodeName &stayed)
 {
-    std::optional<Clock::time_point> since; // all are connected
+    std::optional<Clock::time_point> since; // when all became connected
     for (SnapshotPtr now = shell.freshSnapshot();; now = shell.latestSnapshot()) {
         const Copies copies = copiesOn(stayed, *now);
         if (copies.alone)

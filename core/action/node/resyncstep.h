@@ -6,8 +6,8 @@
 
 namespace Core
 {
-// After a node is back in the cluster: every resource that both nodes have is connected again, and
-// the copies are the same or a resync runs. A resync is followed for two minutes: a long one must
-// not keep other actions out. An error as soon as a side stands alone.
+// After a node rejoins: waits until every shared resource is connected, and in sync or resyncing. A
+// resync is followed for only two minutes, so that a long one does not lock out other actions.
+// Fails as soon as a side is StandAlone.
 Step copiesStep(const NodeName &back, const NodeName &stayed);
 } // namespace Core

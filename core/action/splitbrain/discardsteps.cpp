@@ -232,7 +232,7 @@ Expected<void> checkRunningPolicy(Shell &shell, const Repair &repair)
                               {option, repair.keptNode().text()}));
 }
 
-// A victim that waits with --discard-my-data would be overwritten later, with nobody watching.
+// A victim left waiting with --discard-my-data would be overwritten later, unattended.
 Expected<void> awaitHandshake(Shell &shell, const Repair &repair)
 {
     const Condition connected

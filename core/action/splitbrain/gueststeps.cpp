@@ -14,7 +14,7 @@ namespace
 {
 constexpr auto guestTakes = 5min; // an orderly stop, or a start that waits for a boot
 
-// Of an HA guest also that its manager does not start it again.
+// For an HA guest, also checks that its manager will not restart it.
 Expected<void> guestIs(const ClusterSnapshot &now, const SplitGuest &guest, const NodeName &on,
                        bool runs)
 {
@@ -33,7 +33,7 @@ Expected<void> guestIs(const ClusterSnapshot &now, const SplitGuest &guest, cons
                                      {QString::number(guest.id), on.text()}));
 }
 
-// Else what is ended here would be the only one, and nobody would start it again.
+// The guest must also run elsewhere, or its only process would be ended and never restarted.
 Condition seesItBeside(const SplitGuest &guest, const NodeName &on)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
@@ -64,12 +64,12 @@ Step serviceStep(Message title, const SplitGuest &guest, const NodeName &on, con
                      [=](const ClusterSnapshot &now) { return guestIs(now, guest, on, runs); });
 }
 
-// By its process id, as Debian's init scripts do; the name is looked at because the id may have
-// become another's.
+// Ends the process by its PID, as Debian's init scripts do. The name is checked too, because the
+// PID may have been reused.
 Step endProcessStep(SplitGuest guest, const NodeName &on)
 {
     const QString id = QString::number(guest.id);
-    guest.highlyAvailable = false; // its manager has no part in it
+    guest.highlyAvailable = false; // the HA manager is not involved
     return guestStep(Message::tr("Kill the process of guest %1", {id}), guest, on,
                      Command{u"start-stop-daemon"_s,
                              {u"--stop"_s, u"--retry"_s, u"TERM/60/KILL/5"_s, u"--pidfile"_s,

@@ -93,7 +93,7 @@ Expected<Checksums> diskChecksums(Shell &shell, const Repair &repair, const Kept
     return sums;
 }
 
-// Of the plain volumes that `wanted` accepts and that nothing has open.
+// Checksums the plain volumes that `wanted` accepts and that are not open.
 Expected<Checksums> volumeChecksums(Shell &shell, const NodeName &node,
                                     const LogicalVolumes &volumes,
                                     const std::function<bool(const QString &path)> &wanted)
@@ -174,7 +174,7 @@ Expected<Checksums> checksumsAfter(Shell &shell, const Repair &repair)
         return tl::unexpected(state.error());
     if (before.isEmpty())
         return Checksums();
-    // The direction is proved by now, so the counter moves only when somebody writes.
+    // The direction is proved by now, so the counter changes only on a new write.
     const auto isUnwritten = [&repair](const KeptState &now) {
         return now.writtenKiB == repair.record->keptWrittenKiB;
     };

@@ -9,7 +9,7 @@ namespace
 constexpr qint64 day = 86'400; // s
 constexpr qint64 unknownSpan = 8 * day;
 constexpr qint64 longestSpan = historyTiers.back().kept;
-constexpr int finest = 10'000; // points: the 10 s of a day, and a cheap question still
+constexpr int finest = 10'000; // points: a day at 10 s, and still a cheap query
 
 SeriesKey writesOf(const SplitBrain &brain, const SplitSide &side)
 {
@@ -32,10 +32,10 @@ HistoryQuery lastWritesQuery(const SplitBrain &brain, const QDateTime &now)
     for (const SplitSide &side : brain.sides)
         query.series << writesOf(brain, side);
     query.points = finest;
-    query.to = now.toSecsSinceEpoch() + 1; // this second too
+    query.to = now.toSecsSinceEpoch() + 1; // includes the current second
     const QDateTime &since = brain.apart.since;
     const qint64 span = since.isValid() ? query.to - since.toSecsSinceEpoch() + day : 0;
-    // A node whose clock is years off names a time at which nothing was kept.
+    // A node whose clock is years off reports a time for which there is no history.
     query.from = query.to - (span > 0 && span <= longestSpan ? span : unknownSpan);
     return query;
 }

@@ -7,11 +7,11 @@
 
 namespace Core
 {
-// What to ask the history for, to know when each side last wrote to its disk: the curve of disk
-// writes since a day before they parted, or of the last eight days while that is not known or the
-// clock that tells it cannot be right. now: of the workstation, whose clock the history is kept by.
+// The history query that finds when each side last wrote to its disk. It covers disk writes from a
+// day before the split, or the last eight days if that time is unknown or implausible. `now` is the
+// workstation's time, which the history uses.
 HistoryQuery lastWritesQuery(const SplitBrain &brain, const QDateTime &now);
-// The answer into the sides; a side without a write in it stays not known. The time is that of the
-// start of a point, exact to the answer's step.
+// Stores the result in the sides; a side without a write stays unknown. The time is the start of a
+// data point, so its precision is the result's step.
 void setLastWrites(SplitBrain &brain, const HistoryAnswer &answer);
 } // namespace Core

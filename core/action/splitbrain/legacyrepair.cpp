@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 const QString discardOption = u"--discard-my-data"_s;
 
-// The words of a line that shellLine() made.
+// Splits a line that shellLine() produced into its words.
 QStringList wordsOfLine(const QString &line)
 {
     QStringList words;
@@ -44,8 +44,8 @@ QStringList wordsOfLine(const QString &line)
 struct ToldStep {
     QStringList words; // of its first command
     bool began = false;
-    bool sent = false; // a command of it
-    bool wrote = false; // a piece of a copy
+    bool sent = false; // at least one of its commands
+    bool wrote = false; // at least one piece of a copy
     bool ended = false; // verified
     NodeName on;
     std::optional<ServiceOrder> order = {}; // to the HA manager
@@ -56,7 +56,7 @@ struct ToldStep {
     }
     bool discards() const { return words.contains(discardOption); }
     bool endsProcess() const { return words.value(0) == u"start-stop-daemon"_s; }
-    // Whom it starts, stops or moves, by qm or by an order. 0: nobody.
+    // The guest that it starts, stops or moves, through qm or the HA manager; 0: none.
     int guest() const
     {
         if (endsProcess()) // "/var/run/qemu-server/103.pid"
@@ -72,7 +72,7 @@ struct ToldStep {
     }
     bool lowers() const { return is(u"drbdadm"_s, u"secondary"_s); }
     bool raises() const { return is(u"drbdadm"_s, u"primary"_s); }
-    QString operand(const QString &name) const // of dd
+    QString operand(const QString &name) const // an operand of dd
     {
         for (const QString &word : words) {
             if (words.first() == u"dd"_s && word.startsWith(name + u'='))
@@ -175,9 +175,9 @@ void PastReader::takeTyped(const JournalEntry &entry)
     }
 }
 
-// It started every guest that can start, and told a person of the others. One that made a side
-// Primary to see the volumes that wait for their copies leaves the guests to the next. What
-// connects is a whole repair, or one of blocks that differ.
+// A finishing run started every guest it could, and reported the others. A run that promoted a side
+// to list the volumes awaiting their copies leaves the guests to the next run. A run that connects
+// is a full repair, or a repair of out-of-sync blocks.
 bool PastReader::wasTheRest(const QList<ToldStep> &steps) const
 {
     const bool connects = std::ranges::any_of(
@@ -186,7 +186,7 @@ bool PastReader::wasTheRest(const QList<ToldStep> &steps) const
         && (m_past.returns.isEmpty() || std::ranges::none_of(steps, &ToldStep::raises));
 }
 
-// What a person did with the guest since is meant to stay.
+// A later start or stop by the user takes precedence.
 void PastReader::takeGuest(const ToldStep &step, bool repair)
 {
     const int id = step.guest();
@@ -197,13 +197,13 @@ void PastReader::takeGuest(const ToldStep &step, bool repair)
     m_past.stopped.removeIf([id](const StoppedGuest &one) { return one.id == id; });
     if (repair && step.stopsGuest())
         m_past.stopped << StoppedGuest{id, step.order.has_value(), step.on};
-    else if (!step.stopsGuest()) // it went on with what its volume held
+    else if (!step.stopsGuest()) // it continued with its volume's current data
         m_past.returns.removeIf([id](const VolumeReturn &one) {
             return !one.begun && one.volume.contains(u"/vm-%1-"_s.arg(id));
         });
 }
 
-// A side that was Secondary already is Primary for the copies alone, and Secondary again.
+// A side that was already Secondary is promoted only for the copies, then demoted again.
 void PastReader::takeRole(const QList<ToldStep> &steps, qsizetype at, bool repair)
 {
     const ToldStep &step = steps[at];
@@ -242,9 +242,9 @@ void PastReader::takeReturn(const QList<ToldStep> &steps, qsizetype at, bool thr
         = std::ranges::find_if(std::as_const(m_past.returns), [&](const VolumeReturn &one) {
               return one.volume == wanted.volume && one.file == wanted.file;
           });
-    if (known == m_past.returns.cend() && !thrown) // the volume holds it still
+    if (known == m_past.returns.cend() && !thrown) // the volume still has the data
         return;
-    // Promised by an earlier repair, which may have given up the other side: the copy lies there.
+    // Promised by an earlier repair, which may have discarded the other side: the copy is there.
     if (known != m_past.returns.cend())
         wanted.on = known->on;
     wanted.begun = steps[at].wrote || (known != m_past.returns.cend() && known->begun);

@@ -16,14 +16,14 @@ struct VolumeReturn {
     QString volume; // "GROUP/VOLUME"
     QString file; // the copy, on the disk of `on`
     NodeName on;
-    bool begun = false; // and did not end: the volume is a mixture, whoever runs on it
+    bool begun = false; // but unfinished: the volume holds mixed data, even if a guest uses it
     friend bool operator==(const VolumeReturn &, const VolumeReturn &) = default;
 };
 
 struct SplitBrainPast {
-    QList<StoppedGuest> stopped; // for a repair, and by nobody started since
+    QList<StoppedGuest> stopped; // by a repair, and not started since
     QList<NodeName> lowered; // made Secondary for a repair, and not Primary since
-    QList<VolumeReturn> returns; // promised when the other side's copy overwrote these
+    QList<VolumeReturn> returns; // promised when the other side overwrote these volumes
     QStringList files; // that a repair began to write
     NodeName victim; // of the latest repair
     QDateTime at;

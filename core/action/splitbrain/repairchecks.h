@@ -7,7 +7,7 @@
 // The blockers, warnings and notes of a repair plan.
 namespace Core
 {
-// Both sides are observed, and fit for their parts.
+// Both sides are observed, and suitable as victim and kept side.
 void checkSides(ActionPlan &plan, const Repair &repair);
 // DRBD notices a cut late, so one side may still say that it is connected.
 void checkDisconnected(ActionPlan &plan, const Repair &repair);
@@ -17,6 +17,6 @@ void checkHandshake(ActionPlan &plan, const Repair &repair, const Apart &apart,
 // What is stopped, saved and lost. For a repair from its beginning.
 void checkSaving(ActionPlan &plan, const Repair &repair, const SplitBrain &brain,
                  const ClusterSnapshot &snapshot);
-// What becomes of the stopped guests.
+// Describes what happens to the stopped guests.
 void describeRestarts(ActionPlan &plan, const Repair &repair);
 } // namespace Core

@@ -118,7 +118,7 @@ SplitSide sideOn(const Machine &machine, const SplitBrain &brain, const QList<Gu
     side.state = brain.apart.sides.value(machine.name);
     side.answers = brain.apart.sides.contains(machine.name);
     side.guests = guestsOn(machine, brain.use, guests);
-    // LVM reads the device of a Primary only; what it told before that is old.
+    // LVM can read the device only on a Primary; any earlier volume list is stale.
     if (!side.answers || side.state.role != Role::Primary)
         return side;
     side.volumes = volumesOf(machine, brain.use);
@@ -188,7 +188,7 @@ void weigh(SplitSide &side, const SplitSide &other, const SplitBrain &brain,
     }
 }
 
-// A side as it counts in the choice of the victim.
+// The properties of a side that matter in choosing the victim.
 struct Weight {
     const SplitSide &side;
     bool good() const { return side.state.disk == DiskState::UpToDate; }
@@ -202,7 +202,7 @@ void propose(SplitBrain &brain, const Weight &victim, Message why)
     brain.why = std::move(why);
 }
 
-// What has to be known before anybody is named. Empty: it is.
+// The missing fact that prevents proposing a victim. Empty: nothing is missing.
 Message missingFact(const SplitBrain &brain)
 {
     if (brain.apart.kind != ApartKind::SplitBrain)
@@ -212,8 +212,8 @@ Message missingFact(const SplitBrain &brain)
     for (const SplitSide &side : brain.sides) {
         if (!side.answers)
             return Message::tr("unknown: %1 is unreachable", {side.node.text()});
-        // Its answer is older than the other's: what it counts as different is not what it wrote
-        // alone.
+        // Its report is older than the peer's, so its out-of-sync count does not show its own
+        // writes.
         if (isConnected(side.state.connection))
             return Message::tr("unknown: %1 still reports %2",
                                {side.node.text(), word(side.state.connection)});
@@ -267,16 +267,15 @@ void recommend(SplitBrain &brain)
     const Weight b{brain.sides[1]};
     if (proposeByDisks(brain, a, b) || proposeByChanges(brain, a, b))
         return;
-    // Rule 15: nobody but a person can choose between two losses. That no guest runs on a side now
-    // says nothing of what was written there.
+    // Rule 15: only the user can choose between two losses. A side may hold new data even if no
+    // guest runs there now.
     brain.why = Message::tr("data has changed on both nodes. Discarding the copy on %1 loses %2; "
                             "discarding the copy on %3 loses %4",
                             {a.side.node.text(), MessageList{a.side.loss}, b.side.node.text(),
                              MessageList{b.side.loss}});
 }
 
-// DRBD discards all volumes of a resource at once: what each side wrote alone is that of all of
-// them.
+// DRBD discards all volumes of a resource at once, so each side's changes are summed over them.
 QList<Apart> apartWholes(const ClusterSnapshot &snapshot)
 {
     QList<Apart> all;

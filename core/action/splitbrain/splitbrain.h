@@ -14,17 +14,17 @@ struct SplitGuest {
     bool highlyAvailable = false;
     bool twice = false; // it runs on the other node as well
     bool moving = false; // there is a process on both nodes because it is being migrated
-    // Its file, or its service under HA, is on the other node: neither qm nor the HA manager stops
-    // it here.
+    // Its configuration file or HA service is on the other node, so neither qm nor the HA manager
+    // can stop it here.
     bool managedElsewhere = false;
     friend bool operator==(const SplitGuest &, const SplitGuest &) = default;
 };
-// A logical volume as the side has it; without a group a whole volume of DRBD: "drbd1".
+// A logical volume on one side. Without a group it is a whole DRBD volume, such as "drbd1".
 struct SplitVolume {
     QString group;
     QString name;
     Bytes size; // 0: not known
-    QList<int> guests; // whose disk it is
+    QList<int> guests; // that use it as a disk
     bool active = false;
     bool open = false;
     bool plain = true; // not a snapshot, an origin, a thin volume or a pool
@@ -37,12 +37,13 @@ struct SplitSide {
     NodeName node;
     ApartSide state;
     bool answers = false;
-    // Guests that run on this side with a disk on the resource; none: not known. They write.
+    // The guests that run on this side with a disk on the resource, and so write to it; none:
+    // unknown.
     std::optional<QList<SplitGuest>> guests;
     std::optional<QList<SplitVolume>> volumes; // none: not known, LVM cannot read a Secondary
-    QMap<QString, quint64> seqno; // by volume group, where told
-    // What the history knows: when this side last wrote to its disk, UTC. Set by the caller, which
-    // has the history; invalid: not known.
+    QMap<QString, quint64> seqno; // by volume group, if reported
+    // When this side last wrote to its disk (UTC), according to the history. Set by the caller,
+    // which has the history; invalid: unknown.
     QDateTime lastWrite;
     // If this side is the victim:
     Message loss; // "3.1 MiB that were written on node2 alone"
@@ -62,18 +63,18 @@ struct SplitSide {
 struct SplitBrain {
     ResourceName resource;
     int minor = -1;
-    Apart apart; // kind says whether it is one; refused unless SplitBrain
+    Apart apart; // a repair is refused unless its kind is SplitBrain
     ResourceUse use;
     // A repair could save logical volumes: the cluster lets it stop guests, and the resource has a
     // single volume on DRBD 8.
     bool usesLvm = false;
-    QList<SplitSide> sides; // both nodes, by name; fewer when there are no two
+    QList<SplitSide> sides; // both nodes, sorted by name; fewer if there are not two
     std::optional<NodeName> proposed; // the victim; none: no recommendation
-    Message why; // of the proposal, or why there is none
+    Message why; // the reason for the proposal, or for its absence
     friend bool operator==(const SplitBrain &, const SplitBrain &) = default;
 };
-// One for each resource whose sides are apart, by name; also those that are no split brain, so
-// that they can be named as what they are.
+// One entry for each disconnected resource, sorted by name. Includes those that are not split
+// brains, so that their actual state can be reported.
 QList<SplitBrain> splitBrains(const ClusterSnapshot &snapshot);
 std::optional<SplitBrain> splitBrainOf(const ClusterSnapshot &snapshot,
                                        const ResourceName &resource);

@@ -5,44 +5,47 @@
 #include "core/action/steps/steps.h"
 #include "core/model/health/health.h"
 
-// What the plans of guests and of their services share.
+// Helpers shared by the plans for guests and HA services.
 namespace Core
 {
 QString guestName(const GuestView &guest); // "100", or "100 web"
 QString namesOf(const QList<GuestView> &guests);
-// Under HA and others alike, where both nodes tell what runs on them.
+// The guests, HA or not, that have a process on the node. Requires reports from both nodes.
 QList<GuestView> guestsOn(const NodeName &node, const ClusterSnapshot &snapshot);
-// The node's own word: it answers, is a member, and has quorum.
+// The node is reachable, and itself reports that it is a member and has quorum.
 bool isSoundNode(const NodeName &node, const ClusterSnapshot &snapshot);
-// Silent, and off by the word of its BMC: nothing runs there.
+// The nodes that are unreachable and that their BMC reports as off, so nothing runs there.
 QList<NodeName> nodesOff(const ClusterSnapshot &snapshot);
-// Its HA manager runs, as the cluster tells; none: not known.
+// Whether the cluster reports the node's HA manager as running; none: unknown.
 std::optional<bool> hasHaManager(const NodeName &node, const ClusterSnapshot &snapshot);
-Message managerUnseen(const NodeName &node, const ClusterSnapshot &snapshot); // it is not seen to
-// It is so by the word of the HA manager, which is waited for.
+// The message for an HA manager that is not reported as running.
+Message managerUnseen(const NodeName &node, const ClusterSnapshot &snapshot);
+// A condition on the HA manager's status. Its error says that the change is not reported yet.
 Condition managerTells(const std::function<bool(const ClusterSnapshot &)> &isSo);
-// Of several guests: %1 of the marked text is the node, %2 their names.
+// Adds a check result about several guests. In the translatable text, %1 is the node and %2 their
+// names.
 void addGuestFinding(ActionPlan &plan, Severity severity, const char *id, const char *text,
                      const QList<GuestView> &guests, const NodeName &node, const char *rule,
                      const QList<EvidenceRef> &evidence = {});
 
 // Blocker unless the node is sound, and while any node is being fenced.
 void checkNode(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
-// Blocker unless `wanted` is what every node tells of the guest's processes now; one that is proven
-// off tells that it runs none.
+// Blocker unless all nodes currently report `wanted` processes of the guest. A node that is proven
+// off counts as running none.
 void checkProcesses(ActionPlan &plan, const GuestView &guest, int wanted,
                     const ClusterSnapshot &snapshot);
 
-// Its process lives on these nodes and on no other, by the word of every node that has power.
+// The guest's process runs on exactly these nodes, as reported by every node that is powered on.
 Condition seesGuestOn(int vmid, const QList<NodeName> &nodes);
 // Proxmox VE has the guest's configuration in the folder of that node.
 Condition seesGuestAssignedTo(int vmid, const NodeName &node);
 // Its HA manager has the service in that state, on that node unless it is empty.
 Condition seesService(int vmid, ServiceState state, const NodeName &owner);
-// The same, and its process is there too; empty: nowhere.
+// The same, and the guest's process runs on that node; empty: on no node.
 Condition seesServiceOn(int vmid, ServiceState state, const NodeName &on);
-// It leaves the service alone, or looks after it again.
+// The HA manager reports the service as frozen, or as no longer frozen.
 Condition seesFrozen(int vmid, bool frozen);
-// As awaitCondition(), for no longer than that: what a command said 0 of is there at once or not.
+// Like awaitCondition(), but waits at most `time`: the effect of a successful command shows quickly
+// or not at all.
 Expected<void> awaitSoon(Shell &shell, const Condition &condition, std::chrono::seconds time);
 } // namespace Core

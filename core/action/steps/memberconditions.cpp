@@ -24,8 +24,8 @@ std::optional<Member> memberOf(const ClusterSnapshot &snapshot, const NodeName &
 
 namespace
 {
-// One that joined anew since `before` was away, however short: a reboot may take less than the
-// token lasts.
+// A node that rejoined since `before` was away, however briefly: a reboot may be shorter than the
+// token timeout.
 bool isAnew(const Member &now, const Member &before)
 {
     return now.state == MemberState::Member && now.incarnation != before.incarnation;
@@ -37,7 +37,7 @@ tl::unexpected<Error> notTold(const NodeName &observer, const NodeName &node)
         Message::tr("%1 does not report whether %2 is a member", {observer.text(), node.text()}));
 }
 
-// By the observer's list; 0: it has none of that name.
+// The node's ID in the observer's list; 0: not listed.
 int idOf(const ClusterSnapshot &snapshot, const NodeName &observer, const NodeName &node)
 {
     const std::optional<Member> member = memberOf(snapshot, observer, node);
@@ -75,14 +75,14 @@ Condition seesJoined(const NodeName &observer, const NodeName &node)
 {
     Member absent;
     absent.name = node;
-    absent.incarnation = -1; // no member has it
+    absent.incarnation = -1; // matches no member
     return seesBack(observer, absent);
 }
 
 Condition seesInDomain(const NodeName &observer, const NodeName &node, bool in)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
-        // Who is outside sees nothing of the domain: then the node itself has to tell.
+        // An observer outside the domain cannot see it, so the node's own report is used.
         const bool blind = isOutsideFenceDomain(now.machines.value(observer));
         const Machine machine = now.machines.value(blind ? node : observer);
         const bool outside = blind && (isOutsideFenceDomain(machine) || isOutsideCluster(machine));

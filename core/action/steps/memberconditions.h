@@ -4,22 +4,23 @@
 
 #include "core/action/steps/steps.h"
 
-// A node's coming and going, by the word of another one.
+// Conditions for a node leaving and joining, as reported by another node.
 namespace Core
 {
-// As the observer lists it now. NotInCluster: it does not; none: it does not tell.
+// The node as the observer lists it now. NotInCluster: it is not listed; none: no list is
+// available.
 std::optional<Member> memberOf(const ClusterSnapshot &snapshot, const NodeName &observer,
                                const NodeName &node);
 
-// `before`: as it was listed when the action began.
+// `before` is the node's entry when the action began.
 Condition seesGone(const NodeName &observer, const Member &before);
 Condition seesBack(const NodeName &observer, const Member &before);
 Condition seesJoined(const NodeName &observer, const NodeName &node);
-// The node is in the observer's fence domain, and nobody waits to be fenced; or has left it. By the
-// node's own word where the observer is in none, as Proxmox VE leaves it (FENCE_JOIN).
+// The node is in the observer's fence domain with no fencing pending, or has left the domain. The
+// node's own report is used if the observer is in no domain, the Proxmox VE default (FENCE_JOIN).
 Condition seesInDomain(const NodeName &observer, const NodeName &node, bool in);
 
-// Nothing is sent: it is waited until that is seen.
+// A step that sends nothing and waits for the condition.
 Step conditionStep(Message title, const char *preview, std::chrono::seconds time,
                    Condition condition);
 } // namespace Core

@@ -4,12 +4,12 @@
 
 #include "core/action/steps/guestplan.h"
 
-// What of a node's guests its HA manager has, and what stops with the node (rule 11).
+// Which guests of a node are under HA, and which stop with the node (rule 11).
 namespace Core
 {
-// In no state of rest.
+// The node owns the service, which is not stopped, disabled or failed.
 bool isOwned(const HaService &service, const NodeName &node);
 QStringList servicesOwnedBy(const NodeName &node, const ClusterSnapshot &snapshot); // by name
-// Guests outside HA that run there and stop with the node: a warning, and then true.
+// Warns about non-HA guests that stop with the node. Returns true if there are any.
 bool reportLostGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

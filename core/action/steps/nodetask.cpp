@@ -15,9 +15,9 @@ namespace
 {
 constexpr auto linkPatience = 600s;
 constexpr auto linkLooks = 2s;
-constexpr int forgotten = 75; // exit status of the script: it knows no such order
+constexpr int forgotten = 75; // the script's exit status for an unknown task
 
-// Without words: what was begun with that key.
+// With empty `words`, follows the task that was started with that key.
 Command taskCommand(const NodeTask &task, const QString &key, int lines, const QStringList &words)
 {
     Command command = scriptCommand(
@@ -41,7 +41,7 @@ bool linkComesBack(Shell &shell, const NodeTask &task)
         if (answers(now->machines.value(task.on)))
             return true;
         const std::optional<Member> member = memberOf(*now, task.witness, task.on);
-        if (member && member->state != MemberState::Member) // it has taken the order with it
+        if (member && member->state != MemberState::Member) // the task ended with its node
             return false;
     }
     return false;

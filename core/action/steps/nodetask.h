@@ -6,26 +6,26 @@
 
 namespace Core
 {
-// An order about a guest that its node carries out by itself, whatever becomes of the link.
+// A guest command that its node runs detached, so that it survives a lost connection.
 struct NodeTask {
     NodeName on;
     int vmid = 0;
-    Command order; // as a person would type it there; its time-out ends the following alone
-    NodeName witness; // tells when `on` has left the cluster, and the order with it
-    // As what Proxmox VE keeps its log, which is then told as it grows: qm itself prints by blocks
-    // of 8 KiB where no terminal reads. Empty: all that the order printed is told at its end.
+    Command order; // as a user would type it; its timeout only ends the monitoring
+    NodeName witness; // reports if `on` has left the cluster, which ends the task
+    // The Proxmox VE task type whose log is followed, since qm buffers its output in 8 KiB blocks
+    // without a terminal. Empty: all of the command's output is reported at its end.
     QString logType = {};
 };
 
-// Runs it away from the channel: a lost link, a computer that sleeps or the end of this program end
-// nothing there. Proxmox VE 3 would else end its worker at the next line for a closed channel
-// (PVE/RPCEnvironment.pm, SIGPIPE). After a lost link it is followed again, behind the lines of its
-// log that `linesHeard` counts. The output has the exit status of the order and, beside the log,
-// what it printed to stderr, or everything when it began no such log. Unreachable: the link stayed
-// away, or the node knows the order no more.
+// Runs the task detached from the channel, so that it survives a lost connection, a suspended
+// workstation or the exit of this program. Otherwise Proxmox VE 3 would end its worker at the next
+// write to the closed channel (PVE/RPCEnvironment.pm, SIGPIPE). After a reconnect, the log is
+// followed again after the lines that `linesHeard` counts. The output has the command's exit status
+// and, besides the log, its stderr, or all its output if it started no such log. Fails with
+// Unreachable if the connection stays down or the node no longer knows the task.
 Expected<CommandOutput> carriedOut(Shell &shell, const NodeTask &task,
                                    const Shell::Heard &heard = {},
                                    const std::function<int()> &linesHeard = {});
-// Done when the order said 0 and the condition is seen.
+// Done when the command exits with 0 and the condition holds.
 Step taskStep(StepInfo info, const NodeTask &task, Condition condition);
 } // namespace Core

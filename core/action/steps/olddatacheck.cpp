@@ -19,22 +19,22 @@ namespace Core
 namespace
 {
 constexpr const char *rule = "rule 13";
-// Between the last word of a node that died and the moment at which the other DRBD missed it: up to
-// 11 s, and what their clocks differ.
+// The time from a dead node's last report until the peer's DRBD notices the loss: up to 11 s, plus
+// the clock difference.
 constexpr qint64 diedWithin = 60; // s
 
-// What a guest finds on the copy of the node that it starts on.
+// The data available to a guest on the node where it starts.
 enum class Found : quint8 {
     Everything,
-    OverNetwork, // what is missing here yet
+    OverNetwork, // missing blocks are read from the peer
     Older, // the other side has newer data
-    PerhapsOlder, // nobody tells whether it has
+    PerhapsOlder, // unknown whether the other side has newer data
     NoCopy, // DRBD refuses
 };
 
 struct Side {
     NodeName node;
-    std::optional<DrbdResource> state; // as it was told last
+    std::optional<DrbdResource> state; // as last reported
     bool fresh = false;
 
     bool connected() const
@@ -47,7 +47,7 @@ struct Side {
     {
         return connected() ? state->peers.constFirst().disk : DiskState::DUnknown;
     }
-    // To this side alone; none: not known.
+    // Bytes written to this side only; none: unknown.
     std::optional<Bytes> written() const
     {
         return state && !connected() ? state->counters.outOfSync : std::nullopt;
@@ -62,8 +62,8 @@ Side sideOn(const NodeName &node, const ReplicationView &view, const ClusterSnap
             freshFact(machine, machine.drbd) != nullptr};
 }
 
-// It was connected in its last word, and the other side lost it in the moment in which we did:
-// until then every write was on both.
+// The node last reported being connected, and its peer lost it at the same time as we did. Until
+// then, every write reached both sides.
 bool diedConnected(const NodeName &node, const ReplicationView &view,
                    const ClusterSnapshot &snapshot)
 {
@@ -84,13 +84,13 @@ bool diedConnected(const NodeName &node, const ReplicationView &view,
 Found foundApart(const GuestView &guest, const Side &here, const Side &there)
 {
     if (there.disk() != DiskState::Unknown && there.disk() < DiskState::DUnknown)
-        return Found::Everything; // nobody could go on with that one
-    // Until the moment it stops it writes to the other copy.
+        return Found::Everything; // the other copy is unusable
+    // The guest writes to the other copy until it stops.
     const bool runsThere = !guest.hosts.isEmpty() && !guest.hosts.contains(here.node);
     const bool newerThere = runsThere || there.written().value_or(Bytes()).value > 0;
     const bool newerHere = here.written().value_or(Bytes()).value > 0;
     if (!runsThere && guest.home == here.node && (newerHere || !newerThere))
-        return Found::Everything; // the last to write its disks was itself, here
+        return Found::Everything; // the guest last wrote to its disks here
     if (newerThere)
         return Found::Older;
     return there.fresh && there.written() ? Found::Everything : Found::PerhapsOlder;
@@ -107,7 +107,8 @@ Found foundBy(const GuestView &guest, const Side &here, const Side &there)
     return together ? Found::Everything : foundApart(guest, here, there);
 }
 
-// "data of 2013-10-22 02:14", when the sides parted. With the date, as it may be days ago.
+// "data of 2013-10-22 02:14": when the sides disconnected. Includes the date, as it may be days
+// ago.
 Argument dataOf(const ReplicationView &view, const ClusterSnapshot &snapshot)
 {
     for (const Apart &apart : apartResources(snapshot)) {
@@ -125,7 +126,7 @@ struct Start {
     const Side there;
 };
 
-// What speaks against a start from the copy of `here`, of all guests that found the same there.
+// Reports the objection to starting on the local copy, for all guests with the same result.
 void reportFound(ActionPlan &plan, Found found, const QStringList &guests, const Start &start,
                  const ClusterSnapshot &snapshot)
 {
@@ -173,7 +174,7 @@ void reportFound(ActionPlan &plan, Found found, const QStringList &guests, const
          {names, here, dataOf(start.view, snapshot), there, resource});
 }
 
-// HA would start it again elsewhere without its node.
+// Whether HA would restart the guest elsewhere if its node is lost.
 bool isRestarted(const GuestView &guest, const NodeName &node)
 {
     return guest.service && guest.service->owner == node
@@ -227,7 +228,7 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
         const ResourceUse use = useOf(snapshot, view.name, view.minor);
         QMap<Found, QStringList> found;
         QStringList unplaced;
-        bool inUse = false; // on the other node, with what is missing here: likely by one of them
+        bool inUse = false; // the other node uses data missing here, probably for one of them
         for (const GuestView &guest : guests) {
             const Found one = whole ? Found::Everything : foundBy(guest, start.here, start.there);
             if (use.guests.contains(guest.id))

@@ -5,12 +5,12 @@
 #include "core/model/health/health.h"
 #include "core/plan/plan.h"
 
-// Guests that would go on with a copy which lacks what was written to the other (rule 13). Pure.
+// Checks for guests that would start on a copy that lacks the other side's writes (rule 13). Pure.
 namespace Core
 {
-// The guests are about to start on `node`. Whose copy there is the older one: a blocker while the
-// other side answers, as both can be connected; an error when it does not, for an administrator who
-// says why. What is not known is a warning, and an error where a guest whose disks nobody tells
+// The guests are about to start on `node`. An older copy there is a blocker while the other side is
+// reachable, since the sides can be connected. Otherwise it is an error, which an administrator may
+// override with a reason. An unknown state is a warning, or an error if a guest with unknown disks
 // leaves the node on which such a resource is Primary. A stopped guest whose saved copy awaits a
 // decision is a blocker.
 void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &node,
@@ -23,8 +23,8 @@ void warnOfBootWithoutCopy(ActionPlan &plan, const NodeName &node, const Cluster
 void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
                             const ClusterSnapshot &snapshot);
 
-// `node` goes while the sides of the resource are apart: a warning that names its HA guests, which
-// would start again elsewhere. Nothing when it died with its copy connected.
+// `node` goes down while the resource is disconnected. Warns and names its HA guests, which would
+// restart elsewhere. Adds nothing if the node died while its copy was connected.
 void reportDisconnected(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
                         const ClusterSnapshot &snapshot);
 } // namespace Core

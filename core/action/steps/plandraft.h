@@ -6,13 +6,13 @@
 
 namespace Core
 {
-// A plan in the making, with the wish and the picture that it is made for.
+// A plan under construction, with the request and the snapshot that it is based on.
 struct PlanDraft {
     const Verb &verb;
     const ClusterSnapshot &snapshot;
     ActionPlan plan = {};
-    QList<EvidenceRef> evidence = {}; // of its findings
-    const char *rule = ""; // of those that name none
+    QList<EvidenceRef> evidence = {}; // for its check results
+    const char *rule = ""; // for check results that name no rule
 
     void add(Step step) { plan.steps.push_back(std::move(step)); }
     void add(std::vector<Step> steps) { append(plan.steps, std::move(steps)); }
@@ -32,7 +32,7 @@ struct PlanDraft {
     {
         find(Severity::Note, id, std::move(text), by);
     }
-    // One that is blocked has no steps.
+    // A blocked plan has no steps.
     ActionPlan made()
     {
         if (plan.blocked())
@@ -40,7 +40,7 @@ struct PlanDraft {
         return std::move(plan);
     }
     void askOneClick() { plan.confirmation = {ConfirmationKind::OneClick, {}, false}; }
-    // `reason`: why is asked too, since something can be lost.
+    // `reason`: also ask for a reason, because something can be lost.
     void askName(const QString &name, bool reason = false)
     {
         plan.confirmation = {ConfirmationKind::TypeName, name, reason};

@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto powerOffTakes = 60s;
-constexpr auto betweenReadings = 1s; // the two readings of a power state
+constexpr auto betweenReadings = 1s; // between the two power readings
 constexpr auto quorumTakes = 60s;
 
 QString powerQueryPreview(const BmcWay &way)

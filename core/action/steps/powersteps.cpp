@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto powerTakes = 60s;
-constexpr auto between = 1s; // the two readings of a power state
+constexpr auto between = 1s; // between the two power readings
 
 enum class View : quint8 { None, Good, Failed };
 
@@ -24,7 +24,7 @@ View viewOf(const Observer &by, const NodeName &node, const ClusterSnapshot &sna
     return view->error ? View::Failed : View::Good;
 }
 
-// Another node that answers and sees the BMC that well; empty: none.
+// Another reachable node whose view of the BMC is `wanted`; empty: none.
 NodeName askerOf(const NodeName &node, View wanted, const ClusterSnapshot &snapshot)
 {
     for (const Machine &machine : snapshot.machines) {
@@ -35,7 +35,7 @@ NodeName askerOf(const NodeName &node, View wanted, const ClusterSnapshot &snaps
     return {};
 }
 
-// As it would be typed; how the password gets there is no word of it.
+// The command as it would be typed, without the way the password is passed.
 QString previewOn(const BmcWay &way, const QString &words)
 {
     return way.through.isEmpty()
@@ -76,7 +76,7 @@ void reportBmcPath(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &s
 
 namespace
 {
-// Whoever waits for a machine without current sees at once why nothing happens.
+// Shows the user at once why nothing happens, for example on a machine without power.
 const char *waitingWords(const Expected<PowerState> &state)
 {
     if (!state)
@@ -96,7 +96,7 @@ Expected<void> readTwice(Shell &shell, const BmcWay &way, PowerState wanted)
         seen = state && *state == wanted ? seen + 1 : 0;
         if (seen == 2)
             return {};
-        if (seen == 0 && told != waitingWords(state)) { // once each: the journal keeps it
+        if (seen == 0 && told != waitingWords(state)) { // once each; it is logged
             told = waitingWords(state);
             shell.tell({message(told, {way.of.text()}), {}});
         }
@@ -111,8 +111,8 @@ Expected<void> readTwice(Shell &shell, const BmcWay &way, PowerState wanted)
 namespace
 {
 struct Told {
-    const char *title; // marked; %1 is the machine
-    const char *words; // of ipmitool, after "chassis"
+    const char *title; // marked for translation; %1 is the machine
+    const char *words; // ipmitool's arguments after "chassis"
 };
 
 Told toldFor(PowerState wanted)
@@ -145,7 +145,7 @@ Step powerStep(const BmcWay &way, PowerState wanted)
 {
     StepInfo info = infoOf(way, toldFor(wanted));
     info.pointOfNoReturn = true;
-    // After a cycle it is on: the moment between cannot be counted on to be seen.
+    // A power cycle ends in On, and its brief Off state may be missed.
     const PowerState left = wanted == PowerState::Off ? PowerState::Off : PowerState::On;
     return {std::move(info), [way, wanted](Shell &shell) { return shell.setPower(way, wanted); },
             [way, left](Shell &shell) { return readTwice(shell, way, left); }};
@@ -168,7 +168,7 @@ Step orderStep(const BmcWay &way, BmcOrder order)
     const auto accepted = [order](Shell &) -> Expected<void> {
         if (order != BmcOrder::Identify)
             return {};
-        // No command tells whether a lamp is lit.
+        // No command reports whether the LED is lit.
         return unseen(Message::tr(
             "The BMC accepted the command. The LED can only be checked on the machine itself"));
     };

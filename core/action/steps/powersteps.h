@@ -5,20 +5,21 @@
 #include "core/model/facts/bmcorder.h"
 #include "core/plan/plan.h"
 
-// What is done by a machine's BMC, as steps.
+// Steps that act through a machine's BMC.
 namespace Core
 {
-// This workstation's own session while that works or nothing else is known; else ipmitool on a node
-// that reached it the last time it was asked.
+// The route to the BMC: directly from this workstation if that works or no other route is known,
+// else ipmitool on a node whose last query succeeded.
 BmcWay bmcWayTo(const NodeName &node, const ClusterSnapshot &snapshot);
-// A warning when the BMC did not answer the last time on that way, and a note when the way goes
-// through a node.
+// Adds a warning if the last query on that route failed, and a note if the route goes through a
+// node.
 void reportBmcPath(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot);
 
-// Twice, since a BMC that was just told may answer with what it knew before.
+// Reads twice, since a BMC may report its previous state right after a command.
 Expected<void> readTwice(Shell &shell, const BmcWay &way, PowerState wanted);
 Step powerStep(const BmcWay &way, PowerState wanted);
 Step staysOffStep(const BmcWay &way);
-// Its acceptance alone: how it is verified is the caller's to say. That of a lamp is not confirmed.
+// Checks only that the BMC accepts the command; the caller adds the verification. An LED command
+// ends as not confirmed.
 Step orderStep(const BmcWay &way, BmcOrder order);
 } // namespace Core

@@ -29,7 +29,7 @@ bool together(const DrbdResource &side)
     return !side.peers.isEmpty() && side.peers.first().connection == DrbdConnection::Connected;
 }
 
-// What the node's copy is to the others. Each side is asked for its own disk first.
+// Classifies the node's copy against its peer's. Each side's report of its own disk is preferred.
 Copy copyOn(const NodeName &node, const ReplicationView &view)
 {
     const auto own = view.sides.constFind(node);
@@ -101,11 +101,11 @@ void checkVotes(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
                           "quorum and stop all HA guests",
                           {node.text(), qint64(votes->left), qint64(votes->needed)}),
               "rule 2", {observer.quorum.evidence});
-    if (!kindOf(snapshot).hasFenceDomain()) // Pacemaker's plans look at the fencings that it lists
+    if (!kindOf(snapshot).hasFenceDomain()) // Pacemaker's plans check its own fencing list
         return;
     const FenceDomain domain = observer.fenceDomain.value.value_or(FenceDomain());
     const bool told = observer.fenceDomain.value && !observer.fenceDomain.error;
-    if (!told && !isOutsideFenceDomain(observer)) // who is outside fences nobody
+    if (!told && !isOutsideFenceDomain(observer)) // a node outside the domain never fences
         warn(plan, "fencing.unknown",
              Message::tr("Cannot determine whether fencing is in progress: %1 does not report its "
                          "fence domain",

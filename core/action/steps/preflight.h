@@ -5,27 +5,29 @@
 #include "core/model/prediction/votes.h"
 #include "core/plan/plan.h"
 
-// What must be true before a node is taken away, as findings of a plan. Pure; a fact that is not
-// known never passes as good.
+// The pre-checks before a node is taken down, as check results of a plan. Pure; an unknown fact
+// never passes.
 namespace Core
 {
-// The quorate node that would stay, and whose word counts; empty: there is none.
+// The quorate node that would remain, whose reports are used; empty: there is none.
 NodeName survivorOf(const NodeName &node, const ClusterSnapshot &snapshot);
-// By its own word, now: it has no quorum, or nothing counts there.
+// The node currently reports that it has no quorum, or its quorum command fails.
 bool lacksQuorum(const Machine &machine);
-// It is silent, and every other node lacks quorum or is off: the cluster cannot fence it.
+// The node is unreachable and every other node lacks quorum or is off, so the cluster cannot fence
+// it.
 bool isLeftToPeople(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// By the word of the survivor; none: there is none, or it does not tell.
+// As reported by the survivor; none: there is no survivor, or it reports no votes.
 std::optional<VotesLeft> votesWithout(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// Blocker unless quorum stays, and while any node is being fenced or nobody could tell.
+// Blocker unless quorum is kept, and while any node is being fenced or the fencing state is
+// unknown.
 void checkVotes(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
-// Resources whose only UpToDate copy is the node's: `severity`. Resources whose sides are apart,
-// so that guests would start again on old data: a warning each.
+// Reports with `severity` the resources whose only UpToDate copy is on the node. Warns about each
+// disconnected resource, since guests would restart on old data.
 void checkCopies(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
                  Severity severity);
-// Guests that stop with it: a warning that names them.
+// Adds a warning that names the guests that stop with the node.
 void checkGuests(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 // Replaces the failover that checkGuests() predicted, for a node that the cluster may fail to
 // fence. The plan must not wait for that failover: the acknowledgement cannot run before the plan

@@ -5,15 +5,15 @@
 #include "core/action/steps/steps.h"
 #include "core/model/prediction/clusterkind.h"
 
-// Orders to the HA manager about a guest that it runs, whichever it is.
+// Requests to any HA manager about one of its guests.
 namespace Core
 {
-// Its tool on that node takes the order; CommandFailed with its own reason otherwise.
+// Runs the HA tool on that node. Fails with CommandFailed and the tool's reason if it refuses.
 Step orderStep(Message title, const NodeName &on, const HaTool &tool, const Command &order,
                Condition condition);
 
-// A guest that is stopped by it and does not react is killed in the end: a note, once a plan.
+// Notes, once per plan, that the HA manager eventually kills a guest that ignores a stop.
 void reportKilled(ActionPlan &plan, const ClusterSnapshot &snapshot);
-// How a guest is kept from being started, and for how long: a note, once a plan.
+// Notes, once per plan, how to keep a guest from being started and for how long.
 void reportHowToKeepOff(ActionPlan &plan, const ClusterSnapshot &snapshot);
 } // namespace Core

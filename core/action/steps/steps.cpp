@@ -13,14 +13,14 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// Between two looks: what takes long, as a boot does, is looked at less often.
+// The interval between polls. It grows during a long wait, such as a boot.
 std::chrono::milliseconds pauseAfter(std::chrono::steady_clock::duration waited)
 {
     return std::clamp(std::chrono::duration_cast<std::chrono::milliseconds>(waited / 8),
                       std::chrono::milliseconds(500), std::chrono::milliseconds(2000));
 }
 
-// An init script begins with a heading, and says why in front of this mark.
+// An init script prints a heading first, and the reason for a failure just before this marker.
 constexpr const char *failed = "[FAILED]";
 
 QString reasonIn(const QString &words)
@@ -151,7 +151,7 @@ Expected<void> awaitCondition(Shell &shell, const Condition &condition)
     for (;;) {
         const SnapshotPtr now = shell.freshSnapshot();
         const Expected<void> seen = condition(*now);
-        if (!seen && !(seen.error().what == waitsFor)) // once each: the journal keeps it
+        if (!seen && !(seen.error().what == waitsFor)) // once each; it is logged
             shell.tell({waitsFor = seen.error().what, {}});
         if (seen || !shell.sleepFor(pauseAfter(std::chrono::steady_clock::now() - begun)))
             return seen;

@@ -7,17 +7,17 @@
 
 #include <concepts>
 
-// What the planners of every kind build with.
+// Building blocks for all planners.
 namespace Core
 {
-// The beginning of every plan. One click is enough until somebody asks for more.
+// The starting point of every plan. The default confirmation is one click.
 ActionPlan planFor(const Verb &verb, const ClusterSnapshot &snapshot, Message title = {});
 
-// In the order of their weight, the heaviest first.
+// Keeps the check results sorted by severity, the most severe first.
 void addFinding(ActionPlan &plan, Finding finding);
 // Skips those whose text the plan already has.
 void addFindingsOnce(ActionPlan &plan, const QList<Finding> &findings);
-// `rule`: where it comes from.
+// `rule` is the ID of the rule behind the check.
 void addFinding(ActionPlan &plan, Severity severity, const char *id, Message text,
                 const char *rule = "", const QList<EvidenceRef> &evidence = {});
 void block(ActionPlan &plan, const char *id, Message text, const char *rule = "",
@@ -26,11 +26,10 @@ void warn(ActionPlan &plan, const char *id, Message text, const char *rule = "",
           const QList<EvidenceRef> &evidence = {});
 void note(ActionPlan &plan, const char *id, Message text, const char *rule = "",
           const QList<EvidenceRef> &evidence = {});
-// What speaks of the only good copy and yet does not block is an administrator's to decide (rule
-// 8).
+// Requires an administrator if a non-blocking error concerns the only good copy (rule 8).
 void askAdministrator(ActionPlan &plan);
 
-// "a, b, c": the word for each of them.
+// Joins word(item) for all items: "a, b, c".
 template <typename List, std::invocable<const typename List::value_type &> Word>
 QString listOf(const List &list, Word word)
 {
@@ -42,45 +41,47 @@ QString listOf(const List &list, Word word)
 
 QString numbersOf(const QList<int> &ids); // "100, 101"
 
-// What a fresh picture must show. The error says what it shows instead.
+// A condition on a fresh snapshot. The error describes the state found instead.
 using Condition = std::function<Expected<void>(const ClusterSnapshot &)>;
-tl::unexpected<Error> unseen(Message what); // what a sight says then
-// An answer that is missing says nothing.
+tl::unexpected<Error> unseen(Message what); // the error of an unmet condition
+// The error of a condition whose facts are missing, which proves nothing either way.
 tl::unexpected<Error> untold(Message what);
-// What nothing is sent after.
+// A refusal, after which nothing is sent.
 tl::unexpected<Error> refused(Message what, const QString &detail = {});
 Condition seesThat(std::function<bool(const ClusterSnapshot &)> isSo, Message otherwise);
 Condition both(Condition first, Condition second);
 
-// Asks until it is so, or the step's time is over; the last error then. Cancelled when stopped.
+// Polls until the condition holds or the step times out, then returns the last error. Returns
+// Cancelled if stopped.
 Expected<void> awaitCondition(Shell &shell, const Condition &condition);
-// What must be so already: an answer that says otherwise ends it at once. One that is missing (the
-// sight says Unreachable) says nothing, and is asked for again until the step's time is over.
+// For a condition that must already hold: a contrary result fails at once. A missing result (the
+// condition returns Unreachable) proves nothing, so polling continues until the step times out.
 Expected<void> confirmCondition(Shell &shell, const Condition &condition);
 
 QString previewOf(const Command &command); // as it would be typed on the node
-// A script for sh with its arguments; no value is ever part of it.
+// An sh script with its arguments. Values are never inserted into the script text.
 Command shellCommand(const char *script, const QStringList &arguments = {},
                      const QByteArray &input = {});
-// The command ran and said 0; CommandFailed with its words otherwise.
+// Succeeds if the command ran and exited with 0; otherwise CommandFailed with its output.
 Expected<CommandOutput> ran(Shell &shell, const NodeName &on, const Command &command);
 Expected<void> executed(Shell &shell, const NodeName &on, const Command &command);
-// The same of an output that came another way.
+// The same check for an output that was obtained another way.
 Expected<CommandOutput> unlessRefused(const NodeName &on, const Command &command,
                                       Expected<CommandOutput> output);
-// Its preview is the command. Without a condition its exit status is the proof.
+// The preview shows the command. Without a condition, the exit status verifies the step.
 Step commandStep(StepInfo info, const NodeName &on, const Command &command,
                  Condition condition = {});
 Step commandStep(Message title, const NodeName &on, const Command &command,
                  Condition condition = {});
 void append(std::vector<Step> &steps, std::vector<Step> more);
-// Changes nothing and may say no: what it saw needs no proof.
+// A read-only check that may fail. It needs no verification.
 Step lookStep(StepInfo info, std::function<Expected<void>(Shell &)> look);
-// Sends nothing: what comes about by itself is seen.
+// Sends nothing, and waits for a change that happens by itself.
 Step watchStep(StepInfo info, std::function<Expected<void>(Shell &)> see);
 Step withEffect(StepEffect effect, Step step);
-// Confirmed once more in the same breath as its command: where it is not so, nothing is sent.
+// Checks the condition again right before the step's command, and sends nothing if it fails.
 Step onlyIf(Condition condition, Step step);
-// What it is verified by was so before, too: where its answer is lost, that proves nothing.
+// For a step whose verification would also pass beforehand, and so proves nothing if the reply is
+// lost.
 Step provenByAnswer(Step step);
 } // namespace Core

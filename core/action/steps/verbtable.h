@@ -5,12 +5,12 @@
 #include "core/model/facts/firstof.h"
 #include "core/plan/plan.h"
 
-// The tables by which a verb finds what plans it.
+// Tables that map each verb to its planner.
 namespace Core
 {
 using PlanOfVerb = ActionPlan (*)(const Verb &, const ClusterSnapshot &);
 
-// What one function plans.
+// A planner function and the verbs that it handles.
 struct VerbPlans {
     PlanOfVerb plan;
     QList<VerbKind> verbs;
@@ -23,13 +23,13 @@ inline PlanOfVerb planOf(VerbKind kind, const QList<VerbPlans> &table)
     return row ? row->plan : nullptr;
 }
 
-// One verb of a planner that has several: its title, marked for translation, and its part.
+// One verb of a planner that has several: its title, marked for translation, and its function.
 template <typename Draft> struct VerbRow {
     VerbKind kind;
     const char *title;
     void (*plan)(Draft &draft);
 };
-// Null: it is none of these.
+// Null: the verb is not in the table.
 template <typename Row, size_t n> const Row *rowOf(VerbKind kind, const Row (&rows)[n])
 {
     const Row *row = std::ranges::find(rows, kind, &Row::kind);

@@ -27,7 +27,7 @@ Message member(const Verb &verb, const ClusterSnapshot &snapshot)
     for (const Member &one : *members) {
         if (one.name != verb.node || one.state != MemberState::Member)
             continue;
-        if (one.joined.isEmpty()) // not every kind tells since when
+        if (one.joined.isEmpty()) // not every stack reports the join time
             return Message::tr("%1 reports that %2 is a cluster member",
                                {observer.text(), verb.node.text()});
         return Message::tr("%1 reports that %2 has been a member since %3",
@@ -50,7 +50,7 @@ Message power(const Verb &verb, const ClusterSnapshot &snapshot)
     return Message::tr("the BMC of %1 does not report the power state", {verb.node.text()});
 }
 
-// By its own word; none: it does not tell.
+// As the machine itself reports; none: not reported.
 std::optional<bool> waitsForFencing(const Machine &machine)
 {
     if (const FenceDomain *domain = freshFact(machine, machine.fenceDomain))
@@ -61,7 +61,7 @@ std::optional<bool> waitsForFencing(const Machine &machine)
     return std::ranges::any_of(told->nodes, [](const PacemakerNode &one) { return one.unclean; });
 }
 
-// By the word of whoever answers and still waits for it; else of any that answers.
+// Prefers a reachable node that still waits for the fencing, else uses any reachable node.
 Message fencing(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     NodeName knows;
@@ -184,7 +184,7 @@ Message versionOn(const Machine &machine, const QString &file)
         : Message::tr("%1 does not report its running version of %2", {machine.name.text(), file});
 }
 
-// Several things that one action changes; none: empty.
+// Joins the results of an action that changes several things. Empty if there are none.
 Message joined(const QList<Message> &told)
 {
     Message all;
@@ -219,8 +219,8 @@ Message haManager(const Verb &verb, const ClusterSnapshot &snapshot)
     return groups(verb.node, hasHaManager(verb.node, snapshot), snapshot);
 }
 
-// Where the manager has nothing to run it does not start; where a node has no fence domain to join,
-// it comes back by itself.
+// The manager does not start if it has nothing to run. On a stack without a fence domain, it comes
+// back by itself.
 Message haManagerBack(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool starts = kindOf(snapshot).hasFenceDomain()
@@ -236,7 +236,7 @@ Message armed(const Verb &, const ClusterSnapshot &snapshot)
     return ha->disarmed ? disarmedText(snapshot) : armedText(snapshot);
 }
 
-// What still needs a decision: the next thing to do after a repair.
+// Lists the decisions that remain after a repair.
 Message notices(const Verb &, const ClusterSnapshot &snapshot)
 {
     QList<Message> headlines;
@@ -316,8 +316,8 @@ Message resultOf(const Verb &verb, const ClusterSnapshot &snapshot)
     QList<Message> told;
     for (const Look look : looksAfter(verb.kind)) {
         const Message seen = look(verb, snapshot);
-        // Nobody tells of a manager without a service, nor once the last one has ended; its init
-        // script was asked before the action was called done.
+        // A manager is not reported if it has no service, or once the last one has ended. Its init
+        // script was queried before the action was reported as done.
         const bool silent = (look == haManager || look == haManagerBack)
             && !hasHaManager(verb.node, snapshot) && !seen.isEmpty();
         if (look != power && look != ofPeer<power>)

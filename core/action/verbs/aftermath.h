@@ -4,14 +4,14 @@
 
 #include "core/plan/plan.h"
 
-// What became of an action whose program died: looked up on the cluster by what was wanted.
+// Finds the result of an action whose program died, by checking the cluster for the verb's effect.
 namespace Core
 {
-// What this picture shows of it: where the guest runs, what the membership and the BMC say. Facts,
-// never a guess: who or what brought them about cannot be known. Pure; any thread.
+// Describes the relevant state in the snapshot: where the guest runs, the membership, the BMC
+// reading. Reports facts only, since their cause cannot be known. Pure; any thread.
 Message aftermath(const Verb &verb, const ClusterSnapshot &snapshot);
 
-// The same of an action that ended well, for its last word; empty where only a BMC could tell,
-// which is asked too seldom for that.
+// The same for a successful action, as its final message. Empty if only a BMC could show the
+// result, because BMCs are polled too rarely.
 Message resultOf(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core
