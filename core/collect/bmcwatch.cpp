@@ -17,8 +17,8 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto inPeace = 300s; // a BMC writes each login into its log, which is short
-constexpr auto whileSilent = 60s; // nobody logs in
+constexpr auto inPeace = 300s; // a BMC records each login in its small log
+constexpr auto whileSilent = 60s; // no login takes place
 constexpr auto inTrouble = 2s;
 constexpr auto troubleLasts = 30s;
 
@@ -46,7 +46,7 @@ std::map<NodeName, FenceLogin> fenceLogins(const QByteArray &clusterConf)
         return logins;
     DevicesByName devices;
     for (const FenceDevice &device : told->fenceDevices) {
-        if (!devices.contains(device.name)) // the first of a name counts
+        if (!devices.contains(device.name)) // the first device with a name wins
             devices.insert(device.name, &device);
     }
     QHash<QString, QString> passwords;
@@ -74,11 +74,11 @@ struct BmcWatch::Watched {
     std::chrono::milliseconds troubleUntil{-1};
     bool asking = false;
     bool answered = false;
-    bool silent = false; // the last question failed
+    bool silent = false; // the last query failed
     bool everAnswered = false;
-    bool refused = false; // the password, at the last question
-    bool unsent = false; // to be asked anew
-    bool anew = false; // no answer since
+    bool refused = false; // the last query's password was rejected
+    bool unsent = false; // a repeat query is due
+    bool anew = false; // no reply since the repeat was requested
 };
 
 BmcWatch::BmcWatch(BmcFactory factory, const Clock &clock, QObject *parent)
@@ -135,7 +135,7 @@ void BmcWatch::ask(const NodeName &node, Watched &watched)
              [this, node, begun, bmc = watched.bmc.get()](const Expected<PowerState> &power) {
                  const auto found = m_bmcs.find(node);
                  if (found == m_bmcs.end() || found->second->bmc.get() != bmc)
-                     return; // another address or password since
+                     return; // the address or password has changed since
                  Watched &now = *found->second;
                  now.asking = false;
                  now.answered = true;

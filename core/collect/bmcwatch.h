@@ -12,17 +12,16 @@
 
 namespace Core
 {
-// Which node is powered by which BMC, with the passwords, as a cluster.conf says; only what speaks
-// IPMI over the network and whose password stands there. Empty when the text cannot be read.
+// The BMC login for each node, from cluster.conf. Includes only IPMI-over-LAN devices whose
+// password is in the file. Empty if the text cannot be parsed.
 std::map<NodeName, FenceLogin> fenceLogins(const QByteArray &clusterConf);
 
 using BmcFactory = std::function<std::unique_ptr<Bmc>(const BmcAddress &, const Password &)>;
 
-// Asks the BMCs for the power state from this workstation. A BMC has 4 to 8 session slots and
-// fenced must find one, so: one question at a time on one session, which the client closes after
-// 30 s without use; every five minutes in peace, every minute while it is silent; every 2 s for
-// half a minute after something happened to a node, when the lamp matters and minutes would be a
-// lie. Main thread.
+// Polls the BMCs for the power state from this workstation. A BMC has 4 to 8 session slots and
+// fenced needs one, so queries run one at a time on one session, which the client closes after 30 s
+// idle. The interval is five minutes normally, one minute while the BMC is unreachable, and 2 s for
+// half a minute after a node event, when the power state must be current. Main thread.
 class BmcWatch : public QObject
 {
     Q_OBJECT
@@ -31,13 +30,14 @@ public:
     ~BmcWatch() override;
 
     void learn(const QByteArray &clusterConf); // passwords stay in memory
-    void know(const NodeName &node, FenceLogin login); // from elsewhere, until learn() has one
+    // From another source, until learn() finds one.
+    void know(const NodeName &node, FenceLogin login);
     // The profile names a Redfish address for the node. learn() then keeps that address, and only
     // supplies the password if cluster.conf has the same user.
     void prefer(const NodeName &node, const BmcAddress &address) { m_preferred[node] = address; }
     void tick();
     void askAll();
-    // Asks all anew; renewing() until those answered that answered the last time.
+    // Polls all BMCs again. renewing() is true until those that replied last time have replied.
     void askAnew();
     bool renewing() const;
     Bmc *bmc(const NodeName &of) const; // null: none is known; valid until learn()
@@ -45,10 +45,10 @@ public:
     bool answeredOnce() const; // every known BMC answered or failed
 
 signals:
-    // An answer or an error, as this workstation's view of the BMC of `node`.
+    // This workstation's result, or error, for the BMC of `node`.
     void answered(const Core::NodeName &node, const Core::Expected<Core::PowerState> &power,
                   std::chrono::milliseconds duration);
-    // By learn(): one that was not known, or has changed.
+    // Emitted by learn() for a new or changed login.
     void learnt(const Core::NodeName &node, const Core::FenceLogin &login);
 
 private:

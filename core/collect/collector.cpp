@@ -16,9 +16,9 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr qsizetype readHere = 64 * 1024; // a larger output is parsed by a worker
-constexpr auto lookEvery = 250ms; // each beat of the probes is one of them
-constexpr auto gatherFor = 10ms; // answers of one beat: two machines' are one publication
-constexpr auto publishEvery = 40ms; // at most: who looks at the picture draws each one
+constexpr auto lookEvery = 250ms; // every probe interval is a multiple of this
+constexpr auto gatherFor = 10ms; // merges both machines' results into one publication
+constexpr auto publishEvery = 40ms; // at most, since views repaint for each snapshot
 // A quiet machine gets two chances to respond before it counts as silent. The first one comes every
 // second, so it wakes only one of the readers.
 constexpr auto pingAfter = 900ms;
@@ -83,7 +83,7 @@ void Collector::wire(Member &member)
             [this, &member](const Contact &contact) { takeContact(member, contact); });
     connect(&member.connection.transport(), &Transport::received, this, [this] {
         if (!m_refreshing.empty())
-            m_publisher.start(0ms); // perhaps it was the last answer
+            m_publisher.start(0ms); // this may have been the last result
     });
     connect(&member.connection, &Connection::ready, this,
             [&member] { member.probes.begin(member.connection.transport()); });
@@ -167,12 +167,12 @@ void Collector::spare(const QList<NodeName> &machines)
     m_spared = !machines.isEmpty();
     for (const auto &member : m_members) {
         member->probes.spare(machines.contains(member->connection.machine()));
-        member->probes.askReally(m_spared); // what an action did is seen at once, logged or not
+        member->probes.askReally(m_spared); // shows an action's effect at once, logged or not
     }
 }
 
-// A question that came while others wait starts all of them anew, so that none is answered by a
-// picture older than its call.
+// A request that arrives while others wait restarts all of them, so that none gets a snapshot older
+// than its call.
 QFuture<SnapshotPtr> Collector::refreshed()
 {
     QPromise<SnapshotPtr> promise;
@@ -205,11 +205,11 @@ bool Collector::settled() const
         switch (contact.state) {
         case ContactState::NeverTried:
         case ContactState::Connecting:
-        case ContactState::NeedsAnswer: // perhaps of the keychain
+        case ContactState::NeedsAnswer: // possibly from the keychain
             return false;
         case ContactState::Connected:
             return contact.error.has_value() || member->probes.answeredOnce();
-        case ContactState::Silent: // behind the login a shell may take long to start
+        case ContactState::Silent: // a shell may be slow to start after the login
             return member->probes.answeredOnce();
         case ContactState::Lost:
         case ContactState::Refused:
@@ -326,7 +326,7 @@ void Collector::takeContact(Member &member, const Contact &contact)
     queue({name, Observer(Workstation()), {ContactFact{contact}}});
 }
 
-// The facts stay, visibly old, and say why they could not be read again.
+// The facts are kept, marked as stale, with the reason why they could not be refreshed.
 void Collector::markOverdue(Member &member, const Probe &probe, const Error &error)
 {
     const NodeName machine = member.connection.machine();
@@ -343,7 +343,7 @@ void Collector::queue(const Patch &patch)
 {
     m_patches << patch;
     if (!m_refreshing.empty())
-        m_publisher.start(0ms); // somebody waits for it
+        m_publisher.start(0ms); // a caller is waiting
     else if (!m_publisher.isActive())
         m_publisher.start(std::max<std::chrono::milliseconds>(
             gatherFor, m_publishedAt + publishEvery - m_clock.elapsed()));
@@ -363,8 +363,8 @@ void Collector::publish()
     answerRefreshed();
 }
 
-// A node that is gone for us or for the others: its power lamp is the next question of whoever
-// looks at the screen.
+// When a node is lost to us or to its peers, the user needs its power state next, so its BMC is
+// polled early.
 void Collector::follow(const QList<Event> &events)
 {
     for (const Event &event : events) {

@@ -19,9 +19,9 @@ struct CollectedMachine {
     std::unique_ptr<Transport> transport;
 };
 
-// Asks every machine of a cluster, turns the answers into facts and puts them into the store: one
-// publication a pass of the event loop, however many answers came. Main thread; outputs above
-// 64 KiB are read by a worker.
+// Polls every machine of a cluster, parses the outputs into facts and puts them into the store.
+// Publishes once per pass of the event loop, however many outputs arrived. Main thread; outputs
+// above 64 KiB are parsed by a worker.
 class Collector : public QObject
 {
     Q_OBJECT
@@ -33,29 +33,30 @@ public:
     void add(CollectedMachine machine); // before open()
     void open();
     void close();
-    void refresh(); // every question now, the heavy ones too, and the BMCs
-    void tryFencePaths(); // now, and not when the first picture stands for a while
+    void refresh(); // runs all probes now, including heavy ones and the BMCs
+    void tryFencePaths(); // now, without the usual delay after the first snapshot
     void tryFencePathsWhenSettled() { m_triesFencePathsEarly = true; }
     bool fencePathsTried() const { return m_fencePaths.triedOnce(); }
     void reconnect(const NodeName &machine);
-    // The picture once everything but the heavy questions was answered, or is overdue, by machines
-    // that were asked after this call. Always answered: questions have their time-outs.
+    // Returns a snapshot once every probe except the heavy ones, sent after this call, has replied
+    // or is overdue. Always finishes, because probes have timeouts.
     QFuture<SnapshotPtr> refreshed();
     SnapshotPtr latest() const { return m_store.current(); }
-    // No question that opens block devices goes to these machines, to all others again.
+    // Suspends the probes that open block devices on these machines, and resumes them on all
+    // others.
     void spare(const QList<NodeName> &machines);
     Transport *transport(const NodeName &of); // null: no such machine
-    Bmc *bmc(const BmcWay &way) const; // null: there is no such way; not to be kept
+    Bmc *bmc(const BmcWay &way) const; // null: no such route; do not store the pointer
     BmcWatch &bmcs() { return m_bmcs; }
     FencePathWatch &fencePaths() { return m_fencePaths; }
-    // Every machine answered all its questions once, or cannot be asked now; an open question to a
-    // person is waited for.
+    // Every machine has answered all its probes once, or cannot be polled now. An open prompt to
+    // the user counts as not settled.
     bool settled() const;
-    bool gathering() const { return m_publisher.isActive(); } // some answers are not published yet
-    void tick(); // what is due; every 250 ms by its own timer while open
+    bool gathering() const { return m_publisher.isActive(); } // some results are not published yet
+    void tick(); // runs what is due; a timer calls it every 250 ms while open
 
 signals:
-    // As it arrived, for recordings; not redacted.
+    // The raw result, for recordings; not redacted.
     void observed(const Core::ProbeResult &result);
     void contactChanged(const Core::NodeName &machine, const Core::Contact &contact);
 
@@ -84,16 +85,17 @@ private:
     const Clock &m_clock;
     BmcWatch m_bmcs;
     FencePathWatch m_fencePaths;
-    bool m_spared = false; // somebody acts
+    bool m_spared = false; // an action is running
     bool m_triesFencePathsEarly = false;
     std::vector<std::unique_ptr<Member>> m_members;
     QList<Patch> m_patches; // of this pass
-    int m_reading = 0; // workers
+    int m_reading = 0; // running parser workers
     std::vector<QPromise<SnapshotPtr>> m_refreshing;
     QTimer m_ticker;
     QTimer m_publisher;
     std::chrono::milliseconds m_publishedAt{0};
     quint64 m_order = 0;
-    QHash<std::pair<NodeName, ProbeId>, quint64> m_newest; // a slow worker may not undo a newer one
+    // Keeps a slow worker from overwriting a newer result.
+    QHash<std::pair<NodeName, ProbeId>, quint64> m_newest;
 };
 } // namespace Core

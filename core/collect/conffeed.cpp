@@ -48,7 +48,7 @@ std::optional<QByteArray> ConfFeed::text(const NodeName &node, ConfPlace place) 
 
 QByteArrayList ConfFeed::texts() const
 {
-    QByteArrayList all; // the map's order is that of ConfPlace
+    QByteArrayList all; // the map is sorted by ConfPlace
     for (const Held &held : m_held) {
         if (held.bytes && !all.contains(*held.bytes))
             all << *held.bytes;

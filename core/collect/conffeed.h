@@ -7,22 +7,23 @@
 
 namespace Core
 {
-// What lies on each node as cluster.conf now, kept in memory as it is, passwords included; every
-// version of it goes into the history, without them. Main thread.
+// Keeps each node's current cluster.conf in memory, passwords included. Every version is also
+// stored in the history, without passwords. Main thread.
 class ConfFeed : public QObject
 {
     Q_OBJECT
 public:
     explicit ConfFeed(ConfHistory &history, QObject *parent = nullptr);
 
-    void take(const ProbeResult &result); // any answer; those about other things change nothing
-    // As the last answer had it. None: there is no file, or it is not known.
+    void take(const ProbeResult &result); // unrelated results are ignored
+    // The text from the last poll. None: the file is missing or unknown.
     std::optional<QByteArray> text(const NodeName &node, ConfPlace place) const;
-    // Every one that is known, the committed ones first, then what the daemons read: where a
-    // rollback finds the passwords. Those of a node that answers no more are still among them.
+    // All known texts: the committed ones first, then those that the daemons read. A rollback takes
+    // the passwords from them. Includes those of unreachable nodes.
     QByteArrayList texts() const;
-    quint32 highestNumber() const; // config_version of them all; 0: none is known
-    // What the daemons of another node read, when it is not what `node` has committed (C15).
+    quint32 highestNumber() const; // the highest config_version; 0: none is known
+    // The file that another node's daemons read, if it differs from the one committed on `node`
+    // (C15).
     std::optional<QByteArray> differingCopy(const NodeName &node) const;
 
 signals:
@@ -32,7 +33,7 @@ private:
     struct Held {
         std::optional<QByteArray> bytes;
         quint32 number = 0;
-        bool fresh = false; // the last answer was one
+        bool fresh = false; // the last poll succeeded
     };
     using Where = std::pair<ConfPlace, NodeName>;
 

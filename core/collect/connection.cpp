@@ -10,15 +10,16 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// The fast channel is heard every 750 ms; "no answer since" has to stand on screen 2 s after the
-// last byte, and the collector looks every 250 ms.
+// The fast channel replies every 750 ms. "No answer since" must appear 2 s after the last byte, and
+// the collector checks every 250 ms.
 constexpr auto silentAfter = 1'500ms;
-// TCP would go on for a quarter of an hour and come back late; a new connection comes back at once.
+// TCP would retry for a quarter of an hour and recover late; a new connection recovers as soon as
+// the machine does.
 constexpr auto givenUpAfter = 15s;
 // A machine has this long to answer a ping. A longer gap between ticks is a stall of this process.
 constexpr auto pingTakes = 600ms;
 
-// 1, 2, 4 ... 30 s, a quarter more or less so that two consoles do not knock together.
+// 1, 2, 4 ... 30 s, with 25 % jitter so that two consoles do not reconnect together.
 std::chrono::milliseconds pauseAfter(int failures)
 {
     const int seconds = std::min(30, 1 << std::min(failures, 5));
@@ -90,7 +91,7 @@ void Connection::tick()
 void Connection::heard()
 {
     if (!m_up)
-        return; // a host that answers and then refuses has not come back
+        return; // a host that responds and then refuses has not recovered
     m_graceEnds.reset();
     m_heardAt = m_clock.elapsed();
     m_lastByte = m_clock.now();
@@ -131,7 +132,7 @@ void Connection::follow(TransportState state)
 {
     switch (state) {
     case TransportState::Connecting:
-        // A machine that was lost stays so in words until it is back: attempts are no news.
+        // A lost machine stays Lost until it is back; reconnection attempts are not reported.
         if (m_contact.state != ContactState::Lost)
             setContact(ContactState::Connecting, m_clock.now(), {});
         return;

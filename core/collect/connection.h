@@ -8,9 +8,9 @@
 
 namespace Core
 {
-// The way to one machine over time: opened again with a growing pause when it is lost, said to be
-// silent when no byte came for 1.5 s, never tried again by itself when it was refused. What it
-// tells is about our way only, never about the machine. Main thread.
+// Maintains the connection to one machine. Reconnects with a growing delay after a loss, reports
+// Silent after 1.5 s without data, and never retries by itself after a refusal. Its state describes
+// only our connection, never the machine. Main thread.
 class Connection : public QObject
 {
     Q_OBJECT
@@ -26,17 +26,17 @@ public:
 
     void open();
     void close();
-    void reconnect(); // now, whatever the pause; also after Refused
-    void tick(); // every 250 ms: silence and pauses are judged here
-    void setTrouble(const std::optional<Error> &error); // connected, but it cannot be asked
+    void reconnect(); // now, ignoring the delay; also after Refused
+    void tick(); // call every 250 ms; checks for silence and due retries
+    void setTrouble(const std::optional<Error> &error); // connected, but probes cannot run
 
 signals:
     void contactChanged(const Core::Contact &contact);
     void ready();
-    void ended(); // what ran over it is gone
+    void ended(); // all its channels are gone
 
 private:
-    void heard(); // a byte came
+    void heard(); // data was received
     void follow(TransportState state);
     void becomeReady();
     void loseIt(const std::optional<Error> &error);
@@ -53,8 +53,8 @@ private:
     std::chrono::milliseconds m_heardAt{0};
     std::chrono::milliseconds m_tickedAt{0};
     std::optional<std::chrono::milliseconds> m_graceEnds; // none: no stall since the last byte
-    std::optional<std::chrono::milliseconds> m_tryAt; // none: nothing is planned
-    int m_failures = 0; // in a row, for the pause
+    std::optional<std::chrono::milliseconds> m_tryAt; // none: no retry is scheduled
+    int m_failures = 0; // consecutive; sets the retry delay
     bool m_up = false;
 };
 } // namespace Core

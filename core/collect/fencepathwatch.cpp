@@ -19,11 +19,11 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto period = 300s;
-constexpr auto again = 60s; // after no answer
-constexpr auto afterEvent = 5s; // fenced comes first
-constexpr auto afterStart = 15s; // the first picture comes first
-constexpr std::chrono::milliseconds patience = 30s; // ipmitool itself gives up after some twenty
-constexpr int spread = 15'000; // ms either way: two consoles do not keep meeting
+constexpr auto again = 60s; // after a failed query
+constexpr auto afterEvent = 5s; // gives fenced priority
+constexpr auto afterStart = 15s; // gives the first snapshot priority
+constexpr std::chrono::milliseconds patience = 30s; // ipmitool gives up after about 20 s
+constexpr int spread = 15'000; // ms of jitter, so that two consoles do not keep colliding
 
 std::chrono::milliseconds jitter()
 {
@@ -37,10 +37,10 @@ struct FencePathWatch::Path {
     NodeName node;
     FenceLogin login;
     std::chrono::milliseconds due{0};
-    std::unique_ptr<Bmc> bmc; // for orders
+    std::unique_ptr<Bmc> bmc; // for power commands
     std::unique_ptr<PersistentCommand> question;
-    std::chrono::milliseconds mayOpen{0}; // a channel for it, before it is due
-    std::optional<std::chrono::milliseconds> askedAt; // while there is no answer
+    std::chrono::milliseconds mayOpen{0}; // when its channel may open, before it is due
+    std::optional<std::chrono::milliseconds> askedAt; // set while a reply is pending
     bool tried = false;
     bool asksBmc = false; // queries go through `bmc` too, instead of `question`
     bool everAnswered = false;
@@ -56,7 +56,7 @@ FencePathWatch::FencePathWatch(ShellOf shellOf, const Clock &clock, QObject *par
 
 FencePathWatch::~FencePathWatch() = default;
 
-// A text that cannot be read leaves what was known.
+// A text that cannot be parsed leaves the known paths unchanged.
 void FencePathWatch::learn(const QByteArray &clusterConf)
 {
     const std::map<NodeName, FenceLogin> logins = fenceLogins(clusterConf);
@@ -155,7 +155,7 @@ void FencePathWatch::tick()
         const auto now = m_clock.elapsed();
         const bool due = now >= path->due;
         const bool closed = !path->asksBmc && (!path->question || path->question->ended());
-        // A channel comes with those of the probes: there is no new one in quiet times.
+        // The channel opens along with the probe channels, so none is opened in steady state.
         if (!due && (!closed || now < path->mayOpen))
             continue;
         const std::optional<NodeShell> shell = m_shellOf(path->asker);
@@ -203,7 +203,7 @@ void FencePathWatch::giveUpLate()
 
 void FencePathWatch::take(Path &path, const Expected<CommandOutput> &output)
 {
-    // The way to the asker was lost meanwhile: that says nothing about the BMC.
+    // The connection to the querying node was lost, which says nothing about the BMC.
     if (!output && output.error().kind != ErrorKind::Timeout) {
         path.askedAt.reset();
         path.tried = true;
@@ -227,7 +227,7 @@ void FencePathWatch::report(Path &path, const Expected<PowerState> &result)
     Expected<PowerState> power = result;
     if (!path.everAnswered)
         power = tl::unexpected(withLikelyCause(result.error(), path.login.address));
-    // A refused password is not tried every minute: a BMC locks the account with which nodes fence.
+    // A rejected password is not retried every minute: the BMC would lock the fencing account.
     if (!power && power.error().kind != ErrorKind::AuthRefused)
         path.due = m_clock.elapsed() + again;
     emit answered(path.asker, path.node, power, duration);

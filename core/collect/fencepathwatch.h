@@ -11,16 +11,17 @@
 
 namespace Core
 {
-// Whether each node could fence the other: every BMC is asked for its power state by the nodes that
-// would have to cut it, with the login of cluster.conf. Nothing is cut. A BMC has 4 to 8 session
-// slots and fenced must find one: every five minutes, not at a fixed beat, one question at a time,
-// none while paused; a path that failed is asked every minute, so that its repair is seen (rule 9).
-// Main thread.
+// Checks whether each node could fence the other. The nodes that would fence a machine query its
+// BMC for the power state, with the login from cluster.conf. Nothing is powered off. A BMC has 4 to
+// 8 session slots and fenced needs one, so queries run every five minutes with jitter, one at a
+// time, and not while paused. A failed path is retried every minute, so that its repair is noticed
+// (rule 9). Main thread.
 class FencePathWatch : public QObject
 {
     Q_OBJECT
 public:
-    using ShellOf = std::function<std::optional<NodeShell>(const NodeName &)>; // none: not now
+    // None: unavailable now.
+    using ShellOf = std::function<std::optional<NodeShell>(const NodeName &)>;
 
     FencePathWatch(ShellOf shellOf, const Clock &clock, QObject *parent = nullptr);
     ~FencePathWatch() override;
@@ -33,20 +34,20 @@ public:
                                                CertificateCheck check) const;
 
     void learn(const QByteArray &clusterConf); // passwords stay in memory
-    // The same for one BMC that no file of the cluster names, through each of the askers.
+    // The same for a BMC that is in no cluster file, queried through each of `askers`.
     void know(const NodeName &node, const FenceLogin &login, const QList<NodeName> &askers);
-    void pause(bool paused); // a node is being fenced, or somebody acts
+    void pause(bool paused); // while a node is being fenced or an action runs
     void askAll(); // one after the other
-    void hurry(const NodeName &node); // something happened to it: its BMC, as soon as may be
+    void hurry(const NodeName &node); // after an event on the node, queries its BMC soon
     void tick();
-    bool asking() const; // a BMC is being asked
+    bool asking() const; // a BMC query is in progress
     // Every path that can be tried now was tried once; none can while paused.
     bool triedOnce() const;
-    // The same way for an order; null: there is none. Valid until learn().
+    // The same route, for power commands; null: there is none. Valid until learn().
     Bmc *bmc(const BmcWay &way) const;
 
 signals:
-    // An answer or an error: what `asker` sees of the BMC of `node`.
+    // The result, or error, that `asker` got from the BMC of `node`.
     void answered(const Core::NodeName &asker, const Core::NodeName &node,
                   const Core::Expected<Core::PowerState> &power,
                   std::chrono::milliseconds duration);

@@ -14,8 +14,8 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto longestHeld = 3s; // of an answer; the fast probes come every 750 ms
-constexpr auto sameMoment = 100ms; // its age is told to some milliseconds
+constexpr auto longestHeld = 3s; // age of a result; the fast probes run every 750 ms
+constexpr auto sameMoment = 100ms; // ages are accurate to a few milliseconds
 
 std::optional<Rate> minimumOf(const Machine &machine, const DrbdResource &side)
 {
@@ -26,12 +26,12 @@ std::optional<Rate> minimumOf(const Machine &machine, const DrbdResource &side)
 } // namespace
 
 struct Forecasts::Seen {
-    int knows = 0; // the side that copies away knows most, then one that tells its progress
+    int knows = 0; // rank: the sync source first, then a side that reports progress
     SyncKind kind = SyncKind::Resync;
-    SyncSample sample; // of the moment of the answer, by Clock::elapsed()
-    bool running = false; // false: nothing is copied, and nothing waits to be
+    SyncSample sample; // at the time of the result, by Clock::elapsed()
+    bool running = false; // false: no resync is running or pending
     SyncConditions conditions;
-    std::optional<quint64> written; // KiB by its guests; the other side counts the resync, too
+    std::optional<quint64> written; // KiB by its guests; the target also counts the resync
 };
 
 Forecasts::Forecasts(const SnapshotStore &store, const Clock &clock, QObject *parent)
@@ -59,8 +59,8 @@ void Forecasts::jumped()
     m_last.reset();
 }
 
-// None is printed of a paused resync. The bitmap counts to the KiB, the progress of a large one to
-// the MiB.
+// DRBD prints no progress for a paused resync. The bitmap is exact to the KiB, while the progress
+// of a large resync is in MiB.
 std::optional<Forecasts::Seen> Forecasts::look(const ReplicationView &view,
                                                const ClusterSnapshot &snapshot) const
 {
@@ -108,7 +108,7 @@ void Forecasts::sample()
     }
 }
 
-// A run whose link broke waits for it; one that ended is forgotten.
+// A run whose link failed is kept until it resumes; a finished run is removed.
 void Forecasts::follow(const ResourceName &resource, const Seen &seen)
 {
     const bool waits = m_runs.contains(resource) && !isConnected(seen.conditions.connection)
@@ -127,7 +127,7 @@ void Forecasts::follow(const ResourceName &resource, const Seen &seen)
     conditions.guestsWrite = run.written && seen.written && *seen.written > *run.written;
     run.written = seen.written;
     const Forecast now = forecast(run.samples, conditions);
-    // The same stall keeps its time, or a clock read twice would shake it.
+    // An ongoing stall keeps its start time, which would jitter if the clock were read again.
     QDateTime since = run.said.stalledSince;
     if (now.stalledSince != run.said.forecast.stalledSince)
         since = now.stalledSince

@@ -10,34 +10,35 @@
 namespace Core
 {
 struct RunForecast {
-    Forecast forecast; // its times are of Clock::elapsed()
+    Forecast forecast; // times are from Clock::elapsed()
     SyncKind kind = SyncKind::Resync;
     QDateTime stalledSince; // UTC; invalid when it is not stalled
     friend bool operator==(const RunForecast &, const RunForecast &) = default;
 };
 
-// When each resync and verify that runs will end. Remembers what was left once a second, from the
-// sides that answer; what nobody tells any more stays as it was said last. Main thread.
+// Estimates when each running resync and verification will end. Samples the remaining size once a
+// second from the reachable sides. A run that is no longer reported keeps its last estimate. Main
+// thread.
 class Forecasts : public QObject
 {
     Q_OBJECT
 public:
-    // Both outlive it.
+    // `store` and `clock` must outlive this object.
     Forecasts(const SnapshotStore &store, const Clock &clock, QObject *parent = nullptr);
 
     // By the name in ReplicationView; none: nothing is being copied.
     std::optional<RunForecast> of(const ResourceName &resource) const;
-    void start(); // a timer, since a stall changes no snapshot
-    void sample(); // now; once a second of the clock at most
-    void jumped(); // the clock was set: what was seen before says nothing
+    void start(); // starts a timer, since a stall changes no snapshot
+    void sample(); // now, but at most once per clock second
+    void jumped(); // the clock was set, so earlier samples are invalid
 
 private:
     struct Run {
         QList<SyncSample> samples;
-        std::optional<quint64> written; // by the guests of its source
+        std::optional<quint64> written; // by the guests on the sync source
         RunForecast said;
     };
-    struct Seen; // of one resource, now
+    struct Seen; // the current state of one resource
     std::optional<Seen> look(const ReplicationView &view, const ClusterSnapshot &snapshot) const;
     void follow(const ResourceName &resource, const Seen &seen);
 

@@ -84,7 +84,7 @@ Expected<bool> FrameParser::takeFrame(QList<Frame> &frames)
     const QList<QByteArray> words = line.split(' ');
     const auto index = number(words.value(0), m_caps.size() - 1);
     const auto status = number(words.value(1), 255);
-    // The clock of a machine may not run backwards, but a machine may think so.
+    // A machine whose clock was set back may report a negative duration.
     const QByteArray took = words.value(2).startsWith('-') ? QByteArray("0") : words.value(2);
     const auto duration = number(took, 100'000'000);
     if (!index || !status || !duration || words.size() < 4)

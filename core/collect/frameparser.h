@@ -17,7 +17,7 @@ enum class ReaderKind : quint8 { None, Shell, Perl };
 
 struct Frame {
     FrameKind kind = FrameKind::Answer;
-    int index = -1; // of the probe in its channel; not of a hello or an echo
+    int index = -1; // the probe's index in its channel; unused for a hello or an echo
     int status = 0;
     std::chrono::milliseconds duration{0}; // on the machine, in steps of 10 ms
     QByteArray output;
@@ -25,15 +25,16 @@ struct Frame {
     ReaderKind reader = ReaderKind::None; // of a hello
 };
 
-// Bytes of a channel to frames (see ChannelScript). What stands before the hello is a banner or a
-// start-up file's noise and is skipped; afterwards every byte must belong to a frame. Holds at most
-// one frame.
+// Parses a channel's bytes into frames (see ChannelScript). Anything before the hello is a banner
+// or output of a startup file, and is skipped; after it, every byte must belong to a frame. Buffers
+// at most one frame.
 class FrameParser
 {
 public:
-    // caps: most output bytes of each probe, by index.
+    // `caps`: the maximum output size of each probe in bytes, by index.
     FrameParser(QByteArray nonce, QList<qint64> caps);
-    // ParseFailed with the offending bytes; frames before them are lost, and so is the channel.
+    // Fails with ParseFailed and the offending bytes. Preceding frames are lost, and the channel is
+    // unusable.
     Expected<QList<Frame>> feed(const QByteArray &bytes);
     bool greeted() const { return m_greeted; }
 

@@ -50,7 +50,7 @@ Expected<void> recordHistory(const Recording &recording, History &history,
     RecordPlayer player(store, recording.header);
     HistoryFeed feed(store, history, clock);
     std::chrono::milliseconds second = 0s;
-    const auto close = [&] { // the value of a second is what was known at its end
+    const auto close = [&] { // each second stores the value known at its end
         clock.set(second);
         player.publish();
         feed.sample();
@@ -59,7 +59,7 @@ Expected<void> recordHistory(const Recording &recording, History &history,
     for (const Record &record : recording.records) {
         if (stop && *stop)
             return failure(ErrorKind::Cancelled, Message::tr("Cancelled"));
-        // Long after the last record no answer is new enough for a value.
+        // Long after the last record, no result is recent enough to give a value.
         if (record.at - second > longestLook)
             second = std::chrono::floor<std::chrono::seconds>(record.at);
         while (record.at > second)

@@ -14,8 +14,8 @@
 
 namespace Core
 {
-// Writes the curves of what a store shows into a history, once a second by its own timer, or as
-// often as sample() is called: a replay does, with a clock of its own. Main thread.
+// Writes a store's values into a history, for the graphs. Samples once a second by its own timer,
+// or whenever sample() is called, as a replay does with its own clock. Main thread.
 class HistoryFeed : public QObject
 {
     Q_OBJECT
@@ -23,8 +23,8 @@ public:
     HistoryFeed(const SnapshotStore &store, History &history, const Clock &clock,
                 QObject *parent = nullptr);
 
-    void start(); // the timer
-    void sample(); // now; once for each second of the clock
+    void start(); // starts the timer
+    void sample(); // now, but at most once per clock second
 
 private:
     const SnapshotStore &m_store;
@@ -35,10 +35,10 @@ private:
     qint64 m_last = 0; // s since the epoch
 };
 
-// The curves of a whole recording, so that a seek finds them. Takes a while (a day of two nodes:
-// seconds) and is meant for a thread of its own; `history` is open and outlives the call. Storage:
-// the first write that failed.
-// When `stop` becomes true it ends early with what is there (Cancelled).
+// Writes the graph data of a whole recording, so that it is available after a seek. Takes seconds
+// for a day of two nodes, so run it on its own thread. `history` must be open and outlive the call.
+// Returns Storage for the first failed write. If `stop` becomes true, keeps the data so far and
+// returns Cancelled.
 Expected<void> recordHistory(const Recording &recording, History &history,
                              const std::atomic_bool *stop = nullptr);
 } // namespace Core

@@ -12,16 +12,16 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// Our own questions, beside the providers'.
+// Built-in probes, in addition to those of the providers.
 const ProbeId lookId(QStringLiteral("binome.look"));
 const ProbeId clockId(QStringLiteral("binome.clock"));
 const ProbeId livingId(QStringLiteral("binome.living"));
 
 constexpr std::chrono::milliseconds lookTimeout = 10s;
-constexpr std::chrono::milliseconds holdsUp = 4s; // two beats of the slow channel
+constexpr std::chrono::milliseconds holdsUp = 4s; // two intervals of the slow channel
 
-// Why the copies of a resource came to their state, and what a run that ended found: in the kernel
-// log a moment after the state changed, in the generations at once.
+// Probes that explain a DRBD state change or the result of a finished run. The kernel log shows it
+// shortly after the change, and the generation UUIDs at once.
 const QSet<ProbeId> ofCopies{ProbeId(QStringLiteral("drbd-log")),
                              ProbeId(QStringLiteral("drbd-generations")),
                              ProbeId(QStringLiteral("drbd-policies"))};
@@ -32,7 +32,7 @@ bool isOwn(const ProbeId &id)
     return id == lookId || id == clockId || id == livingId;
 }
 
-// Smoothed like TCP's own: an eighth of each new one.
+// Smoothed like TCP's round-trip time: each new sample has a weight of one eighth.
 std::chrono::microseconds smoothed(std::optional<std::chrono::microseconds> before,
                                    std::chrono::microseconds now)
 {
@@ -51,8 +51,8 @@ int slowdownWithoutPerl(const QList<Probe> &probes)
     return std::max(1, int(std::ceil(excess)));
 }
 
-// One after another, what may take long is asked last, so that it holds up nothing; side by side,
-// as the heavy ones are at first, it is begun first.
+// In sequence, a potentially slow probe runs last, so that it delays nothing. In parallel, as the
+// heavy probes run at first, it starts first.
 void sortByPatience(QList<Probe> &probes, ProbeChannel channel)
 {
     std::stable_sort(probes.begin(), probes.end(), [channel](const Probe &a, const Probe &b) {
@@ -90,11 +90,11 @@ void MachineProbes::judgeTempo(const Probe &probe, const ProbeResult &result)
         m_slow = probe;
     else if (probe.id == m_slow.id && !result.error && result.duration < holdsUp / 2)
         m_slow = {};
-    if (m_slow.id != m_apart.id) // before its lane asks it again
+    if (m_slow.id != m_apart.id) // before its lane runs it again
         QMetaObject::invokeMethod(this, &MachineProbes::tick, Qt::QueuedConnection);
 }
 
-// One at a time, and none in the first round, which has its own use for what a session may hold.
+// Moves one probe at a time, and none in the first round, which needs the session's channels.
 void MachineProbes::moveApart()
 {
     if (m_slow.id == m_apart.id || renewing() || !answeredOnce())
@@ -163,7 +163,7 @@ void MachineProbes::takeFacts(const MachineFacts &facts)
     if (!changed)
         return;
     barOthers();
-    // Not from inside a lane's own signal.
+    // Queued, so that it does not run inside a lane's own signal.
     QMetaObject::invokeMethod(this, &MachineProbes::tick, Qt::QueuedConnection);
 }
 
@@ -222,7 +222,7 @@ bool MachineProbes::isWanted(const ProbeId &probe) const
     return provider == m_providers.cend() || m_there.contains(*provider);
 }
 
-// Rule 26: a probe whose predecessor may be alive is not started; our own are harmless.
+// Rule 26: a probe is not started while its last run may be alive. Built-in probes are harmless.
 void MachineProbes::barOthers()
 {
     QSet<ProbeId> barred = m_suspects;
@@ -250,7 +250,7 @@ void MachineProbes::take(const Probe &probe, const ProbeResult &result, bool sam
     if (!result.error || result.error->kind != ErrorKind::Timeout)
         m_answered << probe.id;
     judgeTempo(probe, result);
-    // The same as the last time over this lane may be something new.
+    // After a lane change, an output equal to this lane's previous one may still be new.
     const bool moved = probe.id == m_moved;
     if (moved)
         m_moved = {};
@@ -357,7 +357,7 @@ void MachineProbes::pingOneReader()
     }
 }
 
-// Asked after each answer: nothing is copied.
+// Called after each result, so it copies nothing.
 template <typename F> bool MachineProbes::ofAllAsked(F holds) const
 {
     return std::all_of(m_schedules.cbegin(), m_schedules.cend(), [&](const auto &schedule) {

@@ -10,15 +10,15 @@ namespace Core
 {
 struct MachineProbesSetup {
     MachineContext context;
-    Providers providers; // all that may be there
+    Providers providers; // all that may apply
     bool sudo = false;
 };
 
-// What is asked of one machine while its connection lasts. The lanes of all three channels are
-// opened at once with every probe that may be asked; the first question on the heavy one looks what
-// is there, and what is not there is not asked. Looks again every minute, since a module may be
-// loaded later. A question of the slow channel that takes long, as that for services does while the
-// HA manager hangs, has a channel of its own until it is quick again. Main thread.
+// Runs the probes of one machine while it is connected. The lanes of all three channels open at
+// once with every possible probe. The first probe on the heavy lane discovers what is installed,
+// and probes for anything missing are skipped. Discovery repeats every minute, since a module may
+// be loaded later. A probe that blocks the slow channel, such as the service probe while the HA
+// manager hangs, gets its own channel until it is fast again. Main thread.
 class MachineProbes : public QObject
 {
     Q_OBJECT
@@ -27,26 +27,26 @@ public:
 
     const MachineContext &context() const { return m_setup.context; }
     bool sudo() const { return m_setup.sudo; }
-    void begin(Transport &transport); // the connection is there
-    void end(); // it is gone
+    void begin(Transport &transport); // the connection is open
+    void end(); // the connection is gone
     void tick();
-    void askAll(); // now, the heavy ones too
-    void follow(EventKind event); // something happened there: what is rarely asked tells why
-    void askAnew(); // now, without the heavy ones; renewing() until answered or overdue
+    void askAll(); // now, including the heavy probes
+    void follow(EventKind event); // runs the infrequent probes that explain the event
+    void askAnew(); // now, without heavy probes; renewing() until they reply or are overdue
     bool renewing() const; // also while a spared machine's block devices are still open
-    void spare(bool spared); // nothing that opens block devices is asked
-    void askReally(bool always); // whatever the traces of a question say
-    void ping(); // answered although something hangs
+    void spare(bool spared); // suspends the probes that open block devices
+    void askReally(bool always); // runs probes even if their traces are unchanged
+    void ping(); // gets a reply even while a probe hangs
     void pingOneReader(); // more than one only if the first may be blocked
-    bool answeredOnce() const; // a first answer of every probe, or none can be had
-    QList<Probe> probes() const; // asked now
-    PathState path() const { return m_path; } // but for its last byte
+    bool answeredOnce() const; // every probe has replied once, or cannot
+    QList<Probe> probes() const; // the active probes
+    PathState path() const { return m_path; } // lastByte is not set
 
 signals:
-    void found(const QStringList &providers); // ids; also when nothing changed since
-    // With the error Timeout: it is late. The answer may still come.
+    void found(const QStringList &providers); // IDs; also emitted if unchanged
+    // A Timeout error means that the probe is late. Its result may still arrive.
     void answered(const Core::Probe &probe, const Core::ProbeResult &result, bool same);
-    void trouble(const std::optional<Core::Error> &error); // none: it can be asked (again)
+    void trouble(const std::optional<Core::Error> &error); // none: probes can run (again)
 
 private:
     void addSchedule(ProbeChannel channel, const QList<Probe> &probes);
@@ -57,30 +57,30 @@ private:
     void take(const Probe &probe, const ProbeResult &result, bool same);
     void takeOwn(const Probe &probe, const ProbeResult &result);
     QList<Probe> ownProbes() const;
-    bool isWanted(const ProbeId &probe) const; // as far as we know what is there
+    bool isWanted(const ProbeId &probe) const; // according to the discovery so far
     template <typename F> bool ofAllAsked(F holds) const;
     void barOthers();
     void adjustPace();
 
     const MachineProbesSetup m_setup;
     const Clock &m_clock;
-    const QByteArray m_marker; // of this run of the program
-    const QByteArray m_nonce; // of the look-around
+    const QByteArray m_marker; // identifies this run of the program
+    const QByteArray m_nonce; // for the discovery script
     Transport *m_transport = nullptr;
     std::optional<MachineFacts> m_facts; // of this connection
-    QSet<const Provider *> m_there; // by those facts
-    QHash<ProbeId, const Provider *> m_providers; // whose question it is
+    QSet<const Provider *> m_there; // the providers that match m_facts
+    QHash<ProbeId, const Provider *> m_providers; // the owner of each probe
     std::vector<std::unique_ptr<ProbeSchedule>> m_schedules;
     QSet<ProbeId> m_answered; // over this connection
-    QSet<ProbeId> m_openers; // of block devices
-    int m_slowdown = 1; // of the periods, on a machine without Perl
+    QSet<ProbeId> m_openers; // probes that open block devices
+    int m_slowdown = 1; // multiplies the intervals on a machine without Perl
     bool m_spared = false;
     bool m_really = false;
-    bool m_unsure = false; // which of several questions hangs
-    QSet<ProbeId> m_suspects; // may still run there from before the connection was lost
-    Probe m_slow; // takes so long that it holds up the others of its lane; no id: none does
-    Probe m_apart; // asked over the last lane, which is its own; no id: there is none
-    ProbeId m_moved; // not answered since it changed lanes
+    bool m_unsure = false; // unknown which of several probes hangs
+    QSet<ProbeId> m_suspects; // may still be running from before the connection was lost
+    Probe m_slow; // the probe that delays the others in its lane; no ID: none
+    Probe m_apart; // the probe that has the last lane to itself; no ID: none
+    ProbeId m_moved; // has not replied since it changed lanes
     PathState m_path;
 };
 } // namespace Core

@@ -15,9 +15,9 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto toolPatience = 30s; // ipmitool itself gives up after some twenty
+constexpr auto toolPatience = 30s; // ipmitool gives up after about 20 s
 
-// As the probes are: sbin is in nobody's PATH.
+// Runs like a probe, because sbin is not in the default PATH.
 Command bmcToolCommand(const NodeShell &shell, const QByteArray &script, const QByteArray &input)
 {
     Command command = shellCommand(

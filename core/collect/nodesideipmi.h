@@ -15,15 +15,16 @@ struct NodeShell {
     Transport *transport = nullptr;
     bool sudo = false;
 };
-// ipmitool there, with these words; the password goes by its standard input.
+// Runs ipmitool on the node with these arguments. The password is passed on standard input.
 Command ipmitoolOn(const NodeShell &shell, const FenceLogin &login, const QStringList &words);
 
 // Runs scripts on the node in the same way, for Redfish.
 NodeScriptRunner scriptRunnerOn(std::function<std::optional<NodeShell>()> shell);
 
-// A BMC reached by `ipmitool` on the node next to it: the way of many networks, since UDP port 623
-// passes neither SSH nor a router. Errors as Bmc's; Unreachable also while the node itself cannot
-// be asked, Timeout when an order left and its answer did not come back. Main thread.
+// A BMC reached through `ipmitool` on the neighbouring node. Many networks require this, since UDP
+// port 623 passes neither SSH nor a router. Errors are those of Bmc, plus Unreachable while the
+// node itself is unreachable, and Timeout if a command was sent and its reply was lost. Main
+// thread.
 class NodeSideIpmi final : public Bmc
 {
     Q_OBJECT

@@ -10,8 +10,8 @@ namespace
 {
 constexpr qsizetype outputCap = 64 * 1024;
 
-// `read` takes its line byte by byte, so that the next one is left for `head`; what `head` reads
-// beyond its own is nothing: the console waits for the answer.
+// `read` consumes its line byte by byte, which leaves the next line for `head`. `head` cannot read
+// too far, because the console waits for the reply before it sends more.
 QByteArray loopOf(const QByteArray &command, const QByteArray &mark)
 {
     return "LC_ALL=C; export LC_ALL; PATH=$PATH:/usr/sbin:/sbin:/usr/bin:/bin; export PATH\n"
@@ -26,7 +26,7 @@ PersistentCommand::PersistentCommand(const NodeShell &shell, const QByteArray &c
     : m_answered(std::move(answered)), m_mark(randomNonce()),
       m_stream(shell.transport->start(shellCommand(loopOf(command, m_mark), shell.sudo)))
 {
-    Stream *const stream = m_stream.get(); // not heard any more once this is gone
+    Stream *const stream = m_stream.get(); // its signals stop when this object is deleted
     QObject::connect(stream, &Stream::data, stream,
                      [this](const QByteArray &bytes) { take(m_output.out, bytes); });
     QObject::connect(stream, &Stream::errorData, stream,
@@ -49,7 +49,7 @@ void PersistentCommand::take(QByteArray &kept, const QByteArray &bytes)
         tell();
 }
 
-// The two come by the same channel, but in no order.
+// stdout and stderr share a channel, but arrive in any order.
 void PersistentCommand::tell()
 {
     const qsizetype out = m_output.out.lastIndexOf('\n' + m_mark + ' ');

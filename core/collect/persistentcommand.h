@@ -6,21 +6,21 @@
 
 namespace Core
 {
-// One command that a machine runs each time it is asked to, over a channel that stays: no question
-// costs a new process of sshd. What the command reads may be a secret: it goes through the channel,
-// and is in no variable of the shell there. Main thread.
+// A command that a machine runs on each request over a persistent channel, so that a request starts
+// no new sshd process. Its input may be secret: it passes through the channel and is never stored
+// in a shell variable. Main thread.
 class PersistentCommand
 {
 public:
-    // Called once for each ask(); an error when the channel ended before. Of output, the last
-    // 64 KiB.
+    // Called once for each ask(), with an error if the channel ended first. Only the last 64 KiB of
+    // output are kept.
     using Answered = std::function<void(const Expected<CommandOutput> &output)>;
-    // command: a pipeline for a POSIX shell; a line of input is all that it reads.
+    // `command` is a POSIX shell pipeline that reads exactly one line of input.
     PersistentCommand(const NodeShell &shell, const QByteArray &command, Answered answered);
     Q_DISABLE_COPY_MOVE(PersistentCommand)
 
-    bool ended() const { return m_ended; } // it cannot be asked any more
-    void ask(const QByteArray &input); // up to its first end of line; not while an answer is due
+    bool ended() const { return m_ended; } // ask() is no longer possible
+    void ask(const QByteArray &input); // sends the first line; not while a reply is pending
 
 private:
     void take(QByteArray &kept, const QByteArray &bytes);
@@ -28,7 +28,7 @@ private:
     void end(const Expected<int> &status);
 
     const Answered m_answered;
-    const QByteArray m_mark; // behind each answer, on stdout and on stderr
+    const QByteArray m_mark; // ends each reply, on stdout and on stderr
     std::unique_ptr<Stream> m_stream;
     CommandOutput m_output;
     bool m_asked = false;

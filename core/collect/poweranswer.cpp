@@ -13,7 +13,7 @@ namespace
 {
 constexpr auto askedEvery = 300s; // by BmcWatch and FencePathWatch
 
-// As recordings have them, in the order of PowerState.
+// The spelling in recordings, in the order of PowerState.
 constexpr std::array powerWords{"unknown", "off", "on", "cycling"};
 
 PowerState stateOf(const QByteArray &text)

@@ -6,10 +6,10 @@
 #include "core/model/facts/patch.h"
 #include "core/model/facts/powerprobe.h"
 
-// An answer of a BMC as it is kept, recorded and played again.
+// A BMC reading in the form in which it is stored, recorded and replayed.
 namespace Core
 {
-// What `asker` (this workstation, or a node) was told of the power of `node`.
+// The power state of `node` as read by `asker` (this workstation or a node).
 ProbeResult powerResult(const Observer &asker, const NodeName &node,
                         const Expected<PowerState> &power);
 bool isPower(const ProbeResult &result); // made by powerResult()

@@ -11,22 +11,22 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto replacedAtMost = 60s;
-constexpr auto echoEvery = 900ms; // with each beat, which saves the packet of a separate ping
+constexpr auto echoEvery = 900ms; // sent with each poll, which saves a separate ping packet
 constexpr int retiredAtMost = 1; // sshd serves ten at a time, and others need them too: see Claim
 constexpr size_t besideAtMost = 3;
-constexpr auto inOneLine = 60ms; // due so soon: goes into the same line, hence the same packet
-constexpr auto onTheBeat = 2s; // the longest period that keeps step with the other machines
-constexpr auto restsAtMost = 2s; // after a line of questions
+constexpr auto inOneLine = 60ms; // probes due this soon share a line, and so a packet
+constexpr auto onTheBeat = 2s; // the longest interval that is aligned across machines
+constexpr auto restsAtMost = 2s; // after a line of probes
 constexpr auto settingsKeep = 5s;
 
-// Questions of short periods are asked of all machines at the same moments, so that their answers
-// are merged, compared and painted together: one publication a beat, not one a machine. Half a
-// period at least passes, whatever the last question came from.
+// Short-interval probes run on all machines at the same moments, so that their results are merged,
+// compared and painted together: one publication per poll, not one per machine. At least half an
+// interval passes, whatever triggered the last run.
 std::chrono::milliseconds nextDue(std::chrono::milliseconds due, std::chrono::milliseconds now,
                                   std::chrono::milliseconds period)
 {
     if (period > onTheBeat)
-        return std::max(due + period, now + 50ms); // what fell behind does not catch up
+        return std::max(due + period, now + 50ms); // missed runs are not made up
     return ((now + period / 2) / period + 1) * period;
 }
 } // namespace
@@ -63,7 +63,7 @@ void ProbeSchedule::startStream()
             emit trouble(std::nullopt);
         tick();
     });
-    // One that was replaced ends later, and its end says nothing of its successor.
+    // A replaced stream ends later, and its end must not affect its successor.
     connect(stream, &ProbeStream::broken, this, [this, stream](const Error &error) {
         if (stream != m_stream.get())
             return;
@@ -149,8 +149,8 @@ void ProbeSchedule::runFollowersOf(const ProbeId &leader)
     }
 }
 
-// What is asked rarely may wait for its time: a log that never rests would make it a habit. Not
-// where no answer stands anyway: its traces are no log.
+// An infrequent probe may wait until it is due, or a constantly changing log would keep triggering
+// it. This does not apply to a probe whose result is never reused, as its traces are not a log.
 void ProbeSchedule::takeMoved(int index)
 {
     const Probe &probe = m_setup.probes.at(index);
@@ -158,7 +158,7 @@ void ProbeSchedule::takeMoved(int index)
         return;
     m_due[index] = m_clock.elapsed();
     m_hurried = m_unrested == 0ms;
-    tickRested(); // and not now: all that moved at once is one line
+    tickRested(); // deferred, so that simultaneous changes share one line
 }
 
 void ProbeSchedule::tickRested()
@@ -181,7 +181,7 @@ void ProbeSchedule::askAnew()
     m_unsent = m_anew;
     m_restUntil = {};
     if (isLost())
-        giveUpAnew(); // nobody is there to answer for a while
+        giveUpAnew(); // no reply can come for a while
     else
         tick();
 }
@@ -239,7 +239,7 @@ void ProbeSchedule::tick()
         stream->pingIfSilent();
 }
 
-// One question at a time, to whichever channel is free: who waits longest is not known before.
+// Sends one probe at a time to any free channel, since the slowest is not known in advance.
 void ProbeSchedule::spread()
 {
     QList<int> waiting = unasked();
@@ -276,7 +276,7 @@ QList<int> ProbeSchedule::unasked() const
     return indexes;
 }
 
-// One that is late and answers after all, as when a link was silent for a while, goes on.
+// A late stream that eventually replies, for example after a brief link outage, stays in use.
 bool ProbeSchedule::isLost() const
 {
     return m_gone || m_stream->late();
@@ -295,16 +295,16 @@ void ProbeSchedule::checkLate()
         for (const int index : late.value_or(QList<int>()))
             reportLate(index);
         if (late)
-            giveUpAnew(); // what stands behind it waits as long
+            giveUpAnew(); // the probes queued after it are delayed too
         return late.has_value();
     };
     tell(*m_stream);
-    // One that does not even start is not waited for: the lasting channel asks in its place.
+    // An extra channel that fails to start is dropped, and the main channel runs its probe.
     std::erase_if(m_beside,
                   [&](const auto &stream) { return tell(*stream) && !stream->greeted(); });
 }
 
-// What hangs is left to end by itself; it stays known here until the machine says that it did.
+// A hung probe is left to end by itself. It is tracked until the machine reports that it ended.
 void ProbeSchedule::retire()
 {
     if (m_stream->ended())
@@ -359,15 +359,15 @@ void ProbeSchedule::take(int index, const ProbeResult &result, bool same)
     m_restUntil
         = now + std::min<std::chrono::milliseconds>(now - m_askedAt, restsAtMost) + m_unrested;
     if (timedOut(result.exitCode)) {
-        // It would hang again and hold up the others; what stood behind it in the line is due.
+        // It would hang again and delay the others. The probes queued after it are due now.
         m_restUntil = now;
         for (std::chrono::milliseconds &due : m_due)
             due = std::min(due, now);
         m_due[index] = now + std::max(m_slowdown * probe.period, 6 * probe.timeout);
     }
     emit answered(probe, result, same);
-    // Not from inside the stream's own signal, which may have more to tell. What became due
-    // meanwhile, since it follows an answer or moved, is not left to the next look.
+    // Queued, since the stream may still be emitting signals. Probes that became due meanwhile, as
+    // followers or through a change, do not wait for the next tick.
     if (!m_unasked.isEmpty() || !m_beside.empty())
         QMetaObject::invokeMethod(this, &ProbeSchedule::tick, Qt::QueuedConnection);
     else if (m_stream->idle())

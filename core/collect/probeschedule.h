@@ -8,13 +8,13 @@
 
 namespace Core
 {
-// One of the three channels of a machine over time: when which probe is due, and a new channel when
-// the old one hangs or talks nonsense, at most once a minute. A probe whose last run may still be
-// alive on the machine is not asked. A machine that answers slowly is left alone for as long as it
-// took, so that questions never take more than half of its time; what moved meanwhile does not wait
-// for that, once, and the next rest is longer by what was left of it. The Heavy lane spreads what
-// was never asked over up to three channels more, which end with their answers, so that the first
-// picture waits for the slowest probe alone and not for the sum. Main thread.
+// Schedules one of a machine's three channels. Decides when each probe is due, and replaces the
+// channel, at most once a minute, if it hangs or sends invalid data. A probe is not started while
+// its last run may be alive on the machine. After a slow reply the lane rests for as long as the
+// reply took, so probes never use more than half of the machine's time. A probe that changed
+// meanwhile skips that rest once, and the remainder is added to the next rest. The Heavy lane
+// spreads first runs over up to three temporary channels, so that the first snapshot waits for the
+// slowest probe and not for their sum. Main thread.
 class ProbeSchedule : public QObject
 {
     Q_OBJECT
@@ -24,22 +24,23 @@ public:
 
     ProbeChannel channel() const { return m_setup.channel; }
     const QList<Probe> &probes() const { return m_setup.probes; }
-    QSet<ProbeId> unanswered() const; // asked now: may be alive on the machine
-    // Something hangs, and it is not known which of several questions.
+    QSet<ProbeId> unanswered() const; // in progress; may be alive on the machine
+    // A probe hangs, and it is unknown which of several.
     bool unsure() const;
-    void keepAlive(const QStringList &plainIds); // see ProbeStream; of what hung alone
+    void keepAlive(const QStringList &plainIds); // see ProbeStream; only for hung streams
     bool awaits(const QSet<ProbeId> &probes) const; // one of them runs and is not late
-    void bar(const QSet<ProbeId> &probes); // not to be asked until allowed
-    void askSoon(); // everything, now
-    // These at the latest then, by Clock::elapsed(); those that are none of this lane do not count.
+    void bar(const QSet<ProbeId> &probes); // these do not run until allowed again
+    void askSoon(); // runs all probes now
+    // Runs these probes no later than `when`, by Clock::elapsed(). Probes of other lanes are
+    // ignored.
     void askBy(const QSet<ProbeId> &probes, std::chrono::milliseconds when);
     // The output of this probe has changed: runs its followers now, whatever their traces say.
     void runFollowersOf(const ProbeId &leader);
-    // Everything that may be asked, now, but for settings that were read in the last seconds; what
-    // is on its way already does not count. renewing() until each was answered, or will not be.
+    // Runs all allowed probes now, except for settings read in the last few seconds. Runs already
+    // in progress do not count. renewing() is true until each probe has replied or been given up.
     void askAnew();
     bool renewing() const { return !m_anew.isEmpty(); }
-    void askReally(bool always) { m_really = always; } // whatever the traces of a question say
+    void askReally(bool always) { m_really = always; } // even if a probe's traces are unchanged
     ReaderKind reader() const { return m_stream->reader(); }
     void slowDown(int factor); // multiplies the periods; 1 restores them
     void ping();
@@ -47,10 +48,10 @@ public:
     void tick();
 
 signals:
-    // With the error Timeout: it is late by a second. The answer may still come.
+    // A Timeout error means that the probe is a second late. Its result may still arrive.
     void answered(const Core::Probe &probe, const Core::ProbeResult &result, bool same);
     void echoed(std::chrono::microseconds roundTrip);
-    // The channel cannot be used; none: it can, again.
+    // The channel is unusable; nullopt: it works again.
     void trouble(const std::optional<Core::Error> &error);
 
 private:
@@ -77,24 +78,24 @@ private:
     const Clock &m_clock;
     std::unique_ptr<ProbeStream> m_stream;
     std::vector<std::unique_ptr<ProbeStream>> m_retired; // hung; gone when their probe ended
-    std::vector<std::unique_ptr<ProbeStream>> m_beside; // of the first round
+    std::vector<std::unique_ptr<ProbeStream>> m_beside; // extra channels for the first round
     QList<std::chrono::milliseconds> m_due;
-    QHash<int, std::chrono::milliseconds> m_settledAt; // when it was last answered, and well
+    QHash<int, std::chrono::milliseconds> m_settledAt; // time of the last successful result
     QSet<int> m_unasked;
-    QSet<int> m_anew; // no answer yet since askAnew()
-    QSet<int> m_unsent; // of those: not asked yet
+    QSet<int> m_anew; // no result yet since askAnew()
+    QSet<int> m_unsent; // those of m_anew not sent yet
     QSet<int> m_following; // their leader has changed since they last ran
     QSet<ProbeId> m_barred;
     std::optional<std::chrono::milliseconds> m_startedAt;
     std::chrono::milliseconds m_echoAt{0};
     std::chrono::milliseconds m_askedAt{0};
     std::chrono::milliseconds m_restUntil{0};
-    std::chrono::milliseconds m_unrested{0}; // of the rest before the last line
+    std::chrono::milliseconds m_unrested{0}; // the rest time that the last line skipped
     int m_slowdown = 1;
     bool m_hurried = false; // the next line does not wait for the rest
     bool m_really = false;
-    bool m_gone = false; // it cannot be asked any more
+    bool m_gone = false; // probes can no longer run
     bool m_troubled = false;
-    bool m_alone = false; // the machine has no place for channels beside the lasting one
+    bool m_alone = false; // the machine has no free slot for extra channels
 };
 } // namespace Core

@@ -11,15 +11,15 @@ namespace Core
 {
 namespace
 {
-// Words of POSIX only, tried on dash, bash and busybox. No here-document either, bash puts those
-// into /tmp, and a full disk is among the things to be diagnosed.
+// POSIX syntax only, tested on dash, bash and busybox. No here-documents: bash writes them to /tmp,
+// and the probes must work on a full disk.
 constexpr auto prologue = R"(LC_ALL=C; export LC_ALL; unset LANGUAGE
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin; export PATH
 n='
 '
 )";
 
-// busybox took the seconds after -t until 1.30, and knows -k since; coreutils since 8.5.
+// busybox needed -t before the seconds until 1.30, and supports -k since; coreutils since 8.5.
 constexpr auto findTimeout = R"(exec 2>/dev/null
 if timeout -k 1 9 true; then T='timeout -k 1'
 elif timeout 9 true; then T=timeout
@@ -33,7 +33,7 @@ exec sudo -n /usr/local/lib/binome/binome-query binome probe $probe;; esac
 '
 )";
 
-// As the scripts take it.
+// The probe in the form that the scripts expect.
 QByteArray wordsOf(const Probe &probe)
 {
     const qint64 seconds = std::max<qint64>(1, (probe.timeout.count() + 999) / 1000);
@@ -47,7 +47,7 @@ QByteArray wordsOf(const Probe &probe)
         + quoted(probe.traces.whole) + ' ' + QByteArray::number(probe.traces.wholeFactor);
 }
 
-// The part of `text` that stands behind the last "NONCE " on each of its lines.
+// The part of each line of `text` after its last "NONCE ".
 QList<QByteArray> markedLines(const QByteArray &text, const QByteArray &marker)
 {
     QList<QByteArray> marked;
@@ -132,8 +132,8 @@ Expected<MachineFacts> parseLook(const QByteArray &output, const QByteArray &non
 
 QByteArray livingScript(const QByteArray &marker)
 {
-    // By their environment, which a killed guard leaves to its command. A class around one letter,
-    // or this very pipeline would find itself.
+    // Finds probes by their environment, which a command keeps after its guard is killed. The
+    // brackets around one letter keep this pipeline from matching itself.
     const QByteArray pattern = '[' + marker.left(1) + ']' + marker.mid(1);
     return "cat /proc/[0-9]*/environ 2>/dev/null | tr '\\0' '\\n' | grep '^BINOME=" + pattern
         + "' | sort -u";
@@ -160,7 +160,7 @@ clockOffset(const QByteArray &answer, const QDateTime &arrived, std::chrono::mic
     const qint64 seconds = parts.first().toLongLong(&ok);
     if (!ok || seconds <= 0)
         return std::nullopt;
-    // busybox prints "%N" as it stands: then the middle of the second is the best guess.
+    // busybox prints "%N" literally. The middle of the second is then the best guess.
     bool fractions = false;
     const QByteArray digits = parts.value(1);
     const qint64 nanoseconds

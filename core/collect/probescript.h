@@ -4,8 +4,8 @@
 
 #include "core/provider/provider.h"
 
-// What is sent to a machine as the argument of one exec, so that later questions cost no new
-// process of sshd. Nothing is installed there and nothing is written on its disk.
+// The script sent to a machine as the argument of one exec, so that later probes start no new sshd
+// process. Nothing is installed on the machine or written to its disk.
 namespace Core
 {
 // One long-lived channel. Protocol, all in ASCII lines:
@@ -16,43 +16,43 @@ namespace Core
 //   machine: INDEX STATUS CENTISECONDS = the same bytes and status as the last time; where
 //                                        mayHold(), it may come together with the next answer
 //   machine: INDEX 0 CENTISECONDS !      more output than the cap
-//   machine: ~INDEX                      ask me that: it moved, by its traces
-// A probe ended by its time-out (status 124, 137 or 143) ends its line: what stands behind it is
-// asked again, and what hung is not followed by a second run nobody waits for. But for
-// "~" the machine does nothing unasked. End of input ends the script and what it runs; without
-// Perl, "!" and the end are seen when the running probe has ended. 45 seconds without input count
-// as its end.
+//   machine: ~INDEX                      the probe's traces changed: please request it
+// A probe that times out (status 124, 137 or 143) ends its line. The console requests the probes
+// after it again, so a hung probe is not followed by a run that is no longer awaited. Except for
+// "~", the machine does nothing without a request. End of input ends the script and its commands;
+// without Perl, "!" and the end are noticed only after the running probe has ended. 45 seconds
+// without input count as end of input.
 struct ChannelScript {
-    QList<Probe> probes; // INDEX is the place here
+    QList<Probe> probes; // INDEX is the position in this list
     QByteArray nonce; // random letters and digits
     QByteArray marker; // BINOME in each probe's environment, followed by its id: see livingScript()
     ProbeChannel kind = ProbeChannel::Fast;
 };
 Command channelCommand(const ChannelScript &channel, bool sudo);
-// Often asked, and quickly answered. While one hangs there, those before it in the line may seem
-// to, until livingScript() tells.
+// True for channels of frequent, fast probes. While one probe hangs there, those before it in the
+// line may also appear to hang, until livingScript() shows otherwise.
 bool mayHold(ProbeChannel kind);
 
 // `sh -c TEXT`, with `sudo -n` in front for a login that is not root.
 Command shellCommand(const QByteArray &script, bool sudo);
 
-// Looks for commands and paths: "c NAME", "p PATH", "u UID", "end" lines, each after `nonce` and a
-// blank.
+// Looks for commands and paths. Prints the lines "c NAME", "p PATH", "u UID" and "end", each
+// prefixed with `nonce` and a space.
 QByteArray lookScript(const QStringList &commands, const QStringList &paths,
                       const QString &rootPrefix, const QByteArray &nonce);
-// ParseFailed unless the last line is there.
+// Fails with ParseFailed if the last line is missing.
 Expected<MachineFacts> parseLook(const QByteArray &output, const QByteArray &nonce);
 
-// Ids of the probes of `marker` that are still alive on the machine, a line each. Asked for after a
-// reconnection, and when something hangs: a probe that `timeout` cannot kill (state D) must not be
-// started a second time.
+// Prints the IDs of the probes of `marker` that are still alive on the machine, one per line. Run
+// after a reconnection and when a probe hangs: a probe that `timeout` cannot kill (state D) must
+// not be started a second time.
 QByteArray livingScript(const QByteArray &marker);
 QStringList parseLiving(const QByteArray &output, const QByteArray &marker);
 
 QByteArray clockScript();
 
-// The machine's clock minus ours, from its answer that arrived at `arrived` (UTC). Half a second
-// uncertain on a machine whose `date` knows no fractions. None when the answer is no time.
+// The machine's clock minus ours, from its reply received at `arrived` (UTC). Accurate to half a
+// second if the machine's `date` prints no fractions. None if the reply is not a time.
 std::optional<std::chrono::milliseconds> clockOffset(const QByteArray &answer,
                                                      const QDateTime &arrived,
                                                      std::chrono::microseconds roundTrip);
@@ -62,7 +62,7 @@ inline bool timedOut(int status)
     return status == 124 || status == 137 || status == 143; // 143: busybox
 }
 
-// An id as it stands in a process title: letters, digits, ".", "-" and "_" alone.
+// The ID as it appears in a process title: only letters, digits, ".", "-" and "_".
 QByteArray plainId(const ProbeId &id);
 
 QByteArray randomNonce(); // 16 letters and digits

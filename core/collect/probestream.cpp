@@ -79,7 +79,7 @@ void ProbeStream::ask(const QList<int> &indexes, bool withEcho, bool really)
 
 void ProbeStream::ping()
 {
-    // Two on their way say as much as twenty; a machine that comes back has enough to read.
+    // Two pending pings are enough; more would only burden a recovering machine.
     if (!greeted() || m_finishing || m_ended || m_pings.size() >= 2)
         return;
     m_pings << std::chrono::steady_clock::now();
@@ -208,7 +208,7 @@ void ProbeStream::takeAnswer(const Frame &frame)
     }
     m_asked.removeFirst();
     if (timedOut(frame.status))
-        m_asked.clear(); // the script left the line
+        m_asked.clear(); // the script skipped the rest of the line
     m_waitingSince = m_clock.elapsed();
     m_overdueTold = false;
     const ProbeResult result = resultOf(frame);
@@ -245,7 +245,7 @@ void ProbeStream::fail(const Error &error)
     emit broken(error);
 }
 
-// "sudo: a password is required" says more than that the channel is gone.
+// A message such as "sudo: a password is required" is more useful than "channel closed".
 Error ProbeStream::endedWith(int status) const
 {
     const QString words = QString::fromUtf8(redacted(m_errorTail)).trimmed();

@@ -19,13 +19,13 @@ struct ProbeStreamSetup {
 };
 
 Error tooLate(const Probe &probe); // not answered within its time-out
-// In place of an answer that does not come.
+// A placeholder result for a probe that does not reply.
 ProbeResult noAnswer(const NodeName &machine, const Probe &probe, const Clock &clock,
                      const Error &error);
 
-// One long-lived channel of a machine, from its exec to its end. Main thread. Whoever owns it says
-// when to ask; at most one line of probes is on its way at any time, so that a probe is never
-// started while its predecessor runs.
+// One long-lived channel to a machine, from its exec to its end. Main thread. The owner decides
+// when to run probes. At most one line of probes is in progress at any time, so a probe never
+// starts while its previous run is alive.
 class ProbeStream : public QObject
 {
     Q_OBJECT
@@ -36,33 +36,33 @@ public:
     bool greeted() const { return m_parser.greeted(); }
     ReaderKind reader() const { return m_reader; } // None until greeted
     bool idle() const { return greeted() && m_asked.isEmpty() && !m_finishing && !m_ended; }
-    bool ended() const { return m_ended; } // then nothing of it is alive on the machine
-    // What may run on the machine as far as we know: the first that has not been answered and,
-    // where answers are held, the commands asked behind it.
+    bool ended() const { return m_ended; } // then none of its processes remain on the machine
+    // The probes that may be running on the machine: the first unanswered one and, if results may
+    // be held back, the commands queued after it.
     QList<int> running() const;
-    // The machine was asked which commands are alive there: the others are done.
+    // Takes the list of commands that are alive on the machine, and marks the others as done.
     void keepAlive(const QStringList &plainIds);
 
-    bool late() const { return m_overdueTold; } // what runs is overdue, and that was told
-    // Only when idle(). `really`: whatever the traces of a question say.
+    bool late() const { return m_overdueTold; } // the running probe was reported as overdue
+    // Only when idle(). `really`: run the probes even if their traces are unchanged.
     void ask(const QList<int> &indexes, bool withEcho, bool really = false);
     void ping(); // an echo; answered at once when idle, and always on a Heavy channel
     // Pings unless an echo is already expected. Returns false if the echo may be delayed.
     bool requestEcho();
     void pingIfSilent(); // the reader exits if the console sends nothing for a long time
     void finish(); // end of input
-    // What runs when an answer is later than its time-out + 1 s, told once; empty: the hello is
-    // late (10 s).
+    // Returns the running probes, once, when a result is later than its timeout + 1 s. An empty
+    // list means that the hello is late (10 s).
     std::optional<QList<int>> newlyOverdue();
 
 signals:
     void started();
-    // One for each probe asked, in order. same: as the answer before it.
+    // Emitted for each requested probe, in order. `same`: equal to its previous result.
     void answered(int index, const Core::ProbeResult &result, bool same);
     void echoed(std::chrono::microseconds roundTrip);
-    void moved(int index); // by its traces: the answer may be another one now
-    void broken(const Core::Error &error); // not understood: to be replaced
-    void closed(); // nothing comes after it
+    void moved(int index); // its traces changed, so its output may have too
+    void broken(const Core::Error &error); // invalid data; the stream must be replaced
+    void closed(); // the last signal
 
 private:
     void take(const QByteArray &bytes);
@@ -79,17 +79,17 @@ private:
     const Clock &m_clock;
     FrameParser m_parser;
     std::unique_ptr<Stream> m_stream;
-    QList<int> m_asked; // in the order of the answers to come
-    QSet<int> m_done; // of those: no longer alive
+    QList<int> m_asked; // in the order of the expected results
+    QSet<int> m_done; // those of m_asked that are no longer alive
     QMap<int, ProbeResult> m_last; // what `same` refers to
     std::chrono::milliseconds m_waitingSince{0};
     std::chrono::milliseconds m_lastWrite{0};
     ReaderKind m_reader = ReaderKind::None;
-    QList<std::chrono::steady_clock::time_point> m_pings; // echoes on their way, oldest first
+    QList<std::chrono::steady_clock::time_point> m_pings; // pending echoes, oldest first
     bool m_overdueTold = false;
     bool m_finishing = false;
     bool m_broken = false;
     bool m_ended = false;
-    QByteArray m_errorTail; // what the shell itself said: "sudo: a password is required"
+    QByteArray m_errorTail; // the shell's own stderr, such as "sudo: a password is required"
 };
 } // namespace Core

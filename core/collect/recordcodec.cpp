@@ -10,7 +10,7 @@ namespace
 {
 enum class RecordKind : quint8 { Header = 1, Answer, Same, Contact };
 
-// Arguments are kept as words: numbers in a recording have the form they had on the screen in C.
+// Arguments are stored as text, so numbers keep their displayed form in the C locale.
 void writeError(QDataStream &to, const std::optional<Error> &error)
 {
     to << error.has_value();

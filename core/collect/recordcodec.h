@@ -6,7 +6,7 @@
 
 #include <QDataStream>
 
-// One record as bytes; part of recording, apart so that each half can be read at once.
+// Encodes and decodes one record. Kept apart from recording.cpp so that both files stay short.
 namespace Core
 {
 constexpr auto recordStreamVersion = QDataStream::Qt_6_0;
@@ -14,7 +14,7 @@ using LastResults = QHash<std::pair<NodeName, ProbeId>, ProbeResult>;
 
 void writeHeader(QDataStream &to, const RecordingHeader &header);
 void writeRecord(QDataStream &to, const Record &record, LastResults &last);
-// False: not understood.
+// Returns false if the data is invalid.
 bool readHeader(QDataStream &from, RecordingHeader &header);
 bool readRecord(QDataStream &from, Record &record, LastResults &last);
 } // namespace Core

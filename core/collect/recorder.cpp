@@ -146,7 +146,7 @@ Recorder::Recorder(QString folder, RecordingHeader header, const Clock &clock,
 Recorder::~Recorder()
 {
     handOver();
-    // Behind everything that was added; quit() alone would leave that unwritten.
+    // Queued after all added records; quit() alone would leave them unwritten.
     postFinalCall(m_writer, [writer = m_writer, thread = &m_thread] {
         writer->finish();
         thread->quit();
@@ -156,7 +156,7 @@ Recorder::~Recorder()
 
 void Recorder::add(const ProbeResult &result)
 {
-    post({{}, result}); // redacted where it is written, off the main thread
+    post({{}, result}); // redacted by the writer, off the main thread
 }
 
 void Recorder::add(const NodeName &machine, const Contact &contact)

@@ -14,11 +14,12 @@
 namespace Core
 {
 struct RecorderLimits {
-    qint64 fileBytes = 4 * 1024 * 1024; // then the next file
+    qint64 fileBytes = 4 * 1024 * 1024; // a new file starts at this size
     qint64 folderBytes = 448 * 1024 * 1024; // of all recordings there; the oldest are deleted
-    std::chrono::milliseconds fileTime = std::chrono::hours(1); // then the next file
+    std::chrono::milliseconds fileTime = std::chrono::hours(1); // a new file starts after this
     std::chrono::milliseconds fullDetail = std::chrono::hours(24); // older files are thinned
-    // How often the file is flushed, which is what a crash may lose, and one old file is thinned.
+    // The interval at which the file is flushed and one old file is thinned. A crash loses at most
+    // this much.
     std::chrono::milliseconds upkeep = std::chrono::seconds(5);
 };
 
@@ -31,7 +32,7 @@ class Recorder : public QObject
 public:
     Recorder(QString folder, RecordingHeader header, const Clock &clock, RecorderLimits limits = {},
              QObject *parent = nullptr);
-    ~Recorder() override; // what was added is in the file afterwards
+    ~Recorder() override; // writes all pending records
 
     void add(const ProbeResult &result);
     void add(const NodeName &machine, const Contact &contact);
@@ -43,7 +44,7 @@ signals:
 
 private:
     class Writer;
-    // When it was observed, and what.
+    // Records with the time at which each was observed.
     using Due = QList<std::pair<QDateTime, Record>>;
     void post(Record record);
     void handOver();

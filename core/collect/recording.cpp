@@ -17,8 +17,8 @@ constexpr char endMagic[] = "BINOMEND";
 constexpr quint32 version = 1;
 constexpr quint32 blockTag = 0x424c4f4b; // "BLOK"
 constexpr quint32 indexTag = 0x494e4458; // "INDX"
-constexpr qsizetype fullBlock = 256 * 1024; // compresses well, and is read in a moment
-constexpr quint32 largestBlock = 32 * 1024 * 1024; // compressed; of a file, not of ours
+constexpr qsizetype fullBlock = 256 * 1024; // compresses well, and is quick to read
+constexpr quint32 largestBlock = 32 * 1024 * 1024; // compressed; a limit for reading only
 constexpr quint32 largestContent = 64 * 1024 * 1024;
 
 quint32 checkOf(const QByteArray &data)
@@ -32,7 +32,7 @@ Error noRecording()
     return {ErrorKind::ParseFailed, Message::tr("This file is not a recording"), {}};
 }
 
-// The content of the next block; none: the blocks end here, properly when `tag` is the index's.
+// The content of the next block; none: no more blocks. The end is clean if `tag` is the index tag.
 std::optional<QByteArray> nextBlock(QDataStream &from, quint32 &tag)
 {
     quint32 size = 0;
@@ -48,13 +48,13 @@ std::optional<QByteArray> nextBlock(QDataStream &from, quint32 &tag)
     QByteArray data(size, Qt::Uninitialized);
     if (from.readRawData(data.data(), int(size)) != int(size) || checkOf(data) != check)
         return std::nullopt;
-    // qCompress writes the length in front, and qUncompress believes it.
+    // qCompress prefixes the length, and qUncompress trusts it.
     if (qFromBigEndian<quint32>(data.constData()) > largestContent)
         return std::nullopt;
     return qUncompress(data);
 }
 
-// False: something in the block is not understood.
+// Returns false if the block contains invalid data.
 bool takeBlock(const QByteArray &content, Recording &recording, LastResults &last, bool first)
 {
     QDataStream from(content);
@@ -135,7 +135,7 @@ Expected<void> RecordingWriter::add(const Record &record)
     return m_block.size() >= fullBlock ? flush() : Expected<void>();
 }
 
-// Most answers are as before, and looking for secrets takes longer than comparing.
+// Most results are unchanged, and comparing is faster than searching for secrets.
 Record RecordingWriter::redactedRecord(const Record &record)
 {
     const auto *result = std::get_if<ProbeResult>(&record.what);

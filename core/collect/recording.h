@@ -9,7 +9,7 @@
 
 #include <variant>
 
-// What the collector saw, in a file: to be looked at again where no cluster is. Format (numbers
+// A file of the collector's observations, for replay without the cluster. Format (numbers
 // big-endian, as QDataStream writes them):
 //   "BINOMREC", quint32 version
 //   blocks: quint32 "BLOK", quint32 size, quint32 check (first 4 bytes of SHA-256 of the data),
@@ -20,9 +20,10 @@
 // to its last whole block.
 namespace Core
 {
-// Whether `now` says what `before` said, whenever they came; false without one before.
+// Whether both results have the same content, ignoring their times. False if there is no previous
+// result.
 bool sameAnswer(const ProbeResult &before, const ProbeResult &now);
-// The result without what looks like a secret, as it may be shown and stored.
+// Removes anything that looks like a secret, so that the result can be shown and stored.
 ProbeResult withoutSecrets(ProbeResult result);
 
 struct RecordedMachine {
@@ -38,7 +39,7 @@ struct RecordingHeader {
     friend bool operator==(const RecordingHeader &, const RecordingHeader &) = default;
 };
 
-// Answers of probes and of BMCs (probe "bmc.power"), and the states of our connections.
+// A record is a probe result, a BMC result (probe "bmc.power") or a connection state.
 struct RecordedContact {
     NodeName machine;
     Contact contact;
@@ -56,11 +57,11 @@ class RecordingWriter
 public:
     // Does not own the device, which is open for writing and empty.
     RecordingWriter(QIODevice &device, const RecordingHeader &header);
-    // Storage when the disk is full or gone. Redacted here; an answer equal to the last one of its
-    // probe takes a few bytes.
+    // Fails with Storage if the disk is full or gone. Redacts the record. A result equal to its
+    // probe's previous one takes only a few bytes.
     Expected<void> add(const Record &record);
-    Expected<void> flush(); // the records so far, as a block: at most these can be lost
-    Expected<void> finish(); // flush, and the index
+    Expected<void> flush(); // writes pending records as a block; only pending ones can be lost
+    Expected<void> finish(); // flushes, then writes the index
     qint64 size() const { return m_written; } // bytes in the file
 
 private:
@@ -69,7 +70,7 @@ private:
         qint64 at;
     };
     struct Seen {
-        QByteArray output; // as it came
+        QByteArray output; // before redaction
         QByteArray errors;
         ProbeResult clean;
     };
@@ -89,10 +90,9 @@ private:
 struct Recording {
     RecordingHeader header;
     QList<Record> records;
-    bool complete = false; // false: cut short or damaged, these are the records before that
+    bool complete = false; // false: truncated or damaged; holds the records up to there
 };
-// ParseFailed when it is no recording or of a newer version, or when not even the header is there;
-// Storage when the device cannot be read. Whatever the bytes are, memory stays below 64 MiB a
-// block.
+// Fails with ParseFailed if the data is not a recording, has a newer version or lacks the header,
+// and with Storage if the device cannot be read. Uses less than 64 MiB per block for any input.
 Expected<Recording> readRecording(QIODevice &device);
 } // namespace Core

@@ -15,6 +15,6 @@ void appendRecording(Recording &recording, const Recording &later);
 // contact with a machine changed.
 Recording thinned(const Recording &recording, const QList<RecordedPeriod> &kept);
 
-// Replaces the file by its thinned form. After an error it is as it was.
+// Replaces the file by its thinned form. After an error the file is unchanged.
 Expected<void> thinFile(const RecordingFolder &folder, const RecordingFile &file);
 } // namespace Core

@@ -53,7 +53,7 @@ void RecordPlayer::addResult(const ProbeResult &result)
     const Known known = m_known.value(result.probe);
     const bool lost = result.error && result.error->kind != ErrorKind::ParseFailed;
     LastSeen seen{result.at, result.duration, known.probe.period, lost};
-    if (lost) // the age is that of the last answer
+    if (lost) // keeps the age of the last result
         seen.at = m_store.lastSeen(result.machine, result.probe).value_or(LastSeen()).at;
     ProbeResult &before = m_last[{result.machine, result.probe}];
     const bool same = sameAnswer(before, result);
@@ -76,7 +76,7 @@ void RecordPlayer::addPower(const ProbeResult &result)
     m_patches << powerPatch(result);
 }
 
-// Which providers a machine had is not recorded; whose questions it answered is.
+// A machine's providers are not recorded, so they are inferred from the probes it answered.
 void RecordPlayer::addProvider(const NodeName &machine, const QString &id)
 {
     QStringList &ids = m_providers[machine];

@@ -7,22 +7,22 @@
 
 namespace Core
 {
-// Puts records into a store as the collector put them when they were made. Any one thread, that of
-// the store.
+// Applies records to a store as the collector did when they were recorded. Use it on the store's
+// thread.
 class RecordPlayer
 {
 public:
     RecordPlayer(SnapshotStore &store, const RecordingHeader &header);
 
-    void reset(); // as before the first record
-    void add(const Record &record); // seen at publish()
+    void reset(); // to the state before the first record
+    void add(const Record &record); // takes effect at publish()
     void publish(); // one publication, if a fact changed
     // Starts again with only the records at these positions (see RecordIndex), and publishes.
     void jumpTo(const QList<Record> &records, const QList<qsizetype> &positions);
 
 private:
     struct Known {
-        QString provider; // empty: of another release
+        QString provider; // empty: recorded by another release
         Probe probe{.period = {}};
     };
     void addResult(const ProbeResult &result);
@@ -32,8 +32,8 @@ private:
     SnapshotStore &m_store;
     const RecordingHeader m_header;
     QHash<ProbeId, Known> m_known;
-    QHash<std::pair<NodeName, ProbeId>, ProbeResult> m_last; // to leave out what is as before
-    QHash<NodeName, QStringList> m_providers; // by what answered
+    QHash<std::pair<NodeName, ProbeId>, ProbeResult> m_last; // to skip unchanged results
+    QHash<NodeName, QStringList> m_providers; // inferred from the results
     QList<Patch> m_patches;
 };
 } // namespace Core

@@ -70,12 +70,12 @@ void Replay::seek(Milliseconds position)
 
 void Replay::tick()
 {
-    // A machine that slept does not make the recording leap.
+    // The replay must not jump ahead after the workstation was suspended.
     const qint64 passed = std::min<qint64>(m_sinceTick.restart(), 1000);
     advance(Milliseconds(std::llround(double(passed) * m_speed)));
 }
 
-// In steps, so that what happened one after another is told one after another.
+// Advances in steps, so that successive events are reported in order.
 void Replay::advance(Milliseconds time)
 {
     constexpr auto step = 500ms;

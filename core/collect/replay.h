@@ -11,7 +11,7 @@
 
 namespace Core
 {
-// The time of a recording.
+// A clock that follows the time of a recording.
 class ReplayClock final : public Clock
 {
 public:
@@ -25,7 +25,7 @@ private:
     std::chrono::milliseconds m_position{0};
 };
 
-// A recording shown again under its own clock. Main thread; a tick reads what is due and returns.
+// Replays a recording with its own clock. Main thread; each tick reads the due records and returns.
 class Replay : public QObject
 {
     Q_OBJECT
@@ -45,15 +45,15 @@ public:
     double speed() const { return m_speed; }
     bool playing() const { return m_timer.isActive(); }
 
-    void play(); // from the beginning again when it is at its end
+    void play(); // restarts from the beginning if at the end
     void pause();
-    void setSpeed(double speed); // seconds of the recording a second; kept within the two above
-    void seek(std::chrono::milliseconds position); // kept within the recording
-    void advance(std::chrono::milliseconds time); // of the recording; what the timer does
+    void setSpeed(double speed); // recorded seconds per second; clamped to the limits above
+    void seek(std::chrono::milliseconds position); // clamped to the recording
+    void advance(std::chrono::milliseconds time); // in recorded time; the timer calls this
 
 signals:
     void moved(std::chrono::milliseconds position); // ten times a second at most while it plays
-    void jumped(); // by seek(): curves have a cut there
+    void jumped(); // emitted by seek(); graphs have a break there
     void playingChanged(bool playing);
 
 private:
@@ -65,7 +65,7 @@ private:
     ReplayClock m_clock;
     SnapshotStore m_store;
     RecordPlayer m_player;
-    qsizetype m_next = 0; // record
+    qsizetype m_next = 0; // index of the next record
     double m_speed = 1;
     QTimer m_timer;
     QElapsedTimer m_sinceTick;

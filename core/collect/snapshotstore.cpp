@@ -29,7 +29,7 @@ std::optional<std::chrono::milliseconds> SnapshotStore::age(const EvidenceRef &e
     const std::optional<LastSeen> seen = lastSeen(evidence.machine, evidence.probe);
     if (!seen || !seen->at.isValid())
         return std::nullopt;
-    // A workstation's clock may be set back; an answer from the future is new, not negative.
+    // The workstation's clock may be set back; a result from the future gets an age of 0.
     return std::chrono::milliseconds(std::max<qint64>(0, seen->at.msecsTo(m_clock.now())));
 }
 

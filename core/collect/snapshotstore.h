@@ -18,19 +18,20 @@ namespace Core
 struct LastSeen {
     QDateTime at; // arrival of the answer, workstation's clock, UTC
     std::chrono::milliseconds duration{0}; // of the probe on the machine
-    std::chrono::milliseconds period{0}; // how often it is asked
+    std::chrono::milliseconds period{0}; // the polling interval
     bool overdue = false; // later than its time-out + 1 s: its facts are not fresh
 };
 
-// Our path to a machine, measured; not part of the snapshot, since it changes with every answer.
+// Measurements of the connection to a machine. Not part of the snapshot, since they change with
+// every reply.
 struct PathState {
     std::optional<std::chrono::microseconds> roundTrip; // smoothed, request to answer
     std::optional<std::chrono::milliseconds> clockOffset; // machine's clock minus ours
     QDateTime lastByte; // UTC
 };
 
-// The current snapshot, the last output of each probe as evidence, and who saw what when. Main
-// thread.
+// Holds the current snapshot, the last output of each probe as evidence, and the time of each
+// observation. Main thread.
 class SnapshotStore : public QObject
 {
     Q_OBJECT
@@ -43,7 +44,7 @@ public:
     std::optional<LastSeen> lastSeen(const NodeName &machine, const ProbeId &probe) const;
     // Age of a fact now; none when it was never seen.
     std::optional<std::chrono::milliseconds> age(const EvidenceRef &evidence) const;
-    AgeOf ages() const; // the same, for those who judge by it; the store has to outlive it
+    AgeOf ages() const; // age() as a function object; the store must outlive it
     PathState path(const NodeName &machine) const;
 
     // The machines of the profile, before anything is known.
@@ -52,7 +53,7 @@ public:
                const ClusterKind *lastKnown = nullptr);
     void apply(const QList<Patch> &patches); // publishes only when a fact changed
     void setEvidence(const ProbeResult &result, const LastSeen &seen);
-    // The answer was as before, or is late: the evidence stays.
+    // For an unchanged or late result. The evidence is kept.
     void seenAgain(const NodeName &machine, const ProbeId &probe, const LastSeen &seen);
     void setPath(const NodeName &machine, const PathState &path);
 
