@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Fakes and real daemons on the loopback that the tests of this folder, and others, start themselves.
+# Fake and real servers on the loopback interface, started by the tests in this folder and others.
 file(GLOB fake_sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/*.cpp)
 list(FILTER fake_sources EXCLUDE REGEX "/tst_[^/]*\\.cpp$")
 if(WIN32)

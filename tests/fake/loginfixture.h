@@ -22,14 +22,14 @@ inline bool fill(const QString &path, const QByteArray &text)
     return file.open(QIODevice::WriteOnly) && file.write(text) == text.size();
 }
 
-// Each test is one connection to a server made for it; its questions are answered by plan.
+// Each test makes one connection to its own server, and answers the prompts from a script.
 class LoginFixture : public QObject
 {
     Q_OBJECT
 private slots:
     void init()
     {
-        qunsetenv("SSH_AUTH_SOCK"); // of whoever runs the tests
+        qunsetenv("SSH_AUTH_SOCK"); // ignore the developer's agent
         m_folder = std::make_unique<QTemporaryDir>();
         qputenv("HOME", QFile::encodeName(m_folder->path())); // no default keys either
         m_knownHosts = m_folder->filePath(QStringLiteral("known_hosts"));
@@ -70,7 +70,7 @@ protected:
         QVERIFY(fill(m_knownHosts, line.toLatin1() + server.hostKeyLine() + '\n'));
     }
 
-    // Answers every question by the plan of the test; returns when the connection is decided.
+    // Answers every prompt as the test specifies. Returns once the connection succeeds or fails.
     void connectTo(const SshEndpoint &endpoint)
     {
         m_session = std::make_unique<SshSession>(endpoint);
@@ -100,8 +100,8 @@ protected:
     QString m_knownHosts;
     std::unique_ptr<SshSession> m_session;
     bool m_trust = true;
-    QList<std::optional<QString>> m_answers; // to secrets, in turn; the last one for ever
-    QList<HostKeyQuestion> m_hostKeys; // asked
-    QList<SecretQuestion> m_secrets; // asked
+    QList<std::optional<QString>> m_answers; // for secret prompts, in order; the last repeats
+    QList<HostKeyQuestion> m_hostKeys; // prompts received
+    QList<SecretQuestion> m_secrets; // prompts received
 };
 } // namespace LoginTests

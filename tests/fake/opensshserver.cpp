@@ -119,7 +119,7 @@ bool OpenSshServer::listens()
 bool OpenSshServer::start(const QStringList &options, const QString &hostKeyType, int hostKeyBits)
 {
     if (user() == QLatin1String("root"))
-        QDir().mkpath(QStringLiteral("/run/sshd")); // where sshd separates its privileges
+        QDir().mkpath(QStringLiteral("/run/sshd")); // sshd's privilege separation directory
     if (!makeKey(QStringLiteral("host_key"), hostKeyType, hostKeyBits)
         || !makeKey(QStringLiteral("user_key"), QStringLiteral("ed25519"))
         || !authorise(QStringLiteral("user_key.pub")))
@@ -167,8 +167,8 @@ int OpenSshServer::connections() const
     return int(childrenOf(m_process.processId()).size());
 }
 
-// With what is below: the child of a separated sshd (for root too since OpenSSH 9.8) holds the
-// socket as well and goes on without the process that watches it.
+// Also ends their children: with privilege separation (for root too since OpenSSH 9.8) the child
+// holds the socket as well, and outlives its monitor process.
 void OpenSshServer::endConnections() const
 {
     QList<qint64> pids = childrenOf(m_process.processId());

@@ -5,13 +5,13 @@
 #include <QProcess>
 #include <QTemporaryDir>
 
-// A real sshd on a loopback port that the system chooses, for the current user, with keys and
-// configuration of its own in a temporary folder. Its session lives as long as the object.
+// A real sshd for the current user, on a loopback port that the system chooses, with its own keys
+// and configuration in a temporary folder. It runs as long as the object exists.
 class OpenSshServer
 {
 public:
-    // `options`: more lines of sshd_config; they win over the defaults here. Empty host key type:
-    // none is made, the caller's options name one.
+    // `options`: extra sshd_config lines, which override the defaults. With an empty host key type
+    // no key is generated, and `options` must name one.
     bool start(const QStringList &options = {},
                const QString &hostKeyType = QStringLiteral("ed25519"), int hostKeyBits = 0);
     ~OpenSshServer();
@@ -24,11 +24,11 @@ public:
     QString knownHosts() const { return path(QStringLiteral("known_hosts")); }
     QString hostKeyLine() const; // "type base64" of the server
     void trustHostKey(const QString &knownHosts
-                      = {}) const; // writes it there, by default knownHosts()
-    // The processes that serve a connection each; ending them is what a reboot looks like.
+                      = {}) const; // appends to that file; default: knownHosts()
+    // The per-connection processes. Ending them simulates a reboot.
     int connections() const;
     void endConnections() const;
-    QByteArray log() const; // what sshd said, for a failed test
+    QByteArray log() const; // sshd's log, for a failed test
     // Makes a key pair at path(name); false when ssh-keygen failed. format: ssh-keygen's -m.
     bool makeKey(const QString &name, const QString &type, int bits = 0,
                  const QString &passphrase = {}, const QString &format = {}) const;

@@ -114,7 +114,7 @@ int Connection::publicKey(ssh_session, const char *, ssh_key_struct *, char stat
     if (!self(user).m_behaviour.publicKeyFirst)
         return SSH_AUTH_DENIED;
     if (state != SSH_PUBLICKEY_STATE_VALID)
-        return SSH_AUTH_SUCCESS; // the question whether the key would do
+        return SSH_AUTH_SUCCESS; // the client only asks whether the key is acceptable
     self(user).offer(SSH_AUTH_METHOD_PASSWORD);
     return SSH_AUTH_PARTIAL;
 }
@@ -157,7 +157,7 @@ void Connection::endOfInput(ssh_session, ssh_channel channel, void *user)
         running->second->closeWriteChannel();
 }
 
-// What the processes said meanwhile, and their ends.
+// Forwards the processes' new output and their exits.
 void Connection::relay()
 {
     for (auto it = m_running.begin(); it != m_running.end();) {
@@ -177,7 +177,7 @@ void Connection::relay()
     }
 }
 
-// 0: dealt with, also by silence; 1: the library declines.
+// Returns 0 if handled, even without a reply, or 1 to let the library decline.
 int Connection::otherMessage(ssh_session, ssh_message message, void *user)
 {
     Connection &connection = self(user);
@@ -234,7 +234,7 @@ void Connection::serve(ssh_bind bind, socket_t fd)
     setCallbacks();
     if (ssh_handle_key_exchange(m_session) != SSH_OK)
         return;
-    QEventLoop processes; // of this thread, which is none of Qt's
+    QEventLoop processes; // needed because this is not a Qt thread
     m_joined = ssh_event_add_session(m_event, m_session) == SSH_OK;
     while (!m_stop && ssh_is_connected(m_session) != 0) {
         if (m_loggedIn && m_behaviour.deaf)
@@ -283,7 +283,7 @@ SshServer::SshServer(SshServerBehaviour behaviour, QObject *parent)
     ssh_string_free_char(text);
     const bool no = false;
     ssh_bind_options_set(m_bind->bind, SSH_BIND_OPTIONS_PROCESS_CONFIG, &no);
-    ssh_bind_options_set(m_bind->bind, SSH_BIND_OPTIONS_IMPORT_KEY, key); // takes it
+    ssh_bind_options_set(m_bind->bind, SSH_BIND_OPTIONS_IMPORT_KEY, key); // takes ownership
     if (!m_behaviour.version.isEmpty())
         ssh_bind_options_set(m_bind->bind, SSH_BIND_OPTIONS_BANNER,
                              m_behaviour.version.constData());

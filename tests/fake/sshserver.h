@@ -11,30 +11,30 @@
 #include <thread>
 #include <vector>
 
-// What an sshd of one's own cannot be made to do. Values; read by the serving threads.
+// Behaviour that a real sshd cannot be configured for. Plain values, read by the serving threads.
 struct SshServerBehaviour {
     QByteArray noise; // sent before the version line
     bool noiseOnly = false; // and nothing after it
     bool keyboardInteractive = false; // asks "Password: " and "Token: "
     bool publicKeyOffered = false; // and every key refused
     bool passwordOffered = true;
-    bool publicKeyFirst = false; // any key is half a login, the password the other half
-    QByteArray password = "right"; // empty: none is
+    bool publicKeyFirst = false; // accepts any key, then also requires the password
+    QByteArray password = "right"; // empty: no password is accepted
     QByteArray token = "123456";
-    bool tokenShown = true; // while it is typed
-    QByteArray user; // who alone may log in with a password; empty: anybody
-    int thinkMilliseconds = 0; // before each answer of a login
-    bool neverAnswers = false; // keyboard-interactive; channel requests, after a login
-    bool deaf = false; // reads nothing after a login, as a machine that stopped
-    // Run for each command, which it finds in SSH_ORIGINAL_COMMAND, as sshd's ForceCommand is;
-    // empty: nothing is run.
+    bool tokenShown = true; // echoed while it is typed
+    QByteArray user; // the only user who may log in with a password; empty: any
+    int thinkMilliseconds = 0; // delay before each authentication reply
+    bool neverAnswers = false; // to keyboard-interactive, or to channel requests after login
+    bool deaf = false; // reads nothing after login, like a hung machine
+    // Runs for each command, which it gets in SSH_ORIGINAL_COMMAND, like sshd's ForceCommand.
+    // Empty: nothing is run.
     QString program;
     QProcessEnvironment environment;
-    QByteArrayList output; // of any command, when nothing is run
-    int pieceMilliseconds = 0; // between two pieces of it
-    bool cut = false; // the connection, after the last piece
+    QByteArrayList output; // sent for any command if `program` is empty
+    int pieceMilliseconds = 0; // delay between two pieces of `output`
+    bool cut = false; // drops the connection after the last piece
     int exitStatus = 0;
-    QByteArray version; // behind "SSH-2.0-"; empty: libssh's own
+    QByteArray version; // follows "SSH-2.0-"; empty: libssh's default
 };
 
 // An SSH server on libssh's server side, on a loopback port that the system chooses, with a host
@@ -48,7 +48,7 @@ public:
     int port() const { return serverPort(); }
     QByteArray hostKeyLine() const { return m_hostKeyLine; } // "ssh-ed25519 AAAA..."
     int logins() const { return m_logins; }
-    void hangUp(); // on everybody, without a word; when it returns it is done
+    void hangUp(); // drops all connections without notice; synchronous
 
 protected:
     void incomingConnection(qintptr fd) override;

@@ -11,10 +11,10 @@ using namespace LoginTests;
 
 namespace
 {
-// What OpenSSH 6.0 with an RSA key offers at best, said by a newer one.
+// Makes a newer sshd offer the best that OpenSSH 6.0 with an RSA key does.
 QStringList oldOptions()
 {
-    // It announces SHA-2 signatures whatever it is told to take, so those of users stay allowed.
+    // sshd announces SHA-2 signatures whatever it accepts, so they stay allowed for user keys.
     return {QStringLiteral("HostKeyAlgorithms ssh-rsa"),
             QStringLiteral("KexAlgorithms diffie-hellman-group14-sha1"),
             QStringLiteral("Ciphers aes128-cbc"), QStringLiteral("MACs hmac-sha1"),
@@ -43,7 +43,7 @@ QByteArray oldOffer()
 }
 } // namespace
 
-// Servers that know nothing but old algorithms.
+// Servers that support only old algorithms.
 class TstOldServers : public LoginFixture
 {
     Q_OBJECT
@@ -65,8 +65,8 @@ void TstOldServers::oldServerIsRefusedWithAdvice()
              qPrintable(errorText()));
 }
 
-// As it arrives when this end was slow: the library then says of a closed socket what it should
-// say of the algorithms.
+// This happens when the client is slow: the library then reports a closed socket instead of the
+// algorithm mismatch.
 void TstOldServers::oldServerThatSaysAllAtOnceIsRefusedWithAdvice()
 {
     QTcpServer server;

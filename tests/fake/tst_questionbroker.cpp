@@ -16,8 +16,8 @@ namespace
 constexpr int deadline = 30'000;
 } // namespace
 
-// What a person is asked when several connections ask alike: machines behind one jump host, which
-// opens no way on here; its own questions are all that matters.
+// The prompts that the user sees when several connections need the same answer. The machines are
+// behind one jump host, which forwards nothing here; only its own prompts matter.
 class TstQuestionBroker : public QObject
 {
     Q_OBJECT
@@ -51,12 +51,12 @@ private:
     std::vector<std::unique_ptr<SshSession>> m_sessions;
     QList<SecretQuestion> m_asked;
     QList<HostKeyQuestion> m_hostKeys;
-    QList<std::optional<QString>> m_answers; // given at once, while there are any
+    QList<std::optional<QString>> m_answers; // used immediately, while any remain
 };
 
 void TstQuestionBroker::init()
 {
-    qunsetenv("SSH_AUTH_SOCK"); // of whoever runs the tests
+    qunsetenv("SSH_AUTH_SOCK"); // ignore the developer's agent
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("HOME", QFile::encodeName(m_folder->path())); // no default keys either
     m_knownHosts = m_folder->filePath(QStringLiteral("known_hosts"));
@@ -148,7 +148,7 @@ void TstQuestionBroker::laterMachineIsNotAskedAgain()
     connectBehind(gate, QStringLiteral("node1"));
     QTRY_COMPARE_WITH_TIMEOUT(ended(TransportState::Lost), 1, deadline);
     connectBehind(gate, QStringLiteral("node2"));
-    m_sessions.front()->open(); // and the first one comes back
+    m_sessions.front()->open(); // the first one reconnects
     QTRY_COMPARE_WITH_TIMEOUT(gate.logins(), 3, deadline);
     QCOMPARE(m_asked.size(), 1);
 }
@@ -247,7 +247,7 @@ void TstQuestionBroker::passwordTypedTooLateServesTheNextConnection()
     session.open();
     QTRY_COMPARE_WITH_TIMEOUT(session.state(), TransportState::Ready, deadline);
     QCOMPARE(m_asked.size(), 1);
-    QCOMPARE(m_secrets->texts(), QStringList{QStringLiteral("right")}); // kept, as was wished
+    QCOMPARE(m_secrets->texts(), QStringList{QStringLiteral("right")}); // saved, as requested
 }
 
 void TstQuestionBroker::rememberedSecretIsNotAsked()
@@ -264,7 +264,7 @@ void TstQuestionBroker::rememberedSecretIsNotAsked()
     QCOMPARE(m_asked.size(), 0);
 }
 
-// A cluster is added by an address; its session knows names, and starts with an empty memory.
+// A cluster is added by address, but its session uses names and starts with no cached secrets.
 void TstQuestionBroker::whatTheFirstNodeWasToldServesItsCluster()
 {
     SshServer node;

@@ -308,7 +308,7 @@ void TstSshExec::aFloodWaitsForTheWindow()
     connect(stream.get(), &Stream::data, this,
             [&](const QByteArray &bytes) { got += bytes.size(); });
     QSignalSpy closed(stream.get(), &Stream::closed);
-    // A window that is busy: this thread takes nothing, and only looks how much arrives.
+    // Simulates a busy GUI: this thread handles no events, and only checks how much arrives.
     const QDeadlineTimer busy(2000);
     while (!busy.hasExpired() && m_session->bytesReceived() < all / 2)
         std::this_thread::yield();
@@ -339,7 +339,7 @@ void TstSshExec::deletingAStreamEndsTheRemoteProcess()
                               .arg(QString::fromLatin1(heard.trimmed()));
     QCOMPARE(output(shell(alive)).out, QByteArray("alive\n"));
     stream.reset();
-    // The order to end it goes out before this question, but the process may need a moment.
+    // The kill request is sent before this check, but the process may need a moment.
     const Command wait
         = shell(alive.section(u' ', 0, 2) + QStringLiteral(" 2>/dev/null || exit 0; exit 1"));
     QTRY_COMPARE_WITH_TIMEOUT(output(wait).exitCode, 0, 5'000);

@@ -27,11 +27,11 @@ Command anyCommand(std::chrono::milliseconds timeout = 30s)
     return command;
 }
 
-// The first line of every command's output, as a shell would say it.
+// The first line of every command's output, as the shell would print it.
 const QByteArray announcement = "binome-process 2147483647\n";
 } // namespace
 
-// What goes wrong on the way, and how it is told.
+// Connection failures, and how they are reported.
 class TstSshFaults : public QObject
 {
     Q_OBJECT
@@ -73,7 +73,7 @@ private:
 
 void TstSshFaults::init()
 {
-    qunsetenv("SSH_AUTH_SOCK"); // of whoever runs the tests
+    qunsetenv("SSH_AUTH_SOCK"); // ignore the developer's agent
     m_folder = std::make_unique<QTemporaryDir>();
     qputenv("HOME", QFile::encodeName(m_folder->path())); // no default keys either
     m_times = {};
@@ -142,7 +142,7 @@ void TstSshFaults::unknownNameIsUnreachable()
 
 void TstSshFaults::silentPortIsATimeout()
 {
-    QTcpServer silent; // the system takes the connection, nobody speaks
+    QTcpServer silent; // the kernel accepts the connection, but nothing replies
     QVERIFY(silent.listen(QHostAddress::LocalHost));
     m_times.connect = 300ms;
     connectTo(silent.serverPort());
@@ -200,7 +200,7 @@ void TstSshFaults::hungServerIsSentNothing()
     QList<QFuture<Expected<CommandOutput>>> futures;
     Command command = anyCommand();
     command.dispatch = std::make_shared<Dispatch>();
-    for (int i = 0; i < 10; ++i) // two of them wait in line
+    for (int i = 0; i < 10; ++i) // two of them are queued
         futures.append(m_session->run(command));
     for (const auto &future : futures) {
         QTRY_VERIFY_WITH_TIMEOUT(future.isFinished(), deadline);
@@ -274,7 +274,7 @@ void TstSshFaults::deafMachineIsLost()
     QCOMPARE(future.result().error().kind, ErrorKind::Unreachable);
 }
 
-// Longer than the silence that would end it: only the answers to keepalives can prevent that.
+// Idles for longer than the silence timeout, so only keepalive replies keep the connection open.
 void TstSshFaults::idleConnectionStaysAlive()
 {
     SshServer server({.output = {announcement, "fine\n"}});
@@ -314,7 +314,7 @@ void TstSshFaults::closeWhileConnectingIsImmediate()
     const std::unique_ptr<QTcpSocket> other(silent.nextPendingConnection());
     m_session->close();
     QCOMPARE(m_session->state(), TransportState::Closed);
-    // The other end sees it long before the ten seconds that connecting may take.
+    // The other end sees the close long before the ten-second connect timeout.
     QTRY_COMPARE_WITH_TIMEOUT(other->state(), QAbstractSocket::UnconnectedState, 5'000);
 }
 
@@ -332,10 +332,10 @@ void TstSshFaults::quittingWhileConnectingByNameDoesNotCrash()
     QCOMPARE(m_session->state(), TransportState::Lost);
 }
 
-// No descriptor was left for the way through it.
+// No file descriptor is left for the tunnel through the jump host.
 void TstSshFaults::withoutASocketTheJumpHostIsNotPassed()
 {
-    QTcpServer machine; // would be dialled directly
+    QTcpServer machine; // would receive a direct connection
     QVERIFY(machine.listen(QHostAddress::LocalHost));
     SshEndpoint endpoint;
     endpoint.host = QStringLiteral("127.0.0.1");

@@ -19,7 +19,7 @@ QByteArray contents(const QString &path)
 }
 } // namespace
 
-// Whether the server is the one that is known.
+// Host key verification.
 class TstSshHostKeys : public LoginFixture
 {
     Q_OBJECT
@@ -87,7 +87,7 @@ void TstSshHostKeys::changedHostKeyStopsWithoutQuestion()
         const HostKey key{QByteArray::fromBase64(one->hostKeyLine().split(' ').at(1))};
         QVERIFY2(errorText().contains(key.sha256()), qPrintable(errorText()));
     }
-    QVERIFY2(errorText().contains(m_knownHosts), qPrintable(errorText())); // to be mended there
+    QVERIFY2(errorText().contains(m_knownHosts), qPrintable(errorText())); // the file to fix
 }
 
 void TstSshHostKeys::otherKeyTypeOnRecordStops()

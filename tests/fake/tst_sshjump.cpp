@@ -71,7 +71,7 @@ void TstSshJump::initTestCase()
 
 void TstSshJump::init()
 {
-    qunsetenv("SSH_AUTH_SOCK"); // of whoever runs the tests
+    qunsetenv("SSH_AUTH_SOCK"); // ignore the developer's agent
     m_asked = 0;
     m_outer = std::make_unique<OpenSshServer>();
     QVERIFY(m_outer->start());
@@ -122,7 +122,7 @@ void TstSshJump::commandRunsBehindTheJumpHost()
     QTRY_VERIFY_WITH_TIMEOUT(future.isFinished(), deadline);
     QVERIFY(future.result());
     QCOMPARE(future.result()->exitCode, 4);
-    // "client port server port": it is the inner server that speaks.
+    // "client port server port": the reply comes from the inner server.
     QVERIFY(future.result()->out.trimmed().endsWith(QByteArray::number(m_inner.port())));
 }
 

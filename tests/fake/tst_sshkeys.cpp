@@ -21,7 +21,7 @@ public:
         const QString socket = m_folder.filePath(QStringLiteral("socket"));
         m_process.start(QStringLiteral("ssh-agent"),
                         {QStringLiteral("-D"), QStringLiteral("-a"), socket});
-        m_process.waitForReadyRead(deadline); // it prints the socket's name once it is there
+        m_process.waitForReadyRead(deadline); // it prints the socket's name once it is ready
         qputenv("SSH_AUTH_SOCK", QFile::encodeName(socket));
     }
     ~Agent()
@@ -61,7 +61,7 @@ bool lockKey(const QString &path)
     return lock.waitForFinished() && lock.exitCode() == 0;
 }
 
-// Where ssh looks by itself.
+// Puts the key at ssh's default location.
 QString madeDefault(const QString &key)
 {
     const QString folder = QDir::homePath() + QStringLiteral("/.ssh");
@@ -75,7 +75,7 @@ qsizetype cutOff(const OpenSshServer &server)
 }
 } // namespace
 
-// Keys of a person: from files, with their passphrases, and from the agent.
+// User keys: from files, with their passphrases, and from the agent.
 class TstSshKeys : public LoginFixture
 {
     Q_OBJECT
@@ -108,7 +108,7 @@ void TstSshKeys::slowServerIsWaitedFor_data()
     QTest::newRow("agent") << false << true << true;
 }
 
-// Longer than the library waits at a time, as PAM does after a wrong password.
+// The delay exceeds the library's single wait, as PAM's does after a wrong password.
 void TstSshKeys::slowServerIsWaitedFor()
 {
     QFETCH(bool, prompts);
@@ -253,7 +253,7 @@ void TstSshKeys::aPasswordIsAskedWhenTheAgentUsedUpTheTries()
     QCOMPARE(m_secrets.first().kind, SecretKind::Password);
 }
 
-// Who bans counts each refused login.
+// Tools that ban clients count each refused login.
 void TstSshKeys::theAgentIsNotTriedAgainAfterItUsedUpTheTries()
 {
     OpenSshServer server;
@@ -289,8 +289,8 @@ void TstSshKeys::passphraseIsAskedForALockedKey()
     QCOMPARE(m_secrets.first().prompt, endpoint.identityFile);
 }
 
-// The older format tells nothing without the passphrase; what the server would take is then in the
-// file beside it. Its path is one that a person has, and not one of plain letters.
+// The older format reveals nothing without the passphrase, so the public key is read from the file
+// beside it. The path is a realistic one, not just plain letters.
 void TstSshKeys::lockedKeyIsKnownByItsPublicFile()
 {
     OpenSshServer server;

@@ -10,7 +10,7 @@
 using namespace Core;
 using namespace LoginTests;
 
-// Passwords and questions, and how long both sides wait for each other.
+// Passwords and prompts, and the timeouts on both sides.
 class TstSshLogin : public LoginFixture
 {
     Q_OBJECT
@@ -69,7 +69,7 @@ void TstSshLogin::givenUpPasswordEndsTheLogin()
     QCOMPARE(m_secrets.size(), 1);
 }
 
-// sshd waits two minutes for a login (LoginGraceTime), a person may take longer.
+// sshd waits two minutes for a login (LoginGraceTime), and a user may take longer.
 void TstSshLogin::passwordTypedTooLateIsNotRefused()
 {
     SshServer server;
@@ -86,7 +86,7 @@ void TstSshLogin::passwordTypedTooLateIsNotRefused()
     QCOMPARE(m_session->state(), TransportState::Lost); // and is tried again
 }
 
-// As one that looks up a name while the name server is dead.
+// Like a server that resolves a name while its name server is down.
 void TstSshLogin::serverThatFallsSilentIsNotRefused()
 {
     SshServer server({.keyboardInteractive = true, .passwordOffered = false, .neverAnswers = true});
@@ -124,12 +124,12 @@ void TstSshLogin::keyboardInteractiveAsksWhatTheServerAsks()
     QCOMPARE(m_secrets[1].kind, SecretKind::KeyboardInteractive);
     QVERIFY2(m_secrets[0].said.contains(QLatin1String("Two answers")),
              qPrintable(m_secrets[0].said));
-    QCOMPARE(m_secrets[1].said, QString()); // it is said once
+    QCOMPARE(m_secrets[1].said, QString()); // shown only once
     QVERIFY(!m_secrets[0].forOnce);
     QVERIFY(m_secrets[1].forOnce);
 }
 
-// As in a directory service. The SSH library takes no such name among its settings.
+// As with a directory service. The SSH library rejects such a name in its options.
 void TstSshLogin::aLoginMayNameItsDomain()
 {
     SshServer server({.user = "DOMAIN\\ann"});
@@ -141,7 +141,7 @@ void TstSshLogin::aLoginMayNameItsDomain()
     QCOMPARE(m_session->state(), TransportState::Ready);
 }
 
-// /etc/hosts and OpenSSH take it. No name server is asked here: the way there is given.
+// /etc/hosts and OpenSSH accept it. No name server is queried here, because the route is given.
 void TstSshLogin::anAddressMayHoldAnUnderscore()
 {
     OpenSshServer server;

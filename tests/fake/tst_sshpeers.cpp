@@ -13,7 +13,7 @@ using namespace Core;
 using namespace LoginTests;
 using namespace Qt::StringLiterals;
 
-// How the second node is reached after the first was entered. One server plays both nodes, at
+// How the second node is reached after the first was entered. One server acts as both nodes, at
 // 127.0.0.1 and 127.0.0.2. Nothing listens at 127.0.0.3.
 class TstSshPeers : public LoginFixture
 {

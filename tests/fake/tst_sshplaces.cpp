@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr int placesDeadline = 30'000;
-constexpr auto placeSoon = 5s; // how long a command may wait for a place here
+constexpr auto placeSoon = 5s; // how long a command may wait for a slot here
 
 Command claimingCommand(Claim claim, const QString &script, std::chrono::milliseconds timeout = 30s)
 {
@@ -29,8 +29,8 @@ Command claimingCommand(Claim claim, const QString &script, std::chrono::millise
 }
 } // namespace
 
-// A real sshd serves ten commands of one connection at a time: who gets a place, and what is said
-// of a command that got none.
+// A real sshd serves ten commands per connection at a time. Tests which commands get a slot, and
+// the error for one that gets none.
 class TstSshPlaces : public QObject
 {
     Q_OBJECT
@@ -106,9 +106,9 @@ void TstSshPlaces::fill(int streams, Claim claim)
 
 void TstSshPlaces::anActionFindsAPlaceWhateverIsOpen()
 {
-    fill(4, Claim::Standing); // the probes, and the question to a BMC
+    fill(4, Claim::Standing); // the probes, and the BMC query
     fill(2, Claim::Opened); // a log, and a guest's console
-    fill(1, Claim::Standing); // clustat takes long
+    fill(1, Claim::Standing); // a slow clustat
     fill(1, Claim::Asking);
     m_streams.push_back(
         m_session->start(claimingCommand(Claim::Asking, QStringLiteral("echo"), 0ms)));
@@ -188,7 +188,7 @@ void TstSshPlaces::whatDoesNotEndIsTold()
     }
 }
 
-// sshd keeps the place for as long as the process lives, whatever became of its channel.
+// sshd keeps the slot while the process lives, even after its channel is closed.
 void TstSshPlaces::aPlaceIsFreeWhenTheProcessHasEnded()
 {
     fill(7, Claim::Asking);
@@ -203,7 +203,7 @@ void TstSshPlaces::aPlaceIsFreeWhenTheProcessHasEnded()
     output(claimingCommand(Claim::Acting, QStringLiteral("kill -9 ") + QString::fromLatin1(pid)));
 }
 
-// Before the process could say its number.
+// The command is cancelled before the process can report its PID.
 void TstSshPlaces::whatIsGivenUpAtOnceEndsToo()
 {
     std::stop_source stop;
@@ -211,7 +211,7 @@ void TstSshPlaces::whatIsGivenUpAtOnceEndsToo()
     const auto future = m_session->run(command, stop.get_token());
     const QDeadlineTimer limit(placesDeadline);
     while (!command.dispatch->left() && !limit.hasExpired())
-        std::this_thread::yield(); // no later than the very moment
+        std::this_thread::yield(); // reacts with no delay
     stop.request_stop();
     QVERIFY(isOver(future));
     QCOMPARE(command.dispatch->awaitEnd(std::chrono::steady_clock::now() + 20s),

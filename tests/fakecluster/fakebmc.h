@@ -8,13 +8,13 @@
 
 namespace Testing
 {
-// What a BMC of the test answers; shared, since the product makes and owns the object.
+// The replies of a fake BMC. Shared, since the product creates and owns the BMC object.
 struct FakeBmcState {
     Core::Expected<Core::PowerState> power = Core::PowerState::On;
     int asked = 0;
     QList<Core::BmcOrder> orders;
     bool hangs = false;
-    // Answers held back; they may outlive the BMC object, as a busy thread's do.
+    // Pending replies. They may outlive the BMC object, like those of a busy thread.
     std::vector<std::shared_ptr<QPromise<Core::Expected<Core::PowerState>>>> held;
     void answerHeld()
     {

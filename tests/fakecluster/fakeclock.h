@@ -6,7 +6,7 @@
 
 namespace Testing
 {
-// Time that moves only when told.
+// A clock that advances only on request.
 class FakeClock final : public Core::Clock
 {
 public:

@@ -8,8 +8,8 @@
 
 namespace Testing
 {
-// A tool whose output is a file that the test writes: "up SECONDS" is read as the uptime of the
-// machine. One probe on the channel that is wanted.
+// A provider whose output is a file that the test writes: "up SECONDS" is parsed as the machine's
+// uptime. It has one probe, on the given channel.
 class FakeProvider : public Core::Provider
 {
 public:
@@ -28,7 +28,7 @@ private:
     QByteArray m_script;
 };
 
-// The files of one machine; absolute paths of probes stand under root().
+// The files of one machine. The probes' absolute paths are resolved under root().
 class FakeMachineFiles
 {
 public:

@@ -11,8 +11,8 @@
 
 namespace Testing
 {
-// Machines whose commands run in a local shell, below a folder each if the test says so. The fresh
-// picture is what the test says it is at that moment.
+// Machines whose commands run in a local shell, optionally each under its own folder. A fresh
+// snapshot is whatever the test has set at that moment.
 class FakeReach : public Core::ActionReach
 {
 public:

@@ -51,7 +51,7 @@ bool standsAlone(DrbdResource &side)
     return peerOn(side).connection == DrbdConnection::StandAlone;
 }
 
-// clustat asks for the members of rgmanager only where that has a service.
+// clustat queries rgmanager's members only if rgmanager has a service.
 void silenceGroups(ClusterSnapshot &seen)
 {
     for (Machine &machine : seen.machines) {
@@ -124,7 +124,7 @@ Expected<CommandOutput> FakeShell::run(const NodeName &on, const Command &asked)
         shutDown(on, command.arguments.contains(QStringLiteral("-r")));
         return said(0, {});
     }
-    if (command.program == QStringLiteral("sh")) // what a node has for guests
+    if (command.program == QStringLiteral("sh")) // the node's capacity for guests
         return said(0, capacities.value(on, "MemTotal: 9000000 kB\nMemFree: 8000000 kB\n"));
     if (command.program == QStringLiteral("start-stop-daemon")) { // "--pidfile .../103.pid"
         const QString file
@@ -217,7 +217,7 @@ void FakeShell::connectAgain(const NodeName &on, const QString &resource, bool d
     m_discards.remove(resource);
 }
 
-// The target's copy comes nearer with each look.
+// Each poll advances the resync.
 void FakeShell::copyOn()
 {
     for (const QString &resource : m_targets.keys()) {
@@ -251,7 +251,7 @@ CommandOutput FakeShell::volumes(const NodeName &on, const Command &command)
     Machine &machine = picture.machines[on];
     LogicalVolumes all = machine.logicalVolumes.value.value_or(LogicalVolumes());
     if (command.program == QStringLiteral("dd")) {
-        const QString from = command.arguments.first().mid(3); // behind "if="
+        const QString from = command.arguments.first().mid(3); // after "if="
         const bool there = std::any_of(all.cbegin(), all.cend(), [&](const LogicalVolume &volume) {
             return isActive(volume)
                 && from == QStringLiteral("/dev/") + volume.group + u'/' + volume.name;

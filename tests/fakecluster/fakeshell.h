@@ -9,8 +9,8 @@
 
 namespace Testing
 {
-// The machines as a step sees them, without a thread and without time: commands of DRBD, LVM,
-// rgmanager and qm change `picture` as the real ones would, each look lets a resync go on.
+// The machines as a step sees them, with no thread and no real time. DRBD, LVM, rgmanager and qm
+// commands change `picture` as the real ones would, and each poll advances a resync.
 class FakeShell : public Core::Shell
 {
 public:
@@ -26,23 +26,23 @@ public:
     bool recallAsked() const override { return recalled; }
     void tell(const Core::StepProgress &progress) override { told << progress; }
 
-    Core::ClusterSnapshot picture = Core::recognised({}); // as the machines would tell it now
+    Core::ClusterSnapshot picture = Core::recognised({}); // the current snapshot
     QStringList sent; // "node2# drbdadm secondary r1"
     QList<Core::StepProgress> told;
-    QMap<QString, Core::CommandOutput> answers; // to a command, instead of doing it
-    QList<Core::NodeName> cut; // their link is down: they answer nothing
-    std::function<void(FakeShell &)> beforeLook; // what happens meanwhile
+    QMap<QString, Core::CommandOutput> answers; // canned outputs; these commands are not simulated
+    QList<Core::NodeName> cut; // disconnected nodes, which never reply
+    std::function<void(FakeShell &)> beforeLook; // called before each poll
     std::function<void(FakeShell &, const QString &line)> beforeCommand;
     int looks = 0;
-    int patience = 50; // sleeps before the time of a step is over
+    int patience = 50; // number of sleeps until a step times out
     bool stopped = false;
-    bool recalled = false; // a person calls back what runs
-    bool obeys = true; // false: commands say 0 and change nothing
-    Core::Bytes resync{256 * 1024 * 1024}; // copied a fourth at each look
+    bool recalled = false; // the user aborts the running step
+    bool obeys = true; // false: commands exit with 0 and change nothing
+    Core::Bytes resync{256 * 1024 * 1024}; // a quarter is copied at each poll
 
-    QMap<Core::NodeName, Core::PowerState> powers; // as their BMCs say; missing: not known
+    QMap<Core::NodeName, Core::PowerState> powers; // as their BMCs report; missing: unknown
     QStringList ordered; // "node2 reset", "node2 off through node1"
-    QMap<int, QByteArray> configs; // of guests, as qm tells them
+    QMap<int, QByteArray> configs; // guest configurations, as qm prints them
     QMap<Core::NodeName, QByteArray> capacities; // meminfo and cpuinfo
     QByteArray migrationLog; // what a migration prints
 
@@ -67,17 +67,17 @@ private:
     void connectAgain(const Core::NodeName &on, const QString &resource, bool discard);
     void copyOn();
 
-    QMap<QString, Core::NodeName> m_discards; // resource to the side that throws away
+    QMap<QString, Core::NodeName> m_discards; // by resource: the side that discards its data
     QMap<QString, Core::NodeName> m_targets; // of running resyncs
     int m_slept = 0;
 };
 
-// How a plan ended: the steps one after another, each executed and verified, as the runner does.
+// The result of a plan whose steps were executed and verified in order, as the runner does.
 struct FakeRun {
     int step = -1; // where it ended, from 0; the number of steps when all were verified
     std::optional<Core::Error> error;
     bool done() const { return !error; }
 };
-// cancelAt: stopped before that step, if it comes before the point of no return.
+// `cancelAt`: cancels before that step, if it precedes the point of no return.
 FakeRun runPlan(const Core::ActionPlan &plan, FakeShell &shell, int cancelAt = -1);
 } // namespace Testing

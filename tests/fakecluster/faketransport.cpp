@@ -16,7 +16,7 @@ namespace Testing
 {
 namespace
 {
-// busybox is asked for every command it knows, or it would be dash with another name.
+// Links every busybox applet, or the test would only exercise dash under another name.
 void linkApplets(const QString &busybox, const QString &folder)
 {
     for (const char *applet : {"sh", "timeout", "head", "tail", "cat", "tr", "grep", "sort", "id",

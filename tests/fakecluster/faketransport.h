@@ -10,11 +10,11 @@
 
 #include <limits>
 
-// A machine without a network: commands run in a local shell, and the way to it can be stalled,
-// lost or refused. What the product sends is thus run by the very shells it is written for.
+// A machine without a network. Commands run in a local shell, and the connection can be stalled,
+// lost or refused. The product's scripts thus run in the shells that they are written for.
 namespace Testing
 {
-// Perl: the usual machine. The others have none, and are asked by their shell alone.
+// Perl is the usual machine. The others lack Perl, and run the probes with their shell alone.
 enum class ShellKind { Dash, Bash, Busybox, Perl };
 
 class FakeTransport : public Core::Transport
@@ -30,22 +30,22 @@ public:
     void close() override;
     std::unique_ptr<Core::Stream> start(const Core::Command &command) override;
 
-    // Faults.
-    void setStalled(bool stalled); // silence: bytes wait, nothing is closed
+    // Fault injection.
+    void setStalled(bool stalled); // holds back all bytes, but closes nothing
     void inject(const QByteArray &noise); // into every open stream
     void drop(); // the connection ends
-    void refuseNext(Core::ErrorKind kind); // what the next open() ends with
+    void refuseNext(Core::ErrorKind kind); // the next open() fails with this error
     void holdOpening(bool hold) { m_holdOpening = hold; } // open() stays Connecting
     void ask() { setState(Core::TransportState::NeedsAnswer); }
     void setBanner(const QByteArray &banner) { m_banner = banner; } // noise before each answer
-    void setPath(const QString &path) { m_path = path; } // folder in front of PATH
-    void setPlaces(int places) { m_places = places; } // commands beyond so many never leave
-    void setDiskFull(bool full) { m_diskFull = full; } // for streams from now on: no file grows
+    void setPath(const QString &path) { m_path = path; } // folder prepended to PATH
+    void setPlaces(int places) { m_places = places; } // commands beyond this many are never sent
+    void setDiskFull(bool full) { m_diskFull = full; } // in later streams, no file can grow
 
     int opened = 0; // times open() was called
-    int started = 0; // streams
+    int started = 0; // number of streams started
     int alive() const; // streams whose process runs
-    bool awaiting() const; // a script owes an answer, and could give it
+    bool awaiting() const; // a script has a pending reply that it can deliver
 
 private:
     void setState(Core::TransportState state);
@@ -92,7 +92,7 @@ private:
     std::optional<Core::Expected<int>> m_status;
 };
 
-// A stream that closes with an error, as start() of a transport that is not Ready gives.
+// A stream that closes with an error, like the one start() returns if the transport is not Ready.
 class FailedStream : public Core::Stream
 {
     Q_OBJECT
@@ -102,5 +102,6 @@ public:
     void closeInput() override { }
 };
 
-QString shellFolder(ShellKind kind); // where `sh` is that shell; empty: not on this machine
+// The folder in which `sh` is that shell; empty: the shell is not installed.
+QString shellFolder(ShellKind kind);
 } // namespace Testing

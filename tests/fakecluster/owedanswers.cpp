@@ -28,7 +28,7 @@ void OwedAnswers::told(const QByteArray &bytes)
     }
 }
 
-// Noise of a banner or a broadcast counts for nothing.
+// Banner and broadcast lines are ignored.
 void OwedAnswers::takeLine(const QByteArray &line)
 {
     const QList<QByteArray> words = line.split(' ');
@@ -40,7 +40,7 @@ void OwedAnswers::takeLine(const QByteArray &line)
     if (hello || answer || line == "!")
         --m_owed;
     if (answer && Core::timedOut(words.at(1).toInt()))
-        m_owed = 0; // the script left the line
+        m_owed = 0; // the script skipped the rest of the line
     if (answer && words.size() == 5)
         m_skip = words.at(3).toLongLong() + words.at(4).toLongLong() + 1;
 }

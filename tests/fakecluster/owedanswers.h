@@ -6,9 +6,9 @@
 
 namespace Testing
 {
-// Counts what a channel's script still has to say (core/collect/probescript.h): its hello, and an
-// answer for each word of the lines it was sent. A clock that a test moves must not move on before,
-// or a busy machine looks like one that answers late.
+// Counts the replies that a channel's script still owes (core/collect/probescript.h): its hello,
+// and one for each word of the lines sent to it. A test must not advance its clock until they
+// arrive, or a busy machine would appear to reply late.
 class OwedAnswers
 {
 public:
@@ -21,7 +21,7 @@ private:
 
     int m_owed = 1; // the hello
     bool m_greeted = false;
-    qsizetype m_skip = 0; // of an answer's own bytes
+    qsizetype m_skip = 0; // remaining payload bytes of a reply
     QByteArray m_rest;
 };
 } // namespace Testing

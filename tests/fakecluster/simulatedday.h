@@ -4,8 +4,8 @@
 
 #include "core/collect/recording.h"
 
-// A recording of two nodes as the recorder would have made it, of any length: what /proc/drbd says
-// twice a second while guests write by day, and a resync every six hours.
+// A synthetic two-node recording of any length: /proc/drbd twice a second, with guests that write
+// during the day and a resync every six hours.
 namespace Testing
 {
 using namespace Core;
@@ -20,7 +20,7 @@ inline QDateTime simulatedStart()
     return QDateTime::fromSecsSinceEpoch(1'772'323'200, Qt::UTC); // midnight
 }
 
-// KiB that differ after so many seconds: an hour of copying 36 GiB, every six hours.
+// KiB out of sync at that second: a one-hour resync of 36 GiB, every six hours.
 inline qint64 simulatedOutOfSync(double second)
 {
     const double inTurn = second - 21'600 * double(qint64(second / 21'600));

@@ -6,8 +6,8 @@
 
 namespace Testing
 {
-// What a node carries out by itself stands behind a script that sees to it (core/action/steps,
-// nodetask.cpp), with the key of the order; without words it asks how that order ended.
+// A detached node task is wrapped in a script (core/action/steps/nodetask.cpp) together with its
+// key. Without a command, the script queries the result of that task.
 inline bool isNodeTask(const Core::Command &command)
 {
     return command.arguments.value(1).contains(QStringLiteral("setsid"));
@@ -16,7 +16,7 @@ inline QString taskKey(const Core::Command &command)
 {
     return command.arguments.value(3);
 }
-// As a person would type it; no program: how did it end?
+// The command as a user would type it. It has no program if it only queries a task's result.
 inline Core::Command typed(const Core::Command &command)
 {
     if (!isNodeTask(command))

@@ -21,7 +21,7 @@ struct ActionResult {
     Core::Outcome outcome;
     std::optional<Core::Finding> safeState = {};
     std::optional<Core::Finding> guestsDown = {};
-    QString text() const; // all that the user reads
+    QString text() const; // all text shown to the user
 };
 
 // Runs one plan with one fault, in the order of Core::ActionWork but in virtual time.

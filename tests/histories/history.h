@@ -16,13 +16,14 @@
 
 namespace Histories
 {
-// A virtual cluster under the oracle's eyes, with a log of everything that was done to it.
+// A virtual cluster checked by the oracle, with a log of everything that was done to it.
 class History
 {
 public:
     explicit History(quint64 seed = 1) : m_cluster(seed), m_oracle(m_cluster) { }
 
-    // Somebody acts outside Binôme: an event of the lab, or "node1# COMMAND". False: it failed.
+    // Applies a change outside Binôme: a lab event, or "node1# COMMAND". Returns false if it
+    // failed.
     bool happen(const QString &event);
     void pass(double seconds);
     // A blocked plan is refused. `disturbance` applies to this action only.
@@ -36,7 +37,7 @@ public:
     int doneCount(Choice::Kind kind) const { return m_done.value(kind); }
     Core::SnapshotPtr snapshot() { return m_cluster.snapshot(); }
     const Lab::World &world() const { return m_cluster.world(); }
-    QString faults(); // that the oracle has found, one a line
+    QString faults(); // found by the oracle, one per line
     void log(const QString &line);
     QString story() const { return m_story.join(u'\n'); }
     void logCommands() { m_logsCommands = true; }

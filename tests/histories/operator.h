@@ -9,8 +9,8 @@
 #include <QString>
 #include <QStringList>
 
-// What a person can do with Binôme about a split brain. Each call plans from a new snapshot and
-// runs the plan on a new console.
+// The user's split-brain actions in Binôme. Each call plans from a new snapshot and runs the plan
+// on a new console.
 namespace Histories
 {
 struct RepairOptions {

@@ -6,7 +6,7 @@
 
 #include <algorithm>
 
-// What the oracle is told, and how it looks things up. oraclerules.cpp has the rules.
+// The oracle's inputs and lookups. The rules are in oraclerules.cpp.
 namespace Histories
 {
 using namespace Qt::StringLiterals;

@@ -40,14 +40,14 @@ struct Choice {
 };
 
 // Judges a history by the lab's own record of every write. From core it takes only the findings
-// that a person would see.
+// that a user would see.
 //
 // 1. A running guest never loses a write, and Binôme starts a guest only on its last write.
 // 2. A stopped guest has its last write on its disks, or in a saved copy while a finding names it.
 // 3. No write vanishes from both nodes and all saved copies.
 // 4. An action that ends as Done has done what it says.
 //
-// A loss is accepted only if a Choice names it, if a person starts the guest by hand while rule 2
+// A loss is accepted only if a Choice names it, if a user starts the guest by hand while rule 2
 // holds, or if DRBD's policy discards it outside a repair and a warning says so.
 class Oracle
 {
@@ -64,7 +64,7 @@ public:
     void personConnects(const QString &resource);
 
     void observe(); // after every change of the cluster
-    void check(); // also compares the findings; wherever a person could look
+    void check(); // also checks the findings; call wherever a user could see them
     const QStringList &faults() const { return m_faults; }
 
 private:

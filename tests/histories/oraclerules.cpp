@@ -76,7 +76,7 @@ void Oracle::followGuests()
             continue;
         }
         process = m_processes.erase(process);
-        // Of a guest that ran on both nodes, the process that remains is the guest.
+        // If a guest ran on both nodes, the surviving process represents it.
         const auto twin = m_processes.find({guest, Lab::World::peerOf(node)});
         if (twin == m_processes.end() || !Lab::runsOn(*m_world.guest(guest), twin->first.second))
             continue;
@@ -91,7 +91,7 @@ void Oracle::followGuests()
     }
 }
 
-// Rule 1. During a split, a person or the HA manager may start a guest on the side that lacks its
+// Rule 1. During a split, a user or the HA manager may start a guest on the side that lacks its
 // last write. That write is still on the other side, where rule 3 protects it.
 void Oracle::judgeStart(const Lab::Guest &guest, int node)
 {

@@ -13,7 +13,7 @@ namespace Histories
 {
 // Configures the cluster: after-sb policies, DRBD's release, further disks and volumes.
 QStringList randomSetup(Dice &dice);
-// Something that a person or the network does. The lab may refuse it.
+// A user action or a network event. The lab may refuse it.
 QString randomEvent(Dice &dice, const Lab::World &world);
 // Stops everything that uses the resource on the node, and then makes it Secondary.
 QStringList demotionOf(const QString &resource, int node, const Lab::World &world);

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr int commandsOfAnAction = 50; // about as many as the longest has
+constexpr int commandsOfAnAction = 50; // about the length of the longest action
 // After a blocked repair the operator tries `drbdadm adjust` only 3 times in 10.
 constexpr int roundsToSettle = 64;
 
@@ -60,7 +60,7 @@ void RandomHistory::demoteSomething()
     }
 }
 
-// Roles change before the sides meet, where the policy decides, and afterwards.
+// Roles change both before the sides reconnect, when the policy decides, and afterwards.
 void RandomHistory::split()
 {
     m_history.happen(u"cut drbd"_s);

@@ -10,14 +10,16 @@
 
 namespace Histories
 {
-// One history from its seed. The replication link fails, people move and stop guests, and Binôme's
-// actions are disturbed at any command. At the end an undisturbed operator settles everything.
+// One history generated from a seed. The replication link fails, users move and stop guests, and
+// Binôme's actions are disturbed at any command. At the end an undisturbed operator resolves
+// everything.
 class RandomHistory
 {
 public:
     explicit RandomHistory(quint64 seed) : m_dice(seed), m_history(seed) { }
 
-    // The oracle's faults, or that the operator could not finish. Empty: the history passes.
+    // Returns the oracle's faults, or an error if the operator could not finish. Empty: the history
+    // passes.
     QString play();
     // Repairs, restores and drops until nothing is left to do. False: there was no way forward.
     bool settle();

@@ -11,9 +11,9 @@
 using namespace Histories;
 using namespace Qt::StringLiterals;
 
-// Random histories under the rules in oracle.h.
-// BINOME_HISTORIES=20000 plays that many, starting from the seed BINOME_HISTORY or from 1.
-// BINOME_HISTORY=SEED alone plays one and prints its story with every command.
+// Random histories under the rules in oracle.h. BINOME_HISTORIES=20000 runs that many, starting
+// from the seed BINOME_HISTORY or from 1. BINOME_HISTORY=SEED alone runs one and prints its log
+// with every command.
 class TstRepairHistories : public QObject
 {
     Q_OBJECT
@@ -56,7 +56,7 @@ void TstRepairHistories::nothingIsLostWithoutAChoice()
           count, done[Repair], done[Finish], done[RecommendedRestore], done[ForcedRestore],
           done[Drop], done[Acknowledge]);
     QCOMPARE(failed, 0);
-    // Histories in which every plan is blocked would pass too.
+    // Without this check, histories in which every plan is blocked would pass.
     QVERIFY(count < usualCount
             || (done[Repair] > count / 2 && done[RecommendedRestore] > count / 8));
 }

@@ -90,7 +90,7 @@ Expected<CommandOutput> VirtualConsole::run(const NodeName &on, const Command &c
     return output;
 }
 
-// Core lengthens its pauses by the real clock, which stands still here.
+// Core lengthens its pauses by the real clock, which does not advance here.
 bool VirtualConsole::sleepFor(std::chrono::milliseconds time)
 {
     if (m_killed || m_cluster.now() >= m_deadline)

@@ -31,7 +31,7 @@ public:
 
     std::function<void(int index, const Core::StepInfo &)> beforeStep; // optional
     std::function<Mishap(const Core::Command &)> beforeCommand;
-    // For each command that runs; a detached task appears as a person would type it.
+    // Called for each command that runs. A detached task appears as a user would type it.
     std::function<void(int node, const Core::Command &)> onCommand;
     std::function<void()> afterChange; // a command has run, or time has passed
 

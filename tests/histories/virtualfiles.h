@@ -26,7 +26,7 @@ class VirtualFiles
 public:
     explicit VirtualFiles(Lab::Simulation &simulation) : m_simulation(simulation) { }
 
-    // Nothing for a command that is not about files.
+    // Returns nullopt for a command that is not about files.
     std::optional<Core::CommandOutput> run(int node, const Core::Command &command);
     QList<Mark> savedContents(int node) const; // of every complete and consistent copy
     QByteArray recordsOn(int node) const;
