@@ -22,7 +22,7 @@ if(WIN32)
 else()
     list(FILTER gui_sources EXCLUDE REGEX "_windows\\.cpp$")
 endif()
-# The window; what starts it, and the tour that walks through it, are a library of their own.
+# The application startup code and the tour are a separate library from the window.
 set(app_sources ${gui_sources})
 list(FILTER app_sources INCLUDE REGEX "/gui/(app|tour)/[^/]+$")
 list(REMOVE_ITEM gui_sources ${app_sources})
@@ -34,7 +34,7 @@ binome_precompile(binome_gui ${precompiled_gui})
 target_include_directories(binome_gui PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(binome_gui PUBLIC binome_core Qt6::Gui Qt6::Widgets ${svg} Qt6::PrintSupport Qt6::Network QCustomPlotQt6::QCustomPlotQt6 QScintillaQt6::QScintillaQt6
     PRIVATE project_qt_options)
-# :/icons/NAME.svg are black masks that the window colours; :/binome.svg is the program's own.
+# :/icons/NAME.svg are black masks that the window tints; :/binome.svg is the application icon.
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
 if(WIN32)
     binome_painted_svg(binome_gui / 256 ${CMAKE_SOURCE_DIR}/resources/binome.svg)
@@ -43,15 +43,15 @@ else()
     qt_add_resources(binome_gui icons PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
         FILES ${CMAKE_SOURCE_DIR}/resources/binome.svg ${icons})
 endif()
-# :/training/NAME.binrec: what the training cluster shows where it cannot run.
+# :/training/NAME.binrec: recordings that replace the training cluster where it cannot run.
 file(GLOB recordings CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/training/*.binrec)
 qt_add_resources(binome_gui training PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources FILES ${recordings})
-# :/licences/NAME.txt: of the libraries, beside the program's own.
+# :/licences/NAME.txt: the licences of the libraries and of the application.
 file(GLOB licences CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/licences/*.txt)
 set_source_files_properties(${CMAKE_SOURCE_DIR}/LICENSE PROPERTIES QT_RESOURCE_ALIAS licences/GPL-3.0.txt)
 qt_add_resources(binome_gui licences PREFIX / BASE ${CMAKE_SOURCE_DIR}/resources
     FILES ${licences} ${CMAKE_SOURCE_DIR}/LICENSE)
-# :/manual/LANGUAGE/CHAPTER.md and its pictures/CHAPTER.png, which gui_pictures paints
+# :/manual/LANGUAGE/CHAPTER.md and its pictures/CHAPTER.png, which gui_pictures renders
 file(GLOB manual CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/manual/*/*.md ${CMAKE_SOURCE_DIR}/docs/manual/*/pictures/*.png)
 qt_add_resources(binome_gui manual PREFIX / BASE ${CMAKE_SOURCE_DIR}/docs FILES ${manual})
 

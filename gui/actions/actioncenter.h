@@ -22,7 +22,7 @@ class ActionCenter : public QObject
 {
     Q_OBJECT
 public:
-    // All three outlive it.
+    // The theme, the clock and the window must outlive this object.
     ActionCenter(const Theme &theme, const Core::Clock &clock, QWidget &window);
     ~ActionCenter() override;
 
@@ -53,14 +53,14 @@ public:
     const ActionRecord *runningOn(const QString &cluster) const; // null: none
     bool runsOn(const QString &cluster) const { return runningOn(cluster) != nullptr; }
     // Calls `then` at once, or after the user has agreed to abandon a running action. An empty
-    // cluster name stands for all clusters.
+    // cluster name means all clusters.
     void whenMayLeave(const QString &cluster, std::function<void()> then);
     QList<const ActionRecord *> records() const; // newest first
 
 signals:
     void changed(); // an action began or ended
     void clustersChanged();
-    void clusterWanted(const QString &cluster); // the window must show it
+    void clusterWanted(const QString &cluster); // asks the window to show this cluster
     void auditLogWanted(qint64 entry); // 0: the newest
 
 private:
@@ -71,7 +71,7 @@ private:
     struct Entry {
         std::unique_ptr<ActionRecord> record;
         Core::Planner planner;
-        QList<int> runningBefore; // guests
+        QList<int> runningBefore; // guest ids
         GuestOutages outages;
     };
     ActionSheet *openSheet(const QString &cluster, const Core::Planner &planner,

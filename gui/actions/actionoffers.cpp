@@ -18,10 +18,10 @@ using Core::VerbKind;
 using Core::VerbPlace;
 
 constexpr double mebibyte = 1024 * 1024;
-// Of a temporary resync, in MiB/s; 0 goes back to what is configured.
+// Temporary resync rates in MiB/s; 0 restores the configured rate.
 constexpr double rates[] = {0, 10, 50, 100};
 
-// What is done to the thing as a whole; nothing to a quorum server, or a guest that nobody knows.
+// The verb groups that apply to the subject itself; none for a quorum server or an unknown guest.
 QList<VerbPlace> placesOf(const Subject &subject, const ClusterView &view)
 {
     if (subject.kind == SubjectKind::Machine
@@ -46,7 +46,7 @@ Core::Verb verbOn(const Subject &subject, VerbKind kind)
             {},   {}};
 }
 
-// Nothing where this kind of cluster has no such action.
+// Adds nothing if this type of cluster does not support the action.
 void addOffer(QList<ActionOffer> &offers, const Core::Verb &verb, const ClusterView &view)
 {
     if (Core::hasVerb(verb.kind, *view.snapshot))
@@ -108,7 +108,7 @@ QList<ActionOffer> allOffers(const ClusterView &view)
     return offers;
 }
 
-// Plans that one only: it is asked for at each publication.
+// Plans only this verb, because it is called for every snapshot.
 std::optional<ActionOffer> offerOf(Core::VerbKind kind, const Subject &subject,
                                    const ClusterView &view)
 {
@@ -138,7 +138,7 @@ Core::Message haRequestOf(const Core::GuestView &guest)
 
 QString whyNot(const ActionOffer &offer)
 {
-    // What has to be typed is asked for in the sheet.
+    // The sheet asks for the confirmation text, so assume that it is correct.
     const Core::Confirmation &wanted = offer.plan.confirmation;
     return ActionText::whyNot(offer.plan, {wanted.expected, QStringLiteral("-")});
 }

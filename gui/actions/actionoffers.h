@@ -8,30 +8,30 @@
 
 namespace Gui
 {
-// What can be done to a thing, or could if nothing spoke against it: the plan says which.
+// An action offered for a subject. Its plan shows whether the action is blocked.
 struct ActionOffer {
     Core::Verb verb;
-    Core::ActionPlan plan; // on the picture of the moment
+    Core::ActionPlan plan; // planned on the current snapshot
     Core::Planner planner;
 };
 
-// Of a machine: what is done to the node itself, then of each resource there; of a guest: by qm, or
-// through its service; of a resource: every verb on each of its sides, by node.
+// For a machine: the node actions, then those of each resource on it. For a guest: the qm or HA
+// service actions. For a resource: every verb on each of its sides, by node.
 QList<ActionOffer> offersFor(const Subject &subject, const ClusterView &view);
 QList<ActionOffer> allOffers(const ClusterView &view);
 ActionOffer offerOf(const Core::Verb &verb, const ClusterView &view);
-// One verb on the thing as a whole; none: there is no such verb.
+// The offer of one verb for the subject itself; none if the verb does not apply.
 std::optional<ActionOffer> offerOf(Core::VerbKind kind, const Subject &subject,
                                    const ClusterView &view);
-// A guest to a certain node, as when somebody drags it there.
+// The offer to move a guest to the given node, for example after drag and drop.
 ActionOffer moveOffer(int guest, const Core::NodeName &target, const ClusterView &view);
 
-// "Put guest 101 under HA", or out of it: asked of cluster.conf, by its recipe, not by a plan.
+// "Put guest 101 under HA", or the reverse. This is done by a cluster.conf recipe, not by a plan.
 Core::Message haRequestOf(const Core::GuestView &guest);
 
-// Why it cannot be run now, in a sentence; empty: it can be asked for.
+// The reason why the action cannot run now; empty if it is available.
 QString whyNot(const ActionOffer &offer);
 
-// A sentence in every language the product speaks, the current one first.
+// The message in every supported language, the current one first.
 QStringList namesInAllLanguages(const Core::Message &message);
 } // namespace Gui

@@ -8,7 +8,7 @@ namespace Gui
 {
 namespace
 {
-constexpr qsizetype linesKept = 2000; // of output; the audit log has the rest
+constexpr qsizetype linesKept = 2000; // output lines; the audit log has the rest
 
 StepState endState(Core::OutcomeKind kind)
 {
@@ -89,7 +89,7 @@ void ActionRecord::end(int step, StepState state)
     m_steps[step].progress.reset();
 }
 
-// The engine redacts too; what is on screen ends up in screenshots.
+// The engine redacts too. This is repeated here because displayed text ends up in screenshots.
 void ActionRecord::add(int step, const QString &line)
 {
     m_output << OutputLine{step, QString::fromUtf8(Core::redacted(line.toUtf8()))};

@@ -50,11 +50,11 @@ public:
     const QList<StepRecord> &steps() const { return m_steps; }
     int step() const { return m_step; } // running or run last; -1 before the first
     const QList<OutputLine> &output() const { return m_output; }
-    const QList<Core::Finding> &notes() const { return m_notes; } // found on the way
+    const QList<Core::Finding> &notes() const { return m_notes; } // reported during the run
     const std::optional<Core::Outcome> &outcome() const { return m_outcome; }
     // The plan that replaces the one that was approved; nothing was sent.
     const std::optional<Core::ActionPlan> &changedPlan() const { return m_changedPlan; }
-    std::chrono::milliseconds elapsed(int step) const; // running: until now
+    std::chrono::milliseconds elapsed(int step) const; // so far, if the step is running
 
     bool hasChangedCluster() const; // a step that does more than check or wait has begun
 
@@ -64,10 +64,10 @@ public:
     void cancel();
     bool recallable() const;
     bool recallAsked() const { return m_recallAsked >= 0 && m_recallAsked == m_step; }
-    void recall(); // the step that runs; no effect when not recallable
+    void recall(); // the running step; no effect unless recallable()
 
 signals:
-    void changed(); // a step's state, its progress
+    void changed(); // a step's state or progress
     void outputAdded(const Gui::OutputLine &line);
     void ended();
 
@@ -89,7 +89,7 @@ private:
     std::optional<Core::Outcome> m_outcome;
     std::optional<Core::ActionPlan> m_changedPlan;
     bool m_cancelAsked = false;
-    int m_recallAsked = -1; // the step
+    int m_recallAsked = -1; // step index
     Core::ActionRunPtr m_run;
 };
 } // namespace Gui

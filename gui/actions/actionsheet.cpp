@@ -222,7 +222,7 @@ void ActionSheet::takeEnd()
         return refresh();
     disconnect(m_record, nullptr, this, nullptr);
     m_changedAfterConfirming = true;
-    // An Enter that was meant for Close must not confirm a plan that nobody has read.
+    // An Enter that was meant for Close must not confirm an unread plan.
     const bool hadFocus = containsFocus();
     ask(*changed, m_plan);
     if (hadFocus && !missing())

@@ -23,7 +23,7 @@ class ApprovalFields;
 class PlanView;
 class RunButtons;
 
-// What an action left behind. It keeps changing after the action has ended.
+// The after-effects of an action. They keep changing after the action has ended.
 struct ActionAftermath {
     QStringList outages; // sentences
     QStringList stopped; // guests that ran before the action and are stopped now
@@ -31,7 +31,7 @@ struct ActionAftermath {
 };
 
 // A card beside the page that shows one action from its plan to its outcome. Closing it does not
-// stop the action. It has no access to the engine: a confirmation leaves by a signal.
+// stop the action. It has no access to the engine and reports a confirmation by a signal.
 class ActionSheet : public QFrame
 {
     Q_OBJECT

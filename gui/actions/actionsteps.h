@@ -12,13 +12,13 @@ class QProgressBar;
 
 namespace Gui
 {
-// One step: its title, its exact command, and how far it is.
+// One step: its title, its exact command and its progress.
 class StepRow : public QWidget
 {
     Q_OBJECT
 public:
     StepRow(const Theme &theme, int step, const Core::StepInfo &info, QWidget *parent = nullptr);
-    void mark(const QString &word); // "new": what a changed plan added
+    void mark(const QString &word); // "new" for a step that a changed plan added
     void show(const StepRecord &record, std::chrono::milliseconds elapsed);
     void setCommandVisible(bool visible);
     QString stateText() const;
@@ -57,9 +57,9 @@ class ActionSteps : public QWidget
     Q_OBJECT
 public:
     explicit ActionSteps(const Theme &theme, QWidget *parent = nullptr);
-    // With what differs from the plan before, if there was one.
+    // Marks the differences from the previous plan, if there is one.
     void show(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before);
-    void show(const ActionRecord &record); // of the plan shown
+    void show(const ActionRecord &record); // the record of the displayed plan
     void setCommandsVisible(bool visible);
     const QList<StepRow *> &rows() const { return m_rows; }
 

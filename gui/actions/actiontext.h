@@ -13,11 +13,11 @@ Tone tone(Core::Severity severity);
 QString word(Core::Severity severity);
 
 QList<int> worstFirst(const QList<Core::Finding> &findings); // indexes; the order is kept otherwise
-int pointOfNoReturn(const Core::ActionPlan &plan); // from which a cancel is too late; -1: none
+int pointOfNoReturn(const Core::ActionPlan &plan); // first step too late to cancel; -1: none
 QString stepList(const Core::ActionPlan &plan, const QList<int> &steps); // the first few titles
 QString plainToolTip(const QString &text); // Qt would render a tooltip that looks like HTML
 QString pointOfNoReturnText();
-// As text: a finding with its lines of evidence; a step, from 0, with its commands.
+// Plain text of a check result with its evidence, or of a step (zero-based) with its commands.
 QStringList findingLines(const Core::Finding &finding, const ClusterSource *source = nullptr);
 QString numbered(int step, const Core::Message &title); // "2. Discard"
 QStringList stepLines(int step, const Core::Message &title, const QString &preview, bool noReturn);
@@ -29,7 +29,7 @@ QString asText(const ActionRecord &record, const ClusterSource *source);
 // Why the plan cannot run with this approval; empty if it can.
 QString whyNot(const Core::ActionPlan &plan, const Core::Approval &approval);
 
-// A state in a word, and the tone that it is shown in.
+// A one-word status and its tone.
 struct Judged {
     QString word;
     Tone tone = Tone::Unknown;

@@ -30,7 +30,7 @@ private:
     };
     int labelWidth() const;
     bool fitsOneLine(int width) const;
-    QSize sizeOf(const Pill &pill, int width) const; // in a widget that wide
+    QSize sizeOf(const Pill &pill, int width) const; // in a widget of that width
     void paint(QPainter &painter, const QRect &rect, const Pill &pill) const;
 
     const Theme &m_theme;

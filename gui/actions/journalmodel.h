@@ -17,8 +17,8 @@ public:
 
     void setEntries(const QList<Core::JournalEntry> &entries); // the newest first
     const QList<Core::JournalEntry> &entries() const { return m_entries; }
-    void show(const ClusterView &view, const ClusterSource &source) override; // nothing of it
-    void refill(); // in the language of now
+    void show(const ClusterView &view, const ClusterSource &source) override; // does nothing
+    void refill(); // in the current language
 
 protected:
     QStringList headings() const override;

@@ -51,7 +51,7 @@ void JournalPanel::setJournal(Core::Journal *journal)
     if (!journal)
         return;
     connect(journal, &Core::Journal::written, this, [this] {
-        m_result.reset(); // there are more lines than were checked
+        m_result.reset(); // the new lines have not been verified
         if (!m_reading.isActive())
             m_reading.start();
     });
@@ -132,7 +132,7 @@ const Core::JournalEntry *JournalPanel::selected() const
     return row >= 0 && row < entries.size() ? &entries[row] : nullptr;
 }
 
-// The reader's place is kept while lines are added to what runs.
+// Keeps the scroll position while a running action adds lines.
 void JournalPanel::showStory()
 {
     const Core::JournalEntry *entry = selected();

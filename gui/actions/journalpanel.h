@@ -27,15 +27,15 @@ class JournalPanel : public QWidget
     Q_OBJECT
 public:
     JournalPanel(const Theme &theme, QWidget *parent = nullptr);
-    void setJournal(Core::Journal *journal); // null: none; it may go first
+    void setJournal(Core::Journal *journal); // null: none; it may be destroyed first
     void showEntry(qint64 id); // selects it, now or when it has been read
     void retranslate();
     JournalModel &model() { return *m_model; }
-    QString story() const; // shown at the right
+    QString story() const; // the details shown on the right
     const QString &checkText() const { return m_checkText; }
 
 signals:
-    void checked(const QString &sentence, bool whole); // the chain of lines was looked at
+    void checked(const QString &sentence, bool whole); // the log's chain was verified
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -51,14 +51,14 @@ private:
     const Core::JournalEntry *selected() const;
 
     QPointer<Core::Journal> m_journal;
-    Selection m_none; // the journal's rows are no things of the cluster
+    Selection m_none; // audit log rows are not subjects of the cluster
     JournalModel *m_model;
     TablePage *m_page;
     TablePanel *m_table;
     QPlainTextEdit *m_story;
     QLabel *m_trouble;
     QToolButton *m_check;
-    QTimer m_reading; // several lines a second are read once
+    QTimer m_reading; // merges rapid changes into one read
     std::optional<Core::Expected<Core::JournalCheck>> m_result;
     QString m_checkText;
     qint64 m_wanted = 0;

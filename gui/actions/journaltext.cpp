@@ -78,7 +78,7 @@ QString ending(const Core::JournalEntry &entry)
 }
 } // namespace
 
-using ActionText::Judged; // lupdate takes a qualified one for the class that translates
+using ActionText::Judged; // lupdate takes a qualifier for the translation context
 Judged outcome(const Core::JournalEntry &entry)
 {
     return entry.outcome ? ActionText::judged(*entry.outcome)

@@ -31,7 +31,7 @@ void addVerb(QList<MainOffer> &offers, const QString &name, VerbKind kind, const
         offers << MainOffer{name, *offer};
 }
 
-// Of a dead node's fencing that nobody could do, the word of a person is what all wait for.
+// When the fencing of a dead node has failed, the cluster waits for a manual acknowledgement.
 void addMachineVerbs(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view)
 {
     const Core::Machine machine = view.snapshot->machines.value(Core::NodeName(subject.id));
@@ -64,7 +64,7 @@ void addGuestVerbs(QList<MainOffer> &offers, const Subject &subject, const Clust
             ha ? VerbKind::DisableService : VerbKind::ShutdownGuest, subject, view);
 }
 
-// Every verb of DRBD is of one side: the first where nothing speaks against it.
+// Every DRBD verb applies to one side. This picks the first side on which it is not blocked.
 void addResourceVerb(QList<MainOffer> &offers, const Subject &subject, const ClusterView &view)
 {
     const Core::ResourceName name(subject.id);

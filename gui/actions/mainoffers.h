@@ -7,10 +7,10 @@
 
 namespace Gui
 {
-// What stands as a button beside the facts of a thing: the two or three things that one does with
-// it as it is now. The menu has the rest.
+// A button in the inspector: one of the two or three most common actions for the subject in its
+// current state. The menu has the others.
 struct MainOffer {
-    QString name; // "Fence…": the thing is named above it
+    QString name; // "Fence…"; the subject is named above the button
     ActionOffer offer;
 };
 QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view);

@@ -8,7 +8,7 @@ namespace Gui
 {
 // A split-brain repair, or the restore or drop of a saved copy.
 bool isPartOfRepair(const Core::ActionPlan &plan);
-// What comes next: finishing an interrupted repair, or else a recommended restore. None: nothing
-// does, or it needs a choice in the assistant.
+// The next action: finishing an interrupted repair, or else a recommended restore. Returns none if
+// there is no such action, or if it requires a choice in the assistant.
 std::optional<ActionOffer> nextRepairOffer(const Core::ClusterSnapshot &snapshot);
 } // namespace Gui

@@ -9,8 +9,8 @@ namespace Gui
 {
 class ActionSheet;
 
-// The place of the action sheet in the window. It holds one sheet at most, so that only the plan in
-// sight can be confirmed, and is hidden while it holds none.
+// Hosts the action sheet in the window. It holds at most one sheet, so that only the visible plan
+// can be confirmed, and is hidden while it is empty.
 class SheetHost : public QWidget
 {
     Q_OBJECT

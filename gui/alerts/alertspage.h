@@ -49,7 +49,7 @@ private:
     const Theme &m_theme;
     QPointer<Core::SetupChecks> m_checks;
     Core::WatcherState m_watcher; // empty unless it was read
-    Selection m_selection; // the rows are no part of the cluster
+    Selection m_selection; // the rows are not subjects of the cluster
     ActionNotice *m_state;
     QPushButton *m_log;
     QPushButton *m_setUp;

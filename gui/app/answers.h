@@ -6,7 +6,7 @@
 
 namespace Gui
 {
-// Has the person at the window answer what a Session or ClusterFinder asks.
+// Shows dialogs in which the user answers the prompts of a Session or ClusterFinder.
 template <typename Asker> void answerQuestions(Asker &asker, QWidget &window)
 {
     QObject::connect(

@@ -15,14 +15,14 @@ Appearance::Appearance(Core::Settings &settings, const Options &options)
     configureTheme();
     m_theme.prepare(*qApp);
     connect(&settings, &Core::Settings::changed, this, &Appearance::follow);
-    // Who changes the system's colours does so elsewhere, and comes back.
+    // The system theme is changed in another application, so check it on reactivation.
     connect(qApp, &QApplication::applicationStateChanged, this, [this](Qt::ApplicationState state) {
         if (state == Qt::ApplicationActive && m_theme.lookAgain())
             m_theme.applyTo(*qApp);
     });
 }
 
-// The person's choice ends the command line's.
+// A choice in the settings cancels the command-line override.
 void Appearance::follow(SettingKey key)
 {
     if (key == SettingKey::Language) {
@@ -60,7 +60,7 @@ void Appearance::toggleLanguage()
 {
     const bool french = language() == QStringLiteral("fr");
     m_settings.set<SettingKey::Language>(french ? Core::Language::English : Core::Language::French);
-    follow(SettingKey::Language); // the settings had it already where the command line hid it
+    follow(SettingKey::Language); // an override may have hidden an unchanged setting
 }
 
 void Appearance::toggleTheme()

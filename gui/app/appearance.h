@@ -9,8 +9,9 @@
 
 namespace Gui
 {
-// The program's language, colours and fonts: as the settings have them, unless the command line
-// wants others for this run. Made before the first widget, which takes them over. Main thread.
+// The language, colours and fonts of the application. They follow the settings unless the command
+// line overrides them for this run. Create it before the first widget, which inherits them. Main
+// thread.
 class Appearance : public QObject
 {
     Q_OBJECT
@@ -20,9 +21,9 @@ public:
     Theme &theme() { return m_theme; }
     const QString &language() const { return m_languages.code(); }
     void applyTheme(); // call it once the window is built; see Theme::prepare()
-    void toggleLanguage(); // in the settings
+    void toggleLanguage(); // changes the setting
     void toggleTheme();
-    void choose(Core::Language language); // for this run
+    void choose(Core::Language language); // for this run only
     void choose(Core::Theme theme);
 
 private:
@@ -31,7 +32,7 @@ private:
     void configureTheme();
 
     Core::Settings &m_settings;
-    std::optional<Core::Language> m_language; // of this run
+    std::optional<Core::Language> m_language; // override for this run
     std::optional<Core::Theme> m_colors;
     Languages m_languages;
     Theme m_theme;

@@ -31,14 +31,14 @@ using Core::SettingKey;
 
 namespace
 {
-constexpr int tourPatience = 60; // seconds for the first complete picture
+constexpr int tourPatience = 60; // seconds to wait for the first complete snapshot
 } // namespace
 
 Application::Application(Options options, QObject *parent)
     : QObject(parent), m_options(std::move(options)), m_settings(Core::settingsPath()),
       m_lab(Training::program())
 {
-    // Where something is offered that this system has otherwise, or not at all, that is said, too.
+    // Adds a note to the features that differ or are missing on this system.
     whenLanguageChanges(&m_window, [this] {
         const QString noTraining = Training::whyNot();
         m_window.welcome().setTrainingInstead(noTraining);
@@ -115,7 +115,7 @@ void Application::comeToFront()
     m_window.activateWindow();
 }
 
-// ---- starting
+// ---- startup
 
 void Application::start()
 {
@@ -123,7 +123,7 @@ void Application::start()
     if (!m_options.tour.isEmpty())
         startTour();
     showStartupProblems();
-    if (!m_options.ownWindow()) // a walk or a recording asks nobody
+    if (!m_options.ownWindow()) // tours and replays send no request
         m_updates.lookAtStart();
     openFirst();
 }
@@ -221,7 +221,7 @@ void Application::connectTraining()
         connect(control, &LabControl::told, &faults, &TrainingFaults::setStatus);
 }
 
-// ---- a walk through the window, without a person
+// ---- the unattended tour
 
 void Application::startTour()
 {
@@ -259,7 +259,7 @@ void Application::walk()
 
 void Application::endTour()
 {
-    if (!m_options.tour.isEmpty()) // once the loop runs
+    if (!m_options.tour.isEmpty()) // exits once the event loop runs
         QTimer::singleShot(0, qApp, [] { QCoreApplication::exit(1); });
 }
 } // namespace Gui

@@ -15,14 +15,14 @@
 
 namespace Gui
 {
-// Composes the program: settings, appearance, one window, and what stands behind it.
+// Composes the application: the settings, the appearance, one window and its sessions.
 class Application : public QObject
 {
     Q_OBJECT
 public:
     explicit Application(Options options, QObject *parent = nullptr);
     void start();
-    // A later start: to the front, and that profile (name or file; empty: none) is opened.
+    // Handles a second launch: raises the window and opens the profile (name or file), if any.
     void takeStart(const QString &profile);
 
 private:
@@ -33,10 +33,10 @@ private:
     void followSettings();
     void openFirst();
     void comeToFront();
-    void showStartupProblems(); // of the settings, and of a program that died
+    void showStartupProblems(); // settings errors and crash reports
     void startTour();
     void walk();
-    void endTour(); // there is nothing to walk
+    void endTour(); // exits if the tour has no cluster to show
 
     Options m_options;
     Core::Settings m_settings;
@@ -52,10 +52,11 @@ private:
     DesktopNotifier m_notifier;
     Training m_training;
     LabControl m_lab;
-    const Core::SharedSecrets m_secrets = std::make_shared<Core::SecretCache>(); // that were typed
+    // Typed by the user.
+    const Core::SharedSecrets m_secrets = std::make_shared<Core::SecretCache>();
     OpenSessions m_sessions{m_options, m_settings, m_window, m_lock, m_notices, m_secrets};
     KnownClusters m_known{m_sessions, m_settings, m_window, m_lock, m_notices, m_secrets};
-    QTimer m_waiting; // for the first complete picture, before a tour
+    QTimer m_waiting; // waits for the first complete snapshot before a tour
     int m_waited = 0;
 };
 } // namespace Gui

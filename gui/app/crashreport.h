@@ -6,11 +6,11 @@
 
 namespace Gui
 {
-// Reports of programs that died, in a folder beside the journal. They stay on this computer: the
-// program sends nothing to anybody. Main thread.
-void keepCrashReports(); // of this run, should it die; once, after keepProgramLog()
+// Crash reports are stored in a folder beside the audit log. They are never sent anywhere. Main
+// thread.
+void keepCrashReports(); // enables reports for this run; call once, after keepProgramLog()
 
-// Those that no window has told of yet, the oldest first; they are told once, and of those told
-// the newest ten are kept.
+// The reports that have not been shown yet, oldest first. Each is returned only once. Of the
+// reports already shown, the newest ten are kept.
 QStringList takeUntoldCrashes();
 } // namespace Gui

@@ -7,9 +7,9 @@
 
 namespace Gui
 {
-// From now on a death of the program by a fault, an abort or an exception that nobody caught writes
-// `heading`, its cause and the program's log (already without secrets) into `file`, which is made
-// only then; after that the program ends as it would have. What the system itself kills without
-// warning leaves nothing. Once, main thread.
+// Installs a crash handler. On a fault, an abort or an uncaught exception, it creates `file` and
+// writes `heading`, the cause and the program log (already redacted) to it. The program then
+// terminates as usual. A kill by the system without warning leaves no report. Call it once, on the
+// main thread.
 void trapCrashes(const std::filesystem::path &file, std::string heading);
 } // namespace Gui

@@ -19,7 +19,7 @@ namespace Gui
 {
 namespace
 {
-// All that a signal handler needs is made before it runs, and lives on: it may allocate nothing.
+// The signal handler must not allocate, so its data is prepared in advance and stays alive.
 struct Prepared {
     std::string file;
     std::string heading;
@@ -28,7 +28,7 @@ const Prepared *prepared = nullptr;
 std::atomic_flag told = ATOMIC_FLAG_INIT;
 std::atomic<const char *> cause = nullptr;
 int report = -1;
-char stackOfHandler[64 * 1024]; // a stack that overflowed cannot hold the handler
+char stackOfHandler[64 * 1024]; // the handler cannot run on an overflowed stack
 
 void put(std::string_view text)
 {
@@ -95,7 +95,7 @@ void onSignal(int signal)
 {
     if (!told.test_and_set())
         tell(signal);
-    ::raise(signal); // by its default once this returns: the shell and the core dump see the truth
+    ::raise(signal); // default action on return, so the shell and the core dump get the real cause
 }
 
 [[noreturn]] void onTerminate()
@@ -112,12 +112,12 @@ void trapCrashes(const std::filesystem::path &file, std::string heading)
     prepared = &kept;
 #ifdef BINOME_BACKTRACE
     void *frame = nullptr;
-    ::backtrace(&frame, 1); // loads what it needs now, and not in the handler
+    ::backtrace(&frame, 1); // loads its dependencies now, not in the handler
 #endif
     stack_t stack = {};
     stack.ss_sp = stackOfHandler;
     stack.ss_size = sizeof stackOfHandler;
-    ::sigaltstack(&stack, nullptr); // of the main thread; others handle it on their own
+    ::sigaltstack(&stack, nullptr); // main thread only; others use their own stack
     struct sigaction action = {};
     action.sa_handler = onSignal;
     action.sa_flags = SA_RESETHAND | SA_ONSTACK;

@@ -14,7 +14,7 @@ namespace Gui
 {
 namespace
 {
-// All that the filter needs is made before it runs: the heap may be what is broken.
+// The filter's data is prepared in advance, because the heap may be corrupt.
 struct Prepared {
     std::wstring file;
     std::string heading;

@@ -8,7 +8,7 @@
 
 namespace Gui
 {
-// Windows shows a notification only for an icon in the tray, so one is there for a while.
+// Windows shows a notification only for a tray icon, so an icon is added temporarily.
 class DesktopNotifier::Backend
 {
 public:

@@ -6,14 +6,14 @@
 
 namespace Gui
 {
-// Enter presses the button that has the focus, in every window of the program: Qt leaves it to the
-// dialog's default button where that one is a tool button or no "auto default" one. A key that is
-// held down presses nothing, so that the Enter of one dialog does not confirm the next.
+// Makes Enter press the focused button in every window. Qt would press the dialog's default button
+// instead if the focused one is a tool button or is not "auto default". Auto-repeat is ignored, so
+// that the Enter that confirms one dialog does not confirm the next.
 class EnterKey : public QObject
 {
     Q_OBJECT
 public:
-    explicit EnterKey(QObject *parent = nullptr); // from now on, as long as it lives
+    explicit EnterKey(QObject *parent = nullptr); // active for the object's lifetime
 
 protected:
     bool eventFilter(QObject *watched, QEvent *event) override;

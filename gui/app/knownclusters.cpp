@@ -101,7 +101,7 @@ void KnownClusters::add()
 
 void KnownClusters::change(const QString &file)
 {
-    if (m_lock.refuses(m_notices)) // the role is in there, too
+    if (m_lock.refuses(m_notices)) // the profile also holds the role
         return;
     const auto loaded = Core::loadProfile(file);
     if (!loaded)
@@ -130,7 +130,7 @@ void KnownClusters::saveSetup(const QString &file)
         openAnew(loaded->profile, file);
 }
 
-// On a full disk it is used all the same, until the program ends.
+// If the disk is full, the profile is still used until the program ends.
 bool KnownClusters::keep(const Core::ClusterProfile &profile, const QString &file)
 {
     const auto saved = Core::saveProfile(profile, file);

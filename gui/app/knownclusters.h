@@ -7,28 +7,28 @@
 
 namespace Gui
 {
-// The clusters that this computer has profiles of: found, changed, forgotten, and opened from the
-// welcome page. Main thread.
+// Manages the cluster profiles on this computer: discovers, edits and removes them, and opens them
+// from the welcome page. Main thread.
 class KnownClusters : public QObject
 {
     Q_OBJECT
 public:
-    // All of them outlive it.
+    // All arguments must outlive this object.
     KnownClusters(OpenSessions &sessions, Core::Settings &settings, MainWindow &window,
                   const ProgramLock &lock, const Notices &notices, Core::SharedSecrets secrets);
     ~KnownClusters() override;
 
-    // By its profile's name or file. Gives the name; empty: it cannot be read.
+    // Opens a profile by name or file. Returns the cluster's name; empty if it cannot be read.
     QString open(const QString &nameOrFile);
 
 private:
     void showThem();
     void add();
-    void change(const QString &file); // of its profile
-    void saveSetup(const QString &file); // what was edited on the Setup page
-    // False: it could not be a profile, which was said.
+    void change(const QString &file); // the profile file
+    void saveSetup(const QString &file); // saves the edits of the Setup page
+    // Returns false, after showing an error, if the profile is invalid.
     bool keep(const Core::ClusterProfile &profile, const QString &file);
-    void openAnew(const Core::ClusterProfile &profile, const QString &file); // closed first
+    void openAnew(const Core::ClusterProfile &profile, const QString &file); // closes it first
     void askToForget(const QString &file);
     void forget(const QString &name, const QString &file);
 

@@ -15,7 +15,7 @@
 
 namespace
 {
-// Words before there is a window are in the language of the desktop, or in that of --lang.
+// Messages printed before the window exists use the desktop's language, or that of --lang.
 Gui::Options read(const QStringList &arguments)
 {
     Gui::Languages languages;
@@ -41,7 +41,7 @@ bool onlyTold(int argc, char **argv)
     return options.done && options.exitCode == 0;
 }
 
-// The first window has a working folder of its own.
+// Makes a file path absolute, because the running instance has another working directory.
 QString wholeName(const QString &profile)
 {
     const QFileInfo file(profile);
@@ -53,7 +53,7 @@ void endHandedOver()
     const QString sentence = QCoreApplication::translate(
         "Gui::Application", "Binôme is already running. Switching to its window.");
     Core::writeTo(stdout, (QStringLiteral("binome: ") + sentence + u'\n').toUtf8());
-    QTimer::singleShot(0, qApp, [] { QCoreApplication::exit(0); }); // once the loop runs
+    QTimer::singleShot(0, qApp, [] { QCoreApplication::exit(0); }); // once the event loop runs
 }
 } // namespace
 
@@ -74,7 +74,7 @@ int main(int argc, char **argv)
     }
     Core::keepProgramLog();
     Gui::keepCrashReports();
-    // As its window closes; quit() would ask the windows, and nobody may sit there to answer.
+    // Exits directly: quit() would ask the windows, and no user may be there to answer.
     Core::onEndSignal([] { QCoreApplication::exit(); });
     Core::OneInstance instance(Core::profileFolder());
     std::unique_ptr<Gui::Application> application;

@@ -19,7 +19,7 @@ void Notices::say(const Core::Error &error) const
 QMessageBox *Notices::say(const QString &sentence, const QString &detail) const
 {
     Core::writeTo(stderr, (QStringLiteral("binome: ") + sentence + u'\n').toUtf8());
-    // What fails at every change, as on a full disk, is one box and not ten.
+    // A repeated failure, such as a full disk, opens only one box.
     const auto open = m_window.findChildren<QMessageBox *>();
     const bool isSaid = std::any_of(open.cbegin(), open.cend(), [&](const QMessageBox *box) {
         return box->isVisible() && box->text() == sentence;

@@ -9,12 +9,12 @@ class QWidget;
 
 namespace Gui
 {
-// What the program has to say: on standard error, and in a box over the window where somebody sits.
+// Reports messages on standard error and, in interactive use, in a message box over the window.
 class Notices
 {
 public:
     Notices(QWidget &window, bool boxes);
-    // Null: no box, or one that says the same is open.
+    // Returns null if no box is shown, or if one with the same text is already open.
     QMessageBox *say(const QString &sentence, const QString &detail = {}) const;
     void say(const Core::Error &error) const;
 

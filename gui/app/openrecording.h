@@ -10,23 +10,23 @@
 
 namespace Gui
 {
-// A recording that the window shows as it would show its cluster.
+// A recording that the window shows like a live cluster.
 class OpenRecording : public ReplayControl
 {
     Q_OBJECT
 public:
     explicit OpenRecording(const QString &file) : OpenRecording({file}, {}) { }
-    // Consecutive files, opened at that moment (UTC); invalid: at their start.
+    // Opens consecutive files at `moment` (UTC), or at their start if it is invalid.
     OpenRecording(const QStringList &files, QDateTime moment);
     ~OpenRecording() override;
 
-    void open() { m_session.open(); } // then opened() or failed()
-    // Stretches of five seconds or more without a record: the console was not there, or asleep.
+    void open() { m_session.open(); } // emits opened() or failed()
+    // Periods of five seconds or more without a record: the console was closed or suspended.
     static QList<std::pair<std::chrono::milliseconds, std::chrono::milliseconds>>
     gapsOf(const Core::Recording &recording);
-    QString name() const; // how the window calls it; after opened()
+    QString name() const; // display name; valid after opened()
     StoreSource *source() const { return m_source.get(); } // null before opened()
-    QString cluster() const; // that was recorded; after opened()
+    QString cluster() const; // the recorded cluster; valid after opened()
     const QString &file() const { return m_file; } // the first one
 
     ReplayState state() const override;

@@ -129,7 +129,7 @@ void OpenSessions::addSetup(OpenSession &open)
 
 void OpenSessions::close(const QString &name)
 {
-    // It may be the key of the entry that goes. NOLINTNEXTLINE(performance-unnecessary-copy-*)
+    // `name` may refer to the erased key. NOLINTNEXTLINE(performance-unnecessary-copy-*)
     const QString closed = name;
     const auto replay = m_recordings.find(closed);
     if (replay != m_recordings.end() && m_open.contains(replay->second->cluster()))
@@ -154,12 +154,12 @@ bool OpenSessions::settled() const
                        [](const auto &open) { return open.second->state().curvesReady; });
 }
 
-// ---- the window as it was left, for each cluster
+// ---- window state, saved per cluster
 
 void OpenSessions::keepWindow() const
 {
     const QString cluster = m_window.currentCluster();
-    if (!m_options.tour.isEmpty() || cluster.isEmpty()) // a window is kept for its cluster
+    if (!m_options.tour.isEmpty() || cluster.isEmpty()) // the state is saved per cluster
         return;
     const WindowState state = m_window.state();
     m_settings.set<SettingKey::WindowGeometry>(state.geometry, cluster);
@@ -200,7 +200,7 @@ void OpenSessions::openReplay(const QStringList &files, const QDateTime &moment)
             [this, file = recording->file()](const Core::Error &error) {
                 m_notices.say(tr("%1 cannot be opened: %2").arg(file, Core::rendered(error.what)),
                               error.detail);
-                m_reading.release()->deleteLater(); // it is who tells
+                m_reading.release()->deleteLater(); // it is the sender of this signal
                 emit notRead();
             });
     recording->open();
@@ -214,7 +214,7 @@ void OpenSessions::showRecording(OpenRecording *recording)
     m_recordings[name] = std::move(m_reading);
     m_window.addCluster(name, *recording->source());
     if (Training::isOurs(recording->file()) && m_options.tour.isEmpty())
-        recording->setPlaying(true); // what was asked for is something that lives
+        recording->setPlaying(true); // it replaces a live cluster
 }
 
 void OpenSessions::showEnd()
@@ -223,9 +223,9 @@ void OpenSessions::showEnd()
         recording->seek(recording->state().duration);
 }
 
-// ---- what the person may do
+// ---- roles and the lock
 
-// Kept with the profile, so that the next start and binomectl have it, too.
+// The role is saved in the profile, so that the next start and binomectl use it too.
 void OpenSessions::chooseRole(const QString &cluster, Core::UserRole role)
 {
     const auto open = m_open.find(cluster);
@@ -235,7 +235,7 @@ void OpenSessions::chooseRole(const QString &cluster, Core::UserRole role)
     changeProfile(open->second, [chosen](Core::ClusterProfile &kept) { kept.role = chosen; });
 }
 
-// What was changed in the file meanwhile, and is used from the next opening on, stays.
+// Reloads the file first, to keep edits that only take effect when the cluster is next opened.
 void OpenSessions::changeProfile(const OpenSession &open,
                                  const std::function<void(Core::ClusterProfile &)> &change)
 {
@@ -269,7 +269,7 @@ void OpenSessions::takeAcceptedRisks(const QStringList &ids)
     changeProfile(open->second, [&ids](Core::ClusterProfile &kept) { kept.acceptedRisks = ids; });
 }
 
-// What is kept in the profiles stays.
+// Does not change the roles stored in the profiles.
 void OpenSessions::enforceLock()
 {
     for (auto &[name, open] : m_open) {

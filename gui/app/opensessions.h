@@ -17,12 +17,12 @@ namespace Gui
 {
 class MainWindow;
 
-// What stands behind the clusters of the window: a session for each, or a recording. Main thread.
+// Owns the session or recording behind each cluster in the window. Main thread.
 class OpenSessions : public QObject
 {
     Q_OBJECT
 public:
-    // All of them outlive it.
+    // All arguments must outlive this object.
     OpenSessions(const Options &options, Core::Settings &settings, MainWindow &window,
                  const ProgramLock &lock, const Notices &notices, Core::SharedSecrets secrets);
     ~OpenSessions() override;
@@ -30,17 +30,17 @@ public:
     void open(const Core::ClusterProfile &profile, const QString &file);
     void openRecording(const QString &file);
     void close(const QString &name);
-    QString fileOf(const QString &name) const; // of its profile; empty: no session
-    bool settled() const; // there are some, and each picture is complete
-    void showEnd(); // of the recordings
-    void keepWindow() const; // as it stands, for its cluster
+    QString fileOf(const QString &name) const; // profile file; empty: no session
+    bool settled() const; // at least one is open, and every snapshot is complete
+    void showEnd(); // seeks the recordings to their end
+    void keepWindow() const; // saves the window state for the current cluster
 
 signals:
-    void notRead(); // the recording, which was said
+    void notRead(); // a recording failed to open; the error was shown
 
 private:
     struct OpenSession {
-        QString file; // of its profile
+        QString file; // the profile file
         std::unique_ptr<Core::Session> session;
         std::unique_ptr<StoreSource> source;
         std::unique_ptr<Core::SetupChecks> setup;
@@ -51,12 +51,12 @@ private:
     void openReplay(const QStringList &files, const QDateTime &moment);
     void showRecording(OpenRecording *recording);
     void chooseRole(const QString &cluster, Core::UserRole role);
-    // Of the cluster that is shown: what its machines hang on.
+    // Store the accepted risks, or the power supplies and switches, of the current cluster.
     void takeAcceptedRisks(const QStringList &ids);
     void takeParts(const QMap<Core::NodeName, Core::HangsOn> &told);
     void changeProfile(const OpenSession &open,
                        const std::function<void(Core::ClusterProfile &)> &change);
-    void enforceLock(); // on the engine of every cluster that is open
+    void enforceLock(); // in the engine of every open cluster
 
     const Options &m_options;
     Core::Settings &m_settings;
@@ -67,6 +67,6 @@ private:
     const Core::SystemClock m_clock;
     std::map<QString, OpenSession> m_open;
     std::map<QString, std::unique_ptr<OpenRecording>> m_recordings;
-    std::unique_ptr<OpenRecording> m_reading; // a file that is not yet open
+    std::unique_ptr<OpenRecording> m_reading; // a recording that is being opened
 };
 } // namespace Gui

@@ -10,21 +10,21 @@
 
 namespace Gui
 {
-// What the command line asks for.
+// The command-line options.
 struct Options {
     QString profile; // name of a saved cluster or a file; empty: the last one
     bool demo = false;
     QString replay; // file of a recording; empty: none
     QString tour; // folder; empty: no tour
     QStringList pages; // ids of the only pages that the tour saves; empty: the full tour
-    std::optional<Core::Language> language; // over the settings, for this run
+    std::optional<Core::Language> language; // overrides the settings for this run
     std::optional<Core::Theme> theme;
-    // Set when the program has only to print and end.
+    // Set when the program only has to print a text and exit.
     QString output;
-    int exitCode = 0; // 64: wrong usage
+    int exitCode = 0; // 64: usage error
     bool done = false;
 
-    // Walks, training and recordings stand beside a window that is open already.
+    // Tours, training and replays open their own window, even if an instance is running.
     bool ownWindow() const { return demo || !replay.isEmpty() || !tour.isEmpty(); }
 };
 Options parsedOptions(const QStringList &arguments);

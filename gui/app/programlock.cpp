@@ -20,7 +20,7 @@ namespace
 {
 using Core::SettingKey;
 
-// Deriving a key is made to take its time: not the window's.
+// Key derivation is slow by design, so it runs on a worker thread.
 template <typename Call> auto beside(Call call)
 {
     return QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), std::move(call));
@@ -35,7 +35,7 @@ ProgramLock::ProgramLock(Core::Settings &settings, QMainWindow &window)
     whenLanguageChanges(&window, [&window, sign = m_sign] {
         sign->setText(tr("Locked"));
         sign->setToolTip(tr("All clusters are read-only. Press Ctrl+L to unlock"));
-        window.menuBar()->setCornerWidget(sign, Qt::TopLeftCorner); // which makes room for it
+        window.menuBar()->setCornerWidget(sign, Qt::TopLeftCorner); // makes the bar reserve space
     });
     showSign();
 }
@@ -81,7 +81,7 @@ void ProgramLock::typed(LockPrompt *prompt, const QString &passphrase)
     Core::whenDone(beside([seal, passphrase] { return Core::opensSeal(seal, passphrase); }), this,
                    [this, asked = QPointer(prompt)](bool opens) {
                        if (!asked)
-                           return; // somebody thought better of it
+                           return; // the user cancelled
                        if (!opens)
                            return asked->refuse();
                        if (asked->forgets())
@@ -94,7 +94,7 @@ void ProgramLock::typed(LockPrompt *prompt, const QString &passphrase)
 void ProgramLock::setLocked(bool locked)
 {
     m_settings.set<SettingKey::Locked>(locked);
-    static_cast<void>(m_settings.save()); // a failure is told by notSaved()
+    static_cast<void>(m_settings.save()); // notSaved() reports a failure
     showSign();
     emit lockedChanged(locked);
 }

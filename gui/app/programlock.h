@@ -12,9 +12,9 @@ namespace Gui
 class LockPrompt;
 class Notices;
 
-// A shared workstation: while the program is locked everybody at it is an observer, until the
-// passphrase that somebody chose is typed. It outlives a restart. A lock against slips and
-// curiosity: who owns the settings file can take it out. Main thread.
+// A lock for shared workstations: while it is on, the application is read-only until the passphrase
+// is entered. It persists across restarts. It only guards against mistakes and curiosity, since the
+// owner of the settings file can remove it. Main thread.
 class ProgramLock : public QObject
 {
     Q_OBJECT
@@ -22,8 +22,8 @@ public:
     ProgramLock(Core::Settings &settings, QMainWindow &window); // both outlive it
 
     bool isLocked() const;
-    bool refuses(const Notices &notices) const; // while it is locked, and says so
-    // Locks at once, after a passphrase was chosen the first time; or asks for it to unlock.
+    bool refuses(const Notices &notices) const; // true while locked; shows a notice
+    // Locks at once (the first time, after asking for a new passphrase), or prompts to unlock.
     void toggle();
 
 signals:

@@ -10,22 +10,22 @@ class QSystemTrayIcon;
 
 namespace Gui
 {
-// The program's sign in the system's tray, with the worst verdict of the clusters that are open.
-// Only where there is a tray and the person wants it. Main thread.
+// The system tray icon, which shows the worst verdict of the open clusters. It appears only if the
+// system has a tray and the user has enabled it. Main thread.
 class TrayIcon : public QObject
 {
     Q_OBJECT
 public:
-    // Both outlive it.
+    // The theme and the clusters must outlive this object.
     TrayIcon(const Theme &theme, const OpenClusters &clusters, QObject *parent = nullptr);
     ~TrayIcon() override;
 
-    static bool possible(); // whether this system has a tray just now
+    static bool possible(); // whether the system currently has a tray
     void setWanted(bool wanted);
     bool shown() const;
 
     Tone tone() const; // the worst; Neutral while nothing is open
-    QString words() const; // a line a cluster
+    QString words() const; // one line per cluster
 
 signals:
     void windowWanted();
@@ -33,14 +33,14 @@ signals:
 
 private:
     void refresh();
-    QStringList liveClusters() const; // a replay shows the past
+    QStringList liveClusters() const; // excludes replays, which show the past
 
     const Theme &m_theme;
     const OpenClusters &m_clusters;
     std::unique_ptr<QMenu> m_menu;
-    QSystemTrayIcon *m_icon = nullptr; // made when it is first wanted
+    QSystemTrayIcon *m_icon = nullptr; // created on first use
 };
 
-// The program's own sign with that of the tone in its corner.
+// The application icon with the tone's icon in its corner.
 QIcon trayPicture(const Tokens &colors, Tone tone);
 } // namespace Gui

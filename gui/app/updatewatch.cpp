@@ -22,7 +22,7 @@ UpdateWatch::UpdateWatch(Core::Settings &settings, MainWindow &window)
         if (key == SettingKey::UpdateAddress)
             showReason();
     });
-    whenLanguageChanges(&m_window, [this] { // once the window has named its actions anew
+    whenLanguageChanges(&m_window, [this] { // after the window has retranslated its actions
         QMetaObject::invokeMethod(this, &UpdateWatch::showReason, Qt::QueuedConnection);
     });
     showReason();
@@ -67,7 +67,7 @@ void UpdateWatch::lookNow()
     m_dialog->setAttribute(Qt::WA_ShowWithoutActivating, false);
     m_dialog->show();
     m_dialog->raise();
-    static_cast<void>(noteAsking()); // a failure is told by notSaved()
+    static_cast<void>(noteAsking()); // notSaved() reports a failure
     m_check.ask(*known);
 }
 
@@ -83,12 +83,12 @@ void UpdateWatch::tell(const Core::Expected<Core::ReleaseNotice> &outcome)
         return;
     const bool unasked = m_dialog.isNull();
     dialog().showOutcome(outcome);
-    if (unasked) // whoever types somewhere else goes on typing there
+    if (unasked) // do not steal the keyboard focus
         m_dialog->setAttribute(Qt::WA_ShowWithoutActivating);
     m_dialog->show();
 }
 
-// Beside the window, and nothing in it waits for an answer.
+// The dialog is not modal and blocks nothing.
 UpdateDialog &UpdateWatch::dialog()
 {
     if (!m_dialog) {

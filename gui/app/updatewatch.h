@@ -12,24 +12,24 @@ namespace Gui
 class MainWindow;
 class UpdateDialog;
 
-// Whether there is a newer version: looked for at start when the settings say so, and by the menu.
-// Unasked it speaks only of a newer one; asked, of every outcome. Main thread.
+// Checks for a newer version, at startup if the settings allow it, and from the menu. An automatic
+// check reports only a newer version; a manual check reports every outcome. Main thread.
 class UpdateWatch : public QObject
 {
     Q_OBJECT
 public:
     UpdateWatch(Core::Settings &settings, MainWindow &window); // both outlive it
 
-    void lookAtStart(); // unless it is not wanted, or was done within a day
+    void lookAtStart(); // unless disabled, or done within the last day
     const UpdateCheck &check() const { return m_check; }
 
 private:
     Core::Expected<QUrl> address() const;
-    void showReason(); // in the menu: why nobody can be asked
+    void showReason(); // shows in the menu why no check is possible
     void lookNow();
-    bool noteAsking(); // on disk, so that once a day holds whatever happens
+    bool noteAsking(); // saves the time to disk, to enforce the daily limit
     void tell(const Core::Expected<Core::ReleaseNotice> &outcome);
-    UpdateDialog &dialog(); // made when there is none
+    UpdateDialog &dialog(); // created on demand
 
     Core::Settings &m_settings;
     MainWindow &m_window;

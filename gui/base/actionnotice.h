@@ -10,7 +10,7 @@ class QLabel;
 
 namespace Gui
 {
-// A sign, a headline and a sentence on the fill of their tone.
+// An icon, a headline and a sentence on the background colour of their tone.
 class ActionNotice : public QFrame
 {
     Q_OBJECT
@@ -18,7 +18,7 @@ public:
     explicit ActionNotice(const Theme &theme, QWidget *parent = nullptr);
     void show(Tone tone, const QString &headline, const QString &sentence);
     void addButton(QWidget *button); // at the right edge
-    void clear(); // and hide
+    void clear(); // also hides it
     Tone tone() const { return m_tone; }
     QString headline() const;
     QString sentence() const;

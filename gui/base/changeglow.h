@@ -8,8 +8,8 @@
 
 namespace Gui
 {
-// One glow of 0.9 s around what has just changed; strength() falls from 1 to 0 and ends there.
-// Nothing at all when motion is to be reduced.
+// A single 0.9 s glow around an item that has just changed; strength() falls from 1 to 0. There is
+// no glow if reduced motion is enabled.
 class ChangeGlow
 {
 public:

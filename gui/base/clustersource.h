@@ -20,8 +20,8 @@ namespace Gui
 {
 class ReplayControl;
 
-// What the window shows of one cluster: the snapshot, and what is true of the moment only (ages,
-// round trips, last outputs). Main thread; asking costs nothing and never reaches a machine.
+// The data that the window shows for one cluster: the snapshot and its live values (ages, round
+// trips, last outputs). Main thread. Calls are cheap and never contact a machine.
 class ClusterSource : public QObject
 {
     Q_OBJECT
@@ -34,18 +34,18 @@ public:
     virtual std::optional<std::chrono::milliseconds> age(const Core::EvidenceRef &ref) const = 0;
     virtual Core::PathState path(const Core::NodeName &machine) const = 0;
     virtual QDateTime now() const = 0; // UTC
-    // Of a resync or verify that runs, by the name in ReplicationView.
+    // The forecast for a running resync or verify, by its name in ReplicationView.
     virtual std::optional<Core::RunForecast> forecast(const Core::ResourceName &) const
     {
         return std::nullopt;
     }
     virtual bool awaitsFirstPoll() const { return false; } // some probes have never returned
-    virtual Core::History *history() const { return nullptr; } // null: no curves are kept
-    // Of a recording, where nothing that is done reaches a machine; null: a live cluster.
+    virtual Core::History *history() const { return nullptr; } // null: no history is recorded
+    // The controls of a recording, in which no action reaches a machine; null for a live cluster.
     virtual ReplayControl *replay() const { return nullptr; }
-    // How cluster.conf is read with its passwords; null: it cannot be, as in a recording.
+    // Reads cluster.conf with its passwords; null if that is not possible, as in a recording.
     virtual const Core::ConfReader *confReader() const { return nullptr; }
-    // Logs of its machines and the like; null: nothing can be asked, as in a recording.
+    // Access to the machines' logs and other tools; null if unavailable, as in a recording.
     virtual Core::MachineTools *machineTools() const { return nullptr; }
 
 signals:

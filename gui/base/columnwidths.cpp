@@ -9,15 +9,15 @@ namespace Gui
 {
 namespace
 {
-constexpr int leastColumn = 92; // px: a date, or a state with its sign
-constexpr int longestShortText = 170; // px: a state with its sign and node
+constexpr int leastColumn = 92; // px: a date, or a state with its icon
+constexpr int longestShortText = 170; // px: a state with its icon and node
 
 int wholeWidth(const QList<int> &widths)
 {
     return std::accumulate(widths.cbegin(), widths.cend(), 0);
 }
 
-// The width that nobody may be above so that all fit.
+// The maximum column width at which all columns fit.
 int commonLimit(QList<int> needed, int room)
 {
     std::sort(needed.begin(), needed.end());

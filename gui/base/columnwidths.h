@@ -6,9 +6,9 @@
 
 namespace Gui
 {
-// Widths of a table's columns in `room`, by what their words need (0: hidden, and stays so). Where
-// all fit each has what it needs, and the `filling` one what is left. Where they do not, the widest
-// give up theirs first, and none becomes narrower than a word.
+// Distributes `room` among a table's columns by the widths that they need (0: stays hidden). If all
+// fit, each gets its width and the `filling` column gets the rest. Otherwise the widest shrink
+// first, and none becomes narrower than a word.
 QList<int> columnWidths(const QList<int> &needed, int filling, int room);
 
 // Header data, true for a column that is hidden while the table is crowded.

@@ -9,13 +9,13 @@ namespace Gui
 FoldedText::FoldedText(const QString &text)
 {
     for (int at = 0; at < text.size(); ++at) {
-        if (text[at].unicode() < 0x80) { // most of them: whole chapters are searched at each key
+        if (text[at].unicode() < 0x80) { // fast path: whole chapters are searched per keystroke
             letters += text[at].toCaseFolded();
             places << at;
             continue;
         }
         QString letter = QString(text[at]).normalized(QString::NormalizationForm_KD).toCaseFolded();
-        letter.replace(u'œ', QStringLiteral("oe")); // no decomposition is known to Unicode
+        letter.replace(u'œ', QStringLiteral("oe")); // Unicode has no decomposition for it
         letter.replace(u'æ', QStringLiteral("ae"));
         for (const QChar c : std::as_const(letter)) {
             if (c.category() == QChar::Mark_NonSpacing)

@@ -7,12 +7,12 @@
 
 namespace Gui
 {
-// A text as people search in it: without case, accents and ligatures, so that "noeud eteint" finds
-// « nœud éteint ».
+// A text normalized for searching: without case, accents and ligatures, so that "noeud eteint"
+// finds « nœud éteint ».
 struct FoldedText {
     explicit FoldedText(const QString &text);
-    bool holdsAll(const QString &words) const; // each of them, in any order
+    bool holdsAll(const QString &words) const; // every word, in any order
     QString letters;
-    QList<int> places; // in the text, of each letter
+    QList<int> places; // position of each letter in the original text
 };
 } // namespace Gui

@@ -11,18 +11,16 @@ class QWidget;
 
 namespace Gui
 {
-// Calls `translate` now, and again each time the program's language has changed, as long as the
-// widget lives.
+// Calls `translate` now and after each language change, for the lifetime of the widget.
 void whenLanguageChanges(QWidget *widget, std::function<void()> translate);
 
-// A label or a button with its text, in the program's language also after that has changed.
+// Sets the text of a label or button, and updates it after each language change.
 template <typename Widget> Widget *worded(Widget *widget, std::function<QString()> text)
 {
     whenLanguageChanges(widget, [widget, text = std::move(text)] { widget->setText(text()); });
     return widget;
 }
 
-// A new label that names the field, for eyes and for screen readers; its letter after & leads
-// there.
+// Creates a label for the field, also used by screen readers. Its mnemonic focuses the field.
 QLabel *labelFor(QWidget *field, const std::function<QString()> &text);
 } // namespace Gui

@@ -34,11 +34,11 @@ void Languages::choose(Core::Language language)
         return;
     m_code = code;
     const bool system = QLocale::system().name().startsWith(code);
-    QLocale::setDefault(system ? QLocale::system() : QLocale(code)); // before words are made
+    QLocale::setDefault(system ? QLocale::system() : QLocale(code)); // before retranslating
     QCoreApplication::removeTranslator(&m_qt);
     QCoreApplication::removeTranslator(&m_own);
     const QString folder = QLibraryInfo::path(QLibraryInfo::TranslationsPath);
-    // Qt's own words lie with Qt, or in a program that brings its own Qt.
+    // Qt's translations are installed with Qt, or embedded if the program bundles Qt.
     if (m_qt.load(QStringLiteral("qtbase_") + code, folder)
         || m_qt.load(QStringLiteral(":/i18n/qtbase_%1.qm").arg(code)))
         QCoreApplication::installTranslator(&m_qt);

@@ -9,7 +9,7 @@
 
 namespace Gui
 {
-// The program's language: words, numbers and dates, switched at once. Main thread.
+// The application's language. Texts, numbers and dates switch together. Main thread.
 class Languages : public QObject
 {
     Q_OBJECT
@@ -20,10 +20,10 @@ public:
 
 private:
     QString m_code;
-    QTranslator m_own; // English too: it has the plural forms
+    QTranslator m_own; // also loaded for English, for the plural forms
     QTranslator m_qt;
 };
 
-// `source` of `context` in English and in every language the product speaks, the current one first.
+// The text `source` of `context` in English and every supported language, the current one first.
 QStringList namesInAllLanguages(const char *context, const char *source);
 } // namespace Gui

@@ -9,7 +9,7 @@
 
 namespace Gui
 {
-// A sentence to read, with its detail below; nothing waits for the answer. It deletes itself.
+// Opens a message box with a sentence and its detail, without blocking. It deletes itself.
 QMessageBox *openBox(QMessageBox::Icon icon, const QString &title, const QString &sentence,
                      const QString &detail, QWidget *parent);
 
@@ -17,16 +17,15 @@ struct Question {
     QString title;
     QString sentence;
     QString detail;
-    QString stay; // the buttons' words
+    QString stay; // button texts
     QString go;
 };
-// Before something is lost. Enter and Escape stay; `go` is called in the next turn, since the
-// window that it lets go may take the box with it. It deletes itself.
+// Asks for confirmation before something is lost. Enter and Escape cancel. `go` is queued, because
+// it may destroy the window that owns the box. The box deletes itself.
 QMessageBox *askFirst(const Question &question, QWidget &window, std::function<void()> go);
 
-// Where to write a file: the answer is told by fileSelected(). Each kind names one ending, "PDF
-// page
-// (*.pdf)", which a name without one gets. It deletes itself.
+// Opens a save dialog, which emits fileSelected(). Each of `kinds` names one extension, as in "PDF
+// page (*.pdf)", which is appended to a name without one. The dialog deletes itself.
 QFileDialog *askForNewFile(const QString &title, const QString &proposal, const QStringList &kinds,
                            QWidget *parent);
 } // namespace Gui

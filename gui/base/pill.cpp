@@ -16,7 +16,7 @@ constexpr int pillPadding = 8;
 QSize pillSize(const Theme &theme, const QString &text)
 {
     const QFontMetrics metrics(theme.font(TextSize::Small, true));
-    // Advances are rounded down, which would elide a text in its own size.
+    // Advances are rounded down, which would elide a text even at its own width.
     return {metrics.horizontalAdvance(text) + 1 + 2 * pillPadding, pillHeight};
 }
 

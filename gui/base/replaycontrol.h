@@ -11,23 +11,23 @@
 
 namespace Gui
 {
-// How a recording stands. Times are since its start.
+// The playback state of a recording. Times are relative to its start.
 struct ReplayState {
-    QString file; // its name, without the folder
+    QString file; // file name, without the folder
     QDateTime started; // UTC
     std::chrono::milliseconds duration{0};
     std::chrono::milliseconds position{0};
-    double speed = 1; // seconds of the recording a second
+    double speed = 1; // recorded seconds per real second
     bool playing = false;
-    bool complete = true; // false: cut short, this is what was there
-    bool curvesReady = false; // up to its end
-    // Stretches in which nothing was recorded, from and to.
+    bool complete = true; // false: the recording is truncated
+    bool curvesReady = false; // the graphs are ready up to the end
+    // The start and end of each period in which nothing was recorded.
     QList<std::pair<std::chrono::milliseconds, std::chrono::milliseconds>> gaps;
     QString origin; // what a demo simulated; empty for other recordings
     friend bool operator==(const ReplayState &, const ReplayState &) = default;
 };
 
-// What a person may do with a recording. Main thread.
+// The playback controls of a recording. Main thread.
 class ReplayControl : public QObject
 {
     Q_OBJECT
@@ -36,7 +36,7 @@ public:
     virtual ReplayState state() const = 0;
     virtual void setPlaying(bool playing) = 0;
     virtual void setSpeed(double speed) = 0;
-    virtual void seek(std::chrono::milliseconds position) = 0; // kept within the recording
+    virtual void seek(std::chrono::milliseconds position) = 0; // clamped to the recording
 
 signals:
     void changed(); // ten times a second at most while it plays

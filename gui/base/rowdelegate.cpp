@@ -13,11 +13,11 @@ namespace
 {
 constexpr int margin = 8;
 constexpr int signWidth = 16 + 8;
-constexpr int twoLines = 36; // of a row that was made tall for them
+constexpr int twoLines = 36; // height of a two-line row
 constexpr int threeLines = 54;
 constexpr int oneLine = twoLines / 2;
 
-// As many whole lines as there is room for; the last one says that more follows.
+// Draws as many whole lines as fit, and elides the last one.
 void drawBroken(QPainter &painter, const QRect &room, Qt::Alignment alignment, const QString &text)
 {
     const int most = std::max(1, (room.height() + 2) / oneLine);
@@ -82,8 +82,8 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->restore();
 }
 
-// Where the row has room for three lines, the part that is too long for one takes two: the first
-// before the second.
+// In a row with space for three lines, a part that is too long for one line gets two. The first
+// part has priority.
 void RowDelegate::drawParts(QPainter &painter, const QRect &room, Qt::Alignment alignment,
                             const QString &first, const QString &second) const
 {

@@ -8,7 +8,7 @@
 
 namespace Gui
 {
-// Cells of RowModel: tabular figures, the tone's sign before its word.
+// Paints the cells of a RowModel, with tabular figures and the tone's icon before the text.
 class RowDelegate : public QStyledItemDelegate
 {
     Q_OBJECT

@@ -36,7 +36,7 @@ QVariant RowModel::data(const QModelIndex &index, int role) const
         return cell.text.left(cell.text.indexOf(u'\n'));
     case Qt::ToolTipRole:
         return cell.text;
-    case Qt::AccessibleTextRole: // the sign is for eyes only
+    case Qt::AccessibleTextRole: // screen readers cannot read the icon
         return cell.sign ? QStringLiteral("%1, %2").arg(cell.text, toneWord(cell.tone)) : cell.text;
     case Qt::TextAlignmentRole:
         return int((cell.number ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);

@@ -13,9 +13,9 @@ namespace Gui
 struct Cell {
     QString text;
     Tone tone = Tone::Neutral;
-    bool sign = false; // the tone's sign stands before the text
+    bool sign = false; // show the tone's icon before the text
     bool number = false; // right-aligned
-    QVariant order; // what sorting compares; the text when invalid
+    QVariant order; // sort key; if invalid, the text is used
     friend bool operator==(const Cell &, const Cell &) = default;
 };
 inline Cell plainCell(const QString &words)
@@ -24,14 +24,14 @@ inline Cell plainCell(const QString &words)
 }
 struct Row {
     QString key; // stays the same from snapshot to snapshot
-    Subject subject; // what a click selects
+    Subject subject; // selected by a click on the row
     QList<Cell> cells;
     friend bool operator==(const Row &, const Row &) = default;
 };
 
 enum RowRole { ToneRole = Qt::UserRole, SignRole, OrderRole, MutedRole };
 
-// A table whose rows are known by key: setRows() signals only what differs, so that selection,
+// A table model with keyed rows. setRows() signals only the differences, so that selection,
 // scrolling and sorting survive each snapshot.
 class RowModel : public QAbstractTableModel
 {
@@ -47,7 +47,7 @@ public:
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
     Subject subjectAt(int row) const;
-    int rowOf(const Subject &subject) const; // first of it, -1: none
+    int rowOf(const Subject &subject) const; // its first row; -1: none
     const QList<Row> &rows() const { return m_rows; }
     bool usesColumn(int column) const { return !m_unused.contains(column); }
 
@@ -56,7 +56,7 @@ signals:
 
 protected:
     virtual QStringList headings() const = 0;
-    virtual QList<int> numbers() const { return {}; } // columns whose heading stands right
+    virtual QList<int> numbers() const { return {}; } // columns with a right-aligned heading
     void setRows(const QList<Row> &rows);
     // Columns that do not apply to this cluster are neither shown nor copied.
     void setUnusedColumns(const QList<int> &columns);

@@ -9,8 +9,8 @@ class QWidget;
 
 namespace Gui
 {
-// Up, down and by the page: in a search field they move in the list of what it found, while the
-// typing goes on. Belongs to the field; the list outlives it.
+// Forwards Up, Down, Page Up and Page Down from a search field to its result list, while the field
+// keeps the focus. Owned by the field; the list must outlive it.
 class SearchKeys : public QObject
 {
 public:

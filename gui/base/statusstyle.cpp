@@ -12,8 +12,8 @@ namespace Gui
 {
 namespace
 {
-// Hues of Okabe and Ito (bluish green, orange, vermillion, blue), darkened or lightened until text
-// in them has the contrast that WCAG asks for on every surface of its theme.
+// The Okabe-Ito hues (bluish green, orange, vermillion, blue), darkened or lightened until text in
+// them meets the WCAG contrast on every surface of its theme.
 const Tokens lightTokens{
     .window = QColor(0xf1f3f6),
     .panel = QColor(0xffffff),
@@ -58,9 +58,9 @@ const Tokens darkTokens{
 struct ToneStyle {
     QColor Tokens::*color;
     QColor Tokens::*fill;
-    qreal dash; // of lines, in widths; 0: a whole line
+    qreal dash; // dash length in pen widths; 0: solid
     qreal gap;
-    const char *word; // source
+    const char *word; // untranslated
 };
 // In the order of Tone.
 constexpr ToneStyle styles[] = {

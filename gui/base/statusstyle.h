@@ -19,17 +19,17 @@ using Core::worse;
 
 constexpr Tone allTones[] = {Tone::Neutral, Tone::Ok, Tone::Warning, Tone::Bad, Tone::Unknown};
 
-// The colours of one theme. Everything the window paints takes its colours from here; the contrast
-// of each pair that carries text is proved by tst_statusstyle (WCAG 2.1, AA: 4.5).
+// The colours of one theme, used for all painting. tst_statusstyle checks the contrast of each pair
+// that is used for text (WCAG 2.1, AA: 4.5).
 struct Tokens {
     QColor window; // behind the panels
     QColor panel; // panels, menus, inputs
-    QColor card; // machines on the picture
-    QColor sunken; // evidence, badges without a judgement
+    QColor card; // machines in the topology
+    QColor sunken; // evidence, neutral badges
     QColor border;
     QColor text;
     QColor muted; // second line, labels
-    QColor link; // what can be clicked, HA mark
+    QColor link; // clickable items, HA mark
     QColor linkFill;
     QColor focus;
     QColor ok, okFill;
@@ -42,17 +42,17 @@ const Tokens &tokens(bool dark);
 QColor toneColor(const Tokens &tokens, Tone tone);
 QColor toneFill(const Tokens &tokens, Tone tone);
 QPen tonePen(const Tokens &tokens, Tone tone, qreal width); // the line style differs by tone too
-QBrush hatch(const Tokens &tokens); // of what is unknown
+QBrush hatch(const Tokens &tokens); // for unknown states
 
-// The word of a tone alone, for screen readers and legends.
+// The name of a tone, for screen readers and legends.
 QString toneWord(Tone tone);
 
-// A sign of its own shape for each tone (disc with tick, triangle, octagon with cross, ring with
-// question mark, ring), so that no one needs its colour. Cached. Device-independent size.
+// The icon of a tone. Each has its own shape (disc with tick, triangle, octagon with cross, ring
+// with question mark, ring), so that colour is not required. Cached. Device-independent size.
 QPixmap toneSign(const Tokens &tokens, Tone tone, int size, qreal ratio);
 QIcon toneIcon(const Tokens &tokens, Tone tone);
 void paintSign(QPainter &painter, const Tokens &tokens, Tone tone, const QRectF &rect);
 
-// A mask of :/icons in one colour.
+// A mask from :/icons, tinted with one colour.
 QIcon tintedIcon(const QString &path, const QColor &color);
 } // namespace Gui

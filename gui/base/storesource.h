@@ -9,12 +9,12 @@
 
 namespace Gui
 {
-// The live cluster: a snapshot store and the clock its ages are told by.
+// A live cluster: a snapshot store, and the clock used to compute ages.
 class StoreSource : public ClusterSource
 {
     Q_OBJECT
 public:
-    // All outlive the source.
+    // All arguments must outlive the source.
     StoreSource(const Core::SnapshotStore &store, Core::ClusterMonitor &monitor,
                 const Core::Clock &clock)
         : m_store(store), m_monitor(monitor), m_clock(clock)
@@ -47,7 +47,7 @@ public:
     bool awaitsFirstPoll() const override
     {
         if (m_firstPollDone && m_firstPollDone())
-            m_firstPollDone = nullptr; // a later reconnection is no first poll
+            m_firstPollDone = nullptr; // a later reconnection is not a first poll
         return bool(m_firstPollDone);
     }
     Core::History *history() const override { return m_history; }
@@ -55,7 +55,7 @@ public:
     const Core::ConfReader *confReader() const override { return m_conf.read ? &m_conf : nullptr; }
     Core::MachineTools *machineTools() const override { return m_machineTools; }
 
-    // Null: none. All outlive the source.
+    // Each may be null, and must outlive the source.
     void setForecasts(const Core::Forecasts *forecasts) { m_forecasts = forecasts; }
     void setHistory(Core::History *history) { m_history = history; }
     void setReplay(ReplayControl *replay) { m_replay = replay; }

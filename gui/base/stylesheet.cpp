@@ -6,7 +6,7 @@ namespace Gui
 {
 namespace
 {
-// @name stands for a colour of Tokens. Sizes on a grid of 4 px.
+// @name is replaced by a colour from Tokens. Sizes are on a 4 px grid.
 constexpr const char *sheet = R"(
 QMenuBar { background: @panel; color: @text; border-bottom: 1px solid @border; padding: 2px 8px; }
 QMenuBar::item { padding: 4px 12px; background: transparent; border-radius: 4px; }

@@ -8,12 +8,12 @@
 
 #include <functional>
 
-// SVG files: with Qt's module of that name (svgdrawing_posix.cpp). The program for Windows is built
-// without it, since Debian has no source of it; it says so (svgdrawing_windows.cpp).
+// SVG export with Qt SVG (svgdrawing_posix.cpp). The Windows build omits the module because Debian
+// has no source for it, and reports the export as unavailable (svgdrawing_windows.cpp).
 namespace Gui
 {
-QString whyNoSvg(); // translated; empty: drawings can be written
+QString whyNoSvg(); // translated; empty if SVG export is available
 
-// Opens a drawing of that size in pixels, lets it be painted, closes it. False: not written.
+// Writes an SVG of the given size in pixels, painted by `paint`. Returns false on failure.
 bool writeSvg(QIODevice &to, const QSize &size, const std::function<bool(QPaintDevice &)> &paint);
 } // namespace Gui

@@ -27,7 +27,7 @@ void Switcher::addChoice()
     button->setCheckable(true);
     button->setFocusPolicy(Qt::StrongFocus);
     button->setChecked(choice == 0);
-    if (choice > 0) // one that is added later is read where it stands, not at the end
+    if (choice > 0) // a button added later must not end up last in the tab order
         QWidget::setTabOrder(m_buttons->button(choice - 1), button);
     m_buttons->addButton(button, choice);
     layout()->addWidget(button);

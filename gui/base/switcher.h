@@ -8,20 +8,20 @@ class QButtonGroup;
 
 namespace Gui
 {
-// One of a few: buttons in a row, of which exactly one is down.
+// A segmented control: a row of buttons of which exactly one is checked.
 class Switcher : public QWidget
 {
     Q_OBJECT
 public:
     explicit Switcher(int choices, QWidget *parent = nullptr);
-    void addChoice(); // behind the others
+    void addChoice(); // appends a button
     void setTexts(const QStringList &texts); // one for each choice
-    void setOffered(int choice, bool offered); // not: it is not to be seen
-    void choose(int choice); // signals nothing
+    void setOffered(int choice, bool offered); // false hides the button
+    void choose(int choice); // emits no signal
     int choice() const;
 
 signals:
-    void chosen(int choice); // by the person
+    void chosen(int choice); // by the user
 
 private:
     QButtonGroup *m_buttons;

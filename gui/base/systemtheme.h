@@ -6,11 +6,11 @@
 
 namespace Gui
 {
-// Whether the desktop's own windows are dark now. First asked before the program has a palette of
-// its own: a Linux desktop with Qt 6.4 tells it by the palette that the program starts with, and
-// does not tell a change. Main thread.
+// Whether the desktop theme is dark. The first call must precede setting the application's palette:
+// on Linux, Qt 6.4 exposes the theme only through the initial palette and reports no changes. Main
+// thread.
 bool systemIsDark();
 
-// For what machines print: the font of the system's own terminal. Main thread.
+// The system's terminal font, for command output. Main thread.
 QFont fixedFont();
 } // namespace Gui

@@ -7,7 +7,7 @@
 
 namespace Gui
 {
-// Where Windows 10 and later keep "Choose your default app mode"; Qt 6.4 shows nothing of it.
+// Reads "Choose your default app mode" of Windows 10 and later, which Qt 6.4 does not expose.
 bool systemIsDark()
 {
     const QSettings personalize(
@@ -17,8 +17,8 @@ bool systemIsDark()
     return personalize.value(QStringLiteral("AppsUseLightTheme"), 1).toInt() == 0;
 }
 
-// What Windows names as its fixed font is that of 1985. One that is missing is not asked for: Qt
-// then looks through all fonts for another name of it.
+// The default fixed font of Windows dates from 1985. A missing font is never requested, because Qt
+// would then scan all fonts for an alias.
 QFont fixedFont()
 {
     for (const QString &family : {QStringLiteral("Consolas"), QStringLiteral("Courier New"),

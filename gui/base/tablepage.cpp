@@ -71,7 +71,7 @@ void TablePage::connectParts()
 
     auto *find = new QShortcut(QKeySequence::Find, this);
     connect(find, &QShortcut::activated, this, &TablePage::focusFilter);
-    // With two tables in sight, the one that has the focus wins.
+    // If two tables are visible, the focused one gets the shortcut.
     connect(find, &QShortcut::activatedAmbiguously, this, [this] {
         for (QWidget *in = QApplication::focusWidget(); in; in = in->parentWidget()) {
             if (auto *page = qobject_cast<TablePage *>(in))

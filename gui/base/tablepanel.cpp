@@ -48,7 +48,7 @@ bool isSecondary(const RowModel &rows, int column)
     return rows.headerData(column, Qt::Horizontal, secondaryColumnRole).toBool();
 }
 
-// A secondary column is hidden only for lack of room.
+// A secondary column is hidden only for lack of space.
 bool isWanted(const QTableView &table, const RowModel &rows, int column)
 {
     return !table.isColumnHidden(column) || isSecondary(rows, column);

@@ -71,7 +71,7 @@ private:
     RowFilter *m_sorted;
     QString m_emptyText;
     QTimer m_fitting;
-    QList<int> m_needed; // the most that each column ever needed in this language
+    QList<int> m_needed; // the largest width each column has needed in this language
     QMap<int, int> m_reserved; // by column
     int m_filling = -1;
     bool m_opensAtTop = false;

@@ -10,14 +10,14 @@ namespace Gui
 {
 namespace
 {
-// A run of text without figures, or one figure in the cell that all of them get.
+// A run of text without digits, or one digit in a fixed-width cell.
 struct Run {
     QString text;
-    qreal own; // its width
-    qreal cell; // the place it takes
+    qreal own; // natural width
+    qreal cell; // allotted width
 };
 
-// Measured once, as measuring shapes the text anew; a figure by itself needs no shaping.
+// Measures each run once, because measuring reshapes the text. A single digit needs no shaping.
 QList<Run> runsOf(const QFontMetricsF &metrics, const QString &text)
 {
     const qreal figure = metrics.horizontalAdvance(u'0');
@@ -52,7 +52,7 @@ qreal left(const QRectF &rect, Qt::Alignment flags, qreal width)
     return rect.left();
 }
 
-// By bisection: a table has a long sentence in each row, and measuring one is slow.
+// Uses binary search: a table may have a long sentence in each row, and measuring is slow.
 QString elided(const QFontMetricsF &metrics, const QString &text, qreal room)
 {
     const QChar ellipsis(0x2026);

@@ -6,10 +6,10 @@
 
 namespace Gui
 {
-// Text whose figures all take the same width, so that a number that changes does not shake what
-// stands beside it. Qt has no OpenType features before 6.7 (QFont::setFeature), and the figures of
-// Inter are proportional; this places them one by one.
+// Text with equal-width digits, so that a changing number does not shift its neighbours. Qt has no
+// OpenType features before 6.7 (QFont::setFeature) and Inter's digits are proportional, so the
+// digits are placed one by one.
 qreal tabularWidth(const QFontMetricsF &metrics, const QString &text);
-// One line, elided at the right when it does not fit; `flags` are of Qt::Alignment.
+// Draws one line, elided on the right if it does not fit.
 void drawTabular(QPainter &painter, const QRectF &rect, Qt::Alignment flags, const QString &text);
 } // namespace Gui

@@ -54,8 +54,8 @@ QPalette paletteOf(const Tokens &t)
     return palette;
 }
 
-// Fusion underlines every mnemonic at all times; here they work unseen, as on other systems. And it
-// puts the buttons of a dialog in the order of the desktop, which differs.
+// Adjusts Fusion: mnemonics work without being underlined, as on other systems, and the order of
+// dialog buttons does not depend on the desktop.
 class QuietStyle : public QProxyStyle
 {
 public:
@@ -65,7 +65,7 @@ public:
     {
         if (hint == SH_UnderlineShortcut)
             return 0;
-        if (hint == SH_DialogButtonLayout) // what goes on stands last, as in dialogs of our own
+        if (hint == SH_DialogButtonLayout) // the accept button is last, as in our own dialogs
             return QDialogButtonBox::GnomeLayout;
         return QProxyStyle::styleHint(hint, option, widget, returned);
     }
@@ -81,8 +81,8 @@ public:
     }
 
 private:
-    // Fusion frames what has the focus in the colour of a selection, and everything else in one
-    // darker than the window: hardly seen, the one here, the other in the dark.
+    // Fusion frames a focused field in the selection colour and others in a darkened window colour.
+    // The first is barely visible with our palette, the second in the dark theme.
     template <typename Option>
     void drawField(ComplexControl control, Option option, QPainter *painter,
                    const QWidget *widget) const
@@ -138,7 +138,7 @@ void Theme::setEvidenceFont(const QString &family, int points)
 {
     QFont font = family.isEmpty() ? fixedFont() : QFont(family);
     font.setStyleHint(QFont::TypeWriter);
-    font.setPixelSize(qRound(points * 96 / 72.0)); // like all other sizes: the scale is Qt's
+    font.setPixelSize(qRound(points * 96 / 72.0)); // in px like all sizes; Qt does the scaling
     if (font == m_fixed)
         return;
     m_fixed = font;
@@ -157,7 +157,7 @@ void Theme::prepare(QApplication &application) const
 
 void Theme::applyTo(QApplication &application) const
 {
-    // Each time styles every widget anew, and the window stands still for some tenths of a second.
+    // Setting a style sheet restyles every widget and freezes the window for tenths of a second.
     const QString sheet = styleSheet(colors());
     if (application.styleSheet() == sheet)
         return;

@@ -16,31 +16,31 @@ class QApplication;
 namespace Gui
 {
 using ThemeChoice = Core::Theme;
-enum class TextSize : quint8 { Small, Body, Title }; // 12, 13 and 16 px: the only three there are
+enum class TextSize : quint8 { Small, Body, Title }; // 12, 13 and 16 px; no other size is used
 
-// What the window looks like now. One object, owned by the application and handed to whatever
-// paints; changed() makes everybody paint again. Main thread.
+// The current colours and fonts. The application owns one instance and passes it to everything that
+// paints; changed() triggers a repaint. Main thread.
 class Theme : public QObject
 {
     Q_OBJECT
 public:
-    // systemDark: what ThemeChoice::System follows.
+    // `systemDark` provides the value for ThemeChoice::System.
     explicit Theme(QObject *parent = nullptr, std::function<bool()> systemDark = systemIsDark);
 
     void choose(ThemeChoice choice);
-    bool lookAgain(); // asks the system, if it is followed; whether the window now looks different
+    bool lookAgain(); // rereads the system theme, if followed; true if the look changed
     bool dark() const { return m_dark; }
     const Tokens &colors() const { return tokens(m_dark); }
 
-    // No movement at all: asked for by the person, in the settings.
+    // Whether the user has turned animations off in the settings.
     bool reduceMotion() const { return m_reduceMotion; }
     void setReduceMotion(bool reduce) { m_reduceMotion = reduce; }
 
     const QFont &font(TextSize size, bool strong = false) const;
-    const QFont &fixed() const { return m_fixed; } // evidence
-    // Of evidence: family (empty: the system's fixed-width font) and points.
+    const QFont &fixed() const { return m_fixed; } // for evidence
+    // An empty family selects the system's fixed-width font.
     void setEvidenceFont(const QString &family, int points);
-    // Palette, style and style sheet of the whole program.
+    // Sets the palette, style and style sheet of the application.
     void applyTo(QApplication &application) const;
     // The same without the style sheet, which restyles a widget and its children each time it gets
     // a parent. A window is built in half the time if applyTo() comes afterwards.

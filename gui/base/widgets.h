@@ -13,16 +13,16 @@ class QPlainTextEdit;
 class QScrollArea;
 class QToolButton;
 
-// What windows and panels are made of, so that each of them says only what stands where.
+// Layout and widget helpers that keep the construction of windows and panels short.
 namespace Gui
 {
 class Theme;
 
 struct Space {
 };
-constexpr Space space; // takes the room that is left
+constexpr Space space; // takes the remaining space
 
-// Something in a row or a column, and its share of the room that is left.
+// An item in a row or column, with its stretch factor.
 struct Placed {
     Placed(QWidget *one, int ofRoom = 0, Qt::Alignment at = {})
         : widget(one), share(ofRoom), alignment(at)
@@ -35,30 +35,30 @@ struct Placed {
     int share = 0;
     Qt::Alignment alignment;
 };
-// In px; a spacing of -1 is that of the style.
+// Sizes are in px; a spacing of -1 uses the style's default.
 QHBoxLayout *inRow(std::initializer_list<Placed> parts, int spacing = 8,
                    const QMargins &margins = {});
 QVBoxLayout *inColumn(std::initializer_list<Placed> parts, int spacing = 8,
                       const QMargins &margins = {});
-// Its widgets go in the next turn: one of them may have asked for it.
+// Empties the layout. Widgets are deleted later, because one of them may be the caller.
 void clear(QLayout &layout);
 
-// Plain text that wraps: names and outputs come from machines, and are never markup. `role` is one
-// of the style sheet.
+// A wrapping plain-text label: names and output come from machines and must not be read as markup.
+// `role` is a role in the style sheet.
 QLabel *textLabel(const QString &text = {}, const char *role = "");
-// Lines of a tool, or for one: to be selected.
+// A selectable label for commands or their output.
 QLabel *quotedLabel(const QString &lines, const Theme &theme);
-// The same, as many as there are; its font follows the theme.
+// Like quotedLabel(), for any number of lines. Its font follows the theme.
 QPlainTextEdit *quotedText(const Theme &theme, QWidget *parent = nullptr);
-// Looks like a link.
+// A button that looks like a link.
 QToolButton *linkButton(QWidget *parent = nullptr, Qt::FocusPolicy focus = Qt::TabFocus);
-// A menu that a click opens below the button, which owns it. QToolButton's own one holds the window
-// in a second event loop for as long as it is open.
+// Creates a menu that opens below the button on a click. The button owns it. QToolButton's own menu
+// would run a nested event loop while it is open.
 QMenu *menuBelow(QToolButton &button);
 QFrame *panelCard(QLayout *content);
-QScrollArea *scrolled(QWidget *content); // from top to bottom only
+QScrollArea *scrolled(QWidget *content); // scrolls vertically only
 
-// What the style sheet goes by, changed while the widget is shown.
+// Change the name or property that the style sheet matches, while the widget is visible.
 void setStyleName(QWidget &widget, const QString &name);
 void setStyleProperty(QWidget &widget, const char *property, bool value);
 } // namespace Gui

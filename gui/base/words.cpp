@@ -14,7 +14,7 @@ namespace
 struct Text {
     Q_DECLARE_TR_FUNCTIONS(Gui::Words)
 public:
-    // Of each state, in the order of its enumeration.
+    // The name of each state, in enum order.
     static constexpr const char *contacts[]{
         QT_TR_NOOP("not polled yet"), QT_TR_NOOP("connecting"),
         QT_TR_NOOP("connected"),      QT_TR_NOOP("unreachable"),
@@ -36,8 +36,8 @@ public:
                                          "iSCSI", QT_TR_NOOP("quorum server")};
 };
 
-// Ages are told in whole seconds: tenths would be wrong again before they are read, and what they
-// stand on would be painted for nothing.
+// Ages are shown in whole seconds: tenths would be outdated before they are read, and would cause
+// needless repaints.
 QString ageText(std::chrono::milliseconds age)
 {
     if (age >= std::chrono::seconds(10))
@@ -45,7 +45,7 @@ QString ageText(std::chrono::milliseconds age)
     return Text::tr("%1 s").arg(QLocale().toString(age.count() / 1000));
 }
 
-// A machine that is silent for two seconds is told to be so; below that an answer is new.
+// A machine is reported as silent after two seconds; a more recent response counts as fresh.
 bool isNew(std::chrono::milliseconds age)
 {
     return age < std::chrono::seconds(2);

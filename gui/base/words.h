@@ -8,14 +8,14 @@
 
 #include <chrono>
 
-// The words of states in the language of the person; those of DRBD and of the cluster's tools
-// are never translated and do not pass here.
+// Translated names of states. The terms of DRBD and the cluster tools are never translated and are
+// not handled here.
 namespace Gui::Words
 {
-QString contact(const Core::Contact &contact); // "online" is not ours to say: "connected"
+QString contact(const Core::Contact &contact); // "connected"; only the cluster reports "online"
 QString member(Core::MemberState state);
 QString power(Core::PowerState state);
-// Of a BMC in a word or two, also when it could not be asked; the sentence is in the power table.
+// The power state from a BMC, or its error, in a word or two. The power table has the details.
 QString power(const Core::Observed<Core::BmcState> &view);
 QString guest(Core::GuestState state);
 QString linkKind(Core::LinkKind kind);
