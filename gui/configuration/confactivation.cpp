@@ -73,7 +73,7 @@ void ConfActivation::review(const std::function<void()> &accepted)
     review->open();
 }
 
-// It may be another picture when the review is done.
+// Checks again after the review, because the snapshot may have changed meanwhile.
 void ConfActivation::activate()
 {
     if (whyNotActivated().isEmpty())

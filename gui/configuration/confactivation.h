@@ -9,19 +9,19 @@ namespace Gui
 {
 class Theme;
 
-// How the text leaves for the cluster: activated, or by the rescue where that is refused. What
-// would change is shown first, unless a recipe just did. Knows no engine: the plan leaves by a
-// signal.
+// Sends the draft to the cluster: by activation, or by the rescue if activation is refused. Shows
+// the changes first, unless a recipe has just shown them. It has no access to the engine and
+// requests the plan by a signal.
 class ConfActivation : public QObject
 {
     Q_OBJECT
 public:
     ConfActivation(const Theme &theme, const OpenedConf &conf, QWidget &panel);
 
-    QString whyNotActivated() const; // empty: it can be asked for
+    QString whyNotActivated() const; // empty: activation is available
     QString whyNotRescued() const; // likewise
-    Core::Planner planner() const; // of the text as it is now
-    // The rescue of this text, where no node has quorum; none: the picture calls for none.
+    Core::Planner planner() const; // for the current draft
+    // Plans the rescue with this draft when no node has quorum; none if no rescue is needed.
     std::optional<Core::Planner> rescuePlanner() const;
     void activate();
     void rescue();
@@ -30,7 +30,7 @@ signals:
     void wanted(const Core::Planner &planner);
 
 private:
-    QString whyNotWritten() const; // in whatever way
+    QString whyNotWritten() const; // applies to both activation and rescue
     void review(const std::function<void()> &accepted);
 
     const Theme &m_theme;

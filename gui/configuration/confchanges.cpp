@@ -19,7 +19,7 @@ ConfChanges::ConfChanges(const Theme &theme, QWidget *parent)
       m_meaning(new ConfMeaning(theme, this)), m_linesLabel(textLabel({}, "section")),
       m_lines(new ConfDiffView(theme, this))
 {
-    m_lines->horizontalHeader()->hide(); // there is one text, from the one to the other
+    m_lines->horizontalHeader()->hide(); // the unified view has a single text column
     m_lines->setAccessibleName(tr("Line by line"));
     setLayout(inColumn({m_meaningLabel, {m_meaning, 2}, m_linesLabel, {m_lines, 3}}, 4));
 }
@@ -30,7 +30,7 @@ void ConfChanges::show(const QByteArray &before, const QByteArray &after)
     showLines(before, after);
 }
 
-// What cannot be listed is said instead.
+// If the changes cannot be listed, shows the reason instead.
 void ConfChanges::showMeaning(const QByteArray &before, const QByteArray &after)
 {
     const auto changes = Core::changesBetween(before, after);

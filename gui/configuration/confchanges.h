@@ -13,16 +13,17 @@ namespace Gui
 class ConfDiffView;
 class ConfMeaning;
 
-// What differs between two cluster.conf: first by meaning, each change with what must be restarted
-// for it, then by line. Passwords are masked in both. Main thread; for texts a person looks at.
+// Shows the differences between two cluster.conf files: first the semantic changes, each with the
+// restart that it requires, then the line diff. Passwords are masked in both. Main thread; meant
+// for interactive use.
 class ConfChanges : public QWidget
 {
     Q_OBJECT
 public:
     explicit ConfChanges(const Theme &theme, QWidget *parent = nullptr);
     void show(const QByteArray &before, const QByteArray &after);
-    QStringList sentences() const; // the changes by meaning, as they are shown
-    QString lines() const; // as they are shown, with their signs
+    QStringList sentences() const; // the semantic changes, as displayed
+    QString lines() const; // as displayed, with their diff signs
 
 private:
     void showMeaning(const QByteArray &before, const QByteArray &after);
@@ -34,7 +35,7 @@ private:
     ConfDiffView *m_lines;
 };
 
-// What an activation would change, before its plan.
+// Shows the changes of an activation before its plan opens.
 class ConfReview : public QDialog
 {
     Q_OBJECT

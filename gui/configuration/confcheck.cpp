@@ -51,7 +51,7 @@ ConfVerdict verdictOn(const ConfQuestion &question)
                  "This character cannot be encoded in ISO 8859-1, the encoding of this file"),
              {},
              span});
-        return verdict; // what was judged has another character there
+        return verdict; // the linted bytes have a substitute character there
     }
     if (!document)
         return verdict;

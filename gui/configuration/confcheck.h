@@ -12,11 +12,11 @@
 
 namespace Gui
 {
-// A text to be judged, and what may be known beside it.
+// A text to validate, and its context.
 struct ConfQuestion {
-    quint64 change = 0; // which text it is, so that an answer can be matched to it
+    quint64 change = 0; // revision of the text, to match the result to it
     Core::ConfText file;
-    Core::LintContext facts; // `running` is that below
+    Core::LintContext facts; // its `running` is set from the member below
     std::shared_ptr<const Core::Document> running;
     bool corosync = false; // it is a corosync.conf
 };
@@ -26,12 +26,14 @@ struct ConfVerdict {
     Core::LintResult lint;
     std::shared_ptr<const Core::Document> document; // null: not well-formed
     std::optional<quint32> version; // config_version; none: not a number, or not well-formed
-    // config_version set to one above all that is known; none: not well-formed, or no number left.
+    // The edit that raises config_version above all known versions; none if the text is not
+    // well-formed or no higher number exists.
     std::optional<Core::TextEdit> raise;
 };
 ConfVerdict verdictOn(const ConfQuestion &question); // pure; any thread
 
-// Judges texts beside the window, one at a time; of those that wait the latest alone. Main thread.
+// Validates texts on a worker thread, one at a time. Only the latest waiting text is kept. Main
+// thread.
 class ConfCheck : public QObject
 {
     Q_OBJECT
@@ -46,7 +48,7 @@ signals:
 private:
     void start(const ConfQuestion &question);
 
-    QThreadPool m_worker; // of one thread; its end is waited for
+    QThreadPool m_worker; // one thread; destruction waits for it
     std::optional<ConfQuestion> m_next;
     bool m_busy = false;
 };

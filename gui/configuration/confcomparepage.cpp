@@ -23,7 +23,7 @@ namespace Gui
 {
 namespace
 {
-constexpr int startDelay = 150; // ms: not at each key
+constexpr int startDelay = 150; // ms; avoids comparing on every keystroke
 
 QString shownText(const QByteArray &bytes)
 {
@@ -67,7 +67,7 @@ void ConfComparePage::build()
         {inRow({m_from, {m_before, 1}, m_to, {m_after, 1}, m_modes}), m_summary, {m_views, 1}}, 4));
 }
 
-// ---- what is compared
+// ---- choice of sides
 
 void ConfComparePage::setSides(const QList<ConfSide> &sides)
 {
@@ -94,7 +94,7 @@ void ConfComparePage::setConcurrent(const std::optional<std::array<QByteArray, 3
         refresh();
 }
 
-// What was wanted may come later: a file is still being read.
+// A requested side may appear later, while its file is still being read.
 void ConfComparePage::choose()
 {
     m_before->setCurrentIndex(std::max(0, m_before->findData(m_wanted.first)));
@@ -171,7 +171,7 @@ void ConfComparePage::start()
         take({}, {});
 }
 
-// One after the other: what lies on a node takes a moment.
+// Fetches the texts one after the other; reading from a node takes a moment.
 void ConfComparePage::fetch(const QList<ConfSide> &wanted, QList<QByteArray> texts)
 {
     if (texts.size() == wanted.size()) {
@@ -187,7 +187,7 @@ void ConfComparePage::fetch(const QList<ConfSide> &wanted, QList<QByteArray> tex
     }
     Core::whenDone(wanted.at(texts.size()).text(), this,
                    [this, wanted, texts, asked = m_asked](const Core::Expected<QByteArray> &text) {
-                       if (asked != m_asked) // somebody chose anew meanwhile
+                       if (asked != m_asked) // superseded by a newer request
                            return;
                        if (!text)
                            return fail(text.error());
@@ -241,7 +241,7 @@ QString ConfComparePage::summary() const
     return m_summary->text();
 }
 
-// ---- words
+// ---- texts
 
 void ConfComparePage::showSummary()
 {

@@ -23,18 +23,18 @@ class ConfDiffView;
 class ConfMeaning;
 class Switcher;
 
-// A cluster.conf that can be compared, and how its text is had.
+// One side of a comparison: a cluster.conf and the function that fetches its text.
 struct ConfSide {
-    QString id; // the same thing has the same one, from call to call
-    QString name; // shown
-    // With passwords or without; one answer for each call.
+    QString id; // stable between calls
+    QString name; // display name
+    // Fetches the text, with or without passwords. Each call gives one result.
     std::function<QFuture<Core::Expected<QByteArray>>()> text;
-    bool masked = false; // its passwords are gone: the other one's are no difference then
+    bool masked = false; // its passwords are masked, so password differences are ignored
 };
 
-// What two versions of a cluster.conf differ in: side by side or in one text, by line with its
-// words marked; by what they say, with when each change is in force; and, when two persons changed
-// the same file, both against what they began with. Compared beside the window. Main thread.
+// Compares two versions of cluster.conf: by line (side by side or unified, with changed words
+// marked), semantically (with when each change takes effect), or three-way against the common base
+// if two users changed the file. The comparison runs on a worker thread. Main thread.
 class ConfComparePage : public QWidget
 {
     Q_OBJECT
@@ -43,14 +43,14 @@ public:
 
     explicit ConfComparePage(const Theme &theme, QWidget *parent = nullptr);
 
-    // What there is to choose from; what was chosen stays while it is among them.
+    // Sets the versions to choose from. The current choice is kept if it is still available.
     void setSides(const QList<ConfSide> &sides);
-    // The file that mine and theirs began from, and both; none: nobody else changed it.
+    // The common base, my version and theirs; none if there is no concurrent change.
     void setConcurrent(const std::optional<std::array<QByteArray, 3>> &openedMineTheirs);
     void compare(const QString &before, const QString &after); // ids
     void setMode(Mode mode);
     Mode mode() const;
-    void refresh(); // a text has changed
+    void refresh(); // call it when a text has changed
     bool isBusy() const { return m_busy; }
 
     ConfDiffView &lines() { return *m_lines; }
@@ -66,7 +66,7 @@ protected:
 private:
     struct Answer {
         DiffRows rows;
-        std::optional<QList<Core::ConfChange>> changes; // none: one is not well-formed
+        std::optional<QList<Core::ConfChange>> changes; // none: a text is not well-formed
     };
     static Answer answerTo(Mode mode, const QList<QByteArray> &texts);
     void build();
@@ -82,13 +82,13 @@ private:
 
     const Theme &m_theme;
     QList<ConfSide> m_sides;
-    std::pair<QString, QString> m_wanted; // ids, of what may not be there yet
+    std::pair<QString, QString> m_wanted; // ids of sides that may not be listed yet
     std::optional<std::array<QByteArray, 3>> m_concurrent;
     Answer m_answer;
     bool m_answered = false;
-    quint64 m_asked = 0; // the newest question
+    quint64 m_asked = 0; // number of the latest request
     bool m_busy = false;
-    bool m_stale = true; // asked for again when it is looked at
+    bool m_stale = true; // compare again when the page is shown
     QTimer m_starting;
     QComboBox *m_before = nullptr;
     QComboBox *m_after = nullptr;

@@ -37,7 +37,8 @@ DiffRow gapOf(int hidden, int sides)
     return row;
 }
 
-// `alike(i)` for the lines from..end of the text after, all but those far from any change.
+// Appends `alike(i)` for the unchanged lines from..end of the new text, except those far from any
+// change.
 template <typename Alike>
 void addAlike(DiffRows &rows, int from, int end, bool first, bool last, int sides, Alike alike)
 {
@@ -62,15 +63,16 @@ DiffRow pairOf(const MaskedLines &before, const MaskedLines &after, const LineRo
          cellOf(after, row.after, both ? DiffKind::Changed : DiffKind::Added, row.marksAfter)}};
 }
 
-// ---- three ways
+// ---- three-way comparison
 
-// What one person changed between two lines of the opened text.
+// The changes that one side made to the opened text.
 struct Side {
     explicit Side(const QString &opened, const QString &text)
         : lines(text), hunks(Core::lineDiff(opened, text))
     {
     }
-    // Where a line of the opened text begins now; behind: what was put in front of it comes before.
+    // Maps a line of the opened text to this side. `behind`: skip the lines inserted just before
+    // it.
     int placeOf(int line, bool behind = true) const
     {
         int shift = 0;
@@ -101,7 +103,7 @@ struct Region {
     int end = 0;
 };
 
-// Changes of either side, those that touch as one.
+// The changes of both sides, with adjacent ones merged.
 QList<Region> regionsOf(const Side &mine, const Side &theirs)
 {
     QList<Region> regions;
@@ -141,7 +143,7 @@ void addRegion(DiffRows &rows, const MaskedLines &opened, const Side &mine, cons
     };
     const int size = region.end - region.from;
     const int count = std::max({size, own.end - own.from, other.end - other.from});
-    // Where no line came or went each one can be told for itself.
+    // If no line was added or removed, each line can be classified separately.
     const bool aligned = own.end - own.from == size && other.end - other.from == size;
     for (int i = 0; i < count; ++i) {
         const bool mineHere = aligned ? mine.covers(region.from + i) : iChanged;
@@ -180,8 +182,8 @@ DiffRows sideBySide(const QString &before, const QString &after)
     const MaskedLines was(before);
     const MaskedLines is(after);
     DiffRows rows;
-    int at = 0; // in the text after
-    int shift = 0; // from there to the same line before
+    int at = 0; // line in the new text
+    int shift = 0; // offset to the same line in the old text
     const auto alike = [&](int line) {
         return DiffRow{
             {cellOf(was, line + shift, DiffKind::Same), cellOf(is, line, DiffKind::Same)}};
@@ -201,7 +203,7 @@ DiffRows sideBySide(const QString &before, const QString &after)
 DiffRows unified(const QString &before, const QString &after)
 {
     DiffRows rows;
-    DiffRows added; // by one change: behind all that it removed
+    DiffRows added; // lines added by one change; they follow its removed lines
     for (const DiffRow &pair : sideBySide(before, after)) {
         DiffCell was = pair.cells[0];
         DiffCell is = pair.cells[1];

@@ -8,27 +8,27 @@
 
 namespace Gui
 {
-// What became of a line. Nothing: no line stands there on this side. Gap: lines alike, left out.
+// The status of a line. Nothing: this side has no line there. Gap: omitted identical lines.
 enum class DiffKind : quint8 { Same, Removed, Added, Changed, Nothing, Gap };
-QChar diffSign(DiffKind kind); // before the line, so that no one needs the colour
+QChar diffSign(DiffKind kind); // shown before the line, so that colour is not required
 
 struct DiffCell {
     DiffKind kind = DiffKind::Nothing;
     int line = -1; // from 0; -1: none
     QString text; // passwords masked
-    QList<Core::LinePart> marks; // of the text
+    QList<Core::LinePart> marks; // ranges within the text
 };
-// A row of a comparison: a cell for each side, of which the unified view has one.
+// A row of a comparison, with one cell per side. The unified view has a single cell.
 struct DiffRow {
     QList<DiffCell> cells;
-    int hidden = 0; // lines that a gap stands for
-    bool conflict = false; // three ways: both changed it, and not alike
-    int otherLine = -1; // unified: the line's number in the text after, as cells[0].line before
+    int hidden = 0; // number of lines omitted by a gap
+    bool conflict = false; // three-way: both sides changed it differently
+    int otherLine = -1; // unified: the new line number; cells[0].line is the old one
 };
 using DiffRows = QList<DiffRow>;
 
-// Of two texts, or of the opened one and what two persons made of it: only lines near a change.
-// Texts need not be well-formed; no password is in any row. Pure; any thread.
+// Compare two texts, or the opened text and two edits of it. Only lines near a change are returned.
+// The texts need not be well-formed. Passwords are masked. Pure; any thread.
 DiffRows sideBySide(const QString &before, const QString &after);
 DiffRows unified(const QString &before, const QString &after);
 DiffRows threeWays(const QString &opened, const QString &mine, const QString &theirs);

@@ -43,7 +43,7 @@ QColor signColor(const Tokens &tokens, DiffKind kind)
     return kind == DiffKind::Added ? tokens.ok : tokens.warning;
 }
 
-// The words that differ: underlined, since the fill alone would be a colour only.
+// Differing words are also underlined, so that they are not marked by colour alone.
 QList<QTextLayout::FormatRange> formatsOf(const Tokens &tokens, const DiffCell &cell)
 {
     QTextLayout::FormatRange sign;
@@ -92,7 +92,7 @@ void ConfDiffModel::setRows(DiffRows rows, const QStringList &titles)
     endResetModel();
 }
 
-// Numbers and text of each side; both numbers before the one text of the unified view.
+// Each side has a number and a text column. The unified view has two numbers, then one text.
 bool ConfDiffModel::isText(int column) const
 {
     return m_unified ? column == 2 : column % 2 == 1;
@@ -156,7 +156,7 @@ QVariant ConfDiffModel::headerData(int section, Qt::Orientation orientation, int
     return m_unified ? m_titles.join(QStringLiteral(" → ")) : m_titles.value(section / 2);
 }
 
-// ---- the painting
+// ---- the delegate
 
 ConfDiffDelegate::ConfDiffDelegate(const Theme &theme, QObject *parent)
     : QStyledItemDelegate(parent), m_theme(theme)
@@ -267,7 +267,7 @@ void ConfDiffView::resizeEvent(QResizeEvent *event)
     fitText();
 }
 
-// As a patch has it; what is covered stays so.
+// Copies in patch format. Passwords stay masked.
 void ConfDiffView::copySelection()
 {
     QStringList lines;

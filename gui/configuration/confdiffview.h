@@ -17,7 +17,7 @@ class ConfDiffModel : public QAbstractTableModel
     Q_OBJECT
 public:
     using QAbstractTableModel::QAbstractTableModel;
-    // titles: of each side; two for the unified view, which shows one text.
+    // `titles` has one entry per side, and two for the unified view although it shows one text.
     void setRows(DiffRows rows, const QStringList &titles);
     const DiffRows &rows() const { return m_rows; }
     bool isText(int column) const;
@@ -37,7 +37,7 @@ private:
     bool m_unified = false;
 };
 
-// A line on the fill of its kind, its differing words marked.
+// Paints a line on the background colour of its kind, and marks the words that differ.
 class ConfDiffDelegate : public QStyledItemDelegate
 {
     Q_OBJECT

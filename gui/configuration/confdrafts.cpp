@@ -32,7 +32,7 @@ QMessageBox *askAboutDrafts(const QStringList &clusters, QWidget &window,
     auto *lose = box->addButton(DraftWords::tr("Discard"), QMessageBox::DestructiveRole);
     box->setDefaultButton(keep);
     box->setEscapeButton(keep);
-    // In the next turn: the window that it lets go may take the box with it.
+    // Queued, because the callback may destroy the window that owns the box.
     QObject::connect(lose, &QPushButton::clicked, &window, std::move(discarded),
                      Qt::QueuedConnection);
     box->open();

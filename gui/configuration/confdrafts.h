@@ -8,10 +8,10 @@
 
 namespace Gui
 {
-// Asks whether the drafts of cluster.conf of these clusters may be lost. They cannot be saved: they
-// hold passwords, which no file of ours keeps, so that they are activated, kept open or lost.
-// `discarded` is called once, when they may be lost, and not after `window` is gone. The box is
-// open when it is returned, belongs to the window and deletes itself.
+// Asks whether to discard the cluster.conf drafts of these clusters. Drafts cannot be saved because
+// they contain passwords, which the program never writes to a file. `discarded` is called once if
+// the user agrees, and never after `window` is destroyed. The returned box is open, is owned by the
+// window and deletes itself.
 QMessageBox *askAboutDrafts(const QStringList &clusters, QWidget &window,
                             std::function<void()> discarded);
 } // namespace Gui

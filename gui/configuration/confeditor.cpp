@@ -62,7 +62,7 @@ ConfEditor::ConfEditor(const Theme &theme, QWidget *parent)
     restyle();
 }
 
-// Scintilla asks its lexer for styles while it is taken down.
+// Scintilla queries its lexer for styles during destruction.
 ConfEditor::~ConfEditor()
 {
     setLexer(nullptr);
@@ -78,8 +78,8 @@ void ConfEditor::setUpMargins()
     setFolding(PlainFoldStyle, foldMargin);
 }
 
-// Scintilla takes Ctrl with almost every letter for itself; the window's keys go before, and what
-// an editor is expected to know stays.
+// Scintilla binds Ctrl with almost every letter. The window's shortcuts take precedence; only the
+// standard editing keys are kept.
 void ConfEditor::setUpKeys()
 {
     const QList<int> kept{Qt::Key_A, Qt::Key_C, Qt::Key_V, Qt::Key_X, Qt::Key_Y, Qt::Key_Z};
@@ -110,7 +110,7 @@ void ConfEditor::begin(const QString &text)
 void ConfEditor::replaceAll(const QString &other)
 {
     const QString now = text();
-    // The ends that are alike stay, and with them the caret, most of the time.
+    // Keeps the common prefix and suffix, which usually keeps the caret in place.
     qsizetype front = 0;
     const qsizetype least = std::min(now.size(), other.size());
     while (front < least && now[front] == other[front])
@@ -132,7 +132,7 @@ void ConfEditor::apply(QList<Core::TextEdit> edits)
     std::stable_sort(edits.begin(), edits.end(),
                      [](const auto &a, const auto &b) { return a.start < b.start; });
     SendScintilla(SCI_BEGINUNDOACTION);
-    long from = 0; // in bytes, in the text as it becomes
+    long from = 0; // byte offset in the resulting text
     qsizetype at = 0;
     for (const Core::TextEdit &edit : std::as_const(edits)) {
         from += ConfEditorMarks::size(QStringView(now).sliced(at, edit.start - at));
@@ -146,7 +146,7 @@ void ConfEditor::apply(QList<Core::TextEdit> edits)
     SendScintilla(SCI_ENDUNDOACTION);
 }
 
-// ---- what was found
+// ---- check results
 
 unsigned ConfEditor::marksOn(int line) const
 {
@@ -199,8 +199,8 @@ bool ConfEditor::selectionIsCovered() const
     return false;
 }
 
-// A part of a value is as secret as the whole, so that a selection that cuts into one loses all of
-// its share; lines copied without a selection are masked by what they say.
+// Part of a secret is still secret, so any selected part is masked. Lines copied without a
+// selection are masked based on their content.
 QByteArray ConfEditor::shownPart(const QByteArray &text) const
 {
     const long from = SendScintilla(SCI_GETSELECTIONSTART);
@@ -259,7 +259,7 @@ void ConfEditor::complete()
         showUserList(1, items);
 }
 
-// An attribute comes with its quotes, the caret between them.
+// An attribute is inserted with its quotes, and the caret is placed between them.
 void ConfEditor::takeCompletion(const QString &item)
 {
     const QString word = item.section(gloss, 0, 0);
@@ -273,10 +273,10 @@ void ConfEditor::takeCompletion(const QString &item)
         + ConfEditorMarks::size(put);
     SendScintilla(SCI_GOTOPOS, static_cast<unsigned long>(attribute ? end - 1 : end));
     if (attribute)
-        complete(); // its values, where they are known
+        complete(); // offers its values, if they are known
 }
 
-// ---- looks
+// ---- appearance
 
 void ConfEditor::fitNumberMargin()
 {

@@ -9,9 +9,9 @@
 
 namespace Gui
 {
-// The text of cluster.conf with its colours, line numbers, folds and the marks of what was found.
-// Passwords are covered until they are asked for, and never leave through the clipboard while they
-// are. Main thread.
+// The cluster.conf editor, with syntax highlighting, line numbers, folding and markers for check
+// results. Passwords are masked until the user reveals them, and masked passwords never reach the
+// clipboard. Main thread.
 class ConfEditor : public QsciScintilla
 {
     Q_OBJECT
@@ -19,31 +19,32 @@ public:
     explicit ConfEditor(const Theme &theme, QWidget *parent = nullptr);
     ~ConfEditor() override;
 
-    // A text that begins here: nothing before it can be undone.
+    // Loads a text and clears the undo history.
     void begin(const QString &text);
-    // The whole text replaced by another, as one thing that can be undone.
+    // Replaces the whole text as one undo step.
     void replaceAll(const QString &text);
-    // Edits of text() that do not overlap, as one thing that can be undone; the caret stays.
+    // Applies non-overlapping edits of text() as one undo step, without moving the caret.
     void apply(QList<Core::TextEdit> edits);
 
     void showFindings(const QList<Core::Finding> &findings) { m_marks.show(findings); }
-    // Places of secrets in text(), in order; what is typed inside of one belongs to it until then.
+    // Sets the sorted ranges of secrets in text(). Text typed inside a range is part of it until
+    // the next call.
     void setSecrets(const QList<Core::TextRange> &secrets);
     void setSecretsShown(bool shown);
 
-    void jumpTo(const Core::TextSpan &span); // the caret there, the place unfolded and in view
+    void jumpTo(const Core::TextSpan &span); // moves the caret there, unfolds and scrolls
 
-    // What may be written at the caret, each with what it is for; nothing when there is nothing.
+    // Shows the completions for the caret position with their descriptions, if there are any.
     void complete();
-    // Whether a part of the selection is covered.
+    // Whether part of the selection is masked.
     bool selectionIsCovered() const;
-    // Whether a place is covered; for tests and pictures.
+    // Whether a position is masked; for tests and screenshots.
     bool isCovered(qsizetype at) const;
-    // Marks of findings on a line, from 1: severities as bits, 1 << int(severity).
+    // The markers on a line (one-based), as a bit mask of 1 << int(severity).
     unsigned marksOn(int line) const;
 
 signals:
-    void markClicked(int line); // from 1
+    void markClicked(int line); // one-based
 
 protected:
     QMimeData *toMimeData(const QByteArray &text, bool rectangular) const override;
@@ -64,8 +65,8 @@ private:
     ConfEditorMarks m_marks;
     QList<Core::TextRange> m_secrets;
     bool m_secretsShown = false;
-    Core::Completions m_completions; // that are offered now
-    // What was copied while covered: it is pasted whole inside of this window only.
+    Core::Completions m_completions; // currently offered
+    // The unmasked text of a masked copy. Only a paste within this window restores it.
     mutable QByteArray m_copied;
     mutable QByteArray m_copiedKey;
 };

@@ -18,7 +18,7 @@ constexpr int opaque = 255;
 constexpr Core::Severity severities[]{Core::Severity::Note, Core::Severity::Warning,
                                       Core::Severity::Error, Core::Severity::Blocker};
 
-// 0 to 7 belong to lexers.
+// Indicators 0 to 7 are reserved for lexers.
 constexpr int waveIndicator(Core::Severity severity)
 {
     return 8 + int(severity);
@@ -55,7 +55,7 @@ QList<ConfEditorMarks::Stretch> ConfEditorMarks::marked(int indicator) const
     for (long at = 0, end = 0; at < length; at = end) {
         end = m_editor.SendScintilla(QsciScintilla::SCI_INDICATOREND,
                                      static_cast<unsigned long>(indicator), at);
-        if (end <= at) // none was ever marked
+        if (end <= at) // the indicator was never used
             break;
         if (m_editor.SendScintilla(QsciScintilla::SCI_INDICATORVALUEAT,
                                    static_cast<unsigned long>(indicator), at)
@@ -65,12 +65,12 @@ QList<ConfEditorMarks::Stretch> ConfEditorMarks::marked(int indicator) const
     return there;
 }
 
-// Scintilla moves marks with the text, so that most keys leave them where they belong: then nothing
-// is touched, since all of it would be painted again.
+// Scintilla moves indicators with the text, so most keystrokes leave them correct. They are then
+// left untouched, to avoid a full repaint.
 void ConfEditorMarks::mark(int indicator, QList<Stretch> wanted)
 {
     std::sort(wanted.begin(), wanted.end());
-    QList<Stretch> whole; // what touches is one for Scintilla
+    QList<Stretch> whole; // Scintilla merges adjacent ranges
     for (const auto &[from, end] : std::as_const(wanted)) {
         if (end > from && !whole.isEmpty() && from <= whole.last().second)
             whole.last().second = std::max(whole.last().second, end);
@@ -115,7 +115,7 @@ void ConfEditorMarks::show(const QList<Core::Finding> &findings)
     const auto there = [this](int line) { return m_editor.markersAtLine(line) & 0b1111U; };
     for (int line = 0; line < signs.size(); ++line) {
         while ((there(line) & ~signs[line]) != 0)
-            m_editor.markerDelete(line); // one that was joined with another has two of a kind
+            m_editor.markerDelete(line); // a joined line can have the same marker twice
         if (const unsigned missing = signs[line] & ~there(line))
             m_editor.SendScintilla(QsciScintilla::SCI_MARKERADDSET,
                                    static_cast<unsigned long>(line), long(missing));

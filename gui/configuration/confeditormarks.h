@@ -9,8 +9,8 @@ class QsciScintilla;
 
 namespace Gui
 {
-// What is marked in an editor: findings, by a sign in the margin and a wave under the words, and
-// secrets, by a cover over them. Positions are Scintilla's, in UTF-8.
+// The markers of an editor: a margin icon and a wavy underline for check results, and a mask over
+// secrets. Positions are Scintilla's UTF-8 offsets.
 class ConfEditorMarks
 {
 public:
@@ -19,7 +19,7 @@ public:
     void restyle(const Tokens &colors);
 
     void show(const QList<Core::Finding> &findings);
-    // In order; what is typed inside of one belongs to it until the next time.
+    // The ranges must be sorted. Text typed inside a range is part of it until the next call.
     void cover(const QList<Core::TextRange> &secrets);
     bool isCovered(long position) const;
     long positionOf(const Core::TextSpan &span) const;

@@ -63,7 +63,7 @@ bool ConfFindBar::find(bool forward)
         return false;
     int line = -1;
     int column = -1;
-    if (!forward && m_editor.hasSelectedText()) { // else the same place is found again
+    if (!forward && m_editor.hasSelectedText()) { // or the same match would be found again
         int lineTo = 0;
         int columnTo = 0;
         m_editor.getSelection(&line, &column, &lineTo, &columnTo);

@@ -12,22 +12,22 @@ namespace Gui
 {
 class ConfEditor;
 
-// Find and replace in the editor, below it; Escape puts it away.
+// The find and replace bar below the editor. Escape closes it.
 class ConfFindBar : public QWidget
 {
     Q_OBJECT
 public:
     explicit ConfFindBar(ConfEditor &editor, QWidget *parent = nullptr);
-    void open(); // with what is selected, when that is no secret
-    bool find(bool forward); // from the caret on, around the end; false: not there
-    void replace(); // what was found, then the next
-    int replaceAll(); // how many; one step to undo
+    void open(); // prefills the selection, unless it is a secret
+    bool find(bool forward); // from the caret, wrapping around; false: not found
+    void replace(); // replaces the current match and finds the next
+    int replaceAll(); // returns the count; one undo step
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
-    bool isFound() const; // the selection is what is looked for
+    bool isFound() const; // the selection matches the search text
     void tell(const QString &sentence);
     void leave();
 

@@ -17,13 +17,13 @@ namespace Gui
 {
 namespace
 {
-// 0: it has no place.
+// Returns 0 if the result has no position.
 int lineOf(const Core::Finding &finding)
 {
     return finding.span ? finding.span->line : 0;
 }
 
-// Most keys move what follows them in their line, which no row tells.
+// Ignores the column, which changes with most keystrokes and is not displayed.
 bool showTheSame(const Core::Finding &a, const Core::Finding &b)
 {
     return a.id == b.id && a.severity == b.severity && lineOf(a) == lineOf(b) && a.text == b.text;
@@ -57,7 +57,7 @@ ConfFindings::ConfFindings(const Theme &theme, QWidget *parent)
         emit fixWanted(fix);
     });
     connect(&theme, &Theme::changed, this, [this] {
-        m_list->clear(); // the signs have its colours
+        m_list->clear(); // the icons use the theme's colours
         retranslate();
     });
     whenLanguageChanges(this, [this] { retranslate(); });
@@ -69,7 +69,7 @@ const Core::Finding *ConfFindings::selected() const
     return row >= 0 && row < m_findings.size() ? &m_findings[row] : nullptr;
 }
 
-// With each keystroke lines move, so that a finding is known again by what it says.
+// Lines move while the user types, so a result is matched by its text.
 void ConfFindings::show(const QList<Core::Finding> &findings)
 {
     const auto same = [](const Core::Finding &a, const Core::Finding &b) {
@@ -113,7 +113,7 @@ void ConfFindings::fillItem(QListWidgetItem &item, const Core::Finding &finding)
     item.setData(Qt::AccessibleTextRole, tr("%1: %2").arg(word, text));
 }
 
-// Most are what they were before a key.
+// Updates only the rows that changed; a keystroke leaves most of them as they were.
 void ConfFindings::fill(const QList<Core::Finding> &before)
 {
     const QSignalBlocker quiet(m_list);
@@ -165,7 +165,7 @@ void ConfFindings::showDetail()
     m_fix->setAccessibleName(m_fix->text().isEmpty() ? tr("Fix") : m_fix->text());
 }
 
-// A layout without room for all takes it from the tallest, and a cut line cannot be scrolled.
+// A layout short of space shrinks its tallest item, and a clipped label cannot be scrolled.
 void ConfFindings::fitReason()
 {
     m_reason->setMinimumHeight(std::max(0, m_reason->heightForWidth(width())));

@@ -14,16 +14,16 @@ class QPushButton;
 
 namespace Gui
 {
-// What the checks say of a cluster.conf, the worst first; below, why the selected one matters, and
-// what would put it right.
+// The check results of a cluster.conf, worst first. The explanation and the fix for the selected
+// result are shown below the list.
 class ConfFindings : public QWidget
 {
     Q_OBJECT
 public:
     explicit ConfFindings(const Theme &theme, QWidget *parent = nullptr);
-    void show(const QList<Core::Finding> &findings); // the selected one stays selected
-    void selectLine(int line); // the first that is about it
-    void setFixable(bool fixable); // false: the text has changed since, or may not be
+    void show(const QList<Core::Finding> &findings); // keeps the selection
+    void selectLine(int line); // selects the first result on that line
+    void setFixable(bool fixable); // false: the text has changed since, or is read-only
     const QList<Core::Finding> &findings() const { return m_findings; }
     QListWidget &list() { return *m_list; }
     QString summary() const; // "2 errors, 1 warning"
@@ -37,7 +37,7 @@ protected:
 
 private:
     void retranslate();
-    void fill(const QList<Core::Finding> &before); // what the rows show; empty: nothing that stands
+    void fill(const QList<Core::Finding> &before); // the rows' current content; empty: refill all
     void fillItem(QListWidgetItem &item, const Core::Finding &finding) const;
     void showDetail();
     void fitReason();

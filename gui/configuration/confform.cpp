@@ -30,7 +30,7 @@ QString namingOf(const ConfElement &element)
     return element.attribute(u"vmid") ? element.value(u"vmid") : element.value(u"name");
 }
 
-// The element a field or a button was made for, wherever else the text was changed since.
+// Whether the element that a field or button was created for is still at that index.
 bool isStill(const QList<ConfElement> &elements, int element, const QString &name,
              const QString &naming)
 {
@@ -38,8 +38,8 @@ bool isStill(const QList<ConfElement> &elements, int element, const QString &nam
         && namingOf(elements.at(element)) == naming;
 }
 
-// What people look for in a section, and what is set there. The version has its own field above the
-// page, and the key of the network is a secret.
+// The commonly used keys of a section, and those that are set. The version is omitted because it
+// has its own field above the page, and the network key because it is a secret.
 QStringList keysOf(const ConfElement &section)
 {
     static const QHash<QString, QString> usual{
@@ -128,7 +128,7 @@ void ConfForm::setSecretsShown(bool shown)
     fill();
 }
 
-// Which elements there are and what they are called decides on the fields, and nothing else.
+// The set of fields depends only on the elements and their names.
 QString ConfForm::shape() const
 {
     if (m_elements.size() > mostElements)
@@ -212,7 +212,7 @@ void ConfForm::addRow(int element, const QStringList &attributes, bool removable
     QToolButton *remove = linkButton();
     remove->setText(tr("Remove"));
     remove->setAccessibleName(tr("Remove %1").arg(there.name + u' ' + namingOf(there)));
-    m_grid->addWidget(remove, row, 20); // behind all fields
+    m_grid->addWidget(remove, row, 20); // after all fields
     connect(remove, &QToolButton::clicked, this,
             [this, element, name = there.name, naming = namingOf(there)] {
                 emit changeWanted(ofDocument([=](const Document &document) -> QList<TextEdit> {
@@ -338,7 +338,7 @@ void ConfForm::addGuests()
 
 // ---- values
 
-// A field that was emptied takes its attribute away; one that stays as it was changes nothing.
+// Clearing a field removes its attribute. An unchanged field causes no edit.
 void ConfForm::take(const Field &field)
 {
     const QString value = m_corosync ? field.edit->text().trimmed() : field.edit->text();

@@ -19,27 +19,27 @@ namespace Gui
 {
 class ConfTimingLine;
 
-// The same file as fields. Of a cluster.conf nodes with their fencing, fence devices, quorum disk,
-// totem, HA guests; of a corosync.conf a line for each section, with what is set there and what
-// people look for there. It holds no text of its own: each change leaves as edits, so that
-// everything else stays as it was written. Main thread.
+// Shows the file as a form. For cluster.conf: the nodes and their fencing, fence devices, quorum
+// disk, totem and HA guests. For corosync.conf: one row per section, with the keys that are set and
+// the commonly used ones. The form holds no text: it emits each change as edits, so that the rest
+// of the file keeps its formatting. Main thread.
 class ConfForm : public QScrollArea
 {
     Q_OBJECT
 public:
-    // Of the file as it is when the change is made; empty: it no longer fits there.
+    // Computes the edits for the current file; empty if the change no longer applies.
     using Change = std::function<QList<Core::TextEdit>(const Core::ConfText &)>;
 
     explicit ConfForm(const Theme &theme, QWidget *parent = nullptr);
-    // Null: not well-formed, so that there is nothing to fill in.
+    // `document` is null if the text is not well-formed; the form is then empty.
     void show(std::shared_ptr<const Core::Document> document,
               const std::optional<Core::QuorumTiming> &timing, bool readOnly);
     void show(const QString &corosync, bool readOnly);
     void setSecretsShown(bool shown);
 
-    // The field of an attribute of the element with this name, for example field("fencedevice",
-    // "ipmi1", "ipaddr"), or of a section, field("nodelist.node", "node2", "ring0_addr"); null:
-    // none. naming: its name or vmid, empty where it has none.
+    // The field for an attribute of an element, such as field("fencedevice", "ipmi1", "ipaddr"), or
+    // of a section, such as field("nodelist.node", "node2", "ring0_addr"); null if there is none.
+    // `naming` is the element's name or vmid, or empty if it has none.
     QLineEdit *field(const QString &element, const QString &naming, const QString &attribute) const;
 
 signals:
@@ -55,7 +55,7 @@ private:
     };
     void refresh(const QList<Core::ConfElement> &elements, bool readOnly);
     void rebuild();
-    void addSection(const QString &title); // empty: the fields alone
+    void addSection(const QString &title); // empty: no heading
     void addRow(int element, const QStringList &attributes, bool removable, int indent = 0);
     void addField(int element, const QString &attribute, int row, int column);
     void addButton(const QString &text, Change change);
@@ -67,12 +67,12 @@ private:
     void addGuests();
     void take(const Field &field);
     void fill();
-    QString shape() const; // which fields there are; their values apart
+    QString shape() const; // identifies the set of fields, ignoring their values
 
     const Theme &m_theme;
     bool m_corosync = false;
     QList<Core::ConfElement> m_elements; // empty: not well-formed
-    std::shared_ptr<const Core::Document> m_document; // of a cluster.conf
+    std::shared_ptr<const Core::Document> m_document; // cluster.conf only
     std::optional<Core::QuorumTiming> m_timing;
     bool m_readOnly = false;
     bool m_secretsShown = false;

@@ -97,7 +97,7 @@ const Core::ConfVersion *ConfHistoryPage::versionOf(qint64 id) const
     return found == m_versions.end() ? nullptr : &*found;
 }
 
-// ---- words
+// ---- texts
 
 namespace
 {

@@ -14,15 +14,15 @@ class QTreeWidget;
 
 namespace Gui
 {
-// Every version of a cluster's cluster.conf that was ever seen, the newest first: since when, where
-// it lies now, who made it the running one and why. Two of them can be compared, one can be gone
-// back to. Main thread.
+// Lists every known version of a cluster's cluster.conf, newest first: when it appeared, where it
+// is stored now, and who activated it and why. The user can compare two versions or roll back to
+// one. Main thread.
 class ConfHistoryPage : public QWidget
 {
     Q_OBJECT
 public:
     explicit ConfHistoryPage(const Theme &theme, QWidget *parent = nullptr);
-    // Those that were selected stay so.
+    // Keeps the selection.
     void show(const Core::Expected<Core::ConfVersions> &versions);
     const Core::ConfVersions &versions() const { return m_versions; }
     const Core::ConfVersion *versionOf(qint64 id) const; // null: none
@@ -32,7 +32,7 @@ public:
     QPushButton &rollBackButton() { return *m_rollBack; }
 
 signals:
-    // The older one, and the newer one; -1: the text in the editor.
+    // The ids of the older and the newer version; -1 is the text in the editor.
     void compareWanted(qint64 before, qint64 after);
     void rollBackWanted(qint64 id);
 
@@ -54,6 +54,6 @@ private:
     QPushButton *m_rollBack = nullptr;
 };
 
-// "12", "?" where it has none.
+// "12", or "?" if the version has no number.
 QString versionText(const Core::ConfVersion &version);
 } // namespace Gui

@@ -13,7 +13,7 @@ namespace Gui
 {
 namespace
 {
-// What is in force at once needs nothing; what stops services needs the most.
+// The tone is mildest for an immediate effect, and most severe if services must be stopped.
 Tone toneOf(Core::Effect effect)
 {
     switch (effect) {
@@ -31,7 +31,7 @@ Tone toneOf(Core::Effect effect)
     return Tone::Neutral;
 }
 
-// QTreeView gives each row one line, whatever its words need in their column.
+// Wraps the text, because QTreeView gives each row a single line.
 class Wrapped : public QStyledItemDelegate
 {
 public:
@@ -62,7 +62,7 @@ ConfMeaning::ConfMeaning(const Theme &theme, QWidget *parent) : QTreeWidget(pare
     header()->setSectionResizeMode(0, QHeaderView::Stretch);
     header()->setSectionResizeMode(1, QHeaderView::ResizeToContents);
     setItemDelegateForColumn(0, new Wrapped(this));
-    // A sentence takes the lines that its column leaves it.
+    // Row heights depend on the column widths.
     connect(header(), &QHeaderView::sectionResized, this, [this] { scheduleDelayedItemsLayout(); });
     connect(&theme, &Theme::changed, this, &ConfMeaning::fill);
     whenLanguageChanges(this, [this] {

@@ -9,8 +9,7 @@
 
 namespace Gui
 {
-// What two cluster.conf differ in by what they say, each change with when it is in force. Main
-// thread.
+// The semantic changes between two cluster.conf files, each with when it takes effect. Main thread.
 class ConfMeaning : public QTreeWidget
 {
     Q_OBJECT

@@ -34,7 +34,7 @@ void ConfNotice::refresh()
     m_rescue->setVisible(rescuable);
     m_rescue->setEnabled(why.isEmpty());
     m_rescue->setToolTip(why.isEmpty() ? tr("Shows the plan before anything is sent") : why);
-    // Once, and only where there is something: the text below would move with each key.
+    // Changes the visibility only once, or the editor below would jump on every keystroke.
     const auto say = [this](Tone tone, const QString &headline, const QString &sentence) {
         m_notice->show(tone, headline, sentence);
         setVisible(true);

@@ -13,7 +13,7 @@ class ConfActivation;
 class OpenedConf;
 class Theme;
 
-// What stands in the way of the text, the worst alone, and the way out of it.
+// Shows the most serious obstacle to activating the draft, and offers a way to resolve it.
 class ConfNotice : public QWidget
 {
     Q_OBJECT
@@ -23,7 +23,7 @@ public:
     void refresh();
 
 signals:
-    void theirsWanted(); // somebody else's file in place of the text
+    void theirsWanted(); // replace the draft with the concurrently changed file
 
 private:
     const OpenedConf &m_conf;

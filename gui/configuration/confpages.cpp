@@ -91,9 +91,9 @@ void ConfPages::readHistory()
                    });
 }
 
-// ---- what can be compared
+// ---- comparison sides
 
-// Read from the other nodes when it is asked for.
+// The files of the other nodes, which are read on demand.
 QList<ConfSide> ConfPages::sidesOfOthers() const
 {
     QList<ConfSide> sides;
@@ -151,7 +151,7 @@ void ConfPages::renewConcurrent()
     m_compare->setConcurrent(texts);
 }
 
-// ---- the way back
+// ---- rollback
 
 QByteArrayList ConfPages::currentTexts() const
 {

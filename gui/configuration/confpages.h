@@ -14,8 +14,8 @@ class ConfHistoryPage;
 class ConfPanel;
 struct ConfSide;
 
-// The pages "Compare" and "History" beside the editor of a cluster's cluster.conf, and what leads
-// from one to the other. Lives in its panel. Main thread.
+// Adds the Compare and History pages beside the cluster.conf editor, and handles the navigation
+// between them. Owned by its panel. Main thread.
 class ConfPages : public QObject
 {
     Q_OBJECT
@@ -28,8 +28,8 @@ public:
     void showCompare();
     void showHistory();
     void readHistory();
-    // An earlier version into the editor, under the next number; asks for the passwords that are
-    // nowhere any more.
+    // Loads an earlier version into the editor with the next version number. Asks for the passwords
+    // that can no longer be recovered.
     void rollBack(qint64 id);
 
 private:
@@ -37,7 +37,7 @@ private:
     void renewSides();
     void renewConcurrent();
     QList<ConfSide> sidesOfOthers() const;
-    // Into the editor, or asks for the passwords that are missing.
+    // Loads the version into the editor, or asks for the missing passwords.
     void take(const Core::ConfVersion &version, const Core::Expected<QByteArray> &kept,
               const QHash<Core::SecretPlace, QString> &given = {});
     QByteArrayList currentTexts() const;
@@ -47,7 +47,7 @@ private:
     ConfPanel &m_panel;
     ConfComparePage *const m_compare;
     ConfHistoryPage *const m_history;
-    int m_comparePage = 0; // numbers of the panel's pages
+    int m_comparePage = 0; // page indexes in the panel
     int m_historyPage = 0;
 };
 } // namespace Gui

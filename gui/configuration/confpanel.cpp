@@ -26,7 +26,7 @@ namespace Gui
 namespace
 {
 constexpr int versionWidth = 88; // px: seven digits
-constexpr int pause = 300; // ms, before a text is judged that no cluster would keep
+constexpr int pause = 300; // ms; delays the validation of an oversized text
 } // namespace
 
 ConfPanel::ConfPanel(const Theme &theme, ClusterSource &source, QWidget *parent)
@@ -79,7 +79,7 @@ QLayout *ConfPanel::buildHead()
     m_secrets->setCheckable(true);
     m_reload = worded(linkButton(this, Qt::StrongFocus), [] { return tr("Reload"); });
     m_activate = worded(new QPushButton(this), [] { return tr("Activate…"); });
-    // The state has a line of its own: it is a sentence.
+    // The status is a sentence, so it gets its own line.
     auto *controls = new WrappingRow(inRow({m_switcher, label, m_version}),
                                      inRow({find, m_recipes, m_secrets, m_reload, m_activate}));
     return inColumn({controls, m_state}, 4);
@@ -124,7 +124,7 @@ void ConfPanel::connectParts()
     connect(&m_asking, &QTimer::timeout, this, &ConfPanel::ask);
     connect(&m_check, &ConfCheck::judged, this, &ConfPanel::takeVerdict);
     const Core::ConfReader *reader = m_conf->source().confReader();
-    if (reader && reader->history) // the other node's file may be another one
+    if (reader && reader->history) // the other node's file may differ
         connect(reader->history, &Core::ConfHistory::changed, this, &ConfPanel::judgeAgain);
 }
 
@@ -134,7 +134,7 @@ void ConfPanel::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     if (isOpen())
-        fillForm(); // it is left as it was while nobody looks
+        fillForm(); // the form is not updated while hidden
     else
         m_conf->read();
 }
@@ -151,7 +151,7 @@ void ConfPanel::show(const ClusterView &view)
 void ConfPanel::open(bool same)
 {
     m_raisedAbove = 0;
-    if (!same) // else what can be undone stays so
+    if (!same) // an unchanged text keeps its undo history
         editor().begin(m_conf->file().text);
     // Depending on its version, QScintilla cuts a text at a zero byte when loading or editing it.
     if (m_conf->file().text.contains(QChar::Null) || editor().text() != m_conf->file().text)
@@ -168,7 +168,7 @@ void ConfPanel::changed()
     m_conf->setText(editor().text());
     if (!isChanged())
         m_raisedAbove = 0;
-    editor().setSecrets(Core::secretRanges(m_conf->file().text)); // pasted ones are never shown
+    editor().setSecrets(Core::secretRanges(m_conf->file().text)); // masks pasted secrets too
     findings().setFixable(false);
     m_asking.start(text().size() > Core::largestClusterConf ? pause : 0);
     update();
@@ -196,16 +196,16 @@ void ConfPanel::takeTheirs()
     m_conf->open(files);
 }
 
-// ---- what is found in it
+// ---- validation
 
 void ConfPanel::judgeAgain()
 {
-    if (isOpen() && isJudged() && m_facts != m_conf->facts()) // else it is asked about soon anyway
+    if (isOpen() && isJudged() && m_facts != m_conf->facts()) // else a validation is pending
         m_asking.start();
 }
 
-// What comes while one text is judged is one text. Before the files are read it is not known which
-// version is the highest; then this is asked for again.
+// Edits made during a validation are merged into one request. The highest version is unknown until
+// the files are read; this is called again at that point.
 void ConfPanel::ask()
 {
     if (!m_conf->areFilesRead())
@@ -217,7 +217,7 @@ void ConfPanel::ask()
 void ConfPanel::takeVerdict(const ConfVerdict &verdict)
 {
     m_verdict = verdict;
-    if (!isJudged()) // a newer text is already asked about
+    if (!isJudged()) // a newer text is already being validated
         return;
     editor().showFindings(verdict.lint.findings);
     findings().show(verdict.lint.findings);
@@ -231,11 +231,11 @@ void ConfPanel::takeVerdict(const ConfVerdict &verdict)
     }
 }
 
-// Once for what is known: who takes it back by hand is told by the checks, not fought with.
+// Raises it once per known version. If the user reverts that, the checks only report it.
 void ConfPanel::raiseVersion()
 {
     const quint32 known = m_conf->highestKnown();
-    // Not when the picture moved: it may be this very text that runs since a moment.
+    // Only after an edit: a new snapshot may show that this very text was just activated.
     if (!std::exchange(m_typed, false))
         return;
     const bool low = m_verdict.version && *m_verdict.version <= known;
@@ -292,7 +292,7 @@ void ConfPanel::showPage(int page)
     fillForm();
 }
 
-// Not by a focus proxy: Tab would then lead past the buttons above the page.
+// Does not use a focus proxy, which would make Tab skip the buttons above the page.
 void ConfPanel::focusPage()
 {
     QWidget *page = m_pages->currentWidget();
@@ -309,7 +309,7 @@ void ConfPanel::fillForm()
         m_form->show(m_verdict.document, m_verdict.lint.timing, m_conf->isReadOnly());
 }
 
-// ---- words
+// ---- texts
 
 void ConfPanel::namePages()
 {
@@ -319,7 +319,7 @@ void ConfPanel::namePages()
     m_switcher->setTexts(titles);
 }
 
-// By the kind of the cluster, which comes with the first picture.
+// The names depend on the cluster type, which is known from the first snapshot.
 void ConfPanel::nameParts()
 {
     m_named = m_conf->fileName();

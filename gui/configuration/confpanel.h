@@ -21,9 +21,9 @@ class ConfForm;
 class ConfNotice;
 class Switcher;
 
-// The cluster.conf or corosync.conf of one cluster: edited, judged while one types, activated. Its
-// parts know the file, the text, the recipes and the ways to the cluster; this one has them side by
-// side. Main thread.
+// Edits the cluster.conf or corosync.conf of one cluster, validates it while the user types, and
+// activates it. Separate classes handle the file, the text, the recipes and the activation; this
+// panel combines them. Main thread.
 class ConfPanel : public QWidget
 {
     Q_OBJECT
@@ -31,29 +31,30 @@ public:
     // The source outlives the panel.
     ConfPanel(const Theme &theme, ClusterSource &source, QWidget *parent = nullptr);
 
-    void show(const ClusterView &view); // the picture has moved
+    void show(const ClusterView &view); // call it for each new snapshot
 
-    // A further page beside the editor; its title is asked for with each language.
-    int addPage(QWidget *page, std::function<QString()> title); // its number
+    // Adds a page beside the editor. `title` is called again after each language change.
+    int addPage(QWidget *page, std::function<QString()> title); // returns its index
     void showPage(int page);
-    void focusPage(); // what is shown takes the keys
+    void focusPage(); // gives the current page the keyboard focus
 
-    // The file as it was read, and as it is now; both with passwords.
+    // The files as they were read, and the current text. Both include passwords.
     const Core::ConfFiles &files() const { return m_conf->files(); }
     const QByteArray &text() const { return m_conf->text(); }
-    // What somebody else made of it meanwhile; none: it is as it was opened.
+    // The file as another user has changed it since it was opened; none if it is unchanged.
     const std::optional<Core::ConfFiles> &theirs() const { return m_conf->theirs(); }
     bool isOpen() const { return m_conf->isOpen(); }
     bool isChanged() const { return m_conf->isChanged(); }
-    // Replaces the whole text, as one thing that can be undone; its version is raised.
+    // Replaces the whole text as one undo step, and raises its version.
     void setText(const QByteArray &text);
-    void takeTheirs(); // somebody else's file in place of the text; it can be undone
+    void takeTheirs(); // replaces the text with theirs(); can be undone
 
     ConfEditor &editor() { return m_text->editor(); }
     ConfFindings &findings() { return m_text->findings(); }
     ConfForm &form() { return *m_form; }
-    const ConfVerdict &verdict() const { return m_verdict; } // of the text, or of an older one
-    bool isJudged() const { return m_verdict.change == m_change; } // the text as it is now
+    const ConfVerdict &verdict() const { return m_verdict; } // may be for an older text
+    // verdict() is for the current text.
+    bool isJudged() const { return m_verdict.change == m_change; }
 
     // See ConfRecipeButton and ConfActivation.
     QDialog *openRecipe(ConfRecipeId recipe, int guest = 0)
@@ -69,8 +70,8 @@ public:
 signals:
     void activationWanted(const Core::Planner &planner);
     void textChanged();
-    void judged(); // verdict() is that of the text
-    void fileRead(); // files() are new
+    void judged(); // verdict() is now up to date
+    void fileRead(); // files() has changed
     void theirsFound();
 
 protected:
@@ -82,9 +83,9 @@ private:
     void connectParts();
     void open(bool same);
     void changed();
-    void apply(const QList<Core::TextEdit> &edits); // unless it is to be read only
+    void apply(const QList<Core::TextEdit> &edits); // does nothing if read-only
     void ask();
-    void judgeAgain(); // when more is known now
+    void judgeAgain(); // validates again if the context has changed
     void takeVerdict(const ConfVerdict &verdict);
     void raiseVersion();
     void setVersion(int version);
@@ -97,12 +98,12 @@ private:
     const Theme &m_theme;
     OpenedConf *const m_conf;
     ConfActivation *const m_activation;
-    QString m_named; // the file's name in the words that are shown
+    QString m_named; // the file name used in the displayed texts
     quint64 m_change = 1;
     bool m_typed = false; // since the last verdict
-    quint32 m_raisedAbove = 0; // so that undoing it is not fought with
+    quint32 m_raisedAbove = 0; // prevents raising the version again after an undo
     ConfCheck m_check;
-    Core::LintContext m_facts; // the text was judged with, or is being
+    Core::LintContext m_facts; // the context of the last or running validation
     ConfVerdict m_verdict;
     QTimer m_asking;
     std::optional<std::pair<ConfRecipeId, int>> m_wantedRecipe;

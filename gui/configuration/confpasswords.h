@@ -11,8 +11,8 @@ class QPushButton;
 
 namespace Gui
 {
-// Asks for the passwords of an earlier cluster.conf that no file on the nodes has any more. They
-// are handed on and kept nowhere. Main thread.
+// Asks for the passwords of an earlier cluster.conf that are no longer in any file on the nodes.
+// They are passed on and never stored. Main thread.
 class ConfPasswords : public QDialog
 {
     Q_OBJECT

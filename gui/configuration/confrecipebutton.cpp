@@ -37,7 +37,7 @@ QDialog *ConfRecipeButton::openRecipe(ConfRecipeId id, int guest)
     auto *recipe = recipeDialog(id, m_conf.text(), known, m_theme, parentWidget(), guest);
     if (!recipe)
         return nullptr;
-    // What it showed is all that changes, where nothing was changed before.
+    // If the draft had no other changes, the recipe's preview counts as its review.
     connect(recipe, &ConfRecipeDialog::taken, this, [this](const QByteArray &text) {
         const bool all = !m_conf.isChanged();
         emit taken(text);

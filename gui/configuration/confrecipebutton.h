@@ -9,19 +9,19 @@
 
 namespace Gui
 {
-// The recipes for the file that is open, below a button.
+// A button with a menu of the recipes for the open file.
 class ConfRecipeButton : public QToolButton
 {
     Q_OBJECT
 public:
     ConfRecipeButton(const Theme &theme, OpenedConf &conf, QWidget *parent);
-    // The form of a recipe on the text as it is; null: that is not well-formed, or the recipe is
-    // for the other kind of file. guest: its number in the form already; 0: none.
+    // Opens a recipe's dialog for the current text. Returns null if the text is not well-formed or
+    // the recipe is for the other file type. `guest` is the preselected guest id; 0: none.
     QDialog *openRecipe(ConfRecipeId recipe, int guest = 0);
-    void renew(); // the language or the kind of file is another one
+    void renew(); // call it when the language or the file type changes
 
 signals:
-    void taken(const QByteArray &text); // what came of one, for the editor
+    void taken(const QByteArray &text); // the result of a recipe, for the editor
 
 private:
     const Theme &m_theme;

@@ -21,7 +21,7 @@ namespace Gui
 {
 namespace
 {
-constexpr int mostAtOnce = 200; // px of questions
+constexpr int mostAtOnce = 200; // px: height of the input fields
 } // namespace
 
 ConfRecipeDialog::ConfRecipeDialog(const Theme &theme, QByteArray before, QWidget *parent)
@@ -44,7 +44,7 @@ ConfRecipeDialog::ConfRecipeDialog(const Theme &theme, QByteArray before, QWidge
     auto *buttons = new QDialogButtonBox(this);
     m_take = buttons->addButton(tr("Apply to the draft"), QDialogButtonBox::AcceptRole);
     buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
-    // The space takes the room of the changes while there are none: words stay where they belong.
+    // While there are no changes, the spacer takes their place so that the labels do not move.
     setLayout(inColumn({{m_questions, 2}, m_refusal, {m_changes, 3}, m_steps, space, buttons}, 12,
                        {16, 16, 16, 16}));
     m_take->setDefault(true);
@@ -99,7 +99,7 @@ QCheckBox *ConfRecipeDialog::addCheck(const QString &label, bool on)
 void ConfRecipeDialog::setMake(Make make)
 {
     m_make = std::move(make);
-    // As high as its questions are; of many some are scrolled to.
+    // Fits the height to the input fields, and scrolls if there are many.
     const int whole = m_form->sizeHint().height();
     m_questions->setMinimumHeight(std::min(whole, mostAtOnce));
     m_questions->setMaximumHeight(whole);

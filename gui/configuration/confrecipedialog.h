@@ -22,8 +22,9 @@ namespace Gui
 {
 class ConfChanges;
 
-// A recipe being filled in: what it needs, and with each answer what it would change and what is to
-// be done around it, or why it cannot be done. It changes the draft only; nothing is activated.
+// The dialog of a recipe. It asks for the inputs and previews the resulting changes and related
+// steps, or shows why the recipe cannot be applied. It only changes the draft and activates
+// nothing.
 class ConfRecipeDialog : public QDialog
 {
     Q_OBJECT
@@ -31,15 +32,15 @@ public:
     using Make = std::function<Core::Expected<Core::Recipe>()>;
     ConfRecipeDialog(const Theme &theme, QByteArray before, QWidget *parent = nullptr);
 
-    // Questions, in order; their answers are read by the function below.
+    // Add the input fields, in order. The function passed to setMake() reads their values.
     QLineEdit *addText(const QString &label, const QString &value = {}, bool secret = false);
     QSpinBox *addNumber(const QString &label, int value, int least, int most,
                         const QString &unit = {});
     QComboBox *addChoice(const QString &label, const QStringList &choices);
     QCheckBox *addCheck(const QString &label, bool on);
-    void setMake(Make make); // last: shows what comes of the answers as they are
+    void setMake(Make make); // call it last; previews the result of the current inputs
 
-    const std::optional<Core::Recipe> &recipe() const { return m_recipe; } // none: it is refused
+    const std::optional<Core::Recipe> &recipe() const { return m_recipe; } // none: refused
     QString refusal() const;
     ConfChanges &changes() { return *m_changes; }
 

@@ -23,13 +23,13 @@ struct Said {
     Q_DECLARE_TR_FUNCTIONS(Gui::ConfRecipes)
 };
 
-// What each of the functions below makes its questions from.
+// The context from which the functions below build their input fields.
 struct Kitchen {
     ConfRecipeDialog &dialog;
     QByteArray file;
     LintContext known;
     int guest; // 0: none yet
-    Document document; // of a cluster.conf, as the next two
+    Document document; // cluster.conf only, like the next two
     ClusterConfig config;
     quint32 highestKnown;
 };

@@ -14,8 +14,8 @@ namespace Gui
 {
 namespace
 {
-// Tab indents in the text, so Esc is what leads on from it without a mouse: to the next control,
-// as Tab does elsewhere. First it closes what the editor has open.
+// Tab indents in the editor, so Esc moves the focus to the next control instead. Esc first closes
+// anything that the editor has open.
 class EscapeLeaves : public QObject
 {
 public:
@@ -50,7 +50,7 @@ ConfTextPage::ConfTextPage(const Theme &theme, QWidget *parent)
     setChildrenCollapsible(false);
     setStretchFactor(0, 5);
     setStretchFactor(1, 2);
-    // Keys of the text alone; those of the window go on as everywhere.
+    // These shortcuts apply to the editor only; those of the window still work.
     const auto key = [this](const QKeySequence &keys, auto slot) {
         connect(new QShortcut(keys, m_page, nullptr, nullptr, Qt::WidgetWithChildrenShortcut),
                 &QShortcut::activated, m_page, slot);

@@ -12,7 +12,7 @@ class ConfEditor;
 class ConfFindBar;
 class ConfFindings;
 
-// The text with its find bar, and beside it what was found in it.
+// The editor with its find bar, beside the check results.
 class ConfTextPage : public QSplitter
 {
     Q_OBJECT
@@ -23,7 +23,7 @@ public:
     void find(); // opens the bar
 
 private:
-    QWidget *m_page; // of the two below
+    QWidget *m_page; // contains the two below
     ConfEditor *m_editor;
     ConfFindBar *m_find;
     ConfFindings *m_findings;

@@ -11,7 +11,7 @@ namespace Gui
 namespace
 {
 constexpr int lineHeight = 112;
-constexpr qreal edge = 32; // room for half a word at both ends
+constexpr qreal edge = 32; // space for half a label at each end
 constexpr qreal thickness = 12;
 
 QString seconds(std::chrono::milliseconds time)
@@ -104,7 +104,7 @@ void ConfTimingLine::paintEvent(QPaintEvent *)
     paintToken(painter, line);
 }
 
-// From 0 to dead, to elected, to settled; behind it what is left of the token.
+// Paints the segments from 0 to dead, elected and settled, then the rest of the token timeout.
 void ConfTimingLine::paintParts(QPainter &painter, qreal line) const
 {
     const Tokens &colors = m_theme.colors();
@@ -126,7 +126,7 @@ void ConfTimingLine::paintParts(QPainter &painter, qreal line) const
                 QStringLiteral("0"));
 }
 
-// Words side by side above the line, each tied to its place; what has no room is pushed on.
+// Paints the labels above the axis, each linked to its position. Overlapping labels are shifted.
 void ConfTimingLine::paintMarks(QPainter &painter, qreal line) const
 {
     const QFontMetricsF metrics(painter.font());

@@ -9,15 +9,16 @@
 
 namespace Gui
 {
-// The quorum disk's times against the token, on one number line from 0: when a node is declared
-// dead, when a master is found, when the quorum is told, and the token that has to outlast them.
+// Plots the quorum disk timings against the token timeout on one axis from 0: when a node is
+// declared dead, when a master is elected, and when quorum is updated. The token timeout must
+// exceed them all.
 class ConfTimingLine : public QWidget
 {
     Q_OBJECT
 public:
     explicit ConfTimingLine(const Theme &theme, QWidget *parent = nullptr);
     void show(const std::optional<Core::QuorumTiming> &timing); // none: hidden
-    QString sentence() const; // all of it in words, for a screen reader
+    QString sentence() const; // a text description, for screen readers
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
 
@@ -29,7 +30,7 @@ private:
         std::chrono::milliseconds at;
         QString word;
     };
-    QList<Mark> marks() const; // along the line, the token apart
+    QList<Mark> marks() const; // in axis order, without the token
     Tone tone() const;
     qreal placeOf(std::chrono::milliseconds time) const;
     void paintParts(QPainter &painter, qreal line) const;

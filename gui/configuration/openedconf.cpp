@@ -42,7 +42,7 @@ bool OpenedConf::isInPve() const
     return Core::kindOf(*m_snapshot).files().committed.startsWith(u"/etc/pve/");
 }
 
-// A quorate node, as the plan of an activation does; else any that answers, to look at.
+// Prefers a quorate node, like the activation plan. Otherwise any reachable node, for viewing.
 Core::NodeName OpenedConf::nodeToAsk() const
 {
     Core::NodeName answering;
@@ -88,7 +88,7 @@ void OpenedConf::reload()
     read();
 }
 
-// A recording has what a probe saw, without its passwords: to be looked at only.
+// A recording only has the probe's output, without passwords, so the file is read-only.
 void OpenedConf::readEvidence(const Core::NodeName &node)
 {
     const Core::ProbeId probe(isCorosync() ? QStringLiteral("corosync-conf")
@@ -123,26 +123,26 @@ void OpenedConf::open(Core::ConfFiles files)
     m_theirs.reset();
     m_reviewed.clear();
     m_open = true;
-    m_readOnly = !m_source.confReader(); // of a recording
+    m_readOnly = !m_source.confReader(); // a recording has no reader
     m_file = Core::ConfText::fromBytes(m_files.opened());
     emit opened(same);
 }
 
-// Beside the window: a large text takes a while.
+// Parses on a worker thread, because a large text takes a while.
 void OpenedConf::readFiles()
 {
     m_contents.reset();
     Core::whenDone(
         QtFuture::makeReadyFuture(m_files).then(QThreadPool::globalInstance(), contentsOf), this,
         [this, files = m_files](const Contents &contents) {
-            if (files != m_files) // others were opened meanwhile
+            if (files != m_files) // other files were opened meanwhile
                 return;
             m_contents = contents;
             emit filesRead();
         });
 }
 
-// Each text once: most of the time all of them are the same.
+// Parses each distinct text once; usually they are all identical.
 OpenedConf::Contents OpenedConf::contentsOf(const Core::ConfFiles &files)
 {
     Contents contents;
@@ -172,7 +172,7 @@ void OpenedConf::setText(const QString &text)
     m_text = m_file.bytes();
 }
 
-// What the nodes say of their file by its checksum, against what was opened.
+// Compares the checksum that the nodes report with that of the opened file.
 void OpenedConf::compareWithCommitted()
 {
     if (!m_source.confReader()) {
@@ -212,7 +212,7 @@ QString OpenedConf::stateText() const
     QStringList parts;
     if (running)
         parts << tr("running: %1").arg(*running);
-    if (committed && qint64(*committed) >= qint64(running.value_or(0))) // else it is read anew
+    if (committed && qint64(*committed) >= qint64(running.value_or(0))) // else outdated
         parts << tr("committed: %1").arg(*committed);
     if (m_files.pending)
         parts << tr("another version is pending");
@@ -221,11 +221,11 @@ QString OpenedConf::stateText() const
     return Words::joined(parts);
 }
 
-// What the checks of a plan know as well, so that both find the same.
+// The same context as the plan's checks use, so that both give the same results.
 Core::LintContext OpenedConf::facts() const
 {
     Core::LintContext facts = Core::lintFacts(*m_snapshot);
-    // Of the file as it was opened everything is already known to run.
+    // An unchanged file is already in use, so its version is not checked against the known ones.
     facts.knownVersions = isChanged() ? knownVersions() : QList<quint32>();
     if (isCorosync())
         facts.runningCorosync = m_files.local.value_or(m_files.opened());

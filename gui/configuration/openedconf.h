@@ -9,58 +9,59 @@
 
 namespace Gui
 {
-// The cluster.conf or corosync.conf of one cluster: as a node has it, and as somebody writes it
-// now. Main thread.
+// The cluster.conf or corosync.conf of one cluster: the file read from a node, and the user's
+// draft. Main thread.
 class OpenedConf : public QObject
 {
     Q_OBJECT
 public:
     OpenedConf(ClusterSource &source, QObject *parent); // the source outlives it
 
-    void follow(const Core::SnapshotPtr &snapshot, bool wanted); // reads what is new or wanted
+    void follow(const Core::SnapshotPtr &snapshot, bool wanted); // reads the file if needed
     void read();
-    void reload(); // what was written stays, to be compared
+    void reload(); // keeps the draft, for comparison
     void open(Core::ConfFiles files);
-    void setText(const QString &text); // of the editor
+    void setText(const QString &text); // the editor's text
     void setReadOnly() { m_readOnly = true; } // until another file is opened
-    // What the text changes was shown, so that nobody has to look at it again.
+    // Records that the draft's changes were shown, so that no further review is needed.
     void setReviewed(bool reviewed) { m_reviewed = reviewed ? m_text : QByteArray(); }
 
     ClusterSource &source() const { return m_source; }
     const Core::ClusterSnapshot &snapshot() const { return *m_snapshot; }
-    QString fileName() const; // "cluster.conf", by the kind of the cluster
+    QString fileName() const; // such as "cluster.conf"; depends on the cluster type
     bool isCorosync() const { return fileName() == u"corosync.conf"; }
-    bool isInPve() const; // the file is Proxmox VE's, one for all nodes
-    Core::NodeName nodeToAsk() const; // empty: none can be asked
+    bool isInPve() const; // the file is managed by Proxmox VE and shared by all nodes
+    Core::NodeName nodeToAsk() const; // empty: no node can be queried
 
     const Core::ConfFiles &files() const { return m_files; }
     const std::optional<Core::ConfFiles> &theirs() const { return m_theirs; }
-    const std::optional<Core::Error> &error() const { return m_error; } // of the last reading
+    const std::optional<Core::Error> &error() const { return m_error; } // from the last read
     const Core::ConfText &file() const { return m_file; } // with its encoding
-    const QByteArray &text() const { return m_text; } // the same in that encoding
+    const QByteArray &text() const { return m_text; } // the same text, encoded
     std::shared_ptr<const Core::Document> running() const // null: not read, or not well-formed
     {
         return m_contents ? m_contents->running : nullptr;
     }
     bool isOpen() const { return m_open; }
-    bool areFilesRead() const { return m_contents.has_value(); } // running(), and their versions
+    // running() and the versions are known.
+    bool areFilesRead() const { return m_contents.has_value(); }
     bool isReadOnly() const { return m_readOnly; }
     bool isChanged() const { return !m_readOnly && m_text != m_files.opened(); }
     bool isReviewed() const { return m_text == m_reviewed; }
 
-    QString stateText() const; // which versions run and are committed, and whether this one differs
+    QString stateText() const; // the running and committed versions, and the draft's state
     QList<quint32> knownVersions() const;
     quint32 highestKnown() const; // 0: none
-    Core::LintContext facts() const; // of the picture now
+    Core::LintContext facts() const; // from the current snapshot
 
 signals:
-    void opened(bool same); // files() are new; same: the text is what it was
-    void filesRead(); // a moment later
+    void opened(bool same); // files() has changed; `same`: the text is unchanged
+    void filesRead(); // follows opened() shortly
     void theirsFound();
-    void moved(); // something of the above
+    void moved(); // any of the state above has changed
 
 private:
-    struct Contents { // of all files
+    struct Contents { // parsed from all files
         QList<quint32> versions; // config_version of each
         std::shared_ptr<const Core::Document> running;
     };
@@ -75,8 +76,8 @@ private:
     Core::SnapshotPtr m_snapshot;
     Core::ConfFiles m_files;
     QByteArray m_seenSum; // SHA-256 of the newest file that was read
-    std::optional<Contents> m_contents; // of m_files; none: they are being read
-    std::optional<Core::ConfFiles> m_theirs; // changed meanwhile by somebody else
+    std::optional<Contents> m_contents; // from m_files; none while they are parsed
+    std::optional<Core::ConfFiles> m_theirs; // changed concurrently by another user
     std::optional<Core::Error> m_error;
     Core::ConfText m_file;
     QByteArray m_text;
