@@ -18,8 +18,8 @@ class MatrixModel;
 class MatrixView;
 class Switcher;
 
-// What each failure would do to each guest, and how to cover the gaps. Predictions run on a worker
-// thread, and only while the page is visible.
+// Shows the effect of each failure on each guest, and how to cover the gaps. Predictions run on a
+// worker thread, and only while the page is visible.
 class FailoverPage : public QWidget
 {
     Q_OBJECT

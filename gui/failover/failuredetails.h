@@ -22,7 +22,7 @@ struct DrillStatus {
     QString text = {}; // the last result, or why no drill is offered
 };
 
-// The lower card of the Failover page: what the selected failure causes and how to cover it.
+// The lower card of the Failover page: the effects of the selected failure, and their fixes.
 class FailureDetails : public QFrame
 {
     Q_OBJECT

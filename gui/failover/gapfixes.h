@@ -8,7 +8,7 @@
 
 namespace Gui
 {
-// One way to cover a gap, with the product's own means of doing it where there is one.
+// One way to cover a gap, with the action that applies it if the product has one.
 struct GapFix {
     enum class Action : quint8 { None, AcceptRisk, ReopenRisk, EditParts, Recipe, Plan, ShowPage };
 

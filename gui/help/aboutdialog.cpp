@@ -36,7 +36,7 @@ class WorkTable
 public:
     static constexpr const char *inQt = QT_TR_NOOP("part of Qt, bundled in the Windows version");
 
-    // The LGPL-3.0 adds to the GPL, version 3.
+    // LGPL-3.0 is a supplement to GPL-3.0.
     static constexpr WorkRow rows[] = {
         {"Binôme", "GPL-3.0-or-later", "GPL-3.0", QT_TR_NOOP("this program")},
         {"Qt %1", "LGPL-3.0-only", "LGPL-3.0 GPL-3.0",
@@ -51,7 +51,7 @@ public:
         {"QtKeychain", "BSD-2-Clause", "qtkeychain",
          QT_TR_NOOP("passwords in the system's keychain (not on Windows)")},
         {"tl-expected", "CC0-1.0", "CC0-1.0", QT_TR_NOOP("error handling")},
-        // On other systems these are libraries of the distribution, with licences of their own.
+        // On other systems, the distribution provides these libraries and their licences.
         {"FreeType", "FTL", "freetype", inQt},
         {"HarfBuzz", "MIT", "harfbuzz", inQt},
         {"PCRE2", "BSD-3-Clause AND BSD-2-Clause", "pcre2", inQt},
@@ -98,7 +98,7 @@ AboutDialog::AboutDialog(QWidget *parent)
     m_list->setFixedWidth(listWidth);
     m_text->setReadOnly(true);
     m_text->setTabChangesFocus(true);
-    m_text->setFont(fixedFont()); // laid out by blanks
+    m_text->setFont(fixedFont()); // the texts are aligned with spaces
     m_text->setObjectName(u"evidence"_s);
     m_use->setObjectName(u"muted"_s);
     auto *buttons = new QDialogButtonBox(this);

@@ -10,16 +10,16 @@ class QPlainTextEdit;
 
 namespace Gui
 {
-// A work that the program is made of, with its licence as an SPDX expression.
+// A software component of the program, with its licence as an SPDX expression.
 struct Work {
     QString name;
     QString licence;
-    QStringList texts; // files of :/licences, without ending; the first is the licence itself
-    QString use; // what it does here
+    QStringList texts; // files in :/licences, without extension; the main licence first
+    QString use; // its purpose in the program
 };
 QList<Work> works(); // the program itself first, then every library that it links
 
-// Version, what the program is made of, and the whole text of each licence.
+// Shows the version, the components of the program, and the full text of each licence.
 class AboutDialog : public QDialog
 {
     Q_OBJECT

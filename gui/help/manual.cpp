@@ -23,7 +23,7 @@ namespace Gui
 namespace
 {
 constexpr int idRole = Qt::UserRole;
-constexpr int chaptersWidth = 264; // px, as the rest
+constexpr int chaptersWidth = 264; // px, like the sizes below
 constexpr qreal cellRoom = 6;
 constexpr qreal lineRoom = 4;
 constexpr qreal paragraphRoom = 12;
@@ -33,7 +33,7 @@ QString windowLanguage()
     return QLocale().language() == QLocale::French ? QStringLiteral("fr") : QStringLiteral("en");
 }
 
-// Markdown comes without room: not in the cells of its tables,
+// Qt's Markdown import adds no padding to table cells.
 void airTables(QTextDocument &document)
 {
     for (QTextFrame *frame : document.rootFrame()->childFrames()) {
@@ -56,7 +56,7 @@ bool isCode(const QTextBlock &block)
     return block.blockFormat().hasProperty(QTextFormat::BlockCodeFence);
 }
 
-// nor between its paragraphs.
+// Qt's Markdown import adds no spacing between paragraphs.
 void airParagraphs(QTextDocument &document)
 {
     QTextCursor cursor(&document);
@@ -74,7 +74,7 @@ void airParagraphs(QTextDocument &document)
     }
 }
 
-// Where the words stand, all of them.
+// Highlights every occurrence of the words.
 QList<QTextEdit::ExtraSelection> wordsFoundIn(QTextDocument &document, const QString &words,
                                               const QPalette &palette)
 {
@@ -119,7 +119,7 @@ Manual::Manual(QWidget *parent)
         if (item)
             turnTo(item->data(idRole).toString());
     });
-    // Pages link each other as files do, so that they can be read on the disk as well.
+    // Pages link to each other by file name, so that the links also work on disk.
     connect(m_page, &QTextBrowser::anchorClicked, this, [this](const QUrl &link) {
         m_left << chapter();
         openAt(link.path().section(u'.', 0, 0));
@@ -170,8 +170,8 @@ void Manual::openAt(const QString &chapter)
     m_list->setCurrentRow(int(chapters().indexOf(chapter)));
 }
 
-// Of the chapters that hold every word, first those whose title does. The one that was shown stays
-// when it is among them, else the first is opened.
+// Lists the chapters that contain every word, title matches first. The current chapter stays open
+// if it is listed; otherwise the first one opens.
 void Manual::fillList()
 {
     const QString shown = chapter();
@@ -195,7 +195,7 @@ void Manual::fillList()
 
 void Manual::turnTo(const QString &chapter)
 {
-    // Pictures lie beside the page, as on the disk.
+    // Image paths are relative to the page, as on disk.
     m_page->document()->setBaseUrl(QUrl(QStringLiteral("qrc:/manual/%1/").arg(windowLanguage())));
     m_page->document()->setLayoutEnabled(false); // or each change would lay out the page again
     m_page->document()->setMarkdown(pageText(chapter, windowLanguage()));

@@ -10,8 +10,8 @@ class QTextBrowser;
 
 namespace Gui
 {
-// The manual in the window's language: its chapters at the left, those that hold the searched words
-// alone while something is searched. The pages are docs/manual/LANGUAGE/CHAPTER.md, built in.
+// Shows the manual in the current language. The chapter list on the left is filtered by the search
+// words. The pages are embedded from docs/manual/LANGUAGE/CHAPTER.md.
 class Manual : public QDialog
 {
     Q_OBJECT
@@ -19,12 +19,12 @@ public:
     explicit Manual(QWidget *parent = nullptr);
 
     static QStringList
-    chapters(); // in reading order; names of the pages, the same in each language
+    chapters(); // page names in reading order, the same in each language
     static QString pageText(const QString &chapter, const QString &language); // empty: no such page
-    // The chapter that explains the panel; the first one where none does.
+    // The chapter that explains the panel, or the first chapter if there is none.
     static QString chapterOf(const QString &panel);
 
-    QString chapter() const; // shown now
+    QString chapter() const; // the current one
     void openAt(const QString &chapter);
 
 private:
@@ -34,6 +34,6 @@ private:
     QLineEdit *m_search;
     QListWidget *m_list;
     QTextBrowser *m_page;
-    QStringList m_left; // chapters, by a link
+    QStringList m_left; // chapters left by following a link, for going back
 };
 } // namespace Gui

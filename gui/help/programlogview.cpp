@@ -21,7 +21,7 @@ namespace Gui
 {
 namespace
 {
-// "2013-10-22T02:58:00.000Z warning binome.ssh ...": the second word tells the kind.
+// In "2013-10-22T02:58:00.000Z warning binome.ssh ...", the second word is the level.
 bool isTrouble(const QByteArray &line)
 {
     const QByteArray kind = line.mid(line.indexOf(' ') + 1, 8);

@@ -16,24 +16,24 @@ class QPlainTextEdit;
 
 namespace Gui
 {
-// What the program itself noted since it started, as it stands when it is opened or read again:
-// already without what looks like a secret. Non-modal.
+// Shows the program log since startup, with likely secrets already redacted. It is updated only
+// when it is opened or reloaded. Non-modal.
 class ProgramLogView : public QDialog
 {
     Q_OBJECT
 public:
     using Lines = std::function<QByteArrayList()>;
-    // lines: programLog(), or a test's own. The theme outlives the view.
+    // `lines` is programLog(), or a substitute in tests. The theme must outlive the view.
     ProgramLogView(const Theme &theme, Lines lines, QWidget *parent = nullptr);
 
     QString shownText() const;
-    void save(const QString &file); // what is shown; the outcome is said below
+    void save(const QString &file); // saves the displayed lines and shows the outcome below
 
 private:
     void read();
     void refill();
     void chooseFile();
-    void say(std::function<QString()> sentence); // below the lines
+    void say(std::function<QString()> sentence); // shows a status below the lines
 
     const Lines m_lines;
     QByteArrayList m_read;

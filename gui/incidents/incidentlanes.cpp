@@ -13,7 +13,7 @@ namespace Gui
 {
 namespace
 {
-constexpr int barStep = 19; // px, as the rest
+constexpr int barStep = 19; // px, like the sizes below
 constexpr int barGap = 8;
 constexpr qreal widestBarText = 140;
 constexpr qreal widestBarDuration = 260; // it may include the age of the data

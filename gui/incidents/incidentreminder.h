@@ -14,7 +14,7 @@ struct IncidentRecord;
 
 namespace Gui
 {
-// What the banner says about past incidents until they are acknowledged.
+// The banner's reminder of past incidents, shown until they are acknowledged.
 struct IncidentReminder {
     QStringList ids = {}; // the one in the sentence first; empty: no reminder
     Core::Message headline = {};

@@ -6,9 +6,9 @@
 
 namespace Gui
 {
-// What a probe asks, in the words of the one who would type it.
+// The name of a probe, as a user would type its command.
 QString probeName(const Core::ProbeId &probe);
-// The quoted lines and their source line, of one piece of evidence.
+// The quoted lines of a piece of evidence, and the line that names their source.
 QString quotedLines(const Core::EvidenceRef &ref, const ClusterSource &source);
 QString sourceLine(const Core::EvidenceRef &ref, const ClusterSource &source);
 } // namespace Gui

@@ -20,7 +20,7 @@ struct GuestText {
     Q_DECLARE_TR_FUNCTIONS(Gui::Inspector)
 };
 
-// clustat -x, crm_mon's XML, or the first column of qm list.
+// Matches a line of clustat -x, of crm_mon's XML, or the first column of qm list.
 bool speaksOf(const QString &line, const Core::GuestView &guest)
 {
     return (guest.service && line.contains(guest.service->name.text() + u'"'))
@@ -28,8 +28,8 @@ bool speaksOf(const QString &line, const Core::GuestView &guest)
         || line.trimmed().startsWith(QStringLiteral("%1 ").arg(guest.id));
 }
 
-// The line that speaks of the guest: of the HA manager or of qm, unless something graver was told
-// in a line. The bare numbers of its process are a proof, but nothing to be read.
+// The guest's line in the output of the HA manager or qm, unless more important evidence already
+// has a line. Bare process numbers are valid evidence, but are not readable.
 Core::EvidenceRef lineAbout(const Core::GuestView &guest, const ClusterView &view,
                             const ClusterSource &source)
 {

@@ -6,7 +6,7 @@
 
 namespace Gui
 {
-// Of a guest or a template; none if the id is neither.
+// The facts of a guest or a template; none if the id is neither.
 std::optional<InspectorFacts> guestFacts(int id, const ClusterView &view,
                                          const ClusterSource &source);
 QString guestTypeWord(const Core::GuestView &guest); // "VM", "Container"

@@ -62,19 +62,19 @@ void Badge::paintEvent(QPaintEvent *)
 namespace
 {
 constexpr int rowHeight = 22;
-constexpr int lineHeight = 18; // of a row with several
+constexpr int lineHeight = 18; // in a multi-line row
 constexpr int mostLines = 4;
-constexpr int margins = 2 * 8; // of a cell
-constexpr int sides = 2 * 8; // of the panel
+constexpr int margins = 2 * 8; // left and right of a cell
+constexpr int sides = 2 * 8; // left and right of the panel
 constexpr int signRoom = 16 + 8;
 
-// A fact without a name has the whole width for itself.
+// A fact without a name spans the full width.
 bool isSentence(const Fact &fact)
 {
     return fact.name.isEmpty();
 }
 
-// Words are not cut in two, which leaves a tenth of each line empty.
+// Word wrapping leaves about a tenth of each line empty.
 int heightOf(qreal text, qreal room)
 {
     if (text <= room || room <= 0)
@@ -109,15 +109,15 @@ Inspector::Inspector(const Theme &theme, QWidget *parent)
       m_buttonRow(inRow({m_actions, space}))
 {
     m_evidence->setTabStopDistance(4 * QFontMetricsF(theme.fixed()).horizontalAdvance(u' '));
-    m_evidence->setMinimumHeight(48); // two lines: what follows takes three in a narrow window
+    m_evidence->setMinimumHeight(48); // two lines: the row below needs three in a narrow window
     m_actions->hide();
     QMenu *menu = menuBelow(*m_actions);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] {
         menu->clear();
         emit menuWanted(*menu);
     });
-    // The table has no more room than its rows need. The space takes that of the evidence while
-    // there is none: the facts stay where they belong.
+    // The table is no taller than its rows. While there is no evidence, the spacer takes its place
+    // so that the facts do not move.
     setLayout(inColumn({m_note,
                         m_buttonRow,
                         {m_table, 8},
@@ -126,7 +126,7 @@ Inspector::Inspector(const Theme &theme, QWidget *parent)
                         space,
                         inRow({{m_source, 1}, m_copy}, -1)},
                        8, {sides / 2, 0, sides / 2, 0}));
-    // Queued: while one column is resized the width of the other is still the old one.
+    // Queued, because the other column still has its old width during a resize.
     connect(m_table->horizontalHeader(), &QHeaderView::sectionResized, this, &Inspector::fitLines,
             Qt::QueuedConnection);
     connect(m_copy, &QToolButton::clicked, this,
@@ -173,7 +173,7 @@ void Inspector::setActions(const QList<InspectorAction> &actions, bool menu)
 
 void Inspector::press(int button)
 {
-    const InspectorAction action = m_offered.value(button); // it may be another one afterwards
+    const InspectorAction action = m_offered.value(button); // a copy: the list may change
     if (!action.whyNot.isEmpty())
         emit refused(action.whole, action.whyNot);
     else if (action.run)
@@ -192,7 +192,7 @@ void Inspector::show(const InspectorFacts &facts)
     m_note->setVisible(!facts.note.isEmpty());
     m_source->setText(facts.source);
     fillTable();
-    if (!sameQuote) // keeps the reader's place while only ages move
+    if (!sameQuote) // keeps the scroll position when only ages change
         m_evidence->setPlainText(facts.quoted);
     const bool quoted = !facts.quoted.isEmpty();
     m_evidence->setVisible(quoted);
@@ -221,7 +221,7 @@ void Inspector::fillTable()
             item->setData(SignRole, judged);
             item->setData(ToneRole, int(fact.tone.value_or(Tone::Neutral)));
             item->setData(MutedRole, column == 0 && !judged);
-            // The names below it decide how wide their column is.
+            // A full-width row must not affect the width of the name column.
             item->setData(Qt::SizeHintRole, wide ? QVariant(QSize(0, rowHeight)) : QVariant());
             if (item->text() == texts[column])
                 continue;
@@ -248,7 +248,7 @@ void Inspector::fitLines()
         height += tall;
     }
     m_table->setMaximumHeight(height);
-    // A layout without room for all takes it from the tallest, and a cut line cannot be scrolled.
+    // A layout short of space shrinks its tallest item, and a clipped label cannot be scrolled.
     const int note = m_note->isHidden() ? 0 : m_note->heightForWidth(width() - sides);
     m_note->setMinimumHeight(std::max(0, note));
 }

@@ -19,7 +19,7 @@ class QTableWidget;
 
 namespace Gui
 {
-// A word on the fill of its tone.
+// A short label on the background colour of its tone.
 class Badge : public QWidget
 {
     Q_OBJECT
@@ -37,15 +37,15 @@ private:
     Tone m_tone = Tone::Neutral;
 };
 
-// What can be done to the selected thing at one click.
+// A one-click action on the selected subject.
 struct InspectorAction {
     QString name; // "Fence…"
-    QString whole; // "Fence node2…", as tool tip
-    QString whyNot; // empty: it can
+    QString whole; // "Fence node2…", for the tooltip
+    QString whyNot; // empty: the action is available
     std::function<void()> run;
 };
 
-// The selected thing: what one does with it, its facts, and the lines they were read from.
+// Shows the selected subject: its actions, its facts, and the output that they were read from.
 class Inspector : public QWidget
 {
     Q_OBJECT
@@ -53,22 +53,22 @@ public:
     explicit Inspector(const Theme &theme, QWidget *parent = nullptr);
     void show(const InspectorFacts &facts);
     void retranslate();
-    QString asText() const; // what the copy button copies
+    QString asText() const; // the text for the copy button
     const InspectorFacts &facts() const { return m_facts; }
-    // Those that matter as buttons; the others stand in a menu, if there is one. A button whose
-    // action cannot run says why when it is pressed.
+    // Shows the main actions as buttons, and the others in a menu if `menu` is set. The button of
+    // an unavailable action shows the reason when it is pressed.
     void setActions(const QList<InspectorAction> &actions, bool menu);
-    Badge *badge() const { return m_badge; } // stands in the panel's title row
+    Badge *badge() const { return m_badge; } // placed in the panel's title row
 
 signals:
     void titleChanged(const QString &title);
-    void menuWanted(QMenu &menu); // it opens: what can be done to the thing
+    void menuWanted(QMenu &menu); // about to open; fill it with the subject's actions
     void refused(const QString &wish, const QString &whyNot);
 
 private:
     void press(int button);
     void fillTable();
-    void fitLines(); // a value that is too long for one line has more, the note all of its own
+    void fitLines(); // wraps long values, and gives the note its full height
 
     const Theme &m_theme;
     InspectorFacts m_facts;
@@ -81,7 +81,7 @@ private:
     QToolButton *m_copy;
     QToolButton *m_actions;
     QHBoxLayout *m_buttonRow;
-    QList<QPushButton *> m_buttons; // as many as were needed at once
+    QList<QPushButton *> m_buttons; // reused; grows as needed
     QList<InspectorAction> m_offered;
 };
 } // namespace Gui

@@ -160,7 +160,7 @@ void addRuns(InspectorFacts &facts, const Core::ReplicationView &resource, const
         Words::joined({verify.when, verify.known ? verify.result : QString()}));
 }
 
-// The node whose own words are quoted: the one that receives, else the first that answers.
+// The node whose output is quoted: the sync target, or else the first reachable node.
 Core::NodeName witness(const Core::ReplicationView &resource, const ClusterView &view)
 {
     if (resource.target && resource.sides.contains(*resource.target))

@@ -11,11 +11,11 @@ namespace Gui
 struct Fact {
     QString name;
     QString value;
-    std::optional<Tone> tone = {}; // of a fact that is judged by itself
+    std::optional<Tone> tone = {}; // set if the fact has its own status
     friend bool operator==(const Fact &, const Fact &) = default;
 };
 
-// Everything the inspector says of one thing, with the lines it was read from.
+// The inspector's content for one subject, with the output that it was read from.
 struct InspectorFacts {
     QString title;
     QString badge; // its state in a word

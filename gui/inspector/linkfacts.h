@@ -9,7 +9,7 @@
 
 namespace Gui
 {
-enum class Flow : quint8 { None, FromA, FromB }; // where the data goes now
+enum class Flow : quint8 { None, FromA, FromB }; // current direction of the data
 
 // The state of a link. The topology paints the label; the tooltip and the tree have the rest.
 struct LinkFacts {

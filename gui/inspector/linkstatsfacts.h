@@ -6,7 +6,7 @@
 
 namespace Gui
 {
-// A row for each link of the cluster network that the machine tells of: how often it was lost, and
-// how fast it answers. None where nothing counts that.
+// One row for each cluster network link that the machine reports: how often it was lost, and its
+// latency. Empty if the cluster keeps no such statistics.
 QList<Fact> linkStatsFacts(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot);
 } // namespace Gui

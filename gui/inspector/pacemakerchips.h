@@ -10,6 +10,6 @@ namespace Gui
 // clone. Returns the chips unchanged on other stacks.
 QList<ChipFacts> withGroupsAndClones(const QList<ChipFacts> &guests, const Core::NodeName &node,
                                      const Core::ClusterSnapshot &snapshot);
-// What a click on the chip selects. Nothing for the row of a folded group.
+// The subject that a click on the chip selects; none for the row of a folded group.
 Subject subjectOf(const ChipFacts &chip);
 } // namespace Gui

@@ -6,9 +6,9 @@
 
 namespace Gui
 {
-// What the failure model says, as lines of the inspector.
-QList<Fact> predictionFacts(const ClusterView &view); // each failure, then the pairs that hurt
-QList<Fact> timelineFacts(const Core::Prediction &prediction); // a line each, with its time
+// The predictions of the failure model, as inspector rows.
+QList<Fact> predictionFacts(const ClusterView &view); // each failure, then the harmful pairs
+QList<Fact> timelineFacts(const Core::Prediction &prediction); // one row per timed event
 QString
 outcomeLine(const Core::Prediction &prediction); // "node1 hangs · 100 and 101 would restart"
 } // namespace Gui

@@ -5,27 +5,27 @@
 #include "core/model/health/drbdpolicy.h"
 #include "gui/base/clusterview.h"
 
-// What the table of resources and the inspector say of replication in the same words.
+// Replication texts shared by the resource table and the inspector.
 namespace Gui::ReplicationFacts
 {
 // "5 min", "stalled since 02:14", "not known yet"; empty when nothing is copied.
 QString end(const Core::ReplicationView &resource, const ClusterSource &source);
 // "4 min to 7 min", or why it is stalled or slow; may be empty.
 QString endRange(const Core::ReplicationView &resource, const ClusterSource &source);
-// Why an end that was told before has moved, or why the sides are apart; may be empty.
+// Why the predicted end has changed, or why the sides are disconnected; may be empty.
 QString remark(const Core::ReplicationView &resource, const ClusterView &view,
                const ClusterSource &source);
 
-// "22 Oct 02:14" or what is not known of it, and why; the second line.
+// The last resync or verify: its time ("22 Oct 02:14") or "unknown", and the result or reason.
 struct Run {
     QString when;
     QString result;
-    bool known = false; // there was one
+    bool known = false; // a run was found
 };
 Run lastResync(const Core::ReplicationView &resource, const ClusterView &view);
 Run lastVerify(const Core::ReplicationView &resource, const ClusterView &view);
 
-// DRBD's configuration of the resource on a node that answers; null: not known.
+// The resource's DRBD configuration from a reachable node; null if unknown.
 const Core::DrbdResourceConfig *configOf(const Core::ReplicationView &resource,
                                          const ClusterView &view);
 

@@ -36,7 +36,7 @@ std::pair<QString, Tone> judged(Core::SensorHealth health)
     return {};
 }
 
-// What it reads: a number with its unit, or the states that hold.
+// The sensor's reading: a number with its unit, or the asserted states.
 QString valueText(const Core::SensorLine &line)
 {
     if (line.reading.value)
@@ -48,7 +48,7 @@ QString valueText(const Core::SensorLine &line)
     return words.isEmpty() ? QStringLiteral("–") : words.join(QStringLiteral(", "));
 }
 
-// The BMC's clock knows no zone: its time is shown as it stands there.
+// The BMC's clock has no time zone, so its time is shown unconverted.
 QString timeText(const Core::SelRecord &event)
 {
     if (!event.at)
@@ -140,7 +140,7 @@ void BmcView::read()
 
 void BmcView::take(const Core::Expected<Core::BmcReport> &report)
 {
-    m_reader.release()->deleteLater(); // it is who tells
+    m_reader.release()->deleteLater(); // it is the sender of this signal
     m_progress.clear();
     m_error = report ? std::nullopt : std::optional(report.error());
     if (report)

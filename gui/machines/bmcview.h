@@ -14,20 +14,20 @@ class QToolButton;
 
 namespace Gui
 {
-// What the BMC of a node knows of the hardware: sensors, the worst first, and its event log, the
-// newest first. Read once when it opens, and again on request; nothing is asked when it is closed.
+// Shows the hardware data of a node's BMC: the sensors, worst first, and the event log, newest
+// first. They are read on opening and on request, and never while the view is closed.
 class BmcView : public QDialog
 {
     Q_OBJECT
 public:
-    // Theme and machineTools outlive the view.
+    // The theme and `machineTools` must outlive the view.
     BmcView(const Theme &theme, Core::MachineTools &machineTools, Core::NodeName node,
             QWidget *parent = nullptr);
     ~BmcView() override;
 
     const Core::NodeName &node() const { return m_node; }
-    void read(); // what was read before stays until the answer
-    QString asText() const; // both tables, fields divided by tabs
+    void read(); // keeps the previous data until the result arrives
+    QString asText() const; // both tables, tab-separated
 
 private:
     void retranslate();
@@ -40,9 +40,9 @@ private:
     const Theme &m_theme;
     Core::MachineTools &m_machineTools;
     const Core::NodeName m_node;
-    std::unique_ptr<Core::BmcReader> m_reader; // while it asks
+    std::unique_ptr<Core::BmcReader> m_reader; // set while reading
     Core::BmcReport m_report;
-    std::optional<Core::Error> m_error; // nothing was read
+    std::optional<Core::Error> m_error; // set if the read failed
     QString m_progress;
     QLabel *m_identity;
     QLabel *m_sensorHeading;

@@ -102,7 +102,7 @@ void ConsoleView::ended(const std::optional<Core::Error> &why)
     m_trouble = why;
     tell();
     if (!why)
-        close(); // by the viewer: there is nothing to read
+        close(); // the viewer closed it, so there is no error to show
 }
 
 void ConsoleView::forgetFile()

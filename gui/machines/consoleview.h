@@ -13,8 +13,8 @@ class QToolButton;
 
 namespace Gui
 {
-// The console of a guest while it is open: where a viewer finds it, since when it is there, how it
-// ended. Hands it to the workstation's viewer when one is installed. Closing it ends the console.
+// Shows an open guest console: its address for a viewer, when it was opened, and how it ended.
+// Starts the workstation's viewer if one is installed. Closing the dialog ends the console.
 class ConsoleView : public QDialog
 {
     Q_OBJECT
@@ -25,7 +25,7 @@ public:
     int guest() const { return m_console->place().guest; }
     const Core::NodeName &host() const { return m_console->place().node; }
     bool isOver() const { return m_console->state() == Core::GuestConsole::State::Ended; }
-    // None: no viewer is installed, and which ones would do is said.
+    // If `viewer` is none, no viewer is installed and the dialog lists suitable ones.
     void start(const std::optional<ViewerProgram> &viewer);
 
 private:
@@ -37,8 +37,8 @@ private:
 
     std::unique_ptr<Core::GuestConsole> m_console;
     std::optional<ViewerProgram> m_viewer;
-    std::optional<Core::Error> m_trouble; // of the viewer, or why it ended
-    QString m_file; // that carries the password
+    std::optional<Core::Error> m_trouble; // the viewer's error, or why the console ended
+    QString m_file; // the file that holds the password
     QLabel *m_said;
     QLabel *m_detail;
     QLabel *m_addressName;

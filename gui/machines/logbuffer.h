@@ -8,8 +8,7 @@
 
 namespace Gui
 {
-// The newest lines of a log, within bounds of memory: what is beyond them is forgotten, the oldest
-// first.
+// The newest lines of a log. When the memory limit is reached, the oldest lines are dropped.
 class LogBuffer
 {
 public:
@@ -20,7 +19,7 @@ public:
     void clear();
     qsizetype size() const { return qsizetype(m_lines.size()); }
     qint64 forgotten() const { return m_forgotten; }
-    // In order; words: only lines that contain them, case aside. Empty: all.
+    // The lines that contain `words`, ignoring case, in order. Empty `words` matches all lines.
     QStringList lines(const QString &words = {}) const;
 
 private:

@@ -140,7 +140,7 @@ void LogView::take(const QStringList &lines)
     tell();
 }
 
-// Whoever scrolled up reads: the view then stays where it is.
+// Does not scroll to the end if the user has scrolled up.
 void LogView::showLines(const QStringList &lines)
 {
     QStringList shown;
@@ -151,7 +151,7 @@ void LogView::showLines(const QStringList &lines)
     if (!shown.isEmpty())
         m_text->appendPlainText(shown.join(u'\n'));
     if (m_text->document()->characterCount() > 2 * LogBuffer::mostCharacters)
-        refill(); // few but long lines: the bound is the buffer's
+        refill(); // few but long lines: apply the buffer's limit
 }
 
 void LogView::refill()
@@ -166,7 +166,7 @@ void LogView::findNext()
 {
     const QString words = m_words->text();
     m_notFound = !words.isEmpty() && !m_text->find(words);
-    if (m_notFound) { // from the beginning
+    if (m_notFound) { // wrap around
         const QTextCursor before = m_text->textCursor();
         m_text->moveCursor(QTextCursor::Start);
         m_notFound = !m_text->find(words);

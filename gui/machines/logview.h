@@ -19,21 +19,22 @@ namespace Gui
 {
 class Switcher;
 
-// The logs of one machine as they are written, one at a time, while the window is open and no
-// longer. Non-modal; its remote process ends with it.
+// Follows one log of a machine at a time while the dialog is open. Non-modal; closing it ends the
+// remote process.
 class LogView : public QDialog
 {
     Q_OBJECT
 public:
-    // Those of the machine, and which of them first. Theme and machineTools outlive the view.
+    // `logs` lists the machine's logs; the first is shown initially. The theme and `machineTools`
+    // must outlive the view.
     LogView(const Theme &theme, Core::MachineTools &machineTools, Core::NodeName machine,
             QList<Core::NodeLog> logs, QWidget *parent = nullptr);
     ~LogView() override;
 
     const Core::NodeName &machine() const { return m_machine; }
-    void follow(Core::NodeLog log); // what was shown goes
-    QString shownText() const; // what stands in the view now
-    void save(const QString &file); // what stands in the view now; a failure is said below
+    void follow(Core::NodeLog log); // clears the view first
+    QString shownText() const; // the text currently in the view
+    void save(const QString &file); // saves the displayed text; an error is shown below
 
 private:
     void connectParts();

@@ -8,22 +8,21 @@
 
 namespace Gui
 {
-// A program of this workstation that shows a terminal and runs a command in it, given behind these
-// words.
+// A terminal emulator on this workstation, with the arguments that precede the command to run.
 struct TerminalProgram {
     QString program; // an absolute path
     QStringList before;
 };
 
-// The first one found in these folders, the person's own choice first (x-terminal-emulator; Windows
-// Terminal); empty folders: those of PATH.
+// The first terminal found in `folders`, or in PATH if that is empty. The user's default is
+// preferred (x-terminal-emulator; Windows Terminal).
 std::optional<TerminalProgram> terminalProgram(const QStringList &folders = {});
 
-// OpenSSH's client in a terminal of its own, its arguments handed over one by one. Refused: there
-// is no terminal, or no ssh; Internal: it did not start. What it says then is between it and the
-// person.
+// Runs the OpenSSH client in a new terminal, passing each argument separately. Errors: Refused if
+// there is no terminal or no ssh; Internal if it did not start. The client's output is not
+// monitored.
 Core::Expected<void> openTerminal(const QStringList &sshArguments, const QStringList &folders = {});
 
-// The same as one line to type.
+// The same command as one line for a shell.
 QString terminalLine(const QStringList &sshArguments);
 } // namespace Gui

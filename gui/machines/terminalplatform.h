@@ -6,13 +6,12 @@
 
 #include <optional>
 
-// What differs by the workstation's system: terminalplatform_posix.cpp,
-// terminalplatform_windows.cpp.
+// The platform-specific part: terminalplatform_posix.cpp and terminalplatform_windows.cpp.
 namespace Gui
 {
 QList<TerminalProgram> knownTerminals(); // by name, the preferred first
-bool canDoWithout(); // ssh gets a window of its own without any terminal program
-// False: it could not be started. The process outlives this program.
+bool canDoWithout(); // whether ssh gets its own window without a terminal emulator
+// Returns false if the process did not start. The process outlives this program.
 bool startTerminal(const std::optional<TerminalProgram> &terminal, const QString &ssh,
                    const QStringList &arguments);
 } // namespace Gui

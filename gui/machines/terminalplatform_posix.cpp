@@ -8,8 +8,8 @@ namespace Gui
 {
 namespace
 {
-// Status 255 is ssh's own: the window stays until its words were read. ssh and its arguments come
-// as parameters; the line itself never changes.
+// On status 255, an error of ssh itself, the window stays open so that the user can read it. ssh
+// and its arguments are passed as parameters; the script is constant.
 const QString untilRead = QStringLiteral(R"("$@"; s=$?; [ $s = 255 ] && read -r key; exit $s)");
 } // namespace
 

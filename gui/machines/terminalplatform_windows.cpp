@@ -15,14 +15,14 @@ QList<TerminalProgram> knownTerminals()
 
 bool canDoWithout()
 {
-    return true; // a console program can be given a console of its own
+    return true; // a console program can be started in a new console
 }
 
 bool startTerminal(const std::optional<TerminalProgram> &terminal, const QString &ssh,
                    const QStringList &arguments)
 {
     QProcess process;
-    // Windows Terminal reads ';' as the end of a command, wherever it stands.
+    // Windows Terminal treats ';' as a command separator anywhere in the arguments.
     const bool divided = arguments.join(QString()).contains(u';');
     // It also quotes an argument with spaces without escaping the quotes in it (ProxyCommand).
     const bool misquoted

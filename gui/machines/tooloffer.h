@@ -8,7 +8,7 @@
 
 namespace Gui
 {
-// Something to look at on a machine, which changes nothing there.
+// A tool for inspecting a machine. It changes nothing on that machine.
 struct ToolOffer {
     Core::Message title;
     QString whyNot; // empty: it can be opened

@@ -21,11 +21,11 @@ constexpr bool onWindows
 // By name, the preferred first.
 QList<ViewerProgram> knownViewers()
 {
-    if (onWindows) // TightVNC's and RealVNC's take a password on the command line alone: they ask
+    if (onWindows) // TightVNC and RealVNC accept a password only as an argument, so they prompt
         return {{QStringLiteral("remote-viewer.exe"), ViewerKind::ConnectionFile},
                 {QStringLiteral("tvnviewer.exe"), ViewerKind::Asking},
                 {QStringLiteral("vncviewer.exe"), ViewerKind::Asking}};
-    // vncviewer is whichever is installed: all of them know -passwd FILE.
+    // vncviewer can be any implementation; all of them support -passwd FILE.
     return {{QStringLiteral("remote-viewer"), ViewerKind::ConnectionFile},
             {QStringLiteral("xtigervncviewer"), ViewerKind::PasswordFile},
             {QStringLiteral("xtightvncviewer"), ViewerKind::PasswordFile},
@@ -33,7 +33,7 @@ QList<ViewerProgram> knownViewers()
             {QStringLiteral("gvncviewer"), ViewerKind::AskingByDisplay}};
 }
 
-// Where they are beside PATH: on Windows, which alone sets these variables.
+// Install folders to search besides PATH. Only Windows sets these variables.
 QStringList viewerFolders()
 {
     QStringList folders;
@@ -52,7 +52,7 @@ QStringList viewerFolders()
 
 Core::Expected<QString> written(const QByteArray &bytes, const QString &name)
 {
-    QTemporaryFile file(name); // for its owner alone from the first moment on
+    QTemporaryFile file(name); // created with owner-only permissions
     file.setAutoRemove(false);
     if (!file.open() || file.write(bytes) != bytes.size() || !file.flush()) {
         file.remove();
@@ -63,7 +63,7 @@ Core::Expected<QString> written(const QByteArray &bytes, const QString &name)
     return file.fileName();
 }
 
-// Two colons: a port, where one would be a display.
+// Two colons introduce a port; a single colon would introduce a display number.
 QStringList words(ViewerKind kind, const QString &file, quint16 port)
 {
     const QString address = QStringLiteral("127.0.0.1::%1").arg(port);

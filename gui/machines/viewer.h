@@ -10,37 +10,37 @@
 
 namespace Gui
 {
-// How a VNC viewer of this workstation is given the password: never on its command line.
+// How the password is passed to a local VNC viewer. It is never on the command line.
 enum class ViewerKind : quint8 {
     ConnectionFile, // virt-viewer: a .vv file, which it deletes itself
     PasswordFile, // vncviewer of TigerVNC, TightVNC on X11, RealVNC: as vncpasswd writes it
-    Asking, // it asks the person
-    AskingByDisplay, // too, and counts ports from 5900
+    Asking, // the viewer prompts the user
+    AskingByDisplay, // the same, and it takes a display number (port - 5900)
 };
 struct ViewerProgram {
     QString program; // an absolute path, or a name to look for
     ViewerKind kind = ViewerKind::Asking;
 };
 
-// What a viewer is to show.
+// The console that a viewer connects to.
 struct ViewerGoal {
     QString title;
-    quint16 port = 0; // of 127.0.0.1
+    quint16 port = 0; // on 127.0.0.1
     QByteArray password;
 };
 
-// The first one found in these folders; empty folders: those of PATH and the usual ones.
+// The first viewer found in `folders`, or in PATH and the usual folders if that is empty.
 std::optional<ViewerProgram> viewerProgram(const QStringList &folders = {});
 
-// For a person to read: what to install where there is none.
+// The viewers to suggest to the user when none is installed.
 QStringList viewersToInstall();
 
-// Starts it. The file that carries the password is the person's alone (0600) below that folder; its
-// path is returned for the caller to remove once the viewer has sent the password. Empty: none was
-// written. Storage: it could not be; Internal: the viewer did not start.
+// Starts the viewer. The password file is created in `folder` with mode 0600. Returns its path, or
+// an empty string if none was written; the caller removes it once the viewer has sent the password.
+// Errors: Storage if the file cannot be written; Internal if the viewer did not start.
 Core::Expected<QString> openViewer(const ViewerProgram &viewer, const ViewerGoal &goal,
                                    const QString &folder);
 
-// Text of a .vv file. Source: remote-viewer(1), "CONNECTION FILE"; values end at the line's end.
+// The content of a .vv file; see remote-viewer(1), "CONNECTION FILE". A value ends with its line.
 QByteArray connectionFile(const ViewerGoal &goal);
 } // namespace Gui

@@ -22,7 +22,7 @@ public:
     explicit AcceptDialog(const Core::Problem &problem, QWidget *parent = nullptr);
 
     QString reason() const;
-    std::optional<std::chrono::seconds> duration() const; // none: for good
+    std::optional<std::chrono::seconds> duration() const; // none: permanently
 
 private:
     QLineEdit *m_reason;

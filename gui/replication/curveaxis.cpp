@@ -9,7 +9,7 @@ namespace Gui
 {
 namespace
 {
-constexpr double nearly = 0.999; // so that a round amount stays itself
+constexpr double nearly = 0.999; // keeps an exactly round value from rounding up
 
 double decimalStep(double raw)
 {

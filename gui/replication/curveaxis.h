@@ -7,7 +7,7 @@
 
 namespace Gui
 {
-// Ticks at round amounts: of bytes by powers of two, of what is counted by powers of ten.
+// Places ticks at round values: powers of two for bytes, powers of ten for counts.
 class AmountTicker : public QCPAxisTicker
 {
 public:

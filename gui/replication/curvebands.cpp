@@ -9,10 +9,10 @@ namespace Gui
 {
 namespace
 {
-constexpr qsizetype mostBands = 6; // more of them would be a fog
-constexpr double faintness = 0.2; // share of the curve's colour: the line must stand out
+constexpr qsizetype mostBands = 6; // more would be unreadable
+constexpr double faintness = 0.2; // share of the curve's colour; keeps the line distinct
 
-// Opaque: Qt hands each translucent rectangle to a pool of threads, a thousand times a frame.
+// An opaque blend: Qt sends each translucent rectangle to a thread pool, a thousand times a frame.
 QColor mixed(const QColor &color, const QColor &ground)
 {
     const auto part = [](int a, int b) { return int(a * faintness + b * (1 - faintness)); };
@@ -20,7 +20,7 @@ QColor mixed(const QColor &color, const QColor &ground)
             part(color.blue(), ground.blue())};
 }
 
-// Slots that fall into one column of pixels are one rectangle, so that none is painted twice.
+// Slots in the same pixel column are merged into one rectangle, to avoid painting twice.
 void drawBand(QCPPainter &painter, const CurvePlot &plot, const PlottedCurve &curve)
 {
     const QColor color = mixed(curve.look.color, plot.theme().colors().panel);

@@ -6,8 +6,8 @@
 
 namespace Gui
 {
-// Behind the curves, where a point stands for several values and there are few curves: from the
-// lowest to the highest value of each slot, a column of pixels at a time. The area between two
-// lines that go up and down in each pixel took a hundred times as long.
+// Draws a min-max band behind each curve, if points aggregate several values and there are few
+// curves. It is drawn one pixel column at a time: filling the area between two dense lines is a
+// hundred times slower.
 void drawBands(QCPPainter &painter, const CurvePlot &plot);
 } // namespace Gui

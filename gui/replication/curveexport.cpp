@@ -39,7 +39,7 @@ QByteArray number(float value)
     return QByteArray::number(double(value), 'g', 8);
 }
 
-// Of a file, the same in every language.
+// The unit as written in a file; not translated.
 QString csvUnit(CurveUnit unit)
 {
     switch (unit) {
@@ -70,7 +70,7 @@ QByteArray heading(const QList<PlottedCurve> &curves, CurveUnit unit, bool coars
     return line + "\r\n";
 }
 
-// The legend and the heading belong to the page, not to the window.
+// Adds the legend and the heading to the plot during an export only.
 class Dressed
 {
 public:

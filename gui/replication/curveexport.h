@@ -7,17 +7,17 @@
 
 namespace Gui
 {
-// The points within the span as RFC 4180 text: times in UTC (ISO 8601), numbers with a point, an
-// empty field where nothing is known. A curve has its mean, and when a point stands for several
-// seconds its minimum and maximum too. The heading names the unit: "r1, node1 (B/s)".
+// The points within the span as CSV (RFC 4180): times in UTC (ISO 8601), numbers with a decimal
+// point, and empty fields for unknown values. Each curve has its mean, plus its minimum and maximum
+// if a point covers several seconds. The heading names the unit: "r1, node1 (B/s)".
 QByteArray curvesAsCsv(const QList<PlottedCurve> &curves, CurveUnit unit, const TimeSpan &span,
                        qint64 step);
 
-// By the ending of the name: png, svg, pdf or csv; the pictures with a heading and the legend.
-// Storage: the file cannot be written.
+// The file extension selects the format: png, svg, pdf or csv. Images include a heading and the
+// legend. Fails with Storage if the file cannot be written.
 Core::Expected<void> exportCurves(CurvePlot &plot, const QString &heading, const QString &file);
 
-// Asks for the file, and says so when it cannot be written. `of`: the cluster and the resource, as
-// far as there is one.
+// Asks for a file name, exports, and reports a write error. `of` names the cluster and the
+// resource, if there is one.
 void askExport(CurvePlot &plot, const QStringList &of);
 } // namespace Gui

@@ -23,7 +23,7 @@ struct GroupText {
 using Core::Quantity;
 using Core::SeriesKey;
 
-// Okabe and Ito's palette; of those too pale for a white ground the same hue, darker.
+// The Okabe-Ito palette. Hues that are too pale for a white background are darkened.
 constexpr std::array<QRgb, 7> onLight{0x0072b2, 0xd55e00, 0x00805d, 0xb0568a,
                                       0xa66f00, 0x2b7fb0, 0x4d4d4d};
 constexpr std::array<QRgb, 7> onDark{0x56b4e9, 0xe69f00, 0x00b383, 0xcc79a7,
@@ -46,7 +46,7 @@ constexpr std::array<GroupRow, curveGroupCount> groups{{
     {QT_TRANSLATE_NOOP("Gui::Curves", "Replica age"), CurveUnit::Seconds},
 }};
 
-// The leading one of each group first.
+// The main quantity of each group comes first.
 struct QuantityRow {
     Quantity quantity;
     CurveGroup group;
@@ -159,7 +159,7 @@ QStringList subjectsOf(CurveGroup group, const QList<SeriesKey> &known)
         if (drawn.contains(key.quantity) && !subjects.contains(key.subject))
             subjects << key.subject;
     }
-    QCollator order{QLocale(QLocale::English)}; // the C locale knows no numeric order
+    QCollator order{QLocale(QLocale::English)}; // the C locale has no numeric order
     order.setNumericMode(true);
     std::sort(subjects.begin(), subjects.end(), order);
     return subjects;
@@ -186,8 +186,8 @@ QList<SeriesKey> seriesOf(CurveGroup group, const QString &subject, const QList<
     return found;
 }
 
-// One subject: a colour a quantity, or a node where there is but one quantity. Several: a colour a
-// subject. The style tells the nodes apart, and the round of colours when they begin again.
+// With several subjects, each has a colour. With one, each quantity has, or each node if there is
+// only one quantity. The line style distinguishes nodes, and series whose colours repeat.
 QList<CurveLook> looksOf(const QList<SeriesKey> &series, bool dark)
 {
     const auto subjects

@@ -14,7 +14,7 @@ struct ClusterView;
 
 namespace Gui
 {
-// What is looked at together, on one axis.
+// A set of quantities that are plotted on one axis.
 enum class CurveGroup : quint8 {
     OutOfSync,
     ResyncRate,
@@ -22,7 +22,7 @@ enum class CurveGroup : quint8 {
     Disk,
     Requests, // pending and unacknowledged
     ActivityLog,
-    Interfaces, // of the nodes, not of a resource
+    Interfaces, // per node, not per resource
     ReplicaAge, // of the guests with a ZFS replication job
 };
 constexpr int curveGroupCount = int(CurveGroup::ReplicaAge) + 1;
@@ -34,22 +34,22 @@ constexpr bool isAboutDrbd(CurveGroup group)
 }
 QList<CurveGroup> curveGroupsOf(const Core::ClusterView &view); // those that apply to the cluster
 QString curveGroupName(CurveGroup group);
-QList<Core::Quantity> quantitiesOf(CurveGroup group); // the leading one first
+QList<Core::Quantity> quantitiesOf(CurveGroup group); // the main one first
 CurveUnit unitOf(CurveGroup group);
-// "12.4 GiB", "42.1 MiB/s", "17", "3.5/s", in the language of the person.
+// "12.4 GiB", "42.1 MiB/s", "17", "3.5/s", in the current language.
 QString curveValue(CurveUnit unit, double value);
-// The same on an axis: without decimals that say nothing.
+// The same for an axis label, without redundant decimals.
 QString axisValue(CurveUnit unit, double value);
 
-// What the series of a group are about, sorted as a person counts: r2 before r10.
+// The subjects of a group's series, in natural order: r2 before r10.
 QStringList subjectsOf(CurveGroup group, const QList<Core::SeriesKey> &known);
-// The series to draw; an empty subject overlays all subjects by the leading quantities alone.
-// Guests may be too many for that, so the oldest replica on each node represents them.
+// The series to draw. An empty subject overlays the main quantities of all subjects. There may be
+// too many guests for that, so the oldest replica on each node represents them.
 QList<Core::SeriesKey> seriesOf(CurveGroup group, const QString &subject,
                                 const QList<Core::SeriesKey> &known);
 
-// How a series is drawn, and called. Colours are Okabe and Ito's, readable on the theme's panel;
-// the line style differs too, so that no one needs the colour.
+// The name and style of a series. The colours are from the Okabe-Ito palette and readable on the
+// theme's panel. The line style differs too, so that colour is not required.
 struct CurveLook {
     QString name; // "r1, node2, sent"
     QColor color;

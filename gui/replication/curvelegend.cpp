@@ -15,10 +15,10 @@ namespace
 {
 constexpr int oneLine = 24;
 constexpr int twoLines = 40;
-constexpr int sample = 28; // px of line before the name
+constexpr int sample = 28; // px: the line sample before the name
 constexpr int margin = 8;
 
-// The line as it is drawn, its name, its value; below that from where to where.
+// Paints a line sample, the name and the value, with the range below.
 class EntryDelegate : public QStyledItemDelegate
 {
 public:

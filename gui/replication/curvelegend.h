@@ -19,14 +19,14 @@ class CurveLegend : public QListWidget
 public:
     struct Entry {
         CurveLook look;
-        QString value; // empty: not known there
-        QString range; // "12 MiB/s to 30 MiB/s", of a point that stands for many; may be empty
+        QString value; // empty: unknown at that time
+        QString range; // "12 MiB/s to 30 MiB/s", for an aggregated point; may be empty
         bool shown = true;
         friend bool operator==(const Entry &, const Entry &) = default;
     };
 
     explicit CurveLegend(const Theme &theme, QWidget *parent = nullptr);
-    void showValuesOf(const CurvePlot &plot); // under its crosshair, else at the end of its axis
+    void showValuesOf(const CurvePlot &plot); // at its crosshair, or else at the end of its axis
     const QList<Entry> &entries() const { return m_entries; }
     QSize sizeHint() const override { return {248, 120}; }
 

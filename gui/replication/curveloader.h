@@ -32,7 +32,7 @@ signals:
 
 private:
     const ClusterSource *m_source = nullptr;
-    int m_generation = 0; // counts sources
+    int m_generation = 0; // incremented when the source changes
     QList<Core::SeriesKey> m_known;
     bool m_listing = false;
     bool m_querying = false;

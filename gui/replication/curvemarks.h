@@ -14,7 +14,7 @@ struct MarkCluster {
 };
 QList<MarkCluster> markClusters(const CurvePlot &plot); // the visible ones, from left to right
 
-// Each cluster is a sign with a count. It has a vertical line only while there are few.
+// Draws each cluster as an icon with a count, and adds vertical lines only if there are few.
 void drawMarks(QCPPainter &painter, const CurvePlot &plot);
 // The tooltip of the marker at this position, one line per event; may be empty.
 QString marksAt(const QPointF &position, const CurvePlot &plot);

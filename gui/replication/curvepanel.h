@@ -36,7 +36,7 @@ public:
     void showGroup(CurveGroup group);
     void showSubject(const QString &subject); // empty: all, overlaid
     void showResource(const QString &name); // its resync, if it has one
-    void showRange(int range); // index into ranges(); live again
+    void showRange(int range); // index into ranges(); resumes live updates
     void setFollowing(bool following);
 
     static QList<std::chrono::seconds> ranges(); // 1 min to 30 days
@@ -87,7 +87,7 @@ private:
     QList<CurveGroup> m_groups; // that apply to the cluster
     CurveGroup m_group = CurveGroup::OutOfSync;
     QString m_subject; // empty: all
-    int m_range = 0; // as CurveToolbar counts
+    int m_range = 0; // a range index of CurveToolbar
     TimeSpan m_loadedSpan; // with a margin on both sides, for panning
     bool m_following = true;
     bool m_chosenByUser = false;

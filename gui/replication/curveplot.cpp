@@ -19,10 +19,10 @@ namespace Gui
 namespace
 {
 constexpr double notThere = std::numeric_limits<double>::quiet_NaN();
-constexpr int densePixels = 4; // between two points of a curve that is drawn as a line with a width
+constexpr int densePixels = 4; // least px between points for a curve drawn with a wide pen
 constexpr double headroom = 1.15;
 
-// As precise as the span requires.
+// The time format, as precise as the span requires.
 QString clockFormat(double span) // s
 {
     constexpr double day = 86'400;
@@ -38,7 +38,7 @@ double timeOf(const Core::HistoryPoint &point, qint64 step)
     return double(point.at) + (step > 1 ? double(step) / 2 : 0);
 }
 
-// Keys and values with a hole wherever a slot is missing; a value that stands alone gets a stroke.
+// Graph data with a gap for each missing slot. An isolated value is drawn as a short stroke.
 template <typename F>
 QVector<QCPGraphData> withGaps(const QList<Core::HistoryPoint> &points, qint64 step, F value)
 {
@@ -64,7 +64,7 @@ void fill(QCPGraph &graph, const QVector<QCPGraphData> &data)
     graph.setData(container);
 }
 
-// Drawn beside the curves, and nothing that can be pointed at.
+// A custom drawing on the plot that cannot be selected.
 class Drawing : public QCPAbstractItem
 {
 public:
@@ -72,7 +72,7 @@ public:
     Drawing(CurvePlot &plot, Draw draw) : QCPAbstractItem(&plot), m_plot(plot), m_draw(draw)
     {
         setSelectable(false);
-        setClipToAxisRect(false); // a sign at the end of the axis is drawn whole
+        setClipToAxisRect(false); // an icon at the end of the axis is not clipped
     }
     double selectTest(const QPointF &, bool, QVariant *) const override { return -1; }
 
@@ -183,8 +183,8 @@ QList<PlottedCurve> CurvePlot::shownCurves() const
     return shown;
 }
 
-// A stroked outline of a line that goes up and down within each pixel takes seconds to fill: dense
-// curves are drawn a device pixel wide, which Qt does point by point.
+// Filling the stroke of a line that oscillates within each pixel takes seconds. Dense curves are
+// therefore one device pixel wide, which Qt draws point by point.
 QPen CurvePlot::penOf(const PlottedCurve &plotted) const
 {
     QPen pen(plotted.look.color, 1.5, plotted.look.style);

@@ -16,7 +16,7 @@ struct PlottedCurve {
     Core::HistoryCurve curve;
     CurveLook look;
     bool shown = true;
-    bool filled = false; // down to the axis
+    bool filled = false; // fills the area down to the axis
 };
 
 // Seconds since the epoch.
@@ -34,14 +34,13 @@ struct Projection {
     QString label;
 };
 
-// Curves over time: one axis of amounts, gaps where nothing is known, a band from minimum to
-// maximum where a point stands for several values. Wheel and keys zoom, dragging pans, the pointer
-// reads values.
+// A time-series plot with one value axis. Unknown values are gaps, and aggregated points have a
+// min-max band. The wheel and keys zoom, dragging pans, and hovering shows values.
 class CurvePlot : public QCustomPlot
 {
     Q_OBJECT
 public:
-    static constexpr double shortest = 10; // s on the axis
+    static constexpr double shortest = 10; // shortest time axis, in seconds
     static constexpr double longest = 92.0 * 86'400;
 
     explicit CurvePlot(const Theme &theme, QWidget *parent = nullptr);
@@ -64,7 +63,7 @@ public:
     qint64 step() const { return m_step; }
     CurveGroup group() const { return m_group; }
     const Theme &theme() const { return m_theme; }
-    // None in a gap.
+    // Returns none in a gap.
     std::optional<Core::HistoryPoint> pointAt(const Core::HistoryCurve &curve, double at) const;
     std::optional<double> crosshair() const { return m_crosshair; }
     void setCrosshair(const std::optional<double> &at);
@@ -88,7 +87,7 @@ private:
     void buildAxes();
     QPen penOf(const PlottedCurve &plotted) const;
     void addCurve(const PlottedCurve &plotted);
-    void fitAxes(); // to what is in sight
+    void fitAxes(); // to the visible data
     void keepLimits(const QCPRange &range);
     void moveBy(double share);
     void zoomBy(double factor);

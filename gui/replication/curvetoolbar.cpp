@@ -90,7 +90,7 @@ void CurveToolbar::resizeEvent(QResizeEvent *event)
     offerRanges();
 }
 
-// Beside the action sheet there is room for every other range only.
+// Beside the action sheet, only every other range fits.
 void CurveToolbar::offerRanges()
 {
     constexpr int roomForAll = 860; // px

@@ -26,7 +26,7 @@ public:
         std::chrono::hours(6),   std::chrono::days(1),     std::chrono::days(7),
         std::chrono::days(30)};
     static constexpr int resyncRange = -1; // "This resync", instead of an index into `ranges`
-    static int rangeCovering(double seconds); // the shortest that does, else the longest
+    static int rangeCovering(double seconds); // the shortest covering range, else the longest
 
     struct State {
         CurveGroup group = CurveGroup::OutOfSync;

@@ -11,7 +11,7 @@ namespace Gui
 {
 namespace
 {
-constexpr qint64 often = 5; // s; a person reads it, and the history has one value a second
+constexpr qint64 often = 5; // s; enough for display, as the history has one value a second
 }
 
 LastWrites::LastWrites(const ClusterSource &source, QObject *parent)
@@ -40,7 +40,7 @@ void LastWrites::take(Core::SplitBrain split, const Core::Expected<Core::History
         Core::setLastWrites(split, *answer);
     for (const Core::SplitSide &side : std::as_const(split.sides)) {
         QDateTime &known = m_known[{split.resource, side.node}];
-        // A history that was put aside forgets; what it told before stays true.
+        // A history that was set aside loses its data, but the earlier results remain valid.
         if (!side.lastWrite.isValid() || known == side.lastWrite)
             continue;
         known = side.lastWrite;

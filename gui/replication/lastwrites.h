@@ -9,18 +9,18 @@
 
 namespace Gui
 {
-// When each side of a split last wrote to its disk, as the kept history of the cluster knows. Asked
-// again every few seconds while ask() is called, and never waited for. Main thread.
+// Looks up in the cluster's history when each side of a split brain last wrote to its disk. ask()
+// repeats the query at most every few seconds and never blocks. Main thread.
 class LastWrites : public QObject
 {
     Q_OBJECT
 public:
     explicit LastWrites(const ClusterSource &source, QObject *parent = nullptr);
     void ask(const QList<Core::SplitBrain> &splits);
-    void put(QList<Core::SplitBrain> &splits) const; // what is known, into the sides
+    void put(QList<Core::SplitBrain> &splits) const; // copies the known times into the sides
 
 signals:
-    void told(); // something else than before is known
+    void told(); // a known time has changed
 
 private:
     void take(Core::SplitBrain split, const Core::Expected<Core::HistoryAnswer> &answer);
@@ -29,7 +29,7 @@ private:
     const ClusterSource &m_source;
     QMap<Key, QDateTime> m_known;
     QDateTime m_asked;
-    int m_open = 0; // questions without an answer
+    int m_open = 0; // pending queries
     bool m_news = false;
 };
 } // namespace Gui

@@ -4,8 +4,8 @@
 
 #include <QtGlobal>
 
-// The header of QCustomPlot 2.1 says foreach in two templates, which this project has turned off
-// (QT_NO_FOREACH): it gets the loop of the language for as long as it is read.
+// The QCustomPlot 2.1 header uses foreach in two templates, but this project sets QT_NO_FOREACH.
+// Define it as a range-based for loop while the header is included.
 #ifdef QT_NO_FOREACH
 // NOLINTNEXTLINE(bugprone-macro-parentheses): a loop has none there
 #define foreach(variable, container) for (variable : container)

@@ -10,8 +10,8 @@
 
 namespace Gui
 {
-// What split brains have left to do, a card each: unfinished repairs, saved copies, and warnings
-// about lost writes. It changes nothing itself, and asks for plans by signals.
+// The follow-up work of split brains, one card each: unfinished repairs, saved copies, and warnings
+// about lost writes. It changes nothing itself, and requests plans by signals.
 class RepairFollowUp : public QWidget
 {
     Q_OBJECT

@@ -27,7 +27,7 @@ namespace Gui
 {
 namespace
 {
-constexpr int visibleResources = 4; // more would leave no room for the graphs
+constexpr int visibleResources = 4; // more would leave no space for the graphs
 constexpr int resourceRowHeight = 34; // for the buttons
 
 QFrame *replicationCard(QLayout *content)

@@ -15,7 +15,7 @@ namespace
 struct ResyncText {
     Q_DECLARE_TR_FUNCTIONS(Gui::Resync)
 };
-constexpr double restartDrop = 5; // percentage points; new writes alone take back less
+constexpr double restartDrop = 5; // percentage points; new writes alone cause a smaller drop
 constexpr qint64 longestResync = qint64(30) * 86'400; // s
 
 bool isPaused(const Core::ReplicationView &resource)

@@ -5,7 +5,7 @@
 #include "gui/replication/curveplot.h"
 #include "gui/replication/resync.h"
 
-// What the two plots of a resync show.
+// The data for the two plots of a resync.
 namespace Gui
 {
 double axisTime(const QDateTime &time); // seconds since the epoch

@@ -20,7 +20,7 @@ namespace
 {
 constexpr QMargins margins(16, 12, 16, 12);
 
-// A row of the comparison: what it is about, then each side's word.
+// A row of the comparison: its label, and the text for each side.
 struct Line {
     QString about;
     std::function<QString(const Core::SplitSide &)> word;
@@ -38,7 +38,7 @@ QList<Line> comparison(const Core::SplitBrain &split)
          [split](const Core::SplitSide &side) { return W::groups(split, side); }},
         {SplitBrainCard::tr("Volumes on this node only"), W::onlyHere},
         {SplitBrainCard::tr("Last write seen"), W::lastWrite}};
-    if (!split.usesLvm) // LVM has no part in it
+    if (!split.usesLvm) // LVM is not involved
         lines.remove(4, 2);
     return lines;
 }

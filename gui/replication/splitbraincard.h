@@ -16,30 +16,30 @@ namespace Gui
 class SplitBrainChoice;
 class SplitBrainSaving;
 
-// One resource whose sides are apart: both beside each other, what each choice loses, and the
-// choice. Nothing is chosen for the person, not even what is recommended.
+// A card for one diverged resource. It compares both sides, shows the loss of each choice, and lets
+// the user choose. Nothing is preselected, not even the recommended side.
 class SplitBrainCard : public QFrame
 {
     Q_OBJECT
 public:
     SplitBrainCard(const Theme &theme, const Core::SplitBrain &split, QWidget *parent = nullptr);
-    // What is told of it now, while somebody chooses: figures grow as long as guests write. False,
-    // and nothing is done: other sides or another kind, which need another card.
+    // Updates the figures, which grow while guests write. Returns false and does nothing if the
+    // sides or the kind have changed, which requires a new card.
     bool showAnew(const Core::SplitBrain &split);
-    // Only a proven split brain is repaired by discarding; none: the person has not chosen.
+    // The side to discard; none until the user chooses. Only a proven split brain has this choice.
     std::optional<Core::NodeName> victim() const;
     void choose(const Core::NodeName &victim);
     Core::RepairRequest request() const;
-    void take(const Core::RepairRequest &request); // as it was chosen before
+    void take(const Core::RepairRequest &request); // restores an earlier choice
     void setRootPrefixes(const QHash<Core::NodeName, QString> &roots);
-    QString missing() const; // what a repair needs beside the choice; empty: nothing
-    QWidget *saving() const; // where that is chosen
+    QString missing() const; // input that the repair still requires; empty: none
+    QWidget *saving() const; // the widget for that input
     const Core::SplitBrain &split() const { return m_split; }
     static QLayout *head(const Theme &theme, const Core::SplitBrain &split); // name and verdict
 
 signals:
     void chosen();
-    void picked(); // a side, which may ask for more
+    void picked(); // a side was chosen, which may require more input
 
 private:
     QLayout *choices();
@@ -52,7 +52,7 @@ private:
     Core::SplitBrain m_split;
     QButtonGroup *m_choice;
     QLabel *m_reason;
-    QList<QLabel *> m_told; // of each line of the comparison, side by side
+    QList<QLabel *> m_told; // the comparison's cells, by row and then by side
     QList<SplitBrainChoice *> m_choices; // in the order of the sides that they keep
     SplitBrainSaving *m_saving = nullptr;
 };

@@ -25,7 +25,7 @@ namespace
 constexpr int pages = 3;
 constexpr int quotedShown = 8; // lines of each piece of evidence
 
-// Of one resource, below the others.
+// Appends the card of one resource.
 QVBoxLayout *addCard(QVBoxLayout &box, std::initializer_list<Placed> parts)
 {
     auto *frame = new QFrame;
@@ -103,8 +103,8 @@ RepairFollowUp::Items SplitBrainDialog::followUp() const
     return RepairFollowUp::itemsOf(*snapshot, m_memory.unfinished(m_cluster, *snapshot));
 }
 
-// Figures change with every answer while guests write. What a person clicks or types into stays
-// where it is; it is built again only when other sides are apart.
+// The figures change with every poll while guests write. Input widgets stay in place, and are
+// rebuilt only when the set of diverged sides changes.
 void SplitBrainDialog::take()
 {
     const QList<Core::SplitBrain> before = std::exchange(m_splits, told());
@@ -123,7 +123,7 @@ void SplitBrainDialog::take()
         refill();
 }
 
-// False: the cards are not those of what is apart now.
+// Returns false if the cards no longer match the diverged resources.
 bool SplitBrainDialog::showChoices()
 {
     bool fit = m_cards.size() == m_splits.size();
@@ -240,7 +240,7 @@ void SplitBrainDialog::addChoice(QVBoxLayout &box, const Core::SplitBrain &split
     box.addWidget(made);
 }
 
-// It lies below the comparison, where nobody would look for it. It has its size in the next turn.
+// Scrolls to the widget, which is easy to miss below the comparison. Its size is known only later.
 void SplitBrainDialog::showSaving(const SplitBrainCard &card)
 {
     auto *area = qobject_cast<QScrollArea *>(m_pages->currentWidget());

@@ -44,7 +44,7 @@ signals:
     void planWanted(const Core::Planner &planner);
 
 private:
-    QList<Core::SplitBrain> told(); // what the cluster says now
+    QList<Core::SplitBrain> told(); // from the current snapshot
     RepairFollowUp::Items followUp() const;
     void take();
     bool showChoices();
@@ -59,25 +59,25 @@ private:
     void reportProgress();
     void keepChoices();
     void updateButtons();
-    QString missing() const; // what the page still needs; empty: nothing
+    QString missing() const; // input that the page still requires; empty: none
     QString progressOf(const Core::ResourceName &resource) const;
 
     const Theme &m_theme;
     const ClusterSource &m_source;
     LastWrites m_lastWrites;
     SplitBrainMemory m_memory;
-    QString m_cluster; // by its profile's name
+    QString m_cluster; // the profile's name
     QList<Core::SplitBrain> m_splits;
     RepairFollowUp::Items m_followUp;
-    // By resource, what was chosen; kept after its sides are together again.
+    // The user's choice for each resource. It is kept after the sides have reconnected.
     QMap<Core::ResourceName, Core::RepairRequest> m_requests;
-    QSet<Core::ResourceName> m_unfolded; // whose raw evidence is shown
+    QSet<Core::ResourceName> m_unfolded; // resources whose raw evidence is shown
     QList<SplitBrainCard *> m_cards;
     QMap<Core::ResourceName, QLabel *> m_progress; // on the last page
     QLabel *m_title;
     QLabel *m_intro;
     QStackedWidget *m_pages;
-    QList<QVBoxLayout *> m_boxes; // of the pages
+    QList<QVBoxLayout *> m_boxes; // one per page
     QLabel *m_missing;
     QPushButton *m_back;
     QPushButton *m_next;

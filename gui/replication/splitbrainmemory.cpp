@@ -35,7 +35,7 @@ SplitBrainMemory::SplitBrainMemory() : m_shared(std::make_shared<Shared>())
 {
 }
 
-// Nothing before the first repair can matter to one.
+// Entries before the first repair are irrelevant.
 void SplitBrainMemory::take(const QList<Core::JournalEntry> &entries)
 {
     if (entries.isSharedWith(m_taken))

@@ -8,8 +8,9 @@
 
 namespace Gui
 {
-// Supplies repair plans with what release 0.1 left unfinished, which only the audit log knows.
-// Main thread; its planners may be called from any thread, also after their window has closed.
+// Supplies repair plans with the repairs that release 0.1 left unfinished, which only the audit log
+// records. Main thread; its planners may be called from any thread, also after their window has
+// closed.
 class SplitBrainMemory
 {
 public:

@@ -40,7 +40,7 @@ QList<SplitBrainSaving::Offer> SplitBrainSaving::offersOf(const Core::SplitSide 
     return offers;
 }
 
-// Ticks stay where they are while figures change.
+// Keeps the check boxes as they are while the figures change.
 void SplitBrainSaving::tell(const Core::SplitSide *victim)
 {
     setVisible(victim != nullptr);
@@ -51,7 +51,7 @@ void SplitBrainSaving::tell(const Core::SplitSide *victim)
     if (m_victim != victim->node && !m_restoring)
         m_ticks.clear();
     const QString root = m_rootPrefixes.value(victim->node);
-    // The folders of a training node are under a long temporary path, which nobody could guess.
+    // The folders of a training node are under a long temporary path that users cannot guess.
     const bool suggest = m_victim != victim->node && !m_restoring && !root.isEmpty();
     m_restoring = false;
     if (m_victim != victim->node || offers != m_offers) {

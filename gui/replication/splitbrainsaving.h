@@ -20,15 +20,15 @@ class SplitBrainSaving : public QWidget
     Q_OBJECT
 public:
     explicit SplitBrainSaving(const Core::ResourceName &resource, QWidget *parent = nullptr);
-    // Null: nobody has chosen yet, and nothing is shown.
+    // Null means that no side is chosen yet, and hides the widget.
     void tell(const Core::SplitSide *victim);
     void setRootPrefixes(const QHash<Core::NodeName, QString> &roots) { m_rootPrefixes = roots; }
-    void take(const Core::RepairRequest &request); // as it was chosen before
+    void take(const Core::RepairRequest &request); // restores an earlier choice
     void put(Core::RepairRequest &request) const;
-    QString missing() const; // what has to be chosen before a repair is planned; empty: nothing
+    QString missing() const; // input required before planning a repair; empty: none
 
 signals:
-    void changed(); // by the person
+    void changed(); // by the user
 
 private:
     struct Offer {
@@ -45,7 +45,7 @@ private:
     Core::NodeName m_victim;
     QHash<Core::NodeName, QString> m_rootPrefixes; // empty for real machines
     QList<Offer> m_offers;
-    QMap<QString, bool> m_ticks; // by the person, by "GROUP/VOLUME"
+    QMap<QString, bool> m_ticks; // the user's choices, by "GROUP/VOLUME"
     bool m_restoring = false;
     bool m_whole = false;
     QLabel *m_intro;

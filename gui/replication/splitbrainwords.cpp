@@ -20,7 +20,7 @@ QString sized(const Core::SplitVolume &volume)
 }
 } // namespace
 
-using ActionText::Judged; // lupdate takes a qualified one for the class that translates
+using ActionText::Judged; // lupdate takes a qualifier for the translation context
 Judged verdict(const Core::Apart &apart)
 {
     switch (apart.kind) {

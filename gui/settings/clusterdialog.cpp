@@ -24,7 +24,7 @@ namespace Gui
 {
 namespace
 {
-constexpr QSize reviewSize(920, 720); // px that the table of three machines wants
+constexpr QSize reviewSize(920, 720); // px; fits a table of three machines
 
 QLabel *wrapped(const QString &style)
 {
@@ -33,7 +33,7 @@ QLabel *wrapped(const QString &style)
     return label;
 }
 
-// What a person typed, by the key of the file.
+// The value that the user typed for a key of the profile file.
 QString typed(const Core::ProfileMachine &machine, const QString &key)
 {
     const QMap<QString, QString> texts{{QStringLiteral("address"), machine.address},
@@ -64,7 +64,7 @@ ClusterDialog::ClusterDialog(QWidget *parent)
     bold.setBold(true);
     bold.setPixelSize(qRound(QFontInfo(bold).pixelSize() * 1.25));
     m_title->setFont(bold);
-    for (QWidget *page : QList<QWidget *>{m_form, m_waiting, reviewPage()}) // as in Page
+    for (QWidget *page : QList<QWidget *>{m_form, m_waiting, reviewPage()}) // in Page order
         m_pages->addWidget(page);
     m_back = worded(new QPushButton, [] { return tr("Back"); });
     auto *cancel = worded(new QPushButton, [] { return tr("Cancel"); });
@@ -140,7 +140,7 @@ void ClusterDialog::addBareServer(const Core::ProfileMachine &server)
 void ClusterDialog::change(const Core::ClusterProfile &profile)
 {
     m_changing = true;
-    m_name->setEnabled(false); // journal, curves and versions of cluster.conf are kept under it
+    m_name->setEnabled(false); // the audit log, graphs and cluster.conf history use this name
     showProfile(profile);
 }
 
@@ -156,14 +156,14 @@ void ClusterDialog::showProfile(const Core::ClusterProfile &profile)
     grow();
 }
 
-// To all sides, and within its screen.
+// Grows in all directions, within the screen.
 void ClusterDialog::grow()
 {
     const QRect screenRoom = screen()->availableGeometry();
     const QSize frame = frameGeometry().size() - geometry().size();
     const QRect room = screenRoom.adjusted(0, frame.height(), 0, 0);
     const QSize larger = reviewSize.boundedTo(room.size()).expandedTo(size());
-    if (!isVisible()) // it gets its place when it is shown
+    if (!isVisible()) // it is positioned when it is shown
         return resize(larger);
     QRect place(QPoint(), larger);
     place.moveCenter(geometry().center());
@@ -243,7 +243,7 @@ QString ClusterDialog::fault() const
 {
     const bool first = m_pages->currentIndex() == First;
     Core::ClusterProfile profile = this->profile();
-    if (first) { // only what was typed can be wrong yet
+    if (first) { // only the typed fields can be invalid so far
         profile.name = QStringLiteral("new");
         profile.watcher.clear();
         profile.machines = {m_form->machine()};

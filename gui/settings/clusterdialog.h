@@ -20,9 +20,9 @@ namespace Gui
 class MachineForm;
 class MachineTable;
 
-// Adds a cluster in three pages: one node, waiting for what it tells, and the machines found, to
-// look over before the first connection to each. A known cluster is changed on the last one. Knows
-// no session: whoever opens it does the asking. What could not be kept is not let out.
+// Adds a cluster in three pages: the first node, the discovery, and a review of the discovered
+// machines before the first connection to each. The last page also edits a known cluster. The
+// dialog has no session; its owner runs the discovery. It never emits an invalid profile.
 class ClusterDialog : public QDialog
 {
     Q_OBJECT
@@ -33,8 +33,8 @@ public:
     // A server that is not in a cluster. After the first, the dialog asks for the second.
     void addBareServer(const Core::ProfileMachine &server);
     bool isNewCluster() const { return m_bareServers.size() == 2; }
-    void change(const Core::ClusterProfile &profile); // of a known cluster, which keeps its name
-    void showError(const Core::Error &error); // back on the first page, which keeps what was typed
+    void change(const Core::ClusterProfile &profile); // edits a known cluster; its name is fixed
+    void showError(const Core::Error &error); // returns to the first page, keeping the input
     Core::ClusterProfile profile() const; // as edited on the last page
 
 signals:
@@ -51,11 +51,11 @@ private:
     void retranslate();
     void showPage(Page page);
     void showProfile(const Core::ClusterProfile &profile);
-    void grow(); // for the table
+    void grow(); // to fit the table
     void goOn();
     void finish();
     void askToReplace();
-    QString fault() const; // what is wrong with what was typed, in a sentence; empty: nothing
+    QString fault() const; // the validation error for the input; empty if it is valid
     void updateButtons();
     void updateElapsed();
 
@@ -76,7 +76,7 @@ private:
     QTimer m_ticker;
     QElapsedTimer m_since;
     Core::ClusterProfile m_proposal;
-    bool m_changing = false; // a cluster that is known
+    bool m_changing = false; // editing a known cluster
     QList<Core::ProfileMachine> m_bareServers;
     QList<Core::Message> m_noteList;
     std::optional<Core::Error> m_lastError;

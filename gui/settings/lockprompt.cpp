@@ -71,7 +71,7 @@ LockPrompt::LockPrompt(Purpose purpose, QWidget *parent) : QDialog(parent)
     worded(m_buttons->button(QDialogButtonBox::Cancel), [] { return tr("Cancel"); });
     connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_buttons, &QDialogButtonBox::accepted, this, [this] {
-        m_buttons->setEnabled(false); // until it was looked at
+        m_buttons->setEnabled(false); // until the passphrase is checked
         emit entered(m_first->text());
     });
     for (QLineEdit *field : {m_first, m_second}) {

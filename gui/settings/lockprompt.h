@@ -11,7 +11,7 @@ class QLineEdit;
 
 namespace Gui
 {
-// Asks for the passphrase of the lock, or for a new one twice. Stays until it was right.
+// Asks for the lock's passphrase, or twice for a new one. It stays open until the input is correct.
 class LockPrompt : public QDialog
 {
     Q_OBJECT
@@ -19,7 +19,7 @@ public:
     enum class Purpose : quint8 { Choose, Unlock };
     LockPrompt(Purpose purpose, QWidget *parent);
 
-    void refuse(); // it was wrong
+    void refuse(); // reports a wrong passphrase
     bool forgets() const; // the next lock asks for a new one
 
 signals:
@@ -30,8 +30,8 @@ private:
 
     bool m_wrong = false;
     QLineEdit *m_first;
-    QLineEdit *m_second = nullptr; // Choose
-    QCheckBox *m_forget = nullptr; // Unlock
+    QLineEdit *m_second = nullptr; // when choosing a passphrase
+    QCheckBox *m_forget = nullptr; // when unlocking
     QLabel *m_trouble;
     QDialogButtonBox *m_buttons;
 };

@@ -49,7 +49,7 @@ MachineForm::MachineForm(QWidget *parent)
     connect(m_address, &QLineEdit::editingFinished, this, &MachineForm::splitAddress);
     connect(browse, &QPushButton::clicked, this, &MachineForm::chooseKey);
     whenLanguageChanges(this, [this] {
-        // The SSH library knows no agent on Windows.
+        // The SSH library does not support an agent on Windows.
         m_key->setPlaceholderText(QOperatingSystemVersion::currentType()
                                           == QOperatingSystemVersion::Windows
                                       ? tr("default keys, then a password")

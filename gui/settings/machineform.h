@@ -27,7 +27,7 @@ signals:
 
 private:
     void chooseKey();
-    void splitAddress(); // "root@node1:2222" into its fields
+    void splitAddress(); // splits "root@node1:2222" into its fields
 
     QLineEdit *m_address;
     QSpinBox *m_port;

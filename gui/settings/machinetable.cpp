@@ -51,7 +51,7 @@ QTableWidgetItem *switchItem(bool on)
 MachineTable::MachineTable(QWidget *parent) : QTableWidget(Lines, 0, parent)
 {
     setObjectName(QStringLiteral("machines"));
-    setTabKeyNavigation(false); // Tab leads out, the arrows from cell to cell
+    setTabKeyNavigation(false); // Tab leaves the table; the arrow keys move between cells
     setCornerButtonEnabled(false);
     for (QHeaderView *header : {horizontalHeader(), verticalHeader()}) {
         header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);

@@ -8,7 +8,7 @@
 
 namespace Gui
 {
-// How each machine of a cluster is reached, a column a machine, edited in place.
+// The connection settings of a cluster's machines, one column each, edited in place.
 class MachineTable : public QTableWidget
 {
     Q_OBJECT
@@ -36,6 +36,6 @@ public:
 private:
     void retranslate();
 
-    QList<Core::ProfileMachine> m_machines; // as they came
+    QList<Core::ProfileMachine> m_machines; // before any edit
 };
 } // namespace Gui

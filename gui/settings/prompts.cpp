@@ -29,7 +29,7 @@ QLabel *wrappedLabel(QVBoxLayout *layout)
     return label;
 }
 
-// What comes from a machine, in a frame and a typeface of its own: never taken for our words.
+// Text from a machine gets its own frame and font, so that it cannot pass for the program's text.
 QLabel *evidenceLabel(QVBoxLayout *layout)
 {
     QLabel *label = wrappedLabel(layout);
@@ -59,8 +59,8 @@ QVBoxLayout *dialogLayout(QDialog *dialog)
     return layout;
 }
 
-// At the foot. They are made where they stand: what a button is before that is forgotten, and the
-// focus then goes to the first one, which trusts.
+// Adds the button box at the bottom. Create the buttons after this: reparenting loses their earlier
+// state, and the focus then goes to the first button, which trusts the key.
 QDialogButtonBox *buttonsIn(QVBoxLayout *layout, QDialog *dialog)
 {
     auto *buttons = new QDialogButtonBox;
@@ -170,7 +170,7 @@ SecretPrompt::SecretPrompt(const Core::SecretQuestion &question, QWidget *parent
     QVBoxLayout *layout = dialogLayout(this);
     worded(titleLabel(layout), [question] { return wordsOf(question).title; });
     worded(wrappedLabel(layout), [question] { return wordsOf(question).text; });
-    if (!question.said.isEmpty()) { // the server's own words
+    if (!question.said.isEmpty()) { // the server's own prompt
         worded(wrappedLabel(layout), [machine] { return tr("Message from %1:").arg(machine); });
         evidenceLabel(layout)->setText(question.said);
     }

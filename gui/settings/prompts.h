@@ -10,8 +10,8 @@
 
 namespace Gui
 {
-// "This machine is new: is it the right one?" Trusting is never the default button, so that Enter
-// in a hurry refuses. Answers exactly once, closing included.
+// Asks whether to trust the host key of a new machine. Trusting is never the default button, so a
+// hasty Enter refuses. It answers exactly once, also when it is closed.
 class HostKeyPrompt : public QDialog
 {
     Q_OBJECT
@@ -26,8 +26,8 @@ private:
     Core::HostKeyQuestion m_question;
 };
 
-// Password, passphrase or the server's own question. The text is wiped as soon as it was given
-// away.
+// Asks for a password, a passphrase or a reply to a server prompt. The text is wiped once
+// submitted.
 class SecretPrompt : public QDialog
 {
     Q_OBJECT

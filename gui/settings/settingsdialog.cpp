@@ -26,7 +26,7 @@ using Core::SettingKey;
 
 namespace
 {
-// Below the form.
+// A note label for below the form.
 QLabel *noteBelow()
 {
     QLabel *label = textLabel();
@@ -86,7 +86,7 @@ void SettingsDialog::addChoice(const std::function<QString()> &label,
     auto *combo = new QComboBox;
     m_form->addRow(labelFor(combo, label), combo);
     whenLanguageChanges(combo, [this, combo, choices] {
-        const QSignalBlocker quiet(combo); // a choice keeps its number whatever the language is
+        const QSignalBlocker quiet(combo); // a choice has the same index in every language
         combo->clear();
         combo->addItems(choices());
         combo->setCurrentIndex(int(m_settings.value<key>()));
@@ -108,7 +108,7 @@ void SettingsDialog::addOutputs()
 {
     auto *font = new QFontComboBox;
     m_form->addRow(labelFor(font, [] { return tr("Output &font"); }), font);
-    font->setEditable(false); // half a name is no font
+    font->setEditable(false); // a partly typed name is not a font
     font->setFontFilters(QFontComboBox::MonospacedFonts);
     const QString family = m_settings.value<SettingKey::EvidenceFont>();
     font->setCurrentFont(family.isEmpty() ? fixedFont() : QFont(family));
@@ -132,7 +132,7 @@ void SettingsDialog::addUpdates()
     auto *address = new QLineEdit(m_settings.value<SettingKey::UpdateAddress>());
     address->setPlaceholderText(QStringLiteral("https://"));
     m_form->addRow(labelFor(address, [] { return tr("Update &address"); }), address);
-    // Room for its longest sentence, so that typing moves nothing.
+    // Reserves space for the longest text, so that the layout does not move during typing.
     m_addressNote->setMinimumHeight(2 * m_addressNote->fontMetrics().lineSpacing());
     m_addressNote->setAlignment(Qt::AlignTop);
     connect(address, &QLineEdit::textChanged, this, [this](const QString &text) {

@@ -14,8 +14,8 @@ class QLabel;
 
 namespace Gui
 {
-// Preferences take effect as they are changed, so that a theme or a language is judged by looking
-// at it; there is nothing to apply and nothing to cancel.
+// Preferences apply immediately, so that the user can see a theme or a language at once. There is
+// no Apply or Cancel button.
 class SettingsDialog : public QDialog
 {
     Q_OBJECT
@@ -23,14 +23,14 @@ public:
     explicit SettingsDialog(Core::Settings &settings, QWidget *parent = nullptr);
 
 private:
-    // choices: the words of the setting's enumeration, in its order.
+    // `choices` has the labels of the setting's enum values, in order.
     template <Core::SettingKey key>
     void addChoice(const std::function<QString()> &label,
                    const std::function<QStringList()> &choices);
     template <Core::SettingKey key> QCheckBox *addSwitch(const std::function<QString()> &text);
-    void addOutputs(); // how they are written
+    void addOutputs(); // the font of command output
     void addUpdates();
-    void showAddress(); // what it is good for, and whether it can be asked
+    void showAddress(); // shows its purpose, and whether it is valid
 
     Core::Settings &m_settings;
     QFormLayout *m_form;

@@ -17,7 +17,7 @@ using Core::ErrorKind;
 
 constexpr int mostRedirections = 3;
 
-// Finding it can take seconds, as where a network is asked for a script: not the window's.
+// Runs on a worker thread: the lookup can take seconds, for example to fetch a proxy script.
 QFuture<QNetworkProxy> systemProxy(const QUrl &address)
 {
     return QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), [address] {
@@ -30,8 +30,8 @@ QNetworkRequest requestFor(const QUrl &address)
 {
     QNetworkRequest request(address);
     request.setRawHeader("User-Agent", "Binome");
-    request.setRawHeader("Accept-Language", "*"); // else Qt tells that of the desktop
-    request.setRawHeader("Accept-Encoding", "identity"); // so that the limit holds as it is counted
+    request.setRawHeader("Accept-Language", "*"); // or Qt sends the desktop's language
+    request.setRawHeader("Accept-Encoding", "identity"); // so that the size limit is exact
     for (const auto attribute :
          {QNetworkRequest::CookieLoadControlAttribute, QNetworkRequest::CookieSaveControlAttribute,
           QNetworkRequest::AuthenticationReuseAttribute})
@@ -43,7 +43,7 @@ QNetworkRequest requestFor(const QUrl &address)
 
 const char *reasonOf(QNetworkReply::NetworkError error)
 {
-    if (error == QNetworkReply::SslHandshakeFailedError) // refused on our side, or on theirs
+    if (error == QNetworkReply::SslHandshakeFailedError) // rejected by either side
         return QT_TRANSLATE_NOOP("Core", "The connection to %1 is not secure: TLS failed.");
     const bool proxy = error >= QNetworkReply::ProxyConnectionRefusedError
         && error <= QNetworkReply::UnknownProxyError;
@@ -101,12 +101,12 @@ void UpdateCheck::send(const QNetworkProxy &proxy)
     connect(m_reply, &QNetworkReply::readyRead, this, [this] {
         m_body += m_reply->readAll();
         if (m_body.size() > Core::largestReleaseNotice.value)
-            finish(Core::readReleaseNotice(m_body)); // which says so
+            finish(Core::readReleaseNotice(m_body)); // reports the size error
     });
     connect(m_reply, &QNetworkReply::finished, this, &UpdateCheck::takeEnd);
 }
 
-// By a question of its own: with its policies Qt 6.4 was seen to send one more than it was allowed.
+// Sends a new request itself: Qt 6.4's redirect policies were seen to follow one too many.
 void UpdateCheck::follow(const QUrl &target)
 {
     if (!Core::mayFollow(m_address, target) || ++m_redirections > mostRedirections)
@@ -132,7 +132,7 @@ void UpdateCheck::takeEnd()
             Core::Message::tr("%1 returned HTTP status %2.",
                               {m_address.host(QUrl::FullyEncoded), QString::number(status)})));
     if (m_reply->error() != QNetworkReply::NoError) {
-        // Windows says of a server that does not speak TLS only that it hung up.
+        // On Windows, a server without TLS is only reported as a closed connection.
         const bool noTls = m_reply->error() == QNetworkReply::RemoteHostClosedError
             && m_address.scheme() == QStringLiteral("https") && !m_secured;
         return fail(ErrorKind::Unreachable,

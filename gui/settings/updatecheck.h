@@ -12,27 +12,27 @@ class QNetworkReply;
 
 namespace Gui
 {
-// Asks one address what the newest version is: a GET without cookies, login, language or number of
-// this version, through the system's proxy. Nothing is downloaded but the notice. Main thread;
-// never waits.
+// Requests the latest version from one URL, through the system's proxy. The GET request has no
+// cookies, login, language or current version. Only the release notice is downloaded. Main thread;
+// never blocks.
 class UpdateCheck : public QObject
 {
     Q_OBJECT
 public:
-    // patience: for everything from the proxy's name to the last byte.
+    // `patience` is the total timeout, from the proxy lookup to the last byte.
     explicit UpdateCheck(std::chrono::milliseconds patience = std::chrono::seconds(20),
                          QObject *parent = nullptr);
 
-    // address: of Core::updateAddress(). While one is asked already, nothing more is asked.
+    // `address` comes from Core::updateAddress(). The call is ignored while a request is running.
     void ask(const QUrl &address);
     bool isAsking() const { return m_asking; }
 
 signals:
-    // Exactly once for each address that is asked, never from within ask().
+    // Emitted exactly once per request, never from within ask().
     void answered(const Core::Expected<Core::ReleaseNotice> &notice);
 
 private:
-    void askByProxy(); // the system's, except to this computer
+    void askByProxy(); // uses the system's proxy, except for localhost
     void send(const QNetworkProxy &proxy);
     void follow(const QUrl &target);
     void takeEnd();
@@ -46,8 +46,8 @@ private:
     QNetworkReply *m_reply = nullptr;
     QByteArray m_body;
     int m_redirections = 0;
-    int m_serial = 0; // a proxy that was found too late is of an earlier one
+    int m_serial = 0; // identifies the request, to drop late proxy lookups
     bool m_asking = false;
-    bool m_secured = false; // TLS stands
+    bool m_secured = false; // TLS is established
 };
 } // namespace Gui

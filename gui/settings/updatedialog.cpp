@@ -23,7 +23,7 @@ UpdateDialog::UpdateDialog(const Theme &theme, QWidget *parent)
                     [] { return tr("&Open the page"); });
     QPushButton *close = worded(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
                                 [] { return tr("Close"); });
-    m_open->setAutoDefault(false); // a key pressed by chance opens no browser
+    m_open->setAutoDefault(false); // an accidental key press must not open a browser
     setLayout(inColumn({m_notice, m_page, space, buttons}, 16, {24, 24, 24, 16}));
     close->setDefault(true);
     close->setFocus();

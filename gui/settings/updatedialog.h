@@ -14,8 +14,8 @@ namespace Gui
 class ActionNotice;
 class Theme;
 
-// What is known of a newer version, beside the window and never before it. Its page is opened by a
-// click, in the browser; words of a server are shown as they are, never as markup.
+// A non-modal dialog with the result of the update check. A click opens the release page in the
+// browser. Text from the server is shown as plain text, never as markup.
 class UpdateDialog : public QDialog
 {
     Q_OBJECT
@@ -24,7 +24,7 @@ public:
     void showAsking(const QString &host);
     void showOutcome(const Core::Expected<Core::ReleaseNotice> &outcome);
     const ActionNotice &notice() const { return *m_notice; }
-    QUrl page() const; // that a click opens; empty: none is offered
+    QUrl page() const; // the link to open; empty: none is offered
 
 private:
     void retranslate();

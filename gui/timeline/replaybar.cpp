@@ -34,7 +34,7 @@ ReplaySlider::ReplaySlider(const Theme &theme, QWidget *parent)
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     setSingleStep(10 * 1000 / tenth);
     setPageStep(60 * 1000 / tenth);
-    connect(this, &QSlider::valueChanged, this, // by keys
+    connect(this, &QSlider::valueChanged, this, // keyboard input
             [this](int value) { emit seekWanted(Milliseconds(qint64(value) * tenth)); });
 }
 

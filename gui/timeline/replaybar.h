@@ -15,7 +15,7 @@ class QPushButton;
 
 namespace Gui
 {
-// The span of a recording with its gaps; in tenths of a second.
+// A slider over a recording that also shows its gaps. Values are in tenths of a second.
 class ReplaySlider : public QSlider
 {
     Q_OBJECT
@@ -41,13 +41,13 @@ private:
     ReplayState m_state;
 };
 
-// Says that a recording is shown and nothing can be done, and plays it.
+// Indicates that a read-only recording is shown, and has its playback controls.
 class ReplayBar : public QFrame
 {
     Q_OBJECT
 public:
     explicit ReplayBar(const Theme &theme, QWidget *parent = nullptr);
-    void setControl(ReplayControl *control); // null: no recording, the bar hides
+    void setControl(ReplayControl *control); // null hides the bar
 
 signals:
     void closeRequested();

@@ -20,7 +20,7 @@ constexpr qreal widestStep = 20;
 constexpr qreal narrowestStep = 14;
 constexpr qreal axisHeight = 20;
 constexpr qreal right = 8;
-constexpr std::chrono::seconds pace{5}; // of the axis while nothing happens
+constexpr std::chrono::seconds pace{5}; // repaint interval while nothing changes
 
 std::chrono::minutes gridStep(std::chrono::minutes range)
 {
@@ -176,7 +176,7 @@ void Timeline::paintGrid(QPainter &painter) const
         painter.setPen(QPen(c.border, 1));
         painter.drawLine(QPointF(x, axis().top()), QPointF(x, axis().bottom()));
         if (axis().right() - x < 60 || x - axis().left() < 16)
-            continue; // would stand on "now" or on the titles
+            continue; // it would overlap "now" or the titles
         painter.setPen(c.muted);
         drawTabular(painter, QRectF(x - 32, axis().bottom() + 4, 64, 16),
                     Qt::AlignHCenter | Qt::AlignVCenter, Words::clockMinutes(time));
@@ -191,13 +191,13 @@ void Timeline::paintLane(QPainter &painter, const Lane &lane, const QRectF &rect
         if (end <= start())
             continue;
         const qreal from = xOf(lane.spans[i].from);
-        const qreal to = std::max(xOf(end), from + 2); // what was short is seen all the same
+        const qreal to = std::max(xOf(end), from + 2); // keeps short spans visible
         const QRectF span(from, rect.top(), to - from, rect.height());
         const Tone tone = lane.spans[i].tone;
         painter.setPen(Qt::NoPen);
         painter.setBrush(tone == Tone::Unknown ? QBrush(c.unknownFill)
                                                : QBrush(toneColor(c, tone)));
-        // height tells the tone too: what is bad stands out of the row
+        // The height also shows the tone: bad spans are taller.
         const qreal grow = tone == Tone::Bad ? 2 : tone == Tone::Warning ? 0 : -1;
         painter.drawRoundedRect(span.adjusted(0, -grow, 0, grow), 2, 2);
         if (tone == Tone::Unknown) {

@@ -22,8 +22,8 @@ class Timeline : public QWidget
     Q_OBJECT
 public:
     explicit Timeline(const Theme &theme, QWidget *parent = nullptr);
-    // `history` stays its owner's and must outlive the display; null: nothing to show. What
-    // changed is painted at once, the mere passing of time every few seconds.
+    // `history` is not owned and must outlive the display; null shows nothing. Changes are painted
+    // at once; otherwise the axis advances every few seconds.
     void show(const StateHistory *history, const QDateTime &now);
     void setRange(std::chrono::minutes range); // width of the axis
     std::chrono::minutes range() const { return m_range; }
@@ -35,7 +35,7 @@ signals:
 protected:
     void paintEvent(QPaintEvent *) override;
     void mousePressEvent(QMouseEvent *event) override;
-    bool event(QEvent *event) override; // tool tips
+    bool event(QEvent *event) override; // tooltips
 
 private:
     qreal xOf(const QDateTime &time) const;
@@ -52,7 +52,7 @@ private:
 
     const Theme &m_theme;
     const StateHistory *m_history = nullptr;
-    quint64 m_revision = 0; // of the history that is painted
+    quint64 m_revision = 0; // of the painted history
     QDateTime m_now;
     std::chrono::minutes m_range{10};
 };

@@ -10,7 +10,7 @@
 namespace Gui
 {
 // A button on a card or a link. It is hidden while it has no text. An action looks like a push
-// button and a fault like a small tag, so that nobody mistakes one for the other.
+// button and a fault like a small tag, so that they cannot be confused.
 class ButtonItem : public QGraphicsObject
 {
     Q_OBJECT

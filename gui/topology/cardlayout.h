@@ -26,7 +26,7 @@ struct CardRow {
     enum class Kind : quint8 {
         Chip,
         Group, // the box around the chips that follow
-        Summary, // stands for chips that do not fit, and opens the Guests page
+        Summary, // replaces chips that do not fit, and opens the Guests page
     };
     Kind kind = Kind::Chip;
     ChipFacts chip;

@@ -6,6 +6,6 @@
 
 namespace Gui
 {
-// The picture as a file; the format follows the ending (png, svg, pdf). Storage on failure.
+// Exports the topology in the format of the file extension (png, svg, pdf). Fails with Storage.
 Core::Expected<void> exportPicture(TopologyScene &scene, const Tokens &tokens, const QString &path);
 } // namespace Gui

@@ -91,7 +91,7 @@ void FactTree::show(const QList<CardFacts> &cards, const QList<LinkFacts> &links
     }
     if (!lines.isEmpty())
         fill(branch(QStringLiteral("links"), {tr("Links"), {}, Tone::Neutral, {}}), lines);
-    if (isVisible() && sizeHintForColumn(0) > header()->sectionSize(0)) // numbers do not shake it
+    if (isVisible() && sizeHintForColumn(0) > header()->sectionSize(0)) // grow only
         fitColumns();
 }
 
@@ -118,7 +118,7 @@ void FactTree::fill(QStandardItem *parent, const QList<Line> &lines)
     }
 }
 
-// Only what differs is set: each set signals a change to the screen reader.
+// Sets only the values that differ, because each change is signalled to the screen reader.
 void FactTree::set(QStandardItem *first, QStandardItem *second, const Line &line)
 {
     const auto put = [](QStandardItem *item, const QVariant &value, int role) {

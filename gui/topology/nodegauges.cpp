@@ -22,7 +22,7 @@ struct GaugeText {
 
 constexpr double longestCpuInterval = 300; // seconds; a longer average is not a current value
 
-// The capacity probe prints /sys/devices/system/cpu/online, such as "0-3,8". 0: it did not.
+// The capacity probe prints /sys/devices/system/cpu/online, such as "0-3,8". Returns 0 if absent.
 int onlineCpuCount(const QByteArray &capacityOutput)
 {
     static const QRegularExpression cpuList(QStringLiteral(R"(^\d{1,4}([-,]\d{1,4})*$)"),

@@ -16,7 +16,7 @@ namespace
 constexpr qreal padding = 12;
 constexpr qreal rowHeight = 24;
 constexpr qreal signRoom = 24;
-constexpr qreal inside = PartItem::widest - 2 * padding; // of its words; more is in the tool tip
+constexpr qreal inside = PartItem::widest - 2 * padding; // text width; the tooltip has the rest
 } // namespace
 
 PartItem::PartItem(const Theme &theme, PartFacts facts) : m_theme(theme), m_facts(std::move(facts))

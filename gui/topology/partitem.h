@@ -14,16 +14,16 @@ struct HangerFacts {
     QString text; // "node1"
     friend bool operator==(const HangerFacts &, const HangerFacts &) = default;
 };
-// A power supply or a switch; without a name: where one is added.
+// A power supply or a switch. One without a name is the placeholder for adding a part.
 struct PartFacts {
     Core::Part part;
     Tone tone = Tone::Neutral;
-    QString note; // what comes of its failure
+    QString note; // the effect of its failure
     QList<HangerFacts> hangers;
     friend bool operator==(const PartFacts &, const PartFacts &) = default;
 };
 
-// Its place in the picture, onto which machines are dragged. Paints facts and nothing else.
+// A part in the topology, and a drop target for machines. It only paints its facts.
 class PartItem : public QGraphicsItem
 {
 public:
@@ -33,13 +33,13 @@ public:
     const PartFacts &facts() const { return m_facts; }
     QSizeF size() const { return m_size; }
     std::optional<Core::Hanger> hangerAt(const QPointF &position) const;
-    void setAwaiting(bool awaiting); // what is carried would hang here
+    void setAwaiting(bool awaiting); // highlights it as the drop target
 
     QRectF boundingRect() const override;
     void paint(QPainter *painter, const QStyleOptionGraphicsItem *option, QWidget *) override;
 
 private:
-    QList<QRectF> chips() const; // of the hangers, in their order
+    QList<QRectF> chips() const; // one per attached device, in order
     qreal width(TextSize size, bool strong, const QString &text) const;
 
     const Theme &m_theme;

@@ -58,7 +58,7 @@ void PartsEditor::show(const Core::ClusterSnapshot &snapshot)
     }
 }
 
-// Says so where a BMC is lost with its node.
+// Mentions the BMC if it would be lost with its node.
 QString PartsEditor::nameOn(const Part &part, const Core::Hanger &hanger) const
 {
     const Core::Hanger bmc{hanger.machine, true};
@@ -110,7 +110,7 @@ void PartsEditor::fillHangers(QMenu &menu, const Part &part)
         const bool on = m_drawn.carries(part, hanger);
         action->setCheckable(true);
         action->setChecked(on);
-        action->setEnabled(!on || listed.contains(hanger)); // else it is there with its node
+        action->setEnabled(!on || listed.contains(hanger)); // else implied by its node
         connect(action, &QAction::triggered, this, [this, part, hanger, on] {
             const std::optional<Part> here(part);
             drop(hanger, on ? here : std::nullopt, on ? std::nullopt : here);
@@ -120,7 +120,7 @@ void PartsEditor::fillHangers(QMenu &menu, const Part &part)
 
 // ---- changes
 
-// "Power supply A": the first letter that is free.
+// Names the part with the first unused letter, as in "Power supply A".
 void PartsEditor::add(PartKind kind)
 {
     const QString pattern = kind == PartKind::Supply ? tr("Power supply %1") : tr("Switch %1");
@@ -199,7 +199,7 @@ void PartsEditor::undo()
     while (!m_before.isEmpty()) {
         const auto [before, touched] = m_before.takeLast();
         m_undo->setEnabled(!m_before.isEmpty());
-        if (before == m_drawn) // it was not taken
+        if (before == m_drawn) // the edit was refused
             continue;
         m_drawn = before;
         return emit changed(touched);

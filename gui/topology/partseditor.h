@@ -13,7 +13,7 @@ class QWidget;
 namespace Gui
 {
 QString hangerName(const Core::Hanger &hanger); // "node1", "BMC of node1"
-QString menuText(QString words); // with the name of a part: its & stays one
+QString menuText(QString words); // escapes & in the name of a part
 
 // Edits the power supplies and switches that machines share, through menus and drag and drop.
 // Changes can be undone while the simulation is open.
@@ -21,16 +21,16 @@ class PartsEditor : public QObject
 {
     Q_OBJECT
 public:
-    explicit PartsEditor(QWidget &window); // that its menus and questions belong to
+    explicit PartsEditor(QWidget &window); // the parent of its menus and dialogs
 
-    void begin(); // nothing to undo yet
+    void begin(); // clears the undo history
     void show(const Core::ClusterSnapshot &snapshot);
     const Core::DrawnParts &drawn() const { return m_drawn; }
     QString nameOn(const Core::Part &part, const Core::Hanger &hanger) const; // "node1 and its BMC"
     QAction &undoAction() { return *m_undo; }
-    void fill(QMenu &menu); // with all that can be done
-    void fill(QMenu &menu, const Core::Part &part); // to this one
-    // From there, or from the picture of its machine; to there, or off.
+    void fill(QMenu &menu); // all available edits
+    void fill(QMenu &menu, const Core::Part &part); // the edits for this part
+    // Moves a device between parts. No `from`: it was dragged from its card. No `to`: detaches it.
     void drop(const Core::Hanger &dragged, const std::optional<Core::Part> &from,
               const std::optional<Core::Part> &to);
     void retranslate();
@@ -43,15 +43,15 @@ private:
     void add(Core::PartKind kind);
     void askName(const Core::Part &part);
     void fillHangers(QMenu &menu, const Core::Part &part);
-    void takeStrips(); // that the configuration names
+    void takeStrips(); // the power strips named in the configuration
     void take(const Core::DrawnParts &next, const Core::Part &touched);
     void undo();
 
     QWidget &m_window;
     QAction *m_undo;
     Core::DrawnParts m_drawn;
-    QList<std::pair<Core::DrawnParts, Core::Part>> m_before; // and what was touched then
+    QList<std::pair<Core::DrawnParts, Core::Part>> m_before; // undo stack, with the edited part
     QMap<Core::NodeName, QStringList> m_strips;
-    QList<Core::Hanger> m_hangers; // all that can hang on something
+    QList<Core::Hanger> m_hangers; // all devices that can be attached to a part
 };
 } // namespace Gui

@@ -72,7 +72,7 @@ std::optional<SimulationView::Grab> SimulationView::grabAt(const QPoint &positio
 void SimulationView::aimAt(const std::optional<Core::Part> &part)
 {
     for (const auto &[aimed, awaiting] : {std::pair(m_target, false), std::pair(part, true)}) {
-        PartItem *item = aimed ? m_scene.partItem(*aimed) : nullptr; // it may be gone meanwhile
+        PartItem *item = aimed ? m_scene.partItem(*aimed) : nullptr; // it may have been removed
         if (item)
             item->setAwaiting(awaiting);
     }
@@ -129,7 +129,7 @@ void SimulationView::mouseReleaseEvent(QMouseEvent *event)
     if (carried)
         return emit dropped(carried->hanger, carried->from, part);
     if ((at - m_pressedAt).manhattanLength() >= QApplication::startDragDistance())
-        return; // from nothing that can be dragged: no click either
+        return; // a drag from an item that is not draggable is not a click
     if (const auto failure = failureAt(at))
         emit pointedAt(*failure);
     else if (const auto *item = dynamic_cast<const PartItem *>(itemAt(at)))
@@ -138,7 +138,7 @@ void SimulationView::mouseReleaseEvent(QMouseEvent *event)
 
 void SimulationView::mouseDoubleClickEvent(QMouseEvent *event)
 {
-    event->accept(); // its release toggles, as that of any other click
+    event->accept(); // the release toggles, like any other click
 }
 
 void SimulationView::contextMenuEvent(QContextMenuEvent *event)
@@ -147,7 +147,7 @@ void SimulationView::contextMenuEvent(QContextMenuEvent *event)
         emit partMenuWanted(Core::Part(part->facts().part));
 }
 
-// The button may come up elsewhere.
+// The mouse button may be released elsewhere.
 void SimulationView::hideEvent(QHideEvent *event)
 {
     letGo();

@@ -19,9 +19,9 @@ public:
 
 signals:
     void pointedAt(const Core::Failure &failure);
-    void partPointedAt(const Core::Part &part); // without a name: one is to be added
+    void partPointedAt(const Core::Part &part); // no name: a request to add a part
     void partMenuWanted(const Core::Part &part); // at the pointer
-    // From a part, or from its own place; to a part, or off.
+    // No `from`: the device was dragged from its card. No `to`: it was dropped outside any part.
     void dropped(const Core::Hanger &hanger, const std::optional<Core::Part> &from,
                  const std::optional<Core::Part> &to);
 
@@ -40,7 +40,7 @@ private:
         QPoint at;
     };
     std::optional<Grab> grabAt(const QPoint &position) const; // none: nothing to drag
-    PartItem *partAt(const QPoint &position) const; // null: none that has a name
+    PartItem *partAt(const QPoint &position) const; // null: no named part is there
     void carryTo(const QPoint &position);
     void aimAt(const std::optional<Core::Part> &part);
     void letGo();
@@ -49,7 +49,7 @@ private:
     Core::NodeName nearestEnd(const LinkFacts &link, const QPointF &position) const;
 
     TopologyScene &m_scene;
-    std::optional<Grab> m_grabbed; // under the button
+    std::optional<Grab> m_grabbed; // the item under the pressed mouse button
     bool m_carrying = false;
     QPoint m_pressedAt;
     std::optional<Core::Part> m_target; // the part under the dragged device

@@ -62,7 +62,7 @@ qreal topBelowServer(qreal roomHeight)
     return roomHeight < 680 ? 132 : 172;
 }
 
-// The height is the most that the room allows.
+// The height is the maximum that fits.
 RowOfCards nodeRow(const QSizeF &room, qsizetype nodes, bool hasServer)
 {
     const qreal count = qreal(std::max<qsizetype>(2, nodes));

@@ -35,8 +35,8 @@ struct TopologyLayout {
 };
 
 // Fits the topology into `room` at 100 %: the quorum server on top, the nodes from left to right,
-// on a grid of 4. The corners of the cards depend on the room only, not on the cluster's state.
-// `moved` has the offsets by which the user dragged cards; they cannot push a card out of the room.
+// on a grid of 4. The corners of the cards depend only on `room`, not on the cluster's state.
+// `moved` has the offsets by which the user dragged cards; they cannot push a card out of `room`.
 TopologyLayout topologyLayout(const QList<CardFacts> &cards, const QList<LinkFacts> &links,
                               const QSizeF &room, const QMap<Core::NodeName, QPointF> &moved = {});
 } // namespace Gui

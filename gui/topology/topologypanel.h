@@ -49,6 +49,6 @@ private:
     QToolButton *m_whatIfButton = nullptr;
     QToolButton *m_treeButton = nullptr;
     QToolButton *m_fitButton = nullptr;
-    bool m_treeBefore = false; // the simulation started
+    bool m_treeBefore = false; // whether the tree was shown before the simulation
 };
 } // namespace Gui

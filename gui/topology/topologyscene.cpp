@@ -287,8 +287,8 @@ bool TopologyScene::arePartsBeside() const
     return !m_partItems.isEmpty() && m_room.width() >= 1000;
 }
 
-// In a column, or in rows. Each part has the room of the widest one, so that dropping a machine on
-// a part does not move the others.
+// Places the parts in a column or in rows. Each gets the width of the widest one, so that dropping
+// a machine on a part does not move the others.
 QRectF TopologyScene::placeParts(const QPointF &origin)
 {
     const qreal right = origin.x() + (arePartsBeside() ? 0 : m_room.width() - 24);

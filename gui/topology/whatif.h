@@ -63,7 +63,7 @@ private:
     void predict();
     void play();
     void refresh();
-    QString sentence() const; // of the step
+    QString sentence() const; // describes the current step
 
     const Theme &m_theme;
     TopologyScene *m_scene;

@@ -37,8 +37,8 @@ const std::pair<Core::Theme, const char *> themes[]
     = {{Core::Theme::Light, "light"}, {Core::Theme::Dark, "dark"}};
 constexpr QSize sizes[] = {QSize(1280, 800), QSize(1920, 1080)};
 const QList<int> scales{1, 2};
-constexpr int settling = 40; // ms for layouts and posted events between two pictures
-constexpr int mostTries = 250; // of that time, for what is read first
+constexpr int settling = 40; // ms for layouts and posted events between two screenshots
+constexpr int mostTries = 250; // settling periods to wait for content to load
 
 Subject firstOn(const QString &panel, const ClusterView &view)
 {
@@ -49,7 +49,7 @@ Subject firstOn(const QString &panel, const ClusterView &view)
     return view.replication.isEmpty() ? Subject() : resourceSubject(view.replication.first().name);
 }
 
-// A change of cluster.conf to compare, or none any more. Nothing is activated.
+// Creates or removes a cluster.conf draft to compare. Nothing is activated.
 void setDraft(ConfPanel &panel, bool drafted)
 {
     const auto recipe
@@ -178,7 +178,7 @@ void Tour::planWindow()
     });
 }
 
-// The file as a form, with a change of it compared, its versions, and the text itself.
+// The form, the comparison with a draft, the version history and the editor.
 void Tour::planConfiguration()
 {
     const auto add = [&](const QString &name, int page) {
@@ -201,7 +201,7 @@ void Tour::planConfiguration()
     add(QStringLiteral("configuration-text"), 0);
 }
 
-// The same curves near and far, and one resource's rate.
+// The graphs at a short and a long range, and the rate of one resource.
 void Tour::planCurves()
 {
     const auto add = [&](const QString &name, int range, CurveGroup group) {
@@ -214,7 +214,7 @@ void Tour::planCurves()
                 curves.showGroup(group);
                 curves.showSubject(group == CurveGroup::ResyncRate ? curves.subjects().value(0)
                                                                    : QString());
-                curves.showRange(range); // of CurvePanel::ranges()
+                curves.showRange(range); // an index into CurvePanel::ranges()
             },
             [this] { return !m_window.replication().curves().isLoading(); });
     };
@@ -291,7 +291,7 @@ void Tour::planActions()
     splitBrain("splitbrain-choice", SplitBrainDialog::Choice);
 }
 
-// Read as when a person asks for them; of a recording there are none.
+// The tools read real data, as they do for a user. A recording has no tools.
 void Tour::planMachineTools()
 {
     Core::MachineTools *tools = m_window.source()->machineTools();

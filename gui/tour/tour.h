@@ -11,9 +11,9 @@
 
 namespace Gui
 {
-// Walks every screen in every language and theme, at two sizes and two scales, and saves what it
-// sees as SCREEN-LANGUAGE-THEME-WxH@SCALE.png. Works off screen. Never blocks: a picture a turn of
-// the event loop.
+// Visits every screen in every language and theme, at two sizes and two scales, and saves a
+// screenshot as SCREEN-LANGUAGE-THEME-WxH@SCALE.png. Works off screen. Never blocks: it takes one
+// screenshot per event loop iteration.
 class Tour : public QObject
 {
     Q_OBJECT
@@ -31,9 +31,9 @@ signals:
 
 private:
     struct Step {
-        std::function<QWidget *()> prepare; // gives what is to be taken; null: nothing
+        std::function<QWidget *()> prepare; // returns the widget to capture; null: none
         QString name; // without scale; empty: nothing is saved
-        std::function<bool()> ready{}; // what was asked for is there; none: at once
+        std::function<bool()> ready{}; // whether the content has loaded; unset: at once
     };
     void planWindow();
     void planCurves();
@@ -41,7 +41,7 @@ private:
     void planDialogs();
     void planActions();
     void planMachineTools();
-    // For the language, theme and size that are planned just now.
+    // Adds a step for the language, theme and size that are currently being planned.
     void addWindow(const QString &name, const std::function<void()> &show,
                    const std::function<bool()> &ready = {});
     void addDialog(const char *name, const std::function<QWidget *()> &make,
@@ -54,11 +54,11 @@ private:
     MainWindow &m_window;
     Core::Settings &m_settings;
     const QString m_cluster; // shown when the tour began
-    QString m_ending; // of the names that are planned
+    QString m_ending; // suffix of the file names being planned
     QSize m_size;
     QList<Step> m_steps;
     QPointer<QWidget> m_dialog;
-    bool m_plainNames = false; // one picture per step, without size and scale in its name
+    bool m_plainNames = false; // one image per step, without size and scale in its name
     int m_saved = 0;
 };
 } // namespace Gui

@@ -13,7 +13,7 @@ namespace Gui::TourActions
 {
 namespace
 {
-// Never asks a cluster anything: what it tells is put in.
+// A fake run that never contacts a cluster. The tour supplies its events.
 class MadeUp : public Core::ActionRun
 {
 public:

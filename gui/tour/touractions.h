@@ -4,12 +4,12 @@
 
 #include "gui/window/mainwindow.h"
 
-// What the tour shows of actions: real plans of the open cluster, and made-up runs of them. Nothing
-// is confirmed and nothing is sent.
+// The actions shown in the tour: real plans for the open cluster, with fake runs. Nothing is
+// confirmed and nothing is sent.
 namespace Gui::TourActions
 {
 enum class Kind { Safe, Blocked, Typed };
-// The first plan of the kind that the cluster's resources have; null: there is none.
+// Opens the first plan of that kind for the cluster's resources; null if there is none.
 QWidget *plan(MainWindow &window, Kind kind);
 
 enum class Moment { Running, Done, NotConfirmed };

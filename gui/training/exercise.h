@@ -9,51 +9,51 @@
 
 namespace Gui
 {
-// What an exercise is judged by: the lab's truth, and what the console shows of it.
+// The input of an exercise's checks: the lab's actual state, and the console's view of it.
 struct Situation {
     const LabTruth &truth;
     const ClusterView &view;
-    int answer = -1; // chosen of Exercise::answers; -1: none
+    int answer = -1; // the chosen index in Exercise::answers; -1: none
 };
 
-// One thing that must be so. `once`: it is enough that it was seen since the start (a node that was
-// fenced is up again at the end).
+// A condition for solving an exercise. With `once`, it only has to have been true at some point
+// since the start (a fenced node is up again at the end).
 struct Check {
-    const char *text; // source, context Gui::Exercise
+    const char *text; // untranslated; context Gui::Exercise
     bool (*holds)(const Situation &situation);
     bool once = false;
 };
 
 struct LabStep {
-    QStringList event; // of `binome-lab do`
-    std::chrono::seconds after{0}; // waited before it
+    QStringList event; // arguments of `binome-lab do`
+    std::chrono::seconds after{0}; // delay before the event
 };
 
-// Revealed one by one, the last ones hold the whole solution.
+// Hints are revealed one by one. The last ones give the full solution.
 struct Hint {
-    const char *text; // source
+    const char *text; // untranslated
     const char *machine = ""; // where the command is typed; empty: on this workstation
     const char *command = ""; // without single quotes; empty: nothing to type
 };
 
-// An incident to live through: what happens, what is to be reached, how it is judged.
+// A training scenario: its incident, its goal and its checks.
 struct Exercise {
     const char *id;
-    const char *title; // source
-    const char *goal; // source
+    const char *title; // untranslated
+    const char *goal; // untranslated
     QList<LabStep> start;
     QList<Hint> hints;
     QList<Check> checks;
-    const char *question = ""; // source; empty: none
-    QList<const char *> answers = {}; // sources
-    int right = -1; // of answers
+    const char *question = ""; // untranslated; empty: none
+    QList<const char *> answers = {}; // untranslated
+    int right = -1; // index of the correct answer
 };
-QString exerciseText(const char *source); // in the language of now
-// A line for a shell of this workstation that does what the hint says.
+QString exerciseText(const char *source); // translates into the current language
+// A command line for a local shell that carries out the hint.
 QString commandLine(const Hint &hint, const LabTruth &truth);
 
 struct Progress {
-    QList<bool> done; // of the checks, in their order
+    QList<bool> done; // one per check, in order
     bool solved() const { return !done.isEmpty() && !done.contains(false); }
     friend bool operator==(const Progress &, const Progress &) = default;
 };

@@ -20,7 +20,7 @@ namespace
 {
 constexpr int signSize = 16;
 
-// It scrolls when there is little room: nothing of it is cut.
+// Scrolls when space is short, so that nothing is clipped.
 QWidget *column(std::initializer_list<Placed> parts)
 {
     auto *content = new QWidget;
@@ -107,7 +107,7 @@ bool ExercisePanel::underway() const
 void ExercisePanel::start()
 {
     if (m_current >= 0 && !m_runs[m_current].solved)
-        m_runs[m_current] = {}; // left for another one
+        m_runs[m_current] = {}; // abandoned for another exercise
     m_current = m_chosen;
     run() = {};
     run().started = true;
@@ -125,7 +125,7 @@ void ExercisePanel::judge()
         = judged(exercises()[m_current], current.progress, {*m_truth, m_view, current.answer});
     if (now == current.progress)
         return;
-    // What was whole before the incident was noticed is no proof of a repair.
+    // Checks that pass before the incident is detected do not prove a repair.
     current.solved = now.solved() && current.progress.done.contains(false);
     current.progress = now;
     if (current.solved && !isVisible())

@@ -14,24 +14,24 @@ class QVBoxLayout;
 
 namespace Gui
 {
-// The exercises on the training cluster: choose one, start its incident, repair it by hand, see
-// what is still missing. It asks for nothing itself; the truth is put in.
+// The exercises on the training cluster. The user chooses one, starts its incident, repairs it by
+// hand and sees the remaining checks. The panel runs no query; its owner supplies the lab status.
 class ExercisePanel : public QWidget
 {
     Q_OBJECT
 public:
     explicit ExercisePanel(const Theme &theme, QWidget *parent = nullptr);
-    void show(const ClusterView &view); // the console's newest picture of the training cluster
+    void show(const ClusterView &view); // the latest view of the training cluster
     void take(const LabTruth &truth);
-    void say(const QString &sentence); // why the training cluster could not be asked
-    void setProgram(const QString &program) { m_program = program; } // for lines to copy
+    void say(const QString &sentence); // shows why the lab could not be queried
+    void setProgram(const QString &program) { m_program = program; } // used in commands to copy
     void choose(int exercise);
     bool underway() const; // an exercise was started and is not solved
     void retranslate();
 
 signals:
     void startRequested(const QList<Gui::LabStep> &steps);
-    void watchWanted(bool watched); // the truth is needed now, or no longer
+    void watchWanted(bool watched); // starts or stops polling the lab status
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -41,7 +41,7 @@ private:
     struct Run {
         bool started = false;
         bool solved = false;
-        int hints = 0; // revealed
+        int hints = 0; // number of hints revealed
         int answer = -1;
         Progress progress;
     };

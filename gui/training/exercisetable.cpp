@@ -9,8 +9,8 @@
 
 #include <algorithm>
 
-// The five incidents. A test on the lab solves each by the commands of its hints, which also leave
-// it whole for the next.
+// The five exercises. A lab test solves each with the commands of its hints, which also restore the
+// cluster for the next one.
 namespace Gui
 {
 namespace
@@ -65,7 +65,7 @@ template <bool voting> bool quorumDiskIs(const Situation &s) // on both nodes
         && s.truth.machines["node2"_L1].quorumDisk == voting;
 }
 
-// The incidents, and what several of them are judged by: the truth, and what the console shows.
+// The incidents, and the checks that several share. They use the lab status and the console's view.
 struct Incidents {
     Q_DECLARE_TR_FUNCTIONS(Gui::Exercise)
 public:

@@ -9,20 +9,20 @@
 
 namespace Gui
 {
-// Makes the incidents of the exercises (`binome-lab do`) and asks for the lab's truth every two
-// seconds while it is watched. Never waits. Main thread.
+// Triggers the incidents of the exercises (`binome-lab do`) and polls the lab status every two
+// seconds while it is watched. Never blocks. Main thread.
 class LabControl : public QObject
 {
     Q_OBJECT
 public:
     explicit LabControl(const QString &program, QObject *parent = nullptr);
-    void ask(); // for the status, once
+    void ask(); // queries the status once
     void watch(bool watched);
-    void run(const QList<LabStep> &steps); // in place of what is still to come
+    void run(const QList<LabStep> &steps); // replaces the pending steps
 
 signals:
     void told(const Gui::LabTruth &truth);
-    void refused(const QString &sentence); // an event or the question; nothing further is run
+    void refused(const QString &sentence); // an event or a query failed; nothing further is run
 
 private:
     void next();

@@ -9,15 +9,15 @@
 
 namespace Gui
 {
-// What the training cluster really is: the console's own picture is not asked, so an exercise
-// cannot be won by a picture that is wrong. Read from `binome-lab status --json` (docs/lab.md).
+// The actual state of the training cluster, from `binome-lab status --json` (docs/lab.md). It is
+// independent of the console's snapshot, so a wrong snapshot cannot solve an exercise.
 struct LabMachine {
     bool up = false; // its system runs; false while it is off or boots
     int members = 0; // nodes that it counts as members
-    int victims = 0; // that its fenced still tries to fence
+    int victims = 0; // nodes that its fenced is still trying to fence
     bool quorumDisk = false; // it counts the vote of the quorum disk
     QString address;
-    int port = 0; // of its sshd
+    int port = 0; // SSH port
     bool plugged = true; // it has mains power
 };
 struct LabCopy { // a side of a DRBD resource
@@ -36,6 +36,6 @@ Core::Expected<LabTruth> labTruth(const QByteArray &json);
 
 bool copiesAreSame(const LabTruth &truth); // all resources, both sides
 bool allGuestsRun(const LabTruth &truth);
-// Nothing is broken: an exercise may begin.
+// Whether the cluster is fully healthy, so that an exercise may begin.
 bool isWhole(const LabTruth &truth);
 } // namespace Gui

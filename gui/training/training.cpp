@@ -17,7 +17,7 @@ namespace Gui
 {
 namespace
 {
-// Only the profile of a cluster that started bare has any.
+// Only the profile of a cluster that started bare has setup settings.
 bool hasSetupSettings(const QString &profile)
 {
     const auto loaded = Core::loadProfile(profile);
@@ -108,7 +108,7 @@ void Training::finished(int exitCode, QProcess::ExitStatus status)
             m_owner.begin(path);
         m_ours = m_ours || !m_asked || m_owner.takeOver(path);
         emit ready(path);
-    } else if (!m_asked) { // perhaps it runs already
+    } else if (!m_asked) { // it may already be running
         m_asked = true;
         m_process.setProperty("said", said);
         run({QStringLiteral("status")});

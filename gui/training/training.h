@@ -9,17 +9,17 @@
 
 namespace Gui
 {
-// Starts the training cluster (`binome-lab up`) and tells the profile that opens it. One that runs
-// already is used as it is, and left running unless its program died. Never waits.
+// Starts the training cluster (`binome-lab up`) and reports its profile. A cluster that is already
+// running is reused, and is left running unless the program that started it has died. Never blocks.
 class Training : public QObject
 {
     Q_OBJECT
 public:
     explicit Training(QObject *parent = nullptr);
     static QString program(); // empty: not installed
-    static QString whyNot(); // why it is not live here, and what plays instead; else empty
-    // Recordings that are part of the program. The first is for where the cluster is not live; the
-    // others were made on the real cluster software.
+    static QString whyNot(); // why it cannot run here and what replaces it; empty if it can
+    // The built-in recordings. The first replaces the training cluster where it cannot run; the
+    // others were recorded on the real cluster software.
     static constexpr QLatin1StringView failover{"failover"};
     static constexpr QLatin1StringView pacemaker{"pacemaker"};
     static constexpr QLatin1StringView proxmox{"proxmox"};
@@ -40,7 +40,7 @@ private:
     void finished(int exitCode, QProcess::ExitStatus status);
 
     QProcess m_process;
-    bool m_asked = false; // `status` was asked after `up` was refused
+    bool m_asked = false; // `status` was run after `up` was refused
     Start m_start = Start::Built;
     bool m_ours = false;
     TrainingOwner m_owner;

@@ -12,7 +12,7 @@ namespace Gui
 TrainingOwner::TrainingOwner(const QString &folder)
     : m_file(folder + QStringLiteral("/training")), m_alive(m_file + QStringLiteral(".lock"))
 {
-    m_alive.setStaleLockTime(0); // a crash leaves a lock whose process is gone: that is enough
+    m_alive.setStaleLockTime(0); // the lock is stale only once its process is gone
 }
 
 void TrainingOwner::begin(const QString &profile)

@@ -7,15 +7,15 @@
 
 namespace Gui
 {
-// Who has to end the training cluster: the program that started it, and after a crash the next one
-// that finds it running. A file in `folder` names the cluster, a lock beside it tells whether its
-// program still lives.
+// Tracks which process must stop the training cluster: the one that started it or, after a crash,
+// the next one that finds it running. A file in `folder` names the cluster, and a lock file beside
+// it shows whether its owner is still alive.
 class TrainingOwner
 {
 public:
     explicit TrainingOwner(const QString &folder);
     void begin(const QString &profile); // this program started the cluster of that profile
-    bool takeOver(const QString &profile); // one that died did: true, and it is ours now
+    bool takeOver(const QString &profile); // true if its owner died; we then own it
     void end();
 
 private:

@@ -12,10 +12,10 @@ using namespace Qt::StringLiterals;
 
 struct Events {
     QStringList breaks;
-    QStringList repairs; // empty: it comes back by itself
+    QStringList repairs; // empty: it recovers by itself
 };
 
-// Of `binome-lab do`.
+// The `binome-lab do` events that cause and repair the failure.
 Events eventsOf(const Core::Failure &failure)
 {
     const QString node = failure.node.text();

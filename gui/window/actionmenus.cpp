@@ -345,7 +345,7 @@ QList<PaletteEntry> ActionMenus::paletteEntries(const QList<ActionOffer> &planne
     return entries;
 }
 
-// ---- asking
+// ---- requests
 
 QString ActionMenus::whyNot(const ActionOffer &offer) const
 {

@@ -27,7 +27,7 @@ public:
                 MachineAccess &machines, const JournalModel &journal, WindowActions &actions,
                 QWidget &window);
 
-    void fill(QMenu &menu, const Subject &subject); // anew
+    void fill(QMenu &menu, const Subject &subject); // replaces its entries
     void fill(Inspector &inspector, const Subject &subject); // its buttons
     void fill(RowButtons &buttons, const Subject &subject);
     void fill(TopologyScene &scene); // the buttons on its cards and links
@@ -39,17 +39,17 @@ public:
     bool openForGuests(const QList<Subject> &guests, const QPoint &at);
     QList<PaletteEntry> paletteEntries(const QList<ActionOffer> &planned, QObject *parent);
 
-    QString whyNot(Core::VerbKind kind, const Subject &subject) const; // empty: it can be asked for
+    QString whyNot(Core::VerbKind kind, const Subject &subject) const; // empty: available
     void ask(Core::VerbKind kind, const Subject &subject);
-    void askRemedy(const Core::Problem &problem); // what helps
+    void askRemedy(const Core::Problem &problem); // opens the plan that fixes it
     void moveGuest(int guest, const Core::NodeName &target);
 
-    QString whyNoSplitBrain(); // nothing is to be repaired; empty: something is
-    void openSplitBrain(); // its repair, step by step
-    void closeSplitBrain(); // the window turns to another cluster
+    QString whyNoSplitBrain(); // empty if there is a split brain to repair
+    void openSplitBrain(); // opens the repair assistant
+    void closeSplitBrain(); // when the window switches to another cluster
 
 signals:
-    void recipeWanted(int guest, bool underHa); // put it there, or take it out
+    void recipeWanted(int guest, bool underHa); // add the guest to HA, or remove it
     void refused(const QString &title, const QString &reason);
 
 private:
@@ -76,7 +76,7 @@ private:
     WindowActions &m_actions;
     QWidget &m_window;
     TrainingFaults *m_faults;
-    SplitBrainMemory m_repairs; // as the journal tells them
+    SplitBrainMemory m_repairs; // from the audit log
     QPointer<QDialog> m_splitBrain; // while it is open
 };
 } // namespace Gui

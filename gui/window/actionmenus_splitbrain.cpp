@@ -26,7 +26,7 @@ void ActionMenus::openSplitBrain()
     const OpenCluster *cluster = m_clusters.current();
     if (!cluster)
         return;
-    if (m_splitBrain && m_splitBrain->isVisible()) { // a closed one goes in the next turn
+    if (m_splitBrain && m_splitBrain->isVisible()) { // a closed dialog awaits deletion
         m_splitBrain->raise();
         return m_splitBrain->activateWindow();
     }

@@ -183,7 +183,7 @@ void ClusterPage::connectParts()
     connect(m_timeline, &Timeline::picked, &m_selection, &Selection::select);
     connect(&m_picture, &TopologyPanel::whatIfChanged, this, &ClusterPage::takeWhatIf);
     connect(&m_picture.whatIf(), &WhatIf::touched, this, [this] {
-        m_selection.select({}); // the inspector tells of what was touched last
+        m_selection.select({}); // the inspector shows the most recent interaction
         showFacts();
     });
 }
@@ -243,7 +243,7 @@ void ClusterPage::showVerdicts()
             leading, cluster.source->replay() ? IncidentReminder() : reminderOf(cluster.monitor));
 }
 
-// What changes by the mere passing of time.
+// Updates the values that change with time alone.
 void ClusterPage::refreshAges()
 {
     OpenCluster *cluster = m_clusters.current();
@@ -257,7 +257,7 @@ void ClusterPage::refreshAges()
         if (m_tables[id]->isVisible())
             m_tables[id]->rows().show(cluster->view, *cluster->source);
     }
-    if (m_replication->isVisible()) { // an end comes nearer by itself
+    if (m_replication->isVisible()) { // the remaining time decreases
         m_replication->show(cluster->view, *cluster->source, &cluster->log,
                             cluster->source->monitor().incidents().records());
         m_replication->curves().tick();
@@ -364,7 +364,7 @@ Trial &ClusterPage::trial() const
     return m_failoverControl->trial();
 }
 
-// ---- words and colours
+// ---- texts and colours
 
 void ClusterPage::retranslate()
 {

@@ -47,8 +47,8 @@ public:
     ClusterPage(Theme &theme, Selection &selection, const OpenClusters &clusters,
                 ActionCenter &center, QWidget &window);
 
-    void refresh(); // to the newest view
-    void showFacts(); // of what is selected, simulated or drilled
+    void refresh(); // from the latest view
+    void showFacts(); // of the selection, the simulation or the drill
     void retranslate();
 
     // Places the sheet beside the page. While it is visible, the inspector is not.

@@ -39,7 +39,7 @@ CommandPalette::CommandPalette(QList<PaletteEntry> entries, QWidget *parent)
     new SearchKeys(*m_input, *m_list);
     m_whyNot = textLabel();
     m_whyNot->setObjectName(QStringLiteral("whyNot"));
-    m_whyNot->setMinimumHeight(3 * m_whyNot->fontMetrics().lineSpacing()); // the list stays still
+    m_whyNot->setMinimumHeight(3 * m_whyNot->fontMetrics().lineSpacing()); // the list does not move
     m_whyNot->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     setLayout(inColumn({m_input, {m_list, 1}, m_whyNot}, 8, {8, 8, 8, 8}));
     connect(m_input, &QLineEdit::textChanged, this, &CommandPalette::fill);

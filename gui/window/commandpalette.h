@@ -13,15 +13,14 @@ class QListWidgetItem;
 
 namespace Gui
 {
-// An action and every name it may be called by: its text in each language, so that an operator
-// finds it by the word that comes to mind.
+// An action and its text in each language, so that the user can search for it in any of them.
 struct PaletteEntry {
     QPointer<QAction> action;
-    QStringList names; // without '&'; the first is what is shown
+    QStringList names; // without '&'; the first one is displayed
 };
 
-// Ctrl+K: type some letters of any name, Enter runs it. An action that cannot run is listed all the
-// same, and says why as soon as it is looked at.
+// The command palette (Ctrl+K): typing filters the actions by name, and Enter runs one. An
+// unavailable action is still listed, and shows the reason when it is highlighted.
 class CommandPalette : public QDialog
 {
     Q_OBJECT
@@ -33,13 +32,13 @@ public:
     // Keeps the typed text and the selection.
     void addEntries(const QList<PaletteEntry> &entries);
 
-    // Every word of `typed` occurs in the name, accents and case left aside.
+    // Whether the name contains every word of `typed`, ignoring case and accents.
     static bool matches(const QString &name, const QString &typed);
 
 private:
     void fill(const QString &typed);
     void run(const QListWidgetItem *item);
-    QAction *actionOf(const QListWidgetItem *item) const; // null: it went meanwhile
+    QAction *actionOf(const QListWidgetItem *item) const; // null: it was deleted meanwhile
     void sayWhyNot();
 
     QList<PaletteEntry> m_entries;

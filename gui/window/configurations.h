@@ -17,34 +17,34 @@ class ClusterSource;
 class ConfPanel;
 class Theme;
 
-// The panels of cluster.conf: one for each cluster that is open, so that what is being written in
-// one is still there after a look at another. Drafts live in their panel only.
+// One cluster.conf panel per open cluster, so that a draft survives switching to another cluster.
+// Drafts exist only in their panel.
 class Configurations : public QStackedWidget
 {
     Q_OBJECT
 public:
     Configurations(const Theme &theme, ActionCenter &center, QWidget &window);
 
-    void add(const QString &cluster, ClusterSource &source); // one that is there stays as it is
+    void add(const QString &cluster, ClusterSource &source); // keeps an existing panel
     void remove(const QString &cluster);
     void setCurrent(const QString &cluster);
-    // null: not open
+    // Returns null if the cluster is not open.
     ConfPanel *panel(const QString &cluster) const { return m_panels.value(cluster); }
-    void askRecipe(int guest, bool underHa); // in the current one
+    void askRecipe(int guest, bool underHa); // in the current panel
 
     QStringList drafts() const; // clusters with changes that were not activated
-    // One question at a time; the last one wanted is asked.
+    // Shows one prompt at a time; the latest request wins.
     void askToDiscard(const QStringList &clusters, std::function<void()> discarded);
-    // At once, or when the person lets a draft of that cluster go: closing it loses it.
+    // Calls `then` at once, or after the user agrees to lose the cluster's draft by closing it.
     void whenDraftsMayGo(const QString &cluster, std::function<void()> then);
 
 protected:
-    void focusInEvent(QFocusEvent *event) override; // the current page's
+    void focusInEvent(QFocusEvent *event) override; // passes the focus to the current page
 
 private:
     const Theme &m_theme;
     ActionCenter &m_center;
-    QWidget &m_window; // also while the panel floats beside it
+    QWidget &m_window; // the main window, also while the panel is detached
     QMap<QString, ConfPanel *> m_panels; // by cluster
     QPointer<QDialog> m_question; // while it is open
 };

@@ -55,7 +55,7 @@ void HelpDialog::addSigns(QGridLayout &grid, const Theme &theme)
     }
 }
 
-// Of every action that has some, in two columns.
+// Lists the shortcuts of all actions, in two columns.
 void HelpDialog::addKeys(QGridLayout &grid, const WindowActions &actions)
 {
     grid.addWidget(textLabel(tr("Shortcuts"), "section"), grid.rowCount(), 0, 1, 3);

@@ -11,7 +11,7 @@ class QGridLayout;
 
 namespace Gui
 {
-// What the signs mean, and which keys there are.
+// Explains the status icons and lists the keyboard shortcuts.
 class HelpDialog : public QDialog
 {
     Q_OBJECT

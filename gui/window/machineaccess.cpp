@@ -26,7 +26,7 @@ namespace Gui
 {
 namespace
 {
-// Of a guest: the node where it runs, else where it belongs.
+// For a guest, returns the node where it runs, or else its home node.
 Core::NodeName machineOf(const Subject &subject, const ClusterView &view)
 {
     if (subject.kind == SubjectKind::Machine)
@@ -52,7 +52,7 @@ QString shortLogTitle(Core::NodeLog log)
                                         : MachineAccess::tr("Cluster log");
 }
 
-using Core::SerialHints; // lupdate takes a qualified one for the class that translates
+using Core::SerialHints; // lupdate takes a qualifier for the translation context
 SerialHints serialHints()
 {
     return {MachineAccess::tr("Serial console through the BMC. To exit, press Enter, then type ~ "
@@ -69,7 +69,7 @@ MachineAccess::MachineAccess(const Theme &theme, const OpenClusters &clusters,
 {
 }
 
-// ---- what is offered
+// ---- offers
 
 QString MachineAccess::whyNot(const Core::NodeName &machine) const
 {
@@ -80,8 +80,8 @@ QString MachineAccess::whyNot(const Core::NodeName &machine) const
     return tr("%1 is unreachable.").arg(machine.text());
 }
 
-// A root's shell and a guest's keyboard are for those who may act, not for an observer or whoever
-// comes to a locked program.
+// A root shell or a guest console requires the right to act. Both are refused to read-only users
+// and while the program is locked.
 QString MachineAccess::whyNoShell(const QString &whyNot) const
 {
     const QString &cluster = m_clusters.currentName();
@@ -137,7 +137,7 @@ QList<ToolOffer> MachineAccess::failedTaskOf(const Core::GuestView &guest)
              }}};
 }
 
-// A machine that does not answer us may answer a person who tries in another way.
+// Also offered for an unreachable machine, which the user may be able to reach in another way.
 QList<ToolOffer> MachineAccess::waysTo(const Core::Machine &machine)
 {
     const Core::NodeName name = machine.name;
@@ -166,7 +166,7 @@ QList<ToolOffer> MachineAccess::waysTo(const Core::Machine &machine)
     return offers;
 }
 
-// Of a guest that two nodes run at once each has its own picture.
+// A guest that runs on two nodes at once has a console on each.
 QList<ToolOffer> MachineAccess::consolesOf(const Core::GuestView &guest)
 {
     const QString id = QString::number(guest.id);
@@ -211,7 +211,7 @@ QList<ToolOffer> MachineAccess::serialConsolesOf(const Core::NodeName &node, con
              whyNot.isEmpty() ? tr("No IPMI address is known for %1.").arg(node.text()) : whyNot,
              [] {}, tr("Serial console (BMC)")}};
 }
-// ---- what opens
+// ---- views
 
 Core::MachineTools *MachineAccess::tools() const
 {
@@ -219,7 +219,7 @@ Core::MachineTools *MachineAccess::tools() const
     return cluster ? cluster->source->machineTools() : nullptr;
 }
 
-// The view of the current cluster that is open already and is the one meant; null: none.
+// Raises and returns the matching open view of the current cluster; null if there is none.
 template <typename View, typename Is> View *MachineAccess::raised(Is is) const
 {
     for (const QPointer<QDialog> &view : m_views.values(m_clusters.currentName())) {

@@ -15,8 +15,8 @@ namespace Gui
 class ActionCenter;
 class Theme;
 
-// What can be looked at on the machines and guests of the current cluster beside their facts, and
-// changes nothing there: logs, consoles, terminals, records of a BMC, the diagnostic bundle.
+// The inspection tools for the machines and guests of the current cluster: logs, consoles,
+// terminals, BMC records and the diagnostic bundle. They change nothing on the machines.
 class MachineAccess : public QObject
 {
     Q_OBJECT
@@ -24,23 +24,23 @@ public:
     MachineAccess(const Theme &theme, const OpenClusters &clusters, const ActionCenter &center,
                   QWidget &window);
 
-    QList<ToolOffer> offersFor(const Subject &subject); // of a guest: also of its node
+    QList<ToolOffer> offersFor(const Subject &subject); // for a guest, includes its node's tools
     QList<ToolOffer> allOffers();
-    void saveBundle(); // for whoever helps from afar; asks where to
-    void close(const QString &cluster); // what is open, at once: its connections go next
+    void saveBundle(); // for remote support; asks for the file
+    void close(const QString &cluster); // closes its views at once, before its connections
 
 signals:
     void taskRequested(const QString &upid);
 
 private:
-    QString whyNot(const Core::NodeName &machine) const; // it cannot be asked; empty: it can
-    QString whyNoShell(const QString &whyNot) const; // the same where somebody could type
+    QString whyNot(const Core::NodeName &machine) const; // empty: it can be queried
+    QString whyNoShell(const QString &whyNot) const; // the same for interactive tools
     QList<ToolOffer> waysTo(const Core::Machine &machine);
     QList<ToolOffer> consolesOf(const Core::GuestView &guest);
     QList<ToolOffer> failedTaskOf(const Core::GuestView &guest);
     QList<ToolOffer> serialConsolesOf(const Core::NodeName &node, const QString &whyNot);
 
-    Core::MachineTools *tools() const; // null: nothing can be asked
+    Core::MachineTools *tools() const; // null: no tools are available
     template <typename View, typename Is> View *raised(Is is) const;
     void keep(QDialog *view);
     void showLog(const Core::NodeName &machine, Core::NodeLog log);
@@ -57,7 +57,7 @@ private:
     const OpenClusters &m_clusters;
     const ActionCenter &m_center;
     QWidget &m_window;
-    // By cluster. One of a kind and machine: a session takes few channels, and probes need theirs.
+    // By cluster. One view per kind and machine: a session has few channels, and probes need some.
     QMultiMap<QString, QPointer<QDialog>> m_views;
 };
 } // namespace Gui

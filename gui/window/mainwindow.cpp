@@ -39,7 +39,7 @@ namespace
 {
 const QString trainingId = QStringLiteral("training"); // panel of the exercises
 
-// Within the screen, with the frame that the desktop puts around it.
+// The initial size, which fits the screen together with the window frame.
 QSize firstSize(const QScreen &screen)
 {
     return QSize(1440, 900).boundedTo(screen.availableSize() - QSize(4, 32));
@@ -232,7 +232,7 @@ void MainWindow::setTrainingCluster(const QString &name)
     refresh();
 }
 
-// ---- what is shown
+// ---- pages
 
 QStringList MainWindow::panelIds()
 {
@@ -267,7 +267,7 @@ void MainWindow::refreshSelected()
 {
     m_commands->updateReasons();
     m_corner->showRole(m_center->role(currentCluster()));
-    if (m_clusters.current()) // else nobody sees the inspector
+    if (m_clusters.current()) // or the inspector would not be visible
         m_menus->fill(inspector(), m_selection.subject());
     for (RowButtons *buttons : std::as_const(m_rowButtons))
         m_menus->fill(*buttons, m_selection.subject());
@@ -347,7 +347,7 @@ QStringList MainWindow::drafts() const
     return m_page->configurations().drafts();
 }
 
-// ---- leaving
+// ---- closing
 
 void MainWindow::closeCurrent()
 {

@@ -36,16 +36,16 @@ class MainWindow : public QMainWindow
 public:
     explicit MainWindow(Theme &theme, QWidget *parent = nullptr);
 
-    // And makes it the current one. Without an engine nothing can be changed from the window.
+    // Adds a cluster and makes it current. Without `actions`, the window cannot change it.
     void addCluster(const QString &name, ClusterSource &source,
                     Core::ActionSource *actions = nullptr);
     void removeCluster(const QString &name);
     void setCurrentCluster(const QString &name); // empty or not open: the welcome page
-    void closeCurrent(); // asks first while something would be lost
+    void closeCurrent(); // asks first if work would be lost
     const QString &currentCluster() const { return m_clusters.currentName(); }
     ClusterSource *source() const; // of the current cluster; null: none
-    void setSetupChecks(const QString &name, Core::SetupChecks &checks); // lives until removal
-    void setTrainingCluster(const QString &name); // that the exercises are made on; empty: none
+    void setSetupChecks(const QString &name, Core::SetupChecks &checks); // kept until removal
+    void setTrainingCluster(const QString &name); // the cluster for the exercises; empty: none
 
     void showPanel(const QString &id);
     const QString &currentPanel() const { return m_page->pages().current(); }
@@ -81,18 +81,18 @@ signals:
     void currentClusterChanged(const QString &name);
 
 protected:
-    void closeEvent(QCloseEvent *event) override; // asks first while something would be lost
+    void closeEvent(QCloseEvent *event) override; // asks first if work would be lost
     void keyPressEvent(QKeyEvent *event) override; // Esc ends a simulation or a selection
 
 private:
     void buildFrame();
     void connectParts();
-    void connectSelected(); // what is offered on the selected thing
+    void connectSelected(); // the actions for the selected subject
     void retranslate();
-    void refresh(); // to the newest view of the current cluster
+    void refresh(); // from the latest view of the current cluster
     void refreshConnections();
     void refreshSidebar();
-    void refreshSelected(); // its facts, and what can be done
+    void refreshSelected(); // its facts and actions
 
     Theme &m_theme;
     const Core::SystemClock m_clock{};
@@ -105,14 +105,14 @@ private:
     MachineAccess *m_machines;
     ActionMenus *m_menus;
     WindowCommands *m_commands;
-    QStackedWidget *m_pages; // welcome, then a cluster
+    QStackedWidget *m_pages; // the welcome page, then the cluster page
     WelcomePage *m_welcome;
     ConnectionBar *m_connections;
     RoleMenu *m_roles;
     MenuCorner *m_corner;
-    QMenu *m_selected; // what can be done to it
+    QMenu *m_selected; // the actions for the selected subject
     WhyNotice *m_whyNotice;
     QList<RowButtons *> m_rowButtons;
-    bool m_leaving = false; // drafts and actions may be left
+    bool m_leaving = false; // the user agreed to abandon drafts and actions
 };
 } // namespace Gui

@@ -64,7 +64,7 @@ Tone OpenClusters::tone(const QString &name) const
     Tone tone = worse(toneOf(health.service.state), toneOf(health.data.state));
     if (const auto leading = cluster->monitor.leadingProblem())
         tone = worse(tone, toneOf(leading->problem.state)); // never milder than the banner
-    // What is not known of the next failure would hide that all is well now.
+    // An unknown Failover verdict is ignored: it would hide that the cluster is healthy now.
     return health.nextFailure.state == Core::VerdictState::Unknown
         ? tone
         : worse(tone, toneOf(health.nextFailure.state));

@@ -41,24 +41,24 @@ public:
     OpenCluster *find(const QString &name) const; // null: not open
     QStringList names() const;
     Tone tone(const QString &name) const; // the worst verdict
-    QString trouble(const QString &name) const; // that verdict in words; empty: all is well
+    QString trouble(const QString &name) const; // that verdict as text; empty if healthy
 
-    // the one that is shown; not open: none
+    // Sets the displayed cluster. A name that is not open selects none.
     void setCurrent(const QString &name) { m_current = find(name) ? name : QString(); }
     const QString &currentName() const { return m_current; }
     OpenCluster *current() const { return find(m_current); } // null: none
-    // The one that the exercises are made on; empty: none.
+    // Sets the cluster that the exercises run on; empty: none.
     void setTraining(const QString &name) { m_training = name; }
     OpenCluster *training() const { return find(m_training); } // null: it is not open
     bool isTraining() const { return !m_training.isEmpty() && m_current == m_training; }
 
-    static QString whyNone(); // that none is open, in words
+    static QString whyNone(); // the message that no cluster is open
     static QString whyRecorded();
-    QString whyNoTools() const; // why its machines cannot be looked at; empty: they can
+    QString whyNoTools() const; // why the machine tools are unavailable; empty if available
 
 signals:
     void listChanged();
-    void changed(const QString &name); // not when counters moved only
+    void changed(const QString &name); // not emitted if only counters changed
 
 private:
     std::vector<std::unique_ptr<OpenCluster>> m_clusters;

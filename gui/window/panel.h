@@ -16,11 +16,11 @@ struct PanelBadge {
     Tone tone = Tone::Neutral;
 };
 
-// Of a panel that is a table and nothing else.
+// Describes a panel that consists of a single table.
 struct PanelTable {
-    RowModel *(*rows)(QObject *parent) = nullptr; // null: the page makes its widget
-    const char *whenEmpty = nullptr; // source
-    int filling = -1; // the column that takes the room that the others leave
+    RowModel *(*rows)(QObject *parent) = nullptr; // null: the page creates its own widget
+    const char *whenEmpty = nullptr; // untranslated
+    int filling = -1; // the column that takes the remaining width
     SubjectKind buttonsFor = SubjectKind::Nothing;
 };
 
@@ -38,7 +38,7 @@ struct Panel {
     const char *tabOf = nullptr; // the id of the first tab of its page; null: it is the first
     const char *pageTitle = nullptr; // on a first tab; null: its own title
 
-    QString titleOn(const ClusterView &view) const; // translated, in the words of the stack
+    QString titleOn(const ClusterView &view) const; // translated, in the stack's terms
     bool appliesTo(const ClusterView &view) const; // to its type of cluster
     QString pageId() const { return tabOf ? QString::fromLatin1(tabOf) : id; }
     bool isTraining() const { return id == u"training"; } // only on the training cluster

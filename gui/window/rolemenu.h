@@ -11,7 +11,7 @@ namespace Gui
 class ActionCenter;
 class OpenClusters;
 
-// Who the person is in the current cluster.
+// Selects the user's role in the current cluster.
 class RoleMenu : public QMenu
 {
     Q_OBJECT

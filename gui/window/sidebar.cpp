@@ -85,7 +85,7 @@ private:
 // Changes the entries in place, because a list that is cleared loses its focus.
 void fill(QListWidget &list, const QList<SidebarEntry> &entries, const QString &current)
 {
-    const QSignalBlocker quiet(list); // the entry that becomes current here was not chosen
+    const QSignalBlocker quiet(list); // this selection is not a choice by the user
     while (list.count() > entries.size())
         delete list.takeItem(list.count() - 1);
     int chosen = -1;

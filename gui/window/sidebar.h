@@ -13,8 +13,8 @@ namespace Gui
 struct SidebarEntry {
     QString id;
     QString text;
-    QString icon = {}; // name in :/icons; empty: the sign of the tone
-    Tone tone = Tone::Neutral; // of the sign and the badge
+    QString icon = {}; // name in :/icons; empty: the tone's icon
+    Tone tone = Tone::Neutral; // for the icon and the badge
     QString badge = {}; // "85 %", "4"; may be empty
     QString toolTip = {};
 };

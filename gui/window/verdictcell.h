@@ -9,7 +9,7 @@
 
 namespace Gui
 {
-// One verdict on one line: sign, name, headline. A headline that does not fit wraps; it is never
+// One verdict on one line: icon, name, headline. A headline that does not fit wraps; it is never
 // elided. The reason is in the tooltip, and a click opens it with its evidence.
 class VerdictCell : public QAbstractButton
 {

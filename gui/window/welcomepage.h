@@ -12,7 +12,7 @@ class QPushButton;
 
 namespace Gui
 {
-// Two doors: the training cluster, or one's own; and the clusters that are known already.
+// Offers to open the training cluster or add a real one, and lists the known clusters.
 class WelcomePage : public QWidget
 {
     Q_OBJECT
@@ -20,7 +20,7 @@ public:
     explicit WelcomePage(QWidget *parent = nullptr);
     // Profile files; shown by their base name, opened by double click or Enter. Each has a menu.
     void setClusters(const QStringList &files);
-    // instead: what the first door leads to where the training cluster is not; empty: it is there.
+    // Describes the replacement for the training cluster where it cannot run; empty if it can.
     void setTrainingInstead(const QString &instead);
 
 signals:

@@ -12,7 +12,7 @@ namespace Gui
 namespace
 {
 constexpr int widestNotice = 560;
-constexpr int aboveTheEdge = 48; // the status bar, and some air
+constexpr int aboveTheEdge = 48; // the status bar and a margin
 constexpr std::chrono::milliseconds shortestRead{4000};
 constexpr std::chrono::milliseconds readPerLetter{60};
 } // namespace

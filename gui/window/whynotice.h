@@ -8,7 +8,8 @@
 
 namespace Gui
 {
-// Why a key did nothing: over the lower edge of the window until it was read or clicked away.
+// Explains why a shortcut did nothing. It overlays the bottom of the window until it times out or
+// is clicked.
 class WhyNotice : public ActionNotice
 {
     Q_OBJECT
@@ -22,6 +23,6 @@ protected:
 
 private:
     const Theme &m_theme;
-    QTimer m_read; // the time that takes
+    QTimer m_read; // the reading time
 };
 } // namespace Gui

@@ -17,10 +17,10 @@ namespace
 struct Spec {
     ActionId id;
     int menu; // index into menuNames
-    const char *text; // source
-    const char *keys; // portable
-    bool group = false; // a line stands above it
-    const char *context = "Gui::WindowActions"; // of the text
+    const char *text; // untranslated
+    const char *keys; // in portable text format
+    bool group = false; // has a separator above it
+    const char *context = "Gui::WindowActions"; // translation context
 };
 class Table
 {
@@ -110,7 +110,7 @@ WindowActions::WindowActions(QWidget *window) : QObject(window)
         auto *action = new QAction(this);
         action->setShortcut(QKeySequence(QString::fromLatin1(spec.keys)));
         action->setShortcutContext(Qt::WindowShortcut);
-        window->addAction(action); // its keys work with the menu bar hidden
+        window->addAction(action); // its shortcut works with the menu bar hidden
         m_actions.insert(int(spec.id), action);
         if (!action->shortcut().isEmpty())
             answerKeys(spec.id, *window);

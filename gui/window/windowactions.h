@@ -61,9 +61,10 @@ enum class ActionId : quint8 {
     About,
     FirstPanel, // the others follow: see actionOfPanel()
 };
-ActionId actionOfPanel(const QString &id); // brings it
+ActionId actionOfPanel(const QString &id); // the action that shows the panel
 
-// Every action of the window, from one table: menus, keys and the command palette cannot differ.
+// Every action of the window, built from one table so that menus, shortcuts and the command palette
+// stay consistent.
 class WindowActions : public QObject
 {
     Q_OBJECT
@@ -77,16 +78,16 @@ public:
     }
     void run(ActionId id); // emits refused() if the action is disabled
     void fill(QMenuBar &bar);
-    QMenu *actionMenu() const { return m_menus.value(2); } // what is done to the cluster
-    // Off with the reason as tool tip; an empty reason switches it on.
+    QMenu *actionMenu() const { return m_menus.value(2); } // the cluster actions
+    // Disables the action and shows the reason as its tooltip. An empty reason enables it.
     void setReason(ActionId id, const QString &whyNot);
-    // What a person should know of it while it can be used, as tool tip; empty: nothing.
+    // Sets the tooltip that the action has while it is enabled; empty: none.
     void setNote(ActionId id, const QString &note);
     void retranslate();
     QList<PaletteEntry> paletteEntries() const;
 
 signals:
-    // The keys of an action that is off were pressed: Qt itself says nothing then.
+    // The shortcut of a disabled action was pressed. Qt itself gives no feedback in that case.
     void refused(const QString &wish, const QString &whyNot);
 
 private:
@@ -95,7 +96,7 @@ private:
 
     QHash<int, QAction *> m_actions;
     QHash<int, QString> m_notes;
-    QHash<int, QShortcut *> m_refusals; // on while the action is off
+    QHash<int, QShortcut *> m_refusals; // enabled while the action is disabled
     QList<QMenu *> m_menus;
 };
 } // namespace Gui

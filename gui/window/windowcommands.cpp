@@ -33,7 +33,7 @@ namespace Gui
 {
 namespace
 {
-// That have keys of their own.
+// The verbs that have their own shortcuts.
 constexpr std::pair<ActionId, Core::VerbKind> verbs[]
     = {{ActionId::Migrate, Core::VerbKind::Migrate},
        {ActionId::Fence, Core::VerbKind::Fence},
@@ -171,7 +171,7 @@ void WindowCommands::connectHelp()
     m_actions.on(ActionId::Manual, *this, [this] {
         if (!m_manual)
             m_manual = new Manual(&m_window);
-        // at the chapter of the panel that was shown last
+        // Opens at the chapter of the current panel.
         m_manual->openAt(Manual::chapterOf(m_window.currentPanel()));
         showUntilClosed(m_manual);
         m_manual->raise();
@@ -214,7 +214,7 @@ void WindowCommands::exportPicture()
     });
 }
 
-// ---- what cannot run now says why
+// ---- reasons for disabled commands
 
 void WindowCommands::updateReasons() const
 {
@@ -256,7 +256,7 @@ void WindowCommands::updateReasons() const
         m_actions.setReason(id, whyNoReplacement(id, m_window.clusters()));
 }
 
-// These are of the picture that is.
+// These commands apply to the real topology, not to a simulation.
 void WindowCommands::updatePictureReasons() const
 {
     const QString reason = !m_window.clusters().current() ? OpenClusters::whyNone()
@@ -281,7 +281,7 @@ QString WindowCommands::whyNoProfile() const
 
 QString WindowCommands::whyNoExercise() const
 {
-    static const bool live = !Training::program().isEmpty(); // looked for once
+    static const bool live = !Training::program().isEmpty(); // looked up once
     if (m_window.clusters().isTraining())
         return {};
     return live ? tr("Open the training cluster first.")

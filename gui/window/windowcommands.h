@@ -12,13 +12,13 @@ class MachineAccess;
 class MainWindow;
 class Manual;
 
-// What the commands of the menus do, with the dialogs that they need for it, or why they cannot.
+// Implements the menu commands and their dialogs, and sets the reasons for disabled commands.
 class WindowCommands : public QObject
 {
     Q_OBJECT
 public:
     WindowCommands(MainWindow &window, ActionMenus &menus, MachineAccess &machines);
-    void updateReasons() const; // what cannot run now says why
+    void updateReasons() const; // disables unavailable commands, with a reason
 
 private:
     void connectClusters();
@@ -30,7 +30,7 @@ private:
     void chooseRecording();
     void exportPicture();
     void updatePictureReasons() const;
-    QString whyNoProfile() const; // to be changed
+    QString whyNoProfile() const; // why there is no profile to edit
     QString whyNoExercise() const;
     QString whyNotReconnect() const;
 
