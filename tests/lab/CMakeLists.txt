@@ -3,13 +3,13 @@
 if(WIN32) # the laboratory is POSIX only
     return()
 endif()
-# GCC 12 sees overlaps that are none in std::string's operator+ when it optimises (GCC bug 105651).
+# When optimizing, GCC 12 falsely reports overlaps in std::string's operator+ (GCC bug 105651).
 add_compile_options(
     $<$<AND:$<CXX_COMPILER_ID:GNU>,$<VERSION_LESS:$<CXX_COMPILER_VERSION>,13>>:-Wno-restrict>)
 
-# The training cluster links nothing of core/ and no Qt, so that the two can prove each other wrong.
+# The training cluster links neither core/ nor Qt, so that it is an independent check of core.
 set(CMAKE_AUTOMOC OFF)
-# The tests play hundreds of scenarios, which takes longer than optimizing the code does.
+# The tests run hundreds of scenarios, which takes longer than optimizing the code does.
 option(BINOME_OPTIMIZE_LAB "Optimize the training cluster in a debug build" ${BINOME_TOGETHER})
 
 file(GLOB mechanisms CONFIGURE_DEPENDS mechanisms/*.cpp mechanisms/*.h render/*.cpp render/*.h)
@@ -30,7 +30,7 @@ add_custom_command(
 
 # binome_lab_target(TARGET MECHANISMS): MECHANISMS is the library that has the precompiled header.
 function(binome_lab_target target mechanisms)
-    # Within a joint unit, a changed scenario would count only at the next build.
+    # In a unity build, a changed scenario would take effect only at the next build.
     file(RELATIVE_PATH alone ${CMAKE_SOURCE_DIR} ${catalog})
     binome_together(${target} ${alone})
     target_link_libraries(${target} PUBLIC project_options)
@@ -68,7 +68,7 @@ endif()
 add_executable(binome-lab-command ${command})
 binome_lab_target(binome-lab-command binome_labmech${plain})
 target_link_libraries(binome-lab-command PRIVATE binome_labcommon${plain})
-# It starts many times a second; loading the shared C++ library would be half of its life.
+# It starts many times a second; loading the shared C++ library would take half its run time.
 target_link_options(binome-lab-command PRIVATE -static-libstdc++ -static-libgcc)
 
 add_executable(binome-lab ${live})

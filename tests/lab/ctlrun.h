@@ -11,12 +11,12 @@
 
 namespace Testing
 {
-// One call of binomectl, as a script makes it.
+// The result of one non-interactive run of binomectl.
 struct CtlRun {
     int exit = -1;
     QByteArray out;
     QByteArray err;
-    // Why it ended so, at its end: QtTest cuts a message after some thousand characters.
+    // The end of the output, for failure messages. QtTest truncates a message that is too long.
     QByteArray told() const { return (out + err).right(900); }
     QJsonObject json() const { return QJsonDocument::fromJson(out).object(); }
 };
@@ -41,12 +41,12 @@ inline CtlRun ctl(const QStringList &arguments, const QString &stateHome = {})
         environment.insert(QStringLiteral("BINOME_DATA"), stateHome + QStringLiteral("/binome"));
     process.setProcessEnvironment(environment);
     process.start(Testing::program("binomectl"), arguments);
-    process.closeWriteChannel(); // nobody answers questions
+    process.closeWriteChannel(); // no input for prompts
     process.waitForFinished(120'000);
     return {exitCodeOf(process), process.readAllStandardOutput(), process.readAllStandardError()};
 }
 
-// An action as a script asks for it: the verb, then what it is about.
+// The arguments for a non-interactive action. `words` has the verb, then its target.
 inline QStringList actionWords(const OpenLab &lab, QStringList words)
 {
     const int verbs = words.constFirst() == QStringLiteral("conf") ? 2 : 1;
@@ -62,7 +62,7 @@ inline CtlRun act(const OpenLab &lab, const QStringList &words)
 }
 } // namespace Testing
 
-// One call, whose words are the failure's.
+// Checks the exit code of one run, and uses its output as the failure message.
 #define ENDED(run, code)                                                                           \
     do {                                                                                           \
         const Testing::CtlRun ended = run;                                                         \

@@ -18,7 +18,7 @@
 
 namespace Testing
 {
-// Somebody who sends a datagram to a guest's responder every 10 ms and notes how long it is silent.
+// Sends a datagram to a guest's responder every 10 ms and measures the gaps between replies.
 class GuestPing
 {
 public:
@@ -41,7 +41,7 @@ public:
         if (m_socket >= 0)
             ::close(m_socket);
     }
-    // Something came back after this call.
+    // Returns true if a reply arrives after this call.
     bool answers()
     {
         const long long before = m_heard;
@@ -59,7 +59,7 @@ private:
         m_socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
         const timeval wait{0, 10'000};
         ::setsockopt(m_socket, SOL_SOCKET, SO_RCVTIMEO, &wait, sizeof wait);
-        // Datagrams connect at once; one that does not stays silent, which is what is measured.
+        // A UDP connect is immediate. If it fails, that is measured as a lack of replies.
         static_cast<void>(::connect(m_socket, reinterpret_cast<const sockaddr *>(&to), sizeof to));
         m_thread = std::jthread([this](const std::stop_token &stop) { ping(stop); });
     }

@@ -9,7 +9,7 @@
 
 namespace Testing
 {
-// binomectl in the middle of an action, as another console.
+// Runs binomectl as a second console, so that a test can stop it in the middle of an action.
 class MidwayConsole
 {
 public:
@@ -19,7 +19,7 @@ public:
         m_process.start(Testing::program("binomectl"), actionWords(lab, words));
     }
     ~MidwayConsole() { died(); }
-    bool says(const QByteArray &line) // within a time
+    bool says(const QByteArray &line) // waits for the line, with a timeout
     {
         return OpenLab::within([&] {
                    m_said += m_process.readAll();
@@ -27,14 +27,14 @@ public:
                })
             && m_said.contains(line);
     }
-    bool died() // of it, not at its end
+    bool died() // true if killed, false if it had already exited
     {
         m_process.kill(); // SIGKILL
         m_process.waitForFinished(30'000);
         return m_process.state() == QProcess::NotRunning
             && m_process.exitStatus() == QProcess::CrashExit;
     }
-    // Ctrl+C; its exit code.
+    // Sends SIGINT and returns the exit code.
     int interrupted()
     {
         QProcess::execute(QStringLiteral("kill"),
@@ -50,7 +50,8 @@ private:
     QByteArray m_said;
 };
 
-// The newest action of the journal, once it says what the cluster showed at this start.
+// Waits until the newest audit log entry records the cluster state found at startup, and returns
+// it.
 inline std::optional<Core::JournalEntry> lookedUp(OpenLab &lab)
 {
     std::optional<Core::JournalEntry> found;

@@ -19,7 +19,7 @@ namespace Testing
 {
 constexpr int labPatience = 300'000; // ms
 
-// Generous: a deadline is for a test that would hang, figures belong to the benchmarks.
+// The timeout is generous: it only catches hangs. The benchmarks measure speed.
 inline Core::Outcome outcomeOf(const Core::ActionRunPtr &run)
 {
     static_cast<void>(QTest::qWaitFor([&] { return run->outcome().has_value(); }, labPatience));
@@ -55,8 +55,8 @@ inline void reportChangedPlan(const Core::ActionPlan &shown, const Core::ActionP
           told(shown).constData(), told(now).constData());
 }
 
-// The product on a laboratory of real sshd and ipmi_sim, ten times as fast as life; both are gone
-// with it.
+// A product session on a lab with real sshd and ipmi_sim, at ten times real speed. The destructor
+// closes both.
 class OpenLab
 {
 public:
@@ -66,7 +66,7 @@ public:
         lab({QStringLiteral("down")});
     }
 
-    // The laboratory runs and the session is open; said() says why not.
+    // Starts the lab and opens the session. On failure, said() has the reason.
     bool up(int bootSeconds = 20, int speed = 10) { return started(bootSeconds, speed) && open(); }
     bool started(int bootSeconds = 20, int speed = 10)
     {
@@ -86,9 +86,9 @@ public:
     void close() { m_session.reset(); }
     bool settled()
     {
-        return within([this] { return m_session->settled(); }); // a machine under load
+        return within([this] { return m_session->settled(); }); // allows for a loaded machine
     }
-    // A command of the laboratory; what it said is in said().
+    // Runs a lab command. Its output is available from said().
     bool lab(const QStringList &words)
     {
         QProcess process;
@@ -109,8 +109,8 @@ public:
         return snapshot()->machines.value(Core::NodeName(name));
     }
     Core::ContactState contact(const QString &name) { return machine(name).contact.state; }
-    // A machine does not answer any more, and its connection is given up, as by a person who does
-    // not wait for TCP.
+    // Drops the connection to an unresponsive machine, like a user who does not wait for the TCP
+    // timeout.
     bool gaveUp(const QString &name)
     {
         const bool silent = within([&] { return contact(name) != Core::ContactState::Connected; });
@@ -122,7 +122,7 @@ public:
     {
         return machine(node).bmc.value(Core::Observer(Core::Workstation()));
     }
-    // DRBD's connection of the first resource, as that node says it.
+    // The DRBD connection state of the first resource, as that node reports it.
     Core::DrbdConnection replication(const QString &node)
     {
         const auto drbd = machine(node).drbd.value.value_or(Core::DrbdStatus());
@@ -130,9 +130,10 @@ public:
             return Core::DrbdConnection::Unknown;
         return drbd.resources.first().peers.first().connection;
     }
-    // Generous: a deadline is for a test that would hang, figures belong to the benchmarks.
+    // The timeout is generous: it only catches hangs. The benchmarks measure speed.
     static bool within(const std::function<bool()> &so) { return QTest::qWaitFor(so, labPatience); }
-    // The same of what costs a process each time, as a word of the laboratory itself does.
+    // Like within(), but polls less often, for conditions that start a process such as a lab
+    // command.
     static bool labSays(const std::function<bool()> &so)
     {
         QDeadlineTimer rest(0);
@@ -144,7 +145,7 @@ public:
             return itIsSo;
         });
     }
-    // The same for what is read seldom: every question there is is put, and again after a while.
+    // Like within(), but refreshes all probes periodically, for values that are rarely polled.
     bool askedWithin(const std::function<bool()> &so)
     {
         QDeadlineTimer patience(0);
@@ -182,7 +183,7 @@ public:
         return run;
     }
     Core::Outcome done(const Core::Planner &planner) { return outcomeOf(underWay(planner)); }
-    // The newest story of the journal, once its end is written.
+    // Waits until the newest audit log entry has an outcome, and returns it.
     Core::JournalEntry story()
     {
         Core::JournalEntry newest;

@@ -4,10 +4,10 @@
 
 #include "tests/lab/openlab.h"
 
-// The laboratory before and after its cluster gets a quorum disk.
+// Helpers for tests that add a quorum disk to the lab's cluster.
 namespace Testing
 {
-// Started as a cluster of two nodes without the disk, which is there and has its label.
+// Starts a two-node cluster that does not use the quorum disk. The disk exists and is labelled.
 inline bool startedWithoutDisk(OpenLab &lab)
 {
     const auto set = [&lab](const char *key, const char *value) {
@@ -28,7 +28,7 @@ inline bool done(OpenLab &lab, const char *event, const QString &node)
     return lab.lab({QStringLiteral("do"), QString::fromLatin1(event), node});
 }
 
-// The quorate node that has the disk's vote, as it says itself; empty: none has.
+// Returns the quorate node that reports having the disk's vote, or an empty string.
 inline QString masterOfTheDisk(OpenLab &lab)
 {
     for (const QString &node : {QStringLiteral("node1"), QStringLiteral("node2")}) {
@@ -46,7 +46,7 @@ inline bool isQuorate(OpenLab &lab, const QString &node)
     return quorum.value && !quorum.error && quorum.value->quorate;
 }
 
-// qdiskd on both nodes, before anything is restarted; with master_wins one of them has its vote.
+// Starts qdiskd on both nodes, before any restart. With master_wins, one of them gets the vote.
 inline bool diskVotes(OpenLab &lab)
 {
     return done(lab, "qdiskd-start", QStringLiteral("node1"))
@@ -54,7 +54,7 @@ inline bool diskVotes(OpenLab &lab)
         && OpenLab::within([&] { return !masterOfTheDisk(lab).isEmpty(); });
 }
 
-// cman of a node stopped and started, until both nodes are quorate and the disk votes.
+// Restarts cman on a node, and waits until both nodes are quorate and the disk votes.
 inline bool cmanRestarted(OpenLab &lab, const QString &node)
 {
     return done(lab, "cman-stop", node) && OpenLab::within([&] { return !isQuorate(lab, node); })
@@ -64,7 +64,7 @@ inline bool cmanRestarted(OpenLab &lab, const QString &node)
            });
 }
 
-// Both nodes restarted in the order of the recipe: the master last, its vote moved before.
+// Restarts both nodes in the order of the recipe: the master last, after its vote has moved.
 inline bool restartedMasterLast(OpenLab &lab)
 {
     const QString master = masterOfTheDisk(lab);
@@ -76,8 +76,7 @@ inline bool restartedMasterLast(OpenLab &lab)
         && cmanRestarted(lab, master);
 }
 
-// Whether `clustat -f -x` of the master, as it was answered last, has the disk as a member that is
-// there.
+// Whether the master's latest `clustat -f -x` output lists the disk as an online member.
 inline bool clustatShowsTheDisk(OpenLab &lab)
 {
     return OpenLab::within([&] {

@@ -13,8 +13,8 @@
 #include <QJsonDocument>
 #include <QJsonObject>
 
-// Copies that go apart on a laboratory, and the plans that bring them together. What was lost and
-// what was kept is told by the laboratory, not by the nodes.
+// Helpers that cause a split brain on a lab and plan its repair. The lab, not the nodes, reports
+// which data was lost and which was kept.
 namespace Testing
 {
 inline const Core::NodeName node1(QStringLiteral("node1"));
@@ -22,7 +22,7 @@ inline const Core::NodeName node2(QStringLiteral("node2"));
 inline const Core::ResourceName r1(QStringLiteral("r1"));
 inline const Core::ResourceName r2(QStringLiteral("r2"));
 
-// What the victim wrote is given up by name, so that nothing is copied.
+// Explicitly discards the victim's volumes by name, so that no copy is saved.
 inline Core::RepairRequest losing(const Core::ResourceName &resource, const Core::NodeName &victim)
 {
     Core::RepairRequest request{.resource = resource, .victim = victim};
@@ -35,7 +35,7 @@ inline Core::RepairRequest losing(const Core::ResourceName &resource, const Core
 class SplitLab : public OpenLab
 {
 public:
-    // Nobody writes, so that a mark that changes is the repair's doing.
+    // Starts with no guest writes, so that only the repair can change a mark.
     bool quiet() { return up() && silenced(); }
     bool silenced()
     {
@@ -83,7 +83,7 @@ public:
         return good;
     }
 
-    // The console proved the split brain by itself, and knows what it needs for a plan.
+    // Waits until the console has detected the split brain and has the data needed for a plan.
     std::optional<Core::SplitBrain> seen(const Core::ResourceName &resource)
     {
         std::optional<Core::SplitBrain> brain;
@@ -115,7 +115,7 @@ public:
         return QFile::exists(QStringLiteral("%1/nodes/%2/var/run/qemu-server/%3.pid")
                                  .arg(folder(), node.text(), QString::number(guest)));
     }
-    // Creates it, on node2's data partition.
+    // Creates the folder on node2's data partition.
     QString copyFolder() const
     {
         QString path = folder() + QStringLiteral("/nodes/node2/var/lib/vz/saved");

@@ -27,7 +27,7 @@ Expected<void> ran(const Expected<CommandOutput> &output)
     return {};
 }
 
-// Waits for a connection state of the first resource, on pictures asked for by itself.
+// Requests snapshots until the first resource has that connection state.
 Expected<void> becomes(Shell &shell, DrbdConnection wanted)
 {
     do {
@@ -66,7 +66,7 @@ Step drbdadm(const QStringList &words, DrbdConnection wanted)
 }
 } // namespace
 
-// The action engine through a real sshd, on nodes whose commands answer as DRBD's do.
+// Tests the action engine through a real sshd, on nodes with simulated DRBD commands.
 class TstLabAction : public QObject
 {
     Q_OBJECT

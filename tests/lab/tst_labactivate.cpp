@@ -11,8 +11,8 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// A new cluster.conf on a cluster that answers as the real one: written, validated, activated and
-// seen on both nodes; or refused with everything as it was.
+// Tests the activation of a new cluster.conf on the simulated cluster. It is either written,
+// validated, activated and confirmed on both nodes, or refused without any change.
 class TstLabActivate : public QObject
 {
     Q_OBJECT
@@ -29,7 +29,7 @@ private slots:
 
 private:
     static QByteArray fileOf(const OpenLab &lab, const QString &node, const QString &name);
-    // The committed file with that replaced, and its version raised when wished, in a file.
+    // Writes a copy of the committed file with one replacement and, if `raised`, a higher version.
     static QString changed(const OpenLab &lab, const QByteArray &from, const QByteArray &to,
                            bool raised = true);
     static CtlRun activate(const OpenLab &lab, const QString &file, const QStringList &more);
@@ -97,7 +97,7 @@ void TstLabActivate::planAloneChangesNothing()
     const CtlRun run = activate(lab, changed(lab, {}, {}), {u"--plan"_s});
     QVERIFY2(run.exit == 0, run.told().constData());
     QVERIFY(run.out.contains("pvesh create /cluster/ha/changes"));
-    QVERIFY(!run.out.contains("point of no return")); // the file before may be activated again
+    QVERIFY(!run.out.contains("point of no return")); // the previous file can be restored
     QCOMPARE(fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf"_s), before);
     QVERIFY(fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf.new"_s).isEmpty());
 }
@@ -146,7 +146,7 @@ void TstLabActivate::withoutQuorumNothingIsWritten()
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
     const QString file = changed(lab, {}, {});
-    QVERIFY(lab.settled()); // before: what has gone silent is waited for
+    QVERIFY(lab.settled()); // before the fault: it waits for silent machines
     QVERIFY2(lab.lab({u"do"_s, u"power-cut"_s, u"quorum"_s}), lab.said().constData());
     QVERIFY2(lab.lab({u"do"_s, u"power-cut"_s, u"node2"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] {

@@ -46,7 +46,7 @@ int firstStepOf(EffectKind kind, const ActionPlan &plan)
     return int(step - plan.steps.begin());
 }
 
-// Before the first step of that kind runs, the replication cable is out, and both sides know it.
+// Cuts the replication link before the first step of that kind, and waits until both sides notice.
 Planner cutBefore(EffectKind kind, const QString &folder)
 {
     return [kind, folder](const ClusterSnapshot &now) {
@@ -77,8 +77,8 @@ bool ranOn(const JournalEntry &story, const NodeName &node, const QString &words
 }
 } // namespace
 
-// What can be wrong when two copies went apart, and during their repair. Nothing may be thrown away
-// but by the plan that was confirmed, and the journal tells what happened.
+// Tests faults during a split brain and its repair. Only the confirmed plan may discard data, and
+// the audit log must record what happened.
 class TstLabApart : public QObject
 {
     Q_OBJECT
@@ -96,7 +96,7 @@ private slots:
     void cleanupTestCase() { m_cut.reset(); }
 
 private:
-    // The sides of r1 went on alone; what is on them afterwards.
+    // The content of both sides of r1 after they have diverged.
     struct Before {
         QJsonArray kept, lost;
     };
@@ -114,13 +114,13 @@ private:
     {
         return lab.marks(r1, node1) == before.kept && lab.marks(r1, node2) == before.lost;
     }
-    std::unique_ptr<SplitLab> m_cut; // the one whose link is cut again and again
+    std::unique_ptr<SplitLab> m_cut; // shared by the rows that cut the link
 };
 
 void TstLabApart::theLinkMayBeCutAtEachStep_data()
 {
     QTest::addColumn<EffectKind>("kind");
-    QTest::addColumn<bool>("ends"); // otherwise it stops, and is run again once the link is back
+    QTest::addColumn<bool>("ends"); // if false, it stops and is rerun when the link is back
     QTest::newRow("test the link") << EffectKind::Check << false;
     QTest::newRow("record the repair") << EffectKind::Record << true;
     QTest::newRow("secondary") << EffectKind::Demote << true;
@@ -145,7 +145,7 @@ void TstLabApart::theLinkMayBeCutAtEachStep()
     QVERIFY(OpenLab::within(
         [&] { return run->outcome() || (ends && isWaitingForPeer(*lab.snapshot())); }));
     if (kind != EffectKind::Promote)
-        QVERIFY(untouched(lab, *before)); // nothing is gone while the two cannot talk
+        QVERIFY(untouched(lab, *before)); // no data is lost while disconnected
     QVERIFY(lab.lab({u"heal"_s, u"drbd"_s}));
     const Outcome outcome = outcomeOf(run);
     const JournalEntry story = lab.story();
@@ -174,8 +174,8 @@ void TstLabApart::aSecondSplitDuringTheRepairEndsIt()
         return run->outcome() || lab.replication(u"node2"_s) == DrbdConnection::SyncTarget;
     }));
     if (run->outcome())
-        DONE(*run->outcome()); // says why it ended too early
-    // Another resource goes apart meanwhile, and somebody forces the target of this one.
+        DONE(*run->outcome()); // reports why it ended early
+    // Meanwhile another resource diverges, and this one's target is forced to Primary.
     QVERIFY(lab.split(r2, 4096, 8192));
     const QJsonArray first = lab.marks(r2, node1);
     const QJsonArray second = lab.marks(r2, node2);
@@ -188,7 +188,7 @@ void TstLabApart::aSecondSplitDuringTheRepairEndsIt()
     QVERIFY(outcome.error && outcome.error->detail.isEmpty());
     const JournalEntry story = lab.story();
     QCOMPARE(story.outcome->kind, OutcomeKind::NotConfirmed);
-    // Proven anew, offered anew, and not repaired by itself.
+    // The split brain is detected and offered again, but not repaired automatically.
     const auto again = lab.seen(r1);
     QVERIFY(again);
     QCOMPARE(lab.marks(r1, node1), before->kept);
@@ -221,7 +221,7 @@ void TstLabApart::aSilentSideIsNeverSacrificed()
     QVERIFY(keptOnly(lab, *before));
 }
 
-// DRBD notices a cut after 10.5 s while guests write; until then one side says Connected.
+// With guest writes, DRBD detects a cut after 10.5 s. Until then one side reports Connected.
 void TstLabApart::sidesThatDisagreeAreNotRepaired()
 {
     SplitLab lab;
@@ -368,7 +368,7 @@ void TstLabApart::aCounterThatWrapsIsNoJump()
     QVERIFY(OpenLab::within([&] { return written() > wrap / 2; }));
     lab.session().keepHistory();
     const qint64 from = QDateTime::currentSecsSinceEpoch();
-    QVERIFY(lab.event(u"set guest-write-rate 100:512"_s)); // ten times as fast as life: 5 MiB/s
+    QVERIFY(lab.event(u"set guest-write-rate 100:512"_s)); // 5 MiB/s at tenfold speed
     QVERIFY(OpenLab::within([&] { return written() < wrap / 2; }));
     HistoryQuery query;
     for (const Quantity quantity : {Quantity::DiskWritten, Quantity::NetworkSent})

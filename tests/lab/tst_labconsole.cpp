@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// A VNC viewer, as far as one picture.
+// A minimal VNC viewer that reads one frame.
 struct Viewer {
     bool read(qsizetype size)
     {
@@ -34,7 +34,7 @@ struct Viewer {
         got.remove(0, size);
         return bytes;
     }
-    // 0: let in; 1: not; anything else: it came to nothing.
+    // Returns 0 if the password is accepted, 1 if it is rejected, and another value on an error.
     int logIn(quint16 port, const QByteArray &password)
     {
         socket.connectToHost(u"127.0.0.1"_s, port);
@@ -51,7 +51,7 @@ struct Viewer {
         const QByteArray result = take(4);
         return result.size() == 4 ? result[3] : -4;
     }
-    // The rectangle's pixels, red of each.
+    // Returns the red component of each pixel of the rectangle.
     QByteArray picture()
     {
         socket.write("\1");
@@ -82,7 +82,7 @@ QByteArray ofProcess(const QString &process, const QString &what)
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
 
-// Of every process, or of those that `folder` stands in the environment of: a laboratory's.
+// The command lines of all processes, or of a lab's: those with `folder` in their environment.
 QByteArray commandLines(const QString &folder = {})
 {
     QByteArray all;
@@ -106,7 +106,7 @@ bool isInAFile(const QString &folder, const QByteArray &words)
 }
 } // namespace
 
-// The console of a guest, from a viewer through a real sshd to qm of the node.
+// Tests a guest's console, from a viewer through a real sshd to qm on the node.
 class TstLabConsole : public QObject
 {
     Q_OBJECT
@@ -158,7 +158,7 @@ void TstLabConsole::aViewerSeesTheGuest()
     QCOMPARE(viewer.name, QByteArray("guest 100"));
     QCOMPARE(viewer.width, 3 * 4 * 8);
     QCOMPARE(picture.size(), viewer.width * viewer.height);
-    // The first digit is a 1: its upper left block dark, the one beside it lit.
+    // The first digit is a 1: its upper left block is dark and the next one is lit.
     QCOMPARE(picture[0], '\0');
     QCOMPARE(picture[8], '\xff');
     QVERIFY(!commandLines().contains(password));

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Where somebody reaches the guest.
+// The address at which the guest responds.
 QMap<int, GuestCalls::Place> placeOf(OpenLab &lab, int vmid)
 {
     lab.lab({u"status"_s, u"--json"_s});
@@ -31,7 +31,7 @@ QMap<int, GuestCalls::Place> placeOf(OpenLab &lab, int vmid)
 }
 } // namespace
 
-// The failover tested as on a real cluster: over SSH, by a real IPMI session.
+// Tests the failover drill as on a real cluster, over SSH and a real IPMI session.
 class TstLabDrill : public QObject
 {
     Q_OBJECT
@@ -95,7 +95,7 @@ void TstLabDrill::aNodeWithoutItsNetworkComesBackToo()
     QVERIFY2(lab.said().contains("node2: eth0 down"), lab.said().constData());
 }
 
-// One call has no picture of its own yet, and the plan asks for all of it.
+// A single binomectl run starts without a snapshot, and the plan needs a complete one.
 void TstLabDrill::aScriptTriesThePathsOfFencingFirst()
 {
     OpenLab lab;

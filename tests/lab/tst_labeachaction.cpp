@@ -19,9 +19,9 @@ namespace
 struct Deed {
     ActionPlan (*plan)(const Verb &, const ClusterSnapshot &);
     VerbKind kind;
-    int vmid; // 0: of node2
-    QString before, after; // expressions for what the laboratory itself tells
-    QString link = u"ssh:node2"_s; // without which it cannot begin
+    int vmid; // 0: the action targets node2
+    QString before, after; // patterns for the lab's own facts
+    QString link = u"ssh:node2"_s; // the link that the action needs to start
 };
 
 Planner plannerOf(const Deed &deed)
@@ -33,7 +33,7 @@ Planner plannerOf(const Deed &deed)
     return [verb, plan = deed.plan](const ClusterSnapshot &now) { return plan(verb, now); };
 }
 
-// What this program sent first to a machine by SSH, and to which.
+// Records the machine that an action sends its first SSH command to.
 class FirstWord : public QObject
 {
 public:
@@ -45,7 +45,7 @@ public:
                 if (to.isEmpty() && line.startsWith(u"node") && line.indexOf(u'#') == 5)
                     to = line.left(5);
             });
-            // Who wants to stop what cannot be stopped changes nothing.
+            // Cancelling a step that is not cancellable must have no effect.
             connect(run.get(), &ActionRun::stepBegan, this, [one = run.get()] {
                 if (!one->cancellable())
                     one->cancel();
@@ -56,8 +56,8 @@ public:
 };
 } // namespace
 
-// Each action that stops or starts something: stopped before it began, the link lost before, and
-// lost while it runs. The laboratory tells whether what is said of it is true.
+// Tests each action that stops or starts something: cancelled before it begins, with the link lost
+// beforehand, and with the link lost while it runs. The outcome is checked against the lab's state.
 class TstLabEachAction : public QObject
 {
     Q_OBJECT
@@ -105,10 +105,10 @@ void TstLabEachAction::refusedWithoutLink(OpenLab &lab, const Deed &deed, const 
     QVERIFY2(outcome.kind == OutcomeKind::Refused, why(outcome).constData());
     QVERIFY2(shows(lab, deed.before), lab.said().constData());
     QVERIFY2(lab.lab({u"heal"_s, deed.link}), lab.said().constData());
-    lab.session().reconnect(NodeName(u"node2"_s)); // as one who does not wait for TCP
+    lab.session().reconnect(NodeName(u"node2"_s)); // skips the TCP timeout
 }
 
-// Nobody knows yet: the action itself finds it out, and has to wait for answers that do not come.
+// The link loss is still undetected, so the action has to discover it by timing out.
 void TstLabEachAction::linkLostUnseen(OpenLab &lab, const Deed &deed)
 {
     const Planner planner = plannerOf(deed);
@@ -118,7 +118,7 @@ void TstLabEachAction::linkLostUnseen(OpenLab &lab, const Deed &deed)
     refusedWithoutLink(lab, deed, shown);
 }
 
-// The plan stands on the screen while the link is lost, and is confirmed all the same.
+// The link is lost while the plan is displayed, and the plan is confirmed anyway.
 void TstLabEachAction::linkLostBefore(OpenLab &lab, const Deed &deed)
 {
     const Planner planner = plannerOf(deed);
@@ -189,7 +189,7 @@ void TstLabEachAction::ofAService()
          {planService, VerbKind::EnableService, 102, stopped, there}});
 }
 
-// Both nodes can give and see what changes nothing but a word of rgmanager's.
+// Freezing only changes a flag in rgmanager, so either node can run and verify it.
 void TstLabEachAction::ofAFrozenAndAFailedService()
 {
     OpenLab lab;
@@ -205,7 +205,7 @@ void TstLabEachAction::ofAFrozenAndAFailedService()
     QVERIFY2(lab.lab({u"do"_s, u"service-stop-fails"_s, u"102"_s}), lab.said().constData());
     const Outcome stuck = lab.done(plannerOf({planService, VerbKind::DisableService, 102, {}, {}}));
     QVERIFY2(stuck.kind == OutcomeKind::Failed, why(stuck).constData());
-    DONE(lab.done(plannerOf({planGuest, VerbKind::StopGuest, 102, {}, {}}))); // what it left
+    DONE(lab.done(plannerOf({planGuest, VerbKind::StopGuest, 102, {}, {}}))); // still running
     tried(lab,
           {planService, VerbKind::RecoverService, 102, u"pvevm:102 failed"_s, u"pvevm:102 start"_s},
           {cancelledAtOnce, linkLostBefore, linkLostMeanwhile});
@@ -229,8 +229,8 @@ void TstLabEachAction::ofBothNodes()
          {planBothNodes, VerbKind::ColdStart, 0, off, up, u"ipmi:node2"_s}});
 }
 
-// The way to the BMC is lost in the moment of the order: the node shows whether it came through,
-// and nobody gives it a second time but a person.
+// The link to the BMC is lost as the command is sent. The node's state shows whether it arrived,
+// and it is never resent automatically.
 void TstLabEachAction::bmcLostMeanwhile(OpenLab &lab, const Deed &deed)
 {
     const ActionRunPtr run = lab.underWay(plannerOf(deed));
@@ -240,7 +240,7 @@ void TstLabEachAction::bmcLostMeanwhile(OpenLab &lab, const Deed &deed)
     QVERIFY2(lab.lab({u"cut"_s, deed.link}), lab.said().constData());
     QVERIFY(OpenLab::within([&] { return unseen || run->outcome(); }));
     QVERIFY2(lab.lab({u"heal"_s, deed.link}), lab.said().constData());
-    if (shows(lab, deed.before)) { // what would be waited for does not come
+    if (shows(lab, deed.before)) { // the expected state will never come
         QVERIFY(OpenLab::within([&] { return run->cancellable() || run->outcome(); }));
         run->cancel();
     }
@@ -250,8 +250,8 @@ void TstLabEachAction::bmcLostMeanwhile(OpenLab &lab, const Deed &deed)
         QVERIFY2(shows(lab, deed.after), lab.said().constData());
         return;
     }
-    // Failed: it was lost before the order had left. Not confirmed: nobody knows, and on a slow
-    // machine the BMC obeys after the call for it to end.
+    // Failed: the link was lost before the command was sent. NotConfirmed: the result is unknown,
+    // and on a slow machine the BMC may act after the cancellation.
     QVERIFY2(outcome.kind == OutcomeKind::NotConfirmed || outcome.kind == OutcomeKind::Failed,
              why(outcome).constData());
     if (outcome.kind == OutcomeKind::NotConfirmed && !shows(lab, deed.before)) {

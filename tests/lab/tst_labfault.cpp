@@ -34,7 +34,7 @@ Planner relocating(int vmid)
 }
 } // namespace
 
-// What goes wrong in the middle, and what is told of it then.
+// Tests faults in the middle of an action, and how they are reported.
 class TstLabFault : public QObject
 {
     Q_OBJECT
@@ -52,7 +52,7 @@ private slots:
     void theLinkOfAServiceComesBack();
 };
 
-// The guest goes on where it was, in nobody's lock, and may be moved again.
+// The guest keeps running on its source, unlocked, and can be migrated again.
 void TstLabFault::calledBackInTime()
 {
     OpenLab lab;
@@ -64,7 +64,7 @@ void TstLabFault::calledBackInTime()
     const ActionRunPtr run = lab.session().actions().run(migrating(103), plan, {});
     QVERIFY(OpenLab::within([&] { return run->recallable(); }));
     QVERIFY(!run->cancellable());
-    run->recall(); // perhaps before QEMU copies: it waits for that
+    run->recall(); // if QEMU is not copying yet, the cancel waits
     const Outcome outcome = outcomeOf(run);
     QVERIFY2(outcome.kind == OutcomeKind::Cancelled,
              outcome.error ? qPrintable(logText(outcome.error->what)) : "it went through");
@@ -171,7 +171,7 @@ void TstLabFault::emptyingStopsBetweenTwoGuests()
     QVERIFY2(lab.said().contains("101     running node1"), lab.said().constData());
 }
 
-// What was moved stays moved; the node stays in the cluster.
+// Guests that have already moved stay on the target, and the node stays in the cluster.
 void TstLabFault::maintenanceStopsBetweenTwoGuests()
 {
     OpenLab lab;
@@ -229,20 +229,20 @@ void TstLabFault::theLinkWasLostBefore()
 void TstLabFault::theLinkIsLostOnTheWay()
 {
     OpenLab lab;
-    QVERIFY2(lab.up(20, 1), lab.said().constData()); // slow enough to be in its middle
+    QVERIFY2(lab.up(20, 1), lab.said().constData()); // slow enough to interrupt
     QVERIFY(lab.settled());
     const ActionPlan plan = migrating(103)(*lab.snapshot());
     const ActionRunPtr run = lab.session().actions().run(migrating(103), plan, {});
     QVERIFY(OpenLab::within([&] { return run->step() == 1; }));
     QVERIFY(!run->cancellable());
-    QVERIFY2(lab.lab({u"power-cut"_s, u"node2"_s}), lab.said().constData()); // its source
+    QVERIFY2(lab.lab({u"power-cut"_s, u"node2"_s}), lab.said().constData()); // the source
     const Outcome outcome = outcomeOf(run);
     QVERIFY2(outcome.kind == OutcomeKind::NotConfirmed || outcome.kind == OutcomeKind::Failed,
              qPrintable(QString::number(int(outcome.kind))));
     QVERIFY(outcome.error.has_value());
 }
 
-// The migration goes on there meanwhile; the word to QEMU leaves once the link is back.
+// The migration continues meanwhile. The cancel is sent to QEMU once the link is back.
 void TstLabFault::theLinkIsLostBeforeItIsCalledBack()
 {
     OpenLab lab;
@@ -255,7 +255,7 @@ void TstLabFault::theLinkIsLostBeforeItIsCalledBack()
     bool copies = false;
     connect(run.get(), &ActionRun::progressed, this, [&] { copies = true; });
     QVERIFY(OpenLab::within([&] { return copies; }));
-    QVERIFY2(lab.lab({u"cut"_s, u"ssh:node2"_s}), lab.said().constData()); // its source
+    QVERIFY2(lab.lab({u"cut"_s, u"ssh:node2"_s}), lab.said().constData()); // the source
     run->recall();
     QVERIFY(OpenLab::within([&] { return lab.contact(u"node2"_s) == ContactState::Lost; }));
     QVERIFY(!run->outcome());
@@ -278,7 +278,7 @@ void TstLabFault::theLinkOfAServiceComesBack()
     connect(run.get(), &ActionRun::output, this,
             [&](int, const QString &line) { sent = sent || line.contains(u"clusvcadm -r"); });
     QVERIFY(OpenLab::within([&] { return sent; }));
-    QVERIFY2(lab.lab({u"cut"_s, u"ssh:node1"_s}), lab.said().constData()); // where it was sent
+    QVERIFY2(lab.lab({u"cut"_s, u"ssh:node1"_s}), lab.said().constData()); // it runs the command
     QVERIFY(OpenLab::within([&] { return lab.contact(u"node1"_s) != ContactState::Connected; }));
     QVERIFY(!run->outcome());
     QVERIFY2(lab.lab({u"heal"_s, u"ssh:node1"_s}), lab.said().constData());

@@ -14,7 +14,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// Fencing and power on a cluster that answers as the real one, with a real IPMI session.
+// Tests fencing and power control on the simulated cluster, with a real IPMI session.
 class TstLabFence : public QObject
 {
     Q_OBJECT
@@ -27,7 +27,8 @@ private slots:
     void powerIsToldByBothWays();
 
 private:
-    // By the session that is open, which knows already who does not answer. Empty: done, and seen.
+    // Runs the action in the open session, which already knows which machines are unreachable.
+    // Returns an empty string if it succeeded and was verified.
     static QString acted(OpenLab &lab, VerbKind kind, int vmid);
 };
 
@@ -64,7 +65,7 @@ void TstLabFence::fencedNodeStaysOffAndIsSwitchedOn()
     const CtlRun fenced = act(lab, {u"fence"_s, u"node1"_s});
     QVERIFY2(fenced.exit == 0, fenced.told().constData());
     QVERIFY(fenced.out.contains("Check via its BMC that node1 is powered off"));
-    // The guests of the other node are at hand meanwhile: a plain one, and one under HA.
+    // Meanwhile the other node's guests can still be managed, with or without HA.
     QVERIFY(OpenLab::within([&] { return !nodesOff(*lab.snapshot()).isEmpty(); }));
     QCOMPARE(acted(lab, VerbKind::ShutdownGuest, 103), QString());
     QCOMPARE(acted(lab, VerbKind::StartGuest, 103), QString());
@@ -87,7 +88,7 @@ void TstLabFence::lastQuorumIsKept()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
-    QVERIFY(lab.settled()); // before: what has gone silent is waited for
+    QVERIFY(lab.settled()); // before the fault: it waits for silent machines
     QVERIFY2(lab.lab({u"do"_s, u"power-cut"_s, u"quorum"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] {
         const auto &quorum = lab.machine(u"node1"_s).quorum;

@@ -7,8 +7,8 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// The program is ended in the middle of an action. After SIGKILL the next start looks up on the
-// cluster what became of it.
+// Tests ending the program in the middle of an action. After SIGKILL, the next start checks the
+// action's result on the cluster.
 class TstLabKilled : public QObject
 {
     Q_OBJECT
@@ -46,7 +46,7 @@ void TstLabKilled::killedInTheMiddleOfAFence()
         [&] { return lab.lab({u"status"_s}) && lab.said().contains("node2   off"); }));
     QVERIFY2(console.died(), console.said().constData());
     QVERIFY(lab.open());
-    std::optional<MemberState> then; // as node1 told when it was looked up
+    std::optional<MemberState> then; // as node1 reported it at the check
     connect(&lab.session().actions(), &ActionRunner::lookedUp, this, [&] {
         for (const Member &member : lab.machine(u"node1"_s).members.value.value_or(Members())) {
             if (member.name.text() == u"node2"_s)
@@ -78,7 +78,7 @@ void TstLabKilled::killedInTheMiddleOfAMigration()
     QCOMPARE(entry->outcome->step, 1);
     const QString truth = logText(entry->lines.constLast().message);
     QVERIFY2(truth.startsWith(u"guest 103 is running on node"_s), qPrintable(truth));
-    // Wherever it is now, it runs once.
+    // The guest runs on exactly one node.
     QVERIFY(OpenLab::within([&] {
         const auto one = lab.machine(u"node1"_s).running;
         const auto two = lab.machine(u"node2"_s).running;
@@ -92,7 +92,7 @@ void TstLabKilled::killedInTheMiddleOfAnAcknowledgement()
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
     QVERIFY(lab.settled());
-    // With its power the BMC dies too: fenced tries for ever, and listens between two attempts.
+    // The BMC loses power too. fenced retries forever, and accepts an override between attempts.
     QVERIFY2(lab.lab({u"power-cut"_s, u"node2"_s, u"--with-bmc"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] {
         const auto domain = lab.machine(u"node1"_s).fenceDomain;
@@ -141,11 +141,11 @@ void TstLabKilled::killedInTheMiddleOfLoweringVotes()
 
 void TstLabKilled::killedInTheMiddle_data()
 {
-    QTest::addColumn<QStringList>("before"); // what happens to the laboratory, or nothing
+    QTest::addColumn<QStringList>("before"); // a lab command to run first, if any
     QTest::addColumn<QStringList>("words");
-    QTest::addColumn<QByteArray>("line"); // that it says when it is killed
+    QTest::addColumn<QByteArray>("line"); // it is killed after this output
     QTest::addColumn<int>("step");
-    QTest::addColumn<QStringList>("truth"); // all of it is told
+    QTest::addColumn<QStringList>("truth"); // all must be reported
     const QStringList nothing;
     QTest::newRow("relocate") << nothing << QStringList{u"ha"_s, u"relocate"_s, u"100"_s}
                               << QByteArray("\n1. Relocate pvevm:100") << 0
@@ -203,8 +203,8 @@ void TstLabKilled::killedInTheMiddle()
     const QString told = logText(entry->lines.constLast().message);
     for (const QString &part : truth)
         QVERIFY2(told.contains(part), qPrintable(told));
-    // Wherever it is now, it runs once: the two nodes are not read in the same instant, and what
-    // was sent may go on meanwhile.
+    // The guest runs on exactly one node. Poll, because the nodes are read at different times and a
+    // command that was sent may still be running.
     QVERIFY(OpenLab::within([&] {
         const auto one = lab.machine(u"node1"_s).running.value.value_or(RunningGuests());
         const auto two = lab.machine(u"node2"_s).running.value.value_or(RunningGuests());

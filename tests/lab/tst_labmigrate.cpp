@@ -9,7 +9,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// Guests that move, start and stop on a cluster that answers as the real one.
+// Tests migrating, starting and stopping guests on the simulated cluster.
 class TstLabMigrate : public QObject
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ void TstLabMigrate::haGuestGoesAndComesBackAlive()
     QVERIFY2(there.out.contains(", downtime "), there.out.constData());
     const CtlRun back = act(lab, {u"migrate"_s, u"100"_s, u"node1"_s});
     ENDED(back, 0);
-    // The lab hands over within 0.1 s and 130 ms more, in a tenth of that time.
+    // The simulated handover takes at most 0.1 s plus 130 ms, at tenfold speed.
     QVERIFY2(ping.answers(), "the guest is gone");
     qInfo("longest silence of guest 100 as seen from outside: %lld ms", ping.longestSilence());
     QVERIFY(ping.longestSilence() < 2000);
@@ -45,7 +45,7 @@ void TstLabMigrate::plainGuestGoesByQmAndALockedOneStays()
     QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s, u"backup"_s}));
     const CtlRun locked = act(lab, {u"migrate"_s, u"103"_s});
-    QVERIFY2(locked.exit == 77, locked.told().constData()); // told by the plan, before anybody asks
+    QVERIFY2(locked.exit == 77, locked.told().constData()); // blocked by the plan's checks
     QVERIFY2(locked.out.contains("is locked (backup)"), locked.out.constData());
     QVERIFY2(locked.out.contains("qm unlock 103"), locked.out.constData());
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s}));
@@ -83,7 +83,7 @@ void TstLabMigrate::aServiceIsRelocatedFrozenAndRecovered()
     QVERIFY(lab.lab({u"do"_s, u"service-stop-fails"_s, u"100"_s}));
     const CtlRun stuck = act(lab, {u"ha"_s, u"disable"_s, u"100"_s});
     QVERIFY2(stuck.exit == 1, stuck.told().constData());
-    const CtlRun runs = act(lab, {u"ha"_s, u"recover"_s, u"100"_s}); // a process of it is left
+    const CtlRun runs = act(lab, {u"ha"_s, u"recover"_s, u"100"_s}); // its process still runs
     QVERIFY2(runs.exit == 77, runs.told().constData());
     ENDED(act(lab, {u"ha"_s, u"stop"_s, u"100"_s}), 0);
     ENDED(act(lab, {u"ha"_s, u"recover"_s, u"100"_s}), 0);

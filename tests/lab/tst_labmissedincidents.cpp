@@ -32,7 +32,7 @@ QList<IncidentRecord> incidentsOfType(OpenLab &lab, IncidentType type)
     return records;
 }
 
-// The problems of a read that is requested now.
+// Reads the logs again and returns the errors.
 QList<Error> readLogsAgain(OpenLab &lab)
 {
     std::optional<QList<Error>> unread;

@@ -16,7 +16,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// A node out of the cluster and back, down and up, on machines whose daemons behave.
+// Tests taking a node out of the cluster and back, and down and up, with healthy daemons.
 class TstLabNode : public QObject
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ void TstLabNode::maintenanceAndBackWithTheGuestsAlive()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
-    GuestPing ping(lab, 102); // at home on node2
+    GuestPing ping(lab, 102); // normally on node2
     QVERIFY(ping.answers());
     const CtlRun out = act(lab, {u"node"_s, u"maintenance"_s, u"node2"_s});
     ENDED(out, 0);
@@ -46,7 +46,7 @@ void TstLabNode::maintenanceAndBackWithTheGuestsAlive()
         return gone != members.cend() && gone->state != MemberState::Member
             && lab.machine(u"node1"_s).running.value->ids == QList<int>({100, 101, 102, 103});
     }));
-    QCOMPARE(lab.machine(u"node1"_s).fenceDomain.value->victimCount, 0); // nobody takes it for dead
+    QCOMPARE(lab.machine(u"node1"_s).fenceDomain.value->victimCount, 0); // not considered dead
     ENDED(act(lab, {u"node"_s, u"maintenance"_s, u"node2"_s}), 77);
     ENDED(act(lab, {u"node"_s, u"end-maintenance"_s, u"node2"_s}), 0);
     ENDED(act(lab, {u"migrate"_s, u"102"_s, u"node2"_s}), 0);
@@ -79,9 +79,8 @@ void TstLabNode::theWholeClusterDownAndUp()
     QVERIFY(conf.open(QIODevice::ReadOnly));
     const std::map<NodeName, FenceLogin> logins = fenceLogins(conf.readAll());
     ENDED(act(lab, {u"node"_s, u"stop-both"_s, u"node1"_s}), 0);
-    // A console that starts now knows the BMCs by the last cluster.conf that it saw; their
-    // passwords it has from a keychain, which a test has not, or from a person, which a script has
-    // not.
+    // A new console knows the BMCs from the last cluster.conf that it saw. Their passwords come
+    // from a keychain, which a test lacks, or from a prompt, which a script cannot answer.
     const CtlRun blind = act(lab, {u"node"_s, u"cold-start"_s, u"node2"_s});
     QVERIFY2(blind.exit == 77, blind.told().constData());
     QVERIFY2(blind.err.contains("the BMC password is not in the keychain"),
@@ -149,7 +148,7 @@ void TstLabNode::refusals()
     const CtlRun reset = act(lab, {u"power"_s, u"node2"_s, u"reset"_s});
     QVERIFY2(reset.exit == 77, reset.told().constData());
     QVERIFY2(reset.out.contains("Restart it cleanly instead"), reset.out.constData());
-    QVERIFY(lab.settled()); // before: what has gone silent is waited for
+    QVERIFY(lab.settled()); // before the fault: it waits for silent machines
     QVERIFY2(lab.lab({u"do"_s, u"power-cut"_s, u"quorum"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] {
         const auto &quorum = lab.machine(u"node1"_s).quorum;
@@ -183,7 +182,7 @@ void TstLabNode::theBmcIsReachedThroughTheOtherNode()
     file.write(profile);
     file.close();
     const CtlRun lamp = act(lab, {u"power"_s, u"node2"_s, u"identify"_s});
-    QVERIFY2(lamp.exit == 1, lamp.told().constData()); // accepted, and seen by nobody
+    QVERIFY2(lamp.exit == 1, lamp.told().constData()); // accepted but unverifiable
     QVERIFY2(lamp.err.contains("The BMC accepted the command"), lamp.err.constData());
     const CtlRun down = act(lab, {u"node"_s, u"shutdown"_s, u"node2"_s});
     ENDED(down, 0);

@@ -9,7 +9,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// What a person does in the cluster's place, on a cluster that answers as the real one.
+// Tests the manual overrides of the cluster's decisions, on the simulated cluster.
 class TstLabOverride : public QObject
 {
     Q_OBJECT
@@ -26,7 +26,7 @@ void TstLabOverride::aFenceThatFailsIsAcknowledged()
     const CtlRun early = act(lab, {u"fence"_s, u"node2"_s, u"--acknowledge"_s});
     QVERIFY2(early.exit == 77, early.told().constData());
     QVERIFY2(early.out.contains("there is nothing to acknowledge"), early.out.constData());
-    // With its power the BMC dies too: fenced tries for ever.
+    // The BMC loses power too, so fenced retries forever.
     QVERIFY2(lab.lab({u"power-cut"_s, u"node2"_s, u"--with-bmc"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] {
         const auto domain = lab.machine(u"node1"_s).fenceDomain;
@@ -37,11 +37,11 @@ void TstLabOverride::aFenceThatFailsIsAcknowledged()
     QVERIFY2(run.exit == 0, run.told().constData());
     QVERIFY2(run.out.contains("only if you have verified that it is powered off"),
              run.out.constData());
-    QVERIFY(OpenLab::within([&] { // rgmanager goes on
+    QVERIFY(OpenLab::within([&] { // rgmanager resumes
         const auto running = lab.machine(u"node1"_s).running;
         return running.known() && running.value->ids.contains(102);
     }));
-    QVERIFY(OpenLab::within([&] { // told after the guests, perhaps
+    QVERIFY(OpenLab::within([&] { // may be reported after the guests
         const auto domain = lab.machine(u"node1"_s).fenceDomain;
         return domain.known() && domain.value->victimNow == 0;
     }));

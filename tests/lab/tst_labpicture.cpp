@@ -8,7 +8,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// What a whole and a failing cluster look like, through real SSH and IPMI.
+// Tests the snapshots of a healthy and of a failing cluster, through real SSH and IPMI.
 class TstLabPicture : public QObject
 {
     Q_OBJECT
@@ -74,13 +74,13 @@ void TstLabPicture::powerCutIsSilenceUntilTheBmcSaysOff()
     QVERIFY(OpenLab::within([&] { return m_lab->contact(u"node2"_s) == ContactState::Silent; }));
     const Machine silent = m_lab->machine(u"node2"_s);
     QVERIFY(silent.contact.since);
-    QVERIFY(silent.quorum.value); // what it said last is kept
+    QVERIFY(silent.quorum.value); // the last value is kept
     QCOMPARE(stateOf(silent, *m_lab->snapshot()) == VerdictState::Ok, false);
     QVERIFY(OpenLab::within([&] {
         return m_lab->bmc(u"node2"_s).known()
             && m_lab->bmc(u"node2"_s).value->power == PowerState::Off;
     }));
-    // And the survivor says so by itself, in its own time.
+    // The survivor eventually reports the loss too.
     QVERIFY(OpenLab::within([&] {
         const Members members = m_lab->machine(u"node1"_s).members.value.value_or(Members());
         return std::any_of(members.cbegin(), members.cend(), [](const Member &member) {
@@ -108,7 +108,7 @@ void TstLabPicture::cutPathIsSilentAndTheOthersGoOn()
     const QDateTime since = *m_lab->machine(u"node1"_s).contact.since;
     QVERIFY(since.msecsTo(QDateTime::currentDateTimeUtc()) < 5'000);
     QCOMPARE(m_lab->contact(u"node2"_s), ContactState::Connected);
-    // The peer knows better: it is a member.
+    // The peer still reports it as a member.
     const Members members = m_lab->machine(u"node2"_s).members.value.value_or(Members());
     QVERIFY(std::any_of(members.cbegin(), members.cend(), [](const Member &member) {
         return member.name.text() == u"node1"_s && member.state == MemberState::Member;
@@ -124,7 +124,7 @@ void TstLabPicture::hangingMachineIsSilent()
     QCOMPARE(m_lab->contact(u"node1"_s), ContactState::Connected);
 }
 
-// `qm list` says running of it all the while.
+// `qm list` reports the guest as running throughout.
 void TstLabPicture::guestThatStandsStillIsNoGreenService()
 {
     QVERIFY2(m_lab->lab({u"do"_s, u"guest-io-error"_s, u"100"_s}), m_lab->said().constData());
@@ -168,11 +168,11 @@ void TstLabPicture::unreachableBmcIsNoUnreachableNode()
     m_lab->session().refresh();
     QVERIFY(OpenLab::within([&] { return m_lab->bmc(u"node1"_s).error.has_value(); }));
     QCOMPARE(m_lab->bmc(u"node1"_s).error->kind, ErrorKind::Unreachable);
-    QCOMPARE(m_lab->bmc(u"node1"_s).value->power, PowerState::On); // the last known, beside it
+    QCOMPARE(m_lab->bmc(u"node1"_s).value->power, PowerState::On); // last known value
     QCOMPARE(m_lab->contact(u"node1"_s), ContactState::Connected);
 }
 
-// By the real ipmitool on the nodes and the real ipmi_sim.
+// Uses the real ipmitool on the nodes and the real ipmi_sim.
 void TstLabPicture::eachNodeProvesThatItCouldFenceTheOther()
 {
     const auto seen = [this](const QString &asker, const QString &node) {

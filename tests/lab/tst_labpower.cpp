@@ -20,8 +20,9 @@ Planner fencing(const QString &node)
     return [verb](const ClusterSnapshot &now) { return planFence(verb, now); };
 }
 
-// The next version of cluster.conf: node2 is fenced by a switched socket before its BMC, and no
-// agent for that socket is installed. One method: all of its devices have to obey.
+// Returns the next version of cluster.conf, in which node2 is fenced by a switched outlet before
+// its BMC. The outlet's agent is not installed. Both devices are in one method, so both must
+// succeed.
 QByteArray withDeadSocket(QByteArray conf)
 {
     const qsizetype version = conf.indexOf("config_version=\"") + 16;
@@ -39,8 +40,7 @@ QByteArray withDeadSocket(QByteArray conf)
 }
 } // namespace
 
-// Power and fencing where something is in the way: a node that hangs, a link that is lost, an
-// agent that fails.
+// Tests power control and fencing with a hung node, a lost link or a failing agent.
 class TstLabPower : public QObject
 {
     Q_OBJECT
@@ -69,9 +69,9 @@ void TstLabPower::theFenceIsSeenAlthoughTheLinkWasLost()
             [&](int, const QString &line) { sent = sent || line == u"node1# fence_node node2"; });
     QVERIFY(OpenLab::within([&] { return sent; }));
     QVERIFY(!run->cancellable());
-    QVERIFY2(lab.lab({u"cut"_s, u"ssh:node1"_s}), lab.said().constData()); // the teller
+    QVERIFY2(lab.lab({u"cut"_s, u"ssh:node1"_s}), lab.said().constData()); // it reports the result
     QVERIFY(OpenLab::within([&] { return lab.contact(u"node1"_s) != ContactState::Connected; }));
-    QVERIFY(!run->outcome()); // not known is no answer
+    QVERIFY(!run->outcome()); // no outcome while the result is unknown
     QVERIFY2(lab.lab({u"heal"_s, u"ssh:node1"_s}), lab.said().constData());
     DONE(outcomeOf(run));
 }
@@ -86,12 +86,12 @@ void TstLabPower::aBmcThatKnowsAnotherPasswordIsSaid()
     const CtlRun run = act(lab, {u"power"_s, u"node2"_s, u"on"_s});
     QVERIFY2(run.exit == 1, run.told().constData());
     QVERIFY2(run.out.contains("Connecting through node1"),
-             run.out.constData()); // not from here either
+             run.out.constData()); // the direct attempt failed too
     QVERIFY2(run.err.contains("rejected the password"), run.err.constData());
     QVERIFY(lab.lab({u"status"_s}) && lab.said().contains("node2   off"));
 }
 
-// What would need an answer of it is not begun.
+// An action that needs a response from the node is not started.
 void TstLabPower::aNodeThatHangsGetsNoOtherOrder()
 {
     OpenLab lab;
@@ -147,7 +147,7 @@ void TstLabPower::outOfTheClusterItIsSwitchedOffAndOn()
     QVERIFY(lab.lab({u"status"_s}) && lab.said().contains("node2   up"));
 }
 
-// The device answers a person, and not the cluster: rgmanager starts nothing until somebody acts.
+// The BMC works for the user but fencing fails, so rgmanager starts nothing until the user acts.
 void TstLabPower::whatTheClusterCannotFenceIsSwitchedOffAndAcknowledged()
 {
     OpenLab lab;
@@ -174,7 +174,7 @@ void TstLabPower::whatTheClusterCannotFenceIsSwitchedOffAndAcknowledged()
     const CtlRun told
         = act(lab, QStringList{u"fence"_s, u"node2"_s, u"--acknowledge"_s} + confirmed);
     QVERIFY2(told.exit == 0, told.told().constData());
-    QVERIFY(OpenLab::within([&] { // rgmanager goes on
+    QVERIFY(OpenLab::within([&] { // rgmanager resumes
         const auto guests = lab.machine(u"node1"_s).running;
         return guests.known() && guests.value->ids.contains(102);
     }));

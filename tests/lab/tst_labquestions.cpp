@@ -9,7 +9,8 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// What only a person can answer reaches the session, once a machine, and the answer reaches sshd.
+// Tests that SSH prompts reach the session once per machine, and that the user's reply reaches
+// sshd.
 class TstLabQuestions : public QObject
 {
     Q_OBJECT
@@ -21,7 +22,7 @@ private slots:
     void silenceIsToldSoonAfterTheLastByte();
 
 private:
-    std::unique_ptr<Session> strangers(); // the lab's machines, none of whose keys is known
+    std::unique_ptr<Session> strangers(); // a session that knows none of the host keys
 
     std::unique_ptr<OpenLab> m_lab;
 };
@@ -57,13 +58,13 @@ void TstLabQuestions::trustedKeyOpensTheConnection()
             });
     session->open();
     QVERIFY(OpenLab::within([&] { return asked.size() == 3; }));
-    QCOMPARE(ids.size(), 3); // an id means one question, whichever connection it is of
+    QCOMPARE(ids.size(), 3); // prompt IDs are unique across connections
     const NodeName node1(u"node1"_s);
     QVERIFY(asked.value(node1).sha256.startsWith(u"SHA256:"_s));
     const auto contact = [&](const NodeName &name) {
         return session->store().current()->machines.value(name).contact;
     };
-    QVERIFY(OpenLab::within([&] { // the fact is published a pass of the loop later
+    QVERIFY(OpenLab::within([&] { // published one event loop pass later
         return contact(node1).state == ContactState::NeedsAnswer;
     }));
     session->answerHostKey(asked.value(node1).id, true);
@@ -102,7 +103,7 @@ void TstLabQuestions::silenceIsToldSoonAfterTheLastByte()
             });
     QVERIFY2(m_lab->lab({u"cut"_s, u"ssh:node1"_s}), m_lab->said().constData());
     QVERIFY(OpenLab::within([&] { return told.isValid(); }));
-    // Two seconds are the aim and the benchmark's business; a loaded machine may take another.
+    // The target is two seconds, which the benchmark checks. A loaded machine may take longer.
     const QDateTime since = m_lab->machine(u"node1"_s).contact.since.value_or(QDateTime());
     QVERIFY(since.isValid());
     QVERIFY2(since.msecsTo(told) < 4'000, QByteArray::number(since.msecsTo(told)).constData());

@@ -12,8 +12,7 @@ using namespace Testing;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-// The fencing of the nodes, then the quorum disk, each activated from the command line on a cluster
-// that answers as the real one.
+// Activates fencing and then the quorum disk from the command line, on the simulated cluster.
 class TstLabQuorumDisk : public QObject
 {
     Q_OBJECT

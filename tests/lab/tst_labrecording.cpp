@@ -12,7 +12,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// A session on the laboratory, recorded, holds what the machines said and no password.
+// Tests that a recorded lab session contains the machines' output and no password.
 class TstLabRecording : public QObject
 {
     Q_OBJECT
@@ -24,7 +24,7 @@ private:
     static QString folder() { return stateFolder() + u"/recordings"_s; }
 };
 
-// As it stands in node1's cluster.conf.
+// Returns the password from node1's cluster.conf.
 QByteArray TstLabRecording::passwordOf(const OpenLab &lab)
 {
     QFile conf(lab.folder() + u"/nodes/node1/etc/pve/cluster.conf"_s);

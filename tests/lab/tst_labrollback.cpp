@@ -11,8 +11,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// The way back to an earlier cluster.conf, from what was kept of it, on a cluster that answers as
-// the real one.
+// Tests rolling back to a saved version of cluster.conf on the simulated cluster.
 class TstLabRollback : public QObject
 {
     Q_OBJECT
@@ -61,7 +60,7 @@ void TstLabRollback::earlierVersionRunsAgainUnderTheNextNumber()
     QCOMPARE(versions.size(), 1);
     QCOMPARE(versions[0][u"configVersion"_s].toInt(), first);
     QVERIFY(versions[0][u"committed"_s].toBool() && versions[0][u"local"_s].toBool());
-    QCOMPARE(versions[0][u"seen"_s].toArray().size(), 4); // two places of two nodes
+    QCOMPARE(versions[0][u"seen"_s].toArray().size(), 4); // two locations on two nodes
 
     const QString file = lab.folder() + u"/wanted.conf"_s;
     QByteArray wanted = before;
@@ -79,7 +78,7 @@ void TstLabRollback::earlierVersionRunsAgainUnderTheNextNumber()
     QByteArray restored = before;
     restored.replace("config_version=\"" + QByteArray::number(first),
                      "config_version=\"" + QByteArray::number(first + 2));
-    QCOMPARE(fileOf(lab, u"node1"_s, committed), restored); // passwords and all
+    QCOMPARE(fileOf(lab, u"node1"_s, committed), restored); // including passwords
     QCOMPARE(fileOf(lab, u"node2"_s, local), restored);
 
     const CtlRun history = conf(lab, {u"history"_s, u"--json"_s});
@@ -120,7 +119,8 @@ void TstLabRollback::brokenFileIsReplaced()
     }
 }
 
-// The quorum server and a node are gone: activation is refused, the rescue goes on alone.
+// With the quorum server and one node down, activation is refused, but the rescue works on one
+// node.
 void TstLabRollback::rescueLowersTheVotesOfTheNodeThatIsLeft()
 {
     OpenLab lab;

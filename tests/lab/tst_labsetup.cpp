@@ -54,7 +54,7 @@ QStringList outletWords(const OpenLab &lab)
             fileWith(lab, u"password"_s, "apc")};
 }
 
-// Types each confirmation that binomectl asks for, as a person would.
+// Types each confirmation that binomectl asks for, as a user would.
 CtlRun runSetup(const OpenLab &lab, const QStringList &words, QStringList &confirmations)
 {
     QProcess process;
@@ -123,7 +123,7 @@ void TstLabSetup::binomectlCompletesTheArticle()
     QVERIFY(!(run.out + run.err).contains(bmcPassword));
     QVERIFY(!QFile::exists(lab.folder() + u"/refused"_s));
 
-    // The simulation's own account, which does not depend on setup's checks.
+    // The simulation's own status, which does not depend on setup's checks.
     QVERIFY(lab.lab({u"status"_s, u"--json"_s}));
     const QByteArray status = lab.said();
     QCOMPARE(
@@ -170,7 +170,7 @@ void TstLabSetup::aProvedOutletFencesANodeWithoutPower()
     ENDED(runSetup(lab, apply, confirmations), 0);
     QCOMPARE(confirmations, (QStringList{u"node2"_s, u"node1"_s, u"yes"_s}));
 
-    // The test that the article ends on. Every guest runs on node2 by now.
+    // The final test is a power cut that includes the BMC. Every guest runs on node2 by now.
     QVERIFY2(lab.lab({u"power-cut"_s, u"node2"_s, u"--with-bmc"_s}), lab.said().constData());
     QTRY_VERIFY_WITH_TIMEOUT(
         lab.lab({u"status"_s, u"--json"_s})

@@ -29,8 +29,8 @@ Verb verb(VerbKind kind, const NodeName &node)
 }
 } // namespace
 
-// DRBD's actions and the split-brain assistant through real sshd on the simulated cluster; what was
-// lost and what was kept is told by the laboratory, not by the nodes.
+// Tests the DRBD actions and the split-brain assistant through a real sshd on the simulated
+// cluster. The lab, not the nodes, reports which data was lost and which was kept.
 class TstLabSplitBrain : public QObject
 {
     Q_OBJECT
@@ -139,12 +139,12 @@ void TstLabSplitBrain::aLinkCutDuringTheResyncIsWaitedFor()
         return run->outcome() || lab.replication(u"node2"_s) == DrbdConnection::SyncTarget;
     }));
     if (run->outcome())
-        DONE(*run->outcome()); // says why it ended too early
+        DONE(*run->outcome()); // reports why it ended early
     QVERIFY(lab.lab({u"cut"_s, u"drbd"_s}));
     QVERIFY(OpenLab::within(
         [&] { return lab.replication(u"node2"_s) == DrbdConnection::WFConnection; }));
     QVERIFY(!run->outcome());
-    // Nothing is taken back any more; a resync may be left alone.
+    // Nothing can be undone from here on. The user can only stop watching the resync.
     QVERIFY(!run->cancellable() || run->plan().watches(run->step()));
     QVERIFY(lab.lab({u"do"_s, u"set"_s, u"resync-rate"_s, u"1048576"_s}));
     QVERIFY(lab.lab({u"heal"_s, u"drbd"_s}));

@@ -13,7 +13,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// `binomectl status` as a script sees it: keys, exit status, words on stderr.
+// Tests `binomectl status` as a script uses it: JSON keys, exit status and messages on stderr.
 class TstLabStatus : public QObject
 {
     Q_OBJECT
@@ -34,7 +34,7 @@ private slots:
 
 private:
     static QString profileOf(const OpenLab &lab) { return lab.folder() + u"/profile.json"_s; }
-    // The lab's profile, each machine changed.
+    // Returns the lab's profile with `change` applied to each machine.
     static QString changedProfile(const OpenLab &lab,
                                   const std::function<void(ProfileMachine &)> &change);
 
@@ -81,7 +81,7 @@ void TstLabStatus::healthyClusterIsZeroAndEveryKeyIsThere()
     QCOMPARE(quorum.keys(), QStringList({u"at"_s, u"error"_s, u"observer"_s, u"value"_s}));
     QCOMPARE(quorum[u"observer"_s].toString(), u"node1"_s);
     QCOMPARE(quorum[u"value"_s][u"totalVotes"_s].toInt(), 3);
-    // What a quorum server does not have is unknown, never zero or empty.
+    // Values that a quorum server lacks are null, never zero or empty.
     QVERIFY(json[u"machines"_s][2][u"quorum"_s][u"value"_s].isNull());
     QFile conf(lab.folder() + u"/nodes/node1/etc/pve/cluster.conf"_s);
     QVERIFY(conf.open(QIODevice::ReadOnly));
@@ -158,7 +158,7 @@ void TstLabStatus::unreachableHostIs69()
 {
     const OpenLab &lab = *m_unchanged;
     const QString path
-        = changedProfile(lab, [](ProfileMachine &machine) { machine.port = 1; }); // nobody listens
+        = changedProfile(lab, [](ProfileMachine &machine) { machine.port = 1; }); // a closed port
     const CtlRun run = ctl({u"status"_s, path, u"--json"_s});
     QCOMPARE(run.exit, 69);
     QCOMPARE(run.json()[u"verdicts"_s][u"service"_s][u"verdict"_s].toString(), u"unknown"_s);
@@ -183,7 +183,7 @@ void TstLabStatus::changedHostKeyIs77()
     QVERIFY(known.open(QIODevice::ReadOnly));
     QList<QByteArray> lines = known.readAll().trimmed().split('\n');
     QVERIFY(lines.size() >= 3);
-    // Each host with the key of the next one.
+    // Give each host the key of the next one.
     QByteArray swapped;
     for (int i = 0; i < lines.size(); ++i) {
         const QByteArray &next = lines.at((i + 1) % lines.size());

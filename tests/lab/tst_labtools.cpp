@@ -32,7 +32,7 @@ QByteArray passwordOf(const QString &device, const QByteArray &conf)
 }
 } // namespace
 
-// What is at hand of a machine, over a real sshd.
+// Tests the tools for a machine, over a real sshd.
 class TstLabTools : public QObject
 {
     Q_OBJECT
@@ -75,7 +75,7 @@ void TstLabTools::aLogIsFollowedWhileSomebodyLooks()
     QVERIFY2(m_lab->lab({u"do"_s, u"power-cut"_s, u"node2"_s}), m_lab->said().constData());
     QVERIFY(OpenLab::within([&] { return lines.size() > before; }));
     QVERIFY(ended.isEmpty());
-    follower.reset(); // the connection goes on without it
+    follower.reset(); // the connection stays open
     QCOMPARE(m_lab->contact(u"node1"_s), ContactState::Connected);
 }
 
@@ -84,7 +84,7 @@ void TstLabTools::theWayInIsTheSessionsOwn()
     const ClusterProfile &profile = m_lab->session().profile();
     const auto words = m_lab->session().machineTools().terminal(profile.machines.first().name);
     QVERIFY(words);
-    QProcess ssh; // as in a terminal, but for the questions
+    QProcess ssh; // as in a terminal, but without prompts
     ssh.start(u"ssh"_s,
               QStringList{u"-F"_s, u"none"_s, u"-o"_s, u"BatchMode=yes"_s} + *words
                   + QStringList{u"uname"_s, u"-n"_s});
@@ -116,9 +116,9 @@ void TstLabTools::theBundleHoldsNoPassword()
         QVERIFY2(all.contains(part), part);
     for (const QByteArray &secret : secrets)
         QVERIFY(!all.contains(secret));
-    for (const QByteArray &text : m_lab->session().conf().texts()) // by which one could guess
+    for (const QByteArray &text : m_lab->session().conf().texts()) // a hash would allow guessing
         QVERIFY(!all.contains(QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex()));
-    QByteArray moment = all.mid(all.indexOf("BINOMREC")); // the last of its files
+    QByteArray moment = all.mid(all.indexOf("BINOMREC")); // the bundle's last file
     QBuffer file(&moment);
     QVERIFY(file.open(QIODevice::ReadOnly));
     const Expected<Recording> recording = readRecording(file);
@@ -146,8 +146,8 @@ void TstLabTools::aBmcTellsItsSensors()
     QCOMPARE((*report)->sensors.first().reading.value, std::optional<double>(22));
 }
 
-// The lab's BMC carries no console: what it answers to is the login, its password typed in the
-// terminal there, and then it declines.
+// The lab's BMC has no serial console. It accepts the login, with the password typed in the remote
+// terminal, and then refuses the console.
 void TstLabTools::theSerialConsoleIsAskedForFromTheOtherNode()
 {
     const NodeName node2(u"node2"_s);

@@ -10,12 +10,12 @@
 #include <QRegularExpression>
 #include <QTest>
 
-// What the tests of the tools' layouts share: the state to bring the lab into, the question, and
-// the fixture to compare the answer with.
+// Shared by the tests of command output: they set up a state, run a query, and compare its output
+// with a fixture.
 namespace LayoutFixture
 {
 
-// Numbers, dates, generation identifiers and bars of progress change; lines and columns stay.
+// Masks numbers, dates, generation identifiers and progress bars, and keeps lines and columns.
 inline QString masked(QString text)
 {
     static const QRegularExpression generation(QStringLiteral("\\b[0-9A-F]{16}\\b"));
@@ -30,8 +30,8 @@ inline QString masked(QString text)
     return text.replace(number, QStringLiteral("#"));
 }
 
-// Events separated by semicolons; a number waits seconds, and what begins with ! is typed on that
-// machine. False when the lab refuses one.
+// Applies events separated by semicolons. A number waits that many seconds, and an entry that
+// starts with ! is a command on that machine. Returns false if the lab refuses an event.
 inline bool play(Scenario &s, const QString &events, const QString &machine)
 {
     for (const QString &event : events.split(QLatin1Char(';'))) {
@@ -47,7 +47,7 @@ inline bool play(Scenario &s, const QString &events, const QString &machine)
     return true;
 }
 
-// A command with both its outputs and its exit status, or a file, whose path begins with a slash.
+// Returns a command's output, errors and exit status, or a file's content if the query is a path.
 inline QString asked(Scenario &s, const QString &query, const QString &machine)
 {
     if (query.startsWith(QLatin1Char('/')))
@@ -57,7 +57,7 @@ inline QString asked(Scenario &s, const QString &query, const QString &machine)
         + QStringLiteral("rc=%1\n").arg(answer.exit);
 }
 
-// Against fixtures/FOLDER/ROW.txt, which BINOME_FIXTURE_UPDATE=1 writes anew.
+// Compares the text with fixtures/FOLDER/ROW.txt. BINOME_FIXTURE_UPDATE=1 rewrites the fixture.
 inline void compare(const QString &folder, const QString &text)
 {
     const QString path = Testing::source(QStringLiteral("tests/labself/fixtures/%1/%2.txt"))

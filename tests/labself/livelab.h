@@ -18,7 +18,7 @@
 
 #include <functional>
 
-// A laboratory of real processes for one test, taken down with it.
+// A lab of real processes for one test. The destructor shuts it down.
 class LiveLab
 {
 public:
@@ -32,7 +32,7 @@ public:
                     QStringLiteral("--boot-time"), QString::number(m_bootSeconds)})
             == 0;
     }
-    // The exit status; what it said is in said().
+    // Returns the exit status. The output is available from said().
     int run(const QStringList &words, int milliseconds = 30000)
     {
         QProcess process;
@@ -82,7 +82,7 @@ public:
                     + there[QStringLiteral("address")].toString(),
                 command};
     }
-    // Standard output; the exit status in exit().
+    // Returns standard output. The exit status is available from exit().
     QByteArray ssh(const QString &name, const QString &command, int timeout = 3)
     {
         QProcess process;

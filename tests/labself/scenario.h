@@ -33,7 +33,7 @@ public:
         return side(1).connection == connection && side(2).connection == connection;
     }
 
-    // An event in words; the refusal, empty when it was accepted.
+    // Applies an event. Returns the error, or an empty string if it was accepted.
     QString event(const std::string &line)
     {
         std::istringstream words(line);
@@ -46,7 +46,7 @@ public:
         m_simulation.runUntil(m_simulation.queue().now() + step);
     }
     double now() { return static_cast<double>(m_simulation.queue().now().count()) / 1000.0; }
-    // Runs in tenths of a second until it is so; the time then, or -1 after the limit.
+    // Runs in steps of 0.1 s until the condition holds. Returns that time, or -1 after the limit.
     double when(const std::function<bool()> &so, double limit)
     {
         const double end = now() + limit;
@@ -57,7 +57,7 @@ public:
         }
         return now();
     }
-    // Until it has ended, ten minutes at most; each prompt gets the next line of the input.
+    // Runs a command to its end, for ten minutes at most. Each prompt gets the next input line.
     Lab::Answer command(const std::string &machine, const std::string &line,
                         const std::vector<std::string> &input = {})
     {

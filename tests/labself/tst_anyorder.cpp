@@ -9,8 +9,8 @@
 
 using namespace Lab;
 
-// Any events in any order: what may never be the case is never the case, and a repaired cluster
-// runs its guests again.
+// Applies random events in random order. The invariants must always hold, and a repaired cluster
+// must run its guests again.
 class TstAnyorder : public QObject
 {
     Q_OBJECT
@@ -29,7 +29,7 @@ private:
 namespace
 {
 
-// No start by hand: that a person can start a guest twice is another matter.
+// Manual starts are left out, because they can legitimately run a guest twice.
 const std::vector<std::string> events{"kill node1",
                                       "kill node2",
                                       "power-cut node1",
@@ -131,7 +131,7 @@ void TstAnyorder::printEverything(Scenario &scenario)
     }
 }
 
-// What an administrator would do at the end of such a night.
+// Repairs the cluster as an administrator would.
 void TstAnyorder::repair(Scenario &s)
 {
     for (const std::string link :

@@ -10,8 +10,9 @@
 
 using namespace Lab;
 
-// The scenarios marked `live`, on virtual time and on real processes, have to end alike. Each is a
-// ctest test of its own, which says in BINOME_LIVE_SCENARIO which one; without, all of them.
+// The scenarios marked `live` must reach the same end state on virtual time and on real processes.
+// Each is a separate ctest test, selected by BINOME_LIVE_SCENARIO. If that is unset, all of them
+// run.
 class TstBothdrivers : public QObject
 {
     Q_OBJECT
@@ -42,7 +43,7 @@ QByteArray endOf(const Script &script)
     return end;
 }
 
-// Qt cuts a long message.
+// QtTest truncates long messages.
 QByteArray difference(const QByteArray &live, const QByteArray &wanted)
 {
     const QList<QByteArray> is = live.split('\n');

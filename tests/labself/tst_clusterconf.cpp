@@ -9,7 +9,7 @@
 
 using namespace Lab;
 
-// cluster.conf: what it says is what happens, and how a new one comes into force.
+// Tests that the simulation follows cluster.conf, and how a new version takes effect.
 class TstClusterconf : public QObject
 {
     Q_OBJECT
@@ -95,8 +95,8 @@ void TstClusterconf::defaultsAreTheDaemons()
     QCOMPARE(read->expectedVotes, 2);
 }
 
-// qdiskd 3.2.0, main.c: master_wins="0" is not heard where votes is missing, and 1 not beside
-// heuristics or a node of two votes.
+// qdiskd 3.2.0, main.c: master_wins="0" is ignored if votes is missing, and "1" is ignored with
+// heuristics or a node that has two votes.
 void TstClusterconf::masterWinsIsQdiskdsOwnDecision()
 {
     const auto wins = [](const char *disk, const char *inside = "", const char *votes = "1") {
@@ -249,7 +249,7 @@ void TstClusterconf::activationOfASyntaxErrorFails()
             != std::string::npos);
 }
 
-// The answer is OK, the file is there, and cman goes on with the old one.
+// The API returns OK and the file is written, but cman keeps the old configuration.
 void TstClusterconf::activationOfTheSameVersionChangesNothing()
 {
     Scenario s;

@@ -8,7 +8,7 @@
 
 using namespace Lab;
 
-// Each command's lines come from the state: an event changes the state, and the line with it.
+// Tests that command output follows the simulated state when an event changes it.
 class TstCommands : public QObject
 {
     Q_OBJECT
@@ -298,7 +298,7 @@ void TstCommands::aLinkThatWasTakenDownIsUpAfterABoot()
     QVERIFY(isUp());
     QCOMPARE(s.command("node2", "ip link set eth9 up").exit, 1);
     QCOMPARE(s.command("node2", "ip link set eth0 down").exit, 0);
-    // Fenced, as whoever says nothing.
+    // It is fenced, like any silent node.
     QVERIFY(s.when([&s] { return s.node(2).stage != Lab::Stage::Up; }, 90) > 0);
     QVERIFY(s.when([&s] { return s.node(2).stage == Lab::Stage::Up; }, 120) > 0);
     QVERIFY(isUp());
@@ -349,7 +349,7 @@ void TstCommands::aFileFollowsItsState()
     QVERIFY2(!text.contains(before), qPrintable(text));
 }
 
-// The password of a BMC stands in cluster.conf, where it belongs, and nowhere else.
+// A BMC's password appears in cluster.conf and nowhere else.
 void TstCommands::noPasswordInAnyCommandsOutput()
 {
     Scenario s;

@@ -21,7 +21,7 @@ void splitAndMeet(Scenario &s)
 }
 } // namespace
 
-// What two sides of DRBD decide when they meet again.
+// Tests the outcome of the DRBD handshake when two sides reconnect.
 class TstDrbdHandshake : public QObject
 {
     Q_OBJECT
@@ -119,7 +119,7 @@ void TstDrbdHandshake::policiesDecide()
     s.command("node1", "vgchange -an drbd1vg");
     const auto words = QStringLiteral("drbd-option r1 %1 %2").arg(option, policy).toStdString();
     QCOMPARE(s.event(words), QString());
-    // Primary on neither while the options are taken, or that alone would split them.
+    // Demote both sides first, or applying the options would itself cause a split brain.
     s.event("drbd-secondary node1 r1");
     s.event("drbd-secondary node2 r1");
     s.event("drbd-adjust node1 r1");

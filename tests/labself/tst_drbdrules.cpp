@@ -10,7 +10,7 @@
 
 using namespace Lab;
 
-// DRBD's rules one by one, and what follows from them on the simulated pair.
+// Tests each of DRBD's rules and its effect on the simulated cluster.
 class TstDrbdrules : public QObject
 {
     Q_OBJECT
@@ -125,7 +125,7 @@ void TstDrbdrules::aFailedDiskGoesOnOverTheNetwork()
     const auto sent = s.side(1).counters.ns;
     s.run(10);
     QVERIFY(s.side(1).counters.ns > sent);
-    QVERIFY(s.side(2).outOfSyncKiB > 0); // what the broken disk lacks
+    QVERIFY(s.side(2).outOfSyncKiB > 0); // writes that the broken disk missed
     QVERIFY(s.event("disk-attach node1 r1").contains(QStringLiteral("(118)")));
 }
 
@@ -297,7 +297,7 @@ void TstDrbdrules::speedsComeFromMarks()
     QVERIFY(figuresOf(run, Time{300000}).stalled);
 }
 
-// 8.3 cannot change a connection's options: with two Primaries "adjust" splits them.
+// 8.3 cannot change a connection's options, so "adjust" with two Primaries causes a split brain.
 void TstDrbdrules::adjustReconnectsWhenTheNetworkPartChanged()
 {
     Scenario s;

@@ -3,9 +3,9 @@
 #include "layoutfixture.h"
 #include "tests/testmain.h"
 
-// What the tools print in one state after another, against fixtures/replication/NAME.txt with every
-// number masked: the layouts agree with the real tools' and must not drift from them. After a
-// wanted change BINOME_FIXTURE_UPDATE=1 writes them anew, and the review reads the difference.
+// Compares the tools' output in each state with fixtures/replication/NAME.txt, with numbers masked.
+// The layouts match the real tools and must not drift. After an intended change,
+// BINOME_FIXTURE_UPDATE=1 rewrites the fixtures; review the diff.
 class TstDrbdtexts : public QObject
 {
     Q_OBJECT

@@ -7,7 +7,7 @@
 
 using namespace Lab;
 
-// What a person types when fencing fails, or is wanted now.
+// Tests the commands for manual fencing and for overriding a failed fence.
 class TstFencecommands : public QObject
 {
     Q_OBJECT
@@ -129,7 +129,7 @@ void TstFencecommands::theOverrideIsRefusedWithoutTheWord()
     QVERIFY(s.node(1).fence.victims.count(2));
 }
 
-// fenced opens its pipe only between two attempts: before the node is lost nobody reads it.
+// fenced opens its pipe only between two attempts, so nothing reads it before the node is lost.
 void TstFencecommands::theOverrideWaitsForThatVictim()
 {
     Scenario s;

@@ -8,8 +8,8 @@
 using namespace Lab;
 
 // Proxmox VE leaves FENCE_JOIN unset in /etc/default/redhat-cluster-pve, and its cman then neither
-// joins the fence domain nor leaves it. Source: redhat-cluster-pve 3.2.0, fix-cman-init.diff and
-// cman.in; fenced/main.c, where a daemon in a domain does not hear SIGTERM.
+// joins nor leaves the fence domain. Source: redhat-cluster-pve 3.2.0, fix-cman-init.diff and
+// cman.in; fenced/main.c, where a daemon in a domain ignores SIGTERM.
 class TstFencejoin : public QObject
 {
     Q_OBJECT

@@ -88,7 +88,7 @@ void TstFencing::aNodeThatStartsAloneFencesTheAbsentOne()
              qPrintable(s.log()));
 }
 
-// fence_node tells fenced, which then averts its own fencing.
+// fence_node notifies fenced, which then skips its own fencing.
 void TstFencing::fencingByHandIsRemembered()
 {
     Scenario s;

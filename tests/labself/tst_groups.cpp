@@ -7,7 +7,7 @@
 
 using namespace Lab;
 
-// rgmanager's policies and what clusvcadm answers.
+// Tests rgmanager's policies and the output of clusvcadm.
 class TstGroups : public QObject
 {
     Q_OBJECT
@@ -202,7 +202,7 @@ void TstGroups::aStopAsksTheGuestFirst()
     QCOMPARE(int(service(s, 100).state), int(ServiceState::Disabled));
 }
 
-// API2/Qemu.pm, vm_stop: what is in the hands of rgmanager is disabled there.
+// API2/Qemu.pm, vm_stop: a guest that rgmanager manages is disabled through rgmanager.
 void TstGroups::qmStopDisables()
 {
     Scenario s;
@@ -218,7 +218,7 @@ void TstGroups::qmStopDisables()
     QCOMPARE(refused.err, std::string("command 'clusvcadm -d pvevm:101' failed: exit code 247\n"));
 }
 
-// rgmanager 3.2.0, rg_doall: a thread for each of them, and it waits for all.
+// rgmanager 3.2.0, rg_doall: it stops each guest in its own thread and waits for all of them.
 void TstGroups::rgmanagerEndsAfterItsGuests()
 {
     Scenario s;

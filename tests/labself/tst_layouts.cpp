@@ -3,8 +3,8 @@
 #include "layoutfixture.h"
 #include "tests/testmain.h"
 
-// What the tools of the cluster print in one state after another, against fixtures/cluster/NAME.txt
-// with every number masked, as tst_drbdtexts does for replication.
+// Compares the cluster tools' output in each state with fixtures/cluster/NAME.txt, with numbers
+// masked, as tst_drbdtexts does for replication.
 class TstLayouts : public QObject
 {
     Q_OBJECT

@@ -11,7 +11,7 @@
 #include <algorithm>
 #include <signal.h>
 
-// The live driver at its sockets: real sshd, real ipmi_sim, the relay between.
+// Tests the live driver through its sockets: real sshd, real ipmi_sim and the relays.
 class TstLive : public QObject
 {
     Q_OBJECT
@@ -37,8 +37,8 @@ private:
     static QString stage(LiveLab &lab, const QString &name);
 };
 
-// Processes of the laboratory in that folder: its mark in their environment, or its folder in
-// their words (sshd writes its title over both).
+// Returns the processes of the lab in that folder: those with its marker in their environment or
+// its folder in their arguments (sshd overwrites both with its title).
 QList<int> TstLive::marked(const QString &folder)
 {
     QList<int> list;
@@ -83,7 +83,7 @@ void TstLive::aKilledSupervisorTakesEverythingAlong()
 {
     LiveLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
-    QProcess session; // a session with a command that would go on for long
+    QProcess session; // a session with a long-running command
     session.start(
         QStringLiteral("ssh"),
         lab.sshArguments(QStringLiteral("node1"), QStringLiteral("echo here; exec sleep 600")));
@@ -224,9 +224,9 @@ void TstLive::powerCutIsSilence()
     another.connectToHost(node[QStringLiteral("address")].toString(),
                           static_cast<quint16>(node[QStringLiteral("port")].toInt()));
     QVERIFY(!another.waitForConnected(700));
-    QCOMPARE(another.error(), QAbstractSocket::SocketTimeoutError); // nobody refused it either
+    QCOMPARE(another.error(), QAbstractSocket::SocketTimeoutError); // not refused either
     QCOMPARE(lab.run({QStringLiteral("boot"), QStringLiteral("node1")}), 0);
-    // The old connection is unknown to the machine that comes back.
+    // The restarted machine does not know the old connection.
     QVERIFY(socket.waitForDisconnected(10000));
     QVERIFY(LiveLab::eventually(
         [&] { return lab.ssh(QStringLiteral("node1"), QStringLiteral("hostname")) == "node1\n"; }));
@@ -284,7 +284,7 @@ void TstLive::fenceNodePowersTheRealBmc()
     QCOMPARE(stage(lab, QStringLiteral("node2")), QStringLiteral("off"));
     lab.ssh(QStringLiteral("node1"), QStringLiteral("fence_node -S node2"));
     QVERIFY2(lab.said().contains("status node2 success off\n"), lab.said().constData());
-    // fenced has been told, and averts its own fencing when the token is over.
+    // fenced was notified, so it skips its own fencing when the token times out.
     lab.run({QStringLiteral("do"), QStringLiteral("set"), QStringLiteral("token"),
              QStringLiteral("10000")});
     QVERIFY(LiveLab::eventually([&] {

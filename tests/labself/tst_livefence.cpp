@@ -5,7 +5,7 @@
 
 #include <QTest>
 
-// Commands that wait for something, typed over SSH on real processes.
+// Tests blocking commands over SSH on a live lab.
 class TstLivefence : public QObject
 {
     Q_OBJECT

@@ -5,7 +5,7 @@
 
 #include <QTest>
 
-// qm as a process: what it prints into a pipe, and what becomes of its worker. Source: fork_worker
+// Tests qm as a process: its output to a pipe, and what happens to its worker. Source: fork_worker
 // in RPCEnvironment.pm of Proxmox VE 3.
 class TstLiveqm : public QObject
 {
@@ -34,7 +34,7 @@ private:
 void TstLiveqm::intoAPipeItPrintsBlocks()
 {
     const QString source = QStringLiteral("node2");
-    setRate(512); // it does not end while its log is looked at
+    setRate(512); // keeps it running while its log is checked
     QProcess qm;
     qm.start(QStringLiteral("ssh"),
              m_lab.sshArguments(source, QStringLiteral("qm migrate 103 node1 --online")));
@@ -48,7 +48,7 @@ void TstLiveqm::intoAPipeItPrintsBlocks()
     QVERIFY2(all.contains("migration finished successfuly"), all.constData());
 }
 
-// With its first block, which has 80 lines: 160 s of a slow migration.
+// The pipe breaks at the first block of output, which is 80 lines, or 160 s of a slow migration.
 void TstLiveqm::aPipeThatNobodyReadsEndsTheTask()
 {
     const QString source = QStringLiteral("node1");
@@ -58,7 +58,7 @@ void TstLiveqm::aPipeThatNobodyReadsEndsTheTask()
                  [&] { return taskLog(source).endsWith("\nTASK ERROR: broken pipe\n"); }),
              taskLog(source).constData());
     const QByteArray list = m_lab.ssh(source, QStringLiteral("qm list"));
-    QVERIFY2(list.contains("103"), list.constData()); // it stays where it was
+    QVERIFY2(list.contains("103"), list.constData()); // still on its source
 }
 
 BINOME_TEST(TstLiveqm)

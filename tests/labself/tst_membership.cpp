@@ -74,7 +74,7 @@ void TstMembership::losingTheDiskTakesItsVotesAfterTheToken()
 void TstMembership::aNodeCutFromTheNetworkLosesQuorum()
 {
     Scenario s;
-    s.event("bmc-cut node1"); // so that nobody ends the picture by fencing
+    s.event("bmc-cut node1"); // keeps fencing from ending this state
     s.event("cut lan:node1");
     s.run(60);
     QVERIFY(!s.node(1).view.quorate);

@@ -8,7 +8,7 @@
 
 using namespace Lab;
 
-// Live migration: how long it takes, what it says, what stops it. Guest 103 is outside HA.
+// Tests the duration, output and failures of live migration. Guest 103 is not under HA.
 class TstMigration : public QObject
 {
     Q_OBJECT
@@ -140,7 +140,7 @@ void TstMigration::memoryDecidesHowLongItTakes()
     const int quick = seconds(small);
     const int slow = seconds(large);
     QVERIFY2(quick >= 7 && quick <= 12, qPrintable(QString::number(quick)));
-    // 4 GiB in use over 110 MiB/s.
+    // 4 GiB in use, at 110 MiB/s.
     QVERIFY2(slow >= 40 && slow <= 50, qPrintable(QString::number(slow)));
 }
 
@@ -192,7 +192,7 @@ void TstMigration::theMonitorCancelsWhileItCopiesAlone()
         QCOMPARE(said.err, std::string());
     };
     lab.event("guest-migrate 103 node1");
-    cancel(); // before QEMU copies: it hears nothing of it
+    cancel(); // ignored before QEMU copies
     lab.run(4);
     QCOMPARE(end(lab, 103), MigrationEnd::Running);
     cancel();

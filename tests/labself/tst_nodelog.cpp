@@ -8,7 +8,7 @@
 
 using namespace Lab;
 
-// The logs of the nodes: layout, whose clock, and who can still write.
+// Tests the node logs: their layout, their timestamps, and when they cannot be written.
 class TstNodelog : public QObject
 {
     Q_OBJECT

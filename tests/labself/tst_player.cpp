@@ -9,7 +9,7 @@
 
 using namespace Lab;
 
-// The scenario format, and that whoever plays one notices what does not go as written.
+// Tests the scenario format, and that the player reports unmet expectations.
 class TstPlayer : public QObject
 {
     Q_OBJECT
@@ -108,7 +108,7 @@ void TstPlayer::anOutageIsMeasuredFromOutside()
     QVERIFY(played(cut + "end outage 100 20..20\nend outage 102 none\n").failures.empty());
     QCOMPARE(played(cut + "end outage 100 none\n").failures,
              std::vector<std::string>{"end: outage 100 none"});
-    // One that has not ended is none that may be measured.
+    // An outage that has not ended cannot be measured.
     QCOMPARE(played("cut lan:node1\nend outage 100 0..900\n").failures,
              std::vector<std::string>{"end: outage 100 0..900"});
 }
@@ -151,7 +151,7 @@ void TstPlayer::theProgramRefusesWhatItDoesNotKnow()
     const QString run = QStringLiteral("run");
     QCOMPARE(lab.run({run, QStringLiteral("nothing"), QStringLiteral("--virtual")}), 64);
     QVERIFY(lab.said().contains("no such scenario: nothing"));
-    QCOMPARE(lab.run({run, QStringLiteral("migration")}), 1); // nobody runs a laboratory there
+    QCOMPARE(lab.run({run, QStringLiteral("migration")}), 1); // no lab is running there
     QVERIFY(lab.said().contains("no laboratory runs"));
     QCOMPARE(lab.run({run}), 64);
 }

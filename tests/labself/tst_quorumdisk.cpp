@@ -129,7 +129,7 @@ void TstQuorumdisk::withMasterWinsTheOthersDiskBringsNothing()
     QVERIFY(s.out("node2", "cman_tool nodes").contains(QStringLiteral("   0   M ")));
 }
 
-// main.c: quorum_reelect_master at a clean end; else tko intervals until it is missed, and a bid.
+// main.c: quorum_reelect_master on a clean exit; otherwise a timeout of tko intervals, then a bid.
 void TstQuorumdisk::aMasterThatGoesIsFollowed_data()
 {
     QTest::addColumn<QString>("event");
@@ -245,7 +245,7 @@ void TstQuorumdisk::theSurvivorOfALeaveExpectsFewerVotes()
     s.command("node1", "service rgmanager stop");
     QCOMPARE(s.command("node1", "service cman stop").exit, 0);
     s.run(5);
-    QVERIFY(!s.node(2).view.quorate); // without remove the quorum stays
+    QVERIFY(!s.node(2).view.quorate); // without remove, quorum is not lowered
     Scenario other;
     other.event("qdisk-loss");
     other.run(60);

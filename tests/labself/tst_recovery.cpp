@@ -7,7 +7,7 @@
 
 using namespace Lab;
 
-// From a failure to the guests' return, as the article's cluster does it.
+// Tests the recovery of guests after a failure.
 class TstRecovery : public QObject
 {
     Q_OBJECT
@@ -73,7 +73,7 @@ void TstRecovery::dyingOneAfterTheOtherEndsWithEverythingRunning()
     QVERIFY2(s.when([&] { return allRun(s); }, 600) > 0, qPrintable(s.log()));
 }
 
-// The article's own test: eth0 of the node that runs the guest is pulled.
+// Unplugs eth0 on the node that runs the guest.
 void TstRecovery::anUnpluggedClusterNetworkMovesTheGuests()
 {
     Scenario s;

@@ -8,7 +8,7 @@
 #include <QTest>
 #include <QUdpSocket>
 
-// Outages measured from outside, with real packets to a guest's own address; time as in life.
+// Measures outages from outside, in real time, with real packets to a guest's address.
 class TstResponders : public QObject
 {
     Q_OBJECT
@@ -37,7 +37,7 @@ QStringList happening(const char *words)
     return QStringLiteral("do %1").arg(QLatin1String(words)).split(QLatin1Char(' '));
 }
 
-// One ping after the other, the next when the last was answered or given up.
+// Sends one ping at a time, each after the previous one is answered or times out.
 class Pinger
 {
 public:
@@ -145,7 +145,7 @@ void TstResponders::aPowerCutIsSilence()
     connection.connectToHost(there[QStringLiteral("address")].toString(),
                              static_cast<quint16>(there[QStringLiteral("port")].toInt()));
     QVERIFY(!connection.waitForConnected(500));
-    QCOMPARE(connection.error(), QAbstractSocket::SocketTimeoutError); // nobody refused
+    QCOMPARE(connection.error(), QAbstractSocket::SocketTimeoutError); // not refused
 }
 
 BINOME_TEST(TstResponders)

@@ -14,9 +14,8 @@
 
 using namespace Lab;
 
-// Every scenario of tests/lab/scenarios against the log beside it, as NAME.log. After a change of
-// the mechanisms BINOME_SCENARIO_UPDATE=1 writes the logs anew, and the review reads the
-// difference.
+// Compares the log of each scenario in tests/lab/scenarios with NAME.log. After a change to the
+// mechanisms, BINOME_SCENARIO_UPDATE=1 rewrites the logs; review the diff.
 class TstScenarios : public QObject
 {
     Q_OBJECT
@@ -73,7 +72,7 @@ void TstScenarios::initTestCase()
     m_clock.start();
 }
 
-// A benchmark beside the point: how much faster than real time all of this went.
+// Prints how much faster than real time the scenarios ran, for information only.
 void TstScenarios::cleanupTestCase()
 {
     const double real = static_cast<double>(m_clock.elapsed()) / 1000;

@@ -15,8 +15,8 @@
 
 using namespace Lab;
 
-// A live laboratory again and again: nothing of it stays, and it is small. BINOME_LAB_ROUNDS=200
-// is the endurance run; it prints how long a start takes.
+// Starts and stops a live lab repeatedly, and checks that it leaves nothing behind and uses little
+// memory. BINOME_LAB_ROUNDS=200 is the endurance run; it prints how long a start takes.
 class TstStartstop : public QObject
 {
     Q_OBJECT
@@ -54,8 +54,8 @@ bool holdsOpen(pid_t process, const QString &path)
     return false;
 }
 
-// The supervisor, known by its lock, everything below it, and what carries its mark (sshd writes
-// over its environment, and an orphan has another parent).
+// Returns the supervisor (found by its lock), its descendants, and the processes with its marker.
+// Both searches are needed: sshd overwrites its environment, and an orphan has another parent.
 QList<pid_t> processesOf(const QString &folder)
 {
     QList<pid_t> list;
@@ -81,7 +81,7 @@ bool anyLives(const QList<pid_t> &processes)
     });
 }
 
-// The process's own share of its pages: what is shared counts once.
+// The proportional set size of the process, so that shared pages count once in total.
 qint64 proportionalKiB(pid_t process)
 {
     QFile file(QStringLiteral("/proc/%1/smaps_rollup").arg(process));
@@ -112,7 +112,7 @@ void TstStartstop::nothingStays()
         all += clock.elapsed();
         const QString network = lab.status()[QStringLiteral("network")].toString();
         const QList<pid_t> processes = processesOf(lab.folder());
-        QVERIFY(processes.size() >= 6); // itself, three sshd, two ipmi_sim
+        QVERIFY(processes.size() >= 6); // the supervisor, three sshd, two ipmi_sim
         QCOMPARE(lab.run({QStringLiteral("down")}), 0);
         // The lock is free an instant before the supervisor itself has ended.
         QVERIFY(LiveLab::eventually([&] { return !anyLives(processes); }));
@@ -136,7 +136,7 @@ void TstStartstop::usesLittleMemory()
     QVERIFY2(sum < memoryLimitKiB, QByteArray::number(sum).constData());
 }
 
-// Between the opening of its file and the reading, which then fails (ESRCH).
+// The process exits between the open and the read of its file, so the read fails with ESRCH.
 void TstStartstop::aProcessMayEndWhileItIsRead()
 {
     std::atomic<pid_t> last{0};

@@ -9,7 +9,8 @@
 
 using namespace Lab;
 
-// What qm runs as a task, and where its log is: RPCEnvironment.pm and Tools.pm of Proxmox VE 3.
+// Tests which qm verbs run as tasks, and their logs. Source: RPCEnvironment.pm and Tools.pm of
+// Proxmox VE 3.
 class TstTasks : public QObject
 {
     Q_OBJECT
@@ -120,7 +121,7 @@ void TstTasks::whatDiedWithItsNodeHasNoEnd()
                     QStringLiteral(":qmigrate:103:root@pam: [0-9A-F]{8} unexpected status\n"))));
 }
 
-// QemuServer.pm, vm_stop: forceStop ends it after the time-out, which may be none.
+// QemuServer.pm, vm_stop: forceStop kills the guest after the timeout, which may be zero.
 void TstTasks::aGuestThatDoesNotHearIsEndedWhereAsked()
 {
     Scenario s;
@@ -142,7 +143,7 @@ void TstTasks::theInterfaceTellsAPausedGuest()
     Scenario s;
     QVERIFY(s.out("node2", path).contains(QStringLiteral("\n   \"qmpstatus\" : \"running\",\n")));
     s.event("guest-io-error 103");
-    const QString text = s.out("node1", path); // asked of the other node
+    const QString text = s.out("node1", path); // queried from the other node
     QVERIFY2(text.contains(QStringLiteral("\n   \"qmpstatus\" : \"io-error\",\n"
                                           "   \"status\" : \"running\",\n")),
              qPrintable(text));
@@ -151,7 +152,7 @@ void TstTasks::theInterfaceTellsAPausedGuest()
     QVERIFY(s.command("node2", "pvesh get /nodes/node2/qemu/100/status/current").exit != 0);
 }
 
-// The verb status of qm in PVE 3 asks without "full": running or stopped is all it knows.
+// In PVE 3, qm status queries without "full", so it reports only running or stopped.
 void TstTasks::qmItselfTellsNoPause()
 {
     Scenario s;

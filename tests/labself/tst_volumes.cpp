@@ -88,7 +88,7 @@ void TstVolumes::aRepairLosesTheVictimsAndKeepsTheOthers()
     QVERIFY(s.side(2).group.volumes != kept);
     repair(s, "node2", "node1", "r1");
     QVERIFY(connectedAgain(s, "r1"));
-    // Nothing of the kept side has changed, and the other is the same now.
+    // The kept side is unchanged, and the other side now matches it.
     QVERIFY(s.side(1).group.find("vm-100-disk-1")->mark == kept.front().mark);
     QCOMPARE(volume(s, 1, "vm-100-disk-1").writtenKiB, kept.front().writtenKiB);
     QVERIFY(s.side(1).group.volumes == s.side(2).group.volumes);
@@ -117,8 +117,8 @@ void TstVolumes::differentVictimsForTwoResources()
     QVERIFY(s.file("node1", "proc/drbd").count(QStringLiteral("ro:Primary/Primary")) == 2);
 }
 
-// QemuServer.pm of PVE 3, vm_stop_cleanup: whoever stops a guest by it has no volume left to copy
-// from. A guest that switches itself off leaves them as they were.
+// QemuServer.pm of PVE 3, vm_stop_cleanup: stopping a guest deactivates its volumes, so they cannot
+// be copied. A guest that powers itself off leaves them active.
 void TstVolumes::aStoppedGuestsVolumeIsGone_data()
 {
     QTest::addColumn<QString>("command");

@@ -22,7 +22,7 @@ namespace
 
 volatile std::sig_atomic_t interrupted = 0;
 
-// As bash's read -p: the prompt only where somebody sees it.
+// Like bash's read -p, shows the prompt only on a terminal.
 std::string lineFor(const std::string &prompt)
 {
     if (::isatty(STDIN_FILENO))
@@ -32,8 +32,8 @@ std::string lineFor(const std::string &prompt)
     return line;
 }
 
-// qm watches a worker that does the work. What would end it ends the worker instead, and so does a
-// standard output that nobody reads any more. Source: RPCEnvironment.pm of PVE 3, fork_worker.
+// qm supervises a worker that does the work. A termination signal or a broken pipe on standard
+// output ends the worker instead of qm. Source: RPCEnvironment.pm of PVE 3, fork_worker.
 class Watching
 {
 public:
@@ -70,7 +70,7 @@ private:
     bool m_broken = false;
 };
 
-// Perl does, and qm does not turn it off.
+// Perl block-buffers its output, and qm does not turn that off.
 bool printsInBlocks(const std::string &program)
 {
     return program == "qm" && ::isatty(STDOUT_FILENO) == 0;
@@ -78,7 +78,7 @@ bool printsInBlocks(const std::string &program)
 
 } // namespace
 
-// A command that waits for something asks again, twenty times a second.
+// A command that has to wait polls the supervisor twenty times a second.
 int call(const Place &place, const std::string &program, const std::vector<std::string> &words)
 {
     std::vector<std::string> request{"run", place.machine, program};

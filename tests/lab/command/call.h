@@ -10,7 +10,7 @@
 namespace Lab
 {
 
-// A command of the machine, from its first word to its exit status.
+// Runs a command of the simulated machine to completion and returns its exit status.
 int call(const Place &place, const std::string &program, const std::vector<std::string> &words);
 
 } // namespace Lab

@@ -31,7 +31,7 @@ constexpr std::size_t markDigits = 16;
 struct Image {
     long long size = 0; // bytes
     std::string name;
-    std::vector<std::string> marks; // one a piece; empty where nothing was copied
+    std::vector<std::string> marks; // one per piece; empty where nothing was copied
 };
 
 // The bytes that dd is asked to read. They go to the same place in the output.
@@ -108,7 +108,7 @@ std::optional<Image> deviceImage(const Place &place, const std::string &path)
     return image;
 }
 
-// Nothing for a file that is no copy of a simulated device.
+// Returns nullopt if the file is not a copy of a simulated device.
 std::optional<Image> fileImage(const std::string &path)
 {
     struct stat status = {};
@@ -134,7 +134,7 @@ int copied(const Range &range)
     return 0;
 }
 
-// The length is part of it, so that a copy that is too short has another checksum.
+// The output includes the length, so that a truncated copy has a different checksum.
 int printMarks(const Image &image, const Range &range)
 {
     for (std::size_t piece = piecesIn(range.from); piece < piecesIn(range.to); ++piece)

@@ -14,7 +14,7 @@ namespace Lab
 namespace
 {
 
-// The tables of FIPS 46-3, bits counted from 1 at the left as there.
+// The tables of FIPS 46-3. As in the standard, bits are numbered from 1, starting at the left.
 constexpr std::uint8_t initial[]
     = {58, 50, 42, 34, 26, 18, 10, 2,  60, 52, 44, 36, 28, 20, 12, 4,  62, 54, 46, 38, 30, 22,
        14, 6,  64, 56, 48, 40, 32, 24, 16, 8,  57, 49, 41, 33, 25, 17, 9,  1,  59, 51, 43, 35,
@@ -71,7 +71,7 @@ std::uint64_t picked(std::uint64_t bits, int width, std::span<const std::uint8_t
     return out;
 }
 
-std::uint32_t rotated(std::uint32_t half, int by) // of 28 bits
+std::uint32_t rotated(std::uint32_t half, int by) // 28 bits wide
 {
     return (half << by | half >> (28 - by)) & 0xfffffffU;
 }
@@ -102,8 +102,7 @@ std::uint32_t mixed(std::uint32_t half, std::uint64_t key)
     return static_cast<std::uint32_t>(picked(out, 32, permutation));
 }
 
-// The first eight bytes, zeros behind a shorter text; bits of each byte mirrored where VNC wants
-// it.
+// The first eight bytes, padded with zeros. `mirror` reverses the bits of each byte, as VNC needs.
 std::uint64_t number(const std::string &text, bool mirror)
 {
     std::uint64_t out = 0;

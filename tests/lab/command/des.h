@@ -7,7 +7,7 @@
 namespace Lab
 {
 
-// The answer to a VNC challenge of 16 bytes (RFC 6143, 7.2.2; FIPS 46-3).
+// Returns the response to a 16-byte VNC challenge (RFC 6143, 7.2.2; FIPS 46-3).
 std::string vncResponse(const std::string &password, const std::string &challenge);
 
 } // namespace Lab

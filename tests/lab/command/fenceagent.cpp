@@ -23,7 +23,7 @@ namespace
 
 using Keys = std::map<std::string, std::string>;
 
-constexpr int powerTimeout = 20; // seconds; the agent's own
+constexpr int powerTimeout = 20; // seconds; the agent's default
 
 Keys keysOf(const std::string &text)
 {
@@ -33,7 +33,7 @@ Keys keysOf(const std::string &text)
     while (std::getline(lines, line)) {
         const auto equals = line.find('=');
         if (equals != std::string::npos)
-            keys[line.substr(0, equals)] = line.substr(equals + 1); // the last one counts
+            keys[line.substr(0, equals)] = line.substr(equals + 1); // the last one wins
     }
     return keys;
 }
@@ -80,7 +80,7 @@ public:
         return runToEnd(tool);
     }
 
-    // on, off, or nothing when nobody answers.
+    // Returns "on", "off", or an empty string if the BMC does not respond.
     std::string state() const
     {
         const Finished finished = power("status");
@@ -97,7 +97,7 @@ public:
         std::this_thread::sleep_for(std::chrono::milliseconds(1000 * seconds / m_speed));
     }
 
-    // Sent once more as long as the state is not seen. Source: fence_ipmilan 4.0.
+    // Resends the command while the state is not reached. Source: fence_ipmilan 4.0.
     bool reach(const std::string &wanted) const
     {
         if (state() == wanted)
@@ -120,7 +120,7 @@ private:
     int m_speed = 1;
 };
 
-// Virtual seconds: the agent's delay for a fence race.
+// Waits for the agent's delay, in virtual seconds, which decides a fence race.
 void delay(const Keys &keys, int speed)
 {
     const int seconds = std::max(0, std::atoi(valueOr(keys, "delay", "0").c_str()));
@@ -145,7 +145,7 @@ int perform(const Device &device, const std::string &action)
         std::fputs("Failed: Timed out waiting to power OFF\n", stderr);
         return 1;
     }
-    // Off was seen: the fencing has succeeded whatever happens to the power on.
+    // Power-off is confirmed, so fencing has succeeded even if the power-on fails.
     if (action != "off")
         device.reach("on");
     std::puts(action == "off" ? "Success: Powered OFF" : "Success: Rebooted");

@@ -10,10 +10,10 @@
 namespace Lab
 {
 
-// fence_ipmilan with its arguments on standard input: 0 done, 1 failed, 2 for status "off". The
-// password travels in ipmitool's environment, never in an argument list.
+// fence_ipmilan, with its arguments on standard input. Returns 0 on success, 1 on failure, and 2
+// for status "off". The password is passed in ipmitool's environment, never as an argument.
 int fenceAgent(const Place &place);
-// The real ipmitool, its address followed over this machine's own wires.
+// Runs the real ipmitool, with its address routed over this machine's simulated links.
 int routedIpmitool(const Place &place, std::vector<std::string> words);
 
 } // namespace Lab

@@ -11,7 +11,7 @@ namespace Lab
 {
 namespace
 {
-// A sed address also starts with a slash, but does not go on with a folder of the workstation.
+// A sed address also starts with a slash, but its first component is not a workstation folder.
 bool leavesRoot(const std::string &word, const std::string &root)
 {
     if (!word.starts_with('/') || word == "/dev/null")

@@ -41,7 +41,7 @@ int show(const std::optional<Reply> &reply, const std::string &program)
     return reply->exit;
 }
 
-// The machine's own clock, which may be wrong: the real program told another time.
+// Runs the real date program with the simulated machine's clock, which may be skewed.
 int date(const Place &place, const std::vector<std::string> &words)
 {
     const std::optional<Reply> reply = ask(place.folder, {"skew", place.machine});
@@ -64,20 +64,20 @@ int date(const Place &place, const std::vector<std::string> &words)
     return 127;
 }
 
-// Paths below the machine's own folder, as the simulated machine knows them.
+// Converts paths below the machine's folder to the paths that the simulated machine uses.
 std::vector<std::string> asOnTheNode(const Place &place, std::vector<std::string> words)
 {
     const std::string root = place.folder + "/nodes/" + place.machine;
     for (std::string &word : words) {
         if (word.starts_with(root + "/"))
             word.erase(0, root.size());
-        else if (word.starts_with(place.folder)) // which may well be in the workstation's /run
+        else if (word.starts_with(place.folder)) // which may be in the workstation's /run
             word = "/";
     }
     return words;
 }
 
-// The data partition is a real folder below the machine's own, and Binôme knows it by that path.
+// The data partition is a real folder below the machine's folder, and Binôme uses that path.
 int df(const Place &place, const std::vector<std::string> &words)
 {
     std::vector<std::string> request{"run", place.machine, "df"};
@@ -102,7 +102,7 @@ std::vector<std::string> withDeviceNames(const Place &place, std::vector<std::st
 
 } // namespace
 
-// One program, many names: the name it was called by decides what it is.
+// A multi-call binary: the name it is invoked by selects the command.
 int main(int argc, char **argv)
 {
     const std::string path = argc > 0 ? argv[0] : "";

@@ -7,17 +7,17 @@
 namespace Lab
 {
 
-// Standard output as the called program has it. Most print at once. What is written in Perl prints
-// by the line on a terminal, and else holds back all but whole blocks until it ends. Source:
-// perlvar ($|) and perlio.h of Perl 5.14, Debian 7's; qm does not set it.
+// Standard output with the buffering of the simulated program. Most programs are unbuffered. Perl
+// programs are line-buffered on a terminal and block-buffered otherwise. Source: perlvar ($|) and
+// perlio.h of Perl 5.14 (Debian 7); qm does not set $|.
 class Output
 {
 public:
     explicit Output(bool inBlocks) : m_inBlocks(inBlocks) { }
 
-    // False: nobody reads any more.
+    // Returns false on a broken pipe.
     bool print(const std::string &text);
-    bool end(); // what was held back
+    bool end(); // flushes the buffer
 
 private:
     bool send(std::size_t bytes);

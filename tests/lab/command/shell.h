@@ -8,12 +8,12 @@ namespace Lab
 {
 
 struct Place {
-    std::string folder; // the laboratory's
-    std::string machine; // whose command this is
+    std::string folder; // the lab's folder
+    std::string machine; // the machine that runs the command
 };
 
-// What sshd runs for each session: the wanted command in a clean environment, in the machine's own
-// folder, dying with the session. Returns only when it could not be run.
+// sshd runs this for each session. It executes the requested command in a clean environment, in the
+// machine's folder. The command dies with the session. Returns only on failure.
 int shell(const Place &place);
 
 } // namespace Lab

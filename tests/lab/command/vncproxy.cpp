@@ -23,7 +23,7 @@ namespace
 constexpr int side = 8; // pixels of one block
 constexpr int height = 5 * side;
 
-// Digits of three by five blocks, a row after the other.
+// Digits of three by five blocks, row by row.
 constexpr const char *digits[] = {
     "111101101101111", "010110010010111", "111001111100111", "111001111001111", "101101111001001",
     "111100111001111", "111100111101111", "111001001001001", "111101111101111", "111101111001111"};
@@ -50,7 +50,7 @@ public:
     {
         if (!shakeHands(password))
             return 0;
-        read(1); // shared or not
+        read(1); // the shared flag
         // 32 bits a pixel, true colour, red first (RFC 6143, 7.4).
         put(number(width(), 2) + number(height, 2) + std::string("\x20\x18\x00\x01", 4)
             + number(255, 2) + number(255, 2) + number(255, 2)
@@ -68,7 +68,7 @@ private:
         put("RFB 003.008\n");
         read(12);
         if (password.empty()) {
-            put(std::string("\x01\x13", 2)); // VeNCrypt alone
+            put(std::string("\x01\x13", 2)); // VeNCrypt only
             return false;
         }
         put(std::string("\x01\x02", 2));
@@ -82,7 +82,7 @@ private:
         return right;
     }
 
-    // One message of the viewer (RFC 6143, 7.5).
+    // Handles one message from the viewer (RFC 6143, 7.5).
     void answer()
     {
         const std::string type = read(1);
@@ -139,7 +139,7 @@ private:
         return reply && reply->exit == 0;
     }
 
-    // Waits for input, and looks ten times a second whether the guest is still there.
+    // Waits for input, and checks ten times a second that the guest is still running.
     std::string read(std::size_t size)
     {
         std::string got;

@@ -9,9 +9,9 @@
 namespace Lab
 {
 
-// `qm vncproxy`: a VNC server (RFC 6143) on standard input and output that shows one picture, the
-// guest's number in blocks. By the password in LC_PVE_TICKET, or, without one, by a certificate
-// alone, which this one does not have. Ends with the guest, and with its input.
+// `qm vncproxy`: a VNC server (RFC 6143) on standard input and output that shows a static image of
+// the guest's ID. It authenticates with the password in LC_PVE_TICKET. Without one it offers only
+// certificate authentication, which it cannot complete. Exits when the guest stops or input ends.
 int vncProxy(const Place &place, const std::string &vmid);
 
 } // namespace Lab

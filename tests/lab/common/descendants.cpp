@@ -17,8 +17,8 @@ namespace Lab
 namespace
 {
 
-// What there is: the process may end meanwhile, and an iterator would throw what << takes as an
-// end.
+// Returns as much as could be read. The process may exit meanwhile; a stream iterator would then
+// throw, whereas << treats the error as the end of the file.
 std::string readAll(const std::string &path)
 {
     std::ifstream file(path, std::ios::binary);
@@ -41,8 +41,8 @@ std::vector<pid_t> allProcesses()
     return list;
 }
 
-// From the third field of stat on: state, parent; the second, the name, may hold anything up to its
-// last parenthesis.
+// Returns stat from its third field on (state, parent). The second field, the name, may contain any
+// character and ends at the last parenthesis.
 std::string afterName(pid_t process)
 {
     const std::string stat = readAll("/proc/" + std::to_string(process) + "/stat");

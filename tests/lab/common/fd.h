@@ -11,7 +11,7 @@
 namespace Lab
 {
 
-// An open file descriptor, closed with its owner; -1 for none.
+// Owns a file descriptor and closes it on destruction; -1 means none.
 class Fd
 {
 public:

@@ -40,7 +40,7 @@ std::vector<std::string> environmentOf(const std::map<std::string, std::string> 
     return list;
 }
 
-// Between fork and exec only calls that are safe there.
+// Only async-signal-safe calls are allowed between fork and exec.
 [[noreturn]] void becomeChild(const Spawn &what, pid_t parent, char *const *argv,
                               char *const *environment)
 {

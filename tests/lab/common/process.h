@@ -15,24 +15,24 @@ namespace Lab
 // A child that dies with the process that started it (PR_SET_PDEATHSIG), in its own process group.
 struct Spawn {
     std::vector<std::string> argv; // the first is a path
-    std::string folder{}; // working directory; empty: as here
-    std::map<std::string, std::string> environment{}; // added to the one here
-    std::string logFile{}; // standard output and error; empty: as here
+    std::string folder{}; // working directory; empty: inherited
+    std::map<std::string, std::string> environment{}; // added to the inherited one
+    std::string logFile{}; // standard output and error; empty: inherited
     int input = -1; // standard input; -1: /dev/null
     int output = -1; // standard output; -1: the log
 };
 
-// The process id, or -1 with errno.
+// Returns the process ID, or -1 with errno set.
 pid_t spawn(const Spawn &what);
-// Runs to its end with this standard input; standard output is returned. Exit status 127 when it
-// could not be started, 128 + n when a signal ended it.
+// The exit status and standard output of a finished process. The status is 127 if it could not be
+// started, and 128 + n if signal n ended it.
 struct Finished {
     int exit = 127;
     std::string out;
 };
 Finished runToEnd(Spawn what, const std::string &input = {});
 int exitOf(int waitStatus);
-// The first of that name in PATH or the system folders; empty when there is none.
+// Searches PATH and the system folders for the program. Returns an empty string if it is not found.
 std::string findProgram(const std::string &name);
 
 } // namespace Lab

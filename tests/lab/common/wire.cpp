@@ -33,7 +33,7 @@ std::uint32_t numberAt(const std::string &text, std::size_t offset)
     return number;
 }
 
-// /proc/self/fd/N/name is short whatever the folder is called.
+// /proc/self/fd/N/name is short regardless of the folder's path.
 bool addressIn(const Fd &folder, const std::string &name, sockaddr_un &address)
 {
     const std::string path = "/proc/self/fd/" + std::to_string(folder.get()) + "/" + name;

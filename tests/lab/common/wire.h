@@ -12,10 +12,10 @@
 namespace Lab
 {
 
-// The control socket speaks in lists of byte strings: a count, then a length and the bytes of each,
-// all numbers 32 bits in the machine's order (the socket never leaves it). An answer has three:
-// exit status, standard output, standard error; or five, when the command has not ended: the job
-// to go on with, and the prompt of the line it waits for.
+// A message on the control socket is a list of byte strings: a count, then the length and bytes of
+// each string. Numbers are 32 bits in host byte order, since the socket is local. A reply has three
+// strings: exit status, standard output and standard error. If the command is still running it has
+// two more: the job to resume, and the prompt for the input line that it is waiting for.
 struct Reply {
     int exit = 0;
     std::string out;
@@ -26,17 +26,17 @@ struct Reply {
 std::vector<std::string> words(const Reply &reply);
 
 std::string encode(const std::vector<std::string> &words);
-// Takes one complete list from the front of the buffer; nothing while it is incomplete. `broken`
-// is set when no list can begin so.
+// Removes one complete list from the front of the buffer. Returns nullopt while the list is
+// incomplete, and sets `broken` if the buffer is malformed.
 std::optional<std::vector<std::string>> takeWords(std::string &buffer, bool &broken);
 
-// Binds or connects a Unix socket by a folder and a short name, so that a long path does not
-// matter. An invalid descriptor, with errno, when it failed.
+// Binds or connects a Unix socket by folder and short name, which avoids the limit on the path
+// length. On failure, returns an invalid descriptor and sets errno.
 Fd listenIn(const std::string &folder, const std::string &name);
 Fd connectIn(const std::string &folder, const std::string &name);
 
-// Asks the supervisor of the laboratory in that folder and waits for the answer; nothing when
-// nobody is there.
+// Sends a request to the supervisor of the lab in `folder` and waits for the reply. Returns nullopt
+// if no supervisor responds.
 std::optional<Reply> ask(const std::string &folder, const std::vector<std::string> &words);
 
 } // namespace Lab

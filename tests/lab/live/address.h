@@ -17,15 +17,15 @@ struct Endpoint {
 };
 
 sockaddr_in socketAddress(const Endpoint &endpoint);
-// A port free on that address for both protocols asked of; 0 when none was found. Somebody could
-// take it before it is used, but nobody else has the address.
+// Returns a free port of that socket type on the address, or 0. Another process could take the port
+// before it is used, but only this lab uses the address.
 int freePort(const std::string &address, int type);
 bool portFree(const Endpoint &endpoint, int type);
-// The kernel then neither answers nor delivers what reaches the socket: silence, also for
-// connection attempts and TCP's own acknowledgements.
+// Makes the kernel drop every packet for the socket without a reply, including connection attempts
+// and TCP acknowledgements.
 void deafen(int socket);
 void undeafen(int socket);
-// The next close sends a reset.
+// Makes close() send a TCP reset.
 void resetOnClose(int socket);
 
 } // namespace Lab

@@ -14,7 +14,7 @@
 namespace Lab
 {
 
-// The Unix socket in the laboratory's folder; only the same user is heard.
+// The control socket in the lab's folder. It accepts connections from the same user only.
 class Control
 {
 public:

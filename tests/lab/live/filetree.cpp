@@ -53,7 +53,7 @@ bool writeWhole(const std::string &path, const std::string &content, unsigned mo
     return ::rename(beside.c_str(), path.c_str()) == 0;
 }
 
-// A log grows in place, so that whoever follows it (tail -f) sees each line once.
+// Logs are appended in place, so that tail -f shows each line once.
 bool FileTree::grow(const std::string &path, const std::string &before, const std::string &content)
 {
     if (path.rfind("var/log/", 0) != 0 || content.compare(0, before.size(), before) != 0)
@@ -76,7 +76,7 @@ void FileTree::remove(const std::string &path)
     std::filesystem::path file = root / path;
     std::error_code error;
     std::filesystem::remove(file, error);
-    // Folders go with their last file; removing one that holds something fails and ends it.
+    // Remove the empty parent folders. rmdir fails at the first one that is not empty.
     for (file = file.parent_path(); file != root && ::rmdir(file.c_str()) == 0;)
         file = file.parent_path();
 }
@@ -113,7 +113,7 @@ FileTree::Edit FileTree::edited(const std::string &path, std::string &content)
         m_written.erase(known);
         return Edit::Removed;
     }
-    std::ostringstream bytes; // a folder in its place cannot be read; an iterator would throw
+    std::ostringstream bytes; // an iterator would throw if the path is a folder
     bytes << file.rdbuf();
     content = bytes.str();
     if (known != m_written.end() && known->second == content)

@@ -10,16 +10,16 @@
 namespace Lab
 {
 
-// The files below one machine's root, kept as they should be: each is written beside and renamed,
-// so that a reader sees the old or the new, and what is no more is removed with its empty folders.
+// Keeps the files below one machine's root in sync with the simulation. Each file is replaced
+// atomically by a rename. Obsolete files are removed, along with the folders they leave empty.
 class FileTree
 {
 public:
     explicit FileTree(std::string root) : m_root(std::move(root)) { }
 
-    // False, with errno, when something could not be written; it is tried again next time.
+    // Returns false and sets errno if a write fails. The next call retries it.
     bool update(const Files &wanted);
-    // What somebody else has done to the file since it was last written here or asked for.
+    // How another process has changed the file since it was last written or checked here.
     enum class Edit { None, Written, Removed };
     Edit edited(const std::string &path, std::string &content);
 
@@ -32,11 +32,11 @@ private:
     Files m_written;
 };
 
-// A folder with all below it, links not followed. It holds one descriptor at a time, so that it
-// works where there are hardly any left.
+// Removes a folder recursively without following links. It holds one descriptor at a time, so it
+// works when few are left.
 void removeTree(const std::string &path);
 bool makeFolders(const std::string &path, bool forFile);
-// Written whole or not at all; mode 0600 unless said otherwise.
+// Writes the file atomically.
 bool writeWhole(const std::string &path, const std::string &content, unsigned mode = 0600);
 
 } // namespace Lab

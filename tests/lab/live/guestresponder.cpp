@@ -122,7 +122,7 @@ void GuestResponder::follow(const World &world, const Guest &guest, Time now)
 {
     const bool there = reachable(world, guest);
     if (there && guest.life != m_life) {
-        m_tcp.serverDied(); // a machine that started anew knows no connection
+        m_tcp.serverDied(); // a restarted machine has no connections
         m_life = guest.life;
     }
     m_tcp.setPassage(there ? Passage::Open : Passage::Silent);

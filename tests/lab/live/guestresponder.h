@@ -13,9 +13,8 @@
 namespace Lab
 {
 
-// Sends back what it hears, over TCP and UDP on one address and port: the service inside a guest.
-// Frozen, it reads nothing; what came meanwhile is answered afterwards, as by a machine that was
-// stopped for a moment.
+// The service inside a guest: a TCP and UDP echo server on one address and port. While frozen it
+// reads nothing, and it answers the queued data afterwards, like a briefly paused machine.
 class EchoServer
 {
 public:
@@ -40,8 +39,8 @@ private:
     bool m_frozen = false;
 };
 
-// One guest as the network sees it: an address that goes with it from node to node, answering
-// while somebody executes it and its node's network reaches the workstation.
+// The network presence of one guest. Its address follows it from node to node, and responds while
+// the guest runs on a node whose network reaches the workstation.
 class GuestResponder
 {
 public:
@@ -57,7 +56,7 @@ private:
     int m_life = 0; // which start of the guest the connections belong to
 };
 
-// It executes, on a node that is there and whose network is.
+// Whether the guest is running on a node that is up and connected to the network.
 bool reachable(const World &world, const Guest &guest);
 
 } // namespace Lab

@@ -27,7 +27,7 @@ struct HttpReply {
     std::string headers{}; // further lines, each ending in CR LF
 };
 
-// HTTP/1.1 over TLS with kept connections, and with a new self-signed certificate as a BMC has one.
+// HTTP/1.1 over TLS with persistent connections. Like a BMC, it uses a new self-signed certificate.
 class HttpsServer
 {
 public:

@@ -8,7 +8,7 @@ namespace Lab
 namespace
 {
 
-constexpr auto patience = std::chrono::seconds(10); // it asks twenty times a second
+constexpr auto patience = std::chrono::seconds(10); // the caller polls twenty times a second
 
 } // namespace
 
@@ -46,7 +46,7 @@ Reply Jobs::part(const std::string &name, const Answer &answer)
     return reply;
 }
 
-// A prompt may stand for as long as its terminal does.
+// A job that is waiting at a prompt never expires.
 void Jobs::forgetTheDead()
 {
     const auto limit = Clock::now() - patience;

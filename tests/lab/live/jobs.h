@@ -12,15 +12,16 @@
 namespace Lab
 {
 
-// Commands that have not ended: the process that was called asks again and again until its
-// command has. One that is not asked for any more has been killed, and its job goes with it.
+// The commands that are still running. The calling process polls until its command ends. If it
+// stops polling, it is assumed to have been killed and its job is dropped.
 class Jobs
 {
 public:
     Reply begin(const Answer &answer);
-    // The next part; 126 for a job that is not there.
+    // Returns the next part of the output, or exit status 126 for an unknown job.
     Reply goOn(const std::string &job, const std::string &line);
-    // The process that asks is to end, or nobody reads what it prints; the job tells what follows.
+    // Reports a termination signal or a broken pipe in the calling process. The job decides the
+    // effect.
     void interrupt(const std::string &job, const std::string &why);
 
 private:

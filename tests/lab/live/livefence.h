@@ -16,9 +16,9 @@ namespace Lab
 class Site;
 class Simulation;
 
-// The fence agent for real: the fence_ipmilan of the laboratory's bin folder, which drives the real
-// ipmitool, with the arguments of cluster.conf on its standard input.
-// The only other agent is fence_apc, for the simulated PDU.
+// Runs a real fence agent process: the fence_ipmilan in the lab's bin folder, which calls the real
+// ipmitool. The arguments from cluster.conf go to its standard input. The only other agent is
+// fence_apc, for the simulated PDU.
 class LiveFence : public FencePort
 {
 public:
@@ -26,7 +26,7 @@ public:
     void bind(Simulation &simulation) { m_simulation = &simulation; }
 
     void fence(int observer, const FenceJob &job, std::function<void(int)> done) override;
-    // True when the child was an agent; its answer is then on the queue.
+    // Returns true if the child was an agent. Its result is then posted to the event queue.
     bool childEnded(pid_t child, int exit);
     Pdu &pdu() { return m_pdu; }
 

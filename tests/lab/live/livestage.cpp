@@ -18,7 +18,7 @@ namespace Lab
 namespace
 {
 
-constexpr Time pause{20}; // between two looks, in real time
+constexpr Time pause{20}; // between two polls, in real time
 
 std::string contentOf(const std::string &path)
 {
@@ -82,7 +82,7 @@ std::optional<std::string> LiveStage::apply(const std::vector<std::string> &even
     return reply->err.substr(0, reply->err.find('\n'));
 }
 
-// Nobody looks while it runs: what happens meanwhile carries its own time.
+// There is no polling while the command runs. Events logged meanwhile have their own timestamps.
 Answer LiveStage::type(const std::string &machine, const Command &command,
                        const std::function<void()> &)
 {

@@ -9,14 +9,14 @@
 namespace Lab
 {
 
-// A laboratory that runs, as a stage: events and questions go over its control socket, commands
-// through its nodes' own shell.
+// Runs scenarios on a live lab. Events and queries use its control socket, and commands use the
+// shell of its nodes.
 class LiveStage : public StagePort
 {
 public:
     explicit LiveStage(std::string folder);
 
-    // False when no laboratory answers (any more).
+    // Returns false if the lab does not respond.
     bool answers() const { return m_answers; }
 
     Time now() override { return m_now; }
@@ -26,8 +26,8 @@ public:
                 const std::function<void()> &look) override;
     Facts facts() override { return m_facts; }
     std::vector<std::pair<Time, std::string>> news() override;
-    // The fence agent is a real program, and real seconds are many virtual ones: here it is judged
-    // that things happen, on virtual time when.
+    // The fence agent is a real program, and one real second is many virtual seconds. A live run
+    // therefore checks only that events happen; a virtual run also checks their timing.
     Time patience() const override { return Time{900000}; }
 
 private:
@@ -42,8 +42,8 @@ private:
     std::vector<std::pair<Time, std::string>> m_news;
 };
 
-// What the supervisor answers to "facts SEEN": milliseconds and lines noted so far, then the facts
-// ("f "), then what was noted since that many lines ("n MILLISECONDS ").
+// The supervisor's reply to "facts SEEN": the time in milliseconds and the number of lines logged
+// so far, then the facts ("f "), then the log lines after the first SEEN ("n MILLISECONDS ").
 std::string factReport(const World &world, Time now, std::uint64_t seen);
 
 } // namespace Lab

@@ -24,10 +24,10 @@ public:
     void change(int fd, std::uint32_t events);
     void unwatch(int fd);
 
-    // Real time since the loop was made.
+    // Real time since the loop was created.
     Time now() const;
     EventQueue &timers() { return m_timers; }
-    // Called before each wait; returns how long it may last.
+    // `idle` is called before each wait and returns its timeout.
     void setIdle(std::function<Time()> idle) { m_idle = std::move(idle); }
     void run();
     void stop() { m_running = false; }

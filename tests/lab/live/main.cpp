@@ -118,7 +118,7 @@ int fail(const std::string &why)
     return 1;
 }
 
-// Beside this program where both were built; installed, it is nothing anybody calls.
+// The command program is beside this one in a build tree, and in libexec when installed.
 std::string nodeCommand()
 {
     std::error_code error;
@@ -129,14 +129,14 @@ std::string nodeCommand()
     return here.parent_path() / "libexec/binome/binome-lab-command";
 }
 
-// The lock is the supervisor's for as long as it lives.
+// The supervisor holds the lock until it exits.
 bool someoneRuns(const std::string &folder)
 {
     const Fd file(::open((folder + "/running").c_str(), O_RDWR | O_CLOEXEC));
     return file && ::flock(file.get(), LOCK_EX | LOCK_NB) != 0;
 }
 
-// What a supervisor that was killed could not take away itself.
+// Cleans up after a supervisor that was killed.
 void sweep(const std::string &folder)
 {
     killAll(processesWith("BINOME_LAB_CHILD", folder));
@@ -151,7 +151,7 @@ void sweep(const std::string &folder)
     removeTree(folder);
 }
 
-// Only a folder of a laboratory is ever removed.
+// Only a lab's folder is ever removed.
 bool foreign(const std::string &folder)
 {
     std::error_code error;
@@ -177,7 +177,7 @@ void report(const Line &line)
         Options{line.folder, nodeCommand(), line.speed, line.bootSeconds, line.bare, line.redfish});
     const std::string message = supervisor->start().value_or(std::string());
     if (!message.empty())
-        supervisor.reset(); // whoever hears of it finds nothing left
+        supervisor.reset(); // clean up before reporting the failure
     if (::write(ready, message.data(), message.size()) >= 0)
         ::close(ready);
     if (supervisor)
@@ -194,7 +194,7 @@ void detach(int ready)
     const Fd null(::open("/dev/null", O_RDWR | O_CLOEXEC));
     for (int fd : {0, 1, 2})
         ::dup2(null.get(), fd);
-    // Whatever else was inherited would be held open for as long as the laboratory lives.
+    // Any other inherited descriptor would stay open for the lifetime of the lab.
     ::close_range(3, static_cast<unsigned>(ready) - 1, 0);
     ::close_range(static_cast<unsigned>(ready) + 1, ~0U, 0);
 }
@@ -243,7 +243,7 @@ int down(const Line &line)
     const Fd lock(::open((line.folder + "/running").c_str(), O_RDWR | O_CLOEXEC));
     if (!ask(line.folder, {"down"}))
         return fail("the supervisor does not answer");
-    // Freed when the last of it has gone.
+    // The lock is released when the lab has shut down completely.
     if (lock && ::flock(lock.get(), LOCK_EX) != 0)
         return fail("the supervisor does not end");
     return 0;
@@ -260,7 +260,7 @@ int forward(const Line &line, const Words &words)
     return reply->exit;
 }
 
-// With the profile, as `up` says it: a console opens a laboratory that runs already.
+// Prints the profile as `up` does, so that a console can open a lab that is already running.
 int status(const Line &line)
 {
     const int exit = forward(line, line.json ? Words{"status", "--json"} : Words{"status"});
@@ -282,7 +282,7 @@ int event(const Line &line)
     Words words{"event"};
     const bool spelledOut = line.words.front() == "do";
     words.insert(words.end(), line.words.begin() + (spelledOut ? 1 : 0), line.words.end());
-    // Options may stand before the machine: the simulation wants them last.
+    // Options may precede the machine name, but the simulation expects them last.
     for (std::size_t i = 1; i < words.size(); ++i) {
         if (words[i] == "--with-bmc") {
             words.erase(words.begin() + static_cast<std::ptrdiff_t>(i));

@@ -38,7 +38,7 @@ int Pdu::operate(Simulation &simulation, int node, const std::string &input)
             simulation.machines().cutMains(outlet, true);
         }
     }
-    // An agent that has cut its own node's power does not live to restore it.
+    // An agent that cuts its own node's power dies before it can restore it.
     const bool survives = simulation.world().node(node).mains;
     if (action != "off" && survives) {
         m_off.erase(outlet);

@@ -14,7 +14,7 @@ class Simulation;
 class Pdu
 {
 public:
-    // What fence_apc does with this standard input on that node; returns its exit status.
+    // Simulates fence_apc with this standard input on that node, and returns its exit status.
     int operate(Simulation &simulation, int node, const std::string &input);
 
 private:

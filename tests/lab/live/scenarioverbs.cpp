@@ -39,7 +39,7 @@ std::optional<std::string> textOf(const std::string &name)
     return file ? std::optional(bytes.str()) : std::nullopt;
 }
 
-// The script, or why there is none.
+// Loads the script. Returns an error message on failure.
 std::optional<std::string> find(const std::string &name, Script &script)
 {
     const auto text = textOf(name);
@@ -70,7 +70,7 @@ int listScenarios()
 
 int runVirtually(const std::string &name, std::uint64_t seed)
 {
-    ::setenv("TZ", "UTC", 1); // the same log everywhere
+    ::setenv("TZ", "UTC", 1); // makes the log reproducible
     ::tzset();
     Script script;
     if (const auto wrong = find(name, script))

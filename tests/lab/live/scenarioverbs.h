@@ -11,11 +11,11 @@ namespace Lab
 // `binome-lab scenarios`: each name with its title.
 int listScenarios();
 
-// `binome-lab run NAME`: a scenario of the catalogue, or a file that ends in ".scenario". Prints
-// its log. 0 when it went as its text wants it, 1 when not, 64 when there is no such scenario.
+// `binome-lab run NAME`: runs a built-in scenario, or a file that ends in ".scenario", and prints
+// its log. Returns 0 if it passes, 1 if it fails, and 64 if there is no such scenario.
 int runVirtually(const std::string &name, std::uint64_t seed);
 int runLive(const std::string &name, const std::string &folder);
-// `binome-lab facts`: what conditions are compared with.
+// `binome-lab facts`: prints the facts that scenario conditions are matched against.
 int printFacts(const std::string &folder);
 
 } // namespace Lab

@@ -25,7 +25,7 @@ namespace Lab
 namespace
 {
 
-constexpr int firstOctet = 32; // 127.32.0 to 127.223.255: away from what systems use themselves
+constexpr int firstOctet = 32; // 127.32.0 to 127.223.255 avoids the addresses that systems use
 constexpr int octets = 192;
 
 std::string failure(const std::string &what)
@@ -53,7 +53,8 @@ std::string readLine(const std::string &path)
     return line;
 }
 
-// The lock file may have been removed by its last owner between open and lock: then it is another.
+// The previous owner may remove the lock file between open and flock, so the path may by then name
+// a different file.
 bool lockFile(const std::string &path, Fd &lock)
 {
     Fd file(::open(path.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0644));
@@ -98,8 +99,8 @@ void Site::remove()
     release();
 }
 
-// The three machines publish the same port, as real ones all have 22: whoever knows one address
-// finds the others.
+// The three machines publish the same port, as real ones all use 22, so that a client that knows
+// one address can discover the others.
 bool Site::choosePorts()
 {
     m_machines = {{"node1", {"node1", "node", {}, {}, {}, {}, {}}},
@@ -133,7 +134,7 @@ bool Site::choosePorts()
     return good && chooseGuestPorts();
 }
 
-// 127.x.y.100 for guest 100; what answers there is another address, which no client sees.
+// Guest 100 gets 127.x.y.100. The server behind it has another address, which clients never see.
 bool Site::chooseGuestPorts()
 {
     m_guests.clear();

@@ -13,7 +13,7 @@
 namespace Lab
 {
 
-// One machine's places: folders, published address, and where its real server listens.
+// One machine's folders, its published address, and the address of its real server.
 struct MachineSite {
     std::string name;
     std::string kind; // "node" or "quorumServer"
@@ -21,7 +21,7 @@ struct MachineSite {
     std::string root;
     Endpoint published;
     Endpoint server;
-    std::string hostKey; // the public one, as known_hosts has it
+    std::string hostKey; // the public key, in known_hosts format
 };
 
 struct BmcSite {
@@ -30,7 +30,7 @@ struct BmcSite {
     Endpoint published;
     Endpoint server;
     Endpoint redfishServer; // behind the TCP port of `published`
-    std::map<int, Endpoint> fromNode; // the way from each node, cut separately
+    std::map<int, Endpoint> fromNode; // one path per node, each cut separately
 };
 
 // A guest's own address; the same port for TCP and UDP.
@@ -39,8 +39,8 @@ struct GuestSite {
     Endpoint server;
 };
 
-// Everything a laboratory keeps in its folder, made before anything runs. A failure says why and
-// leaves the folder to whoever removes it.
+// Creates the contents of a lab's folder before any process starts. On failure it returns the
+// reason and leaves the cleanup to the caller.
 class Site
 {
 public:
@@ -53,7 +53,7 @@ public:
     Site &operator=(const Site &) = delete;
 
     std::optional<std::string> prepare(const std::string &commandProgram);
-    // Passwords and addresses of the BMCs are the laboratory's own.
+    // Stores this lab's BMC passwords and addresses in the world.
     void describe(World &world) const;
     // Removes the folder and the network's lock file.
     void remove();
@@ -64,7 +64,7 @@ public:
     const std::map<std::string, MachineSite> &machines() const { return m_machines; }
     const std::map<int, BmcSite> &bmcs() const { return m_bmcs; }
     const std::map<int, GuestSite> &guests() const { return m_guests; }
-    // Takes effect when the BMC's program starts anew.
+    // Takes effect when the BMC's process restarts.
     bool rewriteBmc(const Bmc &access, int node) const;
 
 private:
@@ -91,7 +91,7 @@ private:
     std::map<int, std::string> m_passwords;
 };
 
-// Text for a JSON document, quotes included.
+// Returns the text as a quoted JSON string.
 std::string jsonText(const std::string &text);
 
 } // namespace Lab

@@ -29,7 +29,7 @@ std::string userName()
 }
 
 // sshd without PAM refuses an account whose password is locked, as root's is on many systems. Only
-// root can read that, and only root's sshd looks.
+// root can read the lock, so only an sshd run by root checks it.
 bool passwordLocked()
 {
     const spwd *entry = ::geteuid() == 0 ? ::getspnam(userName().c_str()) : nullptr;
@@ -65,8 +65,8 @@ std::string jsonText(const std::string &text)
     return quoted + "\"";
 }
 
-// SHLVL and ZDOTDIR keep the login shell, which sshd always starts, from reading the user's own
-// start-up files: bash does so below level two, zsh in the folder it is told.
+// SHLVL and ZDOTDIR keep the login shell, which sshd always starts, from reading the user's startup
+// files: bash reads them when SHLVL is below 2, and zsh reads them from ZDOTDIR.
 std::string sshdConfig(const std::string &folder, const MachineSite &machine)
 {
     std::string text = printed("Port %d\nListenAddress %s\n", machine.server.port,
@@ -85,7 +85,8 @@ std::string sshdConfig(const std::string &folder, const MachineSite &machine)
     return text;
 }
 
-// The user that the cluster fences with has OPERATOR; "monitor" may only look, "admin" all.
+// The cluster's fencing user has the OPERATOR level. "monitor" is read-only; "admin" has all
+// rights.
 std::string ipmiConfig(const BmcSite &bmc, const Bmc &access)
 {
     const std::string &password = access.password;
@@ -106,10 +107,10 @@ std::string ipmiConfig(const BmcSite &bmc, const Bmc &access)
     return text;
 }
 
-// One sensor: the air of the room at the front of the machine, 22 °C, which is there whether the
-// machine is on or not; a full record (IPMI 2.0, table 43-1), one degree a step. What the
-// simulation does not model (fans, supplies) the BMC does not claim to measure.
-// Read from a file: a value set here never becomes ready from OpenIPMI 2.0.34 to 2.0.37.
+// Defines one sensor: the inlet air temperature, 22 °C, readable whether the machine is on or off.
+// It is a full record (IPMI 2.0, table 43-1) with a resolution of one degree. Fans and power
+// supplies are not simulated, so they have no sensors. The value is read from a file, because a
+// value set here never becomes ready in OpenIPMI 2.0.34 to 2.0.37.
 std::string ipmiCommands(int node)
 {
     return "mc_setbmc 0x20\nmc_add 0x20 0 no-device-sdrs 0x23 9 8 0x9f 0x1291 0xf02\n"

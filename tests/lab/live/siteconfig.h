@@ -15,7 +15,7 @@ std::string sshdConfig(const std::string &folder, const MachineSite &machine);
 std::string ipmiConfig(const BmcSite &bmc, const Bmc &access);
 std::string ipmiCommands(int node);
 std::string chassisScript(const std::string &folder, int node);
-// That of a bare cluster also has the settings of its setup.
+// The profile of a bare cluster also contains its setup settings.
 std::string profileJson(const Site &site, bool bare);
 
 } // namespace Lab

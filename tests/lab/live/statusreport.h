@@ -10,8 +10,8 @@
 namespace Lab
 {
 
-// What is really the case, as the laboratory knows it; for people, or one JSON document whose keys
-// docs/lab.md names.
+// Returns the true state of the simulation, as text or as a JSON document. docs/lab.md lists the
+// keys.
 std::string statusReport(Simulation &simulation, const Site &site, bool json);
 
 } // namespace Lab

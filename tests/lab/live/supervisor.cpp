@@ -67,7 +67,7 @@ void Supervisor::run()
     endEverything();
 }
 
-// Virtual time follows the clock; whoever waits for the next event waits no longer than that.
+// Advances virtual time with the real clock. The returned timeout ends by the next event.
 Time Supervisor::idle()
 {
     follow();
@@ -109,7 +109,7 @@ void Supervisor::follow()
         writeFiles();
 }
 
-// ipmi_sim reads who may log in when it starts.
+// ipmi_sim reads its users only at startup.
 void Supervisor::followBmc(const Node &node)
 {
     const std::string access = node.bmc.login + "\n" + node.bmc.password + "\n" + node.bmc.level;
@@ -119,7 +119,7 @@ void Supervisor::followBmc(const Node &node)
     if (access == before)
         return;
     if (m_bmcs[node.id] > 0) {
-        ::kill(m_bmcs[node.id], SIGKILL); // reap() tells when it has gone
+        ::kill(m_bmcs[node.id], SIGKILL); // reap() detects its exit
         return;
     }
     if (m_site.rewriteBmc(node.bmc, node.id))
@@ -166,7 +166,7 @@ void Supervisor::followMachine(Machine &machine)
     machine.relay->setPassage(passageTo(machine.site.name));
 }
 
-// A machine that stops takes its processes with it: sshd, the sessions, and whatever they left.
+// Kills all processes of a stopped machine: sshd, the sessions, and anything they left running.
 void Supervisor::stopMachine(Machine &machine)
 {
     std::vector<pid_t> victims = descendantsOf(machine.sshd);
@@ -190,7 +190,8 @@ void Supervisor::writeFiles()
         machine.files->update(filesOf(m_simulation.world(), name, m_simulation.queue().now()));
 }
 
-// What SSH sessions do to cluster.conf. A write that pmxcfs refuses is undone by the next update.
+// Applies the edits that SSH sessions make to cluster.conf. A write that pmxcfs refuses is undone
+// by the next update.
 void Supervisor::followEdits()
 {
     if (m_options.bare)
@@ -247,15 +248,15 @@ void Supervisor::endEverything()
     if (m_ended)
         return;
     m_ended = true;
-    // First what we hold open ourselves: looking for processes takes descriptors, and a start may
-    // have failed for want of them.
+    // Close our own descriptors first: the search for processes needs some, and the start may have
+    // failed because none were left.
     m_lines.clear();
     m_redfish.clear();
     m_responders.clear();
     m_machines.clear();
     m_control.close();
     m_signals.reset();
-    // Orphans come to us, so a few rounds find all of them; on a busy machine each takes its time.
+    // Orphans are reparented to us, so a few rounds find them all. A busy machine is slow at it.
     const Time deadline = m_loop.now() + Time{20000};
     while (m_loop.now() < deadline) {
         const std::vector<pid_t> left = descendantsOf(::getpid());
@@ -352,7 +353,8 @@ Reply Supervisor::pdu(const Control::Words &words)
     return {exit, {}, exit == 1 ? "Unable to connect/login to fencing device\n" : ""};
 }
 
-// The same address leads a node over its own wires, which are cut apart from the workstation's.
+// A node reaches the same address over its own links, which are cut separately from the
+// workstation's.
 Reply Supervisor::route(const Control::Words &words) const
 {
     if (words.size() != 3)

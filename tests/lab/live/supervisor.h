@@ -33,8 +33,8 @@ struct Options {
     bool redfish = false; // the profile reaches the BMCs by Redfish
 };
 
-// The live driver: virtual time follows the clock, machines are real servers, paths are relays.
-// It is the parent, or by the kernel's subreaper the heir, of every process of the laboratory.
+// The live driver: virtual time follows the real clock, machines are real servers, and network
+// paths are relays. It is the parent or the subreaper of every process of the lab.
 class Supervisor
 {
 public:
@@ -43,9 +43,9 @@ public:
     Supervisor(const Supervisor &) = delete;
     Supervisor &operator=(const Supervisor &) = delete;
 
-    // Everything up and answering, or why not.
+    // Starts everything and waits until it responds. Returns an error message on failure.
     std::optional<std::string> start();
-    // Until `down` or a signal; then nothing of it is left.
+    // Runs until `down` or a signal, then removes the whole lab.
     void run();
 
 private:
@@ -72,7 +72,7 @@ private:
     std::optional<std::string> startRelays();
     std::optional<std::string> startRedfish();
     std::optional<std::string> awaitServers();
-    void moveToNetwork(World &world); // the network is known only once it is taken
+    void moveToNetwork(World &world); // the network is known only after it is reserved
     pid_t startSshd(const MachineSite &site);
     pid_t startBmc(const BmcSite &site);
     std::map<std::string, std::string> marks(const std::string &machine) const;
@@ -111,7 +111,7 @@ private:
     std::map<int, RedfishBmc> m_redfish;
     std::map<int, std::unique_ptr<GuestResponder>> m_responders;
     Time m_filesWritten{-1000};
-    bool m_sshdPunishes = false; // it knows penalties, which have to be switched off
+    bool m_sshdPunishes = false; // sshd supports penalties, which must be disabled
     bool m_ended = false;
 };
 

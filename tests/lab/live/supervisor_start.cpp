@@ -39,7 +39,7 @@ Fd watchedSignals()
     return Fd(::signalfd(-1, &set, SFD_NONBLOCK | SFD_CLOEXEC));
 }
 
-// Why a server ended, in its own last words: its log goes with the folder.
+// Returns the last log line of a server, to explain its exit. The log is removed with the folder.
 std::string lastLine(const std::string &path)
 {
     std::ifstream file(path);
@@ -57,7 +57,7 @@ bool answers(const Endpoint &server)
         == 0;
 }
 
-// A datagram server says nothing by itself; that its port is bound stands in /proc/net/udp.
+// A UDP server sends no greeting, so /proc/net/udp is used to check that its port is bound.
 bool boundUdp(const Endpoint &server)
 {
     char key[32];
@@ -165,11 +165,11 @@ std::optional<std::string> Supervisor::startServers()
         return "sshd is not installed (package openssh-server)";
     if (findProgram("ipmi_sim").empty() || findProgram("ipmitool").empty())
         return "ipmi_sim or ipmitool is not installed (packages openipmi, ipmitool)";
-    // Root's sshd separates its privileges in a folder that only the system's own service makes.
+    // As root, sshd needs a privilege separation folder that only the system service creates.
     if (::geteuid() == 0)
         ::mkdir("/run/sshd", 0755);
-    // OpenSSH 9.8 and later punish addresses that connect and leave; behind the relay all of them
-    // are one. Earlier ones do not know the word.
+    // OpenSSH 9.8 and later penalize addresses that connect and leave, and behind the relay all
+    // clients share one address. Earlier versions reject the option.
     const std::string config = m_machines.begin()->second.site.folder + "/sshd_config";
     Spawn check{{findProgram("sshd"), "-t", "-o", noPenalties, "-f", config}};
     check.logFile = m_site.folder() + "/sshd-check.log";

@@ -17,7 +17,7 @@ namespace
 {
 
 constexpr std::size_t window = 256 * 1024;
-constexpr int serverTries = 100; // of 20 ms: a server that is just starting
+constexpr int serverTries = 100; // 20 ms apart, for a server that is still starting
 constexpr Time serverRetry{20};
 
 } // namespace

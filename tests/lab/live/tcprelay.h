@@ -12,16 +12,16 @@
 namespace Lab
 {
 
-// What a path does with what is sent over it.
+// How a network path handles traffic.
 enum class Passage {
     Open, // both ways, after the delay
-    Silent, // nothing comes, nothing goes, connections stay half alive: a cable cut, a dead machine
+    Silent, // traffic is dropped and connections stay half open: a cut cable or a dead machine
     Refused, // connections are reset, new ones refused: a machine that restarts
-    Held // connections are accepted and nothing is ever answered: a machine that hangs
+    Held // connections are accepted but never answered: a hung machine
 };
 
-// One published address and port in front of one server. Connections made while the path was open
-// survive silence, as they do in a real network, unless the server has gone meanwhile.
+// Relays one published address and port to one server. As in a real network, established
+// connections survive a silent period, unless the server dies meanwhile.
 class TcpRelay
 {
 public:
@@ -34,8 +34,8 @@ public:
     void setPassage(Passage passage);
     Passage passage() const { return m_passage; }
     void setDelay(Time delay) { m_delay = delay; }
-    // The machine behind has died: what was connected to it stays silent, or is reset as soon as
-    // somebody answers for it again.
+    // Reports that the machine has died. Its connections stay silent, and are reset as soon as its
+    // address responds again.
     void serverDied();
 
 private:
@@ -47,7 +47,7 @@ private:
         std::deque<Chunk> queue;
         std::size_t queued = 0;
         bool ended = false; // nothing more will be read
-        bool finished = false; // and the other side was told so
+        bool finished = false; // and the end was forwarded to the other side
     };
     struct Connection {
         Fd client;

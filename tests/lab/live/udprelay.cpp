@@ -67,7 +67,7 @@ UdpRelay::Client &UdpRelay::clientOf(const sockaddr_in &address)
     client.lastUsed = m_loop.now();
     client.upstream.reset(::socket(AF_INET, SOCK_DGRAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
     const sockaddr_in server = socketAddress(m_server);
-    // Refused or not: a datagram to nobody is the silence that the console has to tell.
+    // A failure is ignored: datagrams then go unanswered, which the console has to detect.
     static_cast<void>(::connect(client.upstream.get(), reinterpret_cast<const sockaddr *>(&server),
                                 sizeof server));
     m_loop.watch(client.upstream.get(), EPOLLIN, [this, key](std::uint32_t) { fromServer(key); });

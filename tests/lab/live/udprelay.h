@@ -12,7 +12,7 @@
 namespace Lab
 {
 
-// One published address in front of one datagram server; each client keeps its own way back.
+// Relays one published address to one UDP server. Each client has its own return path.
 class UdpRelay
 {
 public:
@@ -45,7 +45,8 @@ private:
     Passage m_passage = Passage::Open;
     Time m_delay{0};
     std::map<Key, Client> m_clients;
-    std::shared_ptr<int> m_alive = std::make_shared<int>(0); // delayed datagrams outlive nothing
+    // Drops delayed datagrams after destruction.
+    std::shared_ptr<int> m_alive = std::make_shared<int>(0);
 };
 
 } // namespace Lab

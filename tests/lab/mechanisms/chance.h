@@ -9,15 +9,15 @@
 namespace Lab
 {
 
-// Everything that depends on when a daemon happened to wake up takes its number here, so that one
-// seed gives one story. The generator is SplitMix64 (G. Steele et al., OOPSLA 2014).
+// The random source for everything that depends on when a daemon happens to wake up, so that a seed
+// determines the whole run. The generator is SplitMix64 (G. Steele et al., OOPSLA 2014).
 class Chance
 {
 public:
     explicit Chance(std::uint64_t seed = 1) : m_state(seed) { }
 
     std::uint64_t next();
-    // From nothing to just below the span.
+    // Returns a random duration in [0, span).
     Time below(Time span);
 
 private:

@@ -11,27 +11,27 @@
 namespace Lab
 {
 
-// cluster.conf as the article leaves it, its slips corrected, with these settings.
+// Generates cluster.conf from the world's settings.
 std::string clusterConf(const World &world);
-// The file in /etc/pve, and the one of a node in /etc/cluster.
+// The file in /etc/pve, and a node's copy in /etc/cluster.
 std::string committedConf(const World &world);
 std::string localConf(const World &world, const Node &node);
 
-// What cluster.conf says, with the daemons' own defaults for what it does not say; what it cannot
-// say (times of the laboratory) stays as it is in `before`. Nothing when it is no XML with a
-// <cluster> in it.
+// Parses cluster.conf, using the daemons' defaults for missing values. Settings that the file
+// cannot express (the lab's timings) are taken from `before`. Returns nullopt unless the text is
+// XML with a <cluster> element.
 std::optional<Settings> readClusterConf(const std::string &text, const Settings &before);
 // config_version as pmxcfs reads it: digits only; 0 for anything else.
 unsigned long configVersionOf(const std::string &text);
 
-// What xmllint says with cluster.rng: nothing when the file validates.
+// The result of xmllint with cluster.rng. The text is empty if the file is valid.
 struct Verdict {
-    int exit = 0; // xmllint's
+    int exit = 0; // xmllint's exit status
     std::string text; // lines, without "Configuration fails to validate"
 };
 Verdict validateConf(const std::string &text, const std::string &file);
-// Why cman does not start on that node with this file; empty when it does.
-// Source: cman 3.2.0, cman-preconfig.c and cmanconfig.c.
+// Returns the reason why cman cannot start on that node with this file, or an empty string. Source:
+// cman 3.2.0, cman-preconfig.c and cmanconfig.c.
 std::string cmanRefuses(const std::string &text, const std::string &nodeName);
 
 } // namespace Lab

@@ -16,8 +16,8 @@ namespace
 
 using WordSet = std::set<std::string>;
 
-// What cluster.rng allows in an element: attributes, those it must have, children. What is not
-// listed as a rule is not looked into. Source: cluster.rng 3.2.0 with pvevm and fence_ipmilan.
+// The attributes, required attributes and children that cluster.rng allows in an element. Elements
+// without a rule are not checked. Source: cluster.rng 3.2.0 with pvevm and fence_ipmilan.
 struct Rule {
     WordSet attributes;
     WordSet required;
@@ -139,7 +139,7 @@ class Validator
 public:
     explicit Validator(const XmlElement &root) : m_root(root) { collect(root); }
 
-    // In libxml's manner: what is wrong below a child of <cluster> is told of that child.
+    // As in libxml, an error below a child of <cluster> is reported against that child.
     std::string run()
     {
         std::string text = headOf(m_root);
@@ -193,7 +193,7 @@ private:
               });
         return attributes && required && below && valuesAreGood(one) && namesAreGood(one);
     }
-    // xsd:ID and IDREF: unique, no digit first; a method's device has to exist.
+    // xsd:ID and IDREF: names are unique and start with no digit, and a method's device must exist.
     bool namesAreGood(const XmlElement &one) const
     {
         const std::string name = one.value("name");

@@ -16,7 +16,7 @@ Time seconds(const XmlElement &one, const std::string &key, int otherwise)
     return Time{1000LL * one.number(key, otherwise)};
 }
 
-// The name as plain characters: of a temporary string GCC 13 thinks that it may be returned.
+// `name` is a C string: with a temporary std::string, GCC 13 warns of a dangling reference.
 const XmlElement &childOr(const XmlElement &parent, const char *name)
 {
     static const XmlElement none;
@@ -24,7 +24,7 @@ const XmlElement &childOr(const XmlElement &parent, const char *name)
     return found ? *found : none;
 }
 
-// tko and tko_up depend on the token when the file does not say. Source: qdiskd 3.2.0, main.c.
+// The defaults of tko and tko_up depend on the token timeout. Source: qdiskd 3.2.0, main.c.
 void readQuorumDisk(const XmlElement &root, Settings &s)
 {
     const XmlElement *disk = root.child("quorumd");
@@ -47,8 +47,8 @@ void readQuorumDisk(const XmlElement &root, Settings &s)
             s.heuristics.push_back({one.value("program"), one.number("score", 1),
                                     seconds(one, "interval", 2), one.number("tko", 1)});
     }
-    // Without its votes in the file qdiskd turns it on by itself, whatever the file says;
-    // heuristics and nodes of more than one vote turn it off.
+    // qdiskd forces master_wins on if the votes attribute is missing. Heuristics, or a node with
+    // more than one vote, turn it off.
     const bool plain = s.heuristics.empty() && s.nodeVotes == std::array<int, 2>{1, 1};
     s.masterWins = plain && (disk->yes("master_wins") || !disk->attribute("votes"));
 }

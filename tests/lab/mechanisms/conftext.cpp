@@ -26,7 +26,7 @@ std::string list(const Attributes &attributes)
     return text;
 }
 
-// Sorted by key with the name among them, as PVE writes it.
+// The attributes, including the name, are sorted by key, as PVE writes them.
 std::string deviceText(const std::string &name, Attributes attributes)
 {
     std::string text;

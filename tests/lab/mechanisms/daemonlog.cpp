@@ -68,7 +68,7 @@ void DaemonLog::membership(const Node &node, const Seen &before)
         say(node.id, "corosync", "[SERV  ] Unloading all Corosync service engines.");
     if (!now.cman || now.members == before.members)
         return;
-    // A node that leaves in order says so, and no token is lost.
+    // A node that leaves cleanly announces it, so no token is lost.
     bool lost = false;
     for (const auto &[member, record] : node.view.records) {
         lost = lost

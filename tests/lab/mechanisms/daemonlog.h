@@ -10,10 +10,9 @@
 namespace Lab
 {
 
-// What corosync, qdiskd and rgmanager write into the logs of their nodes when their state changes,
-// and that fenced has started; what fenced does it writes itself. It looks at the state after each
-// event, so every line is a fact of the simulation. Wording: corosync 1.4, cman and rgmanager 3.2
-// as their sources print it.
+// Logs the state changes of corosync, qdiskd and rgmanager, and the start of fenced, on each node.
+// fenced logs its other messages itself. The lines are derived from the simulated state after each
+// event. The wording is from the sources of corosync 1.4, and of cman and rgmanager 3.2.
 class DaemonLog
 {
 public:

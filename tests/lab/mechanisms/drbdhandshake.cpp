@@ -10,7 +10,7 @@ namespace Lab
 namespace
 {
 
-// The lowest bit says whether that side was Primary, not which generation it is.
+// The lowest bit is the Primary flag and is not part of the generation.
 std::uint64_t plain(std::uint64_t uuid)
 {
     return uuid & ~std::uint64_t{1};
@@ -27,7 +27,7 @@ bool historiesMeet(const Generations &a, const Generations &b)
     return inHistory(a.history[0], b) || inHistory(a.history[1], b);
 }
 
-// Both stopped at the same data: the one that was Primary may have written a little more.
+// Both sides have the same generation, but the one that was Primary may have written a little more.
 Comparison sameData(const DrbdSide &self, const DrbdSide &peer)
 {
     if (peer.generations.bitmap == 0 && self.generations.bitmap != 0)
@@ -50,7 +50,7 @@ Comparison emptyData(std::uint64_t self, std::uint64_t peer)
 
 int least(const DrbdSide &self, const DrbdSide &peer)
 {
-    // Equal: the side that accepted the connection wins, here always the first.
+    // On a tie, the side that accepted the connection wins. Here that is always the first.
     return self.outOfSyncKiB < peer.outOfSyncKiB ? -1 : 1;
 }
 
@@ -61,7 +61,7 @@ int zeroChanges(const DrbdSide &self, const DrbdSide &peer)
     return self.outOfSyncKiB == 0 ? -1 : splitBrain;
 }
 
-// Who was Primary first is told by the bitmap's generation, which keeps that bit.
+// The bitmap UUID keeps the Primary bit, which shows which side was Primary first.
 int byAge(const DrbdSide &self, const DrbdSide &peer, bool youngerLoses)
 {
     const bool selfWas = self.generations.bitmap & 1;

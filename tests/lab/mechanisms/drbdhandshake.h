@@ -7,12 +7,12 @@
 namespace Lab
 {
 
-// What two sides find out about each other when they meet. All functions are pure, and told from
-// the first side's point of view. Source: drbd_receiver.c, 8.3 (protocol 96).
+// The comparison that two DRBD peers make when they connect. All functions are pure and take the
+// first side's point of view. Source: drbd_receiver.c, 8.3 (protocol 96).
 
-// drbd_uuid_compare(): positive, this side is the source; negative, the target; 1 by the bitmap, 2
-// a full one; 0 nothing to do; 100 split brain, policies may solve it; -100 only a person may;
-// -1000 no common ancestor.
+// The result of drbd_uuid_compare(). Positive: this side is the sync source; negative: the target.
+// 1 is a bitmap resync, 2 a full resync, 0 none. 100 is a split brain that the policies may
+// resolve, -100 one that needs manual repair, and -1000 means no common ancestor.
 struct Comparison {
     int outcome = 0;
     int rule = 0;
@@ -22,19 +22,19 @@ Comparison compareGenerations(const DrbdSide &self, const DrbdSide &peer);
 constexpr int splitBrain = -100;
 constexpr int unrelatedData = -1000;
 
-// What after-sb-0pri, -1pri or -2pri make of a split brain: 1 or -1, or splitBrain. loserGivesUp:
-// the policy wants the losing side's Primary to become Secondary first, or nothing is solved.
+// The result of applying after-sb-0pri, -1pri or -2pri: 1, -1 or splitBrain. With loserGivesUp, the
+// split brain is resolved only if the losing Primary first becomes Secondary.
 struct Recovery {
     int outcome = splitBrain;
     bool loserGivesUp = false;
 };
 Recovery recovered(const DrbdSide &self, const DrbdSide &peer);
 
-// Why the two may not even compare their data: "incompatible after-sb-0pri settings"; empty when
-// they may.
+// Returns the reason why the handshake is rejected before the data is compared, such as
+// "incompatible after-sb-0pri settings". Empty if the sides are compatible.
 std::string incompatible(const DrbdSide &self, const DrbdSide &peer);
 
-// Never written to since its meta data were created.
+// The UUID of a disk that has not been written to since its metadata was created.
 constexpr std::uint64_t justCreated = 4;
 
 } // namespace Lab

@@ -37,7 +37,7 @@ std::string fourGenerations(const Generations &generations)
     return buffer.data();
 }
 
-// 8.0 to 8.2, 8.3 and 8.4, newer 8.4, 9: the four that are found in the field.
+// The four prefixes in use: 8.0 to 8.2, 8.3 and 8.4, newer 8.4, and 9.
 std::string prefix(const World &world, const Resource &resource, int node)
 {
     const std::string device = "drbd" + std::to_string(resource.minor);
@@ -129,7 +129,7 @@ void DrbdLog::dump(const Resource &resource, int node, const char *who, int of)
 void DrbdLog::handshake(const Resource &resource, int outcome, int rule)
 {
     for (const int node : {1, 2}) {
-        // The other side compares the other way round, and finds the mirrored rule.
+        // The peer compares in the opposite direction, and matches the mirrored rule.
         static const std::map<int, int> mirrored{{20, 30}, {30, 20}, {36, 37}, {37, 36},
                                                  {50, 70}, {70, 50}, {60, 80}, {80, 60}};
         const auto other = mirrored.find(rule);

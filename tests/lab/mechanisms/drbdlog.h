@@ -10,8 +10,8 @@
 namespace Lab
 {
 
-// What DRBD's kernel module prints, a line at a time, on the node where it happens. The prefix is
-// that of 8.3; Settings::drbdPrefix chooses another release's, which differ in nothing else here.
+// Writes the messages of DRBD's kernel module to the log of the node concerned. The default prefix
+// is that of 8.3. Settings::drbdPrefix selects another release's prefix and changes nothing else.
 // Source of the texts: drbd_main.c, drbd_receiver.c, drbd_worker.c, drbd_nl.c, 8.3.
 class DrbdLog
 {
@@ -19,15 +19,15 @@ public:
     DrbdLog(World &world, EventQueue &queue) : m_world(world), m_queue(queue) { }
 
     void line(const Resource &resource, int node, const std::string &text);
-    // "peer( Primary -> Unknown ) conn( ... ) ": whatever changed since the last call.
+    // Logs the state changes since the last call: "peer( Primary -> Unknown ) conn( ... ) ".
     void states(const Resource &resource);
-    // Nothing is known of that side any more: its next state is a first one.
+    // Discards the last known state of that side, so that its next state counts as the first.
     void forget(const Resource &resource, int node);
     void helper(const Resource &resource, int node, const std::string &name, int exitStatus = 0);
     void generations(const Resource &resource, int node, const std::string &what);
     // The two "self" and "peer" lines of a handshake, on both nodes.
     void handshake(const Resource &resource, int outcome, int rule);
-    // A refusal, the state it left and the state that was asked for.
+    // Logs a refused state change, with the current and the requested state.
     void refused(const Resource &resource, int node, const std::string &reason);
 
 private:

@@ -51,7 +51,7 @@ bool setChoice(DrbdOptions &options, const std::string &value)
     return isOneOf(known(), value);
 }
 
-// What a lone split needs no Primary for; only some of the words make sense with one or two.
+// The policies for a split brain with no Primary. Different ones apply with one or two Primaries.
 const Choices &afterSb0Words()
 {
     static const Choices words{

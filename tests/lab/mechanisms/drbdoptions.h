@@ -9,8 +9,8 @@
 namespace Lab
 {
 
-// What a resource's file, or the kernel after it was read, says, a struct for each section. The
-// words are those of drbd.conf(5) of 8.3; the values are the article's.
+// The options of a resource, from its file or in the kernel, with one struct per section. The names
+// follow drbd.conf(5) of 8.3. The defaults are those of the training cluster.
 struct NetOptions {
     char protocol = 'C';
     bool allowTwoPrimaries = true;
@@ -40,11 +40,11 @@ struct SyncerOptions {
 };
 
 struct DrbdOptions {
-    NetOptions net; // taken by a new connection only
-    DiskOptions disk; // taken when a disk is attached
-    SyncerOptions syncer; // taken at once
-    // What the fence-peer handler does: "outdate" asks the peer over the cluster's network;
-    // "stonith" fences it; empty: there is no handler.
+    NetOptions net; // applied to a new connection only
+    DiskOptions disk; // applied when a disk is attached
+    SyncerOptions syncer; // applied immediately
+    // The fence-peer handler: "outdate" outdates the peer over the cluster network, "stonith"
+    // fences it, and empty means no handler.
     std::string fencePeer;
 };
 
@@ -57,11 +57,11 @@ struct OptionKey {
 
 // Every option that can be changed, in the order in which they are printed.
 const std::vector<OptionKey> &drbdOptionKeys();
-// As the file has it; empty when it is the kernel's default, which no file repeats.
+// Returns the value as written in the file. Empty for the kernel's default, which files omit.
 std::string drbdOption(const DrbdOptions &options, const std::string &name);
-// False when drbd.conf(5) knows no such word or value for it.
+// Returns false if the option or its value is not in drbd.conf(5).
 bool setDrbdOption(DrbdOptions &options, const std::string &name, const std::string &value);
-// "30M", "500k", "4096" (KiB a second); nothing for another word.
+// Parses "30M", "500k" or "4096" into KiB/s. Returns nullopt for an invalid rate.
 std::optional<int> rateIn(const std::string &text);
 std::string rateText(int kibps);
 

@@ -84,7 +84,7 @@ int exitStatusOf(const std::string &refusal)
     return it == special.end() ? 11 : it->second;
 }
 
-// The order counts: the first reason is the one that is told. Source: is_valid_state(), 8.3.
+// The order matters: the first matching reason is reported. Source: is_valid_state(), 8.3.
 StateError invalidState(const DrbdSide &s)
 {
     const bool primary = s.role == Role::Primary;

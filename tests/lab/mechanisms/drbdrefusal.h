@@ -30,14 +30,13 @@ enum class StateError {
 
 // "State change failed: (-2) Need access to UpToDate data"
 std::string refusalText(StateError error);
-// "Failure: (125) Device has a net-config (use disconnect first)"; the text is empty for a number
-// that is none of DRBD's.
+// "Failure: (125) Device has a net-config (use disconnect first)". The text is empty for an unknown
+// error number.
 std::string refusalText(int failure);
-// With which status drbdsetup ends after such a text: 10 for a failure, 5, 11, 16 or 17 for a
-// state.
+// drbdsetup's exit status for that message: 10 for a failure; 5, 11, 16 or 17 for a state error.
 int exitStatusOf(const std::string &refusal);
 
-// May this side be so? The rules that look at one state alone.
+// Checks the rules that depend only on the requested state.
 StateError invalidState(const DrbdSide &wanted);
 StateError invalidState(const DrbdSide &wanted, bool heldOpen);
 

@@ -15,7 +15,7 @@
 namespace Lab
 {
 
-// In the kernel's order, which its rules compare by; Unconfigured is no state of its own there.
+// In the kernel's order, which its rules rely on. The kernel has no separate Unconfigured state.
 enum class Connection {
     Unconfigured,
     StandAlone,
@@ -64,8 +64,8 @@ struct DrbdCounters {
     int lo = 0, pe = 0, ua = 0, ap = 0;
 };
 
-// DRBD's own mark of a generation of data: they alone decide, at the next handshake, who is behind
-// and whether both sides went their own way.
+// DRBD's generation UUIDs. At the next handshake they alone decide which side is behind, and
+// whether the copies have diverged.
 struct Generations {
     std::uint64_t current = 0;
     std::uint64_t bitmap = 0;
@@ -74,7 +74,7 @@ struct Generations {
     friend bool operator==(const Generations &, const Generations &) = default;
 };
 
-// What lies below: a broken disk answers with errors, a new one has no meta data yet.
+// The state of the backing disk. A broken disk returns errors; a blank one has no metadata yet.
 enum class Backing { Good, Broken, Blank };
 
 // One node's view and data of one resource.
@@ -82,28 +82,28 @@ struct DrbdSide {
     Connection connection = Connection::Connected;
     Role role = Role::Primary;
     Disk disk = Disk::UpToDate;
-    Disk metaDisk = Disk::UpToDate; // what the detached disk says of itself
+    Disk metaDisk = Disk::UpToDate; // the state in the detached disk's metadata
     Role peerRole = Role::Primary;
     Disk peerDisk = Disk::UpToDate;
     DrbdCounters counters;
     std::uint64_t outOfSyncKiB = 0;
     SyncRun sync;
     Generations generations;
-    DrbdOptions running; // what the kernel was told; the files may say something else by now
+    DrbdOptions running; // the kernel's options; the files may have changed since
     Backing backing = Backing::Good;
-    int diskKiBps = 300 * 1024; // what the disk below can do
+    int diskKiBps = 300 * 1024; // throughput of the backing disk
     bool crashedPrimary = false;
     bool discardMyData = false;
     bool userPaused = false;
     bool afterPaused = false; // another resource goes first
-    bool suspended = false; // I/O stands still until the peer is known to be fenced
-    bool degraded = false; // was without its peer when its machine went down
-    std::uint64_t verifiedKiB = 0; // where an aborted verification will go on
+    bool suspended = false; // I/O is frozen until the peer is known to be fenced
+    bool degraded = false; // had no peer when its machine went down
+    std::uint64_t verifiedKiB = 0; // where an aborted verification resumes
     Time connectedSince{0};
-    VolumeGroup group; // what stands on this disk
+    VolumeGroup group; // the content of this disk
     std::set<std::string> active; // volumes that are mapped on this node and hold the device open
     std::set<std::string> mounted; // active volumes that a file system on this node holds open
-    Time heldUntil{0}; // something else holds it open until then
+    Time heldUntil{0}; // another process holds it open until then
 };
 
 struct Resource {
@@ -116,7 +116,7 @@ struct Resource {
     std::uint64_t sizeKiB = 0;
     std::uint64_t workingSetKiB = 2 * 1024 * 1024;
     std::array<DrbdSide, 2> sides; // by node id - 1
-    std::array<DrbdOptions, 2> files; // what each node's /etc/drbd.d says
+    std::array<DrbdOptions, 2> files; // the options in each node's /etc/drbd.d
 
     // Internal metadata follow the data: 36 KiB, and a bit of bitmap for each 4 KiB.
     std::uint64_t backingKiB() const { return sizeKiB + 36 + (sizeKiB / 131072 + 1) * 4; }

@@ -10,24 +10,24 @@
 #include <string>
 #include <vector>
 
-// How events read their words; only the events_*.cpp files include it.
+// Argument parsing for events. Only the events_*.cpp files include this header.
 namespace Lab
 {
 
 using Words = std::vector<std::string>;
 using Refusal = std::optional<std::string>;
 
-// What an event works on, read from its words; a missing or wrong word is a refusal.
+// The arguments of an event. A missing or invalid argument makes the event fail.
 struct Arguments {
     Simulation &simulation;
     const Words &words;
 
-    // Nothing beyond the last word.
+    // Returns an empty string if the index is out of range.
     const std::string &at(std::size_t index) const;
-    // The node's id; 0 when no node is called so.
+    // Returns the node's ID, or 0 for an unknown name.
     int node(std::size_t index) const;
     Resource *resource(std::size_t index) const;
-    // -1 when it is none; "pvevm:100" is 100.
+    // Returns -1 if the argument is not a number. "pvevm:100" is read as 100.
     int number(std::size_t index) const;
 };
 
@@ -38,7 +38,7 @@ struct Event {
 
 using Table = std::map<std::string, Event>;
 
-// A family of events a file.
+// Each file adds one group of events.
 void addMachines(Table &table);
 void addDaemons(Table &table);
 void addGuests(Table &table);
@@ -49,7 +49,7 @@ void addReplication(Table &table);
 Refusal notRunning(const Arguments &a, int node);
 Refusal answer(bool done, const char *refusal);
 
-// What somebody types on the node: nobody does so on one that is off or hangs.
+// An event that is a command on the node. It fails if the node is off or hung.
 template <typename Action> Event onNode(const char *usage, Action action)
 {
     return {usage, [action](const Arguments &a) -> Refusal {

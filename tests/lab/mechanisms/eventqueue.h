@@ -12,30 +12,29 @@
 namespace Lab
 {
 
-// Virtual time since the laboratory was switched on. Nothing in mechanisms/ reads a clock: whoever
-// drives the queue says how fast it runs, so that one mechanism serves real time and tests alike.
+// Virtual time since the lab started. Nothing in mechanisms/ reads a clock. The driver of the queue
+// sets the speed, so the same code serves both live runs and tests.
 using Time = std::chrono::milliseconds;
 
-// Discrete events, in order of time and, at the same instant, in the order they were asked for.
-// One thread.
+// A queue of discrete events, ordered by time and then by insertion. Single-threaded.
 class EventQueue
 {
 public:
     using Id = std::pair<Time, std::uint64_t>;
     using Action = std::function<void()>;
 
-    // A time in the past happens at the next run, never before events already due.
+    // An event in the past runs at the next runUntil(), after the events that are already due.
     Id at(Time when, Action action);
     Id after(Time delay, Action action) { return at(m_now + delay, std::move(action)); }
     void cancel(const Id &id) { m_events.erase(id); }
 
     Time now() const { return m_now; }
     std::optional<Time> next() const;
-    // Runs every event due up to and including that time; actions may add more. The clock then
-    // stands at that time, which never goes back.
+    // Runs every event due up to and including `time`; actions may add more. Then advances the
+    // clock to `time`. The clock never goes back.
     void runUntil(Time time);
-    // Called around each event, at its time: before, so that what grows with time is brought up
-    // to date under the old state; after, so that the mechanisms look at what it changed.
+    // Sets hooks that run around each event, at its time. `before` updates time-dependent values
+    // under the old state. `after` lets the mechanisms react to the change.
     void setAround(Action before, Action after)
     {
         m_before = std::move(before);
@@ -50,7 +49,7 @@ private:
     Action m_after;
 };
 
-// One pending event that is forgotten when set again, cleared, or destroyed.
+// A single-shot timer. Its event is cancelled when it is set again, cleared or destroyed.
 class Alarm
 {
 public:
@@ -61,7 +60,7 @@ public:
 
     void setAt(Time when, EventQueue::Action action);
     void setAfter(Time delay, EventQueue::Action action);
-    // Keeps a running alarm as it is: a condition that still holds must not restart its delay.
+    // Sets the alarm unless it is already set, so that a lasting condition does not restart it.
     void ensureAfter(Time delay, EventQueue::Action action);
     void clear();
     bool isSet() const { return m_id.has_value(); }

@@ -11,10 +11,10 @@ namespace Lab
 
 class Simulation;
 
-// One event in words; a text is the refusal.
+// Applies one event, given as words. Returns an error message if it is refused.
 std::optional<std::string> applyEvent(Simulation &simulation,
                                       const std::vector<std::string> &words);
-// Every event with its arguments, a line each.
+// Lists every event with its arguments, one per line.
 std::string eventHelp();
 
 } // namespace Lab

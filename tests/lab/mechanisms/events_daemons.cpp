@@ -17,14 +17,14 @@ void fenceNode(const Arguments &a, Node &n)
         a.simulation.fencing().byHand(n.id, a.node(2), [](FenceOutcome, const auto &) {});
 }
 
-// fence_ack_manual has been answered and waits for the pipe.
+// fence_ack_manual has been confirmed and waits for the override pipe.
 void acknowledge(const Arguments &a, Node &n)
 {
     if (!a.simulation.fencing().override(n.id, a.at(2)))
         n.fence.typed = a.at(2);
 }
 
-// The slip of the article: <clusternode .../> followed by its <fence>.
+// Introduces a syntax error: a self-closed <clusternode .../> followed by its <fence>.
 void breakConf(const Arguments &a, Node &n)
 {
     std::string text = localConf(a.simulation.world(), n);
@@ -34,7 +34,8 @@ void breakConf(const Arguments &a, Node &n)
     a.simulation.pmxcfs().editLocal(n.id, text);
 }
 
-// cluster.conf.new: the committed file with these settings, its version one higher unless named.
+// Writes cluster.conf.new: the committed file with these settings. The version is incremented
+// unless it is given.
 Refusal proposeConf(const Arguments &a)
 {
     const int node = a.node(1);
@@ -52,7 +53,7 @@ Refusal proposeConf(const Arguments &a)
     return std::nullopt;
 }
 
-// An editor on cluster.conf.new: "conf-replace NODE OLD NEW".
+// "conf-replace NODE OLD NEW": replaces text in cluster.conf.new.
 Refusal replaceInConf(const Arguments &a)
 {
     const int node = a.node(1);
@@ -78,7 +79,7 @@ Refusal activateConf(const Arguments &a)
     return answer(error.empty(), error.c_str());
 }
 
-// The words of its program from the third on.
+// The words from the third on are the heuristic's program.
 void failHeuristic(const Arguments &a, Node &n)
 {
     std::string program = a.at(2);

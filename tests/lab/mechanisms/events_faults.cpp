@@ -11,7 +11,7 @@ namespace Lab
 namespace
 {
 
-// What happens to a machine whether or not somebody could type on it.
+// A hardware event, which applies whether or not the machine is running.
 template <typename Action> Event onHardware(const char *usage, Action action)
 {
     return {usage, [action](const Arguments &a) -> Refusal {
@@ -26,7 +26,7 @@ template <typename Action> Event onHardware(const char *usage, Action action)
             }};
 }
 
-// "-3600" too.
+// Also accepts negative numbers, such as "-3600".
 std::optional<long> signedNumber(const std::string &text)
 {
     char *end = nullptr;
@@ -76,7 +76,7 @@ Event switchEvent(const char *usage, bool cut)
             }};
 }
 
-// cluster.conf and whoever has read it keep the password that is written there.
+// cluster.conf and the daemons that have read it keep the configured password.
 void keepConfiguredPasswords(World &world)
 {
     const FenceSetup written = bmcFencing(world);

@@ -35,7 +35,7 @@ Event onMachine(const char *usage, Action node, void (*quorum)(Simulation &))
             }};
 }
 
-// A person at the BMC: only power, no fence.
+// A manual power operation at the BMC. It does not count as fencing.
 Event onPower(const char *usage, bool on)
 {
     return {usage, [on](const Arguments &a) -> Refusal {

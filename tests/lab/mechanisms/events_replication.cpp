@@ -29,7 +29,7 @@ Event verb(const char *usage, Verb action)
                   [action](Replication &d, Resource &r, int n) { return (d.*action)(r, n); });
 }
 
-// What befalls the hardware asks nobody whether the node runs.
+// An event on the backing disk, which applies whether or not the node is running.
 Event onBacking(const char *usage, void (*action)(const Arguments &, Resource &, int))
 {
     return {usage, [action](const Arguments &a) -> Refusal {
@@ -57,7 +57,7 @@ Refusal causeSplitBrain(const Arguments &a)
     return std::nullopt;
 }
 
-// As if somebody edited the resource's file, on one node or on both.
+// Simulates an edit of the resource's file, on one node or on both.
 Refusal editFile(const Arguments &a)
 {
     Resource *resource = a.resource(1);
@@ -72,7 +72,7 @@ Refusal editFile(const Arguments &a)
     return std::nullopt;
 }
 
-// drbdsetup changes what runs, not the file.
+// drbdsetup changes the running options, not the file.
 Refusal changeRunning(const Arguments &a)
 {
     Resource *resource = a.resource(2);
@@ -95,7 +95,7 @@ Refusal hiddenDifference(const Arguments &a)
     return std::nullopt;
 }
 
-// As if so much had gone through before: what /proc/drbd prints of it wraps at 2 TiB.
+// Presets the traffic counters. /proc/drbd prints them modulo 2 TiB.
 Refusal countFrom(const Arguments &a)
 {
     Resource *resource = a.resource(2);

@@ -66,7 +66,7 @@ Refusal volumeCreate(const VolumeEvent &e)
     return addToGroup(e.simulation, e.resource, e.node, volume);
 }
 
-// As `qm resize` does it, where the volume is a guest's.
+// Acts like `qm resize` if the volume belongs to a guest.
 Refusal volumeExtend(const VolumeEvent &e)
 {
     if (e.number <= 0)

@@ -10,14 +10,14 @@
 namespace Lab
 {
 
-// How a fence agent is run: over virtual wires by the scenario driver, by the real ipmitool
-// against a real BMC simulator by the live one.
+// Runs a fence agent. The scenario driver simulates it; the live driver runs the real ipmitool
+// against a BMC simulator.
 class FencePort
 {
 public:
     virtual ~FencePort() = default;
-    // Exactly one answer, unless the observer dies first: the agent's exit status. 0 when it has
-    // done what it was asked for; for action=status 0 is on and 2 is off.
+    // Calls `done` exactly once with the agent's exit status, unless the observer dies first. 0
+    // means success. For action=status, 0 means on and 2 means off.
     virtual void fence(int observer, const FenceJob &job, std::function<void(int)> done) = 0;
 };
 
@@ -53,7 +53,7 @@ private:
     std::vector<FenceResult> m_results;
 };
 
-// Starts one; the answer for a victim without a method comes at once.
+// Starts a FenceRun. If the victim has no method, `done` is called immediately.
 void runFencing(FencePort &port, const World &world, int observer, int victim, FenceRun::Done done);
 
 } // namespace Lab

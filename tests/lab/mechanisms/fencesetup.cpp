@@ -36,7 +36,7 @@ FenceJob jobOf(const FenceSetup &setup, const FenceUse &use, const Node &victim)
     return {victim.id, inputValue(input, "agent"), input};
 }
 
-// A method is found again by its name: of two with the same name the first one is run twice.
+// Methods are looked up by name, so if two have the same name, the first one runs twice.
 const FenceMethod &named(const std::vector<FenceMethod> &methods, const std::string &name)
 {
     return *std::find_if(methods.begin(), methods.end(),

@@ -13,10 +13,10 @@ namespace Lab
 
 struct World;
 
-// In the order of the file: the agent reads them so, and the last of equal keys counts.
+// In file order, which is how the agent reads them. The last of duplicate keys wins.
 using Attributes = std::vector<std::pair<std::string, std::string>>;
 
-// <device> in a method: which one, and what is said there beside its name.
+// A <device> in a method: its name and its other attributes.
 struct FenceUse {
     std::string device;
     Attributes attributes;
@@ -27,23 +27,23 @@ struct FenceMethod {
     std::vector<FenceUse> devices;
 };
 
-// What <clusternodes> and <fencedevices> say about fencing; keys are node and device names.
+// The fencing settings in <clusternodes> and <fencedevices>. The keys are node and device names.
 struct FenceSetup {
     std::map<std::string, std::vector<FenceMethod>> methods;
     std::vector<std::pair<std::string, Attributes>> devices; // attributes without the name
 };
 
-// One run of one agent: what it is, and the lines it reads on its standard input.
+// One run of a fence agent, with the lines for its standard input.
 struct FenceJob {
     int victim = 0;
     std::string agent; // empty: the device is not in the configuration
     std::string input;
 };
 
-// As the article's cluster has it: one method, the victim's BMC, the action of the settings.
+// The default setup: one method that uses the victim's BMC, with the action from the settings.
 FenceSetup bmcFencing(const World &world);
-// Methods in order with their devices, as the observer's cluster.conf has them; nothing when none
-// is configured for the victim. At most eight of each count. Source: fence/libfence/agent.c.
+// Returns the victim's methods and their devices, in order, from the observer's cluster.conf, or
+// nullopt if there are none. At most eight of each are used. Source: fence/libfence/agent.c.
 std::optional<std::vector<std::vector<FenceJob>>> fenceJobs(const World &world, int observer,
                                                             int victim);
 // The last value of a key in an agent's input.

@@ -14,8 +14,8 @@ namespace
 {
 
 constexpr Time domainJoin{2000};
-constexpr Time overrideTime{3000}; // the pipe stays open so long between two attempts
-constexpr Time domainChange{1000}; // the group agrees on the change before anybody is fenced
+constexpr Time overrideTime{3000}; // how long the pipe stays open between two attempts
+constexpr Time domainChange{1000}; // the group agrees on the change before fencing starts
 constexpr std::size_t dumped = 1000;
 
 } // namespace
@@ -99,7 +99,7 @@ void Fencing::powerStatus(int observer, int victim, std::function<void(int)> don
     m_port.fence(observer, job, std::move(done));
 }
 
-// fenced tells its group, so that whoever is master knows.
+// fenced notifies its whole group, which includes the master.
 void Fencing::external(int observer, int victim)
 {
     for (Node &node : m_world.nodes) {
@@ -159,7 +159,7 @@ void Fencing::reviewNode(Node &node)
             one.start.clear();
         return;
     }
-    // Both halves of a cut network may be quorate by the quorum disk; its master knows first.
+    // The quorum disk may make both partitions quorate. Its master acts first.
     const bool second = m_world.qdiskMaster && m_world.qdiskMaster != node.id;
     const Settings &settings = node.conf;
     const Time delay
@@ -169,7 +169,7 @@ void Fencing::reviewNode(Node &node)
                               [this, &node] { attempt(node); });
 }
 
-// The domain can be joined only with quorum; the first one in it fences whoever does not appear.
+// Joining the domain requires quorum. The first member fences any node that does not appear.
 void Fencing::reviewDomain(Node &node)
 {
     Side &one = side(node.id);
@@ -187,8 +187,8 @@ void Fencing::reviewDomain(Node &node)
         node.fence.added[peer.id] = m_queue.now();
 }
 
-// Whoever is absent when the domain begins may be running somewhere out of sight: it is a victim
-// from the start, and is given post_join_delay to appear.
+// A node that is absent when the domain forms may still be running. It is a victim from the start,
+// and has post_join_delay to appear.
 void Fencing::joined(Node &node)
 {
     node.fence.joined = true;
@@ -202,7 +202,7 @@ void Fencing::joined(Node &node)
     }
 }
 
-// A victim that came back clean needs no fencing any more.
+// A victim that rejoins with a clean state no longer needs fencing.
 void Fencing::dropVictims(Node &node)
 {
     for (int member : node.view.members) {
@@ -265,7 +265,7 @@ void Fencing::finished(Node &node, int victim, FenceOutcome outcome,
     concluded(node, victim, "agent");
 }
 
-// Between two attempts fenced listens to a person. Source: fence/fenced/recover.c.
+// Between two attempts, fenced accepts a manual override. Source: fence/fenced/recover.c.
 void Fencing::openOverride(Node &node)
 {
     node.fence.overrideOpen = true;

@@ -11,7 +11,8 @@
 namespace Lab
 {
 
-// fenced: the domain, its victims, the master that runs the agents, and the retry that never ends.
+// Simulates fenced: the domain, its victims, and the master that runs the agents and retries
+// forever.
 class Fencing
 {
 public:
@@ -21,15 +22,16 @@ public:
     void join(int node);
     void leave(int node);
     void forget(int node);
-    // fence_node: the agents run at once, whatever fenced does; it is told of a success.
+    // fence_node: runs the agents immediately, independently of fenced, and notifies fenced on
+    // success.
     void byHand(int observer, int victim, FenceRun::Done done);
-    // Asks the victim's first device whether its power is on: the agent's exit status, or -1 when
-    // none is configured.
+    // Queries the power state through the victim's first device. `done` gets the agent's exit
+    // status, or -1 if no device is configured.
     void powerStatus(int observer, int victim, std::function<void(int)> done);
-    // Another program has fenced it; fenced then averts its own.
+    // Records that another program has fenced the victim, so that fenced skips it.
     void external(int observer, int victim);
-    // What fence_ack_manual writes to the override pipe; false when the pipe does not exist. A name
-    // that is not the victim's ends this wait and nothing else.
+    // Writes to the override pipe, as fence_ack_manual does. Returns false if the pipe does not
+    // exist. A name other than the victim's only ends the current wait.
     bool override(int observer, const std::string &name);
     void review();
 
@@ -40,8 +42,8 @@ private:
         Alarm joinDone;
         bool wantsDomain = false;
         bool busy = false; // an agent runs, or the override pipe is open
-        bool startsUp = false; // its first victims are those who were not there
-        int serial = 0; // answers to a job of a former life are dropped
+        bool startsUp = false; // startup fencing: the victims are the absent nodes
+        int serial = 0; // used to drop the results of stale jobs
     };
     Side &side(int node) { return *m_sides.at(static_cast<std::size_t>(node - 1)); }
     void reviewNode(Node &node);

@@ -53,7 +53,7 @@ GuestHost::GuestHost(World &world, EventQueue &queue) : m_world(world), m_queue(
 {
 }
 
-// LVM needs the device writable: Primary, and data of this side or, connected, of the other.
+// LVM needs a writable device: a Primary with good data locally or on its connected peer.
 std::string GuestHost::diskRefusal(const GuestDisk &disk, int node) const
 {
     const Resource &resource = *m_world.resource(disk.resource);
@@ -95,7 +95,7 @@ std::string GuestHost::startRefusal(const Guest &guest, int node) const
     return {};
 }
 
-// rgmanager's agent takes the configuration along, where /etc/pve can be written.
+// rgmanager's agent moves the configuration with the guest, if /etc/pve is writable.
 void GuestHost::moveConfig(Guest &guest, int node)
 {
     if (guest.configNode == node || !m_world.node(node).view.quorate)
@@ -104,7 +104,7 @@ void GuestHost::moveConfig(Guest &guest, int node)
     ++m_world.vmlistVersion;
 }
 
-// No two boots take as long; each reads the disk many times.
+// The boot time varies randomly, and a boot reads the disk many times.
 Time GuestHost::bootTime(int node)
 {
     const Time usual = m_world.settings.guestBootTime;
@@ -173,7 +173,7 @@ void GuestHost::putAway(int vmid, int node)
         onPutAway(vmid, node);
 }
 
-// Power button: only a system that runs hears it, and takes its time.
+// Presses the power button. Only a running system reacts, and its shutdown takes time.
 void GuestHost::shutDown(int vmid, int node)
 {
     const Guest &guest = *m_world.guest(vmid);
@@ -234,7 +234,7 @@ void GuestHost::handOver(int vmid, int from, int to, Time silence)
     guest.waiting[from] = before.pid;
     guest.on.erase(from);
     guest.silentUntil = m_queue.now() + silence;
-    m_queue.at(guest.silentUntil, [] {}); // whoever shows it looks again then
+    m_queue.at(guest.silentUntil, [] {}); // triggers an update at that time
     m_boots.erase({vmid, from});
     m_shutdowns.erase({vmid, from});
     if (before.state == GuestState::Booting)

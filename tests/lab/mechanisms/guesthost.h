@@ -11,8 +11,8 @@
 namespace Lab
 {
 
-// QEMU on the nodes: a guest boots, runs, and dies with its node. Nothing here stops a guest from
-// being started twice; that is the cluster's business.
+// Simulates QEMU on the nodes: a guest boots, runs, and dies with its node. Nothing here prevents a
+// guest from being started twice; that is the cluster's job.
 class GuestHost
 {
 public:
@@ -20,27 +20,29 @@ public:
 
     // Runs as a qmstart task. False when the node does not run or refuses.
     bool start(int vmid, int node);
-    // The process alone, for a caller that has its own task and has checked startRefusal().
+    // Starts only the process, for a caller that has its own task and has checked startRefusal().
     void launch(int vmid, int node);
-    // What `qm start` says when it cannot; empty when it can. The node runs.
+    // Returns the error of `qm start`, or an empty string. The node must be running.
     std::string startRefusal(const Guest &guest, int node) const;
     void stop(int vmid, int node);
-    // qemu-server has ended it, and puts away what it used; a guest that ends by itself leaves it.
+    // Releases the guest's resources, as qemu-server does after it stops a guest. A guest that
+    // exits by itself does not release them.
     void putAway(int vmid, int node);
     std::function<void(int vmid, int node)> onPutAway;
     void stopAll(int node);
-    void shutDown(int vmid, int node); // asks the guest; one that does not run does not hear it
-    // As rgmanager's agent and a node's own shutdown do: asked first, after the limit ended.
+    void shutDown(int vmid, int node); // a request, which only a running guest handles
+    // Requests a shutdown and forces a stop after `limit`, like rgmanager's agent or a node
+    // shutdown.
     void endWithin(int vmid, int node, Time limit);
     bool isEnding(int vmid) const;
-    void restart(int vmid, int node); // its reset button
+    void restart(int vmid, int node); // a hard reset
     void set(int vmid, int node, GuestState state); // paused, I/O error
     bool storageUsable(const Guest &guest, int node) const;
     int freeMemoryMiB(int node) const;
 
-    // A process that waits for a guest to come.
+    // Starts the process that waits for an incoming migration.
     void await(int vmid, int node);
-    // The guest goes on there, after a silence.
+    // Resumes the guest on the target after the downtime.
     void handOver(int vmid, int from, int to, Time silence);
 
 private:
@@ -59,14 +61,14 @@ private:
 };
 
 bool alive(GuestState state);
-// The node that runs it, or 0; the lower one when both do.
+// Returns the node that runs the guest, or 0. If both do, returns the lower ID.
 int hostOf(const Guest &guest);
 bool runsOn(const Guest &guest, int node);
-// A process of it has its disk open: also the one that waits for a guest that is being moved.
+// Whether a process of the guest has its disk open, including one that awaits a migration.
 bool holdsVolume(const Guest &guest, int node);
 // A guest or a mounted file system has the volume open on that node.
 bool isOpen(const World &world, const Resource &resource, int node, const std::string &volume);
-// It executes and has come up: somebody inside answers.
+// Whether the guest is running, has booted and responds.
 bool answers(const Guest &guest, int node, Time now);
 
 } // namespace Lab

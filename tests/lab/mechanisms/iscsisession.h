@@ -7,17 +7,17 @@
 namespace Lab
 {
 
-// What the initiator's kernel makes of its session. A silent path is noticed by the fifth second's
-// ping, which is given five more; the session is then in recovery, and given up after the
-// replacement timeout. Times of open-iscsi's defaults.
+// The session state in the initiator's kernel. A ping every 5 s, with a 5 s timeout, detects a
+// silent path. The session is then in recovery until the replacement timeout expires. The times are
+// open-iscsi's defaults.
 enum class SessionPhase { None, LoggedIn, Recovery, GivenUp };
 constexpr Time noopNotices{10000};
 constexpr Time replacementTimeout{120000};
 
 SessionPhase sessionPhase(const Node &node, Time now);
-// The portal could be reached, whether somebody is logged in or not.
+// Whether the portal is reachable, regardless of any session.
 bool iscsiReachable(const World &world, int node);
-// Notes since when each path is cut, and logs in again at a node's start.
+// Records when each path was cut, and logs in again when a node starts.
 void reviewSessions(World &world, Time now);
 
 } // namespace Lab

@@ -13,7 +13,7 @@ namespace Lab
 namespace
 {
 
-// Seconds after the kernel: the init scripts of Proxmox VE 3 in their order.
+// The start times of the Proxmox VE 3 init scripts, in order, relative to the kernel's.
 constexpr Time waitStep{500};
 constexpr Time cmanAt{1000};
 constexpr Time qdiskdAt{2000};
@@ -23,7 +23,7 @@ constexpr Time onbootAt{8000};
 constexpr Time onbootRetry{5000};
 constexpr int onbootTries = 24;
 constexpr Time orderlyHalt{5000};
-constexpr Time guestsLimit{180000}; // what the init script gives the guests outside HA
+constexpr Time guestsLimit{180000}; // the init script's timeout for non-HA guests
 
 } // namespace
 
@@ -93,8 +93,8 @@ void Machines::powerOn(int id)
     });
 }
 
-// The init scripts in their order, each waits: rgmanager with its guests, the other guests, cman,
-// DRBD. Source: redhat-cluster-pve and pve-manager of Proxmox VE 3, and stopall of API2/Nodes.pm.
+// Runs the init scripts in sequence: rgmanager with its guests, the other guests, cman, DRBD.
+// Source: redhat-cluster-pve and pve-manager of Proxmox VE 3, and stopall of API2/Nodes.pm.
 void Machines::stopServices(int id, const Step &then)
 {
     m_daemons.groups.stop(id);
@@ -117,7 +117,7 @@ bool Machines::isEmpty(int id) const
                         [id](const Guest &guest) { return runsOn(guest, id); });
 }
 
-// At once where it is so already.
+// Runs `then` when the condition holds, immediately if it already does.
 void Machines::whenSo(const std::function<bool(int)> &so, int id, const Step &then)
 {
     if (so(id))
@@ -172,7 +172,7 @@ void Machines::comeUp(int id)
     awaitPeer(id);
 }
 
-// DRBD's init script stands before cman: no peer, no cluster.
+// DRBD's init script runs before cman's, so the cluster does not start while it waits for the peer.
 void Machines::awaitPeer(int id)
 {
     Node &node = m_world.node(id);
@@ -217,11 +217,11 @@ std::string Machines::startQdiskd(int id)
     return node.qdiskError;
 }
 
-// The domain is joined only where FENCE_JOIN says so, which Proxmox VE leaves unset.
+// fenced joins the domain only if FENCE_JOIN is set, and Proxmox VE leaves it unset.
 void Machines::startFenced(int id)
 {
     Node &node = m_world.node(id);
-    node.fenced = node.cman && !node.view.rejectsPeer; // the init script gives up before it
+    node.fenced = node.cman && !node.view.rejectsPeer; // else the init script fails earlier
     if (node.fenced && m_world.settings.fenceJoin)
         m_daemons.fencing.join(id);
 }
@@ -278,7 +278,8 @@ void Machines::killCman(int id)
     node.fenced = node.qdiskd = false;
 }
 
-// Starts at boot what is not in the hands of rgmanager; the storage may still be coming.
+// Starts the onboot guests that rgmanager does not manage. Retries, as the storage may not be
+// ready.
 void Machines::startOnboot(int id, int triesLeft)
 {
     bool missing = false;

@@ -16,7 +16,7 @@
 namespace Lab
 {
 
-// The mechanisms that live on a node and die with it.
+// The mechanisms that run on a node and stop with it.
 struct Daemons {
     Membership &membership;
     Fencing &fencing;
@@ -33,11 +33,11 @@ class Machines
 public:
     Machines(World &world, EventQueue &queue, Daemons daemons);
 
-    void reset(int node); // at once, and it boots again
-    void powerOff(int node, Absence absence); // at once
-    void powerOn(int node); // without mains nothing happens
-    void shutDown(int node); // in order
-    void reboot(int node); // in order
+    void reset(int node); // immediate; the node boots again
+    void powerOff(int node, Absence absence); // immediate
+    void powerOn(int node); // does nothing without mains power
+    void shutDown(int node); // clean
+    void reboot(int node); // clean
     void cutMains(int node, bool withBmc);
     void restoreMains(int node);
 
@@ -48,14 +48,14 @@ public:
     void startCluster(int node); // cman, qdiskd, fenced, rgmanager, one after the other
     void stopCluster(int node); // rgmanager and its guests first
     void killCman(int node);
-    // The steps of the init scripts. A text is why the daemon does not start.
+    // The steps of the init scripts. Each returns an error message, or an empty string.
     std::string startCman(int node);
     std::string startQdiskd(int node);
-    void startFenced(int node); // it joins the domain where FENCE_JOIN says so
-    void stopFenced(int node); // it leaves the domain
+    void startFenced(int node); // joins the domain if FENCE_JOIN is set
+    void stopFenced(int node); // leaves the domain
     void leaveCluster(int node, bool removed);
     void startGroups(int node);
-    void skipWait(int node); // somebody types "yes" on the console
+    void skipWait(int node); // like typing "yes" on the console
 
 private:
     void goDown(Node &node, Stage next, Absence absence);

@@ -14,7 +14,7 @@ namespace Lab
 namespace
 {
 
-// cman's default for two nodes: a fifth of the token, 200 ms at least and 2 s at most.
+// cman's default for two nodes: a fifth of the token timeout, between 200 ms and 2 s.
 Time consensus(Time token)
 {
     return std::clamp(token / 5, Time{200}, Time{2000});
@@ -108,8 +108,9 @@ void Membership::reviewLosses(Node &node)
     alarm.clear();
 }
 
-// The peer's cman was started again within the token: the old one is lost all the same, in the very
-// change of membership in which the new one joins, so that fenced finds a clean member and averts.
+// The peer's cman restarted within the token timeout. The old instance is still declared lost, in
+// the same membership change in which the new one joins, so fenced sees a clean member and skips
+// it.
 void Membership::loseFormer(Node &observer, const Node &joining)
 {
     if (observer.view.members.count(joining.id)
@@ -165,7 +166,7 @@ void Membership::merge()
     note(m_world, m_queue.now(), "corosync: node1 and node2 form one membership");
 }
 
-// The one with the older configuration takes the newer file, or has to go. pmxcfs delivers that
+// The node with the older configuration must load the newer file or leave. pmxcfs delivers that
 // file only after a starting cman has rejected its peer. Source: cman 3.2.0, valid_transition_msg.
 bool Membership::sameVersion()
 {
@@ -218,7 +219,7 @@ void Membership::countVotes(Node &node)
     }
     view.expectedVotes = expected;
     const int quorum = quorumOf(expected, view.totalVotes, node.conf.twoNode);
-    // It never goes down by itself.
+    // The quorum never decreases automatically.
     view.quorum = node.conf.twoNode ? quorum : std::max(view.quorum, quorum);
     const bool quorate = view.totalVotes >= view.quorum;
     if (quorate != view.quorate) {

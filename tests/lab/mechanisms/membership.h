@@ -10,23 +10,24 @@
 namespace Lab
 {
 
-// Totem and cman: a node that is not heard for the token leaves the others' membership; votes are
-// counted again at each change. A node that comes back with its old state is told to stop its cman.
+// Simulates Totem and cman. A node that is silent for the token timeout leaves the membership, and
+// votes are recounted at each change. A node that returns with its old state must stop its cman.
 class Membership
 {
 public:
     Membership(World &world, EventQueue &queue);
 
-    // (observer, lost): lost without having said goodbye.
+    // Called with (observer, lost node) when a node is lost without leaving cleanly.
     std::function<void(int, int)> onLost;
     std::function<void(int)> onKilled;
-    std::function<void(int)> onMet; // it has a peer again
-    std::function<void(int)> onOlder; // it meets a newer configuration
+    std::function<void(int)> onMet; // the node has a peer again
+    std::function<void(int)> onOlder; // the peer has a newer configuration
 
     void start(int node);
-    // Orderly: no victim. Removed: the quorum of those who stay goes down.
+    // Leaves cleanly, so the node is not fenced. `removed` lowers the quorum of the remaining
+    // nodes.
     void leave(int node, bool removed = false);
-    void forget(int node); // the machine is gone, and what it believed with it
+    void forget(int node); // the machine is down; discards its membership state
     void review();
 
 private:

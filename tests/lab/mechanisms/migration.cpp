@@ -19,7 +19,7 @@ constexpr Time prepareTime{400}; // one ssh to the target
 constexpr Time unreachableAfter{127'000}; // TCP gives up
 constexpr Time remoteStartTime{2000}; // qm start there
 constexpr Time cleanupTime{3000};
-constexpr Time resumeTime{130}; // until the guest answers again, beside QEMU's own downtime
+constexpr Time resumeTime{130}; // until the guest responds, on top of QEMU's downtime
 
 std::string stamp(std::time_t time)
 {
@@ -62,7 +62,7 @@ void Migrations::sayPlain(int vmid, const std::string &line)
     taskSays(m_world, task.source, task.task, line);
 }
 
-// By the clock, as the program counts it.
+// Measured by the wall clock, as qm does.
 std::string Migrations::duration(int vmid) const
 {
     const Migration &task = m_world.migrations.at(vmid);
@@ -132,7 +132,7 @@ void Migrations::prepare(int vmid)
     step(vmid, remoteStartTime, &Migrations::startRemote);
 }
 
-// Before anything has begun.
+// The checks that run before the migration starts.
 std::string Migrations::refusal(int vmid) const
 {
     const Migration &task = m_world.migrations.at(vmid);
@@ -176,7 +176,7 @@ void Migrations::startRemote(int vmid)
     startCopy(vmid);
 }
 
-// The process that worked has died with its node: nobody writes a log, and the lock stays.
+// The worker has died with its node: nothing more is logged, and the lock remains.
 void Migrations::abandon(int vmid)
 {
     Run &lost = run(vmid);
@@ -197,7 +197,7 @@ void Migrations::abort(int vmid, const std::string &why)
     end(vmid, MigrationEnd::Aborted);
 }
 
-// Phase 2: the guest goes on where it was.
+// Phase 2: the guest keeps running on the source.
 void Migrations::fail(int vmid, const std::string &why)
 {
     say(vmid, "ERROR: " + why);
@@ -210,7 +210,7 @@ void Migrations::fail(int vmid, const std::string &why)
     end(vmid, MigrationEnd::Problems);
 }
 
-// The lock stands in a file of /etc/pve, which nobody writes without quorum.
+// The lock is stored in /etc/pve, which is read-only without quorum.
 void Migrations::unlock(int vmid)
 {
     if (m_world.node(record(vmid).source).view.quorate)

@@ -13,8 +13,8 @@
 namespace Lab
 {
 
-// The worker of `qm migrate` on the node that has the guest, with its log in world.migrations.
-// Source of order, texts and waits: qemu-server of Proxmox VE 3, QemuMigrate.pm.
+// The worker of `qm migrate` on the source node. Its log is in world.migrations. Source of the
+// steps, texts and delays: qemu-server of Proxmox VE 3, QemuMigrate.pm.
 class Migrations
 {
 public:
@@ -22,12 +22,12 @@ public:
 
     Migrations(World &world, EventQueue &queue, GuestHost &guests);
 
-    // False while one already runs for that guest. Everything else it refuses, it says in its log.
+    // Returns false if the guest is already migrating. Other errors are reported in the log.
     bool begin(int vmid, int target, bool online, Done done = {});
-    // As Ctrl-C does.
+    // Like Ctrl+C.
     void cancel(int vmid);
-    // As migrate_cancel in QEMU's monitor does: nothing unless it copies, nothing once the guest
-    // was handed over; qm sees it at its next look.
+    // Like migrate_cancel in QEMU's monitor. It has an effect only during the copy, before the
+    // handover. qm notices it at its next poll.
     void cancelCopy(int vmid);
     void review();
 
@@ -39,14 +39,14 @@ private:
         Alarm poll;
         Alarm pass;
         Done done;
-        double rate = 0; // of the line, at the moment
-        Time began{0}; // of the copying
+        double rate = 0; // current rate of the link
+        Time began{0}; // start of the copy
         Time stalled{0};
         Time pollEvery{2000};
         int polls = 0;
         double lastSent = 0;
         double lastRemaining = 0;
-        int worse = 0; // polls after which more was left than before
+        int worse = 0; // polls in which the remainder grew
         Time downtime{0};
         bool copying = false;
         bool cancelled = false; // in QEMU
@@ -56,7 +56,7 @@ private:
     Migration &record(int vmid) { return m_world.migrations.at(vmid); }
     Run &run(int vmid) { return *m_runs.at(vmid); }
     void say(int vmid, const std::string &text);
-    void sayPlain(int vmid, const std::string &line); // without its date
+    void sayPlain(int vmid, const std::string &line); // without a timestamp
     std::string duration(int vmid) const;
     void step(int vmid, Time delay, void (Migrations::*next)(int));
 

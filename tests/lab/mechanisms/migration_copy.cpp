@@ -27,7 +27,7 @@ std::string number(const char *format, double value)
 
 } // namespace
 
-// Bytes a second; nothing arrives at a machine that does not answer.
+// Bytes per second; zero if the target is unreachable.
 double Migrations::lineRate(int vmid) const
 {
     const Migration &task = m_world.migrations.at(vmid);
@@ -90,7 +90,7 @@ void Migrations::poll(int vmid)
     one.poll.setAfter(one.pollEvery, [this, vmid] { poll(vmid); });
 }
 
-// Six polls with more left than the one before, and QEMU may stop the guest for twice as long.
+// After six polls in which the remainder grew, the allowed downtime is doubled.
 void Migrations::progress(int vmid)
 {
     Run &one = run(vmid);
@@ -143,7 +143,7 @@ void Migrations::reviewLine(int vmid)
     const double rate = lineRate(vmid);
     if (rate > 0)
         one.stalled = m_queue.now();
-    // A machine that answers again knows nothing of the connection.
+    // A machine that responds again has lost the connection's state.
     if ((!listens && canReach(vmid)) || m_queue.now() - one.stalled > lineDeadAfter) {
         say(vmid, "migration status: failed");
         fail(vmid, "online migrate failure - aborting");

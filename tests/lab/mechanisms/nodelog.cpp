@@ -24,7 +24,7 @@ std::string logStamp(std::time_t time)
     return {buffer.data(), std::strftime(buffer.data(), buffer.size(), "%b %e %H:%M:%S ", &parts)};
 }
 
-// Seconds since the kernel started. Lines of one instant differ in their microseconds, as they do.
+// Seconds since boot. As in a real log, simultaneous lines differ in their microseconds.
 std::string kernelStamp(const Node &node, Time now)
 {
     const auto since = static_cast<long long>((now - node.upSince).count());
@@ -65,7 +65,7 @@ void writeFiles(World &world, Node &node, Time now, const std::string &program,
     const bool kernel = program == "kernel";
     const std::string number = std::to_string(processId(world, node.id, program));
     const std::string tag = kernel ? "kernel: " : program + "[" + number + "]: ";
-    // corosync pads its text in syslog, where the other daemons do not.
+    // Unlike the other daemons, corosync pads its text in syslog.
     const std::string line
         = date + node.name + " " + tag + (program == "corosync" ? "  " : "") + text;
     append(node, "var/log/syslog", line);
@@ -102,7 +102,7 @@ void logBoot(World &world, int id, Time now)
             "Linux version 2.6.32-26-pve (root@lola) (gcc version 4.7.2 (Debian 4.7.2-5) ) #1 SMP");
 }
 
-// Daemons start before guests do, and have the lower numbers.
+// Daemons start before guests, so they have lower PIDs.
 int processId(World &world, int id, const std::string &program)
 {
     Node &node = world.node(id);

@@ -7,11 +7,11 @@
 namespace Lab
 {
 
-// The laboratory's own log of what happened, for `status` and for whoever debugs a scenario; the
-// last 500 lines are kept.
+// Adds a line to the lab's own event log, used by `status` and for debugging scenarios. The last
+// 500 lines are kept.
 void note(World &world, Time now, const std::string &line);
-// What was noted since that many lines (World::noted), as far as it is kept: when, to a tenth of a
-// second, and what.
+// Returns the kept lines after the first `seen` (see World::noted), each with its time to a tenth
+// of a second.
 std::vector<std::pair<Time, std::string>> newsOf(const World &world, std::uint64_t seen);
 
 } // namespace Lab

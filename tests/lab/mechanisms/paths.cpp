@@ -28,7 +28,7 @@ bool isLink(const std::string &link)
     return std::find(links.begin(), links.end(), link) != links.end();
 }
 
-// The cable lies there, and no node took its end of it down.
+// Whether the cable is connected and neither node has taken its interface down.
 bool linkUp(const World &world, const std::string &link)
 {
     return !world.cut.count(link)

@@ -34,7 +34,7 @@ bool Pmxcfs::commit(int id, const std::string &text)
     if (!writable(id))
         return false;
     for (Node &node : m_world.nodes)
-        node.localConf = localConf(m_world, node); // what they have until they take the new one
+        node.localConf = localConf(m_world, node); // kept until it takes the new file
     m_world.committed = text;
     ++m_world.confSerial;
     if (const auto read = readClusterConf(text, m_world.settings))
@@ -47,8 +47,8 @@ bool Pmxcfs::commit(int id, const std::string &text)
     return true;
 }
 
-// Source: dcdb_sync_cluster_conf: nothing for a version that is no number, an older one is refused,
-// an equal one is written.
+// A non-numeric version is ignored, an older one is refused, and an equal one is written. Source:
+// dcdb_sync_cluster_conf.
 void Pmxcfs::take(Node &node, const std::string &text)
 {
     node.confSeen = m_world.confSerial;
@@ -80,7 +80,7 @@ std::string Pmxcfs::activate(int node)
     if (const auto *broken = std::get_if<XmlError>(&read))
         return "config validation failed: " + file + ":" + std::to_string(broken->line)
             + ": parser error : " + broken->text;
-    // Schema errors stand on standard output, which is not looked at.
+    // Schema errors go to standard output, which the API ignores.
     if (validateConf(*m_world.pending, file).exit != 0)
         return "config validation failed: unknown error";
     if (!cmanRefuses(*m_world.pending, m_world.nameOf(node)).empty())
@@ -115,8 +115,8 @@ Pmxcfs::Reload Pmxcfs::reload(int id)
     return Reload::Done;
 }
 
-// The quorum is computed anew, two_node, expected_votes and votes included, and may go down by it.
-// The token and quorum_dev_poll are read at start only. Source: cman 3.2.0, cmanconfig.c
+// The quorum is recomputed from two_node, expected_votes and votes, and may decrease. The token
+// timeout and quorum_dev_poll are read only at startup. Source: cman 3.2.0, cmanconfig.c
 // (read_cman_nodes) and commands.c (reload_config).
 void Pmxcfs::adopt(Node &node, const Settings &read)
 {

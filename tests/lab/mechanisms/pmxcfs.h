@@ -9,33 +9,33 @@
 namespace Lab
 {
 
-// The cluster file system and what hangs on its cluster.conf: the pending file, its activation, the
-// copies in /etc/cluster, and the version that each cman runs.
-// Source: pve-manager stable-3, HAConfig.pm; pve-cluster stable-3, dcdb.c.
+// The cluster file system and its handling of cluster.conf: the pending file, its activation, the
+// copies in /etc/cluster, and the version that each cman runs. Source: pve-manager stable-3,
+// HAConfig.pm; pve-cluster stable-3, dcdb.c.
 class Pmxcfs
 {
 public:
     Pmxcfs(World &world, EventQueue &queue) : m_world(world), m_queue(queue) { }
 
-    // cman on that node has read its file anew.
+    // Called when cman on that node has reloaded its file.
     std::function<void(int)> onReloaded;
 
-    // False, and nothing is written: /etc/pve is read-only without quorum.
+    // Returns false without quorum, because /etc/pve is then read-only.
     bool writePending(int node, const std::string &text);
     bool dropPending(int node);
-    // A rename or a write of cluster.conf itself. False as above.
+    // Replaces cluster.conf itself, by a rename or a write. Returns false without quorum.
     bool commit(int node, const std::string &text);
-    // `pvesh create /cluster/ha/changes`: the error, empty when it answers OK.
+    // `pvesh create /cluster/ha/changes`. Returns the error, or an empty string on success.
     std::string activate(int node);
 
     enum class Reload { Done, NotNewer, NotReadable };
     // `cman_tool version -r`.
     Reload reload(int node);
-    // What cman, fenced and rgmanager read when cman starts; the refusal, empty when it starts.
+    // Loads the file for cman, fenced and rgmanager when cman starts. Returns the error, if any.
     std::string load(int node);
-    // A node that was away gets the files as they are now.
+    // Gives a returning node the current files.
     void synchronise(int node);
-    // Somebody edits /etc/cluster/cluster.conf on that node.
+    // Simulates an edit of /etc/cluster/cluster.conf on that node.
     void editLocal(int node, const std::string &text);
 
 private:

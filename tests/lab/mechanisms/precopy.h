@@ -7,10 +7,9 @@
 namespace Lab
 {
 
-// QEMU's pre-copy of a running guest's memory: the first pass sends what is used, every further
-// one what the guest has written meanwhile, until the rest can be sent within the downtime that is
-// allowed. A guest that writes faster than the line carries never comes to that.
-// All amounts in bytes, rates in bytes a second.
+// QEMU's pre-copy of a running guest's memory. The first pass sends the used pages and each later
+// pass sends the dirtied ones, until the rest fits in the allowed downtime. It never converges if
+// the guest writes faster than the link. Amounts are in bytes and rates in bytes per second.
 struct PreCopy {
     double total = 0;
     double used = 0; // empty pages are skipped, though `remaining` counts them
@@ -18,16 +17,16 @@ struct PreCopy {
     double downtimeLimit = 0.1; // seconds
     double transferred = 0;
 
-    // From the beginning of the first pass.
+    // Starts the first pass.
     void start(Time now);
-    // Brings everything up to that time, at the rate that held since the last call.
+    // Advances to `now`, at the rate that has applied since the last call.
     void advance(Time now, double rate);
-    // How long this pass still takes; the rate is not zero.
+    // The remaining time of this pass. The rate must not be zero.
     Time leftOfPass(double rate) const;
-    // The pass is over. True when the rest goes within the limit: the guest stops now.
+    // Ends the pass. Returns true if the rest fits in the downtime limit; the guest then pauses.
     bool endPass(double rate);
     double remaining() const;
-    // After endPass said so.
+    // Valid after endPass() has returned true.
     Time downtime(double rate) const;
 
 private:

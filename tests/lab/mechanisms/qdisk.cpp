@@ -27,8 +27,8 @@ bool QuorumDisk::writable(const Node &node) const
     return node.running() && node.cman && node.qdiskd && iscsiPath(m_world, node.id) && fit(node);
 }
 
-// With master_wins the disk is a member everywhere, and brings its votes on the master's node
-// alone. Source: qdiskd 3.2.0, main.c, register_device.
+// With master_wins the disk is a member on every node, but its votes count only on the master.
+// Source: qdiskd 3.2.0, main.c, register_device.
 int QuorumDisk::votesDue(const Node &node) const
 {
     const bool counts = !node.qdiskConf.masterWins || m_world.qdiskMaster == node.id;
@@ -46,8 +46,8 @@ void QuorumDisk::review()
     }
 }
 
-// Who says goodbye is followed at once; a silent one is missed for tko intervals, and then the
-// others bid for master_wait more.
+// A master that exits cleanly is replaced at once. A silent one times out after tko intervals, and
+// the election takes another master_wait intervals.
 void QuorumDisk::reviewMaster()
 {
     const int master = m_world.qdiskMaster;
@@ -93,7 +93,7 @@ void QuorumDisk::reviewNode(Node &node)
                    [this, &node, wanted] { setMember(node, wanted); });
 }
 
-// qdiskd tells cman at its next beat, and cman computes the quorum anew.
+// qdiskd notifies cman at its next interval, and cman recomputes the quorum.
 void QuorumDisk::reviewVotes(Node &node)
 {
     Alarm &alarm = *m_votes.at(static_cast<std::size_t>(node.id - 1));
@@ -118,10 +118,10 @@ Time QuorumDisk::untilBrought(const Node &node)
     return interval * node.qdiskConf.qdiskTkoUp + m_world.chance.below(interval);
 }
 
-// A disk that does not answer blocks qdiskd in its I/O (open-iscsi queues it), so cman is not told:
-// it takes the votes away by itself. So it does after a qdiskd that was stopped, which it does not
-// let deregister a device that is a member. One that finds its node unfit says so at its next beat.
-// Source: cman 3.2.0, commands.c, do_cmd_unregister_quorum_device.
+// An unresponsive disk blocks qdiskd in I/O (open-iscsi queues it), so cman is not notified and
+// drops the votes on its own timeout. The same happens when qdiskd is stopped, because cman refuses
+// to unregister a device that is a member. A qdiskd that finds its node unfit reports that at its
+// next interval. Source: cman 3.2.0, commands.c, do_cmd_unregister_quorum_device.
 Time QuorumDisk::untilLapsed(const Node &node)
 {
     const Time beat = m_world.chance.below(node.qdiskConf.qdiskInterval);
@@ -159,7 +159,7 @@ bool QuorumDisk::reachable(const Node &node, const std::string &address) const
     return true;
 }
 
-// Source: qdiskd 3.2.0, score.c: the sum of what succeeds, against min_score.
+// Compares the total score of the passing heuristics with min_score. Source: qdiskd 3.2.0, score.c.
 bool QuorumDisk::fit(const Node &node) const
 {
     int sum = 0;

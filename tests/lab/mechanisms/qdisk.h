@@ -11,23 +11,23 @@
 namespace Lab
 {
 
-// qdiskd: on a node that can write to it the quorum disk becomes a member after tko_up intervals.
-// It is lost at the next interval when qdiskd finds the node unfit, and after cman's
-// quorum_dev_poll when the disk does not answer or qdiskd was stopped. Source: cman 3.2.0,
-// commands.c. The first to write is master and stays so until it ends or is missed. Heuristics are
-// programs: a ping asks the simulated network, any other succeeds unless an event says it fails.
+// Simulates qdiskd. On a node that can write to it, the quorum disk becomes a member after tko_up
+// intervals. It is lost at the next interval if qdiskd finds the node unfit, and after cman's
+// quorum_dev_poll if the disk does not respond or qdiskd was stopped. Source: cman 3.2.0,
+// commands.c. The first node to write is master until it stops or times out. A ping heuristic uses
+// the simulated network; any other heuristic succeeds unless an event makes it fail.
 class QuorumDisk
 {
 public:
     QuorumDisk(World &world, EventQueue &queue);
     void review();
-    // Why qdiskd does not start with what it reads now; empty when it does. Source: qdiskd 3.2.0,
-    // main.c.
+    // Returns the reason why qdiskd cannot start with the current configuration, or an empty
+    // string. Source: qdiskd 3.2.0, main.c.
     std::string refusal(const Node &node) const;
 
-    // Its heuristics do not reach min_score: with reboot=1 the node goes down.
+    // Called when a node's heuristics fall below min_score. With reboot=1 the node goes down.
     std::function<void(int)> onUnfit;
-    // The master evicts a node that does not write any more (allow_kill).
+    // Called when the master evicts a node that has stopped writing (allow_kill).
     std::function<void(int)> onEvicted;
 
 private:

@@ -20,7 +20,7 @@ Replication::Timers &Replication::timers(const Resource &resource)
     return *one;
 }
 
-// Any new value will do, as long as it is another one each time and the same in each run.
+// Any value will do, provided it is unique within a run and reproducible between runs.
 std::uint64_t Replication::newUuid()
 {
     return m_world.chance.next() & ~1ULL;
@@ -96,8 +96,8 @@ void Replication::review()
     }
 }
 
-// What each side knows of the other. While bitmaps are exchanged the source already counts the
-// other's disk as no longer good.
+// Updates each side's view of its peer. During the bitmap exchange, the source already treats the
+// peer's disk as out of date.
 void Replication::mirrorPeers(Resource &resource)
 {
     if (!linked(resource))

@@ -16,7 +16,7 @@
 namespace Lab
 {
 
-// What a guest wrote, and the marks of the volume's content on each disk that got it.
+// A write by a guest, with the volume's content mark on each disk that received it.
 struct VolumeWrite {
     struct Copy {
         int node = 0;
@@ -28,31 +28,31 @@ struct VolumeWrite {
     int writer = 0; // the node
 };
 
-// DRBD 8.3: connections, generations, resynchronisation and what guests write meanwhile.
+// Simulates DRBD 8.3: connections, generations, resynchronisation and the guests' writes.
 class Replication
 {
 public:
-    // A text is the refusal as drbdsetup prints it; nothing has happened then.
+    // The error as drbdsetup prints it. A refused operation changes nothing.
     using Refusal = std::optional<std::string>;
 
     Replication(World &world, EventQueue &queue);
 
-    // Brings counters and progress up to the present under the state that held until now.
+    // Advances counters and progress to the current time, under the state that applied until now.
     void advance();
     void review();
 
-    // The node's init script and its end.
-    void bringUp(int node); // the module is loaded and the resources attached and connecting
-    // The init script waits for the peer: for ever (wfc-timeout 0), or one minute when the node
-    // was alone before (degr-wfc-timeout); then become-primary-on both.
+    // Startup and shutdown of a node.
+    void bringUp(int node); // loads the module, then attaches and connects the resources
+    // The init script waits for the peer forever (wfc-timeout 0), or for one minute if the node was
+    // already degraded (degr-wfc-timeout). Then become-primary-on both applies.
     bool waitIsOver(int node, Time since) const;
     void becomePrimary(int node);
-    void forget(int node); // the machine is gone, as it was
-    void bringDown(int node); // in order: the peer is told
+    void forget(int node); // the machine went down without a shutdown
+    void bringDown(int node); // clean shutdown: the peer is notified
 
     // Roles.
     Refusal makePrimary(Resource &resource, int node);
-    // --overwrite-data-of-peer: what is here is declared good, whatever it is.
+    // --overwrite-data-of-peer: declares the local data good, whatever its state.
     Refusal forcePrimary(Resource &resource, int node);
     Refusal makeSecondary(Resource &resource, int node);
     // The connection.
@@ -63,7 +63,7 @@ public:
     Refusal attach(Resource &resource, int node);
     Refusal createMetaData(Resource &resource, int node);
     Refusal outdate(Resource &resource, int node);
-    // Both at once, and nothing left of them.
+    // drbdadm up and down: the disk and the connection together.
     Refusal takeUp(Resource &resource, int node);
     Refusal takeDown(Resource &resource, int node);
     // Resynchronisation.
@@ -71,46 +71,45 @@ public:
     Refusal invalidateRemote(Resource &resource, int node);
     Refusal verify(Resource &resource, int node);
     Refusal pause(Resource &resource, int node, bool paused);
-    // Takes the syncer's options of the node's file over.
+    // Applies the syncer options from the node's file.
     void takeSyncer(Resource &resource, int node);
-    // Takes everything over; the network's part needs, and gets, a new connection.
+    // Applies all options from the file, and reconnects if the network options have changed.
     Refusal adjust(Resource &resource, int node);
     Refusal resumeIo(Resource &resource, int node);
 
-    // LVM on it. Meta data are written on both disks, or on this one alone.
+    // LVM on the device. Metadata is written to both disks, or only to the local one.
     Refusal createVolume(Resource &resource, int node, const LogicalVolume &volume);
     Refusal removeVolume(Resource &resource, int node, const std::string &name);
-    // The content stays.
+    // Keeps the content.
     Refusal extendVolume(Resource &resource, int node, const std::string &name, std::uint64_t kib);
-    // What a guest or a mounted file system does; the node is Primary.
+    // A write by a guest or a mounted file system. The node must be Primary.
     void write(Resource &resource, int node, const std::string &name, std::uint64_t kib);
-    // A copy is written over it, as dd does; it has to be active.
+    // Overwrites the volume with a copy, as dd does. The volume must be active.
     bool overwrite(Resource &resource, int node, const std::string &name, std::uint64_t mark);
-    // An empty name means every volume; false when one of them is in use.
+    // An empty name means every volume. Returns false if one of them is in use.
     bool activate(Resource &resource, int node, const std::string &name, bool on);
     // A command that reads the device keeps it from becoming Secondary meanwhile.
     void holdOpen(Resource &resource, int node, Time until);
 
-    // What happens to it.
-    // What the next verification will find; KiB.
+    // Fault injection. Sets the difference, in KiB, that the next verification will find.
     void setHiddenDifference(Resource &resource, std::uint64_t kib)
     {
         m_hidden[resource.name] = kib;
     }
-    // Errors from now on; a broken disk is read no more until a new one is there.
+    // The disk returns errors from now on, and is not read again until it is replaced.
     void failDisk(Resource &resource, int node);
     void replaceDisk(Resource &resource, int node);
-    // As if each side had written so much on its own, both as Primary, and they met again.
+    // Simulates both sides writing these amounts as disconnected Primaries, then reconnecting.
     void divergeBy(Resource &resource, std::uint64_t firstKiB, std::uint64_t secondKiB);
-    // Another cluster's data: no generation in common any more.
+    // Simulates another cluster's data: the sides have no generation in common.
     void makeUnrelated(Resource &resource, int node);
 
-    // For whoever has to prove that nothing was lost.
+    // Lets a test check that no write was lost.
     std::function<void(const VolumeWrite &)> onWrite;
 
     // The "stonith" handler: runs fence_node for the peer of that node, and reports its success.
     std::function<void(int node, const std::function<void(bool)> &done)> fenceNode;
-    // How fast a resynchronisation or verification runs now, KiB a second.
+    // The current rate of a resynchronisation or verification, in KiB/s.
     int rateOf(const Resource &resource) const;
 
 private:
@@ -120,8 +119,8 @@ private:
               fence{{Alarm(queue), Alarm(queue)}}, handshake(queue), phase(queue), done(queue)
         {
         }
-        std::array<Alarm, 2> loss; // silence becomes a lost connection
-        std::array<Alarm, 2> step; // the next state of a connection or disk in transit
+        std::array<Alarm, 2> loss; // silence times out as a lost connection
+        std::array<Alarm, 2> step; // ends a transient connection or disk state
         std::array<Alarm, 2> fence; // the fence-peer handler returns
         Alarm handshake;
         Alarm phase;
@@ -132,9 +131,9 @@ private:
     {
         return alarms.at(static_cast<std::size_t>(node - 1));
     }
-    // Both ends are there to talk to each other.
+    // Whether both sides are up and can reach each other.
     bool reachable(const Resource &resource) const;
-    bool linked(const Resource &resource) const; // and both are Connected or more
+    bool linked(const Resource &resource) const; // and both are at least Connected
     bool heldOpen(const Resource &resource, int node) const;
     Time lastHeard(const Resource &resource, int node) const;
     int writers(const Resource &resource, int node) const;
@@ -143,11 +142,11 @@ private:
     static void moveBitmapToHistory(Generations &generations);
 
     void advanceWrites(const Guest &guest, const GuestDisk &disk, int node, Time elapsed);
-    // KiB a second.
+    // In KiB/s.
     int diskRate(const Resource &resource, int node) const;
     std::uint64_t writtenBy(const Guest &guest, const GuestDisk &disk, int node, Time elapsed);
     static void markOutOfSync(const Resource &resource, DrbdSide &side, std::uint64_t kib);
-    // With a content it is all written anew.
+    // If `content` is given, the whole volume is overwritten.
     void writeVolume(Resource &resource, int node, const std::string &name, std::uint64_t kib,
                      std::optional<std::uint64_t> content = std::nullopt);
     std::string usualVolume(const Resource &resource, int node) const;
@@ -180,7 +179,7 @@ private:
     void nextPhase(Resource &resource);
     void negotiate(Resource &resource);
     void attached(Resource &resource, int node);
-    // The outcome from node 1's side: what both do next.
+    // Returns the outcome of the handshake from node 1's point of view.
     int compared(Resource &resource);
     int solved(Resource &resource, const struct Comparison &found);
     bool gaveUpPrimary(Resource &resource, int node);
@@ -210,7 +209,7 @@ private:
     DrbdLog m_log;
     std::map<int, int> m_fencingSince; // by node: its Node::boots while its handler runs
     Time m_advanced{0};
-    std::uint64_t m_writes = 0; // tells one write from another
+    std::uint64_t m_writes = 0; // makes each write unique
     std::map<std::pair<std::string, int>, std::uint64_t> m_writeCarry;
     std::map<std::string, std::uint64_t> m_syncCarry;
     std::map<std::string, std::uint64_t> m_hidden;

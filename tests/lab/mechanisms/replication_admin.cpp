@@ -54,7 +54,7 @@ Replication::Refusal Replication::makePrimary(Resource &resource, int node)
     if (auto refusal = primaryRefusal(resource, node))
         return refusal;
     side.discardMyData = false;
-    // Alone and about to be written to: a generation of its own, from which a split brain is told.
+    // A disconnected Primary starts a new generation, which later reveals a split brain.
     const bool alone = !connected(side.connection) || side.peerDisk <= Disk::Failed;
     if (alone && side.generations.bitmap == 0 && side.disk == Disk::UpToDate)
         beginGeneration(resource, node);
@@ -173,7 +173,7 @@ void Replication::takeSyncer(Resource &resource, int node)
     resource.side(node).running.syncer = resource.file(node).syncer;
 }
 
-// The kernel cannot change a connection's options: it is taken down and made anew.
+// The kernel cannot change the options of a connection, so it has to reconnect.
 Replication::Refusal Replication::adjust(Resource &resource, int node)
 {
     DrbdSide &side = resource.side(node);

@@ -17,7 +17,7 @@ constexpr Time failTime{20};
 
 } // namespace
 
-// With a fencing policy nobody is sure of his data before he has seen, or outdated, the peer.
+// With a fencing policy, a disk is not UpToDate until the peer has been seen or outdated.
 Disk Replication::diskAfterAttach(const DrbdSide &side) const
 {
     const bool good = side.metaDisk == Disk::UpToDate || side.metaDisk == Disk::Consistent;
@@ -39,7 +39,7 @@ void Replication::loseDisk(Resource &resource, int node)
         side.metaDisk = side.disk;
     side.disk = Disk::Failed;
     m_log.states(resource);
-    // What is written from now on is missing on this disk.
+    // Writes from now on are missing from this disk.
     if (together && peer.disk == Disk::UpToDate && peer.generations.bitmap == 0
         && (peer.role == Role::Primary || side.role == Role::Primary))
         beginGeneration(resource, World::peerOf(node));
@@ -60,7 +60,7 @@ Replication::Refusal Replication::detach(Resource &resource, int node)
     if (last)
         return refuse(resource, node, StateError::NoUpToDateDisk);
     loseDisk(resource, node);
-    side.disk = Disk::Diskless; // the command waits for it
+    side.disk = Disk::Diskless; // the command is synchronous
     mirrorPeers(resource);
     return std::nullopt;
 }
@@ -87,7 +87,7 @@ Replication::Refusal Replication::attach(Resource &resource, int node)
     return std::nullopt;
 }
 
-// Both disks are there again, and are compared as at a handshake.
+// Both disks are attached again, and are compared as in a handshake.
 void Replication::attached(Resource &resource, int node)
 {
     DrbdSide &side = resource.side(node);

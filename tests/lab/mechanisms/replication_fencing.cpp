@@ -14,7 +14,7 @@ constexpr Time handlerTime{300};
 
 } // namespace
 
-// fencing resource-*: a Primary without its peer wants to see the peer outdated.
+// fencing resource-*: a Primary that loses its peer tries to outdate it.
 void Replication::startFencing(Resource &resource, int node)
 {
     DrbdSide &side = resource.side(node);
@@ -23,7 +23,7 @@ void Replication::startFencing(Resource &resource, int node)
         && side.connection != Connection::Disconnecting;
     if (!wanted)
         return;
-    // A peer that leaves in order outdates its own disk, so the handler is not called.
+    // A peer that leaves cleanly outdates its own disk, so the handler is not called.
     if (side.connection == Connection::TearDown && side.running.fencePeer == "stonith") {
         side.peerDisk = Disk::Outdated;
         return;
@@ -80,8 +80,8 @@ void Replication::powerFencePeer(int node)
     });
 }
 
-// What the handler's script finds out, as its exit status tells the kernel: 0 there is none, 3 the
-// peer is inconsistent anyway, 4 outdated now, 5 not reached, 6 refuses because it is Primary.
+// Returns the handler's exit status for the kernel: 0 no handler, 3 the peer is already
+// inconsistent, 4 it is now outdated, 5 it is unreachable, 6 it refuses because it is Primary.
 int Replication::askPeerToBeOutdated(Resource &resource, int node)
 {
     DrbdSide &peer = resource.side(World::peerOf(node));

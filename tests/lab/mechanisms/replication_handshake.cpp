@@ -16,7 +16,7 @@ namespace
 constexpr Time reportTime{60};
 constexpr Time bitmapTime{300};
 
-// A disk that is being attached counts as what its meta data say.
+// A disk that is being attached counts as having the state in its metadata.
 Disk real(const DrbdSide &side)
 {
     return side.disk == Disk::Negotiating ? side.metaDisk : side.disk;
@@ -72,7 +72,7 @@ void Replication::negotiate(Resource &resource)
         side.discardMyData = false;
 }
 
-// Positive: node 1 is the source; beyond 2 a split brain or unrelated data.
+// Positive if node 1 is the source. A magnitude above 2 means a split brain or unrelated data.
 int Replication::compared(Resource &resource)
 {
     const DrbdSide &a = resource.side(1);
@@ -124,7 +124,7 @@ int Replication::solved(Resource &resource, const Comparison &found)
     return splitBrain;
 }
 
-// call-pri-lost-after-sb: true when the loser is no Primary any more.
+// call-pri-lost-after-sb: returns true if the losing side is no longer Primary.
 bool Replication::gaveUpPrimary(Resource &resource, int node)
 {
     DrbdSide &side = resource.side(node);
@@ -153,7 +153,7 @@ void Replication::act(Resource &resource, int outcome)
     }
     const int source = outcome > 0 ? 1 : 2;
     const DrbdSide &target = resource.side(World::peerOf(source));
-    // Data that is in use may not change below its user.
+    // A resync must not overwrite data that is in use.
     const bool conflict = outcome != 0 && target.role == Role::Primary
         && target.disk >= Disk::Consistent && target.running.net.rrConflict != "violently";
     if (conflict)
@@ -175,7 +175,7 @@ void Replication::establish(Resource &resource)
         side.connection = Connection::Connected;
         side.crashedPrimary = side.suspended = false;
         side.disk = real(side);
-        // Together they know that nothing newer exists.
+        // With both sides connected, no newer data can exist.
         if (side.disk == Disk::Consistent || side.disk == Disk::Outdated)
             side.disk = Disk::UpToDate;
         if (side.outOfSyncKiB)

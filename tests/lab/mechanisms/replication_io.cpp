@@ -38,8 +38,8 @@ void Replication::advance()
         advanceSync(resource, elapsed);
 }
 
-// What DRBD has under way at once is max-buffers pages, and each waits for a disk that is late.
-// Source: drbd.conf(5) of 8.3, max-buffers 2048.
+// DRBD has at most max-buffers pages in flight, and a slow disk delays each of them. Source:
+// drbd.conf(5) of 8.3, max-buffers 2048.
 int Replication::diskRate(const Resource &resource, int node) const
 {
     constexpr std::int64_t underWayKiB = 2048LL * 4;
@@ -51,7 +51,8 @@ int Replication::diskRate(const Resource &resource, int node) const
     return static_cast<int>(std::min<std::int64_t>(own, late));
 }
 
-// Whole blocks; a slow disk slows its writer down, the peer's as well: it has to confirm.
+// Counts whole blocks. A slow disk throttles the writer, even the peer's disk, which must
+// acknowledge each write.
 std::uint64_t Replication::writtenBy(const Guest &guest, const GuestDisk &disk, int node,
                                      Time elapsed)
 {
@@ -73,7 +74,7 @@ void Replication::advanceWrites(const Guest &guest, const GuestDisk &disk, int n
     Resource &resource = *m_world.resource(disk.resource);
     DrbdSide &side = resource.side(node);
     const bool together = connected(side.connection);
-    // Hung, waiting for an acknowledgement, or told to wait.
+    // The node is hung, awaits an acknowledgement, or has I/O suspended.
     if (!m_world.node(node).running() || (together && !reachable(resource)) || side.suspended
         || !hasData(side))
         return;
@@ -98,12 +99,12 @@ void Replication::write(Resource &resource, int node, const std::string &name, s
         peer.counters.dw += there ? kib : 0;
     }
     writeVolume(resource, node, name, kib);
-    // What one disk has alone is counted by the side that has it.
+    // Data written to one disk only is counted as out of sync by that side.
     if (here != there)
         markOutOfSync(resource, here ? side : peer, kib);
 }
 
-// Guests write again and again to the same blocks: the bitmap does not grow beyond those.
+// Guests rewrite the same blocks repeatedly, so the bitmap does not grow beyond those blocks.
 void Replication::markOutOfSync(const Resource &resource, DrbdSide &side, std::uint64_t kib)
 {
     const std::uint64_t grown = std::min(side.outOfSyncKiB + kib, resource.workingSetKiB);
@@ -139,7 +140,7 @@ void Replication::countSynced(DrbdSide &side, std::uint64_t kib, Time elapsed)
     (source ? side.counters.dr : side.counters.dw) += kib;
 }
 
-// While nobody acknowledges, the guests' writes hang (protocol C).
+// The guests' writes block until the peer acknowledges them (protocol C).
 void Replication::countInFlight(Resource &resource)
 {
     for (const int node : {1, 2}) {

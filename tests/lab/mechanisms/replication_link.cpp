@@ -17,8 +17,7 @@ constexpr Time closing{45}; // threads end, the connection is closed
 
 } // namespace
 
-// With somebody writing there is traffic all the time; an idle connection was heard at its last
-// ping.
+// A connection with writes has constant traffic. An idle one last received data at its last ping.
 Time Replication::lastHeard(const Resource &resource, int node) const
 {
     if (writers(resource, 1) + writers(resource, 2) > 0)
@@ -47,7 +46,7 @@ void Replication::reviewLoss(Resource &resource)
 
 void Replication::reviewHandshake(Resource &resource)
 {
-    // One side starts over while the other still believes in the old connection: it learns now.
+    // If one side reconnects while the other still has the old connection, the other drops it now.
     for (const int node : {1, 2}) {
         const bool peerWaits
             = resource.side(World::peerOf(node)).connection == Connection::WFConnection;
@@ -66,7 +65,7 @@ void Replication::reviewHandshake(Resource &resource)
         timers(resource).handshake.clear();
 }
 
-// The peer's disk is no longer known, unless something was known of it that stays true.
+// The peer's disk state becomes unknown, unless the last known state remains valid.
 void Replication::lose(Resource &resource, int node, Connection how)
 {
     DrbdSide &side = resource.side(node);
@@ -96,7 +95,7 @@ void Replication::noteLoss(const Resource &resource, int node)
              + word(alone ? Connection::StandAlone : Connection::WFConnection));
 }
 
-// A side that leaves in order says so.
+// A side that disconnects cleanly notifies its peer.
 void Replication::tellPeer(Resource &resource, int node)
 {
     const int peer = World::peerOf(node);
@@ -104,7 +103,7 @@ void Replication::tellPeer(Resource &resource, int node)
     noteLoss(resource, peer);
 }
 
-// A Primary that goes on alone writes a generation of its own, from which a split brain is told.
+// A Primary that continues alone starts a new generation, which later reveals a split brain.
 void Replication::lostContact(Resource &resource, int node, Disk before)
 {
     const DrbdSide &side = resource.side(node);
@@ -130,7 +129,7 @@ void Replication::stepDown(Resource &resource, int node)
     side.connection = Connection::WFConnection;
 }
 
-// They find each other: first who they are, then what they have.
+// The sides connect: they first identify each other, then compare their data.
 void Replication::meet(Resource &resource)
 {
     const NetOptions &a = resource.side(1).running.net;
@@ -165,7 +164,7 @@ Replication::Refusal Replication::disconnect(Resource &resource, int node)
     if (side.connection == Connection::WFReportParams)
         return refusalText(StateError::InTransientState);
     const bool told = linked(resource);
-    // A Primary with a fencing policy leaves an outdated peer behind, or becomes so itself.
+    // With a fencing policy, the Primary's peer becomes Outdated, whichever side disconnects.
     const bool outdates = side.running.disk.fencing != "dont-care" && told;
     const bool primary = side.role == Role::Primary;
     if (outdates && primary)
@@ -175,7 +174,7 @@ Replication::Refusal Replication::disconnect(Resource &resource, int node)
     lose(resource, node, Connection::Disconnecting);
     if (outdates && primary)
         side.peerDisk = Disk::Outdated;
-    stepDown(resource, node); // the command waits for it
+    stepDown(resource, node); // the command is synchronous
     noteLoss(resource, node);
     if (told)
         tellPeer(resource, node);

@@ -30,7 +30,7 @@ Replication::Refusal Replication::takeUp(Resource &resource, int node)
     return std::nullopt;
 }
 
-// What is left of it is what stands in the meta data.
+// Only the state in the metadata remains afterwards.
 Replication::Refusal Replication::takeDown(Resource &resource, int node)
 {
     DrbdSide &side = resource.side(node);
@@ -110,7 +110,7 @@ void Replication::becomePrimary(int id)
         makePrimary(resource, id);
 }
 
-// Where a person's guest would write on that side: a running one's volume, or the first.
+// The default volume to write to on that side: that of a running guest, or else the first.
 std::string Replication::usualVolume(const Resource &resource, int node) const
 {
     for (const Guest &guest : m_world.guests) {
@@ -123,7 +123,7 @@ std::string Replication::usualVolume(const Resource &resource, int node) const
     return group.volumes.empty() ? std::string() : group.volumes.front().name;
 }
 
-// Two sides that were both Primary without each other, and met.
+// Both sides were Primary while disconnected, and then reconnected.
 void Replication::divergeBy(Resource &resource, std::uint64_t firstKiB, std::uint64_t secondKiB)
 {
     const std::array<std::uint64_t, 2> written{firstKiB, secondKiB};

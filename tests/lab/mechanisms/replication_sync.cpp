@@ -12,7 +12,7 @@ namespace
 {
 
 constexpr std::uint64_t syncUuidOffset = 0x0001000000000000ULL; // UUID_NEW_BM_OFFSET
-constexpr int busyKiBps = 256; // 64 requests between two looks at it
+constexpr int busyKiBps = 256; // 64 requests between two checks
 constexpr int linkKiBps = 1024 * 1024; // ten gigabits
 
 bool source(const DrbdSide &side)
@@ -27,8 +27,8 @@ std::string kilobytes(std::uint64_t kib)
 
 } // namespace
 
-// Both bitmaps together are what differs; the source marks its generation, the target takes the
-// mark, so that an interrupted run is known for what it was.
+// The union of both bitmaps is resynchronised. The source marks its generation and the target
+// copies that mark, so that an interrupted resync can be recognized.
 void Replication::beginSync(Resource &resource)
 {
     const int from = source(resource.side(1)) ? 1 : 2;
@@ -74,8 +74,8 @@ void Replication::startFullSync(Resource &resource, int from)
     mirrorPeers(resource);
 }
 
-// The target asks for blocks, a verification's source does: its options count.
-// Source: drbd_rs_number_requests() and drbd_rs_c_min_rate_throttle(), 8.3.
+// The options of the side that requests the blocks apply: the target of a resync, or the source of
+// a verification. Source: drbd_rs_number_requests() and drbd_rs_c_min_rate_throttle(), 8.3.
 int Replication::rateOf(const Resource &resource) const
 {
     const DrbdSide &a = resource.side(1);
@@ -94,7 +94,7 @@ int Replication::rateOf(const Resource &resource) const
     return std::max(floor && load > busyKiBps ? std::min(rate, floor) : rate, 1);
 }
 
-// syncer { after }: it waits as long as the other one is at it.
+// syncer { after }: a resource waits while the other one is resynchronising.
 bool Replication::mustWait(const Resource &resource, int node) const
 {
     const Resource *first = m_world.resource(resource.side(node).running.syncer.after);
@@ -187,7 +187,7 @@ void Replication::finishRun(Resource &resource)
     note(m_world, m_queue.now(), "drbd " + resource.name + ": run finished");
 }
 
-// What differs lies somewhere in the first half of the device, in one stretch.
+// The differing blocks form one contiguous range in the first half of the device.
 void Replication::finishVerification(Resource &resource)
 {
     const std::uint64_t found = std::min(m_hidden[resource.name], resource.sizeKiB);
@@ -218,14 +218,14 @@ void Replication::finishResync(Resource &resource)
     taking.disk = giving.disk;
     giving.outOfSyncKiB = taking.outOfSyncKiB = 0;
     copyVolumes(giving, taking);
-    copyVolumes(taking, giving); // nothing is written on one side alone any more
+    copyVolumes(taking, giving); // both disks now have the same content
     m_hidden[resource.name] = 0;
     for (const int node : {1, 2})
         m_log.generations(resource, node, "updated UUIDs");
     m_log.helper(resource, World::peerOf(from), "after-resync-target");
 }
 
-// A disk goes away below a run.
+// Called when a disk is lost during a resync or verification.
 void Replication::abortRun(Resource &resource)
 {
     for (const int node : {1, 2}) {

@@ -14,7 +14,7 @@ constexpr std::uint64_t metaDataKiB = 4; // one block of the area at the start o
 
 } // namespace
 
-// Whoever starts a guest activates its volume there, and it stays so until somebody says otherwise.
+// Starting a guest activates its volume on that node. It stays active until it is deactivated.
 void Replication::mapVolumes(Resource &resource)
 {
     for (const Guest &guest : m_world.guests) {
@@ -27,7 +27,7 @@ void Replication::mapVolumes(Resource &resource)
     }
 }
 
-// Both disks get the same, or one of them alone.
+// Writes the same content to both disks, or to only one of them.
 void Replication::writeVolume(Resource &resource, int node, const std::string &name,
                               std::uint64_t kib, std::optional<std::uint64_t> content)
 {

@@ -70,7 +70,7 @@ bool ResourceGroups::active(const Node &node) const
         && !m_leaving.count(node.id);
 }
 
-// While a member waits to be fenced nothing is started: the lock space stands still.
+// Nothing starts while a member is waiting to be fenced, because the lock space is blocked.
 bool ResourceGroups::mayStart(const Node &node) const
 {
     return active(node) && node.fence.victims.empty();
@@ -96,7 +96,7 @@ void ResourceGroups::start(int id)
         service.failedAtRing = -1;
 }
 
-// Source: rgmanager 3.2.0, rg_doall: a thread a service, and it waits for all of them.
+// Stops each service in its own thread and waits for all. Source: rgmanager 3.2.0, rg_doall.
 void ResourceGroups::stop(int id)
 {
     Node &node = m_world.node(id);
@@ -120,7 +120,7 @@ void ResourceGroups::reviewLeaving(Node &node)
         return;
     m_leaving.erase(node.id);
     node.rgmanager = node.groupsLocked = false;
-    m_queue.after(Time{0}, [] {}); // the other one looks at what is free now
+    m_queue.after(Time{0}, [] {}); // lets the other node pick up the services
 }
 
 void ResourceGroups::forget(int id)
@@ -130,8 +130,8 @@ void ResourceGroups::forget(int id)
     m_quorumLost.at(static_cast<std::size_t>(id - 1))->clear();
 }
 
-// The states live in the memory of the rgmanagers alone: when the last one ends they are gone, a
-// person's "disable" included, and the next one starts everything (autostart). Source: rgmanager,
+// Service states exist only in rgmanager's memory. When the last instance exits they are lost,
+// including a manual "disable", and the next one starts everything (autostart). Source: rgmanager,
 // rg_state.c (init_rg).
 void ResourceGroups::forgetStates()
 {
@@ -181,7 +181,7 @@ void ResourceGroups::dissolve(int id)
         if (!runsOn(*m_world.guest(service.vmid), id))
             continue;
         m_guests.endWithin(service.vmid, id, agentLimit);
-        // The half that has quorum knows nothing of it and keeps its own view.
+        // The quorate partition is unaware of this and keeps its own state.
         if (!otherHalfLives && service.owner == id) {
             alarm(service.vmid).clear();
             m_halts.erase(service.vmid);
@@ -241,7 +241,7 @@ void ResourceGroups::reviewStarted(Service &service)
         considerBetterNode(service);
         return;
     }
-    // Somebody stopped the guest by hand; the next status check undoes it.
+    // The guest was stopped manually. The next status check recovers it.
     if (alarm(service.vmid).isSet())
         return;
     alarm(service.vmid).setAfter(m_world.chance.below(statusInterval), [this, vmid = service.vmid] {
@@ -249,7 +249,7 @@ void ResourceGroups::reviewStarted(Service &service)
     });
 }
 
-// The owner is dead and fenced: the service goes where it may, or waits stopped.
+// The owner is dead and fenced. The service moves to an allowed node, or stays stopped.
 void ResourceGroups::recoverFrom(Service &service)
 {
     const int next = World::peerOf(service.owner);
@@ -282,8 +282,9 @@ void ResourceGroups::beginStart(Service &service, int node, bool recovery)
                   [this, vmid = service.vmid, node] { completeStart(vmid, node); });
 }
 
-// The node lost its quorum, its rgmanager or a member meanwhile. A dead one is recovered when it
-// has been fenced; otherwise the service has been stopped, or is started when the way is free.
+// The node lost quorum, its rgmanager or a member during the start. A dead node's service is
+// recovered after fencing. Otherwise the service is already stopped, or starts once it is allowed
+// to.
 void ResourceGroups::startInterrupted(Service &service, int node)
 {
     const Node &where = m_world.node(node);
@@ -370,7 +371,7 @@ bool ResourceGroups::migrate(int vmid, int target)
     return true;
 }
 
-// What cannot go over stays where it is; what has been recovered meanwhile is not touched.
+// After a failed migration the service stays on its owner. One recovered meanwhile is left alone.
 void ResourceGroups::completeMigration(int vmid, int owner)
 {
     Service &service = *m_world.service(vmid);

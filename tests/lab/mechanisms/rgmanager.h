@@ -13,36 +13,37 @@
 namespace Lab
 {
 
-// rgmanager: every HA guest is started once somewhere; after the owner is lost, only when it has
-// been fenced. Without quorum it stops what it owns and recovers nothing.
+// Simulates rgmanager. Each HA guest is started on one node, and is recovered only after its lost
+// owner has been fenced. Without quorum, a node stops its services and recovers nothing.
 class ResourceGroups
 {
 public:
     ResourceGroups(World &world, EventQueue &queue, GuestHost &guests);
 
     void start(int node);
-    // Orderly: its guests stop here, side by side, and start elsewhere once it has ended.
+    // Stops cleanly. The node's guests stop in parallel, and start elsewhere after rgmanager exits.
     void stop(int node);
     void forget(int node);
     bool disable(int vmid);
-    bool enable(int vmid, int node = 0); // 0: where its configuration is
+    bool enable(int vmid, int node = 0); // 0: the node with its configuration
     bool freeze(int vmid, bool frozen);
     bool migrate(int vmid, int target);
     void review();
 
-    // The agent's way to move a running guest; tells whether it did. False: it cannot begin.
+    // Migrates a running guest as the agent does. `moved` gets the result. Returns false if the
+    // migration cannot start.
     using Moved = std::function<void(bool moved)>;
     std::function<bool(int vmid, int target, Moved moved)> moveGuest;
 
-    // What an administrator asks, by the answers of rgmanager 3.2.0. Nothing: it is under way, and
-    // the service's state will tell.
+    // Administrator requests, with the result codes of rgmanager 3.2.0. nullopt means that the
+    // request is in progress, and the service's state will show the result.
     std::optional<int> mayStartOn(int vmid, int target) const; // 0: anywhere
     bool stopUntilTransition(int vmid); // -s
     bool restart(int vmid);
     bool relocate(int vmid, int target);
-    // After a new configuration: services come and go.
+    // Adds and removes services after a configuration change.
     void reconfigure(int node);
-    // Which of its domain's rules let it run there.
+    // Whether the service's failover domain allows it to run on that node.
     bool allowed(const Service &service, int node) const;
 
 private:
@@ -62,7 +63,7 @@ private:
     void beginStart(Service &service, int node, bool recovery);
     void completeStart(int vmid, int node);
     void startFailed(Service &service, int node);
-    // Stops the guest, which takes its time, and tells whether that went well.
+    // Stops the guest asynchronously and reports whether that succeeded.
     using Halted = std::function<void(bool stopped)>;
     void halt(Service &service, ServiceState after, Halted then = {});
     void concludeHalt(Service &service);
@@ -79,7 +80,7 @@ private:
     int priority(const Service &service, int node) const;
     Alarm &alarm(int vmid);
 
-    // pvevm's stop action: then it ends the guest by force.
+    // The timeout of pvevm's stop action, after which it kills the guest.
     static constexpr Time agentLimit{75000};
 
     World &m_world;

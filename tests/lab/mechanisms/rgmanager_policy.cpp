@@ -22,7 +22,7 @@ bool runsSomewhere(ServiceState state)
 
 } // namespace
 
-// As the rgmanagers have read it; both read the same file.
+// The configuration that rgmanager has loaded. Both nodes read the same file.
 const ServiceConf &ResourceGroups::confOf(const Service &service) const
 {
     static const ServiceConf none;
@@ -47,15 +47,15 @@ const FailoverDomain *ResourceGroups::domainOf(const Service &service) const
     return nullptr;
 }
 
-// A restricted domain is a wall; any other is a preference.
+// A restricted domain excludes other nodes. Any other domain is only a preference.
 bool ResourceGroups::allowed(const Service &service, int node) const
 {
     const FailoverDomain *domain = domainOf(service);
     return !domain || !domain->restricted || domain->nodes.count(m_world.nameOf(node));
 }
 
-// Lower is better: its place in an ordered domain, any place in an unordered one, then outside.
-// Source: rgmanager, fo_domain.c.
+// Lower is better: the node's rank in an ordered domain, equal ranks in an unordered one, and nodes
+// outside the domain last. Source: rgmanager, fo_domain.c.
 int ResourceGroups::priority(const Service &service, int node) const
 {
     constexpr int outside = 1000;
@@ -94,7 +94,7 @@ int ResourceGroups::candidate(const Service &service) const
     return chosen;
 }
 
-// The other one is tried at once; when none can, it waits for the next transition.
+// The other node is tried at once. If both fail, the service waits for the next transition.
 void ResourceGroups::startFailed(Service &service, int node)
 {
     const bool first = service.triedOn == 0;
@@ -109,8 +109,8 @@ void ResourceGroups::startFailed(Service &service, int node)
     service.triedOn = 0;
 }
 
-// pvevm's stop: the power button, and after 75 s the end by force. Source: pve-manager stable-3,
-// bin/ocf/pvevm, and rgmanager 3.2.0, _svc_stop.
+// pvevm's stop action: presses the power button, and kills the guest after 75 s. Source:
+// pve-manager stable-3, bin/ocf/pvevm, and rgmanager 3.2.0, _svc_stop.
 void ResourceGroups::halt(Service &service, ServiceState after, Halted then)
 {
     alarm(service.vmid).clear();
@@ -125,7 +125,7 @@ void ResourceGroups::halt(Service &service, ServiceState after, Halted then)
     m_guests.endWithin(service.vmid, service.owner, agentLimit);
 }
 
-// A node that has died is told from one that stops when it was fenced.
+// A stop is complete when the guest has exited or, if its owner died, when the owner is fenced.
 void ResourceGroups::reviewStopping(Service &service)
 {
     const Node &owner = m_world.node(service.owner);
@@ -149,7 +149,7 @@ void ResourceGroups::concludeHalt(Service &service)
         done.then(!refused);
 }
 
-// Both have to be set to count at all. Source: rgmanager, restart_counter.c.
+// Restarts count only if the limit and the expiry are set. Source: rgmanager, restart_counter.c.
 bool ResourceGroups::restartsExceeded(Service &service, const ServiceConf &conf)
 {
     if (conf.maxRestarts <= 0 || conf.restartExpire.count() <= 0)
@@ -162,7 +162,7 @@ bool ResourceGroups::restartsExceeded(Service &service, const ServiceConf &conf)
     return static_cast<int>(times.size()) > conf.maxRestarts;
 }
 
-// The status check has found it not running.
+// Called when the status check finds that the guest is not running.
 void ResourceGroups::recover(Service &service)
 {
     const ServiceConf conf = confOf(service);
@@ -189,8 +189,8 @@ void ResourceGroups::startAgain(Service &service, int owner, bool relocates)
     beginStart(service, goes ? other : owner, true);
 }
 
-// Once after each change of the membership: a node that the domain's order prefers, or that is in
-// the domain at all, takes it back, unless nofailback.
+// Runs once after each membership change. Unless nofailback is set, the service moves to a node
+// that ranks higher in its domain, or back into the domain from outside.
 void ResourceGroups::considerBetterNode(Service &service)
 {
     const FailoverDomain *domain = domainOf(service);
@@ -265,7 +265,7 @@ bool ResourceGroups::relocate(int vmid, int target)
     return true;
 }
 
-// Each service of the file is there; one that is there no more is stopped and forgotten.
+// Adds the services in the file. A service that is no longer listed is stopped and removed.
 void ResourceGroups::reconfigure(int id)
 {
     const auto &wanted = m_world.node(id).conf.services;

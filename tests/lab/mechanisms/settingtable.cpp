@@ -68,7 +68,7 @@ bool running(World &world, const std::string &text)
     return true;
 }
 
-// quorum_dev_poll keeps its share of the token.
+// quorum_dev_poll keeps its ratio to the token timeout.
 bool tokenTimeout(World &world, const std::string &text)
 {
     const Time before = world.settings.token;
@@ -252,7 +252,7 @@ const std::map<std::string, Setter> &setters()
     return table;
 }
 
-// As if the cluster had been configured so from the beginning; a file written by hand is no more.
+// Applies the settings as if they had always been in force. A hand-written file is discarded.
 void spread(World &world)
 {
     world.committed.clear();
@@ -277,7 +277,7 @@ std::optional<std::string> changeSetting(World &world, const std::string &key,
         return "no such setting: " + key;
     if (!it->second(world, value))
         return "not a value for " + key + ": " + value;
-    if (key == "qdisk-tko") { // what follows from it when cluster.conf does not say
+    if (key == "qdisk-tko") { // update the defaults derived from it
         world.settings.qdiskTkoUp = std::max(2, world.settings.qdiskTko / 3);
         world.settings.masterWait
             = std::max(world.settings.qdiskTko / 2, world.settings.qdiskTkoUp + 1);

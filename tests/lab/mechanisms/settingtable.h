@@ -10,8 +10,8 @@
 namespace Lab
 {
 
-// `set KEY VALUE`: what a test or a trainer may change while everything runs; times in
-// milliseconds. A text is the refusal.
+// `set KEY VALUE`: changes a setting at run time, for a test or a trainer. Times are in
+// milliseconds. Returns an error message if the change is refused.
 std::optional<std::string> changeSetting(World &world, const std::string &key,
                                          const std::string &value);
 std::string settingHelp();

@@ -20,8 +20,8 @@
 namespace Lab
 {
 
-// The whole cluster on one queue. Drivers push time and events in; everything printed comes out of
-// world(). One thread.
+// The whole cluster on one event queue. Drivers supply time and events, and all output is derived
+// from world(). Single-threaded.
 class Simulation
 {
 public:
@@ -34,11 +34,11 @@ public:
     // Runs everything due until then and brings counters up to that time.
     void runUntil(Time time);
 
-    // One event in words: {"kill","node1"}, {"cut","drbd"}, {"set","token","10000"}; docs/lab.md
-    // lists them. A text is why it was refused; nothing has happened then.
+    // Applies one event: {"kill","node1"}, {"cut","drbd"}, {"set","token","10000"}. docs/lab.md
+    // lists them. A refused event returns an error message and changes nothing.
     std::optional<std::string> apply(const std::vector<std::string> &words);
 
-    // What a BMC's chassis control does to its machine.
+    // The BMC's chassis control operations.
     void setPower(int node, bool on);
     void chassisReset(int node);
     void chassisShutdown(int node);
@@ -51,7 +51,8 @@ public:
     Fencing &fencing() { return m_fencing; }
     Pmxcfs &pmxcfs() { return m_pmxcfs; }
     Membership &membership() { return m_membership; }
-    // A file below a machine's root. Only a live lab has any; elsewhere each one is empty.
+    // Reads a file below a machine's root. Only a live lab has files; otherwise the result is
+    // empty.
     ReadFile readFile = [](const std::string &, const std::string &) { return std::string(); };
     World &changeWorld() { return m_world; }
     // To be called after any change made from outside an event.

@@ -41,7 +41,7 @@ void setMarks(SyncRun &run, const Stretch &stretch)
     if (stretch.leftAfter >= stretch.leftBefore)
         return; // a mark is only set where there was progress
     Time next = std::max(run.marks.at(run.lastMark).when + markStep, stretch.from);
-    // Only the last eight can be seen.
+    // Only the last eight marks are kept.
     next = std::max(next, stretch.to - markStep * 9);
     for (; next <= stretch.to; next += markStep) {
         run.lastMark = (run.lastMark + 1) % run.marks.size();

@@ -10,15 +10,15 @@
 namespace Lab
 {
 
-// A resynchronisation or verification as one side counts it. The kernel keeps eight marks, at least
-// three seconds apart: from them comes the speed that /proc/drbd prints first.
-// Source: drbd_syncer_progress() and drbd_advance_rs_marks(), 8.3.
+// One side's progress in a resynchronisation or verification. The kernel keeps eight marks, at
+// least three seconds apart, from which it computes the first speed in /proc/drbd. Source:
+// drbd_syncer_progress() and drbd_advance_rs_marks(), 8.3.
 struct SyncRun {
     std::uint64_t totalKiB = 0;
     std::uint64_t leftKiB = 0;
     Time started{0};
     Time pausedFor{0};
-    Time pausedSince{-1}; // negative: it runs
+    Time pausedSince{-1}; // negative: not paused
     struct Mark {
         Time when{0};
         std::uint64_t leftKiB = 0;
@@ -28,7 +28,7 @@ struct SyncRun {
 };
 
 SyncRun startedRun(std::uint64_t totalKiB, Time now);
-// Between two moments the run went on evenly from one number of KiB left to the other.
+// An interval in which the remaining KiB decreased at a constant rate.
 struct Stretch {
     Time from{0};
     Time to{0};
@@ -37,7 +37,7 @@ struct Stretch {
 };
 void setMarks(SyncRun &run, const Stretch &stretch);
 
-// What the progress lines are made of; speeds in KiB a second.
+// The figures in the progress lines. Speeds are in KiB/s.
 struct SyncFigures {
     unsigned permille = 0;
     std::uint64_t secondsLeft = 0;

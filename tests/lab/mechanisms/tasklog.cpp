@@ -17,7 +17,7 @@ namespace
 const std::string tasksFolder = "var/log/pve/tasks/";
 constexpr std::size_t mostActive = 25;
 constexpr std::size_t mostKept
-    = 100; // the laboratory's own limit: each file is compared all the time
+    = 100; // a limit of the lab, which compares every file at each update
 
 std::string nameOfTask(const World &world, int node, Time now, const std::string &type, int vmid,
                        int pid)
@@ -44,7 +44,8 @@ bool isRunning(const Node &node, const NodeTask &task)
     return task.ended < Time{0} && task.boots == node.boots;
 }
 
-// Whoever begins or ends one looks after all of them; what died with its node has no last line.
+// Starting or ending any task updates the lists for all. A task that died with its node has no
+// final line.
 void keepIndex(World &world, Node &node, Time now)
 {
     std::string running;

@@ -7,19 +7,19 @@
 namespace Lab
 {
 
-// The tasks of Proxmox VE on a node: each has its log below /var/log/pve/tasks, in the folder of
-// its date's last digit, written line by line; `active` names those that run and the newest others,
-// and `index` all that have ended. Nothing is written where the root is full. Source:
-// RPCEnvironment.pm (fork_worker, active_workers), Tools.pm and INotify.pm of PVE 3.
+// The Proxmox VE tasks of a node. Each has a log below /var/log/pve/tasks, in the folder named
+// after the last digit of its start time, written line by line. `active` lists the running and most
+// recent tasks, and `index` all finished ones. Nothing is written if the root file system is full.
+// Source: RPCEnvironment.pm (fork_worker, active_workers), Tools.pm and INotify.pm of PVE 3.
 
-// Begins one and returns its name, a UPID.
+// Starts a task and returns its UPID.
 std::string beginTask(World &world, int node, Time now, const std::string &type, int vmid);
 void taskSays(World &world, int node, const std::string &task, const std::string &line);
-// With "OK", or with the reason why it failed.
+// `status` is "OK" or the error message.
 void endTask(World &world, int node, Time now, const std::string &task, const std::string &status);
-// Only the system log's line for the end of a shutdown by HA or by the init script.
+// Writes only the syslog line for the end of a shutdown by HA or by the init script.
 void logShutdownTask(World &world, int node, Time now, int vmid);
-// Below the node's root.
+// The path of the task's log, relative to the node's root.
 std::string taskFile(const std::string &task);
 
 } // namespace Lab

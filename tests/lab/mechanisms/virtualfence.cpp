@@ -10,8 +10,8 @@ namespace Lab
 namespace
 {
 
-constexpr Time agentTime{2000}; // to see the power off, beside power_wait
-constexpr Time agentJitter{1500}; // a BMC takes its time, another one each time
+constexpr Time agentTime{2000}; // to confirm the power-off, on top of power_wait
+constexpr Time agentJitter{1500}; // random variation of the BMC's response time
 constexpr Time statusTime{300};
 constexpr Time agentGivesUp{22000};
 constexpr Time loginRefused{2000};
@@ -73,7 +73,7 @@ void VirtualFence::fence(int observer, const FenceJob &job, std::function<void(i
     }
     const std::string chosen = inputValue(job.input, "action");
     const std::string action = chosen.empty() ? "reboot" : chosen;
-    // The BMC answers a user who may only look with "Insufficient privilege level".
+    // The BMC rejects a read-only user with "Insufficient privilege level".
     if (bmc.level == "user" && action != "status" && action != "monitor") {
         queue.after(delay + loginRefused, [done] { done(1); });
         return;

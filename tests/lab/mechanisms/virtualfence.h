@@ -8,8 +8,8 @@
 namespace Lab
 {
 
-// The scenario driver's fence agent: as long as fence_ipmilan takes, over the simulated paths, to
-// the BMC whose address it is given. bind() before the first event.
+// The scenario driver's fence agent. It takes as long as fence_ipmilan, and uses the simulated
+// paths to the BMC at the given address. Call bind() before the first event.
 class VirtualFence : public FencePort
 {
 public:

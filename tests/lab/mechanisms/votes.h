@@ -5,8 +5,8 @@
 namespace Lab
 {
 
-// Votes a partition needs: the larger half plus one of what is expected and of what is there, in
-// integer arithmetic; one when two_node is set and at most two nodes are members.
+// The votes that a partition needs: half of the expected or present votes, whichever is larger,
+// plus one, in integer arithmetic. Returns 1 if two_node is set and there are at most two members.
 // Source: cman 3.2.0, commands.c, calculate_quorum.
 int quorumOf(int expectedVotes, int totalVotes, bool twoNode = false);
 

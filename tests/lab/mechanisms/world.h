@@ -22,7 +22,7 @@ namespace Lab
 
 enum class Stage { Off, Booting, Up };
 const char *word(Stage stage);
-// How the network answers for a machine that is not there: nobody at all, or a closed port.
+// How a machine that is down appears on the network: no response, or a closed port.
 enum class Absence { Silent, Refused };
 enum class WaitState { None, Quorum, Fencing };
 
@@ -47,20 +47,20 @@ struct ServiceConf {
     bool exclusive = false;
     std::string domain;
     std::string recovery = "restart";
-    int maxRestarts = 0; // 0: as often as it takes
+    int maxRestarts = 0; // 0: unlimited
     Time restartExpire{0};
 };
 
-// What the cluster configuration says. In the world: the file in /etc/pve, which is written from it
-// unless somebody has written one by hand. In a node: what its daemons have read.
+// The cluster configuration. In World, it is the source of the file in /etc/pve, unless that file
+// was written by hand. In Node, it is the configuration that the node's daemons have loaded.
 struct Settings {
     std::string clusterName = "pve-ha";
     int configVersion = 5;
     int expectedVotes = 3;
     bool twoNode = false;
     Time token{54000};
-    // What cman waits for qdiskd before it takes the disk's votes away; 0: the token, the default
-    // of cman 3.2.0.
+    // How long cman waits for qdiskd before it drops the disk's votes. 0 means the token timeout,
+    // the default of cman 3.2.0.
     Time quorumDevPoll{0};
     Time qdiskInterval{1000};
     int qdiskTko = 10;
@@ -70,7 +70,7 @@ struct Settings {
     bool qdisk = true; // there is a <quorumd>
     int masterWait = 5;
     bool allowKill = false;
-    int minScore = 0; // 0: half of the scores and one
+    int minScore = 0; // 0: half of the total score plus one
     std::vector<Heuristic> heuristics;
     std::string qdiskPath; // the device when there is no label
     std::array<int, 2> nodeVotes{1, 1};
@@ -82,34 +82,34 @@ struct Settings {
     Time postJoinDelay{6000};
     Time postFailDelay{0};
     std::string fenceAction; // empty: the agent's own default, reboot
-    std::optional<FenceSetup> fencing; // nothing: bmcFencing()
+    std::optional<FenceSetup> fencing; // nullopt: bmcFencing()
     Time bootTime{60000};
     Time guestBootTime{25000};
     bool lvmFilter = true; // hides the disks below DRBD from LVM
     int drbdPrefix = 83; // which release's kernel lines: 80, 83, 84 or 90
     Time guestShutdownTime{8000};
     bool fenceJoin = true; // FENCE_JOIN="yes" in /etc/default/redhat-cluster-pve
-    int migrationKiBps = 112640; // what a migration gets of the cluster's network
+    int migrationKiBps = 112640; // the bandwidth available to a migration
 };
 
-// What cman on one node believes about another.
+// One node's cman record of another node.
 struct MemberRecord {
     int incarnation = 0;
     Time joined{0};
-    // The peer's cman start that was seen when it was lost: the same start coming back has kept
-    // its state and may not simply rejoin.
+    // The peer's cmanStart when it was lost. If it returns with the same value, it has kept its
+    // state and may not rejoin.
     int lostStart = -1;
 };
 
 struct ClusterView {
     std::set<int> members;
     std::map<int, MemberRecord> records;
-    bool qdiskKnown = false; // cman has heard of the quorum disk
-    bool qdiskMember = false; // the quorum disk is there, whatever it brings
-    int qdiskVotes = 0; // with master_wins none but on the master
+    bool qdiskKnown = false; // the quorum disk is known to cman
+    bool qdiskMember = false; // the quorum disk is a member, even with no votes
+    int qdiskVotes = 0; // with master_wins, 0 except on the master
     Time qdiskJoined{0};
     int totalVotes = 0;
-    int expectedVotes = 3; // the highest of the members
+    int expectedVotes = 3; // the maximum among the members
     int quorum = 0;
     bool quorate = false;
     int generation = 0;
@@ -130,10 +130,10 @@ struct FenceDomain {
     std::set<int> victims;
     int victimNow = 0; // from the first attempt until it is fenced
     std::map<int, FenceRecord> last;
-    std::map<int, Time> added; // when a member came
-    std::map<int, Time> external; // when somebody else fenced it
-    bool overrideOpen = false; // the pipe fence_ack_manual writes to exists
-    std::string typed; // in the pipe as soon as it opens
+    std::map<int, Time> added; // when each member joined
+    std::map<int, Time> external; // when another program fenced each node
+    bool overrideOpen = false; // the pipe for fence_ack_manual exists
+    std::string typed; // written to the pipe as soon as it opens
     std::vector<std::pair<Time, std::string>> dump; // fenced's own log
 };
 
@@ -142,18 +142,18 @@ struct Bmc {
     int port = 623;
     std::string login = "binome";
     std::string password;
-    std::string level = "operator"; // what it grants the cluster's user
+    std::string level = "operator"; // privilege of the cluster's user
     bool powered = true;
-    std::string otherAddress; // what it is set to instead of `address`; nothing reaches it then
+    std::string otherAddress; // if set, replaces `address` and makes the BMC unreachable
 };
 
-// A task of Proxmox VE: `qm` and the web page run what takes long as one.
+// A Proxmox VE task. `qm` and the web interface run long operations as tasks.
 struct NodeTask {
     std::string name; // its UPID
     int boots = 0; // Node::boots when it began
-    Time ended{-1}; // negative: not yet
+    Time ended{-1}; // negative: still running
     std::string status;
-    bool archived = false; // it stands in the index
+    bool archived = false; // listed in the index
 };
 
 // A session of open-iscsi: the kernel keeps it, in recovery, while the path is cut.
@@ -184,8 +184,8 @@ struct Node {
     bool mains = true;
     Stage stage = Stage::Up;
     Absence absence = Absence::Silent;
-    bool hung = false; // no process of it runs any more; its kernel still accepts connections
-    bool sshdHung = false; // only its sshd
+    bool hung = false; // no process runs, but the kernel still accepts connections
+    bool sshdHung = false; // only sshd is hung
     Time upSince{0};
     int boots = 1;
     std::set<std::string> linksDown; // interfaces that were taken down there, until the next boot
@@ -201,25 +201,25 @@ struct Node {
     bool fenced = false;
     bool rgmanager = false;
     bool drbdLoaded = false;
-    bool drbd84 = false; // 8.4 is installed, not 8.3: another first line, another drbdadm
-    bool drbdConfBroken = false; // drbdadm cannot read its files; what runs does not care
+    bool drbd84 = false; // 8.4 instead of 8.3: the version line and drbdadm differ
+    bool drbdConfBroken = false; // drbdadm cannot parse its files; running resources are unaffected
     bool waitsForPeer = false; // in DRBD's init script, before cman
     ClusterView view;
     FenceDomain fence;
-    Settings conf; // what cman, fenced and rgmanager have in memory
-    Settings qdiskConf; // qdiskd has read it when it started
-    std::optional<std::string> localConf; // /etc/cluster/cluster.conf where it differs
+    Settings conf; // as loaded by cman, fenced and rgmanager
+    Settings qdiskConf; // as read by qdiskd at startup
+    std::optional<std::string> localConf; // /etc/cluster/cluster.conf, if it differs
     std::string cmanError; // why cman did not start
     std::string qdiskError; // why qdiskd did not start
-    bool groupsLocked = false; // clusvcadm -l: nothing is started by this one
-    std::set<std::string> failing; // programs that a heuristic runs in vain
+    bool groupsLocked = false; // clusvcadm -l: this rgmanager starts nothing
+    std::set<std::string> failing; // heuristic programs that fail
     int confSeen = 0; // World::confSerial of its pmxcfs
     IscsiSession iscsi;
 
-    Time clockSkew{0}; // its wall clock is ahead of the truth by that much
-    Time diskDelay{0}; // what each command waits for it
-    bool rootFull = false; // no room in /: whatever writes there fails
-    // Written by nodelog only: files below its root, the kernel's memory, who logs as whom.
+    Time clockSkew{0}; // how far its wall clock is ahead
+    Time diskDelay{0}; // disk latency added to each command
+    bool rootFull = false; // / is full, so writes to it fail
+    // Written only by nodelog: the files below the root, the kernel's ring buffer, and the PIDs.
     std::map<std::string, std::string> logs;
     std::deque<NodeTask> tasks;
     std::deque<std::string> kernelRing;
@@ -270,13 +270,13 @@ struct Guest {
     int memoryMiB = 1024;
     int writeKiBps = 64; // to each disk, while it runs
     int dirtyKiBps = 2048; // of its memory, while it runs
-    int configNode = 1; // whose folder of /etc/pve holds its file
-    std::string lock; // in that file: what it is busy with
+    int configNode = 1; // the node whose /etc/pve folder has its file
+    std::string lock; // the lock in that file
     std::map<int, GuestInstance> on;
-    // Processes that execute nothing, by node: waiting for a migration to come, or left by one.
+    // Idle processes by node, which await an incoming migration or were left behind by one.
     std::map<int, int> waiting;
     int life = 0; // counts its starts
-    Time silentUntil{0}; // it is being handed over
+    Time silentUntil{0}; // end of the migration downtime
 
     bool hasDiskOn(const std::string &resource) const;
 };
@@ -312,27 +312,28 @@ enum class ServiceState {
 struct Service {
     int vmid = 0;
     ServiceState state = ServiceState::Stopped;
-    int owner = 0; // 0: nobody
+    int owner = 0; // 0: none
     int lastOwner = 0;
     int restarts = 0;
     bool frozen = false;
     Time transition{0};
     int failedAtRing = -1; // could not start; tried again after the next membership change
-    int triedOn = 0; // where it could not start, in this round
+    int triedOn = 0; // the node where the start failed in this round
     std::vector<Time> restartTimes;
-    bool stopFails = false; // its next stop does, and leaves it failed
-    int consideredAtRing = -1; // for a better node
+    bool stopFails = false; // the next stop fails and leaves the service failed
+    int consideredAtRing = -1; // last check for a preferred node
 
     std::string name() const { return "pvevm:" + std::to_string(vmid); }
 };
 
-// Everything that is the case. Mechanisms change it, renderers print it, nothing else stores it.
+// The complete simulated state. Mechanisms change it and renderers print it; it is stored nowhere
+// else.
 struct World {
-    bool bare = false; // it began before its setup; see bareworld.h
+    bool bare = false; // started as a bare cluster; see bareworld.h
     Settings settings;
     std::string committed; // /etc/pve/cluster.conf when written by hand; empty: from the settings
     std::optional<std::string> pending; // /etc/pve/cluster.conf.new
-    std::vector<std::string> diskLabels{"pve_quorum"}; // what stands on the shared disks
+    std::vector<std::string> diskLabels{"pve_quorum"}; // the labels on the shared disks
     int confSerial = 0; // counts the changes of /etc/pve/cluster.conf
     std::array<Node, 2> nodes;
     QuorumServer quorum;
@@ -351,7 +352,7 @@ struct World {
     int vmlistVersion = 4;
     int membersVersion = 6;
     std::vector<std::string> log;
-    std::uint64_t noted = 0; // lines ever written to it
+    std::uint64_t noted = 0; // total number of lines logged
     Chance chance;
 
     // Wall clock at virtual zero and how fast virtual time runs: only for printed dates.
@@ -368,16 +369,16 @@ struct World {
     Resource *resource(const std::string &name);
     const Resource *resource(const std::string &name) const;
     std::time_t wall(Time virtualTime) const;
-    // The same by the clock of that node, which may be wrong; node 0 is the quorum server.
+    // The same by that node's clock, which may be skewed. Node 0 is the quorum server.
     std::time_t wallOn(int node, Time virtualTime) const;
     std::string nameOf(int nodeId) const;
 };
 
-// A healthy pair as the article leaves it: dual primary, quorum disk, guests at home. Addresses
-// are those of one laboratory's network "127.x.y".
+// Returns a healthy two-node cluster: dual-primary, with a quorum disk, and each guest on its usual
+// node. The addresses are in the lab's network "127.x.y".
 World healthyWorld(const std::string &network);
 
-// Which way the packets can go. A machine that is off answers nothing whatever the links say.
+// The state of the network paths. A machine that is off never responds, whatever its links.
 bool linkUp(const World &world, const std::string &link);
 bool isLink(const std::string &link);
 bool clusterPath(const World &world); // totem, between the two nodes

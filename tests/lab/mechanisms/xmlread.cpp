@@ -87,7 +87,7 @@ private:
         m_at = found + std::string(end).size();
         return true;
     }
-    // Comments, instructions and a document type may stand between elements.
+    // Skips comments, processing instructions and a document type between elements.
     void skipMisc()
     {
         skipSpace();

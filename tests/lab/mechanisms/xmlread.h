@@ -20,7 +20,7 @@ struct XmlElement {
 
     const std::string *attribute(const std::string &key) const;
     std::string value(const std::string &key, const std::string &otherwise = {}) const;
-    // Not a number: 0, as atoi says.
+    // Like atoi, returns 0 if the value is not a number.
     int number(const std::string &key, int otherwise) const;
     bool yes(const std::string &key, bool otherwise = false) const
     {
@@ -31,7 +31,7 @@ struct XmlElement {
 
 struct XmlError {
     int line = 0;
-    std::string text; // in the words of libxml2
+    std::string text; // worded as in libxml2
 };
 
 // The part of XML that cluster.conf uses: elements, attributes, comments, processing instructions

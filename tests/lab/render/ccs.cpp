@@ -28,7 +28,7 @@ Answer notLoaded(const std::string &why)
     return {255, "\n", why + "\nUnable to get the configuration\n"};
 }
 
-// The load test asks what cman asks when it starts.
+// The load test makes the same checks as cman at startup.
 std::optional<Answer> loadFailure(const Call &call, const std::string &path,
                                   const std::string &text)
 {
@@ -98,7 +98,7 @@ Answer ccsConfigValidate(const Call &call)
     return answer;
 }
 
-// lsnode and query, as init scripts and people use them.
+// The lsnode and query verbs, as init scripts and administrators use them.
 Answer ccsTool(const Call &call)
 {
     const std::string given = valueOf(call.arguments, "-c");

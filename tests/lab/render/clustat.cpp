@@ -28,11 +28,11 @@ struct Member {
 struct View {
     std::vector<Member> members;
     std::vector<Service> services;
-    bool hasServices = false; // rgmanager answered with a list that is not empty
+    bool hasServices = false; // rgmanager returned a non-empty list
     std::string complaint;
 };
 
-// While it moves the service is the target's already. Source: rgmanager, rg_state.c, svc_migrate.
+// A migrating service is already owned by the target. Source: rgmanager, rg_state.c, svc_migrate.
 Service asTold(Service service, const World &world)
 {
     const auto task = world.migrations.find(service.vmid);
@@ -57,7 +57,7 @@ View viewOf(const Call &call)
         view.members.push_back({node.name, node.id, up, node.id == self.id,
                                 view.hasServices && up && node.rgmanager, false});
     }
-    // What is no node of cluster.conf is known as the disk, and -f does not read that file.
+    // clustat takes a member missing from cluster.conf for the disk, but -f skips that file.
     if (self.view.qdiskKnown)
         view.members.push_back(
             {world.settings.qdiskDevice, 0, self.view.qdiskMember, false, false, !call.has("-f")});
@@ -93,7 +93,7 @@ std::string membersText(const View &view)
     return text + "\n";
 }
 
-// Of one that is nobody's not even the heading, and no empty line below.
+// An unknown member prints nothing, not even the heading. No empty line follows the member.
 std::string oneMemberText(const View &view, const std::string &name)
 {
     for (const Member &member : view.members) {
@@ -141,8 +141,8 @@ std::string serviceHeading()
                   ownerWidth, "----- ------", stateWidth, stateWidth, "-----");
 }
 
-// The heading comes once, but with one service asked for only if there is that one; then in the
-// long format, too.
+// The heading is printed once. If a single service is requested, it is printed only if that service
+// exists, and then in the long format too.
 std::string servicesText(const Call &call, const View &view, const std::string &only)
 {
     const bool inFull = call.has("-l");
@@ -157,7 +157,7 @@ std::string servicesText(const Call &call, const View &view, const std::string &
     return text;
 }
 
-// Running in some way: 0; otherwise the state's number; unknown: 255.
+// Returns 0 for any running state, 255 for an unknown service, and otherwise the state's number.
 int serviceExit(const View &view, const std::string &name)
 {
     for (const Service &service : view.services) {
@@ -224,7 +224,7 @@ std::string serviceXml(const World &world, const Service &service)
         ctimeText(wall).c_str());
 }
 
-// An inquorate node breaks the line inside the quorum tag, as the original does.
+// Like the real clustat, an inquorate node prints a line break inside the quorum tag.
 Answer xml(const Call &call, const View &view)
 {
     const Node &self = call.self();
@@ -247,7 +247,7 @@ Answer xml(const Call &call, const View &view)
     return {0, text + "</clustat>\n", {}};
 }
 
-// getopt's view of the words: "-fx" is two options.
+// Splits combined options as getopt does: "-fx" is two options.
 std::vector<std::string> unfolded(const std::vector<std::string> &words)
 {
     std::vector<std::string> list;

@@ -58,7 +58,7 @@ struct Request {
     Service *service() const { return call.simulation.changeWorld().service(vmid); }
 };
 
-// The exit status is the error as a byte; already running counts as good.
+// The exit status is the error code as a byte. "Already running" counts as success.
 Answer ended(const Request &request, int code)
 {
     std::string out = std::string(errorText(code)) + "\n";
@@ -78,7 +78,7 @@ bool busy(const Service &service)
         || service.state == ServiceState::Migrating || service.state == ServiceState::Stopping;
 }
 
-// There is no time-out: a start may take minutes, and one that waits for a fencing waits with it.
+// There is no timeout: a start may take minutes, and blocks for as long as fencing is pending.
 Answer whenSettled(const Request &request, std::function<int(const Service &)> codeOf)
 {
     return goOnWhen([request] { return !request.service() || !busy(*request.service()); },
@@ -93,7 +93,7 @@ int startedCode(const Service &service)
     return service.state == ServiceState::Started ? GroupError::success : GroupError::failure;
 }
 
-// What is asked while a service stops waits its turn: each service has a queue of its own.
+// Each service has its own request queue, so a request waits while the service is stopping.
 Answer enable(const Request &request)
 {
     if (request.service()->state == ServiceState::Stopping)
@@ -284,7 +284,7 @@ std::size_t alike(const std::string &a, const std::string &b)
     return static_cast<std::size_t>(ends.first - a.begin());
 }
 
-// A name that is nobody's is told, and replaced by the most similar one; two alike are too many.
+// An unknown name is reported and replaced by the closest match. A tie is an error.
 int resolve(const Call &call, std::string &name, std::string &said)
 {
     const World &world = call.world();
@@ -331,7 +331,7 @@ bool readWords(const Call &call, Request &request)
     return request.option != 0;
 }
 
-// What has been printed before the answer stays in front of it.
+// Prepends earlier output to the answer.
 Answer after(const std::string &said, Answer answer)
 {
     answer.out = said + answer.out;

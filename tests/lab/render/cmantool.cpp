@@ -132,7 +132,7 @@ Answer nodes(const Call &call)
     return {0, text, {}};
 }
 
-// Only what leaves a quorum between half of the votes and all of them. Source: cman 3.2.0,
+// Accepts only a value that puts the quorum between half and all of the votes. Source: cman 3.2.0,
 // commands.c, do_cmd_set_expected.
 Answer expected(const Call &call, const std::string &text)
 {
@@ -170,7 +170,7 @@ Answer version(const Call &call)
             "Try re-running with -d options\n"};
 }
 
-// Who is still at work says no. Source: cman 3.2.0, commands.c and the daemons' answers.
+// Active daemons veto the leave. Source: cman 3.2.0, commands.c and the daemons' replies.
 Answer leave(const Call &call)
 {
     const Node &self = call.self();
@@ -214,7 +214,7 @@ Answer join(const Call &call)
     return {};
 }
 
-// -q for quorum, -t seconds at most.
+// -q waits for quorum; -t sets a timeout in seconds.
 Answer waitForCluster(const Call &call)
 {
     const bool quorum = call.has("-q");

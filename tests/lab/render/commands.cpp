@@ -88,7 +88,7 @@ Answer runCommand(Simulation &simulation, const std::string &machine,
     const Time slow = node ? node->diskDelay : Time{0};
     if (slow == Time{0})
         return it->second.run(call);
-    // The program itself has to be read first.
+    // A slow disk delays loading the program.
     return goOnWhen(
         [&simulation, end = call.now() + slow] { return simulation.queue().now() >= end; },
         [call, run = it->second.run] { return run(call); });

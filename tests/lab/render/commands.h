@@ -11,7 +11,8 @@
 namespace Lab
 {
 
-// One call of a node's command: where, when, with which words (without the program's own name).
+// One invocation of a node's command: the node, the time and the arguments, without the program
+// name.
 struct Call {
     Simulation &simulation;
     int node; // 0: the quorum server
@@ -28,20 +29,20 @@ struct Call {
     }
 };
 
-// Runs a command of that machine on the simulated state; 127 for one it does not have.
+// Runs a command of that machine on the simulated state. An unknown command exits with 127.
 Answer runCommand(Simulation &simulation, const std::string &machine,
                   const std::vector<std::string> &argv);
-// As runCommand, and drives virtual time in tenths of a second until the command has ended; each
-// prompt gets the next line of the input. A command that has not ended by the limit is left: its
-// `next` is still set, and out and err hold what it has said.
+// Like runCommand, but advances virtual time in steps of 0.1 s until the command ends. Each prompt
+// gets the next input line. If the command is still running at the limit, `next` is still set, and
+// out and err hold its output so far.
 Answer runToEnd(Simulation &simulation, const std::string &machine,
                 const std::vector<std::string> &argv, Time limit,
                 std::vector<std::string> input = {});
-// The commands that are installed on a node, or on the quorum server: what a console finds by
-// looking decides what it asks.
+// The commands installed on a node or on the quorum server. A console chooses its probes from the
+// commands that it finds.
 std::vector<std::string> commandNames(bool onNode);
 
-// One family a file.
+// Each family of commands has its own file.
 Answer cmanTool(const Call &call);
 Answer pvecm(const Call &call);
 Answer clustat(const Call &call);
@@ -57,7 +58,7 @@ Answer ccsTool(const Call &call);
 Answer drbdadm(const Call &call);
 Answer drbdsetup(const Call &call);
 Answer qm(const Call &call);
-// GET /nodes/NODE/qemu/ID/status/current, as pvesh prints it; nothing for a guest of another node.
+// GET /nodes/NODE/qemu/ID/status/current, as pvesh prints it. Empty for a guest of another node.
 std::string currentStatus(const Call &call, int vmid);
 Answer pvs(const Call &call);
 Answer vgs(const Call &call);
@@ -83,7 +84,7 @@ Answer dmesg(const Call &call);
 Answer shutdown(const Call &call);
 Answer startStopDaemon(const Call &call);
 
-// Text that other families share.
+// Output shared by several families of commands.
 std::string procDrbd(const World &world, int node, Time now);
 std::string guestConfig(const Guest &guest);
 std::string clusterIdText(const World &world);

@@ -12,7 +12,7 @@ namespace Lab
 namespace
 {
 
-// "/dev/drbd1vg/vm-100-disk-1": the resource that its group lies on, and the volume's name.
+// Resolves "/dev/drbd1vg/vm-100-disk-1" to the resource that holds its group, and the volume name.
 std::pair<Resource *, std::string> volumeAt(const Call &call, const std::string &path)
 {
     const std::size_t slash = path.find('/', 5);

@@ -7,8 +7,8 @@
 namespace Lab
 {
 
-// The kernel's memory, oldest line first. -T turns the seconds since boot into dates of the
-// node's clock, as util-linux 2.20 does.
+// Prints the kernel's ring buffer, oldest line first. As in util-linux 2.20, -T converts the
+// seconds since boot to dates on the node's clock.
 Answer dmesg(const Call &call)
 {
     const Node &self = call.self();

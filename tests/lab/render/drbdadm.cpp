@@ -108,7 +108,7 @@ std::string failed(const std::string &command, int status)
     return printed("Command '%s' terminated with exit code %d\n", command.c_str(), status);
 }
 
-// "-d": what would be run, and nothing is. A changed connection is taken down and made anew.
+// "-d": prints the commands without running them. A changed connection is closed and reopened.
 Answer wouldAdjust(const Call &call, const Resource &resource)
 {
     const DrbdSide &side = resource.side(call.node);
@@ -223,8 +223,8 @@ std::vector<std::string> plainWords(const std::vector<std::string> &words)
     return list;
 }
 
-// An option of drbdsetup that 8.3 does not know as its own: there it has to stand behind two dashes
-// alone, before the verb. Source: drbdadm_main.c, 8.3; 8.4 takes it behind the verb, too.
+// Returns a drbdsetup option that drbdadm 8.3 rejects. 8.3 requires it after "--" and before the
+// verb; 8.4 also accepts it after the verb. Source: drbdadm_main.c, 8.3.
 std::string strangeOption(const Call &call)
 {
     for (const std::string &word : call.arguments) {
@@ -236,7 +236,7 @@ std::string strangeOption(const Call &call)
     return {};
 }
 
-// Before a verb is even looked at.
+// The checks that run before the verb is parsed.
 std::optional<Answer> refused(const Call &call)
 {
     const std::string strange = call.self().drbd84 ? std::string() : strangeOption(call);

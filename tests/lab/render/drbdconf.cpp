@@ -16,7 +16,7 @@ std::string indented(int level, const std::string &line)
     return std::string(static_cast<std::size_t>(level * indentation), ' ') + line + "\n";
 }
 
-// drbdadm's own columns: names end at column 24, short values are pushed to the right.
+// drbdadm's column layout: names end at column 24, and short values are right-aligned.
 std::string setting(int level, const std::string &name, const std::string &value)
 {
     return indented(level,
@@ -33,7 +33,7 @@ const char *handlerScript(const std::string &handler)
     return handler.empty() ? "" : "/usr/lib/drbd/outdate-peer.sh";
 }
 
-// One section with what differs from the common part; nothing when nothing does.
+// One section with the options that differ from the common section. Empty if none differ.
 std::string section(int level, const char *name, const DrbdOptions &options, OptionPart part)
 {
     static const DrbdOptions common;
@@ -89,7 +89,7 @@ std::string shown(const std::string &name, const std::string &value, const char 
     return printed("\t%-16s\t%s%s\n", name.c_str(), value.c_str(), rest);
 }
 
-// What is a number to the kernel is shown with its unit, a word with a mark when it is the default.
+// Numeric values are shown with their unit. Keywords are marked if they are the default.
 std::string shownSyncer(const SyncerOptions &s)
 {
     const auto rate = [](const char *name, int kibps, int usual) {

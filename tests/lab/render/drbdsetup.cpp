@@ -71,7 +71,7 @@ std::string longName(const std::string &option)
     return it != table.end() ? it->second : option.substr(option.starts_with("--") ? 2 : 0);
 }
 
-// The running options change at once; the files do not know.
+// Changes the running options immediately, but not the files.
 Answer syncer(const Call &call, const Resource &resource)
 {
     for (std::size_t i = 2; i < call.arguments.size(); ++i) {

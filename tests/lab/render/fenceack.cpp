@@ -19,7 +19,7 @@ Answer ackUsage()
             {}};
 }
 
-// It waits until fenced listens, for ever: only while that fenced tries to fence somebody.
+// Waits indefinitely for the override pipe, which fenced opens only while it is fencing a node.
 Answer waitForPipe(const Call &call, const std::string &victim)
 {
     return goOnWhen(

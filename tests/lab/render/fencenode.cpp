@@ -50,7 +50,7 @@ Answer ended(const std::string &victim, FenceOutcome outcome,
     return {exit, {}, report(victim, results, level) + "fence " + victim + " " + word + "\n"};
 }
 
-// The agents' answer is awaited; it is set by whoever drives them.
+// Waits for the result of the agents, which the driver sets.
 Answer awaited(const std::shared_ptr<std::optional<Answer>> &answer)
 {
     return goOnWhen([answer] { return answer->has_value(); }, [answer] { return **answer; });
@@ -83,7 +83,7 @@ Answer powerStatus(const Call &call, const std::string &name, int victim)
 
 } // namespace
 
-// Everything goes to standard error. Source: fence/fence_node/fence_node.c.
+// All output goes to standard error. Source: fence/fence_node/fence_node.c.
 Answer fenceNode(const Call &call)
 {
     std::string name;
@@ -98,7 +98,7 @@ Answer fenceNode(const Call &call)
         return died("no node name specified");
     if (!call.self().cman)
         return died("cannot connect to cman");
-    if (call.has("-U")) // no <unfence> section is written here
+    if (call.has("-U")) // the lab has no <unfence> section
         return {2, {}, "unfence " + (name.empty() ? call.self().name : name) + " undefined\n"};
     const bool onlyStatus = call.has("-S");
     const Node *victim = call.simulation.changeWorld().nodeNamed(name);

@@ -87,7 +87,7 @@ Answer joinDomain(const Call &call)
     return awaitDomain(call, true);
 }
 
-// A lock space in the kernel, as rgmanager has one, must go first.
+// Any kernel lock space, such as rgmanager's, must be released first.
 Answer leaveDomain(const Call &call)
 {
     if (call.self().rgmanager) {
@@ -119,7 +119,7 @@ bool takesValue(const std::string &word)
 
 } // namespace
 
-// Source of the words: fence/fence_tool/fence_tool.c.
+// Source of the messages: fence/fence_tool/fence_tool.c.
 Answer fenceTool(const Call &call)
 {
     std::string verb;

@@ -64,7 +64,7 @@ std::string members(const World &world, const Node &self)
     return text + "\n  }\n}\n";
 }
 
-// One storage a replicated volume group, as PVE's dialogs write them.
+// One storage per replicated volume group, as PVE's dialogs write them.
 std::string storageConfig(const World &world)
 {
     std::string text = "dir: local\n\tpath /var/lib/vz\n\tcontent images,iso,vztmpl,rootdir\n"
@@ -122,7 +122,7 @@ void addNetwork(Files &files, const World &world, const Node &self, Time now)
     // Totem's token and the guests' traffic: a few packets a second each way.
     addInterface(
         files, {"eth0", self.mac, 1000, lan, 48211904 + seconds * 2310, 39120511 + seconds * 2280});
-    // The guests' cards hang on it.
+    // The bridge for the guests' interfaces.
     addInterface(files, {"vmbr0", self.mac, 0, true, 0, 0});
     addInterface(files, {"eth4", self.drbdMac, 10000, drbdCarrier(world, self), received, sent});
 }
@@ -142,7 +142,7 @@ void addQemu(Files &files, const Guest &guest, int number, bool incoming)
     files["proc/" + pid + "/cmdline"] = words;
 }
 
-// What the kernel tells of memory and processor. Source: fs/proc/meminfo.c of Linux 2.6.32.
+// The kernel's memory and CPU information. Source: fs/proc/meminfo.c of Linux 2.6.32.
 void addCapacity(Files &files, const World &world, const Node &self)
 {
     constexpr int systemMiB = 768; // the kernel and the daemons
@@ -174,9 +174,9 @@ const char *qemuWord(GuestState state)
     return "";
 }
 
-// What pvestatd asked every QEMU last, as pmxcfs keeps it for all nodes, behind a line of each
-// node: every 10 s. Source: pve-manager 3.4, pvestatd, update_node_status and update_qemu_status;
-// pve-cluster, status.c, cfs_rrd_dump.
+// The statistics that pvestatd collects from each QEMU every 10 s, after one line per node, as
+// pmxcfs stores them for the cluster. Source: pve-manager 3.4, pvestatd, update_node_status and
+// update_qemu_status; pve-cluster, status.c, cfs_rrd_dump.
 std::string statistics(const World &world, Time now)
 {
     std::string text;
@@ -245,7 +245,7 @@ void addPve(Files &files, const World &world, const Node &self)
         if (guest.configNode == self.id)
             files["etc/pve" + file] = guestConfig(guest);
     }
-    // pmxcfs keeps all of it but what begins with a dot in this database, which is written with it.
+    // pmxcfs stores all files except dot files in this database, so it changes with them.
     std::size_t written = 0;
     for (auto it = files.lower_bound("etc/pve/"); it != files.lower_bound("etc/pve0"); ++it)
         written = 31 * written + std::hash<std::string>()(it->first + "\n" + it->second);

@@ -10,11 +10,11 @@
 namespace Lab
 {
 
-// What stands below a machine's root at this moment: path to content. Folders exist as long as
-// they hold something. A machine that is off has only what is on its disk.
+// The current files below a machine's root, as a map from path to content. A folder exists only
+// while it is not empty. A machine that is off has only the files on its disk.
 using Files = std::map<std::string, std::string>;
 
-// What changes with time alone (uptime, byte counters) is rounded to whole seconds.
+// Values that depend only on time (uptime, byte counters) are rounded to whole seconds.
 Files filesOf(const World &world, const std::string &machine, Time now);
 
 } // namespace Lab

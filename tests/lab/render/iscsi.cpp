@@ -94,7 +94,7 @@ std::string place(const World &world)
                    world.quorum.address.c_str());
 }
 
-// A login to a silent portal is tried for two minutes; the answer comes at once here.
+// A real login to a silent portal is retried for two minutes. Here it fails immediately.
 Answer logIn(const Call &call)
 {
     IscsiSession &session = call.simulation.changeWorld().node(call.node).iscsi;

@@ -34,7 +34,7 @@ std::string sized(const Call &call, std::uint64_t bytes)
     return printed("%.2fg", static_cast<double>(bytes) / static_cast<double>(gibibyte));
 }
 
-// One volume group a row with its physical volume; both reports take their columns from it.
+// One row per volume group, with its physical volume. Both reports take their columns from it.
 LvmRow groupRow(const Call &call, const Resource &resource)
 {
     const VolumeGroup &group = groupSeen(resource, call.node);
@@ -155,7 +155,7 @@ LvmRows groups(const Call &call)
     return rows;
 }
 
-// The words that are neither options nor their values: names of groups or volumes.
+// The positional arguments, which are names of groups or volumes.
 std::vector<std::string> named(const Call &call)
 {
     std::vector<std::string> names;
@@ -169,7 +169,7 @@ std::vector<std::string> named(const Call &call)
     return names;
 }
 
-// Rows of the named ones only; "vg/lv" and "/dev/vg/lv" are volumes.
+// Reports only the named groups and volumes. "vg/lv" and "/dev/vg/lv" are volumes.
 Answer reportNamed(const Call &call, const std::string &normal, const LvmRows &rows)
 {
     const std::vector<std::string> names = named(call);

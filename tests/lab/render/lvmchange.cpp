@@ -28,14 +28,14 @@ Target targetOf(const Call &call, std::string name)
     return {};
 }
 
-// The last word; -an, -ay, -aln and their like come before it.
+// The last argument. Options such as -an, -ay and -aln precede it.
 std::string lastWord(const Call &call)
 {
     return call.arguments.empty() || call.arguments.back().starts_with('-') ? std::string()
                                                                             : call.arguments.back();
 }
 
-// Nothing when no activation was asked for.
+// Returns nullopt if there is no activation option.
 std::optional<bool> wantedActivation(const Call &call)
 {
     for (std::size_t i = 0; i < call.arguments.size(); ++i) {
@@ -77,7 +77,8 @@ Answer changeGroup(const Call &call, Resource &resource, bool on)
             {}};
 }
 
-// Kibibytes, whole extents; "8G", "512m", "4194304k"; nothing for another word.
+// Parses "8G", "512m" or "4194304k" into KiB, in whole extents. Returns nullopt for an invalid
+// size.
 std::optional<std::uint64_t> sizeIn(const std::string &text)
 {
     std::uint64_t value = 0;

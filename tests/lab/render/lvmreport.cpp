@@ -14,8 +14,8 @@ constexpr Time readingTime{300};
 
 struct Column {
     std::string heading;
-    std::size_t width; // at least
-    bool number; // to the right
+    std::size_t width; // minimum
+    bool number; // right-aligned
 };
 
 // Source: lib/report/columns.h, LVM 2.02.95.
@@ -61,7 +61,7 @@ std::string padded(const std::string &cell, std::size_t width, bool right)
     return right ? blanks + cell : cell + blanks;
 }
 
-// A line of cells; without a separator they stand in columns.
+// The layout of a row. Without a separator, the cells are aligned in columns.
 struct Layout {
     std::vector<std::string> columns;
     std::vector<std::size_t> widths;

@@ -11,18 +11,18 @@
 namespace Lab
 {
 
-// What the LVM commands of 2.02.95 have in common.
+// Code shared by the commands of LVM 2.02.95.
 using LvmRow = std::map<std::string, std::string>;
 using LvmRows = std::vector<LvmRow>;
 
-// The rows as a report: columns by -o, a separator or widths, headings or none. 3 for a field that
-// LVM does not know.
+// Formats the rows as a report: columns from -o, separated or aligned, with optional headings. An
+// unknown field exits with 3.
 Answer lvmReport(const Call &call, const std::string &normal, const LvmRows &rows);
 // LVM opens the device; DRBD lets only a Primary do so.
 bool lvmReadable(const Resource &resource, int node);
-// What cannot be opened, and what is seen twice; on standard error.
+// The warnings on standard error about unreadable and duplicate devices.
 std::string lvmWarnings(const Call &call);
-// The answer comes when the command has read its devices, which it holds open meanwhile.
+// Delays the answer until the command has read its devices, which it holds open meanwhile.
 Answer whileReading(const Call &call, Answer answer);
 std::string physicalVolumeId(const Resource &resource);
 

@@ -32,7 +32,7 @@ std::string addressLine(int index, const char *device, const std::string &addres
                    broadcast.c_str(), device);
 }
 
-// Which machine has that address on the cluster network; nullptr for none of ours.
+// Whether the calling machine can reach that address on the cluster network.
 bool lanReaches(const Call &call, const std::string &address)
 {
     const World &world = call.world();
@@ -102,8 +102,8 @@ Answer setLink(const Call &call, std::vector<std::string> words)
     return {};
 }
 
-// "route get ADDRESS", "route show dev eth0", "route replace ... dev eth0"; the routes that a link
-// loses when it goes down are not missed by anybody here.
+// "route get ADDRESS", "route show dev eth0", "route replace ... dev eth0". The loss of routes when
+// a link goes down is not simulated.
 Answer route(const Call &call, const std::vector<std::string> &words)
 {
     const std::string what = words.size() > 1 ? words[1] : "show";

@@ -54,7 +54,7 @@ std::string bar(std::uint64_t permille)
     return std::string(done > 1 ? done - 1 : 0, '=') + ">" + std::string(20 - done, '.');
 }
 
-// What this side asks for: the configured rate, or what the controller has settled at.
+// The rate that this side requests: the configured one, or the one set by the dynamic controller.
 std::uint64_t wanted(const Resource &resource, const SyncerOptions &syncer)
 {
     const int rate = syncer.cPlanAhead

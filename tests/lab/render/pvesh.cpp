@@ -13,7 +13,7 @@ namespace Lab
 namespace
 {
 
-constexpr Time apiTime{800}; // perl starts, asks pvedaemon, validates
+constexpr Time apiTime{800}; // Perl starts, calls pvedaemon and validates
 
 std::vector<std::string> linesOf(const std::string &text)
 {
@@ -24,7 +24,7 @@ std::vector<std::string> linesOf(const std::string &text)
     return list;
 }
 
-// One hunk with three lines around it: the first and the last difference bound it.
+// A single hunk from the first to the last difference, with three lines of context.
 std::string difference(const std::string &before, const std::string &after)
 {
     const auto old = linesOf(before);
@@ -65,7 +65,7 @@ bool same(const XmlElement &a, const XmlElement &b)
     return true;
 }
 
-// White space, comments and the order of attributes are no change.
+// White space, comments and the order of attributes are ignored.
 std::string changes(const World &world)
 {
     if (!world.pending)
@@ -118,7 +118,7 @@ std::optional<GuestPath> guestOf(const std::string &path)
     return GuestPath{parts[2], parts[4]};
 }
 
-// What another node has to tell is asked for by ssh.
+// A request for another node is forwarded over SSH.
 Answer guestStatus(const Call &call, const GuestPath &path)
 {
     const Node *node = call.simulation.changeWorld().nodeNamed(path.node);
@@ -166,7 +166,7 @@ Answer answerOf(const Call &call)
 
 } // namespace
 
-// The part of the interface that concerns cluster.conf, and how a guest does.
+// The API paths for cluster.conf and for a guest's status.
 Answer pvesh(const Call &call)
 {
     const Time end = call.now() + apiTime;

@@ -53,7 +53,7 @@ const char *qmpStatus(GuestState state)
     return "";
 }
 
-// JSON with the keys sorted, as pvesh has it.
+// JSON with sorted keys, as pvesh prints it.
 std::string pretty(const std::map<std::string, std::string> &values)
 {
     std::string text = "{\n";
@@ -70,9 +70,9 @@ std::string quotedJson(const std::string &text)
     return "\"" + text + "\"";
 }
 
-// Sorted by key, without what is not known. Its counters of disk and network stand still here. What
-// QEMU says of itself (balloon, qmpstatus) is among it only from PVE 4 on.
-// Source: qemu-server, the verb status of qm over vmstatus in QemuServer.pm.
+// Sorted by key, without unknown values. The disk and network counters are constant here. The
+// values from QEMU itself (balloon, qmpstatus) are included only from PVE 4 on. Source:
+// qemu-server, qm status and vmstatus in QemuServer.pm.
 std::string verbose(const Call &call, const Guest &guest, const GuestInstance &instance)
 {
     const bool runs = alive(instance.state);
@@ -97,8 +97,8 @@ Answer status(const Call &call, const Guest &guest)
     return {0, alive(instance.state) ? "status: running\n" : "status: stopped\n", {}};
 }
 
-// Whose console it is; the process that was called shows it. Source: qemu-server 3.1-18, vncproxy
-// of qm over vm_qmp_command in QemuServer.pm.
+// Returns the guest's ID; the calling process serves the console. Source: qemu-server 3.1-18, qm
+// vncproxy and vm_qmp_command in QemuServer.pm.
 Answer vncProxy(const Call &call, const Guest &guest)
 {
     if (!alive(instanceOn(guest, call.node).state))
@@ -113,8 +113,8 @@ Answer config(const Guest &guest)
 
 } // namespace
 
-// This one asks QEMU itself, which no verb of qm does. Source: qemu-server stable-3, vm_status of
-// API2/Qemu.pm over vmstatus with "full".
+// Unlike the verbs of qm, this queries QEMU itself. Source: qemu-server stable-3, vm_status in
+// API2/Qemu.pm, which calls vmstatus with "full".
 std::string currentStatus(const Call &call, int vmid)
 {
     const Guest *guest = call.world().guest(vmid);

@@ -12,10 +12,10 @@ namespace Lab
 namespace
 {
 
-using Ended = std::shared_ptr<std::string>; // why the worker was ended; empty: it was not
+using Ended = std::shared_ptr<std::string>; // why the worker was interrupted, or empty
 
-// The lines of a task stand in its log as they come; what it dies of is the last of what it
-// complains about, and the one thing that qm says on standard error.
+// Appends a task's output to its log as it arrives. The last error line is the reason for a
+// failure, and the only line that qm prints on standard error.
 Answer logged(const Call &call, const std::string &task, const Ended &ended, Answer part,
               std::string line = {})
 {

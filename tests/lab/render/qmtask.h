@@ -9,8 +9,8 @@
 namespace Lab
 {
 
-// qm runs what takes long as a task of its own: `work` does it, and its lines and its end stand in
-// the task's log.
+// Runs `work` as a task, as qm does for long operations. Its output and result go to the task's
+// log.
 Answer asTask(const Call &call, const char *type, const Guest &guest,
               const std::function<Answer()> &work);
 

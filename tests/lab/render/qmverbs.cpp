@@ -29,7 +29,7 @@ Answer after(Simulation &simulation, Time delay, const Answer &last)
                     [last] { return last; });
 }
 
-// Says something first; whoever runs the command inside is told when it has failed.
+// Wraps a subcommand: prints `before` first, and reports a failure of the subcommand as qm does.
 Answer byProxy(const std::string &before, const std::string &command, Answer inner)
 {
     inner.out = before + inner.out;
@@ -45,7 +45,7 @@ Answer byProxy(const std::string &before, const std::string &command, Answer inn
     return inner;
 }
 
-// What is in rgmanager's hands is done by rgmanager.
+// Operations on an HA guest are delegated to rgmanager.
 Answer throughCluster(const Call &call, const std::string &title,
                       const std::vector<std::string> &argv)
 {
@@ -111,7 +111,7 @@ Answer start(const Call &call, const Guest &guest)
     return asTask(call, "qmstart", guest, [&] { return startHere(call, guest); });
 }
 
-// An HA guest is disabled, which its agent does by the power button first.
+// Stopping an HA guest disables it. Its agent tries the power button first.
 Answer stop(const Call &call, const Guest &guest)
 {
     if (managed(call, guest))
@@ -127,8 +127,8 @@ Answer stop(const Call &call, const Guest &guest)
     });
 }
 
-// The power button, and SIGTERM for a guest that does not go, where it was asked for. Never handed
-// to rgmanager. Source: qemu-server stable-3, API2/Qemu.pm and QemuServer.pm, vm_stop.
+// Presses the power button and, if requested, sends SIGTERM to a guest that does not stop. Never
+// delegated to rgmanager. Source: qemu-server stable-3, API2/Qemu.pm and QemuServer.pm, vm_stop.
 Answer shutDownHere(const Call &call, const Guest &guest)
 {
     if (!runsOn(guest, call.node))
@@ -161,7 +161,7 @@ Answer shutdown(const Call &call, const Guest &guest)
     return asTask(call, "qmshutdown", guest, [&] { return shutDownHere(call, guest); });
 }
 
-// Asked before there is a task.
+// Checks that the guest is running before it creates a task.
 Answer whileRunning(const Call &call, const Guest &guest, const char *type, const char *event)
 {
     if (!runsOn(guest, call.node))
@@ -187,8 +187,8 @@ Answer reset(const Call &call, const Guest &guest)
     return whileRunning(call, guest, "qmreset", "guest-reset");
 }
 
-// Source: QEMU's monitor.c (hmp_info_status): the run state is told beside "paused" when it says
-// more.
+// The run state follows "paused" if it is more specific. Source: QEMU's monitor.c
+// (hmp_info_status).
 std::string humanStatus(GuestState state)
 {
     switch (state) {
@@ -204,7 +204,7 @@ std::string humanStatus(GuestState state)
     return "running";
 }
 
-// The few words of QEMU's monitor that somebody types in a migration's bad hour.
+// The few QEMU monitor commands that are used to troubleshoot a migration.
 std::string monitorSays(const Call &call, int vmid, const std::string &line)
 {
     if (line == "migrate_cancel") {
@@ -216,7 +216,7 @@ std::string monitorSays(const Call &call, int vmid, const std::string &line)
     return "unknown command: '" + line + "'\n";
 }
 
-// Line by line until its input ends, or "quit". Source: PVE/CLI of qemu-server 3, qm monitor.
+// Reads lines until the end of input or "quit". Source: PVE/CLI of qemu-server 3, qm monitor.
 Answer converse(const Call &call, int vmid, const std::string &said)
 {
     Answer answer{0, said, {}};
@@ -256,8 +256,8 @@ std::string logFrom(const Migration &task, std::size_t line)
     return text;
 }
 
-// The worker cleans up after an interruption. When its lines are not read any more they are not
-// written either: the log ends with that.
+// The worker cleans up after an interruption. After a broken pipe it writes no more lines, so the
+// log ends there.
 void interruptMigration(Simulation &simulation, int vmid, const std::string &why)
 {
     const Migration &task = simulation.world().migrations.at(vmid);
@@ -266,7 +266,7 @@ void interruptMigration(Simulation &simulation, int vmid, const std::string &why
     simulation.apply({"guest-migrate-cancel", std::to_string(vmid)});
 }
 
-// The worker runs in the foreground; its lines come as it writes them.
+// The worker runs in the foreground, so its lines are printed as it writes them.
 Answer follow(Simulation &simulation, int vmid, std::size_t seen)
 {
     const Migration &task = simulation.world().migrations.at(vmid);

@@ -7,8 +7,8 @@
 namespace Lab
 {
 
-// The verbs of qm that change something, for a guest whose configuration is on this node; nothing
-// for a word that is none. Texts and order of the checks: qemu-server of Proxmox VE 3.
+// Runs a modifying qm verb on a guest whose configuration is on this node. Returns nullopt for any
+// other verb. Source of the texts and the order of checks: qemu-server of Proxmox VE 3.
 std::optional<Answer> qmVerb(const Call &call, const Guest &guest);
 
 } // namespace Lab

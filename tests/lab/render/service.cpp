@@ -11,8 +11,8 @@ namespace Lab
 namespace
 {
 
-// Words and order: cman 3.2.0 and rgmanager 3.2.0, init scripts; Proxmox VE leaves cman running
-// when a later step fails.
+// The messages and their order follow the init scripts of cman 3.2.0 and rgmanager 3.2.0. Proxmox
+// VE leaves cman running when a later step fails.
 const std::string good = "[  OK  ]\r\n";
 const std::string bad = "[FAILED]\r\n";
 
@@ -33,7 +33,7 @@ Answer before(const std::string &said, Answer answer)
     return answer;
 }
 
-// Until it is so, the limit at most.
+// Waits until the condition holds or the limit expires.
 Answer await(const Call &call, const std::function<bool()> &so, Time limit,
              const std::function<Answer(bool)> &then, std::string said = {})
 {
@@ -71,7 +71,7 @@ Answer awaitQuorum(const Call &call)
         step("Waiting for quorum"));
 }
 
-// At most ten looks at two seconds; it goes on without the votes.
+// Polls up to ten times, two seconds apart, then continues without the votes.
 Answer startDisk(const Call &call)
 {
     if (!call.self().conf.qdisk)
@@ -132,8 +132,9 @@ Answer stopQdiskdAndCman(const Call &call, bool removed)
         said);
 }
 
-// It sends SIGTERM for 30 s; fenced does not hear it while it is in the domain, nor dlm_controld
-// while rgmanager has its lock space. Source: cluster 3.2.0, fenced/main.c and cman.in.
+// The script sends SIGTERM for 30 s. fenced ignores it while in the domain, and so does
+// dlm_controld while rgmanager has its lock space. Source: cluster 3.2.0, fenced/main.c and
+// cman.in.
 Answer stopDaemons(const Call &call, bool removed)
 {
     const auto stuck = [call](const std::string &said) {
@@ -150,7 +151,7 @@ Answer stopDaemons(const Call &call, bool removed)
     return call.self().fence.joined ? stuck(said) : before(said, stopQdiskdAndCman(call, removed));
 }
 
-// It leaves the domain only where it joins it.
+// The script leaves the fence domain only if it is configured to join it.
 Answer stopCman(const Call &call, bool removed)
 {
     const std::string title = "Stopping cluster: \n";
@@ -172,7 +173,7 @@ Answer stopCman(const Call &call, bool removed)
     return before(said + good, stopDaemons(call, removed));
 }
 
-// `then` only after a success.
+// Runs `then` only after a success.
 Answer followed(Answer answer, const std::function<Answer()> &then)
 {
     if (!answer.next)
@@ -183,7 +184,7 @@ Answer followed(Answer answer, const std::function<Answer()> &then)
     return answer;
 }
 
-// The words that a person takes for "read the file again": it leaves with remove, stops, starts.
+// Often mistaken for a configuration reload: it runs "leave remove", then stops and starts cman.
 Answer restartCman(const Call &call)
 {
     return followed(stopCman(call, true), [call] { return startCman(call); });
@@ -227,7 +228,7 @@ Answer startGroups(const Call &call)
     return {0, said + good, {}};
 }
 
-// Its services are stopped first, side by side.
+// rgmanager first stops its services, in parallel.
 Answer stopGroups(const Call &call)
 {
     const std::string said = "Stopping Cluster Service Manager: ";
@@ -271,8 +272,8 @@ Answer groups(const Call &call, const std::string &action)
 
 } // namespace
 
-// Nothing but cman's init script starts it, or a person; the file has to name a disk. It looks for
-// another of its kind before -Q takes its voice.
+// qdiskd is started only by cman's init script or manually, and the file must name a disk. It
+// checks for another instance before -Q silences its output.
 Answer qdiskd(const Call &call)
 {
     if (call.self().qdiskd)

@@ -138,7 +138,7 @@ Answer createCluster(const Call &call)
     return startMember(call, "Starting cluster: \n");
 }
 
-// Without both keys, the real ssh-copy-id would ask a question that nobody can answer.
+// Without both keys, the real ssh-copy-id would block on an interactive prompt.
 Answer joinCluster(const Call &call)
 {
     const World &world = call.world();
@@ -203,7 +203,7 @@ Answer targetService(const Call &call)
     return {0, "Starting SCSI target daemon: [  OK  ]\n", {}};
 }
 
-// Of the included folder, only the file that is named after the end of the target's name is read.
+// In the included folder, only the file named after the last part of the target's name is read.
 Answer exportTarget(const Call &call)
 {
     QuorumServer &server = call.simulation.changeWorld().quorum;

@@ -5,8 +5,8 @@
 namespace Lab
 {
 
-// sysvinit 2.88: it tells init and returns; what it broadcasts goes to terminals alone. Of the
-// times only "now" is known here.
+// sysvinit 2.88: notifies init and returns. Its broadcast goes only to terminals. The only time
+// supported here is "now".
 Answer shutdown(const Call &call)
 {
     const bool reboots = call.has("-r");

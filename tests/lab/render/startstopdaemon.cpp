@@ -10,12 +10,12 @@ namespace Lab
 namespace
 {
 
-constexpr Time exitTakes{500}; // QEMU writes its caches back
+constexpr Time exitTakes{500}; // QEMU flushes its caches
 
 } // namespace
 
-// "--stop --pidfile /var/run/qemu-server/ID.pid": the process ends, and nobody puts away what it
-// used. "--stop --name qdiskd" ends that daemon. Source: dpkg 1.16, start-stop-daemon.c.
+// "--stop --pidfile /var/run/qemu-server/ID.pid" ends the process without releasing its resources.
+// "--stop --name qdiskd" ends that daemon. Source: dpkg 1.16, start-stop-daemon.c.
 Answer startStopDaemon(const Call &call)
 {
     if (call.has("--stop") && valueOf(call.arguments, "--name") == "qdiskd") {

@@ -15,7 +15,7 @@ std::string initiator(const Node &node)
 namespace
 {
 
-// What the server sees: who talks to it.
+// Whether the server sees a connection from that node.
 bool served(const World &world, const Node &node)
 {
     return node.stage == Stage::Up && node.iscsi.loggedIn && iscsiPath(world, node.id);

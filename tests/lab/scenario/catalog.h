@@ -8,8 +8,8 @@
 namespace Lab
 {
 
-// The scenarios of tests/lab/scenarios, built into the program: they come along wherever it is
-// installed.
+// The scenarios of tests/lab/scenarios, embedded so that they are available in an installed
+// program.
 struct ScenarioText {
     const char *name;
     const char *text;

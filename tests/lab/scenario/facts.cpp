@@ -71,7 +71,7 @@ std::string guestFact(const World &world, const Guest &guest)
     return std::to_string(guest.vmid) + (text.empty() ? " stopped" : text);
 }
 
-// As somebody hears it who pings the guest from the cluster network.
+// Whether the guest answers a ping from the cluster network.
 bool answers(const World &world, const Guest &guest)
 {
     return std::any_of(world.nodes.begin(), world.nodes.end(), [&](const Node &node) {

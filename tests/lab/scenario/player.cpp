@@ -90,7 +90,7 @@ void Player::takeEvent(const Step &step)
 {
     const std::string event = joined(step.words);
     line(now(), "> " + event);
-    m_said = event; // some events note themselves
+    m_said = event; // some events log themselves
     const auto refusal = m_stage.apply(step.words);
     if (refusal)
         m_performance.log += margin + "refused: " + *refusal + "\n";

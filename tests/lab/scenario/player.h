@@ -12,7 +12,7 @@
 namespace Lab
 {
 
-// How a scenario went: its log, what was not as the text wants it, and the facts at the end.
+// The result of a scenario: its log, the failed expectations, and the final facts.
 struct Performance {
     std::string log;
     std::vector<std::string> failures;
@@ -20,7 +20,7 @@ struct Performance {
     Time lasted{0};
 };
 
-// Plays one script on one stage.
+// Runs one script on one stage.
 class Player
 {
 public:
@@ -39,7 +39,7 @@ private:
     void takeUntil(const Step &step);
     void takeCommand(const Step &step);
     void passUntil(Time until);
-    void look(); // logs what has happened meanwhile
+    void look(); // logs the events since the last call
     void lookAtPing(const std::string &guest, bool answers, Time now);
     void finish(const Script &script);
     bool holdsAtEnd(const std::string &condition);

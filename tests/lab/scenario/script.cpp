@@ -59,7 +59,7 @@ bool readCommand(const std::vector<std::string> &words, Step &step)
     return !step.words.empty();
 }
 
-// What stands on a line, or after "at N" and "after N" on it.
+// Parses the step on a line, which may follow "at N" or "after N".
 bool readStep(std::vector<std::string> words, Script &script, int line)
 {
     Step step;
@@ -91,7 +91,7 @@ bool readStep(std::vector<std::string> words, Script &script, int line)
     return good;
 }
 
-// As wordsOf, but 'what stands so' is one word.
+// Like wordsOf, but text in single quotes is one word.
 std::vector<std::string> quotedWordsOf(const std::string &line)
 {
     std::vector<std::string> words;

@@ -11,15 +11,15 @@
 namespace Lab
 {
 
-// One thing to do. Times are those of the scenario, which begins at zero.
+// One step of a scenario. Times are relative to the start of the scenario.
 struct Step {
     enum class Kind { Event, Refused, At, Wait, Until, Command };
     Kind kind = Kind::Wait;
     std::vector<std::string> words; // the event, or the command
-    std::string machine; // where the command is typed
-    std::vector<std::string> input; // what is answered to its prompts
+    std::string machine; // where the command runs
+    std::vector<std::string> input; // the replies to its prompts
     std::string condition;
-    Time time{0}; // when, how long, or how long at most
+    Time time{0}; // a point in time, a duration or a timeout
     int line = 0;
 };
 
@@ -28,12 +28,12 @@ struct Script {
     std::string title;
     std::vector<std::string> rules;
     bool live = false; // runs on the live driver, too
-    bool endDiffers = false; // another seed may end otherwise
+    bool endDiffers = false; // another seed may give a different end state
     std::vector<Step> steps;
     std::vector<std::string> ends; // conditions that hold at the end, whatever the seed
 };
 
-// A text is what is wrong, with its line.
+// Returns an error message with the line number if the script is invalid.
 std::optional<std::string> parseScript(const std::string &text, Script &script);
 std::vector<std::string> wordsOf(const std::string &line);
 

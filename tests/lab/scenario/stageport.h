@@ -19,27 +19,27 @@ struct Command {
     std::vector<std::string> input; // lines
 };
 
-// Where a scenario is played: on virtual time in this process, or on a laboratory that runs.
+// The environment that a scenario runs in: virtual time in this process, or a live lab.
 class StagePort
 {
 public:
     virtual ~StagePort() = default;
 
     virtual Time now() = 0;
-    // Lets time pass until then, or until `enough`, which is asked whenever something may have
-    // changed and at the end. True when it was enough.
+    // Advances time until `until`, or until `enough` returns true. `enough` is called after every
+    // possible change and at the end. Returns its last result.
     virtual bool pass(Time until, const std::function<bool()> &enough) = 0;
-    // The refusal.
+    // Returns an error message if the event is refused.
     virtual std::optional<std::string> apply(const std::vector<std::string> &event) = 0;
-    // A command on a machine's console, until it has ended (ten minutes at most); each of its
-    // prompts gets a line of the input. `look` is called while time passes.
+    // Runs a command on a machine's console until it ends, for ten minutes at most. Each prompt
+    // gets one input line. `look` is called while time passes.
     virtual Answer type(const std::string &machine, const Command &command,
                         const std::function<void()> &look)
         = 0;
     virtual Facts facts() = 0;
-    // What the mechanisms noted since the last call: when, and what.
+    // Returns the lines that the mechanisms logged since the last call, with their times.
     virtual std::vector<std::pair<Time, std::string>> news() = 0;
-    // How much longer than written things may take here. With any, outages are not judged.
+    // Extra time allowed on top of the script's limits. If it is not zero, outages are not checked.
     virtual Time patience() const { return Time{0}; }
 };
 

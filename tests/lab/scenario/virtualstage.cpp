@@ -17,14 +17,14 @@ namespace
 constexpr Time pingInterval{10000};
 constexpr Time tick{100};
 constexpr Time patienceOfATypist{600000};
-constexpr std::time_t calendar = 1382434519; // 22 October 2013, the article's own clustat
+constexpr std::time_t calendar = 1382434519; // 22 October 2013
 
 World seeded(std::uint64_t seed)
 {
     World world = healthyWorld("127.99.1");
     world.wallStart = calendar;
     world.chance = Chance(seed);
-    // How long ago each end of an idle replication connection was last heard.
+    // The time since each end of an idle replication connection last received data.
     for (Resource &resource : world.resources) {
         for (DrbdSide &side : resource.sides)
             side.connectedSince = Time{0} - world.chance.below(pingInterval);
@@ -83,7 +83,7 @@ Answer VirtualStage::type(const std::string &machine, const Command &command,
     return toEnd(runCommand(m_simulation, machine, command.words), command.input, look);
 }
 
-// What waits for something is asked ten times a second; a prompt is answered at once.
+// A waiting command is polled ten times a second. A prompt is answered immediately.
 Answer VirtualStage::toEnd(Answer answer, std::vector<std::string> input,
                            const std::function<void()> &look)
 {

@@ -10,8 +10,8 @@
 namespace Lab
 {
 
-// The scenario driver: a healthy cluster on virtual time. The calendar begins on a fixed date, so
-// that whatever prints one prints the same each time (in the process's time zone).
+// The scenario driver: a healthy cluster on virtual time. The calendar starts on a fixed date, so
+// that printed dates are reproducible (in the process's time zone).
 class VirtualStage : public StagePort
 {
 public:
