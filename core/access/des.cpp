@@ -11,7 +11,7 @@ namespace Core
 {
 namespace
 {
-// The tables of FIPS 46-3, bits counted from 1 at the left as there.
+// The tables of FIPS 46-3. As in the standard, bits are numbered from 1, starting at the left.
 constexpr quint8 initial[]
     = {58, 50, 42, 34, 26, 18, 10, 2,  60, 52, 44, 36, 28, 20, 12, 4,  62, 54, 46, 38, 30, 22,
        14, 6,  64, 56, 48, 40, 32, 24, 16, 8,  57, 49, 41, 33, 25, 17, 9,  1,  59, 51, 43, 35,
@@ -33,7 +33,7 @@ constexpr quint8 choice2[] = {14, 17, 11, 24, 1,  5,  3,  28, 15, 6,  21, 10, 23
                               26, 8,  16, 7,  27, 20, 13, 2,  41, 52, 31, 37, 47, 55, 30, 40,
                               51, 45, 33, 48, 44, 49, 39, 56, 34, 53, 46, 42, 50, 36, 29, 32};
 constexpr quint8 shifts[] = {1, 1, 2, 2, 2, 2, 2, 2, 1, 2, 2, 2, 2, 2, 2, 1};
-// A hexadecimal digit a value, four rows of sixteen a box.
+// Each S-box has four rows of sixteen values, with one hexadecimal digit per value.
 constexpr const char *boxes[8]
     = {"e4d12fb83a6c59070f74e2d1a6cb953841e8d62bfc973a50fc8249175b3ea06d",
        "f18e6b34972dc05a3d47f28ec01a69b50e7ba4d158c6932fd8a13f42b67c05e9",
@@ -52,7 +52,7 @@ quint64 picked(quint64 bits, int width, std::span<const quint8> table)
     return out;
 }
 
-quint32 rotated(quint32 half, int by) // of 28 bits
+quint32 rotated(quint32 half, int by) // a 28-bit rotation
 {
     return (half << by | half >> (28 - by)) & 0xfffffffU;
 }

@@ -6,15 +6,15 @@
 
 namespace Core
 {
-// One block of eight bytes through the Data Encryption Standard (FIPS 46-3), key of eight bytes. It
-// protects nothing today; VNC's passwords are written that way, and nothing else here may be.
+// Encrypts one 8-byte block with DES (FIPS 46-3) and an 8-byte key. DES is insecure: use it only
+// for VNC passwords, which require it.
 QByteArray desEncrypted(const QByteArray &key, const QByteArray &block);
 
-// VNC reads the key's bits from the other end of each byte (RFC 6143, 7.2.2, and its erratum). What
-// a viewer answers to a challenge of 16 bytes; at most eight bytes of the password count.
+// A viewer's response to a 16-byte challenge. Only the first eight bytes of the password are used.
+// VNC reverses the bits of each key byte (RFC 6143, 7.2.2, and its erratum).
 QByteArray vncResponse(const QByteArray &password, const QByteArray &challenge);
 
-// The password as the file of vncpasswd has it, which every vncviewer reads: hidden from a glance,
-// not encrypted, since its key is the same everywhere.
+// The password in the vncpasswd file format, which every vncviewer reads. This is only obfuscation,
+// because the key is the same everywhere.
 QByteArray vncPasswordFile(const QByteArray &password);
 } // namespace Core

@@ -13,9 +13,9 @@ namespace Core
 {
 namespace
 {
-constexpr qint64 mostToNode = 128 * 1024; // on the way, beside as much as the socket keeps
-constexpr qint64 mostToViewer = 1024 * 1024; // then the node waits
-constexpr qint64 fewToViewer = 256 * 1024; // until so little is left
+constexpr qint64 mostToNode = 128 * 1024; // in flight, plus as much in the socket's buffer
+constexpr qint64 mostToViewer = 1024 * 1024; // above this, the node is paused
+constexpr qint64 fewToViewer = 256 * 1024; // below this, it is resumed
 constexpr qint64 piece = 32 * 1024;
 constexpr qsizetype mostComplaint = 4096;
 // The viewer's protocol version and its choice of a security type (RFC 6143, 7.1).
@@ -81,7 +81,7 @@ void GuestConsole::accept()
     QTcpSocket *viewer = m_server.nextPendingConnection();
     if (!viewer || m_viewer || m_state != State::Waiting)
         return delete viewer;
-    m_server.close(); // one, and no other
+    m_server.close(); // accept only one connection
     m_patience.stop();
     m_viewer = viewer;
     viewer->setParent(this);
@@ -162,11 +162,11 @@ void GuestConsole::end(const std::optional<Error> &why)
     wipe(m_password);
     if (m_stream) {
         m_stream->disconnect(this);
-        m_stream.release()->deleteLater(); // this may be one of its signals
+        m_stream.release()->deleteLater(); // we may be inside one of its signals
     }
     if (m_viewer) {
         m_viewer->disconnect(this);
-        m_viewer->disconnectFromHost(); // what it was sent goes first
+        m_viewer->disconnectFromHost(); // sends pending data first
     }
     if (why)
         qCInfo(lcSsh, "console of guest %d: %s", m_place.guest, qUtf8Printable(logText(why->what)));

@@ -14,52 +14,52 @@ class QTcpSocket;
 
 namespace Core
 {
-// What runs on the guest's node: qm, speaking VNC on its standard input and output. The one-time
-// password is the first line of its input, so that no command line there has it; a POSIX shell
-// reads a pipe or socket byte by byte up to the end of a line (XCU, read) and leaves the rest to
-// qm. Source: qemu-server since 3.1-18 takes it from LC_PVE_TICKET, and lets it expire after 30 s.
+// Runs qm on the guest's node, with VNC on its standard input and output. The one-time password is
+// the first input line, so it appears on no command line. A POSIX shell reads a pipe or socket byte
+// by byte up to the line end (XCU, read) and leaves the rest to qm. Since 3.1-18, qemu-server takes
+// the password from LC_PVE_TICKET and expires it after 30 s.
 Command vncProxyCommand(int guest);
 
-// A one-time password for VNC: eight characters, as many as its authentication looks at (RFC 6143,
-// 7.2.2), from 57 that a person can tell apart, by the system's generator.
+// A one-time VNC password from the system's random generator. It has eight characters, the most
+// that VNC uses (RFC 6143, 7.2.2), out of 57 that are easy to distinguish.
 QByteArray oneTimePassword();
 
-// The console of one guest for a viewer of this computer: a port of 127.0.0.1 that takes exactly
-// one connection, and the way from there through the session to qm on the node. The remote process
-// starts when the viewer connects and ends with it, and the other way round. Buffers on the way are
-// bounded. Main thread; deleting it ends both sides.
+// Connects a local viewer to the console of one guest. Accepts exactly one connection on a port of
+// 127.0.0.1 and forwards it through the session to qm on the node. The remote process starts when
+// the viewer connects; when either side ends, so does the other. Buffers are bounded. Main thread;
+// deleting the object closes both sides.
 class GuestConsole : public QObject
 {
     Q_OBJECT
 public:
     enum class State : quint8 { Waiting, Open, Ended };
-    using Start = std::function<std::unique_ptr<Stream>()>; // of vncProxyCommand()
+    using Start = std::function<std::unique_ptr<Stream>()>; // runs vncProxyCommand()
     struct Place {
         int guest = 0;
         NodeName node;
     };
 
-    // patience: for the viewer.
+    // `patience`: how long to wait for the viewer to connect.
     GuestConsole(Start start, Place place,
                  std::chrono::milliseconds patience = std::chrono::seconds(60));
-    // It cannot be: ended() tells why, later than the return.
+    // A console that cannot be opened. ended() reports the error after the constructor returns.
     GuestConsole(const Error &error, Place place);
     ~GuestConsole() override;
 
     const Place &place() const { return m_place; }
     State state() const { return m_state; }
-    quint16 port() const { return m_port; } // of 127.0.0.1; 0: there is none
-    // Empty when it ended. For the viewer alone: not for logs, command lines or the environment.
+    quint16 port() const { return m_port; } // on 127.0.0.1; 0: none
+    // Empty after the end. For the viewer only: never log it or pass it in argv or the environment.
     const QByteArray &password() const { return m_password; }
     // A viewer reads its password file, or prompts for the password, only after it has connected.
     bool needsPassword() const;
     QDateTime since() const { return m_since; } // UTC, when it opened
-    void close(); // by the person
+    void close(); // at the user's request
 
 signals:
-    void opened(); // a viewer is there
+    void opened(); // a viewer has connected
     void passwordSent();
-    // Exactly once. None: the viewer or the person closed it.
+    // Emitted exactly once. No error: the viewer or the user closed the console.
     void ended(const std::optional<Core::Error> &why);
 
 private:
@@ -78,7 +78,7 @@ private:
     QTcpServer m_server;
     QTimer m_patience;
     RfbGreeting m_greeting;
-    QByteArray m_complaint; // of the remote side, its end
+    QByteArray m_complaint; // the end of the remote stderr
     QPointer<QTcpSocket> m_viewer;
     std::unique_ptr<Stream> m_stream;
     qint64 m_bytesFromViewer = 0;

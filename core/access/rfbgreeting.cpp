@@ -7,7 +7,7 @@ namespace Core
 namespace
 {
 constexpr qsizetype versionSize = 12; // "RFB 003.008\n"
-constexpr qsizetype enough = versionSize + 1 + 255; // a count and as many types of a byte each
+constexpr qsizetype enough = versionSize + 1 + 255; // a count, then one byte per type
 constexpr char vncAuthentication = 2;
 
 bool isVersion(const QByteArray &bytes)
@@ -32,8 +32,8 @@ std::optional<RfbGreeting::Security> RfbGreeting::take(const QByteArray &bytes)
     return security;
 }
 
-// A viewer of version 3.3, of before 2000, gets a number of four bytes instead of the list: its
-// first byte is zero as that of an empty list is.
+// With version 3.3 (before 2000), the server sends a four-byte number instead of the list. Its
+// first byte is zero, like that of an empty list.
 std::optional<RfbGreeting::Security> RfbGreeting::judged() const
 {
     using enum Security;

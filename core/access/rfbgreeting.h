@@ -8,18 +8,18 @@
 
 namespace Core
 {
-// Looks at the first bytes of a VNC server while they pass, to tell by what it lets a viewer in.
-// Source: RFC 6143, 7.1. Pure; keeps at most some 300 bytes.
+// Inspects the first bytes from a VNC server to find which authentication it offers (RFC 6143,
+// 7.1). Pure; buffers at most about 300 bytes.
 class RfbGreeting
 {
 public:
     enum class Security : quint8 {
-        Password, // VNC authentication is among what it offers
-        Other, // something else alone: a certificate, or nothing at all
-        Refused, // it gives a reason and hangs up
-        Foreign, // this is no VNC server
+        Password, // it offers VNC authentication
+        Other, // it offers only other types: a certificate, or no authentication
+        Refused, // it gives a reason and disconnects
+        Foreign, // not a VNC server
     };
-    // What the server said next. The answer comes once, as soon as it can be told.
+    // Takes the next bytes from the server. Returns the result once, as soon as it is known.
     std::optional<Security> take(const QByteArray &bytes);
 
 private:

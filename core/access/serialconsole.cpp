@@ -98,7 +98,7 @@ Expected<QString> serialConsoleLine(const FenceDevice &bmc, const SerialHints &h
                        Message::tr("The address or user name of BMC %1 in cluster.conf is not a "
                                    "valid ipmitool argument",
                                    {bmc.name}));
-    // sbin is in nobody's PATH. ipmitool asks for the password of a terminal that it opens itself.
+    // PATH usually lacks sbin. ipmitool opens the terminal itself to prompt for the password.
     const QByteArray script = "PATH=$PATH:/usr/sbin:/sbin:/usr/bin:/bin; export PATH; "
         + printed(hints.before) + "; " + ipmitool(bmc, QStringLiteral("activate")) + "; s=$?; "
         + "[ $s = 0 ] || { " + printed(hints.failed) + "; "

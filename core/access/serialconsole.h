@@ -5,32 +5,31 @@
 #include "core/base/error.h"
 #include "core/model/facts/clustersnapshot.h"
 
-// The serial console of a node, which its BMC carries over the network (serial over LAN, chapter 15
-// of the IPMI 2.0 specification), by ipmitool in a terminal on another node: a host does not reach
-// its own BMC, and UDP port 623 does not pass SSH.
+// The serial console of a node through its BMC (Serial over LAN, IPMI 2.0, chapter 15). ipmitool
+// runs in a terminal on another node, because a host cannot reach its own BMC and SSH does not
+// forward UDP port 623.
 namespace Core
 {
 // The names of the devices that fence a node.
 QStringList fencersOf(const NodeName &node, const ClusterConfig &configuration);
 
-// Of the BMCs that fence a node, by cluster.conf, those whose agent speaks IPMI and which have an
-// address.
+// The BMCs that fence a node according to cluster.conf, have an address and use an IPMI agent.
 QList<FenceDevice> ipmiBmcs(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// The node to ask a BMC of another from: the first of the others that answers us. Unreachable: none
-// does; Refused: there is no other node.
+// The node from which to contact the BMC of `node`: the first other node that is reachable.
+// Unreachable: none is reachable. Refused: there is no other node.
 Expected<NodeName> serialAsker(const NodeName &node, const ClusterSnapshot &snapshot);
 
-// What the terminal shows beside the console itself, in the person's language.
+// Translated hints that the terminal prints around the console output.
 struct SerialHints {
     QString before; // how to leave
-    QString failed; // before the command that frees a console which somebody else holds
-    QString wait; // the terminal stays until Enter
+    QString failed; // precedes the command that frees a console in use by another user
+    QString wait; // asks for Enter before the terminal closes
 };
 
-// The line for that node's shell, whatever shell it is; it needs a terminal. ipmitool asks there
-// for the password of the BMC's user: it is on no command line. Always IPMI 2.0, as the older
-// protocol carries no console; port, user and privilege as cluster.conf has them. Refused: the
-// address or the user could be read as something else.
+// The command line for that node, valid in any shell. It needs a terminal, where ipmitool prompts
+// for the BMC password, so the password is on no command line. Always uses IPMI 2.0, because the
+// older protocol has no console. Port, user and privilege come from cluster.conf. Refused: the
+// address or the user name could be misinterpreted.
 Expected<QString> serialConsoleLine(const FenceDevice &bmc, const SerialHints &hints);
 } // namespace Core

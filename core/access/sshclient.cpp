@@ -20,8 +20,8 @@ bool isPlainUser(const QString &user)
     return plain.match(user).hasMatch();
 }
 
-// The configuration has no way to write a quotation mark inside quotation marks that every release
-// understands, and expands what begins with '%' and "${".
+// ssh_config has no way to escape a quotation mark that works in every release, and it expands '%'
+// and "${".
 bool isPlainFile(const QString &file)
 {
     return std::none_of(file.cbegin(), file.cend(), [](QChar c) {
@@ -75,7 +75,7 @@ QStringList configuredOptions(const SshEndpoint &endpoint, const SshSettings &se
 
 QStringList oldAlgorithms()
 {
-    // Older clients do not know every one of these words, and would refuse to start.
+    // Older clients do not know all of these options, and would refuse to start.
     return {QStringLiteral("-o"),
             QStringLiteral("IgnoreUnknown=PubkeyAcceptedAlgorithms,RequiredRSASize"),
             QStringLiteral("-o"),

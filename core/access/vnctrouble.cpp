@@ -6,10 +6,10 @@ namespace Core
 {
 namespace
 {
-constexpr int notFound = 127; // of a shell
+constexpr int notFound = 127; // shell exit status
 
 struct Reason {
-    const char *words; // in what is said
+    const char *words; // searched for in stderr
     ErrorKind kind;
     const char *sentence; // %1 the guest, %2 the node
 };

@@ -7,11 +7,11 @@
 
 namespace Core
 {
-// Why `qm vncproxy` ended, from its exit status and the last of what it said on stderr, kept as
-// detail. Source of its words: qemu-server 3.1 to 3.4, sudo 1.8. Pure.
+// Explains why `qm vncproxy` ended, from its exit status and the end of its stderr, which becomes
+// the detail. The messages are those of qemu-server 3.1 to 3.4 and sudo 1.8. Pure.
 Error vncTrouble(const Expected<int> &exitCode, const QByteArray &complaint, int guest,
                  const NodeName &node);
 
-// The server lets nobody in by the one-time password.
+// The error for a server that does not accept the one-time password.
 Error withoutPassword(RfbGreeting::Security security, int guest, const NodeName &node);
 } // namespace Core

@@ -13,7 +13,7 @@ namespace
 {
 constexpr int pvePort = 8006;
 
-// Put together from parts, never from text: nothing in a name can become a path or a login.
+// Built from parts, never parsed from text, so a name cannot inject a path or a login.
 std::optional<QUrl> page(const QString &host, int port)
 {
     if (!isPlainHost(host))
@@ -45,7 +45,7 @@ QList<QUrl> bmcPages(const NodeName &node, const ClusterSnapshot &snapshot)
         return pages;
     const QStringList used = fencersOf(node, *snapshot.configuration);
     for (const FenceDevice &device : snapshot.configuration->fenceDevices) {
-        // A switched socket may have no page.
+        // A switched power outlet may have no web interface.
         if (!used.contains(device.name) || !(isBmcAgent(device.agent) || speaksIpmi(device.agent)))
             continue;
         if (const auto url = page(device.address, -1); url && !pages.contains(*url))

@@ -8,10 +8,10 @@
 
 namespace Core
 {
-// The web page of Proxmox VE on a node, as this workstation reaches the node; none: it is no node,
-// or its address is no plain host. Source: PVE 3, pveproxy listens on 8006.
+// The URL of a node's Proxmox VE web interface, at the address that this workstation uses. None:
+// the machine is not a node, or its address is not a plain host. pveproxy listens on 8006 (PVE 3).
 std::optional<QUrl> pvePage(const Machine &machine);
 
-// Those of the BMCs that fence a node, by cluster.conf; none is known before that was read.
+// The web interfaces of the BMCs that fence a node. Empty until cluster.conf has been read.
 QList<QUrl> bmcPages(const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

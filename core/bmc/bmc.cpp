@@ -11,6 +11,6 @@ QFuture<Expected<QByteArray>> Bmc::query(quint8, quint8, const QByteArray &)
 }
 } // namespace Core
 
-// The interface has no code of its own; its meta object belongs with it, so that a program takes no
-// other class along.
+// The interface has no code of its own. Its meta object is compiled here, so that a program that
+// uses it links no unrelated class.
 #include "moc_bmc.cpp"

@@ -13,20 +13,20 @@
 
 namespace Core
 {
-// The service processor that can cut a machine's power. Errors told apart: AuthRefused (user or
-// password), Refused (privilege too low), Unreachable (no answer, and no order was given), Timeout
-// (an order left, and whether it was obeyed is not known).
+// The service processor that controls a machine's power. Errors: AuthRefused (user or password),
+// Refused (privilege too low), Unreachable (no response, and no command was sent), Timeout (a
+// command was sent, and its outcome is unknown).
 class Bmc : public QObject
 {
     Q_OBJECT
 public:
     using QObject::QObject;
     virtual QFuture<Expected<PowerState>> power(std::stop_token stop = {}) = 0;
-    // The BMC's acceptance, not the state: whoever calls verifies by power().
+    // Success only means that the BMC accepted the command. The caller verifies with power().
     virtual QFuture<Expected<void>> setPower(PowerState wanted, std::stop_token stop = {}) = 0;
     virtual QFuture<Expected<void>> order(BmcOrder order, std::stop_token stop = {}) = 0;
-    // One command that reads, sent as it is with the privilege of a user; the answer begins with
-    // its completion code, which is not judged here. Refused: this way to the BMC has none.
+    // Sends one raw read-only command at USER privilege. The response starts with its completion
+    // code, which is not checked here. Refused: this kind of connection has no raw commands.
     virtual QFuture<Expected<QByteArray>> query(quint8 netFunction, quint8 command,
                                                 const QByteArray &data);
 };

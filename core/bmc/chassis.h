@@ -4,8 +4,8 @@
 
 #include "core/bmc/bmc.h"
 
-// Chassis commands and what their answers mean (IPMI 2.0, sections 28.2 and 28.3). Pure. An answer
-// is the completion code and the data, never empty, or why there is none.
+// Chassis commands and their responses (IPMI 2.0, sections 28.2 and 28.3). Pure. A ChassisAnswer
+// holds the completion code and the data, never empty, or an error.
 namespace Core
 {
 constexpr quint8 chassisStatus = 0x01;
@@ -18,9 +18,9 @@ using ChassisAnswer = Expected<QByteArray>;
 Expected<PowerState> powerFrom(const ChassisAnswer &answer, const BmcAddress &bmc);
 Expected<void> acceptanceFrom(const ChassisAnswer &answer, const BmcAddress &bmc);
 
-// Some BMCs decline an order that changes nothing with completion code D5h: then the state decides.
+// Some BMCs reject a command that changes nothing with code D5h. The power state then decides.
 bool declinedForState(const ChassisAnswer &answer);
-// Accepted if the machine already is as wanted, else the refusal.
+// Succeeds if the machine is already in the wanted state; otherwise returns the refusal.
 Expected<void> settledByState(const ChassisAnswer &declined, const ChassisAnswer &status,
                               PowerState wanted, const BmcAddress &bmc);
 } // namespace Core

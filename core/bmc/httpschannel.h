@@ -13,9 +13,8 @@ namespace Core
 // Decides whether the certificate (DER) that a BMC presents may be used.
 using CertificateCheck = std::function<Expected<void>(const QByteArray &certificate)>;
 
-// HTTPS to one BMC, one request at a time. No byte of a request leaves before the certificate has
-// passed the check, redirects are not followed, and only a GET or a DELETE is ever sent again. Main
-// thread.
+// HTTPS to one BMC, one request at a time. Nothing is sent before the certificate has passed the
+// check, redirects are not followed, and only a GET or a DELETE is ever repeated. Main thread.
 class HttpsChannel : public QObject
 {
 public:

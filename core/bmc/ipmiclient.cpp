@@ -9,8 +9,8 @@ namespace Core
 {
 namespace
 {
-// One call of the caller's: its answer, and the way to stop it. Destroyed with its request, so
-// never later than the session, which the stop callback may therefore name.
+// One pending call: its result and its stop callback. It is destroyed with its request, and so
+// never outlives the session, which the stop callback may therefore use.
 template <typename T> struct Call : Answer<T> {
     std::optional<std::stop_callback<std::function<void()>>> onStop;
 };
@@ -37,7 +37,7 @@ void IpmiClient::submit(IpmiRequest request, const std::shared_ptr<Call> &call,
     IpmiSession *const session = m_session;
     const quint64 id = request.id = ++m_lastId;
     m_loop.post([session, request = std::move(request)] { session->submit(request); });
-    // Only now: a stop that comes at once is then posted behind the request.
+    // Registered last, so that an immediate stop is posted after the request.
     call->onStop.emplace(std::move(stop), [session, id] {
         QMetaObject::invokeMethod(
             session, [session, id] { session->cancel(id); }, Qt::QueuedConnection);

@@ -17,8 +17,8 @@ namespace Core
 {
 namespace
 {
-// Far beyond our own time-outs: a chassis command that got no answer is not sent a second time by
-// the library, for a second power cycle is not the first one's retransmission.
+// Far longer than our own timeouts, so that the library never retransmits an unanswered chassis
+// command, which could cause a second power cycle.
 constexpr int sideEffectTimeout = 60'000'000; // microseconds
 
 ipmi_lanp_parm_t number(int id, int value)
@@ -74,7 +74,7 @@ IpmiConnection::~IpmiConnection()
 {
     if (!m_connection)
         return;
-    // An answer still due is delivered while closing, and nobody wants it any more.
+    // Closing delivers any pending response, which is no longer wanted.
     m_answer = nullptr;
     m_connection->remove_con_change_handler(m_connection, onChanged, this);
     m_connection->unregister_stat_handler(m_connection, m_arrivals);
@@ -82,8 +82,8 @@ IpmiConnection::~IpmiConnection()
     m_connection->close_connection(m_connection); // sends Close Session
 }
 
-// The library counts packets for each connection through three callbacks; one counter is enough to
-// know that a BMC is there and only slow.
+// The library counts the packets of each connection through three callbacks. One counter is enough
+// to distinguish a slow BMC from an unreachable one.
 void IpmiConnection::watchArrivals()
 {
     m_arrivals = ipmi_ll_con_alloc_stat_info();

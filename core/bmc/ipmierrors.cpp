@@ -104,7 +104,7 @@ Error rmcpError(int code, const BmcAddress &bmc)
     return strangeError(bmc, detail);
 }
 
-// Completion codes while a session comes up; 80h and 81h are those of Set Session Privilege Level.
+// Completion codes during session setup; 80h and 81h belong to Set Session Privilege Level.
 Error setUpError(int code, const BmcAddress &bmc)
 {
     const QString detail = codeText("completion code", code);
@@ -117,8 +117,8 @@ Error setUpError(int code, const BmcAddress &bmc)
     return strangeError(bmc, detail);
 }
 
-// EINVAL without a word is the failed check of the second RAKP message, so the password; with a
-// word it is an answer that the library did not understand.
+// EINVAL without a log message means that the check of RAKP message 2 failed: a wrong password.
+// With a message, it means that the library could not parse a response.
 Error invalidArgument(const QString &complaint, const BmcAddress &bmc)
 {
     if (complaint.isEmpty())

@@ -11,8 +11,8 @@ namespace Core
 {
 namespace
 {
-// An object in a thread of its own. Its end is posted like any work, so that everything posted
-// before it still runs.
+// Creates an object in its own thread. Its deletion is posted like other work, so everything posted
+// earlier still runs.
 std::shared_ptr<QObject> startIpmiThread()
 {
     auto *thread = new QThread;

@@ -9,19 +9,19 @@ class QObject;
 
 namespace Core
 {
-// The one thread that talks to all BMCs. OpenIPMI keeps global state and is used without locks, so
-// there is never more than one such thread: every IpmiLoop of the process shares it, it starts with
-// the first and ends with the last. Made and destroyed in any thread but the loop's own.
+// The thread that communicates with all BMCs. OpenIPMI has global state and is used without locks,
+// so all IpmiLoop objects share one thread, which starts with the first and ends with the last.
+// Create and destroy an IpmiLoop in any thread except that one.
 class IpmiLoop
 {
 public:
     IpmiLoop();
-    // Runs the work in the thread, later, in the order of the calls. From any thread.
+    // Queues the work for the IPMI thread, in call order. Thread-safe.
     void post(std::function<void()> work) const;
-    // Moves an object that lives in the calling thread into the loop's.
+    // Moves an object from the calling thread to the IPMI thread.
     void adopt(QObject *object) const;
 
 private:
-    std::shared_ptr<QObject> m_inside; // receives what is posted; the last one ends the thread
+    std::shared_ptr<QObject> m_inside; // receives posted work; its last owner ends the thread
 };
 } // namespace Core

@@ -15,9 +15,9 @@
 #include <cstdarg>
 #include <cstdlib>
 
-// The library's own incomplete types, completed here: that is how it wants them. Both are deleted
-// at once when released, their Qt objects later: the library releases them from inside their own
-// callbacks.
+// The library declares these types and expects the application to define them. They are deleted as
+// soon as they are released, but their Qt objects are deleted later, because the library releases
+// them from inside their own callbacks.
 struct os_hnd_fd_id_s {
     QSocketNotifier *notifier;
     int fd;
@@ -34,7 +34,7 @@ namespace Core
 {
 namespace
 {
-QString complaint; // of the IPMI thread alone, like all of the library
+QString complaint; // IPMI thread only, like the whole library
 
 int addFd(os_handler_t *, int fd, os_data_ready_t ready, void *data, os_fd_data_freed_t freed,
           os_hnd_fd_id_t **id)
@@ -52,7 +52,7 @@ int addFd(os_handler_t *, int fd, os_data_ready_t ready, void *data, os_fd_data_
 
 int removeFd(os_handler_t *, os_hnd_fd_id_t *id)
 {
-    // Off before the library closes the descriptor: its number may be in use again at once.
+    // Disable it before the library closes the descriptor, whose number may be reused at once.
     id->notifier->setEnabled(false);
     id->notifier->disconnect();
     id->notifier->deleteLater();
@@ -90,7 +90,7 @@ int startTimer(os_handler_t *, os_hnd_timer_id_t *id, struct timeval *time, os_t
         complaint.clear();
         timedOut(data, id);
     });
-    // Rounded up: a timer that fires early makes the library count a failure it did not have.
+    // Rounded up, because a timer that fires early makes the library count a false failure.
     id->timer->start(std::chrono::seconds(time->tv_sec)
                      + std::chrono::milliseconds((time->tv_usec + 999) / 1000));
     return 0;
@@ -124,7 +124,7 @@ template <typename Clock> int timeOf(os_handler_t *, struct timeval *into)
     return 0;
 }
 
-// The library calls ERR_INFO what it explains an error with; the rest is for the log alone.
+// The library explains errors with ERR_INFO messages. Other messages are only logged.
 void logList(os_handler_t *, enum ipmi_log_type_e type, const char *format, va_list arguments)
 {
     const QString text = QString::vasprintf(format, arguments);
@@ -141,7 +141,7 @@ void logLine(os_handler_t *handler, enum ipmi_log_type_e type, const char *forma
     va_end(arguments);
 }
 
-// Not from ipmi_alloc_os_handler(): that one calls the allocator which is set only here.
+// ipmi_alloc_os_handler() cannot be used: it calls the allocator, which is only set here.
 os_handler_t *started()
 {
     static os_handler_t handler{};

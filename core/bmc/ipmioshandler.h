@@ -8,13 +8,12 @@ struct os_handler_s;
 
 namespace Core
 {
-// OpenIPMI's hooks into an event loop, on QSocketNotifier and QTimer of the calling thread, without
-// locks: every call into the library must therefore come from one thread. Starts the library on
-// the first call and never stops it, because what it registers at its start is global. Null when
-// it refuses to start.
+// OpenIPMI's event loop hooks, implemented with QSocketNotifier and QTimer in the calling thread.
+// There are no locks, so all library calls must come from one thread. The first call initializes
+// the library, which is never shut down because it registers global state. Null if that fails.
 os_handler_s *ipmiOsHandler();
 
-// What the library complained about while handling the event in progress: often the only way to
-// tell two of its errors apart. Empty when it said nothing. Never holds a secret.
+// The error that the library logged while handling the current event, or empty. It is often the
+// only way to distinguish two of its errors. Never contains a secret.
 QString ipmiComplaint();
 } // namespace Core

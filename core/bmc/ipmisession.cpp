@@ -40,8 +40,8 @@ void IpmiSession::submit(IpmiRequest request)
 
 void IpmiSession::cancel(quint64 id)
 {
-    // The active one runs on without anybody waiting: its answer must not be taken for the next
-    // one's, and an opened session serves the next one.
+    // A cancelled active request keeps running, so that its response is not mistaken for the next
+    // one's. The next request can also reuse the session that it opens.
     if (m_active && m_active->id == id) {
         if (const auto answer = std::exchange(m_active->answer, nullptr))
             answer(tl::unexpected(stopped(m_sent && activeActs(), m_address)));
@@ -80,7 +80,7 @@ QHostAddress addressOfBmc(const QList<QHostAddress> &found)
     return old == found.cend() ? found.value(0) : *old;
 }
 
-// A session cannot rise above the privilege it was opened with, so a higher one is a new session.
+// A session cannot exceed the privilege it was opened with, so a higher one needs a new session.
 void IpmiSession::reach(Privilege privilege)
 {
     drop();
@@ -119,8 +119,7 @@ void IpmiSession::open(const QByteArray &ip)
         openFailed(error, ipmiComplaint());
 }
 
-// The library calls while it is busy with the connection, which may therefore not be closed there:
-// what follows is queued.
+// The connection must not be closed from inside a library callback, so the events are queued.
 IpmiConnection::Events IpmiSession::eventsOf(int generation)
 {
     const auto changed = [this, generation](int error) {
@@ -187,7 +186,7 @@ void IpmiSession::onUp()
 
 void IpmiSession::sendActive()
 {
-    if (!m_active->answer) // stopped meanwhile: must not be sent
+    if (!m_active->answer) // cancelled meanwhile, so do not send it
         return finish({});
     const auto answered = [this, generation = m_generation](const QByteArray &answer) {
         QMetaObject::invokeMethod(

@@ -14,42 +14,42 @@
 
 namespace Core
 {
-// How long is waited for a BMC; tests shorten them.
+// BMC timeouts. Tests shorten them.
 struct IpmiTiming {
-    std::chrono::milliseconds silence{2'000}; // nothing heard: said to be unreachable
-    std::chrono::milliseconds control{10'000}; // answer to a power command: some BMCs act first
+    std::chrono::milliseconds silence{2'000}; // without a response, the BMC is unreachable
+    std::chrono::milliseconds control{10'000}; // for a power command; some BMCs act, then reply
     std::chrono::milliseconds idle{30'000}; // then the session is closed: a BMC has few slots
 };
 
-// Of the addresses of a BMC's name, the one to ask: an IPv4 one when there is any. Many BMCs speak
-// nothing else behind a name that has both. Null when none was found.
+// Chooses among the resolved addresses of a BMC, preferring IPv4: many BMCs support only IPv4 even
+// if their name has both kinds of address. Null if the list is empty.
 QHostAddress addressOfBmc(const QList<QHostAddress> &found);
 
 constexpr quint8 chassisFunction = 0x00; // network function, IPMI 2.0 table 5-1
 
-// One command. `answer`: completion code and data, or why there is none; called once, in
-// the IPMI thread.
+// One command. `answer` is called once, in the IPMI thread, with the completion code and the data,
+// or with an error.
 struct IpmiRequest {
     quint64 id = 0;
-    Privilege privilege = Privilege::User; // Operator: it acts, so it is never sent twice
+    Privilege privilege = Privilege::User; // Operator: has side effects, so it is never resent
     quint8 netFunction = chassisFunction;
     quint8 command = 0;
     QByteArray data;
     std::function<void(Expected<QByteArray>)> answer;
 };
 
-// The session with one BMC: opened when there is something to ask, at the lowest privilege that
-// does, kept while in use, requests one after another. Lives in the IPMI thread.
+// The session with one BMC. It opens on demand at the lowest sufficient privilege, stays open while
+// in use, and sends requests one at a time. Lives in the IPMI thread.
 class IpmiSession : public QObject
 {
     Q_OBJECT
 public:
     IpmiSession(BmcAddress address, Password password, IpmiTiming timing);
-    ~IpmiSession() override; // what is still waiting is answered Cancelled
+    ~IpmiSession() override; // pending requests end as Cancelled
 
     const BmcAddress &address() const { return m_address; }
     void submit(IpmiRequest request);
-    void cancel(quint64 id); // answered Cancelled at once; unknown ids are ignored
+    void cancel(quint64 id); // ends it as Cancelled at once; unknown ids are ignored
 
 private slots:
     void takeLookup(const QHostInfo &info);
@@ -74,9 +74,9 @@ private:
     const Password m_password;
     const IpmiTiming m_timing;
     std::deque<IpmiRequest> m_waiting;
-    std::optional<IpmiRequest> m_active; // without answer function: nobody waits for it any more
-    bool m_sent = false; // the active request's command has left
-    bool m_askingUser = false; // opened only to tell an unknown user from a low privilege
+    std::optional<IpmiRequest> m_active; // its `answer` is null once it is cancelled
+    bool m_sent = false; // the active request has been sent
+    bool m_askingUser = false; // opened only to distinguish an unknown user from a low privilege
     std::unique_ptr<IpmiConnection> m_connection;
     Privilege m_privilege = Privilege::User; // of the connection
     bool m_up = false;

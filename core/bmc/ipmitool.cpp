@@ -10,10 +10,10 @@ namespace Core
 {
 namespace
 {
-constexpr int notFound = 127; // of a shell
+constexpr int notFound = 127; // shell exit status
 
 struct Reason {
-    const char *words; // in what it prints on stderr
+    const char *words; // searched for in stderr
     const BmcTrouble *trouble;
 };
 
@@ -48,8 +48,8 @@ QString withoutSecret(QByteArray text, const Password &password)
     return QString::fromUtf8(text.trimmed());
 }
 
-// Before 1.8.13, which Proxmox VE 3 has, it reads 15 bytes of a file, up to the first blank; as a
-// word of the environment it takes the password whole. There root alone can see it, while it runs.
+// ipmitool before 1.8.13, as in Proxmox VE 3, reads at most 15 bytes of a password file, up to the
+// first space. From the environment it takes the whole password; only root sees it, while it runs.
 bool isCutInFile(const Password &password)
 {
     const QByteArrayView bytes = password.view();
@@ -163,8 +163,8 @@ Expected<void> ipmitoolAccepted(const CommandOutput &output, const FenceLogin &l
     const bool there = output.err.contains("not supported in present state");
     if (output.exitCode == 0 || there)
         return {};
-    // "Set Chassis Power Control to Up/On failed: " and the words for a completion code; without
-    // them it left, and no answer came.
+    // "Set Chassis Power Control to Up/On failed: " is followed by the text of a completion code.
+    // Without that text, the command was sent and got no response.
     static const QRegularExpression refusal(
         QStringLiteral("Set Chassis (?:Power Control to \\S+|Identify) failed(:?)"));
     const auto found = refusal.match(QString::fromUtf8(output.err));

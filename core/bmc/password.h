@@ -9,8 +9,8 @@
 
 namespace Core
 {
-// A secret in memory: overwritten when it goes, never shared implicitly as QByteArray would, and
-// without any way to print it. Copies are independent; each is overwritten on its own.
+// A secret in memory. It is overwritten on destruction, is not implicitly shared like QByteArray,
+// and cannot be printed. Each copy is independent and is overwritten separately.
 class Password
 {
 public:
@@ -26,7 +26,7 @@ public:
     ~Password() { overwrite(m_bytes.data(), m_bytes.size()); }
     QByteArrayView view() const { return {m_bytes.data(), qsizetype(m_bytes.size())}; }
 
-    // Zeroes that the optimiser may not leave out although nobody reads them.
+    // Writes zeroes in a way that the optimiser cannot remove as a dead store.
     static void overwrite(char *bytes, size_t count)
     {
         for (volatile char *at = bytes; count > 0; ++at, --count)

@@ -5,7 +5,7 @@
 #include "core/bmc/httpmessage.h"
 #include "core/bmc/ipmierrors.h"
 
-// What goes wrong with a Redfish BMC, beyond the errors that it shares with IPMI.
+// Errors of a Redfish BMC, in addition to those that it shares with IPMI.
 namespace Core
 {
 extern const BmcTrouble httpsRefused;

@@ -69,7 +69,7 @@ HttpRequest RedfishSession::withHeaders(HttpRequest request) const
     return request;
 }
 
-// The service root needs no login, so the password is not sent to what is not a Redfish service.
+// The service root needs no login, so the password is sent only to a real Redfish service.
 void RedfishSession::readServiceRoot()
 {
     sendFollowingRedirects(*m_channel, m_address,

@@ -37,7 +37,7 @@ class RedfishSession : public QObject
 public:
     struct Job {
         HttpRequest request;
-        // Called when the request is about to leave; false drops the job.
+        // Called just before the request is sent; false drops the job.
         std::function<bool()> mayLeave;
         HttpsChannel::Handler done;
     };
@@ -75,7 +75,7 @@ private:
     bool m_hasSucceeded = false; // the BMC has accepted the login
     QByteArray m_token;
     bool m_hasReadRoot = false;
-    QByteArray m_systemsPath; // as the service root links them; empty: it does not
+    QByteArray m_systemsPath; // from the service root; empty if it has no such link
     QByteArray m_sessionsPath;
     std::optional<HttpRequest> m_logout; // set while the BMC may hold a session
     bool m_tokenIsNew = false; // obtained for the first job, so it cannot have expired

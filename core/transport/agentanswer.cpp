@@ -12,9 +12,9 @@ namespace Core
 namespace
 {
 constexpr char identitiesAnswer = 12; // draft-miller-ssh-agent, 5.1: SSH_AGENT_IDENTITIES_ANSWER
-constexpr qsizetype answerHead = 5; // that, and the number of keys
+constexpr qsizetype answerHead = 5; // the message type and the number of keys
 
-// A key and its comment, each behind its length; moves on. Empty: the rest is no such thing.
+// Takes a key and its comment, each length-prefixed, from `rest`. Empty if the data is malformed.
 QByteArrayView nextIdentity(QByteArrayView &rest)
 {
     qsizetype size = 0;

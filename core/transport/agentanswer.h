@@ -6,10 +6,10 @@
 
 namespace Core
 {
-// An agent's answer to the question for its keys, with these first; any other answer as it is.
+// Moves these keys to the front of an agent's key list. Other replies are returned unchanged.
 QByteArray withKeysFirst(const QByteArray &answer, const QByteArrayList &publicKeys);
 // The same, without the other keys.
 QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKeys);
-// Whether it is such an answer, with at least one key.
+// Whether the reply is a key list with at least one key.
 bool listsAKey(const QByteArray &answer);
 } // namespace Core

@@ -8,7 +8,7 @@
 
 namespace Core
 {
-// One side of the SSH agent protocol, in which each message follows its length. Calls block.
+// One side of the SSH agent protocol, with length-prefixed messages. Calls block.
 class AgentStream
 {
 public:
@@ -23,7 +23,7 @@ public:
     virtual void interrupt() = 0;
 
 private:
-    // These wait until they can move something, and return its size; 0 or less is a failure.
+    // These wait until they can transfer data, and return its size; 0 or less is a failure.
     virtual qint64 readSome(char *bytes, qsizetype most) = 0;
     virtual qint64 writeSome(const char *bytes, qsizetype most) = 0;
 

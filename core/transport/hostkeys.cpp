@@ -30,7 +30,7 @@ tl::unexpected<Error> storage(Message what, const QString &detail = {})
     return failure(ErrorKind::Storage, std::move(what), detail);
 }
 
-// Port 22 stands by its name alone; any other is written in brackets.
+// For port 22, the plain name; for any other port, "[name]:port".
 QByteArray recordName(const QString &host, int port)
 {
     const QByteArray name = host.toLower().toUtf8();
@@ -59,7 +59,7 @@ bool wildcardMatches(QByteArrayView pattern, QByteArrayView name)
     return std::all_of(pattern.begin() + p, pattern.end(), [](char c) { return c == '*'; });
 }
 
-// "|1|salt|hash": HMAC-SHA1 of the name, so that the file does not tell which hosts it holds.
+// "|1|salt|hash": the HMAC-SHA1 of the name, which hides the hosts that the file lists.
 bool hashMatches(const QByteArray &hosts, const QByteArray &name)
 {
     const QByteArrayList parts = hosts.split('|');
@@ -92,8 +92,8 @@ bool isNumber(const QByteArray &text)
         && std::all_of(text.cbegin(), text.cend(), [](char c) { return c >= '0' && c <= '9'; });
 }
 
-// Every kind of key is a row of strings with their sizes in front (RFC 4253, 6.6): a line that was
-// cut short shows here and not as another key.
+// Every key is a sequence of length-prefixed strings (RFC 4253, 6.6). This check keeps a truncated
+// line from being read as a different key.
 bool isWhole(const QByteArray &blob)
 {
     qsizetype at = 0;
@@ -102,7 +102,7 @@ bool isWhole(const QByteArray &blob)
     return at == blob.size();
 }
 
-// Nothing: a line that says nothing to us (blank, comment, a key of protocol 1).
+// None: the line is irrelevant (blank, a comment, or a protocol 1 key).
 Expected<std::optional<Line>> parsedLine(const QByteArray &text, int number)
 {
     QByteArrayList words = text.simplified().split(' ');
@@ -135,7 +135,7 @@ Expected<QList<Line>> linesFor(const QByteArray &knownHosts, const QString &host
         const auto line = parsedLine(text, ++number);
         if (!line)
             return tl::unexpected(line.error());
-        // An authority vouches for certificates, which are not used here; it is no host key.
+        // A certificate authority's key is not a host key, and host certificates are not used here.
         if (*line && (*line)->marker != "@cert-authority" && hostsMatch((*line)->hosts, name))
             result.append(**line);
     }
@@ -229,8 +229,8 @@ Expected<QByteArray> readKnownHosts(const QString &path)
 Expected<void> appendKnownHost(const QString &path, const QString &host, int port,
                                const HostKey &key)
 {
-    // Two machines may be accepted at once, each in its thread; a lock file alone would make the
-    // second wait a whole polling period.
+    // Two threads may add a host at once. With only the lock file, the second would wait for a
+    // whole polling period.
     static std::mutex oneAtATime;
     const std::lock_guard guard(oneAtATime);
     QDir().mkpath(QFileInfo(path).absolutePath());
@@ -245,7 +245,7 @@ Expected<void> appendKnownHost(const QString &path, const QString &host, int por
         *text += '\n';
     const QByteArray line
         = recordName(host, port) + ' ' + key.type() + ' ' + key.blob.toBase64() + '\n';
-    // Connections behind one jump host have it accepted together.
+    // Connections that share a jump host all accept its key at the same time.
     return text->contains(line)
         ? Expected<void>()
         : writeWhole(path, *text + line, QFile::ReadOwner | QFile::WriteOwner);

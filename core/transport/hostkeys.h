@@ -6,13 +6,13 @@
 
 #include <QByteArrayList>
 
-// The known-hosts policy: OpenSSH's file format (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT"), read more
-// strictly. Pure but for the two functions with a path. Any thread.
+// The known-hosts policy. Uses OpenSSH's file format (sshd(8), "SSH_KNOWN_HOSTS FILE FORMAT"),
+// parsed more strictly. Pure, except for the two functions that take a path. Any thread.
 namespace Core
 {
 struct HostKey {
     QByteArray blob; // as on the wire (RFC 4253, 6.6)
-    QByteArray type() const; // "ssh-ed25519"; empty when the blob is none
+    QByteArray type() const; // "ssh-ed25519"; empty if the blob is invalid
     QString sha256() const; // "SHA256:..." as OpenSSH prints it
     QString md5() const; // "aa:bb:..." as OpenSSH before 6.8 prints it
     friend bool operator==(const HostKey &, const HostKey &) = default;
@@ -20,22 +20,22 @@ struct HostKey {
 
 enum class HostKeyVerdict : quint8 {
     Known,
-    Unknown, // nothing on record: a person may decide
+    Unknown, // no key is on record, so the user may decide
     Changed, // another key of this type is on record
-    OtherType, // only keys of other types are on record: the same danger, never a question
-    Revoked, // the record says that this key must not be trusted
+    OtherType, // only keys of other types are on record; as dangerous, so never prompted
+    Revoked, // the key is marked as revoked
 };
 struct HostKeyCheck {
     HostKeyVerdict verdict = HostKeyVerdict::Unknown;
     QList<HostKey> recorded; // every key on record for this host
 };
 
-// What the file says about `host` (a name or address as the operator wrote it) at `port`. Storage,
-// with the line, when any line cannot be understood: a damaged record must not become "unknown".
+// Checks the key of `host` (a name or address as the user entered it) at `port`. Fails with Storage
+// and the line if any line is invalid, because a damaged entry must not count as unknown.
 Expected<HostKeyCheck> checkedHostKey(const QByteArray &knownHosts, const QString &host, int port,
                                       const HostKey &key);
 
-// Types on record for the host, to be asked for first.
+// The key types on record for the host, which the negotiation should prefer.
 Expected<QByteArrayList> recordedKeyTypes(const QByteArray &knownHosts, const QString &host,
                                           int port);
 

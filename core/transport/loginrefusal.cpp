@@ -12,7 +12,7 @@ namespace Core
 {
 namespace
 {
-// By the names that ssh prints: "Permission denied (publickey,password)".
+// Uses the names that ssh prints: "Permission denied (publickey,password)".
 QString namesOf(int methods)
 {
     constexpr std::pair<int, const char *> names[] = {

@@ -6,11 +6,11 @@
 
 namespace Core
 {
-// Of RSA keys, with SHA-1: all that OpenSSH before 7.2 knows.
+// The availability of RSA signatures with SHA-1, the only RSA kind in OpenSSH before 7.2.
 enum class OldSignatures : quint8 {
     NotNeeded,
     NotAllowed, // for this machine, in the profile
-    PerhapsForbidden, // by the system of this computer
+    PerhapsForbidden, // by this computer's crypto policy
 };
 
 struct RefusedLogin {
@@ -19,13 +19,14 @@ struct RefusedLogin {
     QStringList tried; // "agent", key files, "password", "keyboard-interactive"
     int accepted = 0; // SSH_AUTH_METHOD_... of the server
     OldSignatures oldSignatures = OldSignatures::NotNeeded;
-    QString detail; // the library's and the server's words
+    QString detail; // the messages of the library and the server
 };
 
-// Fedora and its relatives: since Fedora 41 and RHEL 9 the default refuses SHA-1 signatures.
+// True on Fedora and its derivatives. Since Fedora 41 and RHEL 9, SHA-1 signatures are off by
+// default.
 bool hasCryptoPolicy();
 
-// AuthRefused: what was tried, what the server accepts, and what to do now.
+// An AuthRefused error that lists the methods tried, those the server accepts, and the next step.
 Error refusedLogin(const RefusedLogin &login);
 // Refused: the signature of its host key could not be checked, or is wrong.
 Error unprovenHostKey(const QString &host, bool hasPolicy, const QString &detail);

@@ -6,29 +6,28 @@
 
 #include <optional>
 
-// How a process behind an exec channel is ended. Closing the channel does not: sshd lets a process
-// without a terminal live on, keeps its session's place until it ends, and passes a "signal"
-// request on only since OpenSSH 7.9 and never for root ("session signalling requires privilege
-// separation"). So the login shell says its process number first, then becomes the command.
-// Both lines work in any login shell, including tcsh and fish.
+// Kills the process behind an exec channel. Closing the channel is not enough: sshd lets a process
+// without a terminal keep running, and its session slot stays in use. sshd forwards a "signal"
+// request only since OpenSSH 7.9, and never for root ("session signalling requires privilege
+// separation"). The login shell therefore prints its PID and then execs the command. Both lines
+// work in any login shell, including tcsh and fish.
 namespace Core
 {
-// The command as sshd's shell is to run it: the process number on the first line of stdout.
+// The command line for sshd's shell. It prints the PID on the first line of stdout.
 QByteArray announcedLine(const Command &command);
 
-// Tells the process and what it started to end (sshd makes each a process group), politely, and
-// looks for two seconds whether they do: exit status 0. What runs by sudo is root's, and only root
-// may end it.
+// Asks the process and its children to terminate (sshd gives each command a process group), and
+// waits up to two seconds. Exits with 0 if they ended. Only root can kill a command run by sudo.
 QByteArray killLine(qint64 pid, bool sudo);
 
-// Takes the announcement out of stdout, with whatever a start-up file of the shell printed before.
+// Strips the PID line from stdout, with anything that the shell's startup files printed before it.
 class RemoteProcess
 {
 public:
-    QByteArray taken(const QByteArray &bytes); // what is the command's own of it
-    QByteArray rest(); // at the end: kept back, when there was no announcement
+    QByteArray taken(const QByteArray &bytes); // returns the command's own output
+    QByteArray rest(); // call at the end: the buffered output, if no PID line came
     std::optional<qint64> pid() const { return m_pid; }
-    bool mayFollow() const { return m_searching; } // the number has not come, and still can
+    bool mayFollow() const { return m_searching; } // the PID may still arrive
 
 private:
     bool m_searching = true;

@@ -12,7 +12,7 @@ namespace
 {
 struct AlgorithmList {
     ssh_options_e first;
-    ssh_options_e second; // the other direction, or the same again
+    ssh_options_e second; // the option for the other direction, or the same one
     const char *modern;
     const char *old;
 };
@@ -51,7 +51,7 @@ QByteArrayList hostKeyTypes(bool legacy)
     return types;
 }
 
-// "ssh-rsa" names a kind of key in known_hosts and, in the negotiation, its SHA-1 signature only.
+// "ssh-rsa" is a key type in known_hosts, but in the negotiation it means only SHA-1 signatures.
 bool signsWith(const QByteArray &algorithm, const QByteArray &keyType)
 {
     return algorithm == keyType || (keyType == "ssh-rsa" && algorithm.startsWith("rsa-sha2-"));

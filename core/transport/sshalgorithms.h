@@ -12,11 +12,10 @@ enum class AlgorithmMismatch : quint8 { OnlyLegacy, TooNew, Unsupported };
 // Why a negotiation failed, judged by the server's list in libssh's error.
 AlgorithmMismatch algorithmMismatch(const QString &libraryError);
 
-// What may be negotiated. The lists are written here and not left to the library, whose defaults
-// differ between its releases and between distributions. `legacy` adds, behind everything else,
-// what OpenSSH 6.0 (Debian 7, Proxmox VE 3) offers at best: SHA-1 signatures,
-// diffie-hellman-group14-sha1, CBC ciphers, hmac-sha1, RSA keys from 1024 bits.
-// `preferredKeyTypes`: host key types on record. False: the library knows none of a list (it says
-// which in its error).
+// Sets the algorithms that may be negotiated. The lists are explicit, because libssh's defaults
+// differ between releases and distributions. `legacy` appends, at the lowest priority, the best
+// that OpenSSH 6.0 (Debian 7, Proxmox VE 3) offers: SHA-1 signatures, diffie-hellman-group14-sha1,
+// CBC ciphers, hmac-sha1, and RSA keys from 1024 bits. `preferredKeyTypes`: the host key types on
+// record. Returns false if libssh supports nothing in one of the lists; its error says which.
 bool setAlgorithms(ssh_session session, bool legacy, const QByteArrayList &preferredKeyTypes);
 } // namespace Core

@@ -36,7 +36,7 @@ bool SshChannel::create()
         = [](ssh_session, ssh_channel, void *bytes, uint32_t size, int isError, void *self) {
               auto *channel = static_cast<SshChannel *>(self);
               if (channel->m_held)
-                  return 0; // the library keeps it
+                  return 0; // libssh keeps the data
               (isError != 0 ? channel->m_err : channel->m_out)
                   .append(static_cast<const char *>(bytes), qsizetype(size));
               return static_cast<int>(size);
@@ -165,7 +165,7 @@ void SshChannel::hold(bool on)
     m_held = on;
     if (on || !m_channel || m_phase != Phase::Running)
         return;
-    // What was kept is told to nobody until more arrives, which the full window may forbid.
+    // libssh reports buffered data only when more arrives, which a full window may prevent.
     QByteArray kept(64 * 1024, Qt::Uninitialized);
     for (const int isError : {0, 1}) {
         int size = 0;

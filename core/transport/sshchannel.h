@@ -13,13 +13,13 @@
 
 namespace Core
 {
-// One channel of a non-blocking session, from waiting for its turn to its end. Worker's thread.
-// Nothing is called back from inside the library: what arrives is kept until deliver().
+// One channel of a non-blocking session, from queueing to closing. Worker thread. The receiver is
+// never called from inside libssh: incoming data is buffered until deliver().
 class SshChannel
 {
 public:
-    // A request of the library that opens the channel further: SSH_OK, SSH_ERROR or SSH_AGAIN,
-    // after which it is called again.
+    // A libssh call that performs one step of opening the channel. Returns SSH_OK, SSH_ERROR or
+    // SSH_AGAIN; after SSH_AGAIN it is called again.
     using Request = std::function<int(ssh_channel)>;
     struct Receiver {
         std::function<void(const QByteArray &bytes, bool isError)> data;
@@ -34,20 +34,20 @@ public:
     void write(const QByteArray &bytes);
     void closeInput();
     qsizetype queued() const { return m_input.size() - m_sent; } // bytes not yet sent
-    // Bytes since the last call. A question's few, gone at once, are worth no message of their own:
-    // none until there is another one, `anyway`.
+    // The bytes sent since the last call. A small write that went out at once is not worth a signal
+    // of its own, so it is only reported when `anyway` is set.
     qsizetype takeSent(bool anyway);
-    // Held, what arrives stays in the library, which then opens the window no further.
+    // While held, incoming data stays in libssh, which then stops extending the window.
     void hold(bool on);
 
-    // Takes one of the session's places and goes as far as it can without waiting; to be called
-    // after each arrival. True: something moved.
+    // Takes a session slot and proceeds as far as possible without blocking. Call it whenever data
+    // arrives. Returns true if it made progress.
     bool advance();
-    // Gives what arrived to the receiver, then the end.
+    // Passes the buffered data to the receiver, then the exit status if the channel has closed.
     void deliver();
-    // Ends with this result now; later arrivals are dropped.
+    // Ends now with this result. Data that arrives later is dropped.
     void end(const Expected<int> &result);
-    // Ends without a word to the receiver.
+    // Ends without notifying the receiver.
     void abandon() { m_ended = true; }
 
     bool started() const { return m_channel != nullptr; }
@@ -55,8 +55,8 @@ public:
     bool remoteEnded() const { return m_remoteClosed || m_exitKnown; }
     QByteArray takeUnheard() { return std::exchange(m_out, {}); } // arrived after the end
     bool hasNews() const;
-    // The server owes an answer to "open": until it comes the channel cannot be closed, and sshd
-    // would keep an abandoned one for as long as the connection lasts.
+    // Whether the server has yet to answer the open request. Until then the channel cannot be
+    // closed, and sshd would keep an abandoned channel for the rest of the connection.
     bool openPending() const;
 
 private:
@@ -69,11 +69,11 @@ private:
     void refuse();
 
     ssh_session m_session;
-    ssh_channel m_channel = nullptr; // the library frees it when the remote side closed it too
+    ssh_channel m_channel = nullptr; // libssh frees it once the remote side has closed it too
     ssh_channel_callbacks_struct m_callbacks{};
     std::vector<Request> m_requests;
     Receiver m_receiver;
-    size_t m_request = 0; // the one that is asked
+    size_t m_request = 0; // index of the current request
     bool m_reopened = false;
     Phase m_phase = Phase::Opening;
     QByteArray m_out;
@@ -82,7 +82,7 @@ private:
     qsizetype m_sent = 0;
     qsizetype m_newlySent = 0;
     bool m_held = false;
-    bool m_waited = false; // something was left to send at the last takeSent()
+    bool m_waited = false; // data was still queued at the last takeSent()
     bool m_inputClosed = false;
     bool m_eofSent = false;
     bool m_remoteClosed = false;

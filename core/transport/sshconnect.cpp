@@ -62,10 +62,10 @@ bool setOptions(ssh_session session, const SshEndpoint &endpoint)
 {
     const bool no = false; // the endpoint already has the settings from ssh -G
     const unsigned port = static_cast<unsigned>(endpoint.port);
-    // Compressing a node's output cuts it from 1,810 to 430 B/s. Little goes the other way, and a
-    // compressor takes 256 KiB for each connection. Known hosts are judged by hostkeys. Host and
-    // user are words of ours: the library refuses names with an underscore and logins with a
-    // backslash, and uses neither, since the socket is given and the login names its user.
+    // Compression cuts a node's output from 1,810 to 430 B/s. It is off in the other direction,
+    // which carries little, because a compressor takes 256 KiB per connection. hostkeys.cpp checks
+    // the known hosts. Host and user are placeholders: libssh refuses a host with an underscore or
+    // a login with a backslash, and needs neither, as we pass the socket and the login's user.
     return ssh_options_set(session, SSH_OPTIONS_PROCESS_CONFIG, &no) == SSH_OK
         && ssh_options_set(session, SSH_OPTIONS_HOST, "machine") == SSH_OK
         && ssh_options_set(session, SSH_OPTIONS_COMPRESSION_S_C, "zlib@openssh.com,none") == SSH_OK
@@ -164,7 +164,7 @@ Expected<void> verifiedHostKey(const SshEndpoint &endpoint, const HostRecords &r
     return askedPerson(endpoint, records, *key, worker);
 }
 
-// What a server says before it knows us: SSH servers name themselves at once.
+// Peeks at the server's banner. An SSH server sends it as soon as a client connects.
 QByteArray greetingOf(SocketFd fd, const SshControl &control, milliseconds limit)
 {
     const QDeadlineTimer deadline(limit);
@@ -185,7 +185,7 @@ Expected<SshHandle> keysExchanged(const SshEndpoint &endpoint, const QByteArrayL
                        libraryError(session.get()));
     control.guard(socket.fd());
     const QByteArray greeting = greetingOf(socket.fd(), control, endpoint.times.connect / 5);
-    const auto fd = static_cast<socket_t>(socket.release()); // ssh_connect takes it, failing too
+    const auto fd = static_cast<socket_t>(socket.release()); // ssh_connect owns it, even on failure
     ssh_options_set(session.get(), SSH_OPTIONS_FD, &fd);
     const SshLog log({noMatch, badSignature});
     if (ssh_connect(session.get()) == SSH_OK)
@@ -204,7 +204,7 @@ Expected<OwnedSocket> dialled(const SshEndpoint &endpoint, const QList<QHostAddr
     const QDeadlineTimer deadline(endpoint.times.connect);
     SocketResult result;
     for (qsizetype i = 0; i < addresses.size(); ++i) {
-        // Each address gets its share of what is left: a dead first one must not use up all.
+        // Split the remaining time, so that a dead first address cannot use all of it.
         const milliseconds share(deadline.remainingTime() / (addresses.size() - i));
         result = connectedSocket(addresses[i], static_cast<quint16>(endpoint.port), share,
                                  [&control] { return control.stopped(); });
@@ -227,7 +227,7 @@ Expected<SshHandle> establishedSession(const SshEndpoint &endpoint, OwnedSocket 
         return session;
     auto result = verifiedHostKey(endpoint, *records, session->get(), worker);
     if (result) {
-        // A small part: libssh waits it out even when the server has said goodbye (0.10.6).
+        // Keep it short: libssh 0.10.6 waits for the timeout even after the server disconnects.
         setTimeout(session->get(), endpoint.times.login / 80);
         result = SshLogin(session->get(), endpoint, worker).run();
     }

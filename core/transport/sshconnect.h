@@ -9,17 +9,17 @@
 
 #include <QHostAddress>
 
-// The blocking half of a connection, step by step. Worker's thread.
+// The blocking steps of opening a connection. Worker thread.
 namespace Core
 {
 class SshWorker;
 
-// TCP to the first address that answers. Unreachable (refused, no route), Timeout, Cancelled.
+// Connects to the first address that responds. Unreachable (refused, no route), Timeout, Cancelled.
 Expected<OwnedSocket> dialled(const SshEndpoint &endpoint, const QList<QHostAddress> &addresses,
                               const SshControl &control);
 
-// Version, key exchange and the host key's verdict over a connected socket, then the login. The
-// session that comes back is blocking still. `control` guards the socket until unguard().
+// Exchanges versions and keys over a connected socket, verifies the host key, and logs in. The
+// returned session is still blocking. `control` guards the socket until unguard().
 Expected<SshHandle> establishedSession(const SshEndpoint &endpoint, OwnedSocket socket,
                                        SshControl &control, SshWorker &worker);
 } // namespace Core

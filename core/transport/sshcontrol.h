@@ -13,26 +13,26 @@
 
 namespace Core
 {
-// Overwrites the bytes before they go. Copies made by Qt or the library are out of its reach.
+// Overwrites the bytes before freeing them. It cannot reach copies made by Qt or libssh.
 void wipe(QByteArray &secret);
 
-// What the owner may do to a worker that blocks: answer its question, or end it. Any thread.
+// Lets the owner answer the prompt of a blocked worker, or stop the worker. Any thread.
 class SshControl
 {
 public:
-    // Host key: trusted or not. Secret: the text in UTF-8, or none when the person gave up.
+    // For a host key: whether it is trusted. For a secret: UTF-8, or none if the user cancelled.
     using Answer = std::variant<bool, std::optional<QByteArray>>;
 
-    static quint64 newQuestion(); // an id that no other question of this process has
+    static quint64 newQuestion(); // returns an id that is unique in this process
 
-    void stop(); // wakes every wait and breaks the guarded socket; for good
+    void stop(); // permanent; wakes every wait and shuts down the guarded socket
     bool stopped() const;
 
     void answer(quint64 question, Answer answer);
     std::optional<Answer> waitFor(quint64 question); // blocks; none: stopped
 
-    // From guard() to unguard() stop() breaks this socket. By a second handle of it: the library
-    // closes its own when it likes, and another thread's socket could get that number.
+    // Between guard() and unguard(), stop() shuts this socket down. It uses a duplicate handle, as
+    // libssh may close its own at any time and another thread could then reuse the number.
     void guard(SocketFd fd);
     void unguard();
 

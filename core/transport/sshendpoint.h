@@ -13,25 +13,25 @@ namespace Core
 {
 struct SshSettings;
 
-// How long each phase may take. Values for tests; the defaults are the product's.
+// The timeout of each phase. Only tests change the defaults.
 struct SshTimes {
-    std::chrono::milliseconds connect{10'000}; // name, TCP, and key exchange: each
-    // One answer of the server while logging in. Longer than connecting: sshd looks the client's
-    // name up first, and the name server is often among the dead when a console is needed.
+    std::chrono::milliseconds connect{10'000}; // each of: name lookup, TCP, key exchange
+    // For each server response during login. Longer than `connect`, because sshd first looks up the
+    // client's name, and the name server is often down during an outage.
     std::chrono::milliseconds login{40'000};
-    std::chrono::milliseconds keepalive{5'000}; // of silence, before the server is asked for a sign
-    std::chrono::milliseconds silence{20'000}; // without a byte: the link is given up
+    std::chrono::milliseconds keepalive{5'000}; // idle time before a keepalive is sent
+    std::chrono::milliseconds silence{20'000}; // idle time before the connection counts as lost
 };
 
-// Where and as whom to log in. Holds no secret.
+// The address and user to log in with. Contains no secret.
 struct SshEndpoint {
-    NodeName machine; // named in questions
+    NodeName machine; // shown in prompts
     QString host; // name or address
     int port = 22;
     QString user = QStringLiteral("root");
     QString identityFile; // empty: agent, then the default keys
-    bool withoutAgent = false; // its keys used up the tries that the server allows
-    QString knownHostsFile; // empty: the product's own
+    bool withoutAgent = false; // the agent's keys used up the server's allowed attempts
+    QString knownHostsFile; // empty: Binôme's own file
     std::shared_ptr<const SshEndpoint> jump; // null: direct
     bool legacyAlgorithms = false; // also SHA-1 signatures, old key exchanges, short RSA keys
     SshTimes times;
@@ -43,7 +43,7 @@ struct SshEndpoint {
     QStringList otherHosts = {}; // of the cluster's other machines, where an alias never leads
 };
 
-// What went wrong on the way there; in the sentence %1 is its host, %2 its port.
+// A connection error for this endpoint. In the message, %1 is its host and %2 its port.
 inline Error sshError(const SshEndpoint &to, ErrorKind kind, Message what,
                       const QString &detail = {})
 {

@@ -69,8 +69,8 @@ std::vector<SshChannel::Request> SshJobs::execRequests(quint64 id, const QByteAr
             }};
 }
 
-// From here on the machine may have the command, and its time runs. One that was taken back waits
-// to be dropped.
+// From here on the command may have reached the machine, and its timeout runs. Returns false for a
+// cancelled command, which waits to be dropped.
 bool SshJobs::mayLeave(quint64 id, std::chrono::milliseconds timeout)
 {
     Job *leaving = job(id);
@@ -199,7 +199,7 @@ size_t SshJobs::taken() const
     return m_abandoned.size() + size_t(std::count_if(m_jobs.cbegin(), m_jobs.cend(), isTaken));
 }
 
-// Those of commands that do not end by themselves.
+// Counts the slots held by commands that do not end by themselves.
 size_t SshJobs::lasting() const
 {
     return size_t(std::count_if(m_jobs.cbegin(), m_jobs.cend(), [](const auto &entry) {
@@ -209,8 +209,8 @@ size_t SshJobs::lasting() const
     }));
 }
 
-// By age among those of the same claim. Who closes a log and opens another one is not turned away
-// for the moment that the first one takes to end.
+// Jobs with the same claim start oldest first. If the user closes a log and opens another, the new
+// one waits for the first to end instead of being refused.
 bool SshJobs::advance()
 {
     bool moved = false;
@@ -219,7 +219,7 @@ bool SshJobs::advance()
     for (auto &[id, open] : m_jobs) {
         SshChannel &channel = *open.channel;
         const bool needsPlace = !open.tunnel && !channel.started() && !channel.ended();
-        const size_t ending = id <= m_lastKill ? 0 : m_ending; // who frees places does not wait
+        const size_t ending = id <= m_lastKill ? 0 : m_ending; // kill jobs do not wait for these
         if (needsPlace && places + ending >= placesFor(open.claim)) {
             if (!mayWait(open.claim) && staying >= placesFor(open.claim))
                 channel.end(tl::unexpected(noPlace(m_endpoint.host)));
@@ -233,15 +233,15 @@ bool SshJobs::advance()
     return moved;
 }
 
-// The server owes an answer before the channel can be closed, or the process has not said its
-// number, without which nobody could end it.
+// An ended job must be kept while the server has yet to answer its open request, or while its PID,
+// which is needed to kill it, may still arrive.
 bool SshJobs::mustStay(const Job &ended)
 {
     return ended.channel->openPending()
         || (ended.left && !ended.channel->remoteEnded() && ended.process.mayFollow());
 }
 
-// Closing a channel talks to the server and may bring in more; that is taken by another pump.
+// Closing a channel sends data and may read more, which a later pump() handles.
 void SshJobs::reap()
 {
     for (auto it = m_jobs.begin(); it != m_jobs.end();) {
@@ -272,7 +272,7 @@ void SshJobs::release(std::vector<Job> gone)
     m_worker.pumpSoon();
 }
 
-// Ids of its own, before all others: it must not wait in line.
+// A kill job gets an id below all others, so that it does not wait in the queue.
 void SshJobs::endRemote(const Job &left)
 {
     const quint64 id = ++m_lastKill;
@@ -282,7 +282,7 @@ void SshJobs::endRemote(const Job &left)
     receiver.data = [](const QByteArray &, bool) {};
     ++m_ending;
     receiver.ended = [this, pid, dispatch = left.dispatch](const Expected<int> &exitCode) {
-        --m_ending; // also of what does not end: nobody would tell when it does
+        --m_ending; // even if it survives, because its exit would never be reported
         if (!exitCode)
             return;
         if (*exitCode != 0)

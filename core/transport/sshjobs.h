@@ -16,17 +16,17 @@ namespace Core
 class SshTunnel;
 class SshWorker;
 
-// What one look at the connection brought for a command.
+// The new data for one command after one poll of the connection.
 struct SshNews {
     quint64 id = 0;
     QByteArray out;
     QByteArray err;
-    qint64 sent = 0; // bytes of what was written
+    qint64 sent = 0; // input bytes that were sent
 };
 qint64 sizeOf(const QList<SshNews> &news); // bytes of output
 
-// The commands of one connection and the ways through it: who has a place, how long each may take,
-// and what is left of it on the machine. Worker's thread; goes before the session.
+// The commands and tunnels of one connection. Manages their session slots, their timeouts and the
+// cleanup of their remote processes. Worker thread; destroy it before the session.
 class SshJobs
 {
 public:
@@ -34,32 +34,32 @@ public:
     ~SshJobs();
     Q_DISABLE_COPY_MOVE(SshJobs)
 
-    // Ends with ended(), once, unless dropped before. Starts when there is a place for its claim.
+    // Starts once a slot is free for its claim. Emits ended() once, unless it is dropped first.
     void start(quint64 id, const Command &command);
-    // A way through this machine: tunnelled(), then ended() when it closes; or ended() alone.
+    // Opens a tunnel through this machine. Emits tunnelled() and later ended(), or only ended().
     void tunnel(quint64 id, const QString &host, int port);
     void write(quint64 id, const QByteArray &bytes);
     void closeInput(quint64 id);
     void hold(quint64 id, bool on);
     void drop(quint64 id);
-    void pause(bool on); // as hold(), all of them
+    void pause(bool on); // like hold(), for all jobs
 
-    bool advance(); // true: something moved
-    void deliver(); // into the news, then the ends
+    bool advance(); // true: it made progress
+    void deliver(); // adds new data to the news, then ends the closed jobs
     QList<SshNews> takeNews() { return std::exchange(m_news, {}); }
     bool hasNews() const { return !m_news.isEmpty(); }
-    void reap(); // what ended; closing a channel talks to the server
+    void reap(); // removes ended jobs; closing a channel sends data to the server
 
 private:
     struct Job {
         Claim claim = Claim::Acting;
         std::shared_ptr<Dispatch> dispatch; // may be null
         bool sudo = false;
-        bool left = false; // the machine may have the command
+        bool left = false; // the command may have reached the machine
         bool held = false;
-        RemoteProcess process; // not of a tunnel
+        RemoteProcess process; // unused for a tunnel
         std::unique_ptr<SshChannel> channel;
-        std::unique_ptr<SshTunnel> tunnel; // after the channel: it uses it and goes first
+        std::unique_ptr<SshTunnel> tunnel; // uses `channel`, so it must be destroyed first
         std::unique_ptr<QTimer> deadline;
     };
 
@@ -81,10 +81,10 @@ private:
     const SshEndpoint &m_endpoint;
     SshWorker &m_worker;
     std::map<quint64, Job> m_jobs;
-    quint64 m_lastKill = 0; // smaller than all others
+    quint64 m_lastKill = 0; // kill jobs have lower ids than all others
     std::vector<Job> m_abandoned; // see mustStay()
-    size_t m_ending = 0; // processes told to end: sshd keeps their places until they did
-    QList<SshNews> m_news; // not told yet
+    size_t m_ending = 0; // processes being killed; they hold their sshd slots until they exit
+    QList<SshNews> m_news; // not reported yet
     bool m_paused = false;
 };
 } // namespace Core

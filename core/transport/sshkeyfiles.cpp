@@ -27,8 +27,8 @@ QStringList defaultKeyFiles()
 
 namespace
 {
-// The file is read here and not by the library, which on Windows cannot open a path that is not of
-// the code page. Empty: not readable, or far too large for a key.
+// The file is read here, because on Windows libssh cannot open a path outside the code page. Empty
+// if the file is unreadable, or far too large for a key.
 QByteArray keyText(const QString &path)
 {
     constexpr qint64 most = 64 * 1024;
@@ -79,7 +79,7 @@ SshKey importedKey(const QString &path, const char *passphrase)
     QByteArray text = keyText(path);
     if (text.isEmpty())
         return {};
-    // Without a passphrase and without a callback a locked key fails; the library never prompts.
+    // The callback refuses, so a locked key fails without a passphrase and libssh never prompts.
     const auto refuse = [](const char *, char *, size_t, int, int, void *) { return -1; };
     const int result
         = ssh_pki_import_privkey_base64(text.constData(), passphrase, refuse, nullptr, &key);
@@ -87,8 +87,8 @@ SshKey importedKey(const QString &path, const char *passphrase)
     return SshKey(result == SSH_OK ? key : nullptr);
 }
 
-// The public half: of NAME.pub, "type base64 comment", or of the private file, which the newer
-// format of OpenSSH holds in clear. The second is the library's to read.
+// Reads NAME.pub ("type base64 comment"), or else lets libssh read the private file, where the
+// newer OpenSSH format stores the public key unencrypted.
 SshKey importedPublicKey(const QString &path)
 {
     ssh_key key = nullptr;

@@ -11,16 +11,16 @@
 #include <optional>
 #include <vector>
 
-// The files in which a person keeps keys to log in with.
+// The user's SSH key files.
 namespace Core
 {
-QStringList defaultKeyFiles(); // that are there, in the order in which they are tried
+QStringList defaultKeyFiles(); // those that exist, in the order in which they are tried
 
-// Null: not readable, no key, or locked and `passphrase` (null: none) does not open it.
+// Null if the file is unreadable, is not a key, or is not unlocked by `passphrase` (may be null).
 SshKey importedKey(const QString &path, const char *passphrase);
-// The public half, which needs no passphrase; null: not known.
+// The public key, which needs no passphrase; null if it is unavailable.
 SshKey importedPublicKey(const QString &path);
-// As the protocol has them, of the files where they are known.
+// The public keys in wire format. Skips files whose public key is unavailable.
 QByteArrayList publicKeys(const QStringList &paths);
 
 // The certificates in these files that were issued for this key.

@@ -11,8 +11,8 @@
 
 #include <memory>
 
-// RAII for libssh's handles and the small conversions that every user of it needs. A handle is
-// used in one thread only (libssh's rule for a session and all its channels).
+// RAII wrappers for libssh handles, and common conversions. Use a handle in one thread only, as
+// libssh requires for a session and all its channels.
 namespace Core
 {
 struct SshDeleter {
@@ -28,7 +28,7 @@ struct SshDeleter {
 using SshHandle = std::unique_ptr<ssh_session_struct, SshDeleter>;
 using SshKey = std::unique_ptr<ssh_key_struct, SshDeleter>;
 
-// The library's own words about the last failure; detail only, never shown as the message.
+// libssh's message for the last failure. Use it only as an error's detail, never as its message.
 inline QString libraryError(ssh_session session)
 {
     return QString::fromUtf8(ssh_get_error(session)).trimmed();

@@ -12,7 +12,7 @@ SshLog::SshLog(QStringList wanted) : m_wanted(std::move(wanted))
 {
     ssh_set_log_userdata(this);
     ssh_set_log_callback(&take);
-    ssh_set_log_level(SSH_LOG_TRACE); // where errors are told
+    ssh_set_log_level(SSH_LOG_TRACE); // errors are logged at this level
 }
 
 SshLog::~SshLog()

@@ -8,17 +8,17 @@
 
 namespace Core
 {
-// The library keeps its last error alone, and that is often of a socket it had closed because of
-// what it found or was told before. That goes to its log first, which each thread has for itself.
-// One at a time in a thread.
+// Captures libssh's log to find the cause of a failure. libssh keeps only its last error, which is
+// often about a socket that it closed because of an earlier one. The log is per thread, so use at
+// most one SshLog per thread at a time.
 class SshLog
 {
 public:
-    explicit SshLog(QStringList wanted); // words of the library
+    explicit SshLog(QStringList wanted); // phrases to find in libssh's log
     ~SshLog();
     Q_DISABLE_COPY_MOVE(SshLog)
 
-    // The first line with one of the wanted words, from there on; without any, the last error.
+    // The first matching log line, from the phrase onward; if none matched, the last error.
     QString reason(ssh_session session) const;
     bool found() const { return !m_found.isEmpty(); }
 

@@ -17,9 +17,9 @@ namespace Core
 {
 namespace
 {
-constexpr int attempts = 3; // of one secret, as ssh's NumberOfPasswordPrompts
-const QString agentName = QStringLiteral("agent"); // among the keys, for the person
-constexpr int mostRounds = 8; // partial successes in a row; no sane server wants as many
+constexpr int attempts = 3; // per secret, like ssh's NumberOfPasswordPrompts
+const QString agentName = QStringLiteral("agent"); // shown in the list of tried keys
+constexpr int mostRounds = 8; // consecutive partial successes; no real server needs this many
 } // namespace
 
 SshLogin::SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker)
@@ -31,7 +31,7 @@ SshLogin::SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &
 
 Expected<void> SshLogin::run()
 {
-    // Also brings the list of what the server takes; a login without any proof is possible.
+    // This also fetches the accepted methods, and succeeds if no authentication is required.
     Outcome outcome
         = outcomeOf(answered([this] { return ssh_userauth_none(m_session, m_user.constData()); }));
     for (int i = 0; i < mostRounds && (outcome == Outcome::Denied || outcome == Outcome::Partial);
@@ -48,7 +48,7 @@ Expected<void> SshLogin::run()
     return tl::unexpected(error);
 }
 
-// The server counts each key that it refuses, and had enough before all was tried.
+// Whether the agent's refused keys used up the server's attempts before all methods were tried.
 bool SshLogin::agentWasInTheWay() const
 {
     const QStringList files = keyFiles();
@@ -98,7 +98,7 @@ std::optional<Message> SshLogin::keyFormatProblem() const
     return fidoKeyAdvice(namedKeyFiles());
 }
 
-// One pass over the methods; after a partial success the server offers others, so it starts anew.
+// One pass over the methods. After a partial success the server offers others, for a new pass.
 SshLogin::Outcome SshLogin::round()
 {
     const bool named = !namedKeyFiles().isEmpty(); // then they go before the agent
@@ -127,8 +127,8 @@ SshLogin::Outcome SshLogin::round()
     return Outcome::Denied;
 }
 
-// The library's own time-out is short (see establishedSession); called again, it goes on waiting
-// for the same answer.
+// libssh's own timeout is short (see establishedSession). Repeating the call continues to wait for
+// the same response.
 template <typename Call> int SshLogin::answered(const Call &call)
 {
     const QDeadlineTimer deadline(m_endpoint.times.login);
@@ -149,8 +149,8 @@ SshLogin::Outcome SshLogin::outcomeOf(int result)
     case SSH_AUTH_AGAIN:
         return Outcome::Broken;
     }
-    // An error may be a refusal of the library itself (a key it will not use), and "denied" its
-    // word for a server that ended the connection (0.11): the link tells them apart.
+    // An error may only mean that libssh refuses a key, and "denied" may mean that the server
+    // disconnected (0.11). The connection state distinguishes the two.
     return ssh_is_connected(m_session) ? Outcome::Denied : Outcome::Broken;
 }
 
@@ -195,7 +195,7 @@ SshLogin::Outcome SshLogin::withKeys(bool mayAsk)
     return Outcome::Denied;
 }
 
-// Keys that open without a passphrase when `mayAsk` is false, the locked ones when it is true.
+// Tries an unencrypted key if `mayAsk` is false, and an encrypted one if it is true.
 SshLogin::Outcome SshLogin::withKey(const QString &path, bool mayAsk)
 {
     if (m_spent.contains(path) || wrongKeyFormat(path) || isFidoKey(path))
@@ -228,8 +228,8 @@ SshLogin::Outcome SshLogin::signWith(const SshKey &key)
         answered([&] { return ssh_userauth_publickey(m_session, m_user.constData(), key.get()); }));
 }
 
-// A passphrase is asked for only when the key would be taken; where the public half cannot be
-// read without it, only for the key that was named.
+// Prompt for a passphrase only if the server would accept the key. If the public key cannot be read
+// without the passphrase, prompt only for a key that was named explicitly.
 bool SshLogin::serverTakes(const QString &path)
 {
     const SshKey key = importedPublicKey(path);
@@ -251,7 +251,7 @@ SshLogin::Outcome SshLogin::withPassphrase(const QString &path)
     for (int attempt = 1; attempt <= attempts; ++attempt) {
         auto secret = m_worker.secret(question(SecretKind::Passphrase, path, attempt));
         if (!secret)
-            return m_worker.stopped() ? Outcome::GivenUp : Outcome::Denied; // another way is left
+            return m_worker.stopped() ? Outcome::GivenUp : Outcome::Denied; // other methods remain
         const SshKey key = importedKey(path, secret->constData());
         wipe(*secret);
         if (key)
@@ -285,7 +285,8 @@ SshLogin::Outcome SshLogin::keyboardInteractive()
     return outcome;
 }
 
-// One conversation: the server may ask several times, and often ends with a round of no prompt.
+// One keyboard-interactive exchange. The server may send several rounds, often ending with an empty
+// one.
 SshLogin::Outcome SshLogin::promptsAnswered(int attempt)
 {
     const auto next
@@ -320,7 +321,7 @@ bool SshLogin::promptAnswered(unsigned number, int attempt)
     return true;
 }
 
-// Kept until something is asked, and for the refusal.
+// Keeps the server's text for the next prompt, and for the error if the login is refused.
 void SshLogin::hear(const QString &words)
 {
     const QString text = printableServerText(words);
@@ -344,8 +345,8 @@ SecretQuestion SshLogin::question(SecretKind kind, const QString &prompt, int at
             .said = std::exchange(m_said, {}).join(u'\n')};
 }
 
-// OpenSSH signs with RSA and SHA-2 since 7.2; before, the key exchange may well pass by an ECDSA
-// host key while every RSA login fails.
+// OpenSSH supports RSA with SHA-2 since 7.2. With an older server, the key exchange can succeed
+// with an ECDSA host key while every RSA login fails.
 OldSignatures SshLogin::oldSignatures() const
 {
     const int version = ssh_get_openssh_version(m_session);
@@ -365,8 +366,8 @@ Error SshLogin::refusal(Outcome outcome) const
     if (m_silent)
         return sshError(m_endpoint, ErrorKind::Timeout,
                         Message::tr("The SSH server on %1, port %2 is not responding"), detail);
-    // A server that refuses by ending the connection says so (RFC 4253, 11.1). One that hangs up
-    // without a word did not judge: sshd does when LoginGraceTime ran out while somebody typed.
+    // A server that refuses by disconnecting sends a reason (RFC 4253, 11.1). A silent disconnect
+    // is not a refusal: sshd does that when LoginGraceTime expires while the user is typing.
     if (outcome == Outcome::Broken && (m_tried.isEmpty() || !m_farewell.found()))
         return sshError(m_endpoint, ErrorKind::Unreachable,
                         Message::tr("%1 closed the connection during the login"), detail);

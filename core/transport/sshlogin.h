@@ -19,17 +19,17 @@ namespace Core
 {
 class SshWorker;
 
-// Logs in on a connected session: none, the given key, the agent, default keys,
-// keyboard-interactive, password, as far as the server takes them; several in a row where it wants
-// that. Of the agent's keys those go first that are in a file here, the named one or the default
-// ones: the others could use up the tries that the server allows (OpenSSH: MaxAuthTries 6). Where
-// they did, the worker tells it. Blocks; worker's thread.
+// Logs in on a connected session. Tries the methods that the server accepts, in this order: none,
+// the given key, the agent, default keys, keyboard-interactive, password; several in a row if the
+// server requires it. Agent keys that match a named or default key file go first, because the
+// others could use up the allowed attempts (OpenSSH: MaxAuthTries 6). If that happens, the worker
+// reports it. Blocks; worker thread.
 class SshLogin
 {
 public:
     SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker);
-    // AuthRefused naming what was tried; Cancelled when the person gave up; Unreachable when the
-    // server hung up without a word, Timeout when it fell silent.
+    // Errors: AuthRefused, with the methods tried; Cancelled if the user cancelled; Unreachable if
+    // the server disconnected without a message; Timeout if it stopped responding.
     Expected<void> run();
 
 private:
@@ -39,7 +39,7 @@ private:
     Outcome round();
     template <typename Call> int answered(const Call &call);
     Outcome outcomeOf(int result);
-    bool offered(int methods) const; // one of them
+    bool offered(int methods) const; // whether the server offers any of them
     void tried(const QString &how);
 
     Outcome agent();
@@ -55,7 +55,7 @@ private:
     Outcome signWith(const SshKey &key);
     bool serverTakes(const QString &path);
     Outcome promptsAnswered(int attempt);
-    bool promptAnswered(unsigned number, int attempt); // false: given up
+    bool promptAnswered(unsigned number, int attempt); // false: the user cancelled
     void hear(const QString &words);
     SecretQuestion question(SecretKind kind, const QString &prompt, int attempt);
     OldSignatures oldSignatures() const;
@@ -71,10 +71,10 @@ private:
     const SshSettings m_settings;
     SshWorker &m_worker;
     const QByteArray m_user; // not an option of the session: libssh takes no "DOMAIN\\user" there
-    const SshLog m_farewell; // of a server that ends the connection
+    const SshLog m_farewell; // captures the server's disconnect message
     std::unique_ptr<AgentRelay> m_agent;
     QStringList m_tried;
-    QStringList m_said; // by the server beside its prompts, and not shown yet
+    QStringList m_said; // server text other than prompts, not shown yet
     bool m_bannerHeard = false;
     bool m_silent = false; // the server gave no answer in time
     QSet<QString> m_spent; // keys that were accepted as one of several steps

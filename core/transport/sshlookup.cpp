@@ -32,7 +32,7 @@ bool hasOtherHome()
 
 QStringList lookupArguments(const SshDestination &destination, const QString &configFile)
 {
-    // With any IdentityFile, ssh leaves out the default keys, so the configured ones stand out.
+    // With any IdentityFile, ssh omits the default keys, so only the configured ones are listed.
     QStringList arguments{u"-G"_s, u"-T"_s, u"-o"_s, u"IdentityFile=none"_s};
     if (!configFile.isEmpty())
         arguments << u"-F"_s << configFile;
@@ -105,7 +105,7 @@ private:
         return !m_ssh.isEmpty() && (!hasOtherHome() || QFileInfo::exists(userSshConfig()));
     }
 
-    // ssh reports the local login when no User is configured. A last default tells the two apart.
+    // ssh reports the local login if no User is configured. A fallback User detects that case.
     void queryUser()
     {
         const QString text

@@ -4,10 +4,9 @@
 
 namespace Core
 {
-// Lasting are, on a node in peace, three channels of probes and the one that asks a BMC. While a
-// question takes long it has a fifth. That leaves two for what a person opens, one for short
-// questions, and two for an action and what goes with it: its lease, its recall, the end of what
-// hangs.
+// An idle node permanently uses three probe channels and one for BMC queries, and a fifth during a
+// slow probe. That leaves two slots for tools that the user opens, one for short queries, and two
+// for an action with its lease, its cancellation, and killing a hung command.
 size_t placesFor(Claim claim)
 {
     switch (claim) {

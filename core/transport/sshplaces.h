@@ -5,13 +5,13 @@
 #include "core/base/command.h"
 #include "core/base/error.h"
 
-// Who may have which of the places that sshd grants a connection.
+// Allocates the session slots that sshd allows per connection.
 namespace Core
 {
-// How many may be taken in all, its own included, when a command with this claim takes one.
+// The most slots that may be in use, including its own, when a command with this claim starts.
 size_t placesFor(Claim claim);
-bool mayWait(Claim claim); // for a place; the others are turned away
-Error noPlace(const QString &host); // for what may not wait
-// Nothing left for the machine within this time.
+bool mayWait(Claim claim); // whether it may wait for a slot; others are refused
+Error noPlace(const QString &host); // the error for a command that may not wait
+// The error for a command that could not be sent within this time.
 Error neverSent(const QString &host, std::chrono::milliseconds time, bool hadPlace);
 } // namespace Core

@@ -75,7 +75,7 @@ HANDLE openPipe(const QString &name)
     // All machines log in at once, and an agent offers one free instance of its pipe at a time.
     constexpr int attempts = 20;
     constexpr DWORD waitMs = 250;
-    // Whoever created the pipe may learn who we are, but may not act as us.
+    // The pipe's creator may identify this user, but may not impersonate it.
     constexpr DWORD flags = FILE_FLAG_OVERLAPPED | SECURITY_SQOS_PRESENT | SECURITY_IDENTIFICATION;
     const std::wstring path = name.toStdWString();
     for (int attempt = 0; attempt < attempts; ++attempt) {

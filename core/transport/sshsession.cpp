@@ -67,8 +67,8 @@ SshSession::~SshSession()
 {
     dismissWorker();
     endStreams(closedByUs());
-    // A moment for the thread to say goodbye, so that the program does not end under it; a few
-    // milliseconds, unless it is blocked in the agent.
+    // Wait briefly for the thread to disconnect, so that the program does not exit while it runs.
+    // This takes a few milliseconds, unless it is blocked in the agent.
     if (m_thread)
         m_thread->wait(500);
 }
@@ -112,8 +112,8 @@ void SshSession::connectDirect()
     QMetaObject::invokeMethod(m_worker, &SshWorker::connectDirect, Qt::QueuedConnection);
 }
 
-// Remembered for as long as no person has to settle anything: a refused login before each that
-// passes would soon have this computer banned there.
+// The choice is remembered until an error needs the user. Otherwise a refused login before each
+// successful one would soon get this computer banned.
 void SshSession::connectWithoutAgent()
 {
     m_endpoint.withoutAgent = true;
@@ -133,8 +133,8 @@ void SshSession::close()
     endStreams(closedByUs());
 }
 
-// The thread ends by itself when the worker is gone: the window never waits for it, whatever the
-// worker is blocked in.
+// The thread ends by itself once the worker is deleted, so the window never waits for a blocked
+// worker.
 void SshSession::startWorker()
 {
     m_control = std::make_shared<SshControl>();
@@ -153,8 +153,8 @@ void SshSession::startWorker()
     thread->start();
 }
 
-// A signal that was on its way when its worker was dismissed must not reach the next connection,
-// whose worker may have got the same address.
+// A signal still queued when its worker was dismissed must not reach the next connection, whose
+// worker may have the same address.
 void SshSession::hear(SshWorker *worker)
 {
     const auto current = [this, control = m_control](auto &&handle) {
@@ -192,7 +192,7 @@ void SshSession::hear(SshWorker *worker)
             }));
 }
 
-// Whoever hears of one piece may end the streams of the others, or this.
+// A slot connected to one stream may delete the other streams, or this session.
 void SshSession::take(const QList<SshNews> &news, bool grew)
 {
     const QPointer<SshSession> self(this);
@@ -225,7 +225,7 @@ void SshSession::openJump()
 void SshSession::followJump(TransportState jump)
 {
     using enum TransportState;
-    m_endpoint.jump = std::make_shared<const SshEndpoint>(m_jump->m_endpoint); // what it learnt
+    m_endpoint.jump = std::make_shared<const SshEndpoint>(m_jump->m_endpoint); // keep its updates
     switch (jump) {
     case Connecting:
     case NeedsAnswer:
@@ -263,7 +263,7 @@ std::unique_ptr<Stream> SshSession::start(const Command &command)
     if (m_state == TransportState::Ready) {
         order([id, command](SshJobs &jobs) { jobs.start(id, command); });
     } else {
-        // Later, so that the caller can connect first.
+        // Deferred, so that the caller can connect to the signals first.
         const Error error
             = m_error.value_or(Error{ErrorKind::Unreachable, Message::tr("Not connected"), {}});
         QMetaObject::invokeMethod(
@@ -317,7 +317,7 @@ void SshSession::fail(const Error &error)
     dismissWorker();
     if (m_jump) {
         m_jump->disconnect(this);
-        m_jump.release()->deleteLater(); // this may be one of its signals
+        m_jump.release()->deleteLater(); // we may be inside one of its signals
     }
     m_error = error;
     m_endpoint.withoutAgent = m_endpoint.withoutAgent && isTransient(error.kind);

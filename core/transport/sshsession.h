@@ -22,14 +22,13 @@ class SshWorker;
 struct SshNews;
 struct SshTraffic;
 
-// SSH to one machine, by a chain of jump hosts where the endpoint names them. Every open() is one
-// connection in a thread of its own; nothing is tried again here, but where a server had enough of
-// the agent's keys: once, without them. Main thread.
-//
-// States: Lost after Unreachable and Timeout (trying again later makes sense); Refused after
-// everything that a person must settle first: AuthRefused, HostKeyChanged, Refused (no common
-// algorithm), Storage (known hosts), Cancelled (a question was declined). lastError() tells.
-// While a jump host is being logged in, its questions come from here too.
+// An SSH connection to one machine, through the endpoint's jump hosts if it has any. Each open()
+// makes one connection in its own thread. The only retry is a single one without the agent, if its
+// keys used up the server's attempts. Main thread.
+// The state becomes Lost after Unreachable and Timeout, which are worth retrying later. It becomes
+// Refused after errors that the user must resolve: AuthRefused, HostKeyChanged, Refused (no common
+// algorithm), Storage (known hosts), Cancelled (a prompt was declined). See lastError(). The
+// prompts of a jump host's login are also emitted here.
 class SshSession final : public Transport
 {
     Q_OBJECT
@@ -40,16 +39,16 @@ public:
     TransportState state() const override { return m_state; }
     std::optional<Error> lastError() const override { return m_error; }
     void open() override;
-    void close() override; // streams close with Cancelled; no question is open after it
+    void close() override; // streams close with Cancelled, and open prompts end
     std::unique_ptr<Stream> start(const Command &command) override;
     qint64 bytesReceived() const override; // since the connection is Ready
     qint64 bytesSent() const override;
     const SshEndpoint &endpoint() const { return m_endpoint; }
 
 public slots:
-    // An id that is not asked (any more) is ignored.
+    // An unknown or outdated id is ignored.
     void answerHostKey(quint64 id, bool trusted);
-    void answerSecret(quint64 id, const std::optional<QString> &secret); // none: given up
+    void answerSecret(quint64 id, const std::optional<QString> &secret); // none: cancelled
 
 signals:
     void hostKeyAsked(const Core::HostKeyQuestion &question);
@@ -57,7 +56,7 @@ signals:
 
 private:
     friend class SshStream;
-    void order(std::function<void(SshJobs &jobs)> what); // in the worker's thread
+    void order(std::function<void(SshJobs &jobs)> what); // runs it in the worker thread
     void drop(quint64 id);
 
     void lookUpSettings();
@@ -82,12 +81,12 @@ private:
     TransportState m_state = TransportState::Closed;
     std::optional<Error> m_error;
     std::unique_ptr<SshSession> m_jump;
-    SshWorker *m_worker = nullptr; // lives in and goes with its thread
-    QPointer<QThread> m_thread; // the last one; deletes itself
+    SshWorker *m_worker = nullptr; // lives in its thread, and is deleted with it
+    QPointer<QThread> m_thread; // the latest one; deletes itself
     std::shared_ptr<SshControl> m_control;
     std::shared_ptr<SshTraffic> m_traffic;
     QHash<quint64, SshStream *> m_streams;
-    QHash<quint64, QPointer<SshSession>> m_tunnels; // asked for by sessions that pass through here
-    quint64 m_lastId = quint64(1) << 32; // the worker uses smaller ones itself
+    QHash<quint64, QPointer<SshSession>> m_tunnels; // requested by sessions that jump through here
+    quint64 m_lastId = quint64(1) << 32; // smaller ids are reserved for the worker
 };
 } // namespace Core

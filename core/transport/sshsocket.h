@@ -19,7 +19,7 @@ namespace Core
 using SocketFd = qintptr;
 constexpr SocketFd noSocket = -1;
 
-// Closes the socket unless it was taken over.
+// Closes the socket unless it has been released.
 class OwnedSocket
 {
 public:
@@ -42,28 +42,29 @@ private:
 
 enum class SocketFailure : quint8 { Refused, NoRoute, Timeout, Stopped, Other };
 struct SocketResult {
-    OwnedSocket socket; // open: connected
+    OwnedSocket socket; // valid if connected
     SocketFailure failure = SocketFailure::Other;
-    QString detail; // the system's words
+    QString detail; // the system's error message
 };
 
-// Connects by TCP within `limit`; `stopped` is asked about ten times a second. Blocks.
+// Connects by TCP within `limit`, and polls `stopped` about ten times a second. Blocks.
 SocketResult connectedSocket(const QHostAddress &address, quint16 port,
                              std::chrono::milliseconds limit, const std::function<bool()> &stopped);
 
-// Two sockets connected to each other; both closed when the system has none left.
+// Two sockets connected to each other. Both are invalid if the system is out of sockets.
 std::pair<OwnedSocket, OwnedSocket> socketPair();
 
-// A second handle of the same socket; closed when the system has none left.
+// A second handle for the same socket. Invalid if the system is out of handles.
 OwnedSocket duplicated(SocketFd fd);
 
-// What the number stands for; 0: nothing.
+// Identifies the socket that the descriptor refers to; 0: none.
 quint64 identityOf(SocketFd fd);
-// Closes it if it still stands for the socket of that identity: libssh 0.10 closes a socket that it
-// was given, 0.11 leaves it open.
+// Closes the descriptor if it still refers to the socket with this identity. libssh 0.10 closes a
+// socket that it was given, but 0.11 leaves it open.
 void closeLeftOpen(SocketFd fd, quint64 identity);
 
-// Ends both directions, so that a thread blocked on the socket wakes up. The number stays taken.
+// Shuts down both directions, which wakes a thread blocked on the socket. The descriptor stays
+// open.
 void shutDown(SocketFd fd);
 
 void makeBlocking(SocketFd fd);
@@ -72,10 +73,10 @@ enum class SocketDirection : quint8 { Read, Write };
 // Returns when a transfer would not block, or after `limit`.
 void waitForSocket(SocketFd fd, SocketDirection direction, std::chrono::milliseconds limit);
 
-// The first bytes that wait to be read, left where they are; empty after `limit`. Blocks.
+// Returns the first available bytes without consuming them; empty after `limit`. Blocks.
 QByteArray peeked(SocketFd fd, qsizetype most, std::chrono::milliseconds limit);
 
-// Bytes moved, at most `size`; 0: end of input (reading); -1: would block; -2: broken.
+// These return the bytes transferred, at most `size`. 0: end of input; -1: would block; -2: error.
 qint64 receive(SocketFd fd, char *bytes, qsizetype size);
 qint64 send(SocketFd fd, const char *bytes, qsizetype size);
 } // namespace Core

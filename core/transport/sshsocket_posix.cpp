@@ -19,7 +19,7 @@ namespace Core
 {
 namespace
 {
-constexpr std::chrono::milliseconds patience{100}; // between two looks at "stopped"
+constexpr std::chrono::milliseconds patience{100}; // between two checks of `stopped`
 
 int number(SocketFd fd)
 {
@@ -29,7 +29,7 @@ int number(SocketFd fd)
 bool prepare(int fd)
 {
     const int on = 1;
-    // Without NODELAY a probe line waits for the answer to the one before. Fails on a local pair.
+    // Without NODELAY, a probe line waits for the reply to the previous one. Fails on a local pair.
     ::setsockopt(fd, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     return ::fcntl(fd, F_SETFD, FD_CLOEXEC) == 0
         && ::fcntl(fd, F_SETFL, ::fcntl(fd, F_GETFL) | O_NONBLOCK) == 0;
@@ -55,7 +55,7 @@ SocketResult failed(int error)
 
 using SocketAddress = std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)>;
 
-// Null: there is no such interface as its scope names. Asks nobody.
+// Null if the interface named by its scope does not exist. Performs no name lookup.
 SocketAddress socketAddress(const QHostAddress &address, quint16 port)
 {
     addrinfo wanted{};

@@ -14,7 +14,7 @@ namespace Core
 {
 namespace
 {
-constexpr std::chrono::milliseconds patience{100}; // between two looks at "stopped"
+constexpr std::chrono::milliseconds patience{100}; // between two checks of `stopped`
 
 SOCKET handle(SocketFd fd)
 {
@@ -26,7 +26,7 @@ SocketFd number(SOCKET socket)
     return socket == INVALID_SOCKET ? noSocket : static_cast<SocketFd>(socket);
 }
 
-// Winsock counts its users; every socket here is made behind this, none before.
+// Winsock is reference-counted. Call this before creating any socket.
 void startWinsock()
 {
     static const int started = [] {
@@ -42,7 +42,7 @@ bool prepare(SOCKET socket)
     u_long nonBlocking = 1;
     // A ProxyCommand or a terminal that inherited the socket would keep the connection open.
     ::SetHandleInformation(reinterpret_cast<HANDLE>(socket), HANDLE_FLAG_INHERIT, 0);
-    // Without NODELAY a probe line waits for the answer to the one before.
+    // Without NODELAY, a probe line waits for the reply to the previous one.
     ::setsockopt(socket, IPPROTO_TCP, TCP_NODELAY, reinterpret_cast<const char *>(&on), sizeof on);
     return ::ioctlsocket(socket, FIONBIO, &nonBlocking) == 0;
 }
@@ -93,8 +93,8 @@ SocketAddress socketAddress(const QHostAddress &address, quint16 port)
     return result;
 }
 
-// 1: writable, 0: not yet, a Winsock error below zero. select() and not WSAPoll(), which does not
-// tell a refused connection before Windows 10 2004.
+// 1: writable; 0: not yet; negative: a Winsock error. Uses select(), because WSAPoll() does not
+// report a refused connection before Windows 10 2004.
 int connectedYet(SOCKET socket)
 {
     fd_set writable;
@@ -146,7 +146,7 @@ SOCKET loopbackListener(sockaddr_in &address)
     return INVALID_SOCKET;
 }
 
-// Whoever else connected to the listener in the meantime is not our other end.
+// Another process may have connected to the listener in the meantime.
 bool areEnds(SOCKET one, SOCKET other)
 {
     sockaddr_in local{};
@@ -193,7 +193,7 @@ SocketResult connectedSocket(const QHostAddress &address, quint16 port,
     return failed(WSAETIMEDOUT);
 }
 
-// Windows has no socketpair(): a connection to ourselves on the loopback does the same.
+// Windows has no socketpair(), so this uses a loopback connection.
 std::pair<OwnedSocket, OwnedSocket> socketPair()
 {
     startWinsock();
@@ -222,8 +222,8 @@ OwnedSocket duplicated(SocketFd fd)
                             WSA_FLAG_OVERLAPPED | WSA_FLAG_NO_HANDLE_INHERIT)));
 }
 
-// A handle has no number of its own that stays: the port it is bound to is taken by nobody else
-// while it is open. Its peer may be gone already.
+// A socket has no stable id on Windows, but its local port is unique while it is open. Its peer may
+// already be gone.
 quint64 identityOf(SocketFd fd)
 {
     sockaddr_storage local{};
@@ -262,7 +262,7 @@ QByteArray peeked(SocketFd fd, qsizetype most, std::chrono::milliseconds limit)
         return {};
     QByteArray bytes(most, Qt::Uninitialized);
     const int size = ::recv(handle(fd), bytes.data(), static_cast<int>(most), MSG_PEEK);
-    // More waits than fits: what fitted is there all the same.
+    // WSAEMSGSIZE: more data is waiting than fits, but the buffer is still filled.
     const bool cut = size == SOCKET_ERROR && ::WSAGetLastError() == WSAEMSGSIZE;
     bytes.truncate(cut ? most : qMax(size, 0));
     return bytes;

@@ -22,11 +22,11 @@ public:
     qint64 bytesToWrite() const override { return m_unsent; }
     void hold(bool on) override;
     void sent(qint64 bytes);
-    void end(const Expected<int> &exitCode); // closed(), the first time
+    void end(const Expected<int> &exitCode); // emits closed(), on the first call only
 
 private:
     quint64 m_id;
-    QPointer<SshSession> m_session; // may go first
+    QPointer<SshSession> m_session; // may be deleted first
     qint64 m_unsent = 0;
     bool m_ended = false;
 };

@@ -10,7 +10,8 @@ namespace Core
 {
 namespace
 {
-// Read no further while this much waits for the channel: the pair fills up, its other end waits.
+// Stop reading while this much is queued for the channel. The pair then fills and blocks its
+// writer.
 constexpr qsizetype enough = 256 * 1024;
 } // namespace
 
@@ -48,7 +49,7 @@ void SshTunnel::writeSocket()
     while (!m_pending.isEmpty() && m_socket.isOpen()) {
         const qint64 moved = send(m_socket.fd(), m_pending.constData(), m_pending.size());
         if (moved <= 0)
-            break; // full; a broken pair is noticed by reading
+            break; // full; the next read detects a broken pair
         m_pending.remove(0, moved);
     }
     if (m_writable)

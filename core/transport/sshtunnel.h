@@ -12,16 +12,16 @@ namespace Core
 {
 class SshChannel;
 
-// The near end of a direct-tcpip channel (RFC 4254, 7.2): carries bytes between it and a socket
-// that another session uses as if it were its own connection. Thread of the jump host's worker.
+// The local end of a direct-tcpip channel (RFC 4254, 7.2). Relays bytes between the channel and a
+// socket that another session uses as its connection. Runs in the jump host's worker thread.
 class SshTunnel
 {
 public:
     explicit SshTunnel(std::function<void()> pump); // called when the channel has bytes to send
     void attach(SshChannel *channel); // outlives this object
-    std::shared_ptr<OwnedSocket> opened(); // the far end of the pair; null socket: none left
+    std::shared_ptr<OwnedSocket> opened(); // the pair's other end; invalid if out of sockets
     void take(const QByteArray &bytes); // from the channel to the socket
-    void resume(); // the channel may have room again
+    void resume(); // the channel may accept data again
 
 private:
     void readSocket();
@@ -32,7 +32,7 @@ private:
     OwnedSocket m_socket;
     QByteArray m_pending; // for the socket
     bool m_inputEnded = false;
-    std::unique_ptr<QSocketNotifier> m_readable; // after the socket: it must go before
+    std::unique_ptr<QSocketNotifier> m_readable; // must be destroyed before the socket
     std::unique_ptr<QSocketNotifier> m_writable;
 };
 } // namespace Core

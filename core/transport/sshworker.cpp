@@ -60,8 +60,9 @@ void SshWorker::connectDirect()
     const QHostAddress literal(m_endpoint.host);
     if (!literal.isNull())
         return dial({literal});
-    // Not getaddrinfo in this thread: nothing could end its wait for a dead name server.
-    // Not a functor: if the application quits while it runs, Qt 6.4 frees it and calls it again.
+    // getaddrinfo is not used, because its wait for a dead name server cannot be interrupted. The
+    // slot is not a functor: if the application quits while one runs, Qt 6.4 frees it and calls it
+    // again.
     m_lookup = QHostInfo::lookupHost(m_endpoint.host, this, SLOT(takeLookup(QHostInfo)));
     QTimer::singleShot(m_endpoint.times.connect, this, [this] {
         if (!m_lookup)
@@ -101,7 +102,7 @@ void SshWorker::dial(const QList<QHostAddress> &addresses)
         lose(socket.error());
 }
 
-// Without a socket the library would dial the machine itself, past the jump host.
+// Without a socket, libssh would connect to the machine directly and bypass the jump host.
 void SshWorker::connectOver(const std::shared_ptr<OwnedSocket> &socket)
 {
     if (!socket->isOpen())
@@ -153,7 +154,7 @@ void SshWorker::goLive(SshHandle session)
     pump();
 }
 
-// Without a session nothing is done: failed() is on its way and closes every stream.
+// Does nothing without a session: failed() is already queued, and closes every stream.
 void SshWorker::order(const std::function<void(SshJobs &)> &what)
 {
     if (m_jobs)
@@ -174,7 +175,7 @@ void SshWorker::pump()
     tell();
     m_pumping = false;
     if (polled != SSH_ERROR && !isGone())
-        m_jobs->reap(); // what it says to the machine may find the connection closed
+        m_jobs->reap(); // its writes may find the connection closed
     if (polled == SSH_ERROR || isGone())
         return lose(sshError(m_endpoint, ErrorKind::Unreachable,
                              Message::tr("The connection to %1 was lost"),
@@ -182,13 +183,13 @@ void SshWorker::pump()
     m_writable->setEnabled((ssh_get_poll_flags(m_session.get()) & SSH_WRITE_PENDING) != 0);
 }
 
-// The library closes the socket whenever a read or a write fails, and does not always say so.
+// libssh closes the socket whenever a read or a write fails, and does not always report it.
 bool SshWorker::isGone() const
 {
     return !ssh_is_connected(m_session.get()) || ssh_get_fd(m_session.get()) == SSH_INVALID_SOCKET;
 }
 
-// A log that floods while the window is busy would be queued without a bound.
+// Backpressure: a flooding log would otherwise be queued without limit while the window is busy.
 void SshWorker::awaitOwner()
 {
     const bool much = m_traffic->untaken > SshTraffic::mostUntaken;
@@ -210,8 +211,8 @@ void SshWorker::tell()
     emit told(news, grew);
 }
 
-// A request that any server answers, if only to decline it. The library waits for one answer at a
-// time: the call after an answer merely takes note of it, so a second one sends.
+// Sends a request that every server answers, if only to decline it. libssh waits for one reply at a
+// time, and the call after a reply only consumes it, so a second call is needed to send.
 void SshWorker::keepAlive()
 {
     if (m_silent.hasExpired(m_endpoint.times.silence.count())) {
@@ -250,8 +251,7 @@ void SshWorker::hangUp()
         return;
     ssh_event_remove_session(m_event, m_session.get());
     ssh_event_free(std::exchange(m_event, nullptr));
-    // Not ssh_disconnect alone: it forgets a socket that was given to the session, and leaves it
-    // open.
+    // ssh_disconnect alone is not enough: it leaves a socket that was passed to the session open.
     const auto fd = static_cast<SocketFd>(ssh_get_fd(m_session.get()));
     const quint64 socket = identityOf(fd);
     ssh_silent_disconnect(m_session.get());

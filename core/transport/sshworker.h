@@ -17,17 +17,17 @@ namespace Core
 {
 class SshProxy;
 
-// Numbers that the owner reads while the worker runs.
+// Counters that the owner reads while the worker runs.
 struct SshTraffic {
     std::atomic<qint64> received{0};
     std::atomic<qint64> sent{0};
-    std::atomic<bool> told{false}; // that received grew, and nothing else: it is on its way
-    std::atomic<qint64> untaken{0}; // bytes of output on their way to the owner
-    static constexpr qint64 mostUntaken = 8 * 1024 * 1024; // then the machines wait
+    std::atomic<bool> told{false}; // a signal that only reports growth of `received` is queued
+    std::atomic<qint64> untaken{0}; // bytes of output queued for the owner
+    static constexpr qint64 mostUntaken = 8 * 1024 * 1024; // above this, reading is paused
 };
 
-// One connection, made once: the libssh session and its channels. Lives in its own thread, where
-// every function but the constructor is called; it may block there until ready() and never after.
+// A single-use connection: the libssh session and its channels. Lives in its own thread, where
+// every function except the constructor is called. It may block until ready(), but never after.
 class SshWorker : public QObject
 {
     Q_OBJECT
@@ -36,20 +36,20 @@ public:
               std::shared_ptr<SshTraffic> traffic);
     ~SshWorker() override;
 
-    // How the blocking part of a login asks a person: blocks until the answer, for as long as it
-    // takes. Not trusted, and no secret, also when the connection is closed. Wipe the secret.
+    // These prompt the user during login, and block without a timeout. If the connection is closed,
+    // they return false or no secret. The caller must wipe the secret.
     bool trusts(HostKeyQuestion question);
-    std::optional<QByteArray> secret(SecretQuestion question); // UTF-8; none: given up
+    std::optional<QByteArray> secret(SecretQuestion question); // UTF-8; none: cancelled
     bool stopped() const { return m_control->stopped(); } // the owner closed the connection
 
     void connectDirect(); // through the ProxyCommand if there is one, else by TCP
-    void connectOver(const std::shared_ptr<OwnedSocket> &socket); // a way that a jump host opened
+    void connectOver(const std::shared_ptr<OwnedSocket> &socket); // through a jump host's tunnel
 
     void order(const std::function<void(SshJobs &jobs)> &what);
-    // Everything that is ready now, then what it brought. Called after each arrival and each
-    // order, and when the owner took much of what it was told.
+    // Performs all I/O that is ready, then reports the results. Called when data arrives, after
+    // each request, and when the owner has consumed a backlog.
     void pump();
-    // By its jobs, also from inside a call: there is something to send; one ended.
+    // For the jobs, even from inside a libssh call: there is data to send, or a job has ended.
     void pumpSoon();
     void end(quint64 id, const Expected<int> &exitCode);
 
@@ -57,10 +57,10 @@ signals:
     void hostKeyAsked(const Core::HostKeyQuestion &question);
     void secretAsked(const Core::SecretQuestion &question);
     void answered();
-    void agentInTheWay(); // failed() follows: a connection without it may not
+    void agentInTheWay(); // failed() follows, but a connection without the agent may work
     void ready();
-    void failed(const Core::Error &error); // never connected, or the link is lost; nothing follows
-    // Everything at once, since each signal wakes the other thread. grew: bytes came in.
+    void failed(const Core::Error &error); // connecting failed or the link is lost; the last signal
+    // Batched, because each signal wakes the other thread. `grew`: bytes were received.
     void told(const QList<Core::SshNews> &news, bool grew);
     void ended(quint64 id, const Core::Expected<int> &exitCode);
     void tunnelled(quint64 id, std::shared_ptr<Core::OwnedSocket> socket);
@@ -84,7 +84,7 @@ private:
     SshEndpoint m_endpoint;
     std::shared_ptr<SshControl> m_control;
     std::shared_ptr<SshTraffic> m_traffic;
-    std::optional<int> m_lookup; // under way
+    std::optional<int> m_lookup; // the running name lookup
     std::unique_ptr<SshProxy> m_proxy;
     SshHandle m_session;
     ssh_event m_event = nullptr;
@@ -94,8 +94,8 @@ private:
     ssh_counter_struct m_bytes{};
     ssh_counter_struct m_packets{};
     QTimer m_keepalive;
-    QElapsedTimer m_silent; // since the last byte that came in
+    QElapsedTimer m_silent; // since the last received byte
     bool m_pumping = false;
-    bool m_waiting = false; // for the owner to take what it was told
+    bool m_waiting = false; // for the owner to consume its backlog
 };
 } // namespace Core

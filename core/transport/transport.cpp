@@ -23,7 +23,7 @@ public:
           m_heard(std::move(heard))
     {
     }
-    ~Run() override { m_stop.reset(); } // waits for a stop request that is just coming in
+    ~Run() override { m_stop.reset(); } // waits for a stop callback that is running
 
     void begin(Transport *transport, const std::stop_token &stop)
     {
@@ -53,7 +53,7 @@ private:
         }
     }
 
-    // What goes wrong is said in the first lines; the rest is dropped, never an error by itself.
+    // The first lines explain a failure. The rest is dropped, which is not an error.
     void takeErrors(const QByteArray &bytes)
     {
         if (m_heard)
@@ -72,7 +72,7 @@ private:
 
     void stopped()
     {
-        m_stream.reset(); // now, not when this object goes: the remote end is told at once
+        m_stream.reset(); // now rather than on deletion, so the remote command ends at once
         finish(failure(ErrorKind::Cancelled, Message::tr("Cancelled")));
     }
 
@@ -81,7 +81,7 @@ private:
         if (m_stream)
             m_stream->disconnect(this);
         m_answer->give(std::move(result));
-        deleteLater(); // the stream with it: this may be one of its signals
+        deleteLater(); // with the stream; we may be inside one of its signals
     }
 
     Command m_command;
@@ -102,7 +102,7 @@ QFuture<Expected<CommandOutput>> Transport::run(const Command &command, std::sto
     const auto begin = [this, command, answer, stop = std::move(stop), heard = std::move(heard)] {
         (new Run(this, command, answer, heard))->begin(this, stop);
     };
-    // At once in the transport's own thread, so that two calls keep their order with start().
+    // In the transport's own thread, start at once to keep the order of run() and start() calls.
     if (QThread::currentThread() == thread())
         begin();
     else

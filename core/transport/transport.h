@@ -16,9 +16,9 @@ namespace Core
 {
 enum class TransportState : quint8 { Closed, Connecting, NeedsAnswer, Ready, Lost, Refused };
 
-// One running remote command. Lives in the thread of its creator; all signals arrive there.
-// Deleting it ends the remote channel. closed() comes exactly once, time-out and lost link
-// included; nothing comes after it.
+// One running remote command. Lives in the thread of its creator, where all signals are emitted.
+// Deleting it closes the remote channel. closed() is emitted exactly once, even after a timeout or
+// a lost connection, and is the last signal.
 class Stream : public QObject
 {
     Q_OBJECT
@@ -26,20 +26,20 @@ public:
     using QObject::QObject;
     virtual void write(const QByteArray &bytes) = 0; // queued; bytes after closeInput() are dropped
     virtual void closeInput() = 0;
-    // Of what write() was given, the bytes that have not left for the machine yet.
+    // The number of bytes passed to write() that have not been sent yet.
     virtual qint64 bytesToWrite() const { return 0; }
-    // Held, stdout of the remote command is read no further: about a MiB fills SSH's window, then
-    // the command waits. What is on its way here may still arrive; closed() waits until released.
+    // While held, the remote stdout is not read: about a MiB fills the SSH window, then the command
+    // blocks. Data in flight may still arrive. closed() is delayed until the hold is released.
     virtual void hold(bool) { }
 
 signals:
-    void written(); // bytesToWrite() shrank
+    void written(); // bytesToWrite() has decreased
     void data(const QByteArray &bytes); // stdout
     void errorData(const QByteArray &bytes); // stderr
     void closed(const Core::Expected<int> &exitCode); // -1: ended by a signal
 };
 
-// The way to one machine. Lives in the main thread; I/O happens elsewhere.
+// The connection to one machine. Lives in the main thread; I/O happens in another.
 class Transport : public QObject
 {
     Q_OBJECT
@@ -52,20 +52,20 @@ public:
     // Starts at once or, if the transport is not Ready, closes with an error. Command::timeout
     // bounds the whole run; zero: no bound (probe streams). Never returns null.
     virtual std::unique_ptr<Stream> start(const Command &command) = 0;
-    // One command to its end: output collected, exactly one result. Written once, on start().
-    // Any thread. Cancelled when `stop` is requested or the transport is deleted; ParseFailed when
-    // stdout is larger than Command::outputCap; what is beyond it on stderr is dropped. heard: both
-    // of them as they arrive, in the transport's thread.
+    // Runs a command to completion and collects its output, with exactly one result. Implemented
+    // here, on top of start(). Any thread. Cancelled if `stop` is requested or the transport is
+    // deleted. ParseFailed if stdout exceeds Command::outputCap; excess stderr is dropped. `heard`
+    // receives stdout and stderr as they arrive, in the transport's thread.
     using Listener = std::function<void(const QByteArray &bytes)>;
     QFuture<Expected<CommandOutput>> run(const Command &command, std::stop_token stop = {},
                                          Listener heard = {});
 
-    // Bytes on the wire since open(), everything included; what falls silent is told from them.
+    // All bytes on the wire since open(). Used to detect a connection that has gone silent.
     virtual qint64 bytesReceived() const { return 0; }
     virtual qint64 bytesSent() const { return 0; }
 
 signals:
     void stateChanged(Core::TransportState state);
-    void received(); // bytesReceived() grew; several arrivals may be told once
+    void received(); // bytesReceived() grew; several arrivals may share one signal
 };
 } // namespace Core
