@@ -35,8 +35,8 @@ const std::pair<QString, QString ProfileMachine::*> optionalTexts[]{
 };
 const QStringList elevations{QStringLiteral("none"), QStringLiteral("sudo")};
 
-// A host name, an address or a login: never something that an option parser or a shell could take
-// for anything else.
+// Accepts a host name, an address or a login, but nothing that an option parser or a shell could
+// misinterpret.
 bool isPlainWord(const QString &text)
 {
     static const QRegularExpression plain(QStringLiteral("^[A-Za-z0-9_\\[][A-Za-z0-9._:%\\]-]*$"));
@@ -155,7 +155,7 @@ Expected<QList<ProfileMachine>> machinesFrom(const QJsonArray &array, QList<Erro
     return machines;
 }
 
-// Jumping from machine to machine must end somewhere.
+// A chain of jump hosts must not form a loop.
 bool jumpsInACircle(const QList<ProfileMachine> &machines, const ProfileMachine &from)
 {
     const ProfileMachine *at = &from;

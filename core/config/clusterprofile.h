@@ -13,7 +13,7 @@ namespace Core
 enum class ProfileMachineKind : quint8 { Node, QuorumServer };
 enum class Elevation : quint8 { None, Sudo }; // Sudo: `sudo -n`, for a login that is not root
 
-// How to reach one machine. No secret is ever in here.
+// How to reach one machine. Never contains a secret.
 struct ProfileMachine {
     NodeName name;
     ProfileMachineKind kind = ProfileMachineKind::Node;
@@ -21,17 +21,17 @@ struct ProfileMachine {
     int port = 22;
     QString user = QStringLiteral("root");
     QString identityFile; // empty: agent, then the default keys
-    QString knownHostsFile; // empty: the product's own
+    QString knownHostsFile; // empty: Binôme's own file
     QString rootPrefix; // prefix of absolute paths there; empty on a real machine
     Elevation elevation = Elevation::None;
     QString jumpHost; // name of another machine of the profile or "user@host:port"; empty: direct
     bool legacyAlgorithms = false; // OpenSSH 6.0-era host: SHA-1 signatures and old key exchanges
-    // "login@address:port" of its BMC, for a cluster whose own files name none; empty: not given.
+    // "login@address:port" of its BMC, if the cluster's configuration names none. May be empty.
     QString bmc;
-    // What feeds it and what its network hangs on, as a person calls them; several: with commas.
+    // The user's names for its power supplies and network switches, separated by commas.
     QString supply;
     QString networkSwitch;
-    QString bmcSupply; // of its BMC alone; empty: as the machine
+    QString bmcSupply; // power supply of its BMC; empty: same as the machine
     QString bmcSwitch;
     QJsonObject unknown; // keys of a newer release, kept when written back
     // The host in the OpenSSH configuration whose proxy and keys apply; empty: it is not read.
@@ -42,12 +42,12 @@ struct ProfileMachine {
     friend bool operator==(const ProfileMachine &, const ProfileMachine &) = default;
 };
 
-// A cluster as the operator set it up: what cannot be read from the cluster itself.
+// The user's settings for a cluster: everything that cannot be read from the cluster itself.
 struct ClusterProfile {
     QString name;
     QList<ProfileMachine> machines;
     bool ipmiFromWorkstation = true; // many BMC networks are closed to workstations
-    UserRole role = UserRole::Viewer; // until somebody chooses
+    UserRole role = UserRole::Viewer; // until the user chooses a role
     QJsonObject unknown;
     QStringList acceptedRisks = {}; // ids of the design risks that the user has accepted
     // The machine that runs `binomectl watch`: the name of one of `machines`, or "user@host:port".
@@ -68,7 +68,7 @@ struct CheckedProfile {
 Expected<CheckedProfile> checkProfile(const QByteArray &json);
 QByteArray toJson(const ClusterProfile &profile);
 
-// The first thing in a profile that would not be read back.
+// The first value in a profile that could not be read back after saving.
 struct ProfileFault {
     qsizetype machine = -1; // -1: in the profile itself
     QString key; // as in the file

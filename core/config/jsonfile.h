@@ -9,8 +9,8 @@
 
 namespace Core
 {
-// A JSON object that a person may have written. It can have comments, trailing commas, and any
-// encoding of textfile.h. No message quotes a value, which may be a secret.
+// A JSON object that may be hand-written. It can have comments, trailing commas, and any encoding
+// of textfile.h. No message quotes a value, which may be a secret.
 class JsonFile
 {
 public:

@@ -42,7 +42,7 @@ private:
         return false;
     }
 
-    // `expected` gives way to a more likely cause.
+    // Reports `expected` unless there is a more likely cause.
     bool failHere(const Message &expected)
     {
         if (m_multilineString >= 0)

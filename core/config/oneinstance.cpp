@@ -17,8 +17,8 @@ using namespace std::chrono_literals;
 const QByteArray answerLine = "shown\n";
 constexpr qint64 longestLine = 16 * 1024; // a path and its line end
 
-// Pipes of Windows have one name space for the whole machine, and /tmp has one for all users: the
-// name tells the person's folder. The length of a Unix socket's path is limited (108 bytes).
+// Windows pipes and /tmp are shared by all users, so the name is derived from the user's folder.
+// The path of a Unix socket is limited to 108 bytes.
 QString socketName(const QString &folder)
 {
     const QByteArray sum = QCryptographicHash::hash(
@@ -35,7 +35,7 @@ OneInstance::OneInstance(const QString &folder, std::chrono::milliseconds patien
     : m_name(socketName(folder)), m_patience(patience),
       m_lock(folder + QStringLiteral("/../window.lock"))
 {
-    m_lock.setStaleLockTime(0); // a window may be open for weeks; its process tells whether it is
+    m_lock.setStaleLockTime(0); // a window may stay open for weeks; only check its process
     m_server.setSocketOptions(QLocalServer::UserAccessOption);
     m_pause.setSingleShot(true);
     m_silence.setSingleShot(true);
@@ -56,7 +56,7 @@ OneInstance::OneInstance(const QString &folder, std::chrono::milliseconds patien
 
 OneInstance::~OneInstance()
 {
-    m_done = true; // a socket that closes now is no reason to start
+    m_done = true; // a disconnect from now on must not start a window
 }
 
 void OneInstance::ask(const QString &profile)
@@ -77,7 +77,7 @@ void OneInstance::attempt()
     m_socket.connectToServer(m_name);
 }
 
-// Only a process of this computer that lives can still answer.
+// Only a running process on this computer can still respond.
 bool OneInstance::awaitFirst()
 {
     qint64 process = 0;
@@ -93,7 +93,7 @@ void OneInstance::retry()
     if (m_done || m_pause.isActive())
         return;
     m_socket.abort();
-    if (awaitFirst()) // it starts or ends just now
+    if (awaitFirst()) // it is starting or exiting right now
         return m_pause.start(200ms);
     qCWarning(lcConfig) << "the lock of the window is held and nobody answers";
     startAlone();
@@ -102,7 +102,7 @@ void OneInstance::retry()
 void OneInstance::startAlone()
 {
     m_done = true;
-    QLocalServer::removeServer(m_name); // of a program that died: nobody answered there
+    QLocalServer::removeServer(m_name); // left behind by a crashed instance
     if (!m_server.listen(m_name))
         qCWarning(lcConfig) << "later starts cannot be heard:" << m_server.errorString();
     emit alone();
@@ -124,7 +124,7 @@ void OneInstance::answer(QLocalSocket &socket)
         return;
     const QString profile = QString::fromUtf8(socket.readLine()).chopped(1);
     socket.write(answerLine);
-    socket.disconnectFromServer(); // once it is written
+    socket.disconnectFromServer(); // after the reply is written
     emit asked(profile);
 }
 } // namespace Core

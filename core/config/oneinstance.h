@@ -12,31 +12,31 @@
 
 namespace Core
 {
-// One window for one set of profiles: a later start tells the first what it was asked to open, and
-// ends. Held by a lock file beside the profiles and a local socket that this person alone may use.
-// Where nobody answers - a lock of another computer on a shared folder, a folder that cannot be
-// written, a program that hangs - the later one starts all the same: two windows are a nuisance,
-// none is a bad night. Main thread; never waits.
+// Keeps one window per set of profiles: a later instance passes its request to the first one and
+// exits. Uses a lock file next to the profiles and a local socket that only this user can access.
+// If the first instance does not respond (another computer's lock on a shared folder, a read-only
+// folder, a hung process), the later one starts anyway: two windows are better than none during an
+// outage. Main thread; never blocks.
 class OneInstance : public QObject
 {
     Q_OBJECT
 public:
-    // folder: of the profiles. patience: how long a first window that lives may take to answer.
+    // `folder` holds the profiles. `patience`: how long a running instance may take to respond.
     explicit OneInstance(const QString &folder,
                          std::chrono::milliseconds patience = std::chrono::seconds(5));
     ~OneInstance() override;
-    // Exactly one of alone() and handedOver() follows, at once or within the patience. profile:
-    // name or file to open; empty: none.
+    // Emits exactly one of alone() and handedOver(), at once or within `patience`. `profile`: the
+    // name or file to open; may be empty.
     void ask(const QString &profile);
 
 signals:
-    void alone(); // this is the window
-    void handedOver(); // it is open already and has been told
-    void asked(const QString &profile); // by a later start, once alone
+    void alone(); // this instance shows the window
+    void handedOver(); // the running instance has received the request
+    void asked(const QString &profile); // by a later instance; only after alone()
 
 private:
     void attempt();
-    bool awaitFirst(); // whether the one that holds the lock may still answer
+    bool awaitFirst(); // whether the lock's holder may still respond
     void startAlone();
     void retry();
     void serve();
@@ -49,7 +49,7 @@ private:
     QLocalServer m_server;
     QLocalSocket m_socket;
     QTimer m_pause; // before the next attempt
-    QTimer m_silence; // connected, and not answered
+    QTimer m_silence; // timeout for the reply, once connected
     QDeadlineTimer m_deadline;
     bool m_done = false;
 };

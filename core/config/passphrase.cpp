@@ -11,9 +11,9 @@ namespace Core
 namespace
 {
 const QString kind = QStringLiteral("pbkdf2-sha512");
-constexpr int rounds = 210'000; // what OWASP's cheat sheet of 2023 asks of SHA-512
-constexpr int mostRounds = 10'000'000; // a seal that was tampered with may not hang anybody
-constexpr int saltWords = 4; // of 32 bits
+constexpr int rounds = 210'000; // OWASP's 2023 recommendation for SHA-512
+constexpr int mostRounds = 10'000'000; // a tampered hash must not hang the program
+constexpr int saltWords = 4; // 32 bits each
 constexpr quint64 keySize = 32; // bytes
 
 QByteArray derived(const QString &passphrase, const QByteArray &salt, int times)
@@ -22,7 +22,7 @@ QByteArray derived(const QString &passphrase, const QByteArray &salt, int times)
                                               times, keySize);
 }
 
-// The time it takes tells nothing of where they differ.
+// Compares in constant time, so the timing does not reveal where the two differ.
 bool same(const QByteArray &a, const QByteArray &b)
 {
     if (a.size() != b.size() || a.isEmpty())

@@ -4,13 +4,13 @@
 
 #include <QString>
 
-// A passphrase that is asked for again, kept so that the file does not tell it: PBKDF2 (RFC 8018)
-// with HMAC-SHA-512 and a salt of its own. Pure but for the salt; any thread; a tenth of a second
-// and more, so not the one of the window.
+// Hashes a passphrase so that it can be verified without being stored: PBKDF2 (RFC 8018) with
+// HMAC-SHA-512 and a random salt. Pure except for the salt. Takes 0.1 s or more, so call it from
+// any thread except the GUI thread.
 namespace Core
 {
 // "pbkdf2-sha512$ROUNDS$SALT$KEY", the last two in base64.
 QString sealedPassphrase(const QString &passphrase);
-// False also for what is no seal.
+// Also false if `seal` is malformed.
 bool opensSeal(const QString &seal, const QString &passphrase);
 } // namespace Core

@@ -31,7 +31,7 @@ QString damagedOf(const QString &path)
     return path + QStringLiteral(".damaged");
 }
 
-// Names that Windows keeps for devices, whatever follows the dot; and a dot in front hides a file.
+// Windows reserves these device names, with any extension. A leading dot hides a file.
 bool isAwkwardFileName(const QString &name)
 {
     static const QRegularExpression device(

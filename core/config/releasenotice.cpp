@@ -15,7 +15,7 @@ namespace
 constexpr qsizetype longestAddress = 2048; // characters
 constexpr qint64 secondsOfADay = 86'400;
 
-// A login before the host makes one address look like another, and would be kept unsealed.
+// A login before the host can disguise an address, and would be stored in clear text.
 bool isPlain(const QUrl &url)
 {
     return url.isValid() && !url.host().isEmpty() && url.userInfo().isEmpty()

@@ -7,10 +7,10 @@
 #include <QUrl>
 #include <QVersionNumber>
 
-// What a server says of the newest version, and whom this program asks for it. Pure; any thread.
+// The update check: the server's address and its notice of the latest version. Pure; any thread.
 namespace Core
 {
-// {"version":"1.2.0","page":"https://..."}; what else stands there is for later releases.
+// {"version":"1.2.0","page":"https://..."}. Other keys are reserved for later releases.
 struct ReleaseNotice {
     QVersionNumber version;
     QUrl page; // https, without a login
@@ -21,13 +21,13 @@ constexpr Bytes largestReleaseNotice = fromKiB(64);
 Expected<ReleaseNotice> readReleaseNotice(const QByteArray &document); // ParseFailed
 bool isNewer(const QVersionNumber &offered, const QString &own); // own: "0.1.0"
 
-// The address as it was typed, if it may be asked: https, or http to this computer itself, which is
-// for tests. Refused: empty, another scheme, a login in it.
+// Validates the entered address: https, or http to this computer, for tests. Refused: it is empty,
+// has another scheme, or contains a login.
 Expected<QUrl> updateAddress(const QString &text);
 bool isOwnComputer(const QUrl &address); // a loopback address, not a name
-bool mayFollow(const QUrl &from, const QUrl &to); // a redirection: from https to https alone
+bool mayFollow(const QUrl &from, const QUrl &to); // for redirects: https may only lead to https
 
-// Whether a day has passed; lastAsked in ISO 8601. What cannot be read, or lies in the future as
-// after the clock was set back, is no reason to wait.
+// Whether a day has passed since `lastAsked` (ISO 8601). Also true if that is invalid or in the
+// future, as after the clock was set back.
 bool isDue(const QString &lastAsked, const QDateTime &now);
 } // namespace Core

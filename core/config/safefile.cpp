@@ -36,7 +36,7 @@ Expected<QByteArray> readSmallFile(const QString &path)
 
 Expected<void> replaceFile(const QString &path, const QByteArray &content, const Valid &valid)
 {
-    QDir().mkpath(QFileInfo(path).absolutePath()); // a failure shows when writing
+    QDir().mkpath(QFileInfo(path).absolutePath()); // the write reports any failure
     const Expected<QByteArray> before = readSmallFile(path);
     if (before && *before == content)
         return {};

@@ -6,17 +6,17 @@
 
 #include <functional>
 
-// Small files that must survive a crash or a full disk while being written: replaced as a whole by
-// QSaveFile, the one before kept as .bak.
+// Small files that must survive a crash or a full disk during a write. QSaveFile replaces them
+// atomically, and the previous version is kept as .bak.
 namespace Core
 {
 using Valid = std::function<bool(const QByteArray &content)>;
 
-// Storage when it cannot be read or is larger than any such file is (4 MiB).
+// Fails with Storage if the file cannot be read or is larger than 4 MiB.
 Expected<QByteArray> readSmallFile(const QString &path);
 
-// Storage when it cannot be written; the file and its .bak are then as they were. What is there is
-// kept as .bak only if it is valid: a damaged file must not push a good one out.
+// Fails with Storage if the file cannot be written; it and its .bak are then unchanged. The old
+// content becomes the .bak only if it is valid, so a damaged file never replaces a good backup.
 Expected<void> replaceFile(const QString &path, const QByteArray &content, const Valid &valid);
 
 QString backupOf(const QString &path);

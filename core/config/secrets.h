@@ -13,44 +13,44 @@
 
 namespace Core
 {
-// Whose secret it is. A BMC's machine is the node it belongs to, its user "bmc:", which no login is
-// called.
+// Identifies a secret. For a BMC, the machine is its node and the user is "bmc:", which is not a
+// valid login.
 struct SecretKey {
     QString cluster;
     QString machine;
     QString user;
-    QString text() const; // "cluster/machine/user", unambiguous whatever the parts hold
+    QString text() const; // "cluster/machine/user", unambiguous for any parts
     friend bool operator==(const SecretKey &, const SecretKey &) = default;
 };
 
-// Where secrets are remembered between two runs. Errors: Storage when there is no such place, and
-// then the product asks each time; Refused when the person or the system declined; Timeout. Exactly
-// one result per call. Main thread.
+// Stores secrets between runs. Errors: Storage if no store is available, in which case the user is
+// prompted each time; Refused if the user or the system declined; Timeout. Exactly one result per
+// call. Main thread.
 class SecretStore
 {
 public:
     virtual ~SecretStore() = default;
-    // No value: nothing is remembered for the key.
+    // No value: nothing is stored for the key.
     virtual QFuture<Expected<std::optional<QString>>> read(const SecretKey &key) = 0;
     virtual QFuture<Expected<void>> write(const SecretKey &key, const QString &secret) = 0;
-    virtual QFuture<Expected<void>> remove(const SecretKey &key) = 0; // also when it was not there
+    virtual QFuture<Expected<void>> remove(const SecretKey &key) = 0; // succeeds if it is absent
 };
 
-// The system's keychain (Secret Service, KWallet, Windows Credential Manager) under the service
-// "binome"; never a file in its place. Asked in a thread of its own: reaching the session bus
-// blocks, for ever if the bus hangs.
+// The system keychain (Secret Service, KWallet, Windows Credential Manager), under the service
+// "binome". Never falls back to a file. It is accessed from a separate thread, because connecting
+// to the session bus blocks, indefinitely if the bus hangs.
 class KeychainStore final : public SecretStore
 {
 public:
-    // patience: until a keychain that was asked is given up, so that nobody waits for one that
-    // hangs. A person may be unlocking it meanwhile: then the answer is late and the product asks.
+    // `patience`: the timeout for a keychain request, in case the keychain hangs. If the user is
+    // still unlocking it by then, Binôme prompts for the secret instead.
     explicit KeychainStore(std::chrono::milliseconds patience = std::chrono::seconds(2));
     QFuture<Expected<std::optional<QString>>> read(const SecretKey &key) override;
     QFuture<Expected<void>> write(const SecretKey &key, const QString &secret) override;
     QFuture<Expected<void>> remove(const SecretKey &key) override;
 
 private:
-    // `result` is asked unless the job failed.
+    // `result` is called unless the job failed.
     template <typename T, typename Job>
     QFuture<Expected<T>> run(const SecretKey &key, std::function<void(Job &)> prepare,
                              std::function<Expected<T>(const Job &)> result);

@@ -36,8 +36,8 @@ Error errorOf(const QKeychain::Job &job)
     return {ErrorKind::Storage, Message::tr("The keychain returned an error."), job.errorString()};
 }
 
-// The keychains of Linux desktops live on the session bus. Without one, the library would start one
-// or wait for it.
+// Linux desktop keychains need the session bus. Without it, the library would start a bus or wait
+// for one.
 bool canHaveKeychain()
 {
     if (qEnvironmentVariableIsSet("DBUS_SESSION_BUS_ADDRESS"))
@@ -46,9 +46,8 @@ bool canHaveKeychain()
     return !runtime.isEmpty() && QFileInfo::exists(runtime + QStringLiteral("/bus"));
 }
 
-// All jobs run in one thread, since the library queues them in an object that stays where it was
-// first used. It is never waited for: a thread that hangs in the bus is left to the end of the
-// process.
+// All jobs run in one thread, because the library queues them in an object bound to the thread that
+// first used it. The thread is never joined: if it hangs on the bus, it ends with the process.
 QObject *startKeychainThread()
 {
     auto *thread = new QThread;
@@ -70,7 +69,7 @@ template <typename T, typename Job>
 QFuture<Expected<T>> KeychainStore::run(const SecretKey &key, std::function<void(Job &)> prepare,
                                         std::function<Expected<T>(const Job &)> result)
 {
-    // From whichever comes first: the keychain's thread or the time-out.
+    // Set by the keychain thread or by the timeout, whichever comes first.
     const auto once = std::make_shared<Answer<T>>();
     QFuture<Expected<T>> future = once->future();
     if (!canHaveKeychain()) {
@@ -86,7 +85,7 @@ QFuture<Expected<T>> KeychainStore::run(const SecretKey &key, std::function<void
         job->setInsecureFallback(false);
         prepare(*job);
         QObject::connect(job, &QKeychain::Job::finished, job, [once, job, result] {
-            const QKeychain::Error error = job->error(); // that nothing was kept is none
+            const QKeychain::Error error = job->error(); // a missing entry is not an error
             const bool done = error == QKeychain::NoError || error == QKeychain::EntryNotFound;
             once->give(done ? result(*job) : tl::unexpected(errorOf(*job)));
         });

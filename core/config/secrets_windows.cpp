@@ -7,11 +7,11 @@
 #include <memory>
 #include <windows.h>
 
-#include <wincred.h> // after the other
+#include <wincred.h> // must follow windows.h
 
-// Windows' own store of credentials, where a person finds them again: Control Panel, Credential
-// Manager, Windows credentials, "binome/CLUSTER/MACHINE/USER". It needs no unlocking, but is asked
-// outside the main thread all the same: it answers from another process.
+// The Windows credential store. Users find the entries under Control Panel, Credential Manager,
+// Windows credentials, "binome/CLUSTER/MACHINE/USER". It needs no unlocking, but it runs in another
+// process, so it is still accessed outside the main thread.
 namespace Core
 {
 namespace
@@ -53,7 +53,7 @@ Expected<Secret> readCredential(const std::wstring &name)
                                      qsizetype(found->CredentialBlobSize / sizeof(char16_t))));
 }
 
-// UTF-16, as Windows' own tools write it; at most 2560 bytes (wincred.h), more is refused there.
+// UTF-16, as Windows' own tools write it. Windows refuses more than 2560 bytes (wincred.h).
 Expected<void> writeCredential(std::wstring name, std::wstring user, QString secret)
 {
     CREDENTIALW credential{};

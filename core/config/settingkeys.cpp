@@ -9,7 +9,7 @@ namespace Core
 const QList<SettingRow> &settingRows()
 {
     using enum SettingKey;
-    static const QJsonValue noText(QLatin1String("")); // a text all the same, unlike QString()
+    static const QJsonValue noText(QLatin1String("")); // empty, but not null like QString()
     static const QList<SettingRow> rows{
         {.key = Language,
          .name = "language",
@@ -43,7 +43,7 @@ const QList<SettingRow> &settingRows()
     return rows;
 }
 
-// Rows stand in the order of the keys; the unit test says so.
+// The rows are in the order of the keys, which a unit test checks.
 const SettingRow &settingRow(SettingKey key)
 {
     return settingRows().at(qsizetype(key));

@@ -22,7 +22,7 @@ QString nameOf(const SettingRow &row)
     return QString::fromLatin1(row.name);
 }
 
-// The value if it can be one of this row's, else the default.
+// The value if it is valid for this setting, else the default.
 QJsonValue possible(const SettingRow &row, const QJsonValue &value)
 {
     if (!row.words.isEmpty()) {
@@ -36,7 +36,7 @@ QJsonValue possible(const SettingRow &row, const QJsonValue &value)
     return value;
 }
 
-// `theirs` with what became of `before` in `ours`, and nothing else of it.
+// Three-way merge: applies the changes from `before` to `ours` onto `theirs`.
 QJsonObject merged(const QJsonObject &before, const QJsonObject &ours, QJsonObject theirs)
 {
     for (const QString &key : before.keys() + ours.keys()) {
@@ -123,7 +123,7 @@ Expected<void> Settings::written()
         return tl::unexpected(*now.trouble);
     if (Expected<void> aside = putAside(now); !aside)
         return aside;
-    const QJsonObject &theirs = now.values.isEmpty() ? m_shared : now.values; // gone, or damaged
+    const QJsonObject &theirs = now.values.isEmpty() ? m_shared : now.values; // missing or damaged
     Expected<void> done
         = replaceFile(m_path, settingsJson(merged(m_shared, m_file.values, theirs)), isSettings);
     if (done)

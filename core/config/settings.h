@@ -12,21 +12,20 @@
 
 namespace Core
 {
-// The preferences, in one JSON file that survives a crash while it is written: a damaged file falls
-// back to the one before, and then to the defaults. What another release wrote there is kept; the
-// file of an older one is put aside before it is written over, that of a newer one is not written
-// at all. A value that is no longer possible reads as its default, a number out of range as the
-// nearest possible one. Another workstation may write the same file: what it changed meanwhile
-// stays, and is read at the next start. Main thread.
+// The preferences, in one JSON file that survives a crash during a write. A damaged file falls back
+// to the previous version, then to the defaults. Keys of other releases are kept. An older
+// release's file is backed up before it is overwritten; a newer release's file is never written. An
+// invalid value reads as its default, and a number out of range is clamped. Changes that another
+// workstation makes to the same file are preserved, and read at the next start. Main thread.
 class Settings : public QObject
 {
     Q_OBJECT
 public:
-    // path: settingsPath(), or a test's own. Nothing is written before something changes.
+    // `path`: settingsPath(), or a test's file. Nothing is written until a value changes.
     explicit Settings(QString path);
-    ~Settings() override; // writes what is not yet written
+    ~Settings() override; // saves pending changes
 
-    // profile: for the rows that have a value for each cluster; left out for the others.
+    // `profile` is only for the settings that have one value per cluster.
     template <SettingKey key> SettingType<key> value(const QString &profile = {}) const
     {
         return typed<SettingType<key>>(read(key, profile));
@@ -37,10 +36,10 @@ public:
     }
     void forgetProfile(const QString &profile); // when its cluster is removed
 
-    Expected<void> save(); // now; also done by itself a second after a change
-    // What a person must know of the file that was read; none: all is well.
+    Expected<void> save(); // saves now; also happens automatically a second after a change
+    // A problem with the loaded file that the user must be shown, if any.
     const std::optional<Error> &trouble() const { return m_file.trouble; }
-    bool restored() const { return m_file.restored; } // damaged: read from the one before
+    bool restored() const { return m_file.restored; } // the file was damaged; .bak was read
 
 signals:
     void changed(Core::SettingKey key, const QString &profile);
@@ -69,7 +68,7 @@ private:
         else
             return QJsonValue(value);
     }
-    // Enumerations come as the index of their word.
+    // An enumeration value is passed as the index of its name.
     QJsonValue read(SettingKey key, const QString &profile) const;
     void write(SettingKey key, const QString &profile, const QJsonValue &value);
     QJsonObject valuesOf(const SettingRow &row, const QString &profile) const;
@@ -77,9 +76,9 @@ private:
 
     const QString m_path;
     SettingsContent m_file;
-    QJsonObject m_shared; // of these, what the file was given already: only the rest is written
+    QJsonObject m_shared; // the values last read or saved; only changes to them are written
     QTimer m_saving{this};
 };
 
-QString settingsPath(); // the product's own settings file
+QString settingsPath(); // Binôme's default settings file
 } // namespace Core

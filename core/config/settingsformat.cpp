@@ -20,7 +20,7 @@ std::optional<QJsonObject> settingsFrom(const QByteArray &json)
     return document.isObject() ? std::optional(document.object()) : std::nullopt;
 }
 
-// What is in a file that reads as JSON, in the form of this release.
+// Takes the values of a valid JSON file, in this release's format.
 void take(SettingsContent &content, const QJsonObject &values, const QString &path)
 {
     content.values = values;
@@ -68,7 +68,7 @@ SettingsContent readSettings(const QString &path)
     if (!QFile::exists(path))
         return content; // the first start
     const Expected<QByteArray> json = readSmallFile(path);
-    if (!json) { // somebody's file, whatever is in it
+    if (!json) { // never overwrite an unreadable file
         content.trouble = json.error();
         content.mayWrite = false;
         return content;
@@ -77,7 +77,7 @@ SettingsContent readSettings(const QString &path)
     if (!values)
         return readDamaged(*json, path);
     take(content, *values, path);
-    // Rows of version 0 have the same names and values as those of 1: only the version changes.
+    // Versions 0 and 1 have the same keys and values; only the version number changes.
     if (!values->contains(versionKey)) {
         content.kept = *json;
         content.keptAs = path + QStringLiteral(".v0");
@@ -89,7 +89,7 @@ Expected<void> putAside(SettingsContent &content)
 {
     if (content.kept.isEmpty())
         return {};
-    const auto never = [](const QByteArray &) { return false; }; // no .bak of a copy
+    const auto never = [](const QByteArray &) { return false; }; // a backup needs no .bak
     Expected<void> done = replaceFile(content.keptAs, content.kept, never);
     if (done)
         content.kept.clear();

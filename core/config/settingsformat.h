@@ -8,22 +8,22 @@
 
 namespace Core
 {
-// The form of the settings file: {"formatVersion":1, ...}. Files of version 0.0.x carried no
-// version: they read as 0. What this release may not write over is never written over.
+// The format of the settings file: {"formatVersion":1, ...}. Files of releases 0.0.x have no
+// version and count as 0. A file that this release must not overwrite is never written.
 constexpr int settingsFormat = 1;
 
 struct SettingsContent {
-    QJsonObject values; // in the form of this release
-    // A sentence for the person: damaged (ParseFailed), of a newer release (Refused) or unreadable
-    // (Storage).
+    QJsonObject values; // in this release's format
+    // A message for the user: the file is damaged (ParseFailed), from a newer release (Refused) or
+    // unreadable (Storage).
     std::optional<Error> trouble;
     bool mayWrite = true;
-    bool restored = false; // damaged: read from the file before
-    QByteArray kept; // bytes to be put aside as `keptAs` before the first writing; empty: none
+    bool restored = false; // the file was damaged, so its backup was read
+    QByteArray kept; // content to back up as `keptAs` before the first write; empty: none
     QString keptAs;
 };
-SettingsContent readSettings(const QString &path); // an absent file is an empty one
-Expected<void> putAside(SettingsContent &content); // once; Storage when it cannot be written
-bool isSettings(const QByteArray &content); // whether it may push out the file before
-QByteArray settingsJson(QJsonObject values); // with its version
+SettingsContent readSettings(const QString &path); // a missing file counts as empty
+Expected<void> putAside(SettingsContent &content); // writes that backup once; may fail with Storage
+bool isSettings(const QByteArray &content); // whether it is valid enough to become the .bak
+QByteArray settingsJson(QJsonObject values); // adds the format version
 } // namespace Core

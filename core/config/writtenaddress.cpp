@@ -6,7 +6,7 @@ namespace Core
 {
 namespace
 {
-// Cuts ":PORT" off; the colons of an IPv6 address without brackets are its own.
+// Removes and returns ":PORT". An IPv6 address without brackets has no port.
 std::optional<int> takenPort(QString &host)
 {
     const qsizetype bracket = host.indexOf(u']');

@@ -8,10 +8,10 @@
 
 namespace Core
 {
-// Where to log in, as a person writes or pastes it: "root@gate:2222", "[fe80::1]:22", "ssh gate",
-// "ssh://root@gate:2222", or the address of a Proxmox page, whose port is none of SSH's.
+// A login address as the user types or pastes it: "root@gate:2222", "[fe80::1]:22", "ssh gate",
+// "ssh://root@gate:2222", or the URL of a Proxmox page, whose port is not the SSH port.
 struct WrittenAddress {
-    QString user; // empty: none was written
+    QString user; // empty: not given
     QString host;
     std::optional<int> port;
 };

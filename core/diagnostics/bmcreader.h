@@ -11,17 +11,17 @@ namespace Core
 {
 struct SensorLine {
     SensorRecord sensor;
-    SensorReading reading; // Unknown: it gives none now
+    SensorReading reading; // Unknown: no reading is available
     friend bool operator==(const SensorLine &, const SensorLine &) = default;
 };
 
-// What a BMC tells of the machine's hardware, read once.
+// One reading of the hardware information that a BMC reports.
 struct BmcReport {
-    QList<SensorLine> sensors; // as the repository has them
+    QList<SensorLine> sensors; // in the order of the SDR repository
     QList<SelRecord> events; // the newest first
-    int eventsStored = 0; // in the BMC; it may be more than were read
+    int eventsStored = 0; // in the BMC; may exceed the number read
     QHash<quint8, QString> names; // of sensors, by number
-    std::optional<Error> trouble; // why it ends early
+    std::optional<Error> trouble; // why the report is incomplete
     QString identity = {}; // manufacturer, model and serial number; empty: not reported
     friend bool operator==(const BmcReport &, const BmcReport &) = default;
 };

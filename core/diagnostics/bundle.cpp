@@ -82,7 +82,7 @@ QByteArray journalText(const Expected<QList<JournalEntry>> &journal)
     return text;
 }
 
-// Cleans and names what goes in.
+// Redacts the files that are added and gives them unique names.
 class Folder
 {
 public:
@@ -92,7 +92,7 @@ public:
     {
         const QString stem = folder + fileNameOf(QString::fromUtf8(m_redactor(name.toUtf8())));
         QString whole = stem + suffix;
-        for (int i = 2; m_names.contains(whole.toLower()); ++i) // some systems look at no case
+        for (int i = 2; m_names.contains(whole.toLower()); ++i) // some file systems ignore case
             whole = stem + u'-' + QString::number(i) + suffix;
         m_names << whole.toLower();
         m_files << ArchiveFile{QStringLiteral("binome-bundle/") + whole, m_redactor(bytes)};

@@ -20,28 +20,27 @@ struct BundledEvent {
     Event event;
 };
 
-// Everything that helps somebody else to understand what happened to a cluster.
+// The data that a support engineer needs to understand what happened to a cluster.
 struct Bundle {
     QDateTime at; // UTC
     QByteArray versions;
     QByteArray profile; // JSON; holds no secret
-    QByteArray snapshot; // a recording of that moment, without secrets: nothing is taken out of it
-    // The last output of each question, by the probe's name, with a line about its exit status
-    // where that was not 0.
+    QByteArray snapshot; // a recording of that moment; already redacted, so it is stored as is
+    // The last output of each probe, by probe name, with a line for its exit status if that was not
+    // 0.
     QList<BundledText> outputs;
-    // cluster.conf as it lies on the nodes, passwords included: "committed", "local", "pending".
+    // cluster.conf as stored on the nodes, passwords included: "committed", "local", "pending".
     QList<BundledText> confs;
     QList<BundledEvent> events;
     Expected<QList<JournalEntry>> journal;
     QByteArrayList programLog;
-    QByteArrayList secrets; // every one that is known, to be taken out everywhere
+    QByteArrayList secrets; // all known secrets, to be removed from every text
 };
 
-// The files of the archive, in one folder. Secrets are taken out of every text, names of files are
-// harmless whatever a machine is called, and no two are alike. Texts are English: they are for
-// whoever helps. Pure; any thread.
+// The files of the archive, in one folder. All texts are redacted. File names are safe and unique,
+// whatever the machine names are. Texts are in English, for support. Pure; any thread.
 QList<ArchiveFile> bundleFiles(const Bundle &bundle);
 
-// Those files as one .zip, written whole or not at all. Storage, Refused. Any thread.
+// Writes these files atomically as one .zip. Errors: Storage, Refused. Any thread.
 Expected<void> writeBundle(const Bundle &bundle, const QString &file);
 } // namespace Core

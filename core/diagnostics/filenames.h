@@ -6,8 +6,8 @@
 
 namespace Core
 {
-// A name that came from a machine as part of a file name that every system takes: ASCII letters,
-// digits, '-', '_' and '.' as they are, any other character as '_', never a leading dot, at most 64
-// characters, never empty. Two names may become one: it is for a person to read.
+// Makes a name from a machine safe for a file name on every system. Keeps ASCII letters, digits,
+// '-', '_' and '.', and replaces other characters with '_'. The result is never empty, has no
+// leading dot and at most 64 characters. It is meant to be readable, and may not be unique.
 QString fileNameOf(const QString &name);
 } // namespace Core

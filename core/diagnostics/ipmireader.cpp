@@ -26,7 +26,7 @@ constexpr int mostEntries = 4000;
 constexpr qsizetype mostKept = 1000;
 constexpr int mostReservations = 8;
 constexpr int headerSize = 5;
-constexpr int partSize = 16; // every BMC can send so much at once; many can not send a whole record
+constexpr int partSize = 16; // safe for every BMC; many cannot send a whole record
 
 quint16 get16(const QByteArray &bytes, qsizetype at)
 {
@@ -54,7 +54,7 @@ void IpmiReader::start()
     reserve();
 }
 
-// An answer that never came ends it; one that says no is the handler's matter.
+// A missing response ends the read. An error response is passed to the handler.
 void IpmiReader::ask(quint8 function, quint8 command, const QByteArray &data, Handler handler)
 {
     whenDone(m_query(function, command, data), this,
@@ -65,11 +65,11 @@ void IpmiReader::ask(quint8 function, quint8 command, const QByteArray &data, Ha
              });
 }
 
-// ---- the sensors' records
+// ---- Sensor records
 
 void IpmiReader::reserve()
 {
-    if (++m_reservations > mostReservations) // somebody else writes all the time
+    if (++m_reservations > mostReservations) // another client keeps writing
         return askReading();
     ask(storageFunction, reserveRepository, {}, &IpmiReader::onReserved);
 }
@@ -77,7 +77,7 @@ void IpmiReader::reserve()
 void IpmiReader::onReserved(const QByteArray &answer)
 {
     if (!isGood(answer, 3))
-        return askLog(); // it keeps no records of sensors
+        return askLog(); // the BMC has no sensor records
     m_reservation = get16(answer, 1);
     m_parts.clear();
     askPart();
@@ -135,12 +135,12 @@ void IpmiReader::nextRecord()
     askPart();
 }
 
-// ---- what they read
+// ---- Sensor readings
 
 void IpmiReader::askReading()
 {
     while (m_sensor < m_report.sensors.size() && m_report.sensors[m_sensor].sensor.lun != 0)
-        ++m_sensor; // behind another unit of the BMC: it stays unknown
+        ++m_sensor; // on another controller, so it stays unknown
     if (m_sensor >= m_report.sensors.size())
         return askLog();
     ask(sensorFunction, getReading, QByteArray(1, char(m_report.sensors[m_sensor].sensor.number)),
@@ -159,7 +159,7 @@ void IpmiReader::onReading(const QByteArray &answer)
     askReading();
 }
 
-// ---- the event log
+// ---- Event log
 
 void IpmiReader::askLog()
 {
@@ -169,10 +169,10 @@ void IpmiReader::askLog()
 void IpmiReader::onLog(const QByteArray &answer)
 {
     if (!isGood(answer, 4))
-        return finish(); // it keeps no log
+        return finish(); // the BMC has no event log
     m_something = true;
     m_report.eventsStored = get16(answer, 2);
-    m_next = 0; // the first
+    m_next = 0; // the first entry
     if (m_report.eventsStored == 0)
         return finish();
     askEntry();
@@ -181,8 +181,8 @@ void IpmiReader::onLog(const QByteArray &answer)
 void IpmiReader::askEntry()
 {
     QByteArray data = put16(0) + put16(m_next);
-    data += '\0'; // from its beginning
-    data += '\xff'; // to its end
+    data += '\0'; // offset 0
+    data += '\xff'; // the whole record
     ask(storageFunction, getEntry, data, &IpmiReader::onEntry);
 }
 

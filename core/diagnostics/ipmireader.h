@@ -11,12 +11,12 @@
 
 namespace Core
 {
-// One command that reads: network function, command, data; the answer begins with its completion
-// code.
+// Sends a read-only command: network function, command, data. The response starts with its
+// completion code.
 using BmcQuery = std::function<QFuture<Expected<QByteArray>>(quint8, quint8, const QByteArray &)>;
 
-// Reads sensors and event log over IPMI. At most 512 records, and of the log 4000 entries of which
-// the newest 1000 are kept: a BMC that counts in circles comes to an end.
+// Reads the sensors and the event log over IPMI. Reads at most 512 sensor records and 4000 log
+// entries, of which it keeps the newest 1000, so it also ends if the BMC's record ids form a loop.
 class IpmiReader final : public BmcReader
 {
 public:
@@ -45,11 +45,11 @@ private:
     BmcReport m_report;
     quint16 m_reservation = 0;
     int m_reservations = 0;
-    quint16 m_record = 0; // the one that is read
+    quint16 m_record = 0; // the record being read
     quint16 m_next = 0;
-    QByteArray m_parts; // of it
+    QByteArray m_parts; // the parts of it read so far
     QSet<quint16> m_seen;
-    qsizetype m_sensor = 0; // the one whose reading is asked for
+    qsizetype m_sensor = 0; // the sensor being queried
     int m_entries = 0;
     QSet<quint16> m_seenEntries;
     bool m_something = false;

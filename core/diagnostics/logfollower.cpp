@@ -36,7 +36,7 @@ void LogFollower::take(const QByteArray &bytes)
 {
     m_waiting += bytes;
     const qsizetype tooMany = m_waiting.size() - mostWaiting;
-    if (tooMany > 0) { // up to the end of a line, or the rest of one would pass for a whole
+    if (tooMany > 0) { // cut at a line end, so that no partial line looks complete
         const qsizetype lineEnd = m_waiting.indexOf('\n', tooMany);
         const qsizetype cut = lineEnd < 0 ? tooMany : lineEnd + 1;
         m_leftOut += cut;
@@ -49,7 +49,7 @@ void LogFollower::take(const QByteArray &bytes)
 void LogFollower::hand()
 {
     if (m_leftOut > 0) {
-        m_lines.rest(); // its end is among what was left out
+        m_lines.rest(); // drop the partial line, whose end was skipped
         emit leftOut(std::exchange(m_leftOut, 0));
     }
     const QStringList lines = m_lines.taken(std::exchange(m_waiting, {}));

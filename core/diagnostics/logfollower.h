@@ -9,24 +9,24 @@
 
 namespace Core
 {
-// A log of one machine while somebody looks: one remote process, ended with this object. Main
-// thread. Lines come at most twenty times a second, however fast they are written; of a flood the
-// newest MiB between two arrivals is kept. ended() comes exactly once and nothing after it.
+// Follows a log of one machine with one remote process, which ends with this object. Main thread.
+// Lines are delivered at most 20 times a second, and only the newest MiB is kept between two
+// deliveries. ended() is emitted exactly once, as the last signal.
 class LogFollower : public QObject
 {
     Q_OBJECT
 public:
-    // The stream of followCommand(), just started.
+    // `stream` is a newly started followCommand().
     LogFollower(std::unique_ptr<Stream> stream, NodeName machine, const Redactor &redactor);
-    // Nothing can be asked: ended() tells why, later than the return.
+    // A follower that cannot start. ended() reports the error after the constructor returns.
     explicit LogFollower(const Error &error);
     ~LogFollower() override;
 
 signals:
-    void arrived(const QStringList &lines); // clean, without secrets
-    void leftOut(qint64 bytes); // before the lines that arrive next
-    // Why there is no more: the link, or the tool's own words as detail. CommandFailed: it ended by
-    // itself.
+    void arrived(const QStringList &lines); // sanitized and redacted
+    void leftOut(qint64 bytes); // dropped before the next lines
+    // The error is that of the connection, or has the tool's stderr as its detail. CommandFailed:
+    // the tool exited by itself.
     void ended(const Core::Error &why);
 
 private:
@@ -40,7 +40,7 @@ private:
     LogLines m_lines;
     QByteArray m_waiting;
     qint64 m_leftOut = 0;
-    QByteArray m_complaint; // of the tool, its end
+    QByteArray m_complaint; // the end of the tool's stderr
     QTimer m_pace;
 };
 } // namespace Core

@@ -7,7 +7,7 @@ namespace Core
 namespace
 {
 constexpr qsizetype longest = 4096; // bytes
-// More is held than is shown, so that a secret at the cut is still found as a whole.
+// Buffers more than is shown, so that a secret that spans the cut is still recognized.
 constexpr qsizetype held = 2 * longest;
 
 bool turnsDirection(QChar c)
@@ -43,7 +43,7 @@ void dropHalfCharacter(QByteArray &bytes)
         bytes.truncate(at - 1);
 }
 
-bool isHeading(QByteArrayView line) // of tail, between files
+bool isHeading(QByteArrayView line) // printed by tail between files
 {
     return line.startsWith("==> ") && line.endsWith(" <==");
 }

@@ -8,17 +8,17 @@
 
 namespace Core
 {
-// Bytes of `tail -F` or dmesg, cut anywhere, to lines that can be shown. A line is kept to its
-// first 4 KiB, then "… +N" tells how many bytes are missing. What is no UTF-8, control characters
-// and those that turn the direction of writing become U+FFFD, so that a log can neither move the
-// cursor nor hide a word; a tab stays. Empty lines and the headings of tail (`==> file <==`) are
-// left out. Secrets are taken out before a line is made. Never more memory than one line.
+// Splits arbitrary chunks of `tail -F` or dmesg output into displayable lines. A line is cut at 4
+// KiB, followed by "… +N" for the missing bytes. Invalid UTF-8, control characters other than tab,
+// and bidirectional controls become U+FFFD, so a log cannot move the cursor or hide text. Empty
+// lines and tail's headings (`==> file <==`) are dropped. Secrets are redacted before a line is
+// built. Buffers at most one line.
 class LogLines
 {
 public:
     explicit LogLines(Redactor redactor = {}) : m_redactor(std::move(redactor)) { }
-    QStringList taken(QByteArrayView bytes); // the lines that are complete now
-    QStringList rest(); // at the end: a last line without its line break
+    QStringList taken(QByteArrayView bytes); // returns the completed lines
+    QStringList rest(); // call at the end: returns an unterminated last line
 
 private:
     void keep(QByteArrayView bytes);

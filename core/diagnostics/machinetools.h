@@ -14,8 +14,8 @@
 
 namespace Core
 {
-// What a person has at hand of the machines of a live cluster, beside the facts that are collected.
-// Asks only when it is wanted. Main thread; it outlives whoever uses it.
+// On-demand tools for the machines of a live cluster, in addition to the regular probes. Main
+// thread; outlives its users.
 class MachineTools
 {
 public:
@@ -24,17 +24,17 @@ public:
     virtual std::unique_ptr<LogFollower> follow(const NodeName &machine, NodeLog log) = 0;
     // Reads the log of a Proxmox VE task from the node that ran it.
     virtual QFuture<Expected<TaskLog>> taskLog(const NodeName &node, const QString &upid) = 0;
-    // Of OpenSSH's client, to reach that machine as the session does, and to run that line there:
-    // see sshArguments().
+    // The OpenSSH arguments to reach the machine as the session does and run `command` there. See
+    // sshArguments().
     virtual Expected<QStringList> terminal(const NodeName &machine,
                                            const QString &command = {}) const = 0;
-    // Never null; qm runs on that node from when a viewer connects until it leaves.
+    // Never null. qm runs on the node for as long as a viewer is connected.
     virtual std::unique_ptr<GuestConsole> guestConsole(int guest, const NodeName &node) = 0;
-    // Never null; asks over the session that this workstation has with the BMC of the node anyway.
+    // Never null. Reuses this workstation's existing session with the node's BMC.
     virtual std::unique_ptr<BmcReader> bmcReader(const NodeName &node) = 0;
     // The node's BMC in the profile, as ipmitool would address it. corosync.conf lists no BMCs.
     virtual std::optional<FenceDevice> profileBmc(const NodeName &node) const = 0;
-    // A diagnostic bundle of the cluster: see bundle.h. Storage, Refused.
+    // Saves a diagnostic bundle of the cluster; see bundle.h. Errors: Storage, Refused.
     virtual QFuture<Expected<void>> saveBundle(const QString &file) = 0;
 };
 } // namespace Core

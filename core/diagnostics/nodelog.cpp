@@ -22,8 +22,8 @@ elif [ -z "$r" ] && [ -n "$(journalctl -q -k -n 1 2>/dev/null)" ]; then
 elif dmesg --help 2>&1 | grep -q -e --follow; then set -- dmesg --follow
 else set -- dmesg; fi
 )sh";
-// A console that vanishes closes the input, which `tail` alone would never notice on a quiet log;
-// `read` is the shell's own, so that the watcher has no child to be left behind.
+// If the console disappears, standard input closes, which `tail` would never notice on a quiet log.
+// `read` is a shell builtin, so the subshell that waits for this leaves no child behind.
 constexpr auto untilInputEnds = R"(exec 3<&0
 "$@" 3<&- </dev/null & p=$!
 { while read -r x; do :; done <&3; kill $p; } >/dev/null 2>&1 & w=$!

@@ -17,7 +17,7 @@ namespace
 constexpr size_t mostLines = 2000;
 constexpr qsizetype longestMessage = 4096;
 
-// Qt hands its messages to a plain function: what that fills can only stand here.
+// Qt's message handler is a plain function, so its state has to be global.
 struct Kept {
     std::mutex mutex;
     std::deque<QByteArray> lines;
@@ -47,7 +47,7 @@ void keep(QtMsgType type, const QMessageLogContext &context, const QString &text
     if (before)
         before(type, context, text);
     if (type == QtFatalMsg)
-        std::abort(); // on Windows Qt would end the program past whoever writes a report of it
+        std::abort(); // on Windows, Qt would exit without running the crash handler
 }
 } // namespace
 

@@ -6,11 +6,11 @@
 
 namespace Core
 {
-// From now on the newest 2000 lines that the program notes are also kept in memory, without what
-// looks like a secret; where they went before, they still go. Once, from the main thread.
+// Starts keeping the last 2000 log lines in memory, with likely secrets redacted. The previous
+// message handler still receives them. Call it once, from the main thread.
 void keepProgramLog();
 QByteArrayList programLog(); // the oldest first; any thread
-// For a program that dies: allocates nothing and waits for nobody. False: the log was just being
-// written to, and is not told.
+// For crash handlers: never allocates or blocks. Returns false, without passing any line, if the
+// log is being written.
 bool passProgramLog(void (*take)(const char *line, size_t size));
 } // namespace Core

@@ -37,7 +37,7 @@ Redactor::Redactor(QByteArrayList secrets)
     m_secrets.erase(std::unique(m_secrets.begin(), m_secrets.end()), m_secrets.end());
 }
 
-// The known ones first: a pattern may stop in the middle of one.
+// Known secrets are removed first, because a pattern may match only part of one.
 QByteArray Redactor::operator()(const QByteArray &text) const
 {
     QByteArray clean = text;

@@ -6,21 +6,21 @@
 
 namespace Core
 {
-// Takes secrets out of text that leaves the window or the workstation: what looks like one
-// (redacted() of core/base/log), and every one that is known, wherever it stands. Any thread.
+// Removes secrets from text that leaves the window or the workstation: text that matches a pattern
+// (redacted() in core/base/log), and every occurrence of a known secret. Any thread.
 class Redactor
 {
 public:
     Redactor() = default;
-    // Those of fewer than three bytes are left to redacted(): they are parts of everything.
+    // Secrets shorter than three bytes would match everywhere, so they are left to redacted().
     explicit Redactor(QByteArrayList secrets);
     QByteArray operator()(const QByteArray &text) const;
 
 private:
-    QByteArrayList m_secrets; // the longest first, so that none is left in half
+    QByteArrayList m_secrets; // longest first, so that none is only partly removed
 };
 
-// The values of passwords and the like in texts of cluster.conf, each as it is written there and as
-// it reads (`&amp;` is one character). Texts that are not well-formed serve too.
+// The passwords and other secret values in cluster.conf texts, both as written and with entities
+// such as `&amp;` decoded. The texts need not be well-formed.
 QByteArrayList secretsIn(const QByteArrayList &clusterConfs);
 } // namespace Core

@@ -46,8 +46,7 @@ double raw(SensorFormula::Format format, quint8 byte)
     return negative ? -double(quint8(~byte)) : byte;
 }
 
-// Table 43-1, byte 24. What is beyond differs by the reading: the BMC would have to be asked for
-// each.
+// Table 43-1, byte 24. Higher codes depend on the reading, and would need a BMC query for each.
 constexpr double (*linearizations[])(double) = {[](double x) { return x; },
                                                 [](double x) { return std::log(x); },
                                                 [](double x) { return std::log10(x); },
@@ -61,7 +60,7 @@ constexpr double (*linearizations[])(double) = {[](double x) { return x; },
                                                 [](double x) { return std::sqrt(x); },
                                                 [](double x) { return std::cbrt(x); }};
 
-// Six bits a character, from 20h on, the first in the low bits (43.15).
+// Six bits per character, starting at 20h, with the first character in the low bits (43.15).
 QByteArray packedText(QByteArrayView bytes)
 {
     QByteArray text;
@@ -90,7 +89,7 @@ QByteArray bcdText(QByteArrayView bytes)
 
 SensorHealth healthOfThresholds(quint8 state)
 {
-    if (state & 0x36) // beyond a critical or an unrecoverable one
+    if (state & 0x36) // past a critical or non-recoverable threshold
         return SensorHealth::Critical;
     return state & 0x09 ? SensorHealth::Warning : SensorHealth::Ok;
 }
@@ -115,7 +114,7 @@ QString sensorName(QByteArrayView typeLengthAndText)
         text = QString::fromLatin1(bcdText(bytes));
     else if (kind >> 6 == 2)
         text = QString::fromLatin1(packedText(bytes));
-    else // 8-bit ASCII and Latin-1; "Unicode" is the same in what BMCs write
+    else // 8-bit ASCII and Latin-1; BMCs write "Unicode" the same way
         text = QString::fromLatin1(bytes);
     for (QChar &c : text) {
         if (c.category() == QChar::Other_Control)
@@ -191,7 +190,7 @@ Expected<SelRecord> selRecord(QByteArrayView record)
     entry.id = quint16(byteAt(record, 0) | byteAt(record, 1) << 8);
     const quint8 kind = byteAt(record, 2);
     entry.oem = kind != 0x02;
-    if (kind >= 0xe0) { // of the maker, without a time
+    if (kind >= 0xe0) { // OEM record without a timestamp
         entry.data = record.sliced(3).toByteArray();
         return entry;
     }
@@ -200,7 +199,7 @@ Expected<SelRecord> selRecord(QByteArrayView record)
         at = at << 8 | byteAt(record, 3 + i);
     if (at != 0xffff'ffff)
         entry.at = at;
-    entry.sinceStart = at <= 0x2000'0000; // 37.1
+    entry.sinceStart = at <= 0x2000'0000; // section 37.1
     if (entry.oem) {
         entry.data = record.sliced(10).toByteArray();
         return entry;

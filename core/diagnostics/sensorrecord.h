@@ -8,11 +8,11 @@
 
 #include <optional>
 
-// What a BMC knows of its sensors and what they read (IPMI 2.0, sections 35.14, 36.3, 43.1, 43.2
-// and tables 42-1 to 43-15). Pure: bytes in, value or error out.
+// The sensor records and readings of a BMC (IPMI 2.0, sections 35.14, 36.3, 43.1, 43.2 and tables
+// 42-1 to 43-15). Pure: bytes in, value or error out.
 namespace Core
 {
-// An answer that is none of these; `what`: "SDR".
+// The error for a malformed response. `what` names the expected data, such as "SDR".
 Error unreadable(const char *what, QByteArrayView bytes);
 
 // How the raw byte of an analog sensor becomes a number: y = L((m x + b 10^k1) 10^k2).
@@ -30,46 +30,46 @@ struct SensorRecord {
     quint8 number = 0;
     quint8 lun = 0;
     quint8 type = 0; // table 42-3: 01h temperature, 04h fan, 08h power supply
-    quint8 readingType = 0; // 01h: thresholds; 6Fh: states of its own type
+    quint8 readingType = 0; // 01h: thresholds; 6Fh: sensor-specific states
     quint8 unit = 0; // table 43-15: 1 °C, 4 V, 5 A, 6 W, 18 rpm
     bool percent = false;
-    std::optional<SensorFormula> formula; // none: it reads no number
-    QString name; // clean, may be empty
+    std::optional<SensorFormula> formula; // none: no numeric reading
+    QString name; // sanitized; may be empty
     friend bool operator==(const SensorRecord &, const SensorRecord &) = default;
 };
 
-// A whole SDR with its header of five bytes. None: a record of another kind, which is no sensor to
-// be read. ParseFailed: shorter than it says, or than its kind is.
+// Parses a whole SDR, including its five-byte header. None: the record is not a readable sensor.
+// ParseFailed: it is shorter than its stated length, or than its type requires.
 Expected<std::optional<SensorRecord>> sensorRecord(QByteArrayView record);
 
 enum class SensorHealth : quint8 { Unknown, Ok, Warning, Critical };
 struct SensorReading {
-    SensorHealth health = SensorHealth::Unknown; // Unknown: it gives no reading now
+    SensorHealth health = SensorHealth::Unknown; // Unknown: no reading is available
     std::optional<double> value; // in the record's unit
-    quint16 states = 0; // of a discrete sensor, a bit each
+    quint16 states = 0; // of a discrete sensor, one bit each
     friend bool operator==(const SensorReading &, const SensorReading &) = default;
 };
-// Data of an answer to Get Sensor Reading behind its completion code. ParseFailed: too short.
+// Parses a Get Sensor Reading response, without its completion code. ParseFailed: too short.
 Expected<SensorReading> sensorReading(const SensorRecord &sensor, QByteArrayView data);
 
-// None: not linear in a way this can compute, or not a finite number.
+// None: the linearization is unsupported, or the result is not finite.
 std::optional<double> convertedReading(const SensorFormula &formula, quint8 raw);
 
-// The text of a type/length byte and what follows it (43.15), without control characters.
+// Decodes a type/length byte and the text after it (43.15). Removes control characters.
 QString sensorName(QByteArrayView typeLengthAndText);
 
 struct SelRecord {
     quint16 id = 0;
-    // Seconds since 1970 by the BMC's own clock, in its own zone; none: it did not know the time.
+    // Seconds since 1970 by the BMC's clock, in its time zone; none: its clock was not set.
     std::optional<qint64> at;
     bool sinceStart = false; // then `at` counts from the start of the BMC
-    bool oem = false; // of the maker: only `data` is known
+    bool oem = false; // a vendor record: only `data` is known
     quint8 sensorType = 0;
     quint8 sensor = 0;
     quint8 eventType = 0;
-    bool ended = false; // the state went away again
+    bool ended = false; // the state was deasserted
     quint8 offset = 0; // which state, 0..15
-    QByteArray data; // the bytes of the event, 3; of an OEM record 6 or 13
+    QByteArray data; // 3 bytes of event data; 6 or 13 in an OEM record
     // A Redfish entry has only `at`, `ended` and these three. The texts are the BMC's own.
     QString source = {};
     QString text = {};

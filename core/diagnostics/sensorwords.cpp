@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/diagnostics/sensorwords.h"
 
-// The words for numbers of IPMI 2.0: tables 42-2, 42-3 and 43-15.
+// The texts for the codes of IPMI 2.0, tables 42-2, 42-3 and 43-15.
 namespace Core
 {
 namespace
@@ -61,7 +61,7 @@ constexpr Word supplyStates[] = {
     {6, QT_TRANSLATE_NOOP("Core", "configuration error")},
 };
 
-// Offsets of a threshold event, two a threshold: going low and going high.
+// The offsets of a threshold event, two per threshold: going low and going high.
 constexpr Word thresholdEvents[] = {
     {0, QT_TRANSLATE_NOOP("Core", "below the lower warning threshold")},
     {1, QT_TRANSLATE_NOOP("Core", "above the lower warning threshold again")},
@@ -160,6 +160,6 @@ SensorHealth healthOfStates(const SensorRecord &sensor, quint16 states)
     }
     if (sensor.type == fan && sensor.readingType == 0x03) // 0: deasserted, 1: predicted or failed
         return states & 0x02 ? SensorHealth::Critical : SensorHealth::Ok;
-    return SensorHealth::Unknown; // what its states mean is not ours to guess
+    return SensorHealth::Unknown; // the meaning of its states is unknown
 }
 } // namespace Core

@@ -8,16 +8,16 @@
 
 namespace Core
 {
-// Words for what a BMC tells; English sources, translated when shown.
+// Display texts for BMC sensors and events. They are in English, and translated when shown.
 Message sensorTypeWord(quint8 type);
 
-QString sensorUnitText(const SensorRecord &sensor); // "°C", "rpm"; empty: none that we name
-Message selMeaning(const SelRecord &record); // what happened
+QString sensorUnitText(const SensorRecord &sensor); // "°C", "rpm"; empty for an unsupported unit
+Message selMeaning(const SelRecord &record); // describes the event
 // For display, of an entry of either protocol. `names`: of the sensors, by number.
 QString eventSource(const SelRecord &record, const QHash<quint8, QString> &names);
 QString eventText(const SelRecord &record);
-// What the states of a discrete sensor say; empty: none is set.
+// Describes the active states of a discrete sensor; empty if none is set.
 QList<Message> stateWords(const SensorRecord &sensor, quint16 states);
-// A state of a power supply, of a fan or of a machine that needs somebody (table 42-3).
+// Whether a state of a power supply, a fan or the machine needs attention (table 42-3).
 SensorHealth healthOfStates(const SensorRecord &sensor, quint16 states);
 } // namespace Core

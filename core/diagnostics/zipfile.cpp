@@ -55,7 +55,7 @@ quint16 dosDate(const QDate &date)
     return quint16((year - 1980) << 9 | date.month() << 5 | date.day());
 }
 
-// What stands in front of a file and again in the directory at the end.
+// The fields shared by a file's local header and its central directory entry.
 QByteArray facts(const ArchiveFile &file, const QByteArray &packed, const QDateTime &at)
 {
     QByteArray out;

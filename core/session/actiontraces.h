@@ -9,14 +9,14 @@ namespace Core
 {
 class Journal;
 
-// What this console's own actions say of the picture: who switched a node off, and how far a guest
-// has moved. Main thread.
+// Adds the effects of this console's actions to the snapshot: who powered a node off, and the
+// progress of a migration. Main thread.
 class ActionTraces : public QObject
 {
     Q_OBJECT
 public:
     ActionTraces(const ActionRunner &actions, SnapshotStore &store, const Clock &clock);
-    // What the journal says of the power of machines that do not answer.
+    // Restores the power state of unreachable machines from the audit log.
     void recall(Journal &journal, const QString &cluster);
 
 private:

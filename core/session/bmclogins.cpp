@@ -14,7 +14,7 @@ namespace Core
 {
 namespace
 {
-// What the nodes had when one was last seen; a version that was only pending binds nobody.
+// The nodes' version when one was last seen. A version that was only pending never took effect.
 const ConfVersion *lastCommitted(const ConfVersions &versions)
 {
     return firstOf(versions, [](const ConfVersion &version) {
@@ -95,7 +95,7 @@ void BmcLogins::takePassword(const NodeName &node, FenceLogin login,
                              const Expected<std::optional<QString>> &known)
 {
     if (m_bmcs.bmc(node))
-        return; // a node was quicker
+        return; // a node reported the login first
     if (known && *known)
         use(node, std::move(login), **known, false);
     else
@@ -107,7 +107,7 @@ void BmcLogins::use(const NodeName &node, FenceLogin login, const QString &passw
     login.password = Password(password.toUtf8());
     m_given[node] = {login, remember};
     m_bmcs.know(node, login);
-    if (remember && !m_bmcs.bmc(node)) // this computer asks no BMC: nobody will judge it
+    if (remember && !m_bmcs.bmc(node)) // this computer queries no BMC, so it cannot verify it
         keep(node, login);
     emit given(node, login);
 }
@@ -173,7 +173,7 @@ void BmcLogins::ask(const NodeName &node)
     });
 }
 
-// The BMCs of a pair mostly have the same login: one answer is tried on all that miss theirs.
+// The two BMCs usually share a login, so one answer is tried on all that lack a password.
 void BmcLogins::answer(const NodeName &node, const std::optional<QString> &password, bool remember)
 {
     const auto asked = m_missing.find(node);
@@ -181,7 +181,7 @@ void BmcLogins::answer(const NodeName &node, const std::optional<QString> &passw
         return;
     m_asking = false;
     if (asked == m_missing.end())
-        return; // a node told it meanwhile
+        return; // a node has reported it meanwhile
     const QString user = asked->second.address.user;
     for (auto &[of, login] : std::exchange(m_missing, {})) {
         if (login.address.user == user)

@@ -27,12 +27,12 @@ public:
 
     // Call it first. These passwords take precedence over the keychain, and are never saved.
     void provide(QMap<NodeName, QString> passwords) { m_provided = std::move(passwords); }
-    void recall(ConfHistory &history); // at the start
-    void expect(const QList<ProfileMachine> &machines); // what the profile has of them
-    bool settled() const { return m_looking == 0; } // nothing more will be recalled
+    void recall(ConfHistory &history); // at startup
+    void expect(const QList<ProfileMachine> &machines); // takes the BMCs from the profile
+    bool settled() const { return m_looking == 0; } // no lookup is pending
     // nodesSettled: every node that can be reached has returned its configuration.
     void follow(const ClusterSnapshot &snapshot, bool nodesSettled = true);
-    void switchToRedfish(const NodeName &node); // a login that IPMI has not judged
+    void switchToRedfish(const NodeName &node); // for a login that IPMI has not verified
 
 signals:
     // With a password that was not tried yet.
@@ -41,7 +41,7 @@ signals:
 private:
     struct Given {
         FenceLogin login;
-        bool remember = false; // once the BMC takes it
+        bool remember = false; // save it once the BMC accepts it
     };
     void lookUp(const NodeName &node, const FenceLogin &login);
     void takePassword(const NodeName &node, FenceLogin login,
@@ -59,10 +59,10 @@ private:
     QMap<NodeName, QString> m_provided;
     int m_looking = 0;
     std::map<NodeName, FenceLogin> m_missing; // without the right password
-    QSet<NodeName> m_written; // in the profile: no node will tell them
+    QSet<NodeName> m_written; // listed in the profile, so no node reports them
     QSet<NodeName> m_redfish; // in the profile, which then overrides cluster.conf
-    std::map<NodeName, Given> m_given; // until the BMC judged them
+    std::map<NodeName, Given> m_given; // until the BMC accepts or refuses them
     QHash<NodeName, int> m_attempts;
-    bool m_asking = false; // also: the person has none, and is not asked again
+    bool m_asking = false; // stays set if the user declines, to prevent another prompt
 };
 } // namespace Core

@@ -18,15 +18,15 @@ Expected<void> pinCertificate(const QString &file, const BmcAddress &bmc,
                               const QString &fingerprint);
 
 // Pins the certificate of a BMC on first use, once the user has accepted it. A changed certificate
-// is never a question. Main thread.
+// is refused without a prompt. Main thread.
 class BmcTrust : public QObject
 {
     Q_OBJECT
 public:
     BmcTrust(QString file, QList<ProfileMachine> machines, LoginPrompts &prompts);
 
-    // HostKeyChanged if the certificate (DER) is not the pinned one. An unknown certificate raises
-    // a question, once, and fails until the user accepts it.
+    // HostKeyChanged if the certificate (DER) is not the pinned one. An unknown certificate prompts
+    // the user once, and fails until the user accepts it.
     Expected<void> check(const BmcAddress &bmc, const QByteArray &certificate);
 
 signals:

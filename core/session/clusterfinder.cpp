@@ -22,7 +22,7 @@ struct ClusterFinder::Search {
     KeychainStore keychain;
     std::unique_ptr<SshSession> session;
     LoginPrompts prompts;
-    bool answered = false; // since the last connection was begun
+    bool answered = false; // a prompt was answered during this connection attempt
     Discovery discovery;
     std::vector<std::unique_ptr<PeerRoute>> routes;
     size_t routesFound = 0;
@@ -55,7 +55,7 @@ void ClusterFinder::connectTo(const ProfileMachine &first)
     m_search->first = first;
     m_search->session = std::make_unique<SshSession>(endpointOf(first, {}));
     m_search->prompts.listenTo(*m_search->session);
-    // Queued: the search may end, and its session with it, because of this very signal.
+    // Queued, because this signal may end the search and delete its session.
     connect(
         m_search->session.get(), &Transport::stateChanged, this,
         [this, run = m_run](TransportState state) {
@@ -64,7 +64,7 @@ void ClusterFinder::connectTo(const ProfileMachine &first)
             if (state == TransportState::Ready)
                 ask();
             else if (state == TransportState::Lost && std::exchange(m_search->answered, false))
-                m_search->session->open(); // who typed for too long need not type again
+                m_search->session->open(); // reuse an answer that was typed too late
             else if (state == TransportState::Lost || state == TransportState::Refused)
                 finish(tl::unexpected(m_search->session->lastError().value_or(Error())));
         },

@@ -12,8 +12,8 @@
 
 namespace Core
 {
-// Asks one node what its cluster is made of, before there is a profile. Main thread. Each start()
-// gives exactly one found(), unless cancel() or the next start() came first.
+// Discovers a cluster from one node, before a profile exists. Main thread. Each start() emits
+// exactly one found(), unless cancel() or another start() comes first.
 class ClusterFinder : public QObject
 {
     Q_OBJECT
@@ -40,7 +40,7 @@ private:
     void finish(const Expected<Discovery> &discovery);
 
     const SharedSecrets m_given;
-    std::unique_ptr<Search> m_search; // null: nothing runs
-    quint64 m_run = 0; // tells a late answer of a cancelled search
+    std::unique_ptr<Search> m_search; // null: no search is running
+    quint64 m_run = 0; // identifies late results of a cancelled search
 };
 } // namespace Core

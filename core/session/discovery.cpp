@@ -8,7 +8,7 @@ namespace Core
 {
 namespace
 {
-// A line that no tool prints ends each answer, so that one cut short is noticed.
+// Each section of the output ends with a line that no tool prints, so truncation is detected.
 constexpr auto answerEnd = "\n--binome-end-of-answer--\n";
 constexpr int maxConf = 1024 * 1024;
 
@@ -21,8 +21,8 @@ QByteArrayList answersIn(const QByteArray &output)
     return answers;
 }
 
-// A cluster accepts a node name with or without its domain, which either side may have, and
-// host names know no case.
+// A cluster accepts a node name with or without its domain, on either side of the comparison. Host
+// names are case-insensitive.
 NodeName selfIn(const ClusterConfig &config, const QString &hostName)
 {
     const auto label = [](const QString &name) { return name.section(u'.', 0, 0).toLower(); };
@@ -49,7 +49,7 @@ ProfileMachine likeFirst(const ProfileMachine &first, const NodeName &name, cons
 
 Command discoveryCommand(const ProfileMachine &first)
 {
-    // A machine of the training cluster has its "/" in its home folder, beside those of the others.
+    // A training cluster machine has its "/" in its home folder, next to those of the others.
     QByteArray script = "export LC_ALL=C PATH=\"$PATH:/usr/sbin\"; R=" + quoted(first.rootPrefix)
         + "; L=; if test -z \"$R\" && test -n \"$BINOME_LAB_NODE\"; then R=$HOME; L=${HOME%/*}; fi";
     const QByteArray end = "; printf '" + QByteArray(answerEnd).replace("\n", "\\n") + '\'';
@@ -68,7 +68,7 @@ Command discoveryCommand(const ProfileMachine &first)
 Expected<NodeKnowledge> readDiscovery(const CommandOutput &output)
 {
     const QByteArrayList answers = answersIn(output.out);
-    qsizetype next = 2; // behind its name, and the roots
+    qsizetype next = 2; // after the host name and the roots
     const Stack *found = nullptr;
     QByteArrayList own;
     for (const Stack *stack : allStacks()) {

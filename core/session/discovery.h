@@ -6,29 +6,28 @@
 #include "core/config/clusterprofile.h"
 #include "core/stack/stacks.h"
 
-// What one node knows of the rest of its cluster, to be looked over before anything else is
-// reached.
+// Discovers a cluster from one node, for the user to review before other machines are contacted.
 namespace Core
 {
 struct NodeKnowledge : Peers {
-    NodeName self; // `uname -n`, as far as the configuration has it
-    QString roots; // of the training cluster's machines, a folder each; empty: it is a real one
+    NodeName self; // `uname -n`, as the configuration spells it
+    QString roots; // parent of the training cluster's machine folders; empty for a real cluster
     bool isBare = false; // it has no cluster, or only the default one of Debian's package
 };
 
 struct Discovery {
     ClusterProfile profile;
-    QList<Message> notes; // what a person should know before saying yes
+    QList<Message> notes; // for the user to read before confirming
     bool isBare = false; // the profile has only this machine, which is not in a cluster yet
     friend bool operator==(const Discovery &, const Discovery &) = default;
 };
 
-// One command for everything, read-only; `rootPrefix` as in the profile.
+// A single read-only command that collects everything. Uses the profile's `rootPrefix`.
 Command discoveryCommand(const ProfileMachine &first);
-// Reads what that command printed. ParseFailed when the configuration cannot be read.
+// Parses the output of that command. ParseFailed if the configuration cannot be read.
 Expected<NodeKnowledge> readDiscovery(const CommandOutput &output);
 
-// The profile to propose. The other machines are taken to be reached as the first one is (login,
-// key, port, jump host); who has no address keeps its name, which may resolve.
+// The profile to propose. The other machines get the first one's login, key, port and jump host. A
+// machine without an address uses its name, which may resolve.
 Discovery proposedDiscovery(const ProfileMachine &first, const NodeKnowledge &knowledge);
 } // namespace Core

@@ -60,7 +60,7 @@ bool ownsAlias(const ProfileMachine &machine, const QList<ProfileMachine> &machi
            });
 }
 
-// behind: the machines that were passed on the way here.
+// `behind`: the machines already visited in this chain.
 SshEndpoint chained(const ProfileMachine &machine, const ClusterProfile &profile,
                     QList<NodeName> behind)
 {

@@ -7,9 +7,9 @@
 
 namespace Core
 {
-// Where and as whom to log in to a machine of the profile, with the chain of its jump hosts:
-// another machine of the profile by name, else "user@host:port" of which host alone is needed. A
-// chain that bites its tail ends where it would begin again.
+// The address and login of a machine, with its chain of jump hosts. A jump host is the name of
+// another machine in the profile, or "user@host:port" with optional user and port. A circular chain
+// is cut before its first repetition.
 SshEndpoint endpointOf(const ProfileMachine &machine, const ClusterProfile &profile);
 // The profile's watcher. One that is given by its address uses the key, the known hosts and, unless
 // it names another, the login of the first machine.

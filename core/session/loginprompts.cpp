@@ -12,8 +12,8 @@ namespace Core
 {
 namespace
 {
-// What the same answer serves: a key file whoever asks for its passphrase, else a login. Nothing
-// for a code, which is good for once.
+// Identifies the prompts that share an answer: the key file for a passphrase, else the login. Empty
+// for a one-time code.
 QString subjectOf(const SecretQuestion &question)
 {
     if (question.forOnce)
@@ -91,15 +91,15 @@ void LoginPrompts::takeSecret(SshSession &session, SecretQuestion question)
     if (answersAgain(session, question, subject) || joins(subject, session, question.id))
         return;
     question.id = newQuestion({subject, secretKey(question), {{&session, question.id}}});
-    // What was refused is not looked up again.
+    // After a refusal, the keychain is not checked again.
     if (question.attempt == 1 && !question.forOnce)
         lookUp(question.id, question);
     else
         emit secretAsked(question);
 }
 
-// A connection that was refused with what is known has it forgotten, unless another one was
-// answered meanwhile.
+// Answers from the cache. If this connection has already tried the cached secret, it was refused
+// and is dropped. A secret entered since then is still tried.
 bool LoginPrompts::answersAgain(SshSession &session, const SecretQuestion &question,
                                 const QString &subject)
 {
@@ -164,7 +164,7 @@ void LoginPrompts::follow(SshSession &session, TransportState state)
     for (Pending &pending : m_pending)
         pending.asking.removeIf([&](const Asking &one) { return one.session == &session; });
     m_pending.removeIf([](const auto &entry) { return entry.value().asking.isEmpty(); });
-    // A link that broke is made again, and what was answered is tried once more.
+    // A lost connection is reopened, and the same answers are tried again.
     if (state == TransportState::Lost)
         return;
     const QList<ToRemember> secrets = m_remember.take(&session);

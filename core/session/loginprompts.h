@@ -11,10 +11,10 @@
 
 namespace Core
 {
-// Questions of all connections, each under an id of its own. What several connections ask alike, as
-// those behind one jump host do, is asked once and the answer given to all; a secret that was
-// answered serves later connections too, until it is refused. A secret is looked up in the keychain
-// before a person is asked, and put there after the login it opened. Main thread.
+// Collects the prompts of all connections and gives each its own id. Identical prompts, as from
+// connections that share a jump host, are shown once and answered together. An entered secret is
+// reused for later connections until it is refused. The keychain is checked before the user is
+// prompted, and the secret is saved there after a successful login. Main thread.
 class LoginPrompts : public QObject
 {
     Q_OBJECT
@@ -23,7 +23,7 @@ public:
                           SharedSecrets given = std::make_shared<SecretCache>());
 
     void listenTo(SshSession &session);
-    // Of what no connection asks for; answered once, or never.
+    // For a prompt that does not come from a connection. Called at most once.
     using SecretAnswer = std::function<void(const std::optional<QString> &secret, bool remember)>;
     void ask(SecretQuestion question, const SecretAnswer &answer);
     using TrustAnswer = std::function<void(bool trust)>;
@@ -38,10 +38,10 @@ signals:
 private:
     struct Asking {
         QPointer<SshSession> session;
-        quint64 id = 0; // the session's own
+        quint64 id = 0; // the id that the session gave it
     };
     struct Pending {
-        QString subject; // what is asked alike; empty: what serves one connection alone
+        QString subject; // equal for identical prompts; empty: the answer is not shared
         SecretKey key;
         QList<Asking> asking;
     };
@@ -63,7 +63,7 @@ private:
     QHash<quint64, Pending> m_pending;
     QHash<quint64, SecretAnswer> m_others;
     QHash<quint64, TrustAnswer> m_certificates;
-    QHash<std::pair<SshSession *, QString>, quint64> m_tried; // generation, in this login
+    QHash<std::pair<SshSession *, QString>, quint64> m_tried; // the generation tried in this login
     QHash<SshSession *, QList<ToRemember>> m_remember; // until the login is accepted
 };
 } // namespace Core

@@ -7,8 +7,8 @@
 
 namespace Core
 {
-// The supplies and switches of a machine, as its profile names them with commas between.
+// Parses the comma-separated power supplies and switches in a machine's profile.
 HangsOn partsOf(const ProfileMachine &machine);
-// A machine that the profile does not have is left out; one that is not told of stays as it is.
+// Ignores machines that are not in the profile, and leaves unlisted machines unchanged.
 void setParts(ClusterProfile &profile, const QMap<NodeName, HangsOn> &told);
 } // namespace Core

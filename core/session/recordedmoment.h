@@ -7,21 +7,20 @@
 
 namespace Core
 {
-// What a store knows now, as a recording. All of it stands at the start, so that it is seen as soon
-// as the recording is opened; how old each answer was is kept.
+// The current content of a store, as a recording. All records are at time zero, so they show as
+// soon as the recording is opened. The age of each result is preserved.
 struct RecordedMoment {
     RecordingHeader header;
     QList<Record> records;
 };
 
 using AskedProbe = std::pair<NodeName, Probe>;
-// The contacts, and the last output of each probe; behind it, that it is late. Main
-// thread.
+// The contacts and each probe's last output, followed by a timeout if it is overdue. Main thread.
 RecordedMoment momentOf(const SnapshotStore &store, const QList<AskedProbe> &asked,
                         const Clock &clock);
 
-// The file, without the secrets. `sums` are checksums by which one could guess them: others stand
-// in their place, alike where those were. Any thread; takes a while.
+// The redacted recording file. `sums` are checksums that would help to guess the secrets. They are
+// replaced with placeholders, equal ones with the same placeholder. Any thread; slow.
 QByteArray recordingOf(RecordedMoment moment, const QByteArrayList &secrets,
                        const QByteArrayList &sums);
 } // namespace Core

@@ -58,8 +58,8 @@ ReplaySession::ReplaySession(QStringList files)
 
 ReplaySession::~ReplaySession()
 {
-    // The history has to outlive who writes it; told to stop, that is within a second of the
-    // recording.
+    // The history must outlive the thread that writes it. That thread stops within one second of
+    // recorded time.
     *m_stop = true;
     if (m_curves.isValid())
         m_curves.waitForFinished();

@@ -14,29 +14,29 @@
 
 namespace Core
 {
-// A recording instead of a cluster: the composition behind `--replay FILE`. Main thread; the file
-// is read, and its curves are made, in threads of their own.
+// The composition root for `--replay FILE`, with a recording in place of a cluster. Main thread;
+// worker threads read the file and compute its graphs.
 class ReplaySession : public QObject
 {
     Q_OBJECT
 public:
     explicit ReplaySession(const QString &file) : ReplaySession(QStringList{file}) { }
-    // Consecutive files, oldest first, played as one. It fails only if none can be read.
+    // Replays consecutive files, oldest first, as one. Fails only if none can be read.
     explicit ReplaySession(QStringList files);
     ~ReplaySession() override;
 
-    void open(); // then opened() or failed()
+    void open(); // followed by opened() or failed()
     Replay *replay() const { return m_replay.get(); } // null before opened()
     ClusterMonitor *monitor() const { return m_monitor.get(); } // null before opened()
     History *history() const { return m_history.get(); } // null before opened()
     const Forecasts *forecasts() const { return m_forecasts.get(); } // null before opened()
 
 signals:
-    // complete: the file has its end; a recording cut short shows what is there.
+    // `complete` is false for a truncated recording, which is replayed as far as it goes.
     void opened(bool complete);
-    void failed(const Core::Error &error); // not read; nothing else comes
+    void failed(const Core::Error &error); // the file could not be read; no signal follows
     void curvesReady(); // up to the end of the recording
-    void curvesFailed(const Core::Error &error); // the recording plays all the same
+    void curvesFailed(const Core::Error &error); // the replay continues without graphs
 
 private:
     void take(const std::shared_ptr<const Recording> &recording, const RecordIndex &index);
@@ -47,7 +47,7 @@ private:
     std::unique_ptr<Replay> m_replay;
     std::unique_ptr<Forecasts> m_forecasts;
     std::unique_ptr<ClusterMonitor> m_monitor;
-    std::shared_ptr<std::atomic_bool> m_stop; // the curves are wanted no more
+    std::shared_ptr<std::atomic_bool> m_stop; // cancels the computation of the graphs
     QFuture<Expected<void>> m_curves;
 };
 } // namespace Core

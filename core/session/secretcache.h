@@ -12,20 +12,20 @@
 
 namespace Core
 {
-// What a person answered since the program started, by what was asked; in memory only, overwritten
-// when it goes. Shared by whoever asks, so that one password is typed once. Main thread.
+// The secrets that the user has entered since startup, by subject. They are kept in memory only,
+// and overwritten on removal. Shared by all sessions, so each password is typed once. Main thread.
 class SecretCache
 {
 public:
     struct Given {
         Password secret;
-        quint64 generation = 0; // tells the one that was refused from the one given since
+        quint64 generation = 0; // distinguishes a refused secret from a newer one
     };
     std::optional<Given> of(const QString &subject) const
     {
         return m_given.contains(subject) ? std::optional(m_given[subject]) : std::nullopt;
     }
-    quint64 give(const QString &subject, const QString &secret) // its generation
+    quint64 give(const QString &subject, const QString &secret) // returns its generation
     {
         m_given.insert(subject, {Password(secret.toUtf8()), ++m_lastGeneration});
         return m_lastGeneration;

@@ -6,7 +6,7 @@ namespace Core
 {
 namespace
 {
-// No machine is called like one of these: a name holds neither ':' nor '/'.
+// These keys cannot collide with a machine name, which contains neither ':' nor '/'.
 SecretKey loginKey(const QString &host, int port, const QString &user)
 {
     return {QStringLiteral("ssh"), QStringLiteral("%1:%2").arg(host).arg(port), user};
@@ -17,7 +17,7 @@ SecretKey secretKey(const SecretQuestion &question)
 {
     if (question.kind == SecretKind::Passphrase)
         return {QStringLiteral("ssh"), question.prompt, {}};
-    // Each prompt of a server is a secret of its own.
+    // Each prompt of a server has its own secret.
     const QString prompt = question.kind == SecretKind::Password
         ? QString()
         : QStringLiteral(": ") + question.prompt;

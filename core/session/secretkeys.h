@@ -6,16 +6,16 @@
 #include "core/config/secrets.h"
 #include "core/transport/questions.h"
 
-// Under what the answers to a login's questions are kept in the keychain.
+// The keys under which login secrets are stored in the keychain.
 namespace Core
 {
-// A key file's passphrase by the file, whoever asks for it; anything else by user, host and port:
-// the first node of a cluster is logged in to before there is a profile, and with other names.
+// A passphrase is keyed by its key file, other secrets by user, host and port. Names are not used,
+// because the first login to a cluster happens before its profile exists, under other names.
 SecretKey secretKey(const SecretQuestion &question);
 
 SecretKey bmcKey(const QString &cluster, const NodeName &node);
 
-// Takes the passwords of a cluster's machines and their BMCs out of the keychain. Those of key
-// files and of written jump hosts stay: other clusters may need them.
+// Removes the passwords of a cluster's machines and BMCs from the keychain. Keeps those of key
+// files and of jump hosts given by address, which other clusters may need.
 void forgetPasswords(const ClusterProfile &profile, SecretStore &secrets);
 } // namespace Core

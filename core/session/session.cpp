@@ -41,7 +41,7 @@ QList<Machine> machinesOf(const ClusterProfile &profile)
     return machines;
 }
 
-// A cluster may be called anything; a file may not, and two names may not share one.
+// Maps any cluster name to a valid file name. Two clusters never share a file.
 QString fileOf(const QString &cluster, const QString &folder,
                const QString &suffix = QStringLiteral(".db"))
 {
@@ -120,7 +120,7 @@ Session::Session(ClusterProfile profile, SharedSecrets given)
 
 Session::~Session()
 {
-    // Nobody is told anything any more: the window may be half gone.
+    // Emit no more signals, because the window may be partly destroyed.
     m_store.disconnect();
     m_prompts.disconnect();
 }
@@ -356,8 +356,8 @@ ClusterProfile Session::setRole(UserRole role)
     return profile;
 }
 
-// Who made a cluster.conf the running one is known from the moment on in which it is sent, whatever
-// becomes of this program.
+// Records who activated a cluster.conf at the moment it is sent, so that the record survives even
+// if this program crashes.
 void Session::follow(const ActionRunPtr &run)
 {
     const QByteArray *text = configurationIn(run->planner());

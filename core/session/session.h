@@ -24,7 +24,7 @@ namespace Core
 class IncidentLogReader;
 class WatcherLink;
 
-QString journalPath(); // of this workstation's user
+QString journalPath(); // the local user's audit log
 QString historyPath(const QString &cluster); // events, states and graphs
 QString incidentsPath(const QString &cluster);
 // Where the versions of a cluster's cluster.conf are kept on this workstation.
@@ -36,7 +36,7 @@ class Session : public QObject
 {
     Q_OBJECT
 public:
-    // given: what a person answered to others, and will answer to this one.
+    // `given`: the cache of entered secrets, shared with other sessions.
     explicit Session(ClusterProfile profile, SharedSecrets given = std::make_shared<SecretCache>());
     ~Session() override;
 
@@ -51,18 +51,18 @@ public:
     void open(); // connects to every machine
     void close() { m_collector.close(); }
     void refresh() { m_collector.refresh(); } // F5: every probe now, the heavy ones too
-    // After Refused, or not to wait for the back-off.
+    // Retries after Refused, or skips the back-off delay.
     void reconnect(const NodeName &machine) { m_collector.reconnect(machine); }
-    // What a node holds as cluster.conf, for the editor; neither kept as evidence nor recorded,
-    // since passwords are in it. Unreachable: no such machine, or no connection.
+    // Reads a node's cluster.conf for the editor. It contains passwords, so it is neither kept as
+    // evidence nor recorded. Unreachable: unknown machine, or no connection.
     QFuture<Expected<ConfFiles>> readConf(const NodeName &node);
-    ConfReader confReader(); // the same for the window; the session outlives it
-    // Asked now, of a node's BMC by that way. Unreachable: there is no such way.
+    ConfReader confReader(); // readConf() for the window; the session outlives it
+    // Queries a node's BMC now, by this route. Unreachable: there is no such route.
     QFuture<Expected<PowerState>> power(const BmcWay &way);
-    // Keeps what is seen from now on in recordings below stateFolder(), a bounded ring of files.
+    // Starts recording to a bounded ring of files below stateFolder().
     void record();
     // Restores and stores the incidents of this cluster, in a file of their own below
-    // stateFolder(). Also rebuilds from the nodes' logs the incidents that nobody watched.
+    // stateFolder(). Also rebuilds unobserved incidents from the nodes' logs.
     void keepIncidents();
     // For a one-shot command: rebuilds them now, then calls `done` with an error for each node
     // whose logs could not be read.
@@ -77,40 +77,40 @@ public:
     // For a one-shot command: gives the monitor the stored history without writing to the file,
     // then calls `done`. A file that cannot be read is reported by historyFailed().
     void readHistory(std::function<void()> done);
-    ActionRunner &actions() { return m_actions; } // what is done to it, one thing at a time
-    // What the person here may do from now on; the profile as it is to be kept.
+    ActionRunner &actions() { return m_actions; } // runs one action at a time
+    // Changes the user's role. Returns the updated profile, to be saved.
     ClusterProfile setRole(UserRole role);
     ActionReach &reach() { return m_reach; } // the connections, for read-only commands
-    MachineTools &machineTools() { return m_machineTools; } // logs and the like, on request
-    Journal &journal() { return m_journal; } // of all actions of this workstation's user
-    // Null until keepHistory(); its own calls tell when it cannot be used.
+    MachineTools &machineTools() { return m_machineTools; } // logs and other on-demand tools
+    Journal &journal() { return m_journal; } // the audit log of all the local user's actions
+    // Null until keepHistory(). Its own functions report an error if it is unusable.
     History *history() { return m_historyKeeper ? &m_historyKeeper->history() : nullptr; }
-    const Forecasts &forecasts() const { return m_forecasts; } // of the resyncs that run
-    // Every version of cluster.conf that was ever seen, no secret in it.
+    const Forecasts &forecasts() const { return m_forecasts; } // for running resyncs
+    // Every version of cluster.conf seen so far, without secrets.
     ConfHistory &confHistory() { return m_confHistory; }
-    const ConfFeed &conf() const { return m_conf; } // what lies on the nodes now, with its secrets
-    // Every machine answered all its questions once, or cannot be asked now: the picture is as
-    // complete as it can be. An open question to a person is waited for.
+    const ConfFeed &conf() const { return m_conf; } // the nodes' current files, with secrets
+    // Whether the snapshot is as complete as possible: each machine has answered every probe once,
+    // or cannot be probed now. False while a prompt awaits the user.
     bool settled() const
     {
         return m_bmcLogins.settled() && m_bmcDetection.settled() && m_collector.settled();
     }
-    // Whether each node could fence the other is tried some time after the start; for whoever does
-    // not stay that long: now, once settled.
+    // The fence paths are normally tested some time after startup. Short-lived callers use these to
+    // test them now, or once the session has settled.
     void tryFencePaths() { m_collector.tryFencePaths(); }
     void tryFencePathsWhenSettled() { m_collector.tryFencePathsWhenSettled(); }
     bool fencePathsTried() const { return m_collector.fencePathsTried(); }
 
     void answerHostKey(quint64 question, bool trust) { m_prompts.answerHostKey(question, trust); }
-    // No secret: the person gave up. remember: kept in the system's keychain.
+    // No `secret`: the user cancelled. `remember`: save it in the system keychain.
     void answerSecret(quint64 question, const std::optional<QString> &secret, bool remember)
     {
         m_prompts.answerSecret(question, secret, remember);
     }
 
 signals:
-    void notRecorded(const Core::Error &error); // the disk is full; everything else goes on
-    // Locked by another console, or the disk is full; everything else goes on.
+    void notRecorded(const Core::Error &error); // the disk is full; monitoring continues
+    // The file is locked by another console, or the disk is full. Monitoring continues.
     void historyFailed(const Core::Error &error);
     void hostKeyAsked(const Core::HostKeyQuestion &question);
     void secretAsked(const Core::SecretQuestion &question);
@@ -144,7 +144,7 @@ private:
     ConfFeed m_conf{m_confHistory};
     SessionTools m_machineTools{
         {m_profile, m_reach, m_store, m_monitor, m_conf, m_journal, m_clock}};
-    ActionRunner m_actions{m_reach, actionSetup()}; // before everything it uses is gone, it is
+    ActionRunner m_actions{m_reach, actionSetup()}; // destroyed before the members it uses
     ActionTraces m_traces{m_actions, m_store, m_clock};
     std::unique_ptr<IncidentLogReader> m_logReader;
     std::unique_ptr<WatcherLink> m_watcherLink;

@@ -8,7 +8,7 @@
 
 namespace Core
 {
-// The machines of a session for its actions: the collector's connections and probes.
+// Gives actions access to a session's machines, through the collector's connections and probes.
 class SessionReach final : public ActionReach
 {
 public:

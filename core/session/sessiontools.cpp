@@ -33,8 +33,8 @@ QByteArray versions()
         + "\nmachine   " + QSysInfo::currentCpuArchitecture().toUtf8() + '\n';
 }
 
-// Beside the text without its passwords the checksum of the whole would tell whether a guess of one
-// is right; the nodes are asked for it, so that it is in their answers.
+// With the redacted text, the checksum of the full file would confirm a guessed password. A probe
+// asks the nodes for this checksum, so it appears in their output.
 QByteArrayList checksums(const QByteArrayList &texts)
 {
     QByteArrayList sums;
@@ -54,7 +54,7 @@ QByteArray told(const ProbeResult &result)
     return text;
 }
 
-// That a question is late stands in the file of its last answer.
+// The timeout of an overdue probe is appended to the file with its last output.
 QList<BundledText> outputsOf(const QList<Record> &records)
 {
     QList<BundledText> outputs;
@@ -138,7 +138,7 @@ std::optional<FenceDevice> SessionTools::profileBmc(const NodeName &node) const
                        .login = bmc.user};
 }
 
-// The transport is looked up when the viewer is there: the connections may have changed by then.
+// The transport is looked up when the viewer connects, because it may have changed by then.
 std::unique_ptr<GuestConsole> SessionTools::guestConsole(int guest, const NodeName &node)
 {
     const GuestConsole::Place place{guest, node};
@@ -153,7 +153,7 @@ std::unique_ptr<GuestConsole> SessionTools::guestConsole(int guest, const NodeNa
         place);
 }
 
-// The BMC is looked up for each question: it is another one when its address changes.
+// The BMC is looked up for each query, because the object is replaced when its address changes.
 std::unique_ptr<BmcReader> SessionTools::bmcReader(const NodeName &node)
 {
     Bmc *best = m_parts.reach.bmc(bmcWayTo(node, *m_parts.store.current()));
@@ -172,7 +172,7 @@ std::unique_ptr<BmcReader> SessionTools::bmcReader(const NodeName &node)
     });
 }
 
-// Only what is known is gathered here: looking for secrets takes a while.
+// Only gathers the data here, because searching it for secrets is slow.
 QFuture<Expected<void>> SessionTools::saveBundle(const QString &file)
 {
     return m_parts.journal.entries(mostEntries)

@@ -13,11 +13,11 @@
 
 namespace Core
 {
-// What a session has at hand of its machines, over the connections it holds anyway.
+// Implements MachineTools over the existing connections of a session.
 class SessionTools final : public MachineTools
 {
 public:
-    // All outlive it.
+    // All outlive this object.
     struct Parts {
         const ClusterProfile &profile;
         SessionReach &reach;
@@ -38,8 +38,8 @@ public:
     QFuture<Expected<void>> saveBundle(const QString &file) override;
 
 private:
-    Bundle bundle() const; // what takes no time
-    QList<AskedProbe> asked() const; // every question to every machine
+    Bundle bundle() const; // only the parts that are quick to collect
+    QList<AskedProbe> asked() const; // every probe of every machine
     QList<BundledText> confs() const;
 
     const Parts m_parts;

@@ -8,7 +8,7 @@
 namespace Core
 {
 // The endpoint to look up for a machine as the user entered it. Its address may be an OpenSSH
-// alias. The default login and port give way to configured ones.
+// alias. A configured login and port override the default ones.
 SshEndpoint enteredEndpoint(ProfileMachine entered);
 
 // The machine to store, given the result of that lookup: the real address, login and port, and the
