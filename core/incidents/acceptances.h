@@ -8,12 +8,12 @@
 #include <QJsonObject>
 #include <QMap>
 
-// Acceptances are markers in the incident file, and travel with the incidents. Pure.
+// Acceptances are stored as markers in the incident file, and exchanged with the incidents. Pure.
 namespace Core
 {
 constexpr qsizetype longestAcceptanceReason = 1000; // characters
 
-// Refused if the reason is empty or too long. No `duration`: for good.
+// Refused if the reason is empty or too long. Without a `duration`, it never expires.
 Expected<Acceptance> acceptanceOf(const Problem &problem, const QString &author,
                                   const QString &reason,
                                   std::optional<std::chrono::seconds> duration,

@@ -62,7 +62,7 @@ RepairHistory repairHistoryOf(const IncidentRecord &splitBrain, QList<JournalEnt
     std::ranges::stable_sort(actions, {}, &JournalEntry::at);
     RepairHistory history;
     for (const JournalEntry &action : std::as_const(actions)) {
-        // Its verb is also that of the resync after a verify.
+        // The resync after a verify uses the same verb as a repair.
         const bool isRepair
             = findingCalled(action, u"splitbrain.loss"_s) && !action.lines.isEmpty();
         if (action.at < splitBrain.from)

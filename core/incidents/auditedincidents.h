@@ -5,13 +5,13 @@
 #include "core/incidents/incidentrecord.h"
 #include "core/store/journalentry.h"
 
-// What the audit log proves about an incident. It outranks every other source. Pure.
+// Completes incidents from the audit log, which takes precedence over every other source. Pure.
 namespace Core
 {
-// Takes the data loss of a split brain from its repair, and from what became of the saved copies.
+// Derives the data loss of a split brain from its repair and the outcome of the saved copies.
 // Returns false, and changes nothing, if the repair is not in this audit log.
 bool takeDataLossFromRepair(IncidentRecord &splitBrain, const QList<JournalEntry> &actions);
 
-// For a record from the nodes' logs, which cannot tell Binôme's own actions from failures.
+// For a record from the nodes' logs, which cannot distinguish Binôme's own actions from failures.
 void completeFromAuditLog(IncidentRecord &record, const QList<JournalEntry> &actions);
 } // namespace Core

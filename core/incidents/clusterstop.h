@@ -10,11 +10,11 @@ namespace Core
 class ClusterStop
 {
 public:
-    // What shows that somebody is stopping the cluster, besides its own state.
+    // Evidence, other than the cluster's state, that a user is stopping the cluster.
     enum class Intent : quint8 {
         None,
-        ConsoleAction, // some console is running some action
-        Requested // by the audit log
+        ConsoleAction, // a console is running an action
+        Requested // according to the audit log
     };
 
     void update(const ClusterView &view, Intent intent, const QDateTime &now);

@@ -72,7 +72,7 @@ MaybeExplained explanationOfOutage(const IncidentCondition &guest,
         }));
 }
 
-// A node in maintenance may be switched off, unless it still ran HA guests.
+// A node in maintenance may be powered off, unless it still ran HA guests.
 MaybeExplained explanationOfNodeLoss(const IncidentCondition &loss,
                                      const ExplanationSources &sources)
 {

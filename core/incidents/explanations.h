@@ -20,8 +20,8 @@ struct ConditionExplanation {
     QString incident = {}; // empty: another problem, whose incident may not be open yet
 };
 
-// None: nothing explains the condition, so it needs an incident of its own. This adds what takes
-// history to the links between problems: where a guest ran, and how long a plan may take.
+// None: nothing explains the condition, so it needs its own incident. Extends the links between
+// problems with facts that require history: where a guest ran, and how long a plan may take.
 std::optional<ConditionExplanation> explanationOf(const IncidentCondition &condition,
                                                   const ExplanationSources &sources);
 } // namespace Core

@@ -6,7 +6,7 @@
 #include "core/model/health/clusterview.h"
 #include "core/model/prediction/prediction.h"
 
-// What drills and real incidents have shown about the failover. Pure.
+// Evidence from drills and real incidents that failover works. Pure.
 namespace Core
 {
 // The last time that a failure really happened.

@@ -16,7 +16,7 @@ namespace
 constexpr qint64 lastSignOfLifeLeads = 3; // it precedes the failure by up to a polling interval
 constexpr qint64 effectLags = 60;
 constexpr qint64 nodeReturnsWithin = 900;
-constexpr qint64 longestAction = 3600; // for one whose console died before it ended
+constexpr qint64 longestAction = 3600; // if its console died before it ended
 
 bool isOneOf(VerbKind kind, std::initializer_list<VerbKind> kinds)
 {

@@ -21,7 +21,7 @@ bool isClusterStopRequested(const QList<JournalEntry> &actions, const QDateTime 
 // The action restarted a node, which should have returned by now.
 bool isNodeOverdue(const JournalEntry &action, const QDateTime &now);
 
-// Whether a running action is expected to show this problem. A repair has no verb.
+// Whether a running action is expected to cause this problem. A repair has no verb.
 bool isEffectOfAction(const std::optional<Verb> &verb, const Problem &problem);
 
 Message plannedCause(const JournalEntry &action);

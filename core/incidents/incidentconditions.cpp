@@ -294,7 +294,7 @@ Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
     case NodeMaintenance:
     case ClusterMaintenance:
         return {maintenanceCondition(problem, snapshot)};
-    case GuestFrozen: // a mode that somebody chose
+    case GuestFrozen: // a mode that a user chose
         return {};
     case ClusterUnreachable:
         return {unreachableCondition(snapshot)};
@@ -305,7 +305,7 @@ Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
     return membership.isEmpty() ? Conditions{generalCondition(problem)} : membership;
 }
 
-// An incident is as severe as what it does to the service and the data.
+// The severity of an incident follows from its effects on the service and the data.
 void addEffects(IncidentCondition &condition, const Problem &problem, const Problems &problems)
 {
     if (problem.guest > 0 && problem.kind != ProblemKind::Check)

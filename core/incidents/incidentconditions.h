@@ -5,7 +5,7 @@
 #include "core/incidents/incidentmerge.h"
 #include "core/model/health/clusterview.h"
 
-// What the problems of one snapshot mean for incidents: their type, cause and delay. Pure.
+// Maps the problems of one snapshot to incident conditions, with a type, cause and delay. Pure.
 namespace Core
 {
 struct CauseEvidence {
@@ -31,7 +31,7 @@ struct IncidentCondition {
     IncidentType type = IncidentType::NodeFailure;
     QString subject = {};
     VerdictState severity = VerdictState::Bad;
-    std::chrono::seconds delay{0}; // anything shorter is a passing state
+    std::chrono::seconds delay{0}; // anything shorter is transient
     QDateTime since = {}; // invalid: since it was first seen
     LikelyCause cause = {};
     bool planned = false;
@@ -50,7 +50,7 @@ struct IncidentCondition {
     bool isUnknown = false; // a fact is missing
 };
 
-// What earlier snapshots add.
+// Context from earlier snapshots.
 struct ConditionContext {
     bool isDraining = false; // a moment ago, guests were leaving a node in maintenance
     bool sawAllNodesJoined = false; // in this session

@@ -92,7 +92,7 @@ Expected<void> IncidentFile::prepare()
     return unusableIncidentFile();
 }
 
-// Another process may have created the file since prepare() looked.
+// Another process may have created the file since prepare() checked.
 Expected<void> IncidentFile::create()
 {
     for (const QString &statement :

@@ -64,7 +64,7 @@ bool endsAfterStartOf(const IncidentRecord &record, const IncidentRecord &other)
 {
     if (record.until.isValid())
         return record.until > other.from;
-    // A console that was closed leaves its incidents open. They must not swallow later failures.
+    // A console that was closed leaves its incidents open. They must not absorb later failures.
     const bool mayBeAbandoned = record.origin == IncidentOrigin::Observed && other.until.isValid()
         && other.origin != IncidentOrigin::Observed;
     return !mayBeAbandoned || lastActivityOf(record) > other.from;

@@ -34,7 +34,7 @@ bool shareProblem(const QStringList &a, const QStringList &b);
 bool isClusterStop(const IncidentRecord &record);
 QString clusterStopId();
 
-// A graver type or severity, another guest down, another disk lost, or no longer planned.
+// A more serious type or severity, another guest down, another disk lost, or no longer planned.
 bool isWorse(const IncidentRecord &before, const IncidentRecord &after);
 
 // The latest time at which the incident is known to have been in progress.

@@ -188,7 +188,7 @@ IncidentRecord completed(IncidentRecord record, const IncidentRecord &other)
 
 void takeCause(IncidentRecord &record, const IncidentRecord &other)
 {
-    // A single log line only shows that the node vanished, and its BMC may have told us more.
+    // A single log line only shows that the node vanished. Its BMC may have reported more.
     const bool isBetter = other.causeIsStated
         || (!record.causeIsStated && (record.cause.isEmpty() || other.causeEvidence.size() > 1));
     if (other.type != record.type || other.cause.isEmpty() || record.planned || !isBetter)

@@ -41,10 +41,10 @@ struct TimelineEntry {
     TimeBasis basis = TimeBasis::Measured;
     Actor actor = Actor::Cluster;
     Message text;
-    QString source = {}; // the program or log that reported it, or the person
+    QString source = {}; // the program, log or user that reported it
     QString machine = {}; // where it was reported
     QString quote = {}; // the log line or output, as untrusted text
-    QStringList commands = {}; // run by a person's action
+    QStringList commands = {}; // run by a user's action
     friend bool operator==(const TimelineEntry &, const TimelineEntry &) = default;
 };
 
@@ -89,7 +89,7 @@ struct IncidentRecord {
     IncidentTopology before = {};
     IncidentTopology during = {};
     IncidentTopology after = {};
-    QStringList problems = {}; // the ids of those that it is about; empty in older records
+    QStringList problems = {}; // problem ids; empty in older records
     QStringList guests = {}; // affected, although they may have no outage
     Message nextStep = {};
     bool causeIsStated = false; // by the cluster or a BMC, rather than inferred

@@ -12,10 +12,10 @@ Message incidentTitle(IncidentType type, const QString &subject);
 TimelineEntry timelineEntryOf(const Event &event, const QDateTime &at);
 // Describes the period of an incident that has ended, and each guest's downtime.
 Message summaryOf(const IncidentRecord &record);
-// Stands for the end of an incident that was last seen in progress at `lastSeen`.
+// A placeholder for the end of an incident that was last seen in progress at `lastSeen`.
 TimelineEntry unobservedEnd(const QDateTime &lastSeen, const QDateTime &overBy);
 bool isUnobservedEnd(const TimelineEntry &entry);
-// Stands for the end of an incident whose last log line is at `lastLine`.
+// A placeholder for the end of an incident whose last log line is at `lastLine`.
 TimelineEntry unloggedEnd(const QDateTime &lastLine);
 // Whether `until` is only the last sign of the incident, so that its duration is unknown.
 bool hasUnknownEnd(const IncidentRecord &record);

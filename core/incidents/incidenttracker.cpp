@@ -153,7 +153,7 @@ void IncidentTracker::followClusterStop(QList<IncidentCondition> &conditions, co
     conditions.prepend(ClusterStop::condition());
     if (wasPlanned || intent != ClusterStop::Intent::ConsoleAction)
         return;
-    // Only now is it clear that the action, whose first effects are open, is a stop.
+    // The action's first effects opened incidents before it was known to be a cluster stop.
     for (TrackedIncident &incident : m_incidents) {
         const IncidentCondition kind{.type = incident.record().type,
                                      .mayBeSideEffect = true,
@@ -252,7 +252,7 @@ void IncidentTracker::stop()
         if (incident.isOpen())
             incident.noteMonitoringStopped(now);
     }
-    if (m_started.secsTo(now) > firstPollsTake) // until then, much is unknown without a fault
+    if (m_started.secsTo(now) > firstPollsTake) // until then, unknown facts are normal
         saveRunningDelays(m_store, m_firstSeen, now);
     publish(now);
 }

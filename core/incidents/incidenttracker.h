@@ -35,7 +35,7 @@ public:
     IncidentTracker(IncidentStore &store, Sources sources);
     ~IncidentTracker() override;
 
-    // Takes people's actions from this audit log, for as long as it exists.
+    // Takes users' actions from this audit log, for as long as it exists.
     void followAuditLog(Journal &journal, const QString &cluster);
     void takeSnapshot(); // after the view and the event log have changed
     void evaluate(); // about once a second while isBusy()
@@ -43,7 +43,7 @@ public:
     bool isSteady() const
     {
         return m_isSteady;
-    } // only lasting problems are open; less often will do
+    } // only lasting problems are open, so evaluate() can run less often
     void noteConsoleAction(); // some console holds the cluster's action lock
     // The id of the open incident that covers a problem; empty: none.
     QString incidentOfProblem(const QString &id) const { return m_incidentByProblem.value(id); }

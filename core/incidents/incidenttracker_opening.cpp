@@ -102,7 +102,7 @@ void IncidentTracker::open(const IncidentCondition &condition, const QDateTime &
                            const TrackedMoment &moment)
 {
     QDateTime from = condition.since.isValid() ? std::min(condition.since, firstSeen) : firstSeen;
-    // Incidents that overlap are taken for one, so a recurrence starts after its predecessor.
+    // Overlapping incidents are merged, so a recurrence must start after its predecessor.
     for (TrackedIncident &earlier : m_incidents) {
         if (!belongsTo(condition, earlier.record()))
             continue;
@@ -118,7 +118,8 @@ void IncidentTracker::open(const IncidentCondition &condition, const QDateTime &
     incident.followOutages(m_outages.all(), moment);
     if (!m_healthy.snapshot)
         incident.inferOutages(moment.view);
-    // A lost failover margin often surfaces when another incident ends, whose events these are.
+    // Failover often turns out not ready as another incident ends. Earlier events belong to that
+    // one.
     const qint64 lead = condition.type == IncidentType::FailoverNotReady ? 0 : eventsLeadBy;
     const QDateTime firstEvent = incident.record().from.addSecs(-lead);
     const QList<TimedEvent> &events = m_sources.log.events(); // newest first

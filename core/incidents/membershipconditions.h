@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// Empty unless the problem proves a lost node, lost quorum or failed fencing. The gravest is first.
+// Empty unless the problem proves a lost node, lost quorum or failed fencing. Most serious first.
 QList<IncidentCondition> membershipConditions(const Problem &problem,
                                               const ClusterSnapshot &snapshot,
                                               const ConditionContext &context);

@@ -10,7 +10,7 @@
 namespace Core
 {
 // The guests that a split-brain repair keeps stopped. Their HA service is disabled meanwhile, so
-// GuestOutages takes them for stopped on purpose.
+// GuestOutages treats them as stopped on purpose.
 class RepairOutages
 {
 public:
@@ -22,7 +22,7 @@ public:
 private:
     QMap<int, NodeName> m_hosts; // where each guest was last seen running
     QMap<int, GuestOutage> m_stopped;
-    QSet<int> m_concerned; // by a repair that is unfinished, or whose copy waits
+    QSet<int> m_concerned; // by an unfinished repair, or one with an undecided copy
     bool m_sawRepair = false;
 };
 } // namespace Core

@@ -134,7 +134,7 @@ void TrackedIncident::observe(const IncidentCondition &condition, const TrackedM
     endOverduePlan(condition, moment);
     const bool isIntended = m_record.planned && plannedBy(moment.actions, condition, moment.now);
     const bool isSameType = condition.type == m_record.type && !m_record.planned;
-    // A node that was shut down in order is not worse off once it is unreachable too.
+    // A node that was shut down cleanly does not escalate when it also becomes unreachable.
     const bool isGraver = isSameType && condition.severity > m_record.severity
         && familyOf(condition.type) != IncidentFamily::Membership;
     const bool learnsMore = isSameType && condition.subject == m_record.subject

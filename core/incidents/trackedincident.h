@@ -39,7 +39,7 @@ public:
     bool isOpen() const { return !m_record.until.isValid(); }
     // Its subject has recovered, so a new condition is a new incident.
     bool isRecovering() const { return m_state == State::WaitingForGuests || m_awaitsDecision; }
-    // It is present, and nothing but a new snapshot or an action can change that.
+    // The condition is present, and only a new snapshot or an action can change that.
     bool isSteady() const
     {
         return m_state == State::Observed && !m_recoveredAt.isValid() && m_down.isEmpty();
@@ -49,12 +49,14 @@ public:
     bool hasGuestsDown() const { return !m_down.isEmpty(); }
     bool takeChanged(); // whether the record changed since the last call
 
-    void observe(const IncidentCondition &condition, const TrackedMoment &moment); // it is present
-    void holdOpen() { m_recoveredAt = {}; } // a condition is present, but may still be passing
+    // While the condition is present.
+    void observe(const IncidentCondition &condition, const TrackedMoment &moment);
+    void holdOpen() { m_recoveredAt = {}; } // a condition is present, but may be transient
     void checkRecovery(const TrackedMoment &moment); // none of its conditions is present
     void end(const TrackedMoment &moment); // without waiting for its guests
     void endAsAccepted(const TrackedMoment &moment);
-    void join(const IncidentCondition &condition, const TrackedMoment &moment); // another problem
+    // Adds another problem.
+    void join(const IncidentCondition &condition, const TrackedMoment &moment);
     void markPlanned(const Message &cause);
     void interrupt(); // what happens from now on is not observed
     void noteMonitoringStopped(const QDateTime &now);

@@ -57,7 +57,7 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
         m_down << added.guest;
         m_replicas.wentDown(outage.guest, outage.host);
     }
-    // The condition of a single guest tells a restart from an outage that lasts.
+    // For a single guest, its condition distinguishes a restart from a lasting outage.
     if (!m_record.planned && m_record.type != IncidentType::GuestFailure)
         m_record.severity = VerdictState::Bad;
     m_record.from = std::min(m_record.from, added.from);

@@ -90,7 +90,7 @@ Message causeLine(const IncidentRecord &record)
     return Message::tr("Likely cause: %1", cause);
 }
 
-// Those with an outage have a line of their own.
+// Guests with an outage have their own line.
 QStringList otherGuestsOf(const IncidentRecord &record)
 {
     QStringList guests = record.guests;

@@ -10,7 +10,7 @@ namespace Watch
 {
 enum class AlertEvent : quint8 { Opened, Worsened, Ended, Test };
 
-// A target that tracks each incident cannot use a summary, and the others get only the summary.
+// Targets that track each incident cannot use a summary. The other targets get only the summary.
 enum class AlertAudience : quint8 { All, Tracking, Reading };
 
 // One message for the targets. Its text is already translated, so any thread can send it.

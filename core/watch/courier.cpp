@@ -60,7 +60,7 @@ std::optional<Alert> Courier::takeNext()
 {
     std::optional<Alert> next;
     QSet<IncidentKey> waiting;
-    QSet<IncidentKey> waitingForSome; // recipients
+    QSet<IncidentKey> waitingForSome; // waiting for some recipients
     for (const Alert &alert : m_outbox.queue(name())) {
         QSet<IncidentKey> &earlier = alert.recipients.isEmpty() ? waiting : waitingForSome;
         if (earlier.contains({alert.cluster, alert.incident}))
@@ -85,7 +85,7 @@ void Courier::sendNext()
         return m_retry.start(int(m_pause.remainingTime()));
     const std::optional<Alert> alert = takeNext();
     if (!alert) {
-        if (!m_outbox.queue(name()).isEmpty()) // held
+        if (!m_outbox.queue(name()).isEmpty()) // the queued alerts are on hold
             m_retry.start(1s);
         return;
     }

@@ -11,7 +11,7 @@
 
 namespace Watch
 {
-// What the targets were last told about an incident.
+// The last state of an incident that was announced to the targets.
 struct Announcement {
     QString cluster;
     QString storeId; // in the incident store; record.id stays the one that was first announced

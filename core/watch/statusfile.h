@@ -10,8 +10,8 @@
 
 namespace Watch
 {
-// What consoles show about the watcher: its connections, deliveries and queues. The format is in
-// binomectl-watch(1). Main thread.
+// The watcher status that consoles display: its connections, deliveries and queues. The format is
+// in binomectl-watch(1). Main thread.
 class StatusFile
 {
 public:

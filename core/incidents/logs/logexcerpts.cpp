@@ -39,7 +39,7 @@ bool isWarningLine(const LogLine &line)
     return line.hasWarningPriority || line.text.contains(wording);
 }
 
-// The same for a line in two logs, and for its repeats.
+// A key that is equal for the same line in two logs, and for its repeats.
 QString shapeOfLine(const QString &text)
 {
     static const QRegularExpression varying(uR"(^\[[ \d.]+\]|[\d\s]+)"_s);
@@ -118,7 +118,7 @@ QList<TimelineEntry> excerptsFor(const IncidentRecord &record, const NodeName &n
         return std::pair(early < -5000, std::abs(early));
     });
     found.isCut = found.isCut || found.warnings.size() > mostExcerptLines;
-    // One talkative program must not displace the others.
+    // One verbose program must not displace the others.
     QList<LogLine> kept;
     QList<LogLine> surplus;
     for (const LogLine &line : std::as_const(found.warnings))

@@ -18,7 +18,7 @@ constexpr auto fenceFollowsWithin = 2min;
 
 struct LoggedFailure {
     LogEvent event;
-    const LoggedOutage *outage = nullptr; // the one that it began
+    const LoggedOutage *outage = nullptr; // the outage that it started
 };
 
 struct FailureSeries {

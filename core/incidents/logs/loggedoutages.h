@@ -16,7 +16,7 @@ struct LoggedOutage {
 };
 
 // Follows each guest through the logs. An outage ends when the guest is started, because no log
-// shows when it responds again. A guest that a person stopped is not included.
+// shows when it responds again. A guest that a user stopped is not included.
 QList<LoggedOutage> outagesIn(const LogEvents &events, const QList<Separation> &separations,
                               const LogContext &context);
 } // namespace Core

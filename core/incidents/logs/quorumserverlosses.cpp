@@ -76,7 +76,7 @@ QList<ServerAbsence> serverAbsencesIn(const LogEvents &events, const QList<Separ
         if (isOwnFailure(event, separations)
             || (started.isValid() && event.at - started < serviceTransition))
             continue;
-        // The quorum disk is given up after as long as the token.
+        // The quorum disk times out after the same period as the token.
         absences << ServerAbsence{
             event.at - (isDisk ? context.token : qdeviceHeartbeat), {}, {event}};
     }

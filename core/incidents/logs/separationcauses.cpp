@@ -189,7 +189,7 @@ LoggedCause causeOfSeparation(const Separation &separation)
     return withStatedFault(separation, observationOf(separation));
 }
 
-// The duration of the first attempt tells a silent fence device from one that refuses.
+// The duration of the first attempt shows whether the fence device was unreachable or refused.
 LoggedCause causeOfFencingFailure(const Separation &separation, const LogEvent &failure)
 {
     if (failure.detail.contains(u"No fence device") || failure.detail.contains(u"No such device"))

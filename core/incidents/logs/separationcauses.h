@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// Why the nodes separated, as far as the logs say. Without a stated reason, the observation.
+// Why the nodes separated, according to the logs. If they state no reason, the observed symptom.
 struct LoggedCause {
     Message text;
     LogEvents evidence = {};
@@ -18,7 +18,7 @@ LoggedCause causeOfFencingFailure(const Separation &separation, const LogEvent &
 LoggedCause causeOfLateReturn(const Separation &separation); // empty text: nothing delayed it
 
 // These are null if there is none.
-const LogEvent *fenceOrder(const Separation &separation); // by a person
+const LogEvent *fenceOrder(const Separation &separation); // requested by a user
 const LogEvent *faultBehind(const Separation &separation); // see statedfaults.h
 const LogEvent *otherCrash(const Separation &separation); // of the other node
 } // namespace Core

@@ -268,7 +268,7 @@ QDateTime startOfShutdown(const Separation &separation, const LogEvents &events,
     return left;
 }
 
-// A node that survives its fence, as with fence_scsi, stops its cluster services in order.
+// A node that survives its fence, as with fence_scsi, stops its cluster services cleanly.
 void describeOrderly(Separation &separation, const LogEvents &events, const QDateTime &notBefore)
 {
     const QDateTime left = separation.opening.at;

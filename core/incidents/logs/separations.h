@@ -8,7 +8,7 @@
 namespace Core
 {
 enum class SeparationKind : quint8 {
-    Planned, // the node left in order
+    Planned, // the node left cleanly
     Silent, // the node stopped responding
     Unresponsive, // it dropped out of the membership but kept running
     Partition, // each node lost the other
