@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# QScintilla brings no CMake package of its own: its header lies in a folder Qsci beside Qt's, its
-# library is named after the Qt it was built for. Makes QScintillaQt6::QScintillaQt6.
+# QScintilla has no CMake package. Its headers are in a Qsci folder next to Qt's, and its library name includes the Qt
+# version. Defines QScintillaQt6::QScintillaQt6.
 find_package(Qt6 REQUIRED COMPONENTS Widgets PrintSupport)
 get_target_property(_qt_includes Qt6::Core INTERFACE_INCLUDE_DIRECTORIES)
 find_path(QScintillaQt6_INCLUDE_DIR Qsci/qsciscintilla.h
@@ -18,7 +18,7 @@ if(QScintillaQt6_FOUND AND NOT TARGET QScintillaQt6::QScintillaQt6)
     set_target_properties(QScintillaQt6::QScintillaQt6 PROPERTIES
         IMPORTED_LOCATION ${QScintillaQt6_LIBRARY}
         INTERFACE_LINK_LIBRARIES "Qt6::Widgets;Qt6::PrintSupport")
-    # Qt's own folder stays with Qt's targets, so that the order of includes is theirs.
+    # Leave Qt's include folder to Qt's targets, so that they decide the include order.
     if(NOT QScintillaQt6_INCLUDE_DIR IN_LIST _qt_includes)
         set_target_properties(QScintillaQt6::QScintillaQt6 PROPERTIES
             INTERFACE_INCLUDE_DIRECTORIES ${QScintillaQt6_INCLUDE_DIR})

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# The programs install themselves where they are made; here is what goes beside them, and the package.
+# Each program is installed by its own CMakeLists.txt. This file adds the data files and the package.
 include(GNUInstallDirs)
 
 if(UNIX AND BUILD_GUI)
@@ -19,7 +19,7 @@ if(UNIX)
     endforeach()
 endif()
 
-# The training cluster is part of the product: the console starts it from beside itself, or by PATH.
+# The training cluster is part of the product. The console looks for it in its own folder, then in PATH.
 if(TARGET binome-lab)
     install(TARGETS binome-lab)
     install(TARGETS binome-lab-command DESTINATION ${CMAKE_INSTALL_LIBEXECDIR}/binome)
@@ -39,5 +39,5 @@ set(CPACK_PACKAGE_VENDOR "The Binôme authors")
 set(CPACK_PACKAGE_CONTACT "The Binôme authors")
 set(CPACK_RESOURCE_FILE_LICENSE ${CMAKE_SOURCE_DIR}/LICENSE)
 set(CPACK_STRIP_FILES ON)
-set(CPACK_GENERATOR TGZ) # a .deb: installer/linux/deb.sh
+set(CPACK_GENERATOR TGZ) # for a .deb, see installer/linux/deb.sh
 include(CPack)

@@ -1,19 +1,19 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Every target of the project links this one, so that warnings and definitions are said once.
+# Every target links this one, so that warnings and definitions are set in one place.
 add_library(project_options INTERFACE)
 target_compile_features(project_options INTERFACE cxx_std_20)
 if(NOT MSVC)
     target_compile_options(project_options INTERFACE
         -Wall -Wextra -Wpedantic -Wold-style-cast -Woverloaded-virtual
         -Wnon-virtual-dtor -Wcast-qual
-        # values are built as aggregates; what is left out has its default on purpose
+        # Aggregate initializers omit members on purpose, to use their defaults.
         -Wno-missing-field-initializers)
-    # Jointly compiled, a local name would be held against a constant of another file; .ci/tidy asks each file.
+    # In a joint build, a local name could shadow a constant of another file. .ci/tidy checks each file separately.
     if(NOT BINOME_TOGETHER)
         target_compile_options(project_options INTERFACE -Wshadow)
-    elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # g++ takes the sources of a unit for headers
+    elseif(CMAKE_CXX_COMPILER_ID STREQUAL "GNU") # g++ treats the sources of a unit as headers
         target_compile_options(project_options INTERFACE -Wno-subobject-linkage)
     endif()
     if(BINOME_WERROR)
@@ -38,7 +38,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_BUILD_TYPE STREQUAL "Debug" 
     endif()
 endif()
 
-# Qt's strictness; the lab's own library links no Qt and does not take it.
+# Qt's strict-mode definitions. The lab's own library does not link Qt and does not use them.
 add_library(project_qt_options INTERFACE)
 target_link_libraries(project_qt_options INTERFACE project_options)
 target_compile_definitions(project_qt_options INTERFACE
@@ -53,8 +53,8 @@ if(CMAKE_HOST_UNIX)
     configure_file(cmake/moc.sh.in ${CMAKE_BINARY_DIR}/moc.sh @ONLY FILE_PERMISSIONS OWNER_READ OWNER_WRITE OWNER_EXECUTE)
 endif()
 
-# Moc for a target whose sources are found by globbing: CMake's own dependencies do not run moc when
-# a header appeared since the last build, so its stamp goes when the list of sources is another one.
+# Enables moc for a target with globbed sources. CMake does not rerun moc when a header has been added since the last
+# build, so the stamp file is removed whenever the list of sources changes.
 function(binome_automoc target)
     set_target_properties(${target} PROPERTIES AUTOMOC ON)
     if(CMAKE_HOST_UNIX)

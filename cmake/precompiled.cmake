@@ -1,14 +1,14 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What most sources of a kind include, read once by the compiler: a third of the time of a build. The
-# sources name what they use all the same, for clang-tidy reads them without these lists;
-# CMAKE_DISABLE_PRECOMPILE_HEADERS=ON builds so, too.
+# Precompiles the headers that most sources of a kind include, which account for a third of the build time. Sources must
+# still include what they use, because clang-tidy and builds with CMAKE_DISABLE_PRECOMPILE_HEADERS=ON do not use these
+# lists.
 set(precompiled_std <algorithm> <array> <chrono> <functional> <map> <memory> <optional> <string> <utility> <vector>)
 set(precompiled_core ${precompiled_std} <cmath> <mutex> <stop_token> <variant> <tl/expected.hpp>
     <QByteArrayView> <QCoreApplication> <QDateTime> <QDir> <QFile> <QFileInfo> <QFuture> <QHash> <QJsonArray>
     <QJsonDocument> <QJsonObject> <QLoggingCategory> <QMap> <QPromise> <QRegularExpression> <QSet> <QTimer>)
-# Joint builds start from nothing, so it costs them little that each source depends on the model.
+# Joint builds are clean builds, so making every source depend on the model costs them little.
 set(shared_templates ${CMAKE_CURRENT_LIST_DIR}/sharedtemplates.hxx)
 if(BINOME_TOGETHER AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT WIN32)
     list(APPEND precompiled_core ${shared_templates})
@@ -17,11 +17,11 @@ set(precompiled_gui ${precompiled_core} <QApplication> <QCheckBox> <QClipboard> 
     <QEvent> <QHeaderView> <QLabel> <QLineEdit> <QListWidget> <QMenu> <QPainter> <QPointer> <QPushButton>
     <QStackedWidget> <QTableView> <QToolButton> <QTreeView> <QVBoxLayout>)
 
-# clang's header names the folder it was made in, and a compiler cache would take each clone's for another one:
-# the sum beside it says what is in it. CMake's own way to use it names the folder on each command line, too.
+# clang's precompiled header contains its build folder, so ccache would treat each clone's as different. A checksum file
+# next to it identifies its content. CMake's default options also put the folder on every command line.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     set(CMAKE_CXX_COMPILE_OPTIONS_USE_PCH -Xclang -include-pch -Xclang <PCH_FILE>)
-    # An update of the system gives its headers another time, and the cache still has this one for them.
+    # A system update changes the timestamps of headers, but ccache still returns the same precompiled header.
     list(APPEND CMAKE_CXX_COMPILE_OPTIONS_CREATE_PCH -Xclang -fno-pch-timestamp)
 endif()
 

@@ -50,16 +50,16 @@ function(binome_together target)
     endforeach()
 endfunction()
 
-# Tests say `using namespace` and call their helpers alike: each gets a namespace of its own, and what it
-# includes comes before all of them. What specialises templates, asks the preprocessor or means a global name
-# stays alone.
+# Tests have `using namespace` directives and helpers with equal names, so each is wrapped in its own namespace, with
+# all includes moved to the top. A test that specialises templates, uses preprocessor conditionals or refers to a global
+# name is compiled alone.
 function(binome_test_includes source result)
     set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${source})
     file(STRINGS ${source} apart REGEX
         "Q_DECLARE_METATYPE|[^A-Za-z0-9_>]::[a-z]+\\(|^(#if|#define|template <>|namespace QTest)" LIMIT_COUNT 1)
     file(STRINGS ${source} includes REGEX "^#include [<\"][^.]+(\\.h)?[>\"]")
     list(JOIN includes "\n" includes)
-    # What moc's own files include from Qt 6.5 on.
+    # The headers that moc's output includes since Qt 6.5.
     set(mocs "#if __has_include(<QtCore/qtmochelpers.h>)\n#include <QtCore/qtmochelpers.h>\n")
     string(APPEND mocs "#include <QtCore/qxptype_traits.h>\n#endif\n")
     if(apart)

@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What only a build for Windows needs. Its Qt has no Svg module, since Debian holds no source of it:
-# the icons are painted by rsvg-convert when the program is built.
+# Windows-only build helpers. The Windows Qt has no Svg module, because its source is not available from Debian, so
+# rsvg-convert renders the icons at build time.
 find_program(RSVG_CONVERT rsvg-convert REQUIRED)
 find_program(ICOTOOL icotool REQUIRED)
 
-# Adds :/PREFIX/NAME.svg to the target as the PNG of SVG, SIZE pixels wide, and NAME@2x.svg for dense
-# screens. The name stays what the sources say; Qt goes by the contents.
+# Renders each SVG to a PNG that is SIZE pixels wide and adds it to the target as :/PREFIX/NAME.svg, with NAME@2x.svg
+# for high-DPI screens. The name stays as in the sources, because Qt detects the format from the content.
 function(binome_painted_svg target prefix size)
     foreach(svg ${ARGN})
         get_filename_component(name ${svg} NAME_WE)
@@ -26,7 +26,7 @@ function(binome_painted_svg target prefix size)
     qt_add_resources(${target} ${resource} PREFIX ${prefix} FILES ${painted})
 endfunction()
 
-# The program's icon, version and manifest, as Explorer and the loader read them.
+# Adds the program's icon, version and manifest resources, for Explorer and the loader.
 function(binome_windows_program target description)
     set(icon ${CMAKE_CURRENT_BINARY_DIR}/${target}.ico)
     foreach(pixels 16 24 32 48 64 256)

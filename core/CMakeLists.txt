@@ -1,15 +1,15 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# One object library a folder would say the arrows too, but tests/arch reads every #include and says them better.
+# One object library per folder could enforce the layering, but tests/arch does it better by checking every #include.
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(LIBSSH REQUIRED IMPORTED_TARGET libssh)
 pkg_check_modules(OPENIPMI REQUIRED IMPORTED_TARGET OpenIPMI)
 if(WIN32)
-    set(keychain advapi32) # its credential store
+    set(keychain advapi32) # the Windows credential store
 else()
     find_package(Qt6Keychain REQUIRED)
-    # To be linked only: it would define QT_DBUS_LIB here, and the precompiled header fits nobody who shares it.
+    # Link only: it would define QT_DBUS_LIB here, and other targets could no longer share the precompiled header.
     set(keychain $<LINK_ONLY:Qt6Keychain::Qt6Keychain>)
     include_directories(SYSTEM $<TARGET_PROPERTY:Qt6Keychain::Qt6Keychain,INTERFACE_INCLUDE_DIRECTORIES>)
 endif()
@@ -31,21 +31,21 @@ endif()
 
 add_library(binome_core STATIC ${binome_core_sources})
 binome_automoc(binome_core)
-binome_together(binome_core core/config/settingkeys.cpp) # has a definition of its own
+binome_together(binome_core core/config/settingkeys.cpp) # has its own compile definition
 binome_precompile(binome_core ${precompiled_core})
 target_include_directories(binome_core PUBLIC ${CMAKE_SOURCE_DIR})
 target_link_libraries(binome_core
     PUBLIC project_qt_options Qt6::Core Qt6::Network Qt6::Sql tl::expected
     PRIVATE PkgConfig::LIBSSH PkgConfig::OPENIPMI ${keychain})
 if(WIN32)
-    # That these are static; told to all, or the precompiled header fits nobody who shares it.
+    # The flags for static linking. They are PUBLIC, or other targets could not share the precompiled header.
     target_compile_options(binome_core
         PUBLIC ${LIBSSH_CFLAGS_OTHER} ${OPENIPMI_CFLAGS_OTHER})
     target_link_libraries(binome_core PRIVATE crypt32 secur32) # to find Pageant
     # See base/regexp_windows.cpp.
     target_link_options(binome_core INTERFACE
         -Wl,--wrap=pcre2_jit_stack_free_16 -Wl,--undefined=__wrap_pcre2_jit_stack_free_16)
-else() # on Windows, the static libssh brings it
+else() # on Windows, the static libssh provides it
     find_package(OpenSSL 3 REQUIRED COMPONENTS Crypto)
     target_link_libraries(binome_core PRIVATE OpenSSL::Crypto)
 endif()

@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# start-time.sh RUNS PROGRAM [ARGUMENT...]: from the start of an installed program to its window, in
-# milliseconds, by asking the X server: when it is on the screen, and when it is painted (the screen is no
-# longer of one colour); and how much of that the program's own threads computed, which other work on the machine
-# does not lengthen. Asking costs some 20 ms, looking at the screen 100 ms. One run before the counted ones fills the caches. A PROGRAM.exe runs under Wine, whose
-# server then stays between the runs. Needs a display of its own (xvfb-run), with nothing else on it.
+# start-time.sh RUNS PROGRAM [ARGUMENT...]: measures the startup time of an installed program in milliseconds, by
+# polling the X server. Reports when the window is mapped, when it is painted (the screen is no longer one colour), and
+# the program's CPU time, which other load does not affect. A window query takes about 20 ms, and a screen capture 100
+# ms. An uncounted first run warms the caches. A PROGRAM.exe runs under Wine, whose server stays up between runs.
+# Requires an otherwise empty display (xvfb-run).
 set -Eeuo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 runs=${1:?usage: start-time.sh RUNS PROGRAM ARGUMENT...}
@@ -14,7 +14,7 @@ shift
 work=$(mktemp -d)
 process=
 trap '[ -z "$process" ] || kill "$process" 2>/dev/null || true; rm -rf "$work"' EXIT
-# No settings of this person, and no window that is open already.
+# Ignore the user's settings and any window that is already open.
 unset BINOME_DATA
 export XDG_CONFIG_HOME=$work/config XDG_DATA_HOME=$work/data
 
@@ -22,19 +22,19 @@ program=("$@")
 case $1 in
 *.exe)
     export WINEPREFIX=${BINOME_WINEPREFIX:-${XDG_CACHE_HOME:-$HOME/.cache}/binome-windows/wine} WINEDEBUG=-all
-    "$here/windows/wine.sh" cmd /c rem # makes the prefix
-    wineserver -p60 || true # one that runs already stays as it is
+    "$here/windows/wine.sh" cmd /c rem # creates the prefix
+    wineserver -p60 || true # a running server is left unchanged
     program=(wine "$@")
     ;;
 esac
 
 now() { echo $(($(date +%s%N) / 1000000)); }
-# The windows of the program: those as large as a main window.
+# Lists the windows that are large enough to be the program's main window.
 windows() { xwininfo -root -tree | sed -nE 's/^ +(0x[0-9a-f]+) .* ([0-9]{3,})x([0-9]{3,})\+.*/\1 \2/p' | awk '$2 >= 600 { print $1 }'; }
 shown() { xwininfo -id "$1" 2>/dev/null | grep -q IsViewable; }
 painted() { [ "$(import -silent -window root "gray:-" | gzip -1 | wc -c)" -gt 10000 ]; }
 
-# Milliseconds of the processors, in steps of ten.
+# CPU time in milliseconds, with a resolution of 10 ms.
 computed() { awk '{ sub(/.*\) /, ""); print ($12 + $13) * 10 }' "/proc/$1/stat"; }
 
 run_once()

@@ -2,9 +2,10 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# clean-root.sh SUITE [COMMAND...]: as root, tries what README says on another release of Debian (trixie is 13):
-# a root with nothing in it, the committed sources, `quickstart.sh run` and `quickstart.sh test`, or the COMMANDs
-# given. Packages come from the mirror that this machine uses; afterwards there is a network of its own, loopback only.
+# clean-root.sh SUITE [COMMAND...]: tests the README's instructions on another Debian release (trixie is 13). Run it as
+# root. It creates a minimal root file system with the committed sources, and runs `quickstart.sh run` and
+# `quickstart.sh test`, or the given COMMANDs. Packages come from this machine's mirror. After that, the commands run in
+# a private network with only a loopback interface.
 # shellcheck disable=SC2016 # apt and the inner shell expand these
 set -Eeuo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."

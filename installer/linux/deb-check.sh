@@ -2,10 +2,10 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# deb-check.sh ROOT PICTURES DEB...: as root, installs the packages in ROOT, a clean system of their distribution
-# (debootstrap --variant=minbase SUITE ROOT), starts what they brought as a person without rights on a
-# training cluster, purges them, and compares the files of ROOT with those before. The pictures that the window
-# made of itself go to PICTURES. What runs there has a network and processes of its own; ROOT keeps the libraries.
+# deb-check.sh ROOT PICTURES DEB...: installs the packages in ROOT, a clean system of their distribution (debootstrap
+# --variant=minbase SUITE ROOT). Run it as root. It runs the programs as an unprivileged user on a training cluster,
+# purges the packages, and checks that the files of ROOT are unchanged. Screenshots go to PICTURES. The programs run in
+# private network and PID namespaces. The libraries stay installed in ROOT.
 set -Eeuo pipefail
 
 root=$(realpath "${1:?usage: deb-check.sh ROOT PICTURES DEB...}") pictures=$(realpath -m "$2")
@@ -23,10 +23,10 @@ fail()
 }
 inside() { env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin HOME=/root LC_ALL=C.UTF-8 DEBIAN_FRONTEND=noninteractive chroot "$root" "$@"; }
 
-# No process of this outlives it, and none listens where this computer's own do.
+# Uses private namespaces, so that no process survives and no port conflicts with those of this computer.
 as_person()
 {
-    # shellcheck disable=SC2016 # it is the inner shell that expands
+    # shellcheck disable=SC2016 # the inner shell expands these
     unshare --mount --pid --fork --net bash -c '
         ip link set lo up && mount -t proc proc "$1/proc" && mkdir -p "$1/dev/pts" &&
         mount -t devpts -o newinstance,ptmxmode=0666 devpts "$1/dev/pts" || exit 70
@@ -36,7 +36,7 @@ as_person()
             /usr/sbin/chroot --userspec="$person:$person" "$root" "$@"' as_person "$root" "$person" "$@"
 }
 
-# What apt, dpkg and the caches of other packages write for themselves is not the programs'.
+# Ignores the files that apt, dpkg and the caches of other packages write.
 files()
 {
     (cd "$root" && find . -xdev \( -path ./proc -o -path ./sys -o -path ./dev -o -path ./tmp -o -path ./var/tmp -o -path ./run \
@@ -90,12 +90,12 @@ purge()
 {
     local names deb
     names=$(for deb in "${debs[@]}"; do dpkg-deb -f "$deb" Package; done)
-    # shellcheck disable=SC2086 # the names are words
+    # shellcheck disable=SC2086 # word splitting is intended
     inside dpkg --purge $names >"$work/dpkg.log" 2>&1 || { cat "$work/dpkg.log" && fail "dpkg --purge"; }
 }
 
 install_dependencies
-purge # what a run that failed left
+purge # cleans up after a failed run
 files >"$work/before"
 install_packages
 files >"$work/installed"

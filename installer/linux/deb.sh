@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The packages binome, binome-cli and binome-lab for the very distribution this runs on, in build/packages.
-#   deb.sh            build them; what is missing for that is named, not installed
-#   deb.sh install    install what is missing first, as root (no service is started)
-#   deb.sh built BUILD_FOLDER   pack what is built there, unoptimised if it is: to try the packaging only
-# The tree is copied aside: Debian's tools want their folder at the top, and write beside it.
+# Builds the packages binome, binome-cli and binome-lab for the current distribution, in build/packages.
+#   deb.sh            build them; missing dependencies are listed, not installed
+#   deb.sh install    install missing dependencies first, as root (no service is started)
+#   deb.sh built BUILD_FOLDER   package an existing build, even an unoptimised one, to test the packaging
+# The tree is copied first, because Debian's tools need their folder at the top level and write next to it.
 set -Eeuo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -23,7 +23,7 @@ install) bash "$root/installer/linux/packages.sh" install build package ;;
 '') ;;
 built)
     BINOME_BUILT=$(cd "${2:?which build folder?}" && pwd)
-    results=$root/build/packages-tried # not what anybody is given
+    results=$root/build/packages-tried # not for release
     export BINOME_BUILT DEB_BUILD_OPTIONS=noautodbgsym
     ;;
 *) fail "say install, built BUILD_FOLDER, or nothing" ;;
@@ -42,7 +42,7 @@ trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/binome" "$results"
 tar -C "$root" --exclude=./build --exclude=./.git -cf - . | tar -C "$work/binome" -xf -
 mv "$work/binome/installer/linux/debian" "$work/binome/debian"
-# The changelog's day is that of the sources, so that the same sources give the same package.
+# The changelog takes its date from the sources, so that the package is reproducible.
 day=$(date -u -R -d "@$(stat -c %Y "$root/CHANGELOG.md")")
 sed -i "s/@VERSION@/$version~$distribution/; s/@DATE@/$day/" "$work/binome/debian/changelog"
 
@@ -50,8 +50,8 @@ cd "$work/binome"
 dpkg-buildpackage --build=binary --no-sign --jobs="$(nproc)"
 rm -f "$results"/*.deb
 mv "$work"/*.deb "$results"
-# The project has no page of its own yet that the metainfo's "url" could name; newer versions warn of it,
-# and older ones stop at a tag they do not know.
+# The project has no home page yet for the metainfo's "url". Newer lintian versions warn about that, and older ones fail
+# on a tag that they do not know.
 suppressed=()
 if lintian-explain-tags appstream-metadata-validation-failed >/dev/null 2>&1; then
     suppressed=(--suppress-tags appstream-metadata-validation-failed)

@@ -2,15 +2,15 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Installs what packages.list names for the given purposes, and nothing more.
-#   packages.sh missing PURPOSE...   prints the packages that are not there yet, one a line
+# Installs the packages that packages.list names for the given purposes, and nothing more.
+#   packages.sh missing PURPOSE...   prints the missing packages, one per line
 #   packages.sh install PURPOSE...   installs them; as root
-# No service may start because of it: a policy-rc.d refuses while dpkg works and is then put back as it
-# was, and what the new packages enabled for the next boot is disabled again, by name.
+# No service is started: a temporary policy-rc.d blocks that while dpkg runs, and the original is then
+# restored. The units that the new packages enabled for the next boot are disabled again, by name.
 set -Eeuo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
-# Another root than / is for the tests of this script.
+# The tests of this script use a root other than /.
 root=${BINOME_PACKAGES_ROOT:-}
 policy=$root/usr/sbin/policy-rc.d
 kept=$policy.before-binome
@@ -23,7 +23,7 @@ fail()
     exit 1
 }
 
-# Alternatives, one line a requirement, of the purposes given.
+# Prints the requirements for the given purposes, one per line with its alternatives.
 requirements()
 {
     local purpose
@@ -46,7 +46,7 @@ any_installed()
     return 1
 }
 
-# A name can be known to apt and have nothing to install: only a candidate counts.
+# apt may know a name that has nothing to install, so only a package with a candidate counts.
 available()
 {
     [ -n "$(apt-cache policy "$1" 2>/dev/null | awk '$1 == "Candidate:" && $2 != "(none)" { print $2 }')" ]
@@ -69,7 +69,7 @@ missing()
     local alternatives first
     while read -r alternatives; do
         any_installed "$alternatives" || { say "$alternatives"; continue; }
-        # A later name may be there for other reasons while this release has the first one.
+        # A later alternative may be installed for other reasons, although this release offers the first one.
         case $alternatives in *"|"*) first=$(first_available "$alternatives") || continue ;; *) continue ;; esac
         installed "$first" || say "$alternatives"
     done < <(requirements "$@")
@@ -84,7 +84,7 @@ restore_policy()
     fi
 }
 
-# A run that was killed outright leaves its policy behind: restore_policy puts that right first.
+# A killed run leaves its policy behind, so restore_policy cleans that up first.
 refuse_services()
 {
     restore_policy
@@ -100,7 +100,7 @@ list_installed() { dpkg-query -W -f '${binary:Package} ${db:Status-Status}\n' | 
 enabled_unit() { [ -n "$(find "$root/etc/systemd/system" -type l -lname "*/$1" -print -quit 2>/dev/null)" ]; }
 enabled_script() { compgen -G "$root/etc/rc[2345].d/S[0-9][0-9]$1" >/dev/null; }
 
-# Links are removed by hand, so that it also works where systemd is not installed or does not run.
+# Removes the links directly, so that it also works if systemd is not installed or not running.
 disable_unit()
 {
     find "$root/etc/systemd/system" -type l -lname "*/$1" -delete
@@ -128,8 +128,8 @@ disable_services_of()
     done < <(dpkg -L "$package")
 }
 
-# The base system's own units (priority important and above) are the distribution's business: they
-# only come along where the machine had no init system at all.
+# Leaves the units of the base system (priority important and above) alone. They are only pulled in if the machine had
+# no init system at all.
 disable_new_services()
 {
     local package priority

@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The packages binome and binome-lab as .rpm, in build/packages. Meant for a distribution with rpm; where
-# rpmbuild runs on another (Debian has it), the result can be queried, unpacked and started, no more:
-# libraries carry other names there.
+# Builds the .rpm packages binome and binome-lab, in build/packages. Meant for an rpm-based distribution.
+# If rpmbuild runs on another one, such as Debian, the result can only be queried, unpacked and started,
+# because the libraries have other names there.
 #   rpm.sh                      build them from the sources
-#   rpm.sh built BUILD_FOLDER   pack what is built there: to try the packaging only
+#   rpm.sh built BUILD_FOLDER   package an existing build, to test the packaging
 set -Eeuo pipefail
 
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
@@ -23,7 +23,7 @@ options=()
 case ${1:-} in
 built)
     options+=(--define "built $(cd "${2:?which build folder?}" && pwd)" --define "_binary_payload w1.gzdio")
-    results=$root/build/packages-tried # not what anybody is given
+    results=$root/build/packages-tried # not for release
     ;;
 '') ;;
 *) fail "say built BUILD_FOLDER, or nothing" ;;
@@ -36,7 +36,7 @@ trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/SOURCES" "$results"
 tar -C "$root" --exclude=./build --exclude=./.git --transform "s,^\.,binome-$version," \
     -czf "$work/SOURCES/binome-$version.tar.gz" .
-# A machine without an rpm database cannot prove what is installed there; CMake does.
+# Without an rpm database, rpmbuild cannot check the build dependencies. CMake still checks them.
 [ -e /var/lib/rpm/rpmdb.sqlite ] || [ -e /usr/lib/sysimage/rpm/rpmdb.sqlite ] || options+=(--nodeps)
 rpmbuild -bb --define "_topdir $work" --define "binome_version $version" "${options[@]}" \
     "$root/installer/linux/rpm/binome.spec"

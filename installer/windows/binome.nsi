@@ -2,13 +2,13 @@ Target amd64-unicode
 ; SPDX-FileCopyrightText: 2026 The Binôme authors
 ; SPDX-License-Identifier: GPL-3.0-or-later
 ;
-; The first line chooses the 64-bit stub: the 32-bit one does nothing where no 32-bit Windows is, and
-; says that all went well.
+; The first line selects the 64-bit stub. Without 32-bit support in Windows, the 32-bit stub does
+; nothing and still reports success.
 ;   makensis -DVERSION=1.2.3 -DPAYLOAD=FOLDER -DLISTS=FOLDER -DOUTPUT=FILE.exe binome.nsi
-; PAYLOAD holds what is installed, without folders in it; LISTS what nsis.sh writes of each of these files:
+; PAYLOAD holds the files to install, without subfolders. LISTS holds the lists that nsis.sh generates:
 ; removals.nsh, moves.nsh, programs.nsh. On the installer's command line: /S (silent), /AllUsers, /CurrentUser,
-; /D=FOLDER (last); on the uninstaller's: /S, /REMOVEDATA (the person's own files, too).
-; Exit code of both: 0 done, 1 given up, 2 not done.
+; /D=FOLDER (last); on the uninstaller's: /S, /REMOVEDATA (also removes the user's data).
+; Exit code of both: 0 success, 1 cancelled, 2 failed.
 
 Unicode true
 ManifestDPIAware true
@@ -72,7 +72,7 @@ LangString TheProgram ${LANG_FRENCH} "Le programme"
 LangString TheData ${LANG_ENGLISH} "My clusters, settings, journal, history, recordings and passwords"
 LangString TheData ${LANG_FRENCH} "Mes clusters, réglages, journal, historique, enregistrements et mots de passe"
 
-; An .exe that runs cannot be opened for writing. Leaves 1 on the stack when all are free, or not there.
+; A running .exe cannot be opened for writing. Pushes 1 if every program is unused or absent.
 !macro FailWhenBusy name
     ${If} ${FileExists} "$INSTDIR\${name}"
         FileOpen $0 "$INSTDIR\${name}" a
@@ -109,7 +109,7 @@ FunctionEnd
     ${EndIf}
 !macroend
 
-; MultiUser.nsh puts its own folder in the place of what /D= said.
+; MultiUser.nsh overrides the folder given with /D=.
 Function .onInit
     SetRegView 64
     Push $INSTDIR
@@ -127,12 +127,12 @@ Function un.onInit
     !insertmacro MUI_UNGETLANGUAGE
 FunctionEnd
 
-; As the person whose desktop it is, and not with the administrator's rights of this installer.
+; Runs as the desktop user, without the installer's administrator rights.
 Function StartProgram
     Exec '"$WINDIR\explorer.exe" "$INSTDIR\binome.exe"'
 FunctionEnd
 
-; Also when NSIS gives up by itself, as it does in the middle of a file that the disk has no room for.
+; Also called when NSIS aborts by itself, as when the disk fills up in the middle of a file.
 Function DropNew
     SetOutPath "$TEMP"
     RMDir /r "$INSTDIR\new"
@@ -146,7 +146,7 @@ FunctionEnd
 Section "-install"
     SetRegView 64
     !insertmacro StopWhenRunning ""
-    ; Beside those that are there: a disk that is full leaves them as they were.
+    ; Extract next to the existing files, so that a full disk leaves them intact.
     SetOutPath "$INSTDIR\new"
     ClearErrors
     File "${PAYLOAD}/*.*"
@@ -194,7 +194,7 @@ Section "un.$(TheProgram)"
     DeleteRegKey SHCTX "${KEY}"
 SectionEnd
 
-; The passwords lie in the Credential Manager: $1 is an array of $0 pointers to CREDENTIALW, whose third
+; The passwords are in the Credential Manager. $1 is an array of $0 pointers to CREDENTIALW, whose third
 ; field is the name; 1 is CRED_TYPE_GENERIC.
 Function un.RemovePasswords
     System::Call 'advapi32::CredEnumerateW(w "binome/*", i 0, *i .r0, *p .r1) i .r2'
@@ -218,7 +218,7 @@ Function un.RemoveData
     Call un.RemovePasswords
 FunctionEnd
 
-; What a person made is kept unless it is asked to go.
+; The user's data is kept unless its removal is requested.
 Section /o "un.$(TheData)" RemoveData
     Call un.RemoveData
 SectionEnd

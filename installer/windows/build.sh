@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Binôme for Windows x86-64, on Debian 12, in one command:
+# Builds Binôme for Windows x86-64 on Debian 12:
 #   installer/windows/build.sh              toolchain, programs, installer and ZIP, in build/windows
 #   installer/windows/build.sh toolchain    only what does not change from day to day
 #   installer/windows/build.sh check        also whether they work, under Wine: installed, and on a laboratory
@@ -11,8 +11,8 @@
 #   installer/windows/build.sh install      install the Debian packages that are needed, as root or with sudo
 #   BINOME_WINDOWS_CACHE   where the toolchain is kept; default: XDG_CACHE_HOME/binome-windows
 #   BINOME_JOBS            processes at once; default: one a processor
-# Each part of the toolchain is kept under the checksum of its recipe; the first run costs most of
-# an hour of processor time, nearly all of it for Qt, a later one some minutes.
+# Each part of the toolchain is cached under the checksum of its recipe. The first run takes almost
+# an hour of CPU time, nearly all of it for Qt. Later runs take a few minutes.
 set -Eeuo pipefail
 
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
@@ -63,7 +63,7 @@ build_toolchain()
 {
     local part
     mkdir -p "$cache"
-    # shellcheck disable=SC2046 # the names are words
+    # shellcheck disable=SC2046 # word splitting is intended
     time "$here/sources.sh" "$cache/sources" $(for part in "${parts[@]}"; do part_field "$part" sources; done)
     for part in "${parts[@]}"; do
         build_part "$part"
@@ -86,8 +86,7 @@ configure_programs()
         -DCMAKE_BUILD_TYPE=Release -DCMAKE_CXX_FLAGS_RELEASE="-O1 -DNDEBUG" "$@"
 }
 
-# An .exe that asks for a library that Windows does not have never starts; under Wine it does, which
-# brings some of its own.
+# An .exe that imports a DLL that Windows lacks does not start. Wine can hide this, because it has extra DLLs.
 check_libraries()
 {
     local wanted foreign
@@ -98,7 +97,7 @@ check_libraries()
 
 version() { sed -n 's/^project(binome VERSION \([0-9.]*\).*/\1/p' "$root/CMakeLists.txt"; }
 
-# What a person gets: in the installer and in the ZIP, the same; that of the ZIP keeps its files beside itself.
+# The installer and the ZIP contain the same programs. The ZIP version stores its data in its own folder.
 make_packages()
 {
     local payload=$results/payload name
@@ -121,7 +120,7 @@ build_programs()
 {
     local made_by
     made_by=$(toolchain && prefixes "${parts[@]}")
-    # What another toolchain compiled does not fit what this one does.
+    # Objects from another toolchain are incompatible with this one.
     [ "$(cat "$results/toolchain" 2>/dev/null)" = "$made_by" ] || rm -rf "$results"
     mkdir -p "$results"
     echo "$made_by" >"$results/toolchain"
@@ -133,7 +132,7 @@ build_programs()
     time make_packages
 }
 
-# Each is tried, whatever became of the one before.
+# Run every check, even if an earlier one failed.
 failed=()
 try()
 {

@@ -8,10 +8,10 @@
 set -Eeuo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 programs=$(realpath "$1") windows=$(realpath "$2")
-# A person's folder has blanks and accents.
+# A user's folder may contain spaces and accents.
 work=$(mktemp -d)
 folder="$work/Données de Zoé"
-export WINEPREFIX=${BINOME_WINEPREFIX:-${XDG_CACHE_HOME:-$HOME/.cache}/binome-windows/wine} # winepath's, too
+export WINEPREFIX=${BINOME_WINEPREFIX:-${XDG_CACHE_HOME:-$HOME/.cache}/binome-windows/wine} # also for winepath
 export BINOME_DATA=$work/data
 mkdir -p "$folder"
 trap '"$programs/binome-lab" down --dir "$work/lab" >/dev/null 2>&1 || true

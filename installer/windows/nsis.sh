@@ -2,13 +2,13 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# nsis.sh VERSION PAYLOAD_FOLDER OUTPUT.exe [ICON.ico]: the installer of what lies in the folder.
+# nsis.sh VERSION PAYLOAD_FOLDER OUTPUT.exe [ICON.ico]: builds an installer for the files in the folder.
 set -Eeuo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 version=$1 payload=$(cd "$2" && pwd) output=$(realpath -m "$3")
 lists=$(mktemp -d)
 trap 'rm -rf "$lists"' EXIT
-# shellcheck disable=SC2016 # $INSTDIR is NSIS's
+# shellcheck disable=SC2016 # $INSTDIR is an NSIS variable
 for file in "$payload"/*; do
     name=$(basename "$file")
     printf 'Delete "$INSTDIR\\%s"\n' "$name" >>"$lists/removals.nsh"

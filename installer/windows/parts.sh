@@ -1,11 +1,10 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# shellcheck shell=bash disable=SC2154,SC1090 # what it expects is said below
-# What build.sh knows of the toolchain's parts. A part is parts/NAME.sh: which Debian sources it takes,
-# which parts it needs, how it is built. It is installed to its own folder of the cache, named after
-# the checksum of all that decides what comes out: a changed recipe builds its part again (and what
-# needs it), no other one.
+# shellcheck shell=bash disable=SC2154,SC1090 # the expected variables are listed below
+# Functions for build.sh that manage the parts of the toolchain. Each part has a recipe, parts/NAME.sh, with its Debian
+# sources, the parts it depends on, and its build steps. A part is installed in its own cache folder, named after a
+# checksum of all its inputs, so a changed recipe rebuilds only that part and its dependents.
 # Expects: $here (this folder), $cache, $jobs.
 
 part_field() { sed -n "s/^# $2: *//p" "$here/parts/$1.sh" | head -n 1; }
@@ -27,7 +26,7 @@ part_key()
     } | sha256sum | cut -c 1-12
 }
 
-# The toolchain file lies in the cache, too: Qt notes its path, and the sources may move.
+# The toolchain file is copied to the cache, because Qt stores its path and the sources may move.
 toolchain()
 {
     local file
@@ -38,7 +37,7 @@ toolchain()
 
 part_folder() { echo "$cache/$1-$(part_key "$1")"; }
 
-# The prefixes of the parts named, as CMake's list.
+# The prefixes of the given parts, as a CMake list.
 prefixes()
 {
     local name list=
@@ -48,7 +47,7 @@ prefixes()
     echo "$list"
 }
 
-# Called by the recipes: SOURCE BUILD OPTION...; -O1 costs a third less time than -O2.
+# Called by the recipes with SOURCE BUILD OPTION... -O1 compiles in a third less time than -O2.
 cmake_configure()
 {
     local source=$1 build=$2
@@ -58,7 +57,7 @@ cmake_configure()
         -DCMAKE_BUILD_TYPE=Release -DCMAKE_C_FLAGS_RELEASE="-O1 -DNDEBUG" -DCMAKE_CXX_FLAGS_RELEASE="-O1 -DNDEBUG" "$@"
 }
 
-# The same for what is built on the Qt made here.
+# The same, for projects that use the Qt built here.
 qt_configure()
 {
     local source=$1 build=$2 qt
@@ -69,7 +68,7 @@ qt_configure()
         -DQT_HOST_PATH_CMAKE_DIR=/usr/lib/x86_64-linux-gnu/cmake "$@"
 }
 
-# NAME VERSION CFLAGS LIBS: what pkg-config says of a static library, with all that it needs.
+# NAME VERSION CFLAGS LIBS: writes the pkg-config file of a static library, including its dependencies.
 write_pc()
 {
     mkdir -p "$PREFIX/lib/pkgconfig"
@@ -87,12 +86,12 @@ cmake_install() { cmake --build "$1" --parallel "$jobs" && cmake --install "$1" 
 run_recipe()
 (
     set -Eeuo pipefail
-    # shellcheck disable=SC2034,SC2046 # the variables are the recipe's; the names are words
+    # shellcheck disable=SC2034,SC2046 # the recipe uses the variables; word splitting is intended
     SOURCES=$cache/sources BUILD=$2.build PREFIX=$2 PREFIXES=$(prefixes $(part_field "$1" needs))
     . "$here/parts/$1.sh"
 )
 
-# What a part costs: the time that passed, and the processors' own, which other work does not lengthen.
+# Reports the elapsed time of each part and its CPU time, which other load does not affect.
 TIMEFORMAT='%0R s (processor %0U + %0S s)'
 
 build_part()
@@ -104,7 +103,7 @@ build_part()
     rm -rf "$folder" "$folder.build"
     mkdir -p "$folder" "$folder.build"
     { time run_recipe "$name" "$folder" >"$folder.log" 2>&1; } 2>"$folder/.took" &
-    if ! wait $!; then # not "if ! run_recipe": bash ignores -e in what a condition calls
+    if ! wait $!; then # not "if ! run_recipe": bash ignores -e in functions called from a condition
         tail -n 30 "$folder.log" >&2
         echo "build.sh: $name was not built; the whole log: $folder.log" >&2
         exit 1

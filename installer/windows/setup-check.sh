@@ -2,10 +2,10 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# setup-check.sh SETUP.exe PAYLOAD PORTABLE: installs it under Wine for everybody and for one person, over an older version
-# of itself (made of PAYLOAD), starts what was installed, and removes it, once with the person's own files. Then what must not go well: over a program
-# that runs, on a full disk, into a folder nobody may write to. Judged by files, registry and what the program
-# says; where something is refused, by the exit code 2, too. The last ones need root, for small disks of their own.
+# setup-check.sh SETUP.exe PAYLOAD PORTABLE: tests the installer under Wine. Installs for all users and for one user,
+# over an older version built from PAYLOAD, starts the programs, and uninstalls, once including the user's data. Then
+# tests the cases that must fail: a running program, a full disk and a read-only folder. Checks the files, the registry
+# and the program's output, and exit code 2 for a refusal. The last cases need root, to mount small disks.
 set -Eeuo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 setup=$(realpath "$1") payload=$(realpath "$2") portable=$(realpath "$3")
@@ -31,7 +31,7 @@ environment_key()
 }
 search_path() { run reg query "$(environment_key "$1")" /v Path 2>/dev/null | tr -d '\r' | sed -n 's/^ *Path  *//ip' || true; }
 contents() { (cd "$1" && find . -type f -exec cksum {} + | sort -k 3); }
-# Anything but 2 is wrong: 0 says that it went well, others that the installer died.
+# Expects exit code 2. 0 would mean success, and any other code that the installer crashed.
 refused()
 {
     local code=0
@@ -58,13 +58,13 @@ check_removed()
     ! find "$BINOME_WINEPREFIX/drive_c" -name '*.lnk' | grep -q Bin || fail "still in the Start menu"
 }
 
-# The window opens, and ends well when it is closed: before it is there, nobody takes the message.
+# Checks that the window opens and exits cleanly when closed. A close message is lost until the window exists.
 opens_and_ends()
 {
     local process code=0
     "$here/wine.sh" "$1/binome.exe" --lang en &
     process=$!
-    # shellcheck disable=SC2016 # the inner shell's
+    # shellcheck disable=SC2016 # the inner shell expands these
     timeout 120 bash -c 'while kill -0 "$1" 2>/dev/null; do "$2" taskkill /im binome.exe; sleep 0.5; done' \
         close "$process" "$here/wine.sh" >"$work/closing" 2>&1 || fail "the window does not close: $(tail -n 3 "$work/closing")"
     wait "$process" || code=$?
@@ -72,7 +72,7 @@ opens_and_ends()
     [ -d "$data/state" ] || fail "the window left nothing in $data"
 }
 
-# As the Credential Manager of Wine keeps one: in the registry.
+# Stores a password as Wine's Credential Manager does, in the registry.
 put_password()
 {
     local key="HKCU\\Software\\Wine\\Credential Manager\\Generic: $1"
@@ -132,7 +132,7 @@ keeps_a_long_path()
     [[ $(search_path HKCU) == REG_EXPAND_SZ*" $before;C:\\later" ]] || fail "uninstalling damaged a long PATH"
 }
 
-# When it is asked for, a person's own files and passwords go, too; those of other programs stay.
+# On request, the user's files and passwords are removed too. Those of other programs stay.
 remove_all()
 {
     local folder=$work/everything
@@ -148,7 +148,7 @@ remove_all()
     has_password other/thing || fail "another program's password is gone"
 }
 
-# What the ZIP holds keeps its files beside itself.
+# The ZIP version stores its data in its own folder.
 carried_along()
 {
     cp -r "$portable" "$work/stick"
@@ -157,10 +157,10 @@ carried_along()
     [ ! -e "$data" ] || fail "the portable program left files in $data"
 }
 
-# The program waits for a question on its terminal that nobody answers.
+# The program keeps running because it waits at a terminal prompt.
 over_a_running_program()
 {
-    local folder=$work/place process # no blank in it: Wine would quote _?= and NSIS then not see it
+    local folder=$work/place process # no spaces: Wine would quote _?=, and NSIS would ignore it
     waited "$setup" /S /AllUsers "/D=$(windows_path "$folder")"
     contents "$folder" >"$work/before"
     mkfifo "$work/silence"
@@ -179,7 +179,7 @@ over_a_running_program()
     check_removed "$folder" HKLM
 }
 
-# Room for one copy and not for a second one; then for none; then nothing may be written.
+# Tests a disk with space for only one copy, then a full disk, then a read-only one.
 small_disks()
 {
     local size
@@ -207,7 +207,7 @@ small_disks()
 
 "$here/nsis.sh" 0.0.1 "$payload" "$work/older.exe"
 data=$(run cmd /c 'echo %LOCALAPPDATA%' | tr -d '\r')
-data=$(WINEPREFIX=$BINOME_WINEPREFIX winepath -u "$data" 2>/dev/null)/binome # the person's own files
+data=$(WINEPREFIX=$BINOME_WINEPREFIX winepath -u "$data" 2>/dev/null)/binome # the user's data
 for whom in AllUsers CurrentUser; do
     echo "    $whom: install, upgrade, start, remove"
     install_and_remove "$whom"

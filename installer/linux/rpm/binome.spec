@@ -1,9 +1,9 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# For rpmbuild; installer/linux/rpm.sh gives the version and the sources. With `built` nothing is
-# compiled: what lies there is packed, to try the packaging. The names of build dependencies are
-# Fedora's by pkg-config and CMake package; the libraries needed at work are found by rpm itself.
+# For rpmbuild; installer/linux/rpm.sh provides the version and the sources. With `built`, an
+# existing build is packaged without compiling, to test the packaging. Build dependencies use
+# Fedora's pkg-config and CMake package names. rpm detects the runtime libraries itself.
 %{!?built: %global _with_sources 1}
 %global debug_package %{nil}
 %global _build_id_links none
