@@ -14,8 +14,8 @@ namespace
 
 using Ended = std::shared_ptr<std::string>; // why the worker was interrupted, or empty
 
-// Appends a task's output to its log as it arrives. The last error line is the reason for a
-// failure, and the only line that qm prints on standard error.
+// Appends a task's output to its log as it arrives. qm prints only the task's fatal error on
+// standard error, so the first line there becomes the status of a failed task.
 Answer logged(const Call &call, const std::string &task, const Ended &ended, Answer part,
               std::string line = {})
 {
