@@ -14,7 +14,7 @@ namespace Core
 {
 namespace
 {
-// The text before the caret, as far as it tells what is open there.
+// The elements and the tag that are open at the caret.
 struct Place {
     QStringList open; // elements around the caret, the outermost first
     qsizetype tag = -1; // '<' of the tag the caret is in; -1: between tags
@@ -32,7 +32,7 @@ qsizetype skipped(const QString &text, qsizetype at, qsizetype caret)
     return at;
 }
 
-// Behind the '>' of the tag; -1: the caret comes first. Quoted text may hold a '>'.
+// The position after the tag's '>'; -1 if the caret comes first. Quoted text may contain a '>'.
 qsizetype endOfTag(const QString &text, qsizetype at, qsizetype caret)
 {
     QChar quote;
@@ -90,7 +90,7 @@ void addElements(Completions &completions, const QStringList &open)
     }
 }
 
-// The names that this attribute may refer to, as they stand in the text.
+// The names in the text that this attribute may refer to.
 QStringList referredIn(const QString &text, const QString &element, const QString &attribute)
 {
     const bool device = element == u"device" && attribute == u"name";
@@ -126,10 +126,10 @@ void addAttributes(Completions &completions, const QString &tag, const Vocabular
     }
 }
 
-// --- of a corosync.conf ---
+// --- corosync.conf ---
 
-// What is open behind these lines, by the complaint that it is never closed. -1: nothing; none:
-// they have another fault.
+// The section that is open after these lines, found from the parser's error about an unclosed
+// section. -1: no section is open; none: the lines have another error.
 std::optional<int> openBehind(const QString &lines)
 {
     const CorosyncText read(lines);

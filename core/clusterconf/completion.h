@@ -8,18 +8,18 @@
 
 namespace Core
 {
-// What may be written at a place of a configuration that is being typed.
+// A word that may be inserted at the caret while a configuration is edited.
 struct Completion {
     QString word; // as it is written: "totem", "token", "udpu"
-    Message gloss; // what it is for; empty: not known
+    Message gloss; // its description; empty: unknown
 };
 struct Completions {
-    bool attributes = false; // which get a value in quotes behind them
-    qsizetype from = 0; // where what is being typed began: the words replace the text from there
+    bool attributes = false; // attributes are followed by a quoted value
+    qsizetype from = 0; // start of the typed word, which a completion replaces
     QList<Completion> words;
 };
 
-// By the vocabulary of the schema; attributes that stand there already are left out, names of fence
-// devices and failover domains are those of the text. It need not be well-formed. Any thread.
+// Uses the vocabulary of the schema and omits attributes that are already present. The names of
+// fence devices and failover domains come from the text, which need not be well-formed. Any thread.
 Completions completionsAt(const QString &text, qsizetype caret);
 } // namespace Core

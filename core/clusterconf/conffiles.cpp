@@ -6,11 +6,11 @@ namespace Core
 {
 namespace
 {
-constexpr qint64 mostBytes = 4 * 1024 * 1024; // three files of what Document takes, and some
+constexpr qint64 mostBytes = 4 * 1024 * 1024; // three files of Document's limit, plus a margin
 constexpr const char *script = "for f; do if [ -e \"$f\" ]; then wc -c < \"$f\" || exit; "
                                "cat \"$f\" || exit; else echo -; fi; done; echo .";
 
-// The first line of what is left; busybox's wc pads.
+// Removes and returns the first line. The wc of busybox pads its output.
 QByteArray takenLine(QByteArrayView &rest)
 {
     const qsizetype end = rest.indexOf('\n');
@@ -31,8 +31,7 @@ Command confFilesCommand(const QString &rootPrefix, const ConfigurationFiles &fi
     return command;
 }
 
-// A file that grew or shrank between its size and its bytes leaves no size, or no end, where one
-// belongs.
+// If a file changed size while it was read, the next size or the end marker is misplaced.
 Expected<ConfFiles> parseConfFiles(const NodeName &node, QByteArrayView answer)
 {
     const auto changed = failure(

@@ -11,24 +11,24 @@
 
 namespace Core
 {
-// pmxcfs keeps no larger file.
+// The largest file that pmxcfs stores.
 constexpr qsizetype largestClusterConf = 128 * 1024; // bytes
 
-// What one node holds as cluster.conf or corosync.conf, passwords included: for the editor alone,
-// never to be recorded or stored as it is.
+// One node's cluster.conf or corosync.conf files, passwords included. For the editor only: never
+// record or store them unredacted.
 struct ConfFiles {
     NodeName node;
     std::optional<QByteArray> committed; // /etc/pve/cluster.conf; none: not there
     std::optional<QByteArray> pending; // /etc/pve/cluster.conf.new
     std::optional<QByteArray> local; // /etc/cluster/cluster.conf, which cman reads
 
-    // What an edit begins from: without pmxcfs there is only the local copy. Empty: nothing there.
+    // The text to edit; without pmxcfs there is only the local copy. Empty if neither exists.
     QByteArray opened() const { return committed.value_or(local.value_or(QByteArray())); }
     friend bool operator==(const ConfFiles &, const ConfFiles &) = default;
 };
 
-// The three files of a node in one answer, each behind its size in bytes.
+// Prints a node's three files, each preceded by its size in bytes.
 Command confFilesCommand(const QString &rootPrefix, const ConfigurationFiles &files);
-// ParseFailed: not such an answer. Stale: a file changed while it was read.
+// ParseFailed: the output has another format. Stale: a file changed while it was read.
 Expected<ConfFiles> parseConfFiles(const NodeName &node, QByteArrayView answer);
 } // namespace Core

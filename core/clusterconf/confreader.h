@@ -13,16 +13,17 @@ namespace Core
 {
 class ConfHistory;
 
-// How the editor gets at the files of a live cluster. Main thread.
+// Gives the editor access to the files of a live cluster. Main thread.
 struct ConfReader {
-    // One answer for each call.
+    // Each call yields exactly one result.
     std::function<QFuture<Expected<ConfFiles>>(const NodeName &)> read;
     // Every version that was seen; null: none are kept. It outlives the reader.
     ConfHistory *history = nullptr;
-    // All texts that lie on the nodes now, with passwords.
+    // The current files of all nodes, with passwords.
     std::function<QByteArrayList()> current;
-    // What cman of another node reads, when it is not what this one has committed; may be null.
+    // The copy that cman reads on another node, if it differs from this node's committed file. May
+    // be null.
     std::function<std::optional<QByteArray>(const NodeName &)> differingCopy;
-    QHash<NodeName, QString> rootPrefixes; // of the profile's nodes; absent: none
+    QHash<NodeName, QString> rootPrefixes; // from the profile; absent: no prefix
 };
 } // namespace Core

@@ -10,8 +10,8 @@
 
 namespace Core
 {
-// A cluster.conf as an editor holds it, whether it can be read as XML or not. Bytes that are not
-// what the file says they are become characters of ISO 8859-1, so that none is lost.
+// A cluster.conf as editor text, well-formed or not. Bytes that are invalid in the declared
+// encoding are decoded as ISO 8859-1, so that none is lost.
 struct ConfText {
     QString text;
     std::optional<QStringConverter::Encoding> wide; // UTF-16
@@ -19,10 +19,10 @@ struct ConfText {
     bool byteOrderMark = false;
 
     static ConfText fromBytes(QByteArrayView bytes);
-    // `text`, or another one, as the file has it; see unwritable().
+    // `text`, or another string, in the file's encoding; see unwritable().
     QByteArray bytes() const { return encoded(text); }
     QByteArray encoded(const QString &other) const;
-    // The first character of a text that the file's encoding does not have.
+    // The first character that the file's encoding cannot represent.
     std::optional<TextSpan> unwritable(const QString &other) const;
 };
 } // namespace Core

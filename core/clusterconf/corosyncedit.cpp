@@ -8,7 +8,7 @@ namespace Core
 {
 namespace
 {
-// What the file has before each thing in a section, beyond the blanks of the section itself.
+// The indentation that the file adds for each level of sections.
 QString blanksOfALevel(const CorosyncText &conf)
 {
     for (const CorosyncSetting &one : conf.settings()) {

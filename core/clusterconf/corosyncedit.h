@@ -4,23 +4,23 @@
 
 #include "core/clusterconf/corosynctext.h"
 
-// Changes to a corosync.conf as text, like those of edit.h: what is not changed keeps its bytes,
-// and what is new has the blanks and the line ends of its neighbours.
+// Text edits for a corosync.conf, like those of edit.h. Unchanged parts keep their bytes, and new
+// lines use the indentation and line endings of their neighbours.
 namespace Core
 {
-// New lines behind that of `place`. A tab in front of one stands for a level more.
+// Inserts lines after the line of `place`. A leading tab means one more level of indentation.
 TextEdit addCorosyncLines(const CorosyncText &conf, TextRange place, const QString &blanks,
                           const QStringList &lines);
-// The blanks that a line has before this, and those of what stands in a section.
+// The indentation of the line at `place`, and that of a section's content.
 QString blanksBefore(const CorosyncText &conf, TextRange place);
 QString blanksIn(const CorosyncText &conf, int section);
 
-// A setting of one section: in its place, or behind the setting `after`, or else behind the last.
+// Replaces a setting of a section, or adds it after the setting `after`, else after the last one.
 TextEdit setCorosync(const CorosyncText &conf, int section, const QString &key,
                      const QString &value, QStringView after = {});
-// The same, without a place to be in; empty: its line goes.
+// The same without a preferred position. An empty value removes the line.
 QList<TextEdit> putCorosync(const CorosyncText &conf, int section, const QString &key,
                             const QString &value);
-// With all their lines, from that of the one to that of the other.
+// Removes whole lines, from the line of `from` to the line of `to`.
 TextEdit removeCorosync(const CorosyncText &conf, TextRange from, TextRange to);
 } // namespace Core

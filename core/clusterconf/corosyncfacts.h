@@ -55,6 +55,6 @@ QString transportOf(const CorosyncText &conf, CorosyncRelease release);
 bool looksLikeCorosync2(const CorosyncText &conf);
 // Whether the file has the layout that pvecm writes.
 bool looksLikeProxmoxVe(const CorosyncText &conf);
-// Of "2", "3.0" or "3.1.7". None: not a version of corosync 2 or later.
+// Accepts "2", "3.0" or "3.1.7". None: not a version of corosync 2 or later.
 std::optional<CorosyncRelease> corosyncReleaseNamed(const QString &version);
 } // namespace Core

@@ -68,7 +68,7 @@ void CorosyncFileDraft::refuse(Message why)
         m_error = Error{ErrorKind::Refused, std::move(why), {}};
 }
 
-// One that is above all that is known was raised by an earlier change of the same draft.
+// A version above all known ones was already raised by an earlier change of the same draft.
 void CorosyncFileDraft::raiseVersion()
 {
     const quint32 highest = m_known.highestKnown();

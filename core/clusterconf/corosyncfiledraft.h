@@ -9,25 +9,25 @@
 
 namespace Core
 {
-// As Draft, of a corosync.conf. Places are good until the next change.
+// Like Draft, for a corosync.conf. Any edit invalidates positions.
 class CorosyncFileDraft
 {
 public:
-    // Refused at once where corosync could not read the file.
+    // The draft fails immediately if corosync could not read the file.
     CorosyncFileDraft(const QByteArray &file, const LintContext &known);
 
     const CorosyncText &conf() const { return *m_conf; }
     QList<int> nodes() const { return m_conf->all(u"nodelist.node"); }
     QString nameOf(int node) const;
 
-    // These four change the text as corosyncedit.h has it.
+    // These four apply the edits of corosyncedit.h.
     void set(int section, const QString &key, const QString &value, QStringView after = {});
     void remove(int section, QStringView key); // may be missing
     void removeSection(int section);
-    // As the last thing in a section.
+    // Appends the lines to a section.
     void add(int section, const QStringList &lines);
 
-    void refuse(Message why); // the first reason stays
+    void refuse(Message why); // only the first reason is kept
     bool failed() const { return m_error.has_value(); }
     Expected<Recipe> finished(QList<Message> steps);
 

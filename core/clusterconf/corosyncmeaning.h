@@ -32,6 +32,6 @@ struct CorosyncChange {
 QList<CorosyncChange> corosyncChanges(const CorosyncText &before, const CorosyncText &after,
                                       CorosyncRelease release);
 
-// The same in words, for the release that the files suggest.
+// The same changes as sentences, for the release that the files suggest.
 QList<ConfChange> changesOf(const CorosyncText &before, const CorosyncText &after);
 } // namespace Core

@@ -26,7 +26,7 @@ QString addressKey(int link)
 
 QList<int> linksOf(const CorosyncText &conf, int node)
 {
-    constexpr int most = 8; // of knet
+    constexpr int most = 8; // knet's limit
     QList<int> links;
     for (int link = 0; link < most; ++link) {
         if (conf.in(node, addressKey(link)))
@@ -42,7 +42,7 @@ void checkAddress(CorosyncFileDraft &draft, const QString &address)
                                        : Message::tr("“%1” is not a valid address", {address}));
 }
 
-// Where the others of a file have theirs: Proxmox VE looks for the links there when a node joins.
+// Adds the section beside the existing ones: Proxmox VE reads the links there when a node joins.
 void addInterface(CorosyncFileDraft &draft, int link)
 {
     const QList<int> totem = draft.conf().all(u"totem");
@@ -135,12 +135,12 @@ Expected<Recipe> withoutLink(const QByteArray &file, int link, const LintContext
          Message::tr("add the link again with its new addresses, in a separate version")});
 }
 
-// ---- the third vote
+// ---- the quorum server
 
 namespace
 {
-// pvecm makes the certificates, writes the file and starts the daemons in one go, and refuses to
-// do so where the file has a device already (pvecm.pm, setup_qdevice).
+// pvecm creates the certificates, writes the file and starts the daemons in one step. It refuses if
+// the file already has a device (pvecm.pm, setup_qdevice).
 void leaveToProxmoxVe(CorosyncFileDraft &draft, const QString &host)
 {
     if (draft.conf().isOn(u"quorum.two_node"))
@@ -160,7 +160,7 @@ void checkPair(CorosyncFileDraft &draft)
         draft.refuse(Message::tr("the quorum section is missing"));
 }
 
-// The numbers of the nodelist count, which are right with a device and without.
+// Lets the nodelist determine the votes, which is correct with or without a device.
 void countByNodes(CorosyncFileDraft &draft, int quorum)
 {
     draft.remove(quorum, u"expected_votes");
@@ -309,7 +309,7 @@ Expected<Recipe> withTieBreaker(const QByteArray &file, const QString &node,
     if (draft.failed())
         return draft.finished({});
     draft.set(net.first(), u"tie_breaker"_s, QString(id->value));
-    // The server refuses a node whose wish differs from that of the other one.
+    // The server refuses a node whose tie breaker differs from its peer's.
     return draft.finished(
         {Message::tr("check with corosync-quorumtool -s that both nodes are online"), newVersion(),
          Message::tr("stop corosync-qdevice on both nodes, then start it on both: with a rolling "
@@ -321,13 +321,13 @@ Expected<Recipe> withLongerToken(const QByteArray &file, std::chrono::seconds to
                                  const LintContext &known)
 {
     using namespace std::chrono_literals;
-    constexpr int usual = 3000; // ms, of corosync 3.1
+    constexpr int usual = 3000; // ms, the default of corosync 3.1
     CorosyncFileDraft draft(file, known);
     const int wanted = int(std::chrono::milliseconds(token).count());
     const int now = leadingNumber(draft.conf().value(u"totem.token")).value_or(usual);
     if (wanted <= now)
         draft.refuse(Message::tr("the token timeout is already %1 ms", {qint64(now)}));
-    // Nothing can be written to /etc/pve until the loss of a node is agreed on, after 2.2 tokens.
+    // /etc/pve is not writable until the loss of a node is agreed on, after 2.2 token timeouts.
     if (!known.byPacemaker && token > 20s)
         draft.refuse(Message::tr("with a token timeout above 20 s, Proxmox VE nodes may self-fence "
                                  "before a failed node is detected: they wait only one minute"));

@@ -5,25 +5,24 @@
 #include "core/clusterconf/lint.h"
 #include "core/clusterconf/recipes.h"
 
-// Recipes as in recipes.h, for the corosync.conf of two nodes: of Proxmox VE, or of Pacemaker where
-// `known` says so. Its knownVersions are what the new version goes above; what runs is judged
-// against as well. Refused beside what does not fit: whatever the checks would call an error in the
-// result and not in the file, for example a new address for a link that runs; and what Proxmox VE's
-// own tool has to do, with its command.
+// Recipes as in recipes.h, for the corosync.conf of a two-node Proxmox VE cluster, or of Pacemaker
+// if `known` says so. The new version is above its knownVersions, and the result is also checked
+// against the running file. Refused if the change does not apply, if it introduces a lint error
+// (such as a new address for a running link), or if Proxmox VE's own tool must make it; the error
+// then gives the command.
 namespace Core
 {
-// As people call them: by name, else by address or number; in the order of the file.
+// Display names in file order: the name, else the address or number.
 QStringList nodesOfCorosync(const QByteArray &file);
 QList<int> linksOfCorosync(const QByteArray &file); // of the first node
 
-// A second link, under the lowest number that is free. An address for each node, in the order of
-// the file.
+// Adds a second link with the lowest free number. Takes one address per node, in file order.
 Expected<Recipe> withSecondLink(const QByteArray &file, const QStringList &addresses,
                                 const LintContext &known);
-// The way to another address of a link: away in one version, back in the next.
+// To change a link's address, remove the link in one version and add it again in the next.
 Expected<Recipe> withoutLink(const QByteArray &file, int link, const LintContext &known);
 
-// From two_node to the vote of a corosync-qnetd, and back.
+// Replaces two_node with the vote of a corosync-qnetd, or the reverse.
 Expected<Recipe> withQuorumServer(const QByteArray &file, const QString &host,
                                   const LintContext &known);
 Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &known);
@@ -39,7 +38,7 @@ Expected<Recipe> withQuorumServerMoved(const QByteArray &file, const QString &ho
 Expected<Recipe> withTieBreaker(const QByteArray &file, const QString &node,
                                 const LintContext &known);
 
-// A longer one than now, for a network that pauses.
+// Raises the token timeout, for a network that pauses.
 Expected<Recipe> withLongerToken(const QByteArray &file, std::chrono::seconds token,
                                  const LintContext &known);
 } // namespace Core

@@ -4,9 +4,9 @@
 
 #include "core/clusterconf/corosyncfacts.h"
 
-// What the rules of a corosync.conf read and where they write, for these rules alone. Their
-// sources: corosync's own reader and checks (coroparse.c, totemconfig.c, votequorum.c), its manual
-// pages, and what Proxmox VE does with the file.
+// The input and the results of the corosync.conf rules; private to those rules. They are based on
+// corosync's parser and checks (coroparse.c, totemconfig.c, votequorum.c), its manual pages, and
+// Proxmox VE's handling of the file.
 namespace Core
 {
 inline constexpr auto corosyncManual = "corosync.conf(5)";
@@ -46,7 +46,7 @@ public:
     }
     bool isCorosync2() const { return release == CorosyncRelease::V2; }
     QString majorVersion() const { return QString::number(isCorosync2() ? 2 : 3); }
-    // Of a rule that holds on Proxmox VE only. None: the file is not for Proxmox VE.
+    // For a rule that applies to Proxmox VE only. None: the file is not for Proxmox VE.
     std::optional<Severity> severityOnProxmoxVe() const
     {
         if (context.byPacemaker)
@@ -55,7 +55,7 @@ public:
             return Severity::Error;
         return conf.find(u"totem.config_version") ? std::optional(Severity::Warning) : std::nullopt;
     }
-    // What was told last is put right by that setting.
+    // Attaches this setting as the fix of the last finding.
     void fixBy(const QString &path, const QString &value)
     {
         if (const std::optional<TextEdit> edit = settingCorosync(conf, path, value))
@@ -67,13 +67,13 @@ public:
         const CorosyncSetting *setting = conf.find(path);
         return setting ? setting->whole : TextRange{};
     }
-    // Of a section; its place where it is missing is the first line.
+    // The opening line of a section, or the first line of the file if the section is missing.
     TextRange head(QStringView path) const
     {
         const QList<int> sections = conf.all(path);
         return sections.isEmpty() ? TextRange{} : conf.sections()[sections.first()].head;
     }
-    // A part of a file, as people paste it, lacks what stands elsewhere.
+    // A pasted fragment of a file may lack sections that the whole file has.
     bool isWhole() const
     {
         return !context.runningCorosync.isEmpty()
@@ -85,7 +85,7 @@ public:
     {
         bool good = false;
         const int value = conf.value(path).toInt(&good);
-        return good ? std::optional(value) : std::nullopt; // what is none has its own finding
+        return good ? std::optional(value) : std::nullopt; // a non-number has its own finding
     }
 };
 } // namespace Core

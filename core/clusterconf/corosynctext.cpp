@@ -12,11 +12,11 @@ namespace Core
 {
 namespace
 {
-constexpr qsizetype longestLine = 510; // corosync reads into 512 bytes
-constexpr int deepest = 16; // its own sections need three levels
+constexpr qsizetype longestLine = 510; // corosync's line buffer has 512 bytes
+constexpr int deepest = 16; // corosync's sections need three levels
 constexpr qsizetype lookedAt = 1024 * 1024;
 
-// What corosync skips at both ends; 0xA0 is the no-break space of a page.
+// The characters that corosync trims; 0xA0 is the no-break space of a web page.
 bool isBlank(QChar c)
 {
     return c == u' ' || c == u'\t' || c == u'\r' || c == QChar::Nbsp;
@@ -58,7 +58,7 @@ void CorosyncText::refuse(TextRange at, Message what)
     m_fault = Fault{at, std::move(what)};
 }
 
-// In the order in which corosync looks: a brace anywhere opens a section, also behind a colon.
+// Tests in the same order as corosync: a brace anywhere opens a section, even after a colon.
 void CorosyncText::readLine(TextRange line)
 {
     if (part(line).toUtf8().size() > longestLine)

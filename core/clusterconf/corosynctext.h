@@ -13,15 +13,15 @@ struct CorosyncSection {
     TextRange tail; // "}"
 };
 struct CorosyncSetting {
-    int section = -1; // index; -1: outside of all
+    int section = -1; // index; -1: outside any section
     QString key;
     QString value;
     TextRange whole; // "token: 3000"
     TextRange valueRange;
 };
 
-// A corosync.conf with the place of everything in it, read by the rules of corosync's own reader
-// (parse_section in its coroparse.c). What that one refuses ends the reading and is the fault.
+// A corosync.conf with the position of each section and setting, parsed by corosync's own rules
+// (parse_section in coroparse.c). Parsing stops at the first error, which fault() returns.
 class CorosyncText
 {
 public:
@@ -38,14 +38,14 @@ public:
 
     QList<int> all(QStringView path) const; // indexes of the sections at that path
     bool has(QStringView path) const { return !all(path).isEmpty(); }
-    // Of one section; the last one counts, as for corosync. Null: not there.
+    // A setting of one section; the last occurrence wins, as in corosync. Null if it is missing.
     const CorosyncSetting *in(int section, QStringView key) const;
     const CorosyncSetting *find(QStringView path) const; // "quorum.device.votes"
     QString value(QStringView path) const; // empty: not there
     bool isOn(QStringView path) const;
     QString pathOf(const CorosyncSetting &setting) const;
-    // The sections as elements called by their path, without places, for what shows both kinds of
-    // file.
+    // The sections as elements named by their path, without positions, for views that show both
+    // kinds of file.
     QList<ConfElement> elements() const;
     TextSpan span(TextRange range) const;
 
@@ -65,14 +65,15 @@ private:
     std::optional<Fault> m_fault;
 };
 
-// Whether a text is meant to be one, by its first sections.
+// Whether the first sections of a text are those of a corosync.conf.
 bool looksLikeCorosync(QByteArrayView bytes);
-// config_version; none: there is none that is a number.
+// config_version; none if it is missing or not a number.
 std::optional<quint32> corosyncVersion(const CorosyncText &conf);
-// "totem.token" set to that; one that is not there comes first in its section. None: no section.
+// Sets a path such as "totem.token". A new setting goes first in its section. None if the section
+// is missing.
 std::optional<TextEdit> settingCorosync(const CorosyncText &conf, const QString &path,
                                         const QString &value);
-// The version set to one above the highest that is known anywhere. Refused: there is no section for
-// it, or no number is left.
+// Sets the version to one above the highest known one. Refused if its section is missing or no
+// higher number exists.
 Expected<TextEdit> raisedCorosyncVersion(const CorosyncText &conf, quint32 highestKnown);
 } // namespace Core

@@ -20,7 +20,7 @@ constexpr qsizetype longestReadTag = 16 * 1024;
 constexpr qsizetype deepestElement = 256; // libxml2's bound too
 constexpr qsizetype excerptSize = 80;
 
-// What a terminal must not be given shows as \uNNNN.
+// Escapes characters that are unsafe for a terminal as \uNNNN.
 QString printable(const QString &text)
 {
     QString shown;
@@ -44,7 +44,7 @@ bool isTagStart(QChar c)
     return c.isLetter() || c == u'_' || c == u':';
 }
 
-// The first tag that is too long, if any. Comments may be as long as they like.
+// The first tag that is too long, if any. Comments have no length limit.
 std::optional<qsizetype> overlongTag(const QString &text)
 {
     for (qsizetype at = text.indexOf(u'<'); at >= 0; at = text.indexOf(u'<', at)) {
@@ -84,8 +84,8 @@ tl::unexpected<Error> failureAt(const QString &text, qsizetype at, Message what)
                      excerpt(text, line));
 }
 
-// The tags are found by the offsets of QXmlStreamReader, their attributes by going over the
-// well-formed tag again.
+// Locates tags by the offsets of QXmlStreamReader, and their attributes by scanning the well-formed
+// tag again.
 class DocumentReader
 {
 public:
@@ -111,7 +111,7 @@ private:
         return failureAt(text(), at, std::move(what));
     }
 
-    // What is no UTF-8 has to say what it is.
+    // Any encoding other than UTF-8 must be declared.
     Expected<void> decode(QByteArrayView bytes)
     {
         m_document.m_file = ConfText::fromBytes(bytes);
@@ -135,7 +135,7 @@ private:
     Expected<void> readElements()
     {
         QXmlStreamReader xml(text());
-        xml.setNamespaceProcessing(false); // else xmlns would be no attribute
+        xml.setNamespaceProcessing(false); // treats xmlns as an attribute
         while (!xml.atEnd()) {
             const QXmlStreamReader::TokenType token = xml.readNext();
             if (token == QXmlStreamReader::DTD && !xml.entityDeclarations().isEmpty())
@@ -153,7 +153,7 @@ private:
         return xml.hasError() ? complain(xml) : Expected<void>();
     }
 
-    // The reader is just behind the tag, and no '<' can be inside of it.
+    // The reader is just past the tag, and a tag cannot contain a '<'.
     void begin(const QXmlStreamReader &xml, qsizetype end)
     {
         const qsizetype start = text().lastIndexOf(u'<', end - 1);
@@ -176,12 +176,12 @@ private:
         element.whole = {element.startTag.start, end - element.startTag.start};
     }
 
-    // The reader has resolved the values, in the order of the text; only the places are missing.
+    // The reader has resolved the values, in text order; only their positions are missing.
     void readAttributes(const QXmlStreamReader &xml, ConfElement &element) const
     {
         qsizetype at = element.startTag.start + 1 + element.name.size();
         for (const QXmlStreamAttribute &attribute : xml.attributes()) {
-            if (attribute.isDefault()) // of a document type, not in the tag
+            if (attribute.isDefault()) // from a document type, not the tag
                 continue;
             ConfAttribute found;
             found.name = attribute.qualifiedName().toString();

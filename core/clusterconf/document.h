@@ -9,7 +9,7 @@
 
 namespace Core
 {
-// A stretch of Document::text(), in QChars.
+// A range of Document::text(), in QChars.
 struct TextRange {
     qsizetype start = 0;
     qsizetype size = 0;
@@ -37,14 +37,14 @@ struct ConfElement {
     QString value(QStringView attributeName) const; // empty: not there
 };
 
-// cluster.conf as text, with the place of everything in it, so that it can be judged and changed
-// without rewriting what nobody touched. Comments and blanks live in the text only.
+// cluster.conf as text, with the position of each element and attribute, so that it can be checked
+// and edited without rewriting untouched parts. Comments and white space exist in the text only.
 class Document
 {
 public:
-    // UTF-8, UTF-16 (or ISO 8859-1 where the file says so). ParseFailed with a place, see
-    // placeOf(): not well-formed; entity declarations, which nobody needs there; more than a
-    // mebibyte, eight times what pmxcfs keeps; more than 256 elements inside of each other.
+    // Accepts UTF-8, UTF-16 or, if declared, ISO 8859-1. ParseFailed with a position (see
+    // placeOf()) if the text is not well-formed, declares entities (never needed here), exceeds 1
+    // MiB (eight times the limit of pmxcfs) or nests more than 256 elements.
     static Expected<Document> fromBytes(QByteArrayView bytes);
 
     const QString &text() const { return m_file.text; }
@@ -53,7 +53,7 @@ public:
     const ConfElement &root() const { return m_elements.front(); }
     // The children of that name; indexes into elements().
     QList<int> children(int element, QStringView name) const;
-    // Every element at a path below another one, since nothing forbids a section twice.
+    // Every element at a path below another element; a section may occur twice.
     QList<int> all(const QList<QStringView> &path, int below = 0) const;
     // The first element at this path below the root: find({u"totem"}). None: not there.
     const ConfElement *find(const QList<QStringView> &path) const;
@@ -75,7 +75,7 @@ private:
     QList<qsizetype> m_lineStarts;
 };
 
-// ParseFailed: "line L, column C: what", with that line as its detail, without secrets.
+// ParseFailed: "line L, column C: what". The detail is that line, with secrets masked.
 tl::unexpected<Error> failureAt(const QString &text, qsizetype at, Message what);
 tl::unexpected<Error> failureAt(const TextSpan &span, Message what, QString detail);
 // The position of an error as a span of one character; none if the error has no line.

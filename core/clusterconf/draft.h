@@ -7,7 +7,7 @@
 
 namespace Core
 {
-// A document under several changes that build on each other; the first that fails stays the error.
+// A document that receives a series of dependent changes. The first error is kept.
 class Draft
 {
 public:
@@ -25,7 +25,7 @@ public:
     void set(int element, const char *name, const QString &value);
     void remove(int element, const char *name); // may be missing
     void insert(int parent, const NewElement &element, int before = -1);
-    // The section below the root, made behind `behind` (or as the last) when it is not there.
+    // A section below the root. A missing one is created after `behind`, or else at the end.
     int section(const char *name, const char *behind = nullptr);
 
     void refuse(Message why);

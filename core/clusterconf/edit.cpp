@@ -10,11 +10,11 @@ namespace Core
 {
 namespace
 {
-// How a document is laid out, so that what is added looks like what is there. All empty where a
-// place has no lines: then nothing is broken there either.
+// The formatting of a document, so that added text matches it. All fields are empty where the text
+// has no line breaks, and none are added there.
 struct Layout {
     QString lineEnd; // "\n" or "\r\n"
-    QString unit; // a step of indentation
+    QString unit; // one level of indentation
 };
 
 qsizetype lineStart(const Document &document, qsizetype at)
@@ -42,7 +42,7 @@ QString lineIndent(const Document &document, const ConfElement &element)
     return text.sliced(start, end - start);
 }
 
-// What a child is indented more than its parent; empty: it is not, or they share a line.
+// A child's indentation relative to its parent; empty if there is none or they share a line.
 QString step(const Document &document, const ConfElement &child)
 {
     if (child.parent < 0 || !startsItsLine(document, child))
@@ -54,7 +54,7 @@ QString step(const Document &document, const ConfElement &child)
     return deeper ? inner.sliced(outer.size()) : QString();
 }
 
-// As the parent is indented itself, or else as the first element that is.
+// The indentation step of the parent, or else of the first indented element.
 QString unitOf(const Document &document, const ConfElement &parent)
 {
     if (const QString own = step(document, parent); !own.isEmpty())
@@ -77,8 +77,8 @@ Layout layoutOf(const Document &document, int parent)
             unitOf(document, there)};
 }
 
-// Blanks other than a space would be read back as spaces (XML 1.0, 3.3.3), so they are written as
-// references; and what ISO 8859-1 does not have, where the file is written in it.
+// Writes character references for white space other than a space, which would be read back as a
+// space (XML 1.0, 3.3.3), and for characters that an ISO 8859-1 file cannot hold.
 QString escaped(const Document &document, QStringView value, QChar quote)
 {
     QString text;
@@ -113,7 +113,7 @@ qsizetype blanksBefore(const QString &text, qsizetype at)
     return at;
 }
 
-// A tag whose attributes stand on lines of their own goes on like that.
+// If a tag has one attribute per line, a new attribute gets its own line too.
 QString separator(const Document &document, const ConfElement &element)
 {
     if (element.attributes.size() < 2)
@@ -132,7 +132,7 @@ QString attributesText(const Document &document, const NewElement &element)
     return text;
 }
 
-// `indent`: of its first line, which the caller has written.
+// `indent` is the indentation of the first line, which the caller has already written.
 QString elementText(const Document &document, const NewElement &element, const Layout &layout,
                     const QString &indent)
 {
@@ -146,7 +146,7 @@ QString elementText(const Document &document, const NewElement &element, const L
     return text + layout.lineEnd + indent + u"</"_s + element.name + u'>';
 }
 
-// The first child, behind the comments that are there; "<parent/>" opens for it.
+// Inserts the first child after any comments. "<parent/>" becomes a start and an end tag.
 TextEdit first(const Document &document, const ConfElement &parent, const NewElement &element,
                const Layout &layout)
 {
@@ -166,7 +166,7 @@ TextEdit first(const Document &document, const ConfElement &parent, const NewEle
     return {at, 0, endTagOnItsLine ? inserted : inserted + behind};
 }
 
-// A comment behind an element, on its line, stays with it.
+// A comment on the same line after an element stays with that element.
 qsizetype behindItsComment(const Document &document, const ConfElement &element)
 {
     const QString &text = document.text();

@@ -6,43 +6,43 @@
 
 #include <utility>
 
-// Changes to cluster.conf as text: what is not changed keeps its bytes, comments, quotes, blanks
-// and line ends included. Each function says what to replace; edited() does it.
+// Text edits for cluster.conf. Unchanged parts keep their bytes, including comments, quotes, white
+// space and line endings. Each function returns a replacement; edited() applies it.
 namespace Core
 {
-// An element that is not there yet.
+// An element to insert.
 struct NewElement {
     QString name;
     QList<std::pair<QString, QString>> attributes;
     QList<NewElement> children;
 };
 
-// The value in the quotes it has; an attribute that is not there comes behind the last one, in its
-// style. `element` is an index into elements().
+// Replaces the value and keeps its quotes. A new attribute follows the last one, in the same style.
+// `element` is an index into elements().
 TextEdit setAttribute(const Document &document, int element, const QString &name,
                       const QString &value);
-// The attribute and the blanks before it; none: it is not there.
+// Removes the attribute and the white space before it. None if it is missing.
 std::optional<TextEdit> removeAttribute(const Document &document, int element, QStringView name);
-// The value, or without one no attribute.
+// Sets the attribute, or removes it if the value is empty.
 QList<TextEdit> putAttribute(const Document &document, int element, const QString &name,
                              const QString &value);
 
-// As the last child of `parent`, or in front of its child `before`; on lines of its own, in the
-// indentation of its siblings, where the parent's content has lines.
+// Inserts the last child of `parent`, or a child in front of `before`. If the parent's content
+// spans lines, the element gets its own lines, indented like its siblings.
 TextEdit insertElement(const Document &document, int parent, const NewElement &element,
                        int before = -1);
-// With its line when nothing else stands there. Not for the root.
+// Also removes the element's line if that becomes empty. Not for the root.
 TextEdit removeElement(const Document &document, int element);
 
-// The text after edits that do not overlap, in any order.
+// Applies edits that do not overlap; they may be in any order.
 QString applied(const QString &text, QList<TextEdit> edits);
-// The document after them. ParseFailed: they make no well-formed text, for example by a character
-// that XML cannot hold.
+// The document after the edits. ParseFailed if the result is not well-formed, for example because
+// of a character that XML does not allow.
 Expected<Document> edited(const Document &document, const QList<TextEdit> &edits);
 
-// config_version is kept as a signed int by cman.
+// cman stores config_version as a signed int.
 constexpr quint32 highestVersion = 2'147'483'647;
-// The version set to one above the highest that is known anywhere: running, committed, pending.
-// Refused: no number is left.
+// Sets the version to one above the highest known one (running, committed or pending). Refused if
+// no higher number exists.
 Expected<TextEdit> raisedVersion(const Document &document, quint32 highestKnown);
 } // namespace Core

@@ -9,7 +9,7 @@ namespace Core
 namespace
 {
 struct Gloss {
-    QStringView element; // empty: of every element that has the attribute
+    QStringView element; // empty: any element that has the attribute
     QStringView attribute; // empty: the element itself
     Message words;
 };

@@ -6,8 +6,8 @@
 
 namespace Core
 {
-// What an element of cluster.conf is for, or an attribute of it, in one sentence; empty: this page
-// does not know it. After cman(5), qdisk(5), fenced(8), rgmanager's agents and fence_ipmilan(8) of
-// cluster 3.2. Any thread.
+// One sentence of help for an element or attribute of cluster.conf; empty if there is none. Based
+// on cman(5), qdisk(5), fenced(8), rgmanager's agents and fence_ipmilan(8) of cluster 3.2. Any
+// thread.
 Message glossOf(QStringView element, QStringView attribute = {});
 } // namespace Core

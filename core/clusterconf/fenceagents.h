@@ -9,9 +9,9 @@
 
 namespace Core
 {
-// What an agent of fence-agents 4.0 switches, by its name.
+// Classifies the agents of fence-agents 4.0 by name.
 
-// By these names fence_ipmilan speaks IPMI 2.0 unasked (fence_ipmilan.py).
+// Under these names, fence_ipmilan uses IPMI 2.0 by default (fence_ipmilan.py).
 inline bool isAlwaysLanplus(QStringView agent)
 {
     return agent == u"fence_ilo3" || agent == u"fence_ilo4" || agent == u"fence_ipmilanplus";
@@ -24,7 +24,7 @@ inline bool speaksIpmi(QStringView agent)
         || agent == u"fence_imm";
 }
 
-// The board of one server, at one address.
+// An agent for the BMC of one server, at one address.
 inline bool isBmcAgent(QStringView agent)
 {
     static constexpr std::array<QStringView, 11> agents{
@@ -34,7 +34,7 @@ inline bool isBmcAgent(QStringView agent)
     return std::find(agents.begin(), agents.end(), agent) != agents.end();
 }
 
-// One outlet of a power strip: a server with two supplies hangs on two of them.
+// An agent for one outlet of a PDU. A server with two power supplies uses two outlets.
 inline bool isOutletAgent(QStringView agent)
 {
     static constexpr std::array<QStringView, 9> agents{
@@ -43,8 +43,8 @@ inline bool isOutletAgent(QStringView agent)
     return std::find(agents.begin(), agents.end(), agent) != agents.end();
 }
 
-// A switch such as lanplus="1", as the agents of Proxmox VE 3.3 and 3.4 read it (fencing.py of
-// 4.0.10). Those before it, written in C, take its mere presence for yes.
+// A flag such as lanplus="1", as the agents of Proxmox VE 3.3 and 3.4 read it (fencing.py of
+// 4.0.10). The earlier agents, written in C, treat its presence as true.
 inline bool isSwitchedOn(QStringView value)
 {
     static constexpr std::array<QStringView, 4> words{u"1", u"yes", u"on", u"true"};
@@ -53,8 +53,8 @@ inline bool isSwitchedOn(QStringView value)
     });
 }
 
-// Whether the agent comes with fence-agents 4.0, Proxmox VE or Pacemaker; another one is somebody's
-// own script.
+// Whether the agent comes with fence-agents 4.0, Proxmox VE or Pacemaker. Any other agent is a
+// custom script.
 inline bool isPackagedAgent(QStringView agent)
 {
     static constexpr std::array<QStringView, 44> others{

@@ -22,7 +22,7 @@ namespace Core
 {
 namespace
 {
-constexpr qsizetype largest = 1024 * 1024; // bytes, for us; what is larger may be read by others
+constexpr qsizetype largest = 1024 * 1024; // bytes; other programs may accept more
 
 LintResult unread(const char *source, std::optional<TextSpan> at, Message what, Message reason = {})
 {

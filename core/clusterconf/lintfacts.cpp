@@ -21,8 +21,8 @@ void addVersions(LintContext &context, const Machine &machine)
         context.knownVersions << *machine.configuration.value->version;
 }
 
-// How long after the first node the second one joined, as one of them tells it: clocks of two
-// machines are not compared.
+// The time between the joins of the two nodes, as reported by one of them, so that the clocks of
+// two machines are not compared.
 std::optional<std::chrono::seconds> joinGap(const Members &members)
 {
     QList<QDateTime> joins;
@@ -40,12 +40,12 @@ std::optional<std::chrono::seconds> joinGap(const Members &members)
     return std::chrono::seconds(std::abs(joins[0].secsTo(joins[1])));
 }
 
-// The gap counts when both nodes booted together: then they were started as far apart as they
-// joined. A node that was restarted alone, or only its cman, joined when somebody wanted it to.
+// The gap counts only if both nodes booted together; it then equals the gap between their starts.
+// If one node or its cman was restarted alone, the user chose the join time.
 std::optional<std::chrono::seconds> bootGap(const ClusterSnapshot &snapshot)
 {
     using namespace std::chrono_literals;
-    constexpr std::chrono::seconds longest = 3min; // no server boots that much slower than its twin
+    constexpr std::chrono::seconds longest = 3min; // largest plausible boot time difference
     QList<std::chrono::seconds> ups;
     std::optional<std::chrono::seconds> gap;
     for (const Machine &machine : snapshot.machines) {
@@ -61,12 +61,12 @@ std::optional<std::chrono::seconds> bootGap(const ClusterSnapshot &snapshot)
     }
     if (ups.size() != 2 || !gap || *gap > longest)
         return std::nullopt;
-    constexpr std::chrono::seconds unlike = 2min; // between boot and join, and between two answers
+    constexpr std::chrono::seconds unlike = 2min; // between boot and join, and between two polls
     const std::chrono::seconds apart = std::chrono::abs(ups[0] - ups[1]);
     return std::chrono::abs(apart - *gap) <= unlike ? gap : std::nullopt;
 }
 
-// cman names the disk by its numbers; DRBD's major is 147 (Linux, devices.txt).
+// cman names the disk by its device numbers; DRBD's major is 147 (Linux, devices.txt).
 QString quorumDevice(const Members &members)
 {
     const QString replicated = QStringLiteral("/dev/block/147:");
@@ -85,7 +85,7 @@ bool carries(const NetInterface &bond, const QString &interface)
         || bond.bridges.contains(interface);
 }
 
-// Below the interface that has one of the addresses cman speaks from.
+// Adds the bonds below the interface that has one of cman's addresses.
 void addBonds(LintContext &context, const Machine &machine)
 {
     const NetInterfaces *interfaces = told(machine.interfaces);

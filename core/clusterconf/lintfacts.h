@@ -7,10 +7,10 @@
 
 namespace Core
 {
-// What a picture of the cluster tells the checks: the versions that run or are committed (C02), who
-// holds guests (C07), the time between the joins of both nodes when they booted together (C14), the
-// bond that carries the cluster's network (C25) and the device of the quorum disk (C26). What is
-// not known is left out. The text that runs and the other node's file (C15, C16) are no facts of a
-// picture: ConfFeed has them. Pure; any thread.
+// The facts that a snapshot provides to the checks: the running and committed versions (C02), the
+// nodes with guests (C07), the time between the joins of nodes that booted together (C14), the bond
+// of the cluster network (C25) and the device of the quorum disk (C26). Unknown facts are omitted.
+// The running text and the other node's file (C15, C16) come from ConfFeed instead. Pure; any
+// thread.
 LintContext lintFacts(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -58,7 +58,7 @@ void addDomains(const LintSheet &sheet, int method, QStringList &domains)
     }
 }
 
-// What takes the only way to fence a node with it.
+// The failure that would disable a node's only fence method.
 Message whyOneWayIsFew(const QString &agent)
 {
     if (isBmcAgent(agent))
@@ -84,7 +84,7 @@ void judgeSecondMethod(LintSheet &sheet, int node)
                    whyOneWayIsFew(domains.first()));
 }
 
-// The schema of a node lets any name pass; fenced finds out on the day.
+// The schema on the nodes accepts any name; fenced fails only when it has to fence.
 void judgeAgentName(LintSheet &sheet, int device)
 {
     const QString agent = sheet.at(device).value(u"agent");
@@ -116,7 +116,7 @@ void judgeAgents(LintSheet &sheet)
     }
 }
 
-// --- the race of two nodes (C07) ---
+// --- fence race between two nodes (C07) ---
 
 int firstUse(const LintSheet &sheet, int node)
 {
@@ -130,7 +130,7 @@ int delayOf(const LintSheet &sheet, int node)
     return use < 0 ? 0 : leadingNumber(sheet.deviceValue(use, u"delay")).value_or(0);
 }
 
-// A delay on the device of a node protects that node. On the use when <fencedevice> has none.
+// A delay on a node's fence device protects that node. Set on <device> if <fencedevice> has none.
 Fix protecting(const LintSheet &sheet, int node)
 {
     const int use = firstUse(sheet, node);
@@ -151,7 +151,7 @@ void judgeRace(LintSheet &sheet)
         || firstUse(sheet, sheet.nodes[1]) < 0)
         return;
     const int delays[] = {delayOf(sheet, sheet.nodes[0]), delayOf(sheet, sheet.nodes[1])};
-    const int only = holds(sheet, sheet.nodes[0]) ? 0 : 1; // of the two, when just one holds guests
+    const int only = holds(sheet, sheet.nodes[0]) ? 0 : 1; // used if only one node has guests
     const bool oneHolds = holds(sheet, sheet.nodes[0]) != holds(sheet, sheet.nodes[1]);
     const QString first = sheet.nameOf(sheet.nodes[0]);
     const QString second = sheet.nameOf(sheet.nodes[1]);
@@ -176,7 +176,7 @@ void judgeRace(LintSheet &sheet)
 
 void judgeSharedBmc(LintSheet &sheet)
 {
-    QHash<QString, int> users; // BMC, first node that is fenced by it
+    QHash<QString, int> users; // by BMC: the first node that it fences
     for (const int node : sheet.nodes) {
         for (const int method : sheet.methodsOf(node)) {
             for (const int use : sheet.usesOf(method)) {
@@ -209,7 +209,7 @@ void judgeUnused(LintSheet &sheet)
     }
 }
 
-// What it is for the device, or for one of its uses; null: for neither.
+// The attribute on the device or on one of its uses; null if neither has it.
 const ConfAttribute *saidOf(const LintSheet &sheet, int device, QStringView name)
 {
     if (const ConfAttribute *own = sheet.at(device).attribute(name))
@@ -237,7 +237,7 @@ void judgeCipher(LintSheet &sheet, int device)
             sheet.setting(device, u"cipher"_s, u"3"_s));
 }
 
-// With the suite, which counts from then on.
+// Also sets the cipher suite, which matters once lanplus is on.
 Fix lanplusFix(const LintSheet &sheet, int device)
 {
     Fix fix = sheet.setting(device, u"lanplus"_s, u"1"_s);

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// Whether each node can be fenced, by whom, and who wins a race.
+// Checks whether and by which device each node can be fenced, and which node wins a fence race.
 void judgeFencing(LintSheet &sheet);
 } // namespace Core

@@ -19,7 +19,7 @@ constexpr qsizetype mostMethods = 8;
 constexpr qsizetype mostDevices = 8;
 constexpr qsizetype mostArguments = 4096; // bytes on the agent's standard input
 
-// fenced looks for the devices of a method by its name, and finds those of the first.
+// fenced looks up a method's devices by method name, and finds those of the first match.
 void judgeMethodNames(LintSheet &sheet, int node)
 {
     QSet<QString> seen;
@@ -87,7 +87,7 @@ void judgeSupplies(LintSheet &sheet, int method)
                                "outlets off, then back on"));
 }
 
-// A method of any agent whose every device only switches on.
+// Reports a method whose devices, of any agent, only power on.
 void judgeOnlyOn(LintSheet &sheet, int method)
 {
     const QList<int> uses = sheet.usesOf(method);
@@ -100,7 +100,7 @@ void judgeOnlyOn(LintSheet &sheet, int method)
                    Message::tr("the method would report success without powering off the node"));
 }
 
-// Two different values for one thing: the agent reads those of <fencedevice> last.
+// Reports conflicting values: the agent reads those of <fencedevice> last.
 void judgeOverrides(LintSheet &sheet, int use)
 {
     const int device = sheet.deviceOf(use);
@@ -170,7 +170,7 @@ void judgeFenceDaemon(LintSheet &sheet)
                    Message::tr("post_fail_delay adds %1 s to every failover",
                                {sheet.at(daemon).value(u"post_fail_delay")}),
                    {}, sheet.removing(daemon, u"post_fail_delay"_s));
-    const std::chrono::seconds gap = sheet.context.bootGap.value_or(20s); // of two servers, about
+    const std::chrono::seconds gap = sheet.context.bootGap.value_or(20s); // typical for two servers
     const int delay = daemon < 0 ? 6 : sheet.number(daemon, u"post_join_delay").value_or(6);
     if (sheet.nodes.size() < 2 || delay < 0 || std::chrono::seconds(delay) >= gap)
         return;

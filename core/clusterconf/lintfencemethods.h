@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// What fenced makes of methods and devices, and when it acts.
+// Checks how fenced interprets methods and devices, and when it acts.
 void judgeFenceMethods(LintSheet &sheet);
 void judgeFenceDaemon(LintSheet &sheet);
 } // namespace Core

@@ -46,7 +46,7 @@ void judgeEncoding(LintSheet &sheet)
                    Message::tr("the line endings are preserved; XML parsers accept them"));
 }
 
-// libxml2 takes all that iconv knows, whose names begin with one of these.
+// libxml2 accepts every encoding that iconv knows; their names begin with one of these.
 void judgeDeclaration(LintSheet &sheet)
 {
     static const QRegularExpression declared(
@@ -62,7 +62,7 @@ void judgeDeclaration(LintSheet &sheet)
                    cmanStaysDown());
 }
 
-// Between two tags it is a text, which the schema does not allow.
+// Between two tags, such a character is text, which the schema does not allow.
 void judgeFalseBlanks(LintSheet &sheet)
 {
     const QString &text = sheet.document.text();
@@ -100,7 +100,7 @@ void judgeComments(LintSheet &sheet)
             Message::tr("comments are lost when the Proxmox VE web interface modifies this file"));
 }
 
-// PVE's writer escapes nothing but quotes, and uses three names for itself.
+// The XML writer of Proxmox VE escapes only quotes, and reserves three names.
 void judgeAttribute(LintSheet &sheet, const ConfAttribute &attribute)
 {
     if (attribute.value.contains(u'&') || attribute.value.contains(u'<'))

@@ -6,6 +6,7 @@
 
 namespace Core
 {
-// The text itself: its size, encoding and comments, and what no attribute may hold.
+// Checks the text itself: its size, encoding and comments, and characters that no attribute may
+// contain.
 void judgeFile(LintSheet &sheet);
 } // namespace Core

@@ -11,7 +11,7 @@ namespace
 {
 void judgeNames(LintSheet &sheet)
 {
-    QHash<QString, TextRange> seen; // the place
+    QHash<QString, TextRange> seen; // first position
     for (const int node : sheet.nodes) {
         const QString name = sheet.nameOf(node);
         const TextRange place = sheet.place(node, u"name");
@@ -29,7 +29,7 @@ void judgeNames(LintSheet &sheet)
     }
 }
 
-// Missing ids are the schema's matter.
+// The schema reports missing ids.
 void judgeIds(LintSheet &sheet)
 {
     QMap<int, int> seen;
@@ -61,7 +61,7 @@ void judgeIds(LintSheet &sheet)
                                {QString::number(seen.lastKey()), QString::number(highestOnDisk)}));
 }
 
-// --- the network between them ---
+// --- the cluster network ---
 
 void judgeTotem(LintSheet &sheet)
 {
@@ -109,7 +109,7 @@ void judgeTimeToLive(LintSheet &sheet)
     }
 }
 
-// Before RHEL 6.4 only mode 1 was fit for the cluster's network; the other modes fail by halves.
+// Before RHEL 6.4, only mode 1 suited the cluster network; the other modes can fail partially.
 void judgeBonds(LintSheet &sheet)
 {
     for (const HeartbeatBond &bond : sheet.context.bonds) {

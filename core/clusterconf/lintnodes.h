@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// The nodes, and the network between them.
+// Checks the nodes and the network between them.
 void judgeNodes(LintSheet &sheet);
 void judgeNetwork(LintSheet &sheet);
 } // namespace Core

@@ -59,7 +59,7 @@ void judgeSwitches(LintSheet &sheet, int disk)
                                "evicted while it remains a totem member"));
 }
 
-// Without "votes" qdiskd turns it on by itself for two nodes of one vote each, whatever it says.
+// Without "votes", qdiskd enables master_wins for two nodes of one vote each, whatever is set.
 void judgeMasterWins(LintSheet &sheet, int disk)
 {
     const bool heuristics = !sheet.document.children(disk, u"heuristic").isEmpty();
@@ -157,7 +157,7 @@ void judgeCount(LintSheet &sheet, int disk)
                    Message::tr("a label is limited to %1 bytes", {QString::number(longestLabel)}));
 }
 
-// --- its times ---
+// --- timing ---
 
 using namespace std::chrono_literals;
 

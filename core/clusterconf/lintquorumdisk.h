@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// The quorum disk and its times.
+// Checks the quorum disk and its timing.
 void judgeQuorumDisk(LintSheet &sheet);
 } // namespace Core

@@ -35,7 +35,7 @@ void judgeSection(LintSheet &sheet)
 
 void judgeGuests(LintSheet &sheet)
 {
-    QHash<QString, TextRange> seen; // the place
+    QHash<QString, TextRange> seen; // first position
     for (const int guest : sheet.all({u"rm", u"pvevm"})) {
         const ConfAttribute *vmid = sheet.at(guest).attribute(u"vmid");
         if (!vmid)

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// What rgmanager keeps running, and where.
+// Checks rgmanager's services and failover domains.
 void judgeServices(LintSheet &sheet);
 } // namespace Core

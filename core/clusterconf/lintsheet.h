@@ -10,7 +10,7 @@
 
 namespace Core
 {
-// What the rules of a cluster.conf read and where they write: one for each run of lint().
+// The input and the results of the cluster.conf rules. Each run of lint() has its own.
 class LintSheet
 {
 public:
@@ -25,26 +25,26 @@ public:
     const ConfElement &at(int element) const { return document.elements().at(element); }
     QString nameOf(int element) const { return at(element).value(u"name"); }
     QList<int> all(const QList<QStringView> &path) const { return document.all(path); }
-    // The attribute, or the tag when it is not there.
+    // The range of the attribute, or of the tag if the attribute is missing.
     TextRange place(int element, QStringView attribute = {}) const;
     std::optional<int> number(int element, QStringView attribute) const;
-    // As atoi() of the daemons: what is no number is 0.
+    // Like atoi() in the daemons: a non-numeric value is 0.
     bool isOn(int element, QStringView attribute) const;
-    // A value of a device as fenced hands it over: <fencedevice> wins over <device>.
+    // A device's value as fenced passes it to the agent: <fencedevice> overrides <device>.
     QString deviceValue(int use, QStringView attribute) const;
     int deviceNamed(const QString &name) const; // the first <fencedevice>; -1: none
     int deviceOf(int use) const; // the <fencedevice> that a <device> names; -1: none
-    // Every <device> that names it, wherever it stands.
+    // Every <device> in the document that refers to this device.
     QList<int> usesOfDevice(int device) const { return m_uses.value(nameOf(device)); }
     QList<int> methodsOf(int node) const { return document.all({u"fence", u"method"}, node); }
     QList<int> usesOf(int method) const { return document.children(method, u"device"); }
     int votesOf(int node) const { return number(node, u"votes").value_or(1); }
 
-    // source: of the rule.
+    // `source` is the reference that the rule is based on.
     void tell(const char *id, Severity severity, TextRange place, const char *source, Message text,
               Message reason = {}, std::optional<Fix> fix = {});
 
-    // "Fix": one attribute, also of a section that may be missing: it is made in front of `before`.
+    // A fix that sets one attribute. A missing section is created in front of `before`.
     Fix setting(int element, const QString &name, const QString &value) const;
     Fix setting(const QString &section, const QString &name, const QString &value,
                 int before = -1) const;
@@ -55,7 +55,7 @@ private:
     QHash<QString, QList<int>> m_uses; // <device> by name
 };
 
-// Reasons that many rules have.
+// Reasons shared by many rules.
 Message cmanStaysDown();
 Message qdiskdStaysDown();
 } // namespace Core

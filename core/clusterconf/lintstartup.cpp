@@ -24,7 +24,7 @@ QString valueAt(const Document &document, int element, QStringView name)
     return element < 0 ? QString() : document.elements().at(element).value(name);
 }
 
-// Those that apply to corosync. The other daemons ignore a bad value.
+// The logging elements that apply to corosync. The other daemons ignore a bad value.
 QList<int> corosyncLoggers(const Document &document)
 {
     QList<int> daemons = document.all({u"logging", u"logging_daemon"});

@@ -45,7 +45,7 @@ void judgeNumber(LintSheet &sheet)
 {
     const ConfAttribute *attribute = sheet.document.root().attribute(version);
     if (!attribute)
-        return; // the schema tells it
+        return; // the schema reports it
     const std::optional<int> number = leadingNumber(attribute->value);
     if (!number || *number <= 0) {
         reportNoNumber(sheet, attribute->value);
@@ -96,7 +96,7 @@ void judgeVersion(LintSheet &sheet)
     judgeOtherNode(sheet);
 }
 
-// What was removed has no place in this text: the root's then.
+// A removed element has no position in this text, so it is reported at the root.
 void judgeEffects(LintSheet &sheet)
 {
     if (!sheet.context.running)

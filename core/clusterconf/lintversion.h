@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// The version and the name, and what the text is beside the one that runs.
+// Checks the version and the cluster name, and compares the text with the running one.
 void judgeVersion(LintSheet &sheet);
 void judgeEffects(LintSheet &sheet);
 } // namespace Core

@@ -13,7 +13,7 @@ namespace
 {
 constexpr int mostVotes = 255;
 
-// Who has which votes by a cluster.conf, as cman 3.2 counts them (cmanconfig.c, commands.c). Pure.
+// The votes in a cluster.conf, as cman 3.2 counts them (cmanconfig.c, commands.c). Pure.
 struct Ballot {
     struct Node {
         QString name;
@@ -26,9 +26,9 @@ struct Ballot {
 
     int ofNodes() const;
     int total() const { return ofNodes() + disk.value_or(0); }
-    // The votes that cman asks for from the moment on in which it reads this file, be it at its
-    // start or when it is activated: more than half of expected_votes, or of the votes that are
-    // there when these are more; 1 with two_node. `present`: votes of the members and the disk.
+    // The quorum that cman requires once it reads this file, at startup or on activation: more than
+    // half of expected_votes, or of the present votes if those are more; 1 with two_node. `present`
+    // counts the votes of the members and the disk.
     int quorum(int present) const;
 };
 
@@ -67,7 +67,7 @@ Ballot ballotOf(const Document &document)
     return ballot;
 }
 
-// What the rules of this file share.
+// Data shared by the rules in this file.
 struct Votes {
     const Ballot ballot;
     const int cman; // index of <cman>; -1: none
@@ -135,7 +135,7 @@ void judgeTwoNode(LintSheet &sheet, const Votes &votes)
                    expectedFix(sheet, 1));
 }
 
-// The sum, so that neither half of a cut counts as the whole.
+// expected_votes must be the total, so that the two halves of a partition cannot both be quorate.
 void judgeExpected(LintSheet &sheet, const Votes &votes)
 {
     if (votes.disk < 0 && !votes.ballot.twoNode && votes.ballot.expected
@@ -203,7 +203,7 @@ void judgeDiskVotes(LintSheet &sheet, const Votes &votes)
     }
 }
 
-// Two nodes, and nothing else that counts.
+// Checks a cluster of two nodes without any other vote.
 void judgeMargin(LintSheet &sheet, const Votes &votes)
 {
     const Ballot &ballot = votes.ballot;

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// Who has which votes, with and without a quorum disk.
+// Checks the votes, with and without a quorum disk.
 void judgeVotes(LintSheet &sheet);
 } // namespace Core

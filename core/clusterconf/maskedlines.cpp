@@ -18,7 +18,7 @@ MaskedLines::MaskedLines(QStringView text)
     for (const QStringView line : linesOf(text)) {
         const qsizetype start = line.data() - text.data();
         Line own{line.toString(), {}};
-        // One that goes over the end of the line is in the next one, too.
+        // A secret that spans a line break is masked in the next line too.
         for (auto one = secret; one != secrets.cend() && one->start < start + line.size(); ++one) {
             const qsizetype from = std::max(one->start - start, qsizetype(0));
             const qsizetype end = std::min(one->end() - start, line.size());

@@ -7,8 +7,8 @@
 
 namespace Core
 {
-// The lines of a cluster.conf as a diff may show them: with "***" for each secret value. The diff
-// is made of the text itself, so that a password that changed is a change.
+// The lines of a cluster.conf for display in a diff, with "***" for each secret value. The diff is
+// computed on the unmasked text, so that a changed password shows as a change.
 class MaskedLines
 {
 public:
@@ -16,8 +16,7 @@ public:
 
     int count() const { return int(m_lines.size()); }
     QString line(int index) const; // from 0, without its line end
-    // A part of the line of the text as a part of line(); one that cuts into a secret takes all
-    // of it.
+    // Maps a part of the unmasked line to line(). A part that overlaps a secret covers all of it.
     LinePart shown(int index, const LinePart &part) const;
 
 private:

@@ -19,7 +19,7 @@ struct Pair {
     int after = -1;
 };
 
-// Pairs of equal children, and those that one side alone has.
+// Pairs up matching children, and includes those that exist on one side only.
 QList<Pair> pairsOf(const Document &before, const Document &after, const Pair &parents)
 {
     QHash<QString, int> counts;
@@ -55,7 +55,7 @@ public:
 
     QList<ConfChange> changes()
     {
-        QList<Pair> open{{0, 0}}; // not by recursion: a file may nest as deep as it likes
+        QList<Pair> open{{0, 0}}; // no recursion: a file may nest deeply
         while (!open.isEmpty()) {
             const Pair pair = open.takeLast();
             if (isWrittenAlike(pair))
@@ -72,7 +72,7 @@ public:
     }
 
 private:
-    // Most of a file, between two keys.
+    // Between two keystrokes, this is true for most of a file.
     bool isWrittenAlike(const Pair &pair) const
     {
         const auto written = [](const Document &document, int element) {
@@ -173,7 +173,7 @@ private:
         m_changes << change;
     }
 
-    // Methods are tried, and the devices of one run, in the order of the file.
+    // Methods, and the devices within a method, run in file order.
     void compareOrder(const Pair &pair)
     {
         const ConfElement &after = m_after.elements().at(pair.after);

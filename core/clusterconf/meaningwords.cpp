@@ -12,7 +12,7 @@ namespace Core
 {
 namespace
 {
-// The first of these that an element has names it.
+// The first of these attributes that an element has identifies it.
 constexpr std::array<QStringView, 6> naming{u"vmid",    u"name",    u"ref",
                                             u"address", u"program", u"ringnumber"};
 
@@ -25,7 +25,7 @@ QString nameOf(const ConfElement &element)
     return {};
 }
 
-// The nearest element of that name around this one.
+// The nearest enclosing element with that name.
 const ConfElement *around(const Document &document, int element, QStringView name)
 {
     for (int at = document.elements().at(element).parent; at >= 0;
@@ -42,7 +42,7 @@ QString nameAround(const Document &document, int element, QStringView name)
     return found ? shownValue(nameOf(*found)) : QString();
 }
 
-// The section of the file in which an element stands: the child of the root around it, or itself.
+// The top-level section that contains the element, or the element itself if it is one.
 QString sectionOf(const Document &document, int element)
 {
     int at = element;
@@ -51,8 +51,8 @@ QString sectionOf(const Document &document, int element)
     return at > 0 ? document.elements().at(at).name : QString();
 }
 
-// qdiskd ends by itself once the file has no <quorumd> any more, and nothing but cman's own start
-// begins it (qdisk/main.c, cman.in).
+// qdiskd exits once the file has no <quorumd>, and only cman's init script starts it (qdisk/main.c,
+// cman.in).
 Effect ofTheDisk(const ConfElement &element, QStringView attribute, bool added)
 {
     if (element.name != u"quorumd")
@@ -66,9 +66,8 @@ Effect ofTheDisk(const ConfElement &element, QStringView attribute, bool added)
     return live ? Effect::Live : Effect::QuorumDaemon;
 }
 
-// cman reads these again with each new version and counts the quorum anew
-// (cman/daemon/cmanconfig.c, read_cman_nodes). Where expected_votes goes, the number that runs
-// stays.
+// cman rereads these with each new version and recalculates the quorum (cman/daemon/cmanconfig.c,
+// read_cman_nodes). If expected_votes is removed, the running value stays.
 Effect ofCman(const ConfElement &element, QStringView attribute, bool added)
 {
     const auto reread

@@ -8,7 +8,7 @@
 
 namespace Core
 {
-// atoi() of the daemons, but without a value where no digit stands or int ends.
+// Like atoi() in the daemons, but returns none if there is no digit or the value overflows.
 inline std::optional<int> leadingNumber(QStringView text)
 {
     const QStringView trimmed = text.trimmed();

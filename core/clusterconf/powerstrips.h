@@ -8,7 +8,7 @@
 
 namespace Core
 {
-// What feeds a node as far as its fencing tells: the power strips of which it switches an outlet.
-// A node that is fenced by its BMC alone is not listed.
+// The PDUs that supply each node, judging by the outlets that its fence methods switch. A node that
+// is fenced only through its BMC is not listed.
 QMap<NodeName, QStringList> powerStripsOf(const ClusterConfig &config);
 } // namespace Core

@@ -10,7 +10,7 @@ namespace Core
 {
 namespace
 {
-// None: it is not there. Far below what int holds, so that no sum ends it.
+// None if the attribute is missing. Limited to far below INT_MAX, so that sums cannot overflow.
 std::optional<int> given(const ConfElement &element, QStringView name)
 {
     constexpr int most = 500'000'000;

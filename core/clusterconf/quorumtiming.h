@@ -8,35 +8,34 @@
 
 namespace Core
 {
-// How long a quorum disk needs to settle who is alive, against the time after which totem gives a
-// node up: on one number line, from 0 to a little more than the token.
-// As qdiskd 3.2 reads it (cman/qdisk/main.c), with atoi(): text is 0. A value that is missing has
-// its default: interval 1 s, tko (token - interval) / 2 intervals, upgrade_wait 2, master_wait
-// tko / 2 and tko_up tko / 3 intervals; token 10 s. At least: interval and upgrade_wait 1, tko_up
-// 2, master_wait one more than tko_up.
+// The time that a quorum disk needs to decide which nodes are alive, compared with totem's token
+// timeout, on one scale from 0 to just above that timeout. Values are read as by qdiskd 3.2
+// (cman/qdisk/main.c), with atoi(), so text is 0. Defaults: interval 1 s, tko (token - interval) /
+// 2 intervals, upgrade_wait 2, master_wait tko / 2 and tko_up tko / 3 intervals; token 10 s.
+// Minimums: 1 for interval and upgrade_wait, 2 for tko_up, tko_up + 1 for master_wait.
 struct QuorumTiming {
     std::chrono::milliseconds token{10'000};
     std::chrono::milliseconds interval{1'000};
-    int tko = 0; // in intervals, as the next two
+    int tko = 0; // in intervals, like the next two
     int masterWait = 0;
     int upgradeWait = 0;
     friend bool operator==(const QuorumTiming &, const QuorumTiming &) = default;
 
-    // When a node is declared dead, when a master is found, when the quorum is told.
+    // The times until a node is declared dead, a master is elected, and quorum is reported.
     std::chrono::milliseconds dead() const { return interval * tko; }
     std::chrono::milliseconds elected() const { return interval * (tko + masterWait); }
     std::chrono::milliseconds settled() const
     {
         return interval * (tko + masterWait + upgradeWait);
     }
-    // What qdiskd itself advises; it starts with any token that is longer than settled().
+    // The token timeout that qdiskd advises. It starts with any timeout longer than settled().
     std::chrono::milliseconds leastToken() const { return settled() + interval; }
-    // Red Hat's rule of thumb: the token must be longer than twice the time to be dead.
+    // Red Hat's rule of thumb: the token timeout must be longer than twice dead().
     std::chrono::milliseconds carefulToken() const { return 2 * dead(); }
-    // Above both with three intervals to spare, in whole seconds.
+    // Three intervals above the larger of the two, in whole seconds.
     std::chrono::milliseconds advisedToken() const;
 
-    // qdiskd refuses a token below 10 s, whatever its own times.
+    // qdiskd refuses a token timeout below 10 s, regardless of its own timing.
     bool refused() const { return token < std::chrono::seconds(10) || token <= settled(); }
     bool tight() const { return token < leastToken() || token <= carefulToken(); }
 };

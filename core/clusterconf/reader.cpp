@@ -22,7 +22,7 @@ std::optional<bool> switchOf(const ConfElement &element, QStringView attribute)
     return value ? std::optional(*value != 0) : std::nullopt;
 }
 
-// The first of several spellings that is there.
+// The value of the first spelling that is present.
 QString firstOf(const ConfElement &element, const QList<QStringView> &spellings)
 {
     for (const QStringView spelling : spellings) {
@@ -130,7 +130,7 @@ private:
         QList<FenceDeviceUse> found;
         for (const int index : m_document.children(method, u"device")) {
             const ConfElement &device = m_document.elements().at(index);
-            // "option" is the older spelling, which agents still take.
+            // "option" is the older spelling, which agents still accept.
             found.append({device.value(u"name"), firstOf(device, {u"action", u"option"})});
         }
         return found;
@@ -204,7 +204,7 @@ private:
         return found;
     }
 
-    // A guest without a number cannot be told from another, and rgmanager starts none.
+    // Skips a guest without a number: it cannot be identified, and rgmanager does not start it.
     QList<HaGuest> haGuests() const
     {
         const QHash<QString, Restriction> byDomain = restrictions();
@@ -221,8 +221,8 @@ private:
         return found;
     }
 
-    // By domain, the first of a name. Of an unrestricted domain its guests may leave, and one that
-    // is not there holds nobody (rgmanager, fo_domain.c).
+    // By domain name; the first domain of a name wins. An unrestricted or missing domain does not
+    // confine its guests (rgmanager, fo_domain.c).
     QHash<QString, Restriction> restrictions() const
     {
         QHash<QString, Restriction> found;
@@ -248,7 +248,7 @@ private:
     }
 
     const Document &m_document;
-    QHash<QString, Values> m_agreed; // by device: the attributes all its uses have alike
+    QHash<QString, Values> m_agreed; // by device: the attributes on which all its uses agree
 };
 
 Expected<Document> clusterDocument(QByteArrayView text)

@@ -22,7 +22,7 @@ Message activation()
     return Message::tr("activate this configuration, and check its version on each node");
 }
 
-// XML wants a letter first, and fence devices are found by this name.
+// Fence devices are referenced by this name, and an XML name must start with a letter.
 QString deviceName(const Draft &draft, const QString &node)
 {
     QString name = QStringLiteral("ipmi-");
@@ -125,7 +125,7 @@ Expected<Recipe> fencedByBmc(const Document &document, const QList<BmcOfNode> &b
 
 namespace
 {
-// What a quorum disk cannot be added to.
+// Refuses a configuration to which a quorum disk cannot be added.
 void refuseForDisk(Draft &draft)
 {
     if (draft.nodes().size() != 2)
@@ -139,7 +139,7 @@ void refuseForDisk(Draft &draft)
     }
 }
 
-// Behind <cman>, as people know it.
+// Inserts <quorumd> after <cman>, its conventional position.
 void addDisk(Draft &draft, const QuorumDiskRequest &wish)
 {
     Attributes attributes{{u"votes"_s, u"1"_s},
@@ -166,13 +166,13 @@ void raiseToken(Draft &draft, std::chrono::milliseconds token)
         draft.set(totem, "token", QString::number(timing->advisedToken().count()));
 }
 
-// cman's own start runs it, and nothing else does (cman.in); a reload does not.
+// Only cman's init script starts qdiskd (cman.in); a reload does not.
 Message startOfTheDaemon()
 {
     return Message::tr("start the quorum disk daemon on each node with qdiskd -Q");
 }
 
-// Each node tells of the disk's vote.
+// For the case in which each node reports the disk's vote.
 QList<Message> restartsInTurn(const Draft &draft)
 {
     QList<Message> steps{
@@ -204,7 +204,7 @@ QList<Message> restartsMasterLast()
                         "start both again, and check that both nodes have quorum")};
 }
 
-// Rule 3 of the trade: never by "cman reload", and never without the disk's vote seen.
+// Rule 3: never use "cman reload", and never continue before the disk's vote is visible.
 QList<Message> stepsOfTheDisk(const Draft &draft, const QuorumDiskRequest &wish)
 {
     QList<Message> steps{

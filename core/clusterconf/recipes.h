@@ -7,17 +7,16 @@
 
 #include <chrono>
 
-// The changes that a two-node cluster needs once in its life, as text in and text out: a
-// cluster.conf with everything else as it was, its version one above `highestKnown` (running,
-// committed, pending), and what to do around its activation, in order. A version that is above it
-// already stays: several changes of one draft are one version. 0: nothing is known, then it is one
-// above its own. Nothing is activated here. Refused: the change does not fit this cluster.conf,
-// with the reason.
+// One-time changes to a two-node cluster. Each takes a cluster.conf and returns the edited text and
+// the steps around its activation; nothing is activated here. The new version is one above
+// `highestKnown` (running, committed or pending), or one above the file's own if that is 0. A
+// version that is already higher stays, so several changes to one draft make one version. Refused,
+// with the reason, if the change does not fit this cluster.conf.
 namespace Core
 {
 struct Recipe {
-    QByteArray text; // the new cluster.conf; it holds the passwords it was given
-    QList<Message> steps; // what to do, in order; no password in them
+    QByteArray text; // the new cluster.conf, with the passwords it was given
+    QList<Message> steps; // instructions, in order, without passwords
 };
 
 struct BmcOfNode {
@@ -26,31 +25,31 @@ struct BmcOfNode {
     QString login;
     QString password;
 };
-// A fence device fence_ipmilan and a method for each node that is named; none of them may have a
+// Adds a fence_ipmilan device and a method for each listed node. None of the nodes may have a
 // method yet.
 Expected<Recipe> fencedByBmc(const Document &document, const QList<BmcOfNode> &bmcs,
                              quint32 highestKnown = 0);
 
 struct QuorumDiskRequest {
-    QString label; // of mkqdisk
+    QString label; // as given to mkqdisk
     std::chrono::milliseconds token{54'000}; // raised when the disk needs more
     bool masterWins = true;
 };
-// From two_node to a quorum disk: expected_votes 3, no two_node, quorumd by its label, a token that
-// outlasts it. For two nodes that can be fenced.
+// Replaces two_node with a quorum disk: sets expected_votes to 3, adds <quorumd> with its label,
+// and sets a token timeout that outlasts the disk's. Requires two nodes that can be fenced.
 Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskRequest &wish,
                                 quint32 highestKnown = 0);
 
 Expected<Recipe> withGuestUnderHa(const Document &document, int vmid, quint32 highestKnown = 0);
 Expected<Recipe> withoutGuestUnderHa(const Document &document, int vmid, quint32 highestKnown = 0);
 
-// A fence delay for the node that holds the guests, and none for the other. Two nodes.
+// Sets a fence delay for the node that runs the guests, and none for the other. Requires two nodes.
 Expected<Recipe> withProtectedNode(const Document &document, const NodeName &node,
                                    std::chrono::seconds delay = std::chrono::seconds(15),
                                    quint32 highestKnown = 0);
 
 struct PowerStrip {
-    QString name; // of its fence device; a device of that name may be there already
+    QString name; // of its fence device, which may already exist
     QString agent; // "fence_apc_snmp"
     QString address;
     QString login; // empty: the agent needs none
@@ -58,14 +57,14 @@ struct PowerStrip {
 };
 struct OutletsOfNode {
     NodeName node;
-    QList<std::pair<QString, QString>> outlets; // name of the strip, outlet: one a supply
+    QList<std::pair<QString, QString>> outlets; // PDU name and outlet, one per power supply
 };
-// A second method for each node that is named, behind the one it has: all its outlets off, then all
-// on, so that two supplies are dark at once.
+// Adds a second method to each listed node. It switches all the node's outlets off and then all on,
+// so that both power supplies are off at the same time.
 Expected<Recipe> withSecondMethod(const Document &document, const QList<PowerStrip> &strips,
                                   const QList<OutletsOfNode> &nodes, quint32 highestKnown = 0);
 
-// A method behind those that a node has, under the first number that is free: "2".
+// Appends a method to a node, named after the first free number, such as "2".
 TextEdit addedMethod(const Document &document, int node, const QList<NewElement> &devices);
 QString freeMethodName(const Document &document, int node);
 } // namespace Core

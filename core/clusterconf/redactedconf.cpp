@@ -13,7 +13,7 @@ namespace Core
 {
 namespace
 {
-// A password whose "=" or first quote was lost while somebody typed.
+// Masks a password whose "=" or opening quote was lost during editing.
 QString maskedRoughly(QString text)
 {
     static const QRegularExpression words(QStringLiteral(R"(((?<!["'])\b[\w.-]*%1\b)"
@@ -23,7 +23,7 @@ QString maskedRoughly(QString text)
     return text.replace(words, QStringLiteral("\\1***"));
 }
 
-// Where the version stands in a text that no reader takes.
+// Finds the version in a text that cannot be parsed.
 std::optional<quint32> roughVersion(const QString &text)
 {
     static const QRegularExpression version(
@@ -40,8 +40,7 @@ RedactedConf redactedConf(QByteArrayView bytes)
     kept.bytes = bytes.size();
     if (bytes.contains('\0'))
         return kept;
-    // Latin 1 there and back keeps every byte, whatever the file's encoding; the names of secrets
-    // are ASCII.
+    // A Latin-1 round trip keeps every byte in any encoding, and the names of secrets are ASCII.
     const QString latin = QString::fromLatin1(bytes);
     if (looksLikeCorosync(bytes)) {
         const CorosyncText conf(latin);

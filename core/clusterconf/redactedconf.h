@@ -8,8 +8,8 @@
 
 namespace Core
 {
-// A cluster.conf as it may be kept on a disk, every secret in it replaced; of a text that is not
-// well-formed also what only looks like one. What holds a NUL is no text and is not kept. Any
-// thread; pure.
+// A cluster.conf that is safe to store, with every secret replaced. In a malformed text, anything
+// that resembles a secret is replaced too. A file that contains a NUL is not text and is not kept.
+// Pure; any thread.
 RedactedConf redactedConf(QByteArrayView bytes);
 } // namespace Core

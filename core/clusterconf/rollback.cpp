@@ -16,7 +16,7 @@ namespace Core
 {
 namespace
 {
-// By the text alone, so that it finds them in a comment and in a broken file too.
+// Works on the raw text, so that it also finds secrets in comments and in malformed files.
 SecretPlace placeIn(const QString &text, TextRange secret)
 {
     static const QRegularExpression nameOf(uR"x(\sname\s*=\s*(?:"([^"]*)"|'([^']*)'))x"_s);
@@ -47,7 +47,7 @@ Secrets secretsOf(const QByteArray &bytes)
     return found;
 }
 
-// Where passwords are looked for, the best first.
+// The sources of passwords, in order of precedence.
 QList<Secrets> sources(const QByteArrayList &current, const Secrets &given)
 {
     QList<Secrets> all(1);
@@ -64,7 +64,7 @@ std::optional<QString> secretOf(const SecretPlace &place, const QList<Secrets> &
         if (const auto found = secrets.constFind(place); found != secrets.constEnd())
             return *found;
     }
-    // On <fencedevice> in one version and on its <device> in the other.
+    // The secret may be on <fencedevice> in one version and on its <device> in the other.
     for (const Secrets &secrets : all) {
         for (auto one = secrets.begin(); one != secrets.end(); ++one) {
             if (one.key().owner == place.owner && one.key().attribute == place.attribute
@@ -86,7 +86,7 @@ bool isInElement(const Document &document, TextRange range)
                        });
 }
 
-// What a mark stands for in its own quotes.
+// Replaces a mask with the secret, escaped for the quotes around it.
 TextEdit filledIn(const Document &document, TextRange mark, QString secret)
 {
     const QChar quote = mark.start > 0 ? document.text().at(mark.start - 1) : QChar();
@@ -111,7 +111,7 @@ Message placeText(const SecretPlace &place)
 
 namespace
 {
-// One secret may stand there: the key of the network, which all versions share.
+// A corosync.conf has at most one secret: the network key, which all versions share.
 Expected<Rollback> rolledBackCorosync(const QByteArray &kept, const QByteArrayList &current,
                                       quint32 highestKnown,
                                       const QHash<SecretPlace, QString> &given)

@@ -8,7 +8,7 @@
 
 namespace Core
 {
-// Where a secret stands: the password of <fencedevice name="bmc1">.
+// The location of a secret, such as the password of <fencedevice name="bmc1">.
 struct SecretPlace {
     QString element;
     QString owner; // the element's name; empty: it has none
@@ -18,18 +18,19 @@ struct SecretPlace {
 size_t qHash(const SecretPlace &place, size_t seed = 0);
 Message placeText(const SecretPlace &place); // "passwd of bmc1"
 
-// A version that is kept made a new one: its version number one above `highestKnown`, and its
-// passwords as they are in `current`, since none are kept with it. They may have been changed since
-// then, and a password that works is wanted, not the former one.
+// A stored version turned into a new one. Its number is one above `highestKnown`. Its passwords
+// come from `current`, because none are stored, and because they may have changed since and must
+// still work.
 struct Rollback {
     QByteArray text; // with passwords; empty while some are missing
     quint32 number = 0; // its config_version
-    // Passwords that no current file has: their devices came or went. A person gives them.
+    // Passwords that no current file has, because devices were added or removed. The user enters
+    // them.
     QList<SecretPlace> missing;
 };
-// kept: of ConfHistory. current: the files on the nodes, the first that has a secret counts; they
-// need not be well-formed. given: what a person typed, before anything else. ParseFailed: the kept
-// one is not well-formed; Refused: no version number is left. Pure; any thread.
+// `kept` comes from ConfHistory. `current` holds the nodes' files, which need not be well-formed;
+// the first that has a secret wins. `given` holds the user's input and takes precedence.
+// ParseFailed: `kept` is not well-formed. Refused: no version number is left. Pure; any thread.
 Expected<Rollback> rolledBack(const QByteArray &kept, const QByteArrayList &current,
                               quint32 highestKnown, const QHash<SecretPlace, QString> &given = {});
 } // namespace Core

@@ -17,14 +17,14 @@ namespace
 {
 const QString source = QStringLiteral("cluster.rng, ccs_config_validate(8)");
 
-// Without the blanks that do not count; another one than those of XML is a letter of the value.
+// Removes insignificant white space. Characters that XML does not count as white space remain.
 QString normalized(const QString &value)
 {
     return std::any_of(value.begin(), value.end(), isFalseBlank) ? value : value.simplified();
 }
 
-// XML Schema's positiveInteger, of 24 digits at most: libxml2, which judges on the nodes, reads no
-// more.
+// XML Schema's positiveInteger, up to 24 digits: the limit of libxml2, which validates the file on
+// the nodes.
 bool isPositiveInteger(const QString &value)
 {
     static const QRegularExpression number(
@@ -32,7 +32,7 @@ bool isPositiveInteger(const QString &value)
     return number.match(value).hasMatch();
 }
 
-// An NCName of XML 1.0, which has no letters that stand for others, such as “µ”.
+// An NCName of XML 1.0, which excludes compatibility characters such as “µ”.
 bool isIdentifier(const QString &value)
 {
     const QString name = normalized(value);
@@ -151,7 +151,7 @@ private:
         }
     }
 
-    // `own`: of the device itself; else it is named here.
+    // `own`: the attribute defines the device's name; otherwise it refers to one.
     void lookAtName(const ConfAttribute &attribute, bool own)
     {
         const QString name = attribute.value.trimmed();
@@ -189,7 +189,7 @@ private:
         }
     }
 
-    // Between the tags only blanks, comments and instructions may stand.
+    // Only white space, comments and processing instructions are allowed between tags.
     void lookForText(int index)
     {
         const ConfElement &element = m_document.elements().at(index);
@@ -223,7 +223,7 @@ private:
 
     const Document &m_document;
     const QList<const VocabularyElement *> m_words;
-    QHash<QString, int> m_identifiers; // with the line
+    QHash<QString, int> m_identifiers; // the line of each identifier
     QSet<QString> m_references;
     QList<Finding> m_findings;
 };

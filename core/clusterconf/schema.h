@@ -6,12 +6,12 @@
 
 namespace Core
 {
-// What our schema (resources/schema/cluster.words) says of a cluster.conf. What stands in an
-// element may stand there in any order, so that its vocabulary decides on all of it.
+// The result of validating a cluster.conf against resources/schema/cluster.words. Children may
+// appear in any order, so the vocabulary alone decides validity.
 struct SchemaVerdict {
     bool valid = false;
-    // C01, each with its place, in the order of the text. May be empty though not valid: a fence
-    // device that is named and not there belongs to C04.
+    // C01 findings with their positions, in text order. May be empty for an invalid file, because a
+    // reference to a missing fence device is reported as C04.
     QList<Finding> findings;
 };
 SchemaVerdict schemaVerdict(const Document &document); // any thread

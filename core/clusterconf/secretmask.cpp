@@ -37,7 +37,7 @@ bool isSecret(QStringView attributeName)
 
 QList<TextRange> secretRanges(QStringView text)
 {
-    // The quotes do not belong to the value; one that is not closed ends with the text.
+    // The quotes are not part of the value. An unclosed value extends to the end of the text.
     static const QRegularExpression pairs(
         QStringLiteral(R"(([\w.-]*%1)\s*=\s*)"
                        R"((?:"([^"]*)|'([^']*)|((?:(?!/?>)[^\s"'])+)))")

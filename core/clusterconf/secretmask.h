@@ -6,15 +6,15 @@
 
 namespace Core
 {
-// Whether the value of an attribute of this name is a secret: passwords, SNMP communities, IPMI
-// keys. The path of a script that prints one is none.
+// Whether an attribute of this name holds a secret: a password, an SNMP community or an IPMI key.
+// The path of a script that prints one is not a secret.
 bool isSecret(QStringView attributeName);
 
-// The places of secret values in a text that need not be well-formed; comments count, since what
-// was commented out is often still valid. In order.
+// The ranges of secret values, in order; the text need not be well-formed. Comments are included,
+// because a commented-out password is often still valid.
 QList<TextRange> secretRanges(QStringView text);
 
-// The text with "***" for each secret value; its lines keep their numbers. What a diff, an export,
-// a log and a picture show.
+// Replaces each secret value with "***" and preserves line numbers. Used for diffs, exports, logs
+// and snapshots.
 QString masked(const QString &text);
 } // namespace Core

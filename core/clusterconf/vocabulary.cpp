@@ -51,7 +51,7 @@ const VocabularyChild *VocabularyElement::child(QStringView childName) const
     return named(children, childName);
 }
 
-// cluster.words says itself how it is written.
+// The file format is described in cluster.words.
 Vocabulary::Vocabulary(const QString &file)
 {
     QFile words(u":/schema/"_s + file);
@@ -108,7 +108,7 @@ const Vocabulary &Vocabulary::ofCorosync()
     return vocabulary;
 }
 
-// Null: the root has none above it.
+// A null `parent` looks up the root.
 const VocabularyElement *Vocabulary::below(const VocabularyElement *parent,
                                            const QString &name) const
 {

@@ -12,7 +12,7 @@ enum class ValueKind : quint8 {
     Text,
     WholeNumber, // up to VocabularyAttribute::most
     PositiveInteger,
-    Identifier, // a name that stands once in the document
+    Identifier, // a name that is unique in the document
     Reference, // to an Identifier
     Choice,
 };
@@ -34,25 +34,26 @@ struct VocabularyChild {
 struct VocabularyElement {
     QString name;
     QList<VocabularyAttribute> attributes; // in the order of the file
-    bool anyAttribute = false; // others than those, too
+    bool anyAttribute = false; // unlisted attributes are allowed
     bool text = false; // may hold text
     QList<VocabularyChild> children;
     const VocabularyAttribute *attribute(QStringView attributeName) const; // null: none
     const VocabularyChild *child(QStringView childName) const; // likewise
 };
 
-// The words that a cluster.conf or a corosync.conf may hold and where, of resources/schema.
+// The elements and attributes allowed in a cluster.conf or a corosync.conf, loaded from
+// resources/schema.
 class Vocabulary
 {
 public:
     static const Vocabulary &ofClusterConf(); // each is read once; any thread
     static const Vocabulary &ofCorosync();
 
-    // By the names from the root on; null: it is not known there, as below.
+    // Looks up a path of names from the root. Null if it is unknown, as in the functions below.
     const VocabularyElement *at(const QStringList &path) const;
-    // Of a corosync.conf: "quorum.device"; empty: outside of all sections.
+    // For a section of a corosync.conf, such as "quorum.device". An empty path is the top level.
     static const VocabularyElement *ofSection(const QString &path);
-    // For each element of the document; null also for what is inside of an unknown one.
+    // One entry per element of the document; null for an unknown element and its descendants.
     QList<const VocabularyElement *> wordsOf(const Document &document) const;
 
 private:

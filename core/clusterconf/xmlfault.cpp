@@ -36,7 +36,7 @@ XmlFault ofTheEnd(const Progress &p)
                         {open.name, lineOf(p.text, open)})};
 }
 
-// What was copied along with the file: the prompt, an empty line, an answer above it.
+// Text that was copied along with the file: a prompt, an empty line or earlier output.
 MayComplain beforeTheFile(const Progress &p)
 {
     const bool declared = p.text.contains(u"<?xml");
@@ -60,8 +60,8 @@ Message lookAlike(QChar c)
         : Message::tr("replace this curly quotation mark with a straight one");
 }
 
-// Browsers and chats put them in the place of blanks and quotes, and they look the same. In a value
-// they may stand.
+// Browsers and chat programs replace spaces and quotes with look-alike characters. Those are
+// allowed inside a value.
 MayComplain ofTheLookAlike(const Progress &p)
 {
     const qsizetype tag = p.behind < 1 ? -1 : p.text.lastIndexOf(u'<', p.behind - 1);
@@ -79,7 +79,7 @@ MayComplain ofTheLookAlike(const Progress &p)
     return std::nullopt;
 }
 
-// Lines of exactly the width of a terminal, and none longer: the text was copied off one.
+// Lines of exactly a terminal's width, and none longer, mean that the text was copied from one.
 MayComplain ofTheWidth(const Progress &p)
 {
     constexpr qsizetype width = 80;
@@ -102,7 +102,7 @@ MayComplain ofTheWidth(const Progress &p)
     return std::nullopt;
 }
 
-// Text before the root, or anything behind it.
+// Text before the root, or anything after it.
 MayComplain outsideOfTheRoot(const Progress &p)
 {
     if (p.elements.isEmpty()) {
@@ -118,7 +118,7 @@ MayComplain outsideOfTheRoot(const Progress &p)
                     Message::tr("unexpected content after the end of “<%1>”", {root.name})};
 }
 
-// The slip of more than one how-to: nodeid="2"/> and then <fence> ... </clusternode>.
+// A mistake found in several how-tos: nodeid="2"/> followed by <fence> ... </clusternode>.
 MayComplain closedTwice(const Progress &p, const QString &name, qsizetype start)
 {
     const auto closed = std::find_if(p.elements.crbegin(), p.elements.crend(), [&](const auto &e) {
@@ -131,7 +131,7 @@ MayComplain closedTwice(const Progress &p, const QString &name, qsizetype start)
                                 {name, lineOf(p.text, *closed)})};
 }
 
-// An end tag of another element than the innermost open one.
+// An end tag that does not match the innermost open element.
 MayComplain ofTheEndTag(const Progress &p)
 {
     if (p.open.isEmpty() || p.behind < 1 || p.text[p.behind - 1] != u'>')
@@ -165,7 +165,7 @@ bool isWordCharacter(QChar c)
     return c.isLetterOrNumber() || c == u'_' || c == u'-' || c == u'.' || c == u':';
 }
 
-// Goes over the attributes of the tag up to the first mistake.
+// Scans the tag's attributes up to the first mistake.
 MayComplain ofTheTag(const Progress &p)
 {
     const QString &text = p.text;
@@ -175,7 +175,7 @@ MayComplain ofTheTag(const Progress &p)
             ++at;
         return at;
     };
-    // A '<' that was not understood stands inside of the tag before it.
+    // An unexpected '<' is inside the preceding tag.
     const qsizetype last = p.behind - (p.behind > 0 && text[p.behind - 1] == u'<' ? 2 : 1);
     const qsizetype start = last < 0 ? -1 : text.lastIndexOf(u'<', last);
     QSet<QString> names;

@@ -6,25 +6,26 @@
 
 namespace Core
 {
-// What is wrong in a text that is not well-formed, in the words of somebody who edits cluster.conf.
-// Found in the text itself: the messages of QXmlStreamReader are Qt's, in the language of Qt's own
-// translator, and point behind the mistake.
+// Describes a well-formedness error for a user who edits cluster.conf. It is derived from the text
+// itself, because the messages of QXmlStreamReader follow Qt's own translator and point past the
+// mistake.
 struct XmlFault {
     qsizetype at = 0; // in the text
     Message what;
 };
 
-// How far a reader came before it stopped.
+// The state of the XML reader when it stopped.
 struct Progress {
     const QString &text;
     const QList<ConfElement> &elements; // begun so far
-    const QList<int> &open; // of them, those without their end, the root first
-    qsizetype behind = 0; // just behind the character that it did not understand
-    bool atEnd = false; // it wanted more
+    const QList<int> &open; // the unclosed ones, the root first
+    qsizetype behind = 0; // just after the offending character
+    bool atEnd = false; // the text ended prematurely
 };
 XmlFault xmlFaultOf(const Progress &progress);
 
-// Looks like a blank, and is none to XML: a no-break space, a letter without a width.
+// A character that looks like white space but is not to XML, such as a no-break or zero-width
+// space.
 bool isFalseBlank(QChar c);
-Message noBreakSpace(); // stands here
+Message noBreakSpace(); // the message for one
 } // namespace Core

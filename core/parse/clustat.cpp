@@ -25,7 +25,7 @@ QList<Word> wordsOf(QByteArrayView line)
     return words;
 }
 
-// --- the head ---
+// --- header ---
 
 // "Cluster Status for NAME @ Thu Nov 26 10:17:58 2015"; some releases print no date.
 QString clusterName(QByteArrayView line)
@@ -52,7 +52,7 @@ bool isStatusWord(QByteArrayView word)
     return word == "Online" || word == "Offline" || word == "Online," || word == "Offline,";
 }
 
-// Status words behind Online or Offline: "Local, rgmanager", "Quorum Disk", "Estranged".
+// Status words after Online or Offline: "Local, rgmanager", "Quorum Disk", "Estranged".
 void readStatus(QByteArrayView status, ClustatNode &node)
 {
     node.online = status.startsWith("Online");
@@ -98,7 +98,7 @@ ClustatNode readMember(const Lines &lines, bool withId)
 
 // --- services ---
 
-// "(node1)" is the last owner of a service that nobody runs; rgmanager cuts it inside.
+// "(node1)" is the last owner of a service that is not running; rgmanager may truncate the name.
 void readOwner(QByteArrayView word, HaService &service)
 {
     if (!word.startsWith('(')) {
@@ -118,10 +118,10 @@ void readFlags(QByteArrayView word, HaService &service)
     service.partial = word.contains('P');
 }
 
-// "started", "started [Z]" or "started[Z]": takes these words off the end of the row.
+// Removes "started", "started [Z]" or "started[Z]" from the end of the row.
 void takeState(QList<Word> &words, HaService &service)
 {
-    const qsizetype atLeast = 2; // name and owner always stand there
+    const qsizetype atLeast = 2; // name and owner are always present
     if (words.size() > atLeast && words.back().text.startsWith('['))
         readFlags(words.takeLast().text, service);
     if (words.size() <= atLeast)
@@ -157,7 +157,7 @@ HaService readService(const Lines &lines)
     return service;
 }
 
-// --- the whole ---
+// --- the whole output ---
 
 enum class Part : quint8 { Head, MembersWithId, MembersWithoutId, Services };
 
@@ -170,8 +170,7 @@ std::optional<Part> partBegunBy(QByteArrayView line)
     return std::nullopt;
 }
 
-// Sentences clustat prints in place of a table or, without quorum, in front of everything, -x or
-// not.
+// Messages that clustat prints instead of a table or, without quorum, first, even with -x.
 bool isRemark(QByteArrayView line)
 {
     return beginsWithOneOf(

@@ -7,21 +7,21 @@
 
 #include <QByteArrayView>
 
-// Readers of clustat (rgmanager/src/utils/clustat.c, RHCS 4 to cluster 3.2).
+// Parsers for clustat (rgmanager/src/utils/clustat.c, RHCS 4 to cluster 3.2).
 namespace Core
 {
-// The table or the XML of -x, told apart by the first character. What only one of them says stays
-// unknown with the other: the table has no time of the last transition, and cuts long names.
-// managerAnswers is true only when the services were listed: a clustat that could not ask
-// rgmanager lists none, and so does a cluster that has none.
+// Parses the table or the XML of -x, depending on the first character. Fields that one format lacks
+// stay unknown: the table has no time of the last transition, and truncates long names.
+// managerAnswers is true only if services were listed. The list is empty both when clustat could
+// not reach rgmanager and when the cluster has no services.
 Expected<HaStatus> parseClustat(QByteArrayView text);
 
-// The table, where the caller knows that it is one.
+// Parses the table format only.
 Expected<HaStatus> parseClustatText(QByteArrayView text);
 
-// None for "none" and "unknown", which both print in the place of a node.
+// None for "none" and "unknown", which both formats print instead of a node name.
 std::optional<NodeName> clustatOwner(const QString &name);
 
-// "pvevm:100" and "vm:100" to 100; 0 for another kind of service.
+// Returns 100 for "pvevm:100" and "vm:100", and 0 for other kinds of service.
 int guestOfService(const ServiceName &service);
 } // namespace Core

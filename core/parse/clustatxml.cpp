@@ -8,7 +8,7 @@
 
 #include <algorithm>
 
-// clustat prints names as they are, without XML's escapes: no reader of XML takes a name with "&".
+// clustat does not escape names, so an XML parser would reject a name that contains "&".
 namespace Core
 {
 namespace
@@ -79,8 +79,8 @@ bool isSpace(char c)
     return isBlank(c) || c == '\n' || c == '\r';
 }
 
-// Walks over tags whose attribute values may hold anything: a value ends at a quote that is
-// followed by the end of the tag or by a blank and another attribute.
+// Scans tags whose attribute values may contain anything. A value ends at a quote that is followed
+// by the end of the tag, or by a space and another attribute.
 class XmlReader
 {
 public:
@@ -139,7 +139,7 @@ private:
         return m_text.sliced(from, m_at - from);
     }
 
-    // To behind the next '<' of an element; declarations and comments are no elements.
+    // Moves past the '<' of the next element, skipping declarations and comments.
     bool toNextTag()
     {
         for (;;) {
@@ -184,8 +184,8 @@ private:
         return attributes;
     }
 
-    // No value of clustat is longer than this; without a bound a text full of quotes would be
-    // searched again and again.
+    // No value of clustat is longer. Without a limit, a text full of quotes would be rescanned
+    // repeatedly.
     static constexpr qsizetype longestValue = 4096;
 
     qsizetype valueEnd() const

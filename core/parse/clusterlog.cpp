@@ -185,7 +185,7 @@ private:
     QHash<QString, Period> m_all;
 };
 
-// Such a line would pass for the last sign of life of the previous boot.
+// Such a line would be mistaken for the last line of the previous boot.
 LogEvents withoutEarlyBootLines(const LogEvents &events)
 {
     LogEvents kept;

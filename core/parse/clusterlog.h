@@ -29,7 +29,7 @@ struct ClusterLog {
 Expected<ClusterLog> parseClusterLog(QByteArrayView text, const NodeName &machine,
                                      const LogReadTimes &times);
 
-// A line of any program, whatever it means.
+// An unclassified log line of any program.
 struct LogLine {
     QDateTime at; // UTC, by the node's clock
     QString program = {};

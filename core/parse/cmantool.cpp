@@ -10,7 +10,7 @@ namespace Core
 {
 namespace
 {
-// People annotate what they paste into reports; a '#' behind a blank is never part of a value.
+// Users annotate pasted output; a '#' after a space is never part of a value.
 QByteArrayView withoutRemark(QByteArrayView value)
 {
     const qsizetype remark = value.indexOf(" #");
@@ -32,7 +32,7 @@ MemberState membership(QByteArrayView word)
     return MemberState::Unknown;
 }
 
-// One value of the status, where it stands in its line.
+// One status value and its position in the line.
 struct StatusValue {
     QByteArrayView text;
     Cursor place;
@@ -63,7 +63,7 @@ struct StatusKey {
     void (*read)(const StatusValue &, QuorumState &);
 };
 
-// Keys that are not here (generation, multicast addresses, ports ...) are of no use to a verdict.
+// Other keys (generation, multicast addresses, ports ...) do not affect any verdict.
 const std::array statusKeys{
     StatusKey{"Config Version", true,
               [](const StatusValue &v, QuorumState &s) { s.configVersion = v.number(); }},
@@ -108,7 +108,7 @@ void readStatusLine(const Lines &lines, QuorumState &state, SeenKeys &seen)
     }
 }
 
-// Scripts print other answers behind the status, under a ruler of dashes.
+// Scripts print other output after the status, below a line of dashes.
 bool isRuler(QByteArrayView line)
 {
     return line.startsWith("---");
@@ -169,14 +169,14 @@ bool looksLikeDate(QByteArrayView text)
     return true;
 }
 
-// A year and a dash: the beginning of the join time, or of a time that was cut.
+// A year and a dash start the join time, even a truncated one.
 bool beginsLikeDate(QByteArrayView text)
 {
     return text.size() >= 5 && text[4] == '-' && number<int>(text.first(4));
 }
 
-// What follows the incarnation: the join time in its own column, blank when not joined, then the
-// name, which may hold blanks when it is the label of a quorum disk.
+// Reads the columns after the incarnation: the join time, which is blank if the node has not
+// joined, and the name, which may contain spaces if it is the label of a quorum disk.
 void readJoinedAndName(Cursor &cursor, Member &member)
 {
     cursor.skipBlanks();

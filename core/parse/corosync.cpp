@@ -11,7 +11,7 @@ namespace Core
 {
 namespace
 {
-// A whole word.
+// The whole next word must be a number.
 quint32 nextCount(Cursor &cursor)
 {
     cursor.skipBlanks();
@@ -38,7 +38,7 @@ quint32 nextNodeId(Cursor &cursor)
 
 // --- corosync-quorumtool ---
 
-// "A,V,NMW" (alive, votes, no master_wins), or "NR" of a node without the daemon.
+// "A,V,NMW" (alive, votes, no master_wins), or "NR" for a node without the daemon.
 std::optional<QdeviceFlags> qdeviceFlags(QByteArrayView word)
 {
     QdeviceFlags flags;
@@ -52,7 +52,7 @@ std::optional<QdeviceFlags> qdeviceFlags(QByteArrayView word)
     flags.votes = parts[1] == "V";
     flags.masterWins = parts[2] == "MW";
     const bool known = (flags.alive || parts[0] == "NA") && (flags.votes || parts[1] == "NV")
-        && (flags.masterWins || parts[2] == "NMW" || parts[2] == "MNW"); // the older word
+        && (flags.masterWins || parts[2] == "NMW" || parts[2] == "MNW"); // older spelling
     return known ? std::optional(flags) : std::nullopt;
 }
 
@@ -61,7 +61,7 @@ QStringList flagWords(QByteArrayView text)
     return QString::fromLatin1(text).split(u' ', Qt::SkipEmptyParts);
 }
 
-// The columns depend on what corosync counts: votes with votequorum, flags with a third vote.
+// The columns vary: votes appear with votequorum, and flags with a QDevice.
 struct Columns {
     bool votes = false;
     bool qdevice = false;
@@ -81,7 +81,7 @@ private:
 
     Lines m_lines;
     CorosyncQuorum m_quorum;
-    quint32 m_members = 0; // that the table must have: an output may be cut
+    quint32 m_members = 0; // expected rows; the output may be truncated
     bool m_tellsId = false;
     bool m_tellsQuorum = false;
 };
@@ -103,7 +103,7 @@ void Quorumtool::readKey(const KeyValue &pair)
         m_quorum.provider = QString::fromLatin1(pair.value);
     } else if (pair.key == QByteArrayView("Total votes")) {
         votes().total = nextCount(value);
-    } else if (pair.key == QByteArrayView("Quorum")) { // "2 Activity blocked" when there is none
+    } else if (pair.key == QByteArrayView("Quorum")) { // "2 Activity blocked" if inquorate
         votes().quorum = nextCount(value);
     } else if (pair.key == QByteArrayView("Flags") && m_quorum.votes) {
         m_quorum.votes->flags = flagWords(pair.value);
@@ -185,7 +185,7 @@ CorosyncQuorum Quorumtool::read()
                                     [](const CorosyncNode &node) { return node.local; });
     if (!m_tellsId && local == m_quorum.nodes.cend())
         throw m_lines.failure(1, lineOf("Node ID:"));
-    if (!m_tellsId) // where the copy begins later
+    if (!m_tellsId) // if the paste lacks the first lines
         m_quorum.nodeId = local->id;
     return m_quorum;
 }
@@ -222,7 +222,7 @@ Expected<CorosyncVersions> parseCorosyncVersions(QByteArrayView text)
     });
 }
 
-// "Cluster "pair":", and indented below it what its nodes get
+// A line "Cluster "pair":", followed by indented lines about its nodes.
 Expected<QnetdClusters> parseQnetdClusters(QByteArrayView text)
 {
     return parsed([&] {

@@ -7,23 +7,23 @@
 
 #include <QByteArrayView>
 
-// Readers of corosync's tools. Without corosync they print nothing on standard output.
+// Parsers for corosync's tools. These print nothing on standard output if corosync is not running.
 namespace Core
 {
-// `corosync-quorumtool -s`, also as `pvecm status` prints it, with numbers of nodes in base 16.
+// `corosync-quorumtool -s`, or `pvecm status`, which prints node IDs in hexadecimal.
 Expected<CorosyncQuorum> parseQuorumtool(QByteArrayView text);
-// `corosync-cmapctl runtime.members`; lines about other things say nothing.
+// `corosync-cmapctl runtime.members`; other lines are ignored.
 Expected<CorosyncVersions> parseCorosyncVersions(QByteArrayView text);
-// `corosync-qnetd-tool -l` on the quorum server; nothing: no cluster is connected.
+// `corosync-qnetd-tool -l` on the quorum server. Empty output means that no cluster is connected.
 Expected<QnetdClusters> parseQnetdClusters(QByteArrayView text);
-// How the third vote's daemon on a node stands to the quorum server, in its own words.
+// The connection to the quorum server, as corosync-qdevice on a node reports it.
 struct QdeviceTool {
     QString model; // "Net"
-    QString host; // with its port; empty: not told
+    QString host; // with its port; empty: not reported
     QString algorithm;
     QString state; // "Connected", "Connecting", "Connect failed"
 };
 
-// `corosync-qdevice-tool -s`. An error, too, when the daemon does not run.
+// `corosync-qdevice-tool -s`. Also returns an error if the daemon is not running.
 Expected<QdeviceTool> parseQdeviceTool(QByteArrayView text);
 } // namespace Core

@@ -12,7 +12,7 @@ namespace
 {
 constexpr qsizetype deepestSection = 16; // corosync's own files need three levels
 
-// Of sections and keys (icmap_is_valid_name); anything else was copied along with the file.
+// Valid in section and key names (icmap_is_valid_name); anything else is a copy-and-paste artifact.
 bool isSectionByte(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || isDigit(c) || c == '_' || c == '-'
@@ -92,7 +92,7 @@ void takePair(ClusterConfig &config, const QByteArray &section, const KeyValue &
         takeDevice(config, pair);
 }
 
-// A node without a name is known by its address, as corosync's own tools call it.
+// A node without a name is identified by its address, as in corosync's own tools.
 void finish(ClusterConfig &config)
 {
     for (ConfiguredNode &node : config.nodes) {

@@ -9,7 +9,7 @@
 
 namespace Core
 {
-// corosync.conf(5) of corosync 2 and 3. ParseFailed where corosync would refuse the file, or with a
-// file that has neither a totem section nor a node.
+// Parses corosync.conf(5) of corosync 2 and 3. ParseFailed if corosync would reject the file, or if
+// it has neither a totem section nor a node.
 Expected<ClusterConfig> parseCorosyncConf(QByteArrayView text);
 } // namespace Core

@@ -10,7 +10,7 @@ namespace Core
 {
 namespace
 {
-// "Local node ID 1, transport knet", behind "Printing link status." before corosync 3.1.
+// "Local node ID 1, transport knet", preceded by "Printing link status." before corosync 3.1.
 CorosyncLinks readLocalNode(Lines &lines)
 {
     lines.nextFilled();
@@ -59,8 +59,8 @@ CorosyncPeer &peerNumber(quint32 id, CorosyncLinks &links)
     return links.peers.last();
 }
 
-// What `-s` tells of each link: its own end, then how each node is reached by it. With the
-// transports of corosync 2 one word stands for all nodes.
+// Parses the output of `-s`: for each link, the local end and then the state of each node. With the
+// transports of corosync 2, one word covers all nodes.
 class LinkByLink
 {
 public:
@@ -70,7 +70,7 @@ public:
 private:
     void readNode(Cursor cursor, CorosyncLinks &links);
     bool m_byPosition = false; // 3.0.0 and 3.0.1 number the nodes from 0, in the order of their IDs
-    CorosyncLink m_link; // that the lines below it are about
+    CorosyncLink m_link; // the link that the following lines describe
 };
 
 // "nodeid:   2:	connected"; 3.0: "nodeid  2:	disconnected (not enabled)"; 3.0.0: "node 1:
@@ -177,7 +177,7 @@ Expected<CorosyncLinks> parseReachablePeers(QByteArrayView text)
 
 namespace
 {
-// As corosync names them (exec/stats.c); all others stand beside these.
+// The counters as corosync names them (exec/stats.c).
 struct Counts {
     quint32 peer = 0;
     int link = 0;
@@ -214,7 +214,7 @@ void readCount(Cursor cursor, QList<Counts> &all)
     all.last().*place = cursor.needed<quint32>();
 }
 
-// A link begins cut, which counts as one time down, so the times that it came up are the measure.
+// A link starts disconnected, which counts as one down event, so the up count is used instead.
 LinkStats statsOf(const Counts &counts)
 {
     LinkStats link;
@@ -238,7 +238,7 @@ Expected<CorosyncLinkStats> parseLinkStats(QByteArrayView text)
         }
         CorosyncLinkStats stats;
         for (const Counts &counts : std::as_const(all)) {
-            if (counts.connected == 0 || counts.samples > 0) // else the node's own way to itself
+            if (counts.connected == 0 || counts.samples > 0) // otherwise it is the loopback link
                 stats.links << statsOf(counts);
         }
         return stats;

@@ -10,11 +10,11 @@
 
 namespace Core
 {
-// `corosync-cfgtool -n` of corosync 3.1, and `-s` of any, which is all that 2.4 and 3.0 have.
+// `corosync-cfgtool -n` of corosync 3.1, or `-s` of any release; 2.4 and 3.0 have only `-s`.
 Expected<CorosyncLinks> parseCfgtool(QByteArrayView text);
 // The same without the peers that no link reaches, which only `-s` lists.
 Expected<CorosyncLinks> parseReachablePeers(QByteArrayView text);
-// `corosync-cmapctl -m stats stats.knet.node` of corosync 3. No links: it counts none, as with the
-// transports of corosync 2.
+// `corosync-cmapctl -m stats stats.knet.node` of corosync 3. The result has no links if corosync
+// keeps no statistics, as with the transports of corosync 2.
 Expected<CorosyncLinkStats> parseLinkStats(QByteArrayView text);
 } // namespace Core

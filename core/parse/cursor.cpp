@@ -12,9 +12,9 @@ namespace Core
 namespace
 {
 constexpr int excerptSize = 80;
-constexpr qsizetype shownBefore = 30; // of the offending place
-// Redaction looks this far back for the word that makes a value secret; more would make a failure
-// on a line of megabytes expensive.
+constexpr qsizetype shownBefore = 30; // before the error position
+// Redaction searches this far back for the keyword that marks a secret. A longer context would make
+// an error in a line of megabytes expensive.
 constexpr qsizetype contextSize = 1024;
 
 QByteArray escaped(QByteArrayView bytes)

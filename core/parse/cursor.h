@@ -10,29 +10,29 @@
 #include <optional>
 #include <type_traits>
 
-// What every reader of a tool's output needs: lines with their number, a position in a line, and a
-// failure that names its place. Nothing here allocates while the text is well formed, and every
-// view points into the caller's bytes.
+// Helpers shared by all parsers of tool output: numbered lines, a position in a line, and errors
+// that carry their position. Nothing here allocates for well-formed text, and every view points
+// into the caller's bytes.
 namespace Core
 {
-// No tool of a cluster prints as many rows of one kind. A reader that keeps a row each gives up
-// there, so that hostile output cannot cost more memory than its own size.
+// No cluster tool prints this many rows of one kind. Parsers that store rows stop at this limit, so
+// that hostile output cannot use more memory than its own size.
 constexpr int maximumRows = 65'536;
 
 // ParseFailed: "line L, column C: expected ...". Line and column count from 1, columns in bytes.
 // `lineText` is the whole offending line (any length); the detail shows at most 80 characters
 // of it near the column, without secrets, unprintable bytes as \xNN.
 tl::unexpected<Error> parseFailure(int line, int column, Message expected, QByteArrayView lineText);
-// The same at that byte of a whole text.
+// The same for a byte offset in a whole text.
 tl::unexpected<Error> failureAt(QByteArrayView text, qsizetype offset, Message expected);
-// What may be expected: the line that begins so, and a value that is missing.
+// Texts for `expected`: a line that starts with `key`, and a value for `key`.
 Message lineOf(const char *key);
 Message valueFor(const char *key);
 // The detail of parseFailure().
 QString excerpt(QByteArrayView lineText, int column = 1);
 
-// What `read` returns, or the failure that a part of it threw: "throw cursor.failure(...)". So the
-// parts of a reader return plain values. Nothing is thrown out of core/parse.
+// Returns the result of `read`, or the error that it threw with "throw cursor.failure(...)". This
+// lets the parts of a parser return plain values. No exception leaves core/parse.
 template <typename Read> auto parsed(Read read) -> Expected<std::invoke_result_t<Read>>
 {
     try {
@@ -42,8 +42,8 @@ template <typename Read> auto parsed(Read read) -> Expected<std::invoke_result_t
     }
 }
 
-// The whole of `word` as a decimal number; none when empty, out of T's range, or when anything
-// else stands there (a blank and a plus sign too).
+// Parses all of `word` as a decimal number. None if it is empty, is out of T's range or contains
+// any other character, including a space or a plus sign.
 template <typename T> std::optional<T> number(QByteArrayView word)
 {
     static_assert(std::is_arithmetic_v<T>);
@@ -63,9 +63,9 @@ constexpr bool isDigit(char c)
 {
     return c >= '0' && c <= '9';
 }
-QByteArrayView withoutBlanks(QByteArrayView text); // blanks and tabs cut off at both ends
+QByteArrayView withoutBlanks(QByteArrayView text); // trims spaces and tabs at both ends
 
-// Whether `holds` is true of one of the words, which have '|' between them.
+// Whether `holds` is true for any of the '|'-separated words.
 template <typename Holds> bool anyWord(QByteArrayView words, Holds holds)
 {
     for (qsizetype bar = words.indexOf('|'); bar >= 0; bar = words.indexOf('|')) {
@@ -93,24 +93,24 @@ public:
     int column() const { return int(m_at) + 1; } // from 1
 
     void skipBlanks();
-    bool skip(char c); // true: it stood here and was passed
+    bool skip(char c); // true: it matched and was consumed
     bool skip(QByteArrayView literal);
-    bool skipPast(QByteArrayView literal); // moves behind its next occurrence, or not at all
+    bool skipPast(QByteArrayView literal); // moves past its next occurrence, if any
 
     QByteArrayView word(); // up to the next blank or the end; empty at a blank
-    QByteArrayView until(char end); // up to `end` (not passed) or the end of the line
-    QByteArrayView digits(); // the digits that stand here; may be empty
+    QByteArrayView until(char end); // up to `end` (not consumed) or the end of the line
+    QByteArrayView digits(); // the digits at the cursor; may be empty
 
-    // A number that stands here, passed when it fits T. "12abc" gives 12 and stops before "abc".
+    // The number at the cursor, consumed if it fits T. "12abc" gives 12 and stops before "abc".
     template <typename T> std::optional<T> number();
 
-    // A number that must stand here, behind any blanks; throws the failure.
+    // Skips blanks and reads a required number. Throws a failure if there is none.
     template <typename T> T needed(const char *expected = QT_TRANSLATE_NOOP("Core", "a number"));
 
-    // "12.5", and "12,5" of a machine that speaks French or German.
+    // "12.5", or "12,5" from a machine with a French or German locale.
     std::optional<double> decimal();
 
-    // ParseFailed at this very place.
+    // ParseFailed at the current position.
     tl::unexpected<Error> failure(Message expected) const;
 
 private:
@@ -119,7 +119,7 @@ private:
     int m_number = 1;
 };
 
-// "key: value" or "key=value": cut at the first `separator`, blanks around both cut off.
+// "key: value" or "key=value", split at the first `separator`, with both parts trimmed.
 struct KeyValue {
     QByteArrayView key;
     QByteArrayView value;
@@ -133,8 +133,8 @@ class Lines
 {
 public:
     explicit Lines(QByteArrayView text);
-    bool next(); // false: there was no further line; line() is empty then
-    bool nextFilled(); // the same, past lines that are empty or blank
+    bool next(); // false at the end; line() is then empty
+    bool nextFilled(); // the same, but skips empty and blank lines
     QByteArrayView line() const { return m_line; }
     int number() const { return m_number; } // of line(), from 1
     Cursor cursor() const { return Cursor(m_line, m_number); }

@@ -39,7 +39,7 @@ CutLines::CutLines(std::vector<PastedLine> &lines, std::vector<QByteArray> &own,
     }
 }
 
-// A terminal cuts each line at its last column, also inside of a word; a mail where a blank is.
+// A terminal wraps at its last column, even inside a word; a mail client wraps at a space.
 bool CutLines::fillsLine(const PastedLine &piece) const
 {
     const bool lostBlank = m_width == usualWidth - 1; // at the last column
@@ -49,14 +49,14 @@ bool CutLines::fillsLine(const PastedLine &piece) const
             || (m_full > 1 && !lostBlank && (m_even || m_width > usualWidth)));
 }
 
-// Whether anything cut here, as far as the widths tell.
+// Whether the line widths suggest that the text was wrapped here.
 bool CutLines::isCut(const PastedLine &piece, QByteArrayView rest) const
 {
     const qsizetype word = Cursor(withoutBlanks(rest)).word().size();
     return fillsLine(piece) || (m_width <= usualWidth && piece.width + 1 + word > m_width);
 }
 
-// A mail cuts at a blank, which is lost.
+// A mail client wraps at a space and drops that space.
 void CutLines::put(PastedLine &whole, PastedLine &rest, const PastedLine &piece)
 {
     const bool full = m_format.kind == PastedKind::Data && piece.width == m_width;

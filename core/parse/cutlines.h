@@ -6,26 +6,26 @@
 
 #include <vector>
 
-// Lines that a terminal or a mail cut. Part of pasted.
+// Rejoins lines that a terminal or a mail client wrapped. Used by pasted.cpp.
 namespace Core
 {
 struct PastedLine {
     QByteArrayView given;
     QByteArrayView text;
-    int answer = 0; // the prompts above it
-    qsizetype width = 0; // in letters, as it was cut
+    int answer = 0; // the number of prompts above it
+    qsizetype width = 0; // in characters, before joining
 };
 
-// Without the blanks behind it, which one copy has and the other has not.
+// The length in characters without trailing spaces, which only some copies preserve.
 qsizetype lettersOf(QByteArrayView utf8);
 
 class CutLines
 {
 public:
-    // The texts that it makes are kept in `own`.
+    // Joined lines are stored in `own`.
     CutLines(std::vector<PastedLine> &lines, std::vector<QByteArray> &own,
              const PastedFormat &format);
-    bool join(Joins joins); // false: nothing was cut; a joined rest is an empty line
+    bool join(Joins joins); // false: nothing was wrapped; continuations become empty lines
 
 private:
     bool fillsLine(const PastedLine &piece) const;
@@ -35,8 +35,8 @@ private:
     std::vector<PastedLine> &m_lines;
     std::vector<QByteArray> &m_own;
     const PastedFormat &m_format;
-    qsizetype m_width = 0; // letters of the longest line
-    int m_full = 0; // lines that are as long
-    bool m_even = true; // none of those that go on is shorter
+    qsizetype m_width = 0; // characters in the longest line
+    int m_full = 0; // number of lines of that length
+    bool m_even = true; // no wrapped line is shorter
 };
 } // namespace Core

@@ -16,14 +16,14 @@ QString wordAt(const QJsonObject &object, const char *key)
     return object[QLatin1StringView(key)].toString();
 }
 
-// drbd-utils 9.0 writes some of them as "yes" and "no".
+// drbd-utils 9.0 writes some booleans as "yes" and "no".
 bool isTrue(const QJsonObject &object, const char *key)
 {
     const QJsonValue value = object[QLatin1StringView(key)];
     return value.toBool() || value.toString() == u"yes";
 }
 
-// None beyond what a volume can hold: older tools print -1 for what the kernel does not tell.
+// None above the largest volume size: older tools print -1 for values that the kernel omits.
 std::optional<Bytes> kibOf(const QJsonObject &object, const char *key)
 {
     constexpr qint64 largest = 1LL << 50; // DRBD's own bound is 1 PiB
@@ -37,7 +37,7 @@ std::optional<quint64> countOf(const QJsonObject &object, const char *key)
     return count >= 0 ? std::optional(quint64(count)) : std::nullopt;
 }
 
-// Told in MiB a second.
+// Reported in MiB per second.
 std::optional<Bytes> speedOf(const QJsonObject &object, const char *key)
 {
     const double mib = object[QLatin1StringView(key)].toDouble(-1);
@@ -46,7 +46,7 @@ std::optional<Bytes> speedOf(const QJsonObject &object, const char *key)
 
 std::optional<std::chrono::seconds> finishOf(const QJsonObject &object)
 {
-    constexpr qint64 never = 987654321; // drbdsetup's word for "nothing moves"
+    constexpr qint64 never = 987654321; // drbdsetup's value for "no progress"
     const qint64 seconds = object[QStringLiteral("estimated-seconds-to-finish")].toInteger(never);
     return seconds >= 0 && seconds < never ? std::optional(std::chrono::seconds(seconds))
                                            : std::nullopt;
@@ -78,7 +78,7 @@ Drbd9PeerVolume peerVolumeOf(const QJsonObject &told)
     volume.finish = finishOf(told);
     if (const std::optional<Bytes> twice = kibOf(told, "rs-total")) // in sectors
         volume.total = Bytes{twice->value / 2};
-    volume.speed = speedOf(told, "db1/dt1 [MiB/s]"); // what its own estimate rests on
+    volume.speed = speedOf(told, "db1/dt1 [MiB/s]"); // the basis of DRBD's estimate
     volume.average = speedOf(told, "db/dt [MiB/s]");
     if (const std::optional<Bytes> wanted = speedOf(told, "want"); wanted && wanted->value > 0)
         volume.wanted = wanted;

@@ -9,6 +9,6 @@
 
 namespace Core
 {
-// `drbdsetup status --json` of drbd-utils 9. A list without resources is a DRBD that has none.
+// `drbdsetup status --json` of drbd-utils 9. An empty list means that DRBD has no resources.
 Expected<Drbd9Status> parseDrbd9Status(QByteArrayView text);
 } // namespace Core

@@ -22,7 +22,7 @@ Expected<DrbdNames> parseDrbdNames(QByteArrayView text)
         if (resource.isEmpty() || !minor || *minor < 0)
             throw place.failure(Message::tr("a resource and its minor number"));
         cursor.skipBlanks();
-        // Decoded only now: a line of garbage is long.
+        // Decoded last, because an invalid line may be long.
         return DrbdName{ResourceName(QString::fromUtf8(resource)), *minor,
                         QString::fromLatin1(cursor.word())};
     });

@@ -9,23 +9,23 @@
 
 #include <QByteArrayView>
 
-// Readers of what drbdadm and drbdsetup of DRBD 8 tell.
+// Parsers for the output of drbdadm and drbdsetup of DRBD 8.
 namespace Core
 {
-// The answer to DRBD's question for names: a line "NAME MINOR ADDRESS" for each volume, the
-// address left out when drbdadm tells none. Volumes of one resource share its name.
+// The output of the DRBD names probe: one line "NAME MINOR ADDRESS" per volume. The address is
+// omitted if drbdadm reports none. Volumes of one resource share its name.
 Expected<DrbdNames> parseDrbdNames(QByteArrayView text);
 
-// A line "RESOURCE GENERATIONS" a volume, as `drbdadm get-gi` prints them: four numbers of 64 bits
-// in hexadecimal and flags, between colons.
+// One line "RESOURCE GENERATIONS" per volume, as `drbdadm get-gi` prints them: four hexadecimal
+// 64-bit numbers and flags, separated by colons.
 Expected<DrbdGenerations> parseDrbdGenerations(QByteArrayView text);
 
-// The resync rate that runs now, from `drbdsetup show`: "rate 307200k;" of 8.3, "resync-rate" of
-// 8.4, which leaves it out while the default holds. None: the text is something else.
+// The current resync rate from `drbdsetup show`: "rate 307200k;" in 8.3, or "resync-rate" in 8.4,
+// which omits the default. None if the text is not such output.
 std::optional<Rate> runningRate(QByteArrayView text);
 
-// The disk below that minor, from `drbdsetup show RESOURCE` of 8.4 and 9: as the kernel has it,
-// whatever the files say. Empty: it has none, or the text is something else.
+// The backing disk of a minor, from `drbdsetup show RESOURCE` of 8.4 and 9. This is the kernel's
+// view, regardless of the files. Empty if there is no disk or the text is not such output.
 QString diskBelow(int minor, QByteArrayView text);
 // The after-sb options in the output of `drbdsetup show`, which omits defaults.
 SplitPolicy runningSplitPolicy(const ResourceName &resource, QByteArrayView text);

@@ -9,9 +9,9 @@
 
 namespace Core
 {
-// DRBD's configuration in the syntax of 8.3 and 8.4 (drbd.conf(5)). One file, or several: then each
-// begins behind a line "#binome-file PATH", the first one is what drbdadm starts from, and an
-// "include" takes the others by its pattern, each once. ParseFailed with line (of the whole text),
-// column and what was expected. A shared secret is noticed, never kept.
+// Parses DRBD's configuration in the syntax of 8.3 and 8.4 (drbd.conf(5)). With several files, each
+// follows a line "#binome-file PATH". The first is drbdadm's main file, and "include" selects the
+// others by pattern, each once. ParseFailed gives the line (in the whole text), the column and what
+// was expected. The presence of a shared secret is recorded, never its value.
 Expected<DrbdConfig> parseDrbdConf(QByteArrayView text);
 } // namespace Core

@@ -21,7 +21,7 @@ public:
 private:
     struct Use {
         NodeName host;
-        QString address; // "10.0.0.1:7788"; empty: that of the host's section
+        QString address; // "10.0.0.1:7788"; empty: use the host section's
         QString port; // replaces the port of the host's section
         DrbdConfTokens tokens;
         DrbdConfTokens::Token at;

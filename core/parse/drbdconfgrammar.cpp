@@ -19,10 +19,10 @@ using Words = const QStringList &;
 // --- sections ---
 
 struct Opening {
-    Place around; // what stands in a resource may stand in "common", too
-    QByteArrayView words; // with '|' between them
+    Place around; // anything allowed in a resource is also allowed in "common"
+    QByteArrayView words; // separated by '|'
     Place place;
-    int most; // words behind it, -1: any number
+    int most; // words after it; -1: any number
 };
 constexpr std::array openings{
     Opening{Place::Top, "global", Place::Global, 0},
@@ -61,7 +61,7 @@ bool mayStandIn(Place place, const Opening &opening)
     return opening.around == (place == Place::Common ? Place::Resource : place);
 }
 
-// The row of such a word, if it may stand there.
+// The table row for a word, if the word is allowed in that section.
 template <typename Table> auto rowOf(Place place, const QString &word, const Table &table)
 {
     const QByteArray name = word.toUtf8();
@@ -77,7 +77,7 @@ const Opening *openingOf(Place place, const QString &word)
     return word == QStringLiteral("skip") ? &skip : rowOf(place, word, openings);
 }
 
-// The words that may stand there, but for those that drbdadm alone writes.
+// The words allowed in that section, except those that only drbdadm writes.
 template <typename Table> QString namesIn(Place place, const Table &table)
 {
     QStringList names;
@@ -96,7 +96,7 @@ Slip semicolonBefore(Words words, qsizetype at)
 
 // --- statements ---
 
-// The words that belong to a statement: a semicolon is missing before the next one.
+// Counts the words that belong to a statement. A further word means that a semicolon is missing.
 using Length = qsizetype (*)(Words words);
 
 qsizetype one(Words)
@@ -151,7 +151,7 @@ qsizetype ofPeer(Words words)
 
 struct Statement {
     Place around;
-    QByteArrayView words; // with '|' between them
+    QByteArrayView words; // separated by '|'
     Length length;
 };
 constexpr std::array statements{
@@ -179,7 +179,7 @@ constexpr std::array statements{
     Statement{Place::ProxyHost, "inside|outside", ofAddress},
 };
 
-// A host and a resource may say what holds for all of their volumes.
+// A host or a resource may have statements that apply to all its volumes.
 bool mayStandIn(Place place, const Statement &statement)
 {
     const Place own = place == Place::Common ? Place::Resource
@@ -276,7 +276,7 @@ Place opened(Place around, const QStringList &words, std::optional<Slip> &slip)
             slip = slipOfAddress(words, 1);
         return opening->place;
     }
-    // A statement before it lacks its end.
+    // The preceding statement lacks its semicolon.
     const Statement *statement = rowOf(around, words.first(), statements);
     const qsizetype length = statement ? statement->length(words) : words.size();
     if (holdsOptions(around) && optionIn(around, words.first()) && words.size() > 1)

@@ -8,8 +8,8 @@
 
 #include <optional>
 
-// What drbdadm of DRBD 8.3, 8.4 and 9 takes at each place of its configuration (drbdadm_parser.c
-// and config_flags.c of each release). An option that any of them knows is taken. Part of drbdconf.
+// The grammar that drbdadm of DRBD 8.3, 8.4 and 9 accepts (drbdadm_parser.c and config_flags.c of
+// each release). An option that any of these releases knows is accepted. Part of drbdconf.
 namespace Core::DrbdConfGrammar
 {
 enum class Place : quint8 {
@@ -23,28 +23,28 @@ enum class Place : quint8 {
     Path,
     Mesh,
     ProxyHost, // "proxy on NODE { inside ...; outside ...; }"
-    Net, // from here on the sections of options
+    Net, // this and the following are option sections
     Disk,
     Syncer,
     Startup,
     Handlers,
     Options,
     Proxy,
-    Skipped, // whatever stands there
+    Skipped, // its content is ignored
 };
 constexpr bool holdsOptions(Place place)
 {
     return place >= Place::Net && place < Place::Skipped;
 }
 
-// What is wrong: the word (from 0; their number: the end of them) and what was expected there.
+// A syntax error: the index of the word (the word count means the end) and what was expected there.
 struct Slip {
     qsizetype word = 0;
     Message expected;
 };
 
-// The section that these words open before their brace. `slip` is set when drbdadm refuses them.
+// The section that these words open, given without the brace. Sets `slip` if drbdadm rejects them.
 Place opened(Place around, const QStringList &words, std::optional<Slip> &slip);
-// A statement, its words without the semicolon.
+// Checks a statement, given as its words without the semicolon.
 std::optional<Slip> slipOf(Place place, const QStringList &words);
 } // namespace Core::DrbdConfGrammar

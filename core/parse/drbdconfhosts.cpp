@@ -8,8 +8,8 @@ namespace Core
 {
 namespace
 {
-// "device /dev/drbd0 minor 0", "device minor 0", "device /dev/drbd0": the minor is the number
-// behind the last letters of the device when it is not told.
+// "device /dev/drbd0 minor 0", "device minor 0" or "device /dev/drbd0". Without "minor", the minor
+// is the number at the end of the device name.
 void setDevice(DrbdHost &host, const QStringList &words)
 {
     const qsizetype at = words.indexOf(QStringLiteral("minor"));

@@ -8,21 +8,21 @@
 
 namespace Core
 {
-// The hosts of one resource while its text is read: what stands outside of any host holds for all
-// of them. Part of drbdconf.
+// Collects the hosts of one resource during parsing. Statements outside any host apply to all
+// hosts. Part of drbdconf.
 class DrbdConfHosts
 {
 public:
-    static constexpr int anyVolume = -1; // said outside of any volume
-    void begin(const QList<NodeName> &nodes); // each has an entry, even when nothing is said of it
+    static constexpr int anyVolume = -1; // set outside any volume
+    void begin(const QList<NodeName> &nodes); // each gets an entry, even without statements
     bool has(const NodeName &node) const { return m_known.contains(node); }
-    // An empty name of a node: said outside of any host. False: no option of a host or a volume.
+    // An empty node name means outside any host. False if this is not a host or volume option.
     bool set(const QList<NodeName> &nodes, int volume, const QStringList &words);
     // The first address of a host counts; `words` are "address", a family or none, and the address.
     void setAddress(const NodeName &node, const QStringList &words);
-    // The first statement without which DRBD 8 refuses this host ("address"); empty: none.
+    // The first statement that DRBD 8 requires and this host lacks ("address"); empty if none.
     QString missingOf(const NodeName &node) const;
-    qint64 rows() const; // of result(), or more
+    qint64 rows() const; // upper bound for the size of result()
     QList<DrbdHost> result() const;
 
 private:
@@ -31,7 +31,7 @@ private:
 
     QList<NodeName> m_nodes; // in the order of the file
     QSet<NodeName> m_known;
-    QMap<std::pair<NodeName, int>, DrbdHost> m_hosts; // an empty name: all
+    QMap<std::pair<NodeName, int>, DrbdHost> m_hosts; // empty name: all hosts
     QSet<int> m_volumes;
     QMap<NodeName, QString> m_addresses;
 };

@@ -49,7 +49,7 @@ constexpr QByteArrayView
 struct Section {
     Place place;
     const char *name;
-    QByteArrayView values; // their words have '|' between them
+    QByteArrayView values; // words separated by '|'
     QByteArrayView flags;
     QByteArrayView lists;
 };
@@ -73,7 +73,7 @@ const Section *sectionAt(Place place)
 
 std::optional<OptionKind> optionIn(Place place, const QString &word)
 {
-    if (place == Place::Syncer) { // its options went into these three in 8.4
+    if (place == Place::Syncer) { // 8.4 moved its options to these three
         for (const Place later : {Place::Net, Place::Disk, Place::Options}) {
             if (const std::optional<OptionKind> kind = optionIn(later, word))
                 return kind;

@@ -12,7 +12,7 @@ enum class OptionKind : quint8 {
     List, // any number of words
 };
 
-// None: no release of drbdadm knows it in that section of options.
+// None if no release of drbdadm knows the option in that section.
 std::optional<OptionKind> optionIn(Place place, const QString &word);
 QString sectionName(Place place); // "net"
 } // namespace Core::DrbdConfGrammar

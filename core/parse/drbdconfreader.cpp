@@ -12,14 +12,14 @@ namespace Core
 {
 namespace
 {
-// Far more than any cluster has, and little enough that no text costs more than its own size.
+// Far above any real cluster, yet low enough that parsing needs no more memory than the text.
 constexpr qsizetype mostWords = 256; // of one statement
 constexpr qsizetype longestConfWord = 4096; // bytes
 constexpr int mostIncludes = 512;
 constexpr int deepestInclude = 16;
-constexpr qsizetype deepest = 16; // sections in sections; drbd.conf has five
+constexpr qsizetype deepest = 16; // nesting depth; drbd.conf needs five
 
-// "FOLDER/drbd.d/*.res" by the shell's rules for * and ?, relative to the file that includes.
+// "FOLDER/drbd.d/*.res", with the shell's rules for * and ?, relative to the including file.
 QString patternPath(const QString &from, const QString &pattern)
 {
     if (pattern.startsWith(u'/'))
@@ -27,7 +27,7 @@ QString patternPath(const QString &from, const QString &pattern)
     return from.left(from.lastIndexOf(u'/') + 1) + pattern;
 }
 
-// What an unquoted word may be made of; the signs stand in addresses and "/dev/sdc1[0]".
+// Valid in an unquoted word. The punctuation occurs in addresses and in "/dev/sdc1[0]".
 bool isWordByte(char c)
 {
     return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || isDigit(c)
@@ -62,7 +62,7 @@ void DrbdConfReader::readFile(DrbdConfFile &file)
     file.taken = true;
     m_config.files << file.path;
     Tokens tokens(file.text, std::max(1, file.marker));
-    const DrbdConfFile here = file; // including another one may move the list
+    const DrbdConfFile here = file; // an include may reallocate the list
     for (Token token = tokens.next(); token.kind != Tokens::Kind::End; token = tokens.next())
         take(here, tokens, token);
     const Token end = tokens.next();
@@ -101,7 +101,7 @@ void DrbdConfReader::takeWord(const Tokens &tokens, const Token &token)
         throw tokens.failure(at, foreignByte(token.text.sliced(odd - token.text.begin())));
     }
     m_places << token;
-    // The secret itself goes no further than this.
+    // The secret's value is discarded here.
     const bool secret = !m_words.isEmpty() && m_words.first() == QStringLiteral("shared-secret");
     m_words << (secret ? QString() : QString::fromUtf8(token.text));
 }
@@ -188,7 +188,7 @@ void DrbdConfReader::include(const DrbdConfFile &file, const Tokens &tokens)
         m_config.missing << pattern;
 }
 
-// What is common counts once more for each resource, and each volume for each host.
+// For the size limit, common settings count once per resource, and each volume once per host.
 DrbdConfig DrbdConfReader::result()
 {
     qint64 rows = 0;
@@ -205,7 +205,7 @@ DrbdConfig DrbdConfReader::result()
     return std::move(m_config);
 }
 
-// ---- sections, as they open and close
+// ---- opening and closing sections
 
 void DrbdConfReader::open(const Tokens &tokens, const Token &token)
 {
@@ -264,7 +264,7 @@ void DrbdConfReader::openAtTop(const Tokens &tokens)
     m_frames << DrbdConfFrame{inner, {}, {}, 0};
 }
 
-// The place is set by who asks.
+// The caller sets the place.
 DrbdConfFrame DrbdConfReader::inside(const Tokens &tokens)
 {
     const QString &word = m_words.first();
@@ -297,7 +297,7 @@ DrbdConfFrame DrbdConfReader::inside(const Tokens &tokens)
     return hostFrame();
 }
 
-// A floating host is known by its address alone.
+// A floating host is identified by its address alone.
 DrbdConfFrame DrbdConfReader::hostFrame()
 {
     DrbdConfFrame frame{Place::Host, m_words.join(u' '), {}, 0};
@@ -323,7 +323,7 @@ void DrbdConfReader::close(const Tokens &tokens, const Token &token)
     if (frame.place != Place::Host)
         return;
     draft().hosts.begin(frame.nodes);
-    // DRBD 9 numbers its nodes, and may tell the rest of them later.
+    // DRBD 9 numbers its nodes, and their other settings may follow later.
     const bool numbered
         = draft().resource.settings.contains(frame.name + QStringLiteral("/node-id"));
     const bool stacked = frame.name.startsWith(QStringLiteral("stacked"));

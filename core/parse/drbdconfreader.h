@@ -27,7 +27,7 @@ struct DrbdConfFrame {
 
 struct DrbdConfDraft {
     DrbdResourceConfig resource;
-    QMap<QString, DrbdSetting> ofConnection; // they win over those of the resource
+    QMap<QString, DrbdSetting> ofConnection; // override those of the resource
     int connections = 0;
     DrbdConfHosts hosts;
 };

@@ -40,7 +40,7 @@ void DrbdConfTokens::skipBlanksAndComments()
     }
 }
 
-// A quoted word ends in its own line (drbdadm_scanner).
+// A quoted word cannot span lines (drbdadm_scanner).
 DrbdConfTokens::Token DrbdConfTokens::quotedWord()
 {
     const qsizetype from = m_at++;

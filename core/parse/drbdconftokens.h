@@ -8,8 +8,8 @@
 
 namespace Core
 {
-// The words of drbd.conf, a place each. Part of drbdconf, apart so that each half can be read at
-// once. Views point into the text.
+// Splits drbd.conf into tokens with positions. Part of drbdconf, kept separate for readability.
+// Views point into the text.
 class DrbdConfTokens
 {
 public:

@@ -45,13 +45,13 @@ Expected<Now> readNow(Cursor cursor)
     const std::optional<double> uptime = number<double>(cursor.word());
     constexpr qint64 farthest = 1LL << 40;
     const bool clock = epoch && *epoch >= 0 && *epoch <= farthest && offset;
-    if (!clock || !uptime || !(*uptime >= 0 && *uptime <= double(farthest))) // refuses nan too
+    if (!clock || !uptime || !(*uptime >= 0 && *uptime <= double(farthest))) // also rejects NaN
         return failure();
     return Now{*epoch, *offset, *uptime};
 }
 
-// "Nov 23 02:00:01", without a year and in the zone of the machine: the last such day that is not
-// in the future; a day of grace for a clock that was set back.
+// "Nov 23 02:00:01" has no year and is in the machine's zone. Takes the last such date that is not
+// in the future, with a day of tolerance for a clock that was set back.
 QDateTime syslogTime(Cursor cursor, const Now &now)
 {
     const int month = monthOf(cursor.word());
@@ -71,14 +71,14 @@ QDateTime syslogTime(Cursor cursor, const Now &now)
     return {};
 }
 
-// "[  699.616886] " of dmesg, seconds since the start. To the second, so that the same line read
-// again has the same time.
+// dmesg's "[  699.616886] " counts seconds since boot. The result has whole seconds, so that the
+// same line has the same time when it is read again.
 QDateTime dmesgTime(Cursor cursor, const Now &now)
 {
     cursor.skip('[');
     cursor.skipBlanks();
     const std::optional<double> seconds = number<double>(withoutBlanks(cursor.until(']')));
-    if (!seconds || !(*seconds >= 0 && *seconds <= now.uptime + 86'400)) // refuses nan too
+    if (!seconds || !(*seconds >= 0 && *seconds <= now.uptime + 86'400)) // also rejects NaN
         return {};
     const qint64 since = now.epoch - std::llround(now.uptime);
     return QDateTime::fromSecsSinceEpoch(since + std::llround(*seconds), Qt::UTC);
@@ -110,7 +110,7 @@ bool isConnectionPrefix(QByteArrayView word)
     return word == QByteArrayView("drbd") || word == QByteArrayView("d-con");
 }
 
-// Whom the line is about; false: it is not DRBD's. The cursor stands behind the prefix then.
+// Reads the line's device or resource and moves past the prefix. False if the line is not DRBD's.
 bool readPrefix(Cursor &cursor, DrbdLogEntry &entry)
 {
     const QByteArrayView line = cursor.rest();
@@ -136,7 +136,7 @@ bool readPrefix(Cursor &cursor, DrbdLogEntry &entry)
     return cursor.skipPast(": ");
 }
 
-// The prefix stands behind the stamp, the host's name and "kernel:", or behind "[ 699.6]".
+// The prefix follows the timestamp, the host name and "kernel:", or follows "[ 699.6]".
 bool findPrefix(QByteArrayView line, DrbdLogEntry &entry, QByteArrayView &text)
 {
     for (const QByteArrayView mark : {QByteArrayView("] "), QByteArrayView("kernel: ")}) {
@@ -175,7 +175,7 @@ constexpr std::array known{
     Words{"Online-verify aborted", DrbdLogKind::VerifyAborted},
 };
 
-// What happens to the connection in "... conn( FROM -> TO ) ...".
+// Classifies the connection change in "... conn( FROM -> TO ) ...".
 std::optional<DrbdLogKind> changeOf(QByteArrayView text)
 {
     Cursor cursor(text);
@@ -186,8 +186,8 @@ std::optional<DrbdLogKind> changeOf(QByteArrayView text)
     if (!cursor.skip(QByteArrayView(" -> ")))
         return std::nullopt;
     const DrbdConnection to = drbdConnection(cursor.word());
-    // After a refused handshake the kernel itself goes to Disconnecting, from WFReportParams. DRBD
-    // 9 does so from the state in which it waits, and adds who wanted it.
+    // After a refused handshake, the kernel itself goes from WFReportParams to Disconnecting. DRBD
+    // 9 does so from its waiting state, and appends the origin of the change.
     const bool waited = from == DrbdConnection::WFConnection || from == DrbdConnection::Unconnected
         || (before == QByteArrayView("Connecting") && text.endsWith("[disconnect]"));
     if (to == DrbdConnection::Disconnecting && (isConnected(from) || waited))
@@ -254,7 +254,7 @@ bool countsBlocks(DrbdLogKind kind)
 }
 
 // "Starting Online Verify from sector 0" and "Out of sync: start=8388608, size=256 (sectors)".
-// False: what the line is about is missing.
+// False if the line lacks its sector numbers.
 bool takeSectors(QByteArrayView text, DrbdLogEntry &entry)
 {
     Cursor cursor(text);
@@ -304,7 +304,7 @@ Expected<DrbdLog> parseDrbdLog(QByteArrayView text)
     std::optional<Now> now;
     Lines lines(text);
     while (lines.next()) {
-        if (lines.line().startsWith("now ")) { // the log of a machine
+        if (lines.line().startsWith("now ")) { // starts one machine's log
             const Expected<Now> read = readNow(lines.cursor());
             if (!read)
                 return tl::unexpected(read.error());

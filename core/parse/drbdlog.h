@@ -9,10 +9,10 @@
 
 namespace Core
 {
-// A first line "now EPOCH OFFSET UPTIME" (`date '+%s %z'`, seconds of /proc/uptime), which gives
-// the stamps their year, zone and start, then lines of the kernel log or of dmesg. Lines that are
-// not DRBD's, or tell nothing that DrbdLogKind names, are passed over; the four prefixes of DRBD
-// are "drbd0: " (8.0), "block drbd0: " (8.3), "drbd RES/VOL drbd0: " (8.4) and that with a peer
-// (9), for a whole connection "drbd RES: ". ParseFailed without the first line.
+// Parses a first line "now EPOCH OFFSET UPTIME" (`date '+%s %z'` and the seconds of /proc/uptime),
+// which supplies the year, zone and boot time of the timestamps, then lines of the kernel log or
+// dmesg. Lines that are not DRBD's or have no DrbdLogKind are skipped. DRBD's prefixes are "drbd0:
+// " (8.0), "block drbd0: " (8.3), "drbd RES/VOL drbd0: " (8.4), the same with a peer (9), and "drbd
+// RES: " for a whole connection. ParseFailed without the first line.
 Expected<DrbdLog> parseDrbdLog(QByteArrayView text);
 } // namespace Core

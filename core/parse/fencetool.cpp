@@ -26,7 +26,7 @@ int readNumber(Cursor &cursor)
     return value;
 }
 
-// Behind that word, which the next line begins with.
+// Reads the next line, which must start with `key`, and returns a cursor after the key.
 Cursor behind(Lines &lines, const char *key)
 {
     lines.nextFilled();
@@ -44,7 +44,7 @@ int numberBehind(Lines &lines, const char *key)
     return readNumber(cursor);
 }
 
-// Its lines come in a fixed order, all of them, whatever the state is.
+// All lines are present in every state, in a fixed order.
 FenceDomain readDomain(Lines &lines)
 {
     FenceDomain domain;
@@ -64,7 +64,7 @@ FenceDomain readDomain(Lines &lines)
     return domain;
 }
 
-// "nodeid 2 member 0 victim 1 last fence master 0 how none", of -n.
+// "nodeid 2 member 0 victim 1 last fence master 0 how none", printed with -n.
 bool isNodeLine(QByteArrayView line)
 {
     Cursor cursor(line);

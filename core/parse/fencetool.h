@@ -7,10 +7,10 @@
 
 #include <QByteArrayView>
 
-// Reader of `fence_tool ls` (fence/fence_tool/fence_tool.c of cluster 3.2). A fenced that does not
-// run is exit status 1 without any output, hence not of this reader.
+// Parser for `fence_tool ls` (fence/fence_tool/fence_tool.c of cluster 3.2). If fenced is not
+// running, the command prints nothing and exits with 1, which is not handled here.
 namespace Core
 {
-// The domain, also from the output with -n, whose node lines are left out.
+// Also accepts the output of -n, and ignores its node lines.
 Expected<FenceDomain> parseFenceToolLs(QByteArrayView text);
 } // namespace Core

@@ -17,7 +17,7 @@ QString shortened(QByteArrayView word)
     return QString::fromUtf8(word.first(std::min(word.size(), longestWord)));
 }
 
-// "usb0" is one of "usb".
+// For example, "usb0" matches the kind "usb".
 bool isNumbered(std::initializer_list<QByteArrayView> kinds, QByteArrayView key)
 {
     return std::any_of(kinds.begin(), kinds.end(), [key](QByteArrayView kind) {
@@ -61,7 +61,8 @@ void takeDeviceSetting(GuestSettings &guest, const KeyValue &pair, int line)
         guest.mappedDevices << shortened(pair.key);
 }
 
-// "virtio=52:54:00:4B:0A:01,bridge=vmbr0"; a card without one is behind the node's own address.
+// "virtio=52:54:00:4B:0A:01,bridge=vmbr0"; a card without a bridge is behind the node's own
+// address.
 QByteArrayView bridgeOf(const KeyValue &pair)
 {
     constexpr QByteArrayView key("bridge=");
@@ -200,7 +201,7 @@ namespace
 {
 constexpr qsizetype macLength = 17; // "52:54:00:4B:0A:01"
 
-// None: the line is of no card, or the card has no address of its own.
+// None if the line is not a network card, or the card has no MAC address.
 std::optional<std::pair<int, QByteArray>> cardOf(QByteArrayView line)
 {
     Cursor cursor(line);

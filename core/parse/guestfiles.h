@@ -10,23 +10,23 @@
 #include <QByteArrayView>
 #include <QMap>
 
-// What a migration asks of a guest and of the node that it goes to.
+// Parsers for the facts about a guest and its target node that a migration depends on.
 namespace Core
 {
 bool isDrive(QByteArrayView key); // "virtio0", of QEMU
-// One "KEY: VALUE" of a guest's file; what says nothing about moving it, and what PVE could not
-// read either, changes nothing. line: of the answer, from 1; 0: none is kept.
+// Applies one "KEY: VALUE" of a guest's file. Ignores settings that do not affect migration or that
+// Proxmox VE could not read either. `line` is the line in the output, from 1; 0 records none.
 void takeSetting(GuestSettings &guest, const KeyValue &pair, int line);
-// `qm config ID`, or the file itself (Proxmox VE 3 to 9): its lines up to the first snapshot, whose
-// copies do not count.
+// `qm config ID`, or the file itself (Proxmox VE 3 to 9). Stops at the first snapshot section,
+// whose copies of the settings do not count.
 Expected<GuestSettings> parseGuestSettings(QByteArrayView text);
 
-// /proc/meminfo (kB are KiB; MemAvailable where the kernel tells it, else MemFree, Buffers and
-// Cached), and /proc/cpuinfo behind it. ParseFailed without MemFree.
+// /proc/meminfo followed by /proc/cpuinfo. "kB" means KiB. Uses MemAvailable if present, else
+// MemFree, Buffers and Cached. ParseFailed without MemFree.
 Expected<Capacity> parseCapacity(QByteArrayView text);
 
-// Where guests are reached: the network cards in their files ("100.conf:net0:
-// virtio=MAC,bridge=..." of grep -H) held against the neighbours their node has talked to
-// (/proc/net/arp), in any order. By guest; one that the node never talked to is missing.
+// The IP address of each guest. Matches the network cards in the guests' files ("100.conf:net0:
+// virtio=MAC,bridge=..." from grep -H) against the node's /proc/net/arp; the lines may be in any
+// order. A guest that the node has never contacted is missing.
 QMap<int, QString> parseGuestAddresses(QByteArrayView text);
 } // namespace Core

@@ -29,7 +29,7 @@ std::optional<int> guestOf(QByteArrayView file)
     return id && *id > 0 ? id : std::nullopt;
 }
 
-// Of QEMU, and the mount points of a container.
+// A QEMU drive or a container's mount point.
 bool isVolume(QByteArrayView key)
 {
     return isDrive(key) || key == QByteArrayView("rootfs")
@@ -84,7 +84,8 @@ void takeDrive(QList<GuestDisk> &disks, int guest, const KeyValue &drive, int li
     disks << disk;
 }
 
-// What a migration counts beside the disks (qemu-server, QemuServer.pm, foreach_volid).
+// The volumes that a migration includes besides the disks (qemu-server, QemuServer.pm,
+// foreach_volid).
 void takeKept(GuestStorage &found, int guest, QByteArrayView line, int number)
 {
     if (const std::optional<KeyValue> pair = keyValue(line);

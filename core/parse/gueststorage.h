@@ -9,11 +9,10 @@
 
 namespace Core
 {
-// The answer to a question of qm: lines "FILE:LINE" as grep -H prints them. Of storage.cfg
-// (pve-storage of Proxmox VE 3 to 9) the headings "TYPE: ID" and below them "vgname", "shared",
-// "nodes" and "disable"; of the guests' files the drives, the network cards, what decides whether
-// they can be moved, and the headings of snapshots, of whose copies only the volumes count. A CD
-// drive without an image is no disk; the node's own ("cdrom") counts among the devices, and with
-// the copies of a snapshot.
+// Parses the probe's "FILE:LINE" lines, as grep -H prints them. From storage.cfg (pve-storage of
+// Proxmox VE 3 to 9) it reads the headings "TYPE: ID" and their "vgname", "shared", "nodes" and
+// "disable". From the guests' files it reads drives, network cards, settings that affect migration,
+// and snapshot sections, of which only the volumes count. An empty CD drive is not a disk. The
+// node's own drive ("cdrom") counts as a device, and also among a snapshot's volumes.
 Expected<GuestStorage> parseGuestStorage(QByteArrayView text);
 } // namespace Core

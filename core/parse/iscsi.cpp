@@ -17,7 +17,7 @@ IscsiSession readSession(Cursor cursor)
 {
     IscsiSession session;
     cursor.skipBlanks();
-    const QByteArrayView transport = cursor.until(':'); // decoded late: garbage may be long
+    const QByteArrayView transport = cursor.until(':'); // decoded late: bad input may be long
     // "tcp", "bnx2i"
     const bool isWord = std::all_of(transport.begin(), transport.end(),
                                     [](char c) { return isDigit(c) || (c >= 'a' && c <= 'z'); });
@@ -51,7 +51,7 @@ Expected<IscsiSessions> parseIscsiSessions(QByteArrayView text)
                 continue;
             lines.limit(sessions.size());
             sessions << readSession(lines.cursor());
-            if (ids.contains(sessions.last().id)) // of another machine
+            if (ids.contains(sessions.last().id)) // from another machine
                 throw lines.failure(
                     1,
                     Message::tr(
@@ -64,7 +64,7 @@ Expected<IscsiSessions> parseIscsiSessions(QByteArrayView text)
 
 namespace
 {
-// The tree of tgt is told by its words: what passes a chat may lose the blanks before them.
+// Recognizes the levels of tgt's tree by keyword, because pasted text may lose its indentation.
 class TargetReader
 {
 public:

@@ -7,7 +7,7 @@
 
 #include <QByteArrayView>
 
-// Readers of open-iscsi (a node's side) and of tgt (the quorum server's side).
+// Parsers for open-iscsi (on a node) and tgt (on the quorum server).
 namespace Core
 {
 // `iscsiadm -m session` (open-iscsi 2.0 to 2.1). Exit status 21 means that there is no session, so

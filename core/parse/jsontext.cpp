@@ -11,7 +11,7 @@ Message objectNamed(const char *key)
 
 QJsonDocument readJson(QByteArrayView text)
 {
-    // pmxcfs keeps all of /etc/pve in a few MiB, and DRBD tells less; JSON costs memory.
+    // Limits memory use. All of /etc/pve is a few MiB, and DRBD's output is smaller.
     constexpr qsizetype limit = 8 * 1024 * 1024;
     if (text.size() > limit)
         throw parseFailure(1, 1, Message::tr("a file of at most %1", {Bytes{limit}}),

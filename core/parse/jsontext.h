@@ -6,11 +6,11 @@
 
 #include <QJsonDocument>
 
-// JSON that a tool wrote, with failures that name their line although Qt's values have none.
+// Parses a tool's JSON. Errors include a line number, although Qt's JSON values have none.
 namespace Core
 {
 QJsonDocument readJson(QByteArrayView text); // throws a failure
-// ParseFailed where `key` stands first, else at the beginning.
+// ParseFailed at the first occurrence of `key`, or else at the start of the text.
 tl::unexpected<Error> failureAtKey(QByteArrayView text, const QString &key, Message expected);
-Message objectNamed(const char *key); // expected
+Message objectNamed(const char *key); // a text for `expected`
 } // namespace Core

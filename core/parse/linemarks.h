@@ -4,20 +4,20 @@
 
 #include <QByteArrayView>
 
-// What stands before or between the lines of an output because of the way it came.
+// Marks that mail clients, logs and terminals add before or between lines of output.
 namespace Core
 {
-// The size of such a mark at the beginning of a line; 0: there is none. It counts where most lines
-// of a text have one: alone it may be the rest of a cut line.
+// The length of such a mark at the start of a line, or 0. It counts only if most lines of the text
+// have one, because a single one may be the continuation of a wrapped line.
 qsizetype citationBefore(QByteArrayView line); // "> " and "| " of a mail
 qsizetype bulletBefore(QByteArrayView line); // "- ", "* " and "+ " of a list
 qsizetype stampBefore(QByteArrayView line); // a time, and "n1 status[4711]: " of syslog
-// The same before the time that a log has by itself.
+// The same for a timestamp that precedes a log's own timestamp.
 qsizetype stampBeforeStamp(QByteArrayView line);
 
 // Without the marks that a forum or a ticket puts around code.
 QByteArrayView withoutCodeMarks(QByteArrayView line);
-// Printed by no tool of a cluster: the last line of a pager, the line of tmux, a question for a
-// password, a mark of a forum.
+// Whether the line is a pager's prompt, tmux's status line, a password prompt or forum markup. No
+// cluster tool prints these.
 bool isOfTerminal(QByteArrayView line);
 } // namespace Core

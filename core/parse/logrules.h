@@ -14,7 +14,7 @@ namespace Core
 // Sets the kind, node, subject, duration and detail. None: the line does not matter.
 std::optional<LogEvent> classifiedLogLine(const QString &program, const QString &text);
 
-bool isHaManager(const QString &program); // it starts guests by itself, unlike a person
+bool isHaManager(const QString &program); // it starts guests automatically
 // These are classified as a start and a stop.
 bool isPromotionResult(const LogEvent &event);
 bool isDemotionResult(const LogEvent &event);

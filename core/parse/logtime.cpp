@@ -25,7 +25,7 @@ bool skipDate(Cursor &cursor)
     return day;
 }
 
-// "Mar  2 ", and "2 mars " of a French machine.
+// "Mar  2 ", or "2 mars " in a French locale.
 bool skipMonthAndDay(Cursor &cursor)
 {
     Cursor date = cursor;
@@ -33,7 +33,7 @@ bool skipMonthAndDay(Cursor &cursor)
     const QByteArrayView month = date.word();
     date.skipBlanks();
     const bool day = dayFirst || (!date.digits().isEmpty() && date.skip(' '));
-    if (!day || monthOf(month) == 0) // the names last: few lines come that far
+    if (!day || monthOf(month) == 0) // names last: few lines get this far
         return false;
     cursor = date;
     return true;

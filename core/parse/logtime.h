@@ -11,15 +11,16 @@ namespace Core
 {
 class Cursor;
 
-// 1 to 12 for the short name of a month; 0: it is none. Programs write it in the language of their
-// machine: English, French and German ones are known.
+// 1 to 12 for an abbreviated month name, else 0. Programs use the machine's locale; English, French
+// and German are recognized.
 int monthOf(QByteArrayView word);
 
-// The size of the time that a log has before a line, with the blank behind it; 0: none stands
-// there. "2026-03-02 10:00:00", "2026-03-02T10:00:00.123+01:00", "Mar  2 10:00:00", "10:00:00",
-// each also in brackets.
+// The length of the timestamp that starts a log line, including the space after it, or 0. Accepts
+// "2026-03-02 10:00:00", "2026-03-02T10:00:00.123+01:00", "Mar  2 10:00:00" and "10:00:00", each
+// also in brackets.
 qsizetype timeBefore(QByteArrayView line);
 
-// "0:04:08" at the cursor; the hours have as many digits as they need. None: it is no such time.
+// Reads a duration such as "0:04:08", with any number of digits for the hours. None if there is
+// none.
 std::optional<std::chrono::seconds> durationAt(Cursor &cursor);
 } // namespace Core

@@ -18,7 +18,7 @@ public:
 
     QString text()
     {
-        constexpr qsizetype longest = 4096; // device paths are; more is garbage
+        constexpr qsizetype longest = 4096; // the limit of a device path
         const Cursor place = m_cursor;
         const QByteArrayView text = field();
         if (text.size() > longest)
@@ -26,7 +26,7 @@ public:
         return QString::fromUtf8(text);
     }
 
-    // No name of a group, a volume or a device has a blank in it.
+    // Names of groups, volumes and devices never contain spaces.
     QString name()
     {
         const Cursor place = m_cursor;
@@ -46,7 +46,7 @@ public:
     }
     Bytes bytes() { return {number<qint64>()}; }
 
-    template <typename T> T whole(T row) const // nothing more may stand there
+    template <typename T> T whole(T row) const // fails if more fields follow
     {
         if (!m_cursor.atEnd())
             throw notFive();
@@ -69,7 +69,7 @@ private:
 
     Cursor m_cursor;
     bool m_first = true;
-    std::optional<tl::unexpected<Error>> m_badName; // told only of a row that is whole
+    std::optional<tl::unexpected<Error>> m_badName; // reported only for a complete row
 };
 } // namespace
 

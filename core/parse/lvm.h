@@ -7,15 +7,16 @@
 
 #include <QByteArrayView>
 
-// Readers of LVM's reports. LVM 2.02.95 (Proxmox VE 3) knows no JSON, so the fields are asked for
-// one by one: --noheadings --nosuffix --units b --separator '|'. Warnings go to stderr there.
+// Parsers for LVM's reports. LVM 2.02.95 (Proxmox VE 3) has no JSON output, so the probes list the
+// fields, with --noheadings --nosuffix --units b --separator '|'. That release prints warnings to
+// stderr.
 namespace Core
 {
-// vgs -o vg_name,vg_size,vg_free,vg_attr,vg_seqno. Nothing printed: no volume group.
+// vgs -o vg_name,vg_size,vg_free,vg_attr,vg_seqno. Empty output means no volume group.
 Expected<VolumeGroups> parseVgs(QByteArrayView text);
-// pvs -o pv_name,vg_name,pv_size,pv_free,pv_attr. The group is empty for a volume of none.
+// pvs -o pv_name,vg_name,pv_size,pv_free,pv_attr. The group is empty for an unassigned volume.
 Expected<PhysicalVolumes> parsePvs(QByteArrayView text);
-// lvs -o lv_name,vg_name,lv_size,lv_attr,vg_seqno; the last column is passed over, so that all
-// three reports have five.
+// lvs -o lv_name,vg_name,lv_size,lv_attr,vg_seqno. The last column is ignored; it gives all three
+// reports five columns.
 Expected<LogicalVolumes> parseLvs(QByteArrayView text);
 } // namespace Core

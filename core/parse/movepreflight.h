@@ -14,10 +14,10 @@
 namespace Core
 {
 enum class MoveBar : quint8 {
-    Storage, // its disks lie on storages that storage.cfg does not give to that node
-    Device, // of its mapped devices that node has none
-    Guest, // HA keeps it away from guests that are there
-    Other, // of a later release; the names are its own words
+    Storage, // its disks are on storages that storage.cfg does not enable on that node
+    Device, // that node lacks its mapped devices
+    Guest, // HA keeps it apart from guests on that node
+    Other, // from a later release; `names` holds the raw values
 };
 struct MoveObstacle {
     MoveBar bar = MoveBar::Other;
@@ -25,27 +25,27 @@ struct MoveObstacle {
     friend bool operator==(const MoveObstacle &, const MoveObstacle &) = default;
 };
 
-// A volume that lies on the guest's node alone.
+// A volume that exists only on the guest's node.
 struct LocalVolume {
     QString volume; // "local-zfs:vm-100-disk-0", "cdrom"
     std::optional<Bytes> size;
-    bool stays = false; // a CD, or the image of one: nobody copies that
+    bool stays = false; // a CD or a CD image, which is never copied
     friend bool operator==(const LocalVolume &, const LocalVolume &) = default;
 };
 
-// What Proxmox VE itself says of moving a guest that runs, before anything moves.
+// The result of Proxmox VE's own precondition check for migrating a running guest.
 struct MovePreflight {
-    QStringList devices; // of its node: they hold a guest that runs
-    QStringList liveDevices; // mapped ones that may go with it, which Proxmox VE calls experimental
+    QStringList devices; // local devices, which block a live migration
+    QStringList liveDevices; // mapped devices that can migrate live (experimental)
     QList<LocalVolume> disks;
     QStringList followers; // HA moves them along: "vm:101"
-    std::optional<QStringList> allowed; // nodes; none: it does not tell that of a guest that runs
-    QMap<QString, QList<MoveObstacle>> obstacles; // by node; none of a node that it may go to
+    std::optional<QStringList> allowed; // nodes; none: not reported for a running guest
+    QMap<QString, QList<MoveObstacle>> obstacles; // by node; none for a valid target
     friend bool operator==(const MovePreflight &, const MovePreflight &) = default;
 };
 
-// The answer to `pvesh get /nodes/NODE/qemu/ID/migrate --output-format json`, there since Proxmox
-// VE 6.0, and to the same of `lxc`, since 9.0 (qemu-server and pve-container,
-// migrate_vm_precondition). What a release does not tell yet is empty.
+// The output of `pvesh get /nodes/NODE/qemu/ID/migrate --output-format json` (since Proxmox VE 6.0)
+// or of its `lxc` equivalent (since 9.0); see migrate_vm_precondition in qemu-server and
+// pve-container. Fields that a release does not report are empty.
 Expected<MovePreflight> parseMovePreflight(QByteArrayView text);
 } // namespace Core

@@ -21,8 +21,8 @@ std::optional<bool> carrier(QByteArrayView word)
     return word == "0" || word == "1" ? std::optional(word == "1") : std::nullopt;
 }
 
-// A link that is down, or a device without the notion, says -1, which old kernels print unsigned in
-// 16 or 32 bits.
+// A link that is down or has no speed reports -1, which old kernels print as an unsigned 16-bit or
+// 32-bit number.
 std::optional<int> speed(QByteArrayView word)
 {
     constexpr int unknown = 65535;
@@ -42,7 +42,7 @@ NetInterface readInterface(Cursor cursor)
     return interface;
 }
 
-// Stands behind the line of its interface.
+// This line follows the line of its interface.
 void readBond(Cursor cursor, NetInterfaces &interfaces)
 {
     cursor.skip("bond ");
@@ -56,7 +56,7 @@ void readBond(Cursor cursor, NetInterfaces &interfaces)
 }
 
 // "2: eth0    inet 10.0.0.1/24 brd ...", "5: ppp0    inet 10.1.0.1 peer 10.1.0.2/32 ...". Old
-// releases print the link's own line too, with a colon behind the name.
+// releases also print the link's own line, with a colon after the name.
 void readAddress(Cursor cursor, NetInterfaces &interfaces)
 {
     nextWord(cursor); // its number
@@ -72,7 +72,7 @@ void readAddress(Cursor cursor, NetInterfaces &interfaces)
         owner->addresses.append(address);
 }
 
-// Both lists come from a machine with few interfaces; more would make the search above slow.
+// Real machines have few interfaces; more would make the search above slow.
 constexpr int maximumInterfaces = 1024;
 } // namespace
 

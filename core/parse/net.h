@@ -7,14 +7,12 @@
 
 #include <QByteArrayView>
 
-// Readers of what the kernel tells of a machine's interfaces and of its age.
+// Parsers for a machine's network interfaces and uptime, as the kernel reports them.
 namespace Core
 {
-// The answer to the question for interfaces: for each folder of /sys/class/net a line
-//     if NAME CARRIER SPEED RXBYTES TXBYTES
-// with "-" where the kernel refuses to tell; behind that of a bond
-//     bond NAME MODE BRIDGE...
-// then the output of `ip -o addr` when there is an `ip`.
+// The output of the interfaces probe. Each folder of /sys/class/net has a line "if NAME CARRIER
+// SPEED RXBYTES TXBYTES", with "-" for a value that the kernel does not provide. For a bond, "bond
+// NAME MODE BRIDGE..." follows. The output of `ip -o addr` comes last, if `ip` is installed.
 Expected<NetInterfaces> parseNet(QByteArrayView text);
 
 // /proc/uptime: seconds with two decimals, then the idle time.

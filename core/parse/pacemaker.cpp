@@ -131,7 +131,7 @@ void takePlace(const XmlText &xml, PacemakerStatus &status)
     status.resources.last().nodes << NodeName(xml.needed("name"));
 }
 
-// The failure names its operation only: "vm-100_monitor_5000"; an old record of it has just an id,
+// A failure names only its operation: "vm-100_monitor_5000". An old record has just an id:
 // "vm-100_last_failure_0".
 void takeFailure(const XmlText &xml, PacemakerStatus &status)
 {
@@ -226,8 +226,8 @@ void seeRemotes(PacemakerStatus &status)
                           [&](const NodeName &node) { return remotes.contains(node); });
 }
 
-// A bundle is a container with what belongs to it. Where it has one container alone, that is what
-// runs here or there, and Pacemaker's commands take it by the name of the bundle.
+// A bundle is a container with its associated resources. If it has only one container, that
+// container is what runs on a node, and Pacemaker's commands address it by the bundle's name.
 void nameContainers(PacemakerStatus &status)
 {
     static const QRegularExpression name(QStringLiteral("^(.+)-(docker|podman|rkt)-[0-9]+$"));
@@ -307,7 +307,7 @@ QByteArrayView attribute(Cursor element, QByteArrayView start)
     return element.skipPast(start) ? element.until('"') : QByteArrayView();
 }
 
-// A rule has no value: it holds while it is there.
+// A rule has no value; it applies as long as it exists.
 bool isOn(const Cursor &element)
 {
     const QByteArrayView value = attribute(element, " value=\"");
@@ -326,13 +326,13 @@ Expected<CibVersions> parseCibVersions(QByteArrayView text)
                 const auto at = cursor.needed<qint64>();
                 cursor.skipBlanks();
                 written.insert(cursor.rest().toByteArray(), at);
-                versions.set[at]; // also one in which nothing is set
+                versions.set[at]; // also a version without settings
                 continue;
             }
             if (written.isEmpty())
                 throw cursor.failure(lineOf("at"));
             const auto file = written.constFind(cursor.until(':').toByteArray());
-            if (file != written.cend() && isOn(cursor)) // else written since they were listed
+            if (file != written.cend() && isOn(cursor)) // else newer than the listing
                 versions.set[*file] << QString::fromUtf8(attribute(cursor, " id=\""));
         }
         return versions;

@@ -8,16 +8,16 @@
 
 #include <QByteArrayView>
 
-// Readers of Pacemaker's XML. A Pacemaker that does not run is a value, with its exit code.
+// Parsers for Pacemaker's XML. If Pacemaker is not running, they return a value with its exit code.
 namespace Core
 {
-// `crm_mon --output-as=xml -1`; of Pacemaker before 2.0.3 `crm_mon --as-xml -1`.
+// `crm_mon --output-as=xml -1`, or `crm_mon --as-xml -1` before Pacemaker 2.0.3.
 Expected<PacemakerStatus> parseCrmMon(QByteArrayView text);
 // The elements <rsc_location id="cli-prefer-..."> of cib.xml.
 Expected<PacemakerPins> parsePacemakerPins(QByteArrayView text);
 // `stonith_admin --history '*' --output-as=xml`.
 Expected<FenceHistory> parseFenceHistory(QByteArrayView text);
 // A line "at SECONDS FILE" for each version of Pacemaker's configuration, then "FILE:ELEMENT" for
-// each setting in it that may be one of interest. One that is switched off does not count.
+// each potentially relevant setting in it. Disabled settings are ignored.
 Expected<CibVersions> parseCibVersions(QByteArrayView text);
 } // namespace Core

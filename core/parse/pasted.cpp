@@ -20,21 +20,21 @@ namespace Core
 {
 namespace
 {
-// More than any terminal or chat holds; what is larger comes from a file that a program wrote.
+// More than any terminal or chat holds; larger input is a file that a program wrote.
 constexpr qsizetype longestPaste = 16 * 1024 * 1024;
 constexpr size_t mostLines = 4 * maximumRows;
 
-// How sure it is that an answer is the one asked for.
+// Scores for how likely an output is the requested one.
 constexpr int commandFits = 3; // its command prints this format
-constexpr int aboveAllPrompts = 2; // it stands above all prompts
+constexpr int aboveAllPrompts = 2; // it precedes all prompts
 constexpr int behindOther = 1;
 struct Answer {
     int rank = aboveAllPrompts;
-    int firstLine = 0; // from 1; 0: it says nothing
+    int firstLine = 0; // from 1; 0: the output is empty
     bool hasHead = false;
 };
 
-// What stands before a prompt in its line: "(lab) " of a virtual environment, or a time.
+// Text that may precede a prompt: "(lab) " of a virtual environment, or a timestamp.
 bool isBeforePrompt(QByteArrayView text)
 {
     text = withoutBlanks(text);
@@ -52,13 +52,13 @@ tl::unexpected<Error> secondAnswer(int line, QByteArrayView text)
 class Mender
 {
 public:
-    // `own` holds the text when it is not the caller's own.
+    // `own` holds the text if it differs from the caller's.
     Mender(const QByteArray &own, QByteArrayView text, const PastedFormat &format)
         : m_given(own), m_text(text), m_format(format)
     {
     }
 
-    bool split(); // false: this is no paste
+    bool split(); // false: not pasted text
     void clean();
     Expected<void> choose();
     Expected<void> checkNames() const;
@@ -77,8 +77,8 @@ private:
     }
     bool isHead(QByteArrayView line) const;
     bool isOwnCommand(QByteArrayView line) const;
-    template <typename Change> void change(Change made); // each line; into `own` what differs
-    bool takeMarks(Mark mark, Mark surely); // false: too few lines surely have one
+    template <typename Change> void change(Change made); // each line; changed ones go to m_own
+    bool takeMarks(Mark mark, Mark surely); // false: too few lines certainly have one
     void takePrompt(PastedLine &line);
     void beginAnswer(QByteArrayView command);
 
@@ -86,13 +86,13 @@ private:
     const QByteArrayView m_text;
     const PastedFormat &m_format;
     std::vector<PastedLine> m_lines;
-    std::vector<QByteArray> m_own; // the lines that differ
+    std::vector<QByteArray> m_own; // the changed lines
     std::vector<Answer> m_answers{Answer()};
 };
 
 bool Mender::split()
 {
-    const char end = m_text.contains('\n') ? '\n' : '\r'; // of old Macs
+    const char end = m_text.contains('\n') ? '\n' : '\r'; // CR: classic Mac OS
     for (qsizetype from = 0; from < m_text.size();) {
         const qsizetype found = m_text.indexOf(end, from);
         const qsizetype next = found < 0 ? m_text.size() : found;
@@ -127,8 +127,8 @@ bool Mender::isHead(QByteArrayView line) const
     return beginsWithOneOf(m_format.isLog ? line.sliced(timeBefore(line)) : line, m_format.once);
 }
 
-// "clustat" behind any sign or word that a shell may print, or as a heading; not that word inside
-// of a path, of XML or of an error.
+// Matches "clustat" after any prompt or as a heading, but not inside a path, XML or an error
+// message.
 bool Mender::isOwnCommand(QByteArrayView line) const
 {
     if (!isAnswer() || m_format.isLog || line.startsWith('<'))
@@ -168,7 +168,7 @@ template <typename Change> void Mender::change(Change made)
     for (PastedLine &line : m_lines) {
         QByteArray own;
         line.text = made(line.text, own);
-        if (!own.isEmpty()) // its bytes stay where they are
+        if (!own.isEmpty()) // moving it keeps views valid
             m_own.push_back(std::move(own));
     }
 }
@@ -180,7 +180,7 @@ bool Mender::takeMarks(Mark mark, Mark surely)
     qsizetype filled = 0;
     for (const PastedLine &line : m_lines) {
         filled += withoutBlanks(line.text).isEmpty() ? 0 : 1;
-        if (mark(line.text) == 0) // nor surely one
+        if (mark(line.text) == 0) // so no certain one either
             continue;
         ++marked;
         sure += surely(line.text) > 0 ? 1 : 0;
@@ -195,7 +195,7 @@ bool Mender::takeMarks(Mark mark, Mark surely)
 void Mender::clean()
 {
     if (m_format.kind != PastedKind::Configuration) {
-        constexpr int deepest = 8; // citations in citations
+        constexpr int deepest = 8; // depth of nested quotations
         change(inPlainLetters);
         bool marked = true;
         for (int depth = 0; marked && depth < deepest; ++depth) {
@@ -221,8 +221,8 @@ void Mender::clean()
     }
 }
 
-// Of several answers the one that has the head of this format, else the one whose command prints
-// it, else what stands above all prompts; where several may follow each other, all of them.
+// Selects one of several outputs: the one with this format's header, else the one whose command
+// prints the format, else the text before all prompts. Keeps all if the format allows several.
 Expected<void> Mender::choose()
 {
     const bool byHead = !m_format.isLog
@@ -250,7 +250,7 @@ Expected<void> Mender::choose()
     return {};
 }
 
-// Lists without a heading, of two machines without a prompt between them.
+// Detects headerless lists from two machines without a prompt between them.
 Expected<void> Mender::checkNames() const
 {
     QSet<QByteArrayView> names;
@@ -268,7 +268,7 @@ Expected<void> Mender::checkNames() const
     return {};
 }
 
-// What stands above the head is not of the answer: a greeting, a date, a heading.
+// Drops the text above the header, such as a login banner, a date or a title.
 void Mender::dropAbove()
 {
     if (!isAnswer() || m_format.isLog)
@@ -311,7 +311,7 @@ QByteArray Mender::text() const
         all += line.text;
         all += '\n';
     }
-    if (!m_text.endsWith('\n') && !m_text.endsWith('\r')) // a log may still be written
+    if (!m_text.endsWith('\n') && !m_text.endsWith('\r')) // a log may still be growing
         all.chop(1);
     return all;
 }

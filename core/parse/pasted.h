@@ -13,55 +13,54 @@ namespace Core
 class Mender;
 
 enum class PastedKind : quint8 {
-    Output, // lines of a tool: one answer at a time
-    Log, // the same, and several may follow each other
-    Data, // JSON, which may be cut anywhere
-    Configuration, // judged as its own program reads it: only what a terminal added is taken off
+    Output, // a tool's lines; one output at a time
+    Log, // the same, but several outputs may follow each other
+    Data, // JSON, which may be wrapped anywhere
+    Configuration, // parsed as strictly as by its program; only terminal artifacts are removed
 };
 
-// How the text of one format is told from what was copied along with it. Several words have '|'
-// between them.
+// How to distinguish the text of one format from whatever was copied with it. Alternatives are
+// separated by '|'.
 struct PastedFormat {
     PastedKind kind = PastedKind::Output;
     const char *commands = ""; // parts of the command lines that print it
-    const char *once = ""; // how the line begins that each answer has once, at its head
-    const char *first = ""; // how a line begins that may stand above that one
-    // Whether a line is the rest of the one before, which was too long for a terminal or a mail;
-    // null: its lines are never that long.
+    const char *once = ""; // start of the header line, which each output has once
+    const char *first = ""; // start of a line that may precede the header
+    // Whether a line continues the previous one, which a terminal or a mail client wrapped. Null if
+    // the format's lines are never that long.
     bool (*continues)(QByteArrayView before, QByteArrayView line) = nullptr;
-    // What a row of a list without a heading is called: one machine has it once, so a second one
-    // is of another machine. Empty: any number may be called so.
+    // The key of a row in a list without a header. Keys are unique per machine, so a duplicate
+    // comes from another machine. An empty key may repeat.
     QByteArrayView (*name)(QByteArrayView row) = nullptr;
-    // Its lines begin with a time, and others may stand between them, so none is surely a rest.
+    // Lines start with a timestamp, but other lines may occur between them, so no line is certainly
+    // a continuation.
     bool isLog = false;
-    bool keepsIndentation = false; // blanks before every line mean something
+    bool keepsIndentation = false; // leading white space is significant
 };
 
-// What a person hands over as the tool printed it: in UTF-8, without the shell's prompts, the marks
-// of mails and chats, and the answers of other commands. Each line keeps its number, but for those
-// of a page.
+// Pasted text, restored to what the tool printed: UTF-8, without shell prompts, mail and chat
+// markup, or the output of other commands. Line numbers are preserved, except for HTML input.
 struct PastedText {
-    QByteArray own; // holds the text when it is not the caller's own
+    QByteArray own; // holds the text if it differs from the caller's
     QByteArrayView text;
-    bool joined = false; // lines were put together again
-    std::shared_ptr<Mender> mender; // with its lines; null: this is no paste
+    bool joined = false; // wrapped lines were rejoined
+    std::shared_ptr<Mender> mender; // holds the lines; null: not pasted text
 };
 enum class Joins : quint8 {
     None,
-    Sure, // lines that end where a terminal or a mail would have cut them; in no configuration,
-          // whose lines are told by their numbers
-    Any, // every line that cannot stand alone
+    Sure, // lines that end at a wrap column; never in a configuration, whose line numbers matter
+    Any, // every line that is invalid by itself
 };
-// ParseFailed when it holds two answers of which a reader could tell one only.
+// ParseFailed if the text holds two outputs and the parser could return only one.
 Expected<PastedText> pastedText(QByteArrayView bytes, const PastedFormat &format, Joins joins);
-// Of a text that is not joined yet; the bytes that it was made of must still be there.
+// For a text that has not been joined yet. Its source bytes must still be valid.
 void joinLines(PastedText &pasted, Joins joins);
 
-// The error of a reader, or what it means where there was nothing to read.
+// Returns the parser's error, or a clearer one if there was nothing to parse.
 Error explained(const Error &error, QByteArrayView text);
 
-// The step that all text from people's hands goes through, before `parse` reads it. Cut lines are
-// joined where they surely are, else only in a text that cannot be read without.
+// Cleans up user-supplied text and passes it to `parse`. Lines that were certainly wrapped are
+// rejoined; doubtful ones only if the text cannot be parsed otherwise.
 template <typename T>
 Expected<T> readPasted(QByteArrayView bytes, const PastedFormat &format,
                        Expected<T> (*parse)(QByteArrayView))
@@ -70,7 +69,7 @@ Expected<T> readPasted(QByteArrayView bytes, const PastedFormat &format,
     if (!pasted)
         return tl::unexpected<Error>(pasted.error());
     Expected<T> read = parse(pasted->text);
-    if (!read && pasted->joined) { // its places are those of the lines as they were given
+    if (!read && pasted->joined) { // error positions refer to the original lines
         pasted = pastedText(bytes, format, Joins::None);
         read = parse(pasted->text);
     }

@@ -12,7 +12,7 @@ namespace Core::Pasted
 {
 namespace
 {
-// "12:" and "12 M", a number with what follows it.
+// The text after a leading number, as in "12:" and "12 M".
 QByteArrayView behindNumber(QByteArrayView line)
 {
     Cursor cursor(line);
@@ -30,7 +30,7 @@ bool isRestOfProcDrbd(QByteArrayView, QByteArrayView line)
     return !device && !beginsWithOneOf(line, heads) && !line.contains("% sector pos:");
 }
 
-// NAME OWNER STATE, with "[Z]" behind it for a flag.
+// NAME OWNER STATE, optionally followed by a flag such as "[Z]".
 bool isServiceRow(QByteArrayView line)
 {
     const qsizetype flag = line.lastIndexOf('[');
@@ -57,7 +57,7 @@ bool isRestOfClustat(QByteArrayView before, QByteArrayView line)
     return tag || !member || before.endsWith(',');
 }
 
-// Only a list of addresses is ever that long.
+// Only a list of addresses is long enough to wrap.
 bool isRestOfStatus(QByteArrayView before, QByteArrayView line)
 {
     const bool addresses = before.contains(" addresses:");
@@ -93,7 +93,7 @@ bool isRestOfLogLine(QByteArrayView, QByteArrayView line)
     return timeBefore(line) == 0 && !beginsWithOneOf(line, "[|now ");
 }
 
-// The line below a comment would become a part of it.
+// A line that is joined to a comment would become part of the comment.
 bool isRestOfConfLine(QByteArrayView before, QByteArrayView)
 {
     return !before.contains('#');
@@ -104,13 +104,13 @@ bool isRestOfData(QByteArrayView, QByteArrayView)
     return true;
 }
 
-// Five fields with bars between them.
+// Five fields separated by '|'.
 bool isRestOfLvmRow(QByteArrayView before, QByteArrayView line)
 {
     return std::count(before.begin(), before.end(), '|') < 4 || !line.contains('|');
 }
 
-// The first fields of a row; empty for a row that was cut, whose rest could begin with any word.
+// The first fields of a row. Empty for a wrapped row, whose continuation could start with any word.
 QByteArrayView firstFields(QByteArrayView row, int count)
 {
     if (std::count(row.begin(), row.end(), '|') != 4)
@@ -126,7 +126,7 @@ QByteArrayView groupOfRow(QByteArrayView row)
     return firstFields(row, 1);
 }
 
-// Each volume that is missing is called "unknown device", later "[unknown]".
+// Every missing volume is named "unknown device", or "[unknown]" in later releases.
 QByteArrayView deviceOfRow(QByteArrayView row)
 {
     const QByteArrayView device = firstFields(row, 1);
@@ -161,7 +161,7 @@ bool isRestOfCorosyncLink(QByteArrayView, QByteArrayView line)
     return !beginsWithOneOf(withoutBlanks(line), "Local node ID|node|LINK|RING|addr|id|status");
 }
 
-// Pacemaker ends a line with a tag; a text in one alone may hold no '>'.
+// Pacemaker ends each line with a tag; only a text node may have no '>'.
 bool isRestOfXml(QByteArrayView before, QByteArrayView)
 {
     return !withoutBlanks(before).endsWith('>');

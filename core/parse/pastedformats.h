@@ -4,7 +4,7 @@
 
 #include "core/parse/pasted.h"
 
-// How each format is found in what people hand over.
+// How to recognize each format in pasted text.
 namespace Core::Pasted
 {
 extern const PastedFormat procDrbd;
@@ -34,6 +34,6 @@ extern const PastedFormat fenceHistory;
 extern const PastedFormat pveMembers;
 extern const PastedFormat pveHaStatus;
 extern const PastedFormat drbdStatus;
-extern const PastedFormat ofGuests; // lines of guests' files, each behind its path
-extern const PastedFormat ofProbe; // what this program's own questions bring
+extern const PastedFormat ofGuests; // lines of guests' files, each prefixed with its path
+extern const PastedFormat ofProbe; // the output of this program's own probes
 } // namespace Core::Pasted

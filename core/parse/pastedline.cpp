@@ -17,15 +17,15 @@ bool isPlainByte(char c)
     return (c >= ' ' && c <= '~') || c == '\t';
 }
 
-// Zero-width blanks, marks of direction and soft hyphens; joiners belong to their letters.
+// Zero-width spaces, direction marks and soft hyphens. Joiners are part of their characters.
 bool isEmptyLetter(QChar c)
 {
     return c == u'\u200B' || c == u'\u200E' || c == u'\u200F' || c == u'\u2060' || c == u'\uFEFF'
         || c == u'\u00AD';
 }
 
-// Behind "[1m" of a colour whose ESC was lost, or spelled "^[" or "ESC" as pagers do; `at`, where
-// the bracket stands: it is none.
+// The position after a colour code such as "[1m", whose ESC was lost or spelled "^[" or "ESC" by a
+// pager. Returns `at`, the position of the bracket, if it is not a colour code.
 qsizetype behindLostColour(QByteArrayView line, qsizetype at, bool spelled)
 {
     Cursor cursor(line.sliced(at + 1));
@@ -58,7 +58,7 @@ QByteArrayView withoutLostColours(QByteArrayView line, QByteArray &own)
     return own;
 }
 
-// Behind the sequence that an ESC begins: colours "ESC[1m", titles "ESC]0;...BEL", "ESC(B".
+// The position after an escape sequence: colours "ESC[1m", titles "ESC]0;...BEL", "ESC(B".
 qsizetype behindEscape(const QString &text, qsizetype at)
 {
     const QChar kind = at + 1 < text.size() ? text[at + 1] : QChar();
@@ -71,19 +71,20 @@ qsizetype behindEscape(const QString &text, qsizetype at)
     return end == text.end() ? text.size() : end - text.begin() + 1;
 }
 
-// One that has no own use in an output is what a word processor or a page made of this one.
+// Maps a typographic character that no tool prints to the plain one that it replaced.
 QChar plainLetter(QChar c)
 {
     if (c.isSpace() && c != u'\t')
         return u' ';
-    if (QStringView(u"“”„″\u0093\u0094").contains(c)) // the last two are those of Windows
+    if (QStringView(u"“”„″\u0093\u0094").contains(c)) // the last two are from Windows-1252
         return u'"';
     if (QStringView(u"‘’′\u0091\u0092").contains(c))
         return u'\'';
     return QStringView(u"\u2010\u2011\u2212").contains(c) ? QChar(u'-') : c;
 }
 
-// Letters that stand for several: dashes, dots, and "fi" in a PDF. A dash between blanks was one.
+// Expands dashes, ellipses and ligatures such as "fi" in a PDF. A dash between spaces becomes one
+// "-".
 QString writtenOut(const QString &text, qsizetype at)
 {
     const QChar c = text[at];
@@ -122,7 +123,7 @@ QByteArrayView withoutEnd(QByteArrayView line)
     return line;
 }
 
-// "• text" of a list; no tool prints these.
+// Removes the bullet of "• text"; no tool prints one.
 QByteArrayView withoutBullet(QByteArrayView line)
 {
     const QByteArrayView text = withoutBlanks(line);
@@ -139,13 +140,13 @@ bool isTypeMark(char c)
     return c == '*' || c == '`';
 }
 
-// Before or behind a word in bold type: the end of the line, a blank, or one of `marks`.
+// Whether this is a boundary of a bold word: the end of the line, a space, or one of `marks`.
 bool isOutside(QByteArrayView line, qsizetype at, QByteArrayView marks)
 {
     return at < 0 || at >= line.size() || isBlank(line[at]) || marks.contains(line[at]);
 }
 
-// "**", "*" and "`" of bold and fixed type, at the edges of words. Three stars hide a password.
+// Removes "**", "*" and "`" (bold and monospace) at word boundaries. "***" is a masked password.
 QByteArray withoutTypeMarks(QByteArrayView line)
 {
     QByteArray plain;
@@ -191,7 +192,7 @@ QByteArrayView inPlainType(QByteArrayView line, QByteArray &own)
         own = withoutTypeMarks(line);
         line = own;
     }
-    // Tabs at the beginning are an indentation, which some tools mean.
+    // Leading tabs are indentation, which is significant for some tools.
     const qsizetype tab = line.lastIndexOf('\t');
     const auto text = std::find_if_not(line.begin(), line.end(), isBlank);
     if (tab > text - line.begin()) {

@@ -4,14 +4,14 @@
 
 #include <QByteArray>
 
-// One line of an output as the tool printed it. `own` holds it when it differs; else the view is
-// into `line`.
+// Restores one line of output to what the tool printed. `own` holds the result if it differs;
+// otherwise the view points into `line`.
 namespace Core
 {
-// Without what terminals, browsers and word processors put into it: colours, blanks and dashes of
-// other kinds, letters without a width, curved quotes, blanks at its end. What is not UTF-8 is read
-// as ISO 8859-1.
+// Undoes changes by terminals, browsers and word processors: colour codes, special spaces and
+// dashes, zero-width characters, curly quotes and trailing spaces. Invalid UTF-8 is read as ISO
+// 8859-1.
 QByteArrayView inPlainLetters(QByteArrayView line, QByteArray &own);
-// Without marks of a list or bold type, and with a blank for a tab between words.
+// Removes list and bold markup, and replaces a tab between words with a space.
 QByteArrayView inPlainType(QByteArrayView line, QByteArray &own);
 } // namespace Core

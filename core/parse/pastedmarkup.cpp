@@ -18,8 +18,8 @@ constexpr QByteArrayView ofPages(
 constexpr QByteArrayView endingALine("blockquote|br|div|h1|h2|h3|h4|li|p|pre|title|tr");
 
 struct Tag {
-    QByteArray name; // in small letters, without its slash; empty: no tag
-    qsizetype end = 0; // behind it
+    QByteArray name; // lower case, without its slash; empty: not a tag
+    qsizetype end = 0; // just after the tag
 };
 
 Tag tagAt(QByteArrayView text, qsizetype at)
@@ -43,7 +43,7 @@ bool isOfPage(const Tag &tag)
     return tag.end > 0 && isOneOf(tag.name, ofPages);
 }
 
-// XML of a tool, whose names may hold anything, has tags that no page has.
+// A tool's XML, whose names may contain anything, is recognized by tags that HTML does not have.
 bool isSourceOfPage(QByteArrayView text)
 {
     bool marked = text.contains('&');
@@ -56,7 +56,7 @@ bool isSourceOfPage(QByteArrayView text)
     return marked;
 }
 
-// "&lt;", "&#60;", "&#x3c;": where it ends, with its letter in `into`; `at`: it is none.
+// Decodes "&lt;", "&#60;" or "&#x3c;" into `into` and returns its end; `at` if it is no entity.
 qsizetype behindEntity(QByteArrayView text, qsizetype at, QByteArray &into)
 {
     struct Named {
@@ -121,7 +121,7 @@ QByteArray shownByMail(QByteArrayView text)
     if (!told && !text.contains("=20\n") && !text.contains("=20\r\n"))
         return {};
     QByteArray body = text.toByteArray().replace("\r\n", "\n");
-    if (told) // in its head, which an empty line ends
+    if (told) // in the header, which ends at an empty line
         body.remove(0, std::max<qsizetype>(0, body.indexOf("\n\n", body.indexOf("quoted-"))));
     return QByteArray::fromPercentEncoding(body.replace("=\n", ""), '=');
 }

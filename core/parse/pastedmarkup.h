@@ -4,8 +4,8 @@
 
 #include <QByteArray>
 
-// Text that was taken from the source of a page or of a mail, as a person sees it there. Null: it
-// is no such text. XML of a tool keeps its own tags.
+// Decodes the source of a web page or a mail into the text that a user sees. Null if the input is
+// neither. A tool's XML keeps its own tags.
 namespace Core
 {
 QByteArray shownByPage(QByteArrayView text); // HTML of a wiki or a ticket

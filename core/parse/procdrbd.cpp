@@ -14,8 +14,8 @@ using namespace ProcDrbdLine;
 
 constexpr int highestMinor = (1 << 20) - 1; // the kernel's MINORMASK
 
-// What proc_details and 8.0 print below a device: caches, and the position of the resync. Later
-// releases added such lines, always behind a tab.
+// Detail lines that proc_details and 8.0 print below a device: caches and the resync position.
+// Later releases added more such lines, always starting with a tab.
 bool isDetail(const Cursor &cursor)
 {
     const QByteArrayView text = cursor.rest();
@@ -73,7 +73,7 @@ void Reader::addDevice(Cursor &cursor, int minor)
     readDevice(cursor, device);
 }
 
-// Behind "version:": "8.3.13 (api:88/proto:86-96)".
+// Reads "8.3.13 (api:88/proto:86-96)" after "version:".
 void Reader::readVersion(Cursor &cursor)
 {
     cursor.skipBlanks();
@@ -90,7 +90,7 @@ void Reader::readVersion(Cursor &cursor)
     m_versionLine = m_lines.number();
 }
 
-// The line behind the version is a build tag of any form; DRBD 9 adds its transports.
+// The line after the version is a free-form build tag; DRBD 9 adds its transports.
 bool Reader::isHeader(const Cursor &cursor)
 {
     const QByteArrayView text = cursor.rest();
@@ -132,7 +132,7 @@ void Reader::readLine()
         return addDevice(device, *minor);
     if (!m_versionLine && m_file.devices.isEmpty() && cursor.skip("version:"))
         return readVersion(cursor);
-    if (!started() && cursor.rest().contains("(api:")) // else the version would be lost unseen
+    if (!started() && cursor.rest().contains("(api:")) // or the version is silently lost
         throw cursor.failure(lineOf("version:"));
     if (cursor.atEnd() || !started()) // a missing minor is an empty line
         return;

@@ -12,8 +12,8 @@
 // /proc/drbd of DRBD 0.7 to 8.4 and the header-only file of DRBD 9 (drbd_proc.c of each release).
 namespace Core
 {
-// A word or flag group as DRBD printed it, kept although this program may not know it; the longest
-// known one has 14 letters. Empty: not printed.
+// A word or flag group as DRBD printed it, kept even if it is unknown. The longest known one has 14
+// characters. Empty if it was not printed.
 struct DrbdWord {
     std::array<char, 16> text{};
     bool isEmpty() const { return text[0] == '\0'; }
@@ -27,11 +27,11 @@ struct ProcDrbdDevice {
     DrbdWord localRole;
     DrbdWord peerRole;
     DrbdWord localDisk;
-    DrbdWord peerDisk; // 0.7 does not tell it
+    DrbdWord peerDisk; // not printed by 0.7
     std::optional<char> protocol; // A, B, C; none without a network configuration
     DrbdWord flags; // 8.0 four positions, 8.3.1 five, from 8.3.9 on six
     DrbdCounters counters;
-    std::optional<SyncProgress> progress; // resync or verify that runs now
+    std::optional<SyncProgress> progress; // the running resync or verify
     LineRange lines;
     friend bool operator==(const ProcDrbdDevice &, const ProcDrbdDevice &) = default;
 };
@@ -41,16 +41,16 @@ struct ProcDrbd {
     std::optional<int> api;
     std::optional<int> protoMin;
     std::optional<int> protoMax; // the same as protoMin where DRBD printed one number
-    bool stub = false; // DRBD 9: its resources are not listed here, which is not "no devices"
+    bool stub = false; // DRBD 9, which does not list its resources here
     QList<ProcDrbdDevice> devices; // by ascending minor
     friend bool operator==(const ProcDrbd &, const ProcDrbd &) = default;
 };
 
-// Lines before the header or the first device (a prompt, watch's own) are passed over. ParseFailed
-// when neither follows, on a line that no release prints, and past maximumRows devices.
+// Skips lines before the header or the first device, such as a prompt or the title of `watch`.
+// ParseFailed if neither follows, for a line that no release prints, and above maximumRows devices.
 Expected<ProcDrbd> parseProcDrbd(QByteArrayView text);
 
-// The same as facts of the model: words become states, a word of no known release Unknown.
+// Converts the file to the model's types. A word that no known release prints becomes Unknown.
 DrbdStatus drbdStatus(const ProcDrbd &file);
 Expected<DrbdStatus> parseDrbdStatus(QByteArrayView text);
 } // namespace Core

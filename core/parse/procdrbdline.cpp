@@ -46,8 +46,8 @@ void readPair(Cursor &cursor, DrbdWord &local, DrbdWord &peer, bool single)
     peer = second.value_or(DrbdWord());
 }
 
-// The protocol letter is a blank without a network configuration, so columns tell nothing: the
-// flags begin with a small letter. 8.3.1 to 8.3.8 may print a NUL as the fifth flag.
+// The protocol letter is a space without a network configuration, so columns are unreliable; the
+// flags start with a lower-case letter. 8.3.1 to 8.3.8 may print a NUL as the fifth flag.
 void readProtocolAndFlags(Cursor &cursor, ProcDrbdDevice &device)
 {
     cursor.skipBlanks();
@@ -109,7 +109,7 @@ Counter counterAt(const Cursor &cursor)
     return nullptr;
 }
 
-// lo, pe, ua and ap are signed in the kernel, and a miscount shows as a negative number: not known.
+// lo, pe, ua and ap are signed in the kernel. A negative value is a miscount and becomes unknown.
 std::optional<quint64> readCount(Cursor &cursor)
 {
     const bool negative = cursor.skip('-');
@@ -151,7 +151,7 @@ void expectEnd(Cursor &cursor)
         throw cursor.failure(Message::tr("the end of the line"));
 }
 
-// Behind "cs:".
+// Starts after "cs:".
 void readDevice(Cursor &cursor, ProcDrbdDevice &device)
 {
     const Cursor start = cursor;
@@ -207,7 +207,7 @@ Bytes readSpeed(Cursor &cursor)
     return fromKiB(qint64(*kib));
 }
 
-using std::chrono::seconds; // lupdate takes a qualified one for the class that translates
+using std::chrono::seconds; // lupdate would take a qualified name for the context
 seconds readFinish(Cursor &cursor)
 {
     cursor.skipBlanks();
@@ -223,7 +223,7 @@ void readAverage(Cursor &cursor, SyncProgress &progress)
 {
     cursor.skipBlanks();
     if (!cursor.skip('('))
-        return; // 0.7 to 8.0 may stop behind the speed
+        return; // 0.7 to 8.0 may stop after the speed
     progress.average = readSpeed(cursor);
     cursor.skipBlanks();
     if (cursor.skip("--"))
@@ -266,7 +266,7 @@ void readPercent(Cursor &cursor, SyncProgress &progress)
 }
 } // namespace
 
-// Behind "finish:". "want:" is printed where this side drives the resync.
+// Starts after "finish:". "want:" is printed if this side drives the resync.
 void readFinishLine(Cursor &cursor, SyncProgress &progress)
 {
     progress.finish = readFinish(cursor);
@@ -287,8 +287,8 @@ void readFinishLine(Cursor &cursor, SyncProgress &progress)
     expectEnd(cursor);
 }
 
-// "[===>....] sync'ed: 12.3% (LEFT/TOTAL)U": the bar says nothing more, and copies made for print
-// have other dots and apostrophes in it. One kernel (2.6.39) lacks the line break before "finish:".
+// "[===>....] sync'ed: 12.3% (LEFT/TOTAL)U". The bar is redundant, and typeset copies use other
+// dots and apostrophes. Kernel 2.6.39 omits the line break before "finish:".
 void readProgress(Cursor &cursor, std::optional<SyncProgress> &progress)
 {
     progress.emplace();
@@ -306,7 +306,7 @@ void readProgress(Cursor &cursor, std::optional<SyncProgress> &progress)
     if (cursor.skipPast("finish:"))
         return readFinishLine(cursor, *progress);
     cursor.skipBlanks();
-    if (!cursor.skip("queue_delay:")) // 8.3.8 alone
+    if (!cursor.skip("queue_delay:")) // 8.3.8 only
         expectEnd(cursor);
 }
 } // namespace Core::ProcDrbdLine

@@ -5,17 +5,17 @@
 #include "core/parse/cursor.h"
 #include "core/parse/procdrbd.h"
 
-// The single lines of /proc/drbd, for procdrbd.cpp alone. The cursor stands behind what told the
-// kind of line; each throws a failure.
+// Parsers for single lines of /proc/drbd, private to procdrbd.cpp. The cursor starts after the
+// token that identifies the line. Each function may throw a failure.
 namespace Core::ProcDrbdLine
 {
-void readDevice(Cursor &cursor, ProcDrbdDevice &device); // behind "0: cs:"
+void readDevice(Cursor &cursor, ProcDrbdDevice &device); // after "0: cs:"
 bool startsCounters(const Cursor &cursor);
-// A line of counters, or a part of one: mail programs break it. `complete`: it ends as the line of
-// some release does.
+// Reads a line of counters, or part of one if a mail client wrapped it. `complete` is set if it
+// ends like the line of a known release.
 void readCounters(Cursor &cursor, DrbdCounters &counters, bool &complete);
 void readProgress(Cursor &cursor, std::optional<SyncProgress> &progress); // at "["
-void readFinishLine(Cursor &cursor, SyncProgress &progress); // behind "finish:"
-// Nothing but blanks follows.
+void readFinishLine(Cursor &cursor, SyncProgress &progress); // after "finish:"
+// Throws unless only blanks remain.
 void expectEnd(Cursor &cursor);
 } // namespace Core::ProcDrbdLine

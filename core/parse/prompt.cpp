@@ -28,7 +28,7 @@ bool skipPromptName(Cursor &cursor)
     return cursor.column() > from;
 }
 
-// Behind the "#", "$", "%" or ">" that ends a prompt: a blank or nothing follows it.
+// The text after the "#", "$", "%" or ">" that ends a prompt. A space or nothing must follow it.
 std::optional<QByteArrayView> behindMark(QByteArrayView rest, QByteArrayView marks)
 {
     const qsizetype last = std::min(rest.size(), longestPrompt);
@@ -39,7 +39,7 @@ std::optional<QByteArrayView> behindMark(QByteArrayView rest, QByteArrayView mar
     return std::nullopt;
 }
 
-// Before the mark stands a folder, or in "[root@n1 etc]#" the end of the bracket.
+// The mark must follow a directory or, in "[root@n1 etc]#", the closing bracket.
 bool leadsToFolder(QByteArrayView rest, bool bracket, bool host)
 {
     if (bracket)
@@ -58,7 +58,7 @@ std::optional<QByteArrayView> ofUnixShell(QByteArrayView line)
         return std::nullopt;
     const QByteArrayView user = line.first(cursor.column() - 1);
     const bool host = cursor.skip('@');
-    // "10.9.8.2root@n1:~#": an answer without an end of line stands before the name.
+    // "10.9.8.2root@n1:~#": output without a final newline precedes the user name.
     const bool glued = user.size() > administrator.size() + 1 && user.endsWith(administrator);
     if (host && (isDigit(user.front()) || glued))
         return std::nullopt;
@@ -67,7 +67,7 @@ std::optional<QByteArrayView> ofUnixShell(QByteArrayView line)
     return behindMark(cursor.rest(), host ? "#$%>" : "#$%");
 }
 
-// "n1# clustat", "-bash-4.1#", "[n1]~# clustat", "~ # clustat": shells that tell less.
+// Shorter prompts: "n1# clustat", "-bash-4.1#", "[n1]~# clustat", "~ # clustat".
 std::optional<QByteArrayView> ofPlainShell(QByteArrayView line)
 {
     constexpr QByteArrayView marks("#$%");
@@ -90,7 +90,7 @@ std::optional<QByteArrayView> ofPlainShell(QByteArrayView line)
     return named ? std::optional(withoutBlanks(cursor.rest())) : std::nullopt;
 }
 
-// "➜  ~ clustat", "└─# clustat": signs that no tool of a cluster prints.
+// "➜  ~ clustat", "└─# clustat": symbols that no cluster tool prints.
 std::optional<QByteArrayView> ofSigns(QByteArrayView line)
 {
     return beginsWithOneOf(line, "➜|❯|λ|┌|└|╭|╰") ? std::optional(line) : std::nullopt;
@@ -106,7 +106,7 @@ std::optional<QByteArrayView> ofWindows(QByteArrayView line)
     return end < 0 ? std::nullopt : std::optional(withoutBlanks(drive.sliced(end + 1)));
 }
 
-// Documents write "# clustat": a mark alone is a prompt before a command of the trade only.
+// Documentation writes "# clustat". A bare mark is a prompt only before a known cluster command.
 std::optional<QByteArrayView> ofDocument(QByteArrayView line)
 {
     constexpr QByteArrayView tools(
@@ -141,7 +141,7 @@ std::optional<QByteArrayView> commandOfPrompt(QByteArrayView line, bool bare)
 {
     constexpr std::array readers{ofUnixShell, ofWindows,    ofProgram,
                                  ofDocument,  ofPlainShell, ofSigns};
-    constexpr size_t sure = 3; // of them, in a configuration too
+    constexpr size_t sure = 3; // this many also apply in a configuration
     line = withoutBlanks(line);
     for (size_t i = 0; i < (bare ? readers.size() : sure); ++i) {
         if (const std::optional<QByteArrayView> command = readers[i](line))
@@ -158,7 +158,7 @@ qsizetype promptBehind(QByteArrayView line)
     qsizetype from = at;
     while (from > 0 && isPromptName(line[from - 1]))
         --from;
-    // Nothing parts the name of the user from what stands before it, so only one is known for sure.
+    // Nothing separates the user name from the output before it, so only "root" is certain.
     if (line.first(at).endsWith(administrator))
         from = at - administrator.size();
     const bool prompt = from > 0 && ofUnixShell(line.sliced(from));

@@ -6,14 +6,15 @@
 
 #include <optional>
 
-// Lines that a shell wrote into what was copied off a terminal.
+// Recognizes shell prompts in text copied from a terminal.
 namespace Core
 {
-// What was typed behind the prompt, or what `watch` and `tail` say that they show; empty when
-// nothing was. None: no such line. "root@n1:~# qm list", "[root@n1 ~]#", "n1:~ # clustat",
-// "PS C:\>"; with `bare` also "# clustat" and "n1# clustat", which a configuration may hold.
+// The command after the prompt, or the title that `watch` and `tail` print; empty if there is no
+// command. None if the line is not a prompt. Matches "root@n1:~# qm list", "[root@n1 ~]#", "n1:~ #
+// clustat" and "PS C:\>"; with `bare` also "# clustat" and "n1# clustat", which may occur in a
+// configuration.
 std::optional<QByteArrayView> commandOfPrompt(QByteArrayView line, bool bare);
 
-// Where a prompt begins that follows an output without an end of line; the size of the line: none.
+// The start of a prompt that follows output without a final newline; the line's length if none.
 qsizetype promptBehind(QByteArrayView line);
 } // namespace Core

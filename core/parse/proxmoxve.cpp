@@ -18,7 +18,7 @@ namespace Core
 {
 namespace
 {
-// Perl writes a truth as 1, as "1" or not at all.
+// Perl writes a boolean as 1 or "1", or omits it.
 bool isPerlTrue(const QJsonValue &value)
 {
     return value.toVariant().toBool();
@@ -194,7 +194,7 @@ Expected<PveCopies> parsePveCopies(QByteArrayView text)
 namespace
 {
 // "... node 'pve2': state changed from 'online' => 'maintenance'", "... got crm command: disarm-ha
-// freeze" and "... arm-ha"; every other line is of something else.
+// freeze" and "... arm-ha". Other lines are ignored.
 std::optional<PveModeTurn> turnIn(Cursor cursor)
 {
     if (cursor.skipPast("]: got crm command: "))

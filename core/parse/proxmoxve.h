@@ -8,7 +8,7 @@
 
 #include <QByteArrayView>
 
-// Readers of what pmxcfs and the HA manager of Proxmox VE write.
+// Parsers for the files that pmxcfs and the HA manager of Proxmox VE write.
 namespace Core
 {
 // /etc/pve/.members
@@ -21,7 +21,7 @@ Expected<PveCopies> parsePveCopies(QByteArrayView text);
 // Lines of pve-ha-crm as `journalctl -o short-unix` prints them.
 Expected<PveModeTurns> parsePveModes(QByteArrayView text);
 
-// Of the nodes that have one there, whatever else is missing in the file.
+// The addresses of the nodes that have one in .members, even if the file is incomplete.
 constexpr auto pveMembersQuestion = R"sh(cat "$R/etc/pve/.members" 2>/dev/null)sh";
 QHash<NodeName, QString> pveMemberAddresses(const QByteArray &json);
 } // namespace Core

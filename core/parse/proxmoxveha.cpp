@@ -151,7 +151,7 @@ HaProbeOutput splitHaProbeOutput(QByteArrayView text)
     return output;
 }
 
-// Recordings made by earlier releases hold "old" if the state was, then the state and the rules.
+// Recordings from earlier releases hold "old" if the state was stale, then the state and rules.
 Expected<PveHaStatus> parseRecordedHaFiles(QByteArrayView text)
 {
     constexpr QByteArrayView old("old\n");

@@ -10,8 +10,8 @@
 // The configuration of the HA stack and the state of its daemons.
 namespace Core
 {
-// The files resources.cfg, groups.cfg (until release 8) and rules.cfg (from 9 on) of /etc/pve/ha,
-// one behind the other: the groups and the enabled rules.
+// Returns the groups and the enabled rules in the concatenated files resources.cfg, groups.cfg
+// (until release 8) and rules.cfg (from 9 on) of /etc/pve/ha.
 QList<PveHaRule> parsePveHaRules(QByteArrayView text);
 // The output of the HA probe: "now SECONDS", "stopped UNIT" for each HA daemon that is not running,
 // then "FILE:LINE" for the files of /etc/pve/ha, each lrm_status, .members and the "ha:" line of

@@ -113,8 +113,8 @@ PveBackup &BackupLogReader::backupOf(int guest)
     return backup;
 }
 
-// The lines have local times without a zone. A guest's own log ends with its result. In the log of
-// a whole job, the start of the job stands in, which errs on the old side.
+// The lines have local times without a zone. A guest's own log ends with its result. For the log of
+// a whole job, the job's start time is used, so the backup may appear older than it is.
 QDateTime BackupLogReader::timeOfLog(Cursor cursor) const
 {
     const QByteArrayView file = cursor.until(':');

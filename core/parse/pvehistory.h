@@ -15,8 +15,8 @@ namespace Core
 {
 // One line of /var/log/pve/tasks/index or active; none: it is not a task.
 std::optional<PveTask> parsePveTaskLine(QByteArrayView line);
-// Such lines. A failed task may be followed by "before LINE" and "error LINE": the first error in
-// its log and the line above it.
+// Parses such lines. A failed task may be followed by "before LINE" and "error LINE": the first
+// error in its log and the line above it.
 Expected<PveTasks> parsePveTasks(QByteArrayView text);
 
 // journalctl -o short-unix

@@ -9,8 +9,8 @@
 
 namespace Core
 {
-// A section of the files of Proxmox VE: "node-affinity: NAME", and below it, indented, "strict 1"
-// and "resources vm:100,vm:101".
+// A section of a Proxmox VE configuration file: a heading such as "node-affinity: NAME", then
+// indented lines such as "strict 1" and "resources vm:100,vm:101".
 struct PveSection {
     QString type;
     QString name;
@@ -22,6 +22,6 @@ struct PveSection {
     QList<NodeName> nodes() const; // of the key "nodes", without their priorities
 };
 
-// The next line of such a file, a heading or a value.
+// Adds the next line of such a file, which is a heading or a value.
 void takeLine(QList<PveSection> &sections, QByteArrayView line);
 } // namespace Core

@@ -35,8 +35,8 @@ GuestState listedState(QByteArrayView word)
     return GuestState::Unknown;
 }
 
-// QEMU's RunState. Whatever holds the processors without a disk's error is paused for an operator;
-// a guest that is moved, saved or started for its backup alone is not: that ends by itself.
+// QEMU's RunState. Any state that stops the CPUs, except a disk error, counts as paused. A guest
+// that is being migrated or saved, or was started only for a backup, does not: that is temporary.
 GuestState qemuState(QByteArrayView word)
 {
     for (const char *still : {"debug", "watchdog", "internal-error", "guest-panicked"}) {
@@ -46,7 +46,7 @@ GuestState qemuState(QByteArrayView word)
     return word == QByteArrayView("io-error") ? GuestState::IoError : listedState(word);
 }
 
-// The last blank-separated word, taken off the line.
+// Removes and returns the last space-separated word of the line.
 QByteArrayView takeLast(QByteArrayView &line)
 {
     line = withoutBlanks(line);
@@ -86,7 +86,7 @@ Vm readRow(const Lines &lines)
     vm.name = VmName(QString::fromUtf8(withoutBlanks(cursor.rest())));
     vm.state = listedState(state);
     vm.memory = *memory;
-    if (disk->value > 0) // 0.00: it has none, or qm could not ask
+    if (disk->value > 0) // 0.00: no disk, or qm could not query it
         vm.bootDisk = disk;
     if (*pid > 0)
         vm.pid = pid;
@@ -145,7 +145,7 @@ Expected<QList<Vm>> parseQmList(QByteArrayView text)
         Lines lines(text);
         bool table = false;
         bool empty = true;
-        for (; !table && lines.nextFilled(); empty = false) // a login shell may speak before
+        for (; !table && lines.nextFilled(); empty = false) // a login shell may print first
             table = isHeader(lines.line());
         if (!table && !empty)
             throw parseFailure(1, 1, Message::tr("the header of qm list"),

@@ -9,17 +9,17 @@
 
 #include <chrono>
 
-// Readers of `qm` and of what pmxcfs tells of guests (qemu-server of Proxmox VE 3 to 9).
+// Parsers for `qm` and for the guest data in pmxcfs (qemu-server of Proxmox VE 3 to 9).
 namespace Core
 {
-// `qm list`; an empty text is an empty list, for qm prints no header then.
+// `qm list`. An empty text is an empty list, because qm then prints no header.
 Expected<QList<Vm>> parseQmList(QByteArrayView text);
 
-// `qm status ID --verbose`. qm list says "running" of a guest that stands still; this tells.
+// `qm status ID --verbose`. Unlike `qm list`, it distinguishes a paused guest from a running one.
 struct QmStatus {
     GuestState state = GuestState::Unknown;
-    QString word; // of QEMU itself (qmpstatus) where told, else of qm
-    QString name; // empty: not told
+    QString word; // QEMU's status (qmpstatus) if reported, else qm's
+    QString name; // empty: not reported
     std::optional<bool> highlyAvailable;
     std::optional<int> pid;
     std::optional<std::chrono::seconds> uptime;
@@ -27,16 +27,16 @@ struct QmStatus {
 };
 Expected<QmStatus> parseQmStatus(QByteArrayView text);
 
-// The answer to a question of qm: of each guest with a process "ID qmpstatus: WORD".
+// Probe output with a line "ID qmpstatus: WORD" for each guest that has a process.
 Expected<QemuStates> parseQemuStates(QByteArrayView text);
 
 // /etc/pve/.vmlist, JSON made by pmxcfs; by ascending id.
 Expected<VmPlacements> parseVmlist(QByteArrayView text);
 
-// The answer to a question of qm: lines "FILE:LINE" as grep prints them of the guests' files, of
-// the "onboot" setting and of the headings of snapshots, whose copies of the setting do not count.
+// Probe output with "FILE:LINE" lines from grep on the guests' files: the "onboot" setting, and the
+// headings of snapshots, whose copies of the setting do not count.
 Expected<BootGuests> parseBootGuests(QByteArrayView text);
 
-// Ids of guests, one a line, in any order; ascending and each once in the result.
+// Guest IDs, one per line, in any order. The result is sorted and has no duplicates.
 Expected<RunningGuests> parseRunningGuests(QByteArrayView text);
 } // namespace Core

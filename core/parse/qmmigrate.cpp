@@ -21,7 +21,7 @@ bool skipStamp(Cursor &cursor)
     return size > 0 && cursor.skip(cursor.rest().first(size));
 }
 
-// "515.4 MiB": one decimal, of 1024.
+// "515.4 MiB": binary units, one decimal.
 std::optional<Bytes> readSize(Cursor &cursor)
 {
     static constexpr std::array units{"B", "KiB", "MiB", "GiB", "TiB"};
@@ -42,7 +42,7 @@ std::optional<Bytes> readBytes(Cursor &cursor)
     return bytes && *bytes >= 0 ? std::optional<Bytes>(Bytes{*bytes}) : std::nullopt;
 }
 
-// Behind "migration status: active (transferred ": "N, remaining N), total N)", with that bracket.
+// After "migration status: active (transferred ": "N, remaining N), total N)", brackets as shown.
 std::optional<MigrationProgress> readOldProgress(Cursor &cursor)
 {
     const std::optional<Bytes> transferred = readBytes(cursor);
@@ -55,7 +55,7 @@ std::optional<MigrationProgress> readOldProgress(Cursor &cursor)
     return MigrationProgress{*transferred, *total, remaining};
 }
 
-// Behind "migration active, transferred ": "515.4 MiB of 12.6 GiB VM-state, 428.3 MiB/s ...".
+// After "migration active, transferred ": "515.4 MiB of 12.6 GiB VM-state, 428.3 MiB/s ...".
 std::optional<MigrationProgress> readNewProgress(Cursor &cursor)
 {
     const std::optional<Bytes> transferred = readSize(cursor);
@@ -82,7 +82,7 @@ public:
     Expected<Migration> read();
 
 private:
-    bool readLine(); // false: a report of progress that cannot be read
+    bool readLine(); // false: a malformed progress line
     bool readProgress(Cursor &cursor);
     void readStamped(Cursor &cursor);
     void readEnd(Cursor &cursor);
@@ -172,11 +172,11 @@ void LogReader::readStamped(Cursor &cursor)
     }
 }
 
-// The task's last line, or what `qm migrate` itself says: generic, so the log's own words win. A
-// task that died otherwise leaves open where the guest is.
+// The task's last line, or the message of `qm migrate` itself. It is generic, so a reason from the
+// log wins. If the task died in another way, the guest's location is unknown.
 void LogReader::readTaskEnd(Cursor &cursor)
 {
-    // Copied without its time, or printed by a `qm` that writes none.
+    // The line was copied without its timestamp, or `qm` printed none.
     for (const char *words : {"ERROR: migration ", "migration finished "}) {
         if (cursor.rest().startsWith(words)) {
             m_isLog = true;

@@ -13,30 +13,31 @@
 
 namespace Core
 {
-// Problems: the guest may run on the target although the migration did not end well.
+// Problems: the migration reported errors, but the guest may be running on the target.
 enum class MigrationResult : quint8 { Unknown, Ok, Aborted, Problems };
 
-// One report of the memory's transfer. Sent bytes count every round, so they may exceed the total.
+// One progress report of the memory transfer. Sent bytes add up over all rounds, so they may exceed
+// the total.
 struct MigrationProgress {
     Bytes transferred;
     Bytes total; // of the guest's memory
-    std::optional<Bytes> remaining; // not told from Proxmox VE 6.4 on
-    // Not monotone: a guest that writes makes work again. None without a total.
+    std::optional<Bytes> remaining; // not reported since Proxmox VE 6.4
+    // May decrease, because a guest dirties pages again. None without a total.
     std::optional<double> percent() const;
     friend bool operator==(const MigrationProgress &, const MigrationProgress &) = default;
 };
 
 struct Migration {
     MigrationResult result = MigrationResult::Unknown; // also while it is running
-    QString reason; // the log's words, empty when there is nothing to explain
+    QString reason; // quoted from the log; empty if there is nothing to explain
     std::optional<std::chrono::seconds> duration;
     std::optional<std::chrono::milliseconds> downtime;
-    QList<MigrationProgress> progress; // of the memory alone, in the log's order
+    QList<MigrationProgress> progress; // memory only, in log order
     friend bool operator==(const Migration &, const Migration &) = default;
 };
 
-// The log of `qm migrate` or of its task (qemu-server, Proxmox VE 3 to 9). ParseFailed when nothing
-// in the text is of such a log, and on a report of progress that cannot be read; a last line that
-// is still being written is passed over.
+// Parses the log of `qm migrate` or of its task (qemu-server, Proxmox VE 3 to 9). ParseFailed if no
+// line belongs to such a log, or if a progress line is malformed. An incomplete last line is
+// skipped.
 Expected<Migration> parseQmMigrate(QByteArrayView text);
 } // namespace Core

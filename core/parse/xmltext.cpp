@@ -10,7 +10,7 @@ namespace Core
 {
 namespace
 {
-// The reader holds the text in UTF-16, twice. A cluster of a hundred guests needs a tenth of it.
+// The reader holds two UTF-16 copies of the text. 100 guests need a tenth of this limit.
 constexpr qsizetype longestText = 4 * 1024 * 1024;
 constexpr qsizetype longestTag = 16 * 1024;
 

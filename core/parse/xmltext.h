@@ -10,26 +10,26 @@
 
 namespace Core
 {
-// The elements of a tool's XML, one after another, each with those around it. A remark may stand
-// before the first one.
+// Iterates over the elements of a tool's XML and tracks their ancestors. A message may precede the
+// first element.
 class XmlText
 {
 public:
     explicit XmlText(QByteArrayView text);
 
-    // The first two throw a failure.
-    bool next(); // false: there was no further element, and the text is well-formed
-    QString needed(const char *name) const; // the value of an attribute, which is not empty
+    // next() and needed() throw a failure.
+    bool next(); // false at the end of a well-formed text
+    QString needed(const char *name) const; // a required, non-empty attribute
     const QString &name() const { return m_open.last().name; }
     QString parent() const; // empty: this is the first element
-    // Or its name, where it has no id; of those around this one. Empty: none.
+    // The id, or else the name, of the nearest ancestor among `names`. Empty if there is none.
     QString idOfNearest(const QStringList &names) const;
 
     QString attribute(const char *name) const; // empty: not there
     bool isTrue(const char *name) const { return truth(name).value_or(false); }
     std::optional<bool> truth(const char *name) const;
 
-    // ParseFailed with the line that is read now.
+    // ParseFailed at the current line.
     tl::unexpected<Error> failure(Message expected) const;
 
 private:

@@ -66,7 +66,7 @@ private:
             takeScan(zpoolText(isHeading ? pair->value : line).simplified());
         else if (m_section == "config" && !isHeading)
             takeDevice(lines.cursor());
-        else if (m_section == "errors" && isHeading) // the list is withheld only if there is one
+        else if (m_section == "errors" && isHeading) // the list is withheld only if non-empty
             m_pools.last().hasDataErrors = !pair->value.startsWith("No known data errors");
         else if (m_section == "errors")
             takeDamagedFile(zpoolText(line));
