@@ -26,9 +26,9 @@ Traces systemJournal(const MachineContext &context, std::chrono::seconds stands)
                     stands);
 }
 
-// Debian, Proxmox VE and Red Hat keep them in different places. Not syslog: it never rests.
-// Of the journal one hears up to a quarter of a second late; it alone has the words of every
-// daemon, corosync-qdevice's too, and that one of them has died.
+// Debian, Proxmox VE and Red Hat keep these logs in different places. Syslog is omitted because it
+// changes constantly. Journal changes show up to 250 ms late, but only the journal has the messages
+// of every daemon, including corosync-qdevice, and records that one has died.
 Traces clusterLogs(const MachineContext &context)
 {
     Traces traces = tracesIn(context,
@@ -62,10 +62,10 @@ namespace
 // The same for every command (timeout of coreutils; POSIX XCU 2.8.2).
 constexpr int endedByTimeout = 124;
 constexpr int notInstalled = 127;
-constexpr int firstSignal = 129; // 128 + the signal; busybox' timeout gives 143 for its own
-constexpr int lastSignal = 128 + 64; // 255 and below are words of the command: a Perl script died
+constexpr int firstSignal = 129; // 128 + signal; busybox's timeout exits with 143
+constexpr int lastSignal = 128 + 64; // higher codes are the command's own (Perl's die)
 
-// The last line that says something, without secrets: it may quote a command line.
+// The last non-empty line, with secrets masked because it may quote a command line.
 QString lastLine(const QByteArray &errors)
 {
     const QByteArray text = redacted(errors).trimmed();

@@ -4,26 +4,26 @@
 
 #include "core/provider/provider.h"
 
-// What the providers share in wording their probes and in reading the answers.
+// Helpers that the providers share to build their probes and to parse the output.
 namespace Core
 {
-// Why an answer tells nothing; `refusal` as in Probe.
+// The error of a probe result, if it failed. See Probe for `refusal`.
 std::optional<Error> failureOf(const ProbeResult &result, const char *refusal = nullptr);
 
-// An absolute path of that machine as one shell word.
+// An absolute path on that machine, quoted as one shell word.
 QByteArray rooted(const MachineContext &context, const QString &path);
 
 Traces tracesIn(const MachineContext &context, QStringList files, std::chrono::seconds stands);
 Traces systemJournal(const MachineContext &context, std::chrono::seconds stands);
-// Where corosync and the daemons above it write what happens to them.
+// The logs of corosync and of the daemons that depend on it.
 Traces clusterLogs(const MachineContext &context);
-// `log` where it is there, and else the others.
+// `log` if it exists, else `others`.
 Traces ownLog(const MachineContext &context, const QString &log, Traces others);
 // For files in /etc/pve. An edit by hand may be noticed only when the cached output expires.
 Traces clusterFiles(const MachineContext &context);
 
-// What `parse` reads of the answer, with the whole output as evidence; it is called on a good one
-// only.
+// The result of `parse`, with the whole output as evidence. `parse` is called only if the probe
+// succeeded.
 template <typename T>
 Observed<T> observedBy(const ProbeResult &result, const std::optional<Error> &failure,
                        Expected<T> (*parse)(QByteArrayView))
@@ -38,13 +38,13 @@ Observed<T> observedBy(const ProbeResult &result, const std::optional<Error> &fa
         fact.error = value.error();
     return fact;
 }
-// The same as all that an answer tells: for Probe::facts.
+// The same as a probe's complete list of facts, for Probe::facts.
 template <auto parse>
 QList<Fact> factsBy(const ProbeResult &result, const std::optional<Error> &failure)
 {
     return {observedBy(result, failure, parse)};
 }
-// What follows from a fact, as sure as that one.
+// A fact derived from another one, with the same error and evidence.
 template <typename T, typename Make> auto derived(const Observed<T> &told, Make make)
 {
     Observed<std::invoke_result_t<Make, const T &>> fact{{}, told.error, told.evidence};

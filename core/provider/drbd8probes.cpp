@@ -28,9 +28,9 @@ for r in $n; do
 done
 )";
 
-// The files, each behind a line with its name. What follows "shared-secret" never leaves the
-// machine, up to its semicolon, also over several lines; in a comment up to its end. mawk of
-// Debian 7 knows no [[:space:]].
+// Prints each file after a line with its name. The text after "shared-secret" never leaves the
+// machine: it is removed up to its semicolon, even across lines, or to the end of a comment. The
+// mawk of Debian 7 lacks [[:space:]].
 constexpr auto withoutSecret = R"('
 FNR==1 { print "#binome-file " substr(FILENAME, cut + 1); hide = 0 }
 {
@@ -69,11 +69,11 @@ QByteArray logScript(const MachineContext &context)
 QList<Fact> stateFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
     const auto told = observedBy(result, failure, parseDrbdStatus);
-    // Of release 9 the file has the version alone: see drbd9Questions().
+    // With DRBD 9, the file has only the version; see drbd9Probes().
     return told.value && told.value->stub ? QList<Fact>() : QList<Fact>{told};
 }
 
-// Asked once a minute, where slowness delays nothing else.
+// A probe that runs once a minute, on a channel where its slowness delays nothing else.
 template <auto parse>
 Probe rareProbe(const QString &id, const QString &source, QByteArray script, const char *refusal)
 {
@@ -96,7 +96,7 @@ QList<Probe> drbd8Probes(const MachineContext &context)
     state.id = ProbeId(u"drbd"_s);
     state.source = u"/proc/drbd"_s;
     state.file = context.rootPrefix + u"/proc/drbd"_s;
-    state.traces = ownLog(context, u"/dev/kmsg"_s, // its counters never rest
+    state.traces = ownLog(context, u"/dev/kmsg"_s, // its counters change constantly
                           tracesIn(context, {u"/var/log/kern.log"_s}, 0s));
     state.facts = stateFacts;
     state.refusal = QT_TRANSLATE_NOOP("Core", "DRBD is not loaded on %1");

@@ -6,8 +6,8 @@
 
 namespace Core
 {
-// DRBD 8: the states from /proc/drbd, which knows minor numbers only, and the names of the
-// resources from drbdadm; its files, its data generations and its lines of the kernel log. DRBD 9
-// leaves a file there that lists nothing (DrbdStatus::stub).
+// Probes for DRBD 8: the states from /proc/drbd, which has only minor numbers, the resource names
+// from drbdadm, the configuration files, the data generations and DRBD's kernel log lines. With
+// DRBD 9, /proc/drbd lists nothing (DrbdStatus::stub).
 QList<Probe> drbd8Probes(const MachineContext &context);
 } // namespace Core

@@ -12,12 +12,12 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// The kernel log tells each change of a state (print_state_change), and so wakes the reader. What
-// it does not tell is how far a resync is, and what is written while a peer is away.
+// The kernel logs each state change (print_state_change), which triggers the probe. It does not log
+// resync progress, or the data written while a peer is disconnected.
 const QString counting
     = QStringLiteral("-state\": *\"(?!Connected|Established|Off|UpToDate|Diskless)");
 
-// The tools of release 9 serve the module of release 8, too, which then tells by itself.
+// The tools of release 9 also work with the DRBD 8 module, whose state is in /proc/drbd.
 QByteArray statusScript(const MachineContext &context)
 {
     return "read -r w v r <" + rooted(context, QStringLiteral("/proc/drbd"))
@@ -28,7 +28,7 @@ Expected<DrbdStatus> readStatus(QByteArrayView text)
 {
     return parseDrbd9Status(text).map(drbdStatusOf);
 }
-// Nothing where the module is not there, or another: /proc/drbd says so already.
+// No facts if the module is missing or is another release; /proc/drbd already shows that.
 QList<Fact> statusFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
     const bool tells = result.error || !result.output.trimmed().isEmpty();

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// DRBD 9, whose /proc/drbd tells nothing but its version.
+// Probes for DRBD 9, whose /proc/drbd has only the version.
 QList<Probe> drbd9Probes(const MachineContext &context);
 } // namespace Core

@@ -34,7 +34,7 @@ QList<Probe> hostProbes(const MachineContext &context)
     smart.source = u"smartctl -H"_s;
     smart.script
         = "d=" + rooted(context, u"/sys/block"_s) + '\n' + nodeScript(u"disk-health.sh"_s).toUtf8();
-    smart.period = 30min; // as smartd
+    smart.period = 30min; // the same as smartd
     smart.facts = factsBy<parseDiskHealth>;
     return {probe, smart};
 }

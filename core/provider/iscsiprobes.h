@@ -6,6 +6,7 @@
 
 namespace Core
 {
-// The path of a quorum disk: sessions on a node (open-iscsi), targets on a quorum server (tgt).
+// Probes for the iSCSI path of a quorum disk: sessions on a node (open-iscsi), and targets on a
+// quorum server (tgt).
 QList<Probe> iscsiProbes(const MachineContext &context);
 } // namespace Core

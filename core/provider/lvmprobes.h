@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// Volume groups, physical and logical volumes. LVM opens every device and hangs where one does (a
-// stuck clvmd, a suspended DRBD), so it is asked rarely and on the channel that may hang.
+// Probes for volume groups, physical volumes and logical volumes. LVM opens every device and hangs
+// if one does (a stuck clvmd, a suspended DRBD), so they run rarely, on the channel that may hang.
 QList<Probe> lvmProbes(const MachineContext &context);
 } // namespace Core

@@ -19,7 +19,7 @@ QList<Probe> netProbes(const MachineContext &context)
     interfaces.source = u"/sys/class/net"_s;
     interfaces.script
         = "cd " + rooted(context, sysfs) + " || exit\n" + nodeScript(u"interfaces.sh"_s).toUtf8();
-    // For the counters: of the rest the kernel tells, but not where its files are played.
+    // Polls for the counters. The kernel reports other changes, except on a simulated machine.
     interfaces.period = context.rootPrefix.isEmpty() ? 30s : 5s;
     interfaces.channel = ProbeChannel::Slow;
     interfaces.traces = tracesIn(context, {sysfs}, 0s);
@@ -28,7 +28,7 @@ QList<Probe> netProbes(const MachineContext &context)
     uptime.id = ProbeId(u"uptime"_s);
     uptime.source = u"/proc/uptime"_s;
     uptime.file = context.rootPrefix + u"/proc/uptime"_s;
-    uptime.period = 10s; // a restart shows in the membership long before
+    uptime.period = 10s; // the membership shows a restart much sooner
     uptime.channel = ProbeChannel::Slow;
     uptime.facts = factsBy<parseUptime>;
     return {interfaces, uptime};

@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// The kernel's own facts of any machine: interfaces with carrier, addresses and byte counters
-// (fast, without a process of their own but for `ip`), and the uptime.
+// Probes for kernel data on any machine: interfaces with carrier, addresses and byte counters
+// (fast, since only `ip` starts a process), and the uptime.
 QList<Probe> netProbes(const MachineContext &context);
 } // namespace Core

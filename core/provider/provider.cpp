@@ -48,7 +48,7 @@ QList<Provider> machineProviders()
 {
     return {
         {u"net"_s, {}, {u"/sys/class/net"_s}, {}, netProbes, {}},
-        // The module may be loaded later, and by another tool than drbdadm.
+        // The module may be loaded later, and by a tool other than drbdadm.
         {u"drbd8"_s, {u"drbdadm"_s}, {u"/proc/drbd"_s}, {}, drbd8Probes},
         {u"drbd9"_s, {u"drbdsetup"_s}, {}, {}, drbd9Probes},
         {u"lvm"_s, {u"vgs"_s}, {}, {}, lvmProbes},

@@ -11,28 +11,28 @@
 
 namespace Core
 {
-// What looking around on a machine found. Never a version number.
+// The result of feature detection on a machine. Never based on version numbers.
 struct MachineFacts {
-    QStringList commands; // of those asked for, found in PATH or the sbin folders
-    QStringList paths; // of those asked for, existing (without root prefix)
+    QStringList commands; // the requested ones found in PATH or the sbin folders
+    QStringList paths; // the requested ones that exist (without root prefix)
     int uid = -1; // 0: root
     friend bool operator==(const MachineFacts &, const MachineFacts &) = default;
 };
 
-// Three channels a machine, so that what can hang never delays what must be quick.
+// Each machine has three channels, so that a probe that can hang never delays a fast one.
 enum class ProbeChannel : quint8 { Fast, Slow, Heavy };
 
-// Files that change whenever the answer to a question may, a log above all: while none of them did,
-// the last good answer stands for that long, and no process is started. Where none of them is
-// there, and on a machine without Perl, the question is asked each time. "%m" is the machine's id,
-// as in systemd. What changes one of them is told at once.
+// Files, typically logs, that change whenever a probe's output may change. While none changes, the
+// last good output is reused for a limited time, and no process is started. If none exists, or the
+// machine has no Perl, the probe runs every time. "%m" is the machine ID, as in systemd. A change
+// to one of the files is reported immediately.
 struct Traces {
-    // A folder stands for the names in it, a pid file also for its process, /dev/kmsg for what DRBD
-    // writes there, and /sys/class/net for each interface and address. What follows an empty name
-    // counts where nothing before it is there.
+    // A folder covers its entry names, a pid file also its process, /dev/kmsg DRBD's messages, and
+    // /sys/class/net each interface and address. Entries after an empty name are fallbacks, used if
+    // none of the earlier ones exists.
     QStringList files;
-    std::chrono::seconds stands{10}; // 0: it is asked each time, and told of all the same
-    QString underWay; // a pattern of Perl: an answer with this in it is asked for each time
+    std::chrono::seconds stands{10}; // cache lifetime; 0: no cache, but changes still notify
+    QString underWay; // a Perl pattern; output that matches is never cached
     // A Perl pattern for the files that record every change. If one of them exists, the output is
     // cached `wholeFactor` times as long.
     QString whole = {};
@@ -40,7 +40,7 @@ struct Traces {
     friend bool operator==(const Traces &, const Traces &) = default;
 };
 
-// One answer, as the collector saw it: the unit of recordings.
+// The result of one probe run, as the collector received it. Recordings consist of these.
 struct ProbeResult {
     NodeName machine;
     ProbeId probe;
@@ -48,19 +48,19 @@ struct ProbeResult {
     QByteArray output; // stdout
     QByteArray errors; // stderr, when it failed; at most 4 KiB
     std::chrono::milliseconds duration{0}; // on the machine
-    QDateTime at; // when the answer arrived, workstation's clock, UTC
-    std::optional<Error> error; // no answer: time-out, too much output, channel lost
+    QDateTime at; // arrival time by the workstation's clock, UTC
+    std::optional<Error> error; // no result: timeout, too much output, channel lost
     friend bool operator==(const ProbeResult &, const ProbeResult &) = default;
 };
 
-// One question, asked again every `period`. `script` is a POSIX shell fragment whose every value
-// was quoted by core/base/command; it runs under `timeout` with LC_ALL=C. Its stderr is kept apart
-// only when the command fails. `exec` in front of the last command saves the machine a process.
+// A command that is run every `period`. `script` is a POSIX shell fragment with all values quoted
+// by core/base/command; it runs under `timeout` with LC_ALL=C. Its stderr is kept only if the
+// command fails. `exec` before the last command saves a process on the machine.
 struct Probe {
     ProbeId id;
     QByteArray script;
-    // A change is on screen within a second of it, 95 times of 100: the period, and what the answer
-    // and the painting take. Asked more often, a machine would start half as many processes again.
+    // 95 % of changes reach the screen within a second, including the period, the probe and
+    // painting. A shorter period would start half as many processes again on the machine.
     std::chrono::milliseconds period{750};
     std::chrono::milliseconds timeout{5'000};
     qint64 outputCap = 256 * 1024;
@@ -70,31 +70,33 @@ struct Probe {
     std::optional<ProbeId> follows;
     // Opens block devices, DRBD's too, which makes `drbdadm secondary` fail meanwhile.
     bool opensDevices = false;
-    // A person's, which no action of ours changes: read a moment ago, it is fresh enough for one.
+    // Reads a user's setting that no action changes, so a recent result is fresh enough for one.
     bool setting = false;
-    // Asked for the text of this file in place of `script`. One that the kernel keeps in memory
-    // (/proc): reading it cannot hang, and starts no process.
+    // A file to read instead of running `script`. It must be one that the kernel keeps in memory
+    // (/proc), so that reading it cannot hang and starts no process.
     QString file;
     Traces traces;
-    // The command or file that an administrator knows the answer by; never translated.
+    // The command or file by which an administrator knows this output; never translated.
     QString source;
-    std::optional<ConfPlace> configuration; // the answer is this file of it, whole
-    // The facts of an answer; `failure`: why there is none. Null: what it tells is no fact.
+    std::optional<ConfPlace> configuration; // the output is this whole configuration file
+    // Converts a result to facts; `failure` is set if the probe failed. Null if the probe yields no
+    // facts.
     QList<Fact> (*facts)(const ProbeResult &result, const std::optional<Error> &failure) = nullptr;
-    // What it means that the command ran and said no; %1 is the machine. Null: nothing special.
+    // The message for a command that ran but failed; %1 is the machine. Null: no specific message.
     const char *refusal = nullptr;
 
-    // An answer that cannot be read gives facts with an error, never nothing: what a probe no
-    // longer tells must not look fresh.
+    // Unparsable output yields facts with an error, never an empty patch, so that stale facts do
+    // not look fresh.
     Patch read(const ProbeResult &result) const;
     friend bool operator==(const Probe &, const Probe &) = default;
 };
 
-// One kind of thing that may run on a machine. Pure: no I/O, no clock, no state.
+// Supplies the probes for one component that may run on a machine. Pure: no I/O, no clock, no
+// state.
 struct Provider {
     QString id;
-    // It is there where one of these commands or paths is, and none of those of something else
-    // that tells the same.
+    // The component is detected if one of these commands or paths exists, and none that belongs to
+    // another provider of the same facts.
     QStringList commands;
     QStringList paths;
     QStringList otherwise;
@@ -106,5 +108,5 @@ struct Provider {
 };
 
 using Providers = QList<std::shared_ptr<const Provider>>;
-QList<Provider> machineProviders(); // whatever the kind of the cluster: a line each
+QList<Provider> machineProviders(); // those that apply to every kind of cluster
 } // namespace Core

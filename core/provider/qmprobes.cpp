@@ -41,7 +41,7 @@ exec grep -E '^"(starttime|vmlist|storage.cfg|replication.cfg|corosync.conf)"' "
 )sh";
 }
 
-// One grep over the few files of all guests; folders without a guest are none to be told of.
+// One grep over the few files of all guests. A folder without guests is not an error.
 QByteArray bootScript(const MachineContext &context)
 {
     return "cd " + rooted(context, QStringLiteral("/etc/pve/nodes")) + R"( || exit 1

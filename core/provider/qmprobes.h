@@ -6,11 +6,11 @@
 
 namespace Core
 {
-// Guests of Proxmox VE: which node holds them (.vmlist), which run here (by the kernel and
-// pid files), which start with their node, where their disks lie and what moving them depends on
-// (their files; all without Perl, since `qm` takes a second and locks), what the node has for them,
-// what `qm list` says, and whether one of them stands still.
+// Probes for the guests of Proxmox VE: their nodes (.vmlist), which run here (from the kernel and
+// pid files), which start at boot, their storage and migration constraints (from their files; all
+// without Perl, since `qm` takes a second and locks), the node's capacity, `qm list`, and whether a
+// guest is paused.
 QList<Probe> qmProbes(const MachineContext &context);
-// What a node has for guests, whoever manages them.
+// The capacity of a node for guests, regardless of which stack manages them.
 Probe capacityProbe(const ProbeId &id, const MachineContext &context);
 } // namespace Core

@@ -36,7 +36,7 @@ Expected<void> ConfHistory::told(const Expected<void> &done)
     }
     m_failed = !done;
     if (m_failed)
-        m_file.close(); // damage is found when it is opened
+        m_file.close(); // reopening detects damage
     return done;
 }
 

@@ -11,18 +11,18 @@
 
 namespace Core
 {
-// Every version of a cluster's cluster.conf that was ever seen: what it said, where and since when,
-// and who made it the running one with this program, and why. Without passwords: a rollback takes
-// those from the file that is there, see rolledBack(). Kept in a thread of its own; every future
-// gets exactly one result, in the order of the calls. Any thread calls; answers are values.
-// Storage: the disk is full, or the file of a newer release; the next call tries to open it again.
+// Stores every version of a cluster's cluster.conf that was seen: its text, where and since when it
+// was present, and who activated it with this program and why. Passwords are not stored;
+// rolledBack() takes them from the current file. Runs in its own thread and may be called from any
+// thread. Every future gets exactly one result, by value, in call order. A Storage error means a
+// full disk or a file of a newer release; the next call tries to reopen the file.
 class ConfHistory : public QObject
 {
     Q_OBJECT
 public:
     explicit ConfHistory(const QString &path, ConfHistoryLimits limits = {},
                          QObject *parent = nullptr);
-    ~ConfHistory() override; // what was asked before is kept before
+    ~ConfHistory() override; // completes pending requests first
 
     QFuture<Expected<void>> saw(const ConfSight &sight);
     QFuture<Expected<void>> wrote(const RedactedConf &file, const ConfAuthor &author);
@@ -30,15 +30,15 @@ public:
     QFuture<Expected<QByteArray>> text(qint64 id); // "***" for each secret
 
 signals:
-    void changed(); // something new is kept
-    void putAside(const QString &file); // a damaged file; a new one was begun
-    void failed(const Core::Error &error); // keeping; told once until it works again
+    void changed(); // something new was stored
+    void putAside(const QString &file); // a damaged file was replaced by a new one
+    void failed(const Core::Error &error); // a write failed; not repeated until one succeeds
 
 private:
     Expected<void> open();
     Expected<void> told(const Expected<void> &done);
 
-    // Of the thread alone.
+    // Used only by the worker thread.
     ConfHistoryFile m_file;
     bool m_failed = false;
     OwnThread m_thread;

@@ -20,7 +20,7 @@ QDateTime timeIn(const QSqlQuery &row, int column)
     return QDateTime::fromMSecsSinceEpoch(row.value(column).toLongLong(), Qt::UTC);
 }
 
-// What was seen where last: the newest row of each place.
+// The version last seen at each place, which is that place's newest row.
 const QString current = QStringLiteral("SELECT conf FROM sight WHERE conf IS NOT NULL AND id IN "
                                        "(SELECT MAX(id) FROM sight GROUP BY node, place)");
 } // namespace
@@ -50,7 +50,7 @@ Expected<void> ConfHistoryFile::open()
     });
 }
 
-// Of this text; made when there is none.
+// The id of this text; inserts a row if there is none.
 Expected<qint64> ConfHistoryFile::idOf(const RedactedConf &file)
 {
     const QByteArray size = file.text.isEmpty() ? QByteArray::number(file.bytes) : QByteArray();
@@ -102,7 +102,7 @@ Expected<void> ConfHistoryFile::wrote(const RedactedConf &file, const ConfAuthor
     });
 }
 
-// The oldest versions beyond the limits, with all that is told of them.
+// Deletes the oldest versions beyond the limits, and all rows that refer to them.
 Expected<void> ConfHistoryFile::prune()
 {
     const QString others
@@ -134,7 +134,7 @@ Expected<void> ConfHistoryFile::prune()
 
 Expected<void> ConfHistoryFile::readStays(QHash<qint64, ConfVersion> &versions)
 {
-    QHash<std::pair<QString, QString>, QDateTime> later; // from when something else lay there
+    QHash<std::pair<QString, QString>, QDateTime> later; // when another version replaced it
     const auto take = [&](const QSqlQuery &row) {
         const std::pair place{row.value(1).toString(), row.value(2).toString()};
         const std::optional<ConfPlace> known = confPlaceOf(place.second);

@@ -9,34 +9,35 @@
 
 namespace Core
 {
-// What is older goes first; what lies on a node now is kept in any case.
+// The oldest versions are pruned first. A version that is currently on a node is always kept.
 struct ConfHistoryLimits {
     int versions = 1'000;
-    qint64 bytes = 32 * 1024 * 1024; // of their texts, as kept
+    qint64 bytes = 32 * 1024 * 1024; // total size of the stored texts
     int sights = 20'000;
 };
 
-// The versions of one cluster's cluster.conf, an SQLite file. Tables: conf(id, sum, number,
-// wellFormed, bytes, text), a text each; sight(id, conf, node, place, first), what was first seen
-// where and when, conf null: no file; author(id, conf, user, host, reason, at). Several programs
-// may write it. Used in the thread that opened it.
+// An SQLite file with the versions of one cluster's cluster.conf. Tables: conf(id, sum, number,
+// wellFormed, bytes, text), one row per text; sight(id, conf, node, place, first), where and when a
+// text was first seen, with a null conf for a missing file; author(id, conf, user, host, reason,
+// at). Several programs may write to it. Use it only in the thread that opened it.
 class ConfHistoryFile
 {
 public:
     explicit ConfHistoryFile(const QString &path, ConfHistoryLimits limits = {});
 
-    // Makes the file. A damaged one is put aside under a name of its own and a new one is begun.
-    // Storage: it cannot be made or written, or a newer release made it.
+    // Creates the file if needed. A damaged one is renamed and replaced by a new one. Storage: it
+    // cannot be created or written, or a newer release created it.
     Expected<void> open();
     bool isOpen() const { return m_database.isOpen(); }
     void close() { m_database.close(); }
-    QString putAsideAs() const { return m_database.putAsideAs(); } // at open(); empty: it was whole
+    // By open(); empty: it was intact.
+    QString putAsideAs() const { return m_database.putAsideAs(); }
 
-    // All or nothing. Whether it differs from what was last seen at that place.
+    // Atomic. Returns whether the file differs from the last one seen at that place.
     Expected<bool> saw(const ConfSight &sight);
     Expected<void> wrote(const RedactedConf &file, const ConfAuthor &author);
     Expected<ConfVersions> versions(); // those that were seen
-    // Storage: there is no such version any more, or its text is damaged.
+    // Storage: the version no longer exists, or its text is damaged.
     Expected<QByteArray> text(qint64 id);
 
 private:

@@ -10,18 +10,18 @@
 namespace Core
 {
 struct CounterReading {
-    std::chrono::milliseconds at{0}; // of the answer, on one clock
+    std::chrono::milliseconds at{0}; // of the reading, always by the same clock
     quint64 value = 0;
 };
 
 // Counters of /proc/drbd in KiB: 32-bit counters of sectors, halved (drbd_proc.c of 8.3).
 constexpr quint64 kibCounterWrap = quint64(1) << 31;
-// Counters of requests there: "%u".
+// The request counters of /proc/drbd are printed with "%u".
 constexpr quint64 requestCounterWrap = quint64(1) << 32;
 
-// How fast a counter grew between two readings, per second. It wraps at `wrap` (0: never); when it
-// went back and wrapping would mean more than `fastest` per second, it was reset (module loaded
-// again, node rebooted), and nothing is known: none. None too when no time passed.
+// The growth of a counter per second between two readings. The counter wraps at `wrap` (0: never).
+// If it decreased and a wrap would imply more than `fastest` per second, it was reset (module
+// reload, reboot) and the result is none. Also none if no time has passed.
 std::optional<double> counterRate(const CounterReading &before, const CounterReading &after,
                                   quint64 wrap, double fastest);
 } // namespace Core

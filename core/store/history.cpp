@@ -16,21 +16,21 @@ namespace Core
 {
 namespace
 {
-// How often a tier goes to the disk, s of the values' time: what a crash may cost.
+// The write interval of each tier, in seconds of sample time. A crash loses at most this much.
 constexpr std::array<qint64, historyTiers.size()> writeEvery{60, 300, 300, 300};
 constexpr qint64 pruneEvery = 600;
-constexpr qint64 longestSilence = 60; // s without a value, within one stretch that was watched
+constexpr qint64 longestSilence = 60; // s without a value within one observed period
 
-// The points of a query out of chunks of one tier: `merged` slots make a point, which has their
-// lowest minimum, the mean of their means and their highest maximum, and is left out when all of
-// them are gaps. Points are aligned, so that panning does not make them dance.
+// Builds a query's points from the chunks of one tier. Each point merges `merged` slots (lowest
+// minimum, mean of the means, highest maximum) and is omitted if all of them are gaps. Points are
+// aligned, so that they do not jitter during panning.
 QList<HistoryPoint> pointsOf(const QMap<qint64, HistoryChunk> &chunks, const HistoryQuery &query,
                              const TierChoice &choice)
 {
     const qint64 step = historyTiers[size_t(choice.tier)].step;
     const qint64 width = step * choice.merged;
     QList<HistoryPoint> points;
-    double sum = 0; // of the means that the last of them is made of
+    double sum = 0; // of the means merged into the last point
     int count = 0;
     for (const HistoryChunk &chunk : chunks) {
         if (chunk.end() <= query.from || chunk.start() >= query.to)
@@ -78,7 +78,7 @@ Expected<void> History::usable() const
     return m_unusable ? tl::unexpected(*m_unusable) : Expected<void>();
 }
 
-// ---- in the thread that writes
+// ---- writer thread
 
 Expected<void> History::opened()
 {
@@ -98,7 +98,7 @@ Expected<void> History::opened()
 Expected<void> History::locked()
 {
     QDir().mkpath(QFileInfo(m_path).path());
-    m_lock.setStaleLockTime(0); // a crash leaves a lock whose process is gone: that is enough
+    m_lock.setStaleLockTime(0); // a lock is stale only if its process is gone
     if (acquireLockFile(m_lock))
         return {};
     return failure(
@@ -124,7 +124,7 @@ Expected<void> History::writeDue(qint64 at)
     for (size_t tier = 0; tier < historyTiers.size(); ++tier) {
         if (std::abs(at - m_writtenAt[tier]) < writeEvery[tier])
             continue;
-        // Not all in the same second.
+        // Staggers the tiers, so that they are not all written in the same second.
         m_writtenAt[tier] = at - at % writeEvery[tier] + qint64(tier);
         if (const Expected<void> one = write(int(tier)); !one)
             done = one;
@@ -144,7 +144,7 @@ Expected<void> History::write(int tier)
     Expected<void> done = chunks.isEmpty() ? Expected<void>() : told(m_written.write(chunks));
     if (done && tier == 0 && m_watched.to > 0)
         done = told(m_written.keep(m_watched));
-    m_tail.dropFull(); // written, or lost: memory is no place for a day of them
+    m_tail.dropFull(); // even if unwritten, to bound memory use
     return done;
 }
 
@@ -170,7 +170,7 @@ Expected<void> History::told(const Expected<void> &done)
     return done;
 }
 
-// ---- in the thread that reads
+// ---- reader thread
 
 Expected<void> History::readable()
 {
@@ -186,7 +186,7 @@ Expected<HistoryAnswer> History::answerTo(const HistoryQuery &query)
         = tierFor(query, newest > 0 ? newest : QDateTime::currentSecsSinceEpoch());
     HistoryAnswer answer{historyTiers[size_t(choice.tier)].step * choice.merged, {}};
     for (const SeriesKey &key : query.series) {
-        // The tail first: what is written meanwhile is then in one of them, or in both.
+        // Reads the tail first, so that data written meanwhile is in the tail, the file or both.
         const QMap<qint64, HistoryChunk> tail = m_tail.chunks(key, choice.tier);
         auto chunks = m_read.chunks(key, choice.tier, query.from, query.to);
         if (!chunks)
@@ -198,7 +198,7 @@ Expected<HistoryAnswer> History::answerTo(const HistoryQuery &query)
     return answer;
 }
 
-// ---- in any thread
+// ---- any thread
 
 QFuture<Expected<void>> History::open()
 {

@@ -13,35 +13,36 @@
 
 namespace Core
 {
-// The curves of a cluster over time, in a file of its own that may be lost: a damaged one is put
-// aside, a full disk costs the newest minutes and nothing else. One console writes it (a lock file
-// beside it tells). Written and read in a thread each; every future gets exactly one result, in the
-// order of the calls for those that write. Any thread calls; answers are values.
+// The time series behind a cluster's graphs. Their file is expendable: a damaged one is renamed,
+// and a full disk loses only the newest minutes. A lock file beside it ensures that only one
+// console writes. Writing and reading each have their own thread, and any thread may call. Every
+// future gets exactly one result, by value; writes complete in call order.
 class History : public QObject
 {
     Q_OBJECT
 public:
     explicit History(QString path, HistoryLimits limits = {}, QObject *parent = nullptr);
-    ~History() override; // writes what is not yet in the file, as far as the disk allows
+    ~History() override; // flushes unwritten data, as far as the disk allows
 
-    // Storage: locked by another console, of a newer release, or it cannot be made. Then every
-    // other call answers with the same error, and before this one answered with one of its own.
+    // Storage: the file is locked by another console, is from a newer release, or cannot be
+    // created. All other calls then return the same error. Before open() completes, they return
+    // another error.
     QFuture<Expected<void>> open();
-    // Values of one second (UTC, since the epoch). In the file within a minute, in the answers at
-    // once. Storage when a write that was due failed; that minute becomes a gap.
+    // Adds the values of one second (UTC, since the epoch). Queries see them at once; they reach
+    // the file within a minute. Storage if a due write failed; that minute becomes a gap.
     QFuture<Expected<void>> add(qint64 at, const QList<SeriesValue> &values);
-    QFuture<Expected<void>> flush(); // everything into the file now
-    // At most query.points a series, of the finest tier that still knows the range.
+    QFuture<Expected<void>> flush(); // writes everything to the file now
+    // At most query.points per series, from the finest tier that still covers the range.
     QFuture<Expected<HistoryAnswer>> query(const HistoryQuery &query);
     QFuture<Expected<QList<SeriesKey>>> series(); // all that were ever seen, sorted
     QFuture<Expected<qint64>> bytes(); // used on the disk
-    // On the disk when the future is answered.
+    // The notes are on disk when the future finishes.
     QFuture<Expected<void>> keep(const QList<PastNote> &notes);
     QFuture<Expected<Past>> past(qint64 from); // s since the epoch; a month is kept
 
 signals:
-    void failed(const Core::Error &error); // writing; told once until it works again
-    void putAside(const QString &file); // a damaged file; a new one was begun
+    void failed(const Core::Error &error); // a write failed; not repeated until one succeeds
+    void putAside(const QString &file); // a damaged file was replaced by a new one
 
 private:
     Expected<void> usable() const;
@@ -58,21 +59,21 @@ private:
     const QString m_path;
     HistoryTail m_tail;
     mutable QMutex m_mutex;
-    std::optional<Error> m_unusable; // by m_mutex
-    // Of the values added, which in a replay are of another day; 0: none yet.
+    std::optional<Error> m_unusable; // guarded by m_mutex
+    // The time of the newest added value, which is in the past during a replay; 0: none yet.
     std::atomic<qint64> m_newest = 0;
 
-    // Of the thread that writes.
+    // Used by the writer thread.
     const HistoryLimits m_limits;
     HistoryFile m_written;
     QLockFile m_lock;
     std::array<qint64, historyTiers.size()> m_writtenAt{};
     qint64 m_prunedAt = 0;
-    Watched m_watched; // now
+    Watched m_watched; // the current period
     bool m_failing = false;
     OwnThread m_writing;
 
-    // Of the thread that reads.
+    // Used by the reader thread.
     HistoryFile m_read;
     OwnThread m_reading;
 };

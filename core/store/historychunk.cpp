@@ -20,8 +20,8 @@ int columnsOf(int tier)
     return tier == 0 ? 1 : 3;
 }
 
-// The first bytes of all numbers, then the second ones, ...: alike bytes lie together, which halves
-// what zlib leaves of them. Little-endian on every machine.
+// Stores the first bytes of all numbers, then the second bytes, and so on. Grouping similar bytes
+// halves zlib's output. Little-endian on every machine.
 void putFloat(QByteArray &bytes, qsizetype index, qsizetype count, float value)
 {
     const auto bits = std::bit_cast<quint32>(value);
@@ -78,7 +78,7 @@ QByteArray HistoryChunk::encoded() const
         putFloat(bytes, slotsPerChunk + i, count, point ? point->minimum : gap);
         putFloat(bytes, 2 * slotsPerChunk + i, count, point ? point->maximum : gap);
     }
-    constexpr int fast = 3; // of zlib: a third of the time of 6, a twentieth more bytes
+    constexpr int fast = 3; // zlib level: a third of the time of 6, 5 % more bytes
     return qCompress(bytes, fast);
 }
 

@@ -8,7 +8,7 @@
 
 namespace Core
 {
-// The slots of one row of the file: one series, one tier, one stretch of time. A value.
+// The slots of one row of the file: one series, one tier, one time range. A value type.
 class HistoryChunk
 {
 public:
@@ -20,11 +20,11 @@ public:
     static qint64 length(int tier) { return historyTiers[size_t(tier)].step * slotsPerChunk; }
     static qint64 startOf(int tier, qint64 at); // of the chunk that holds the time
 
-    void add(qint64 at, float value); // into its slot; the time is within the chunk
+    void add(qint64 at, float value); // to its slot; `at` must be within the chunk
     // None: a gap.
     std::optional<HistoryPoint> at(int slot) const;
 
-    // Compressed; none when it is no chunk of this tier.
+    // The compressed form. decoded() returns none if the bytes are not a chunk of this tier.
     QByteArray encoded() const;
     static std::optional<HistoryChunk> decoded(int tier, qint64 start, const QByteArray &bytes);
 

@@ -14,7 +14,7 @@ namespace Core
 namespace
 {
 constexpr qint64 pastKept = 31 * 86'400; // s
-constexpr int mostNotes = 10'000; // of one answer, the newest
+constexpr int mostNotes = 10'000; // per query; the newest are returned
 } // namespace
 
 HistoryFile::HistoryFile(QString path)
@@ -130,7 +130,7 @@ Expected<void> HistoryFile::prune(qint64 now, const HistoryLimits &limits)
     for (double share = 1; share > 0.001; share *= 0.8) {
         for (int tier = 0; tier < int(historyTiers.size()); ++tier) {
             const qint64 kept = qint64(double(historyTiers[size_t(tier)].kept) * share);
-            // One range a series, since the key begins with it.
+            // One range per series, because the key starts with the series.
             const Expected<void> done
                 = m_sqlite.run(QStringLiteral("DELETE FROM chunk WHERE tier=? AND start<? AND "
                                               "series IN (SELECT id FROM series)"),
@@ -147,8 +147,8 @@ Expected<void> HistoryFile::prune(qint64 now, const HistoryLimits &limits)
     return giveBack();
 }
 
-// The pragma frees a page at each step, and a query makes one step. The rest waits for the next
-// time: nobody else can write meanwhile.
+// The pragma frees one page per step, and a query runs one step. Pages above the limit wait for the
+// next call, because other writers are blocked meanwhile.
 Expected<void> HistoryFile::giveBack()
 {
     constexpr qint64 mostPages = 5000; // 20 MB
@@ -168,7 +168,7 @@ Expected<QList<SeriesKey>> HistoryFile::series()
     QList<SeriesKey> keys;
     const auto take = [&](const QSqlQuery &row) {
         const auto quantity = stateCalled<Quantity>(row.value(2).toString());
-        if (row.value(2).toString() == word(quantity)) // else it is of a later release
+        if (row.value(2).toString() == word(quantity)) // else from a later release
             keys << SeriesKey{NodeName(row.value(0).toString()), row.value(1).toString(), quantity};
     };
     return m_sqlite.read(QStringLiteral("SELECT node, subject, quantity FROM series"), {}, take)

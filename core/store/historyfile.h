@@ -13,7 +13,7 @@
 namespace Core
 {
 struct HistoryLimits {
-    qint64 bytes = 180 * 1024 * 1024; // of the file; what is older goes first
+    qint64 bytes = 180 * 1024 * 1024; // file size; the oldest data goes first
 };
 
 // history.db: SQLite in WAL mode. Tables: series(id, node, subject, quantity), chunk(series, tier,
@@ -25,20 +25,20 @@ public:
     enum class Access : quint8 { Write, Read };
     explicit HistoryFile(QString path);
 
-    // Write: makes the file, and when it is damaged puts it aside as PATH.bad (one such file is
-    // kept) and makes a new one. Storage: it cannot be made, or a newer release made it.
+    // With Write access, creates the file; a damaged one is renamed to PATH.bad (only one is kept)
+    // and replaced. Storage: it cannot be created, or a newer release created it.
     Expected<void> open(Access access);
-    // All or nothing. Storage: the disk is full or gone.
+    // Atomic. Storage: the disk is full or missing.
     Expected<void> write(const QList<std::pair<SeriesKey, HistoryChunk>> &chunks);
-    // What is older than its tier keeps, and more when the file is above its limit.
+    // Deletes data older than its tier's retention, and more if the file is above its limit.
     Expected<void> prune(qint64 now, const HistoryLimits &limits);
     Expected<QList<SeriesKey>> series();
     // The chunks of a tier that touch [from, to], by their start. Damaged ones are left out.
     Expected<QMap<qint64, HistoryChunk>> chunks(const SeriesKey &key, int tier, qint64 from,
                                                 qint64 to);
-    // The window's timeline and events; all or nothing.
+    // Stores the window's timeline and events atomically.
     Expected<void> keep(const QList<PastNote> &notes);
-    Expected<void> keep(const Watched &watched); // grows the stretch that began then
+    Expected<void> keep(const Watched &watched); // extends the period with the same start
     Expected<Past> past(qint64 from); // s since the epoch
     Expected<void> prunePast(qint64 now);
     Expected<qint64> bytes(); // used in the file, its free pages left out
@@ -51,7 +51,7 @@ private:
     void putAside();
     Expected<qint64> idOf(const SeriesKey &key, Access access); // 0: it was never written
     Expected<QList<PastNote>> notes(const QString &where); // oldest first
-    Expected<void> giveBack(); // free pages to the system
+    Expected<void> giveBack(); // returns free pages to the file system
 
     Sqlite m_sqlite;
     QHash<SeriesKey, qint64> m_ids;

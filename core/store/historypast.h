@@ -8,18 +8,18 @@
 
 namespace Core
 {
-// What happened beside the curves, as whoever looks at the cluster writes it down.
+// An event that is stored alongside the graphs by the code that monitors the cluster.
 struct PastNote {
-    static constexpr QLatin1String lasting{"home"}; // subject of what stays true: never pruned
+    static constexpr QLatin1String lasting{"home"}; // subject of permanent notes, never pruned
     qint64 at = 0; // ms since the epoch
-    QString subject; // whose it is
+    QString subject; // what the note is about
     QJsonObject what;
     friend bool operator==(const PastNote &, const PastNote &) = default;
 };
-// A stretch of time in which a console was open and some machine answered.
+// A period during which a console was open and at least one machine responded.
 struct Watched {
     qint64 from = 0; // s since the epoch
-    qint64 to = 0; // within a minute
+    qint64 to = 0; // accurate to a minute
     friend bool operator==(const Watched &, const Watched &) = default;
 };
 struct Past {

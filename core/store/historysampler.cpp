@@ -17,9 +17,8 @@ namespace
 constexpr auto longestHeld = 3s; // the fast probes come every 750 ms
 constexpr auto interfacesHeld = 45s; // they are polled every 30 seconds
 constexpr auto replicasHeld = 60s; // they are polled every ten seconds, on the slow channel
-constexpr auto namesTake = 10s; // drbdadm is asked once a machine is connected
-// Nothing that these clusters have moves or counts more in a second; a counter that seems to was
-// reset.
+constexpr auto namesTake = 10s; // drbdadm is queried once a machine is connected
+// No counter in these clusters grows faster per second; one that appears to was reset.
 constexpr double fastest = 16.0 * 1024 * 1024 * 1024;
 
 QString subjectOf(const DrbdResource &resource)
@@ -33,8 +32,8 @@ QString subjectOf(const DrbdResource &resource)
 struct HistorySampler::Sampling {
     QList<SeriesValue> &values;
     NodeName node;
-    std::chrono::milliseconds at; // of the answer
-    std::chrono::milliseconds held; // an older one, or a longer way to the one before, is a gap
+    std::chrono::milliseconds at; // of the probe result
+    std::chrono::milliseconds held; // a greater age or interval is a gap
     QString subject;
 
     template <typename T> void add(Quantity quantity, const std::optional<T> &value)

@@ -14,13 +14,13 @@ namespace Core
 {
 struct SentReplicas;
 
-// When the answer behind a fact arrived (UTC); invalid when it never did.
+// When the probe result behind a fact arrived (UTC); invalid if it never did.
 using AnsweredAt = std::function<QDateTime(const EvidenceRef &evidence)>;
 
-// One snapshot after another to the values of a second: amounts as they are, counters as rates
-// since the answer before. A machine that does not answer, a fact that could not be read again and
-// an answer that is overdue by seconds give nothing, which is a gap. A resource whose name was not
-// told yet is waited for some seconds, so that its series does not begin under its minor's number.
+// Turns successive snapshots into per-second values: amounts unchanged, counters as rates since the
+// previous result. An unreachable machine, a fact that could not be refreshed or a result that is
+// seconds overdue leaves a gap. A resource without a known name is skipped for a few seconds, so
+// that its series does not start under its minor number.
 class HistorySampler
 {
 public:
@@ -30,7 +30,7 @@ public:
 private:
     struct Counter {
         CounterReading reading;
-        std::optional<double> rate; // of the last two answers, held until the next
+        std::optional<double> rate; // from the last two results; held until the next
     };
     struct NodeClock {
         QDateTime shown; // in the node's last new output, which may then be served from a cache

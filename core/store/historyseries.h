@@ -15,25 +15,25 @@
 
 namespace Core
 {
-// What is kept over time. Rates are bytes a second unless said otherwise.
+// The quantities that are stored over time. Rates are in bytes per second unless noted.
 enum class Quantity : quint8 {
     OutOfSync, // bytes, as this side counts them
-    ResyncRate, // over some 18 s, as DRBD prints it
+    ResyncRate, // over about 18 s, as DRBD prints it
     ResyncAverage, // since the resync began
-    ResyncWanted, // what DRBD's controller aims at
+    ResyncWanted, // the target of DRBD's rate controller
     NetworkSent,
     NetworkReceived,
     DiskWritten,
     DiskRead,
     Pending, // requests sent to the peer and not answered
     Unacknowledged, // requests received and not yet answered
-    ActivityLogWrites, // a second
+    ActivityLogWrites, // per second
     InterfaceReceived, // of a network interface of a node
     InterfaceSent,
     ReplicaAge, // in seconds; the subject is a guest, and the node has its replica
     OldestReplicaAge, // of all enabled jobs to the node
 };
-// For files: never changed.
+// These words are stored in files; never change them.
 template <>
 inline constexpr auto enumWords<Quantity> = std::array{
     "out-of-sync",    "resync-rate",      "resync-average",      "resync-wanted",
@@ -42,8 +42,8 @@ inline constexpr auto enumWords<Quantity> = std::array{
     "interface-sent", "replica-age",      "oldest-replica-age"};
 static_assert(enumWords<Quantity>.size() == size_t(Quantity::OldestReplicaAge) + 1);
 
-// One curve: what `node` says of a resource ("r0", or "drbd3" while its name is not known) or of
-// an interface ("eth0").
+// Identifies one series that `node` reports for a resource ("r0", or "drbd3" while its name is
+// unknown) or an interface ("eth0").
 struct SeriesKey {
     NodeName node;
     QString subject;
@@ -62,8 +62,9 @@ struct SeriesValue {
     friend bool operator==(const SeriesValue &, const SeriesValue &) = default;
 };
 
-// Time is cut into slots of a tier's step, counted from the Unix epoch; a chunk of slots is a row
-// of the file. 1 s for three hours, 10 s for 30 hours, 1 min for eight days, 10 min for a quarter.
+// Time is divided into slots of a tier's step, counted from the Unix epoch; a chunk of slots is one
+// row of the file. Steps and retention: 1 s for three hours, 10 s for 30 hours, 1 min for eight
+// days, 10 min for three months.
 struct HistoryTier {
     qint64 step; // s
     qint64 kept; // s
@@ -73,7 +74,7 @@ inline constexpr std::array historyTiers{HistoryTier{1, 3 * 3600}, HistoryTier{1
                                          HistoryTier{600, 92 * 86'400}};
 inline constexpr int slotsPerChunk = 360;
 
-// Of one slot, or of several merged. Values are kept with 24 bits (a TiB to 64 KiB).
+// One slot, or several merged ones. Values have 24 bits of precision (64 KiB at 1 TiB).
 struct HistoryPoint {
     qint64 at = 0; // s since the epoch, start of the slot
     float minimum = 0;
@@ -85,7 +86,7 @@ struct HistoryQuery {
     QList<SeriesKey> series;
     qint64 from = 0; // s since the epoch
     qint64 to = 0;
-    int points = 1000; // at most, each curve
+    int points = 1000; // maximum per series
 };
 struct HistoryCurve {
     SeriesKey key;
@@ -93,10 +94,10 @@ struct HistoryCurve {
 };
 struct HistoryAnswer {
     qint64 step = 1; // s between points
-    QList<HistoryCurve> curves; // one for each series asked, empty when nothing is known
+    QList<HistoryCurve> curves; // one per requested series; empty if it has no data
 };
 
-// Which tier answers, and how many of its slots make a point.
+// The tier that serves a query, and how many of its slots form one point.
 struct TierChoice {
     int tier = 0;
     int merged = 1;

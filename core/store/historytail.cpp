@@ -32,7 +32,7 @@ void HistoryTail::addTo(Open &open, int tier, qint64 at, const SeriesValue &valu
 {
     const qint64 start = HistoryChunk::startOf(tier, at);
     if (!open.chunk || open.chunk->start() != start) {
-        // After the start of the program, and while the clock is set back.
+        // True after the program starts, and after the clock was set back.
         const bool mayBeKnown = !open.chunk || start <= open.newest;
         if (open.chunk && open.changed)
             m_full << std::pair(value.key, *open.chunk);

@@ -15,19 +15,19 @@ namespace Core
 {
 using HistoryChunks = QList<std::pair<SeriesKey, HistoryChunk>>;
 
-// What is newer than the file: the chunks that still grow and the full ones not yet written. The
-// writer adds, the reader copies; every call is safe in any thread.
+// The data that is not yet in the file: open chunks, and full ones that are not written yet. The
+// writer adds and the reader copies. Thread-safe.
 class HistoryTail
 {
 public:
-    // What the file has of a chunk, asked when one begins that may not be new.
+    // Loads a chunk from the file. Called when a chunk is opened that may already be stored.
     using Stored
         = std::function<std::optional<HistoryChunk>(const SeriesKey &key, int tier, qint64 start)>;
 
     void add(qint64 at, const SeriesValue &value, const Stored &stored);
-    // Chunks of a tier changed since they were last taken, the full ones of all tiers too.
+    // Returns a tier's chunks that changed since the last call, and the full chunks of all tiers.
     HistoryChunks take(int tier);
-    void dropFull(); // they could not be written and become gaps
+    void dropFull(); // discards unwritten full chunks, which become gaps
     QMap<qint64, HistoryChunk> chunks(const SeriesKey &key, int tier) const;
     QList<SeriesKey> series() const;
 

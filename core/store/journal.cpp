@@ -69,8 +69,8 @@ Expected<qint64> Journal::append(const QByteArray &line, qint64 of)
     return id;
 }
 
-// Lines never change: only new ones are read, also those of other programs. The window asks after
-// each line, and the next step of an action waits for its own behind that.
+// Lines never change, so only new ones are read, including those of other programs. The window
+// queries after each line, and the next step of an action waits behind that query.
 Expected<QList<JournalEntry>> Journal::read()
 {
     const auto take = [this](qint64 number, const QByteArray &line) {

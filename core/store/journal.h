@@ -10,58 +10,59 @@
 
 namespace Core
 {
-// How long another program may keep the journal busy, which is as long as it reads one that grew
-// large. Before an action nothing was sent: waiting costs little, and giving up the whole action.
-// Later lines would hold up one that runs.
+// How long to wait while another program locks the audit log, as it does to read a large one.
+// Before an action, nothing has been sent: waiting is cheap, and giving up fails the whole action.
+// For later lines, a long wait would delay a running action.
 struct JournalPatience {
     std::chrono::milliseconds intending{20'000};
     std::chrono::milliseconds otherwise{5'000};
 };
 
-// Who did what to which cluster and how it ended: journal.db, append only, one for all clusters of
-// a workstation's user. Written in a thread of its own; every future gets exactly one result, in
-// the order of the calls. Any thread calls; answers are values. Storage: the disk is full, the file
-// read-only, of a newer release or just found damaged; the next call tries to open it again.
+// The audit log: who did what to which cluster, and the outcome. journal.db is append-only and
+// shared by all clusters of a workstation's user. Runs in its own thread and may be called from any
+// thread. Every future gets exactly one result, by value, in call order. Storage: the disk is full,
+// or the file is read-only, from a newer release or just found damaged; the next call tries to
+// reopen it.
 class Journal : public QObject
 {
     Q_OBJECT
 public:
     explicit Journal(const QString &path, QObject *parent = nullptr, JournalPatience patience = {});
-    ~Journal() override; // what was asked before is written before
+    ~Journal() override; // completes pending writes first
 
-    QFuture<Expected<void>> open(); // the others open it by themselves
-    // On the disk when the future is answered with its id; nothing may be sent before. The first
-    // one after a damaged file was put aside is Storage too, so that somebody is told.
+    QFuture<Expected<void>> open(); // the other calls open it on demand
+    // The entry is on disk when the future returns its id; send nothing before that. The first call
+    // after a damaged file was renamed also fails with Storage, so that the user is informed.
     QFuture<Expected<qint64>> intend(const JournalEntry &entry);
     QFuture<Expected<void>> add(qint64 id, const JournalLine &line);
     QFuture<Expected<void>> conclude(qint64 id, const Outcome &outcome, const QDateTime &at,
                                      bool foundAtStart = false);
-    // The newest first; at most so many.
+    // At most `atMost` entries, the newest first.
     QFuture<Expected<QList<JournalEntry>>> entries(int atMost = 1000);
-    // Of this cluster, intended and never concluded: they run, or the program died.
+    // This cluster's entries without an outcome: they are running, or the program crashed.
     QFuture<Expected<QList<JournalEntry>>> unfinished(const QString &cluster);
-    // Reads every line: whether one was changed or is missing, and which.
+    // Reads every line, and reports the first one that was changed or is missing.
     QFuture<Expected<JournalCheck>> check();
 
 signals:
-    void written(qint64 id); // something of this entry
-    void putAside(const QString &file); // a damaged journal; a new one was begun
+    void written(qint64 id); // a line was added to this entry
+    void putAside(const QString &file); // a damaged file was replaced by a new one
 
 private:
     Expected<void> opened();
     Expected<qint64> begin(const QByteArray &line);
-    Expected<qint64> append(const QByteArray &line, qint64 of = 0); // the entry; 0: it begins one
+    Expected<qint64> append(const QByteArray &line, qint64 of = 0); // `of`: the entry; 0: a new one
     Expected<QList<JournalEntry>> read(); // the oldest first
     QFuture<Expected<void>> write(qint64 of, const QByteArray &line);
 
-    // Of the thread alone.
+    // Used only by the worker thread.
     const JournalPatience m_patience;
-    QString m_untold; // a damaged file
+    QString m_untold; // a damaged file that is not reported yet
     QSet<qint64> m_given; // entries of this file
-    QSet<qint64> m_gone; // of a file put aside since: their numbers mean others now
+    QSet<qint64> m_gone; // ids of a renamed file, which now mean other entries
     JournalFile m_file;
     JournalReader m_reader;
-    qint64 m_read = 0; // the last line that it took
+    qint64 m_read = 0; // the last line read
     OwnThread m_thread;
 };
 } // namespace Core

@@ -37,7 +37,7 @@ QByteArray lineOf(const QJsonObject &object)
     return QJsonDocument(object).toJson(QJsonDocument::Compact);
 }
 
-// Lists, one element after the other.
+// Converts a list element by element.
 template <typename T, typename Json> QJsonArray arrayOf(const QList<T> &list, Json json)
 {
     QJsonArray array;

@@ -18,19 +18,19 @@ struct JournalStep {
     QString preview; // the exact command
     bool pointOfNoReturn = false;
     StepEffect effect = {.kind = EffectKind::Unknown};
-    Message ifInterrupted = {}; // the way to its safe state; empty: none was declared
+    Message ifInterrupted = {}; // how to reach a safe state; empty: none declared
     friend bool operator==(const JournalStep &, const JournalStep &) = default;
 };
 
 enum class JournalEvent : quint8 {
     StepBegan,
-    Output, // of a command: text is what was run and printed, secrets taken out
-    Progress, // at most one a second
-    Note, // found on the way
+    Output, // `text` is a command and its output, without secrets
+    Progress, // at most one per second
+    Note, // something found during a step
     StepEnded, // verified
 };
 
-// What happened on the way.
+// An event during an action.
 struct JournalLine {
     JournalEvent event = JournalEvent::Note;
     QDateTime at; // UTC, workstation's clock
@@ -41,41 +41,41 @@ struct JournalLine {
     friend bool operator==(const JournalLine &, const JournalLine &) = default;
 };
 
-// One action, from its intention to its outcome.
+// One action, from its approval to its outcome.
 struct JournalEntry {
-    qint64 id = 0; // given by the journal
+    qint64 id = 0; // assigned by the audit log
     QString user; // of the workstation
     QString host; // the workstation
     QString cluster;
     QDateTime at; // UTC
     Message title;
     QList<NodeName> touches;
-    QList<Finding> findings; // what was shown with the plan; id, severity and text only
+    QList<Finding> findings; // as shown with the plan; id, severity and text only
     QList<JournalStep> steps;
-    QString reason; // typed
-    QJsonObject wish; // what was wanted, by which it is looked up later; empty: not told
+    QString reason; // entered by the user
+    QJsonObject wish; // the request, used for later lookups; may be empty
     QList<JournalLine> lines;
-    std::optional<Outcome> outcome; // none: it runs, or nobody has looked since
+    std::optional<Outcome> outcome; // none: running, or not checked since
     QDateTime endedAt;
-    // The program ended in the middle; the outcome was written by the next start.
+    // The program exited during the action; the outcome was written at the next start.
     bool foundAtStart = false;
     friend bool operator==(const JournalEntry &, const JournalEntry &) = default;
 };
 
-// What check() found.
+// The result of Journal::check().
 struct JournalCheck {
-    qint64 lines = 0; // looked at
-    std::optional<qint64> firstBad; // its number, from 1; none: everything is as it was written
+    qint64 lines = 0; // number of lines checked
+    std::optional<qint64> firstBad; // its number, from 1; none: all lines are intact
     Message what; // changed, missing, ...
 };
 
-// Lines of the file, as canonical JSON: keys sorted, no blanks. Every one has "kind".
+// Lines of the file, as canonical JSON: sorted keys, no white space. Each has a "kind".
 QByteArray intendLine(const JournalEntry &entry);
 QByteArray eventLine(qint64 action, const JournalLine &line);
 QByteArray concludeLine(qint64 action, const Outcome &outcome, const QDateTime &at,
                         bool foundAtStart);
 
-// Entries from their lines, oldest first; a line that cannot be read is left out.
+// Builds entries from their lines, oldest first. Unreadable lines are skipped.
 class JournalReader
 {
 public:

@@ -27,15 +27,15 @@ JournalFile::JournalFile(QString path)
 void JournalFile::setPatience(std::chrono::milliseconds patience)
 {
     m_patience = patience;
-    if (isOpen()) // it answers with the time, and cannot fail
+    if (isOpen()) // the pragma returns the timeout and cannot fail
         static_cast<void>(
             m_sqlite.run(QStringLiteral("PRAGMA busy_timeout=%1").arg(qint64(patience.count()))));
 }
 
 Expected<void> JournalFile::open()
 {
-    // Without a write-ahead log: one file is harder to tear apart than three. EXTRA, since with
-    // FULL a loss of power may bring the rollback journal back, which then undoes the last line.
+    // No write-ahead log: one file is easier to keep intact than three. EXTRA, because with FULL a
+    // power loss may bring the rollback journal back, which then undoes the last line.
     const Expected<void> done = m_sqlite.openOrBegin(
         QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(qint64(m_patience.count())), [this] {
             return m_sqlite.layOut(

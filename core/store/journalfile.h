@@ -10,11 +10,11 @@
 
 namespace Core
 {
-// journal.db: SQLite with synchronous=EXTRA, so that a line is on the disk when append() returns.
-// One table, line(id, body, hash): body is a line of journalentry.h, hash is SHA-256 over the hash
-// before it and the body. Triggers refuse changes and deletions; who goes around them breaks the
-// chain, and the counter that SQLite keeps of given ids tells of lines cut from the end. Several
-// programs may append: each line is a transaction of its own. Used in the thread that opened it.
+// journal.db: SQLite with synchronous=EXTRA, so that a line is on disk when append() returns. It
+// has one table, line(id, body, hash): body is a line of journalentry.h, and hash is SHA-256 over
+// the previous hash and the body. Triggers refuse updates and deletions. Bypassing them breaks the
+// hash chain, and SQLite's id counter reveals lines removed from the end. Several programs may
+// append; each line is its own transaction. Use it only in the thread that opened it.
 class JournalFile
 {
 public:
@@ -22,18 +22,18 @@ public:
 
     // How long open() and append() wait for other programs that read or write it.
     void setPatience(std::chrono::milliseconds patience);
-    // Makes the file. A damaged one is put aside under a name of its own, never overwritten, and a
-    // new one is begun that says so in its first line. Storage: it cannot be made or written, or a
-    // newer release made it.
+    // Creates the file if needed. A damaged one is renamed, never overwritten, and the new file
+    // records this in its first line. Storage: it cannot be created or written, or a newer release
+    // created it.
     Expected<void> open();
     bool isOpen() const { return m_sqlite.isOpen(); }
     void close() { m_sqlite.close(); }
-    // Its number. Storage: nothing was written; open() again.
+    // Returns the line's number. Storage: nothing was written; call open() again.
     Expected<qint64> append(const QByteArray &body);
     using Taker = std::function<void(qint64 number, const QByteArray &body)>;
-    Expected<void> read(const Taker &take, qint64 after = 0); // the lines behind this one
+    Expected<void> read(const Taker &take, qint64 after = 0); // the lines after `after`
     Expected<JournalCheck> check();
-    QString putAsideAs() const { return m_sqlite.putAsideAs(); } // at open(); empty: it was whole
+    QString putAsideAs() const { return m_sqlite.putAsideAs(); } // by open(); empty: it was intact
 
 private:
     Sqlite m_sqlite;

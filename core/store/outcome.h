@@ -10,11 +10,11 @@ namespace Core
 {
 enum class OutcomeKind : quint8 {
     Done, // every step verified on fresh observations
-    NotConfirmed, // sent, but its verification did not see it; nobody repeats it by itself
+    NotConfirmed, // sent, but verification failed; never retried automatically
     Failed, // a step's command failed
     Cancelled, // before the point of no return
-    Refused, // nothing was sent: blocked, changed in between, another action runs, no journal
-    Unknown, // the program ended in the middle (found at the next start)
+    Refused, // nothing was sent: blocked, state changed, another action is running, no audit log
+    Unknown, // the program exited during the action (detected at the next start)
 };
 
 // How an action ended.
@@ -22,7 +22,7 @@ struct Outcome {
     OutcomeKind kind = OutcomeKind::Unknown;
     int step = -1; // where it ended, from 0; -1: before the first
     std::optional<Error> error;
-    Message result = {}; // of Done: what is so now, "guest 100 runs on node2"; empty: not said
+    Message result = {}; // for Done: the new state, "guest 100 runs on node2"; may be empty
     friend bool operator==(const Outcome &, const Outcome &) = default;
 };
 } // namespace Core

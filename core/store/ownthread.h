@@ -11,8 +11,7 @@
 
 namespace Core
 {
-// One thread for all that waits for a disk. It does what it is asked in that order, and ends behind
-// the last of it.
+// A worker thread for disk I/O. It runs jobs in order, and exits after the last one.
 class OwnThread
 {
 public:
@@ -21,7 +20,7 @@ public:
         m_pool.setMaxThreadCount(1);
         m_pool.setExpiryTimeout(-1); // SQLite's connection belongs to the thread that made it
     }
-    // The answer of `job` is the result of the future, always. Any thread calls.
+    // The future always receives the return value of `job`. May be called from any thread.
     template <typename Job> auto run(Job job)
     {
         auto promise = std::make_shared<QPromise<decltype(job())>>();
@@ -33,7 +32,7 @@ public:
         });
         return future;
     }
-    // For what has to end there: behind all that was asked before, and done on return.
+    // Runs `last` in the worker thread after all queued jobs, and waits for it to finish.
     void end(const std::function<void()> &last)
     {
         m_pool.start(last);

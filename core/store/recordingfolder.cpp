@@ -25,7 +25,7 @@ constexpr auto keptSuffix = ".json"_L1;
 constexpr qint64 secondsBeforeMoment = 5 * 60;
 constexpr qint64 secondsAfterMoment = 15 * 60;
 
-// A cluster may have any name; a file may not.
+// Cluster names may contain characters that file names cannot.
 QString recordingPrefix(QString cluster)
 {
     for (QChar &c : cluster) {
@@ -56,7 +56,7 @@ RecordingFile recordingFileOf(const QFileInfo &file, const QDateTime &start)
     return {file.filePath(), {start, file.lastModified().toUTC()}, file.size()};
 }
 
-// By their names alone: reading the times of a month of files would delay the window.
+// Uses only the file names: reading the times of a month of files would delay the window.
 QList<std::pair<QDateTime, QString>> recordingsByStart(const QDir &folder, const QString &cluster)
 {
     const QString prefix = recordingPrefix(cluster);

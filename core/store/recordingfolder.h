@@ -10,7 +10,7 @@ struct RecordedPeriod {
     QDateTime from; // UTC
     QDateTime until;
 
-    // What a replay of that moment shows, and so what is kept for it.
+    // The period that a replay of that moment shows, and that is therefore kept.
     static RecordedPeriod around(const QDateTime &moment);
     bool overlaps(const RecordedPeriod &other) const
     {

@@ -14,8 +14,8 @@ namespace Core
 {
 namespace
 {
-// SQLite's own result codes (sqlite3.h), as QSqlError hands them on: in the lowest byte, what is
-// above tells more of them apart.
+// SQLite's primary result codes (sqlite3.h). QSqlError passes them in the lowest byte; the higher
+// bytes hold the extended code.
 constexpr int corrupt = 11; // SQLITE_CORRUPT
 constexpr int noDatabase = 26; // SQLITE_NOTADB
 constexpr qint64 formatVersion = 1; // of every file
@@ -80,7 +80,7 @@ Expected<void> Sqlite::layOut(const char *newer, std::initializer_list<const cha
         if (const Expected<void> done = run(QString::fromLatin1(sql)); !done)
             return done;
     }
-    QString found; // a damaged page would otherwise be found in the middle of somebody's work
+    QString found; // finds a damaged page now rather than during an operation
     return run(QStringLiteral("PRAGMA user_version=%1").arg(formatVersion))
         .and_then([&] {
             return read(QStringLiteral("PRAGMA quick_check(1)"), {},

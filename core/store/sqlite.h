@@ -16,30 +16,30 @@ namespace Core
 class Sqlite
 {
 public:
-    // trouble: what cannot be done without it, a sentence with %1 marked for translation (Core).
+    // `trouble` says what fails without the database: a translatable sentence (Core) with %1.
     Sqlite(QString path, const char *trouble);
     ~Sqlite();
 
     const QString &path() const { return m_path; }
     bool isOpen() const { return QSqlDatabase::contains(m_connection); }
     Expected<void> open(const QString &options); // those of QSqlDatabase::setConnectOptions()
-    // Makes the file too, for this user alone, and lets `prepare` lay it out. A damaged one is put
-    // aside and a new one begun.
+    // Also creates the file, readable only by this user, and calls `prepare` to set up its schema.
+    // A damaged file is renamed and replaced by a new one.
     Expected<void> openOrBegin(const QString &options,
                                const std::function<Expected<void>()> &prepare);
-    QString putAsideAs() const { return m_aside; } // at the last openOrBegin(); empty: it was whole
+    QString putAsideAs() const { return m_aside; } // by the last openOrBegin(); empty: intact
     void close();
 
-    // Makes what is missing, and reads every page. `newer`: what is said of a file of a later
-    // release, which is left alone.
+    // Creates missing tables and checks every page. `newer` is the error message for a file from a
+    // later release, which is left unchanged.
     Expected<void> layOut(const char *newer, std::initializer_list<const char *> statements);
-    // `values` stand in the places of the question marks.
+    // `values` are bound to the question marks.
     Expected<void> run(const QString &sql, const QVariantList &values = {});
-    // Of an answer of one row at most; 0: none.
+    // For a query that returns at most one row; 0 if it returns none.
     Expected<qint64> number(const QString &sql, const QVariantList &values = {});
     using Taker = std::function<void(const QSqlQuery &row)>;
     Expected<void> read(const QString &sql, const QVariantList &values, const Taker &take);
-    // All that `job` writes, or nothing. No other program writes between what it reads and that.
+    // Runs `job` atomically. No other program can write between its reads and its writes.
     template <typename Job> auto transaction(Job job) -> decltype(job())
     {
         if (const Expected<void> begun = run(QStringLiteral("BEGIN IMMEDIATE")); !begun)
@@ -54,11 +54,11 @@ public:
         return done;
     }
 
-    static bool isDamage(const Error &error); // the file is none of SQLite's, or torn
+    static bool isDamage(const Error &error); // not an SQLite file, or corrupt
 
 private:
-    // Closes and renames the file to PATH.bad-DATE, which no other file has: nothing is
-    // overwritten. Its new name.
+    // Closes the file and renames it to an unused name, PATH.bad-DATE, so that nothing is
+    // overwritten. Returns the new name.
     Expected<QString> putAside();
     tl::unexpected<Error> failed(const QSqlError &error) const;
 
