@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
-# Qt puts the folder of each test on its command line: another clone would find nothing of it in ccache.
+# Qt puts each test's folder on the compiler command line, which would make ccache miss in another clone.
 get_target_property(definitions Qt6::Test INTERFACE_COMPILE_DEFINITIONS)
 if(definitions)
     list(FILTER definitions EXCLUDE REGEX "^QT_TESTCASE_")

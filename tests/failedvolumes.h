@@ -5,8 +5,8 @@
 #include "core/setup/repair/volumesurvey.h"
 #include "tests/setupsample.h"
 
-// The survey of a pair whose second node has lost the disk of r1, in the words of DRBD 8.4. The
-// first line of a fact counts, so a test changes one by putting another line in front.
+// The survey of a pair whose second node has lost the disk of r1, as DRBD 8.4 reports it. The first
+// line of a fact wins, so a test overrides one by prepending another line.
 namespace FailedVolumes
 {
 inline const QByteArray resourceFile = "resource r1 {\n on n1 { disk /dev/sdb1; }\n"

@@ -4,13 +4,13 @@
 
 #include <QCoreApplication>
 
-// Where things lie. One small file is compiled with the project's own folder: with it on every
-// command line, a compiler cache would know no test in another clone.
+// Paths for tests. Only one small file is compiled with the project's folder: if it were on every
+// command line, the compiler cache would miss for all tests in another clone.
 namespace Testing
 {
 QString source(const QString &path); // "tests/golden"
 
-// It lies beside the tests: "binomectl".
+// The path of a program next to the tests, such as "binomectl".
 inline QString program(const char *name)
 {
     return QCoreApplication::applicationDirPath() + QLatin1Char('/') + QLatin1StringView(name);

@@ -73,7 +73,7 @@ retry()
     return "$status"
 }
 
-# marked_lines PATTERN: the matching lines of all tests, each behind the name of its test.
+# marked_lines PATTERN: the matching lines of all tests, each prefixed with the name of its test.
 marked_lines()
 {
     { cat "$results"/{first-run,retry}.log 2>/dev/null || true; } | awk -v pattern="$1" '

@@ -66,7 +66,7 @@ int main(int argc, char **argv)
         const std::unique_ptr<QObject> test = factory();
         failed += QTest::qExec(test.get(), arguments) == 0 ? 0 : 1;
     }
-    // Not left to the end of the process: on Windows its threads may be gone before their pool is.
+    // Waits here, because on Windows the threads may be gone before their pool at process exit.
     QThreadPool::globalInstance()->waitForDone();
     if (run == 0)
         std::fprintf(stderr, "no test class is called %s\n", qPrintable(only));

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Where each Qt header belongs is asked of the Qt that is installed, not of a list.
+# The module of each Qt header is looked up in the installed Qt rather than in a list.
 get_target_property(qt_core_includes Qt6::Core INTERFACE_INCLUDE_DIRECTORIES)
 list(GET qt_core_includes 0 qt_include_root)
 if(qt_include_root MATCHES "/QtCore$")
@@ -12,7 +12,7 @@ binome_test_folder(arch SOURCES includerules.cpp sourcetree.cpp linkrules.cpp to
 target_compile_definitions(arch_tests PRIVATE
     BINOME_QT_INCLUDES="${qt_include_root}" BINOME_LINK_LINES="${CMAKE_CURRENT_BINARY_DIR}/links.txt")
 
-# One line a target: folder, name, what it says it links. Written when every folder has been read.
+# Writes one line per target: folder, name and declared libraries. Runs after all folders are configured.
 function(binome_write_links folder)
     get_property(targets DIRECTORY ${folder} PROPERTY BUILDSYSTEM_TARGETS)
     foreach(target ${targets})

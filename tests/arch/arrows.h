@@ -5,14 +5,14 @@
 #include <QList>
 #include <QString>
 
-// The walls of the house, as data. When one has to move, it moves here, with its reason in the
-// commit.
+// The allowed dependencies between folders, as data. Change a boundary here, and give the reason in
+// the commit.
 namespace Arch
 {
 using namespace Qt::StringLiterals;
 
-// What a folder may include of the project: folders, or single headers. A core folder may also
-// include what its own targets may; the window may not, since it submits plans but asks no machine.
+// The project folders or single headers that a folder may include. For a core folder, the rule is
+// transitive. For the GUI it is not, because the GUI submits plans but never contacts a machine.
 struct Arrow {
     QString from;
     QList<QString> to;
@@ -37,19 +37,19 @@ inline const QList<Arrow> arrows{
     {u"core/action/splitbrain"_s, {u"core/action/safety"_s}},
     {u"core/action/guest"_s, {u"core/action/steps"_s, u"core/action/safety/startguard.h"_s}},
     {u"core/action/node"_s, {u"core/action/safety"_s}},
-    // A kind of cluster, whole.
+    // One complete cluster stack.
     {u"core/stack/pve3"_s,
      {u"core/stack/stack.h"_s, u"core/action/configuration"_s, u"core/action/guest"_s,
       u"core/action/node"_s}},
-    // What the clusters of today share, and each of them.
+    // The code that Proxmox VE 4–9 and Pacemaker share, then each of those stacks.
     {u"core/stack/corosync"_s,
      {u"core/stack/stack.h"_s, u"core/action/configuration"_s, u"core/action/guest"_s,
       u"core/action/node"_s}},
     {u"core/stack/pacemaker"_s, {u"core/stack/corosync"_s}},
     {u"core/stack/pve"_s, {u"core/stack/corosync"_s}},
-    // Their interface, and the list of them.
+    // The interface of the stacks, and their list.
     {u"core/stack"_s, {u"core/stack/pacemaker"_s, u"core/stack/pve"_s, u"core/stack/pve3"_s}},
-    // Above them nobody knows one kind from another.
+    // The layers above do not distinguish between stacks.
     {u"core/collect"_s,
      {u"core/stack/stacks.h"_s, u"core/provider"_s, u"core/transport"_s, u"core/bmc"_s,
       u"core/store"_s}},
@@ -57,14 +57,14 @@ inline const QList<Arrow> arrows{
     {u"core/action/engine"_s, {u"core/action/safety"_s, u"core/action/verbs"_s}},
     // A profile keeps the role that the engine enforces.
     {u"core/config"_s, {u"core/base"_s, u"core/plan/userrole.h"_s}},
-    // Ways to a machine for a person: terminal, consoles, pages.
+    // Interactive access to a machine: terminal, consoles, web pages.
     {u"core/access"_s,
      {u"core/model"_s, u"core/clusterconf"_s, u"core/transport"_s, u"core/config"_s}},
-    // What is looked at there on request: logs, a BMC's records, the bundle.
+    // Diagnostics that are fetched on request: logs, a BMC's records, the support bundle.
     {u"core/diagnostics"_s, {u"core/access"_s, u"core/bmc"_s, u"core/store"_s}},
     // The history file of earlier releases holds incidents too, hence the notes.
     {u"core/incidents"_s, {u"core/store"_s, u"core/plan/verbs.h"_s, u"core/monitor/pastnotes.h"_s}},
-    // Incidents that nobody watched, from the nodes' logs and the BMCs' event logs.
+    // Incidents that were not observed live, rebuilt from the nodes' logs and the BMCs' event logs.
     {u"core/incidents/logs"_s, {u"core/incidents"_s, u"core/parse"_s, u"core/diagnostics"_s}},
     // The current view of a cluster and its events, incidents and states over time.
     {u"core/monitor"_s,
@@ -78,7 +78,7 @@ inline const QList<Arrow> arrows{
     // The service behind `binomectl watch`.
     {u"core/watch"_s, {u"core/session"_s}},
     {u"core/ctl"_s, {u"core/report"_s, u"core/session"_s, u"core/watch"_s}},
-    // What every room of the window may see of core.
+    // The parts of core that every GUI folder may include.
     {u"gui/base"_s,
      {u"core/base"_s,
       u"core/model"_s,
@@ -127,10 +127,10 @@ inline const QList<Arrow> arrows{
       u"gui/problems"_s, u"gui/replication"_s, u"gui/setup"_s, u"gui/tables"_s, u"gui/timeline"_s,
       u"gui/topology"_s, u"gui/training"_s}},
     {u"gui/tour"_s, {u"gui/settings"_s, u"gui/window"_s}},
-    // Only what starts the program sees the session.
+    // Only the startup code sees the session.
     {u"gui/app"_s, {u"gui/tour"_s, u"core/session"_s}},
-    // The lab simulates mechanisms of its own, so that core and lab can prove each other wrong;
-    // the tests of core on the lab lie beside its folders.
+    // The lab has its own implementation of each mechanism, so that core and lab check each other.
+    // The tests that run core on the lab are next to its folders.
     {u"tests/lab/*"_s, {}, false},
 };
 
@@ -148,14 +148,14 @@ inline const QList<Modules> modules{
     {u"core/plan"_s, {u"QtCore"_s}},
     {u"core/provider"_s, {u"QtCore"_s}},
     {u"gui"_s, {u"QtCore"_s, u"QtGui"_s, u"QtWidgets"_s, u"QtSvg"_s, u"QtPrintSupport"_s}},
-    // The window asks no machine; this one file asks for a newer version, when a person wants it.
+    // The GUI has no network access, except for this file, which checks for updates on request.
     {u"gui/settings/updatecheck"_s, {u"QtCore"_s, u"QtNetwork"_s}},
     // Desktops without a system tray take notifications over D-Bus only.
     {u"gui/app/desktopnotifier_posix"_s, {u"QtCore"_s, u"QtDBus"_s}},
     {u"tests/lab/*"_s, {}},
 };
 
-// Libraries that one part alone knows, so that they can be replaced there.
+// Libraries that only one part may use, so that they are easy to replace.
 struct Library {
     QString prefix; // of the included path
     QString part;
@@ -166,7 +166,7 @@ inline const QList<Library> libraries{
     {u"tl/expected"_s, u"core/base"_s},    {u"Qsci/"_s, u"gui/configuration/confeditor"_s},
 };
 
-// The system's own interface stays in files chosen by CMake for their platform.
+// System headers are allowed only in platform-specific files that CMake selects.
 inline const QList<QString> systemHeaders{
     u"unistd.h"_s, u"fcntl.h"_s,   u"signal.h"_s,   u"csignal"_s, u"poll.h"_s,   u"netdb.h"_s,
     u"pwd.h"_s,    u"windows.h"_s, u"winsock2.h"_s, u"sys/"_s,    u"netinet/"_s, u"arpa/"_s,

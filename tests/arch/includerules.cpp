@@ -48,7 +48,7 @@ bool allows(const Arrow &arrow, const QString &header)
     return isIn(header, arrow.from);
 }
 
-// Beside the including file, or from the root of the sources.
+// Resolves a path relative to the including file, or else to the source root.
 QString resolved(const QString &file, const QString &path)
 {
     const QString beside = QDir::cleanPath(QFileInfo(file).path() + u'/' + path);
@@ -81,7 +81,7 @@ QString wrongArrow(const QString &file, const Include &include)
     return u"%1 must not include %2"_s.arg(arrow->from, header);
 }
 
-// Module folder of a Qt header, by where this Qt keeps it: "QtWidgets" for QLabel. Empty: not Qt's.
+// The module of a Qt header in the installed Qt: "QtWidgets" for QLabel. Empty for other headers.
 QString moduleOf(const QString &path)
 {
     static QHash<QString, QString> known;

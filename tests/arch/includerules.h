@@ -7,8 +7,8 @@
 
 namespace Arch
 {
-// "core/base" holds core/base/x.h but not core/baseline.h; "gui/app/options" holds options.cpp;
-// "tests/lab/*" holds what lies in its folders, and not the tests beside them.
+// "core/base" contains core/base/x.h but not core/baseline.h; "gui/app/options" contains
+// options.cpp; "tests/lab/*" contains the files in its subfolders, but not the tests next to them.
 bool isIn(const QString &file, const QString &part);
 
 struct Include {
@@ -19,8 +19,7 @@ struct Include {
 
 QList<Include> includesOf(const QString &text);
 
-// What is wrong with the includes of one source: a sentence each, none when all arrows are right.
-// `file` is relative to the root of the sources; the text is given, so that a wrong one can be
-// tried.
+// Returns one message per forbidden include of a source. `file` is relative to the source root. The
+// text is a parameter, so that tests can pass an invalid one.
 QList<QString> checkIncludes(const QString &file, const QString &text);
 } // namespace Arch

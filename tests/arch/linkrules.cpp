@@ -10,7 +10,7 @@ namespace Arch
 {
 namespace
 {
-// Everything a target links, through the project's own targets.
+// Everything that a target links, directly or through the project's own targets.
 QSet<QString> reached(const QList<Target> &targets, const QString &name, QSet<QString> seen = {})
 {
     for (const Target &target : targets) {
@@ -26,7 +26,7 @@ QSet<QString> reached(const QList<Target> &targets, const QString &name, QSet<QS
     return seen;
 }
 
-// A test program measures the lab by core's means; the lab itself does not know core.
+// A test program may use core on the lab; the lab itself must not depend on core.
 bool isTest(const Target &target)
 {
     return target.libraries.contains(u"Qt6::Test"_s);

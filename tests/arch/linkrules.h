@@ -14,9 +14,9 @@ struct Target {
     QList<QString> libraries;
 };
 
-// Lines "folder|name|library library ..."; a line of another shape is left out.
+// Parses lines "folder|name|library library ...", and skips any other line.
 QList<Target> targetsOf(const QString &lines);
 
-// What is wrong with the link lines: a sentence each.
+// Returns one message per forbidden link dependency.
 QList<QString> checkLinks(const QList<Target> &targets);
 } // namespace Arch

@@ -47,7 +47,7 @@ bool isCpp(const QString &file)
     return file.endsWith(u".h") || file.endsWith(u".cpp");
 }
 
-// Not words or data: a build file, a script, a drawing.
+// Code needs a licence header (build files, scripts, drawings); prose and data do not.
 bool needsLicence(const QString &file)
 {
     static const QRegularExpression kind(
@@ -62,7 +62,7 @@ bool hasLicence(const QString &text)
         && top.contains(u"SPDX-License-Identifier: ");
 }
 
-// Words that say nothing of the trade; Qt's own class names are none of ours.
+// Finds a type name with a vague, generic word. Qt's own class names are exempt.
 bool namesAnEmptyWord(const QString &text, QString &name)
 {
     static const QRegularExpression type(
@@ -168,7 +168,7 @@ QList<QString> checkHeader(const QString &file, const QString &text, const QStri
 
 QList<QString> checkPaths(const QString &file, const QString &text)
 {
-    // Written in pieces, so that this file passes its own test. "/root/.ssh" is a place on a node.
+    // Written in pieces, so that this file passes its own test. "/root/.ssh" is a path on a node.
     static const QRegularExpression machine(u"(?<![\\w.$}~-])/(?:wo"
                                             u"rk/\\w|ro"
                                             u"ot/[^.\\s]|home/\\w+/)"_s);

@@ -7,17 +7,18 @@
 
 namespace Arch
 {
-// Files of the project, relative to its root, sorted; what a build or an editor leaves is not.
+// The project's files, sorted and relative to its root, without build output or editor files.
 QList<QString> projectFiles();
 // The C++ sources among them.
 QList<QString> cppSources();
 QString contents(const QString &file);
 
 QList<QString> checkLicence(const QString &file, const QString &text);
-// What is wrong with one source apart from its includes: a sentence each.
+// Returns one message per rule that a source violates, apart from its includes.
 QList<QString> checkSource(const QString &file, const QString &text);
-// X.h is implemented in X.cpp, each class of it whole. `header`: its text; empty: there is none.
+// Checks that X.cpp implements X.h, with no class split across files. `header` is the header's
+// text; empty if there is none.
 QList<QString> checkHeader(const QString &file, const QString &text, const QString &header);
-// Paths of somebody's machine have no place in a file that travels.
+// Checks that a file contains no path that is specific to a developer's machine.
 QList<QString> checkPaths(const QString &file, const QString &text);
 } // namespace Arch

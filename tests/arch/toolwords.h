@@ -5,15 +5,15 @@
 #include <QList>
 #include <QString>
 
-// The tools of Proxmox VE 3 (cman, rgmanager and theirs) are known in its rooms alone: a name that
-// every kind of cluster has reads the same everywhere, and a sentence asks the kind for it
-// (core/model/prediction/clusterkind.h).
+// The tools of Proxmox VE 3 (cman, rgmanager and their commands) may be named only in that stack's
+// folders. A concept that all stacks share has one name everywhere, and messages get the tool's
+// name from ClusterKind (core/model/prediction/clusterkind.h).
 namespace Arch
 {
 using namespace Qt::StringLiterals;
 
 struct Room {
-    QString part; // a folder, or a source without its ending
+    QString part; // a folder, or a source file without its extension
     QString why;
 };
 
@@ -25,15 +25,15 @@ inline const QList<Room> toolRooms{
     {u"core/clusterconf"_s, u"cluster.conf and its rules"_s},
     {u"gui/configuration"_s, u"the editor of cluster.conf"_s},
     {u"gui/training"_s, u"exercises, with what is typed on the training cluster"_s},
-    // Written out, because other programs and older journals have them.
+    // These names are fixed, because other programs and older audit logs use them.
     {u"core/ctl"_s, u"arguments and keys of binomectl"_s},
     {u"core/plan/verbs"_s, u"the actions in a journal, and on the command line"_s},
 };
 
-// Names of findings that plans of every kind have had since they were released.
+// Released ids of findings, which the plans of every stack use.
 inline const QList<QString> releasedNames{u"\"votes.cman\""_s, u"\"migrate.rgmanager\""_s,
                                           u"\"cman.halfjoined\""_s};
 
-// The lines of a source that name such a tool outside of its rooms: a sentence each.
+// Returns one message per line that names such a tool outside the allowed folders.
 QList<QString> checkToolWords(const QString &file, const QString &text);
 } // namespace Arch

@@ -28,7 +28,7 @@ private slots:
 
     void everySourceImplementsItsOwnHeader()
     {
-        // What the linker wraps on Windows has no declaration.
+        // The functions that the linker wraps on Windows have no declaration.
         const QRegularExpression product(
             u"^((?:core|gui)/.*/(?!main\\.|regexp_)[a-z0-9]+)(_\\w+)?\\.cpp$"_s);
         QList<QString> complaints;

@@ -4,7 +4,7 @@ if(WIN32) # figures are taken where the laboratory is
     return()
 endif()
 
-# Figures mean something in a Release build only; other builds leave the programs out of `all`.
+# Results are meaningful only in a Release build; other builds leave the programs out of `all`.
 if(NOT CMAKE_BUILD_TYPE STREQUAL "Release")
     set_directory_properties(PROPERTIES EXCLUDE_FROM_ALL ON)
 endif()

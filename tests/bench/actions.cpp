@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What the engine adds to what is done, on a laboratory of its own with real sshd and ipmi_sim:
-// from the confirmation to the first byte that leaves and to the action's own command, from the
-// second reading that says off to the end, and a node of four guests emptied beside the four
-// commands that a person would type in a row. Usage: bench_actions [ROUNDS]
+// Measures the engine's overhead on a private lab with real sshd and ipmi_sim: from the
+// confirmation to the first byte sent and to the action's own command, from the second power-off
+// reading to the end, and the evacuation of four guests compared with four commands typed in a row.
+// Usage: bench_actions [ROUNDS]
 #include "core/action/engine/actionrunner.h"
 #include "core/action/guest/migrateplan.h"
 #include "core/bmc/ipmiclient.h"
@@ -39,7 +39,7 @@ double now() // ms
     return double(std::chrono::steady_clock::now().time_since_epoch().count()) / 1e6;
 }
 
-// The machines, with the moment at which the first word for one of them leaves.
+// Wraps the machines, and records when the first request is sent to one of them.
 class Stamped final : public ActionReach
 {
 public:
@@ -103,7 +103,7 @@ struct Console {
         given.leases = true;
         return given;
     }
-    // The time from the confirmation to the end; none: it did not end well.
+    // The time from the confirmation to the end; none if the action did not succeed.
     std::optional<double> run(const Planner &planner)
     {
         const ActionPlan plan = planner(*store.current());
@@ -230,7 +230,7 @@ bool everyGuestOn(Console &console, const NodeName &node)
         patience);
 }
 
-// What a person types, one after another, without looking whether it was done.
+// Runs the commands that a user would type, in sequence and without verification.
 std::optional<double> typed(Console &console)
 {
     std::atomic<double> took = 0;

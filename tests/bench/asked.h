@@ -4,8 +4,8 @@
 
 #include <QByteArray>
 
-// Beside a figure, what the project asks of it: "  (asked: < 400 ms, met)". For printf, within the
-// statement.
+// Formats the target for a result, such as "  (asked: < 400 ms, met)". For printf; a pointer into
+// it is valid only within the statement.
 inline QByteArray asked(const char *what, bool met)
 {
     return QByteArray("  (asked: ") + what + (met ? ", met)" : ", MISSED)");

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <benchmark/benchmark.h>
 
-// Two files of 10,000 lines: what people compare, and what would take a plain algorithm minutes.
+// Two files of 10,000 lines: a typical comparison, and one that takes a naive algorithm minutes.
 namespace
 {
 constexpr int lines = 10'000;

@@ -6,8 +6,8 @@
 
 #include <benchmark/benchmark.h>
 
-// What the third verdict costs whenever a fact changes: each failure by itself, and the pairs. With
-// a hundred guests, which is more than two machines of that time carry.
+// The cost of the Failover verdict after each change of a fact, for single failures and for pairs.
+// Uses 100 guests, more than two machines of that era can run.
 namespace
 {
 using namespace Core;

@@ -7,8 +7,8 @@
 
 #include <benchmark/benchmark.h>
 
-// How fast each reader takes what its tool prints: bytes a second of the largest golden input, and
-// of a /proc/drbd with many devices. "lines" only finds the lines of that file, as a measure.
+// The throughput of each parser in bytes per second, on its largest golden input and on a
+// /proc/drbd with many devices. "lines" only splits that file into lines, as a baseline.
 namespace
 {
 QByteArray largeProcDrbd()

@@ -6,8 +6,8 @@
 #include "core/stack/stacks.h"
 #include <benchmark/benchmark.h>
 
-// What one answer of a machine costs in the main thread: merging it into the snapshot and telling
-// what changed, with 1,000 DRBD resources on each of two nodes, of which one changes its state.
+// The main-thread cost of one probe result: merging it into the snapshot and reporting the changes.
+// Each of two nodes has 1,000 DRBD resources, one of which changes its state.
 namespace
 {
 using namespace Core;

@@ -9,7 +9,7 @@
 #include <QProcess>
 #include <QTemporaryDir>
 
-// A laboratory of a benchmark's own, in real time; gone with it.
+// A private lab that runs in real time for the lifetime of this object.
 class BenchLab
 {
 public:
@@ -24,7 +24,7 @@ public:
         return process.exitCode() == 0;
     }
     QString folder() const { return m_parent.path() + QStringLiteral("/lab"); }
-    Core::ClusterProfile profile() const // without machines: the laboratory did not start
+    Core::ClusterProfile profile() const // has no machines if the lab did not start
     {
         const auto loaded = Core::loadProfile(folder() + QStringLiteral("/profile.json"));
         return loaded ? loaded->profile : Core::ClusterProfile();

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How soon the picture shows a change on a real node. Two commands put a word into the answer to a
-// question there and take it out again, in turn and at any moment; each is timed until the snapshot
-// of that answer is published. Usage:
-// bench_change PROFILE NODE QUESTION WORD COMMAND-ON COMMAND-OFF [CHANGES [PAUSE-MS]]
+// Measures how soon the snapshot shows a change on a real node. Two commands alternately add a word
+// to a probe's output and remove it, at varying moments. Each is timed until the snapshot with that
+// output is published.
+// Usage: bench_change PROFILE NODE QUESTION WORD COMMAND-ON COMMAND-OFF [CHANGES [PAUSE-MS]]
 // as in: bench_change pair.json n1 crm-mon 'maintenance-mode="true"' 'ssh n1 crm_attribute ...' ...
 #include "core/config/clusterprofile.h"
 #include "core/config/profilefile.h"
@@ -25,7 +25,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// QTest looks every 10 ms, at each of the steps that are measured here.
+// QTest polls only every 10 ms, which would add to each step that is measured here.
 bool within(std::chrono::milliseconds time, const std::function<bool()> &so)
 {
     QEventLoop waiting;
@@ -83,7 +83,7 @@ int main(int argc, char **argv)
     QList<qint64> ended;
     const std::chrono::milliseconds pause(words.value(8, u"4000"_s).toInt());
     for (int i = 0; i < words.value(7, u"60"_s).toInt(); ++i) {
-        within(pause + 61ms * (i % 17), [] { return false; }); // at any moment of each period
+        within(pause + 61ms * (i % 17), [] { return false; }); // varies the phase within the period
         wanted = !isOn();
         seen.reset();
         QProcess command;

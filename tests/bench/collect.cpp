@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// What collecting costs and how soon it tells, on a laboratory of its own with real sshd: processes
-// that a node starts, bytes a second a machine and new channels in quiet times, time to the first
-// complete picture against what the slowest probe takes by itself on an open channel, and
-// from a command of the lab to the snapshot that shows its effect.
+// Measures the cost and latency of polling on a private lab with real sshd: processes started on a
+// node, bytes per second per machine and new channels while idle, the time to the first complete
+// snapshot compared with the slowest probe alone on an open channel, and the time from a lab
+// command to the snapshot that shows its effect.
 // Usage: bench_collect [QUIET-SECONDS [TOGGLES]]
 #include "core/bmc/ipmiclient.h"
 #include "core/collect/collector.h"
@@ -30,8 +30,8 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// From now on `command` sleeps before it answers, as a real one that starts Perl or reads disks
-// does: waiting costs no processor, of which three machines share this one's.
+// Makes `command` sleep before it prints, like a real one that starts Perl or reads disks. Sleeping
+// uses no CPU time, which three simulated machines share here.
 bool slowDown(const BenchLab &lab, const QString &command, double seconds)
 {
     for (const QString &node : {u"node1"_s, u"node2"_s}) {
@@ -50,7 +50,7 @@ bool slowDown(const BenchLab &lab, const QString &command, double seconds)
     return true;
 }
 
-// SSH that counts the channels asked for.
+// An SSH transport that counts the requested channels.
 class Counted final : public Transport
 {
 public:
@@ -112,7 +112,7 @@ struct Console {
             all += way->channels;
         return all;
     }
-    // Pause flag of the first resource, as node1's DRBD prints it.
+    // The pause flag of the first resource, as node1's DRBD prints it.
     QString flags() const
     {
         const auto drbd = store.current()->machines.value(NodeName(u"node1"_s)).drbd;
@@ -137,15 +137,15 @@ Milliseconds median(QList<Milliseconds> times)
 
 void waitFor(int seconds)
 {
-    QEventLoop waiting; // QTest::qWait looks every 10 ms, which would be most of what happens
+    QEventLoop waiting; // QTest::qWait polls every 10 ms, which would dominate the load
     QTimer::singleShot(seconds * 1000, &waiting, &QEventLoop::quit);
     waiting.exec();
 }
 
-// From the moment the last of the machines is logged in to; none: not seen whole.
+// Measured from the last login to a machine; none if no complete snapshot arrived.
 std::optional<Milliseconds> firstPicture(Console &console)
 {
-    QObject here; // what is counted ends with this function
+    QObject here; // disconnects when this function returns
     qsizetype connected = 0;
     const qsizetype all = console.ways.size();
     QElapsedTimer connectedAt;
@@ -155,7 +155,7 @@ std::optional<Milliseconds> firstPicture(Console &console)
                              connectedAt.start();
                      });
     qint64 taken = 0;
-    QTimer look; // whether all is told is no signal
+    QTimer look; // no signal reports a complete snapshot
     QObject::connect(&look, &QTimer::timeout, &here, [&] {
         if (taken == 0 && connected >= all && console.collector.settled())
             taken = connectedAt.nsecsElapsed();
@@ -173,8 +173,8 @@ struct Slowest {
     QString probe;
 };
 
-// What each probe takes alone on a channel that is open already, from question to answer; the
-// slowest of all machines. The console goes on beside it, as it does all day.
+// The slowest round trip of any probe on any machine, run alone on an open channel. The console
+// keeps polling meanwhile, as in normal use.
 Slowest slowestAlone(Console &console, const ClusterProfile &profile)
 {
     constexpr int times = 5;
@@ -232,7 +232,7 @@ bool pictureAgainstSlowest(const ClusterProfile &profile, const char *what)
     return slowest.time > 0;
 }
 
-// Threads count as well: the kernel makes no difference.
+// Includes threads, because the kernel counts them like processes.
 qint64 processesStarted()
 {
     QFile stat(u"/proc/stat"_s);
@@ -241,8 +241,8 @@ qint64 processesStarted()
     return at < 0 ? 0 : text.mid(at + 11, text.indexOf('\n', at + 11) - at - 11).toLongLong();
 }
 
-// Whatever starts on this computer is counted, hence the same time without a console beforehand:
-// the figure says something when nothing else is going on.
+// Every process on this computer is counted, so a baseline without a console is measured first. The
+// result is meaningful only on an otherwise idle machine.
 bool processesOfANode(ClusterProfile profile, int seconds)
 {
     const auto counted = [seconds] {
@@ -283,7 +283,7 @@ void quiet(Console &console, int seconds)
     }
 }
 
-// A cut path, healed at once: from the last byte to the word.
+// Disconnects a path, times the report from the last byte received, and reconnects at once.
 void silence(BenchLab &lab, Console &console, int times)
 {
     const NodeName node2(u"node2"_s);
@@ -313,7 +313,7 @@ void toggle(BenchLab &lab, Console &console, int times)
     QList<qint64> taken;
     for (int i = 0; i < times; ++i) {
         const QString before = console.flags();
-        QTest::qWait(700 + 37 * (i % 20)); // at any moment of the period
+        QTest::qWait(700 + 37 * (i % 20)); // varies the phase within the period
         lab.call({u"do"_s, i % 2 ? u"drbd-resume"_s : u"drbd-pause"_s, u"node1"_s, u"r1"_s});
         QElapsedTimer timer;
         timer.start();
@@ -332,7 +332,7 @@ void toggle(BenchLab &lab, Console &console, int times)
                 asked("< 1000 ms", most < 1000).constData());
 }
 
-// What starts Perl or reads every disk, and what asks a daemon of the cluster.
+// Slows down the commands that start Perl, read every disk or query a cluster daemon.
 bool slowedDown(const BenchLab &lab)
 {
     return slowDown(lab, u"qm"_s, 0.8) && slowDown(lab, u"vgs"_s, 0.3)

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A cluster.conf opened in its panel, and typed into: how soon the findings of each key stand, what
-// processor time that took, and how much of it the main thread needed, at most in one stretch: a
-// machine with other work lengthens none of these but the first. Larger files stand beside a real
-// one of the same run. Usage: bench_confediting
+// Measures typing in the cluster.conf editor: the delay until the findings appear after each key,
+// the CPU time, and the main thread's total and longest busy time. Other load on the machine
+// affects only the delay. Larger files are compared with a real one in the same run.
+// Usage: bench_confediting
 #include "gui/base/theme.h"
 #include "gui/configuration/confeditor.h"
 #include "gui/configuration/confpanel.h"
@@ -26,7 +26,7 @@ namespace
 {
 constexpr int keys = 20;
 
-// Of this thread.
+// The CPU time of this thread.
 double processorTime()
 {
     timespec used{};
@@ -34,7 +34,8 @@ double processorTime()
     return double(used.tv_sec) * 1e3 + double(used.tv_nsec) / 1e6; // ms
 }
 
-// Tells how long the main thread is at work, event by event; not what happens inside of one.
+// Measures how long the main thread is busy with each event. Nested events are not counted
+// separately.
 class Program : public QApplication
 {
 public:
@@ -65,7 +66,7 @@ private:
 };
 
 struct Costs {
-    QList<double> findings, processor, busy, longest; // ms, of each key
+    QList<double> findings, processor, busy, longest; // ms, per key
 };
 
 double medianOf(QList<double> times)
@@ -74,7 +75,7 @@ double medianOf(QList<double> times)
     return times[times.size() / 2];
 }
 
-// allowed: milliseconds for the median; 0: nothing is asked.
+// `allowed` is the target for the median, in milliseconds; 0: no target.
 void print(const char *what, const QList<double> &times, int allowed = 0)
 {
     const double median = medianOf(times);
@@ -104,14 +105,14 @@ Costs typed(Program &program, ConfPanel &panel)
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
         costs.findings << double(timer.nsecsElapsed()) / 1e6;
         costs.processor << 1e3 * double(std::clock() - before) / CLOCKS_PER_SEC;
-        QTest::qWait(50); // and what is painted after
+        QTest::qWait(50); // includes the painting that follows
         costs.busy << program.all();
         costs.longest << program.longest();
     }
     return costs;
 }
 
-// What a key costs the main thread, in ms; none: a text was not judged.
+// The main-thread cost of a key, in ms; none if a text was not checked.
 std::optional<double> measure(Program &program, const char *what, const QByteArray &text)
 {
     const Theme theme;

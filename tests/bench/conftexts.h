@@ -4,7 +4,7 @@
 
 #include <QByteArray>
 
-// Texts of cluster.conf as large as a benchmark wants them; they pass the schema.
+// Generates cluster.conf texts of the sizes that benchmarks need. They pass the schema.
 namespace BenchText
 {
 inline QByteArray conf(int nodes, int guests)

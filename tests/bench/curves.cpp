@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Thirty days of ten resources on two nodes: how soon the curves stand after the panel is opened,
-// and what a frame of zooming and panning costs the main thread. The file is filled at once, with a
-// value of every second that its tiers keep. Usage: bench_curves
+// Measures the graphs for 30 days of ten resources on two nodes: the delay until they appear after
+// the panel opens, and the main-thread cost of a frame during zooming and panning. The file is
+// filled up front, with a value for every second that its tiers keep.
+// Usage: bench_curves
 #include "core/store/historytail.h"
 #include "gui/base/theme.h"
 #include "gui/replication/curvepanel.h"
@@ -47,7 +48,7 @@ private:
     mutable History m_history;
 };
 
-// Every second of every tier, as ten resources on two nodes leave it behind after a month.
+// A full chunk of a tier, as ten resources on two nodes would produce over a month.
 HistoryChunk chunkOf(int tier, qint64 start, const SeriesKey &key, double phase)
 {
     HistoryChunk chunk(tier, start);
@@ -91,7 +92,7 @@ bool fill(const QString &path, qint64 now)
     return true;
 }
 
-// allowed: milliseconds for 95 of 100.
+// `allowed` is the target for the 95th percentile, in milliseconds.
 void tell(const char *what, QList<double> values, int allowed)
 {
     std::sort(values.begin(), values.end());
@@ -110,7 +111,7 @@ double elapsed(const QElapsedTimer &timer)
     return double(timer.nsecsElapsed()) / 1e6;
 }
 
-// From the page's first showing to curves that are painted.
+// Measures from showing the page until its graphs are painted.
 bool open(const Source &source, const Gui::Theme &theme, int range, const char *what)
 {
     QList<double> taken;

@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How wrong the forecast of a resync's end was, on a laboratory of its own in real time: once at a
-// constant rate, once at a rate that doubles and halves every minute. What was said each second is
-// compared with when the node's kernel says that it ended. Usage: bench_forecast [MIB-A-SECOND]
+// Measures the error of the predicted end of a resync, on a private lab in real time: once at a
+// constant rate, and once at a rate that doubles and halves every minute. Each second's prediction
+// is compared with the end time in the node's kernel log.
+// Usage: bench_forecast [MIB-A-SECOND]
 #include "core/collect/forecasts.h"
 #include "core/session/session.h"
 #include "tests/bench/asked.h"
@@ -29,7 +30,7 @@ bool setRate(BenchLab &lab, double mebibytes)
     return lab.call({u"set"_s, u"resync-rate"_s, QString::number(qint64(mebibytes * 1024))});
 }
 
-// s since boot, of the newest line of the kernel log of node2 that has the words; none: no line.
+// Seconds since boot of the newest kernel log line on node2 that contains `words`; none if missing.
 std::optional<double> loggedAt(const BenchLab &lab, const QByteArray &words)
 {
     QProcess log;
@@ -47,8 +48,8 @@ std::optional<double> loggedAt(const BenchLab &lab, const QByteArray &words)
     return found;
 }
 
-// When the resync of r1 ended on node2, by `clock`, s: a line that is written now tells the
-// kernel's time. The console itself hears of it half a second later, as much as the error allowed.
+// When the resync of r1 ended on node2, in seconds of `clock`. A line logged now gives the kernel's
+// time. The console itself sees the end half a second later, which equals the allowed error.
 double endOfResync(BenchLab &lab, const QElapsedTimer &clock)
 {
     lab.call({u"do"_s, u"drbd-pause"_s, u"node2"_s, u"r2"_s});
@@ -71,7 +72,7 @@ double seconds(std::chrono::milliseconds time)
     return double(time.count()) / 1000;
 }
 
-// What was said until the resync of r1 ended; empty: it never did.
+// The predictions until the resync of r1 ended; empty if it never did.
 QList<Said> follow(Session &session, BenchLab &lab, const std::function<void(double)> &meanwhile,
                    double *end)
 {
@@ -94,7 +95,7 @@ QList<Said> follow(Session &session, BenchLab &lab, const std::function<void(dou
             const auto told = session.forecasts().of(resource);
             return !told || told->forecast.state == ForecastState::Done;
         };
-        if (QTest::qWaitFor(ended, 1000)) // its end to some milliseconds
+        if (QTest::qWaitFor(ended, 1000)) // to within milliseconds
             break;
     }
     *end = endOfResync(lab, clock);
@@ -103,7 +104,7 @@ QList<Said> follow(Session &session, BenchLab &lab, const std::function<void(dou
 
 void report(const char *name, const QList<Said> &said, double end)
 {
-    constexpr double from = 10; // s; before, the rate is hardly known
+    constexpr double from = 10; // s; the rate is unreliable before that
     double worst = 0;
     double sum = 0;
     int counted = 0;

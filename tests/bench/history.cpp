@@ -12,10 +12,10 @@
 #include <cstdio>
 #include <ctime>
 
-// Thirty days of ten resources on two nodes and of three interfaces each, a value a second: what
-// writing costs of a core, what it takes on the disk, how fast the panel's questions are answered.
-// "bench_history 2" writes two days only; the share of a core and the query times of the finest
-// tiers are the same then.
+// Stores one value per second for 30 days, for two nodes with ten resources and three interfaces
+// each. Measures the CPU share of writing, the size on disk and the time of the panel's queries.
+// "bench_history 2" writes only two days, with the same CPU share and the same query times for the
+// finest tiers.
 using namespace Core;
 
 namespace
@@ -39,7 +39,7 @@ QList<SeriesKey> keys()
     return all;
 }
 
-// A busy cluster: rates that never rest, so that nothing compresses as an idle one would.
+// Simulates a busy cluster: constantly changing rates compress worse than idle ones.
 double valueAt(int series, qint64 second, quint32 &noise)
 {
     noise = noise * 1'664'525 + 1'013'904'223;
@@ -74,7 +74,7 @@ void write(History &history, const QList<SeriesKey> &series, qint64 seconds)
             values << SeriesValue{series[i], valueAt(i, second, noise)};
         last = history.add(begin + second, values);
         if (second % 60 == 0)
-            last.waitForFinished(); // the queue stays short
+            last.waitForFinished(); // keeps the queue short
     }
     last.waitForFinished();
 }
@@ -117,7 +117,7 @@ int main(int argc, char **argv)
                 sum += valueAt(i, second, noise);
         }
         const double making
-            = (processorSeconds() - idle) * 100; // of the values, not of the history
+            = (processorSeconds() - idle) * 100; // cost of generating the values
         const double before = processorSeconds();
         write(history, series, seconds);
         const double used = processorSeconds() - before - making;

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Time of one power status: over the session that the console keeps open, by a new ipmitool and by
-// a new fence agent, all against one ipmi_sim, in turns, so that the load of the machine is the
-// same for each. Once on a simulator that knows the power itself, as a BMC does, and once on one
-// that starts a shell script for each question, whose start is then most of the console's figure.
+// Measures one power status query over the console's open session, with a new ipmitool and with a
+// new fence agent. All take turns against one ipmi_sim, so that the machine's load is the same for
+// each. It runs once on a simulator that holds the power state itself, like a BMC, and once on one
+// that starts a shell script per query, which then dominates the console's result.
 #include "core/bmc/ipmiclient.h"
 #include "tests/bench/asked.h"
 #include "tests/bmc/ipmisim.h"

@@ -1,8 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// A recording of a day, made here with the recorder's own writer, and opened as --replay does: how
-// long until its facts and its curves are there, how much memory that takes, and whether the curves
-// show the whole of it. Usage: bench_replay [HOURS [FILE]]; with FILE the recording is kept there.
+// Writes a one-day recording with the recorder's own writer, and opens it as --replay does.
+// Measures the time until its facts and graphs are available, the memory used, and whether the
+// graphs cover the whole day.
+// Usage: bench_replay [HOURS [FILE]]; with FILE the recording is kept there.
 #include "core/session/replaysession.h"
 #include "tests/fakecluster/simulatedday.h"
 
@@ -48,7 +49,7 @@ struct Watch {
     }
 };
 
-// From the first to the last point of a curve of the whole recording, and its longest hole.
+// Prints the time span of a series over the whole recording, and its longest gap.
 void tellCurve(History &history, const SeriesKey &key, qint64 seconds)
 {
     const qint64 from = simulatedStart().toSecsSinceEpoch();

@@ -3,10 +3,9 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # usage: tests/bench/run.sh [BUILD]     (build/release, which must be a Release build)
-# Runs every benchmark once. Figures stand beside what the project asks, and beside tools that do the
-# same on the same server in the same run, so that they say something on any machine. The window and
-# the collector run on a lab of their own, for some minutes. A program that fails is named at the
-# end, and the others run all the same.
+# Runs every benchmark once. Results are shown next to the project's targets, and next to equivalent tools run against
+# the same server, so that they are meaningful on any machine. The window and collector benchmarks use a private lab and
+# take some minutes. A failing program does not stop the others, and is listed at the end.
 set -uo pipefail
 
 build=${1:-build/release}

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// Time of one remote command: over the session that the console keeps open, by `ssh` through an
-// open control master, and by a new `ssh`, all against one sshd, in turns, so that the load of the
-// machine is the same for each.
+// Measures one remote command over the console's open session, with `ssh` through an open control
+// master, and with a new `ssh`. All take turns against one sshd, so that the machine's load is the
+// same for each.
 #include "core/transport/sshsession.h"
 #include "tests/bench/asked.h"
 #include "tests/fake/opensshserver.h"
@@ -49,7 +49,7 @@ double quantile(QList<double> times, double part)
 
 QStringList sshArguments(const OpenSshServer &server, const QStringList &more)
 {
-    // ssh takes the first value of an option: those of the caller go first.
+    // ssh uses the first value of an option, so the caller's options go first.
     const QStringList arguments{
         QStringLiteral("-F"),
         QStringLiteral("none"),
@@ -74,7 +74,7 @@ bool runsSsh(const OpenSshServer &server, const QStringList &options)
     return ssh.waitForFinished() && ssh.readAllStandardOutput() == "hello\n";
 }
 
-// Ready when its socket is there.
+// The master is ready once its socket exists.
 bool startMaster(QProcess &master, const OpenSshServer &server)
 {
     master.start(QStringLiteral("ssh"),

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-// How soon the window tells, off screen: from the start of the process to the first painted
-// topology; what a publication costs the main thread with four clusters open; from a command of the
-// lab to the painted change, over real SSH; and what the program itself takes of the computer while
-// the lab is quiet. Usage: bench_window [CHANGES [QUIET-SECONDS]]
+// Measures the window off screen: the time from process start to the first painted topology, the
+// main-thread cost of a published snapshot with four clusters open, the time from a lab command to
+// the painted change over real SSH, and the program's resource use while the lab is idle.
+// Usage: bench_window [CHANGES [QUIET-SECONDS]]
 #include "core/config/clusterprofile.h"
 #include "core/config/profilefile.h"
 #include "core/session/session.h"
@@ -35,7 +35,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Of /proc/PROCESS/stat, from the third one on: see proc(5).
+// The fields of /proc/PROCESS/stat, from the third one on; see proc(5).
 QList<QByteArray> statOf(const QString &process)
 {
     QFile stat(u"/proc/%1/stat"_s.arg(process));
@@ -43,7 +43,7 @@ QList<QByteArray> statOf(const QString &process)
     return text.mid(text.lastIndexOf(')') + 2).split(' ');
 }
 
-// Milliseconds since the kernel made this process: what a person waits for, loader included.
+// Milliseconds since the kernel created this process: the user's wait, including the loader.
 double sinceProcessStart()
 {
     const double startTicks = statOf(u"self"_s).value(19).toDouble();
@@ -53,7 +53,7 @@ double sinceProcessStart()
         - startTicks * 1e3 / double(sysconf(_SC_CLK_TCK));
 }
 
-// Counts the paintings of the picture and of everything else in the window.
+// Counts the paint events of the topology and of the rest of the window.
 class Paintings : public QObject
 {
 public:
@@ -82,7 +82,7 @@ double percentile(QList<double> values, double part)
     return values[qsizetype(part * double(values.size() - 1))];
 }
 
-// allowed: milliseconds for 95 of 100.
+// `allowed` is the target for the 95th percentile, in milliseconds.
 void tell(const char *what, const QList<double> &values, int allowed)
 {
     const double most = percentile(values, 0.95);
@@ -112,7 +112,7 @@ void startToPainted()
                 asked("< 250 ms", taken < 250).constData());
 }
 
-// A publication as it comes twice a second: counters everywhere, a resync that moves.
+// A typical snapshot, as published twice a second: all counters change and a resync advances.
 ClusterSnapshot counted(int turn)
 {
     ClusterSnapshot snapshot = SampleCluster::resyncing();
@@ -181,7 +181,7 @@ void toggles(const BenchLab &lab, Session &session, Paintings &paintings, const 
 {
     QList<double> taken;
     for (int i = 0; i < times; ++i) {
-        QTest::qWait(900 + 61 * (i % 17)); // at any moment of the period
+        QTest::qWait(900 + 61 * (i % 17)); // varies the phase within the period
         const bool wanted = i % 2 == 0;
         if (!lab.call(QStringList{u"do"_s} + (wanted ? toggle.on : toggle.off)))
             continue;
@@ -210,10 +210,10 @@ double residentMiB(const QString &process)
     return statOf(process).value(21).toDouble() * double(sysconf(_SC_PAGESIZE)) / (1 << 20);
 }
 
-// The program as it is installed, with settings of its own: not this one, which has measured.
+// Runs the real program with its own settings, because this process has already run benchmarks.
 bool quietProgram(const BenchLab &lab, int seconds)
 {
-    constexpr int warmingUp = 20; // seconds: connections, first pictures, what is read once
+    constexpr int warmingUp = 20; // seconds: connections, first snapshots, one-time reads
     const QTemporaryDir home;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (const char *folder : {"BINOME_DATA", "XDG_CONFIG_HOME", "XDG_DATA_HOME", "XDG_CACHE_HOME"})

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/formats.h"
 
-// One format a program: whatever the bytes are, the reader answers with a value or an error.
+// Each program fuzzes one format. For any input, the parser must return a value or an error.
 extern "C" int LLVMFuzzerTestOneInput(const quint8 *bytes, size_t size)
 {
     static const Ctl::Format *const format = Ctl::formatNamed(QStringLiteral(BINOME_FORMAT));

@@ -6,8 +6,8 @@
 
 #include <optional>
 
-// By the build, since each compiler says it by another macro. A sanitizer keeps freed memory: its
-// figures say nothing of ours.
+// Set by the build, because compilers use different macros for it. A sanitizer retains freed
+// memory, so memory figures are meaningless with one.
 #ifdef BINOME_SANITIZED
 constexpr bool sanitized = true;
 #else
@@ -16,7 +16,7 @@ constexpr bool sanitized = false;
 
 namespace Memory
 {
-// Forgets the highest amount so far; false where the platform cannot.
+// Resets the peak; false if the platform does not support that.
 bool resetPeak();
 std::optional<qint64> resident(); // bytes now
 std::optional<qint64> peak(); // highest resident amount since resetPeak()

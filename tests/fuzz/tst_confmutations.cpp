@@ -19,7 +19,7 @@ namespace
 {
 constexpr quint32 seed = 20'260'114;
 
-// Words of the trade at places where they do not belong, and bytes that belong nowhere.
+// Inserts cluster.conf keywords at wrong positions, and invalid bytes.
 QByteArray damaged(QByteArray text, QRandomGenerator &random)
 {
     static const QByteArrayList pieces{"<",
@@ -61,7 +61,7 @@ QByteArray damaged(QByteArray text, QRandomGenerator &random)
     return text;
 }
 
-// Empty: the findings are as they should be.
+// Empty if the findings are valid.
 QString fault(const QByteArray &text, const LintResult &result)
 {
     const int lines = int(text.count('\n')) + 1;
@@ -86,8 +86,8 @@ QString faultOfFixes(const Document &document, const LintResult &result)
 }
 } // namespace
 
-// Lint, schema, edit, meaning and masks on damaged copies of the golden inputs: a finding with its
-// place, and never a crash.
+// Runs lint, schema validation, editing, comparison and masking on damaged copies of the golden
+// inputs. Each must yield findings with positions, and never crash.
 class TstConfmutations : public QObject
 {
     Q_OBJECT

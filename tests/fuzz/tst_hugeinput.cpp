@@ -69,8 +69,8 @@ QByteArray hugeInput(const Ctl::Format &format, const QString &shape)
 }
 } // namespace
 
-// 17 MiB given to a reader, more than is searched for what a person pasted: a value or an error,
-// and never more memory than three times the input.
+// Gives each parser 17 MiB, which is above the limit for paste cleanup. It must return a value or
+// an error, and never use more memory than three times the input.
 class TstHugeInput : public QObject
 {
     Q_OBJECT

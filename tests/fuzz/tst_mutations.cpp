@@ -76,7 +76,7 @@ QByteArray withLinesMoved(QByteArray text, QRandomGenerator &random)
     return lines.join('\n');
 }
 
-// Numbers at the edges of what fits.
+// Replaces numbers with boundary values.
 QByteArray withOtherNumbers(QByteArray text, QRandomGenerator &random)
 {
     static const QList<QByteArray> edges{
@@ -97,7 +97,7 @@ QByteArray withOtherNumbers(QByteArray text, QRandomGenerator &random)
     return text.replace(from, end - from, edges[qsizetype(random.bounded(quint32(edges.size())))]);
 }
 
-// What terminals, mails and chats put between the lines and into them.
+// Inserts the artifacts that terminals, mail clients and chats add between and within lines.
 QByteArray withMarksOfAPaste(QByteArray text, QRandomGenerator &random)
 {
     static const QByteArrayList pieces{"\nroot@a:~# clustat\n",
@@ -133,13 +133,13 @@ QByteArray inWideLetters(QByteArray text, QRandomGenerator &random)
                            random.bounded(2) ? QStringConverter::Flag::WriteBom
                                              : QStringConverter::Flag::Default);
     const QByteArray wide = encoder(QString::fromUtf8(text));
-    return wide.first(anyPlace(wide, random)); // also in the middle of a letter
+    return wide.first(anyPlace(wide, random)); // may split a character
 }
 
 constexpr std::array damages{flipped,          withNoise,         withNul,      withLinesMoved,
                              withOtherNumbers, withMarksOfAPaste, inWideLetters};
 
-// Empty: a value or a proper error. Else what is wrong with the answer.
+// Empty if the parser returns a value or a proper error; otherwise describes the problem.
 QString fault(const Ctl::Format &format, const QByteArray &text)
 {
     const Core::Expected<QByteArray> json = format.json(format.name, text);
@@ -162,8 +162,8 @@ QString fault(const Ctl::Format &format, const QByteArray &text)
 }
 } // namespace
 
-// Damaged copies of the golden inputs: every reader answers with a value or with an error that
-// names its line, whatever it is given.
+// For any damaged copy of a golden input, every parser returns a value or an error with a line
+// number.
 class TstMutations : public QObject
 {
     Q_OBJECT

@@ -30,7 +30,7 @@ QByteArray damaged(QByteArray text, QRandomGenerator &random)
     return text;
 }
 
-// Empty: a value that may be shown and opened, or a proper error.
+// Empty if the result is safe to show and open, or is a proper error.
 QString fault(const QByteArray &text)
 {
     const auto notice = readReleaseNotice(text);
@@ -46,7 +46,7 @@ QString fault(const QByteArray &text)
 }
 } // namespace
 
-// Damaged notices of a release: a server is not to be trusted.
+// Tests damaged release notices, because the server is untrusted.
 class TstNoticeMutations : public QObject
 {
     Q_OBJECT

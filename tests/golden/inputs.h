@@ -58,7 +58,7 @@ inline bool write(const QString &file, const QByteArray &text)
     return opened.open(QIODevice::WriteOnly) && opened.write(text) == text.size();
 }
 
-// The JSON, or what the program says of an input that it cannot read.
+// The JSON result, or the error message for an input that cannot be parsed.
 inline QByteArray text(const Ctl::Format &format, const QByteArray &input)
 {
     const Core::Expected<QByteArray> json = format.json(format.name, input);

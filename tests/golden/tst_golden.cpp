@@ -6,8 +6,8 @@
 
 #include <QTest>
 
-// tests/golden/FORMAT/RELEASE/NAME.in is read as `binomectl parse FORMAT` reads it and must give
-// NAME.expected. BINOME_GOLDEN_UPDATE=1 rewrites the expectations: then read the difference.
+// tests/golden/FORMAT/RELEASE/NAME.in is parsed as by `binomectl parse FORMAT` and must yield
+// NAME.expected. BINOME_GOLDEN_UPDATE=1 rewrites the expected files; review the diff afterwards.
 class TstGolden : public QObject
 {
     Q_OBJECT

@@ -14,7 +14,7 @@ namespace
 {
 using Text = QByteArray;
 
-// The lines of a text, each changed by `change`; what follows the last line end stays.
+// Applies `change` to each line. Text after the last newline is unchanged.
 template <typename Change> Text eachLine(const Text &text, Change change)
 {
     QByteArrayList lines = text.split('\n');
@@ -35,7 +35,7 @@ Text ended(const Text &text)
     return text.isEmpty() || text.endsWith('\n') ? text : text + '\n';
 }
 
-// A terminal cuts at its last column, wherever that is.
+// A terminal wraps at its last column, even inside a word.
 Text cutAt(const Text &text, qsizetype width)
 {
     return eachLine(text, [width](const Text &line) {
@@ -46,7 +46,7 @@ Text cutAt(const Text &text, qsizetype width)
     });
 }
 
-// A mail cuts at a blank, which is lost.
+// A mail client wraps at a space and drops that space.
 Text mailed(const Text &text, qsizetype width)
 {
     return eachLine(text, [width](const Text &line) {
@@ -172,7 +172,7 @@ const std::array ways{
         }},
     Way{"hyphens that do not break",
         [](const Text &text) { return Text(text).replace("-", "\xE2\x80\x91"); }},
-    Way{"dashes of a blog", // which makes one of " - " and of " -- ", so that is left out
+    Way{"dashes of a blog", // " - " and " -- " would become the same dash, so they are skipped
         [](const Text &text) {
             return Text(text).replace(" -- ", " \a ").replace("--", "–").replace('\a', "--");
         }},
@@ -187,7 +187,7 @@ const std::array ways{
     Way{"LF CR", [](const Text &text) { return Text(text).replace("\n", "\n\r"); }},
 };
 
-// The files that the cluster itself reads are judged as they stand: there these are mistakes.
+// Files that the cluster itself reads are parsed strictly, so these changes are errors in them.
 bool isMistake(const QString &format, const QString &way)
 {
     static const QStringList ofConf{QStringLiteral("prompt above"),
@@ -229,20 +229,20 @@ bool isMistake(const QString &format, const QString &way)
     const bool conf = format == QStringLiteral("cluster-conf");
     const bool other
         = format == QStringLiteral("drbd-conf") || format == QStringLiteral("corosync-conf");
-    // Each of its lines is of a file, so a rest is of none.
+    // Each line starts with a file name, so a continuation belongs to no file.
     const bool cutProbe
         = format == QStringLiteral("guest-storage") && way == QStringLiteral("cut by a mail");
     return cutProbe || (conf && ofConf.contains(way)) || ((conf || other) && ofBoth.contains(way));
 }
 
-// Without the numbers of lines, which a prompt above moves, and with each gap as one blank.
+// Removes line numbers, which a prompt shifts, and collapses white space to one space.
 QString valueOf(const QByteArray &json)
 {
     static const QRegularExpression line(QStringLiteral(R"("line": \d+)"));
     return QString::fromUtf8(json).remove(line).simplified();
 }
 
-// An output that was not cut short, in letters that can be written otherwise.
+// Whether an output is not truncated, and its characters can be re-encoded.
 bool isWhole(const QByteArray &text)
 {
     return text.endsWith('\n') && QUtf8StringView(text.data(), text.size()).isValidUtf8();
@@ -255,7 +255,7 @@ bool changesLetters(const Way &way)
     return name == "hyphens that do not break" || name == "dashes of a blog";
 }
 
-// What several machines may say, one behind the other.
+// Whether the outputs of several machines may be concatenated in this format.
 bool mayFollowItself(const QString &format)
 {
     static const QStringList those{
@@ -268,8 +268,9 @@ bool mayFollowItself(const QString &format)
     return those.contains(format);
 }
 
-// Each golden input written again as terminals, mails, chats and Windows hand it on: the same
-// value, or a refusal where the format's own program refuses it. Never another value.
+// Rewrites each golden input as terminals, mail clients, chats and Windows would. The result must
+// be the same value, or an error if the format's own program would reject it; never a different
+// value.
 class TstPastedInputs : public QObject
 {
     Q_OBJECT
@@ -299,13 +300,13 @@ void TstPastedInputs::sameValueHoweverItCame()
     const Ctl::Format &format = *Ctl::formatNamed(name);
     const Way &how = ways[size_t(way)];
     const bool mistake = isMistake(name, QString::fromLatin1(how.name));
-    if (mistake && changesLetters(how)) // a configuration means what it says
+    if (mistake && changesLetters(how)) // a configuration is taken literally
         return;
     for (const QString &file : Golden::inputs(format.name)) {
         const QByteArray text = Golden::contents(file);
         const Core::Expected<QByteArray> plain = format.json(format.name, text);
         if (!plain || !isWhole(text) || file.contains(QStringLiteral("in_bold"))
-            || file.contains(QStringLiteral("cut_at"))) // cut again, more is lost
+            || file.contains(QStringLiteral("cut_at"))) // wrapping twice loses more
             continue;
         const QByteArray written = how.write(text);
         const Core::Expected<QByteArray> read = format.json(format.name, written);

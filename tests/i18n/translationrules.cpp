@@ -33,7 +33,7 @@ QList<QString> tags(const QString &text)
     return sortedMatches(expression, text);
 }
 
-// "&Open" has a key, "R && D" and "&lt;" have none.
+// "&Open" has a mnemonic; "R && D" and "&lt;" have none.
 qsizetype mnemonics(const QString &text)
 {
     static const QRegularExpression expression(u"(?<!&)&(?!&|\\w+;|\\s|$)"_s);
@@ -73,7 +73,7 @@ void checkPunctuation(const QString &text, QList<QString> &complaints)
     }
 }
 
-// "%1 %": the sign after a number or after a placeholder, not a placeholder itself.
+// Checks a percent sign after a number or a placeholder ("%1 %"), but not a placeholder itself.
 void checkPercent(const QString &text, QList<QString> &complaints)
 {
     static const QRegularExpression percent(u"(?:\\d|%L?n)([ ]?)%(?![\\dLn])"_s);
@@ -93,7 +93,7 @@ void checkQuotes(const QString &text, QList<QString> &complaints)
     }
 }
 
-// The form is chosen by %n: a noun beside another number has the wrong one at "1 votes sur 3".
+// %n selects the plural form, so a noun next to another number may be wrong: "1 votes sur 3".
 void checkAgreement(const QString &text, QList<QString> &complaints)
 {
     static const QRegularExpression other(u"%[1-9]\\s\\w+s\\ssur\\s%L?n"_s,

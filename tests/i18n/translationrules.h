@@ -6,9 +6,10 @@
 
 namespace I18n
 {
-// What is wrong with a translated message: a sentence each. An unfinished one is not judged here.
+// Returns one message per error in a translation. Unfinished translations are not checked.
 QList<QString> checkEntry(const Entry &entry, const QString &language);
 
-// French sets a no-break space before : ; ! ? % and inside « »; the sentences say where not.
+// French requires a no-break space before : ; ! ? % and inside « ». Returns one message per
+// violation.
 QList<QString> checkFrench(const QString &text);
 } // namespace I18n

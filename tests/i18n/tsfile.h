@@ -12,19 +12,19 @@ namespace I18n
 struct Entry {
     QString context;
     QString source;
-    QString comment; // tells two meanings of one source apart
+    QString comment; // distinguishes two meanings of one source text
     bool plural = false;
     bool finished = false;
     QList<QString> forms; // one, or as many as the language has plurals
 
-    // What makes it the same message in two files.
+    // Identifies the same message across files.
     QString key() const;
 };
 
 struct TsFile {
     QString language;
     QList<Entry> entries; // in the order of the file; obsolete ones are left out
-    QString error; // of the XML, with its line; empty when it could be read
+    QString error; // an XML error with its line; empty on success
 };
 
 TsFile readTs(QIODevice &device);

@@ -33,7 +33,7 @@ QList<QString> translatedSources()
     return sources;
 }
 
-// The messages that lupdate finds in the sources today, as a .ts file of its own.
+// The messages that lupdate finds in the current sources, as a separate .ts file.
 I18n::TsFile extracted(const QList<QString> &sources, const QString &language, QString &failure)
 {
     const QTemporaryDir folder;
@@ -43,7 +43,7 @@ I18n::TsFile extracted(const QList<QString> &sources, const QString &language, Q
         failure = list.errorString();
     list.write(sources.join(u'\n').toUtf8());
     list.close();
-    // With the include path lupdate knows the namespaces of the classes, as the context needs.
+    // The include path lets lupdate resolve the classes' namespaces, which the context needs.
     QList<QString> arguments{
         u"-silent"_s,           u"-I"_s,  root, u"-locations"_s,       u"none"_s,
         u'@' + list.fileName(), u"-ts"_s, ts,   u"-target-language"_s, language};
@@ -51,8 +51,7 @@ I18n::TsFile extracted(const QList<QString> &sources, const QString &language, Q
         arguments.prepend(u"-pluralonly"_s);
     QProcess lupdate;
     lupdate.start(QStringLiteral(BINOME_LUPDATE), arguments);
-    // It warns of a class that it does not know: the program would look elsewhere for its
-    // sentences.
+    // lupdate warns about an unknown class, whose messages would get the wrong context.
     if (!lupdate.waitForFinished() || lupdate.exitCode() != 0)
         failure = lupdate.errorString();
     failure += QString::fromLocal8Bit(lupdate.readAllStandardError());
@@ -99,7 +98,8 @@ void languages()
 }
 } // namespace
 
-// After a change of words: the target update_translations, then the new entries in fr.ts.
+// After changing a message, build the target update_translations and translate the new entries in
+// fr.ts.
 class TstComplete : public QObject
 {
     Q_OBJECT

@@ -26,8 +26,8 @@ public:
     {
     }
 
-    // A probe of one command is typed; one that reads files gets their lines as its script would
-    // print them.
+    // Runs a single-command probe directly. For a probe that reads files, returns their lines as
+    // its script would print them.
     QByteArray answer(const Probe &probe, int &status)
     {
         const QString id = probe.id.text();
@@ -63,7 +63,7 @@ private:
         const auto found = m_files.find(path);
         return found == m_files.end() ? QByteArray() : QByteArray::fromStdString(found->second);
     }
-    // What stands behind `start` and before `end` in the paths of files.
+    // The parts of the file paths between `start` and `end`.
     QList<QByteArray> between(const QByteArray &start, const QByteArray &end) const
     {
         QList<QByteArray> found;
@@ -129,7 +129,7 @@ void ask(QList<Patch> &patches, Lab::VirtualStage &stage, const Lab::Node &node)
     }
 }
 
-// As the console has it tried: by the node that would have to fence.
+// Tests the BMC as the console does: from the node that would have to fence.
 void tryBmc(QList<Patch> &patches, Lab::VirtualStage &stage, const std::string &asker,
             const std::string &node)
 {

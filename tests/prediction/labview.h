@@ -11,8 +11,8 @@ class VirtualStage;
 
 namespace Predicting
 {
-// The laboratory on virtual time as the console would see it now: its commands' and files' own
-// texts, read by the providers. Asking a BMC takes some of that time.
+// The snapshot that the console would have of the lab now, in virtual time: the lab's command
+// output and files, parsed by the providers. Querying a BMC advances the virtual time.
 Core::ClusterSnapshot seen(Lab::VirtualStage &stage);
 // The snapshot after `previous`, which keeps the last facts of an unreachable node. The BMCs answer
 // at once, so that polling does not change the course of a scenario.

@@ -14,8 +14,8 @@ using namespace Core;
 using namespace Qt::StringLiterals;
 using namespace std::string_literals;
 
-// The failure model is asked just before each failure of the laboratory's scenarios, and its answer
-// compared with what the laboratory then does by itself. Neither knows the other.
+// Queries the failure model just before each failure in the lab's scenarios, and compares its
+// prediction with what the lab then does. The two are implemented independently.
 class TstPrediction : public QObject
 {
     Q_OBJECT
@@ -33,10 +33,10 @@ namespace
 {
 constexpr Lab::Time failover{120'000}; // the longest one, rule 10
 constexpr Lab::Time aftermath{150'000};
-constexpr Lab::Time settled{300'000}; // what failed before has been noticed, fenced and restarted
+constexpr Lab::Time settled{300'000}; // earlier failures are detected and recovered by then
 
-// Not the cable between the nodes alone, nor the way of one of them to the disk: they are no
-// failures of the model.
+// Excludes the loss of only the link between the nodes, or of one node's path to the disk. The
+// model has no such failures.
 QList<Failure> cutOf(const QString &line)
 {
     const NodeName end(line.section(u':', 1));
@@ -76,7 +76,7 @@ Lab::Script scriptOf(const QByteArray &text)
     return script;
 }
 
-// How a guest is heard by those who use it.
+// The availability of a guest, as its users see it.
 class Ping
 {
 public:
@@ -117,10 +117,10 @@ void TstPrediction::comesAsPredicted_data()
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<int>("step");
     for (const Lab::ScenarioText &one : Lab::scenarioTexts()) {
-        if (one.name == "fence-ack-too-early"s) // a person's word that waits there, seen by nobody
+        if (one.name == "fence-ack-too-early"s) // the model cannot see the pending ack
             continue;
         const Lab::Script script = scriptOf(one.text);
-        // Where chance decides how it ends, it goes on deciding when the next thing fails.
+        // If a scenario's outcome is random, it is still random at the next failure.
         for (std::size_t i = 0; i < script.steps.size() && !script.endDiffers; ++i) {
             const Lab::Step &step = script.steps[i];
             if (step.kind == Lab::Step::Kind::Event && !failuresOf(step.words).isEmpty())

@@ -23,7 +23,7 @@ struct Trouble {
     const char *name;
     const char *cause;
     const char *repair;
-    const char *mayOverlap = ""; // the names of those that can happen meanwhile
+    const char *mayOverlap = ""; // the names of the faults that may overlap it
     bool isFault = true;
 };
 
@@ -106,7 +106,7 @@ private:
         wait(10s); // the configuration moves last
     }
 
-    // Guests of one DRBD resource on both nodes are a risk, which is rightly announced.
+    // Guests of one DRBD resource on both nodes are a risk, which would rightly raise an alert.
     void moveGuestsBack()
     {
         for (const auto &[guest, home] : {std::pair(100, 1), {101, 1}, {102, 2}}) {

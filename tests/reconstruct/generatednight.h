@@ -7,12 +7,12 @@
 
 namespace Testing
 {
-// Three to six faults, repairs and commands on the training cluster, in virtual time, with what
-// really happened. Nothing here is judged by the product's model.
+// Three to six faults, repairs and commands on the training cluster, in virtual time, with a record
+// of what really happened. That record does not depend on the product's model.
 struct GeneratedNight {
     struct Episode {
         QString name;
-        QString node; // the chosen one, even if the trouble concerns none
+        QString node; // the chosen node, even if the fault concerns none
         bool isFault = true; // false: an orderly command that harms nothing
         QDateTime from = {};
         QDateTime repaired = {};

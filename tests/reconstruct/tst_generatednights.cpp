@@ -151,7 +151,7 @@ QStringList complaintsAboutAlerts(const GeneratedNight &night, const QList<Alert
     return complaints;
 }
 
-// The troubles after which a title or a cause may contain these words.
+// The faults after which a title or a cause may contain these words.
 const QMap<QString, QStringList> troublesByClaim{
     {u"power"_s, {u"blackout"_s, u"quorum"_s}},
     {u"quorum server"_s, {u"quorum"_s, u"iscsi"_s, u"network"_s}},

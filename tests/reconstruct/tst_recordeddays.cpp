@@ -44,7 +44,7 @@ struct ReplayedDay {
         }
     }
 
-    QMap<int, QString> ways; // the nodes of each guest: ">n1>n2"
+    QMap<int, QString> ways; // each guest's sequence of nodes: ">n1>n2"
     QSet<QString> problems;
     QList<IncidentRecord> incidents;
     Health last;

@@ -38,7 +38,7 @@ QMap<QString, QList<TrueOutage>> trueOutagesIn(const std::string &log)
     return outages;
 }
 
-// A scenario that nobody watches, and what the console makes of it afterwards.
+// An unobserved scenario, and the incidents that the console rebuilds from it afterwards.
 struct Night {
     explicit Night(const std::string &text)
     {
