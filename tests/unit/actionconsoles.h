@@ -16,7 +16,7 @@
 // Several workstations that act on the same two nodes.
 namespace ActionTests
 {
-// Two nodes that are folders; any number of consoles act on them.
+// Two nodes simulated by folders. Any number of consoles can act on them.
 struct Nodes {
     Nodes()
     {
@@ -42,7 +42,7 @@ struct Nodes {
         return file.open(QIODevice::ReadOnly) ? qint64(file.readAll().split(' ').first().toDouble())
                                               : 0;
     }
-    // What is given back may still be on its way when the outcome is told.
+    // The release of a lease may still be pending when the outcome is reported.
     bool gone(const NodeName &node)
     {
         return QTest::qWaitFor([&] { return !QFile::exists(lease(node)); }, patience);
@@ -80,7 +80,7 @@ struct Console {
         setup.cluster = u"a/b c"_s;
         setup.user = user;
         setup.host = u"desk"_s;
-        setup.lockFolder = nodes.folder.filePath(user); // each its own workstation
+        setup.lockFolder = nodes.folder.filePath(user); // one workstation per user
         setup.leases = true;
         setup.journal = journal;
         setup.clock = std::move(clock);

@@ -7,7 +7,7 @@
 
 #include <QTest>
 
-// Steps of an action on machines that are not there, and what one run tells.
+// Helpers that run action steps on simulated machines and record the results.
 namespace ActionTests
 {
 using namespace Core;
@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 inline const NodeName node1(u"node1"_s);
 inline const NodeName node2(u"node2"_s);
-inline constexpr int patience = 20'000; // ms; for a test that would hang
+inline constexpr int patience = 20'000; // ms; limit for a hanging test
 
 inline Command shell(const QString &script, const QStringList &words = {})
 {
@@ -63,7 +63,7 @@ inline Step pointOfNoReturn(Step one)
     return one;
 }
 
-// A runner, its machines and what one run told.
+// A runner, its machines, and the signals of one run.
 struct Rig {
     Rig() : runner(reach)
     {
@@ -102,8 +102,8 @@ struct Rig {
 
     FakeReach reach{{node1, node2}};
     ActionPlan plan;
-    std::optional<ActionPlan> again; // what planning anew gives, if not the same
-    int againFor = 1000; // so many times
+    std::optional<ActionPlan> again; // the result of replanning, if it differs
+    int againFor = 1000; // number of replans that return it
     int planned = 0;
     QStringList lines;
     QList<int> outputAt, begun, ended;

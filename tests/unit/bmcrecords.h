@@ -4,10 +4,10 @@
 
 #include <QByteArray>
 
-// What a BMC stores, by the letter of the standard.
+// BMC records, laid out exactly as in the standard.
 namespace BmcRecords
 {
-// A full record of a sensor in volts: 12 V as 0.06 V a step, so m = 6, k2 = -2.
+// A full record of a voltage sensor: 12 V in steps of 0.06 V, so m = 6, k2 = -2.
 inline QByteArray fullRecord(quint8 number = 3, const QByteArray &name = "12V")
 {
     QByteArray record(47, '\0');

@@ -10,7 +10,7 @@
 
 #include <QTest>
 
-// A collector and the one machine that it asks.
+// A collector and the single machine that it polls.
 namespace CollectTests
 {
 using namespace Core;
@@ -26,8 +26,8 @@ inline std::shared_ptr<FakeProvider> provider(const QString &id, ProbeChannel ch
     return std::make_shared<FakeProvider>(id, channel, script);
 }
 
-// One machine whose outputs are files. Time passes only by advance(): each step is one look of the
-// collector, and what the shells answered meanwhile is taken in.
+// One machine whose probe outputs are files. Time passes only through advance(): each step is one
+// collector tick, and processes the replies that the shells sent meanwhile.
 struct Rig {
     explicit Rig(const Providers &providers = {provider(u"fast"_s, ProbeChannel::Fast)})
         : store(clock), collector(
@@ -54,7 +54,7 @@ struct Rig {
     int uptime() const { return int(machine().uptime.value.value_or(Uptime{-1s}).up.count()); }
     ContactState contact() const { return machine().contact.state; }
 
-    // Lets 100 ms pass at a time until it is so, or not within the given time of the cluster.
+    // Advances in steps of 100 ms until the condition holds or the simulated `time` has passed.
     bool within(std::chrono::milliseconds time, const std::function<bool()> &condition)
     {
         for (auto passed = 0ms; passed <= time; passed += 100ms) {
@@ -80,7 +80,7 @@ struct Rig {
     SnapshotStore store;
     Collector collector;
     FakeTransport *transport;
-    int patience = 30'000; // ms of real time for the shells; little where one is to hang
+    int patience = 30'000; // real ms to wait for the shells; lower it if one should hang
     int publications = 0;
     QList<ProbeResult> observed;
 };

@@ -7,8 +7,8 @@
 
 #include <functional>
 
-// The sample cluster with what plans of DRBD look at: files, storage and volumes. Each node runs
-// the guests of its home resource: 100 and 101 of r1 on node1, 102 of r2 on node2.
+// The sample cluster with the facts that DRBD plans need: files, storage and volumes. Each node
+// runs the guests of its home resource: 100 and 101 of r1 on node1, 102 of r2 on node2.
 namespace Sample
 {
 using Change = std::function<void(ClusterSnapshot &)>;
@@ -79,7 +79,7 @@ inline ClusterSnapshot whole()
     return s;
 }
 
-// It runs on both nodes, as both tell.
+// Both nodes report that rgmanager runs on both.
 inline void addRgmanager(ClusterSnapshot &s)
 {
     for (const int by : {1, 2}) {
@@ -107,7 +107,7 @@ inline void setDisks(ClusterSnapshot &s, int minor, DiskState first, DiskState s
     drbd(s, 1, minor).disk = peerIn(s, 2, minor).disk = first;
     drbd(s, 2, minor).disk = peerIn(s, 1, minor).disk = second;
 }
-// Neither side knows anything of the other any more.
+// Disconnects the resource, so that neither side knows its peer's state.
 inline void part(ClusterSnapshot &s, int minor, DrbdConnection first, DrbdConnection second)
 {
     const std::pair<int, DrbdConnection> sides[]{{1, first}, {2, second}};

@@ -15,14 +15,14 @@ namespace Testing
 {
 using namespace Qt::StringLiterals;
 
-// For as long as a test may take, and no longer.
+// A script that waits for `file`, at most for the duration of a test.
 inline QByteArray awaiting(const char *file)
 {
     return "i=0; while [ ! -e \"$BINOME_ROOT/" + QByteArray(file)
         + "\" ] && [ $i -lt 200 ]; do sleep 0.1; i=$((i + 1)); done\n";
 }
 
-// A node of a folder: programs in front of PATH, files below BINOME_ROOT.
+// A node simulated by a folder, with programs first in PATH and files under BINOME_ROOT.
 class FolderNode : public FakeShell
 {
 public:
@@ -51,7 +51,7 @@ public:
     {
         return follow(on, command, [](const QByteArray &) {});
     }
-    // As over SSH: what it prints as it comes; where the link is lost it is left to itself.
+    // As over SSH, output is streamed, and the command keeps running if the link is lost.
     Core::Expected<Core::CommandOutput> follow(const Core::NodeName &, const Core::Command &command,
                                                const Heard &heard) override
     {

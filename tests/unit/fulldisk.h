@@ -8,7 +8,7 @@
 #include <sys/resource.h>
 #endif
 
-// While it lives no file can grow beyond a few bytes, as on a full disk (POSIX systems only).
+// While this object exists, no file can grow beyond a few bytes, as on a full disk (POSIX only).
 class FullDisk
 {
 public:

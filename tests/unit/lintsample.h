@@ -6,12 +6,12 @@
 
 #include <algorithm>
 
-// Texts of cluster.conf to be judged, and what was found in them.
+// Sample cluster.conf texts, and helpers that read their lint results.
 namespace LintTests
 {
 using namespace Core;
 
-// Nothing to say about it, not even a note.
+// Produces no finding, not even a note.
 inline const QByteArray good = R"(<?xml version="1.0"?>
 <cluster name="pair" config_version="14">
   <cman expected_votes="3" keyfile="/var/lib/pve-cluster/corosync.authkey" quorum_dev_poll="30000"/>
@@ -46,7 +46,7 @@ inline const QByteArray good = R"(<?xml version="1.0"?>
 </cluster>
 )";
 
-// The configuration that a well-known how-to ends with, in its own words and other names.
+// The final configuration of a well-known how-to, with the names changed.
 inline const QByteArray howTo = R"(<?xml version="1.0"?>
 <cluster config_version="5" name="pve-pair">
  <cman expected_votes="3" keyfile="/var/lib/pve-cluster/corosync.authkey"/>

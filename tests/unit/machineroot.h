@@ -10,8 +10,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-// For the tests of the providers: asks them as the collector does, and runs their scripts in a
-// folder.
+// Helpers for provider tests. They query providers as the collector does, and run their scripts in
+// a folder.
 namespace Testing
 {
 inline const Core::NodeName machine(QStringLiteral("hautbois"));
@@ -72,7 +72,7 @@ template <typename T> std::optional<T> valueOf(const Core::Patch &patch)
     return fact ? fact->value : std::nullopt;
 }
 
-// A probe's script run in a folder that stands for a machine's root, by one shell.
+// The result of running a probe script in one shell, with a folder as the machine's root.
 struct Run {
     int exitCode = -1;
     QByteArray output;
@@ -98,7 +98,7 @@ public:
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(text);
     }
-    // A command of that machine, found before the real ones.
+    // Installs a stub command that takes precedence over the real one.
     void command(const QString &name, const QByteArray &script) const
     {
         write(QStringLiteral("/bin/") + name, "#!/bin/sh\n" + script);

@@ -6,7 +6,7 @@
 
 #include <QMap>
 
-// A keychain for tests: in memory, and missing when it is told to be.
+// An in-memory keychain for tests, which can simulate being unavailable.
 class MemorySecrets final : public Core::SecretStore
 {
 public:

@@ -4,7 +4,7 @@
 
 #include "tests/unit/drbdsample.h"
 
-// The sample cluster as a migration may find it.
+// Variants of the sample cluster for migration tests.
 namespace Sample
 {
 inline Verb migrating(int vmid, int target = 0)
@@ -35,7 +35,7 @@ inline ClusterSnapshot mixed()
     return applied(s, QList<Patch>());
 }
 
-// As mixed(), where the files and both kernels have told all that a migration depends on.
+// As mixed(), with all facts from the files and both kernels that a migration depends on.
 inline ClusterSnapshot told()
 {
     ClusterSnapshot s = mixed();

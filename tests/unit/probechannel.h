@@ -8,7 +8,7 @@
 
 #include <QTest>
 
-// Questions to a machine that is a shell of this computer.
+// Helpers that run probes in a local shell.
 namespace ProbeTests
 {
 using namespace Core;
@@ -29,7 +29,7 @@ inline Probe uniqueProbe(const char *id)
 
 enum class Disk { Normal, Full };
 
-// A channel of probes in one of the shells, and everything it said.
+// A probe channel in one of the shells, and everything that it reported.
 struct Channel {
     explicit Channel(const QList<Probe> &probes, ShellKind shell = ShellKind::Perl,
                      ProbeChannel kind = ProbeChannel::Slow, const QByteArray &banner = {},

@@ -5,7 +5,7 @@
 #include "core/model/facts/powerprobe.h"
 #include "tests/unit/sample.h"
 
-// The healthy cluster with all that the third verdict asks for.
+// The healthy cluster with all facts that the failover verdict requires.
 namespace Sample
 {
 using namespace std::chrono_literals;
@@ -25,7 +25,7 @@ inline GuestStorage storageOf(const QList<int> &guests)
     return files;
 }
 
-// Everything that the third verdict asks for is told, and good.
+// All facts that the failover verdict requires are known and good.
 inline ClusterSnapshot proven()
 {
     ClusterSnapshot s = healthy();

@@ -8,8 +8,8 @@
 #include "core/stack/stacks.h"
 #include "tests/unit/machineroot.h"
 
-// Two nodes of Proxmox VE 9 and their quorum server, told in the words of the real ones (captured
-// on pmxcfs 9.1.6, pve-ha-manager 5.2 and corosync 3.1.7), with what a test wants to be wrong.
+// Two Proxmox VE 9 nodes and their quorum server, with optional faults. The output follows real
+// nodes (captured on pmxcfs 9.1.6, pve-ha-manager 5.2 and corosync 3.1.7).
 namespace Testing
 {
 inline const Core::NodeName pve1(QStringLiteral("pve1"));
@@ -17,7 +17,7 @@ inline const Core::NodeName pve2(QStringLiteral("pve2"));
 inline const Core::NodeName witness(QStringLiteral("quorum"));
 
 struct PvePair {
-    Core::NodeName dead; // answers nobody
+    Core::NodeName dead; // the unreachable node
     QByteArray thirdVote = "A,V,NMW";
     bool registered[2] = {true, true}; // corosync-qdevice runs there
     bool haIsOld = false;
@@ -30,7 +30,7 @@ struct PvePair {
                          "nodes/pve2/qemu-server/101.conf:scsi0: shared:vm-101-disk-0,size=8G\n";
 
     QByteArray copies; // of the storage replication on pve2
-    QByteArray haRules; // the files of /etc/pve/ha that hold guests to nodes
+    QByteArray haRules; // the files in /etc/pve/ha that pin guests to nodes
     QByteArray services; // the members of "service_status", in place of `serviceStates`
     QByteArray maintenanceOf; // the node for which it was requested
     QByteArray lrm[2] = {lrmStatus("active"), lrmStatus("active")}; // empty: there is no file

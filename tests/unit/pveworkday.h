@@ -4,7 +4,7 @@
 
 #include "tests/unit/pvepair.h"
 
-// A Proxmox VE pair with a past: HA gave up on VM 101, a migration of VM 100 failed, and last
+// A Proxmox VE pair with a history: HA gave up on VM 101, a migration of VM 100 failed, and last
 // night's backup job failed for container 200. 900 is a template.
 namespace Testing
 {

@@ -5,7 +5,7 @@
 #include "core/model/facts/patch.h"
 #include "core/stack/stacks.h"
 
-// A healthy two-node cluster with a quorum server, as values; tests change one thing and look.
+// A healthy two-node cluster with a quorum server, as values. Tests change one fact at a time.
 namespace Sample
 {
 using namespace Core;
@@ -100,7 +100,7 @@ inline ClusterSnapshot healthy()
     return applied(s, QList<Patch>());
 }
 
-// The machine stops answering; what it said last stays.
+// Makes the machine unreachable. Its last facts are kept.
 inline void silence(ClusterSnapshot &s, int id)
 {
     s.machines[node(id)].contact

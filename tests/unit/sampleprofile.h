@@ -7,7 +7,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 
-// A profile that uses every key, and ways to make one of them wrong.
+// A profile that uses every key, and helpers that make one key invalid.
 namespace Sample
 {
 using namespace Core;
@@ -44,7 +44,7 @@ inline QJsonObject asObject(const ClusterProfile &profile)
     return QJsonDocument::fromJson(toJson(profile)).object();
 }
 
-// The text of a valid profile with one key of its second machine, or of itself, made wrong.
+// The text of a valid profile with one invalid key, in its second machine or at the top level.
 inline QByteArray withMachineKey(const QString &key, const QJsonValue &value)
 {
     QJsonObject object = asObject(full());

@@ -7,7 +7,7 @@
 #include "tests/fakecluster/fakeshell.h"
 #include "tests/unit/drbdsample.h"
 
-// Two copies that went apart, for the tests of what puts them together again.
+// Two diverged replicas, for the tests of split-brain repair.
 namespace Sample
 {
 inline constexpr auto alone = DrbdConnection::StandAlone;

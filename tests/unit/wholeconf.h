@@ -4,7 +4,7 @@
 
 #include "core/clusterconf/reader.h"
 
-// A cluster.conf with most of what one may have, and small ones.
+// A cluster.conf that uses most features, and some small ones.
 namespace WholeConf
 {
 inline const QByteArray whole = R"(<?xml version="1.0"?>

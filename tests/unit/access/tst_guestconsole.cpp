@@ -22,7 +22,7 @@ constexpr int deadline = 20'000;
 const QByteArray greeting("RFB 003.008\n");
 const QByteArray passwordOnly("\1\2", 2);
 
-// The remote side, as the test wants it.
+// The remote side, controlled by the test.
 class Node : public Stream
 {
 public:
@@ -92,7 +92,7 @@ bool canRun(const QString &shell)
 }
 } // namespace
 
-// A guest's console between a viewer of this computer and qm on the node.
+// A guest console, relayed between a local viewer and qm on the node.
 class TstGuestConsole : public QObject
 {
     Q_OBJECT
@@ -157,7 +157,7 @@ void TstGuestConsole::theRestOfTheInputReachesQm_data()
         QTest::newRow(qPrintable(shell)) << shell;
 }
 
-// All of it comes in one piece: whatever a shell would read ahead were lost for qm.
+// The input arrives in one piece, so qm would lose any bytes that the shell read ahead.
 void TstGuestConsole::theRestOfTheInputReachesQm()
 {
     QFETCH(QString, shell);
@@ -224,7 +224,7 @@ void TstGuestConsole::noViewerInTimeEndsIt()
     Console c(1ms);
     QVERIFY(c.over());
     QCOMPARE(c.ends.first()->kind, ErrorKind::Timeout);
-    QVERIFY(!c.node); // nothing was started there
+    QVERIFY(!c.node); // nothing was started on the node
     c.viewer.connectToHost(u"127.0.0.1"_s, c.console->port());
     QVERIFY(c.viewerGone());
 }
@@ -271,7 +271,7 @@ void TstGuestConsole::aLostLinkIsSaid()
     emit c.node->data(greeting + passwordOnly + "picture");
     emit c.node->closed(failure(ErrorKind::Unreachable, message("lost")));
     QCOMPARE(c.ends.first()->kind, ErrorKind::Unreachable);
-    QVERIFY(c.viewerHas(21)); // what came before is not lost
+    QVERIFY(c.viewerHas(21)); // earlier data is not lost
     QVERIFY(c.viewerGone());
 }
 
@@ -283,7 +283,7 @@ void TstGuestConsole::aSlowViewerMakesTheNodeWait()
     emit c.node->data(greeting + passwordOnly);
     const QByteArray block(1024 * 1024, 'x');
     qint64 sent = greeting.size() + passwordOnly.size();
-    for (int i = 0; i < 64 && !c.node->held; ++i) { // the system's own buffers come first
+    for (int i = 0; i < 64 && !c.node->held; ++i) { // the OS buffers fill up first
         emit c.node->data(block);
         sent += block.size();
         QCoreApplication::processEvents();
@@ -342,7 +342,7 @@ void TstGuestConsole::aServerThatWantsACertificateIsSaid()
 {
     Console c;
     QVERIFY(c.connected());
-    emit c.node->data(greeting + QByteArray("\1\x13", 2)); // VeNCrypt alone
+    emit c.node->data(greeting + QByteArray("\1\x13", 2)); // VeNCrypt only
     QVERIFY(c.over());
     QVERIFY(logText(c.ends.first()->what).contains(u"Proxmox VE 3.3"_s));
     QVERIFY(QTest::qWaitFor([&] { return c.node.isNull(); }, deadline));

@@ -50,19 +50,19 @@ ClusterSnapshot twoNodes()
 bool canRun(const QString &shell)
 {
 #ifdef Q_OS_WIN
-    return false; // what is called bash there may be another system
+    return false; // bash there may belong to another system
 #endif
     return !QStandardPaths::findExecutable(shell.section(u' ', 0, 0)).isEmpty();
 }
 
 struct Ran {
     int exit = -1;
-    QStringList words; // that ipmitool was given
+    QStringList words; // the arguments passed to ipmitool
     QString shown;
 };
 
-// The line in that shell, as sshd hands it to the login shell there, with an ipmitool that writes
-// down its words and ends so.
+// Runs the line in `shell`, as sshd passes it to a login shell. A stub ipmitool records its
+// arguments and exits with `exit`.
 Ran ran(const QString &line, const QString &shell, int exit)
 {
     const QTemporaryDir folder;
@@ -90,12 +90,12 @@ Ran ran(const QString &line, const QString &shell, int exit)
     if (written.open(QIODevice::ReadOnly))
         result.words = QString::fromUtf8(written.readAll()).split(QChar(u'\0'));
     if (!result.words.isEmpty())
-        result.words.removeLast(); // behind the last NUL
+        result.words.removeLast(); // after the last NUL
     return result;
 }
 } // namespace
 
-// Serial over LAN: which BMC, from where, and by which words.
+// Serial over LAN: the choice of BMC and node, and the command line.
 class TstSerialConsole : public QObject
 {
     Q_OBJECT

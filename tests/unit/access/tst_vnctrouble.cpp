@@ -14,7 +14,7 @@ const QByteArray greeting("RFB 003.008\n");
 const QByteArray passwordOnly("\1\2", 2);
 } // namespace
 
-// What a VNC server says first, and why qm gave none.
+// The greeting of a VNC server, and the diagnosis when qm sends none.
 class TstVncTrouble : public QObject
 {
     Q_OBJECT
@@ -29,7 +29,7 @@ void TstVncTrouble::greetingsAreJudged_data()
 {
     using enum RfbGreeting::Security;
     QTest::addColumn<QByteArray>("bytes");
-    QTest::addColumn<int>("judged"); // -1: not yet
+    QTest::addColumn<int>("judged"); // -1: undecided
     QTest::newRow("nothing") << QByteArray() << -1;
     QTest::newRow("half a version") << greeting.left(5) << -1;
     QTest::newRow("no types yet") << greeting << -1;
@@ -52,7 +52,7 @@ void TstVncTrouble::greetingsAreJudged()
     RfbGreeting whole;
     const auto atOnce = whole.take(bytes);
     QCOMPARE(atOnce ? int(*atOnce) : -1, judged);
-    RfbGreeting byByte; // the same in any pieces, and said once
+    RfbGreeting byByte; // same result in any chunking, reported once
     QList<int> said;
     for (const char byte : bytes) {
         if (const auto security = byByte.take(QByteArray(1, byte)))

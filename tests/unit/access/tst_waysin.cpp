@@ -26,7 +26,7 @@ SshEndpoint endpoint()
     return to;
 }
 
-// What OpenSSH itself makes of the arguments; empty: it is not here, or refused them.
+// The settings that OpenSSH derives from the arguments. Empty if it is missing or rejects them.
 QHash<QString, QString> understood(const QStringList &arguments)
 {
     QProcess ssh;
@@ -57,7 +57,7 @@ ClusterSnapshot configured(const QString &agent, const QString &address)
 }
 } // namespace
 
-// The ways into a machine that other programs take.
+// Access to a machine through external programs.
 class TstWaysIn : public QObject
 {
     Q_OBJECT
@@ -103,7 +103,7 @@ void TstWaysIn::opensshUnderstandsIt()
     QVERIFY(values.value(u"kexalgorithms"_s).contains(u"diffie-hellman-group1-sha1"_s));
 }
 
-// The command that reaches the jump host passes the person's shell: it must come out as it went in.
+// The command for the jump host passes through the user's shell and must arrive unchanged.
 void TstWaysIn::aJumpHostTakesItsOwnKeyAlong()
 {
     SshEndpoint to = endpoint();
@@ -118,7 +118,7 @@ void TstWaysIn::aJumpHostTakesItsOwnKeyAlong()
     QVERIFY(words);
     const QString proxy = words->at(words->size() - 2);
     QVERIFY(proxy.startsWith(u"ProxyCommand="_s));
-    QProcess shell; // as ssh runs it, its name replaced by one that prints each word
+    QProcess shell; // run as ssh would, with a stub that prints each argument
     const QString line = proxy.mid(13).replace(0, 3, u"printf '%s\\n'"_s);
     shell.start(u"sh"_s, {u"-c"_s, line});
     QVERIFY(shell.waitForFinished());

@@ -54,12 +54,12 @@ void TstActionLock::leaseIsThereWhileItRunsAndGoneAfter()
     QVERIFY(console.notes.isEmpty());
 }
 
-// A program that ended at the outcome would leave it there.
+// A program that exited right at the outcome would leave the lease behind.
 void TstActionLock::slowNodesLeaseCanBeWaitedForAfterTheOutcome()
 {
     Nodes nodes;
     Console console(nodes, u"ann"_s);
-    QVERIFY(console.runner.released().isFinished()); // nothing was taken
+    QVERIFY(console.runner.released().isFinished()); // no lease was taken
     const ActionRunPtr run = console.start();
     connect(run.get(), &ActionRun::stepEnded, this,
             [&] { nodes.reach.transport(node1)->setStalled(true); });
@@ -72,7 +72,7 @@ void TstActionLock::slowNodesLeaseCanBeWaitedForAfterTheOutcome()
     QVERIFY(!QFile::exists(nodes.lease(node2)));
 }
 
-// On its way back still when the next action begins, on a slow connection.
+// On a slow connection, the release may still be pending when the next action begins.
 void TstActionLock::leaseOfItsOwnLastActionIsTakenOver()
 {
     Nodes nodes;
@@ -124,7 +124,7 @@ void TstActionLock::otherWorkstationsLeaseOnOneNodeIsEnough()
     QCOMPARE(outcome.kind, OutcomeKind::Refused);
     QVERIFY(logText(outcome.error->what).contains(u"bob@office"_s));
     QVERIFY(!console.executed);
-    QVERIFY(nodes.gone(node1)); // what was taken is given back
+    QVERIFY(nodes.gone(node1)); // the acquired lease is released
     QCOMPARE(nodes.leaseText(node2).count("bob@office"), 1);
 }
 
@@ -195,7 +195,7 @@ void TstActionLock::refreshMovesTheEnd()
     QVERIFY(QTest::qWaitFor([&] { return QFile::exists(nodes.lease(node1)); }, patience));
     QVERIFY(QTest::qWaitFor([&] { return acquired.load(); }, patience));
     worker.join();
-    // As if most of it had passed.
+    // Simulate a lease that has almost expired.
     QList<QByteArray> lines = nodes.leaseText(node1).split('\n');
     lines[1] = QByteArray::number(Nodes::uptime() + 1);
     nodes.setLease(node1, lines.join('\n'));
@@ -248,7 +248,7 @@ void TstActionLock::deadProgramsLockIsTakenOver()
     Console console(nodes, u"ann"_s);
     const QString path = lockFileOf(nodes.folder.filePath(u"ann"_s), u"a/b c"_s);
     QVERIFY(QDir().mkpath(QFileInfo(path).path()));
-    QFile file(path); // process number, program, host, as QLockFile writes them
+    QFile file(path); // PID, program, host, as QLockFile writes them
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write("4194999\nbinome\n" + QSysInfo::machineHostName().toLocal8Bit() + '\n');
     file.close();

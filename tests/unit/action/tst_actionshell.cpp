@@ -12,7 +12,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// How the commands of a step reach their machine, and what they print comes back.
+// How a step's commands reach their machine, and how their output is returned.
 class TstActionShell : public QObject
 {
     Q_OBJECT

@@ -12,7 +12,7 @@ using namespace Testing;
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
-// What the journal holds of an action, however it ended.
+// The audit log entries of an action, for each kind of outcome.
 class TstActionStory : public QObject
 {
     Q_OBJECT
@@ -42,7 +42,7 @@ void TstActionStory::storyIsInTheJournal()
         return Expected<void>();
     };
     QCOMPARE(console.done().kind, OutcomeKind::Done);
-    QCOMPARE(before.size(), 1); // on the disk before the step began
+    QCOMPARE(before.size(), 1); // written before the step began
     QVERIFY(!before.first().outcome);
     QCOMPARE(before.first().lines.last().event, JournalEvent::StepBegan);
     const auto entries = waited(journal.entries());
@@ -104,7 +104,7 @@ void TstActionStory::cancelledActionIsConcluded()
     run->cancel();
     QVERIFY(QTest::qWaitFor([&] { return run->outcome().has_value(); }, patience));
     QCOMPARE(waited(journal.entries())->first().outcome->kind, OutcomeKind::Cancelled);
-    QVERIFY(nodes.gone(node1)); // given back although it was stopped
+    QVERIFY(nodes.gone(node1)); // released even though the action was stopped
 }
 
 void TstActionStory::programThatEndsLeavesItOpenAndTheNextStartFindsIt()

@@ -90,7 +90,7 @@ public:
             script(on, command, output);
         else if (command.program == u"ccs_config_validate") {
             output = validation;
-            if (command.arguments.contains(u"-v"_s)) // what it does comes first then
+            if (command.arguments.contains(u"-v"_s)) // -v prints its progress first
                 output.out.prepend("Creating temporary file: /tmp/tmp.Xb1\n");
         } else if (command.program == u"pvesh" && obeys)
             activate();
@@ -111,9 +111,9 @@ public:
     QMap<NodeName, QByteArray> local;
     QMap<NodeName, int> running;
     CommandOutput validation{0, {}, {}, {}};
-    QString lost; // the program whose call is lost on its way
-    int lostCall = 0; // this one too, from 1
-    bool lostBehind = false; // its answer only: it was done
+    QString lost; // the program whose call is lost in transit
+    int lostCall = 0; // also lose this call, counted from 1
+    bool lostBehind = false; // lose only the reply; the command runs
     bool obeys = true; // false: pvesh says OK and nothing changes
     QStringList sent;
     int slept = 0;
@@ -153,7 +153,7 @@ FileShell shellOf(int version)
     return shell;
 }
 
-// Where it ended, from 0, and why; as many as there are steps when all were verified.
+// Returns the index of the failed step and its error, or the step count if all were verified.
 std::pair<int, std::optional<Error>> runSteps(const ActionPlan &plan, Shell &shell)
 {
     for (int i = 0; i < int(plan.steps.size()); ++i) {
@@ -165,7 +165,7 @@ std::pair<int, std::optional<Error>> runSteps(const ActionPlan &plan, Shell &she
     }
     return {int(plan.steps.size()), std::nullopt};
 }
-// As the runner does: what left and was not answered is looked for, never repeated.
+// Like the runner: a command sent without a reply is verified, never repeated.
 std::pair<int, std::optional<Error>> runLooking(const ActionPlan &plan, Shell &shell)
 {
     for (int i = 0; i < int(plan.steps.size()); ++i) {
@@ -320,7 +320,7 @@ void TstActivatePlan::changeOfTheCommittedFileStopsBeforeWriting()
 void TstActivatePlan::ownPendingFileIsNoObstacle()
 {
     FileShell shell = shellOf(5);
-    shell.pending = conf(6); // of a try that was cancelled
+    shell.pending = conf(6); // left by a cancelled attempt
     const auto [step, error] = runSteps(planActivation(wish(5, conf(6)), cluster(5)), shell);
     QCOMPARE(step, 6);
 }
@@ -372,13 +372,13 @@ void TstActivatePlan::lostAnswerOfTheActivationIsLookedUp()
     const auto [step, error] = runSteps(plan, shell);
     QCOMPARE(step, 3);
     QCOMPARE(error->kind, ErrorKind::Unreachable);
-    QVERIFY(!plan.steps[3].verify(shell)); // the runner asks this, and it was not done
+    QVERIFY(!plan.steps[3].verify(shell)); // the runner's check: not applied
     shell.committed = conf(6);
-    QVERIFY(plan.steps[3].verify(shell)); // and here it was
+    QVERIFY(plan.steps[3].verify(shell)); // applied this time
 }
 
-// Each call of the activation is lost once, on its way or on its way back. It never ends well
-// unless the new file is there and runs everywhere, and a try after it comes to its end.
+// Loses each call of the activation once, as request or as reply. The action succeeds only if the
+// new file is installed and running everywhere, and a retry always completes.
 void TstActivatePlan::linkLostAtEachStepIsFoundOutAgain()
 {
     const ActionPlan plan = planActivation(wish(5, conf(6)), cluster(5));
@@ -393,7 +393,7 @@ void TstActivatePlan::linkLostAtEachStepIsFoundOutAgain()
             const QByteArray place = counted.sent[call - 1].toUtf8();
             QVERIFY2(error || isWhole(shell), place.constData());
             QVERIFY2(shell.committed == conf(5) || isWhole(shell),
-                     place.constData()); // never half of it
+                     place.constData()); // never a partial file
             if (!error)
                 continue;
             QVERIFY2(!rendered(error->what).isEmpty(), place.constData());

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Runs until `file` is there, which calling it back makes.
+// Runs until `file` exists. Recalling the step creates it.
 Step recalledStep(const QString &file)
 {
     Step made = pointOfNoReturn(step(u"x"_s, [file](Shell &sh) -> Expected<void> {
@@ -36,7 +36,7 @@ Step recalledStep(const QString &file)
 }
 } // namespace
 
-// What a person stops or calls back, and how far that still goes.
+// Cancelling or recalling an action, and up to which point that is possible.
 class TstCancelledAction : public QObject
 {
     Q_OBJECT
@@ -161,8 +161,8 @@ void TstCancelledAction::aStepIsCalledBackBeyondThePointOfNoReturn()
     QCOMPARE(run->outcome()->kind, OutcomeKind::Cancelled);
     QCOMPARE(run->outcome()->step, 0);
     QCOMPARE(logText(run->outcome()->error->what), u"called back"_s);
-    QCOMPARE(notes, QList<QString>{u"action.recall"_s}); // the journal has it, once
-    QCOMPARE(rig.begun, QList<int>{0}); // and nothing after it is begun
+    QCOMPARE(notes, QList<QString>{u"action.recall"_s}); // logged once
+    QCOMPARE(rig.begun, QList<int>{0}); // no later step starts
 }
 
 void TstCancelledAction::aRecallIsOfTheStepThatRunsAlone()
@@ -173,7 +173,7 @@ void TstCancelledAction::aRecallIsOfTheStepThatRunsAlone()
     Step second = recalledStep(file);
     rig.plan.steps = {commanded(u"true"_s), second};
     const ActionRunPtr run = rig.start();
-    run->recall(); // before anything began: of nothing
+    run->recall(); // no effect before the first step
     QVERIFY(QTest::qWaitFor([&] { return run->step() == 1; }, patience));
     QVERIFY(run->recallable());
     QFile go(file);
@@ -182,8 +182,8 @@ void TstCancelledAction::aRecallIsOfTheStepThatRunsAlone()
     QCOMPARE(run->outcome()->kind, OutcomeKind::Done);
 }
 
-// The session of a silent machine is closed and dialled anew: that ends the command here, and says
-// nothing of what was called back there.
+// The session of an unresponsive machine is closed and reopened. That ends the command locally, but
+// does not prove that it was cancelled on the node.
 void TstCancelledAction::aLinkClosedUnderARecallIsNoRecall()
 {
     Rig rig;
@@ -202,7 +202,7 @@ void TstCancelledAction::aLinkClosedUnderARecallIsNoRecall()
     QCOMPARE(run->outcome()->kind, OutcomeKind::NotConfirmed);
 }
 
-// The guest that moves is not called back; the next one stays.
+// The running migration completes, and the next guest is not moved.
 void TstCancelledAction::emptyingStopsBetweenTwoGuests()
 {
     Rig rig;

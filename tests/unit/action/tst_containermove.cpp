@@ -64,7 +64,7 @@ const QString question
     = u"pvesh get /nodes/pve1/lxc/105/migrate --target pve2 --output-format json"_s;
 } // namespace
 
-// LXC moves no container while it runs.
+// LXC cannot migrate a running container.
 class TstContainerMove : public QObject
 {
     Q_OBJECT

@@ -38,7 +38,7 @@ QStringList previews(const ActionPlan &plan)
 }
 } // namespace
 
-// The power of a node and its restart, where corosync 3 counts and no fence device is named.
+// Power actions and reboots on a corosync 3 cluster without a configured fence device.
 class TstCorosyncNode : public QObject
 {
     Q_OBJECT
@@ -110,7 +110,7 @@ void TstCorosyncNode::whatHangsIsNotSwitchedOn()
     EXPLAINED(!plan.blocked(), PvePair::told(plan));
 }
 
-// Proxmox VE freezes them: they come back with their node, and nowhere else.
+// Proxmox VE freezes the guests: they restart with their node and do not fail over.
 void TstCorosyncNode::aRestartNamesTheGuestsThatAreDownMeanwhile()
 {
     const ActionPlan plan = planned(VerbKind::RebootNode, pve2, PvePair().snapshot());

@@ -24,8 +24,7 @@ QByteArray golden(const QString &file)
     return opened.open(QIODevice::ReadOnly) ? opened.readAll() : QByteArray();
 }
 
-// What each end tells. All of them ran in one kernel, where the other one needed names and minors
-// of its own.
+// The status of each node. All ran in one kernel, so the peer needed its own names and minors.
 QByteArray statusOf(const NodeName &node, const QString &state)
 {
     if (node == n1)
@@ -79,7 +78,7 @@ Verb wish(VerbKind kind, const NodeName &node, const QString &resource = u"r1"_s
 }
 } // namespace
 
-// Actions on DRBD 9, planned on what a pair with a third peer told.
+// Actions on DRBD 9, planned from the output of a pair with a third peer.
 class TstDrbd9Plan : public QObject
 {
     Q_OBJECT
@@ -102,7 +101,7 @@ void TstDrbd9Plan::thePeerIsNamed_data()
 {
     QTest::addColumn<QString>("state");
     QTest::addColumn<Verb>("verb");
-    QTest::addColumn<QString>("command"); // the first
+    QTest::addColumn<QString>("command"); // the first command
     QTest::newRow("verify") << u"healthy"_s << wish(VerbKind::Verify, n1)
                             << u"drbdadm verify r1:n2"_s;
     QTest::newRow("verify one volume")
@@ -119,7 +118,7 @@ void TstDrbd9Plan::thePeerIsNamed_data()
     QTest::newRow("invalidate") << u"healthy"_s << wish(VerbKind::Invalidate, n2)
                                 << u"drbdadm invalidate r1:n1"_s;
     QTest::newRow("secondary") << u"healthy"_s << wish(VerbKind::Secondary, n1)
-                               << u"drbdadm secondary r1"_s; // of all peers
+                               << u"drbdadm secondary r1"_s; // applies to all peers
     QTest::newRow("detach") << u"healthy"_s << wish(VerbKind::Detach, n2) << u"drbdadm detach r1"_s;
 }
 
@@ -178,7 +177,7 @@ void TstDrbd9Plan::whatSpeaksAgainstIt()
              Sample::words(plan).constData());
 }
 
-// The second volume has nothing against it, and would connect with the first.
+// The second volume has no blocker, but connecting it would also connect the first.
 void TstDrbd9Plan::aSplitBrainOfOneVolumeIsNotConnected()
 {
     const ClusterSnapshot now = split();
@@ -187,7 +186,7 @@ void TstDrbd9Plan::aSplitBrainOfOneVolumeIsNotConnected()
              Sample::words(plan).constData());
 }
 
-// The way back to the configured rate adjusts the connection, too.
+// Restoring the configured rate also adjusts the connection.
 void TstDrbd9Plan::whatIsAdjustedForOneVolumeIsLookedAtWhole()
 {
     ClusterSnapshot now = pair(u"healthy"_s);
@@ -253,7 +252,7 @@ void TstDrbd9Plan::aSecondaryIsSavedWholeAndFindsItsWitnessAgain()
     QVERIFY(Sample::previews(plan).contains(u"drbdsetup status r1"_s));
 }
 
-// A peer that neither side sees may have one.
+// A peer that neither side can see may hold a replica.
 void TstDrbd9Plan::aThirdCopyForbidsTheRepair()
 {
     ClusterSnapshot now = split();

@@ -11,7 +11,7 @@ using namespace Sample;
 
 namespace
 {
-// One wish on one changed cluster, and the finding that must come of it.
+// A request, a change to the sample cluster, and the expected finding.
 struct Case {
     const char *name;
     Verb wish;
@@ -263,7 +263,7 @@ QList<Case> cases()
 }
 } // namespace
 
-// What stands against an action on DRBD, or has to be known before it.
+// The blockers and warnings of DRBD actions.
 class TstDrbdFindings : public QObject
 {
     Q_OBJECT

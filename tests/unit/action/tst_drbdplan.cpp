@@ -17,7 +17,7 @@ struct Run {
     Verb wish;
     Change change;
     const char *commands;
-    const char *of9 = nullptr; // where DRBD 9 takes another one
+    const char *of9 = nullptr; // set if DRBD 9 uses another command
 };
 
 void setRelease(ClusterSnapshot &s, const QString &release)
@@ -106,7 +106,7 @@ void TstDrbdPlan::aDisconnectedPairConnects()
 void TstDrbdPlan::commandsFollowTheRelease_data()
 {
     QTest::addColumn<QString>("release");
-    QTest::addColumn<double>("rate"); // bytes a second
+    QTest::addColumn<double>("rate"); // bytes per second
     QTest::addColumn<QString>("command");
     const double wish = 60.0 * 1024 * 1024;
     QTest::newRow("8.3") << "8.3.13" << wish << "drbdsetup /dev/drbd1 syncer -r 61440K";
@@ -159,7 +159,7 @@ void TstDrbdPlan::whatCanBeLostAsksForTheName()
     QCOMPARE(asked.expected, typed);
     QCOMPARE(asked.kind == ConfirmationKind::TypeName, !typed.isEmpty());
     QCOMPARE(asked.reason, !typed.isEmpty());
-    QVERIFY(plan.impact().harm == Harm::None); // what users feel is said first
+    QVERIFY(plan.impact().harm == Harm::None); // the impact on users comes first
 }
 
 void TstDrbdPlan::wishesRun_data()
@@ -234,7 +234,7 @@ void TstDrbdPlan::theRolesAreReadAgainBeforeBlocksAreOverwritten()
         drbd(s, id, 1).counters.outOfSync = Bytes{131'072};
     const ActionPlan plan = planDrbd(verb(VerbKind::Repair, 2), s);
     FakeShell shell(s);
-    // Somebody makes the victim Primary between the two commands.
+    // The victim is promoted externally between the two commands.
     shell.beforeLook = [](FakeShell &to) {
         if (to.looks == 2)
             to.side(node(2), QStringLiteral("r1")).role = Role::Primary;
@@ -274,7 +274,7 @@ void TstDrbdPlan::theVerificationTellsWhatItFound()
     QVERIFY(logText(shell.told.last().text).contains(QStringLiteral("128 KiB out of sync")));
 }
 
-// Its kernel log, which is read once a minute, is not waited for.
+// The step does not wait for the kernel log, which is read only once a minute.
 void TstDrbdPlan::drbd9CountsWhatItFound()
 {
     ClusterSnapshot s = whole();

@@ -35,7 +35,7 @@ QStringList blockersOf(const ActionPlan &plan)
     return ids;
 }
 
-// And with the facts that tell what its network is.
+// Adds the facts that describe the node's network.
 ClusterSnapshot wired()
 {
     ClusterSnapshot s = proven();
@@ -61,7 +61,7 @@ Verb networkVerb()
 const QString timer = u"sleep 300; ip link set vmbr0 up"_s;
 const QString cut = u"ip link set eth0 down"_s;
 
-// Its power is cut: the other node fences it and starts its guests.
+// The node loses power. Its peer fences it and starts its guests.
 void loseNode(FakeShell &shell, bool fenceReboots)
 {
     if (shell.powers[node(1)] != PowerState::Off || !answers(shell.picture.machines[node(1)]))
@@ -102,7 +102,7 @@ private slots:
         QCOMPARE(plan.confirmation, (Confirmation{ConfirmationKind::TypeName, u"node1"_s, true}));
         QCOMPARE(plan.touches, QList<NodeName>({node(1), node(2)}));
         QCOMPARE(plan.noReturn(), 1);
-        QVERIFY(!plan.steps[2].info.mayStopWatching); // before it is switched on again
+        QVERIFY(!plan.steps[2].info.mayStopWatching); // before the power-on
         QVERIFY(plan.steps[3].info.wayBack);
     }
 
@@ -186,7 +186,7 @@ private slots:
             [](FakeShell &shell) { drbd(shell.picture, 2, 1).disk = DiskState::Failed; });
         QCOMPARE(drilled.run.step, 1);
         QCOMPARE(drilled.run.error->kind, ErrorKind::Refused);
-        // Nor is a node switched on that somebody else switched off meanwhile.
+        // A node that someone else powered off in the meantime is not powered on either.
         drilled.shell.powers[node(1)] = PowerState::Off;
         const ActionPlan plan = planDrill(verb(), proven());
         QVERIFY(plan.steps[3].execute(drilled.shell));
@@ -207,7 +207,7 @@ private slots:
         QVERIFY(blockersOf(planDrill(networkVerb(), proven())).contains(u"drill.network"_s));
         ClusterSnapshot s = wired();
         QCOMPARE(blockersOf(planDrill(networkVerb(), s)), QStringList());
-        s.machines[node(1)].iscsiSessions.value->clear(); // the quorum disk is reached otherwise
+        s.machines[node(1)].iscsiSessions.value->clear(); // the quorum disk uses another path
         QCOMPARE(blockersOf(planDrill(networkVerb(), s)), QStringList(u"drill.network"_s));
     }
 

@@ -100,13 +100,13 @@ void TstFencePlan::withoutQuorumAfterwardsItIsBlocked()
 void TstFencePlan::voteOfTheQuorumDiskCounts()
 {
     QCOMPARE(votesWithout(node2, healthy()), std::optional(VotesLeft{2, 2}));
-    ClusterSnapshot snapshot = healthy(); // it left already: its vote is not taken twice
+    ClusterSnapshot snapshot = healthy(); // already left: its vote is not subtracted twice
     (*snapshot.machines[node1].members.value)[1].state = MemberState::Dead;
     snapshot.machines[node1].quorum.value->totalVotes = 2;
     QCOMPARE(votesWithout(node2, snapshot), std::optional(VotesLeft{2, 2}));
 }
 
-// Under master_wins the other node tells 0 of the disk's votes as long as the master lives.
+// With master_wins, the other node reports 0 disk votes while the master is alive.
 void TstFencePlan::theDisksVoteGoesOverWithItsMaster()
 {
     ClusterSnapshot snapshot = healthy();
@@ -116,7 +116,7 @@ void TstFencePlan::theDisksVoteGoesOverWithItsMaster()
     stays.configuration.value->quorumDisk = QuorumDisk();
     QCOMPARE(votesWithout(node2, snapshot), std::optional(VotesLeft{2, 2}));
     QVERIFY(!planFence(verb(VerbKind::Fence), snapshot).blocked());
-    stays.quorum.value->quorumDeviceVotes.reset(); // its qdiskd does not reach the disk
+    stays.quorum.value->quorumDeviceVotes.reset(); // its qdiskd cannot reach the disk
     QVERIFY(has(planFence(verb(VerbKind::Fence), snapshot), u"votes.lost"_s));
 }
 
@@ -145,7 +145,7 @@ void TstFencePlan::theVictimOfAFailingFenceIsSwitchedOffByItsBmc()
         QCOMPARE(plan.needs, UserRole::Administrator);
         QVERIFY(plan.confirmation.reason);
     }
-    // The cluster's own way stays shut meanwhile, and so does any while another is fenced.
+    // Cluster fencing stays blocked meanwhile, and every method is while another node is fenced.
     QVERIFY(planFence(verb(VerbKind::Fence), snapshot).blocked());
     snapshot.machines[node1].fenceDomain.value->victimNow = 3;
     QVERIFY(has(planPower(verb(VerbKind::PowerOff), snapshot), u"fencing.now"_s));

@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 const QDateTime start = QDateTime::fromSecsSinceEpoch(1'400'000'000, Qt::UTC);
-constexpr int patience = 20'000; // ms; for a test that would hang
+constexpr int patience = 20'000; // ms; limit for a hanging test
 } // namespace
 
 class TstGuestCalls : public QObject

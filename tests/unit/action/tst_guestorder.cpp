@@ -24,7 +24,7 @@ ClusterSnapshot with103(bool runs)
     return s;
 }
 
-// The step alone: what becomes of the guest is another matter.
+// Runs only the step, without verifying the guest's state.
 Expected<void> ordered(FolderNode &node, VerbKind kind)
 {
     Verb verb;
@@ -41,7 +41,7 @@ QByteArray why(const Expected<void> &result)
     return result ? QByteArray() : logText(result.error().what).toUtf8();
 }
 
-// The link is lost once the order runs, and comes back with the third look.
+// The link drops once the command is running, and returns at the third poll.
 struct LostLink {
     explicit LostLink(FolderNode &node)
     {
@@ -65,7 +65,7 @@ struct LostLink {
 const QByteArray begun = ": >\"$BINOME_ROOT/begun\"\n";
 } // namespace
 
-// A guest that is started or stopped belongs to its node, as one that migrates does.
+// Like a migration, a guest start or stop runs on the node independently of the connection.
 class TstGuestOrder : public QObject
 {
     Q_OBJECT
@@ -89,7 +89,7 @@ void TstGuestOrder::aLostLinkEndsNothing_data()
     QTest::newRow("reset") << VerbKind::ResetGuest << QByteArray("reset 103");
 }
 
-// Its worker dies of a line that nobody can read.
+// The worker would die when it prints a line that has no reader.
 void TstGuestOrder::aLostLinkEndsNothing()
 {
     QFETCH(const VerbKind, kind);
@@ -149,7 +149,7 @@ void TstGuestOrder::aContainerOfOpenVzObeysPvectl()
     QCOMPARE(preview(VerbKind::StopGuest, 102), u"pvectl shutdown 102 --timeout 1 --forceStop 1"_s);
 }
 
-// A shutdown that the guest does not hear still waits when somebody cuts its power.
+// A shutdown that the guest ignores is still pending when the user forces a stop.
 void TstGuestOrder::anOlderOrderDoesNotAnswerForTheNext()
 {
     FolderNode node(with103(true));
@@ -163,7 +163,7 @@ void TstGuestOrder::anOlderOrderDoesNotAnswerForTheNext()
     const Expected<void> waits = ordered(node, VerbKind::ShutdownGuest);
     QVERIFY(!waits);
     QCOMPARE(waits.error().kind, ErrorKind::Unreachable);
-    int looks = 0; // twenty a second: the end of the older one is looked for three times a second
+    int looks = 0; // 20 per second; the older command is checked 3 times per second
     node.linkHolds = [&] {
         if (node.has("gave-up") && ++looks == 10)
             node.touch("seen");
@@ -174,7 +174,7 @@ void TstGuestOrder::anOlderOrderDoesNotAnswerForTheNext()
     QVERIFY(node.has("done"));
 }
 
-// It booted meanwhile: only the guest itself shows what became of it.
+// The node rebooted meanwhile, so only the guest's state shows the result.
 void TstGuestOrder::whatTheNodeForgotIsNotDone()
 {
     FolderNode node(with103(true));

@@ -204,7 +204,7 @@ void TstHaPlan::whatRgmanagerGaveUpMayBeEndedByHand()
     s.machines[node(1)].running.value->ids << 100;
     const ActionPlan stop = planGuest(of(VerbKind::StopGuest, 100), s);
     QVERIFY2(!stop.blocked(), words(stop).constData());
-    // `qm stop` would go through rgmanager, which asks the guest for 75 s.
+    // `qm stop` would go through rgmanager, which waits 75 s for the guest to shut down.
     QCOMPARE(previews(stop), QStringList{u"qm shutdown 100 --timeout 0 --forceStop 1"_s});
     QVERIFY(stop.steps.front().info.timeout >= std::chrono::seconds(75));
     QVERIFY(planGuest(of(VerbKind::StartGuest, 100), failed100()).blocked());
@@ -255,7 +255,7 @@ void TstHaPlan::whoIsOnAfterAllKeepsTheGuestStopped()
     ClusterSnapshot s = node1Off();
     s.machines[node(2)].running.value->ids.removeAll(103);
     FakeShell shell(s);
-    shell.powers[node(1)] = PowerState::On; // switched on since
+    shell.powers[node(1)] = PowerState::On; // powered on since
     QCOMPARE(runPlan(planGuest(of(VerbKind::StartGuest, 103), s), shell).step, 0);
     QVERIFY(shell.sent.isEmpty());
 }
@@ -278,7 +278,7 @@ void TstHaPlan::aSilentNodeMayStillRunIt()
     }
 }
 
-// rgmanager on node1 would take the order, and nobody could see how the guest ends.
+// rgmanager on node1 would accept the command, but the result could not be verified.
 void TstHaPlan::aServiceOfASilentNodeIsNotStopped()
 {
     ClusterSnapshot s = ready();
@@ -331,7 +331,7 @@ void TstHaPlan::whatUsersNoticeComesFirst_data()
     QTest::newRow("shut down") << VerbKind::ShutdownGuest << 103 << Harm::Down << 0;
 }
 
-// And a line of no return only where something ends.
+// A point of no return is marked only where something is stopped.
 void TstHaPlan::whatUsersNoticeComesFirst()
 {
     QFETCH(const VerbKind, kind);
@@ -390,7 +390,7 @@ void TstHaPlan::whatRanBeforeProvesNothing()
     const ActionPlan plan = kind == VerbKind::ResetGuest ? planGuest(verb, shell.picture)
                                                          : planService(verb, shell.picture);
     const Step &step = plan.steps.at(0);
-    shell.cut = {node(1)}; // the answer is lost, and the guest runs as it did
+    shell.cut = {node(1)}; // the reply is lost, and the guest is unchanged
     QVERIFY(!step.execute(shell));
     shell.cut.clear();
     QVERIFY(!step.verify(shell));

@@ -47,7 +47,7 @@ ClusterSnapshot ready()
     return s;
 }
 
-// The quorum server is gone, then node2 hangs: node1 answers, without quorum.
+// The quorum server is lost, then node2 hangs. node1 is reachable but has no quorum.
 ClusterSnapshot hanging()
 {
     ClusterSnapshot s = ready();
@@ -93,7 +93,7 @@ bool isAdministrators(const ActionPlan &plan, const QString &typed)
 }
 } // namespace
 
-// When the other node is dead, there is still a way on.
+// The actions that remain possible when the other node is dead.
 class TstLastNode : public QObject
 {
     Q_OBJECT
@@ -137,7 +137,7 @@ void TstLastNode::withoutQuorumAPersonCutsWhatHangs()
     FakeShell shell(hanging());
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    // In maintenance the other one has no cman, and none to fence with either.
+    // A peer in maintenance does not run cman, so it cannot fence either.
     ClusterSnapshot s = hanging();
     s.machines[node(1)].quorum.error = Error{ErrorKind::CommandFailed, message("no cman"), {}};
     QVERIFY(isAdministrators(power(kind, s), u"node2"_s));
@@ -168,7 +168,7 @@ void TstLastNode::theLastOneThatHangsIsResetButNotSwitchedOff()
     QVERIFY(has(power(VerbKind::PowerOff, s), Severity::Blocker, "copy.only"));
     FakeShell shell(s);
     QVERIFY(runPlan(plan, shell).done());
-    FakeShell deaf(s); // accepted, and never seen to boot
+    FakeShell deaf(s); // accepts the command, but never boots
     deaf.obeys = false;
     QVERIFY(runPlan(plan, deaf).error);
 }
@@ -230,7 +230,7 @@ void TstLastNode::withoutAWordOfItsBmcAPersonVouches()
     const ActionPlan plan = planNode(verb(VerbKind::ShutDownNode, 1), s);
     QVERIFY2(isAdministrators(plan, u"absolutely node2"_s), words(plan).constData());
     QVERIFY(has(plan, Severity::Error, "dead.attested"));
-    (*s.machines[node(1)].members.value)[1].state = MemberState::Member; // the cluster hears it
+    (*s.machines[node(1)].members.value)[1].state = MemberState::Member; // still a member
     QVERIFY(has(planNode(verb(VerbKind::ShutDownNode, 1), s), Severity::Blocker, "node.alone"));
 }
 
@@ -286,7 +286,7 @@ void TstLastNode::maintenanceEndsWithoutTheOtherNode()
 
 void TstLastNode::withoutQuorumNothingIsBroughtBack()
 {
-    ClusterSnapshot s = hanging(); // cman runs; what it needs first is quorum
+    ClusterSnapshot s = hanging(); // cman runs, but needs quorum first
     printPowerStatus(s, 2, PowerState::Off);
     const ActionPlan plan = planNode(verb(VerbKind::EndMaintenance, 1), s);
     QVERIFY2(has(plan, Severity::Blocker, "votes.alone"), words(plan).constData());
@@ -318,7 +318,7 @@ void TstLastNode::stoppingBothSaysWhoStartsAgain()
     stopGuests(s, 2);
     plan = planBothNodes(wish, s);
     QVERIFY2(has(plan, Severity::Warning, "services.forgotten"), words(plan).constData());
-    s.configuration->haGuests[2].autostart = false; // that stays
+    s.configuration->haGuests[2].autostart = false; // stays stopped
     QVERIFY(has(planBothNodes(wish, s), Severity::Note, "services.forgotten"));
 }
 
@@ -335,7 +335,7 @@ void TstLastNode::bothStartWithoutAService()
     QVERIFY2(has(plan, Severity::Note, "services.forgotten"), words(plan).constData());
     FakeShell shell(s);
     const FakeRun run = runPlan(plan, shell);
-    QCOMPARE(run.step, int(plan.steps.size()) - 1); // DRBD of the fake stays apart
+    QCOMPARE(run.step, int(plan.steps.size()) - 1); // the fake DRBD stays disconnected
     QCOMPARE(shell.sent, QStringList()); // FENCE_JOIN is "yes"
 }
 
@@ -363,7 +363,7 @@ void TstLastNode::startingOneOfTwoDownPointsToBoth()
     const ActionPlan first = power(VerbKind::PowerOn, s);
     QVERIFY2(has(first, Severity::Warning, "power.alone"), words(first).constData());
     QVERIFY(!first.blocked());
-    QCOMPARE(int(first.steps.size()), 1); // its boot is not waited for: the other one is next
+    QCOMPARE(int(first.steps.size()), 1); // no wait for its boot: the peer is next
     printPowerStatus(s, 1, PowerState::On); // it boots
     QVERIFY(!has(power(VerbKind::PowerOn, s), Severity::Warning, "power.alone"));
 }

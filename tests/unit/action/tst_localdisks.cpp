@@ -34,7 +34,7 @@ bool found(const ActionPlan &plan, const QString &id)
 }
 } // namespace
 
-// Proxmox VE of today copies disks that lie on one node alone while the guest runs.
+// Current Proxmox VE releases copy local disks during a live migration.
 class TstLocalDisks : public QObject
 {
     Q_OBJECT
@@ -72,7 +72,7 @@ void TstLocalDisks::theHaManagerCopiesThemToo()
 void TstLocalDisks::whatKeepsTheGuestHere_data()
 {
     QTest::addColumn<QByteArray>("more");
-    QTest::addColumn<QString>("finding"); // empty: nothing does
+    QTest::addColumn<QString>("finding"); // empty: no finding
     const QByteArray file = "nodes/pve1/qemu-server/102.conf:";
     const QByteArray snapshot
         = file + "[before]\n" + file + "scsi0: local-zfs:vm-102-disk-0,size=8G\n";
@@ -99,7 +99,7 @@ void TstLocalDisks::whatKeepsTheGuestHere()
     QVERIFY2(finding.isEmpty() || found(plan, finding), PvePair::told(plan).constData());
 }
 
-// They are copied before the memory, perhaps for hours, with a line a second.
+// Disks are copied before the memory, possibly for hours, with one log line per second.
 void TstLocalDisks::eachDiskTellsHowFarItIs()
 {
     using namespace std::chrono_literals;
@@ -110,7 +110,7 @@ void TstLocalDisks::eachDiskTellsHowFarItIs()
     const std::optional<StepProgress> told = watch.take(line.sliced(20) + '\n', 1s);
     QVERIFY(told);
     QCOMPARE(logText(told->text).toUtf8(), line);
-    QVERIFY(!watch.copying(1s)); // nothing yet that could be called back
+    QVERIFY(!watch.copying(1s)); // nothing to cancel yet
     QCOMPARE(watch.log(), begun);
     QCOMPARE(watch.resumed(), 2);
 }

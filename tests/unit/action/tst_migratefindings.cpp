@@ -12,7 +12,7 @@ using namespace Sample;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// What stands against moving a guest, or has to be known before it.
+// The blockers and warnings of a migration.
 class TstMigrateFindings : public QObject
 {
     Q_OBJECT
@@ -135,7 +135,7 @@ void TstMigrateFindings::whatTheFilesTellIsSaidBefore_data()
     QTest::addColumn<Change>("change");
     QTest::addColumn<Severity>("severity");
     QTest::addColumn<QString>("finding");
-    QTest::addColumn<QString>("words"); // the way out, or why
+    QTest::addColumn<QString>("words"); // the fix or the reason
     const auto row = [](const char *name, Severity severity, const char *finding, const char *words,
                         const Change &change) {
         QTest::newRow(name) << change << severity << QString::fromLatin1(finding)
@@ -188,25 +188,25 @@ void TstMigrateFindings::whatTheFilesTellIsSaidBefore()
 void TstMigrateFindings::roomIsToldWithItsFigures()
 {
     ClusterSnapshot s = ::told();
-    settings(s, 102).cpu = u"host"_s; // and both processors are one
+    settings(s, 102).cpu = u"host"_s; // and both CPUs are identical
     const ActionPlan plan = planMigrate(migrating(102, 1), s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     QVERIFY(has(plan, Severity::Note, "migrate.memory"));
     QVERIFY(!has(plan, Severity::Blocker, "migrate.processor"));
     for (const Finding &one : plan.findings)
         QVERIFY2(!logText(one.text).startsWith(u"Unknown"_s), qPrintable(logText(one.text)));
-    // Memory moves all the time: what was approved still stands.
+    // Free memory changes constantly, so the approved plan stays valid.
     s.machines[node(1)].capacity.value->freeMemory = Bytes{3LL << 30};
     QVERIFY(planMigrate(migrating(102, 1), s).sameAs(plan));
     FakeShell shell(s);
     QVERIFY(runPlan(plan, shell).done());
-    QVERIFY(shell.sent.contains(u"node2# qm config 102"_s)); // asked once more all the same
+    QVERIFY(shell.sent.contains(u"node2# qm config 102"_s)); // still queried again
 }
 
 void TstMigrateFindings::emptyingNeedsRoomForAll()
 {
     ClusterSnapshot s = ::told();
-    s.machines[node(2)].capacity.value->freeMemory = Bytes{1536LL << 20}; // for one of two
+    s.machines[node(2)].capacity.value->freeMemory = Bytes{1536LL << 20}; // enough for one of two
     Verb verb;
     verb.kind = VerbKind::EmptyNode;
     verb.node = node(1);

@@ -51,12 +51,12 @@ void TstMigratePlan::rgmanagerMovesWhatItRuns()
     QCOMPARE(plan.confirmation.kind, ConfirmationKind::OneClick);
     QCOMPARE(plan.steps.back().info.preview, u"clusvcadm -M pvevm:100 -m node2"_s);
     QVERIFY(plan.steps.back().info.pointOfNoReturn);
-    QCOMPARE(plan.noReturn(), -1); // nothing is lost by it
+    QCOMPARE(plan.noReturn(), -1); // a migration loses nothing
     QCOMPARE(plan.impact().harm, Harm::Pause);
     QVERIFY(!plan.steps.front().info.pointOfNoReturn);
-    QVERIFY(has(plan, Severity::Note, "migrate.nocancel")); // said before it is confirmed
-    QVERIFY(has(plan, Severity::Note, "migrate.asked")); // and what is not known yet
-    QVERIFY(!has(plan, Severity::Note, "migrate.between")); // there is one guest
+    QVERIFY(has(plan, Severity::Note, "migrate.nocancel")); // shown before confirmation
+    QVERIFY(has(plan, Severity::Note, "migrate.asked")); // so are the pending checks
+    QVERIFY(!has(plan, Severity::Note, "migrate.between")); // only one guest
     FakeShell shell(ready());
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
@@ -125,7 +125,7 @@ void TstMigratePlan::calledBackAndNotSeenIsNotConfirmed()
         if (!line.contains(u"qm migrate"_s))
             return;
         to.answers[line] = CommandOutput{255, taskLog, {}, {}};
-        settings(to.picture, 102).lock = u"migrate"_s; // qm died and left it
+        settings(to.picture, 102).lock = u"migrate"_s; // left by a qm that died
     };
     const FakeRun run = runPlan(planMigrate(migrating(102, 1), ::told()), shell);
     QVERIFY(!run.done());
@@ -165,7 +165,7 @@ void TstMigratePlan::refusalOfRgmanagerIsExplained()
 void TstMigratePlan::aGuestSeenElsewhereIsNotMigrated()
 {
     FakeShell shell(ready());
-    shell.obeys = false; // says 0 and moves nothing
+    shell.obeys = false; // exits with 0 and moves nothing
     const ActionPlan plan = planMigrate(migrating(100), ready());
     const Step &step = plan.steps.back();
     QVERIFY(step.execute(shell));
@@ -221,7 +221,7 @@ void TstMigratePlan::dirtyRateIsSaidWhenItDoesNotConverge()
                          std::chrono::seconds(2 * i));
     QVERIFY(last);
     QVERIFY2(logText(last->text).startsWith(u"Not converging"_s), qPrintable(logText(last->text)));
-    QVERIFY(logText(last->text).contains(u"47.7 MiB/s"_s)); // 100 MB in 2 s, written and sent alike
+    QVERIFY(logText(last->text).contains(u"47.7 MiB/s"_s)); // 100 MB in 2 s, both dirtied and sent
 }
 
 void TstMigratePlan::progressHasRateAndRest()

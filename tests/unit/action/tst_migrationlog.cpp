@@ -26,7 +26,7 @@ Oct 22 02:15:12 migration finished successfuly (duration 00:00:12)
 TASK OK
 )";
 
-// Writes to the log, and to itself what nobody reads before 8 KiB are full.
+// A script that appends the lines to the task log.
 QByteArray logged(const QByteArray &lines)
 {
     return "cat >>\"" + taskLog + "\" <<end\n" + lines + "end\n";
@@ -51,7 +51,7 @@ QString lastTold(const FolderNode &node)
         QVERIFY2(result, result ? "" : qPrintable(logText(result.error().what)));                  \
     } while (false)
 
-// A migration tells what the log of its task tells, and ends there whatever becomes of the link.
+// A migration's progress and result come from its task log, even if the link is lost.
 class TstMigrationLog : public QObject
 {
     Q_OBJECT
@@ -78,7 +78,7 @@ rm "$BINOME_ROOT/moved"
     QVERIFY2(lastTold(node).contains(u"54 ms"_s), qPrintable(lastTold(node)));
 }
 
-// qm of Proxmox VE 3 prints by blocks: nothing of it is seen before its end.
+// qm on Proxmox VE 3 buffers its output, so nothing appears before it exits.
 void TstMigrationLog::itIsFollowedWhileItRuns()
 {
     FolderNode node;
@@ -128,7 +128,7 @@ void TstMigrationLog::whatQmRefusesIsSaid()
              qPrintable(logText(done.error().what)));
 }
 
-// It booted meanwhile: only the guest itself shows where it is.
+// The node rebooted meanwhile, so only the guest's state shows where it is.
 void TstMigrationLog::aTaskThatTheNodeForgotIsNotDone()
 {
     FolderNode node;

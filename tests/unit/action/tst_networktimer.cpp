@@ -15,7 +15,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// A node's shell, with an `ip` that writes down what it is told.
+// A node's shell, with a stub `ip` that records its arguments.
 class Node : public Shell
 {
 public:
@@ -90,7 +90,7 @@ NetworkCut cutFor(std::chrono::seconds lasts)
 }
 } // namespace
 
-// What a node runs, in a real shell: it may not lock anybody out.
+// Runs the node's scripts in a real shell. They must never lock the user out.
 class TstNetworkTimer : public QObject
 {
     Q_OBJECT
@@ -112,7 +112,7 @@ private slots:
         QVERIFY(node.run(node1, timePasses));
         QTRY_VERIFY_WITH_TIMEOUT(node.told().contains(u"link set dev eth0 up"_s), 30'000);
         QTRY_VERIFY_WITH_TIMEOUT(!seesTimer(node, node1, *timer), 30'000);
-        const auto late = takeDown(node, node1, *timer); // nothing would bring it back
+        const auto late = takeDown(node, node1, *timer); // nothing would restore the link
         QVERIFY(!late);
         QCOMPARE(late.error().kind, ErrorKind::Refused);
     }
@@ -120,7 +120,7 @@ private slots:
     void theRoutesOfALinkComeBackWithIt()
     {
         Node node;
-        node.write(u"sys/class/net/vmbr0/device"_s, {}); // a card, whatever its name
+        node.write(u"sys/class/net/vmbr0/device"_s, {}); // a NIC, despite its name
         const auto timer = prepareCut(node, cutFor(0s));
         QVERIFY(timer);
         QCOMPARE(timer->ports, QStringList{u"vmbr0"_s});

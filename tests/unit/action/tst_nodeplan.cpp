@@ -75,7 +75,7 @@ QByteArray errorOf(const FakeRun &run)
     return run.error ? logText(run.error->what).toUtf8() : QByteArray();
 }
 
-// A command that says 0 and does nothing.
+// A command that exits with 0 and does nothing.
 CommandOutput idle()
 {
     CommandOutput output;
@@ -83,7 +83,7 @@ CommandOutput idle()
     return output;
 }
 
-// Everything that was sent but the questions.
+// All commands that were sent, except queries.
 QStringList told(const FakeShell &shell)
 {
     QStringList lines;
@@ -135,7 +135,7 @@ void TstNodePlan::maintenanceEmptiesThenLeavesInOrder()
     QCOMPARE(maintenance.confirmation.expected, u"node2"_s);
     QVERIFY(has(maintenance, Severity::Note, "maintenance.ends"));
     QVERIFY(has(maintenance, Severity::Note, "maintenance.disk"));
-    int moves = 0; // a cancel stops between two guests here too, and nowhere else
+    int moves = 0; // here too, a cancel takes effect only between two guests
     for (const Step &step : maintenance.steps) {
         const bool moving = step.info.preview.contains(u"clusvcadm -M"_s)
             || step.info.preview.contains(u"qm migrate"_s);
@@ -170,7 +170,7 @@ void TstNodePlan::maintenanceEndsInTheReverseOrder()
 
 void TstNodePlan::halfOfAReturnCanBeEnded()
 {
-    ClusterSnapshot s = ready(); // in the cluster, and nothing else
+    ClusterSnapshot s = ready(); // only a cluster member
     s.machines[node(1)].fenceDomain.value->members = {1};
     for (const int by : {1, 2})
         s.machines[node(by)].ha.value->nodes[1].haManager = false;
@@ -217,7 +217,7 @@ void TstNodePlan::whatStandsInTheWay()
 
 void TstNodePlan::whatCannotBeMovedBlocks()
 {
-    ClusterSnapshot s = ready(); // rgmanager starts a guest there, whose process is not there yet
+    ClusterSnapshot s = ready(); // rgmanager is starting a guest there, with no process yet
     stopGuests(s, 2);
     for (const int by : {1, 2})
         s.machines[node(by)].ha.value->services[2].state = ServiceState::Starting;
@@ -232,7 +232,7 @@ void TstNodePlan::theInterlockIsAskedAgainRightBeforeLeaving()
 {
     FakeShell shell(ready());
     shell.beforeCommand = [](FakeShell &sh, const QString &line) {
-        if (line == u"service rgmanager stop"_s) // the quorum disk goes while the guests move
+        if (line == u"service rgmanager stop"_s) // the quorum disk fails during the moves
             sh.picture.machines[node(1)].quorum.value->totalVotes = 2;
     };
     const FakeRun run = runPlan(plan(VerbKind::Maintenance, ready()), shell);
@@ -246,7 +246,7 @@ void TstNodePlan::oneMissedAnswerDoesNotEndAMaintenance()
 {
     FakeShell shell(ready());
     shell.patience = 500;
-    shell.beforeLook = [](FakeShell &sh) { // every other answer comes too late
+    shell.beforeLook = [](FakeShell &sh) { // every second poll times out
         std::optional<Error> late;
         if (sh.looks % 2 == 1)
             late = Error{ErrorKind::Timeout, message("late"), {}};
@@ -258,7 +258,7 @@ void TstNodePlan::oneMissedAnswerDoesNotEndAMaintenance()
     const FakeRun run = runPlan(plan(VerbKind::Maintenance, ready()), shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
     shell.beforeLook = [](FakeShell &sh) { sh.picture.machines[node(1)].quorum.value = {}; };
-    shell.picture = ready(); // it never tells again
+    shell.picture = ready(); // it never responds again
     const FakeRun blind = runPlan(plan(VerbKind::LeaveCluster, ready()), shell);
     QVERIFY(blind.error);
     QCOMPARE(blind.error->kind, ErrorKind::Refused);
@@ -394,7 +394,7 @@ void TstNodePlan::outsideTheFenceDomainTheNodeItselfTells()
         QVERIFY2(run.done(), errorOf(run).constData());
         QVERIFY(told(back).contains(u"node2# fence_tool join -w 60"_s));
     }
-    FakeShell deaf(outside()); // it says 0, and stays out
+    FakeShell deaf(outside()); // exits with 0, but does not join
     deaf.answers[u"fence_tool join -w 60"_s] = idle();
     QVERIFY(runPlan(plan(VerbKind::JoinCluster, outside()), deaf).error);
 }

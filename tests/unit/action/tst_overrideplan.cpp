@@ -23,7 +23,7 @@ void printPowerStatus(ClusterSnapshot &s, PowerState power, const Observer &by =
     s.machines[node(2)].bmc.insert(by, {BmcState{power}, std::nullopt, {}});
 }
 
-// node2 is silent, its BMC too; node1 tries to fence it.
+// node2 and its BMC are unreachable, and node1 is trying to fence it.
 ClusterSnapshot fencing()
 {
     ClusterSnapshot s = whole();

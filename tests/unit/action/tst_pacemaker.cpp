@@ -25,7 +25,7 @@ QByteArray goldenText(const QString &file)
     return opened.open(QIODevice::ReadOnly) ? opened.readAll() : QByteArray();
 }
 
-// Both nodes tell what the real ones printed in that state.
+// Both nodes report the output captured from real nodes in that state.
 ClusterSnapshot pair(const QString &state)
 {
     ClusterSnapshot picture;
@@ -58,7 +58,7 @@ VerdictState fencingIn(const QString &state)
 }
 } // namespace
 
-// A pair of corosync and Pacemaker, from the captured answers to the picture and the plans.
+// A corosync and Pacemaker pair, from captured probe output to snapshots and plans.
 class TstPacemaker : public QObject
 {
     Q_OBJECT
@@ -89,7 +89,7 @@ void TstPacemaker::resourcesAreGuestsWithTheirNames()
     QVERIFY(guest);
     QCOMPARE(guestName(*guest), u"vm-100"_s);
     QCOMPARE(guest->hosts, QList<NodeName>{n1});
-    QCOMPARE(guestsOf(now).size(), 2); // fence devices are none
+    QCOMPARE(guestsOf(now).size(), 2); // fence devices are not guests
     QCOMPARE(healthOf(now).service.state, VerdictState::Ok);
     QCOMPARE(stateOf(now.machines[n1], now), VerdictState::Ok);
     QVERIFY(!urgentProblem(now, QDateTime::currentDateTimeUtc()));
@@ -134,7 +134,7 @@ void TstPacemaker::aPacemakerThatDoesNotRunIsNoEmptyCluster()
     QVERIFY(healthOf(now).service.state != VerdictState::Ok);
 }
 
-// Pacemaker goes on saying "Started n1" until it has noticed, and while n1 is not fenced.
+// Pacemaker keeps reporting "Started n1" until it has detected the failure and fenced n1.
 void TstPacemaker::whatRanOnASilentNodeIsNotSaidToRun()
 {
     ClusterSnapshot now = pair(u"2.1/healthy"_s);
@@ -150,7 +150,7 @@ void TstPacemaker::whatIsLeftAloneCanBeManagedAgain()
     Verb verb;
     verb.vmid = guest100;
     verb.kind = VerbKind::ThawService;
-    QVERIFY(planVerb(verb, picture).blocked()); // it is
+    QVERIFY(planVerb(verb, picture).blocked()); // already in that state
     verb.kind = VerbKind::FreezeService;
     QVERIFY(
         planVerb(verb, picture).steps.front().info.preview.endsWith(u"--parameter-value false"_s));
@@ -162,7 +162,7 @@ void TstPacemaker::whatIsLeftAloneCanBeManagedAgain()
     QVERIFY(planVerb(verb, picture).steps.front().info.preview.contains(u"--delete-parameter"));
 }
 
-// Pacemaker calls a blocked one unmanaged, too.
+// Pacemaker also reports a blocked resource as unmanaged.
 void TstPacemaker::theFailureOfABlockedGuestIsForgotten()
 {
     const ClusterSnapshot now = pair(u"3.0/guest_blocked"_s);
@@ -202,7 +202,7 @@ void TstPacemaker::theWholeClusterIsLeftAloneAndWatchedAgain()
         node.unclean = node.name == n2;
     QCOMPARE(planVerb(verb, lost).findings.front().id, u"fencing.waits"_s);
 
-    Verb move; // Pacemaker would note the order and do nothing
+    Verb move; // Pacemaker would record the request and do nothing
     move.kind = VerbKind::Migrate;
     move.vmid = guest100;
     QCOMPARE(planVerb(move, disarmed).findings.front().id, u"service.disarmed"_s);
@@ -269,7 +269,7 @@ void TstPacemaker::whatWaitsForAFenceIsTold()
              qPrintable(logText(stuck->summary)));
 }
 
-// After a fence it starts again; where nobody fences it is cut off, and may be so for long.
+// A fenced node is just rebooting. Without fencing it is isolated, possibly for a long time.
 void TstPacemaker::aNodeWithoutQuorumIsExcusedAfterAFenceAlone()
 {
     const auto service = [](const QString &state) {
@@ -284,14 +284,14 @@ void TstPacemaker::aNodeWithoutQuorumIsExcusedAfterAFenceAlone()
     QCOMPARE(service(u"2.1/fencing_path_broken"_s), VerdictState::Bad);
 }
 
-// Two copies of a guest run where a living node was confirmed to be off.
+// Confirming that a live node is off would make its guests run twice.
 void TstPacemaker::onlyWhoIsSeenOffIsConfirmed()
 {
     Verb verb;
     verb.kind = VerbKind::AckFence;
     verb.node = n2;
     ClusterSnapshot picture = pair(u"2.1/healthy"_s);
-    QVERIFY(planVerb(verb, picture).blocked()); // nobody waits for it
+    QVERIFY(planVerb(verb, picture).blocked()); // no fence is pending
     picture.machines[n2].contact.state = ContactState::Lost;
     for (PacemakerNode &node : picture.machines[n1].pacemaker.value->nodes)
         node.unclean = node.name == n2;
@@ -302,11 +302,11 @@ void TstPacemaker::onlyWhoIsSeenOffIsConfirmed()
         return picture;
     };
     QCOMPARE(planVerb(verb, picture).confirmation.expected,
-             u"absolutely n2"_s); // by a person's word
+             u"absolutely n2"_s); // confirmed by the user
     QVERIFY(planVerb(verb, withPower(PowerState::On)).blocked());
     const ActionPlan plan = planVerb(verb, withPower(PowerState::Off));
     QVERIFY(!plan.blocked());
-    QCOMPARE(plan.steps.size(), 2U); // seen off twice again
+    QCOMPARE(plan.steps.size(), 2U); // again read as off twice
     QCOMPARE(plan.steps[1].info.preview, u"stonith_admin --confirm n2"_s);
 }
 

@@ -34,7 +34,7 @@ ClusterSnapshot afterMove(const QByteArray &before = "-", const QByteArray &afte
     return outputs.snapshot();
 }
 
-// A cluster that stays in one state, whatever it is sent.
+// A cluster that stays in one state and ignores all commands.
 class SettledCluster : public Shell
 {
 public:

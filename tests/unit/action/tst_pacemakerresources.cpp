@@ -28,7 +28,7 @@ PacemakerStatus sample()
     return parseCrmMon(goldenText(u"crm-mon/2.1/containers.in"_s)).value_or(PacemakerStatus());
 }
 
-// Both nodes tell that.
+// Both nodes report the given status.
 ClusterSnapshot clusterOf(const PacemakerStatus &told)
 {
     ClusterSnapshot picture;
@@ -63,8 +63,8 @@ std::optional<GuestView> guestNamed(const QString &name, const ClusterSnapshot &
 }
 } // namespace
 
-// What Pacemaker runs beside plain resources: groups, clones, bundles, and things on nodes that are
-// no members.
+// Pacemaker resources other than primitives: groups, clones, bundles, and resources on nodes that
+// are not members.
 class TstPacemakerResources : public QObject
 {
     Q_OBJECT
@@ -128,7 +128,7 @@ void TstPacemakerResources::aBanOfTheGroupIsTakenAwayByItsName()
     verb.vmid = numberOfName(u"site"_s);
     QCOMPARE(planVerb(verb, clusterOf(told)).steps.front().info.preview,
              u"crm_resource --resource web --clear"_s);
-    QVERIFY(planVerb(verb, clusterOf(sample())).blocked()); // by a rule that somebody wrote
+    QVERIFY(planVerb(verb, clusterOf(sample())).blocked()); // banned by a manual constraint
 }
 
 void TstPacemakerResources::whatAMoveLeftIsToldAndTakenAway()
@@ -150,7 +150,7 @@ void TstPacemakerResources::whatAMoveLeftIsToldAndTakenAway()
     QCOMPARE(plan.steps.front().info.preview, u"crm_resource --resource web --clear"_s);
 }
 
-// It may be a node of Proxmox VE.
+// The quorum server may itself be a Proxmox VE node.
 void TstPacemakerResources::aQuorumServerDecidesNothingAboutTheKind()
 {
     ClusterSnapshot now = clusterOf(sample());
@@ -185,7 +185,7 @@ void TstPacemakerResources::aNameThatTheConsoleHasNotIsNoOutage()
     QCOMPARE(healthOf(now).service.state, VerdictState::Unknown);
 }
 
-// Without the time nobody could tell a new fence from the last one.
+// Without the time, a new fence could not be distinguished from the previous one.
 void TstPacemakerResources::eachReleaseTellsWhenItFenced_data()
 {
     QTest::addColumn<QString>("completed");

@@ -70,7 +70,7 @@ private slots:
     void itsBmcOutranksTheJournal()
     {
         const ClusterSnapshot off = ordered(VerbKind::PowerOff, true);
-        QCOMPARE(stateOfNode2(off), OrderedState::Off); // no BMC tells
+        QCOMPARE(stateOfNode2(off), OrderedState::Off); // no BMC reading
         QCOMPARE(stateOfNode2(bmcSays(off, PowerState::On)), OrderedState::None);
     }
 
@@ -86,7 +86,7 @@ private slots:
         QVERIFY(keepsOffReading(Workstation{}));
     }
 
-    // A BMC that is asked by a node is asked every five minutes.
+    // A node polls its peer's BMC only every five minutes.
     void whatWasSeenOutranksWhatItsBmcSaidBefore()
     {
         ClusterSnapshot s = bmcSays(healthy(), PowerState::On);

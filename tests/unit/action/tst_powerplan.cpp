@@ -100,7 +100,7 @@ void TstPowerPlan::resetIsForANodeThatHangs()
     QVERIFY(has(plan, u"power.fenced"_s, Severity::Warning));
     QCOMPARE(plan.needs, UserRole::Administrator);
     QVERIFY(plan.confirmation.reason);
-    // Reset comes before off: that has no override.
+    // A reset must be tried before a power-off, which has no override.
     QVERIFY(has(planPower(verb(VerbKind::PowerOff), snapshot), u"copy.only"_s));
     snapshot.machines[node1].quorum.value->totalVotes = 2;
     QVERIFY(has(planPower(verb(VerbKind::PowerReset), snapshot), u"votes.lost"_s));
@@ -143,7 +143,7 @@ void TstPowerPlan::theButtonIsSeenToSwitchItOff()
     QVERIFY(has(plan, u"power.acpi"_s, Severity::Warning));
     FakeShell shell(snapshot);
     QVERIFY(runPlan(plan, shell).done());
-    FakeShell deaf(snapshot); // as a node with acpid off
+    FakeShell deaf(snapshot); // like a node without acpid
     deaf.obeys = false;
     deaf.powers[node2] = PowerState::On;
     QVERIFY(runPlan(plan, deaf).error);
@@ -163,13 +163,13 @@ void TstPowerPlan::ordersGoThroughTheOtherNodeWhereTheyMust()
     const ActionPlan plan = planPower(verb(VerbKind::Identify), snapshot);
     QVERIFY(has(plan, u"power.way"_s, Severity::Note));
     QCOMPARE(plan.steps.front().info.preview, u"node1# ipmitool chassis identify"_s);
-    // That way failed, too: the own one is tried, with a warning.
+    // The path through the peer failed too, so the direct path is tried, with a warning.
     Observed<BmcState> other;
     other.error = own.error;
     snapshot.machines[node2].bmc.insert(node1, other);
     QCOMPARE(lampOn(snapshot), u"node2 identify"_s);
     QVERIFY(has(planPower(verb(VerbKind::Identify), snapshot), u"fence.path"_s, Severity::Warning));
-    // A profile that keeps this workstation off the BMCs.
+    // The profile forbids BMC access from this workstation.
     snapshot.machines[node2].bmc.clear();
     QCOMPARE(lampOn(snapshot), u"node2 identify through node1"_s);
 }

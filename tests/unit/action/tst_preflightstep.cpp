@@ -24,7 +24,7 @@ ActionPlan migrating(int vmid, const PvePair &pair = {})
     return planVerb(verb, pair.snapshot());
 }
 
-// What becomes of the question when pvesh answers that; its words, and what was told beside it.
+// Runs the preflight query with the given pvesh output, and keeps its error and its messages.
 struct Answered {
     explicit Answered(const CommandOutput &output)
     {
@@ -46,7 +46,7 @@ CommandOutput json(const QByteArray &members)
 }
 } // namespace
 
-// Proxmox VE itself is asked whether a guest may go, before anything moves.
+// Before a migration, Proxmox VE is asked whether the guest can move.
 class TstPreflightStep : public QObject
 {
     Q_OBJECT

@@ -14,8 +14,8 @@ using namespace std::chrono_literals;
 
 #define EXPLAINED(holds, words) QVERIFY2(holds, QByteArray(words).constData())
 
-// Two nodes of Proxmox VE 9 with a third vote, as their own files and tools tell of them, from the
-// answers to the picture, its verdicts and the plans.
+// Two Proxmox VE 9 nodes with a QDevice, from the output of their files and tools to snapshots,
+// verdicts and plans.
 class TstProxmoxVe : public QObject
 {
     Q_OBJECT
@@ -55,7 +55,7 @@ void TstProxmoxVe::aHealthyPairIsGreen()
     QVERIFY(!urgentProblem(now, PvePair::at()));
 }
 
-// `ha-manager status` and `pvecm status` say that all is well then.
+// `ha-manager status` and `pvecm status` report no problem in this state.
 void TstProxmoxVe::anUnreachableThirdVoteIsSeenBeforeTheNextReboot()
 {
     PvePair pair;
@@ -80,7 +80,7 @@ void TstProxmoxVe::theQuorumServerSaysWhyThereIsNoVote()
     PvePair pair;
     QCOMPARE(why(pair), QString());
     pair.thirdVote = "A,NV,NMW";
-    QCOMPARE(why(pair), QString()); // it may be their network
+    QCOMPARE(why(pair), QString()); // may be a network fault
     pair.qnetd = "Cluster \"an old name\":\n";
     QCOMPARE(why(pair), u"No node of cluster duo is connected to corosync-qnetd on quorum"_s);
     pair.qnetd.clear();
@@ -117,7 +117,7 @@ void TstProxmoxVe::withoutQuorumTheManagersFileIsHistory()
     QVERIFY(incident && incident->kind == ProblemKind::QuorumLost);
     EXPLAINED(logText(incident->summary).contains(u"self-fence"_s),
               logText(incident->summary).toUtf8());
-    // The last word of the manager is a second old; its watchdog waits a minute.
+    // The manager's last status is one second old, and its watchdog waits for a minute.
     EXPLAINED(logText(incident->nextStep).contains(u"will self-fence at about"_s),
               logText(incident->nextStep).toUtf8());
     const auto later = urgentProblem(now, PvePair::at().addSecs(120));
@@ -150,7 +150,7 @@ void TstProxmoxVe::guestsOnLocalDisksComeBackWithTheirLastCopy()
         const FailureModel model(now, {});
         return model.predict({{FailureKind::Hang, lost}}).guests[guest].fate;
     };
-    QCOMPARE(fateOf(pve1, 0), Fate::StaysDown); // 100 is on pve1 alone
+    QCOMPARE(fateOf(pve1, 0), Fate::StaysDown); // 100 exists only on pve1
     QCOMPARE(fateOf(pve2, 1), Fate::Unknown);
     pair.copies = R"({"101":{"local/pve1":{"last_sync":1797809000,"fail_count":0}}})";
     QCOMPARE(fateOf(pve2, 1), Fate::Restarts);
@@ -208,13 +208,13 @@ void TstProxmoxVe::withASecondLinkACutCableMovesNothing()
         const Prediction cut = model.predict({{FailureKind::Network, pve1}});
         QCOMPARE(cut.guests[0].fate, second ? Fate::GoesOn : Fate::Restarts);
         QCOMPARE(cut.state, second ? VerdictState::Warning : VerdictState::Ok);
-        QCOMPARE(cut.designRisk, second); // the guest runs, out of reach
-        // Their switch may carry the second one, too.
+        QCOMPARE(cut.designRisk, second); // the guest runs, but is unreachable
+        // The same switch may also carry the second link.
         const Prediction both
             = model.predict({{FailureKind::Network, pve1}, {FailureKind::Network, pve2}});
         QCOMPARE(both.state, second ? VerdictState::Unknown : VerdictState::Warning);
         QCOMPARE(both.guests[0].fate, second ? Fate::Unknown : Fate::StaysDown);
-        // Who is cut off from the quorum server may not lose the other node, too.
+        // A node that is cut off from the quorum server cannot survive losing its peer.
         const Prediction alone
             = model.predict({{FailureKind::Network, pve1}, {FailureKind::Hang, pve2}});
         QCOMPARE(alone.state, VerdictState::Warning);
@@ -252,7 +252,7 @@ void TstProxmoxVe::aGuestIsMovedByTheHaManager()
     PvePair pair;
     const ActionPlan plan = planVerb(verb, pair.snapshot());
     EXPLAINED(!plan.blocked(), pair.told(plan));
-    QCOMPARE(plan.steps.size(), 2U); // the first one asks whether it may go
+    QCOMPARE(plan.steps.size(), 2U); // the first is the preflight check
     QCOMPARE(plan.steps[1].info.preview, u"ha-manager migrate vm:100 pve2"_s);
     pair.haRules = "resource-affinity: apart\n\taffinity negative\n\tresources vm:100,vm:101\n";
     QCOMPARE(planVerb(verb, pair.snapshot()).findings.front().id, u"service.rule"_s);
@@ -290,9 +290,9 @@ void TstProxmoxVe::aGuestIsPutUnderHaAndTakenOut()
     const ActionPlan plan = planVerb(verb, pair.snapshot());
     EXPLAINED(!plan.blocked(), pair.told(plan));
     QCOMPARE(plan.steps[0].info.preview, u"ha-manager add vm:102 --state started"_s);
-    EXPLAINED(pair.told(plan).contains("service.disks"), pair.told(plan)); // on pve1 alone
+    EXPLAINED(pair.told(plan).contains("service.disks"), pair.told(plan)); // only on pve1
     verb.vmid = 100;
-    QVERIFY(planVerb(verb, pair.snapshot()).blocked()); // it is
+    QVERIFY(planVerb(verb, pair.snapshot()).blocked()); // already under HA
     verb.kind = VerbKind::ReleaseGuest;
     QCOMPARE(planVerb(verb, pair.snapshot()).steps[0].info.preview, u"ha-manager remove vm:100"_s);
 }

@@ -108,7 +108,7 @@ const QByteArray failedTask = "UPID:new\n2026-01-02 03:04:05 [pve2] kvm: out of 
                               "TASK ERROR: migration problems\n";
 } // namespace
 
-// Commands to the HA manager of Proxmox VE: what the plan says, what it blocks, and how it ends.
+// Commands to the Proxmox VE HA manager: their plans, blockers and outcomes.
 class TstPveHaPlans : public QObject
 {
     Q_OBJECT

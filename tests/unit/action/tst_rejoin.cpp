@@ -15,8 +15,8 @@ using namespace Sample;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// What is seen of the cluster after an action: a node that is back, and what one that was cut short
-// left behind.
+// The cluster state after an action: a node that rejoins, and the aftermath of an interrupted
+// action.
 class TstRejoin : public QObject
 {
     Q_OBJECT
@@ -116,7 +116,7 @@ void TstRejoin::whatAFenceBecameIsLookedUp()
     QVERIFY(logText(aftermath(fence, s)).contains(u"the BMC of node2"_s));
 }
 
-// clustat lists neither a service nor an rgmanager then; the init script was asked.
+// In this case clustat lists neither services nor rgmanager, so the init script was queried.
 void TstRejoin::aStartOfRgmanagerWithoutServicesIsToldAsProven()
 {
     ClusterSnapshot s = whole();
@@ -134,7 +134,7 @@ void TstRejoin::aStartOfRgmanagerWithoutServicesIsToldAsProven()
     QCOMPARE(logText(resultOf(verb, s)), u"rgmanager is not active on node2"_s);
     verb.kind = VerbKind::EndMaintenance;
     QVERIFY(logText(resultOf(verb, s)).endsWith(u"rgmanager is active on node2"_s));
-    s.configuration->haManager = false; // nobody wants one
+    s.configuration->haManager = false; // none is configured
     QVERIFY(!logText(resultOf(verb, s)).contains(u"rgmanager"_s));
 }
 

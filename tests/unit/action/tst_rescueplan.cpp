@@ -38,7 +38,7 @@ QByteArray conf(int version)
         + "</clusternodes>\n</cluster>\n";
 }
 
-// node1 answers and its cman runs without quorum; node2 was switched off.
+// node1 is reachable and runs cman without quorum. node2 is powered off.
 ClusterSnapshot survivor()
 {
     ClusterSnapshot snapshot = recognised({});
@@ -57,7 +57,7 @@ ClusterSnapshot survivor()
     return snapshot;
 }
 
-// Both answer, cman runs on neither.
+// Both nodes are reachable, and neither runs cman.
 ClusterSnapshot stopped()
 {
     ClusterSnapshot snapshot = survivor();
@@ -85,7 +85,7 @@ QStringList blockersOf(const ActionPlan &plan)
     return ids;
 }
 
-// The nodes as the steps meet them: what they write counts only where the node may write.
+// Simulates the nodes for the steps. A write takes effect only if the node may write.
 class RescueShell : public Shell
 {
 public:
@@ -147,7 +147,7 @@ private:
             files[on][committedPath] = files[on].take(committedPath + u".new"_s);
             files[on][localPath] = files[on][committedPath];
             running[on] = 6;
-            quorate = quorate && !readsVotes; // of the file, in place of what was lowered by hand
+            quorate = quorate && !readsVotes; // the file overrides the lowered votes
         } else if (program == u"cman_tool")
             output.out = "6.2.0 config " + QByteArray::number(running.value(on)) + '\n';
         else if (program == u"service" && command.arguments.value(0) == u"pve-cluster")
@@ -155,7 +155,7 @@ private:
                                                            : std::exchange(mounted, false);
         else if (program == u"service") {
             running[on] = files[on][localPath] == conf(6) ? 6 : 0;
-            return on == node2; // the first waits for a quorum in vain
+            return on == node2; // the first times out waiting for quorum
         }
         return true;
     }
@@ -203,7 +203,7 @@ std::pair<int, std::optional<Error>> runSteps(const ActionPlan &plan, Shell &she
 }
 } // namespace
 
-// A cluster.conf restored without quorum: what must be proven, and what is done in which order.
+// Restoring cluster.conf without quorum: the preconditions and the order of the steps.
 class TstRescueplan : public QObject
 {
     Q_OBJECT
@@ -315,7 +315,7 @@ void TstRescueplan::votesAreLoweredAndTheFileActivated()
         QVERIFY2(!line.contains(u"s3cret"), qPrintable(line));
 }
 
-// cman reads expected_votes with the new version, and the node would be without quorum again.
+// cman rereads expected_votes from the new version, so the node would lose quorum again.
 void TstRescueplan::votesOfTheNewFileAreLoweredAgain()
 {
     RescueRequest wanted = wish();
@@ -414,7 +414,7 @@ void TstRescueplan::unreachedNodeIsNamed()
     }));
 }
 
-// While the committed file is broken nobody tells the cluster's name.
+// While the committed file is broken, no node reports the cluster name.
 void TstRescueplan::nameOfTheProfileIsNotTheClusters()
 {
     ClusterSnapshot picture = stopped();

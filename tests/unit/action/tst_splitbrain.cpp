@@ -16,7 +16,7 @@ namespace
 struct Case {
     const char *name;
     RepairRequest wish;
-    Change change; // of bothWrote()
+    Change change; // applied to bothWrote()
     Severity severity;
     const char *finding;
 };
@@ -313,7 +313,7 @@ void TstSplitBrain::findings()
     QCOMPARE(plan.blocked(), one.severity == Severity::Blocker);
 }
 
-// By a person, or by a repair that failed: nobody runs there now, and 3 MiB are there alone.
+// The user or a failed repair stopped it. No guest runs there now, but 3 MiB exist only there.
 void TstSplitBrain::whoeverStoppedTheGuestItsWritesAreSaved()
 {
     ClusterSnapshot s = bothWrote();
@@ -340,13 +340,13 @@ void TstSplitBrain::aSecondaryIsReadBeforeItIsOverwritten()
     const qsizetype raised = steps.indexOf(QStringLiteral("drbdadm primary r1"));
     const qsizetype lowered = steps.indexOf(QStringLiteral("drbdadm secondary r1"));
     QVERIFY2(raised >= 0 && raised < lowered, qPrintable(steps.join(u'\n')));
-    QCOMPARE(steps.lastIndexOf(QStringLiteral("drbdadm primary r1")), raised); // as it was found
-    for (const int id : {1, 2}) // and nobody can list them
+    QCOMPARE(steps.lastIndexOf(QStringLiteral("drbdadm primary r1")), raised); // original role
+    for (const int id : {1, 2}) // and no node can list them
         s.machines[node(id)].logicalVolumes = {};
     QVERIFY(has(planRepair(saving(2), s), Severity::Blocker, "splitbrain.volumes"));
 }
 
-// After two repairs that stopped half way, one of each side.
+// The state after two interrupted repairs, one for each side.
 void TstSplitBrain::whereNobodyCanReadASideIsMadePrimaryFirst()
 {
     ClusterSnapshot s = bothWrote();
@@ -437,7 +437,7 @@ void TstSplitBrain::theHistoryTellsTheLastWrites()
     const QDateTime now = QDateTime::fromSecsSinceEpoch(1'772'400'000, Qt::UTC);
     const HistoryQuery query = lastWritesQuery(brain, now);
     QCOMPARE(query.series.size(), 2);
-    QVERIFY(query.to > now.toSecsSinceEpoch()); // this second too
+    QVERIFY(query.to > now.toSecsSinceEpoch()); // includes the current second
     QVERIFY(query.from < query.to);
     HistoryAnswer answer;
     answer.curves = {{query.series[0], {{1000, 0, 1, 5}, {2000, 0, 0, 3}, {3000, 0, 0, 0}}},

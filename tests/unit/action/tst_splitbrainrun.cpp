@@ -137,7 +137,7 @@ void TstSplitBrainRun::rgmanagersWordIsUnderstood()
     frozen.answers[disable].exitCode = 245;
     const FakeRun refused = runPlan(plan, frozen);
     QVERIFY2(why(refused).contains("frozen"), why(refused).constData());
-    RepairShell shell(bothWrote()); // disabled, with something left over
+    RepairShell shell(bothWrote()); // disabled, with a leftover process
     shell.beforeCommand = [disable, obeyed = false](FakeShell &to, const QString &line) mutable {
         if (obeyed || line != disable)
             return;
@@ -163,8 +163,8 @@ void TstSplitBrainRun::aGuestOutsideHaIsShutDown()
     QVERIFY(shell.hasSent("node2# qm start 101"));
 }
 
-// qm finds no file of it on the other node, and rgmanager stops the one that it knows: the good
-// one.
+// qm finds no configuration for it on the other node, and rgmanager would stop the instance that it
+// knows, which is the good one.
 void TstSplitBrainRun::aGuestThatRunsTwiceGoesOnWhereItIsKept_data()
 {
     QTest::addColumn<bool>("managed");

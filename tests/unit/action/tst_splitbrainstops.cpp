@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// How many steps come before the one that cannot be taken back.
+// The number of steps before the irreversible one.
 int stepsBefore(const ActionPlan &plan)
 {
     int count = 0;
@@ -25,7 +25,7 @@ int stepsBefore(const ActionPlan &plan)
 }
 } // namespace
 
-// What ends a repair before anything is thrown away, and what does not.
+// The conditions that abort a repair before any data is discarded, and those that do not.
 class TstSplitBrainStops : public QObject
 {
     Q_OBJECT
@@ -81,8 +81,8 @@ void TstSplitBrainStops::aLinkCutAtAnyStepStopsThere_data()
     }
 }
 
-// Whichever step it is: it stops there or goes on, and is never told as done when the last step
-// could not be seen; before the discard nothing is thrown away.
+// At any step, the repair either stops or continues. It never reports success unless the last step
+// was verified, and it loses no data before the discard step.
 void TstSplitBrainStops::aLinkCutAtAnyStepStopsThere()
 {
     QFETCH(int, victim);
@@ -173,7 +173,7 @@ void TstSplitBrainStops::aSilentSideIsNotTakenForGood()
     QVERIFY(!shell.sent.contains(QStringLiteral("node2# drbdadm primary r1")));
 }
 
-// A busy node misses a beat now and then: nothing is known by it, and nothing is lost by asking.
+// A busy node occasionally misses a poll. That proves nothing, and a retry is harmless.
 void TstSplitBrainStops::aMissingAnswerIsAskedForAgain()
 {
     RepairShell shell(split());
@@ -188,7 +188,7 @@ void TstSplitBrainStops::aMissingAnswerIsAskedForAgain()
     QVERIFY2(run.done(), why(run).constData());
 }
 
-// A question that timed out on a slow node is no guest that runs.
+// A probe that timed out on a slow node does not mean that a guest is running.
 void TstSplitBrainStops::guestsThatAreNotToldOnceAreAskedForAgain()
 {
     RepairShell shell(split());
@@ -220,7 +220,7 @@ void TstSplitBrainStops::aCopyOfAnEarlierRepairStopsIt()
     shell.answers[QStringLiteral("test '!' -e ") + file] = {1, {}, {}, {}};
     const FakeRun run = runPlan(planRepair(saving(2), bothWrote()), shell);
     QVERIFY2(why(run).contains(file.toUtf8()), why(run).constData());
-    QVERIFY(shell.sent.filter(QStringLiteral("# clusvcadm ")).isEmpty()); // nobody was stopped
+    QVERIFY(shell.sent.filter(QStringLiteral("# clusvcadm ")).isEmpty()); // no guest was stopped
     QVERIFY(shell.sent.filter(QStringLiteral("of=")).isEmpty());
     // The folder's contents are not listed.
     QCOMPARE(shell.sent.filter(QStringLiteral("# ls ")).filter(QStringLiteral("/var/saved")),
@@ -237,7 +237,7 @@ void TstSplitBrainStops::aShortCopyStopsIt()
     QVERIFY(!shell.sent.contains(QStringLiteral("node2# vgchange -an r1vg")));
 }
 
-// Two Primaries that are not connected are the next split brain.
+// Two disconnected Primaries would cause another split brain.
 void TstSplitBrainStops::noSecondPrimaryWithoutTheLink()
 {
     ActionPlan plan = planRepair(discarding(2), split());
@@ -260,7 +260,7 @@ void TstSplitBrainStops::noSecondPrimaryWithoutTheLink()
     QVERIFY(!shell.sent.contains(QStringLiteral("node2# drbdadm primary r1")));
 }
 
-// The kept side met its peer after the plan was made, and refused it.
+// The kept side contacted its peer after planning, and refused the connection.
 void TstSplitBrainStops::aKeptSideThatStoppedWaitingIsConnected()
 {
     ClusterSnapshot s = split();

@@ -30,7 +30,7 @@ void write(ClusterSnapshot &s, int id, int minor)
     drbd(s, id, minor).counters.outOfSync = Bytes{3LL << 20};
 }
 
-// r1 is cut since 02:14, with guest 100 going on at home on node1; 102 is alone on r2.
+// r1 has been disconnected since 02:14, and guest 100 still runs on node1. Only 102 uses r2.
 ClusterSnapshot cut()
 {
     ClusterSnapshot s = ready();
@@ -107,7 +107,7 @@ void TstStaleStart::whatIsOneIsNoMatter()
     ClusterSnapshot s = ready();
     const ActionPlan relocate = planService(of(VerbKind::Relocate, 100), s);
     QVERIFY2(!relocate.blocked() && !speaksOfCopies(relocate), words(relocate).constData());
-    s = cut(); // 102 lies on the other resource
+    s = cut(); // 102 uses the other resource
     const ActionPlan other = planService(of(VerbKind::Relocate, 102), s);
     QVERIFY2(!other.blocked() && !speaksOfCopies(other), words(other).constData());
 }
@@ -132,9 +132,9 @@ void TstStaleStart::itStartsWhereItWroteLast()
     const ActionPlan enable = enabled(s, 100, 1);
     QVERIFY2(!enable.blocked() && !speaksOfCopies(enable), words(enable).constData());
     QCOMPARE(enable.confirmation.kind, ConfirmationKind::OneClick);
-    write(s, 2, 1); // both have gone on
+    write(s, 2, 1); // both sides have written
     QVERIFY(!speaksOfCopies(enabled(s, 100, 1)));
-    drbd(s, 1, 1).counters.outOfSync = Bytes{0}; // only the other did: this would part them
+    drbd(s, 1, 1).counters.outOfSync = Bytes{0}; // only the peer wrote: a start would diverge
     QVERIFY(has(enabled(s, 100, 1), Severity::Blocker, "copy.older"));
 }
 
@@ -166,10 +166,10 @@ void TstStaleStart::aNodeThatDiedWithItsCopyIsSaid()
     QVERIFY(!enable.blocked());
 }
 
-// node1 lost its power, replicating: by its last word, and the moment at which both missed it.
+// node1 lost power while replicating, as its last status and the time of both disconnections show.
 void TstStaleStart::whatWasConnectedToTheEndIsNotOld()
 {
-    const auto died = [](qint64 before) { // our last byte, before DRBD lost the peer
+    const auto died = [](qint64 before) { // from our last contact to DRBD's disconnection
         ClusterSnapshot s = cut();
         part(s, 1, DrbdConnection::Connected, DrbdConnection::WFConnection);
         drbd(s, 1, 1).counters.outOfSync = Bytes{0};
@@ -189,7 +189,7 @@ void TstStaleStart::whatWasConnectedToTheEndIsNotOld()
     s.machines[node(1)].bmc.insert(Workstation(), {BmcState{PowerState::Off}, std::nullopt, {}});
     const ActionPlan enable = enabled(s, 100, 2);
     QVERIFY2(!enable.blocked() && !speaksOfCopies(enable), words(enable).constData());
-    // We lost it ten minutes before: what it did until DRBD lost it, too, nobody knows.
+    // Contact was lost ten minutes before DRBD disconnected, so its writes meanwhile are unknown.
     QVERIFY(has(planFence(verb, died(600)), Severity::Warning, "copy.apart"));
 }
 
@@ -265,7 +265,7 @@ void TstStaleStart::fencingNamesWhomToDisable()
         words(fence).contains("start 100, 101 on another node with data from 2013-10-22 02:14"),
         words(fence).constData());
     QVERIFY(words(fence).contains("clusvcadm -d"));
-    QVERIFY(words(fence).contains("autostart")); // disabled alone does not last
+    QVERIFY(words(fence).contains("autostart")); // disabling alone does not persist
 }
 
 void TstStaleStart::eachManagerKeepsAGuestOffInItsOwnWay_data()

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// False: the step was stopped or out of time before.
+// Returns false if the step was stopped or timed out first.
 bool until(Shell &sh, const std::atomic<bool> &reached)
 {
     while (!reached) {
@@ -71,7 +71,7 @@ void TstStepsBeside::theNextBeginsWhileTheRestOfOneRuns()
     QCOMPARE(rig.ended, QList<int>({0, 1}));
     const qsizetype line = rig.lines.indexOf(u"rest"_s);
     QVERIFY(line >= 0);
-    QCOMPARE(rig.outputAt[line], 0); // of its own step, though a later one has begun
+    QCOMPARE(rig.outputAt[line], 0); // its own step, although a later one has begun
 }
 
 void TstStepsBeside::aStepThatDoesNotAllowItWaits()

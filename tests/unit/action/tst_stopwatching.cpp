@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Waits for what does not come.
+// A step that waits for a state that never occurs.
 Step watching(bool mayStop = true)
 {
     Step one = step(u"look"_s, ok, [](Shell &sh) -> Expected<void> {
@@ -83,7 +83,7 @@ void TstStopWatching::nothingIsSentAfterwards()
     QVERIFY(!rig.begun.contains(2));
 }
 
-// A shutdown, say: the command is let through, and then nobody waits for the node.
+// For example a shutdown: the command completes, but the runner does not wait for the node.
 void TstStopWatching::whatIsSentIsNotInterrupted()
 {
     Rig rig;
@@ -106,7 +106,7 @@ void TstStopWatching::whatIsSentIsNotInterrupted()
     QVERIFY(rig.lines.contains(u"sent"_s));
 }
 
-// Disks that are copied for hours would else keep every other action from the cluster.
+// Otherwise a disk copy of several hours would block all other actions on the cluster.
 void TstStopWatching::whatGoesOnAloneIsLeftToItself()
 {
     Rig rig;

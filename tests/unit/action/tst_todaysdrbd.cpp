@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// One resource, Primary on the first node alone.
+// One resource that is Primary only on the first node.
 void addDrbd(ClusterSnapshot &now, const QString &release, const QString &name)
 {
     const QList<NodeName> nodes = nodesOf(now);
@@ -82,8 +82,7 @@ Fate fateOf(int guest, const ClusterSnapshot &now)
 }
 } // namespace
 
-// DRBD as the clusters of today use it: Primary on one node, and on the other one when it is
-// needed.
+// Single-primary DRBD, as Proxmox VE 4-9 and Pacemaker use it: the peer is promoted when needed.
 class TstTodaysDrbd : public QObject
 {
     Q_OBJECT
@@ -148,7 +147,7 @@ private slots:
         ClusterSnapshot now = underPacemaker();
         const ActionPlan calm = planVerb(verb, now);
         QCOMPARE(calm.needs, UserRole::Operator);
-        QCOMPARE(calm.impact().harm, Harm::Outage); // nobody tells that it migrates
+        QCOMPARE(calm.impact().harm, Harm::Outage); // nothing shows that it can migrate
         cut(now);
         const ActionPlan plan = planVerb(verb, now);
         QVERIFY2(Sample::has(plan, Severity::Error, "copy.place"), Sample::words(plan).constData());

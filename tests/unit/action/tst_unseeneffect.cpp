@@ -11,7 +11,7 @@ using namespace Testing;
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
-// Done is what was seen to be done: what is said of a step whose effect nobody saw.
+// A step is done only once it is verified. Tests the outcome of steps with an unverified effect.
 class TstUnseenEffect : public QObject
 {
     Q_OBJECT
@@ -128,13 +128,13 @@ void TstUnseenEffect::nothingSentIsFailed()
     QCOMPARE(rig.reach.transport(node1)->started, 0);
 }
 
-// What the step wants to see may have been so before: a guest that was to be reset runs.
+// The expected state may have held before the step: a guest that should be reset is running anyway.
 void TstUnseenEffect::whatNeverLeftIsNotDone()
 {
     for (const int places : {0, 1}) {
         Rig rig;
         rig.plan.steps = {step(u"x"_s, [](Shell &sh) {
-            static_cast<void>(sh.run(node1, shell(u"true"_s))); // a look around before
+            static_cast<void>(sh.run(node1, shell(u"true"_s))); // an earlier query
             return doneBy(sh.run(node1, shell(u"true"_s)));
         })};
         rig.reach.transport(node1)->setPlaces(places);
@@ -173,7 +173,7 @@ void TstUnseenEffect::hungPictureIsNoEvidence()
         },
         [](Shell &sh) {
             static_cast<void>(sh.freshSnapshot());
-            return Expected<void>(); // a step that does not look closely
+            return Expected<void>(); // a step with a lax verification
         })};
     rig.plan.steps[0].info.timeout = 1s;
     const ActionRunPtr run = rig.start();

@@ -42,7 +42,7 @@ constexpr auto shown = R"(resource r1 {
 }
 )";
 
-// Under Pacemaker, which has made node2 Secondary since it wrote 3 MiB alone.
+// A Pacemaker cluster that demoted node2 after it wrote 3 MiB while disconnected.
 ClusterSnapshot demoted()
 {
     ClusterSnapshot s = bothWrote();
@@ -57,7 +57,7 @@ struct Pair : RepairShell {
 };
 } // namespace
 
-// The repair of a split brain that knows neither guests nor LVM.
+// Split-brain repair of a resource without known guests or LVM.
 class TstWholeRepair : public QObject
 {
     Q_OBJECT
@@ -65,7 +65,7 @@ private slots:
     void theDiskBelowAMinorIsFound()
     {
         QCOMPARE(diskBelow(1, shown), u"/dev/vdb"_s);
-        QCOMPARE(diskBelow(2, shown), QString()); // it has none
+        QCOMPARE(diskBelow(2, shown), QString()); // no backing disk
         QCOMPARE(diskBelow(4, shown), QString());
     }
 
@@ -77,7 +77,7 @@ private slots:
         QVERIFY2(run.done(), why(run).constData());
         const QStringList copies
             = pair.sent.filter(u"dd 'if=/dev/vdb' 'of=/var/saved/r1-node2-drbd1.raw'"_s);
-        QCOMPARE(copies.size(), 2); // a GiB each
+        QCOMPARE(copies.size(), 2); // 1 GiB each
         QCOMPARE(copies.filter(u"iflag=direct"_s), copies);
         QVERIFY(pair.sent.indexOf(copies.last()) < pair.sent.indexOf(discard));
         QVERIFY(!pair.hasSent("drbdadm primary") && !pair.hasSent("drbdadm secondary"));
@@ -124,7 +124,7 @@ private slots:
         QVERIFY(!pair.sent.contains(discard));
     }
 
-    // DRBD would discard both; the first one alone says that nothing is lost.
+    // DRBD would discard both volumes, although the first one alone shows no loss.
     void whatWasWrittenToAFurtherVolumeCounts()
     {
         ClusterSnapshot s = split();

@@ -13,7 +13,7 @@ using namespace Core;
 
 namespace
 {
-// What the hunks make of `before`: the texts of the other side put in their places.
+// Applies the hunks to `before`, taking the new lines from `after`.
 QString patched(const QString &before, const QString &after, const QList<LineHunk> &hunks)
 {
     const auto whole = [](const QString &text) {
@@ -42,7 +42,7 @@ QString patched(const QString &before, const QString &after, const QList<LineHun
     return result;
 }
 
-// Empty: each line of each hunk stands in exactly one row, in order.
+// Returns an empty string if each line of each hunk is in exactly one row, in order.
 QString faultOfRows(const QList<LineHunk> &hunks)
 {
     for (const LineHunk &hunk : hunks) {
@@ -76,7 +76,7 @@ QString marked(const QString &line, const QList<LinePart> &marks)
     return words.join(u'|');
 }
 
-// The length of the longest common subsequence, by the plain table.
+// The length of the longest common subsequence, by the textbook algorithm.
 int longestCommon(const std::vector<int> &a, const std::vector<int> &b)
 {
     std::vector<std::vector<int>> best(a.size() + 1, std::vector<int>(b.size() + 1));

@@ -108,7 +108,7 @@ void TstMessage::theLogIsNeverTranslated()
 
 void TstMessage::equalityLooksAtTheText()
 {
-    const QByteArray sameText("same"); // another address, as two translation units have
+    const QByteArray sameText("same"); // another address, as in two translation units
     QVERIFY(message("same") == message(sameText.constData()));
     QVERIFY(!(message("same", {qint64(1)}) == message("same", {qint64(2)})));
 }

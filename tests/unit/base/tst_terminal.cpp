@@ -9,7 +9,7 @@
 
 using namespace Core;
 
-// Where no person sits at the other end: a file stands for a pipe.
+// Non-interactive input and output. A file takes the place of a pipe.
 class TstTerminal : public QObject
 {
     Q_OBJECT

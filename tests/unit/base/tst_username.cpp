@@ -6,7 +6,7 @@
 #include <QMap>
 #include <QTest>
 
-// Who stands in the journal.
+// The user name that is recorded in the audit log.
 class TstUserName : public QObject
 {
     Q_OBJECT

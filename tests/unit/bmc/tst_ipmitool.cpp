@@ -28,7 +28,7 @@ Expected<PowerState> told(int exitCode, const QByteArray &out, const QByteArray 
 }
 } // namespace
 
-// How another node is told to ask a BMC, and what it answers.
+// The ipmitool commands with which a node queries a BMC, and their output.
 class TstIpmitool : public QObject
 {
     Q_OBJECT
@@ -72,7 +72,7 @@ private slots:
             return ipmitoolAccepted(output, login());
         };
         QVERIFY(answer(0, {}));
-        // Off when it is off: the state is read afterwards.
+        // Powering off a node that is already off is accepted: the state is read afterwards.
         QVERIFY(answer(1,
                        "Set Chassis Power Control to Down/Off failed: Command not supported in "
                        "present state\n"));
@@ -83,7 +83,7 @@ private slots:
         const QByteArray declined = "Set Chassis Power Control to Reset failed: Node busy\n";
         QCOMPARE(answer(1, declined).error().kind, ErrorKind::CommandFailed);
         QCOMPARE(answer(1, {}).error().kind, ErrorKind::Unreachable);
-        // It left, and the BMC fell silent.
+        // The command was sent, and then the BMC stopped responding.
         const QByteArray unseen = "Set Chassis Power Control to Reset failed\n";
         QCOMPARE(answer(1, unseen).error().kind, ErrorKind::Timeout);
     }

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// The caret stands where '|' is.
+// '|' marks the caret position.
 Completions at(QString text)
 {
     const qsizetype caret = text.indexOf(u'|');
@@ -101,7 +101,7 @@ void TstConfCompletion::settingsOfCorosyncAreThoseOfTheSection()
     QCOMPARE(found.from, u"totem {\n  "_s.size());
     QVERIFY(words(found).contains(u"transport: "_s));
     QVERIFY(words(found).contains(u"interface {"_s));
-    QVERIFY(!words(found).contains(u"token: "_s)); // it stands there, further down
+    QVERIFY(!words(found).contains(u"token: "_s)); // already set further down
     QVERIFY(!words(found).contains(u"provider: "_s));
     QCOMPARE(words(at(u"totem {\n  transport: |"_s)),
              (QStringList{u"knet"_s, u"udp"_s, u"udpu"_s}));

@@ -9,7 +9,7 @@
 using namespace Core;
 using namespace WholeConf;
 
-// The text of a cluster.conf and its places; what it means is of TstClusterconf.
+// The text of a cluster.conf and positions in it. TstClusterconf covers its meaning.
 class TstConfDocument : public QObject
 {
     Q_OBJECT

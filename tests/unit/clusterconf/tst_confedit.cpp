@@ -46,7 +46,7 @@ QByteArray after(const Document &document, const QList<TextEdit> &edits)
     return result ? result->bytes() : "refused: " + rendered(result.error().what).toUtf8();
 }
 
-// One change of `whole`, as what stood there and what stands there now.
+// Returns `whole` with `from` replaced by `to`.
 QByteArray replaced(const QByteArray &from, const QByteArray &to)
 {
     if (whole.count(from) != 1)
@@ -73,7 +73,7 @@ QString randomValue(QRandomGenerator &random)
     return value;
 }
 
-// The document in another dress: the same elements, other bytes.
+// The same document with different formatting.
 QByteArray dressed(int dress)
 {
     switch (dress) {
@@ -92,7 +92,7 @@ QByteArray dressed(int dress)
     }
 }
 
-// Both ends of a change are those of the document before it.
+// Checks that the text before and after the edited range is unchanged.
 bool outsideIsUntouched(const QByteArray &before, const QByteArray &now, const Document &document,
                         const TextEdit &edit)
 {

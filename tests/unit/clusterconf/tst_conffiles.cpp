@@ -32,7 +32,7 @@ private:
     }
 };
 
-// What the script says on a real shell is what the reader understands.
+// Runs the script in a real shell and parses its output.
 void TstConfFiles::theFilesArriveByteForByte()
 {
     QTemporaryDir root;

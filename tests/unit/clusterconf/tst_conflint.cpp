@@ -308,7 +308,7 @@ void TstConflint::severityFollowsTheRule_data()
     row("two_node with two votes", twoNode("two_node=\"1\" expected_votes=\"2\""),
         Severity::Warning);
     row("a disk more than expected", with("expected_votes=\"3\"", "expected_votes=\"2\""),
-        Severity::Warning); // 2 votes are asked for all the same
+        Severity::Warning); // 2 votes are still required
     row("one vote is enough", with("expected_votes=\"3\"", "expected_votes=\"1\""),
         Severity::Error);
     row("UTF-16", inUtf16(good), Severity::Warning);

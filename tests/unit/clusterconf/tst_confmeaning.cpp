@@ -195,8 +195,8 @@ void TstConfmeaning::masksKeepLinesAndMoveMarks()
     QCOMPARE(lines.line(1), QStringLiteral("<g password='***"));
     QCOMPARE(lines.line(2), QStringLiteral("***' y=\"2\"/>"));
     QVERIFY(lines.shown(0, {3, 6}) == LinePart({3, 6})); // before the secret
-    QVERIFY(lines.shown(0, {13, 2}) == LinePart({11, 3})); // inside of it
-    QVERIFY(lines.shown(0, {22, 1}) == LinePart({19, 1})); // behind it
+    QVERIFY(lines.shown(0, {13, 2}) == LinePart({11, 3})); // inside it
+    QVERIFY(lines.shown(0, {22, 1}) == LinePart({19, 1})); // after it
 }
 
 void TstConfmeaning::whatIsASecret_data()

@@ -94,7 +94,7 @@ private slots:
 
 void TstConfrecipes::fencingMakesAPassingConfiguration()
 {
-    QVERIFY(hasErrors(fresh)); // nobody can be fenced
+    QVERIFY(hasErrors(fresh)); // no node can be fenced
     QVERIFY2(!hasErrors(fenced()), fenced().constData());
     QVERIFY(lint(fenced()).schemaValid);
 }
@@ -151,7 +151,7 @@ void TstConfrecipes::quorumDiskGoesInTheSafeOrder()
     QVERIFY(inOrder(false,
                     {u"mkqdisk -L"_s, u"clusvcadm -d"_s, u"activate"_s, u"qdiskd -Q"_s, seen,
                      u"on alpha"_s, u"on beta"_s, u"clusvcadm -e"_s}));
-    // The vote of the disk is moved away from its master before that one is restarted.
+    // The disk's vote is moved away from its master before the master is restarted.
     QVERIFY(inOrder(true,
                     {u"mkqdisk -L"_s, u"clusvcadm -d"_s, u"activate"_s, u"qdiskd -Q"_s, seen,
                      u"that is not the master, stop"_s, u"on the master, stop qdiskd"_s,
@@ -168,7 +168,7 @@ void TstConfrecipes::quorumDiskRaisesAShortTokenOnly()
     };
     QCOMPARE(token("<totem token=\"10000\"/>", 54s), u"54000"_s);
     QCOMPARE(token("<totem token=\"60000\"/>", 54s), u"60000"_s);
-    QCOMPARE(token("<totem join=\"60\"/>", 12s), u"21000"_s); // what the disk needs
+    QCOMPARE(token("<totem join=\"60\"/>", 12s), u"21000"_s); // the disk's minimum
 }
 
 void TstConfrecipes::quorumDiskIsRefusedWhereItDoesNotFit()
@@ -239,7 +239,7 @@ void TstConfrecipes::severalRecipesAreOneVersion()
     QCOMPARE(read(raised).root().value(u"config_version"), u"5"_s);
     const QByteArray twice = withGuestUnderHa(read(raised), 100, 4)->text;
     QCOMPARE(read(twice).root().value(u"config_version"), u"5"_s);
-    // Somebody else's version meanwhile counts.
+    // A version that someone else committed in the meantime is taken into account.
     QCOMPARE(read(withGuestUnderHa(read(twice), 101, 5)->text).root().value(u"config_version"),
              u"6"_s);
     const QByteArray byHand = QByteArray(fresh).replace("\"4\"", "\"40\"");

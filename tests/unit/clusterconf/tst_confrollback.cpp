@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// The secrets are named by what they stand in.
+// Each secret is named after the place where it occurs.
 const QByteArray former = R"(<?xml version="1.0"?>
 <!-- in the cellar -->
 <cluster name="pair" config_version="7">
@@ -42,7 +42,7 @@ QByteArray raised(const QByteArray &text, int version)
 }
 } // namespace
 
-// An earlier cluster.conf made the next one; and what a picture tells the checks.
+// Restoring an earlier cluster.conf as the next version, and the lint context of a snapshot.
 class TstConfrollback : public QObject
 {
     Q_OBJECT
@@ -103,7 +103,7 @@ void TstConfrollback::missingPasswordsAreNamedAndNothingIsMade()
     const Expected<Rollback> made = back("<cluster/>");
     QVERIFY(made);
     QCOMPARE(made->text, QByteArray());
-    QCOMPARE(made->missing.size(), 2); // the commented one is not asked for
+    QCOMPARE(made->missing.size(), 2); // the commented one is not requested
     QCOMPARE(rendered(placeText(made->missing[0])), u"passwd of bmc1"_s);
     QCOMPARE(rendered(placeText(made->missing[1])), u"passwd of bmc2"_s);
 }
@@ -209,7 +209,7 @@ void TstConfrollback::pictureFeedsTheChecks()
     bonded.interfaces = {
         NetInterfaces{bond, other, {u"vmbr0"_s, true, {u"10.8.0.11"_s}, {}, 0, 0, {}, {}}}, {}, {}};
     const LintContext context = lintFacts(picture);
-    QCOMPARE(context.bonds.size(), 1); // below the bridge; the other one carries something else
+    QCOMPARE(context.bonds.size(), 1); // the bridge's; the other has other traffic
     QCOMPARE(context.bonds.first().interface, u"bond0"_s);
     QCOMPARE(context.bonds.first().mode, u"balance-rr"_s);
     QCOMPARE(context.knownVersions, (QList<quint32>{5, 5}));
@@ -219,11 +219,11 @@ void TstConfrollback::pictureFeedsTheChecks()
     QCOMPARE(lintFacts({}).bootGap, std::nullopt);
 }
 
-// After months the second join tells when that node was restarted last.
+// After months of uptime, the second join time only shows when that node last rebooted.
 void TstConfrollback::nodesThatBootedApartAreNoGap_data()
 {
-    QTest::addColumn<int>("second"); // s of uptime of the other node, the first has 90 days
-    QTest::addColumn<QString>("joined"); // of the second, the first joined at 09:59:55
+    QTest::addColumn<int>("second"); // uptime of node 2 in s; node 1 has 90 days
+    QTest::addColumn<QString>("joined"); // of node 2; node 1 joined at 09:59:55
     QTest::addColumn<int>("gap"); // -1: none
     constexpr int days = 90 * 86'400;
     QTest::newRow("together") << days - 60 << u"2013-10-22 10:00:55"_s << 60;

@@ -77,7 +77,7 @@ void TstConfschema::validTexts()
 void TstConfschema::invalidTextsSayWhereAndWhy_data()
 {
     QTest::addColumn<QByteArray>("text");
-    QTest::addColumn<QString>("wanted"); // line, column: words
+    QTest::addColumn<QString>("wanted"); // line, column: message
     const auto row = [](const char *wanted, const QByteArray &text) {
         QTest::newRow(wanted) << text << QString::fromUtf8(wanted);
     };
@@ -129,7 +129,7 @@ void TstConfschema::namedDeviceThatIsNotThere()
                   "<method name=\"1\"><device "
                   "name=\"d\"/></method></fence></clusternode></clusternodes></cluster>");
     QVERIFY(!found.valid);
-    QVERIFY(found.findings.isEmpty()); // C04 of the lint tells it
+    QVERIFY(found.findings.isEmpty()); // lint rule C04 reports it
 }
 
 void TstConfschema::nothingIsFetched()
@@ -156,7 +156,7 @@ void TstConfschema::manyThreadsAtOnce()
     QCOMPARE(right.load(), 160);
 }
 
-// What completion offers must not be refused afterwards.
+// The schema must accept every word that completion offers.
 void TstConfschema::everyWordOfTheVocabularyIsValid()
 {
     const Vocabulary &words = Vocabulary::ofClusterConf();

@@ -10,7 +10,7 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-// What holds of every text that can be read, whatever was typed.
+// Properties that hold for every parsable text.
 class TstConfWholes : public QObject
 {
     Q_OBJECT
@@ -43,7 +43,8 @@ QByteArray TstConfWholes::file(int nodes, int guests)
     return text + "  </rm>\n</cluster>\n";
 }
 
-// As a hand or a paste changes it: a piece taken out, doubled or put elsewhere, or a few letters.
+// Simulates a typing or paste error: removes, duplicates or moves a range, or changes a few
+// letters.
 QByteArray TstConfWholes::mutated(QByteArray text, QRandomGenerator &chance)
 {
     static const QByteArrayList typed{" ",
@@ -88,11 +89,11 @@ QByteArray TstConfWholes::mutated(QByteArray text, QRandomGenerator &chance)
         case 1:
             text.remove(at, chance.bounded(1, 4));
             break;
-        case 2: // a line more
+        case 2: // add a line
             if (end > 0)
                 text.insert(line, text.mid(line, end - line));
             break;
-        default: // a line less
+        default: // remove a line
             if (end > 0)
                 text.remove(line, end - line);
             break;
@@ -101,7 +102,7 @@ QByteArray TstConfWholes::mutated(QByteArray text, QRandomGenerator &chance)
     return text;
 }
 
-// Their order is that of places, which blanks move.
+// Changes are ordered by position, which whitespace affects.
 QStringList TstConfWholes::toldOf(const QList<ConfChange> &changes)
 {
     QStringList told;

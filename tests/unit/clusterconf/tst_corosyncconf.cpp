@@ -80,7 +80,7 @@ ActivationRequest wishFor(const QByteArray &text, const ClusterSnapshot &now)
 }
 } // namespace
 
-// corosync.conf: read as corosync does, judged, kept, changed and made the running one.
+// Parsing, checking, storing, editing and activating corosync.conf.
 class TstCorosyncConf : public QObject
 {
     Q_OBJECT
@@ -103,7 +103,7 @@ private slots:
 void TstCorosyncConf::whatCorosyncRefuses_data()
 {
     QTest::addColumn<QByteArray>("text");
-    QTest::addColumn<int>("line"); // 0: it is taken
+    QTest::addColumn<int>("line"); // 0: accepted
     const auto row = [](const char *name, const QByteArray &text, int line) {
         QTest::newRow(name) << text << line;
     };
@@ -210,7 +210,7 @@ void TstCorosyncConf::whatAReloadDoesNotTake()
     QCOMPARE(idsOf(lintCorosync(next, context)), QString());
     QCOMPARE(idsOf(lintCorosync(QByteArray(next).replace("10.78.0.12", "10.79.0.12"), context)),
              u"C37"_s);
-    // Not a part of a file, since another one runs.
+    // A running configuration exists, so the text is not treated as a fragment.
     QCOMPARE(idsOf(lintCorosync(QByteArray(next).replace("totem {", "tote {"), context)),
              u"C31 C38"_s);
     QCOMPARE(idsOf(lintCorosync(QByteArray(next).replace("name: duo", "name: trio"), context)),
@@ -267,7 +267,7 @@ void TstCorosyncConf::changesAreToldBySetting()
     QVERIFY(!changesBetween(whole, "totem {"));
 }
 
-// `pvecm` and `crm_mon` say nothing of it; the next restart would.
+// `pvecm` and `crm_mon` do not show the difference. It would surface at the next restart.
 void TstCorosyncConf::theRunningVersionIsToldBesideTheFile()
 {
     const auto versions = parseCorosyncVersions(
@@ -303,13 +303,13 @@ void TstCorosyncConf::activatedOnceForBothNodesOfProxmoxVe()
                           u"corosync-cmapctl runtime.members"_s,
                           u"corosync-cmapctl runtime.members"_s, u"corosync-quorumtool -s"_s}));
     QVERIFY(PvePair::told(plan).contains("conf.watchdog"));
-    QVERIFY(planActivation(wishFor(whole, now), now).blocked()); // its version is that of today
+    QVERIFY(planActivation(wishFor(whole, now), now).blocked()); // same version as now
     ActivationRequest stale = wishFor(next, now);
     stale.openedSha256 = "other";
     QVERIFY(planActivation(stale, now).blocked());
 }
 
-// Its vote counts from the file on, and comes when its daemon runs.
+// Its vote is expected as soon as the file is active, but is cast only once its daemon runs.
 void TstCorosyncConf::aNewQuorumServerMayNotCostTheQuorum()
 {
     PvePair pair;

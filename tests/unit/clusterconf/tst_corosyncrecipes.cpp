@@ -53,7 +53,7 @@ totem {
 
 )";
 
-// As a person keeps it: tabs, comments, no name of its own for a node.
+// A hand-written file with tabs and comments.
 const QByteArray ofPacemaker = "# the pair of the cellar\n"
                                "totem {\n"
                                "\tversion: 2\n"
@@ -152,7 +152,7 @@ void TstCorosyncRecipes::aSecondLinkStandsBesideTheFirst()
                  {"  version: 2\n", "  version: 2\n  interface {\n    linknumber: 1\n  }\n"}}));
     QVERIFY(!hasErrors(recipe->text, proxmoxVe));
     QCOMPARE(recipe->steps.size(), 3);
-    // Where no link has a section, none is made.
+    // If no link has a section, none is added.
     QCOMPARE(textOf(withSecondLink(ofPacemaker, addresses, pacemaker)),
              changed(ofPacemaker,
                      {{"addr: 10.0.0.1\n", "addr: 10.0.0.1\n\t\tring1_addr: 10.78.0.11\n"},
@@ -177,7 +177,7 @@ void TstCorosyncRecipes::aLinkGetsItsNewAddressInTwoVersions()
     QVERIFY2(gone, qPrintable(refusal(gone)));
     QVERIFY(!gone->text.contains("ring0_addr") && !gone->text.contains("linknumber: 0"));
     QVERIFY(!hasErrors(gone->text, known(false, two, 3)));
-    // In one version corosync would refuse the reload.
+    // Corosync would refuse to reload this as a single version.
     const QStringList others{u"10.79.0.11"_s, u"10.79.0.12"_s};
     QCOMPARE(refusal(withSecondLink(gone->text, others, known(false, two, 3))),
              u"ring0_addr of node pve1 cannot be changed on a running link"_s);
@@ -292,7 +292,7 @@ void TstCorosyncRecipes::whatDoesNotFitIsRefused_data()
         "the quorum section is missing");
     row(withQuorumServer(changed(ofPacemaker, {{"cluster_name", "# name"}}), u"q"_s, pacemaker),
         "the quorum server identifies a cluster by cluster_name, which is missing from totem");
-    // It can only go with both nodes stopped.
+    // Removing this option requires stopping both nodes.
     row(withQuorumServer(changed(ofPacemaker, {{"two_node", "auto_tie_breaker"}}), u"q"_s,
                          pacemaker),
         "auto_tie_breaker cannot be used with a quorum device");
@@ -311,7 +311,7 @@ void TstCorosyncRecipes::whatDoesNotFitIsRefused()
     QCOMPARE(said, reason);
 }
 
-// It is told beside the text, and may be what the next change is for.
+// The error is shown beside the text, and the next change may be meant to fix it.
 void TstCorosyncRecipes::anErrorThatIsThereAlreadyStopsNobody()
 {
     const QByteArray wrong

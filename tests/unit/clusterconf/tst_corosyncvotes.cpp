@@ -11,7 +11,7 @@
 using namespace Core;
 using namespace LintTests;
 
-// What corosync.conf says of the votes, and what cannot be read of it.
+// The vote settings in corosync.conf, including unreadable ones.
 class TstCorosyncVotes : public QObject
 {
     Q_OBJECT

@@ -10,7 +10,7 @@ using namespace Core;
 using namespace LintTests;
 using namespace std::chrono_literals;
 
-// What is wrong with a good cluster.conf in the cluster that it is meant for.
+// Findings for a valid cluster.conf that depend on the target cluster.
 class TstLintContext : public QObject
 {
     Q_OBJECT
@@ -38,7 +38,7 @@ void TstLintContext::versionMustBeAboveAllKnown()
     const Expected<Document> fixed = edited(*document, result.findings.first().fix->edits);
     QCOMPARE(fixed->root().value(u"config_version"), QStringLiteral("21"));
     context.knownVersions = {highestVersion};
-    QVERIFY(!lint(good, context).findings.first().fix); // there is no higher one
+    QVERIFY(!lint(good, context).findings.first().fix); // no higher version exists
 }
 
 void TstLintContext::otherNodesFileMustBeTheSame()

@@ -8,7 +8,7 @@
 using namespace Core;
 using namespace LintTests;
 
-// What no daemon could read, and what may have happened to it.
+// Files that no daemon could parse, and the likely causes.
 class TstUnreadableConf : public QObject
 {
     Q_OBJECT
@@ -72,7 +72,7 @@ void TstUnreadableConf::hugeTextIsSaid()
     const LintResult result = lint(five);
     QVERIFY(!result.wellFormed);
     QVERIFY(allWords(result).contains(QStringLiteral("larger than")));
-    QVERIFY(result.findings.first().reason.isEmpty()); // nobody said that a daemon cannot read it
+    QVERIFY(result.findings.first().reason.isEmpty()); // no claim that a daemon cannot read it
 }
 
 BINOME_TEST(TstUnreadableConf)

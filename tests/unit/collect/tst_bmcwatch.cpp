@@ -54,7 +54,7 @@ int TstBmcWatch::questionsWithin(std::chrono::seconds time)
     return m_bmc->asked - before;
 }
 
-// It writes down each login, and forgets the oldest lines: who switched a node off last week.
+// A BMC logs each login and drops its oldest entries, such as who powered a node off last week.
 void TstBmcWatch::itsLogStaysReadable()
 {
     QVERIFY(questionsWithin(24h) < 300);

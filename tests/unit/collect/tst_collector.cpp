@@ -81,7 +81,7 @@ void TstCollector::changedOutputIsPublishedAndUnchangedIsNot()
     QCOMPARE(rig.publications, before + 1);
 }
 
-// Of several machines, each answers at its own odd moment otherwise, and each is published alone.
+// Otherwise each machine would reply at a different time, and each reply be published separately.
 void TstCollector::shortPeriodsKeepStepAfterAnOddMoment()
 {
     Rig rig;
@@ -91,7 +91,7 @@ void TstCollector::shortPeriodsKeepStepAfterAnOddMoment()
     rig.observed.clear();
     QVERIFY(rig.within(5s, [&] { return rig.observed.size() >= 5; }));
     for (const ProbeResult &result : rig.observed.mid(1)) {
-        const int sinceBeat = (result.at.time().msec() + 60) % 500; // asked a little early
+        const int sinceBeat = (result.at.time().msec() + 60) % 500; // polled slightly early
         QVERIFY2(sinceBeat <= 160, qPrintable(result.at.toString(Qt::ISODateWithMs)));
     }
 }
@@ -153,7 +153,7 @@ void TstCollector::aStalledConsoleDoesNotBlameTheMachine()
     QVERIFY(rig.within(0s, isUnreachable));
 }
 
-// Its channel is late, but the late answer comes: nothing waits for another channel.
+// The channel is overdue, but its reply arrives, so polling does not wait for a new channel.
 void TstCollector::whatWasSilentForAWhileIsAskedAgain()
 {
     Rig rig;
@@ -174,7 +174,7 @@ void TstCollector::whatAnswersSlowlyIsLeftAloneAsLong()
     Rig rig;
     QVERIFY(rig.started());
     rig.transport->setStalled(true);
-    QVERIFY(!rig.within(1500ms, [] { return false; })); // asked within 500 ms of them
+    QVERIFY(!rig.within(1500ms, [] { return false; })); // polled within the first 500 ms
     const qsizetype before = rig.observed.size();
     rig.transport->setStalled(false);
     QVERIFY(rig.within(1s, [&] { return rig.observed.size() == before + 1; }));
@@ -189,7 +189,7 @@ void TstCollector::lostMachineComesBackByItself()
     rig.transport->drop();
     QVERIFY(rig.within(1s, [&] { return rig.contact() == ContactState::Lost; }));
     QVERIFY(rig.machine().uptime.error);
-    QCOMPARE(rig.uptime(), 1); // what was known stays, with the reason beside it
+    QCOMPARE(rig.uptime(), 1); // the last value is kept with the error
     QVERIFY(rig.store.lastSeen(node1, ProbeId(u"fast"_s))->overdue);
     QVERIFY(rig.within(5s, [&] { return rig.machine().uptime.known(); }));
     QCOMPARE(rig.contact(), ContactState::Connected);
@@ -230,7 +230,7 @@ void TstCollector::hungProbeIsOverdueAndTheOthersGoOn()
     rig.collector.open();
     QVERIFY(rig.within(5s, [&] { return rig.uptime() == 1; }));
     QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(rig.files.root() + u"/hung.begun"_s), 30'000);
-    // Between two questions to the others: one under way would be late by as much, too.
+    // Wait until no other probe is in flight, since it would be delayed by the same amount.
     const qsizetype answers = rig.observed.size();
     QVERIFY(rig.within(20s, [&] { return rig.observed.size() > answers; }));
     const int started = rig.transport->started;
@@ -285,7 +285,7 @@ void TstCollector::noChannelIsOpenedInQuietTimes()
     const int answers = int(rig.observed.size());
     QVERIFY(rig.within(130s, [&] { return rig.observed.size() > answers + 20; }));
     QCOMPARE(rig.transport->started, started);
-    QVERIFY(started <= 4); // the look-around and three channels
+    QVERIFY(started <= 4); // detection and three channels
 }
 
 void TstCollector::powerIsAskedOncePasswordsAreKnown()
@@ -309,7 +309,7 @@ void TstCollector::powerIsAskedAtOnceWhenANodeFallsSilent()
     Rig rig({provider(u"clusterconf"_s, ProbeChannel::Fast)});
     rig.files.write(u"/clusterconf"_s, conf);
     QVERIFY(rig.started());
-    // Peace: the events of the start are past.
+    // Wait until the startup events are over.
     QVERIFY(!rig.within(40s, [] { return false; }));
     const int asked = rig.bmc->asked;
     rig.transport->setStalled(true);
@@ -334,11 +334,11 @@ void TstCollector::closingWhileABmcIsAskedIsNoCrash()
         rig.collector.open();
         QVERIFY(rig.within(10s, [&] { return !bmc->held.empty(); }));
     }
-    bmc->answerHeld(); // nobody is there to hear it
+    bmc->answerHeld(); // the receiver is gone
     QVERIFY(bmc->held.empty());
 }
 
-// The log is asked once a minute otherwise: what a verification found would come as late.
+// The log is normally polled once a minute, which would delay the result of a verification.
 void TstCollector::aChangedReplicationAsksTheLogSoon()
 {
     const auto state = [](const char *connection) {

@@ -52,8 +52,8 @@ struct Answer {
     Expected<PowerState> power;
 };
 
-// Both nodes are local shells with an `ipmitool` that answers what the test wants, and writes its
-// words and its input into a file.
+// Both nodes are local shells. A stub `ipmitool` prints the output that the test sets, and writes
+// its arguments and input to a file.
 struct Bench {
     Bench()
     {
@@ -88,7 +88,7 @@ struct Bench {
         QFile file(folder.filePath(QString::fromLatin1(name)));
         return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
     }
-    // Time passes in small steps, and what is asked is answered.
+    // Advances the clock in small steps and lets pending probes finish.
     bool answered(int count, std::chrono::seconds within)
     {
         for (auto passed = 0s; passed < within && answers.size() < count; passed += 1s) {
@@ -211,7 +211,7 @@ private slots:
         QVERIFY(!lineOf(text).contains(" -C "));
     }
 
-    // The agent of fence-agents 4.0 takes suite 0 unless told otherwise; the older one is a binary.
+    // The agent of fence-agents 4.0 defaults to suite 0. The older agent is a binary.
     void thePathIsAskedAsTheNodesAgentWould_data()
     {
         QTest::addColumn<QByteArray>("agent");
@@ -242,7 +242,7 @@ private slots:
         bench.watch.learn(conf("two"));
         const NodeName first(QStringLiteral("node1"));
         const NodeName second(QStringLiteral("node2"));
-        QVERIFY(!bench.watch.bmc({first, first})); // no machine asks its own
+        QVERIFY(!bench.watch.bmc({first, first})); // no machine probes its own BMC
         Bmc *const bmc = bench.watch.bmc({second, first});
         QVERIFY(bmc);
         QVERIFY(QTest::qWaitFor([&] { return bench.first.state() == TransportState::Ready; }));
@@ -259,8 +259,8 @@ private slots:
     {
         Bench bench;
         bench.watch.learn(conf("two"));
-        QVERIFY(!bench.answered(1, 14s)); // the first picture comes first
-        QCOMPARE(bench.first.started + bench.second.started, 2); // but their channels are there
+        QVERIFY(!bench.answered(1, 14s)); // the first snapshot has priority
+        QCOMPARE(bench.first.started + bench.second.started, 2); // but the channels are open
         QVERIFY(bench.answered(2, 60s));
         QVERIFY(bench.answers[0].asker != bench.answers[1].asker); // in any order
         for (const Answer &answer : bench.answers) {
@@ -276,7 +276,7 @@ private slots:
     void whoCannotWaitHasThePathsTriedAtOnce()
     {
         Bench bench;
-        QVERIFY(bench.watch.triedOnce()); // there is none
+        QVERIFY(bench.watch.triedOnce()); // no paths yet
         bench.watch.learn(conf());
         QVERIFY(QTest::qWaitFor([&] {
             return bench.first.state() == TransportState::Ready
@@ -314,7 +314,7 @@ private slots:
         QVERIFY(bench.answered(6, 90s));
     }
 
-    // The account is the one with which the nodes fence each other, and a BMC may lock it.
+    // The nodes fence each other with this account, and a BMC may lock it.
     void aRefusedPasswordIsNotTriedSooner()
     {
         Bench bench;
@@ -428,7 +428,7 @@ private slots:
                  QStringLiteral("node1 is currently unable to fence node2: The BMC 10.1.0.2:6230 "
                                 "rejected the password."));
         s.machines[one].contact.state = ContactState::Lost;
-        QVERIFY(fencePathResults(s).isEmpty()); // what it said is old
+        QVERIFY(fencePathResults(s).isEmpty()); // its last result is stale
     }
 };
 

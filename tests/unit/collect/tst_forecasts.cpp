@@ -15,7 +15,7 @@ namespace
 const ResourceName r1(QStringLiteral("r1"));
 constexpr qint64 mebi = 1024 * 1024;
 
-// A node that copies r1 to its peer, and answers once a second.
+// A node that resyncs r1 to its peer and is polled once a second.
 class Copying
 {
 public:
@@ -29,7 +29,7 @@ public:
         store.reset(QStringLiteral("pair"), {machine, peer});
     }
 
-    // `seconds` answers, each with `step` bytes less to copy.
+    // Feeds `seconds` samples, each with `step` fewer bytes left to copy.
     void run(int seconds, qint64 step, DrbdConnection connection = DrbdConnection::SyncSource)
     {
         for (int i = 0; i < seconds; ++i) {

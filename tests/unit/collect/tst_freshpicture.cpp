@@ -11,7 +11,7 @@ using namespace Testing;
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
-// The picture that an action asks for: what it waits for, and whom it spares.
+// The fresh snapshot that an action requests: the probes that it waits for, and those it skips.
 class TstFreshPicture : public QObject
 {
     Q_OBJECT
@@ -47,7 +47,7 @@ void TstFreshPicture::freshPictureIsAskedAfterTheCall()
     QVERIFY(!fresh.isFinished());
     QVERIFY(rig.within(5s, [&] { return fresh.isFinished(); }));
     QCOMPARE(fresh.result()->machines.value(node1).uptime.value->up, 7s);
-    // The same answer is an answer too.
+    // Unchanged output also counts as a reply.
     const QFuture<SnapshotPtr> again = rig.collector.refreshed();
     QVERIFY(rig.within(5s, [&] { return again.isFinished(); }));
 }

@@ -27,7 +27,7 @@ QByteArray childrenNamed(const QByteArray &mark)
 }
 } // namespace
 
-// What does not end, floods or loses its link, and what the questions beside it have of that.
+// Probes that hang, flood or lose their link, and the effect on other probes.
 class TstHungProbes : public QObject
 {
     Q_OBJECT
@@ -47,8 +47,8 @@ private slots:
     void whatHangsAmongOthersIsFound();
 };
 
-// Rule 26: none of them may be started again while one of them perhaps still runs. A file of
-// /proc cannot hang.
+// Rule 26: such a probe must not be restarted while an instance may still be running. Reading a
+// /proc file cannot hang.
 void TstHungProbes::whatMayHangIsEveryCommandThatMayBeHeld()
 {
     Probe own = probe("own", {});
@@ -77,7 +77,7 @@ void TstHungProbes::timeoutEndsAProbe()
     QVERIFY(channel.ready());
     channel.stream->ask({0, 1}, false);
     QVERIFY(channel.answers(1));
-    QVERIFY(channel.ready()); // the line ended with it
+    QVERIFY(channel.ready()); // the batch ended with it
     channel.stream->ask({1}, false);
     QVERIFY(channel.answers(2));
     QVERIFY(channel.results.at(0).exitCode != 0);
@@ -101,7 +101,7 @@ void TstHungProbes::tooMuchOutputIsAnErrorOfThatProbeAlone()
     QVERIFY(!channel.results.at(1).error);
 }
 
-// A node's memory is not the place where output without an end may wait for its time-out.
+// Endless output must not pile up in the node's memory until the timeout.
 void TstHungProbes::whatAnsweredWellBeforeIsCutToo()
 {
     QFETCH(ShellKind, shell);
@@ -115,7 +115,7 @@ void TstHungProbes::whatAnsweredWellBeforeIsCutToo()
     QVERIFY(channel.answers(1));
     QCOMPARE(channel.results.first().exitCode, 0);
     channel.stream->ask({0}, false);
-    QVERIFY(channel.answers(2)); // long before its time-out
+    QVERIFY(channel.answers(2)); // long before its timeout
     QVERIFY(channel.results.last().error);
 }
 
@@ -133,7 +133,7 @@ void TstHungProbes::echoIsAnsweredWhileAProbeHangs()
 void TstHungProbes::endOfInputEndsScriptAndChildren()
 {
     const QByteArray digits = QByteArray::number(QRandomGenerator::global()->bounded(10000, 99999));
-    const QByteArray mark = "sleep 3" + digits; // stands nowhere but in the child's own title
+    const QByteArray mark = "sleep 3" + digits; // occurs only in the child's process title
     Channel channel({probe("hangs", "x=" + digits + "; exec sleep 3$x", 200s)});
     QVERIFY(channel.ready());
     channel.stream->ask({0}, false);
@@ -195,7 +195,7 @@ void TstHungProbes::livingProbesAreFoundByTheirMarker()
         15'000));
 }
 
-// It is ended, and does not end: as a process in state D.
+// The probe is killed but does not exit, like a process in state D.
 void TstHungProbes::whatHangsAmongOthersIsFound()
 {
     const QByteArray marker = "binome:t:";
@@ -216,7 +216,7 @@ void TstHungProbes::whatHangsAmongOthersIsFound()
     QVERIFY(QFile(hangs).open(QIODevice::WriteOnly));
     channel.stream->ask({0, 1, 2}, false);
     QVERIFY(channel.answers(5));
-    QVERIFY(channel.ready()); // the line ended with it
+    QVERIFY(channel.ready()); // the batch ended with it
     QCOMPARE(channel.results[3].output, QByteArray("one\n"));
     QVERIFY(timedOut(channel.results[4].exitCode));
     QVERIFY(channel.results[4].duration >= 1900ms);

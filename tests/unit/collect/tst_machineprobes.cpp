@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// `sudo` of a machine, as the test wants it to behave.
+// Installs a stub `sudo` with the given body.
 void installSudo(const FakeMachineFiles &files, const QByteArray &body)
 {
     QFile sudo(files.root() + u"/sudo"_s);
@@ -26,7 +26,7 @@ void installSudo(const FakeMachineFiles &files, const QByteArray &body)
     sudo.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
 }
 
-// Real time, since what is alive on a machine follows no other, and what the test leaps over.
+// Real time, which the machine's processes follow, plus the time that the test skips.
 class LeapingClock final : public Clock
 {
 public:
@@ -78,7 +78,7 @@ struct Asked {
     LeapingClock clock;
     FakeTransport transport;
     QList<ProbeResult> results;
-    int late = 0; // of the answers
+    int late = 0; // number of late replies
     std::optional<Error> trouble;
     MachineProbes probes;
 };
@@ -131,7 +131,7 @@ void TstMachineProbes::sudoThatWantsAPasswordIsSaid()
 
 void TstMachineProbes::probeThatMayBeAliveIsNotStartedAgain()
 {
-    // As one in state D: it does not end with its console.
+    // Like a process in state D, it outlives its console.
     auto provider = std::make_shared<FakeProvider>(
         u"slow"_s, ProbeChannel::Slow, "trap '' TERM; echo run >>\"$RUNS\"; sleep 4; cat");
     FakeMachineFiles runs;
@@ -147,20 +147,20 @@ void TstMachineProbes::probeThatMayBeAliveIsNotStartedAgain()
     asked.transport.drop();
     asked.probes.end();
     asked.connectTo();
-    // Seen alive by the new connection: it waits, and asks when the old one has ended.
+    // The new connection sees the old process, and runs the probe only after it has exited.
     QVERIFY(!asked.within(2'000, [&] { return count() > 1; }));
     QVERIFY(asked.within(40'000, [&] { return count() > 1; }));
     qunsetenv("RUNS");
 }
 
-// Their answers may have waited for the hung one's: only the machine can tell which of them hangs.
+// Their replies may be queued behind the hung probe. Only the machine knows which one hangs.
 void TstMachineProbes::whatWasAskedBesideTheHungOneGoesOn()
 {
     const auto quick = std::make_shared<FakeProvider>(u"quick"_s, ProbeChannel::Fast);
     const auto hangs = std::make_shared<FakeProvider>(
         u"hangs"_s, ProbeChannel::Fast,
         "trap '' TERM; : >\"$HUNG.runs\"; while [ -e \"$HUNG\" ]; do sleep 0.05; done; cat");
-    hangs->timeout = 100s; // the last one of the line
+    hangs->timeout = 100s; // last in the batch
     Asked asked(Providers{quick, hangs});
     for (const QString &file : {u"/quick"_s, u"/hangs"_s})
         asked.files.write(file, "up 1\n");
@@ -181,7 +181,7 @@ void TstMachineProbes::whatWasAskedBesideTheHungOneGoesOn()
     qunsetenv("HUNG");
 }
 
-// A link that was silent for a minute: the old channel ends after the new one began.
+// After a link stalls for a minute, the old channel ends after the new one has started.
 void TstMachineProbes::whatWasReplacedSaysNothingOfItsSuccessor()
 {
     Asked asked(std::make_shared<FakeProvider>(u"fast"_s, ProbeChannel::Fast));
@@ -194,7 +194,7 @@ void TstMachineProbes::whatWasReplacedSaysNothingOfItsSuccessor()
     asked.transport.setStalled(false);
     QVERIFY(asked.within(20'000, [&] { return asked.transport.alive() == 2; })); // fast and heavy
     asked.results.clear();
-    QVERIFY(asked.within(20'000, [&] { return !asked.results.isEmpty(); })); // by the new one
+    QVERIFY(asked.within(20'000, [&] { return !asked.results.isEmpty(); })); // on the new channel
 
     asked.results.clear();
     asked.late = 0;
@@ -206,7 +206,7 @@ void TstMachineProbes::whatWasReplacedSaysNothingOfItsSuccessor()
 
 namespace
 {
-// Says that it is here, in a folder of its own, and answers when `all` of them are.
+// Each probe creates its own folder, and finishes once `all` of them have done so.
 Providers meeting(int all)
 {
     Providers providers;
@@ -222,7 +222,7 @@ Providers meeting(int all)
 
 void TstMachineProbes::firstHeavyProbesRunSideBySide()
 {
-    // One after another, the first would wait in vain for the others until its time-out.
+    // If they ran sequentially, the first would time out waiting for the others.
     const QTemporaryDir place;
     qputenv("MEETING", QFile::encodeName(place.path()));
     const Providers providers = meeting(4);
@@ -232,7 +232,7 @@ void TstMachineProbes::firstHeavyProbesRunSideBySide()
     asked.connectTo();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.answeredOnce(); }));
     for (const ProbeResult &result : std::as_const(asked.results))
-        QCOMPARE(result.exitCode, 0); // 9: a second one of the same was started
+        QCOMPARE(result.exitCode, 0); // 9: the same probe was started twice
     QCOMPARE(asked.results.size(), 4);
     qunsetenv("MEETING");
 }
@@ -252,7 +252,7 @@ void TstMachineProbes::channelsOfTheFirstRoundEndWithIt()
         most = std::max(most, asked.transport.alive());
         return asked.probes.answeredOnce();
     }));
-    QVERIFY2(most <= 6, qPrintable(QString::number(most))); // what one session may hold
+    QVERIFY2(most <= 6, qPrintable(QString::number(most))); // the limit of one session
     QVERIFY(asked.within(20'000, [&] { return asked.transport.alive() == 2; })); // fast and heavy
     const int started = asked.transport.started;
     asked.probes.askAll();
@@ -266,14 +266,14 @@ void TstMachineProbes::whatTakesLongHoldsUpNothingElse()
     const auto late = std::make_shared<FakeProvider>(u"late"_s, ProbeChannel::Slow,
                                                      "[ ! -e \"$HUNG\" ] || sleep 4.2; cat");
     quick->period = late->period = 300ms;
-    late->timeout = 20s; // so that it is the last one of a line
+    late->timeout = 20s; // makes it last in its batch
     Asked asked(Providers{quick, late});
     for (const QString &file : {u"/quick"_s, u"/late"_s, u"/hung"_s})
         asked.files.write(file, "up 1\n");
     qputenv("HUNG", QFile::encodeName(asked.files.root() + u"/hung"_s));
     asked.connectTo();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.answeredOnce(); }));
-    // In one line with the late one, the quick one would be answered once for each of its answers.
+    // In the same batch as the slow probe, the quick one would run only once per slow reply.
     const auto quickAfterTheLastLate = [&] {
         int count = 0;
         for (auto it = asked.results.crbegin();
@@ -307,7 +307,7 @@ void TstMachineProbes::whatIsNotThereIsNotAsked()
 
 namespace
 {
-// Has a log, or follows another question.
+// A provider whose probe watches a log or follows another probe.
 class Attentive final : public FakeProvider
 {
 public:
@@ -329,11 +329,11 @@ void TstMachineProbes::whatMovedIsAskedAtOnce_data()
 {
     QTest::addColumn<QByteArray>("script");
     QTest::newRow("asked often") << QByteArray();
-    // By what is no log; a machine rests for as long as it took to answer.
+    // Triggered by a trace that is not a log. A machine pauses for as long as its reply took.
     QTest::newRow("asked rarely, behind a slow answer") << QByteArray("sleep 2; exec cat");
 }
 
-// Nobody looks what is due: the machine says so.
+// No timer checks for due probes here: the machine reports the change.
 void TstMachineProbes::whatMovedIsAskedAtOnce()
 {
     QFETCH(QByteArray, script);
@@ -346,7 +346,7 @@ void TstMachineProbes::whatMovedIsAskedAtOnce()
     asked.files.write(u"/log"_s, "one\n");
     asked.connectTo();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.answeredOnce(); }));
-    asked.clock.leapt -= 1h; // a pause after the last answer would now outlast the test
+    asked.clock.leapt -= 1h; // a pause after the last reply would now outlast the test
     asked.files.write(u"/told"_s, "up 2\n");
     asked.files.write(u"/log"_s, "one\ntwo\n");
     QTRY_COMPARE_WITH_TIMEOUT(asked.results.last().output, QByteArray("up 2\n"), 60'000);
@@ -384,7 +384,7 @@ void TstMachineProbes::whatFollowsIsAskedAtOnce()
         });
     };
     QVERIFY(asked.within(20'000, [&] { return changed(u"first"_s); }));
-    QTRY_VERIFY(changed(u"follower"_s)); // nobody looks what is due
+    QTRY_VERIFY(changed(u"follower"_s)); // no timer checks for due probes
 }
 
 void TstMachineProbes::aFollowerRunsDespiteUnchangedTraces()

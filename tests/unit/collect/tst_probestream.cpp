@@ -107,7 +107,7 @@ void TstProbeStream::unchangedOutputIsNotSentAgain()
     QCOMPARE(channel.results.at(2).output, QByteArray("a\nb\n"));
 }
 
-// The second command says that it runs, and ends when it is allowed to.
+// The second command signals that it is running, and exits when the test allows it.
 void TstProbeStream::whatIsNoNewsWaitsForTheNextAnswer()
 {
     const QTemporaryDir folder;
@@ -160,7 +160,7 @@ void TstProbeStream::bytesOfOutputSurvive()
     QCOMPARE(channel.results.at(0).output, QByteArray("\303\251\377 !\n\n 0 0 1 =\n%s \\n $x"));
 }
 
-// More than a pipe holds: a shell that keeps text in a file meanwhile would fail here.
+// The output exceeds a pipe buffer, so a shell that spools it to a file would fail here.
 void TstProbeStream::fullDiskStopsNoAnswer()
 {
     QFETCH(ShellKind, shell);
@@ -172,7 +172,7 @@ void TstProbeStream::fullDiskStopsNoAnswer()
         QVERIFY(channel.ready());
         channel.stream->ask({0, 1}, true);
         QVERIFY(channel.answers(2));
-        QVERIFY(channel.results.at(0).exitCode != 0); // the disk is full indeed
+        QVERIFY(channel.results.at(0).exitCode != 0); // the disk really is full
         QVERIFY(channel.results.at(1).output.endsWith("\n20000\n"));
         QCOMPARE(channel.results.at(1).exitCode, 0);
     }

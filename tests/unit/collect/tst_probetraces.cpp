@@ -16,7 +16,8 @@ using namespace Testing;
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
-// What spares a node a process: its files are read, and an answer stands while its traces do.
+// Saving processes on a node: files are read directly, and output is cached while its traces are
+// unchanged.
 class TstProbeTraces : public QObject
 {
     Q_OBJECT
@@ -81,7 +82,7 @@ void TstProbeTraces::answerStandsWhileItsTracesDo()
     const auto becomesCached = [&](int timeout = 20'000) {
         return QTest::qWaitFor([&] { return ask(false) == 0; }, timeout);
     };
-    for (int i = 0; i < 5; ++i) // no trace is there
+    for (int i = 0; i < 5; ++i) // no trace exists
         QCOMPARE(ask(false), 1);
     QVERIFY(append("log"));
     QVERIFY(becomesCached());
@@ -89,14 +90,14 @@ void TstProbeTraces::answerStandsWhileItsTracesDo()
     QVERIFY(becomesCached());
     QCOMPARE(channel.moves, 0);
     QVERIFY(append("log"));
-    QTRY_COMPARE(channel.moves, 1); // unasked
+    QTRY_COMPARE(channel.moves, 1); // without a request
     QCOMPARE(ask(false), 1);
     QVERIFY(becomesCached());
     const auto answer = [&] {
         ask(false);
         return channel.results.last().output;
     };
-    QVERIFY(append("state")); // and nobody wrote of it
+    QVERIFY(append("state")); // without a log entry
     QTRY_COMPARE(answer(), QByteArray("xx"));
     QFile state(at("state"));
     QVERIFY(state.open(QIODevice::WriteOnly) && state.write("SyncTarget") > 0 && state.flush());
@@ -131,14 +132,14 @@ void TstProbeTraces::tracesAreOfFoldersAndProcesses()
 
 namespace
 {
-// Without, files are looked at, and the kernel's log is not read.
+// Without kernel notifications, files are polled and the kernel log is not read.
 bool kernelTells()
 {
     const QString machine = QSysInfo::buildCpuArchitecture();
     return machine == u"x86_64"_s || machine == u"i386"_s || machine == u"arm64"_s;
 }
 
-// A question whose log is `file`, asked once.
+// A probe that watches the log `file` and has run once.
 std::unique_ptr<Channel> watching(const QString &file)
 {
     Probe one = uniqueProbe("one");
@@ -153,7 +154,7 @@ std::unique_ptr<Channel> watching(const QString &file)
 }
 } // namespace
 
-// As a journal and a database are: neither their size nor the second tells.
+// As with a journal or a database, neither the size nor the mtime in seconds shows the write.
 void TstProbeTraces::whatIsWrittenOverIsToldToo()
 {
     if (!kernelTells())
@@ -177,7 +178,7 @@ void TstProbeTraces::ofTheKernelsLogDrbdIsHeard()
     const QString name = folder.filePath(u"kmsg"_s);
     QCOMPARE(QProcess::execute(u"mkfifo"_s, {name}), 0);
     QFile log(name);
-    QVERIFY(log.open(QIODevice::ReadWrite | QIODevice::Unbuffered)); // so that nobody waits
+    QVERIFY(log.open(QIODevice::ReadWrite | QIODevice::Unbuffered)); // avoids blocking
     const auto channel = watching(name);
     QVERIFY(channel);
     QVERIFY(log.write("6,1,1,-;usb 1-1: new device\n") > 0);
@@ -206,7 +207,7 @@ void TstProbeTraces::aLogThatNeverRestsIsToldOfSeldom()
     QVERIFY2(channel->moves <= timer.elapsed() / 75, qPrintable(QString::number(channel->moves)));
 }
 
-// Its inode may be that of the file that it follows: a disk gives it to the next one that is made.
+// The new file may have the old file's inode, because file systems reuse inode numbers.
 void TstProbeTraces::whatTookThePlaceOfAFileIsToldToo()
 {
     const QTemporaryDir folder;
@@ -229,11 +230,11 @@ void TstProbeTraces::whatTookThePlaceOfAFileIsToldToo()
         QTRY_COMPARE(channel->moves, 2);
         channel->stream->ask({0}, false);
         QVERIFY(channel->answers(answers + 2));
-        QVERIFY(append(folder.filePath(QString::number(i)))); // takes what is free before it
+        QVERIFY(append(folder.filePath(QString::number(i)))); // uses up lower free inodes
     }
 }
 
-// The kernel keeps some thousands of them for who does not listen, and then none.
+// The kernel queues a few thousand unread events and drops the rest.
 void TstProbeTraces::aFloodOfChangesHidesNone()
 {
     const QTemporaryDir folder;
@@ -254,7 +255,7 @@ void TstProbeTraces::aFloodOfChangesHidesNone()
     QVERIFY(channel.becomesCached(1));
     const auto answers = int(channel.results.size());
     channel.stream->ask({0}, false);
-    QTRY_VERIFY(QDir(at("busy")).exists()); // meanwhile it does not listen
+    QTRY_VERIFY(QDir(at("busy")).exists()); // the reader is not reading events now
     for (int i = 0; i < 10'000; ++i)
         QVERIFY(append(one) && append(two));
     QVERIFY(append(other));
@@ -263,7 +264,7 @@ void TstProbeTraces::aFloodOfChangesHidesNone()
     QVERIFY(!channel.isCached(1));
 }
 
-// As during an action, when each question is asked whatever its traces say.
+// As during an action, when every probe runs regardless of its traces.
 void TstProbeTraces::whatWasAskedOftenIsSoonToldAgain()
 {
     QTemporaryFile log;
@@ -278,7 +279,7 @@ void TstProbeTraces::whatWasAskedOftenIsSoonToldAgain()
     QTRY_COMPARE(channel->moves, 1);
 }
 
-// What was asked for a while ago holds up nothing, though questions that stand came since.
+// Earlier forced polls cause no delay, even if cached probes were requested since.
 void TstProbeTraces::whoRestedTellsAtOnce()
 {
     if (!kernelTells())
@@ -292,7 +293,7 @@ void TstProbeTraces::whoRestedTellsAtOnce()
         QVERIFY(channel->answers(i + 2));
     }
     QVERIFY(channel->becomesCached(0));
-    QElapsedTimer since; // two seconds are the longest rest
+    QElapsedTimer since; // the longest pause is two seconds
     since.start();
     QTRY_VERIFY(channel->isCached(0) && since.hasExpired(2200));
     channel->moves = 0;
@@ -303,7 +304,7 @@ void TstProbeTraces::whoRestedTellsAtOnce()
     QCOMPARE(channel->moves, 1);
 }
 
-// Whoever was told of one log may leave that question for later.
+// After a change in one log is reported, the console may postpone that probe.
 void TstProbeTraces::whatMovesNextIsToldToo()
 {
     QTemporaryFile first;
@@ -323,7 +324,7 @@ void TstProbeTraces::whatMovesNextIsToldToo()
     QTRY_COMPARE(channel.moves, 2);
 }
 
-// The kernel has few watchers to give, and other programs of the node need them.
+// inotify instances are limited, and other programs on the node need them.
 void TstProbeTraces::whoWatchesNothingTakesNothing()
 {
     if (!kernelTells())
@@ -339,7 +340,7 @@ void TstProbeTraces::whoWatchesNothingTakesNothing()
     }
 }
 
-// Neither a guard nor a shell stands between: a node has other things to do.
+// No guard process or shell is started in between, to keep the load on the node low.
 void TstProbeTraces::aQuestionIsOneProcess()
 {
     Channel channel({probe("one", "echo $PPID"), probe("two", "exec printenv 'BINOME'"),

@@ -54,7 +54,7 @@ QList<Record> night()
     return records;
 }
 
-// A block each five records.
+// Writes one block per five records.
 QByteArray recorded(const QList<Record> &records, bool finished = true)
 {
     QBuffer device;
@@ -75,7 +75,7 @@ Expected<Recording> readBytes(QByteArray bytes)
     return readRecording(device);
 }
 
-// A disk with room for so many bytes.
+// A disk with a limited number of free bytes.
 class SmallDisk : public QIODevice
 {
 public:
@@ -158,7 +158,7 @@ void TstRecording::cutAnywhereTheWholeBlocksAreRead()
     for (qsizetype size = 0; size < whole.size(); ++size) {
         const auto read = readBytes(whole.left(size));
         if (!read) {
-            QCOMPARE(before, 0); // once the header is there it stays readable
+            QCOMPARE(before, 0); // stays readable once the header is complete
             continue;
         }
         QVERIFY(!read->complete);
@@ -240,7 +240,7 @@ void TstRecording::fullDiskEndsTheRecording()
         if (written)
             written = writer.finish();
         if (written)
-            continue; // one block each takes another number of bytes
+            continue; // the size varies with the block layout
         QCOMPARE(written.error().kind, ErrorKind::Storage);
         QVERIFY(!writer.add(night().first()));
     }

@@ -296,10 +296,10 @@ private slots:
         QVERIFY(recordHistory(*recording, history));
     }
 
-    // The same at 24 h: bench_replay.
+    // bench_replay does the same with 24 h.
     void aLongFileShowsTheWholeOfItsCurves()
     {
-        constexpr qint64 length = 5400; // s
+        constexpr qint64 length = 5400; // seconds
         const QTemporaryDir folder;
         const QString name = folder.filePath(QStringLiteral("long.binrec"));
         QFile file(name);
@@ -321,9 +321,9 @@ private slots:
         QVERIFY(points.first().at - from <= answer->step);
         QVERIFY(from + length - points.last().at <= 2 * answer->step);
         for (qsizetype i = 1; i < points.size(); ++i)
-            QCOMPARE(points[i].at - points[i - 1].at, answer->step); // no hole
+            QCOMPARE(points[i].at - points[i - 1].at, answer->step); // no gap
         for (const HistoryPoint &point : points) {
-            // KiB at the middle of the point; 10 MiB of it go in each second.
+            // KiB left at the middle of the point. It falls by 10 MiB per second.
             const auto truly = double(
                 Testing::simulatedOutOfSync(double(point.at - from) + double(answer->step) / 2));
             const double near = 10.0 * 1024 * 1024 * double(answer->step + 2);
@@ -342,8 +342,8 @@ private slots:
         const auto answer = answered(history.query({{sent}, from, from + 60, 1000}));
         QVERIFY(answer);
         const QList<HistoryPoint> &points = answer->curves.first().points;
-        // Its name is never told: ten seconds are waited for it. No rate before the second answer,
-        // none in the second without an answer.
+        // The sampler waits ten seconds for a name that never arrives. There is no rate before the
+        // second sample, or for the second without a sample.
         QVERIFY2(points.size() >= 46 && points.size() <= 49,
                  QByteArray::number(points.size()).constData());
         for (const HistoryPoint &point : points)

@@ -158,7 +158,7 @@ void TstSnapshotStore::agesComeFromTheLastAnswer()
     QCOMPARE(m_store->age(evidence), std::optional(0ms));
     QCOMPARE(m_store->evidence(node1, drbd).output, QByteArray("a"));
     m_clock.advance(-3s);
-    QCOMPARE(m_store->age(evidence), std::optional(0ms)); // a clock set back is no age
+    QCOMPARE(m_store->age(evidence), std::optional(0ms)); // a clock set back gives age 0
 }
 
 void TstSnapshotStore::resetForgetsEverything()

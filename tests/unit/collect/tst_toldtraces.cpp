@@ -15,7 +15,7 @@ using namespace Testing;
 using namespace std::chrono_literals;
 using namespace Qt::StringLiterals;
 
-// What a node tells of beside its logs, and which of these it takes for the whole truth.
+// Change notifications other than logs, and the traces that the reader treats as complete.
 class TstToldTraces : public QObject
 {
     Q_OBJECT
@@ -26,7 +26,7 @@ private slots:
     void aLogOfAnotherTimeGivesWay();
 };
 
-// It leaves its file, as one that was killed does.
+// The process leaves its PID file behind, as if it had been killed.
 void TstToldTraces::theEndOfAProcessIsTold()
 {
     const QTemporaryDir root;
@@ -49,7 +49,7 @@ void TstToldTraces::theEndOfAProcessIsTold()
     QTRY_COMPARE(channel.moves, 1);
 }
 
-// In a network of its own, where the second question changes one.
+// Runs in its own network namespace, where the second probe changes a link.
 void TstToldTraces::aLinkThatChangesIsTold()
 {
     QList<Probe> probes{probe("net", "echo"), probe("change", "exec ip link set lo up")};
@@ -94,7 +94,7 @@ void TstToldTraces::whereNothingGoesUntoldAnAnswerStandsLonger()
     QVERIFY(channel.isCached(2));
 }
 
-// As when a daemon was told to write elsewhere, and its old log is still there.
+// As when a daemon was reconfigured to log elsewhere and its old log still exists.
 void TstToldTraces::aLogOfAnotherTimeGivesWay()
 {
     QTemporaryFile old;

@@ -13,17 +13,17 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// A BMC by the letter of the standard, with faults on request.
+// A BMC that follows the standard exactly, with optional faults.
 struct Bmc {
     QList<QByteArray> records{fullRecord(), supplyRecord()};
     QList<QByteArray> entries{entry(1, 0), entry(2, 3)};
     QHash<quint8, QByteArray> readings{{3, QByteArray("\0\xc8\xc0\0", 4)},
                                        {9, QByteArray("\0\0\xc0\x01\x80", 5)}};
-    bool circle = false; // the last record names the first as the next
-    int lost = 0; // reservations that are taken away
-    int silentFrom = -1; // question from which on nothing comes back
+    bool circle = false; // the last record links back to the first
+    int lost = 0; // number of reservations to cancel
+    int silentFrom = -1; // first query that gets no reply
     int asked = 0;
-    int largest = 0; // part of a record that was asked for
+    int largest = 0; // largest record part requested
 
     QByteArray record(const QByteArray &data)
     {
@@ -103,7 +103,7 @@ std::optional<Expected<BmcReport>> readFrom(Bmc &bmc)
 }
 } // namespace
 
-// Every record of a BMC, one after another, from one that may be faulty.
+// Reading all records in sequence from a BMC that may be faulty.
 class TstBmcReader : public QObject
 {
     Q_OBJECT
@@ -150,7 +150,7 @@ void TstBmcReader::aLostReservationIsTakenAgain()
     auto report = readFrom(bmc);
     QCOMPARE((*report)->sensors.size(), 2);
     Bmc busy;
-    busy.lost = 1'000'000; // somebody writes all the time: the log is read all the same
+    busy.lost = 1'000'000; // constant writes must not prevent reading the log
     report = readFrom(busy);
     QCOMPARE((*report)->sensors.size(), 0);
     QCOMPARE((*report)->events.size(), 2);

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 const QByteArray secret = "Tr0ub&dor";
-const QByteArray binary("BINOMREC\0\xff\x80passwd=a", 19); // of no text: as it is
+const QByteArray binary("BINOMREC\0\xff\x80passwd=a", 19); // not text: stored unchanged
 const QByteArray conf = R"(<?xml version="1.0"?>
 <cluster name="pve-ha" config_version="3">
  <fencedevices><fencedevice agent="fence_ipmilan" name="b" login="root" passwd="Tr0ub&amp;dor"/>
@@ -34,8 +34,8 @@ quint32 get32(const QByteArray &bytes, qsizetype at)
     return qFromLittleEndian<quint32>(bytes.constData() + at);
 }
 
-// zlib's own form from bare deflated data: qUncompress wants the length and a header; the checksum
-// at its end is made anew.
+// Wraps raw deflate data in the zlib format. qUncompress requires the length and a header, and the
+// trailing checksum is recomputed.
 QByteArray inflated(const QByteArray &packed, const QByteArray &expected)
 {
     quint32 a = 1;
@@ -78,7 +78,7 @@ Bundle sample()
 }
 } // namespace
 
-// What is handed on to somebody who helps.
+// The diagnostic bundle that users send to support.
 class TstBundle : public QObject
 {
     Q_OBJECT
@@ -163,7 +163,7 @@ void TstBundle::theArchiveHoldsWhatWentIn_data()
     QTest::newRow("binary") << QList<QByteArray>{binary, "x"};
 }
 
-// Read back by the directory at the end, as every reader does.
+// Reads the archive through its central directory, as ZIP readers do.
 void TstBundle::theArchiveHoldsWhatWentIn()
 {
     QFETCH(QList<QByteArray>, contents);

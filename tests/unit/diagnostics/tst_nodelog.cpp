@@ -21,7 +21,7 @@ namespace
 {
 constexpr int patience = 20'000;
 
-// A machine whose files lie under root(), asked through a local shell.
+// A machine whose files are under root(), accessed through a local shell.
 struct LoggingMachine {
     explicit LoggingMachine(ShellKind shell) : transport(shell)
     {
@@ -60,7 +60,7 @@ struct LoggingMachine {
 
 Q_DECLARE_METATYPE(Testing::ShellKind)
 
-// The logs of a machine: what is run there, and what becomes of the bytes.
+// Following a machine's logs: the remote command and the handling of its output.
 class TstNodeLog : public QObject
 {
     Q_OBJECT
@@ -157,7 +157,7 @@ void TstNodeLog::theEndOfTheInputEndsTheProcess_data()
     newLinesOfEveryClusterLogArrive_data();
 }
 
-// As when the console vanishes: the log is quiet, so that `tail` itself would go on for ever.
+// As when the console disappears. The log is idle, so `tail` alone would run forever.
 void TstNodeLog::theEndOfTheInputEndsTheProcess()
 {
     QFETCH(ShellKind, shell);
@@ -267,14 +267,14 @@ void TstNodeLog::aFloodIsBoundedAndSaid()
             shown += line.size() + 1;
     });
     const QByteArray line = QByteArray(999, 'y') + '\n';
-    transport.inject(line.repeated(5000)); // 5 MB between two arrivals
+    transport.inject(line.repeated(5000)); // 5 MB between two deliveries
     QVERIFY(QTest::qWaitFor([&] { return shown > 0; }, patience));
     QVERIFY(shown <= 1024 * 1024);
     QCOMPARE(shown + leftOut, line.size() * 5000);
-    QCOMPARE(first.first().size(), 999); // not the end of one that was cut
+    QCOMPARE(first.first().size(), 999); // not the tail of a truncated line
 }
 
-// Whatever a machine prints: lines of bounded length, nothing that a terminal or a reader trips on.
+// Any output gives lines of bounded length, without characters that disturb a terminal or reader.
 void TstNodeLog::anyBytesGiveCleanLines()
 {
     QRandomGenerator random(20131022);

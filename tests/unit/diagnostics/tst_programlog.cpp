@@ -19,7 +19,7 @@ private slots:
     void fatalMessageReachesWhoReportsCrashes();
 };
 
-// The program that dies is this one, started again.
+// The crashing program is a second instance of this test.
 void TstProgramLog::fatalMessageReachesWhoReportsCrashes()
 {
     constexpr int reported = 42;

@@ -121,7 +121,7 @@ void TstSensorRecord::aSupplyTellsItsStates()
     for (const Message &word : stateWords(sensor, lost->states))
         words << rendered(word);
     QCOMPARE(words, (QStringList{u"present"_s, u"input lost"_s}));
-    QCOMPARE(healthOfStates(sensor, 0), SensorHealth::Unknown); // not there: not bad
+    QCOMPARE(healthOfStates(sensor, 0), SensorHealth::Unknown); // absent is not bad
 }
 
 void TstSensorRecord::namesAreReadInEveryWriting()
@@ -133,7 +133,7 @@ void TstSensorRecord::namesAreReadInEveryWriting()
     QCOMPARE(sensorName(QByteArray("\xc9"
                                    "Fan1",
                                    5)),
-             u"Fan1"_s); // says more than there is
+             u"Fan1"_s); // length exceeds the data
     QCOMPARE(sensorName(QByteArray("\xc3"
                                    "a\x1b\x07",
                                    4)),
@@ -180,10 +180,10 @@ void TstSensorRecord::anEntryOfTheLogIsRead()
     QCOMPARE(*read->at, qint64(0x52000000));
     QVERIFY(!read->sinceStart);
     QCOMPARE(rendered(selMeaning(*read)), u"input lost"_s);
-    bytes[12] = char(0xef); // it went away
+    bytes[12] = char(0xef); // deasserted
     QCOMPARE(rendered(selMeaning(*selRecord(bytes))), u"cleared: input lost"_s);
     bytes[12] = 0x01;
-    bytes[13] = 0x59; // with reading and threshold behind it
+    bytes[13] = 0x59; // followed by reading and threshold
     QCOMPARE(rendered(selMeaning(*selRecord(bytes))), u"above the upper critical threshold"_s);
     bytes.replace(3, 4, QByteArray(4, '\xff'));
     QVERIFY(!selRecord(bytes)->at);

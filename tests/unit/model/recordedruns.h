@@ -6,12 +6,12 @@
 
 #include <utility>
 
-// Runs of a real DRBD 8.4.11, 512 MiB: ms since the first look, KiB left.
+// Runs of a real DRBD 8.4.11, 512 MiB: ms since the first poll, KiB left.
 namespace RecordedRuns
 {
 using Run = QList<std::pair<int, int>>;
 
-// A first sync that somebody paused for ten seconds; another resource used the link at its begin.
+// An initial sync that was paused for ten seconds. Another resource shared the link at the start.
 inline const Run resync{
     {0, 523212},     {1744, 500684},  {3242, 469964},  {4342, 455628},  {5308, 445388},
     {6576, 424908},  {8024, 411596},  {10172, 381900}, {11888, 370636}, {13123, 351180},

@@ -9,7 +9,7 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-// Since when a setting of Pacemaker holds, by the versions that its nodes keep.
+// Dating a Pacemaker setting from the CIB versions that the nodes keep.
 class TstCibVersions : public QObject
 {
     Q_OBJECT

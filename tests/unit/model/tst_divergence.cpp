@@ -21,7 +21,7 @@ QByteArray stamped(int second, const QByteArray &line)
     return "[  " + QByteArray::number(second) + ".000000] " + line + '\n';
 }
 
-// Two nodes that hold resource r1 and do not talk, with their kernel logs.
+// Two nodes on which resource r1 is disconnected, with their kernel logs.
 class Parted
 {
 public:
@@ -44,7 +44,7 @@ public:
             DrbdGenerations{{DrbdGeneration{ResourceName(QStringLiteral("r1")), 0, uuids}}});
         return *this;
     }
-    // Here r1 is device 3 and r2 device 4, there it is the other way round.
+    // On one node r1 is minor 3 and r2 is minor 4. On the other they are swapped.
     Parted &crossMinors()
     {
         side(two).minor = 4;

@@ -69,7 +69,7 @@ private slots:
             QVERIFY(!renamed.error().what.isEmpty());
             QVERIFY(drawn == before);
         }
-        drawn.hang(first, {PartKind::Supply, u"AA"_s}); // has the old name in it
+        drawn.hang(first, {PartKind::Supply, u"AA"_s}); // contains the old name
         QVERIFY(drawn.rename(supplyA, u" UPS  1 "_s));
         QCOMPARE(drawn.told()[node(1)].supplies, (QStringList{u"UPS 1"_s, u"AA"_s}));
     }

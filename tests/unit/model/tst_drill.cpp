@@ -44,7 +44,7 @@ ClusterSnapshot recovered()
     return s;
 }
 
-// The guest of node1 is back after that time, or never.
+// The guest of node1 returns after `seconds`, or never.
 Drill run(const Prediction &told, int seconds, bool comesBack)
 {
     Drill drill(told, healthy(), lostAt);
@@ -62,7 +62,7 @@ private slots:
     void whatCameIsHeldAgainstWhatWasForetold_data()
     {
         QTest::addColumn<Fate>("fate");
-        QTest::addColumn<int>("most"); // seconds; 0: no time was foretold
+        QTest::addColumn<int>("most"); // seconds; 0: no time was predicted
         QTest::addColumn<bool>("comesBack");
         QTest::addColumn<VerdictState>("wanted");
         QTest::newRow("in time") << Fate::Restarts << 90 << true << VerdictState::Ok;

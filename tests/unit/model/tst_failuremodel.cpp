@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(healthOf(proven()).nextFailure.state, VerdictState::Unknown);
     }
 
-    // Whatever is not told, the answer is never green for it.
+    // A missing fact never results in a green verdict.
     void aMissingFactIsNamed_data()
     {
         QTest::addColumn<std::function<void(Machine &)>>("omit");
@@ -312,7 +312,7 @@ private slots:
                      {100, Fate::StaysDown}, {101, Fate::StaysDown}, {102, Fate::StaysDown}}));
     }
 
-    // two_node="1": nothing decides between the halves.
+    // With two_node="1" there is no tie-breaker between the partitions.
     void nodesThatBothKeepQuorumFenceEachOther()
     {
         ClusterSnapshot s = proven();
@@ -391,7 +391,7 @@ private slots:
         ClusterSnapshot s = proven();
         QVERIFY(prediction(s, {linkCut}).designRisk);
         s.machines[node(1)].running.value->ids = {100};
-        s.machines[node(2)].running.value->ids = {101, 102}; // 101 is not at home
+        s.machines[node(2)].running.value->ids = {101, 102}; // 101 is off its home node
         QVERIFY(!prediction(s, {linkCut}).designRisk);
         QCOMPARE(prediction(s, {linkCut}).state, VerdictState::Warning);
     }

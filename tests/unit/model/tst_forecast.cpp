@@ -20,15 +20,15 @@ namespace
 {
 constexpr double MiB = 1024 * 1024;
 constexpr qint64 mebi = 1024 * 1024;
-using RateAt = std::function<double(double)>; // bytes a second at a second
+using RateAt = std::function<double(double)>; // bytes per second at a given second
 
-// What is left at each step until nothing is.
+// The remaining bytes at each step, down to zero.
 QList<SyncSample> series(double total, const RateAt &rate, double step = 1, double limit = 1e6)
 {
     QList<SyncSample> samples;
     double left = total;
     double at = 0;
-    constexpr double fine = 0.05; // s
+    constexpr double fine = 0.05; // seconds
     double next = 0;
     while (left > 0 && at < limit) {
         if (at >= next - 1e-9) {
@@ -52,7 +52,7 @@ SyncConditions syncing()
     return conditions;
 }
 
-// As a console sees it: each answer comes up to 0.4 s late, and one in nine 0.8 s.
+// Adds realistic latency: each sample is up to 0.4 s late, and one in nine 0.8 s.
 QList<SyncSample> late(QList<SyncSample> samples, quint32 seed)
 {
     QRandomGenerator random(seed);
@@ -67,11 +67,11 @@ QList<SyncSample> late(QList<SyncSample> samples, quint32 seed)
 
 struct Error {
     double worst = 0; // share of the true remaining time
-    double at = 0; // s
+    double at = 0; // seconds
 };
 
-// The worst error of forecasts made every third second from second `from` on, up to some seconds
-// before the end, where a second more or less is nothing to anybody.
+// The worst error of forecasts made every third second, from second `from` until `upTo` seconds
+// before the end, where an error of a second no longer matters.
 Error worstError(const QList<SyncSample> &samples, double from, double upTo = 5)
 {
     Error error;
@@ -89,7 +89,7 @@ Error worstError(const QList<SyncSample> &samples, double from, double upTo = 5)
     return error;
 }
 
-// Another rate after each 45 s, in no order, as guests and other jobs come and go.
+// The rate changes irregularly every 45 s, as guests and other jobs start and stop.
 double changing(double at)
 {
     constexpr std::array rates{40, 20, 60, 30, 30, 60, 20, 40, 60, 20, 30, 40};
@@ -104,11 +104,11 @@ QList<SyncSample> recorded(const RecordedRuns::Run &run)
     return samples;
 }
 
-// How often the true end lay in the range, of the moments at which one was told, from 10 s on.
+// How often the actual end was within the range, of all forecasts with a range from 10 s on.
 struct Range {
     int told = 0;
     int right = 0;
-    double wide = 0; // latest to earliest, the middle one
+    double wide = 0; // median of latest / earliest
 };
 
 Range rangeOf(const QList<SyncSample> &samples)
@@ -188,7 +188,7 @@ void TstForecast::constantRateIsWithinFivePercent()
     QVERIFY2(error.worst < 0.05, words(error).constData());
 }
 
-// From 10 s on a second of delay may be a tenth; what counts is the whole run.
+// At 10 s, one second of delay can be an error of a tenth, so the whole run is judged.
 void TstForecast::lateAnswersSpoilNoConstantRate()
 {
     for (quint32 seed = 1; seed <= 5; ++seed) {
@@ -201,7 +201,7 @@ void TstForecast::lateAnswersSpoilNoConstantRate()
 void TstForecast::theTruthIsInTheRange_data()
 {
     QTest::addColumn<QList<SyncSample>>("run");
-    QTest::addColumn<int>("right"); // % of the moments, at least
+    QTest::addColumn<int>("right"); // minimum % of the forecasts
     QTest::addColumn<double>("wide"); // at most
     const auto row
         = [](const char *name, double seconds, int right, double wide, const RateAt &rate) {
@@ -216,7 +216,7 @@ void TstForecast::theTruthIsInTheRange_data()
     row("held at c-min-rate a third of the time", 900, 90, 3.3,
         [](double at) { return (int(at / 25) % 3 == 0 ? 4 : 50) * MiB; });
     QTest::newRow("a real verify") << recorded(RecordedRuns::verify) << 95 << 2.4;
-    // Nobody foresees a pause, and its seconds are among the slowest afterwards.
+    // A pause cannot be predicted, and afterwards its seconds count among the slowest.
     QTest::newRow("a real resync, paused") << recorded(RecordedRuns::resync) << 60 << 8.5;
 }
 
@@ -232,7 +232,7 @@ void TstForecast::theTruthIsInTheRange()
     QVERIFY2(range.wide <= wide, found.constData());
 }
 
-// A range of nothing would be wrong by the moment of each answer.
+// A range of zero width would be wrong because of the timing of each sample.
 void TstForecast::aSteadyRateHasARangeToo()
 {
     const QList<SyncSample> samples = series(200 * 30 * MiB, [](double) { return 30 * MiB; });
@@ -299,7 +299,7 @@ void TstForecast::aStallHasItsBeginning()
     QVERIFY(!said.remaining);
 }
 
-// Longer than samples are kept.
+// The stall lasts longer than samples are kept.
 void TstForecast::aStallKeepsItsBeginningAllNight()
 {
     QList<SyncSample> samples;
@@ -333,7 +333,7 @@ void TstForecast::aShortPauseIsNoStall()
     QCOMPARE(forecast(samples, syncing()).state, ForecastState::Running);
 }
 
-// From its first second on, although much was copied a moment ago.
+// This holds from the first second of the pause, even if the rate was high just before.
 void TstForecast::aPausedRunHasNoEnd()
 {
     const QList<SyncSample> samples = series(

@@ -35,7 +35,7 @@ ClusterSnapshot withQemu(const QemuStates &states)
 }
 } // namespace
 
-// Whether the guests run that should, as far as anybody can tell.
+// Whether the guests that should run are running, as far as the facts show.
 class TstGuestHealth : public QObject
 {
     Q_OBJECT
@@ -83,14 +83,14 @@ void TstGuestHealth::disabledHaGuestNeedsNotRun()
     QCOMPARE(rendered(verdict.headline), QStringLiteral("2 of 2 guest(s) running"));
 }
 
-// `qm list` has virtual machines alone.
+// `qm list` shows only virtual machines.
 void TstGuestHealth::aContainerThatNobodyListsIsNotDown()
 {
     ClusterSnapshot s = healthy();
     for (const int id : {1, 2})
         s.machines[node(id)].placements.value->append({103, node(2), true});
     s.machines[node(2)].bootGuests = told(node(2), "boot-guests", BootGuests{{103}});
-    QCOMPARE(healthOf(s).service.state, VerdictState::Bad); // it is known not to run
+    QCOMPARE(healthOf(s).service.state, VerdictState::Bad); // known to be stopped
     Vm web;
     web.id = 102;
     web.state = GuestState::Running;
@@ -138,7 +138,7 @@ void TstGuestHealth::guestOutsideHaFellWithItsNode()
     QCOMPARE(rendered(verdict.headline), QStringLiteral("Guest 103 is not running"));
     QCOMPARE(rendered(verdict.reason),
              QStringLiteral("it was running on node2, which is powered off"));
-    s.machines[node(2)].running.value->ids = {}; // a person had stopped it
+    s.machines[node(2)].running.value->ids = {}; // the user had stopped it
     QCOMPARE(healthOf(withNode2Off(s)).service.state, VerdictState::Ok);
 }
 
@@ -250,7 +250,7 @@ void TstGuestHealth::guestPausedByWishIsNoTrouble()
     QCOMPARE(verdict.state, VerdictState::Ok);
     QCOMPARE(rendered(verdict.headline), QStringLiteral("3 of 3 guest(s) running"));
     s.machines[node(1)].qemuStates.value->first().state = GuestState::IoError;
-    QCOMPARE(healthOf(s).service.state, VerdictState::Bad); // nobody wishes that
+    QCOMPARE(healthOf(s).service.state, VerdictState::Bad); // never intentional
 }
 
 void TstGuestHealth::stateOfAProcessThatEndedDoesNotCount()
@@ -266,12 +266,12 @@ void TstGuestHealth::whatNobodyLooksIntoIsNotHealthy()
     ClusterSnapshot s = withQemu({{100, GuestState::Running, 1}, {101, GuestState::IoError, 2}});
     Observed<QemuStates> &states = s.machines[node(1)].qemuStates;
     states.error = Error{ErrorKind::CommandFailed, message("pvestatd is silent"), {}};
-    QCOMPARE(healthOf(s).service.state, VerdictState::Bad); // 101 stands still until told otherwise
+    QCOMPARE(healthOf(s).service.state, VerdictState::Bad); // 101 counts as stalled until updated
     states.value->last().state = GuestState::Running;
     const Verdict verdict = healthOf(s).service;
     QCOMPARE(verdict.state, VerdictState::Unknown);
     QCOMPARE(rendered(verdict.headline), QStringLiteral("2 guest(s) may be paused"));
-    states.error->kind = ErrorKind::Timeout; // one answer that came late
+    states.error->kind = ErrorKind::Timeout; // a single late reply
     QCOMPARE(healthOf(s).service.state, VerdictState::Ok);
 }
 

@@ -50,7 +50,7 @@ private slots:
         QCOMPARE(homes.all()[100].node, node(2));
     }
 
-    // The night's failover is told in the morning, when the program starts.
+    // A failover during the night is reported in the morning, when the program starts.
     void anEarlierConsoleKnowsBetter()
     {
         GuestHomes homes;

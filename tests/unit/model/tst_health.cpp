@@ -54,7 +54,7 @@ void TstHealth::lostQuorumIsBad()
     ClusterSnapshot s = healthy();
     QuorumState &own = *s.machines[node(1)].quorum.value;
     own.quorate = false;
-    QCOMPARE(healthOf(s).service.state, VerdictState::Ok); // it has joined: the others say so
+    QCOMPARE(healthOf(s).service.state, VerdictState::Ok); // the others report that it has joined
     own.totalVotes = 1;
     QCOMPARE(healthOf(s).service.state, VerdictState::Bad);
 }

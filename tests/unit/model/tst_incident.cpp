@@ -13,7 +13,7 @@ namespace
 {
 const QDateTime cutAt = QDateTime::fromSecsSinceEpoch(1'400'000'000, Qt::UTC); // see silence()
 
-// node1 has lost its power, and node2 has noticed: it wants to fence it.
+// node1 has lost power. node2 has noticed and is trying to fence it.
 ClusterSnapshot withVictim()
 {
     ClusterSnapshot s = healthy();
@@ -24,7 +24,7 @@ ClusterSnapshot withVictim()
     return applied(s, QList<Patch>());
 }
 
-// What node2 hears from the BMC of node1.
+// Sets the power state that node2 reads from the BMC of node1.
 ClusterSnapshot withBmc(const ClusterSnapshot &s, const std::optional<PowerState> &power)
 {
     Observed<BmcState> told;
@@ -111,12 +111,12 @@ private slots:
         QCOMPARE(one->state, VerdictState::Warning);
         QVERIFY(inEnglish(one->nextStep)
                     .startsWith(QStringLiteral("If it has failed, node2 will detect this")));
-        QVERIFY(!urgentProblem(s, cutAt.addSecs(600))); // node2 sees it: only our way there is cut
+        QVERIFY(!urgentProblem(s, cutAt.addSecs(600))); // node2 sees it: only our link is down
         QVERIFY(inEnglish(urgentProblem(withBmc(s, PowerState::Off), cutAt.addSecs(5))->nextStep)
                     .startsWith(QStringLiteral(
                         "Its BMC reports power off. node2 will detect the failure")));
         s.machines[node(1)].contact.state = ContactState::NeedsAnswer;
-        QVERIFY(!urgentProblem(s, cutAt.addSecs(5))); // we wait for a person, not for the node
+        QVERIFY(!urgentProblem(s, cutAt.addSecs(5))); // waiting for the user, not for the node
     }
 
     void quorumThatIsLostIsTold()

@@ -8,7 +8,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// What corosync counts of its links, and the one that comes and goes.
+// Corosync's link counters, and the detection of a flapping link.
 class TstLinkStats : public QObject
 {
     Q_OBJECT
@@ -31,7 +31,7 @@ QByteArray link(int number, int ups, bool up = true)
         + '\n';
 }
 
-// pve1 answered these, ten minutes apart.
+// pve1 reported these outputs, ten minutes apart.
 ClusterSnapshot after(const QByteArrayList &answers)
 {
     ClusterSnapshot snapshot = PvePair().snapshot();
@@ -58,8 +58,8 @@ QStringList toldOf(const ClusterSnapshot &snapshot)
 }
 } // namespace
 
-// Lines of corosync 3.1.7 on node 1, whose second link was cut: it was lost once, however often it
-// was down.
+// Output of corosync 3.1.7 on node 1, whose second link was disconnected. That counts as one loss,
+// whatever the down count says.
 void TstLinkStats::whatCorosyncCountedIsRead()
 {
     const auto stats = parseLinkStats(R"(stats.knet.node1.link0.connected (u8) = 1
@@ -85,7 +85,7 @@ stats.knet.node2.link1.up_count (u32) = 1
     const QList<LinkStats> expected{{2, 0, true, 0, microseconds(465), {}},
                                     {2, 1, false, 1, microseconds(315), {}}};
     QCOMPARE(stats->links, expected);
-    QVERIFY(parseLinkStats("")->links.isEmpty()); // of the transports of corosync 2
+    QVERIFY(parseLinkStats("")->links.isEmpty()); // corosync 2 transports
 }
 
 void TstLinkStats::whatIsNoCountIsRefused()

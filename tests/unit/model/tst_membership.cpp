@@ -13,7 +13,7 @@ using namespace Sample;
 
 namespace
 {
-// What a tool that ran to its end and said no leaves behind.
+// The fact left by a tool that ran to completion and reported a failure.
 template <typename T> Observed<T> saysNo(int id, const char *probe)
 {
     Observed<T> fact = told(node(id), probe, T());
@@ -50,7 +50,7 @@ private slots:
         QCOMPARE(stateOfIscsi(s, 1), VerdictState::Ok);
         QCOMPARE(stateOfIscsi(s, 2), VerdictState::Ok);
         QCOMPARE(stateOf(s.machines[NodeName(QStringLiteral("quorum"))], s), VerdictState::Ok);
-        QVERIFY(diff(s, underMasterWins(1)).isEmpty()); // another master is no event
+        QVERIFY(diff(s, underMasterWins(1)).isEmpty()); // a change of master is not an event
     }
 
     void whileTheMasterIsElectedNothingIsRed()
@@ -70,7 +70,7 @@ private slots:
         QCOMPARE(diff(underMasterWins(2), s).first().severity, VerdictState::Warning);
     }
 
-    // clustat asks the rgmanager of its own node, and the names decide nothing.
+    // clustat queries only the local rgmanager. The order of the node names must not matter.
     void aStoppedRgmanagerHidesNoService_data()
     {
         QTest::addColumn<int>("id");
@@ -117,7 +117,7 @@ private slots:
         QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Warning);
         QVERIFY(rendered(healthOf(s).nextFailure.reason)
                     .startsWith(QStringLiteral("node2 is not in the cluster")));
-        silence(s, 2); // what it said last proves nothing now
+        silence(s, 2); // its last status proves nothing now
         QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Unknown);
     }
 };

@@ -15,7 +15,7 @@ using namespace Sample;
 
 namespace
 {
-// What the nodes answer in the course of a live migration of guest 100 from node1 to node2.
+// The probe results during a live migration of guest 100 from node1 to node2.
 class MoveAnswers
 {
 public:
@@ -41,7 +41,7 @@ public:
         return take(id, told(node(id), "guest-tasks", parseTaskIndex(active).value()));
     }
     MoveAnswers &unreachable(int id) { return take(id, ContactFact{{ContactState::Lost}}); }
-    // The answer was the same as before.
+    // The probe's output is unchanged.
     MoveAnswers &again(int id, const char *probe)
     {
         m_now = applied(m_now, Patch{node(id), node(id), {}, ProbeId(QString::fromLatin1(probe))});
@@ -109,7 +109,7 @@ private slots:
         QCOMPARE(a.guest().movingTo, node(2));
         QVERIFY(!runsTwice(a.guest()));
         QCOMPARE(rendered(a.verdict().reason), QStringLiteral("100 is moving to node2"));
-        a.service(1, isStarted, 2).service(2, isStarted, 2); // node1 was asked a moment before
+        a.service(1, isStarted, 2).service(2, isStarted, 2); // node1 was polled just before
         QVERIFY(!runsTwice(a.guest()));
         a.processes(1, {101}).processes(2, {100, 102});
         QVERIFY(a.guest().movingTo.isEmpty());
@@ -138,7 +138,7 @@ private slots:
         QCOMPARE(a.alarms(), 0);
     }
 
-    // The worst that can happen is told as soon as everybody has spoken again.
+    // This worst case is reported as soon as every node has been polled again.
     void aGuestThatRunsTwiceIsTold()
     {
         MoveAnswers a;

@@ -9,7 +9,7 @@
 using namespace Core;
 using namespace Sample;
 
-// What a file that nobody runs yet does to the answer to the next failure.
+// The effect of a configuration that is not yet active on the failover prediction.
 class TstNextConfiguration : public QObject
 {
     Q_OBJECT

@@ -18,10 +18,10 @@ private slots:
     {
         Outlook outlook;
         QVERIFY(!outlook.record(ClusterSnapshot()));
-        QVERIFY(!outlook.record(proven())); // it was found so
+        QVERIFY(!outlook.record(proven())); // the initial state
         ClusterSnapshot s = proven();
         s.machines[NodeName(u"quorum"_s)].contact.state = ContactState::Silent;
-        QVERIFY(!outlook.record(s)); // not known yet
+        QVERIFY(!outlook.record(s)); // still unknown
         loseThirdVote(s);
         const auto lost = outlook.record(s);
         QVERIFY(lost);

@@ -36,7 +36,7 @@ QByteArray capturedHistory(const QString &name)
 }
 } // namespace
 
-// What the guests' files, the task index, the HA journal and the backup logs show.
+// The facts read from the guests' files, the task index, the HA journal and the backup logs.
 class TstPveHistory : public QObject
 {
     Q_OBJECT

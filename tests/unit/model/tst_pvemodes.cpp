@@ -8,7 +8,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// Since when a mode of Proxmox VE holds, by the journals of its nodes.
+// Dating a Proxmox VE mode from the journals of the nodes.
 class TstPveModes : public QObject
 {
     Q_OBJECT
@@ -41,7 +41,7 @@ void TstPveModes::whatTheManagerWroteIsRead()
 void TstPveModes::itBeganWithItsLastTurn_data()
 {
     QTest::addColumn<QList<qint64>>("turns"); // on, off, on ...
-    QTest::addColumn<qint64>("since"); // 0: not known
+    QTest::addColumn<qint64>("since"); // 0: unknown
     QTest::newRow("nobody wrote it") << QList<qint64>{} << qint64(0);
     QTest::newRow("once") << QList<qint64>{1000} << qint64(1000);
     QTest::newRow("ended, and begun again") << QList<qint64>{1000, 2000, 9000} << qint64(9000);

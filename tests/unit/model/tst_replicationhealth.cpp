@@ -18,7 +18,7 @@ struct Half {
     qint64 outOfSync = 0;
 };
 
-// The sample cluster whose resources r1 and r2 no longer talk.
+// The sample cluster with disconnected resources (r1, r2).
 ClusterSnapshot partedAt(int minor, const Half &first, const Half &second,
                          ClusterSnapshot s = healthy())
 {
@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(headline(s), QStringLiteral("r1: 264 KiB out of sync, not replicating"));
     }
 
-    // The side that is given up becomes Secondary before its repair, and is not behind by that.
+    // The discarded side is demoted before its repair. That does not make it merely behind.
     void aSideThatWasPrimaryWhenTheyPartedHasDiverged_data()
     {
         QTest::addColumn<QByteArray>("line");
@@ -240,7 +240,7 @@ private slots:
         QTest::newRow("the target answers") << 1;
     }
 
-    // The link broke in a resync: what the one that answers counts was not written since.
+    // The link failed during a resync, so the reachable side's out-of-sync count is not new writes.
     void anUnfinishedCopyIsBehindWhoeverAnswers()
     {
         QFETCH(const int, silent);

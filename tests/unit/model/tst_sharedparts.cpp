@@ -48,7 +48,7 @@ private slots:
                  (QList<Failure>{{FailureKind::PowerLoss, node(2)}, {FailureKind::Bmc, node(2)}}));
     }
 
-    // Nobody can prove that it is off when its BMC is dark, too.
+    // If the BMC loses power too, nothing can prove that the node is off.
     void theBmcOnASupplyOfItsOwnProvesThatTheNodeIsOff()
     {
         ClusterSnapshot s = fedBy({u"A"_s}, {u"B"_s, u"C"_s});

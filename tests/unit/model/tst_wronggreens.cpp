@@ -32,7 +32,7 @@ QList<Finding> findingsIn(const QString &file)
 }
 } // namespace
 
-// States in which the tools themselves say that all is well, as they were captured.
+// Captured faulty states in which the cluster's own tools report no problem.
 class TstWronggreens : public QObject
 {
     Q_OBJECT

@@ -8,8 +8,8 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-// The answers are written after what qemu-server and pve-container put together in each release
-// (migrate_vm_precondition), not captured.
+// These outputs are not captured. They are modelled on what qemu-server and pve-container build in
+// each release (migrate_vm_precondition).
 class TstMovePreflight : public QObject
 {
     Q_OBJECT

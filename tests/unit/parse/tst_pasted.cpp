@@ -30,8 +30,8 @@ QByteArray mended(const QByteArray &text, const PastedFormat &format, Joins join
 }
 } // namespace
 
-// The step between people's hands and the readers. That each reader gives the same value behind it
-// is proved with the golden inputs.
+// The cleanup of pasted text before parsing. The golden input tests check that each parser returns
+// the same value afterwards.
 class TstPasted : public QObject
 {
     Q_OBJECT
@@ -193,7 +193,8 @@ void TstPasted::marksGoAndWordsStay()
     QCOMPARE(mended(line + '\n', rows), plain + '\n');
 }
 
-// A comment there may begin with any of them, and the program itself would refuse the others.
+// A comment in a configuration may start with any of these marks, and the real program would reject
+// the others.
 void TstPasted::configurationsKeepTheirMarks()
 {
     const QByteArray text = "# cat is a comment here\n**a**\xC2\xA0"
@@ -211,7 +212,8 @@ void TstPasted::cutLinesAreJoined()
     QCOMPARE(mended("row 1 was sent by\nmail\n", rows), QByteArray("row 1 was sent by mail\n\n"));
 }
 
-// Also of a text that was made anew twice: out of a page, and without its marks.
+// This also works for a text that was rewritten twice: extracted from a page, then stripped of
+// marks.
 void TstPasted::linesAreJoinedLater()
 {
     const QByteArray text = "<pre>row **1** was sent by\nmail</pre>\n";

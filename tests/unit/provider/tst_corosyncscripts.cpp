@@ -7,7 +7,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// The questions to the clusters of today, in each shell, on machines with tools of each release.
+// The probes for Proxmox VE 4-9 and Pacemaker, in each shell and with the tools of each release.
 class TstCorosyncScripts : public QObject
 {
     Q_OBJECT
@@ -83,7 +83,7 @@ printf 'Local node ID 1, transport knet\nnodeid: 2 reachable\n')");
     box.command(u"corosync-cmapctl"_s, R"([ "$1" = runtime.totem.pg.mrp.srp.members ] || exit 0
 echo "$1.2.config_version (u64) = 7")");
     QCOMPARE(told<CorosyncVersions>(box, u"corosync-versions"_s, shell)->running.value(2), 7U);
-    box.command(u"corosync-cmapctl"_s, "exit 1"); // corosync 2 knows no -m
+    box.command(u"corosync-cmapctl"_s, "exit 1"); // corosync 2 has no -m
     QVERIFY(!told<CorosyncLinkStats>(box, u"corosync-link-stats"_s, shell));
     box.command(u"corosync-cmapctl"_s, R"([ "$*" = "-m stats stats.knet.node" ] || exit 1
 echo 'stats.knet.node2.link0.up_count (u32) = 7')");

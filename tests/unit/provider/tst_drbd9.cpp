@@ -24,7 +24,7 @@ QByteArray stateOfN1(const QString &state)
     return opened.open(QIODevice::ReadOnly) ? opened.readAll() : QByteArray();
 }
 
-// The answer of a pair's DRBD 9, of which n1's was captured: both ends see the same there.
+// The DRBD 9 status of a pair. It was captured on n1, and is used for both nodes.
 ClusterSnapshot pairOf(const QByteArray &status)
 {
     ClusterSnapshot picture = recognised({});
@@ -46,7 +46,7 @@ ClusterSnapshot pairOf(const QByteArray &status)
 }
 } // namespace
 
-// A pair whose copies are DRBD 9's is judged as one of release 8.
+// A DRBD 9 pair is evaluated like a DRBD 8 pair.
 class TstDrbd9 : public QObject
 {
     Q_OBJECT
@@ -68,7 +68,7 @@ void TstDrbd9::eachVolumeIsAResourceWithItsPeers()
     QCOMPARE(sides.size(), 2);
     QCOMPARE(sides[0].name.text(), u"r1"_s);
     QCOMPARE(sides[1].volume, 1);
-    QCOMPARE(sides[0].peers.first().node.text(), u"n2"_s); // before the witness without a disk
+    QCOMPARE(sides[0].peers.first().node.text(), u"n2"_s); // before the diskless peer
     QCOMPARE(sides[0].counters.outOfSync, std::optional(fromKiB(3072)));
 }
 
@@ -107,7 +107,7 @@ void TstDrbd9::aRunHasItsSpeedAndItsCounters()
     QCOMPARE(side(u"healthy"_s).counters.ns, std::nullopt);
 }
 
-// Of its two volumes the first alone was paused.
+// Only the first of its two volumes was paused.
 void TstDrbd9::aPauseHasItsFlag()
 {
     const QList<DrbdResource> sides

@@ -124,7 +124,7 @@ void TstDrbdScripts::drbdGenerationsScript()
                 "sh-resources) echo 'reed oboe horn';;\n"
                 "'get-gi reed') echo A:B:C:D:1:0; echo E:F:0:0:1;;\n"
                 "'sh-minor reed'|'sh-minor horn') echo 3; echo 4;;\n"
-                // of DRBD 9 with two peers
+                // DRBD 9 with two peers
                 "'get-gi horn') echo A:1:0:0:1 A:2:0:0:1 B:3:0:0:1 B:4:0:0:1;;\n"
                 "*) echo 'No valid meta data found'; exit 255;;\n"
                 "esac\n");

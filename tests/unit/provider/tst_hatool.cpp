@@ -12,7 +12,7 @@ class TstHaTool : public QObject
 {
     Q_OBJECT
 private slots:
-    // A journal keeps the command alone.
+    // The audit log stores only the command.
     void anOrderIsKnownAgainByItsCommand()
     {
         for (const ServiceOrder order :

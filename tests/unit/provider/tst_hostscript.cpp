@@ -10,7 +10,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// A node whose tools print what a test gives them.
+// A node whose tools print the output that a test sets.
 class CheckedHost : public Testing::Box
 {
 public:

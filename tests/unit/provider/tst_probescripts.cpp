@@ -134,7 +134,7 @@ void TstProbeScripts::runningGuestsScript()
     QCOMPARE(none.output, QByteArray());
     guest("101", "4002", "kvm");
     guest("100", "4001", "qemu-system-x86");
-    guest("102", "4003", "apache2"); // the number of a QEMU that died was given away
+    guest("102", "4003", "apache2"); // the PID of a dead QEMU was reused
     guest("103", "4004", {}); // no such process
     guest("104", "", {});
     guest("notes", "4001", {});
@@ -175,7 +175,7 @@ void TstProbeScripts::qemuStatesScript()
     const Box box;
     const QString probe = QStringLiteral("qemu-states");
     box.command(QStringLiteral("date"), "echo 1772400060\n");
-    QVERIFY(box.run(probe, shell).exitCode != 0); // no pmxcfs: it tells nothing, no good news
+    QVERIFY(box.run(probe, shell).exitCode != 0); // no pmxcfs: an error, not an empty list
     box.write(QStringLiteral("/etc/pve/.rrd"),
               QByteArray("pve2-node/hautbois:5000::1772400055:0.1:8:0.02:0.01:1:1:0:0:1:1:1:1\n"
                          "pve2.3-vm/100:0:old:stopped:0:1772400055:1::536870912::8589934592:0::::\n"
@@ -183,7 +183,7 @@ void TstProbeScripts::qemuStatesScript()
                          "pve2.3-vm/102:900:db:running:0:1772400055:1:0.01:1:1:1:0:0:0:0:0\n"
                          "pve2.3-vm/103:900:late:paused:0:1772399990:1:0.01:1:1:1:0:0:0:0:0\n"
                          "pve2-storage/node1/local:100:50\n")
-                  + '\0'); // pmxcfs ends it so
+                  + '\0'); // pmxcfs appends a NUL
     const Run run = box.run(probe, shell);
     QCOMPARE(run.exitCode, 0);
     QCOMPARE(run.errors, QByteArray());
@@ -196,7 +196,7 @@ void TstProbeScripts::qemuStatesScript()
               "pve-vm-9.0/200:729:dns:running:0:1772400055:1:0:536870912:52428800\n"
               "pve-node-9.0/hautbois:15378::1772400055:15.44:2:1:0\n");
     QCOMPARE(box.run(probe, shell).output, QByteArray("200 qmpstatus: running\n"));
-    // pvestatd waits for a storage: of this node only old lines are left, and none after 5 min.
+    // pvestatd hangs on a storage: this node has only old lines, and none after 5 min.
     for (const char *own : {"pve2-node/hautbois:5000::1772399990:0.1:8\n", ""}) {
         box.write(QStringLiteral("/etc/pve/.rrd"),
                   own + QByteArray("pve2-node/cor:5000::1772400055:0.1:8\n"));
@@ -312,7 +312,7 @@ void TstProbeScripts::capacityScript()
     const Run run = box.run(QStringLiteral("capacity"), shell);
     QVERIFY(run.output.endsWith("\n0-63\n"));
     QCOMPARE(run.exitCode, 0);
-    QCOMPARE(run.output.count('\n'), 10); // not a line for each processor
+    QCOMPARE(run.output.count('\n'), 10); // not one line per processor
     const Patch patch = patchOf(answer(QStringLiteral("capacity"), run.output));
     const Capacity wanted{fromKiB(1048), QStringLiteral("One"), fromKiB(3048)};
     QCOMPARE(*valueOf<Capacity>(patch), wanted);
@@ -331,7 +331,7 @@ void TstProbeScripts::configurationScripts()
     QCOMPARE(valueOf<ConfigFile>(patch)->sha256,
              QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex());
     QCOMPARE(box.run(QStringLiteral("clusterconf"), shell).output, text);
-    // No change waits: that is an answer, not a failure.
+    // Having no pending change is a valid result, not a failure.
     const Run none = box.run(QStringLiteral("clusterconf-pending"), shell);
     QCOMPARE(none.exitCode, 0);
     QCOMPARE(none.output, QByteArray());

@@ -38,7 +38,7 @@ ClusterSnapshot allDark()
     return snapshot;
 }
 
-// One run of the program, of what it has to do with the BMCs.
+// The BMC-related parts of one run of the program.
 struct Console {
     Console(const QString &folder, MemorySecrets &secrets)
         : history(folder + u"/pair.db"_s), prompts(secrets),
@@ -62,7 +62,7 @@ struct Console {
         return std::make_unique<FakeBmc>(state);
     }
 
-    // It starts while no node answers.
+    // Starts the console while no node is reachable.
     bool startInTheDark()
     {
         logins.recall(history);
@@ -77,11 +77,11 @@ struct Console {
     BmcWatch watch;
     BmcLogins logins;
     QList<SecretQuestion> asked;
-    QMap<QString, bool> reached; // by address: with the right password
+    QMap<QString, bool> reached; // by address: whether the password was right
 };
 } // namespace
 
-// After a power failure the workstation starts as dark as the nodes.
+// After a power failure, the workstation starts while the nodes are still off.
 class TstBmclogins : public QObject
 {
     Q_OBJECT
@@ -97,7 +97,7 @@ private slots:
     void forgottenClusterLeavesNoPassword();
 
 private:
-    // A console that saw the cluster while it was up.
+    // Simulates an earlier console run while the cluster was up.
     void sawTheCluster();
 
     std::unique_ptr<QTemporaryDir> m_folder;
@@ -145,7 +145,7 @@ void TstBmclogins::withoutAKeychainAPersonIsAskedOnce()
 {
     m_secrets->missing = true;
     sawTheCluster();
-    m_secrets->missing = false; // from now on there is one
+    m_secrets->missing = false; // the keychain is now available
     Console console(m_folder->path(), *m_secrets);
     QVERIFY(console.startInTheDark());
     QVERIFY(console.reached.isEmpty());
@@ -202,12 +202,12 @@ void TstBmclogins::nobodyIsAskedWhileANodeAnswers()
     half.machines[Sample::node(2)].contact.state = ContactState::Connected;
     console.logins.follow(half);
     QVERIFY(console.asked.isEmpty());
-    console.watch.learn(conf); // it told
+    console.watch.learn(conf); // a node reported it
     console.logins.follow(allDark());
     QVERIFY(console.asked.isEmpty());
 }
 
-// Where no file of the cluster names a BMC, no node will ever tell its password.
+// If no cluster file names a BMC, no node can ever supply its password.
 void TstBmclogins::whatTheProfileHasIsAskedForAtOnce()
 {
     ProfileMachine machine;
@@ -229,7 +229,7 @@ void TstBmclogins::whatTheProfileHasIsAskedForAtOnce()
     QCOMPARE(first.asked.first().port, 6230);
     first.prompts.answerSecret(first.asked.first().id, u"hunter2"_s, true);
     QVERIFY(first.reached.value(u"10.0.0.2"_s));
-    QCOMPARE(given.size(), 1); // to be tried through the nodes, too
+    QCOMPARE(given.size(), 1); // also tried through the nodes
     QTRY_COMPARE(m_secrets->texts(), QStringList{u"hunter2"_s});
     Console second(m_folder->path(), *m_secrets);
     QVERIFY(start(second));

@@ -32,7 +32,7 @@ private:
     CommandOutput answer(const QByteArray &conf, const QByteArray &members,
                          const QByteArray &corosyncConf = {}, bool inLab = false);
 
-    QMap<QByteArray, QByteArray> m_tools; // of the node, with what each prints
+    QMap<QByteArray, QByteArray> m_tools; // the node's tools and their output
 };
 
 constexpr auto conf = R"(<?xml version="1.0"?>
@@ -58,7 +58,7 @@ static ProfileMachine first()
     return machine;
 }
 
-// The real command in a real shell, on a folder that stands for the node.
+// Runs the real command in a real shell, with a folder as the node.
 CommandOutput TstDiscovery::answer(const QByteArray &confText, const QByteArray &membersText,
                                    const QByteArray &corosyncConf, bool inLab)
 {
@@ -107,14 +107,14 @@ void TstDiscovery::oneNodeTellsTheWholeCluster()
     QCOMPARE(found.profile.name, QStringLiteral("shop"));
     QCOMPARE(found.profile.machines.size(), 3);
     QCOMPARE(found.profile.machines[0].address,
-             QStringLiteral("gate.example.org")); // as it was reached
+             QStringLiteral("gate.example.org")); // the address used to connect
     QCOMPARE(found.profile.machines[1].address, QStringLiteral("192.0.2.2"));
     QCOMPARE(found.profile.machines[1].user, QStringLiteral("admin"));
     QCOMPARE(found.profile.machines[2].kind, ProfileMachineKind::QuorumServer);
     QCOMPARE(found.profile.machines[2].address, QStringLiteral("192.0.2.9"));
 }
 
-// Else nobody could practise adding a cluster.
+// Otherwise users could not practise adding a cluster.
 void TstDiscovery::theTrainingClusterIsFoundByAddress()
 {
     const Expected<NodeKnowledge> knowledge = readDiscovery(answer(conf, members, {}, true));
@@ -193,7 +193,7 @@ void TstDiscovery::aClusterOfTodayIsFoundByCorosyncConf()
     QCOMPARE(found.profile.machines[2].address, QStringLiteral("192.0.2.9"));
     QCOMPARE(found.profile.machines[2].kind, ProfileMachineKind::QuorumServer);
     QVERIFY(rendered(found.notes.value(0)).contains(u"BMC")); // no file names one
-    // Proxmox VE knows on which address each node is managed.
+    // Proxmox VE lists the management address of each node.
     QCOMPARE(readDiscovery(answer({}, QByteArray(members).replace(".2\"", ".22\""), text))
                  ->addresses.value(NodeName(QStringLiteral("beta"))),
              QStringLiteral("192.0.2.22"));

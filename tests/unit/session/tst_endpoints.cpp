@@ -19,7 +19,7 @@ ProfileMachine machine(const QString &name, const QString &jumpHost = {})
     return machine;
 }
 
-// Hosts from the machine to the one that is reached first.
+// The hosts from the target back to the first hop.
 QStringList way(const SshEndpoint &endpoint)
 {
     QStringList hosts;
@@ -29,7 +29,7 @@ QStringList way(const SshEndpoint &endpoint)
 }
 } // namespace
 
-// Where a connection goes, and by which chain of jump hosts.
+// The target of a connection and its chain of jump hosts.
 class TstEndpoints : public QObject
 {
     Q_OBJECT
@@ -61,7 +61,7 @@ private slots:
         QTest::newRow("IPv6 and port") << u"me@[fe80::1]:2022"_s << u"me@fe80::1:2022"_s;
     }
 
-    // Also by the first machine of a cluster that is being added: there is no profile yet.
+    // This also applies to the first machine of a new cluster, which has no profile yet.
     void aWrittenJumpHostIsUsed()
     {
         QFETCH(QString, written);

@@ -27,7 +27,7 @@ Probe probe(const QString &id)
     return probe;
 }
 
-// Two nodes that answer, seen by a store.
+// A store that observes two reachable nodes.
 struct Seen {
     Seen()
     {
@@ -72,7 +72,7 @@ const QByteArray drbd = "version: 8.3.13 (api:88/proto:86-96)\n"
                         "    ns:0 nr:0 dw:0 dr:0 al:0 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:b oos:0\n";
 } // namespace
 
-// The picture that goes into the diagnostic bundle.
+// The snapshot that goes into the diagnostic bundle.
 class TstRecordedMoment : public QObject
 {
     Q_OBJECT
@@ -83,7 +83,7 @@ private slots:
         seen.answer(alpha, u"drbd"_s, drbd);
         seen.clock.advance(40s);
         seen.answer(beta, u"drbd"_s, drbd);
-        Replay replay(seen.recorded()); // nobody has played it
+        Replay replay(seen.recorded()); // playback has not started
         const SnapshotPtr shown = replay.store().current();
         for (const NodeName &node : {alpha, beta}) {
             QVERIFY(shown->machines[node].drbd.known());
@@ -127,8 +127,8 @@ private slots:
         }
     }
 
-    // By the checksum of a whole file one could guess the password in it; that two of them differ
-    // is a finding.
+    // The checksum of a whole file would allow guessing its password. A difference between two
+    // checksums must still show, because it is a finding.
     void checksumsTellOnlyWhatIsAlike()
     {
         Seen seen;

@@ -21,9 +21,9 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-// What users have stored. The files were written by commit fba9e6e on the training cluster, while
-// guest 100 was migrated, the replication link cut and cluster.conf activated; they are never
-// written anew.
+// Files as users have stored them. Commit fba9e6e wrote them on the training cluster, while guest
+// 100 was migrated, the replication link was disconnected and cluster.conf was activated. They are
+// never regenerated.
 class TstReleased : public QObject
 {
     Q_OBJECT
@@ -113,7 +113,7 @@ private slots:
         const SeriesKey key{NodeName(u"node1"_s), u"r1"_s, Quantity::OutOfSync};
         QVERIFY(history.series().value().contains(key));
         QVERIFY(!history.chunks(key, 0, 0, 1LL << 32).value().isEmpty());
-        QVERIFY(history.past(0)); // that release kept none
+        QVERIFY(history.past(0)); // that release stored none
     }
 
     void aHistoryWithoutEventsCanBeReadWithoutUpgradingIt()

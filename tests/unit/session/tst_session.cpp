@@ -9,7 +9,7 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-// What a session says before any machine has answered.
+// The state of a session before any machine has responded.
 class TstSession : public QObject
 {
     Q_OBJECT

@@ -31,7 +31,7 @@ inline Core::Expected<Core::SetupSpec> specWith(const QByteArray &settings)
         .and_then(Core::setupSpecOf);
 }
 
-// The captured state of a pair, and what a test changes in it.
+// The captured state of a pair, with helpers to modify it.
 struct Pair : Core::SetupState {
     explicit Pair(const char *moment)
         : SetupState{specWith(R"("zfsPool": "tank", "guestId": "100", "guestMemory": "64",
@@ -117,7 +117,7 @@ struct Pair : Core::SetupState {
     }
     Core::ActionPlan undo(const char *id) const { return plan(id, Core::StageDirection::Undo); }
 
-    Testing::PvePair monitored; // what the monitoring sees meanwhile
+    Testing::PvePair monitored; // the monitored state meanwhile
 };
 
 inline QByteArray findings(const Core::ActionPlan &plan,

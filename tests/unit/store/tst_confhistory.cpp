@@ -49,7 +49,7 @@ ProbeResult answered(const char *probe, const QByteArray &output, const NodeName
 }
 } // namespace
 
-// What is kept of every cluster.conf that was ever seen, in memory and on the disk.
+// The history of all observed cluster.conf versions, in memory and on disk.
 class TstConfhistory : public QObject
 {
     Q_OBJECT
@@ -95,7 +95,7 @@ void TstConfhistory::textIsKeptWithoutItsSecrets()
     QCOMPARE(kept.number, std::optional<quint32>(7));
     QCOMPARE(kept.text, confOf(7, "***"));
     QCOMPARE(kept.bytes, confOf(7).size());
-    // The same but for the password: nothing tells them apart, not even a checksum.
+    // Files that differ only in the password are indistinguishable, even by checksum.
     QCOMPARE(redactedConf(confOf(7, "hunter3")).text, kept.text);
     const QByteArray latin
         = "<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?>\n<!-- \xe9 -->" + confOf(3);
@@ -118,7 +118,7 @@ void TstConfhistory::brokenTextHidesWhatLooksLikeASecret()
 
 void TstConfhistory::whatIsNoTextIsNotKept()
 {
-    QByteArray wide; // UTF-16: no mask finds a password in it
+    QByteArray wide; // UTF-16: masking cannot find a password in it
     for (const char c : confOf(7))
         wide += QByteArray(1, c) + '\0';
     const RedactedConf kept = redactedConf(wide);
@@ -164,7 +164,7 @@ void TstConfhistory::staysEndWhereSomethingElseIsSeen()
     QCOMPARE(versions[0].number, std::optional<quint32>(8)); // the newest first
     QVERIFY(!versions[0].stays[0].until);
     QCOMPARE(versions[1].stays[0].until, std::optional(day.addSecs(60)));
-    QVERIFY(!versions[1].stays[1].until); // beta has not taken it
+    QVERIFY(!versions[1].stays[1].until); // beta has not loaded it
 }
 
 void TstConfhistory::olderTextThatComesBackStaysTwice()
@@ -195,7 +195,7 @@ void TstConfhistory::authorIsToldOnceItWasSeen()
     ConfHistory history(path());
     const ConfAuthor ann{u"ann"_s, u"desk"_s, u"“why”\nnot"_s, day};
     history.wrote(redactedConf(confOf(8)), ann);
-    QCOMPARE(waited(history.versions())->size(), 0); // sent, and never seen
+    QCOMPARE(waited(history.versions())->size(), 0); // sent, but never observed
     history.saw(sight(alpha, ConfPlace::Committed, 3, confOf(8)));
     const ConfVersions versions = *waited(history.versions());
     QCOMPARE(versions.size(), 1);
@@ -216,7 +216,7 @@ void TstConfhistory::answersAreThereAfterAnotherStart()
 {
     {
         ConfHistory history(path());
-        history.saw(sight(alpha, ConfPlace::Committed, 0, confOf(7))); // nobody waits for it
+        history.saw(sight(alpha, ConfPlace::Committed, 0, confOf(7))); // not awaited
     }
     ConfHistory history(path());
     QCOMPARE(waited(history.versions())->size(), 1);
@@ -241,7 +241,7 @@ void TstConfhistory::oldestVersionsGoFirst()
     const ConfVersions versions = *waited(history.versions());
     QCOMPARE(versions.size(), 3);
     QCOMPARE(versions.last().number, std::optional<quint32>(7));
-    QCOMPARE(versions.last().id, 7); // numbers are not given again
+    QCOMPARE(versions.last().id, 7); // ids are not reused
 }
 
 void TstConfhistory::whatLiesOnANodeIsKeptBeyondTheLimit()
@@ -383,7 +383,7 @@ void TstConfhistory::feedSeesThatTheCopiesDiffer()
     QCOMPARE(feed.differingCopy(alpha), std::nullopt);
     feed.take(answered("clusterconf-local", confOf(6), beta));
     QCOMPARE(feed.differingCopy(alpha), std::optional(confOf(6)));
-    QCOMPARE(feed.differingCopy(beta), std::nullopt); // its own file is not known
+    QCOMPARE(feed.differingCopy(beta), std::nullopt); // its own file is unknown
 }
 
 BINOME_TEST(TstConfhistory)

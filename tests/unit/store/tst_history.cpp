@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr qint64 noon = 1'772'400'000; // starts a chunk of no tier in particular
+constexpr qint64 noon = 1'772'400'000; // not aligned to a chunk of any tier
 
 SeriesKey key(Quantity quantity = Quantity::OutOfSync, const char *subject = "reed")
 {
@@ -164,7 +164,7 @@ void TstHistory::extremesAreKept()
     QVERIFY(answered(history.open()));
     fill(history, noon, 600, 10, 0);
     QVERIFY(answered(history.add(noon + 300, {{key(), 999}})));
-    fill(history, noon + 86'400, 1); // so that the finest tiers know nothing of it any more
+    fill(history, noon + 86'400, 1); // expires it from the finest tiers
     const QList<HistoryPoint> found = points(history, noon, noon + 600);
     QVERIFY(!found.isEmpty());
     float highest = 0;
@@ -349,7 +349,7 @@ void TstHistory::theFileIsBounded()
                     {{key(), double(noise)}, {key(Quantity::DiskRead), double(~noise)}});
     }
     QVERIFY(answered(history.flush()));
-    QVERIFY(answered(history.add(noon + 150'600, {{key(), 1}}))); // time to look again
+    QVERIFY(answered(history.add(noon + 150'600, {{key(), 1}}))); // triggers the next check
     const Expected<qint64> bytes = answered(history.bytes());
     QVERIFY(bytes);
     QVERIFY2(*bytes < limit + 100 * 1024, QByteArray::number(*bytes).constData());
@@ -362,7 +362,7 @@ void TstHistory::theFileShrinksAfterABusyWeek()
     QList<std::pair<SeriesKey, HistoryChunk>> chunks;
     for (int i = 0; i < 400; ++i) {
         HistoryChunk chunk(0, HistoryChunk::startOf(0, noon) + i * HistoryChunk::length(0));
-        for (int slot = 0; slot < slotsPerChunk; ++slot) // nothing that could be compressed
+        for (int slot = 0; slot < slotsPerChunk; ++slot) // incompressible data
             chunk.add(chunk.start() + slot, float(std::sin(i * slotsPerChunk + slot)));
         chunks << std::pair(key(), chunk);
     }

@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr qint64 evening = 1'772'400'000; // s
+constexpr qint64 evening = 1'772'400'000; // seconds
 
 template <typename T> T pastAnswer(QFuture<T> future)
 {
@@ -81,10 +81,10 @@ void TstHistoryPast::aMonthIsKept()
     History history(file());
     QVERIFY(pastAnswer(history.open()));
     QVERIFY(pastAnswer(history.keep({noteAt(evening, u"old"_s),
-                                     noteAt(evening, PastNote::lasting), // where a guest lives
+                                     noteAt(evening, PastNote::lasting), // a guest's home node
                                      noteAt(evening + 86'400, u"new"_s)})));
     QVERIFY(
-        pastAnswer(history.add(evening + 31 * 86'400 + 1, oneValue()))); // looks for what is old
+        pastAnswer(history.add(evening + 31 * 86'400 + 1, oneValue()))); // triggers pruning
     for (const qint64 from : {qint64(0), evening + 1}) {
         const auto past = pastAnswer(history.past(from));
         QCOMPARE(past->notes.size(), 2);

@@ -14,7 +14,7 @@ namespace
 const NodeName node = Sample::node(1);
 const QDateTime noon = QDateTime::fromSecsSinceEpoch(1'772'400'000, Qt::UTC);
 
-// One node with one resource that is looked at second after second.
+// One node with one resource, sampled every second.
 class Watched
 {
 public:
@@ -171,7 +171,8 @@ private slots:
         QCOMPARE(watched.after(1000).first().key.subject, QStringLiteral("drbd1/2"));
     }
 
-    // drbdadm answers after /proc/drbd: each start left a series "drbd1" beside that of r1.
+    // drbdadm replies after /proc/drbd. Without the wait, each start would add a "drbd1" series
+    // beside r1's.
     void aNameThatIsNotToldYetIsWaitedFor()
     {
         Watched watched;
@@ -212,7 +213,7 @@ private slots:
         interface.rxBytes = 3000;
         tell();
         QCOMPARE(value(watched.after(1000), Quantity::InterfaceReceived), std::optional(2000.0));
-        interface.rxBytes = 0; // 64 bits do not wrap: the node started again
+        interface.rxBytes = 0; // 64 bits do not wrap: the node rebooted
         tell();
         QCOMPARE(value(watched.after(1000), Quantity::InterfaceReceived), std::nullopt);
     }

@@ -56,7 +56,7 @@ JournalLine happened(JournalEvent kind, int step = 0)
     return line;
 }
 
-// The file as somebody with another program sees it.
+// Accesses the file directly, as another program could.
 class Tamperer
 {
 public:
@@ -72,7 +72,7 @@ public:
         QSqlQuery query(QSqlDatabase::database(u"tamperer"_s));
         return query.exec(sql);
     }
-    bool around(const QString &sql) // the triggers
+    bool around(const QString &sql) // bypasses the triggers
     {
         return run(u"DROP TRIGGER kept"_s) && run(u"DROP TRIGGER unchanged"_s) && run(sql);
     }
@@ -237,7 +237,7 @@ void TstJournal::anIntentionOutwaitsALongReader()
     const auto read = [&] { return reader.run(u"BEGIN"_s) && reader.run(u"SELECT * FROM line"_s); };
     QVERIFY(read());
     const auto intended = journal.intend(intention());
-    QTRY_VERIFY(QFile::exists(path() + u"-journal"_s)); // its line is written, and not in force
+    QTRY_VERIFY(QFile::exists(path() + u"-journal"_s)); // written, not yet committed
     QVERIFY(!intended.isFinished());
     QVERIFY(reader.run(u"COMMIT"_s));
     const auto id = waited(intended);
@@ -257,7 +257,7 @@ void TstJournal::untouchedJournalIsWhole()
     QVERIFY(!check->firstBad);
 }
 
-// Only EXTRA syncs the folder from which the rollback journal was taken (sqlite.org, pragma.html).
+// Only EXTRA syncs the folder after the rollback journal is deleted (sqlite.org, pragma.html).
 void TstJournal::aLineOutlivesALossOfPower()
 {
     constexpr int extra = 3;
@@ -346,7 +346,7 @@ void TstJournal::damagedFileIsPutAside()
     Journal journal(path());
     QSignalSpy aside(&journal, &Journal::putAside);
     const auto first = waited(journal.intend(intention()));
-    QVERIFY(!first); // so that somebody is told
+    QVERIFY(!first); // so that the user is notified
     QVERIFY(logText(first.error().what).contains(u".bad-"_s));
     QVERIFY(waited(journal.intend(intention())));
     QTRY_COMPARE(aside.size(), 1);
@@ -354,7 +354,7 @@ void TstJournal::damagedFileIsPutAside()
     QVERIFY(kept.open(QIODevice::ReadOnly));
     QCOMPARE(kept.readAll(), QByteArray(8192, 'x'));
     const auto check = waited(journal.check());
-    QCOMPARE(check->lines, 2); // the first says what happened
+    QCOMPARE(check->lines, 2); // the first records the incident
     QVERIFY(!check->firstBad);
 }
 
@@ -363,13 +363,13 @@ void TstJournal::lineOfAnActionNeverGoesToAnother()
     Journal journal(path());
     const auto id = waited(journal.intend(intention()));
     QVERIFY(id);
-    QFile file(path()); // a disk that lies
+    QFile file(path()); // simulates disk corruption
     QVERIFY(file.open(QIODevice::ReadWrite));
     file.write(QByteArray(int(file.size()), 'x'));
     file.close();
-    QVERIFY(!waited(journal.add(*id, happened(JournalEvent::StepBegan)))); // found
+    QVERIFY(!waited(journal.add(*id, happened(JournalEvent::StepBegan)))); // detected
     QVERIFY(!waited(journal.conclude(*id, {OutcomeKind::Done, 0, {}}, day)));
-    QVERIFY(!waited(journal.intend(intention()))); // told
+    QVERIFY(!waited(journal.intend(intention()))); // reported
     QVERIFY(waited(journal.intend(intention())));
     QVERIFY(!waited(journal.conclude(*id, {OutcomeKind::Done, 0, {}}, day)));
     const auto entries = waited(journal.entries());
@@ -392,7 +392,7 @@ void TstJournal::asideIsNeverOverwritten()
 
 void TstJournal::readOnlyFolderIsAnError()
 {
-    // A file where the folder should be: as unwritable as can be, for root too.
+    // A file in place of the folder makes the path unwritable, even for root.
     QFile file(m_folder->filePath(u"no"_s));
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.close();

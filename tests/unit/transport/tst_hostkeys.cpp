@@ -151,7 +151,7 @@ void TstHostKeys::brokenLineIsNamed()
 
 void TstHostKeys::fingerprintIsWhatOpenSshPrints()
 {
-    // A key made once with ssh-keygen, and what ssh-keygen -lf says of it.
+    // A key generated with ssh-keygen, and its fingerprint from ssh-keygen -lf.
     const HostKey known{QByteArray::fromBase64(
         "AAAAC3NzaC1lZDI1NTE5AAAAIHRc58t9MEOM7y2LaBuggtL2+l+XSbS0HoMPXd9/mBZ9")};
     QCOMPARE(known.type(), QByteArray("ssh-ed25519"));
@@ -185,7 +185,7 @@ void TstHostKeys::appendedKeyIsKnown()
              HostKeyVerdict::Known);
 }
 
-// A file cut short would make every machine a stranger, and a changed key unseen.
+// A truncated file would make every host unknown, and a changed key would go unnoticed.
 void TstHostKeys::fullDiskIsToldAndLosesNoKey()
 {
     if (!FullDisk::possible)
@@ -198,7 +198,7 @@ void TstHostKeys::fullDiskIsToldAndLosesNoKey()
         before += line("node" + QByteArray::number(i), ed1);
     }
     {
-        const FullDisk disk(1000); // its lock has room
+        const FullDisk disk(1000); // enough for the lock file
         const auto written = appendKnownHost(path, QStringLiteral("another"), 22, ed2);
         QVERIFY(!written);
         QCOMPARE(written.error().kind, ErrorKind::Storage);
@@ -242,7 +242,7 @@ void TstHostKeys::missingFileIsEmpty()
 
 void TstHostKeys::unreadableFileIsAStorageError()
 {
-    const QTemporaryDir folder; // a folder cannot be read as a file, whoever one is
+    const QTemporaryDir folder; // even root cannot read a folder as a file
     const auto text = readKnownHosts(folder.path());
     QVERIFY(!text);
     QCOMPARE(text.error().kind, ErrorKind::Storage);

@@ -8,7 +8,7 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-// What somebody reads who cannot get in: what was tried, what would do, and the next step.
+// The message for a refused login: the methods tried, the methods accepted, and the next step.
 class TstLoginRefusal : public QObject
 {
     Q_OBJECT
@@ -48,7 +48,7 @@ private slots:
         for (const QString &word : QStringList{u"node1"_s, u"publickey"_s, advice} + tried)
             QVERIFY2(text.contains(word), qPrintable(text));
     }
-    // OpenSSH before 6 has no other host key than those that sign the old way.
+    // OpenSSH before 6 has only host keys that use the old signature algorithms.
     void aHostKeyThatCannotBeCheckedIsNoLostConnection()
     {
         const Error fedora = unprovenHostKey(u"node1"_s, true, {});

@@ -30,7 +30,7 @@ private slots:
 
 private:
     static void loginShells();
-    // Runs the line that ends the process with folder in front of PATH; its exit status.
+    // Runs the kill command with `folder` first in PATH, and returns its exit status.
     static int ended(qint64 pid, bool sudo, const QString &folder = {});
 };
 
@@ -93,7 +93,7 @@ void TstRemoteProcess::outputBehindTheAnnouncementPassesAtOnce()
     QCOMPARE(process.taken("binome-pro"), QByteArray("binome-pro"));
 }
 
-// 0 and 1 would be ourselves and init; a kill must never be sent there.
+// 0 and 1 would be our own process group and init, which must never be killed.
 void TstRemoteProcess::numberThatIsNoneIsNotTaken()
 {
     for (const char *number : {"0", "1", "-5", "x", "", "99999999999999999999"}) {
@@ -161,7 +161,7 @@ void TstRemoteProcess::everyLoginShellEndsAProcess()
     QCOMPARE(shell.exitCode(), 0);
 }
 
-// kill(2) wants the sender's user to be the target's, or root.
+// kill(2) requires the sender to be the target's user or root.
 void TstRemoteProcess::whatRunsBySudoIsEndedBySudo()
 {
     QTemporaryDir folder;

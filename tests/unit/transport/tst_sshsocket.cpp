@@ -8,7 +8,7 @@
 using namespace Core;
 using namespace std::chrono_literals;
 
-// What libssh leaves open, on either system.
+// Closing the sockets that libssh leaves open, on both platforms.
 class TstSshSocket : public QObject
 {
     Q_OBJECT
