@@ -45,7 +45,7 @@ WatcherState watcherOf(const SetupState &state)
     return state.watcher ? state.watcher->value_or(WatcherState()) : WatcherState();
 }
 
-// Nothing that refers to this workstation, and no BMC, whose password the watcher lacks.
+// Omits everything specific to this workstation, and the BMCs, whose passwords the watcher lacks.
 ClusterProfile profileForWatcher(const SetupState &state)
 {
     ClusterProfile profile = state.spec.profile;
@@ -84,7 +84,7 @@ Step installWatcherStep(const NodeName &machine, const QString &package)
     return step;
 }
 
-// Only the public half leaves the watcher's machine.
+// Only the public key leaves the watcher's machine.
 Step authorizeWatcherStep(const SetupState &state, const NodeName &machine)
 {
     const bool isReadOnly = hasReadOnlyLogin(state);
@@ -118,7 +118,7 @@ Step authorizeWatcherStep(const SetupState &state, const NodeName &machine)
     return provenByAnswer(step);
 }
 
-// They are read over this console's connections, whose host keys the user has accepted.
+// The fingerprints are read over this console's connections, whose host keys the user has accepted.
 Expected<QJsonArray> readHostKeyFingerprints(Shell &shell, const QList<NodeName> &machines)
 {
     QJsonArray fingerprints;
@@ -271,7 +271,7 @@ void planAlerts(const StageRequest &request, ActionPlan &plan)
     plan.steps.push_back(startWatcherStep(state));
 }
 
-// Without its private half, the authorized key opens nothing.
+// The authorized key is useless once its private key is gone.
 void undoAlerts(const StageRequest &request, ActionPlan &plan)
 {
     const WatcherState watcher = watcherOf(request.state);

@@ -104,7 +104,7 @@ void addCorosyncChange(const StageRequest &request, const Expected<Recipe> &reci
     ActionPlan activation = planCorosyncActivation(
         {.text = recipe->text, .openedSha256 = sha256Of(running), .running = running},
         request.snapshot);
-    // Its warnings describe the moment between two steps of this plan.
+    // The activation's warnings describe an intermediate state between two steps of this plan.
     for (const Finding &finding : std::as_const(activation.findings)) {
         if (finding.severity >= Severity::Error)
             addFinding(plan, finding);

@@ -24,7 +24,7 @@ LintContext runningContext(const StageRequest &request);
 // Adds the checks and steps of the activation. `afterReload` runs before they verify the result.
 void addCorosyncChange(const StageRequest &request, const Expected<Recipe> &recipe,
                        ActionPlan &plan, std::vector<Step> afterReload = {});
-// `conf` with a version above that of `newest`, which corosync requires to load it.
+// Returns `conf` with a version above that of `newest`; corosync only loads a higher version.
 Expected<Recipe> withVersionAbove(const QByteArray &conf, const QByteArray &newest);
 // The file of a new cluster.
 QByteArray initialCorosyncConf(const SetupSpec &spec);

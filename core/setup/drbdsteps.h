@@ -8,7 +8,7 @@
 // that holds data.
 namespace Core
 {
-// Stands for the shared secret in the text of a resource file.
+// The placeholder for the shared secret in the text of a resource file.
 inline constexpr auto drbdSecretPlaceholder = "***";
 
 struct DrbdResourceFile {

@@ -37,7 +37,7 @@ bool isTested(const SetupState &state, const SetupNode &node)
     return state.of(node.name).value("fence-test") == fenceTestRecord(node);
 }
 
-// The fencer could pick another device for the test. One that was added after it does no harm.
+// The fencer could pick another device for the test. A device added after the test is harmless.
 bool hasOtherDevice(const SetupState &state, const NodeName &victim)
 {
     const QStringList devices = fencerOf(state, victim).values("fences-peer");
@@ -77,7 +77,7 @@ bool areDevicesReady(const SetupState &state)
            });
 }
 
-// Empty: both are tested.
+// The next node that needs a fence test; empty if both are tested.
 NodeName nextVictim(const SetupState &state)
 {
     for (const SetupNode &node : {state.spec.nodes[1], state.spec.nodes[0]}) {
@@ -107,8 +107,8 @@ StageReport checkExistingDevices(const SetupState &state)
     return report.concluded(StageState::Done, Message::tr("Existing devices, not tested"));
 }
 
-// Reports only swapped or duplicate addresses. A local GUID that cannot be read just now says
-// nothing, and each fence test starts with the full proof.
+// Reports only swapped or duplicate addresses. A local GUID that is currently unreadable is
+// ignored, because each fence test starts with the full check.
 void checkKnownBmcs(const SetupState &state, StageReport &report)
 {
     QMap<NodeName, BmcIdentity> identities;

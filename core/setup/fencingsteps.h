@@ -33,6 +33,6 @@ Step enableFencingStep(const NodeName &node);
 // Reboots the victim through the fencer, once, and waits until it has rejoined.
 std::vector<Step> fenceTestSteps(const SetupSpec &spec, const NodeName &victim,
                                  const QString &bootId);
-// Pass once the node has booted again and is online in Pacemaker.
+// These tests pass once the node has rebooted and is online in Pacemaker.
 QList<StateTest> rejoinTests(const NodeName &node, const QString &bootId);
 } // namespace Core

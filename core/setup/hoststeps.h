@@ -6,8 +6,8 @@
 #include "core/plan/plan.h"
 #include "core/setup/survey.h"
 
-// Steps that keep a node's operating system from working against the cluster. None of them
-// interrupts a guest.
+// Steps that fix operating system settings that interfere with the cluster. None of them interrupts
+// a guest.
 namespace Core
 {
 inline constexpr QStringView crmHandlerPath = u"/usr/local/sbin/binome-crm-handler";

@@ -15,7 +15,7 @@ class InterfaceFiles
 public:
     InterfaceFiles(const SetupState &state, const NodeName &node, QString name);
 
-    // Blocks unless an added address would be there after a reboot.
+    // Adds a blocker unless an added address would survive a reboot.
     void checkAcceptsAddress(StageReport &report) const;
     // `address` has a prefix length.
     Step saveStep(const QString &address) const;

@@ -59,7 +59,7 @@ QList<Probe> privilegedProbesOf(const SetupState &state, const NodeName &machine
     return probes;
 }
 
-// The key is the last one, so that nobody can log in before the limits apply.
+// The key is written last, so that no login is possible before the restrictions apply.
 QList<NewFile> monitorFilesOf(const SetupState &state, const NodeName &machine)
 {
     QStringList ids;
@@ -79,7 +79,7 @@ QList<NewFile> monitorFilesOf(const SetupState &state, const NodeName &machine)
                          {machine, monitorProbesPath, probes},
                          {machine, monitorSudoPath, monitorSudoRules, u"440"_s},
                          {machine, monitorSshdPath, monitorSshdRules.arg(ids.join(u',')).toUtf8()}};
-    if (!keys.isEmpty()) // another workstation may have entered some
+    if (!keys.isEmpty()) // another workstation may have added keys
         files.append({machine, monitorKeysPath, keys});
     return files;
 }

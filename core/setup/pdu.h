@@ -5,7 +5,7 @@
 #include "core/action/steps/steps.h"
 #include "core/setup/stage.h"
 
-// What the second fencing level, a switched PDU, has in common on every platform.
+// Platform-independent code for the second fencing level, a switched PDU.
 namespace Core
 {
 Setting pduSetting();
@@ -22,6 +22,6 @@ QString pduTestRecord(const SetupSpec &spec, const NodeName &victim);
 // `parameters` are NAME=VALUE pairs, whose names depend on the release of the fence agents.
 Command pduAgentCommand(const SetupSpec &spec, const QStringList &parameters,
                         const QString &action);
-// Whether the node still runs the boot `bootId`, which proves that the outlet is wrong.
+// Whether the node's boot ID is still `bootId`, which proves that the outlet is wrong.
 bool keptRunning(Shell &shell, const NodeName &victim, const QString &bootId);
 } // namespace Core

@@ -9,7 +9,7 @@ namespace Core
 {
 // Adds a QDevice to a running pair, without a restart or a loss of quorum.
 Stage quorumStage();
-// Its steps for the runbook.
+// The steps of this stage, for the runbook.
 std::vector<Step> allQuorumSteps(const SetupSpec &spec, CorosyncHome home);
 // Whether the quorum server votes for both nodes.
 bool hasQuorumServerVote(const SetupState &state);

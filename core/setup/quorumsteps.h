@@ -10,7 +10,7 @@ namespace Core
 {
 Step startQnetdStep(const SetupSpec &spec);
 Step reachQnetdStep(const SetupSpec &spec);
-// The console carries every file, so no machine needs a login on another.
+// The console copies every file, so no machine needs a login on another.
 Step certificatesStep(const SetupSpec &spec, const QString &clusterName);
 // Starts corosync-qdevice on these nodes and waits for its vote on both. If the vote does not
 // arrive and `fallbackConf` is not empty, the daemons are stopped and that file is activated.

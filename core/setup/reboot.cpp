@@ -33,7 +33,7 @@ SetupState surveyedAgain(Shell &shell, const SetupSpec &spec)
 struct LapsedStage {
     Message title;
     Message reason;
-    bool isWaiting = false; // for example for a resync
+    bool isWaiting = false; // e.g. for a resync
 };
 
 std::optional<LapsedStage> firstLapsedStage(const QList<const Stage *> &stages,

@@ -4,7 +4,7 @@
 
 #include "core/setup/stage.h"
 
-// What the plans that reboot a node have in common. Pure; any thread.
+// Helpers for the plans that reboot a node. Pure; any thread.
 namespace Core
 {
 // For a step that may leave the node powered off or hung.

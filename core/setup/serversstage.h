@@ -8,6 +8,6 @@ namespace Core
 {
 // Checks the names and clocks of both nodes, and installs corosync and Pacemaker.
 Stage serversStage();
-// What every platform requires of the pair: two different servers whose clocks agree.
+// Checks the requirements of every platform: two different servers whose clocks agree.
 void checkServerPair(const SetupState &state, StageReport &report);
 } // namespace Core

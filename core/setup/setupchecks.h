@@ -30,7 +30,7 @@ public:
     const Expected<SetupSpec> &spec() const { return m_spec; } // an error: nothing can be checked
     // Surveys all machines in parallel. The result of a check that is still running is dropped.
     void check();
-    void checkWatcher(); // alone, which is much cheaper
+    void checkWatcher(); // only the watcher, which is much cheaper
     const std::optional<Expected<WatcherState>> &watcher() const { return m_watcher; }
     bool isChecking() const { return m_pending > 0; }
     const QList<StageStatus> &stages() const { return m_stages; } // Unknown before the first result

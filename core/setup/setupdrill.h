@@ -6,13 +6,13 @@
 
 namespace Core
 {
-// Makes the plan that of an ordinary action, keeps the stage's check results, and appends `record`.
+// Plans an ordinary action, keeps the stage's check results, and appends `record`.
 void planActionThen(const Verb &verb, const StageRequest &request, Step record, ActionPlan &plan);
 
 // The power-loss drill. `record` returns the step that stores the measured outage.
 void planMeasuredDrill(const NodeName &victim, const StageRequest &request,
                        const std::function<Step(const QString &seconds)> &record, ActionPlan &plan);
 
-// The same by hand, for the runbook.
+// The manual equivalent of the drill, for the runbook.
 std::vector<Step> manualDrillSteps(const SetupSpec &spec, const char *statusCommand);
 } // namespace Core

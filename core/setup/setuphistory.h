@@ -6,21 +6,22 @@
 
 namespace Core
 {
-// Which stages have passed their check on this workstation, and since when each no longer does.
+// Records which stages have passed their check on this workstation, and when each began to fail.
 class SetupHistory
 {
 public:
-    // A file that is missing, damaged or from a newer release counts as empty. The last is never
-    // overwritten. A file for other settings counts as empty too: they are new work, not a failure.
+    // A file that is missing, damaged or from a newer release counts as empty; one from a newer
+    // release is never overwritten. A file for other settings also counts as empty, because new
+    // settings are not a failure.
     SetupHistory(QString path, const ClusterProfile &profile);
 
-    // An unknown or waiting stage keeps its record, because nothing was learned about it.
+    // An unknown or waiting stage keeps its record, because its check gave no result.
     Expected<void> record(const QString &stage, StageState state, const QDateTime &now);
     std::optional<QDateTime> failingSince(const QString &stage) const;
 
 private:
     const QString m_path;
-    const QString m_settings; // their checksum
+    const QString m_settings; // checksum of the settings
     QJsonObject m_stages; // by ID: null if it passes, else the time of the first failure
     bool m_isNewer = false;
 };

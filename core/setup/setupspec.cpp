@@ -191,7 +191,7 @@ Expected<SetupSpec> setupSpecOf(const ClusterProfile &profile)
     if (!read)
         return tl::unexpected(read.error());
     if (spec.isTraining())
-        spec.platform = u"pve3"_s; // the only one that the training cluster simulates
+        spec.platform = u"pve3"_s; // the only simulated platform
     if (spec.nodes.size() != 2 || profile.machines.size() > 3)
         return failure(ErrorKind::Refused,
                        Message::tr("Setup requires two nodes and at most one quorum server."));
@@ -239,7 +239,7 @@ void setQuorumServer(ClusterProfile &profile, const QString &written)
     ProfileMachine &server = *std::ranges::find_if(machines, isServer);
     const WrittenAddress address = writtenAddress(written);
     if (server.address != address.host)
-        setSetupValue(server.unknown, u"clusterAddress"_s, {}); // that of the previous server
+        setSetupValue(server.unknown, u"clusterAddress"_s, {}); // the previous server's
     server.address = address.host;
     server.port = address.port.value_or(22);
     server.user = address.user.isEmpty() ? u"root"_s : address.user;

@@ -12,7 +12,7 @@ namespace Core
 
 struct Package {
     const char *name;
-    const char *program; // that it provides
+    const char *program; // a program that the package provides
 };
 // Empty if the survey found every program and no unfinished installation.
 QList<Package> missingPackages(const MachineSurvey &survey, const QList<Package> &wanted);

@@ -13,7 +13,7 @@ namespace Core
 enum class StageState : quint8 {
     Unknown, // a machine could not be read
     Waiting, // for an earlier stage
-    Skipped, // optional, and not asked for
+    Skipped, // optional, and not requested
     Blocked, // the user must fix something first
     Ready, // its plan can run
     Done,

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Why the stage cannot be judged; none if it can.
+// Why the stage cannot be checked; nullopt if it can.
 std::optional<StageReport> unusableSurvey(const Stage &stage, const SetupState &state)
 {
     StageReport report{.summary = Message::tr("Not checked")};
@@ -141,7 +141,7 @@ StageReport checkStage(const Stage &stage, const SetupState &state)
     if (const std::optional<StageReport> unusable = unusableSurvey(stage, state))
         return *unusable;
     StageReport report = stage.check(state);
-    // The stage that fixes them is checked only on request.
+    // The stage that fixes the host settings is checked only on request.
     if (QLatin1StringView(stage.id) == u"servers")
         report.findings << hostFindings(surveyedHosts(state));
     return report;

@@ -12,8 +12,8 @@
 
 #include <chrono>
 
-// What setup reads from the machines. Progress is stored nowhere else, so any workstation can
-// resume. Pure; any thread.
+// The data that setup reads from the machines. Progress is stored nowhere else, so any workstation
+// can resume. Pure; any thread.
 namespace Core
 {
 struct MachineSurvey {

@@ -4,8 +4,8 @@
 
 #include "core/setup/stage.h"
 
-// Proof that a disk is unused, before setup writes to it. No single tool can give it, so the
-// survey asks all of them. A probe that fails counts as a use.
+// Verifies that a disk is unused before setup writes to it. No single tool can prove this, so the
+// survey runs all of them. A failed probe counts as a use.
 namespace Core
 {
 // A part of a survey script that probes `device`, or lists the disks if it is empty. `root`

@@ -139,7 +139,7 @@ QString watcherFileName(const QString &owner, const QString &suffix)
                              hexSumOf(owner.toUtf8()).first(6), suffix);
 }
 
-// Without the configuration, which would reach the audit log.
+// The query omits the configuration, which would otherwise reach the audit log.
 Expected<void> awaitWatcher(Shell &shell, const NodeName &machine, const QString &cluster,
                             const QList<NodeName> &nodes)
 {

@@ -9,7 +9,7 @@
 
 namespace Core
 {
-// What one node reports about the rest of its cluster.
+// The information that one node reports about the rest of its cluster.
 struct Peers {
     ClusterConfig configuration;
     QHash<NodeName, QString> addresses; // where the configuration has none, or less suitable ones

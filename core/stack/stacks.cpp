@@ -20,7 +20,7 @@ const Stack &stackOf(const ClusterSnapshot &snapshot)
 {
     for (const Stack *stack : allStacks()) {
         for (const Machine &machine : snapshot.machines) {
-            // A quorum server may be a node elsewhere.
+            // A quorum server may be a node of another cluster.
             if (machine.kind == MachineKind::Node && stack->runsWith(machine.providers))
                 return *stack;
         }
@@ -93,7 +93,7 @@ ActionPlan planActivation(const ActivationRequest &wish, const ClusterSnapshot &
 
 namespace
 {
-// A type of its own, so that a planner can be asked what it writes.
+// A named type, so that the file that a planner writes can be retrieved.
 struct ConfigurationPlanner {
     QByteArray text;
     Planner plan;

@@ -70,7 +70,7 @@ StageReport checkDrill(const SetupState &state)
     return report.concluded(StageState::Ready, Message::tr("Failover not tested"));
 }
 
-// The drill may interrupt only the first guest.
+// The drill must not interrupt any guest other than the first.
 void checkVictim(const SetupState &state, const NodeName &victim, ActionPlan &plan)
 {
     const FirstGuest guest(state.spec);

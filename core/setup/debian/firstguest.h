@@ -9,7 +9,7 @@
 namespace Core
 {
 inline constexpr auto guestVolumeGroup = "binome";
-// LVM tags record how far a volume has come, so that a later run never overwrites data.
+// LVM tags record the progress of a volume, so that a later run never overwrites data.
 inline constexpr auto ownVolumeTag = "binome";
 inline constexpr auto unsyncedVolumeTag = "binome-new"; // until the first sync has started
 inline constexpr auto emptyVolumeTag = "binome-empty"; // until the guest has a disk image

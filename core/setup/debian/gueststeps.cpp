@@ -98,7 +98,7 @@ QByteArray domainXml(const SetupState &state)
 {
     const FirstGuest guest(state.spec);
     const MachineSurvey &first = state.of(state.spec.nodes[0].name);
-    // Derived, so that both nodes and every run get the same identity.
+    // The UUID is deterministic, so that both nodes and every run get the same identity.
     const QUuid uuid = QUuid::createUuidV5(
         {},
         QStringList{state.spec.clusterName, state.spec.nodes[0].clusterAddress, guest.name}.join(

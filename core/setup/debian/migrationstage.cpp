@@ -60,7 +60,8 @@ StageReport checkMigration(const SetupState &state)
                                         {state.spec.peerOf(hostOfGuest(state)).name.text()}));
 }
 
-// The usual move, which may be provisional, with the stage's own steps and conditions.
+// Extends the ordinary migration plan, which may be provisional, with the stage's steps and
+// conditions.
 ActionPlan asMigrationTest(ActionPlan move, const FirstGuest &guest, const NodeName &target)
 {
     move.steps.push_back(recordMigrationStep(guest, target));

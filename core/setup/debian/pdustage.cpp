@@ -50,7 +50,7 @@ void checkOutlet(const SetupState &state, const SetupNode &node, StageReport &re
                                  {name}));
 }
 
-// Empty: both outlets are tested.
+// The next node whose outlet needs a test; empty if both are tested.
 NodeName nextOutlet(const SetupState &state)
 {
     for (const NodeName &node : {state.spec.nodes[1].name, state.spec.nodes[0].name}) {

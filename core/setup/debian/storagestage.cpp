@@ -114,7 +114,7 @@ void checkOwnership(const SetupState &state, const NodeName &node, StageReport &
                                  {guest.name}));
 }
 
-// A replica that exists on one node fixes the size of the other.
+// A replica that exists on one node determines the size of the other.
 qint64 wantedMebibytes(const SetupState &state)
 {
     for (const NodeName &node : state.spec.nodeNames()) {

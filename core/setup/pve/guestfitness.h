@@ -12,6 +12,6 @@ namespace Core
 void checkGuestFitness(const PveSetupGuest &guest, const SetupState &state, StageReport &report);
 // The names of the ZFS volumes that a replication job copies: "vm-100-disk-0".
 QStringList replicableVolumesOf(const PveSetupGuest &guest, const SetupState &state);
-// Why the other node has no current replica of each of them; empty if it has.
+// Why the other node lacks a current replica of one of those volumes; empty if it has them all.
 Message replicaFaultOf(const PveSetupGuest &guest, const SetupState &state);
 } // namespace Core

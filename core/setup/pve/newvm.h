@@ -7,9 +7,9 @@
 // The VM that setup creates when no guest has the chosen ID.
 namespace Core
 {
-// Its bridge must exist on both nodes, and its image on the first.
+// Checks that the VM's bridge exists on both nodes, and its image on the first.
 void checkNewVm(const SetupState &state, StageReport &report);
-// Creates it on this storage and starts it.
+// Creates the VM on this storage and starts it.
 std::vector<Step> newVmSteps(const SetupSpec &spec, const QString &storage);
 // Succeeds on a node where the guest is running.
 Command guestRunsCommand(const PveSetupGuest &guest);

@@ -44,8 +44,8 @@ QString valueAfter(const QStringList &lines, const QString &key)
     return {};
 }
 
-// The command's work may explain what was found. A join that waits for quorum never ends, so the
-// findings are still shown.
+// The running command may explain the check results. They are still shown, because a join that
+// waits for quorum never ends.
 StageReport waitingForCommand(const NodeName &node, StageReport report)
 {
     for (Finding &finding : report.findings)

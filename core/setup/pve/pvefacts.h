@@ -7,7 +7,7 @@
 #include "core/parse/pvesections.h"
 #include "core/setup/stage.h"
 
-// The facts of pveSurvey() as values. Pure; any thread.
+// Typed access to the output of pveSurvey(). Pure; any thread.
 namespace Core
 {
 struct PveSetupGuest {
@@ -18,13 +18,13 @@ struct PveSetupGuest {
 
     QString idText() const { return QString::number(id); }
     QString service() const; // "vm:100"
-    QString record(const char *kind) const; // the name of a record about it: "drill-100"
+    QString record(const char *kind) const; // the name of a record for this guest: "drill-100"
 };
-// As this node's /etc/pve lists them: in a cluster, the guests of both nodes.
+// The guests in this node's /etc/pve. In a cluster, these are the guests of both nodes.
 QList<PveSetupGuest> pveGuestsIn(const MachineSurvey &survey);
 // The guest with the ID in the settings.
 std::optional<PveSetupGuest> chosenPveGuest(const SetupState &state);
-// That guest as setup creates it.
+// The chosen guest, as setup would create it.
 PveSetupGuest newPveGuest(const SetupSpec &spec);
 QByteArray pveGuestFiles(const MachineSurvey &survey); // as parseGuestStorage() takes them
 QList<PveSection> pveStoragesIn(const MachineSurvey &survey);
@@ -35,7 +35,7 @@ bool hasPveHaResources(const SetupState &state);
 // The last run of the guest's job, from its node to the other.
 std::optional<PveCopy> pveReplicaOf(const PveSetupGuest &guest, const SetupState &state);
 bool isPveGuestRunning(const PveSetupGuest &guest, const SetupState &state);
-// What pveRecordStep() stored; empty if there is no such record.
+// The value that pveRecordStep() stored; empty if there is no such record.
 QString pveRecord(const SetupState &state, const QString &name);
 
 int pveReleaseOf(const MachineSurvey &survey); // the major version; 0: unknown

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// A guest whose disks are all on shared storage needs none.
+// A guest whose disks are all on shared storage needs no replica.
 bool lacksReplica(const PveSetupGuest &guest, const SetupState &state)
 {
     return !replicableVolumesOf(guest, state).isEmpty()

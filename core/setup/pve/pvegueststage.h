@@ -9,6 +9,7 @@ namespace Core
 // Creates a VM unless the guest exists, replicates it, and only then puts it under HA. Each of the
 // three is a plan of its own.
 Stage pveGuestStage();
-// For the stages that test the guest: their result until it is running and protected; else none.
+// For the stages that test the guest: their report until the guest is running and protected, then
+// nullopt.
 std::optional<StageReport> waitingForPveGuest(const SetupState &state);
 } // namespace Core

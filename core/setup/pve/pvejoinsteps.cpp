@@ -127,7 +127,7 @@ std::vector<Step> pveJoinSteps(const SetupState &state, const NodeName &founder)
     std::vector<Step> steps;
     if (exists && !survey.has("pmxcfs-online"))
         steps.push_back(regainQuorumStep(founder));
-    // Before the first change that cannot be undone, because a firewall may make it fail.
+    // This precedes the first irreversible change, because a firewall may make it fail.
     steps.push_back(exchangeKeysStep(spec.node(founder), spec.peerOf(founder).name));
     if (!exists)
         steps.push_back(createStep(spec, spec.node(founder)));

@@ -11,7 +11,7 @@ namespace
 {
 constexpr int firstReleaseWithCorosync3 = 6;
 
-// The ID of the guest whose network card the quorum server has; empty if there is none.
+// The ID of the guest that has the quorum server's network card; empty if there is none.
 QString guestThatIsQuorumServer(const SetupState &state)
 {
     const QStringList lines

@@ -15,7 +15,7 @@ struct ReplicatedGuest {
     QString job; // "100-0"
     QStringList volumes;
 };
-// Its job is the existing one, or else the one that createJobStep() creates.
+// Uses the guest's existing job, or else the one that createJobStep() creates.
 ReplicatedGuest replicatedGuestOf(const PveSetupGuest &guest, const SetupState &state);
 
 Step createJobStep(const SetupSpec &spec, const ReplicatedGuest &replicated);

@@ -128,7 +128,7 @@ StageReport zfsStorageReport(const SetupState &state)
                                               : Message::tr("ZFS pool not created"));
 }
 
-// Unlike zpool itself, this call also has the pool imported at boot.
+// Unlike zpool itself, this call also sets the pool to be imported at boot.
 Step createPoolStep(const NodeName &node, const QString &pool, const QString &device)
 {
     const Command create

@@ -112,7 +112,7 @@ QByteArray withHiddenPartitions(const QByteArray &lvmConf, const QString &disk)
     static const QRegularExpression acceptAll(uR"(^([ \t]*filter\s*=\s*\[)\s*"a/\.\*/"\s*\])"_s,
                                               QRegularExpression::MultilineOption);
     const QByteArray conf = QString::fromUtf8(lvmConf).replace(acceptAll, u"\\1 ]"_s).toUtf8();
-    // Proxmox VE 3.0 has an LVM from before global_filter.
+    // The LVM of Proxmox VE 3.0 predates global_filter.
     return withLvmFilter(conf, {pattern}, u"filter"_s);
 }
 } // namespace Core::Pve3

@@ -79,7 +79,7 @@ QList<NodeName> nodesWithout(const SetupState &state, const char *fact, const QS
     return nodes;
 }
 
-// Partitions that an earlier installation left are data like any other.
+// Partitions left by an earlier installation count as data.
 QList<NodeName> nodesToPartition(const SetupState &state)
 {
     QList<NodeName> nodes = state.spec.nodeNames();

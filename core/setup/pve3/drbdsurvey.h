@@ -4,7 +4,7 @@
 
 #include "core/setup/survey.h"
 
-// What setup reads about the disk, DRBD and the storage configuration. Pure; any thread.
+// The survey of the disk, DRBD and the storage configuration. Pure; any thread.
 namespace Core::Pve3
 {
 QByteArray drbdSurvey(const SetupNode &node);

@@ -38,7 +38,7 @@ bool isInDomain(const SetupState &state)
     });
 }
 
-// Empty: both are tested.
+// The next node that needs a fence test; empty if both are tested.
 NodeName untestedNode(const SetupState &state)
 {
     for (const SetupNode &node : {state.spec.nodes[1], state.spec.nodes[0]}) {

@@ -12,6 +12,6 @@ StateTest seesDomain(const NodeName &node);
 
 // The Fencing stage: configures the BMCs and cluster.conf, then fences each node once.
 Stage ipmiStage();
-// For the stages that must not start before it.
+// The report for stages that must wait for the Fencing stage.
 std::optional<StageReport> waitingForFencing(const SetupState &state);
 } // namespace Core::Pve3

@@ -54,7 +54,7 @@ Step saveLinkStep(const SetupState &state, const SetupNode &node)
     return writeStep({node.name, u"/etc/network/interfaces"_s, after.toUtf8()}, before.toUtf8());
 }
 
-// With this, the common stage only checks and tests the links, and saves nothing.
+// Given this state, the common stage only checks and tests the links, and saves nothing.
 SetupState withSavedLinks(SetupState state)
 {
     for (const NodeName &node : state.spec.nodeNames())

@@ -46,7 +46,7 @@ bool hasOwnOutlets(const SetupState &state)
     });
 }
 
-// Empty: both are tested.
+// The next node whose outlet needs a test; empty if both are tested.
 NodeName untestedOutlet(const SetupState &state)
 {
     for (const NodeName &node : {state.spec.nodes[1].name, state.spec.nodes[0].name}) {

@@ -6,7 +6,7 @@
 
 namespace Core::Pve3
 {
-bool hasSecondMethods(const SetupState &state); // for both nodes, whoever added them
+bool hasSecondMethods(const SetupState &state); // for both nodes, even if added by hand
 
 // The Second fencing level stage: tests the PDU outlet of each node, then adds it to cluster.conf.
 Stage outletStage();

@@ -24,7 +24,7 @@ QString outletOf(const SetupSpec &spec, const NodeName &victim)
     return spec.node(victim).settings[pduOutletSetting()];
 }
 
-// The test and cluster.conf use the same ones, under the names of fence-agents 3.
+// The test and cluster.conf use the same attributes, named as in fence-agents 3.
 QMap<QString, QString> deviceAttributes(const SetupSpec &spec, const NodeName &victim)
 {
     QMap<QString, QString> attributes;

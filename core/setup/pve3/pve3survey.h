@@ -6,7 +6,8 @@
 #include "core/model/facts/machine.h"
 #include "core/setup/survey.h"
 
-// What setup reads from a Proxmox VE 3 node, in addition to the common survey. Pure; any thread.
+// The data that setup reads from a Proxmox VE 3 node, in addition to the common survey. Pure; any
+// thread.
 namespace Core::Pve3
 {
 extern const char *const targetSurvey; // for the quorum server

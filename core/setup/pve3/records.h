@@ -5,7 +5,7 @@
 #include "core/plan/plan.h"
 #include "core/setup/survey.h"
 
-// One-line files in /var/lib/binome/setup for what the cluster itself cannot report: which parts
+// One-line files in /var/lib/binome/setup for facts that the cluster cannot report: which parts
 // setup created, and which tests passed.
 namespace Core::Pve3
 {

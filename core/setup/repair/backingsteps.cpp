@@ -105,8 +105,8 @@ Step partitionStep(const DiskReplacement &replacement)
                    {{node, visibleScript(repartitionScript, arguments)}}, tests));
 }
 
-// After the resync, LVM would find the replicated volume group on the backing device too, and
-// could write to it behind DRBD.
+// After the resync, LVM would also find the replicated volume group on the backing device, and
+// could write to it, bypassing DRBD.
 std::vector<Step> hidingSteps(const SetupState &state, const DiskReplacement &replacement)
 {
     const NodeName &node = replacement.node;
@@ -130,7 +130,7 @@ std::vector<Step> hidingSteps(const SetupState &state, const DiskReplacement &re
     std::vector<Step> steps;
     if (tests.isEmpty() || before.isEmpty())
         return steps;
-    // Proxmox VE 3.0 has an LVM from before global_filter.
+    // The LVM of Proxmox VE 3.0 predates global_filter.
     const QString key
         = state.of(node).value("platform") == u"pve3" ? u"filter"_s : u"global_filter"_s;
     if (const QByteArray after = withLvmFilter(before, patterns, key);

@@ -4,7 +4,7 @@
 
 #include "core/setup/repair/volumesurvey.h"
 
-// Decides what the replacement of a failed disk must do. The progress of an interrupted replacement
+// Determines the steps needed to replace a failed disk. The progress of an interrupted replacement
 // is read from the node, so it can be resumed from any workstation. Pure; any thread.
 namespace Core
 {

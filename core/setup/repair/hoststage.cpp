@@ -40,7 +40,7 @@ std::vector<Step> crmHandlerSteps(const HostsByNode &hosts)
     return steps;
 }
 
-// Adds to `report` what the steps cannot fix, and what else they change.
+// Adds to `report` the faults that the steps cannot fix, and their side effects.
 std::vector<Step> hostRepairSteps(const SetupState &state, StageReport &report)
 {
     const HostsByNode hosts = surveyedHosts(state);

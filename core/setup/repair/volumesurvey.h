@@ -4,8 +4,7 @@
 
 #include "core/setup/unuseddisk.h"
 
-// What the replacement of a disk reads about the DRBD volumes of a node, for DRBD 8.3 to 9.
-// Pure; any thread.
+// The survey of a node's DRBD volumes for a disk replacement, for DRBD 8.3 to 9. Pure; any thread.
 namespace Core
 {
 enum class BackingKind : quint8 { Other, Disk, Partition, LogicalVolume };
@@ -53,12 +52,12 @@ struct SurveyedVolume {
     QByteArray fileText; // without the shared secret
     QString pacemakerId; // empty: Pacemaker does not manage it
 
-    // Of an attached volume.
+    // Set only for an attached volume.
     qint64 size = 0;
     BackingKind kind = BackingKind::Other;
     bool holdsLvm = false;
 
-    // Of a detached volume.
+    // Set only for a detached volume.
     BackingContent content = BackingContent::Data;
 
     QString resource() const { return target.section(u'/', 0, 0); }
@@ -72,7 +71,7 @@ struct SurveyedVolume {
 
 struct NewDisk {
     SurveyedDisk disk;
-    QMap<QString, int> blankPartitions; // their numbers by their GPT names
+    QMap<QString, int> blankPartitions; // partition numbers by GPT name
     QString group; // the volume group that it belongs to
 };
 

@@ -208,7 +208,7 @@ void warnOfRunningQdevice(CorosyncDraft &draft)
                                "removed from the file. Stop the service on all nodes first"));
 }
 
-// Where nothing is said corosync adds up all votes, the quorum server's with them.
+// If the expected votes are not set, corosync adds up all votes, including the quorum server's.
 void warnOfNextFailure(CorosyncDraft &draft)
 {
     Expected<ClusterConfig> next = parseCorosyncConf(draft.wish.text);
@@ -224,7 +224,7 @@ void warnOfNextFailure(CorosyncDraft &draft)
         addFinding(draft.plan, std::move(finding));
 }
 
-// Proxmox VE's own advice before anything on the cluster's network.
+// Repeats Proxmox VE's own advice for any change to the cluster network.
 void warnOfWatchdogs(CorosyncDraft &draft)
 {
     const HaStatus *ha = haView(draft.snapshot);

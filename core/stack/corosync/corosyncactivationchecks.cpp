@@ -33,7 +33,7 @@ QString firstCapture(const QString &text, const QString &pattern)
     return QRegularExpression(pattern, QRegularExpression::MultilineOption).match(text).captured(1);
 }
 
-// The plan inferred the release; the node knows it.
+// The plan only inferred the release, so this checks against the release that the node reports.
 Expected<void> checkForRelease(const NodeName &node, const QString &nodeFacts,
                                const QByteArray &text, LintContext context)
 {
@@ -143,7 +143,7 @@ Expected<void> holdsValues(Shell &shell, const NodeName &node, const QMap<QStrin
     return {};
 }
 
-// The proof of a reload for a file without config_version.
+// Verifies the reload of a file that has no config_version.
 Step holdsValuesStep(const NodeName &node, const QMap<QString, QString> &values)
 {
     return watchStep(

@@ -6,8 +6,8 @@
 
 namespace Core
 {
-// Checks on the nodes, before anything is written, of what no probe reports.
+// Before anything is written, checks the facts on the nodes that no probe reports.
 Step nodeCheckStep(const CorosyncDraft &draft);
-// The steps that prove the end state after the reload.
+// Adds the steps that verify the end state after the reload.
 void addVerificationSteps(CorosyncDraft &draft);
 } // namespace Core

@@ -32,7 +32,7 @@ Step sameFileStep(const CorosyncDraft &draft, const NodeName &node)
         const Expected<QByteArray> sum = sumOn(on, node, path);
         if (!sum)
             return tl::unexpected(sum.error());
-        if (expected.contains(*sum)) // the new one: a try before came that far
+        if (expected.contains(*sum)) // or the new file, from an earlier attempt
             return {};
         return unseen(Message::tr(
             "%1 on %2 has been modified by someone else since it was opened. Nothing was written",
@@ -40,7 +40,7 @@ Step sameFileStep(const CorosyncDraft &draft, const NodeName &node)
     });
 }
 
-// An older corosync takes the path from its environment alone.
+// An older corosync takes the path only from its environment.
 constexpr auto tryScript = R"(umask 077; cat >"$1.binome" || exit
 told=$(corosync -t -c "$1.binome" 2>&1); code=$?
 case $told in *"invalid option"*)
@@ -51,7 +51,7 @@ rm -f "$1.binome"
 printf '%s\n' "$told" >&2
 exit $code)";
 
-// Outside of /etc/pve, whose every write goes to all nodes.
+// Tests the file outside /etc/pve, where every write would be copied to all nodes.
 Step triedStep(const CorosyncDraft &draft, const NodeName &node)
 {
     const QString path = pathOn(draft, node, draft.files.local) + QStringLiteral(".new");
@@ -81,8 +81,8 @@ Step triedStep(const CorosyncDraft &draft, const NodeName &node)
     return step;
 }
 
-// The former one is kept beside: where corosync never starts again, somebody has it at hand. The
-// second copy gives the new file the owner and mode of the old one.
+// The old file is kept as a backup in case corosync no longer starts. The second copy gives the new
+// file the owner and mode of the old one.
 constexpr auto placeScript = R"(cp -p "$2" "$4" 2>/dev/null
 cp -p "$2" "$3" 2>/dev/null
 cat "$1" >"$3" && mv -f "$3" "$2" && rm -f "$1")";
@@ -150,7 +150,7 @@ SafeState rolledBackState(const CorosyncDraft &draft)
                 .arg(draft.files.local, draft.files.committed)};
 }
 
-// Once, and every corosync of the cluster reads its own file again.
+// One reload makes every corosync in the cluster reread its own file.
 Step reloadStep(const NodeName &node)
 {
     return commandStep({.title = Message::tr("Reload the corosync configuration on all nodes"),

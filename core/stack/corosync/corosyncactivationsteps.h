@@ -23,7 +23,7 @@ struct CorosyncDraft : PlanDraft {
     QList<NodeName> writers{}; // where the file is written
     QList<NodeName> members{}; // reachable nodes on which corosync runs
     QList<CorosyncNode> partition{}; // the current membership, reachable or not
-    qint64 votesAfter = 0; // that the partition has once the file is active
+    qint64 votesAfter = 0; // the partition's votes once the file is active
 
     quint32 version() const { return corosyncVersion(conf).value_or(0); }
 };

@@ -19,7 +19,7 @@ const char *whyNoThirdVote(const QdeviceFlags &node)
     return QT_TRANSLATE_NOOP("Core", "%1 does not get the vote of the quorum server");
 }
 
-// What the links to a node lost together was lost by that node, as in a restart.
+// The number of losses shared by all links to a node. They are due to the node, as in a restart.
 quint32 lostTogether(const LinkStats &link, const CorosyncLinkStats &stats)
 {
     std::optional<quint32> together;
@@ -68,7 +68,7 @@ QList<Finding> linkFindings(const CorosyncLinks &links, const EvidenceRef &evide
 
 QList<Finding> lostLinkFindings(const CorosyncLinkStats &stats, const EvidenceRef &evidence)
 {
-    constexpr quint32 often = 3; // a cable that is plugged in elsewhere is lost once or twice
+    constexpr quint32 often = 3; // moving a cable causes one or two losses
     AnswerFindings findings{evidence};
     for (const LinkStats &link : stats.links) {
         const quint32 lost = link.lately.count - lostTogether(link, stats);

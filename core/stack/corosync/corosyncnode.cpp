@@ -74,7 +74,7 @@ bool fencingMayFail(const NodeOrder &order)
         || kind.awaitsFencing(order.node(), order.stays, order.snapshot);
 }
 
-// What goes with a node that is cut.
+// Checks the consequences of cutting a node's power.
 void checkCut(NodeOrder &order)
 {
     order.expect(NodeChange::Leaves);
@@ -101,7 +101,7 @@ void checkCut(NodeOrder &order)
     askAdministrator(order.plan);
 }
 
-// It is back when the one that stayed counts it again, and its copies are on their way.
+// The node is back when the surviving node lists it as a member and its replicas are resyncing.
 void addJoin(NodeOrder &order)
 {
     order.expect(order.stays.isEmpty() ? NodeChange::Unpredicted : NodeChange::Joins);
@@ -122,7 +122,7 @@ void addJoin(NodeOrder &order)
         order.add(copiesStep(node, stays));
 }
 
-// corosync tells nobody's incarnation: who was counted has to be seen gone first.
+// corosync reports no incarnation numbers, so a member must first be seen to leave.
 void addGone(NodeOrder &order)
 {
     if (!order.stays.isEmpty() && order.isMember())
@@ -132,7 +132,7 @@ void addGone(NodeOrder &order)
                           seesGone(order.stays, *order.member)));
 }
 
-// ---- by its BMC
+// ---- through the BMC
 
 void planFenced(NodeOrder &order)
 {
@@ -203,7 +203,7 @@ void planLamp(NodeOrder &order)
     order.add(orderStep(order.way, BmcOrder::Identify));
 }
 
-// ---- from within
+// ---- through the operating system
 
 void checkLeaving(NodeOrder &order)
 {
@@ -221,7 +221,7 @@ void checkLeaving(NodeOrder &order)
     reportLostGuests(order.plan, order.node(), order.snapshot);
 }
 
-// What the cluster's manager does with its guests.
+// Reports what the HA manager does with the node's guests.
 void reportManaged(NodeOrder &order)
 {
     QList<GuestView> managed = guestsOn(order.node(), order.snapshot);

@@ -19,13 +19,13 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// 2 says that there is no quorum, and the whole answer stands there all the same.
+// Exit status 2 means no quorum; the output is still complete.
 constexpr auto quorumScript = "corosync-quorumtool -s; s=$?; [ $s = 2 ] || exit $s";
-// Before 3.1 there is no -n, and it prints nothing.
+// Before 3.1 there is no -n option, and the command prints nothing.
 constexpr auto linksScript = R"(t=$(corosync-cfgtool -n)
 [ "$t" ] || exec corosync-cfgtool -s
 printf '%s\n' "$t")";
-// corosync 2 has no such map, and says so.
+// corosync 2 has no stats map and reports an error.
 constexpr auto linkStatsScript = "exec corosync-cmapctl -m stats stats.knet.node";
 // The last key is that of corosync 2. An older binome-query refuses the first query.
 constexpr auto versionsScript
@@ -42,9 +42,8 @@ QByteArray confScript(const MachineContext &context)
         + "\nexec cat \"$f\"";
 }
 
-// corosync logs each link that comes or goes, and that it reads its file. Each question costs it
-// more than the tool that asks: 10 ms for each of the tool's connections, of which quorumtool has
-// four.
+// corosync logs each link change and each reload of its file. A query costs the daemon more than
+// the tool: 10 ms per connection, and quorumtool opens four.
 Traces ownWords(const MachineContext &context)
 {
     Traces traces = ownLog(
@@ -54,7 +53,7 @@ Traces ownWords(const MachineContext &context)
     return traces;
 }
 
-// The third vote as this node has it: none where no node knows of one.
+// The quorum server's vote as this node sees it; nullopt if no node has a QDevice.
 std::optional<int> thirdVote(const CorosyncQuorum &told)
 {
     const bool known = told.qdevice
@@ -101,7 +100,7 @@ QList<Fact> linkStatsFacts(const ProbeResult &result, const std::optional<Error>
     return {stats};
 }
 
-// The file is there to be compared although it cannot be read.
+// The file is reported even if it cannot be parsed, so that it can be compared.
 QList<Fact> confFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
     const auto told = observedBy(result, failure, parseCorosyncConf);
@@ -169,9 +168,8 @@ QList<Probe> corosyncProbes(const MachineContext &context)
     return {quorum, links, linkStats, conf, versions, startup};
 }
 
-// reads the file that an edit begins from
-// The daemon of the quorum server that gives the third vote of corosync, to many clusters if need
-// be. What each node gets of it the nodes tell themselves.
+// Probes for the quorum server's daemon, which may serve many clusters. Each node reports for
+// itself whether it gets the vote.
 QList<Probe> qnetdProbes(const MachineContext &)
 {
     Probe clusters;
@@ -188,7 +186,7 @@ QList<Probe> qnetdProbes(const MachineContext &)
 
 QList<Provider> withCorosync(Provider manager)
 {
-    const QStringList cman{u"cman_tool"_s}; // has a corosync of its own below it
+    const QStringList cman{u"cman_tool"_s}; // cman runs its own corosync
     manager.otherwise << cman;
     return {
         {u"corosync"_s, {u"corosync-quorumtool"_s}, {}, cman, corosyncProbes},

@@ -19,7 +19,7 @@ bool isQdeviceRemoved(const CorosyncQuorum &quorum, const ClusterConfig *file)
     return file && !file->quorumServer && (!quorum.qdevice || quorum.qdevice->votes == 0);
 }
 
-// Both ends tell of a link, and each node of the other one's votes: once is enough.
+// Both ends report a link, and each node reports the other's votes, so duplicates are dropped.
 void addVotesAndLinks(QList<Finding> &findings, const Machine &node)
 {
     QList<Finding> own;
@@ -40,7 +40,7 @@ void addVotesAndLinks(QList<Finding> &findings, const Machine &node)
     }
 }
 
-// Why nodes get no third vote, by the word of who has it to give.
+// Explains from the quorum server's own report why the nodes do not get its vote.
 void addQuorumServer(QList<Finding> &findings, const Machine &server,
                      const ClusterSnapshot &snapshot)
 {
@@ -59,7 +59,7 @@ void addQuorumServer(QList<Finding> &findings, const Machine &server,
             {snapshot.clusterName, server.name.text()}, server.qnetd.evidence);
 }
 
-// What corosync refused is noticed by nobody until it starts the next time.
+// A file that corosync rejected would otherwise go unnoticed until its next start.
 void addDrift(QList<Finding> &findings, const Machine &node)
 {
     const QuorumState *quorum = freshFact(node, node.quorum);

@@ -11,7 +11,7 @@ namespace Core
 // Puts the node back into service, and waits until `guests` run on either node. Can be repeated.
 using UndoDrain = Expected<void> (*)(Shell &shell, const NodeName &node, const QList<int> &guests);
 
-// `request` leads there, and names the node.
+// `request` is the action that returns the node to service, and names the node.
 SafeState backInService(const Verb &request, const ClusterSnapshot &snapshot);
 // Makes every step recover with `undo`, also in the plan that a query completes.
 ActionPlan undoneOnFailure(ActionPlan drain, UndoDrain undo, const Verb &request,

@@ -37,7 +37,7 @@ Expected<void> awaitWithin(Shell &shell, std::chrono::milliseconds limit,
                            const Condition &condition);
 
 // Plans from a fresh snapshot and runs the plan's queries. Fails if the plan is blocked or would
-// need an override. A blocker may pass, such as a guest's lock, so it tries for a minute.
+// need an override. Retries for a minute, because a blocker such as a guest lock may be temporary.
 Expected<ActionPlan> planNested(Shell &shell, const Planner &planner);
 // Executes and verifies a step as the engine does.
 Expected<void> runNestedStep(Shell &shell, const Step &step);

@@ -5,7 +5,7 @@
 #include "core/parse/packagesurvey.h"
 #include "core/plan/plan.h"
 
-// Judges what the package manager would do on a node. Pure.
+// Checks the changes that the package manager would make on a node. Pure.
 namespace Core
 {
 bool lacksProxmoxUpdates(const PackageSurvey &survey); // false on other platforms

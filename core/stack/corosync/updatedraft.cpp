@@ -38,7 +38,7 @@ ActionPlan withUpdateSteps(UpdateDraft draft)
         else if (kindOf(draft.snapshot).isInMaintenance(turn.node, draft.snapshot))
             plan.changes.nodes.insert(turn.node, NodeChange::ServesAgain);
     }
-    plan.changes.failoverUnpredicted = true; // the steps wait for it
+    plan.changes.failoverUnpredicted = true; // the steps wait for failover
     plan.steps = updateSteps(*draft.stack, draft.record, draft.turns, draft.snapshot);
     return plan;
 }

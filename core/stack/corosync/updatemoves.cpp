@@ -99,7 +99,7 @@ Expected<void> rerunLateReplications(Shell &shell, const UpdateStack &stack,
         for (const PveCopy &job : source.told) {
             if (job.failures == 0 || job.running || job.target != record.node)
                 continue;
-            // The scheduler may be faster; the wait that follows decides.
+            // The scheduler may run the job first; the wait below checks the result.
             const Expected<void> done = runUpdatePart(
                 shell, stack, {.kind = VerbKind::Replicate, .vmid = job.guest}, record);
             if (!done)
@@ -193,7 +193,7 @@ Expected<void> drainNode(Shell &shell, const UpdateStack &stack, const UpdateRec
             return checkDrained(stack, record.node, now);
         });
     });
-    // A resumed update has not seen the moves, which may have failed.
+    // A resumed update has not monitored the moves, which may have failed.
     return done.and_then([&] {
         return awaitWithin(shell, 2 * stack.restart.most,
                            seesNoneLeftDown(recordedHaGuests(record, *shell.latestSnapshot())));
@@ -213,7 +213,7 @@ Expected<void> startStayingGuests(Shell &shell, const UpdateStack &stack,
             = guest.highlyAvailable ? VerbKind::EnableService : VerbKind::StartGuest;
         const Expected<void> started
             = runUpdatePart(shell, stack, {.kind = kind, .vmid = guest.id}, record);
-        // After a reboot, the node may have been faster.
+        // After a reboot, the node may already have started the guest.
         if (!started && !seesGuestOn(guest.id, {record.node})(*shell.freshSnapshot()))
             result = started;
     }

@@ -16,7 +16,7 @@ QList<Verb> drainVerbs(const UpdateStack &stack, const NodeName &node,
 // The HA guests that ran when the update began, and keep running during it.
 QList<int> recordedHaGuests(const UpdateRecord &record, const ClusterSnapshot &snapshot);
 
-// Each acts on `record.node`.
+// These functions act on `record.node`.
 Expected<void> drainNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);
 Expected<void> returnNode(Shell &shell, const UpdateStack &stack, const UpdateRecord &record);
 // Starts the guests that the drain shut down. HA starts none on a node in maintenance.

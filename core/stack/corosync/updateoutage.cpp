@@ -31,7 +31,7 @@ GuestJourney journeyOf(const UpdatedGuest &guest, const NodeName &host,
             ++journey.moves;
         }
     }
-    // What it depends on leaves its node and returns.
+    // The resources that it depends on leave its node and return.
     journey.restarts = (guest.live ? 0 : journey.moves) + (guest.dependent ? 2 : 0);
     return journey;
 }

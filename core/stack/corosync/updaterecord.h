@@ -17,16 +17,17 @@ struct UpdatedGuest {
     NodeName home; // where it runs after the update
     bool live = false; // it migrates without an outage
     bool dependent = false; // it also restarts when resources of the other node move
-    bool stays = false; // it cannot move, and is shut down for the turn of its node
+    bool stays = false; // cannot move; shut down while its node is updated
     friend bool operator==(const UpdatedGuest &, const UpdatedGuest &) = default;
 };
 
 struct UpdateRecord {
     NodeName first;
-    NodeName node; // whose turn it is
+    NodeName node; // the node being updated
     UpdatePhase phase = UpdatePhase::Upgrading;
     QMap<int, UpdatedGuest> guests = {};
-    // What either node had loaded at the start. A node in standby may not load DRBD after a reboot.
+    // The modules loaded on either node at the start. A node in standby may not load DRBD after a
+    // reboot.
     KernelModules modules = {};
 
     bool isAheadOf(const UpdateRecord &other) const;

@@ -13,7 +13,7 @@ struct PlacementSimulation {
     QMap<int, NodeName> (*placementIn)(const QByteArray &output);
 };
 
-// What a rolling update needs to know about a cluster type.
+// The parts of a rolling update that depend on the cluster type.
 struct UpdateStack {
     PlanOfVerb (*planOf)(VerbKind kind);
     // Whether the HA manager has a maintenance mode for its nodes at present.

@@ -72,7 +72,7 @@ StepInfo updateStepInfo(Message title, QString preview, const NodeName &node)
             = Message::tr("The update is not finished. To resume, run “Update both nodes” again")};
 }
 
-// The work verifies its own effect, so nothing is left to verify, and nothing else proves it.
+// The work verifies its own effect, so the step has no separate verification.
 Step updateStep(const UpdateStack &stack, StepInfo info, UpdateWork work)
 {
     return provenByAnswer({std::move(info), reportingState(stack, std::move(work)),

@@ -24,7 +24,7 @@ constexpr auto guestsStartWithin = 15min;
 
 // ---- stop
 
-// A node that only lacks SSH would take over the guests of the node that stops.
+// A node that is only unreachable over SSH would take over the guests of the node that stops.
 void checkUnreachableNode(WholeClusterDraft &draft, const NodeName &node)
 {
     const NodeName peer = peerOf(draft.snapshot, node);
@@ -58,7 +58,7 @@ void expectGuestsStopped(WholeClusterDraft &draft)
                                {namesOf(manual)}));
 }
 
-// Silence proves a shutdown only if the node was still reachable when the command was sent.
+// Losing contact proves a shutdown only if the node was reachable when the command was sent.
 Step afterRoundTrip(const NodeName &node, Step halt)
 {
     halt.execute = [node, send = halt.execute](Shell &shell) -> Expected<void> {
@@ -230,7 +230,7 @@ ActionPlan planWholeCluster(const Verb &verb, const ClusterSnapshot &snapshot,
         planOrderedStart(draft, steps);
     else
         planOrderedStop(draft, steps);
-    // The start works from any state in between. It begins with the node that stops last.
+    // The start works from any intermediate state. It begins with the node that stops last.
     const Verb start{.kind = VerbKind::ColdStart,
                      .node = verb.kind == VerbKind::ColdStart
                          ? verb.node

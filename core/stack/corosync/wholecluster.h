@@ -17,7 +17,7 @@ struct WholeClusterSteps {
     // Stops the guests without failover. Only called if a node has quorum.
     void (*stopGuests)(WholeClusterDraft &draft);
     Command startServices; // on each node; harmless if they are running
-    // Undoes what an interrupted stopGuests has left. Runs once the cluster has quorum.
+    // Undoes the changes of an interrupted stopGuests. Runs once the cluster has quorum.
     void (*releaseGuests)(WholeClusterDraft &draft);
     const char *statusCommand; // shown for the step that waits for the guests
 };

@@ -7,7 +7,7 @@
 // Keeps the resources running when they cannot leave a node.
 namespace Core
 {
-// Each is an UndoDrain.
+// Implementations of UndoDrain.
 Expected<void> undoStandby(Shell &shell, const NodeName &node, const QList<int> &guests);
 Expected<void> undoLeave(Shell &shell, const NodeName &node, const QList<int> &guests);
 

@@ -47,7 +47,7 @@ void appendClause(Message &sentence, const Message &clause)
         : Message::tr("%1; %2", {MessageList{sentence}, MessageList{clause}});
 }
 
-// Without an answer from the controller, crm_mon's pending operations alone decide.
+// If the controller does not respond, only crm_mon's pending operations are considered.
 bool isIdle(Shell &shell, const NodeName &on, const PacemakerStatus &status)
 {
     const auto pending = [](const PacemakerResource &one) { return !one.pending.isEmpty(); };

@@ -33,8 +33,7 @@ QString addressOf(const StonithDevice &device)
     return device.parameters.value(u"ip"_s, device.parameters.value(u"ipaddr"_s));
 }
 
-// What the fencer itself does for a device with a static host list. None: it would query the
-// device.
+// Applies the fencer's rule for a device with a static host list. None: it would query the device.
 std::optional<bool> listsHost(const StonithDevice &device, const NodeName &node)
 {
     static const QRegularExpression separators(u"[\\s,;]+"_s);
@@ -220,7 +219,7 @@ FencingAnswer judgeDevices(const FencingPath &path, const PacemakerFencer &fence
     return cannotFence();
 }
 
-// Without the fencer's answer nothing proves that a device fits, but a broken one still shows.
+// Without the fencer's reply no device can be verified, but a broken one is still detected.
 FencingAnswer judgeWithoutFencer(const NodeName &by, const PacemakerStatus &status)
 {
     QList<PacemakerResource> devices = status.resources;

@@ -12,7 +12,7 @@ namespace Core
 {
 namespace
 {
-// Of a clone this stands in no other view; of a guest, crm_mon goes on saying that it is started.
+// No other view shows a failed clone, and crm_mon still reports a failed guest as started.
 void judgeFailed(AnswerFindings &findings, const PacemakerStatus &status)
 {
     for (const PacemakerResource &one : status.resources) {
@@ -79,7 +79,7 @@ void judgeFencing(AnswerFindings &findings, const PacemakerStatus &status)
     }
 }
 
-// Both outlast the failure itself, and both change where the resource may run.
+// Both records outlast the failure, and both affect where the resource may run.
 void judgeFailureRecords(AnswerFindings &findings, const PacemakerStatus &status)
 {
     for (const PacemakerFailure &failure : status.failures) {
@@ -146,7 +146,7 @@ void judgeModes(AnswerFindings &findings, const PacemakerStatus &status,
     }
 }
 
-// The newest proof of each node counts.
+// Only the latest confirmed fencing of each node counts.
 void judgeProofs(AnswerFindings &findings, const PacemakerStatus &status)
 {
     QSet<NodeName> proven;

@@ -259,12 +259,12 @@ void planLeftAlone(ResourceDraft &draft)
                             QT_TRANSLATE_NOOP("Core", "%1 is still managed")));
 }
 
-// Either attribute may be set, on the resource or around it. Deleting an absent one is an error.
+// Either attribute may be set on the resource or a parent. Deleting an absent one is an error.
 constexpr auto manageScript = R"(for resource; do for attribute in is-managed maintenance; do
 crm_resource --resource "$resource" --meta --delete-parameter "$attribute" 2>/dev/null
 done; done; :)";
 
-// The resource, everything in it and everything around it.
+// The resource, its children and its parents.
 QStringList relatedNames(const ResourceDraft &draft)
 {
     QStringList names{draft.name};

@@ -77,7 +77,7 @@ void expectSimulatedChanges(ActionPlan &plan, const PacemakerTrial &trial,
         change->disabled = meantToStop.contains(name);
         change->uncertain = unsettled.contains(name);
         plan.changes.guests.insert(numberOfName(name), *change);
-        // The node-loss simulations at hand do not include a resource that was stopped.
+        // The available node-loss simulations do not include a resource that was stopped.
         if (change->kind == GuestChangeKind::Starts)
             plan.changes.failoverUnpredicted = true;
     }

@@ -106,7 +106,8 @@ void planEmptied(NodeDraft &draft)
                           {.kind = VerbKind::EndMaintenance, .node = draft.node()}, draft.snapshot);
 }
 
-// There are two: standby empties a node, and maintenance leaves alone what runs there.
+// Ends both modes: standby, which drains a node, and maintenance, which leaves its resources
+// running.
 void planUsedAgain(NodeDraft &draft)
 {
     const std::optional<PacemakerNode> told = nodeTold(draft.node(), draft.snapshot);
@@ -150,7 +151,7 @@ ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
         blockWithoutPacemaker(plan);
     else if (arms)
         checkAbsentNodes(plan, *told, snapshot);
-    plan.changes.othersUnpredicted = arms; // it catches up with what changed meanwhile
+    plan.changes.othersUnpredicted = arms; // Pacemaker applies pending changes
     if (plan.blocked())
         return plan;
     plan.steps.push_back(pacemakerStep(

@@ -12,7 +12,7 @@ namespace Core
 {
 namespace
 {
-// What the survivor's scheduler predicts, if it was computed from the current state.
+// The prediction of the survivor's scheduler, if it was computed from the current state.
 struct Scenario {
     const PacemakerStatus *now = nullptr;
     const PacemakerSimulation *simulation = nullptr;
@@ -139,7 +139,7 @@ std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeNam
 {
     const Scenario scenario = scenarioOn(survivor, snapshot);
     const QString name = guest.name.text();
-    // A resource that has already failed is the Service verdict's matter.
+    // A resource that has already failed is covered by the Service verdict.
     if (!scenario.simulation || hostsOf(name, *scenario.now).isEmpty())
         return std::nullopt;
     if (hostsAfter(name, *scenario.simulation).isEmpty())

@@ -29,7 +29,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto fencingTakes = 300s; // stonith-timeout is 60 s, and it is tried again
+constexpr auto fencingTakes = 300s; // stonith-timeout is 60 s, plus retries
 
 std::optional<QDateTime> lastCut(const NodeName &node, const ClusterSnapshot &snapshot)
 {
@@ -41,7 +41,7 @@ std::optional<QDateTime> lastCut(const NodeName &node, const ClusterSnapshot &sn
     return std::nullopt;
 }
 
-// After a failed attempt a person may well try again, so only a missing device blocks.
+// The user may want to retry after a failed attempt, so only a missing device blocks.
 void checkFenceDevice(NodeDraft &draft, const NodeName &by)
 {
     const Consequence fencing
@@ -75,7 +75,7 @@ void planCut(NodeDraft &draft)
         }))
         draft.block("fencing.now",
                     Message::tr("%1 is waiting for a node to be fenced", {by.text()}), "rule 7");
-    // Done when a device says that it cut the node, and that is news.
+    // Done when a device reports a new fencing of the node.
     const auto isCut = [node = draft.node(), before = lastCut(draft.node(), draft.snapshot)](
                            const ClusterSnapshot &now) {
         const std::optional<QDateTime> cut = lastCut(node, now);
@@ -163,7 +163,7 @@ void planLeft(NodeDraft &draft)
     warnOfUnmanaged(draft, guests);
     const Message title = Message::tr("Stop Pacemaker and corosync on %1", name);
     const Message stillSeen = Message::tr("%1 has not left the cluster yet", name);
-    if (pacemakerNode(draft.snapshot, node).isEmpty()) { // nobody is left to report the end state
+    if (pacemakerNode(draft.snapshot, node).isEmpty()) { // no node can report the end state
         const auto hasStopped
             = [node](const ClusterSnapshot &now) { return !pacemakerOn(node, now); };
         expectLoss(draft.plan, guests);
@@ -184,9 +184,9 @@ void planLeft(NodeDraft &draft)
                                  {.kind = VerbKind::JoinCluster, .node = node}, draft.snapshot);
 }
 
-// ---- the word of a person
+// ---- manual confirmation of fencing
 
-// Pacemaker waits for its devices as long as it takes; what it ran starts nowhere until then.
+// Pacemaker waits indefinitely for fencing; until then the node's resources start nowhere.
 bool isUnclean(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const std::optional<PacemakerNode> told = nodeTold(node, snapshot);

@@ -17,8 +17,8 @@ namespace
 {
 const QString cib = QStringLiteral("/var/lib/pacemaker/cib/cib.xml");
 
-// 102 (CRM_EX_DISCONNECT) says in the same words that Pacemaker does not run here. Before 2.0.3
-// there is another option for it, and an unknown one gives help, with 0 as its exit status.
+// Exit status 102 (CRM_EX_DISCONNECT) reports, in the same format, that Pacemaker is not running.
+// Versions before 2.0.3 need another option; an unknown option prints the help and exits with 0.
 // The time of the query is removed, so that the output changes only when the cluster does.
 constexpr auto monitorScript = R"(t=$(crm_mon --output-as=xml -1); s=$?
 case $t in *'<pacemaker-result'*) ;; *) exec crm_mon --as-xml;; esac
@@ -26,8 +26,8 @@ printf '%s\n' "$t" | sed 's,<last_update [^>]*>,<last_update/>,; s/ last_updated
 [ $s = 102 ] || exit $s
 )";
 
-// Pacemaker writes an element a line; of this file no more is taken than that, as it has passwords.
-// A rule with an end has other elements in it, which are left out.
+// Pacemaker writes one element per line. Only the constraint's line is read, because the file
+// contains passwords. The child elements of a constraint with an expiry are left out.
 QByteArray pinsScript(const MachineContext &context)
 {
     const QByteArray file = rooted(context, cib);
@@ -35,8 +35,8 @@ QByteArray pinsScript(const MachineContext &context)
         + R"(sed -n 's,^ *\(<rsc_location [^>]*id="cli-prefer-[^>/]*\)/*> *$,\1/>,p' )" + file;
 }
 
-// Each write puts the file before aside as cib-N.raw, with its time. Where nothing is set now, the
-// others are not read. The lines that are taken hold no password.
+// Each write saves the previous CIB as cib-N.raw, with its time. The old versions are read only if
+// the current one has a matching setting. The selected lines contain no password.
 QByteArray cibVersionsScript(const MachineContext &context)
 {
     return "cd " + rooted(context, QStringLiteral("/var/lib/pacemaker/cib")) + R"sh( || exit 0
@@ -67,7 +67,7 @@ Members membersIn(const PacemakerStatus &told)
     return members;
 }
 
-// As this node has it: where the agent of the resource last found it running.
+// The guests that their resource agents last found running on this node, as the node reports it.
 RunningGuests runningOn(const NodeName &node, const PacemakerStatus &told)
 {
     RunningGuests running;
@@ -92,7 +92,7 @@ QList<Vm> namedGuests(const NodeName &node, const PacemakerStatus &told)
     return guests;
 }
 
-// What holds of every kind of cluster. A Pacemaker that does not run tells none of it.
+// Derives the facts common to all cluster types. They are unavailable if Pacemaker is not running.
 QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
     const Observed<PacemakerStatus> told = observedBy(result, failure, parseCrmMon);
@@ -159,8 +159,8 @@ QList<Probe> pacemakerProbes(const MachineContext &context)
     monitor.source = u"crm_mon --output-as=xml -1"_s;
     monitor.script = monitorScript;
     monitor.traces = ownLog(context, u"/var/log/pacemaker/pacemaker.log"_s, clusterLogs(context));
-    monitor.traces.whole = u"/pacemaker[.]log"_s; // each change of the CIB is in it
-    monitor.traces.underWay = u"pending=\"[^f]"_s; // of a node it is "false"
+    monitor.traces.whole = u"/pacemaker[.]log"_s; // logs every CIB change
+    monitor.traces.underWay = u"pending=\"[^f]"_s; // a node has pending="false"
     monitor.outputCap = simulationOutputCap;
     monitor.facts = monitorFacts;
     monitor.refusal = QT_TRANSLATE_NOOP("Core", "Pacemaker is not responding on %1");

@@ -56,8 +56,8 @@ bool isVirtualMachine(const PacemakerResource &resource)
     return agents.contains(resource.agent.section(u':', -1));
 }
 
-// Where corosync.conf has addresses alone, Pacemaker calls the nodes by their host names, and tells
-// everything under these: "1 node1 member" (crm_node -l).
+// If corosync.conf has only addresses, Pacemaker names the nodes by host name in all its output: "1
+// node1 member" (crm_node -l).
 void nameByPacemaker(ClusterConfig &config, const QByteArray &list)
 {
     for (const QByteArray &line : list.split('\n')) {
@@ -141,7 +141,7 @@ public:
                              .otherwise = {QStringLiteral("ha-manager")},
                              .makeProbes = pacemakerProbes});
     }
-    // Also corosync alone: what is missing on it is Pacemaker.
+    // Also matches corosync alone, which is treated as a cluster that lacks Pacemaker.
     bool runsWith(const QStringList &providers) const override
     {
         return providers.contains(u"pacemaker") || providers.contains(u"corosync");
@@ -168,7 +168,7 @@ PacemakerPins pinsIn(const ClusterSnapshot &snapshot, EvidenceRef *evidence)
     return {};
 }
 
-// To keep a guest off is a wish that is kept with it, in the configuration of the cluster.
+// The request to keep a guest stopped is stored with it, in the cluster configuration.
 PacemakerStack::PacemakerStack()
     : CorosyncStack(
         {{QStringLiteral("Pacemaker"), QStringLiteral("corosync.conf"), QStringLiteral("corosync"),
@@ -194,7 +194,7 @@ std::optional<FailoverTimes> PacemakerStack::times(const NodeName &lost,
     if (!delay)
         return std::nullopt;
     const TimeRange noticed = lossNoticedAfter(*config);
-    // The quorum server votes only when it has missed the node too, after 1.2 of its timeout.
+    // The quorum server votes only once it has lost the node too, after 1.2 times its timeout.
     const std::optional<QuorumServer> &server = config->quorumServer;
     const TimeRange vote{0s,
                          server ? std::max(server->timeout * 12 / 10 - noticed.most, 0ms) : 0ms};
@@ -318,7 +318,7 @@ QList<Finding> PacemakerStack::findings(const ClusterSnapshot &snapshot) const
     for (const Machine &machine : snapshot.machines)
         versions = together(versions, machine.cibVersions.value.value_or(CibVersions()));
     const Machine *told = firstOf(snapshot.machines, [&snapshot](const Machine &machine) {
-        return pacemakerOn(machine.name, snapshot); // the others say the same
+        return pacemakerOn(machine.name, snapshot); // all nodes report the same
     });
     if (told)
         findings = pacemakerFindings(*told->pacemaker.value, told->pacemaker.evidence, versions);
@@ -337,8 +337,8 @@ bool PacemakerStack::isInMaintenance(const NodeName &node, const ClusterSnapshot
     return false;
 }
 
-// Its agent would take a role that it did not give for a failure. Which resource an agent is for is
-// not told.
+// The DRBD agent would treat a role that it did not set as a failure. Pacemaker does not report
+// which DRBD resource an agent manages.
 Message PacemakerStack::keepsDrbdRole(const NodeName &node, const ClusterSnapshot &snapshot) const
 {
     const PacemakerStatus *told = pacemakerOn(node, snapshot);

@@ -5,7 +5,7 @@
 #include "core/model/facts/clustersnapshot.h"
 #include "core/model/health/verdict.h"
 
-// The recent tasks of a Proxmox VE 4 to 9 cluster, whoever started them. Pure; any thread.
+// The recent tasks of a Proxmox VE 4 to 9 cluster, from all users. Pure; any thread.
 namespace Core
 {
 struct ClusterTask {

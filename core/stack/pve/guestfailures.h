@@ -12,7 +12,7 @@ enum class FailedOperation : quint8 { Start, Stop, Migration, Recovery };
 
 struct GuestFailure {
     FailedOperation operation = FailedOperation::Start;
-    NodeName node; // that logged it
+    NodeName node; // the node that logged the failure
     QDateTime at;
     QString reason; // in Proxmox's words
     QString upid; // empty: the reason is from the HA journal

@@ -18,7 +18,7 @@ constexpr int attemptsAgainstLocks = 5;
 
 struct AwaitedLocks {
     QList<int> guests;
-    bool ofReplication = true; // which prevents only a move
+    bool ofReplication = true; // a replication lock prevents only a move
 };
 
 // A lock without a running task is a leftover, which no wait would end.
@@ -47,7 +47,7 @@ Message lockingTaskOf(int guest, const AwaitedLocks &locks, const ClusterSnapsho
     return {};
 }
 
-// By the configuration, so that a task that starts or ends does not change the plan.
+// Based on the configuration, so that a task that starts or ends does not change the plan.
 bool mayBeLocked(const AwaitedLocks &locks, const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(snapshot.machines, [&](const Machine &node) {

@@ -18,7 +18,7 @@ ActionPlan aroundLocks(const Verb &verb, const ClusterSnapshot &snapshot)
 
 // Shows the task that locks one of the guests that the plan moves.
 void noteGuestLocks(ActionPlan &plan, const ClusterSnapshot &snapshot);
-// Such a command has changed nothing.
+// A command that failed on a guest lock has changed nothing.
 bool failedOnGuestLock(const Expected<void> &result);
 bool isBackupRunningOn(const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

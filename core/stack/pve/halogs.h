@@ -12,7 +12,7 @@ struct MigrationTask {
     QString lastLine;
     QString error; // empty: it is still running, or it succeeded
 };
-// The newest one on the node of the service; none: the node did not answer.
+// The latest migration task on the service's node; nullopt if the node did not respond.
 std::optional<MigrationTask> lastMigrationTask(Shell &shell, const PveHaService &service);
 
 // The last warnings and errors of pve-ha-crm and pve-ha-lrm on each reachable node.

@@ -124,8 +124,9 @@ Consequence haServicesOf(const NodeName &node, const ClusterSnapshot &snapshot)
     return line(VerdictState::Ok, Message::tr("the HA services are running on %1", {node.text()}));
 }
 
-// pve-ha-lrm holds the watchdog while it holds its lock: also with stopped services only, and for
-// ten minutes after the last one has left. In maintenance it lets go once the node is empty.
+// pve-ha-lrm keeps the watchdog armed while it holds its lock: even if all its services are
+// stopped, and for ten minutes after the last one has left. In maintenance it releases the watchdog
+// once the node is empty.
 bool isWatchdogArmed(const NodeName &node, const PveHaStatus &status)
 {
     const PveLrm *lrm = firstWith(status.lrms, &PveLrm::node, node);

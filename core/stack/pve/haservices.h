@@ -13,7 +13,7 @@ Consequence haServicesOf(const NodeName &node, const ClusterSnapshot &snapshot);
 
 // Why pve-ha-lrm does not carry out commands on the node; empty: no fault is known.
 Message lrmFaultOf(const NodeName &node, const ClusterSnapshot &snapshot);
-// The same, for the other HA daemons of the node too.
+// Like lrmFaultOf(), but also covers the node's other HA daemons.
 Message haDaemonFaultOf(const NodeName &node, const ClusterSnapshot &snapshot);
 
 int guestOfHaService(const ServiceName &service); // "vm:100" is 100

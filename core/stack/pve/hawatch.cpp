@@ -19,7 +19,7 @@ namespace
 // The manager runs every ten seconds, and the round in progress may have missed the command.
 constexpr int roundsToReact = 2;
 constexpr qint64 secondsToReact = 15;
-constexpr auto managerNoticesWithin = 40s; // that a move has failed
+constexpr auto managerNoticesWithin = 40s; // to notice a failed move
 constexpr qsizetype mostLockWarnings = 1000; // every guest of a node can be locked
 
 // Rebalancing before a start has a target too, but may end on the same node without a fault.
@@ -89,7 +89,7 @@ Message lockWaitOf(const PveHaService &move, const QString &reason)
     return {};
 }
 
-// Holds what the earlier polls showed, since the manager keeps no record of a failed attempt.
+// Keeps the results of earlier polls, since the manager keeps no record of a failed attempt.
 class HaWatch
 {
 public:
@@ -117,7 +117,7 @@ private:
     std::chrono::steady_clock::time_point m_begun = std::chrono::steady_clock::now();
     QHash<ServiceName, PveHaService> m_moves; // as last seen while moving
     QHash<ServiceName, qsizetype> m_failedStarts; // at the first poll
-    QList<QDateTime> m_quietRounds; // of the manager, without work on the goal
+    QList<QDateTime> m_quietRounds; // manager rounds with no work on the goal
     std::optional<QString> m_earlierTask; // the last migration of the first service before ours
     QString m_lastLogLine;
 };
@@ -319,7 +319,7 @@ Step haCommandStep(const NodeName &on, Message title, const QStringList &words, 
 {
     const Command command{.program = QStringLiteral("ha-manager"),
                           .arguments = words,
-                          .timeout = 30s}; // it writes a file, after half a second of Perl
+                          .timeout = 30s}; // Perl takes 0.5 s, then writes a file
     Step step = managerStep(on, std::move(title), command, {}, takes);
     step.info.goesOnAlone = true;
     const auto result = std::make_shared<std::optional<Expected<void>>>();

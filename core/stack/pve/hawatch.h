@@ -28,15 +28,15 @@ struct HaGoal {
     // Whether the manager has accepted that part and is working on it; may be null.
     std::function<bool(const PveHaStatus &)> isUnderWay = {};
     QList<NodeName> workers = {}; // the command fails without pve-ha-lrm on these nodes
-    // For how long a silent daemon is waited for: an idle manager has to wake up first.
+    // How long to wait for a daemon that does not react; an idle manager has to wake up first.
     std::chrono::seconds patience{30};
-    bool managerRetriesMoves = false; // it does so only to empty a node for maintenance
+    bool managerRetriesMoves = false; // only when draining a node for maintenance
 };
 
 // Sends `ha-manager WORDS` and waits for the goal. Fails with the cluster's reason when a start,
 // stop or move fails, or when the manager drops the command.
 Step haCommandStep(const NodeName &on, Message title, const QStringList &words, const HaGoal &goal,
                    std::chrono::seconds takes);
-// The same for what the manager does without a command.
+// Waits likewise for a goal that the manager reaches without a command.
 Step haWatchStep(Message title, const HaGoal &goal, std::chrono::seconds takes);
 } // namespace Core

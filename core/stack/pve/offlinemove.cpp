@@ -16,10 +16,10 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto moveTakes = 12h; // of its disks, over a slow line
+constexpr auto moveTakes = 12h; // to copy the disks over a slow link
 constexpr qint64 moveLogCap = 64 * 1024 * 1024; // a line per second and disk
 
-// Each storage of its disks, once; of a path that the container shares with its node none is named.
+// The distinct storages of the guest's disks. A container's bind mount has no storage.
 QList<Storage> storagesOf(const GuestDraft &draft)
 {
     const GuestStorage *files = freshFact(draft.snapshot, draft.node(), &Machine::guestStorage);

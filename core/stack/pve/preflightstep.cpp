@@ -128,8 +128,8 @@ Expected<void> leftOpen(Shell &shell, const Move &move, const Argument &why)
     return {};
 }
 
-// Of what ends with a failure only a lock is an answer: the rest is a tool that is not there, or
-// does not know the question.
+// Among the failures, only a lock is a refusal. Any other means that the tool is missing or does
+// not support the query.
 Expected<void> ask(Shell &shell, const Move &move, const Command &question)
 {
     const Expected<CommandOutput> output = shell.run(move.source, question);

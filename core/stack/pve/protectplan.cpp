@@ -29,7 +29,7 @@ struct ProtectDraft : PlanDraft {
     GuestStorage files = {};
 
     NodeName peerOf(const GuestView &guest) const { return Core::peerOf(snapshot, guest.home); }
-    // Its target is the guest's own node for a moment after a failover.
+    // For a moment after a failover, the job's target is the guest's own node.
     const GuestCopy *jobOf(const GuestView &guest) const
     {
         return firstWith(files.copies, &GuestCopy::guest, guest.id);
@@ -111,7 +111,7 @@ bool checkProtectable(ProtectDraft &draft, const GuestView &guest, const Takeove
     return checked;
 }
 
-// Without a third vote, HA resets the healthy node when the other one fails.
+// Without a quorum server, HA resets the healthy node when the other one fails.
 void checkRoomForProtection(ProtectDraft &draft, const NodeName &node, const Takeover &takeover)
 {
     if (const auto votes = votesWithout(node, draft.snapshot);

@@ -18,8 +18,8 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto liveMoveTakes = 3600s; // the memory of a guest goes through the network
-constexpr auto copyTakes = 12h; // and its disks
+constexpr auto liveMoveTakes = 3600s; // the guest's memory is sent over the network
+constexpr auto copyTakes = 12h; // the disks are sent too
 
 struct ManagedDraft : ManagedGuest {
     const ServiceName &sid() const { return guest.service->name; }
@@ -149,7 +149,7 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
                                "can take a long time",
                                {draft.name(), draft.node().text(), target.text()}),
                    "P29");
-    // Of a virtual machine it tells what holds it while it runs: one that is relocated does not.
+    // For a VM, the pre-check reports obstacles to a live migration, which a relocation is not.
     if (live || draft.isContainer())
         draft.add(preflightStep({draft.guest.id, draft.name(), draft.node(), target},
                                 draft.isContainer()));
@@ -163,7 +163,7 @@ void planMove(ManagedDraft &draft, const NodeName &target, bool live)
         goal, copies ? copyTakes : liveMoveTakes));
 }
 
-// The manager takes a guest out of `error` only when it is told to leave it first.
+// The manager clears the `error` state only after the guest has been disabled.
 void planReset(ManagedDraft &draft)
 {
     draft.askNumber();

@@ -22,7 +22,7 @@ ServiceName sidOf(const GuestDraft &draft)
                        + QString::number(draft.guest.id));
 }
 
-// Elsewhere HA starts only what finds its disks there.
+// HA can start a guest on another node only if its disks are available there.
 void warnOfDisks(GuestDraft &draft)
 {
     const QList<ReplicationView> copies = replicationOf(draft.snapshot);
@@ -52,7 +52,7 @@ void planJoining(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
                                {draft.name()}));
     checkLrm(draft.plan, draft.node(), draft.snapshot);
     warnOfDisks(draft);
-    const bool runs = !draft.guest.hosts.isEmpty(); // and it stays as it is
+    const bool runs = !draft.guest.hosts.isEmpty(); // HA keeps the current state
     const HaServiceGoal goal{.service = sid,
                              .state = runs ? HaGoalState::Running : HaGoalState::Stopped,
                              .staysUp = true};

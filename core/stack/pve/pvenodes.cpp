@@ -25,7 +25,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto emptyingTakes = 3600s; // the memory of its guests goes through the network
+constexpr auto emptyingTakes = 3600s; // guest memory is sent over the network
 constexpr auto daemonsStart = 180s; // after the node has joined, or a new manager takes over
 
 // The node of a plan, with the started HA services that are on it.
@@ -248,7 +248,7 @@ HaGoal goalAfterReboot(const LeavingNode &leaving, PveShutdownPolicy policy)
     return goal;
 }
 
-// A node that was shut down is never powered on unasked, because somebody may be working on it.
+// A node that was shut down is never powered on automatically, because it may be under repair.
 Step guestsRunAgainStep(const Verb &verb, const HaGoal &goal, const ClusterSnapshot &snapshot)
 {
     const NodeName node = verb.node;

@@ -22,15 +22,15 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// PVE::HA::NodeStatus waits a minute before it gives a node up, and its lock runs out two minutes
-// after the node renewed it last; a new manager has to be found first where the old one died.
+// PVE::HA::NodeStatus waits a minute before it gives up on a node, whose lock expires two minutes
+// after its last renewal. If the lost node ran the manager, a new one must take over first.
 constexpr TimeRange givenUp{60s, 75s};
 constexpr TimeRange lockRunsOut{60s, 95s};
 constexpr TimeRange guestBoots{10s, 44s};
 constexpr int watchdogSeconds = 67; // measured on a pair of release 9
 
-// What every node wrote down; nothing where one of them was never asked, since it may know of a
-// later turn.
+// The mode changes logged by all nodes. Empty if a node has not been queried, since it may have
+// logged a later change.
 PveModeTurns turnsIn(const ClusterSnapshot &snapshot)
 {
     PveModeTurns turns;
@@ -43,7 +43,7 @@ PveModeTurns turnsIn(const ClusterSnapshot &snapshot)
     return turns;
 }
 
-// The manager's word is the same on each node.
+// The manager's status is the same on every node.
 QList<Finding> modesIn(const ClusterSnapshot &snapshot)
 {
     const PveModeTurns turns = turnsIn(snapshot);
@@ -154,7 +154,7 @@ public:
 };
 } // namespace
 
-// To keep a guest off is a wish that is kept in /etc/pve/ha/resources.cfg.
+// The request to keep a guest stopped is stored in /etc/pve/ha/resources.cfg.
 PveStack::PveStack()
     : CorosyncStack(
         {{QStringLiteral("ha-manager"), QStringLiteral("corosync.conf"), QStringLiteral("corosync"),
@@ -187,7 +187,7 @@ std::optional<FailoverTimes> PveStack::times(const NodeName &lost,
     return FailoverTimes{givenUp + TimeRange{0s, std::max(slower, 0ms)}, lockRunsOut, guestBoots};
 }
 
-// The reset takes what is not under HA with it.
+// The reset also stops the guests that are not under HA.
 bool PveStack::stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot &snapshot) const
 {
     if (guest.service)
@@ -197,8 +197,8 @@ bool PveStack::stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot 
     return status && isWatchdogArmed(host, *status);
 }
 
-// The manager's file is written every ten seconds, with quorum alone: its last time is that of the
-// loss. An armed watchdog runs out a minute later.
+// The manager writes its file every ten seconds, but only with quorum, so the last timestamp marks
+// the loss of quorum. An armed watchdog expires a minute later.
 std::optional<QDateTime> PveStack::resetsAt(const NodeName &node,
                                             const ClusterSnapshot &snapshot) const
 {
@@ -233,7 +233,7 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
         return fateIs(fate, why, words, guest.evidence);
     };
     const PveHaStatus *told = freshFact(snapshot, to, &Machine::pveHa);
-    if (!told || told->old) // not even known whether the guest is under HA
+    if (!told || told->old) // unknown whether the guest is under HA
         return is(Fate::Unknown,
                   QT_TRANSLATE_NOOP("Core", "the HA manager has not reported its status"));
     if (!guest.service)

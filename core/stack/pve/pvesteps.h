@@ -13,7 +13,8 @@ namespace Core
 // manager.
 NodeName haManagerNode(const ClusterSnapshot &snapshot);
 void blockWithoutHaManager(ActionPlan &plan);
-// Blockers: the manager would drop the command, or no daemon would carry it out. True: blocked.
+// These add a blocker and return true if the manager would drop the command, or no daemon would run
+// it.
 bool checkArmed(ActionPlan &plan, const ClusterSnapshot &snapshot);
 bool checkLrm(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 bool checkHaTarget(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
@@ -24,7 +25,7 @@ QList<GuestView> guestsOfServices(const QList<ServiceName> &services,
 // the checks of their data to the plan, and returns their end state.
 QList<HaServiceGoal> planHaMoves(ActionPlan &plan, const QList<ServiceName> &services,
                                  const NodeName &target, const ClusterSnapshot &snapshot);
-// A note if `target` has a replica of each local disk of the guest. True: it has.
+// Adds a note and returns true if `target` has a replica of each local disk of the guest.
 bool noteReplicatedDisks(ActionPlan &plan, const GuestView &guest, const NodeName &target,
                          const ClusterSnapshot &snapshot);
 } // namespace Core

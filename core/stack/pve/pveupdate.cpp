@@ -39,7 +39,7 @@ Expected<void> checkNoHaGuestLeft(const NodeName &node, const ClusterSnapshot &s
     return {};
 }
 
-// Empty: nothing is known against a migration.
+// Empty: no known obstacle to a migration.
 Message migrationObstacleOf(const GuestView &guest, const GuestStorage &files,
                             const ClusterSnapshot &snapshot)
 {

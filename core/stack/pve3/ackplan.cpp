@@ -19,12 +19,12 @@ bool isFencing(const Machine &machine, const NodeName &victim, const ClusterSnap
 namespace
 {
 constexpr const char *ackRule = "rule 7";
-// fenced listens between two attempts, and each of them may take all the time-outs of its agents.
-constexpr int listensWithin = 120; // s
+// fenced listens only between attempts, and an attempt may use up the timeouts of all its agents.
+constexpr int listensWithin = 120; // seconds
 constexpr auto ackTakes = 150s;
 constexpr int timedOut = 124; // exit status of timeout(1)
 
-// The node whose fenced tries to fence it now; empty: none does, or none tells.
+// The node whose fenced is trying to fence the victim; empty if no node reports that.
 NodeName fencerOf(const NodeName &victim, const ClusterSnapshot &snapshot)
 {
     for (const Machine &machine : snapshot.machines) {
@@ -58,7 +58,8 @@ void checkFencer(ActionPlan &plan, const NodeName &victim, const NodeName &fence
          ackRule);
 }
 
-// Bounded on the node too: one left behind would acknowledge the next fence of that name.
+// Also times out on the node, because a leftover process would acknowledge the next fencing of the
+// victim.
 Command ackCommand(const NodeName &victim)
 {
     return {.program = QStringLiteral("timeout"),

@@ -20,7 +20,7 @@ namespace
 struct ConfDraft : PlanDraft {
     const ActivationRequest &wish;
     NodeName node = {}; // where it is written
-    QList<NodeName> members = {}; // that answer now
+    QList<NodeName> members = {}; // currently reachable
 };
 
 void chooseNode(ConfDraft &draft)
@@ -62,7 +62,7 @@ void checkCommitted(ConfDraft &draft)
         draft.block("conf.same", Message::tr("There is nothing to change"), "formats 1.2");
 }
 
-// The new numbers count at once, for who is there now.
+// The new vote counts apply at once to the current members.
 void checkQuorumStays(ConfDraft &draft, const ClusterConfig &next)
 {
     for (const NodeName &node : std::as_const(draft.members)) {
@@ -80,8 +80,8 @@ void checkQuorumStays(ConfDraft &draft, const ClusterConfig &next)
     }
 }
 
-// What cman calls itself, or the committed file; while that one cannot be read, the picture's own
-// name is just that of the profile. Empty: nobody tells.
+// The cluster name from cman, or else from the committed file. If that file is unreadable, the
+// snapshot's name is only the profile's. Empty: unknown.
 QString runningName(const ClusterSnapshot &snapshot)
 {
     QString name;
@@ -156,7 +156,7 @@ ActionPlan planClusterConf(const ActivationRequest &wish, const ClusterSnapshot 
 {
     const Verb verb{VerbKind::ActivateConfig};
     ConfDraft draft{{verb, snapshot, planFor(verb, snapshot)}, wish};
-    // Nothing is lost by it, yet why it was done is what the next person looks for.
+    // An activation loses no data, but the next administrator will want to know its reason.
     draft.plan.confirmation.reason = true;
     chooseNode(draft);
     checkCommitted(draft);

@@ -13,7 +13,7 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto apiTakes = 60s; // Perl, locks, and the rename through pmxcfs
-constexpr auto membersTake = 60s; // pmxcfs copies the file, cman tells the version around
+constexpr auto membersTake = 60s; // pmxcfs copies the file, cman announces the version
 
 ConfPaths filesOf(const ActivationTarget &target, const NodeName &node)
 {
@@ -32,7 +32,7 @@ Step compareStep(const ActivationTarget &target)
     const Message pending
         = Message::tr("%1 on %2 contains someone else's pending change. Nothing was written",
                       {files.pending, target.node.text()});
-    // Our own file of a try that was cancelled is no obstacle.
+    // A file left by our own cancelled attempt is harmless.
     const QByteArrayList harmless{target.wish.pendingSha256, sha256Of(target.wish.text)};
     const auto unchanged
         = [=, node = target.node, opened = target.wish.openedSha256](Shell &on) -> Expected<void> {
@@ -46,7 +46,7 @@ Step compareStep(const ActivationTarget &target)
     return lookStep(info, unchanged);
 }
 
-// Written beside and renamed: pmxcfs tells the other nodes of every single write.
+// Writes a temporary file and renames it, because pmxcfs sends every write to the other nodes.
 Step writeStep(const ActivationTarget &target)
 {
     const ConfPaths files = filesOf(target, target.node);
@@ -82,7 +82,7 @@ Step validateStep(const ActivationTarget &target)
             if (valid)
                 valid = validates(on, member, ConfPaths(roots.value(member)).pending);
         }
-        // Taken back while it is still ours, so that nobody activates it by accident.
+        // Remove the invalid file if it is still ours, so that it is not activated by accident.
         if (!valid && sumOn(on, node, files.pending) == Expected<QByteArray>(sum))
             static_cast<void>(on.run(node, shellCommand("rm -f \"$1\"", {files.pending})));
         return valid;

@@ -31,9 +31,9 @@ struct BothDraft : PlanDraft {
     QList<NodeName> running() const { return outside + members; }
 };
 
-// ---- down
+// ---- stop
 
-// As the plan of that one guest has it; what blocks it blocks the whole.
+// Merges the plan for one guest. A blocker in it blocks the whole plan.
 void takeGuest(BothDraft &draft, const GuestView &guest)
 {
     const bool managed = guest.service.has_value() && guest.service->state != ServiceState::Disabled
@@ -52,7 +52,7 @@ void takeGuest(BothDraft &draft, const GuestView &guest)
     draft.add(stopping.steps);
 }
 
-// Its volumes are closed first: an active one holds the device open.
+// Deactivates the volumes first, because an active one holds the device open.
 Step secondaryStep(const NodeName &node, const ReplicationView &view, const QStringList &groups)
 {
     const Command close{QStringLiteral("vgchange"), QStringList{QStringLiteral("-an")} + groups};
@@ -160,7 +160,7 @@ void planStopBoth(BothDraft &draft)
     addDown(draft);
 }
 
-// ---- up
+// ---- start
 
 // An interrupted start may have powered the node on already.
 void addPowerOnIfOff(BothDraft &draft, const NodeName &node)

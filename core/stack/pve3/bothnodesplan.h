@@ -4,7 +4,7 @@
 
 #include "core/plan/plan.h"
 
-// Stops and starts the whole cluster (operator rule 4). Pure; any thread.
+// Stops and starts the whole cluster (rule 4). Pure; any thread.
 namespace Core
 {
 // StopBoth disables the HA guests, shuts down the others, demotes every resource, and shuts down

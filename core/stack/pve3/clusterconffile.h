@@ -8,7 +8,7 @@
 // The cluster.conf of a node. Blocking, on the action's thread.
 namespace Core
 {
-// The paths of its files.
+// The paths of the cluster.conf files on a node.
 struct ConfPaths {
     explicit ConfPaths(const QString &rootPrefix);
     QString committed; // /etc/pve/cluster.conf

@@ -7,7 +7,7 @@ namespace Core
 namespace
 {
 constexpr QLatin1StringView clusvcadmProgram("clusvcadm");
-constexpr QStringView letters = u"edrMRZU"; // its options, in the order of ServiceOrder
+constexpr QStringView letters = u"edrMRZU"; // options, in the order of ServiceOrder
 
 struct Answer {
     int exit;
@@ -20,7 +20,7 @@ constexpr Answer refusals[] = {
     {252, QT_TRANSLATE_NOOP("Core", "the service does not exist in rgmanager")},
     {251, QT_TRANSLATE_NOOP("Core", "the operation would deadlock rgmanager")},
     {250, QT_TRANSLATE_NOOP("Core", "rgmanager is busy or locked: try again later")},
-    // Of a migration: a restricted failover domain, or a service that must be alone (rg_state.c).
+    // For a migration: a restricted failover domain, or an exclusive service (rg_state.c).
     {249,
      QT_TRANSLATE_NOOP("Core", "its failover domain or another service prevents this operation")},
     {248, QT_TRANSLATE_NOOP("Core", "the service state does not allow this operation")},
@@ -37,8 +37,7 @@ constexpr Answer refusals[] = {
          "the operation failed on the target; the service is still running on its original node")},
     {238, QT_TRANSLATE_NOOP("Core", "rgmanager requires root for this operation")},
 };
-// RG_EWARNING: a service that had failed, or was disabled, is marked as disabled although its stop
-// did not end well.
+// RG_EWARNING: a failed or disabled service is marked as disabled although its stop failed.
 constexpr int disabledWithRest = 237;
 
 class Clusvcadm : public HaTool
@@ -56,8 +55,7 @@ const HaTool &clusvcadm()
     return tool;
 }
 
-// rgmanager's has no time-out of its own: a start can take minutes, and one that waits for a
-// fencing waits with it.
+// clusvcadm has no timeout of its own. A start can take minutes, and waits for any pending fencing.
 Command Clusvcadm::command(ServiceOrder order, int vmid, const NodeName &to,
                            std::chrono::seconds time) const
 {

@@ -15,10 +15,10 @@ using namespace std::chrono_literals;
 namespace
 {
 constexpr auto agentTakes = 180s; // several methods, each with its own time-outs
-constexpr auto leavingTakes = 180s; // the token, three times over
+constexpr auto leavingTakes = 180s; // three token timeouts
 
-// fenced hands the agent the lines of <device> first and those of <fencedevice> behind them, and
-// the last one counts (fence/libfence/agent.c).
+// fenced passes the agent the attributes of <device>, then those of <fencedevice>, and the last
+// value wins (fence/libfence/agent.c).
 QString actionOf(const ClusterConfig &configuration, const FenceDeviceUse &use)
 {
     for (const FenceDevice &device : configuration.fenceDevices) {
@@ -30,7 +30,7 @@ QString actionOf(const ClusterConfig &configuration, const FenceDeviceUse &use)
 
 Step fenceStep(const Member &victim, const NodeName &survivor)
 {
-    // The node's death is the next step's matter: here its answer to anything would do harm.
+    // Verified through the survivor only, because querying the victim here would do harm.
     Step step = commandStep(
         {.title = Message::tr("Fence %2 from %1", {survivor.text(), victim.name.text()}),
          .timeout = leavingTakes,
@@ -64,7 +64,7 @@ void predict(NodeDraft &draft, AfterFence after)
                    "rule 6");
 }
 
-// Who is off or has left the cluster keeps nobody waiting, and may be out for maintenance.
+// A node that is off or has left the cluster needs no fencing, and may be out for maintenance.
 void checkNeeded(NodeDraft &draft, AfterFence after)
 {
     const bool off = nodesOff(draft.snapshot).contains(draft.node());
@@ -105,7 +105,7 @@ AfterFence afterFence(const NodeName &node, const ClusterSnapshot &snapshot)
     if (configured == configuration.nodes.cend() || configured->methods.isEmpty()
         || configured->methods.constFirst().devices.isEmpty())
         return AfterFence::NotKnown;
-    // Of several outlets each is cut first, and then each switched on again.
+    // With several outlets, all are switched off first, and then all are switched on.
     const QString last = actionOf(configuration, configured->methods.constFirst().devices.last());
     return last == QStringLiteral("off") ? AfterFence::StaysOff : AfterFence::Reboots;
 }
@@ -131,8 +131,8 @@ ActionPlan planFence(const Verb &verb, const ClusterSnapshot &snapshot)
             Message::tr("cluster.conf has no fence device for %1: the cluster cannot fence it",
                         {verb.node.text()}),
             "rule 6");
-    // A node that hangs may be reset although its copy is the only good one; one that answers has
-    // no need of it.
+    // A hung node may be reset even if it has the only good replica. A reachable node needs no
+    // reset.
     const bool resets = !draft.answering() && after == AfterFence::Reboots;
     checkCopies(plan, verb.node, snapshot, resets ? Severity::Error : Severity::Blocker);
     askAdministrator(plan);

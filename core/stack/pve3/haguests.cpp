@@ -18,9 +18,9 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// Of the guest: its agent waits 75 s, then QEMU gets SIGTERM and 10 s more (PVE's pvevm).
+// Guest shutdown: the agent waits 75 s, then QEMU gets SIGTERM and 10 s more (PVE's pvevm).
 constexpr TimeRange shutdown{5s, 85s};
-constexpr TimeRange boot{13s, 44s}; // with its start
+constexpr TimeRange boot{13s, 44s}; // includes starting the guest
 
 QList<GuestView> guestsThat(const std::function<bool(const GuestView &)> &are,
                             const ClusterSnapshot &snapshot)
@@ -39,7 +39,7 @@ bool startsByItself(int vmid, const ClusterSnapshot &snapshot)
     return true;
 }
 
-// Those that rgmanager starts again on the node that stays, on the copies which that one has.
+// Checks the guests that rgmanager restarts on the remaining node against that node's replicas.
 void checkRestarts(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &stays,
                    const ClusterSnapshot &snapshot)
 {
@@ -48,7 +48,7 @@ void checkRestarts(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
         reportHowToKeepOff(plan, snapshot);
 }
 
-// Of what may start, or not.
+// For guests that may or may not start, so replica problems are only warnings.
 void warnOfCopies(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &node,
                   const ClusterSnapshot &snapshot)
 {
@@ -123,7 +123,7 @@ void reportRestart(ActionPlan &plan, const ClusterSnapshot &snapshot)
 
 void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    // rgmanager runs nowhere: its memory of who was disabled is gone.
+    // If rgmanager runs nowhere, it has forgotten which services were disabled.
     const HaStatus *ha = haView(snapshot);
     const bool anew = !ha || !ha->managerAnswers;
     const QList<GuestView> starting = guestsThat(

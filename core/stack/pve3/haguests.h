@@ -4,8 +4,7 @@
 
 #include "core/action/steps/guestplan.h"
 
-// Which guests stop, or start elsewhere, when a node's rgmanager stops or starts (operator rule
-// 11).
+// Which guests stop, or start elsewhere, when a node's rgmanager stops or starts (rule 11).
 namespace Core
 {
 // Whether cluster.conf defines no services. clustat then does not report rgmanager (clustat.c).

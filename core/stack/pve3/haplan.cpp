@@ -9,7 +9,7 @@
 #include "core/stack/pve3/clusvcadm.h"
 #include "core/stack/pve3/haguests.h"
 
-// What rgmanager does with the service of a guest.
+// Plans for the rgmanager service of a guest.
 namespace Core
 {
 using namespace std::chrono_literals;
@@ -18,7 +18,7 @@ namespace
 {
 constexpr auto serviceTakes = 600s; // a guest's orderly shutdown and its start elsewhere
 
-// The node whose rgmanager is told: the owner, who does it himself; else one that can.
+// The node that receives the command: the service's owner, or else any node that can run it.
 NodeName teller(const GuestDraft &draft)
 {
     QList<NodeName> candidates{draft.guest.home};
@@ -59,7 +59,7 @@ void checkThawed(ServiceDraft &draft)
                     Message::tr("%1 is frozen. Unfreeze it first", {draft.service()}), "P22");
 }
 
-// rgmanager takes the order from any node, but nobody would see how the guest ends on this one.
+// rgmanager accepts the command on any node, but the result can be verified only on the owner.
 void checkOwner(ServiceDraft &draft)
 {
     if (draft.state() == ServiceState::Started && !draft.owner().isEmpty())
@@ -198,7 +198,8 @@ void planFreeze(ServiceDraft &draft)
                          seesFrozen(draft.guest.id, freeze)));
 }
 
-// The proof comes first, again when it runs: a process left over would write beside the new one.
+// Verifies again at run time that the guest has no process: a leftover one would write to the same
+// disk as the new one.
 Step nowhereStep(const ServiceDraft &draft)
 {
     return watchStep({Message::tr("Check that %1 is not running on any node", {draft.name()}),

@@ -44,7 +44,7 @@ void checkOthersOff(NodeDraft &draft)
     }
 }
 
-// ---- down
+// ---- stop
 
 void addDown(NodeDraft &draft)
 {
@@ -81,7 +81,7 @@ void planLastDown(NodeDraft &draft)
     addDown(draft);
 }
 
-// ---- up
+// ---- start
 
 void checkQuorum(NodeDraft &draft)
 {
@@ -100,7 +100,7 @@ void planLastUp(NodeDraft &draft)
     draft.expect(NodeChange::Joins);
     checkQuorum(draft);
     reportRecovery(draft.plan, draft.node(), draft.snapshot);
-    if (whole) // and on which copy
+    if (whole) // also checks the replicas
         reportStarts(draft.plan, draft.node(), draft.snapshot);
     if (runsCman(draft) && inDomain && !(whole && lacksRgmanager(draft.node(), draft.snapshot)))
         draft.block(
@@ -116,7 +116,7 @@ void planLastUp(NodeDraft &draft)
         draft.add(startRgmanagerStep(draft.node()));
 }
 
-// Off, or out of sight for the cluster, too; then a person may know more.
+// Whether the node is off, or unreachable for the cluster too. In that case the user may know more.
 bool isGone(const NodeName &other, const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const PowerProof power = powerProof(other, snapshot);

@@ -27,7 +27,8 @@ struct ServicesDraft : NodeDraft {
     bool inDomain() const { return seesInDomain(stays, verb.node, true)(snapshot).has_value(); }
 };
 
-// Of every plan here: somebody to tell how the cluster goes on, and a node to type on.
+// Every plan here needs a reachable node to run the commands, and a peer to report the cluster's
+// state.
 void checkBoth(ServicesDraft &draft)
 {
     if (!draft.answering())
@@ -53,7 +54,7 @@ void checkIsMember(ServicesDraft &draft)
             "rule 6");
 }
 
-// rgmanager, fence domain, cman: what of it still runs.
+// Stops rgmanager, leaves the fence domain and stops cman, skipping any part that is already done.
 void addLeaving(ServicesDraft &draft, bool emptied)
 {
     draft.expect(NodeChange::Leaves);
@@ -73,7 +74,7 @@ void checkLeaving(ServicesDraft &draft)
 
 // ---- maintenance
 
-// What has to be moved, as the plan that empties the node sees it; that there is nothing is fine.
+// Takes the migrations from the plan that drains the node. Having none is not an error.
 void takeMoves(ServicesDraft &draft)
 {
     const Verb emptying{VerbKind::EmptyNode, draft.node(), draft.stays};
@@ -86,7 +87,7 @@ void takeMoves(ServicesDraft &draft)
     draft.add(moves.steps);
 }
 
-// What rgmanager has there without a process that could be moved: it would be stopped.
+// Blocks on services that have no process to migrate, because rgmanager would stop them.
 void checkRemaining(ServicesDraft &draft)
 {
     QStringList remaining;
@@ -102,7 +103,7 @@ void checkRemaining(ServicesDraft &draft)
                     "rule 11");
 }
 
-// Once each: the plan that empties looked at the same nodes.
+// Removes duplicate check results, because the drain plan checked the same nodes.
 void dropRepeated(ActionPlan &plan)
 {
     QList<Finding> once;
@@ -116,7 +117,7 @@ void dropRepeated(ActionPlan &plan)
     plan.findings = once;
 }
 
-// What else must not fail meanwhile.
+// Notes if a quorum disk failure during the maintenance would cost quorum.
 void reportMargin(ServicesDraft &draft)
 {
     const auto votes = votesLeft(draft.stays, {draft.node(), true}, draft.snapshot);
@@ -149,7 +150,7 @@ void planMaintenance(ServicesDraft &draft)
     addLeaving(draft, true);
 }
 
-// Whatever of it is missing, so that a half-done return can be ended too.
+// Starts only the missing parts, so that an interrupted return can be completed.
 void planEndMaintenance(ServicesDraft &draft)
 {
     draft.expect(NodeChange::Joins);

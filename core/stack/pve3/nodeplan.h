@@ -5,7 +5,7 @@
 #include "core/plan/plan.h"
 
 // Stops and starts a node and its cluster services in an order that keeps any node from being
-// declared dead (operator rules 2, 6 and 11). Pure; any thread.
+// declared dead (rules 2, 6 and 11). Pure; any thread.
 namespace Core
 {
 // Maintenance empties the node without an outage, stops rgmanager, and leaves the fence domain and

@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto shutdownTakes = 10min; // of a whole node with its guests
+constexpr auto shutdownTakes = 10min; // for a node and all its guests
 
 bool isVictim(const NodeDraft &draft)
 {
@@ -27,7 +27,7 @@ bool isVictim(const NodeDraft &draft)
         && fencer.fenceDomain.value->victimCount <= 1;
 }
 
-// What kept the plan from it is an administrator's to decide instead; false: nothing did.
+// Replaces these blockers with an administrator's confirmation. Returns false if the plan had none.
 bool leaveToAdministrator(ActionPlan &plan, const QStringList &blockers)
 {
     if (plan.findings.removeIf([&](const Finding &one) { return blockers.contains(one.id); }) == 0)
@@ -37,8 +37,8 @@ bool leaveToAdministrator(ActionPlan &plan, const QStringList &blockers)
     return true;
 }
 
-// While the cluster tries to fence this very node and does not get through, a person may do it in
-// its place; while it fences another one, nobody does anything.
+// While the cluster is failing to fence this node, the user may do so manually. While it is fencing
+// another node, the action stays blocked.
 void allowVictim(NodeDraft &draft)
 {
     if (!isVictim(draft) || !leaveToAdministrator(draft.plan, {QStringLiteral("fencing.now")}))
@@ -52,7 +52,7 @@ void allowVictim(NodeDraft &draft)
         "rule 6");
 }
 
-// Without quorum nobody fences: what hangs would hang for ever, and keep the other from going on.
+// Without quorum there is no fencing, so a hung node would block the other one indefinitely.
 void allowUnfenced(NodeDraft &draft)
 {
     if (!isLeftToPeople(draft.node(), draft.snapshot)
@@ -88,7 +88,7 @@ void checkTaken(NodeDraft &draft, Severity onlyCopy)
     askAdministrator(draft.plan);
 }
 
-// No other node runs, as far as anybody can tell.
+// Whether no other node is known to be running.
 bool startsAlone(const NodeDraft &draft)
 {
     const auto isDown = [&](const Machine &other) {
@@ -123,7 +123,7 @@ void addBootAndJoin(NodeDraft &draft)
 {
     if (draft.stays.isEmpty()) {
         draft.expect(NodeChange::Unpredicted);
-        if (draft.verb.kind != VerbKind::PowerOn) // the other node has to follow at once (rule 4)
+        if (draft.verb.kind != VerbKind::PowerOn) // the other node must follow at once (rule 4)
             draft.add(bootStep(draft.node(), draft.snapshot));
         return;
     }
@@ -166,8 +166,8 @@ void planPowerOff(NodeDraft &draft)
         addBootAndJoin(draft);
 }
 
-// What answers has no need of it: it is rebooted from within. What hangs may be reset although its
-// copy is the only good one, before anybody thinks of switching it off.
+// A reachable node needs no reset, because it can be rebooted normally. A hung node may be reset
+// even if it has the only good replica; that is preferable to powering it off.
 void planPowerReset(NodeDraft &draft)
 {
     if (draft.answering() && draft.isMember())

@@ -9,11 +9,10 @@ namespace Core
 {
 // Plans PowerOn, PowerOff, PowerCycle, PowerReset, PowerSoft and Identify, sent directly from this
 // workstation or by ipmitool on the other node. Off and cycle require a machine that is not a
-// cluster member (operator rule 6: a member that is powered off manually is fenced and powered on
-// again). Reset is for a hung machine. While no node has quorum, an administrator may use all of
-// them on a hung machine, provided that every other node is reachable or off. Power states are read
-// twice. A reset is verified by the following boot. Identify cannot be verified and ends as
-// NotConfirmed.
+// cluster member (rule 6: a member that is powered off manually is fenced and powered on again).
+// Reset is for a hung machine. While no node has quorum, an administrator may use all of them on a
+// hung machine, provided that every other node is reachable or off. Power states are read twice. A
+// reset is verified by the following boot. Identify cannot be verified and ends as NotConfirmed.
 ActionPlan planPower(const Verb &verb, const ClusterSnapshot &snapshot);
 QList<VerbKind> verbsOfPower();
 } // namespace Core

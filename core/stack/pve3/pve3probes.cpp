@@ -25,7 +25,7 @@ Traces daemonLogs(const MachineContext &context)
     return traces;
 }
 
-// Membership and quorum as cman counts them on that machine (cluster 3.0 to 3.2).
+// Membership and quorum as reported by cman on the machine (cluster 3.0 to 3.2).
 QList<Probe> cmanProbes(const MachineContext &context)
 {
     Probe status;
@@ -40,7 +40,7 @@ QList<Probe> cmanProbes(const MachineContext &context)
     nodes.id = ProbeId(u"cman-nodes"_s);
     nodes.source = u"cman_tool nodes"_s;
     nodes.script = "exec cman_tool nodes";
-    nodes.follows = status.id; // which counts every change of the membership
+    nodes.follows = status.id; // it counts every membership change
     nodes.period = 10s;
     nodes.facts = factsBy<parseCmanNodes>;
     return {status, nodes};
@@ -55,14 +55,14 @@ QList<Probe> fencedProbes(const MachineContext &context)
     domain.script = "exec fence_tool ls";
     domain.traces = daemonLogs(context);
     domain.facts = factsBy<parseFenceToolLs>;
-    // Exit status 1 without a word: fenced is not there or has left, which is no empty domain.
+    // Exit status 1 with no output means that fenced is stopped or has left, not an empty domain.
     domain.refusal
         = QT_TRANSLATE_NOOP("Core", "%1 is not in the fence domain, or fenced is not running");
     return {domain};
 }
 
-// The HA services. `clustat -f` asks rgmanager without its locks and without cluster.conf; even so
-// it waits 10 s for a daemon that does not answer.
+// The HA services. `clustat -f` queries rgmanager without locks and without cluster.conf, but still
+// waits 10 s for an unresponsive daemon.
 QList<Probe> rgmanagerProbes(const MachineContext &context)
 {
     Probe services;
@@ -70,17 +70,17 @@ QList<Probe> rgmanagerProbes(const MachineContext &context)
     services.source = u"clustat"_s;
     services.script = "exec clustat -f -x";
     services.period = 2s;
-    services.timeout = 15s; // past its own 10 s, after which it tells the nodes
+    services.timeout = 15s; // after its own 10 s, it lists the nodes
     services.channel = ProbeChannel::Slow;
     services.traces = daemonLogs(context);
-    services.traces.stands = 0s; // not all that it does is logged
+    services.traces.stands = 0s; // rgmanager does not log everything
     services.facts = factsBy<parseClustat>;
     // "Could not connect to CMAN: Connection refused"
     services.refusal = QT_TRANSLATE_NOOP("Core", "clustat cannot query cman on %1");
     return {services};
 }
 
-// "HEX  PATH"; a backslash in front tells that the path was escaped (coreutils).
+// "HEX  PATH"; a leading backslash means that the path was escaped (coreutils).
 Expected<ConfigFile> parseSum(QByteArrayView text)
 {
     constexpr qsizetype hexDigits = 64;
@@ -101,9 +101,9 @@ Expected<QList<StartupSettings>> parseCmanStartup(QByteArrayView output)
     return parseStartupCopies(output, cmanDaemons());
 }
 
-// cluster.conf as pmxcfs shows it: its checksum often, the whole file now and then, and so the copy
-// that cman reads and the change that waits. An answer that did not change costs a line. The last
-// two are no facts of a picture; the history takes them, see ConfFeed.
+// Polls the checksum of cluster.conf in pmxcfs often, and the whole file less often, as well as
+// cman's copy and the pending file. Unchanged output costs one line. The last two are not part of
+// the snapshot; they go to the history (see ConfFeed).
 QList<Probe> clusterConfProbes(const MachineContext &context)
 {
     const QByteArray committed = rooted(context, u"/etc/pve/cluster.conf"_s);
@@ -150,8 +150,8 @@ QList<Provider> pve3Providers()
 {
     return {
         {u"cman"_s, {u"cman_tool"_s}, {}, {}, cmanProbes},
-        // The quorum disk is a fact of cman, its votes and its row as node 0: `mkqdisk -L` opens
-        // every block device of the machine, and prints nothing that the daemon does not tell.
+        // cman reports the quorum disk: its votes, and its row as node 0. `mkqdisk -L` opens every
+        // block device of the machine, and prints nothing that cman does not report.
         {u"qdisk"_s, {u"mkqdisk"_s}, {}, {}, {}},
         {u"fenced"_s, {u"fence_tool"_s}, {}, {}, fencedProbes},
         {u"rgmanager"_s, {u"clustat"_s}, {}, {}, rgmanagerProbes},

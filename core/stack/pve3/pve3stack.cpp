@@ -24,11 +24,11 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// The figures of rule 10.
+// The durations from rule 10.
 constexpr auto usualConsensus = 2s;
 constexpr TimeRange agent{3s, 20s};
-constexpr TimeRange bootAfterFailover{13s, 44s}; // what is left of the 70 to 120 s
-constexpr auto usualToken = 10s; // cman's, where cluster.conf says nothing
+constexpr TimeRange bootAfterFailover{13s, 44s}; // the rest of the 70 to 120 s
+constexpr auto usualToken = 10s; // cman's default
 
 const ConfiguredNode *configuredNode(const ClusterSnapshot &snapshot, const NodeName &node)
 {
@@ -37,8 +37,8 @@ const ConfiguredNode *configuredNode(const ClusterSnapshot &snapshot, const Node
         : nullptr;
 }
 
-// A node is fenced by those of its domain, and only if it was in it; what an answer of the BMC
-// proves is one method with one device.
+// A node is fenced only by members of its fence domain, and only if it was a member itself. A reply
+// from the BMC verifies only one method with one device.
 std::optional<Consequence> fencingTrouble(const Machine &victim, const Machine &by,
                                           const ClusterSnapshot &snapshot)
 {
@@ -96,12 +96,12 @@ bool isExclusive(const HaGuest *configured)
 
 struct Veto {
     Fate fate = Fate::Unknown;
-    const char *why = nullptr; // null: nothing is against it
+    const char *why = nullptr; // null: no restriction
     QString name;
 };
 
-// What cluster.conf forbids rgmanager when it takes over from a dead node (consider_start in its
-// groups.c). `recovery` is not asked there: it is for a guest that fails while its node lives.
+// The restrictions in cluster.conf on rgmanager's takeover from a dead node (consider_start in its
+// groups.c). `recovery` is not consulted there; it applies to a guest that fails on a running node.
 Veto vetoOf(const GuestView &guest, const NodeName &to, const ClusterSnapshot &snapshot,
             const HaStatus &ha)
 {
@@ -194,7 +194,7 @@ public:
 };
 } // namespace
 
-// The state `disabled` lives in rgmanager's memory alone (rgmanager/src/daemons/main.c).
+// The state `disabled` is kept only in rgmanager's memory (rgmanager/src/daemons/main.c).
 Pve3Stack::Pve3Stack()
     : Stack(
         {{QStringLiteral("rgmanager"), QStringLiteral("cluster.conf"), QStringLiteral("cman"),
@@ -226,7 +226,7 @@ std::optional<FailoverTimes> Pve3Stack::times(const NodeName &lost,
                                               const ClusterSnapshot &snapshot) const
 {
     if (!snapshot.configuration
-        || snapshot.configuration->postFailDelay < 0s) // fenced waits for ever
+        || snapshot.configuration->postFailDelay < 0s) // fenced waits forever
         return std::nullopt;
     const ClusterConfig config
         = loadedConfigOf(peerOf(snapshot, lost), snapshot).value_or(ClusterConfig());

@@ -25,7 +25,7 @@ bool isNode(const Machine &machine)
     return machine.kind == MachineKind::Node;
 }
 
-// cman tells of itself now.
+// cman's current status on the machine; null if there is none.
 const QuorumState *cmanOf(const Machine &machine)
 {
     return machine.quorum.value && !machine.quorum.error ? &*machine.quorum.value : nullptr;

@@ -5,8 +5,7 @@
 #include "core/plan/plan.h"
 
 // Restores cluster.conf when normal activation is impossible. A file that stops cman costs quorum,
-// and without quorum /etc/pve is read-only, so no corrected file can be activated (operator rule
-// 25).
+// and without quorum /etc/pve is read-only, so no corrected file can be activated (rule 25).
 namespace Core
 {
 enum class RescueWay : quint8 {

@@ -29,7 +29,7 @@ Command service(const char *name, const char *verb)
 
 // ---- without the cluster
 
-// Beside the file that cman reads, which works without pmxcfs; nothing has changed if it is wrong.
+// Validates a copy next to cman's file, which works without pmxcfs. A failure changes nothing.
 Step validateStep(const RescueTarget &target)
 {
     const NodeName node = target.wish.node;
@@ -126,7 +126,7 @@ Step endLocalModeStep(const RescueTarget &target)
                     command, {node, path, sha256Of(target.wish.text)}, LookAt::UntilSeen);
 }
 
-// What cman reads at its start; the former one is kept beside.
+// Replaces the file that cman reads at startup, and keeps the old one as a backup.
 Step copyStep(const RescueTarget &target, const NodeName &node)
 {
     const QString path = filesOf(target, node).local;
@@ -142,7 +142,7 @@ Step copyStep(const RescueTarget &target, const NodeName &node)
         command, {node, path, sha256Of(target.wish.text)}, LookAt::Once);
 }
 
-// Alone it gets no quorum and its script says so; the version that runs is what counts.
+// A lone node gets no quorum, so the init script fails. Only the running version is checked.
 Step startStep(const RescueTarget &target, const NodeName &node)
 {
     const Command command = service("cman", "start");

@@ -18,7 +18,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto groupsTake = 600s; // the orderly shutdown of what it runs
+constexpr auto groupsTake = 600s; // for the orderly shutdown of its guests
 constexpr auto cmanTakes = 180s; // it waits for quorum, the quorum disk and the fence domain
 constexpr int tells = 30; // seconds that a status script may take
 
@@ -29,7 +29,7 @@ Command script(const char *service, const char *action, std::chrono::seconds tim
             .timeout = time};
 }
 
-// LSB: 0 runs, anything else does not. The script's answer alone proves no more than a process.
+// LSB: status 0 means running, any other means stopped. This proves only that a process exists.
 Expected<void> awaitScript(Shell &shell, const NodeName &node, const char *service, bool running)
 {
     for (;;) {
@@ -66,7 +66,7 @@ Step scriptStep(const NodeName &node, const Turn &turn, Condition condition)
     return step;
 }
 
-// Asked for by itself, right before the command.
+// Checks the condition again immediately before the command is sent.
 void guard(Step &step, Condition condition)
 {
     step.execute
@@ -78,7 +78,7 @@ void guard(Step &step, Condition condition)
     };
 }
 
-// The first blocker of the interlock as an error.
+// Returns the first blocker of the quorum interlock as an error.
 Condition keepsQuorumWithout(const NodeName &node)
 {
     return [node](const ClusterSnapshot &now) -> Expected<void> {
@@ -95,8 +95,8 @@ Condition keepsQuorumWithout(const NodeName &node)
     };
 }
 
-// rgmanager says nothing without a service, nor while it waits for the fence domain: then the
-// processes of its guests tell.
+// rgmanager reports nothing without a service, or while it waits for the fence domain. The guests'
+// processes are checked instead.
 Condition ownsNothing(const NodeName &node)
 {
     return [node](const ClusterSnapshot &now) -> Expected<void> {
@@ -117,12 +117,12 @@ Condition ownsNothing(const NodeName &node)
     };
 }
 
-// Beside the word of its init script.
+// Checks rgmanager's state in the snapshot, in addition to the status of its init script.
 Condition seesRgmanager(const NodeName &node, bool running)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         const std::optional<bool> told = hasHaManager(node, now);
-        // The last one takes the tellers with it; without a service there is none.
+        // No status is reported after the last rgmanager stops, or if there is no service.
         if (told == running || (!told && (!running || isWithoutServices(now))))
             return {};
         return unseen(running ? managerUnseen(node, now)
@@ -136,7 +136,7 @@ Condition staysQuorate(const NodeName &stays)
                     Message::tr("%1 is not a member of a quorate cluster", {stays.text()}));
 }
 
-// It may have left before: then it is gone as it is listed now.
+// The node may have left earlier, so its current entry is used for the comparison.
 Condition isOut(const NodeName &stays, const NodeName &node)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
@@ -146,7 +146,7 @@ Condition isOut(const NodeName &stays, const NodeName &node)
     };
 }
 
-// Leaving says 0 outside a domain, too.
+// `fence_tool leave` also exits with 0 outside a domain.
 Command fenceTool(const char *verb, int seconds, std::chrono::seconds time)
 {
     return {.program = QStringLiteral("fence_tool"),
@@ -202,8 +202,8 @@ Step stopCmanStep(const NodeName &node, const NodeName &stays)
     return step;
 }
 
-// cman's script leaves the domain only where FENCE_JOIN is "yes", which Proxmox VE does not set;
-// fenced ends for nobody as long as it is in one (fence/fenced/main.c).
+// cman's init script leaves the domain only if FENCE_JOIN is "yes", which Proxmox VE does not set.
+// fenced refuses to exit while it is in a domain (fence/fenced/main.c).
 Step stopLastCmanStep(const NodeName &node)
 {
     Step step = scriptStep(node,
@@ -215,7 +215,7 @@ Step stopLastCmanStep(const NodeName &node)
         const Expected<CommandOutput> left = shell.run(node, fenceTool("leave", 30, 60s));
         if (!left)
             return tl::unexpected(left.error());
-        // It says so when a lock space is in use; without fenced there is no domain to leave.
+        // This error means a lock space is in use. Without fenced there is no domain to leave.
         if (left->exitCode != 0 && left->err.contains("active systems"))
             return failure(
                 ErrorKind::CommandFailed,
@@ -241,7 +241,7 @@ Step joinDomainStep(const NodeName &node, const NodeName &stays)
                              .timeout = 90s,
                              .pointOfNoReturn = true},
                             node, fenceTool("join", 60, 90s), seesInDomain(stays, node, true));
-    // With FENCE_JOIN it joined by itself.
+    // With FENCE_JOIN, the node has already joined.
     step.execute = [inside = seesInDomain(node, node, true), join = step.execute](Shell &shell) {
         return inside(*shell.freshSnapshot()) ? Expected<void>() : join(shell);
     };

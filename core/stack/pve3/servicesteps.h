@@ -18,7 +18,7 @@ void addStopOfRgmanager(ActionPlan &plan, const NodeName &node, const ClusterSna
 Step startRgmanagerStep(const NodeName &node);
 
 // Sent only if a fresh snapshot shows that the cluster keeps quorum without the node and no fencing
-// is in progress (operator rule 2).
+// is in progress (rule 2).
 Step leaveDomainStep(const NodeName &node, const NodeName &stays);
 Step stopCmanStep(const NodeName &node, const NodeName &stays);
 // For the last node: no peer remains to need quorum or to confirm the stop.
