@@ -40,7 +40,7 @@ void begin(FakeAction::Feed &feed, Testing::FakeClock &clock)
     emit feed.progressed(2, {Core::message("%1 done", {Core::Bytes{48 << 20}}), 0.62});
 }
 
-// A guest on its way that QEMU can still call back.
+// A running migration that QEMU can still cancel.
 Core::ActionPlan moving()
 {
     Core::ActionPlan plan = FakeAction::safe();

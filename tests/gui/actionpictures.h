@@ -6,5 +6,5 @@
 
 #include <QDir>
 
-// The action dialog in each of its situations, as pictures NAME-ENDING in a folder.
+// Renders each state of the action dialog into a folder, as images named NAME-ENDING.
 void paintActions(Gui::Theme &theme, const QDir &folder, const QString &ending);

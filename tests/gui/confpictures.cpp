@@ -15,7 +15,7 @@
 
 namespace
 {
-// Something to find, and a quorum disk with its times.
+// A file with lint problems, and a quorum disk with its timings.
 QByteArray edited()
 {
     QByteArray text = ConfSample::fenced(12);

@@ -6,5 +6,5 @@
 
 #include <QDir>
 
-// The configuration panel with something to find in its text, as PNGs named conf-*-ENDING.
+// Renders the configuration panel with lint results, as PNGs named conf-*-ENDING.
 void paintConfiguration(Gui::Theme &theme, const QDir &folder, const QString &ending);

@@ -8,7 +8,7 @@
 #include <QCryptographicHash>
 #include <QPromise>
 
-// A cluster whose nodes hold a cluster.conf that a test can change under the editor's feet.
+// A cluster whose cluster.conf a test can change while the editor is open.
 namespace ConfSample
 {
 inline QByteArray fenced(int version)
@@ -52,7 +52,7 @@ public:
     const Core::ConfReader *confReader() const override { return &m_reader; }
     Core::ConfReader &reader() { return m_reader; }
 
-    // The nodes have this file now, committed and running, and say so.
+    // Makes the nodes report this file as committed and running.
     void hold(const QByteArray &file, quint32 version)
     {
         committed = file;

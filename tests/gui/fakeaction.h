@@ -6,7 +6,7 @@
 
 #include <QPointer>
 
-// An action engine whose runs do what the test says, and plans made by hand.
+// A fake action engine that the test controls, and sample plans.
 namespace FakeAction
 {
 class Feed : public Core::ActionRun
@@ -62,7 +62,7 @@ inline Core::Finding finding(const char *id, Core::Severity severity, const char
     return made;
 }
 
-// Two steps, nothing against it, one click.
+// A plan with two steps and no warnings, confirmed with one click.
 inline Core::ActionPlan safe()
 {
     Core::ActionPlan plan;
@@ -75,7 +75,7 @@ inline Core::ActionPlan safe()
     return plan;
 }
 
-// node2's copy is thrown away: its name and the reason are asked for.
+// Discards node2's replica. Requires the node's name and a reason.
 inline Core::ActionPlan destructive()
 {
     Core::ActionPlan plan = safe();

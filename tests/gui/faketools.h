@@ -8,7 +8,7 @@
 
 #include <QPointer>
 
-// What the window is given at hand by a test.
+// Fake machine tools for the window.
 namespace FakeTools
 {
 using namespace Core;
@@ -77,8 +77,8 @@ public:
     QStringList bundles;
     QList<std::pair<int, NodeName>> consoles;
     std::chrono::milliseconds consolePatience = std::chrono::seconds(60);
-    mutable QStringList commands; // that a terminal was to run
-    mutable QList<NodeName> reached; // where
+    mutable QStringList commands; // the commands requested for a terminal
+    mutable QList<NodeName> reached; // the machines that they were for
     BmcQuery bmc = [](quint8, quint8, const QByteArray &) {
         return QtFuture::makeReadyFuture(Expected<QByteArray>(
             failure(ErrorKind::Unreachable, message("%1", {QStringLiteral("no BMC here")}))));
@@ -86,7 +86,7 @@ public:
     Expected<void> bundleAnswer;
 };
 
-// The healthy samples, with what is at hand of them.
+// The healthy sample cluster, with fake machine tools.
 class Source : public SampleCluster::Source
 {
 public:

@@ -24,10 +24,10 @@
 
 namespace
 {
-constexpr int pageWidth = 736; // px that a page of the manual has for a picture
+constexpr int pageWidth = 736; // px available for an image in the manual
 constexpr QSize narrow(1280, 720);
 
-// The colours that most pixels have: a panel has few, and the rest are edges of letters.
+// The most frequent colours. A panel uses few; the others come from text antialiasing.
 QList<QRgb> colours(const QImage &picture)
 {
     QHash<QRgb, int> counts;
@@ -58,7 +58,7 @@ QDateTime at(int second)
     return SampleCluster::now().addSecs(second);
 }
 
-// An evening in the journal.
+// Writes sample entries to the audit log.
 void write(Core::Journal &journal)
 {
     Core::JournalEntry entry;
@@ -221,13 +221,13 @@ private:
     int m_uptime = 41 * 86400;
 };
 
-// The README's picture, at full size and twice the resolution. It is not part of the program.
+// The README's screenshot, at full size and twice the resolution. It is not part of the program.
 void paintFrontPage(Gui::Theme &theme, const QDir &folder)
 {
     LoadedSource source(SampleCluster::resyncing());
     Gui::MainWindow window(theme);
     window.addCluster(QStringLiteral("pve-ha"), source);
-    window.topology().scene().setCaching(false); // a cache is made for one scale
+    window.topology().scene().setCaching(false); // a cache is valid for one scale only
     window.resize(1280, 800);
     window.show();
     source.publishTwice(SampleCluster::resyncing());

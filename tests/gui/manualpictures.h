@@ -6,6 +6,6 @@
 
 #include <QDir>
 
-// The pictures of the manual in one language: a panel each at its own size, few colours, so that
-// all of them together stay small. Written again by `gui_pictures docs/manual manual`.
+// Renders the manual's images in one language: one panel each, at its natural size and with few
+// colours, to keep the files small. Regenerate them with `gui_pictures docs/manual manual`.
 void paintManual(Gui::Theme &theme, const QDir &folder);

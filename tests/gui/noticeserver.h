@@ -6,7 +6,7 @@
 #include <QTcpSocket>
 #include <QUrl>
 
-// A server on loopback that answers every request with the same bytes, and keeps what it was sent.
+// A loopback server that answers every request with the same bytes, and records the requests.
 class NoticeServer : public QObject
 {
     Q_OBJECT
@@ -34,8 +34,8 @@ public:
             + "\r\nConnection: close\r\n\r\n" + body;
     }
 
-    QByteArray answer; // empty: silence
-    QByteArrayList requests; // whole heads
+    QByteArray answer; // empty: never replies
+    QByteArrayList requests; // complete request headers
 
 private:
     void serve()

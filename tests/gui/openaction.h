@@ -36,7 +36,7 @@ struct Open {
     QWidget *focus() { return sheet.focusWidget(); }
     QString why() { return child<QLabel>("whyNot")->text(); }
     ActionNotice *notice() { return sheet.findChild<ActionNotice *>(); }
-    // Confirms and follows; gives the feed to drive the run with.
+    // Confirms the plan and follows the run. Returns the feed that drives it.
     FakeAction::Feed *run()
     {
         record = std::make_unique<ActionRecord>(u"pve-ha"_s, sheet.plan(), clock);

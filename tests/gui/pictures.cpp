@@ -44,7 +44,7 @@ void paint(const Gui::Theme &theme, const Situation &situation, const QString &f
     view.fit();
     view.grab().save(file);
 }
-// The window with an hour of history: what it looks like in the middle of the night.
+// Renders the window with an hour of history.
 void paintWindow(Gui::Theme &theme, const Situation &situation, const QString &file,
                  const QSize &size, const QString &panel)
 {
@@ -86,7 +86,7 @@ void paintAssistant(const Gui::Theme &theme, const QDir &folder, const QString &
     }
 }
 
-// A known cluster as it is changed: at rest, and with something that cannot be kept.
+// Renders the dialog that edits a saved cluster: unchanged, and with invalid input.
 void paintClusterDialog(const QDir &folder, const QString &ending)
 {
     Core::ClusterProfile known;
@@ -112,7 +112,7 @@ void paintClusterDialog(const QDir &folder, const QString &ending)
     }
 }
 
-// What the menu Help opens.
+// Renders the windows of the Help menu.
 void paintHelp(const Gui::Theme &theme, const QDir &folder, const QString &ending)
 {
     const QByteArrayList log{"2013-10-22T02:58:00.000Z info binome.ssh connected to node1",
@@ -189,7 +189,7 @@ void paintWindows(Gui::Theme &theme, const QDir &folder, const QString &ending)
     }
 }
 
-// In the language and the theme of the moment. part: empty for everything.
+// Renders in the current language and theme. An empty `part` means everything.
 void paintPart(Gui::Theme &theme, const QDir &folder, const QString &ending, const QString &part)
 {
     const auto wanted

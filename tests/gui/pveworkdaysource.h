@@ -5,7 +5,7 @@
 #include "tests/gui/faketools.h"
 #include "tests/unit/pveworkday.h"
 
-// PveWorkday as a cluster of the window, in which every task has the log of the failed migration.
+// PveWorkday as a cluster source, in which every task has the log of the failed migration.
 class PveWorkdaySource : public FakeTools::Source
 {
 public:

@@ -44,7 +44,7 @@ public:
     }
     QDateTime now() const override { return Source::now().addMSecs(drifts ? ++m_drift : 0); }
     Core::ForecastState state = Core::ForecastState::Running;
-    bool drifts = false; // like a real clock, between any two readings
+    bool drifts = false; // advance between any two readings, like a real clock
 
 private:
     mutable int m_drift = 0;

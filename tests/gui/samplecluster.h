@@ -6,8 +6,8 @@
 #include "core/monitor/clustermonitor.h"
 #include "gui/base/clustersource.h"
 
-// A two-node cluster with quorum server as the window may meet it, as values. Each function gives
-// one situation; tests change one thing more and look.
+// Sample snapshots of a two-node cluster with a quorum server. Each function returns one situation,
+// which tests can modify further.
 namespace SampleCluster
 {
 using namespace Core;
@@ -19,7 +19,7 @@ inline NodeName node(int id)
     return NodeName(QStringLiteral("node%1").arg(id));
 }
 
-// The night of the samples: 2013-10-22, 02:58:00 UTC.
+// The time of the samples: 2013-10-22, 02:58:00 UTC.
 inline QDateTime now()
 {
     return QDateTime(QDate(2013, 10, 22), QTime(2, 58), Qt::UTC);
@@ -34,20 +34,20 @@ Machine machine(int id);
 Machine quorumServer();
 ClusterSnapshot healthy();
 ClusterSnapshot resyncing(); // r1 from node1 to node2, 85 %
-ClusterSnapshot silentNode2(); // no byte since 02:57:12; node1 still counts it
-ClusterSnapshot fencedNode2(); // node1 lost it, its BMC says off, a guest came over
+ClusterSnapshot silentNode2(); // unreachable since 02:57:12; node1 still lists it
+ClusterSnapshot fencedNode2(); // node1 lost it, its BMC reports off, a guest failed over
 ClusterSnapshot splitBrain(); // r1 StandAlone on both sides, both wrote
-// r1 split, proven by node1's kernel log; r2 disconnected by somebody on node2
+// r1 is split, as node1's kernel log proves; r2 was disconnected manually on node2.
 ClusterSnapshot provenSplit();
 ClusterSnapshot disagreeing(); // each node counts the other as lost; node2 without quorum
 ClusterSnapshot untold(); // a profile just opened: nothing known yet
-ClusterSnapshot counted(ClusterSnapshot snapshot); // the same a moment later: counters moved only
+ClusterSnapshot counted(ClusterSnapshot snapshot); // a moment later: only counters changed
 ClusterSnapshot unreachable(); // node2 was never reached
 ClusterSnapshot named(ClusterSnapshot snapshot, const QString &name);
 
 DrbdResource &drbd(ClusterSnapshot &snapshot, int node, int minor);
 
-// A source that tells what the test put in.
+// A source that returns the snapshots supplied by the test.
 class Source : public Gui::ClusterSource
 {
 public:
@@ -60,7 +60,7 @@ public:
     PathState path(const NodeName &machine) const override;
     QDateTime now() const override { return m_now; }
 
-    void publish(ClusterSnapshot snapshot); // with the events that diff() tells
+    void publish(ClusterSnapshot snapshot); // also emits the events from diff()
     void pass(std::chrono::milliseconds time) { m_now = m_now.addMSecs(time.count()); }
 
 private:

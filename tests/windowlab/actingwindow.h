@@ -17,7 +17,7 @@
 
 namespace Testing
 {
-// The window on a laboratory, with the hands of the person at it.
+// The main window connected to a lab, with helpers that simulate user input.
 class ActingWindow
 {
 public:
@@ -26,7 +26,7 @@ public:
         m_window.reset();
         m_source.reset();
     }
-    // The laboratory runs and everything that can be known is known; said() tells why not.
+    // Starts the lab and waits until all its state is known. On failure, said() returns the reason.
     bool up(int bootSeconds = 20, int speed = 10)
     {
         if (!m_lab.up(bootSeconds, speed))
@@ -43,7 +43,7 @@ public:
     OpenLab &lab() { return m_lab; }
     Gui::MainWindow &window() { return *m_window; }
 
-    // Chooses an action of the menus; its sheet, or null when the action is off.
+    // Triggers a menu action. Returns its sheet, or null if the action is disabled.
     Gui::ActionSheet *choose(Gui::ActionId id)
     {
         QAction *action = m_window->actions().action(id);
@@ -53,15 +53,15 @@ public:
         action->trigger();
         return sheet();
     }
-    const QString &why() const { return m_why; } // the last action was off
+    const QString &why() const { return m_why; } // why the last action was disabled
     Gui::ActionSheet *sheet() { return m_window->actionCenter().sheet(); }
 
-    // Types what is asked for and follows it to its end. A plan that changed meanwhile is looked at
-    // and confirmed again, as a person does.
+    // Enters the required confirmation and follows the action to its end. A plan that changed
+    // meanwhile is reviewed and confirmed again, as a user would.
     bool confirm(Gui::ActionSheet &sheet, const QString &reason)
     {
         for (int times = 0; times < mostConfirmations && (times == 0 || sheet.asking()); ++times) {
-            if (sheet.plan().blocked()) // perhaps by what was so some seconds ago
+            if (sheet.plan().blocked()) // possibly by outdated state
                 static_cast<void>(OpenLab::within([&] {
                     auto *newPlan = sheet.findChild<QPushButton *>(QStringLiteral("again"));
                     if (!newPlan->isHidden())
@@ -83,14 +83,14 @@ public:
         m_why = told(sheet);
         return done(sheet);
     }
-    // The sheet goes; false: it stayed.
+    // Closes the sheet. Returns false if it stayed open.
     static bool closed(Gui::ActionSheet *sheet)
     {
         const QPointer<Gui::ActionSheet> gone = sheet;
         sheet->close();
         return OpenLab::within([&] { return !gone; });
     }
-    // With the mouse, from the guest's chip on the card where it is to the middle of another card.
+    // Drags the guest's chip with the mouse from its current card to the centre of another card.
     void drag(int vmid, const QString &node)
     {
         Gui::TopologyPanel &topology = m_window->topology();
@@ -110,7 +110,7 @@ public:
         QTest::mouseMove(view.viewport(), view.mapFromScene(to));
         QTest::mouseRelease(view.viewport(), Qt::LeftButton, {}, view.mapFromScene(to));
     }
-    // Where a guest runs, by every node's word.
+    // The nodes that report the guest as running.
     QStringList hostsOf(int vmid)
     {
         QStringList names;
@@ -127,7 +127,7 @@ public:
         const Gui::ActionRecord *record = sheet.record();
         return record && record->outcome() && record->outcome()->kind == Core::OutcomeKind::Done;
     }
-    // How it ended, with the last lines that commands printed.
+    // The action's outcome, with the last lines of command output.
     static QString told(const Gui::ActionSheet &sheet)
     {
         const Gui::ActionRecord *record = sheet.record();

@@ -24,9 +24,10 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-const QString password = u"right"_s; // what the servers take
+const QString password = u"right"_s; // accepted by the servers
 
-// A machine of the lab behind a server that takes passwords, which an sshd that is not root cannot.
+// A lab machine behind a server that accepts passwords, which sshd cannot do unless it runs as
+// root.
 std::unique_ptr<SshServer> passwordServer(const QString &lab, const QString &machine)
 {
     SshServerBehaviour behaviour;
@@ -65,7 +66,7 @@ QLineEdit *field(const QWidget &dialog, const QString &name)
 }
 } // namespace
 
-// From an empty window to the picture of a cluster, by its dialogs alone.
+// Tests adding a cluster through the dialogs, from an empty window to the topology.
 class TstAddCluster : public QObject
 {
     Q_OBJECT
@@ -86,14 +87,14 @@ private:
     std::map<QString, std::unique_ptr<SshServer>> m_servers;
     std::unique_ptr<Application> m_application;
     MainWindow *m_window = nullptr;
-    QList<int> m_keysTrusted; // ports, which name the servers
+    QList<int> m_keysTrusted; // servers, identified by port
     QList<int> m_passwordsTyped;
 };
 
 void TstAddCluster::init()
 {
-    qunsetenv("SSH_AUTH_SOCK"); // of whoever runs the tests
-    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // nor their keychain
+    qunsetenv("SSH_AUTH_SOCK"); // ignore the user's SSH agent
+    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // and the user's keychain
     qputenv("HOME", QFile::encodeName(m_home.path()));
     QVERIFY2(m_lab.lab({u"up"_s, u"--speed"_s, u"10"_s}), m_lab.said().constData());
     for (const QString &name : {u"node1"_s, u"node2"_s, u"quorum"_s})
@@ -171,7 +172,7 @@ void TstAddCluster::addressOfOneNodeBecomesThePicture()
     QVERIFY(within([this] { return shown<SecretPrompt>(*m_window) != nullptr; }));
     QCOMPARE(shown<SecretPrompt>(*m_window)->question().user, u"root"_s);
     answerWhatIsAsked();
-    QVERIFY(within([this] { // the cluster's own words
+    QVERIFY(within([this] { // the names reported by the cluster
         const auto *dialog = shown<ClusterDialog>(*m_window);
         return dialog && button(*dialog, u"Save and open"_s)
             && dialog->findChild<QTableWidget *>()->isVisible();
@@ -185,8 +186,8 @@ void TstAddCluster::addressOfOneNodeBecomesThePicture()
         return m_passwordsTyped.contains(m_servers[u"quorum"_s]->port()) && nodeIsGood(u"node1"_s)
             && nodeIsGood(u"node2"_s);
     }));
-    QCOMPARE(m_keysTrusted.size(), 3); // the first node's key is on record since
-    QCOMPARE(m_passwordsTyped.size(), 3); // and its password known
+    QCOMPARE(m_keysTrusted.size(), 3); // the first node's key is already known
+    QCOMPARE(m_passwordsTyped.size(), 3); // so is its password
 
     QFile profile(Core::profilePath(m_window->currentCluster()));
     QVERIFY(profile.open(QIODevice::ReadOnly));

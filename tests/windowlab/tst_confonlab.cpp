@@ -18,9 +18,8 @@ using namespace Core;
 using namespace Gui;
 using namespace Qt::StringLiterals;
 
-// The fencing of both nodes added to a cluster.conf without any, the quorum disk to one of two
-// nodes, and the rescue where no node has quorum, from the window, on a cluster that answers as the
-// real one.
+// Tests three changes from the window on a simulated cluster: adding fencing for both nodes to a
+// cluster.conf, adding a quorum disk to a two-node one, and the rescue when no node has quorum.
 class TstConfOnLab : public QObject
 {
     Q_OBJECT
@@ -70,7 +69,7 @@ QByteArray TstConfOnLab::withoutFencing(const QByteArray &file)
     return bare ? bare->bytes() : QByteArray();
 }
 
-// The addresses and users that the boards of the lab have.
+// Enters the addresses and users of the lab's BMCs.
 void TstConfOnLab::fillIn(QDialog &recipe, const QByteArray &from)
 {
     const auto config = readClusterConfig(from);
@@ -93,7 +92,7 @@ void TstConfOnLab::fillIn(QDialog &recipe, const QByteArray &from)
     }
 }
 
-// The file read and judged, on a laboratory that is started.
+// Loads and validates the file on a started lab.
 void TstConfOnLab::open()
 {
     m_source = std::make_unique<StoreSource>(m_lab->session().store(), m_lab->session().monitor(),
@@ -123,7 +122,7 @@ void TstConfOnLab::confirm(ConfPanel &panel, const QString &inItsLines)
     reviewed(panel, inItsLines);
 }
 
-// What would change is looked at first.
+// Goes through the review of the changes.
 void TstConfOnLab::reviewed(ConfPanel &panel, const QString &inItsLines)
 {
     auto *review = panel.findChild<ConfReview *>();
@@ -133,7 +132,7 @@ void TstConfOnLab::reviewed(ConfPanel &panel, const QString &inItsLines)
     carriedOut();
 }
 
-// The plan is confirmed and followed to its end.
+// Confirms the plan and follows it to its end.
 void TstConfOnLab::carriedOut()
 {
     auto *plan = m_window->findChild<ActionSheet *>();
@@ -207,7 +206,7 @@ void TstConfOnLab::quorumDiskIsAddedAndClustatShowsIt()
     QVERIFY(m_lab->within([&] { return panel.isJudged(); }));
     panel.activate();
     QVERIFY2(panel.whyNotActivated().isEmpty(), qPrintable(panel.whyNotActivated()));
-    QVERIFY(!panel.findChild<ConfReview *>()); // the recipe said what changes
+    QVERIFY(!panel.findChild<ConfReview *>()); // the recipe already showed the changes
     carriedOut();
     QVERIFY(Testing::diskVotes(*m_lab));
     QVERIFY(Testing::restartedMasterLast(*m_lab));
@@ -216,7 +215,7 @@ void TstConfOnLab::quorumDiskIsAddedAndClustatShowsIt()
     close();
 }
 
-// The quorum server and a node lose their power, and both are seen to have.
+// Powers off the quorum server and a node, and waits until both are reported as off.
 void TstConfOnLab::loseQuorum()
 {
     for (const QString &machine : {u"quorum"_s, u"node2"_s})

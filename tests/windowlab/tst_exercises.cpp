@@ -15,7 +15,7 @@ Q_DECLARE_METATYPE(Seen)
 using namespace Gui;
 using namespace Qt::StringLiterals;
 
-// Each incident of the training, solved on a real lab by typing what its hints say.
+// Solves each training exercise on a running lab by typing the commands from its hints.
 class TstExercises : public QObject
 {
     Q_OBJECT
@@ -30,12 +30,12 @@ private:
     bool truthIs(const std::function<bool(const LabTruth &)> &so);
     bool waitsForAPerson(const QString &resource);
     bool typed(const Hint &hint);
-    bool solves(const Exercise &exercise); // judged now
+    bool solves(const Exercise &exercise); // evaluates the current state
     QString missing(const Exercise &exercise) const;
 
     std::unique_ptr<Testing::OpenLab> m_lab;
     Progress m_progress;
-    QByteArray m_refusals; // of the last hint, each once
+    QByteArray m_refusals; // distinct errors of the last hint
 };
 
 bool TstExercises::truthIs(const std::function<bool(const LabTruth &)> &so)
@@ -59,7 +59,7 @@ bool TstExercises::waitsForAPerson(const QString &resource)
     return sides == 2;
 }
 
-// Typed again until it is accepted, as a person does who reads the refusal.
+// Repeats the command until it is accepted, as a user would after an error.
 bool TstExercises::typed(const Hint &hint)
 {
     if (!*hint.command)
@@ -116,7 +116,7 @@ const Exercise *TstExercises::named(const QByteArray &id)
 void TstExercises::hintsSolveItAndLeaveTheLabWhole_data()
 {
     QTest::addColumn<QByteArray>("id");
-    QTest::addColumn<Seen>("noticed"); // nobody repairs what has not happened yet
+    QTest::addColumn<Seen>("noticed"); // the incident must happen before the repair
     const auto row
         = [](const char *id, Seen noticed) { QTest::newRow(id) << QByteArray(id) << noticed; };
     row("replication", [](const LabTruth &truth) { return !copiesAreSame(truth); });
@@ -134,7 +134,7 @@ void TstExercises::begin(const Exercise &exercise)
     QVERIFY(truthIs(isWhole));
     m_progress = {};
     for (const LabStep &step : exercise.start) {
-        const QDeadlineTimer due(step.after / 10); // the lab is ten times as fast as life
+        const QDeadlineTimer due(step.after / 10); // the lab runs at ten times real speed
         QVERIFY(m_lab->within([&due] { return due.hasExpired(); }));
         QVERIFY2(m_lab->lab(QStringList{u"do"_s} + step.event), m_lab->said().constData());
     }
@@ -150,8 +150,8 @@ void TstExercises::hintsSolveItAndLeaveTheLabWhole()
     QVERIFY(m_lab->labSays([&] { return truthIs(noticed); }));
     QVERIFY(!solves(*exercise));
     for (const Hint &hint : exercise->hints) {
-        // A side that is Secondary when the two meet joins by itself (after-sb-1pri), and the rest
-        // of the line is refused for ever: it is typed when both stand alone, as the hint says.
+        // A side that is Secondary at reconnection resyncs by itself (after-sb-1pri), and the rest
+        // of the line then always fails. So wait until both are StandAlone, as the hint says.
         const QString line = QString::fromUtf8(hint.command);
         if (line.contains("--discard-my-data"_L1))
             QVERIFY(m_lab->labSays([&] { return waitsForAPerson(line.section(u' ', -1)); }));

@@ -13,9 +13,9 @@ using namespace Gui;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// What a team tries on its new cluster, from one window and in this order: a node is fenced and
-// comes back, a guest goes to the other node and home again, another is put under HA, and then its
-// node loses its power.
+// The first tests that a team runs on a new cluster, in order and from one window: a node is fenced
+// and returns, a guest migrates to the other node and back, another is put under HA, and then its
+// node loses power.
 class TstFirstEvening : public QObject
 {
     Q_OBJECT

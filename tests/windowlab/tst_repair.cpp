@@ -27,7 +27,7 @@
 using namespace Gui;
 using namespace Qt::StringLiterals;
 
-// A split brain of a real lab, repaired from the window as a person does it.
+// Repairs a split brain on a running lab from the window, as a user would.
 class TstRepair : public QObject
 {
     Q_OBJECT
@@ -38,13 +38,13 @@ private slots:
     void aRepairLeadsToTheRecommendedRestore();
 
 private:
-    bool split(const QString &resource) const; // and everything the choice needs is known
-    QJsonObject copy(const QString &resource, const QString &node); // as the lab knows it
+    bool split(const QString &resource) const; // and all facts for the choice are known
+    QJsonObject copy(const QString &resource, const QString &node); // the lab's own state
     QString state(const QString &resource, const QString &node);
-    QJsonArray marks(const QString &resource, const QString &node); // of its volumes' bytes
+    QJsonArray marks(const QString &resource, const QString &node); // of the volumes' contents
     void choose(SplitBrainDialog &assistant, const QString &resource, const QString &victim);
     void repair(SplitBrainDialog &assistant, const QString &resource, const QString &victim);
-    void confirm(ActionSheet &plan, const QString &reason); // and wait until it is done
+    void confirm(ActionSheet &plan, const QString &reason); // also waits for the end
     QString outcomeOf(const ActionSheet &dialog) const;
 
     std::unique_ptr<Testing::OpenLab> m_lab;
@@ -118,7 +118,7 @@ void TstRepair::choose(SplitBrainDialog &assistant, const QString &resource, con
     auto *radio = assistant.findChild<QRadioButton *>(u"discard/%1/%2"_s.arg(resource, victim));
     QVERIFY(radio);
     radio->click();
-    // Lost by name. A figure that changes makes the ticks anew, and these are seen a moment later.
+    // Untick each volume. A changed figure recreates the check boxes, which appear a moment later.
     QVERIFY(m_lab->within([&] {
         int seen = 0;
         for (QCheckBox *tick : assistant.findChildren<QCheckBox *>()) {
@@ -129,7 +129,7 @@ void TstRepair::choose(SplitBrainDialog &assistant, const QString &resource, con
             tick->setChecked(false);
         }
         const auto *folder = assistant.findChild<QLineEdit *>(u"folder/"_s + resource);
-        return seen > 0 && folder->isHidden(); // no tick is left that asks for one
+        return seen > 0 && folder->isHidden(); // no ticked volume needs a folder
     }));
 }
 
@@ -152,7 +152,7 @@ QString TstRepair::outcomeOf(const ActionSheet &dialog) const
 void TstRepair::confirm(ActionSheet &plan, const QString &reason)
 {
     QVERIFY2(!plan.plan().blocked(), qPrintable(plan.whyNot()));
-    // A plan that changed meanwhile is read and confirmed again.
+    // A plan that changed meanwhile is reviewed and confirmed again.
     for (int times = 0; times < Testing::mostConfirmations && (times == 0 || plan.asking());
          ++times) {
         if (auto *showNewPlan = plan.findChild<QPushButton *>(u"again"_s); !showNewPlan->isHidden())
@@ -185,7 +185,7 @@ void TstRepair::repair(SplitBrainDialog &assistant, const QString &resource, con
 
 void TstRepair::theAssistantRepairsBothAndTheJournalTells()
 {
-    // Nobody writes, so that a mark that changes is the repair's doing.
+    // Stop all guest writes, so that only the repair can change a mark.
     for (const QString &id : {u"100"_s, u"101"_s, u"102"_s, u"103"_s})
         QVERIFY(m_lab->lab({u"do"_s, u"set"_s, u"guest-write-rate"_s, id + u":0"_s}));
     QVERIFY(m_lab->lab({u"do"_s, u"split-brain"_s, u"r1"_s, u"40960"_s, u"8192"_s}));
@@ -207,7 +207,7 @@ void TstRepair::theAssistantRepairsBothAndTheJournalTells()
         for (const QString &node : {u"node1"_s, u"node2"_s})
             QCOMPARE(state(resource, node), u"Connected Primary UpToDate"_s);
     }
-    for (const QString &node : {u"node1"_s, u"node2"_s}) { // not a byte of what was kept
+    for (const QString &node : {u"node1"_s, u"node2"_s}) { // the kept data is unchanged
         QCOMPARE(marks(u"r1"_s, node), keptOfR1);
         QCOMPARE(marks(u"r2"_s, node), keptOfR2);
     }

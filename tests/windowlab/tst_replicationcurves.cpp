@@ -15,7 +15,7 @@
 using namespace Gui;
 using namespace Qt::StringLiterals;
 
-// A resync on a real lab, from the nodes' own outputs to the curve on the panel, and again from its
+// Tests that a resync on a running lab is graphed from the nodes' output, and again from its
 // recording.
 class TstReplicationCurves : public QObject
 {
@@ -51,7 +51,7 @@ void TstReplicationCurves::cleanup()
     QDir(recordings()).removeRecursively();
 }
 
-// The curve of r1 has values above nothing, on both sides.
+// Whether the graph of r1 has values above zero on both sides.
 bool TstReplicationCurves::drawn(MainWindow &window, CurveGroup group) const
 {
     CurvePanel &curves = window.replication().curves();
@@ -101,11 +101,11 @@ void TstReplicationCurves::aResyncIsDrawnAndItsRecordingShowsItAgain()
     m_lab->session().close();
     const QFileInfoList files = QDir(recordings()).entryInfoList(QDir::Files);
     QCOMPARE(files.size(), 1);
-    m_lab.reset(); // what was recorded is in the file afterwards
+    m_lab.reset(); // flushes the recording to its file
     replay(files.first().filePath());
 }
 
-// No cluster any more.
+// Replays the recording without a cluster.
 void TstReplicationCurves::replay(const QString &file)
 {
     OpenRecording recording(file);

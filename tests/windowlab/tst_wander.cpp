@@ -19,12 +19,10 @@ using namespace Testing;
 using namespace Qt::StringLiterals;
 using namespace std::chrono_literals;
 
-// An operator wanders over the real window while the laboratory breaks and heals. After each step
-// the window has not died, Qt has not complained, nothing stood still, and what it says of the
-// cluster is not the opposite of what is the case.
-//
-// BINOME_WALK_SEED=N walks the way of another seed, BINOME_WALK_STEPS=N so far; a failure prints
-// both.
+// A random walk over the real window while faults are injected into the lab and repaired. After
+// each step, checks that the window is alive, Qt has logged no warning, the GUI thread has not
+// stalled, and the window does not contradict the lab's state. BINOME_WALK_SEED=N sets the seed and
+// BINOME_WALK_STEPS=N the number of steps; a failure prints both.
 class TstWander : public QObject
 {
     Q_OBJECT
@@ -58,22 +56,22 @@ private:
     WalkTruth m_truth;
     QProcess m_look;
     QMap<QString, int> m_stepsByPage;
-    QStringList m_done; // what was done, the newest last
+    QStringList m_done; // the steps taken, newest last
 };
 
 namespace
 {
-// A build for debugging is several times slower, and nobody works with it.
+// A debug build is several times slower, and is not used in production.
 #ifdef __OPTIMIZE__
 constexpr auto longestStandstill = 100ms;
 #else
 constexpr auto longestStandstill = 500ms;
 #endif
 constexpr int shortWalk = 400;
-constexpr int stepsOfAnIncident = 250; // as many whole, then broken
-constexpr auto noticed = 30s; // 300 s of the laboratory
+constexpr int stepsOfAnIncident = 250; // steps healthy, then as many with a fault
+constexpr auto noticed = 30s; // 300 s of lab time
 constexpr auto forgotten = 60s;
-constexpr auto fencePathSeen = 330s; // it is tried every five minutes
+constexpr auto fencePathSeen = 330s; // probed every five minutes
 } // namespace
 
 int TstWander::fromEnvironment(const char *name, int otherwise)
@@ -96,7 +94,7 @@ void TstWander::initTestCase()
     for (const char *scheme : {"http", "https", "file", "mailto"})
         QDesktopServices::setUrlHandler(QString::fromLatin1(scheme), this, "swallow");
     QVERIFY2(openLab(), m_lab->said().constData());
-    qputenv("PATH", "/nowhere"); // from here on no terminal and no viewer is found
+    qputenv("PATH", "/nowhere"); // prevents terminals and viewers from opening
     connect(&m_look, &QProcess::finished, this,
             [this] { m_truth.take(m_look.readAllStandardOutput(), m_incidents.faults()); });
 }
@@ -106,7 +104,7 @@ void TstWander::openCluster()
     m_application->takeStart(m_lab->folder() + u"/profile.json"_s);
 }
 
-// Without holding up the window.
+// Sends the event to the lab without blocking the window.
 void TstWander::labDo(const QString &event)
 {
     QProcess process;

@@ -15,11 +15,10 @@ using namespace Gui;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// What the window says would come of a failure, and what then comes of it on the laboratory, at the
-// pace of life: chance chooses in the simulation's list of failures, and a drill causes it.
-//
-// BINOME_FAILURES=N tries N of them, BINOME_FAILURES_SEED=N others; BINOME_PICTURES=FOLDER keeps
-// the window before and after each, in both languages.
+// Compares the window's prediction for a failure with the outcome on the lab, at real speed. A
+// failure is picked at random from the simulation's list, and a drill causes it. BINOME_FAILURES=N
+// sets the number of failures and BINOME_FAILURES_SEED=N the seed. BINOME_PICTURES=FOLDER saves
+// screenshots before and after each, in both languages.
 class TstWhatFails : public QObject
 {
     Q_OBJECT
@@ -41,7 +40,7 @@ int TstWhatFails::fromEnvironment(const char *name, int otherwise)
     return isNumber ? number : otherwise;
 }
 
-// One of the list, and now and then a second one with it; what was chosen.
+// Selects one failure from the list, and sometimes a second one. Returns a description of them.
 QString TstWhatFails::chosen(WhatIf &whatIf, WalkChance &chance)
 {
     QStringList taken;
@@ -84,7 +83,7 @@ void TstWhatFails::keepPictures(MainWindow &window, const QString &name)
     Languages languages;
     for (const Core::Language language : {Core::Language::French, Core::Language::English}) {
         languages.choose(language);
-        QTest::qWait(100); // each part writes its words anew
+        QTest::qWait(100); // lets every widget retranslate
         const QString code = language == Core::Language::French ? u"fr"_s : u"en"_s;
         window.grab().save(u"%1/%2-%3.png"_s.arg(folder, name, code));
     }
@@ -114,7 +113,7 @@ void TstWhatFails::comesAsTheWindowSaid()
         }
     });
 
-    QVERIFY(OpenLab::within([&] { // the ways to the BMCs are tried after a while
+    QVERIFY(OpenLab::within([&] { // the BMC paths are probed after a delay
         const Core::Health &health = window.clusters().current()->view.health;
         return health.nextFailure.state != Core::VerdictState::Unknown;
     }));

@@ -8,7 +8,7 @@ using namespace Gui;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// A node fenced and switched on from the window of a real lab.
+// Fences and powers on a node of a running lab from the window.
 class TstWindowFence : public QObject
 {
     Q_OBJECT
@@ -20,7 +20,7 @@ private:
     static Core::MemberState stateOfNode2(OpenLab &lab, int *incarnation = nullptr);
 };
 
-// As node1 lists it.
+// The state of node2 as node1 reports it.
 Core::MemberState TstWindowFence::stateOfNode2(OpenLab &lab, int *incarnation)
 {
     for (const Core::Member &member :
@@ -44,7 +44,7 @@ void TstWindowFence::fencedNodeGoesAndComesBack()
     acting.window().selection().select(machineSubject(Core::NodeName(u"node2"_s)));
     ActionSheet *sheet = acting.choose(ActionId::Fence);
     QVERIFY2(sheet, qPrintable(acting.why()));
-    bool gone = false; // by its own silence: it may boot faster than the token is lost
+    bool gone = false; // set when unreachable: it may reboot before the token times out
     const auto watch = QObject::connect(
         &acting.lab().session().store(), &Core::SnapshotStore::published, sheet,
         [&] { gone = gone || acting.lab().contact(u"node2"_s) != Core::ContactState::Connected; });
@@ -66,7 +66,7 @@ void TstWindowFence::nodeThatStaysOffIsSwitchedOn()
     ActingWindow acting;
     QVERIFY2(acting.up(5), acting.lab().said().constData());
     acting.window().selection().select(machineSubject(Core::NodeName(u"node2"_s)));
-    QVERIFY(!acting.choose(ActionId::PowerOn)); // it runs
+    QVERIFY(!acting.choose(ActionId::PowerOn)); // already running
     QVERIFY(!acting.choose(ActionId::PowerOff)); // it is a member
     QVERIFY2(acting.why().contains(u"node2 is a cluster member"_s), qPrintable(acting.why()));
     QVERIFY(acting.lab().lab({u"set"_s, u"fence-action"_s, u"off"_s}));

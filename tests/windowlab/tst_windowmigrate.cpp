@@ -8,7 +8,7 @@ using namespace Gui;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// A guest moved from the window of a real lab, as its users see it.
+// Migrates a guest of a running lab from the window, as a user would.
 class TstWindowMigrate : public QObject
 {
     Q_OBJECT

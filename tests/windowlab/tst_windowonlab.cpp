@@ -11,7 +11,7 @@
 using namespace Gui;
 using namespace Qt::StringLiterals;
 
-// The picture itself on a real lab: what breaks there is painted as the nodes' outputs tell it.
+// Tests that the topology shows faults on a running lab as the nodes report them.
 class TstWindowOnLab : public QObject
 {
     Q_OBJECT
@@ -113,9 +113,9 @@ void TstWindowOnLab::cutReplicationIsDrawnAndItsSplitStays()
 {
     QVERIFY(m_lab->lab({u"cut"_s, u"drbd"_s}));
     QVERIFY(m_lab->within([this] { return replication(u"r1"_s) == Tone::Bad; }));
-    QCOMPARE(card(u"node1"_s).tone, Tone::Ok); // the cluster network holds
+    QCOMPARE(card(u"node1"_s).tone, Tone::Ok); // the cluster network is up
     QVERIFY(m_lab->lab({u"heal"_s, u"drbd"_s}));
-    // Both sides were Primary: they do not join again by themselves, and it stays red.
+    // Both sides were Primary, so they do not reconnect by themselves and the link stays red.
     QVERIFY(m_lab->within([this] {
         return m_lab->replication(u"node1"_s) == Core::DrbdConnection::StandAlone
             || m_lab->replication(u"node2"_s) == Core::DrbdConnection::StandAlone;

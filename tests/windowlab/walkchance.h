@@ -7,9 +7,9 @@
 
 namespace Testing
 {
-// What a wandering operator does next, from a seed and the number of the step alone. One of a list
-// is chosen by its name: what else is there at that moment, which depends on the clock, does not
-// matter, so that the same seed walks the same way again.
+// Random choices for the walk, derived only from a seed and the step number. A list item is chosen
+// by its name, so the other items, which depend on timing, do not matter and the same seed repeats
+// the same walk.
 class WalkChance
 {
 public:
@@ -18,13 +18,13 @@ public:
     int step() const { return m_step; }
     void next() { ++m_step; }
 
-    // 0 to below - 1, for that purpose.
+    // Returns a number from 0 to below - 1 for the given purpose.
     int number(const QString &purpose, int below) const
     {
         return below > 0 ? int(mixed(purpose) % quint64(below)) : 0;
     }
     bool once(const QString &purpose, int in) const { return number(purpose, in) == 0; }
-    // Its index; -1: there is none.
+    // Returns the index of the chosen name, or -1 if there is none.
     qsizetype oneOf(const QStringList &names) const
     {
         qsizetype chosen = -1;
@@ -40,7 +40,7 @@ public:
     }
 
 private:
-    // FNV-1a of the words, stirred by splitmix64.
+    // FNV-1a hash of the text, mixed with splitmix64.
     quint64 mixed(const QString &words) const
     {
         quint64 value = 0xCBF29CE484222325ULL ^ (m_seed * 0x9E3779B97F4A7C15ULL);

@@ -28,7 +28,7 @@ namespace Testing
 {
 namespace
 {
-// What is only opened and closed again: what is entered there leads to other machines and files.
+// Dialogs that are only opened and closed, because input there would reach other machines or files.
 bool isForClosing(const QWidget &window)
 {
     return qobject_cast<const ClusterDialog *>(&window)
@@ -59,7 +59,7 @@ QStringList words(const QList<QAction *> &actions)
 WalkHands::WalkHands(MainWindow &window, const WalkChance &chance)
     : m_window(window), m_chance(chance)
 {
-    // Another laboratory, another machine, the end.
+    // These would open another lab, contact another machine or end the walk.
     for (const ActionId id :
          {ActionId::Quit, ActionId::OpenTraining, ActionId::ForgetCluster, ActionId::NewerVersion})
         window.actions().action(id)->blockSignals(true);
@@ -153,7 +153,7 @@ QString WalkHands::openMenu()
     return u"menu bar: "_s + menus.value(chosen)->text();
 }
 
-// By its keys, or by the palette: language, theme, panels and the rest.
+// Triggers an action by shortcut or through the palette: language, theme, panels and so on.
 QString WalkHands::triggerAction()
 {
     if (front() != &m_window)
@@ -211,7 +211,7 @@ QString WalkHands::pressKey()
     return u"key %1 in %2"_s.arg(QKeySequence(key).toString(), what);
 }
 
-// Into fields that search or give a reason; never an address, never a setting.
+// Types only into search and reason fields, never into an address or a setting.
 QString WalkHands::typeText()
 {
     static const QStringList texts{u"node"_s, u"1"_s, u"walk"_s, u"é ü"_s, u"100"_s, u"?"_s};
@@ -233,7 +233,7 @@ QString WalkHands::typeText()
     const bool secret = fields[chosen]->echoMode() != QLineEdit::Normal;
     const QString text = secret ? u"walk"_s : texts[m_chance.number(u"text"_s, int(texts.size()))];
     fields[chosen]->setFocus();
-    for (const QChar letter : text) // keyClicks() knows ASCII alone
+    for (const QChar letter : text) // keyClicks() supports only ASCII
         QTest::sendKeyEvent(QTest::Click, fields[chosen], Qt::Key_unknown, letter, Qt::NoModifier);
     return u"typed %1 into %2"_s.arg(text, names[chosen]);
 }
@@ -251,7 +251,7 @@ QString WalkHands::closeDialog()
     return u"closed "_s + what;
 }
 
-// What a plan asks for, and then the button.
+// Enters the confirmation that the plan requires, then presses the button.
 QString WalkHands::confirmAction()
 {
     ActionSheet *sheet = m_window.actionCenter().sheet();
@@ -283,7 +283,7 @@ QString WalkHands::resizeWindow()
     return u"resized to %1x%2"_s.arg(size.width()).arg(size.height());
 }
 
-// ---- the picture and the tables
+// ---- topology and tables
 
 QPoint WalkHands::pictureOf(const QPointF &scene) const
 {

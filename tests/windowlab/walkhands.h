@@ -10,15 +10,16 @@
 
 namespace Testing
 {
-// A person who tries the window without a purpose: each step is one thing that hands can do to what
-// is on the screen at that moment. Nothing is done that would leave the window, the laboratory or
-// this machine: no program is started, no file written, no address typed.
+// Simulates random user input: each step is one action on the widgets currently on screen. No step
+// has an effect outside the window, the lab or this machine: no program is started, no file is
+// written and no address is typed.
 class WalkHands
 {
 public:
     WalkHands(Gui::MainWindow &window, const WalkChance &chance);
 
-    // What was done, in words for the log; empty: nothing could be.
+    // Performs one step. Returns its description for the log, or an empty string if none was
+    // possible.
     QString step();
 
 private:
@@ -41,7 +42,7 @@ private:
     QString closeDialog();
     QString confirmAction();
     QString clickPicture();
-    QString askPicture(); // its context menu
+    QString askPicture(); // opens the context menu
     QString dragGuest();
     QString dragCard();
     QString clickTable();

@@ -9,11 +9,11 @@
 
 namespace Testing
 {
-// What breaks in the laboratory during a walk, and how it is put right: events of `binome-lab do`.
+// The faults injected into the lab during a walk, and their repairs, as `binome-lab do` events.
 class WalkIncidents
 {
 public:
-    // Breaks something, and tells the event that does it.
+    // Chooses a fault and returns the event that causes it.
     QString next(const WalkChance &chance)
     {
         static const QList<Incident> all{
@@ -39,8 +39,9 @@ public:
             m_cures << QString::fromLatin1(one.cure);
         return QString::fromLatin1(one.event);
     }
-    // Each link, machine and daemon again as it was; copies that went their own way become one, the
-    // side without guests of its own gives in. Many are refused: what is whole needs no cure.
+    // The events that restore every link, machine and daemon. A split brain is resolved by
+    // discarding the side that has no guests of its own. Many events are refused because there is
+    // nothing to repair.
     QStringList cures()
     {
         QStringList events(m_cures.cbegin(), m_cures.cend());
@@ -71,13 +72,13 @@ public:
         m_faults.clear();
         m_cures.clear();
     }
-    // What was broken and has not been put right since.
+    // The faults that have not been repaired yet.
     QStringList faults() const { return {m_faults.cbegin(), m_faults.cend()}; }
 
 private:
     struct Incident {
         const char *event;
-        const char *cure; // empty: it comes back by itself
+        const char *cure; // empty: it recovers by itself
     };
     QSet<QString> m_faults;
     QSet<QString> m_cures;

@@ -18,9 +18,9 @@
 
 namespace Testing
 {
-// Tells from a second thread when the window's thread took no event for too long, and where it was.
-// The time for which that thread only waited for a processor does not count: the kernel tells it
-// apart, so a busy machine is no fault of the window.
+// Detects from a second thread when the GUI thread has processed no event for too long, and reports
+// its stack. Time spent waiting for a CPU, which the kernel reports separately, does not count, so
+// a busy machine causes no failure.
 class WindowPulse
 {
 public:
@@ -32,7 +32,7 @@ public:
         action.sa_handler = [](int) { s_depth = ::backtrace(s_frames, mostFrames); };
         action.sa_flags = SA_RESTART;
         ::sigaction(SIGUSR2, &action, nullptr);
-        s_depth = ::backtrace(s_frames, mostFrames); // loads what a handler must not load
+        s_depth = ::backtrace(s_frames, mostFrames); // preload: unsafe in a signal handler
         m_thread = std::thread([this] { watch(); });
     }
     ~WindowPulse()
@@ -45,7 +45,7 @@ public:
         m_thread.join();
     }
 
-    // The longest standstill since the last question, over the limit; empty: none.
+    // The longest stall over the limit since the last call; empty if there was none.
     QString takeStandstill()
     {
         const std::lock_guard lock(m_mutex);
@@ -57,11 +57,11 @@ private:
     struct Spent {
         std::chrono::steady_clock::time_point clock;
         qint64 computed = 0; // ns
-        qint64 waited = 0; // ns, for a processor
+        qint64 waited = 0; // ns spent waiting for a CPU
     };
     static constexpr int mostFrames = 48;
 #ifdef BINOME_SANITIZED
-    static constexpr int slowdown = 3; // of computing, by the sanitizers
+    static constexpr int slowdown = 3; // CPU time factor of the sanitizers
 #else
     static constexpr int slowdown = 1;
 #endif
@@ -98,7 +98,7 @@ private:
             note(since(asked), where);
         }
     }
-    bool pause(Milliseconds time) // true: it is over
+    bool pause(Milliseconds time) // true: the watch has ended
     {
         std::unique_lock lock(m_mutex);
         return m_wake.wait_for(lock, time, [this] { return m_ends; });

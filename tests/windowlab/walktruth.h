@@ -12,7 +12,7 @@
 
 namespace Testing
 {
-// What is the case in the laboratory, by the lines of `binome-lab facts`, and for how long already.
+// The lab's actual state, from the output of `binome-lab facts`, and how long it has lasted.
 class WalkTruth
 {
 public:
@@ -34,13 +34,13 @@ public:
             m_whole.start();
     }
     const QStringList &lines() const { return m_lines; }
-    // Everything is as it was at the beginning, and has been for so long, or all the time.
+    // Whether the lab has been in its initial healthy state for `time`, or since the start.
     bool wholeFor(std::chrono::seconds time) const
     {
         return m_untouched
             || (m_whole.isValid() && std::chrono::milliseconds(m_whole.elapsed()) >= time);
     }
-    // What has been hurt for so long; empty: nothing.
+    // A fault that has lasted for `time`; empty if there is none.
     QString hurtFor(std::chrono::seconds time) const
     {
         for (auto it = m_hurts.cbegin(); it != m_hurts.cend(); ++it) {
@@ -51,8 +51,8 @@ public:
     }
 
 private:
-    // Only what every node tells of itself within seconds: what takes a person's knowledge to judge
-    // (a guest that somebody switched off) is neither whole nor hurt.
+    // Only the faults that a node reports about itself within seconds. A state that only the user
+    // can judge, such as a guest stopped on purpose, counts as neither healthy nor faulty.
     static QStringList hurtsIn(const QStringList &lines)
     {
         static const QRegularExpression machine(QStringLiteral("^(node\\d|quorum) (?!up$|up )"));

@@ -9,8 +9,8 @@
 
 namespace Testing
 {
-// Collects what Qt itself complains about while it lives; the program's own messages pass, and so
-// does what the platform without a screen says of itself.
+// Collects Qt's own warnings during its lifetime. Ignores the program's messages and those of the
+// offscreen platform.
 class QtWarnings
 {
 public:

@@ -85,7 +85,7 @@ void TstActionCenter::whatIsConfirmedIsStartedWithWhatWasTyped()
     QVERIFY(desk.actions.plans.first().sameAs(FakeAction::destructive()));
     QCOMPARE(desk.actions.approvals.first().typed, u"node2"_s);
     QCOMPARE(desk.actions.approvals.first().reason, u"old copy"_s);
-    sheet->confirm(); // it runs already
+    sheet->confirm(); // already running
     QCOMPARE(desk.actions.plans.size(), 1);
 }
 
@@ -110,7 +110,7 @@ void TstActionCenter::aSecondPlanReplacesTheFirst()
     QVERIFY(second->isVisible());
     QCOMPARE(second->window(), &desk.window);
     first->confirm();
-    second->confirm(); // the name was typed for the first
+    second->confirm(); // the name was typed for the first plan
     QCOMPARE(desk.actions.plans.size(), 0);
     second->close();
     QVERIFY(!desk.center().host().isVisible());
@@ -196,12 +196,12 @@ void TstActionCenter::aGuestThatAFailedActionLeftStoppedIsNamed()
     now.machines[SampleCluster::node(2)].vms.value->first().state = GuestState::Stopped;
     desk.facts.publish(now);
     auto *start = sheet->findChild<QPushButton *>(u"start"_s);
-    QVERIFY(!start->isVisible()); // it may start it again itself
+    QVERIFY(!start->isVisible()); // the action may still restart it
     desk.actions.feed->end(OutcomeKind::Failed, 1);
     QVERIFY(start->isVisible());
     QVERIFY2(start->text().contains(u"103"_s), qPrintable(start->text()));
     QVERIFY(sheet->findChild<ActionNotice *>()->sentence().contains(u"103 build"_s));
-    desk.facts.publish(SampleCluster::splitBrain()); // it runs again
+    desk.facts.publish(SampleCluster::splitBrain()); // the guest is running again
     QVERIFY(!start->isVisible());
     desk.facts.publish(now);
     start->click();
@@ -263,9 +263,9 @@ void TstActionCenter::whatRunsIsNotLeftUnasked()
     desk.window.closeCurrent();
     auto boxes = desk.window.findChildren<QMessageBox *>();
     boxes.removeIf([](const QMessageBox *box) { return !box->isVisible(); });
-    QCOMPARE(boxes.size(), 1); // the last one wanted
+    QCOMPARE(boxes.size(), 1); // only for the last request
     QVERIFY(boxes[0]->text().contains(logText(FakeAction::safe().title)));
-    QVERIFY(boxes[0]->defaultButton() == boxes[0]->escapeButton()); // stays
+    QVERIFY(boxes[0]->defaultButton() == boxes[0]->escapeButton()); // the default is to stay
     for (QAbstractButton *button : boxes[0]->buttons()) {
         if (button != boxes[0]->defaultButton())
             button->click();

@@ -293,7 +293,7 @@ void TstActionSheet::aPlanOvertakenByThePictureIsLookedAtFirst()
     QCOMPARE(open.sheet.state(), ActionSheet::State::Outdated);
     QVERIFY(open.notice()->isVisible());
     QCOMPARE(open.focus(), &open.sheet); // not another button
-    open.sheet.offer(FakeAction::safe()); // as it was
+    open.sheet.offer(FakeAction::safe()); // the original plan again
     QVERIFY(open.button("confirm")->isEnabled());
     open.sheet.offer(now);
     open.button("again")->click();
@@ -355,7 +355,7 @@ void TstActionSheet::theSameLinesAreQuotedOnce()
     finding.evidence << finding.evidence;
     plan.findings = {finding};
     findings.showDetails(plan, &source);
-    QCOMPARE(findings.findChildren<QLabel *>().size(), 4); // sign, sentence, lines, source
+    QCOMPARE(findings.findChildren<QLabel *>().size(), 4); // icon, message, lines, source
 }
 
 namespace
@@ -395,7 +395,7 @@ void TstActionSheet::aQuotedLineWithoutBlanksFitsIn()
     const Gui::Theme theme;
     ActionFindings findings(theme);
     findings.showDetails(plan, &source);
-    QVERIFY2(findings.minimumSizeHint().width() < 380, // the room in the sheet
+    QVERIFY2(findings.minimumSizeHint().width() < 380, // the width available in the sheet
              qPrintable(QString::number(findings.minimumSizeHint().width())));
 }
 

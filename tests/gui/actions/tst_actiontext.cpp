@@ -22,7 +22,7 @@ private slots:
         QCOMPARE(ended("node1 is a member"), Tone::Ok);
     }
 
-    // Many results have a colon of their own.
+    // Many result messages already contain a colon.
     void aHeadlineHasOneColonAtMost()
     {
         const Core::Outcome outcome{
@@ -31,7 +31,7 @@ private slots:
                  QStringLiteral("Done — node1 says: node2 is a member"));
     }
 
-    // A node that a test switched off and nobody could switch on again.
+    // A drill powered off a node that could not be powered on again.
     void whatStaysBrokenIsSaidAtOnce()
     {
         Core::Finding note;

@@ -27,7 +27,7 @@ StepProgress progress(double fraction)
 }
 } // namespace
 
-// What the sheet shows of an action that runs, and how it is stopped or left.
+// Tests how the sheet shows a running action, and how the user cancels it or stops waiting.
 class TstFollowedAction : public QObject
 {
     Q_OBJECT
@@ -123,7 +123,7 @@ void TstFollowedAction::cancelIsOfferedUpToThePointOfNoReturn()
              qPrintable(early.why()));
     early.button("stop")->click();
     QCOMPARE(running->cancelled, 1);
-    QVERIFY(!early.button("stop")->isEnabled()); // once
+    QVERIFY(!early.button("stop")->isEnabled()); // only once
     QVERIFY(early.why().contains(u"Cancelling"_s));
 }
 

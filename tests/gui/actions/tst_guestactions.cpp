@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// An engine for a person who may do as much as the role says.
+// An action engine that is limited to a given user role.
 class Limited : public FakeAction::Source
 {
 public:
@@ -53,7 +53,7 @@ QMenu *roleMenu(MainWindow &window)
 }
 } // namespace
 
-// What the window offers of guests and nodes, to whom.
+// Tests the guest and node actions that the window offers to each role.
 class TstGuestActions : public QObject
 {
     Q_OBJECT
@@ -119,7 +119,7 @@ void TstGuestActions::aNodeIsOfferedAsAWhole()
         QVERIFY(offerOf(kind, node, view));
     QVERIFY(!offerOf(VerbKind::Fence, guestSubject(100), view));
     const NodeName quorum = SampleCluster::quorumServer().name;
-    QVERIFY(!offerOf(VerbKind::Fence, machineSubject(quorum), view)); // nobody fences it
+    QVERIFY(!offerOf(VerbKind::Fence, machineSubject(quorum), view)); // never fenced
 }
 
 void TstGuestActions::anObserverIsToldWhy()

@@ -84,7 +84,7 @@ void TstMainOffers::theButtonsFitWhatIsSelected()
 void TstMainOffers::aButtonAsksForItsPlan()
 {
     ButtonDesk desk;
-    desk.buttonsOf(guestSubject(103)); // under no HA: by qm
+    desk.buttonsOf(guestSubject(103)); // not under HA, so it uses qm
     desk.button(u"Shut down…"_s)->click();
     const auto *sheet = desk.window.findChild<ActionSheet *>();
     QVERIFY(sheet);
@@ -127,7 +127,7 @@ void TstMainOffers::aGuestOutsideHaIsQuotedFromQm()
     QVERIFY2(told.contains(u"103 build     running"_s), qPrintable(told));
 }
 
-// QToolButton's own menu returns from the click only when it is closed again.
+// With QToolButton's own menu, the click would not return until the menu is closed.
 void TstMainOffers::theMenuHoldsNothingUp()
 {
     ButtonDesk desk;

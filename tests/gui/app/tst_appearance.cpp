@@ -13,7 +13,7 @@ class TstAppearance : public QObject
 {
     Q_OBJECT
 private slots:
-    // What the command line wants for this run hides what the settings have.
+    // Command-line options override the settings for this run.
     void aSwitchWorksAtItsFirstUse()
     {
         const QTemporaryDir folder;

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// The program itself, on settings and profiles of its own.
+// Runs the real program with its own settings and profiles.
 class Program : public QProcess
 {
 public:
@@ -70,7 +70,7 @@ private slots:
     void init()
     {
         m_home = std::make_unique<QTemporaryDir>();
-        // A file in the place of the program's folder: nothing can be kept, not even by root.
+        // A file replaces the program's folder, so that even root cannot save anything.
         m_nothing = m_home->filePath(u"file/home"_s);
         QVERIFY(put(m_home->filePath(u"file"_s), "x"));
     }
@@ -87,7 +87,7 @@ private slots:
         QVERIFY(program.readAllStandardOutput().startsWith("binome "));
     }
 
-    // A profile that is not there is said by the window that is open, and not by the later start.
+    // A missing profile is reported by the first instance, not by the second.
     void aLaterStartOpensItsClusterInTheFirstWindow()
     {
         Program first(m_home->path(), {u"none-of-this-name"_s});
@@ -115,7 +115,7 @@ private slots:
         QVERIFY2(first.says("none-of-this-name"), first.said().constData());
         ::kill(pid_t(first.processId()), SIGSEGV);
         QVERIFY(first.waitForFinished(30'000));
-        QCOMPARE(first.exitStatus(), QProcess::CrashExit); // the shell sees the truth
+        QCOMPARE(first.exitStatus(), QProcess::CrashExit); // the shell sees the crash
         QCOMPARE(reports().size(), 1);
         const QByteArray report = content(reports().first());
         QVERIFY2(report.contains("cause     SIGSEGV"), report.constData());
@@ -125,7 +125,7 @@ private slots:
         QVERIFY2(next.says("quit unexpectedly during the last session"), next.said().constData());
         QCOMPARE(reports().size(), 1);
         QVERIFY2(next.said().contains(reports().first().toUtf8()), next.said().constData());
-        QVERIFY(!reports().first().endsWith(u".new.txt"_s)); // it is told once
+        QVERIFY(!reports().first().endsWith(u".new.txt"_s)); // reported only once
 #else
         QSKIP("a fault cannot be sent from outside here");
 #endif
@@ -153,7 +153,7 @@ private slots:
                 || content(settings() + u".damaged"_s) == "{\"theme\": \"da");
     }
 
-    // The window opens, says what it cannot do, and ends as ever.
+    // The window opens, reports the problem, and exits normally.
     void aFolderThatCannotBeWrittenIsSaidAndStopsNothing()
     {
         Program program(m_nothing, {u"none-of-this-name"_s});

@@ -14,7 +14,7 @@ namespace
 {
 bool ended(QProcess &program)
 {
-#ifdef Q_OS_WIN // the box with the sentence is closed first, then the window that it blocks
+#ifdef Q_OS_WIN // close the message box first, then the window that it blocks
     program.terminate();
     if (program.waitForFinished(3'000))
         return true;
@@ -24,7 +24,7 @@ bool ended(QProcess &program)
 }
 } // namespace
 
-// The program itself, asked to end as a session that closes does it.
+// Asks the real program to quit, as a desktop session does at logout.
 class TstEnding : public QObject
 {
     Q_OBJECT
@@ -38,7 +38,7 @@ private slots:
         environment.insert(u"BINOME_DATA"_s, home.path());
         program.setProcessEnvironment(environment);
         program.setProcessChannelMode(QProcess::MergedChannels);
-        // That the recording is not there is said when the window is up.
+        // The missing recording is reported once the window is shown.
         program.start(Testing::program("binome"), {u"--replay"_s, home.filePath(u"none.binrec"_s)});
         QByteArray said;
         while (!said.contains("none.binrec") && program.waitForReadyRead(30'000))

@@ -20,7 +20,7 @@ using namespace Gui;
 
 namespace
 {
-// A dialog whose default is Close, and two buttons that are none.
+// A dialog whose default button is Close, with two other buttons.
 struct EnterDialog : QDialog {
     EnterDialog() : close(new QPushButton(this)), copy(new QPushButton(this)), tool(new QToolButton)
     {
@@ -72,7 +72,7 @@ void TstEnterKey::aHeldKeyPressesNothing()
     QVERIFY(dialog.isVisible());
 }
 
-// In the program's own style, which puts the button that goes on behind the one that gives up.
+// Uses the program's own style, which places the accept button after the cancel button.
 void TstEnterKey::enterInAFieldGoesOn()
 {
     const Theme theme;

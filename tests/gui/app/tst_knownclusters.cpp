@@ -20,14 +20,14 @@ namespace
 const QString cluster = u"cellar"_s;
 const Core::NodeName node1(u"node1"_s);
 
-// The program with one cluster, whose only machine does not answer.
+// The program with one cluster, whose only machine is unreachable.
 struct Desk {
     Desk()
     {
         Core::ProfileMachine machine;
         machine.name = node1;
         machine.address = u"127.0.0.1"_s;
-        machine.port = 1; // nobody listens
+        machine.port = 1; // a closed port
         static_cast<void>(Core::saveProfile({cluster, {machine}}, file));
         Options options;
         options.language = Core::Language::English;
@@ -56,7 +56,7 @@ struct Desk {
 };
 } // namespace
 
-// What can be done to a cluster that was added once.
+// Tests editing and removing a saved cluster.
 class TstKnownClusters : public QObject
 {
     Q_OBJECT
@@ -95,7 +95,7 @@ private slots:
         desk.trigger(ActionId::ForgetCluster);
         auto *question = desk.window->findChild<QMessageBox *>();
         QVERIFY(question);
-        QVERIFY(QFile::exists(desk.file)); // it is asked first
+        QVERIFY(QFile::exists(desk.file)); // needs confirmation first
         desk.press(*question, u"Remove"_s);
         QTRY_VERIFY(!QFile::exists(desk.file));
         QVERIFY(desk.window->clusters().names().isEmpty());

@@ -18,10 +18,10 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr int patience = 60'000; // ms; a key takes its time to derive
+constexpr int patience = 60'000; // ms; key derivation is slow
 const QString cluster = u"attic"_s;
 
-// The program with one cluster whose only machine does not answer.
+// The program with one cluster, whose only machine is unreachable.
 struct Desk {
     Desk()
     {
@@ -31,7 +31,7 @@ struct Desk {
         Core::ProfileMachine machine;
         machine.name = Core::NodeName(u"node1"_s);
         machine.address = u"127.0.0.1"_s;
-        machine.port = 1; // nobody listens
+        machine.port = 1; // a closed port
         profile.machines << machine;
         static_cast<void>(Core::saveProfile(profile, Core::profilePath(cluster)));
         Options options;
@@ -63,7 +63,7 @@ struct Desk {
 };
 } // namespace
 
-// The lock of the program, down to the engine of a cluster that is open.
+// Tests that the application lock also applies to the action engine of an open cluster.
 class TstLockedApplication : public QObject
 {
     Q_OBJECT
@@ -85,7 +85,7 @@ void TstLockedApplication::nothingCanBeChangedUntilItIsUnlocked()
     Desk again; // after a restart, too
     QVERIFY(again.becomes(Core::UserRole::Viewer));
     again.toggle(u"eight oaks"_s);
-    QVERIFY(again.becomes(Core::UserRole::Administrator)); // the profile kept it
+    QVERIFY(again.becomes(Core::UserRole::Administrator)); // saved in the profile
 }
 
 BINOME_TEST(TstLockedApplication)

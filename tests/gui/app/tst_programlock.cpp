@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr int patience = 60'000; // ms; a key takes its time to derive
+constexpr int patience = 60'000; // ms; key derivation is slow
 
 struct Desk {
     LockPrompt *prompt() { return window.findChild<LockPrompt *>(); }
@@ -67,7 +67,7 @@ void TstProgramLock::aPassphraseIsChosenOnce()
     desk.type(u"eight oaks"_s);
     desk.ok()->click();
     QVERIFY(desk.becomes(false));
-    desk.lock.toggle(); // from now on without a question
+    desk.lock.toggle(); // locking no longer prompts
     QVERIFY(desk.lock.isLocked());
     QFile file(desk.home.filePath(u"settings.json"_s));
     QVERIFY(file.open(QIODevice::ReadOnly));

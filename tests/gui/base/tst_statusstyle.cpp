@@ -61,7 +61,7 @@ private slots:
 
     void everyToneHasItsOwnShape()
     {
-        // The same colour for all: what differs is the shape alone.
+        // Use one colour for all tones, so that only the shapes differ.
         Tokens grey = tokens(false);
         grey.muted = grey.ok = grey.warning = grey.bad = grey.unknown = Qt::black;
         QList<QImage> images;

@@ -45,7 +45,7 @@ void TstTheme::aChoiceOfOnesOwnStays()
     dark = true;
     QVERIFY(!theme.lookAgain());
     QVERIFY(!theme.dark());
-    theme.choose(ThemeChoice::System); // what the system is now, not at the start
+    theme.choose(ThemeChoice::System); // the current system theme, not the initial one
     QVERIFY(theme.dark());
 }
 
@@ -61,7 +61,7 @@ void TstTheme::ownPaletteIsNotTakenForTheSystem()
     QCOMPARE(theme.dark(), before);
 }
 
-// Every widget of the window is styled again: it stands still meanwhile.
+// Restyling every widget would freeze the window.
 void TstTheme::anotherFontOfOutputsStylesNothingAnew()
 {
     struct Styled : QWidget {

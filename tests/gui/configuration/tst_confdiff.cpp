@@ -69,7 +69,7 @@ ConfVersion versionOf(qint64 id, quint32 number, bool wellFormed = true)
 }
 } // namespace
 
-// What differs in two files, or in three, on its page; and the list of versions.
+// Tests two-way and three-way comparison, the comparison page and the version list.
 class TstConfdiff : public QObject
 {
     Q_OBJECT
@@ -138,7 +138,7 @@ void TstConfdiff::threeWaysTellsWhoChangedWhat()
     // mine, as it was opened, theirs
     QCOMPARE(kindsOf(threeWays(opened, mine, theirs)),
              u"=== ~-= === === === ……… === === === ~-~! ==="_s);
-    // Lines that touch are told apart.
+    // Adjacent lines are classified separately.
     QCOMPARE(kindsOf(threeWays(u"a\nb\n"_s, u"A\nB\n"_s, u"a\nC\n"_s)), u"~-= ~-~!"_s);
     theirs.replace(u"other 11\n"_s, u"both 11\n"_s);
     QVERIFY(!kindsOf(threeWays(opened, mine, theirs)).contains(u'!'));
@@ -200,7 +200,7 @@ void TstConfdiff::pageComparesByMeaningWithEachEffect()
             continue;
         found = true;
         QCOMPARE(row->text(1), rendered(effectText(Effect::Live)));
-        QVERIFY(!row->icon(1).isNull()); // a sign, not a colour
+        QVERIFY(!row->icon(1).isNull()); // an icon, not just a colour
     }
     QVERIFY(found && page.meaning().isVisible());
     page.setMode(ConfComparePage::Mode::SideBySide);

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Two clusters whose files are open, none of them changed.
+// Two clusters whose configuration files are open and unchanged.
 struct Desk {
     Desk() : window(theme)
     {
@@ -83,7 +83,7 @@ void TstConfDrafts::theWindowStaysUntilTheDraftsMayGo()
     Desk desk;
     QVERIFY(desk.opened());
     desk.change(u"south"_s);
-    desk.window.setCurrentCluster(u"north"_s); // it is not the one that is looked at
+    desk.window.setCurrentCluster(u"north"_s); // the edited cluster is not shown
     QVERIFY(!desk.window.close());
     QVERIFY(desk.question() && desk.question()->isVisible());
     QVERIFY(desk.question()->text().contains(u"south"_s));
@@ -106,7 +106,7 @@ void TstConfDrafts::keepingThemKeepsTheText()
     QTRY_VERIFY(!desk.question());
     QVERIFY(desk.window.isVisible());
     QCOMPARE(desk.window.configuration()->text(), text);
-    QVERIFY(!desk.window.close()); // and it is asked again
+    QVERIFY(!desk.window.close()); // prompts again
 }
 
 void TstConfDrafts::aClusterWithoutADraftIsClosedAtOnce()
@@ -130,7 +130,7 @@ void TstConfDrafts::aClusterWithADraftIsClosedWhenItMayGo()
     QSignalSpy closed(&desk.window, &MainWindow::closeClusterRequested);
     desk.window.actions().action(ActionId::CloseCluster)->trigger();
     QCOMPARE(closed.size(), 0);
-    QVERIFY(!desk.question()->text().contains(u"north"_s)); // that one is not closed
+    QVERIFY(!desk.question()->text().contains(u"north"_s)); // north stays open
     desk.answer(QMessageBox::DestructiveRole);
     QTRY_COMPARE(closed.size(), 1);
     QCOMPARE(closed.first().first().toString(), u"south"_s);

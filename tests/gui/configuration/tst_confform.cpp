@@ -33,7 +33,7 @@ struct Desk {
         window.showPanel(u"configuration"_s);
     }
     ConfPanel &panel() { return *window.configuration(); }
-    ConfForm &form() // looked at
+    ConfForm &form() // also shows the form
     {
         panel().showPage(1);
         return panel().form();
@@ -42,7 +42,7 @@ struct Desk {
     {
         return QTest::qWaitFor([this] { return panel().isOpen() && panel().isJudged(); }, 10'000);
     }
-    // As a person does who fills a field in and goes on.
+    // Fills in a field and leaves it, as a user would.
     void fill(const QString &element, const QString &naming, const QString &attribute,
               const QString &value)
     {
@@ -254,7 +254,7 @@ void TstConfForm::aRecipeShowsItsChangesAndIsUndone()
     dialog->findChild<QSpinBox *>()->setValue(107);
     QVERIFY2(dialog->recipe().has_value(), qPrintable(dialog->refusal()));
     QVERIFY(dialog->changes().lines().contains(u"vmid=\"107\""_s));
-    QCOMPARE(desk.panel().text(), ConfSample::fenced(12)); // only shown
+    QCOMPARE(desk.panel().text(), ConfSample::fenced(12)); // only a preview
     dialog->accept();
     QVERIFY(desk.panel().text().contains("vmid=\"107\""));
     QVERIFY(desk.panel().text().contains("config_version=\"13\""));
@@ -269,7 +269,7 @@ void TstConfForm::aRecipeThatDoesNotFitSaysWhy()
     for (const ConfRecipeId recipe : {ConfRecipeId::FenceByBmc, ConfRecipeId::QuorumDisk}) {
         auto *dialog = qobject_cast<ConfRecipeDialog *>(desk.panel().openRecipe(recipe));
         QVERIFY(dialog);
-        QVERIFY(!dialog->recipe()); // methods are there; the disk has no label yet
+        QVERIFY(!dialog->recipe()); // methods already exist; the disk has no label yet
         QVERIFY(!dialog->refusal().isEmpty());
         dialog->reject();
     }
@@ -317,7 +317,7 @@ void TstConfForm::wordsAreFoundAndReplaced()
     while (editor.isUndoAvailable())
         editor.undo();
     QCOMPARE(desk.panel().text(), ConfSample::fenced(12));
-    editor.setSelection(5, 0, 5, 200); // holds a password: it is not taken over to the bar
+    editor.setSelection(5, 0, 5, 200); // contains a password, so it is not copied to the search bar
     bar->open();
     QVERIFY(!bar->findChild<QLineEdit *>(u"findWords"_s)->text().contains(u"s3cret"_s));
 }

@@ -27,7 +27,7 @@ namespace
 {
 const QDateTime day(QDate(2014, 3, 1), QTime(2, 14, 5), Qt::UTC);
 
-// A window whose cluster has a history: 10 and 11 before the 12 that is there.
+// A window whose cluster has versions 10 and 11 in its history, and version 12 active.
 struct Desk {
     explicit Desk(const QByteArray &file = ConfSample::fenced(12))
         : source(file), history(folder.filePath(u"conf.db"_s)), window(theme)
@@ -80,7 +80,7 @@ struct Desk {
 };
 } // namespace
 
-// What two files differ in, and the way back to an earlier one.
+// Tests comparing two files and rolling back to an earlier version.
 class TstConfpages : public QObject
 {
     Q_OBJECT
@@ -197,7 +197,7 @@ void TstConfpages::rollBackPutsTheTextUnderTheNextNumber()
     QVERIFY(desk.pages->history().rollBackButton().isEnabled());
     desk.pages->history().rollBackButton().click();
     const QByteArray wanted = QByteArray(ConfSample::fenced(13)).replace("10.9.0.2", "10.9.0.9");
-    QTRY_COMPARE_WITH_TIMEOUT(desk.panel().text(), wanted, 20'000); // passwords and all
+    QTRY_COMPARE_WITH_TIMEOUT(desk.panel().text(), wanted, 20'000); // including the passwords
     QVERIFY(desk.panel().isVisible() && desk.panel().isChanged());
     QCOMPARE(desk.source.committed, ConfSample::fenced(12)); // nothing was sent
 }

@@ -33,7 +33,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// The panel in its window, the file read and judged.
+// The panel in its window, with the file loaded and validated.
 struct Desk {
     explicit Desk(const QByteArray &file = ConfSample::fenced(12)) : source(file), window(theme)
     {
@@ -48,7 +48,7 @@ struct Desk {
     {
         return QTest::qWaitFor([this] { return panel().isOpen() && panel().isJudged(); }, 10'000);
     }
-    // As a person does who selects something and types over it.
+    // Selects text and types over it, as a user would.
     void type(const QString &from, const QString &to)
     {
         const qsizetype at = editor().text().indexOf(from);
@@ -74,7 +74,7 @@ struct Desk {
     MainWindow window;
 };
 
-// How often a widget was shown.
+// Counts how often a widget is shown.
 class Shows : public QObject
 {
 public:
@@ -211,7 +211,7 @@ void TstConfPanel::thePendingVersionCounts()
 {
     Gui::Theme theme;
     ConfSample::Source source;
-    source.pending = ConfSample::fenced(20).replace("s3cret", "s3c\nret"); // cman reads it
+    source.pending = ConfSample::fenced(20).replace("s3cret", "s3c\nret"); // cman accepts this
     MainWindow window(theme);
     window.addCluster(u"pve-ha"_s, source);
     window.show();
@@ -227,13 +227,13 @@ void TstConfPanel::aFileThatPmxcfsKeepsIsJudgedWithoutAPause()
 {
     Desk desk(ConfSample::fenced(12) + QByteArray("<!-- a line -->\n").repeated(6 * 1024));
     QVERIFY(desk.judged());
-    bool asked = false; // what the text is judged with
+    bool asked = false; // set when validation starts
     desk.source.reader().differingCopy = [&asked](const NodeName &) {
         asked = true;
         return std::optional<QByteArray>();
     };
     int keys = 0;
-    do // each would begin the pause anew
+    do // each key would restart the delay
         desk.editor().append(u" "_s);
     while (!QTest::qWaitFor([&asked] { return asked; }, 150) && ++keys < 5);
     QVERIFY(asked);
@@ -248,7 +248,7 @@ void TstConfPanel::takingTheRaisedVersionBackIsNotFoughtWith()
     desk.editor().undo();
     QVERIFY(desk.judged());
     QVERIFY(desk.editor().text().contains(u"config_version=\"12\""_s));
-    QVERIFY(desk.finds(u"C02"_s)); // and it is said
+    QVERIFY(desk.finds(u"C02"_s)); // the problem is reported
 }
 
 void TstConfPanel::theVersionIsSetByHand()
@@ -288,7 +288,7 @@ void TstConfPanel::noCoveredPasswordIsCopied()
     const QString copied = QGuiApplication::clipboard()->text();
     QVERIFY(copied.contains(u"passwd=\"***\""_s));
     QVERIFY(!copied.contains(u"s3cret"_s));
-    desk.editor().paste(); // here it is the line as it was
+    desk.editor().paste(); // restores the original line
     QCOMPARE(desk.editor().text(), before);
     const int line = desk.lineOf(u"s3cret"_s) - 1;
     const int column = int(desk.editor().text(line).indexOf(u"s3cret"_s));
@@ -312,7 +312,7 @@ void TstConfPanel::activatingAsksWithThePlanOfThisText()
     QVERIFY(review->changes().lines().contains(u"10.9.0.7"_s));
     QVERIFY(!review->changes().lines().contains(u"s3cret"_s));
     QVERIFY(review->changes().sentences().join(u' ').contains(u"ipmi2"_s));
-    QVERIFY(!desk.window.findChild<ActionSheet *>()); // what changes is shown before
+    QVERIFY(!desk.window.findChild<ActionSheet *>()); // the changes are reviewed first
     review->accept();
     auto *dialog = desk.window.findChild<ActionSheet *>();
     QVERIFY(dialog);
@@ -341,7 +341,7 @@ void TstConfPanel::whatARecipeShowedIsNotShownAgain()
     QVERIFY(dialog);
     QCOMPARE(dialog->focusWidget()->objectName(), u"confirm"_s);
     dialog->close();
-    desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s); // by hand: nobody saw the whole
+    desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s); // a manual edit needs a new review
     QVERIFY(desk.judged());
     desk.panel().activate();
     QVERIFY(desk.panel().findChild<ConfReview *>());
@@ -374,7 +374,7 @@ void TstConfPanel::somebodyElsesChangeStops()
     QTRY_VERIFY(!desk.panel().whyNotActivated().isEmpty());
     QVERIFY(
         desk.panel().whyNotActivated().contains(u"changed on the cluster after it was opened"_s));
-    QCOMPARE(desk.panel().text(), mine); // what was written is not lost
+    QCOMPARE(desk.panel().text(), mine); // the user's edits are kept
     QVERIFY(desk.panel().planner()(*desk.source.snapshot()).blocked());
     desk.panel().takeTheirs();
     QVERIFY(desk.judged());
@@ -392,7 +392,7 @@ void TstConfPanel::ourOwnActivationIsNoForeignChange()
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s);
     QTRY_VERIFY(desk.editor().text().contains(u"config_version=\"13\""_s));
     QVERIFY(desk.judged());
-    ClusterSnapshot running = *desk.source.snapshot(); // it runs before the file is read again
+    ClusterSnapshot running = *desk.source.snapshot(); // active before the file is reread
     running.machines[SampleCluster::node(1)].quorum.value->configVersion = 13;
     desk.source.publish(running);
     QTRY_VERIFY(desk.finds(u"C02"_s));
@@ -425,7 +425,7 @@ void TstConfPanel::aFileWithAZeroByteIsReadOnlyUntilItIsMended()
     Desk desk(ConfSample::fenced(12) + QByteArray("\0x", 2));
     QVERIFY(desk.judged());
     QVERIFY(desk.editor().isReadOnly());
-    QVERIFY(!desk.panel().isChanged()); // though the editor shows a part of it
+    QVERIFY(!desk.panel().isChanged()); // although the editor shows only part of it
     desk.source.hold(ConfSample::fenced(13), 13);
     QTRY_COMPARE(desk.panel().text(), ConfSample::fenced(13));
     QVERIFY(!desk.editor().isReadOnly());
@@ -464,7 +464,7 @@ void TstConfPanel::whatThePictureTellsIsFoundWithoutAKey()
     desk.source.reader().differingCopy = [&other](const NodeName &) { return other; };
     QVERIFY(desk.judged());
     QVERIFY(!desk.finds(u"C15"_s));
-    const auto move = [&desk] { // the picture, in something else
+    const auto move = [&desk] { // an unrelated snapshot change
         ClusterSnapshot now = *desk.source.snapshot();
         ++now.machines[SampleCluster::node(1)].quorum.value->totalVotes;
         desk.source.publish(now);
@@ -472,7 +472,7 @@ void TstConfPanel::whatThePictureTellsIsFoundWithoutAKey()
     other = ConfSample::fenced(11);
     move();
     QTRY_VERIFY(desk.finds(u"C15"_s));
-    QCOMPARE(desk.panel().text(), ConfSample::fenced(12)); // it is no change
+    QCOMPARE(desk.panel().text(), ConfSample::fenced(12)); // unchanged
     other.reset();
     move();
     QTRY_VERIFY(!desk.finds(u"C15"_s));
@@ -489,7 +489,7 @@ void TstConfPanel::withoutQuorumTheRescueIsOffered()
     desk.source.loseQuorum();
     QVERIFY(desk.panel().whyNotActivated().contains(u"quorum"_s));
     desk.panel().activate();
-    QVERIFY(!desk.panel().findChild<ConfReview *>()); // refused before it is even looked at
+    QVERIFY(!desk.panel().findChild<ConfReview *>()); // refused before the review
     QPushButton *rescue = nullptr;
     for (QPushButton *button : desk.panel().findChildren<QPushButton *>()) {
         if (button->text() == u"Rescue…"_s)

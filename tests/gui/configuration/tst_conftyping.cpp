@@ -19,7 +19,7 @@ using namespace Core;
 using namespace Gui;
 using namespace Qt::StringLiterals;
 
-// What is marked and listed while one types is what a fresh look shows.
+// Tests that the markers and rows updated during typing match those of a fresh validation.
 class TstConfTyping : public QObject
 {
     Q_OBJECT
@@ -73,7 +73,7 @@ void TstConfTyping::marksAndRowsAreThoseOfAFreshLook()
         const bool remove = chance.bounded(3) == 0;
         const int size = remove ? std::min(chance.bounded(1, 30), int(now.size()) - at) : 0;
         typed.apply({{at, size, remove ? QString() : pieces.at(chance.bounded(pieces.size()))}});
-        if (key % 10 == 9) // back to something that can be read
+        if (key % 10 == 9) // return to a valid text
             typed.replaceAll(QString::fromUtf8(ConfSample::fenced(12)));
         const ConfVerdict verdict = verdictOn(question(typed.text().toUtf8(), 1));
         const QList<TextRange> secrets = secretRanges(typed.text());
@@ -90,7 +90,7 @@ void TstConfTyping::marksAndRowsAreThoseOfAFreshLook()
     }
 }
 
-// One row that changes has all of them laid out again.
+// A change to one row would cause a layout of all rows.
 void TstConfTyping::whatMovesInItsLineLeavesTheRowsAlone()
 {
     const Gui::Theme theme;
@@ -104,7 +104,7 @@ void TstConfTyping::whatMovesInItsLineLeavesTheRowsAlone()
     QVERIFY(moved != told.findings());
     told.show(moved);
     QCOMPARE(changed.size(), 0);
-    QVERIFY(moved == told.findings()); // where a click leads
+    QVERIFY(moved == told.findings()); // the positions for a click are updated
     told.show(verdictOn(question(QByteArray(text).replace("<fencedevices", "\n<fencedevices"), 3))
                   .lint.findings);
     QVERIFY(changed.size() > 0);
@@ -134,7 +134,7 @@ void TstConfTyping::latestTextIsJudgedOfManyAtOnce()
         check.ask(question(BenchText::conf(200, 200), change));
     QTRY_VERIFY_WITH_TIMEOUT(!check.busy() && !judged.isEmpty(), 60'000);
     QCOMPARE(judged.last(), quint64(20));
-    QCOMPARE(judged.size(), 2); // the first, and the last of those that waited
+    QCOMPARE(judged.size(), 2); // the first text, and the last queued one
 }
 
 BINOME_TEST(TstConfTyping)

@@ -43,7 +43,7 @@ quorum {
 }
 )";
 
-// The panel on a corosync.conf, read and judged.
+// The panel with a corosync.conf loaded and validated.
 struct Desk {
     explicit Desk(const QString &stack) : source(file), window(theme)
     {
@@ -63,7 +63,7 @@ struct Desk {
     {
         return QTest::qWaitFor([this] { return panel().isOpen() && panel().isJudged(); }, 10'000);
     }
-    // The dialog of a recipe with this in its first field.
+    // Opens a recipe's dialog and enters `answer` in its first field.
     ConfRecipeDialog *asked(ConfRecipeId recipe, const QString &answer)
     {
         auto *dialog = static_cast<ConfRecipeDialog *>(panel().openRecipe(recipe));
@@ -84,7 +84,7 @@ struct Desk {
 };
 } // namespace
 
-// What the configuration offers for a corosync.conf beside its text.
+// Tests the recipes and the form for a corosync.conf.
 class TstCorosyncPanel : public QObject
 {
     Q_OBJECT
@@ -148,7 +148,7 @@ void TstCorosyncPanel::aFieldChangesItsLineOnly()
     QVERIFY(desk.judged());
     desk.panel().showPage(1);
     desk.fill(u"nodelist.node"_s, u"node2"_s, u"ring1_addr"_s, u"10.8.0.2"_s);
-    desk.fill(u"totem"_s, {}, u"transport"_s, {}); // before the first one is judged
+    desk.fill(u"totem"_s, {}, u"transport"_s, {}); // before the first edit is validated
     QVERIFY(desk.judged());
     QCOMPARE(desk.panel().text(),
              QByteArray(file)

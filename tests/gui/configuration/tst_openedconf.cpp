@@ -26,7 +26,7 @@ void TstOpenedConf::theTextIsThereBeforeTheFilesAreRead()
     conf.open({SampleCluster::node(1), large, ConfSample::fenced(20), large});
     QVERIFY(conf.isOpen());
     QCOMPARE(conf.file().text, QString::fromUtf8(large));
-    QVERIFY(!conf.areFilesRead()); // nothing waited for it
+    QVERIFY(!conf.areFilesRead()); // the read is asynchronous
     QTRY_VERIFY_WITH_TIMEOUT(conf.areFilesRead(), 60'000);
     QVERIFY(conf.running());
     QCOMPARE(conf.running()->bytes(), large);

@@ -27,7 +27,7 @@ const QByteArrayList lines{"2013-10-22T02:58:00.000Z info binome.ssh connected t
                            "2013-10-22T02:58:02.000Z critical binome.store disk is full"};
 } // namespace
 
-// Programs of the help menu, and the sign in the tray.
+// Tests the dialogs of the Help menu, and the tray icon.
 class TstHelpMenu : public QObject
 {
     Q_OBJECT
@@ -43,7 +43,7 @@ private slots:
         }
     }
 
-    // What CMake looks for stands in the list, so that a new library cannot be forgotten there.
+    // Every package that CMake looks for must be listed, so that a new library cannot be forgotten.
     void everyLibraryThatIsLinkedIsNamed_data()
     {
         QTest::addColumn<QString>("file");

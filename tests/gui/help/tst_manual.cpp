@@ -81,7 +81,7 @@ private slots:
                     const QString name = found.next().captured(2);
                     QFile file(QStringLiteral(":/manual/%1/%2").arg(language, name));
                     QVERIFY2(QImage(file.fileName()).width() > 400, qPrintable(file.fileName()));
-                    QVERIFY2(file.size() < 64 * 1024, qPrintable(name)); // all go into the program
+                    QVERIFY2(file.size() < 64 * 1024, qPrintable(name)); // all are embedded
                 }
             }
         }
@@ -107,7 +107,7 @@ private slots:
         QVERIFY(!document->resource(QTextDocument::ImageResource, name).isNull());
     }
 
-    // An ordinary blank before a French sign can end a line there.
+    // An ordinary space before French punctuation would allow a line break there.
     void frenchSignsFollowANoBreakSpace()
     {
         static const QRegularExpression bare(QStringLiteral(" [:;!?»]|« |\\w'\\w"));
@@ -173,7 +173,7 @@ private slots:
     {
         Manual manual;
         manual.show();
-        QVERIFY(QTest::qWaitForWindowActive(&manual)); // else its keys are nobody's
+        QVERIFY(QTest::qWaitForWindowActive(&manual)); // shortcuts need an active window
         manual.openAt(QStringLiteral("replication"));
         emit manual.findChild<QTextBrowser *>()->anchorClicked(
             QUrl(QStringLiteral("split-brain.md")));

@@ -63,7 +63,8 @@ struct Shown {
     QPointer<ConsoleView> view;
 };
 
-// Writes down its words and the file among them; the product started it, nobody waits for it.
+// Writes a fake viewer that records its arguments and the file that they name. The product starts
+// it detached.
 void writeViewer(const QString &path, const QString &told)
 {
     QFile file(path);
@@ -92,7 +93,7 @@ QByteArray waitedFor(const QString &told)
 }
 } // namespace
 
-// The console of a guest in the window, and the viewers of this workstation.
+// Tests the guest console view and the launch of local viewers.
 class TstConsoleView : public QObject
 {
     Q_OBJECT
@@ -238,7 +239,7 @@ void TstConsoleView::aBrokenViewerIsSaid()
     Shown shown;
     shown.view->start(ViewerProgram{u"/no/such/viewer"_s, ViewerKind::ConnectionFile});
     QVERIFY(shown.says(u"/no/such/viewer"_s));
-    QVERIFY(!shown.view->isOver()); // another one may still come
+    QVERIFY(!shown.view->isOver()); // another viewer may still connect
 }
 
 void TstConsoleView::theFirstKnownViewerIsTaken()
@@ -281,12 +282,12 @@ void TstConsoleView::aRunningGuestOffersIt()
     }
     QVERIFY(console && console->isEnabled());
     const QByteArray path = qgetenv("PATH");
-    qputenv("PATH", "/nowhere"); // no viewer opens here
+    qputenv("PATH", "/nowhere"); // prevents a real viewer from opening
     console->trigger();
     qputenv("PATH", path);
     QCOMPARE(hand.consoles.size(), 1);
     QCOMPARE(hand.consoles.first().first, 100);
-    console->trigger(); // it is open already
+    console->trigger(); // already open
     QCOMPARE(hand.consoles.size(), 1);
     QVERIFY(window.findChild<ConsoleView *>());
     window.removeCluster(u"pve-ha"_s);

@@ -188,7 +188,7 @@ void TstLogView::memoryIsBounded()
     QCOMPARE(buffer.size(), LogBuffer::mostLines);
     QCOMPARE(buffer.forgotten(), 15'000);
     QCOMPARE(buffer.lines().last(), u"24999"_s);
-    buffer.add(QStringList(3'000, QString(4'000, u'x'))); // long ones: by characters
+    buffer.add(QStringList(3'000, QString(4'000, u'x'))); // long lines hit the character limit
     qsizetype characters = 0;
     for (const QString &line : buffer.lines())
         characters += line.size();

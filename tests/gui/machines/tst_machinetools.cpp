@@ -53,7 +53,7 @@ ClusterSnapshot withBmc(ClusterSnapshot snapshot)
     return snapshot;
 }
 
-// The engine of a person who may be an observer, or of a program that may be locked.
+// An action engine that simulates a read-only user or a locked program.
 class RoleSource : public FakeAction::Source
 {
 public:
@@ -70,7 +70,7 @@ struct Desk {
         window.addCluster(u"pve-ha"_s, source, actions);
         window.show();
     }
-    // What the menu "At hand" of that thing holds.
+    // The entries of the subject's machine tools menu.
     QList<QAction *> offered(const Subject &subject)
     {
         window.selection().select(subject);
@@ -97,7 +97,7 @@ struct Desk {
 };
 } // namespace
 
-// What is at hand of a machine, in the window.
+// Tests the machine tools in the window.
 class TstMachineTools : public QObject
 {
     Q_OBJECT
@@ -178,7 +178,7 @@ void TstMachineTools::aClosedClusterTakesItsViewsAlong()
     QCOMPARE(hand.open(), 0);
 }
 
-// A BMC of two sensors, the second in trouble, and one entry in its log.
+// The BMC has two sensors, of which the second reports a fault, and one log entry.
 void TstMachineTools::aBmcShowsItsSensorsTheWorstFirst()
 {
     FakeTools::Hand hand;
@@ -296,7 +296,7 @@ void TstMachineTools::theSerialConsoleIsReachedFromTheOtherNode()
     QCOMPARE(serial->text(), u"Serial console (BMC 10.10.6.2)"_s);
     QVERIFY(serial->isEnabled());
     const QByteArray path = qgetenv("PATH");
-    qputenv("PATH", "/nowhere"); // no terminal opens here
+    qputenv("PATH", "/nowhere"); // prevents a real terminal from opening
     serial->trigger();
     qputenv("PATH", path);
     QCOMPARE(hand.commands.size(), 1);
@@ -331,7 +331,7 @@ void TstMachineTools::anObserverGetsNoShellAndNoKeyboard()
         QVERIFY2(offer && !offer->isEnabled(), qPrintable(begin));
         QVERIFY2(offer->toolTip().contains(u"read-only"_s), qPrintable(offer->toolTip()));
     }
-    QVERIFY(desk.offer(node, u"System log"_s)->isEnabled()); // to look is what one is for
+    QVERIFY(desk.offer(node, u"System log"_s)->isEnabled()); // read-only users may view logs
     actions.now = UserRole::Operator;
     for (const auto &[subject, begin] : shells)
         QVERIFY2(desk.offer(subject, begin)->isEnabled(), qPrintable(begin));
@@ -365,7 +365,7 @@ void TstMachineTools::aTerminalGetsEveryWordAsItIs_data()
         QTest::newRow(name) << QString::fromLatin1(name);
 }
 
-// The terminal of the test runs what it is given, as a real one does; its ssh writes its words.
+// The fake terminal runs its command like a real one, and the fake ssh records its arguments.
 void TstMachineTools::aTerminalGetsEveryWordAsItIs()
 {
 #ifdef Q_OS_WIN

@@ -29,7 +29,7 @@ using SampleCluster::node;
 namespace
 {
 const qint64 present = SampleCluster::now().toSecsSinceEpoch();
-constexpr int patience = 20'000; // ms; a deadline, not a figure
+constexpr int patience = 20'000; // ms; a deadline, not a performance target
 
 SeriesKey key(int id, const QString &subject, Quantity quantity = Quantity::OutOfSync)
 {
@@ -46,7 +46,7 @@ PlottedCurve plotted(const QList<HistoryPoint> &points, const QString &name = u"
     return {{key(1, u"r1"_s), points}, {name, Qt::blue, Qt::SolidLine}, true};
 }
 
-// The sample cluster with a minute of curves: a gap of ten seconds in its middle.
+// The sample cluster with one minute of graph data and a ten-second gap in the middle.
 class Kept : public SampleCluster::Source
 {
 public:
@@ -56,7 +56,7 @@ public:
         for (qint64 second = present - 60; second <= present; ++second) {
             if (second > present - 35 && second < present - 25)
                 continue;
-            // Answers are in time only when what was added before is there.
+            // Wait for each write, so that later queries are answered in time.
             m_history
                 .add(second,
                      {{key(1, u"r1"_s), double(present - second) * 1024 * 1024},
@@ -72,7 +72,7 @@ private:
     mutable Core::History m_history;
 };
 
-// A panel with its first answer.
+// A panel that has received its first query result.
 struct Shown {
     explicit Shown(const Core::ClusterSnapshot *) = delete;
     Shown()
@@ -364,7 +364,7 @@ private slots:
             });
         };
         QTRY_VERIFY_WITH_TIMEOUT(isTold(), patience);
-        shown.panel.setSource(&other, nullptr); // which keeps none
+        shown.panel.setSource(&other, nullptr); // a source without a history
         QVERIFY(!isTold());
     }
 };

@@ -18,7 +18,7 @@ using namespace SampleCluster;
 
 namespace
 {
-// The sample's night, whose history knows when each side wrote.
+// The sample cluster, with a history of when each side wrote.
 class Written : public SampleCluster::Source
 {
 public:
@@ -48,14 +48,14 @@ QString textOf(const QWidget &widget)
     return texts.join(u'\n');
 }
 
-// To the ten seconds that the history of a day is kept in.
+// Compares to within ten seconds, the resolution of a day's history.
 bool isNear(const QDateTime &told, const QDateTime &when)
 {
     return told.isValid() && std::abs(told.secsTo(when)) <= 10;
 }
 } // namespace
 
-// When the sides of a split brain parted and last wrote, by the clock of this computer.
+// Tests the time of a split brain and of each side's last write, by the workstation's clock.
 class TstLastWrites : public QObject
 {
     Q_OBJECT

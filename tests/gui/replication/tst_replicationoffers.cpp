@@ -40,7 +40,7 @@ QAction *actionNamed(const QList<QAction *> &actions, const QString &part)
 }
 } // namespace
 
-// What the window offers for a resource: the assistant of a split brain, and the verbs.
+// Tests the actions offered for a resource, and the split-brain assistant.
 class TstReplicationOffers : public QObject
 {
     Q_OBJECT
@@ -62,14 +62,14 @@ void TstReplicationOffers::theBannerOpensTheAssistant()
     window.show();
     VerdictCell *cell = dataCell(window);
     QVERIFY(cell);
-    cell->click(); // nothing is apart: its evidence alone
+    cell->click(); // no split brain, so only the evidence is shown
     QVERIFY(!window.findChild<SplitBrainDialog *>());
     facts.publish(SampleCluster::provenSplit());
     QVERIFY2(cell->toolTip().contains(u"Repair"_s), qPrintable(cell->toolTip()));
     cell->click();
     QCOMPARE(window.selection().subject(), (Subject{SubjectKind::Verdict, u"data"_s}));
     QVERIFY(window.findChild<SplitBrainDialog *>());
-    cell->click(); // the one that is open comes to the front
+    cell->click(); // raises the assistant that is already open
     QCOMPARE(window.findChildren<SplitBrainDialog *>().size(), 1);
 }
 
@@ -115,7 +115,7 @@ void TstReplicationOffers::theVerbsOfAResourceAreOfferedOrSayWhyNot()
     const ClusterView view
         = viewOf(std::make_shared<const ClusterSnapshot>(SampleCluster::healthy()));
     const QList<ActionOffer> offers = offersFor(resourceSubject(r1), view);
-    QVERIFY(offers.size() >= 24); // a dozen verbs a side
+    QVERIFY(offers.size() >= 24); // a dozen actions per side
     int refused = 0;
     for (const ActionOffer &offer : offers) {
         QCOMPARE(offer.verb.resource, r1);
@@ -124,10 +124,10 @@ void TstReplicationOffers::theVerbsOfAResourceAreOfferedOrSayWhyNot()
         QCOMPARE(reason.startsWith(u"Blocked: "_s), offer.plan.blocked());
         refused += reason.isEmpty() ? 0 : 1;
         if (offer.verb.kind == VerbKind::Disconnect)
-            QVERIFY(!reason.isEmpty()); // both sides are Primary: it would make a split brain
+            QVERIFY(!reason.isEmpty()); // both sides are Primary, so it would cause a split brain
     }
     QVERIFY(refused > 0 && refused < offers.size());
-    qsizetype ofNode = 0; // among what is done to the node itself
+    qsizetype ofNode = 0; // listed among the node's own actions
     for (const ActionOffer &offer : offersFor(machineSubject(SampleCluster::node(1)), view))
         ofNode += offer.verb.resource.isEmpty() ? 0 : 1;
     QCOMPARE(ofNode, offers.size());

@@ -27,7 +27,7 @@ using namespace SampleCluster;
 
 namespace
 {
-// Both sides of r1 have its two volumes, of the guests 100 and 101, and wrote.
+// r1 has two volumes, for guests 100 and 101, and both sides have written to it.
 ClusterSnapshot splitVolumes()
 {
     ClusterSnapshot s = SampleCluster::provenSplit();
@@ -141,7 +141,7 @@ void TstSplitBrain::bothSidesStandBesideEachOther()
 {
     Open open;
     open.button(u"next"_s)->click();
-    QTRY_VERIFY(open.allText().contains(u"1.0 GiB"_s)); // shown in the next turn
+    QTRY_VERIFY(open.allText().contains(u"1.0 GiB"_s)); // shown in the next event loop pass
     QVERIFY(open.allText().contains(u"2.0 GiB"_s));
     QVERIFY(open.radio(u"discard/r1/node1"_s));
     QVERIFY(open.radio(u"discard/r1/node2"_s));
@@ -191,8 +191,8 @@ void TstSplitBrain::aChoiceSurvivesNewsAndPages()
     QVERIFY(open.radio(u"discard/r1/node1"_s)->isChecked());
 }
 
-// Guests write all the time: a button that is built anew between press and release is never
-// clicked.
+// Guests write constantly, and a button that is recreated between press and release misses the
+// click.
 void TstSplitBrain::nothingIsReplacedUnderTheHandWhileFiguresGrow()
 {
     Open open;
@@ -225,7 +225,7 @@ void TstSplitBrain::withoutAFolderThereIsNoRepair()
     open.radio(u"discard/r1/node2"_s)->click();
     QVERIFY(!open.button(u"next"_s)->isEnabled());
     QVERIFY2(open.allText().contains(open.button(u"next"_s)->toolTip()), "the reason is hidden");
-    const auto seen = [&] { // not below the edge of what can be scrolled
+    const auto seen = [&] { // visible without scrolling
         const QRect page(open.dialog.mapToGlobal(QPoint()), open.dialog.size());
         return folder->isVisible() && !folder->visibleRegion().isEmpty()
             && page.contains(folder->mapToGlobal(folder->rect().center()));
@@ -324,7 +324,7 @@ void TstSplitBrain::aRepairThatStoppedHalfWayIsFinished()
     }));
 }
 
-// Two readings of the journal may follow each other at one address.
+// Two successive reads of the audit log may have the same memory address.
 void TstSplitBrain::aRepairIsSeenWhereAnotherListLay()
 {
     const JournalEntry half = repairThatStopped();

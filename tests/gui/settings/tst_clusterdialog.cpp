@@ -124,7 +124,7 @@ void TstClusterDialog::clusterDialogAsksThenShowsThenSaves()
     QVERIFY(!defaultButton(dialog)->isEnabled()); // no address yet
     QVERIFY(QTest::qWaitForWindowActive(&dialog));
     const auto *form = dialog.findChild<MachineForm *>();
-    QCOMPARE(dialog.focusWidget(), form->findChild<QLineEdit *>()); // one types at once
+    QCOMPARE(dialog.focusWidget(), form->findChild<QLineEdit *>()); // the user can type at once
     type(dialog, QStringLiteral("192.0.2.1"), 2222);
     defaultButton(dialog)->click();
     QCOMPARE(asked.address, QStringLiteral("192.0.2.1"));
@@ -133,7 +133,7 @@ void TstClusterDialog::clusterDialogAsksThenShowsThenSaves()
     dialog.findChild<MachineTable *>()
         ->item(MachineTable::Address, 1)
         ->setText(QStringLiteral("192.0.2.9"));
-    QCOMPARE(dialog.profile().role, UserRole::Viewer); // nothing, until somebody chooses
+    QCOMPARE(dialog.profile().role, UserRole::Viewer); // read-only until a role is chosen
     dialog.findChild<QComboBox *>()->setCurrentIndex(1);
     defaultButton(dialog)->click();
     QCOMPARE(saved.role, UserRole::Operator);
@@ -181,7 +181,7 @@ void TstClusterDialog::everyMachineIsReadAtOnce()
     ClusterDialog dialog;
     dialog.change(known);
     dialog.resize(qMin(dialog.width(), 1040),
-                  qMin(dialog.height(), 740)); // beside a window's frame
+                  qMin(dialog.height(), 740)); // leaves space for the window frame
     dialog.show();
     const auto *table = dialog.findChild<MachineTable *>();
     QCOMPARE(table->verticalScrollBar()->maximum(), 0);
@@ -245,7 +245,7 @@ void TstClusterDialog::aKnownClusterIsChangedAsAWhole()
 {
     ClusterProfile known = proposal();
     known.role = UserRole::Operator;
-    known.machines[0].rootPrefix = QStringLiteral("/srv/root"); // has no line
+    known.machines[0].rootPrefix = QStringLiteral("/srv/root"); // not shown in the dialog
     known.machines[1].unknown = {{QStringLiteral("rack"), 4}};
     ClusterDialog dialog;
     dialog.change(known);

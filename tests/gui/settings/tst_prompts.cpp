@@ -103,7 +103,7 @@ void TstPrompts::hostKeyIsTrustedByItsButtonOnly()
     QCOMPARE(answered.first().at(1).toBool(), true);
 }
 
-// OpenSSH 6.0 prints MD5 alone: without it nobody could compare.
+// OpenSSH 6.0 prints only MD5 fingerprints, so the user needs that one to compare.
 void TstPrompts::bothFingerprintsAreShown()
 {
     const HostKeyPrompt prompt(hostKey());
@@ -126,7 +126,7 @@ void TstPrompts::whatTheServerSaysIsShown()
     const auto *said = prompt.findChild<QLabel *>(QStringLiteral("evidence"));
     QVERIFY(said && said->isVisible());
     QCOMPARE(said->text(), question.said);
-    QVERIFY(!prompt.findChild<QCheckBox *>()->isVisible()); // a code is not kept
+    QVERIFY(!prompt.findChild<QCheckBox *>()->isVisible()); // a one-time code is not saved
 }
 
 void TstPrompts::serverWordsAreNeverMarkup()

@@ -17,7 +17,7 @@ using namespace Gui;
 
 namespace
 {
-// Boxes of choices and numbers have fields of their own inside.
+// Combo boxes and spin boxes contain line edits of their own.
 QLineEdit *addressOf(const SettingsDialog &dialog)
 {
     return dialog.findChildren<QLineEdit *>(QString(), Qt::FindDirectChildrenOnly).value(0);

@@ -16,7 +16,7 @@ namespace
 using Outcome = Core::Expected<Core::ReleaseNotice>;
 const QByteArray sample = "{\"version\":\"1.2.0\",\"page\":\"https://example.org/new\"}";
 
-// Asks, and waits for the one answer.
+// Sends a request and waits for its single reply.
 struct Asked {
     explicit Asked(const QString &address, std::chrono::milliseconds patience = 20s)
         : check(patience)
@@ -45,7 +45,7 @@ struct Asked {
 };
 } // namespace
 
-// One question to a server on loopback, and everything it may answer.
+// Tests the update request against every kind of reply from a loopback server.
 class TstUpdateCheck : public QObject
 {
     Q_OBJECT
@@ -69,7 +69,7 @@ private slots:
         Asked asked(server.address());
         asked.again(server.address());
         QCOMPARE(server.requests.size(), 2);
-        QCOMPARE(server.requests[0], server.requests[1]); // and no cookie comes back
+        QCOMPARE(server.requests[0], server.requests[1]); // no cookie is sent back
         QByteArrayList lines = server.requests[0].trimmed().split('\n');
         QCOMPARE(lines.takeFirst().trimmed(), "GET /notice.json HTTP/1.1");
         QByteArrayList names;
@@ -77,7 +77,7 @@ private slots:
             names << line.left(line.indexOf(':')).toLower();
         std::sort(names.begin(), names.end());
         QCOMPARE(names.join(' '), "accept-encoding accept-language connection host user-agent");
-        const QByteArray said = server.requests[0].toLower(); // Qt 6.8 writes names so
+        const QByteArray said = server.requests[0].toLower(); // Qt 6.8 sends lowercase header names
         QVERIFY(said.contains("\r\nuser-agent: binome\r\n"));
         QVERIFY(said.contains("\r\naccept-language: *\r\n"));
     }
@@ -127,7 +127,7 @@ private slots:
         const Asked asked(server.address());
         QCOMPARE(asked.sentence(), sentence);
         QCOMPARE(asked.answers, 1);
-        QVERIFY(!server.requests.isEmpty()); // Qt tries anew what breaks off
+        QVERIFY(!server.requests.isEmpty()); // Qt retries an aborted request
     }
 
     void theLimitItselfIsAllowed()
@@ -162,7 +162,7 @@ private slots:
         Asked asked(server.address(), 50ms);
         QCOMPARE(asked.sentence(), u"The request to 127.0.0.1 timed out."_s);
         server.answerWith(sample);
-        asked.again(server.address()); // and it can be asked again
+        asked.again(server.address()); // a new request is possible
         QCOMPARE(asked.answers, 2);
     }
 

@@ -26,7 +26,7 @@ QByteArray noticeOf(const char *version)
     return QByteArray("{\"version\":\"") + version + "\",\"page\":\"https://example.org/new\"}";
 }
 
-// The window with settings of its own and a server that can be asked.
+// The window with its own settings and an update server.
 struct Desk {
     explicit Desk(bool wanted = true, const QByteArray &answer = noticeOf("1.3.0"))
     {
@@ -59,7 +59,7 @@ public slots:
 };
 } // namespace
 
-// When a newer version is looked for, and what is said of it.
+// Tests when the program checks for updates, and how it reports the result.
 class TstUpdates : public QObject
 {
     Q_OBJECT
@@ -78,7 +78,7 @@ private slots:
         QVERIFY(!settings.value<SettingKey::LookForUpdates>());
     }
 
-    // The whole program: an address alone is no wish.
+    // Runs the whole application. Setting an address does not enable the check.
     void theProgramAsksNobodyByItself()
     {
         NoticeServer server;
@@ -98,7 +98,7 @@ private slots:
         settings.set<SettingKey::LookForUpdates>(true);
         QVERIFY(settings.save());
         Application application{Options()};
-        application.start(); // wanted now: the same start asks
+        application.start(); // now enabled, so starting sends a request
         QTRY_COMPARE(server.requests.size(), 1);
     }
 
@@ -131,7 +131,7 @@ private slots:
         QVERIFY(desk.watch.check().isAsking());
     }
 
-    // Else every start would ask.
+    // Otherwise every start would send a request.
     void aDayThatCannotBeNotedIsNotBegun()
     {
         Desk desk;
@@ -181,7 +181,7 @@ private slots:
     {
         QFETCH(QByteArray, answer);
         QFETCH(QString, headline);
-        Desk desk(false, answer); // the menu asks whatever the check box says
+        Desk desk(false, answer); // the menu ignores the check box
         if (answer.startsWith('<'))
             QTest::ignoreMessage(QtWarningMsg,
                                  QRegularExpression(u"newer version not looked up"_s));
@@ -202,7 +202,7 @@ private slots:
         const QString why
             = u"No update address is configured. Check the address in the settings."_s;
         QCOMPARE(desk.action()->toolTip(), why);
-        QEvent language(QEvent::LanguageChange); // which names every action anew
+        QEvent language(QEvent::LanguageChange); // retranslates every action
         QCoreApplication::sendEvent(&desk.window, &language);
         QTRY_COMPARE(desk.action()->toolTip(), why);
         QVERIFY(!desk.action()->isEnabled());

@@ -17,7 +17,7 @@ namespace
 {
 const QByteArray sample = "{\"version\":\"1.2.0\",\"page\":\"https://example.org/new\"}";
 
-// Of this test alone: it signs itself, for 127.0.0.1, and guards nothing.
+// For this test only: the certificate is self-signed for 127.0.0.1, and the key protects nothing.
 const QByteArray keyText = R"(-----BEGIN PRIVATE KEY-----
 MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgMRQXb4dSTFtXhwkH
 oUCPHYhRZy7oB6sqCZJXC02DQ9WhRANCAAQZyERJvljgObp4G02h2Jj+EdXY3bgR
@@ -46,7 +46,7 @@ std::unique_ptr<QTcpServer> tlsServer()
     return server;
 }
 
-// The sentence of the failure; "1.2.0" of a notice.
+// Returns the error message, or the version from the notice, such as "1.2.0".
 QString answerOf(const QString &address)
 {
     UpdateCheck check;
@@ -61,7 +61,7 @@ QString answerOf(const QString &address)
     return answer;
 }
 
-// As if the system knew who signed.
+// Makes the certificate trusted, as if the system knew its issuer.
 class Trusted
 {
 public:
@@ -79,7 +79,7 @@ private:
 };
 } // namespace
 
-// The question over TLS, on loopback.
+// Tests the update request over TLS, on loopback.
 class TstUpdateTls : public QObject
 {
     Q_OBJECT
@@ -133,7 +133,7 @@ private slots:
         server.answerWith({}, "302 Found\r\nLocation: " + server.address("https").toLatin1());
         QCOMPARE(answerOf(server.address("https")),
                  u"The redirect from 127.0.0.1 was refused: only https to https is followed."_s);
-        QCOMPARE(server.requests.size(), 4); // the first, and three that were followed
+        QCOMPARE(server.requests.size(), 4); // the first request and three redirects
     }
 };
 

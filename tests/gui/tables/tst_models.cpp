@@ -42,7 +42,7 @@ void feed(RowModel &model, const Core::ClusterSnapshot &snapshot)
     model.show(viewOf(source.snapshot()), source);
 }
 
-// Every answer took as long.
+// A source in which every probe took the same time.
 class TimedSource : public SampleCluster::Source
 {
 public:
@@ -67,7 +67,7 @@ class TstModels : public QObject
 {
     Q_OBJECT
 private slots:
-    // A name of ours would send an administrator looking for a file that nobody has.
+    // An internal probe name would send an administrator looking for a file that does not exist.
     void whatIsQuotedIsNamedByItsCommandOrFile()
     {
         for (const auto &provider : Core::allProviders()) {
@@ -105,7 +105,7 @@ private slots:
             feed(*made, snapshot);
     }
 
-    // So that its menu has what puts it right.
+    // This gives the problem's menu the actions that fix it.
     void aProblemStandsForTheNodeThatItIsAbout()
     {
         Core::PveHaStatus manager;

@@ -40,7 +40,7 @@ struct Console {
     {
         const QSignalSpy changed(&clusters, &OpenClusters::changed);
         clusters.add(u"pve-ha"_s, source);
-        returned = QTest::qWaitFor([&] { return changed.size() >= 2; }); // shown, and brought back
+        returned = QTest::qWaitFor([&] { return changed.size() >= 2; }); // added, then restored
     }
     const OpenCluster &cluster() const { return *clusters.find(u"pve-ha"_s); }
     const Lane *lane(const Subject &subject) const
@@ -147,7 +147,7 @@ void TstClusterPast::aHandoverLeavesNoGap()
     QCOMPARE(startsOf(back.lanes.first()), starts);
 }
 
-// The stretch that was watched is written once a minute, a turn at once.
+// The monitored period is saved once a minute, and a state change immediately.
 void TstClusterPast::aCrashEndsWhatWasSeenLast()
 {
     const Core::Past past{{opened(1000), turned(1000, u"ok"_s), turned(90'000, u"bad"_s)},

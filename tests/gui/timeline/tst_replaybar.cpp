@@ -65,7 +65,7 @@ QString said(const ReplayBar &bar)
     return words.join(u'|');
 }
 
-// Two nodes' kernels for `seconds`, an answer a second but for a hole of 20 s.
+// Records the kernel state of two nodes for `seconds`, once a second except for a 20 s gap.
 QByteArray recorded(int seconds)
 {
     QByteArray bytes;

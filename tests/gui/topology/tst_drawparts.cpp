@@ -30,7 +30,7 @@ const Core::NodeName node1(u"node1"_s);
 const Part supplyA{PartKind::Supply, u"Power supply A"_s};
 const Part supplyB{PartKind::Supply, u"Power supply B"_s};
 
-// Whoever keeps the profile gives back what was drawn in the next snapshot.
+// Simulates the profile's owner, which returns the drawn parts in the next snapshot.
 struct Desk {
     Desk() : source(Sample::proven()), window(theme)
     {
@@ -38,7 +38,7 @@ struct Desk {
         window.addCluster(u"pve-ha"_s, source);
         window.resize(1280, 900);
         window.show();
-        static_cast<void>(QTest::qWaitForWindowExposed(&window)); // and laid out
+        static_cast<void>(QTest::qWaitForWindowExposed(&window)); // also waits for the layout
         window.actions().action(ActionId::WhatIf)->trigger();
         QObject::connect(&whatIf(), &WhatIf::partsDrawn, &window, [this](const auto &told) {
             Core::ClusterSnapshot next = *source.snapshot();
@@ -116,14 +116,14 @@ private slots:
         QCOMPARE(desk.item(supplyA)->facts().tone, Tone::Warning);
         QCOMPARE(desk.item(supplyA)->facts().hangers[0].text, u"node1 and its BMC"_s);
         QCOMPARE(desk.source.snapshot()->machines[node1].on.supplies, QStringList{supplyA.name});
-        // A second one feeds its BMC: whoever is left sees that it is off.
+        // A second supply feeds the BMC, so the surviving node can see that node1 is off.
         desk.choose(u"Add a power supply"_s)->trigger();
         desk.drag(desk.bmcOf(node1), desk.titleOf(supplyB));
         QCOMPARE(desk.item(supplyA)->facts().tone, Tone::Ok);
         QCOMPARE(desk.item(supplyB)->facts().tone, Tone::Ok);
     }
 
-    // What fails then makes the cards higher, and what hangs on a part makes it wider.
+    // The resulting failures make the cards taller, and attached machines make a part wider.
     void noPartGivesWayToWhatWasDropped()
     {
         const Theme theme;
@@ -157,7 +157,7 @@ private slots:
         const QPointF ground = desk.whatIf().scene().sceneRect().topLeft() + QPointF(4, 4);
         desk.drag(chip, ground);
         QVERIFY(desk.source.snapshot()->machines[node1].on.supplies.isEmpty());
-        QVERIFY(desk.item(supplyA)); // and waits for the next one
+        QVERIFY(desk.item(supplyA)); // the unused supply remains
         desk.whatIf().parts().undoAction().trigger();
         QCOMPARE(desk.source.snapshot()->machines[node1].on.supplies, QStringList{supplyA.name});
         desk.whatIf().parts().undoAction().trigger();
@@ -172,7 +172,7 @@ private slots:
         desk.choose(u"Add a switch"_s)->trigger();
         const Part part{PartKind::Switch, u"Switch A"_s};
         desk.choose(part, u"node1"_s)->trigger();
-        QVERIFY(!desk.choose(part, u"BMC of node1"_s)->isEnabled()); // goes with its node
+        QVERIFY(!desk.choose(part, u"BMC of node1"_s)->isEnabled()); // follows its node
         QCOMPARE(desk.source.snapshot()->machines[node1].on.switches, QStringList{part.name});
         desk.choose(part, u"Rename…"_s)->trigger();
         auto *dialog = desk.whatIf().findChild<QInputDialog *>();
@@ -203,7 +203,7 @@ private slots:
         }));
     }
 
-    // A click is still a click.
+    // Drag support must not break a plain click.
     void aPartThatIsClickedFails()
     {
         Desk desk;
@@ -217,7 +217,7 @@ private slots:
         QVERIFY(desk.whatIf().prediction().failures.isEmpty());
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, at);
         QCOMPARE(desk.whatIf().prediction().failures, loss);
-        // Missed at its start, a drag that ends on a node lets nothing fail.
+        // A drag that starts on the background and ends on a node causes no failure.
         desk.drag(desk.whatIf().scene().sceneRect().topLeft() + QPointF(4, 4), desk.titleOf(node1));
         QCOMPARE(desk.whatIf().prediction().failures, loss);
     }

@@ -22,7 +22,7 @@ struct PlacesDesk {
         window.addCluster(placesCluster, source);
         window.resize(1280, 800);
         window.show();
-        static_cast<void>(QTest::qWaitForWindowExposed(&window)); // and laid out
+        static_cast<void>(QTest::qWaitForWindowExposed(&window)); // also waits for the layout
     }
     TopologyScene &scene() { return window.topology().scene(); }
     QWidget *ground() { return window.topology().view().viewport(); }
@@ -46,7 +46,7 @@ private slots:
     void whatIsDraggedStaysThere();
 };
 
-// The menu takes the release of the button: the card never hears of it.
+// The menu consumes the mouse release, so the card never receives it.
 void TstPicturePlaces::aMenuOnACardLetsGoOfIt()
 {
     PlacesDesk desk;
@@ -69,7 +69,7 @@ void TstPicturePlaces::aLayoutMayChangeUnderAHeldCard()
     PlacesDesk desk;
     QTest::mousePress(desk.ground(), Qt::LeftButton, {}, desk.headOf(1));
     const QPointF before = desk.node(2)->pos();
-    desk.window.resize(1900, 1000); // as when the window is maximised by its keys
+    desk.window.resize(1900, 1000); // as when maximised with the keyboard
     desk.window.resize(1280, 800);
     desk.source.publish(SampleCluster::fencedNode2());
     desk.source.publish(SampleCluster::healthy());

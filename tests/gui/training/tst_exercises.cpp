@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// A lab of two nodes as `binome-lab status --json` tells of it, in as many words as are read.
+// The output of `binome-lab status --json` for two nodes, reduced to the fields that are parsed.
 struct LabText {
     QByteArray cut;
     QByteArray connection = "Connected";

@@ -48,13 +48,13 @@ private slots:
             fenced = fenced || seen->output.contains("victim count  1");
             moved = moved || (fenced && seen->output.contains("pvevm:100"));
             QVERIFY(!seen->output.contains("/home/"));
-            // Covered, and cluster.conf still is XML.
+            // Passwords are masked, and cluster.conf is still valid XML.
             QCOMPARE(seen->output.count("passwd="), seen->output.count("passwd=\"***\""));
         }
         QVERIFY(fenced && moved);
     }
 
-    // What a real pair answered, judged as if it were now.
+    // Replays the output of a real pair and evaluates it as if it were live.
     void theRecordedPairTellsItsEvening()
     {
         QFile file(Training::recordingOf(Training::pacemaker));
@@ -63,9 +63,9 @@ private slots:
         QVERIFY(read && read->complete);
         Core::Replay replay(std::make_shared<Core::Recording>(*read));
         const Core::NodeName n2(u"n2"_s);
-        bool moved = false; // alive
-        bool emptied = false; // by a person
-        bool alone = false; // without its witness the pair does not survive a failure
+        bool moved = false; // by live migration
+        bool emptied = false; // by an administrator
+        bool alone = false; // without its quorum server, the pair cannot survive a failure
         bool fenced = false;
         Core::ClusterMonitor monitor(replay.store(), replay.clock());
         while (replay.position() < replay.duration()) {
@@ -105,8 +105,8 @@ private slots:
         {
             TrainingOwner first(folder.path());
             first.begin(profile);
-            QVERIFY(!TrainingOwner(folder.path()).takeOver(profile)); // that one lives
-        } // died without end()
+            QVERIFY(!TrainingOwner(folder.path()).takeOver(profile)); // the owner is still running
+        } // destroyed without end()
         QVERIFY(!TrainingOwner(folder.path()).takeOver(u"/another/profile.json"_s));
         TrainingOwner next(folder.path());
         QVERIFY(next.takeOver(profile));

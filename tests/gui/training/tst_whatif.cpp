@@ -98,7 +98,7 @@ private slots:
         QCOMPARE(desk.card(node1).word, u"fenced"_s);
         QCOMPARE(desk.guestsOn(node1), QString());
         QCOMPARE(desk.guestsOn(node2), u"102, 100 · restarted, 101 · restarted"_s);
-        // The cluster itself is as it was.
+        // The real cluster is unchanged.
         QCOMPARE(desk.window.topology().scene().nodeItem(node1)->facts().chips.size(), 2);
         desk.click(desk.whatIf().scene().nodeItem(node1)->pos() + QPointF(30, 20));
         QVERIFY(desk.whatIf().prediction().failures.isEmpty());
@@ -199,7 +199,7 @@ private slots:
     {
         Desk desk;
         auto *button = desk.whatIf().findChild<QPushButton *>(u"try"_s);
-        QVERIFY(!button->isVisible()); // on a real one
+        QVERIFY(!button->isVisible()); // on a real cluster
         desk.window.setTrainingCluster(u"pve-ha"_s);
         QVERIFY(button->isVisible());
         QVERIFY(!button->isEnabled()); // no failure is selected yet
@@ -207,10 +207,10 @@ private slots:
         QSignalSpy wanted(&desk.window.trial(), &Trial::stepsWanted);
         QTest::mouseClick(button, Qt::LeftButton);
         QCOMPARE(wanted.size(), 1);
-        QVERIFY(!desk.window.topology().isWhatIf()); // the picture is of the cluster again
+        QVERIFY(!desk.window.topology().isWhatIf()); // the real topology is shown again
         QCOMPARE(desk.window.inspector().facts().title, u"Drill"_s);
         desk.window.topology().setWhatIf(true);
-        QVERIFY(!button->isVisible()); // until what is broken was mended
+        QVERIFY(!button->isVisible()); // until the failure is repaired
         desk.window.topology().setWhatIf(false);
         QCOMPARE(desk.window.inspector().facts().facts.size(), 3);
     }
@@ -301,7 +301,7 @@ private slots:
         QVERIFY(desk.window.topology().view().isVisible());
     }
 
-    // The cluster runs well, so that nobody would look.
+    // The cluster is otherwise healthy, so the user has no reason to open the window.
     void theLossOfTheThirdVerdictIsSeenFromOutside()
     {
         Desk desk;

@@ -30,7 +30,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Parts that a control is made of answer for nothing themselves.
+// The internal child widgets of a control are not checked separately.
 bool isPart(const QWidget &widget)
 {
     const QWidget *parent = widget.parentWidget();
@@ -70,7 +70,7 @@ QString described(const QWidget *widget)
     return path.join(u" in "_s);
 }
 
-// What a screen reader says of them.
+// Lists the controls that have no name for a screen reader.
 QStringList nameless(const QWidget &window)
 {
     QStringList names;
@@ -87,7 +87,7 @@ bool isWanted(const QWidget &control)
     return control.isVisible() && control.isEnabled();
 }
 
-// Of choices that exclude one another Tab reaches one; arrow keys lead to the others.
+// Tab reaches only one of a group of exclusive choices; the arrow keys reach the others.
 bool isByArrows(const QWidget &control, const QSet<QWidget *> &reached)
 {
     const auto *button = qobject_cast<const QAbstractButton *>(&control);
@@ -98,7 +98,7 @@ bool isByArrows(const QWidget &control, const QSet<QWidget *> &reached)
                        [&reached](QWidget *other) { return reached.contains(other); });
 }
 
-// Where Tab leads from the first control on, until it comes round.
+// The widgets that Tab visits in one full cycle from the first control.
 QSet<QWidget *> byTab(QWidget &window)
 {
     QSet<QWidget *> reached;
@@ -108,7 +108,7 @@ QSet<QWidget *> byTab(QWidget &window)
         QWidget *now = window.focusWidget();
         if (!now)
             break;
-        if (reached.contains(now) && now == before) // a text that Tab indents
+        if (reached.contains(now) && now == before) // an editor in which Tab indents
             QTest::keyClick(now, Qt::Key_Escape);
         before = now;
         reached.insert(now);
@@ -145,7 +145,7 @@ struct Desk {
     MainWindow window;
 };
 
-// Each dialog that needs nothing but itself.
+// Every dialog that can be created on its own.
 QList<std::pair<QString, std::shared_ptr<QWidget>>> dialogs(Core::Settings &settings,
                                                             const Theme &theme)
 {
@@ -159,7 +159,7 @@ QList<std::pair<QString, std::shared_ptr<QWidget>>> dialogs(Core::Settings &sett
 }
 } // namespace
 
-// Who cannot see the window, or cannot use a mouse.
+// Tests accessibility for screen reader and keyboard-only users.
 class TstReach : public QObject
 {
     Q_OBJECT

@@ -30,14 +30,14 @@ struct Desk {
     MainWindow window;
 };
 
-// Counts what is painted, until nothing is left to paint.
+// Counts paint events until painting has settled.
 class Paints : public QObject
 {
 public:
     Paints() { qApp->installEventFilter(this); }
     bool eventFilter(QObject *watched, QEvent *event) override
     {
-        if (event->type() == QEvent::LayoutRequest) // which may paint a round later
+        if (event->type() == QEvent::LayoutRequest) // may trigger a later paint
             ++layouts;
         if (event->type() != QEvent::Paint)
             return false;
@@ -72,7 +72,7 @@ private:
 };
 } // namespace
 
-// A window that stands open all night paints what changed, and nothing else.
+// Tests that a window left open repaints only the parts that changed.
 class TstRepaint : public QObject
 {
     Q_OBJECT

@@ -28,7 +28,7 @@ void TstWelcomePage::itOffersTheKnownClusters()
     QTest::keyClick(list, Qt::Key_Return);
     QCOMPARE(requested.size(), 1);
     QCOMPARE(requested.first().first().toString(), QStringLiteral("/somewhere/pve-ha.json"));
-    QSignalSpy forgotten(&page, &WelcomePage::forgetRequested); // the last of its menu
+    QSignalSpy forgotten(&page, &WelcomePage::forgetRequested); // the last menu entry
     list->actions().last()->trigger();
     QCOMPARE(forgotten.size(), 1);
     QCOMPARE(forgotten.first().first().toString(), QStringLiteral("/somewhere/pve-ha.json"));
