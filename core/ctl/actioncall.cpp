@@ -10,7 +10,7 @@
 #include "core/base/terminal.h"
 #include "core/base/whendone.h"
 #include "core/ctl/actionjson.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/console.h"
 
 #include <QCoreApplication>
 #include <QPointer>

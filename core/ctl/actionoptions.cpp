@@ -4,7 +4,7 @@
 
 #include "core/action/engine/approval.h"
 #include "core/base/terminal.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/console.h"
 
 namespace Ctl
 {
@@ -42,33 +42,21 @@ std::optional<QString> typedByPerson(const ActionPlan &plan)
 }
 } // namespace
 
-bool takeText(QStringList &arguments, const QString &option, std::optional<QString> &text)
+QList<Option> withActionOptions(const QList<Option> &own)
 {
-    const qsizetype at = arguments.indexOf(option);
-    if (at < 0)
-        return true;
-    if (at + 1 >= arguments.size())
-        return false;
-    text = arguments.at(at + 1);
-    arguments.remove(at, 2);
-    return true;
+    return own + QList{planOption, yesOption, confirmOption, reasonOption, jsonOption};
 }
 
-std::optional<int> takeActionOptions(QStringList &arguments, ActionOptions &options,
-                                     const char *commandName)
+ActionOptions actionOptionsOf(const CommandLine &line)
 {
-    std::optional<QString> reason;
-    for (const auto &[option, text] : {std::pair(QStringLiteral("--reason"), &reason),
-                                       std::pair(QStringLiteral("--confirm"), &options.confirm)}) {
-        if (!takeText(arguments, option, *text))
-            return wrongUsage(Message::tr("%1 requires a value", {option}), commandName);
-    }
-    options.reason = reason.value_or(QString());
-    options.plan = arguments.removeAll(QStringLiteral("--plan")) > 0;
-    options.yes = arguments.removeAll(QStringLiteral("--yes")) > 0;
-    options.json = arguments.removeAll(QStringLiteral("--json")) > 0;
-    options.cluster = arguments.value(0);
-    return unknownOption(arguments, commandName);
+    ActionOptions options;
+    options.plan = line.has(planOption);
+    options.yes = line.has(yesOption);
+    options.json = line.has(jsonOption);
+    options.confirm = line.value(confirmOption);
+    options.reason = line.value(reasonOption).value_or(QString());
+    options.cluster = line.operands().value(0);
+    return options;
 }
 
 Expected<Approval> approvalOf(const ActionPlan &plan, const ActionOptions &options)

@@ -3,35 +3,44 @@
 #pragma once
 
 #include "core/action/engine/actionrunner.h"
+#include "core/ctl/commandline.h"
 
 #include <QDeadlineTimer>
 
 namespace Ctl
 {
+inline constexpr Option planOption{"--plan", "",
+                                   QT_TRANSLATE_NOOP("Core", "Print the plan without running it.")};
+inline constexpr Option yesOption{"--yes", "", QT_TRANSLATE_NOOP("Core", "Do not prompt.")};
+inline constexpr Option confirmOption{
+    "--confirm", "TEXT",
+    QT_TRANSLATE_NOOP("Core",
+                      "Give the confirmation text. Required with --yes if the plan overrides a "
+                      "safeguard or leaves another service stopped.")};
+inline constexpr Option reasonOption{"--reason", "TEXT",
+                                     QT_TRANSLATE_NOOP("Core", "Record this reason.")};
+// `own`, followed by the options of every command that runs a plan.
+QList<Option> withActionOptions(const QList<Option> &own = {});
+
 struct ActionOptions {
-    bool plan = false; // print it and do nothing
-    bool yes = false; // ask nothing
+    bool plan = false;
+    bool yes = false;
     bool json = false; // one document on stdout, text on stderr
-    std::optional<QString> confirm; // given for what a person would type
+    std::optional<QString> confirm;
     QString reason;
     QString cluster; // as the user named it, for the commands that a result suggests
-    bool fencePaths = false; // by the command: the plan rests on them, and they are tried before it
-    bool watcher = false; // by the command: the plan runs on the watcher's machine
+    bool fencePaths = false; // the plan depends on them, so they are tested first
+    bool watcher = false; // the plan runs on the watcher's machine
     bool bypassesLock = false; // see Approval
     std::optional<std::chrono::seconds> longestWait; // for the first snapshot; none: toAct
-    QDeadlineTimer until = QDeadlineTimer(QDeadlineTimer::Forever); // then it is given up
-    // Printed when the action has ended: what is left to do.
+    QDeadlineTimer until = QDeadlineTimer(QDeadlineTimer::Forever); // the action is abandoned then
+    // Printed when the action has ended: the remaining steps for the user.
     std::function<QString(const Core::ClusterSnapshot &)> epilogue;
 };
-// Takes `option` and the text behind it out of the arguments. False: there is none behind it.
-bool takeText(QStringList &arguments, const QString &option, std::optional<QString> &text);
-// Takes --plan, --yes, --json, --confirm TEXT and --reason TEXT out of the arguments. The exit code
-// when they are wrong.
-std::optional<int> takeActionOptions(QStringList &arguments, ActionOptions &options,
-                                     const char *commandName);
+ActionOptions actionOptionsOf(const CommandLine &line); // the first operand is the cluster
 
-// What was typed, or stands for it. Asks on the terminal unless --yes is given, which never
-// overrides an interlock by itself: Refused, with what is missing. Cancelled: the person said no.
+// Prompts on the terminal unless --yes is given. Refused: --yes alone cannot override a safeguard.
+// Cancelled: the user declined.
 Core::Expected<Core::Approval> approvalOf(const Core::ActionPlan &plan,
                                           const ActionOptions &options);
 } // namespace Ctl

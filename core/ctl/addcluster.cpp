@@ -4,8 +4,8 @@
 
 #include "core/config/profilefile.h"
 #include "core/config/writtenaddress.h"
-#include "core/ctl/actionoptions.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/session/clusterfinder.h"
 
@@ -20,18 +20,11 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-std::optional<int> checkFingerprints(const QStringList &fingerprints, const char *commandName)
-{
-    static const QRegularExpression sha256(u"^SHA256:[A-Za-z0-9+/]{43}$"_s);
-    for (const QString &fingerprint : fingerprints) {
-        if (!sha256.match(fingerprint).hasMatch())
-            return wrongUsage(
-                Message::tr("%1 is not a SHA256 fingerprint as printed by ssh-keygen -l",
-                            {fingerprint}),
-                commandName);
-    }
-    return std::nullopt;
-}
+constexpr Option identityOption{"--identity", "FILE",
+                                QT_TRANSLATE_NOOP("Core", "Log in with this private key.")};
+constexpr Option roleOption{
+    "--role", "ROLE",
+    QT_TRANSLATE_NOOP("Core", "observer (the default), operator or administrator.")};
 
 Expected<Discovery> discover(const ProfileMachine &first, const QStringList &hostKeys)
 {
@@ -111,31 +104,16 @@ int trustMachines(const ClusterProfile &profile, const QStringList &fingerprints
 }
 } // namespace
 
-std::optional<int> takeHostKeys(QStringList &arguments, QStringList &fingerprints,
-                                const char *commandName)
+namespace
 {
-    const QString option = u"--host-key"_s;
-    while (arguments.contains(option)) {
-        std::optional<QString> fingerprint;
-        if (!takeText(arguments, option, fingerprint))
-            return wrongUsage(Message::tr("%1 requires a value", {option}), commandName);
-        fingerprints << fingerprint.value_or(QString());
-    }
-    return checkFingerprints(fingerprints, commandName);
-}
-
-int runAdd(const QStringList &arguments)
+int runAdd(const CommandLine &line)
 {
-    QStringList rest = arguments;
-    QStringList hostKeys;
-    if (const std::optional<int> wrong = takeHostKeys(rest, hostKeys, "add"))
+    QStringList rest = line.operands();
+    const QStringList hostKeys = line.values(hostKeyOption);
+    if (const std::optional<int> wrong = checkFingerprints(hostKeys, "add"))
         return *wrong;
-    std::optional<QString> identity;
-    std::optional<QString> role;
-    if (!takeText(rest, u"--identity"_s, identity) || !takeText(rest, u"--role"_s, role))
-        return wrongUsage(Message::tr("%1 requires a value", {rest.last()}), "add");
-    if (const std::optional<int> wrong = unknownOption(rest, "add"))
-        return *wrong;
+    const std::optional<QString> identity = line.value(identityOption);
+    const std::optional<QString> role = line.value(roleOption);
     const QStringList roles{u"observer"_s, u"operator"_s, u"administrator"_s};
     if (rest.size() < 2 || rest.size() > 3 || !roles.contains(role.value_or(roles.first())))
         return wrongUsage(Message::tr("expected a NAME, one or two addresses, and a valid role"),
@@ -159,10 +137,9 @@ int runAdd(const QStringList &arguments)
     return Done;
 }
 
-int runTrust(const QStringList &arguments)
+int runTrust(const CommandLine &line)
 {
-    if (const std::optional<int> wrong = unknownOption(arguments, "trust"))
-        return *wrong;
+    const QStringList &arguments = line.operands();
     if (arguments.size() < 2)
         return wrongUsage(Message::tr("expected a CLUSTER and at least one FINGERPRINT"), "trust");
     if (const std::optional<int> wrong = checkFingerprints(arguments.mid(1), "trust"))
@@ -171,5 +148,50 @@ int runTrust(const QStringList &arguments)
     if (const int *wrong = std::get_if<int>(&loaded))
         return *wrong;
     return trustMachines(std::get<ClusterProfile>(loaded), arguments.mid(1));
+}
+} // namespace
+
+std::optional<int> checkFingerprints(const QStringList &fingerprints, const char *commandName)
+{
+    static const QRegularExpression sha256(u"^SHA256:[A-Za-z0-9+/]{43}$"_s);
+    for (const QString &fingerprint : fingerprints) {
+        if (!sha256.match(fingerprint).hasMatch())
+            return wrongUsage(
+                Message::tr("%1 is not a SHA256 fingerprint as printed by ssh-keygen -l",
+                            {fingerprint}),
+                commandName);
+    }
+    return std::nullopt;
+}
+
+Subcommand addSubcommand()
+{
+    return {
+        .name = "add",
+        .run = runAdd,
+        .summary = QT_TRANSLATE_NOOP("Core", "add a cluster, or two new servers"),
+        .manual = "binomectl-setup",
+        .forms = {{"NAME ADDRESS",
+                   QT_TRANSLATE_NOOP("Core", "Discover and save the cluster of that node.")},
+                  {"NAME ADDRESS ADDRESS",
+                   QT_TRANSLATE_NOOP("Core", "Save two new servers for the setup command.")}},
+        .options = {identityOption, hostKeyOption, roleOption},
+        .notes = QT_TRANSLATE_NOOP(
+            "Core", "ADDRESS is [user@]host[:port]. The host may be an alias from ~/.ssh/config."),
+        .example = "add production root@10.0.0.11 --role operator"};
+}
+
+Subcommand trustSubcommand()
+{
+    return {.name = "trust",
+            .run = runTrust,
+            .summary = QT_TRANSLATE_NOOP("Core", "accept host keys by fingerprint"),
+            .manual = "binomectl-setup",
+            .forms
+            = {{"CLUSTER FINGERPRINT...",
+                QT_TRANSLATE_NOOP("Core",
+                                  "Save the unknown host key of each machine that has one of these "
+                                  "SHA256 fingerprints. A changed host key is never accepted.")}},
+            .example = "trust production SHA256:fingerprint"};
 }
 } // namespace Ctl

@@ -2,16 +2,17 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/ctl/subcommand.h"
+
 #include <QStringList>
 
 #include <optional>
 
 namespace Ctl
 {
-int runAdd(const QStringList &arguments);
-int runTrust(const QStringList &arguments);
+Subcommand addSubcommand();
+Subcommand trustSubcommand();
 
-// Takes every "--host-key FINGERPRINT" out of the arguments. The exit code if one is malformed.
-std::optional<int> takeHostKeys(QStringList &arguments, QStringList &fingerprints,
-                                const char *commandName);
+// Reports a malformed host key fingerprint, and returns the exit code for it.
+std::optional<int> checkFingerprints(const QStringList &fingerprints, const char *commandName);
 } // namespace Ctl

@@ -6,7 +6,8 @@
 #include "core/bmc/ipmierrors.h"
 #include "core/clusterconf/fencedevicebmcs.h"
 #include "core/config/profilefile.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/jsonwriter.h"
 #include "core/ctl/onecluster.h"
 #include "core/diagnostics/sensorwords.h"
@@ -124,7 +125,9 @@ QByteArray bmcReportJson(const NodeName &node, const BmcReport &report)
     const auto writeEvent = [&report](JsonWriter &to, const SelRecord &event) {
         to.object({{"bmcTime", orNull(selTimeText(event))},
                    {"source", orNull(eventSource(event, report.names))},
-                   {"text", eventText(event)}});
+                   {"text", eventText(event)},
+                   {"cleared", event.ended},
+                   {"severity", orNull(scriptWord(sensorHealthWords, event.severity))}});
     };
     JsonWriter json;
     json.object({{"format", "bmc"},
@@ -134,6 +137,15 @@ QByteArray bmcReportJson(const NodeName &node, const BmcReport &report)
                  {"sensors", listOf(report.sensors, writeSensor)},
                  {"events", listOf(report.events, writeEvent)}});
     return json.document();
+}
+
+int bmcExitCode(ErrorKind kind)
+{
+    if (kind == ErrorKind::Unreachable || kind == ErrorKind::Timeout)
+        return CannotReach;
+    if (kind == ErrorKind::ParseFailed)
+        return BadInput;
+    return kind == ErrorKind::CommandFailed ? NotWell : NotAllowed;
 }
 
 int showBmc(const ClusterProfile &profile, const NodeName &node, bool json)
@@ -150,8 +162,7 @@ int showBmc(const ClusterProfile &profile, const NodeName &node, bool json)
     reader->start();
     QCoreApplication::exec();
     if (!report)
-        return ended(report.error().kind == ErrorKind::Unreachable ? CannotReach : NotAllowed,
-                     report.error().what);
+        return ended(bmcExitCode(report.error().kind), report.error().what);
     if (json)
         writeTo(stdout, bmcReportJson(node, *report));
     else
@@ -159,15 +170,12 @@ int showBmc(const ClusterProfile &profile, const NodeName &node, bool json)
     const std::optional<Error> &trouble = report->trouble;
     return trouble ? ended(NotWell, trouble->what) : Done;
 }
-} // namespace
 
-int runBmc(const QStringList &arguments)
+int runBmc(const CommandLine &line)
 {
-    QStringList words = arguments;
+    const QStringList &words = line.operands();
+    const bool json = line.has(jsonOption);
     const bool shows = words.value(2) == u"show";
-    const bool json = shows && words.removeAll(u"--json"_s) > 0;
-    if (const std::optional<int> wrong = unknownOption(words, "bmc"))
-        return *wrong;
     const bool imports = words.size() == 2 && words.at(1) == u"import";
     const bool takesValue = words.value(2) == u"set" || words.value(2) == u"trust";
     if (!imports && !(shows && words.size() == 3) && !(takesValue && words.size() == 4))
@@ -188,5 +196,33 @@ int runBmc(const QStringList &arguments)
     if (words.at(2) == u"trust")
         return trustCertificate(*machine, words.at(3));
     return saveBmcs(profile, profileFileOf(words.at(0)), {{machine->name, words.at(3)}});
+}
+} // namespace
+
+Subcommand bmcSubcommand()
+{
+    return {.name = "bmc",
+            .run = runBmc,
+            .summary = QT_TRANSLATE_NOOP("Core", "configure a BMC, or show its sensors and events"),
+            .manual = "binomectl-fence",
+            .forms
+            = {{"CLUSTER import",
+                QT_TRANSLATE_NOOP("Core",
+                                  "Take the missing BMC addresses from Pacemaker's fence devices."),
+                QList<Option>{}},
+               {"CLUSTER NODE show",
+                QT_TRANSLATE_NOOP("Core", "Print the server's identity, sensors and event log.")},
+               {"CLUSTER NODE set ADDRESS",
+                QT_TRANSLATE_NOOP("Core",
+                                  "Save login@host[:port], whose protocol is detected, or "
+                                  "redfish://login@host[:port]."),
+                QList<Option>{}},
+               {"CLUSTER NODE trust FINGERPRINT",
+                QT_TRANSLATE_NOOP("Core",
+                                  "Pin the SHA-256 fingerprint of a Redfish BMC's certificate, and "
+                                  "replace an earlier one."),
+                QList<Option>{}}},
+            .options = {jsonOption},
+            .example = "bmc production node1 set redfish://admin@10.0.0.21"};
 }
 } // namespace Ctl

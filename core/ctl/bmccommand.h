@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/ctl/subcommand.h"
+
 #include <QStringList>
 
 namespace Ctl
 {
-int runBmc(const QStringList &arguments);
+Subcommand bmcSubcommand();
 } // namespace Ctl

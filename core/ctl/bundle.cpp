@@ -3,6 +3,8 @@
 #include "core/ctl/bundle.h"
 
 #include "core/base/whendone.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/diagnostics/machinetools.h"
 #include "core/diagnostics/programlog.h"
@@ -24,13 +26,11 @@ int saved(const Expected<void> &result, const QString &file)
     complain(rendered(result.error().what) + QStringLiteral(": ") + result.error().detail);
     return NotWell;
 }
-} // namespace
 
 // A machine that cannot be asked is part of what the bundle tells, so that it fails for none.
-int runBundle(const QStringList &arguments)
+int runBundle(const CommandLine &line)
 {
-    if (const std::optional<int> wrong = unknownOption(arguments, "bundle"))
-        return *wrong;
+    const QStringList &arguments = line.operands();
     if (arguments.size() != 2)
         return wrongUsage(Message::tr("expected CLUSTER and FILE"), "bundle");
     const std::variant<ClusterProfile, int> profile = profileOf(arguments.at(0), "bundle");
@@ -46,5 +46,24 @@ int runBundle(const QStringList &arguments)
     QObject::connect(&cluster, &OneCluster::ready, &cluster,
                      [&cluster, save] { cluster.session().readHistory(save); });
     return QCoreApplication::exec();
+}
+} // namespace
+
+Subcommand bundleSubcommand()
+{
+    return {
+        .name = "bundle",
+        .run = runBundle,
+        .summary = QT_TRANSLATE_NOOP("Core", "save a diagnostic bundle for support"),
+        .manual = "binomectl-bundle",
+        .forms
+        = {{"CLUSTER FILE",
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "Poll the cluster once and write a ZIP archive with the snapshot, the output of "
+                "every probe, the configuration, the timeline, the audit log and the versions.")}},
+        .notes
+        = QT_TRANSLATE_NOOP("Core", "Passwords are removed. Names and addresses are included."),
+        .example = "bundle production support.zip"};
 }
 } // namespace Ctl

@@ -4,11 +4,11 @@
 
 #include "core/config/profilefile.h"
 #include "core/ctl/checkreport.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 
-#include <QCommandLineParser>
 #include <QCoreApplication>
-#include <QFileInfo>
 
 namespace Ctl
 {
@@ -16,6 +16,15 @@ namespace
 {
 using namespace Core;
 using namespace Qt::StringLiterals;
+
+constexpr Option checkmkOption{
+    "--checkmk", "", QT_TRANSLATE_NOOP("Core", "Print one local check per item, and exit with 0.")};
+constexpr Option onlyOption{
+    "--only", "ITEM", QT_TRANSLATE_NOOP("Core", "Check only service, data, failover or machines."),
+    OptionKind::Repeatable};
+constexpr Option timeoutOption{
+    "--timeout", "SECONDS", QT_TRANSLATE_NOOP("Core", "Wait this long for the cluster (1 to 600)."),
+    OptionKind::Repeatable};
 
 constexpr std::chrono::seconds longestCheck{600};
 
@@ -26,27 +35,20 @@ struct CheckRequest {
     std::chrono::seconds timeout = toObserve;
 };
 
-Expected<CheckRequest> checkRequestOf(const QStringList &arguments)
+Expected<CheckRequest> checkRequestOf(const CommandLine &line)
 {
     const auto wrong = [](const Message &why) { return failure(ErrorKind::ParseFailed, why); };
-    QCommandLineParser parser;
-    const QCommandLineOption checkmk(u"checkmk"_s);
-    const QCommandLineOption only(u"only"_s, {}, u"ITEM"_s);
-    const QCommandLineOption timeout(u"timeout"_s, {}, u"SECONDS"_s,
-                                     QString::number(toObserve.count()));
-    parser.addOptions({checkmk, only, timeout});
-    if (!parser.parse(QStringList{u"check"_s} + arguments))
-        return wrong(Message::tr("invalid option: %1", {parser.errorText()}));
-    const QStringList names = parser.positionalArguments();
+    const QStringList &names = line.operands();
+    const QString timeout = line.value(timeoutOption).value_or(QString::number(toObserve.count()));
     if (names.size() > 1)
         return wrong(Message::tr("expected one CLUSTER, got %1", {names[1]}));
     const CheckRequest request{.cluster = names.value(0),
-                               .checkmk = parser.isSet(checkmk),
-                               .only = parser.value(only),
-                               .timeout = std::chrono::seconds(parser.value(timeout).toInt())};
+                               .checkmk = line.has(checkmkOption),
+                               .only = line.value(onlyOption).value_or(QString()),
+                               .timeout = std::chrono::seconds(timeout.toInt())};
     if (request.cluster.isEmpty())
         return wrong(Message::tr("missing CLUSTER"));
-    if (parser.isSet(only) && !checkKeys().contains(request.only))
+    if (line.has(onlyOption) && !checkKeys().contains(request.only))
         return wrong(Message::tr("--only takes one of: %1", {checkKeys().join(u", "_s)}));
     if (request.timeout.count() < 1 || request.timeout > longestCheck)
         return wrong(
@@ -54,12 +56,11 @@ Expected<CheckRequest> checkRequestOf(const QStringList &arguments)
     return request;
 }
 
-Expected<LoadedProfile> profileToCheck(const QString &cluster)
+// Monitoring systems read only standard output, so errors go there too.
+int reportCheckUsage(const Message &error)
 {
-    const QString file = profileFileOf(cluster);
-    if (!QFileInfo(file).isFile())
-        return failure(ErrorKind::Storage, Message::tr("no cluster named %1", {cluster}));
-    return loadProfile(file);
+    say(nagiosUnknown(rendered(error)));
+    return int(CheckState::Unknown);
 }
 
 QList<CheckItem> pollForCheck(const ClusterProfile &profile, const CheckRequest &request)
@@ -74,28 +75,44 @@ QList<CheckItem> pollForCheck(const ClusterProfile &profile, const CheckRequest 
         items.removeIf([&request](const CheckItem &item) { return item.key != request.only; });
     return items;
 }
-} // namespace
 
-// Monitoring systems read only standard output, so errors go there too.
-int runCheck(const QStringList &arguments)
+int runCheck(const CommandLine &line)
 {
-    const Expected<CheckRequest> request = checkRequestOf(arguments);
-    if (!request) {
-        say(nagiosUnknown(rendered(request.error().what)));
-        return int(CheckState::Unknown);
-    }
-    const Expected<LoadedProfile> loaded = profileToCheck(request->cluster);
+    const Expected<CheckRequest> request = checkRequestOf(line);
+    if (!request)
+        return reportCheckUsage(request.error().what);
+    const Expected<LoadedProfile> loaded = loadCluster(request->cluster);
     if (!loaded) {
         const QString reason = rendered(loaded.error().what);
         say(request->checkmk ? checkmkUnknown(request->cluster, reason) : nagiosUnknown(reason));
         return request->checkmk ? Done : int(CheckState::Unknown);
     }
-    const QList<CheckItem> items = pollForCheck(loaded->profile, *request);
+    QList<CheckItem> items = pollForCheck(loaded->profile, *request);
+    if (loaded->trouble)
+        items << damagedProfileItem(loaded->trouble->what);
     if (request->checkmk) {
         say(checkmkText(loaded->profile.name, items));
         return Done; // Checkmk discards the output of a cached check that fails
     }
     say(nagiosText(items));
     return int(worstCheckState(items));
+}
+} // namespace
+
+Subcommand checkSubcommand()
+{
+    return {
+        .name = "check",
+        .run = runCheck,
+        .summary = QT_TRANSLATE_NOOP("Core", "check a cluster for Nagios, Icinga or Checkmk"),
+        .manual = "binomectl-check",
+        .forms
+        = {{"CLUSTER",
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "Poll the cluster once. Exit status: 0 OK, 1 warning, 2 critical, 3 unknown.")}},
+        .options = {checkmkOption, onlyOption, timeoutOption},
+        .example = "check production --only data",
+        .reportUsageError = reportCheckUsage};
 }
 } // namespace Ctl

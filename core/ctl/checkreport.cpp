@@ -114,6 +114,15 @@ QList<CheckItem> checkItems(const ClusterSnapshot &snapshot, const Health &healt
             machinesItem(snapshot)};
 }
 
+CheckItem damagedProfileItem(const Message &why)
+{
+    return {.key = u"profile"_s,
+            .name = u"Profile"_s,
+            .label = Message::tr("Profile"),
+            .state = CheckState::Warning,
+            .text = rendered(why)};
+}
+
 CheckState worstCheckState(const QList<CheckItem> &items)
 {
     for (const CheckState state :

@@ -20,6 +20,7 @@ struct CheckItem {
 
 QStringList checkKeys();
 QList<CheckItem> checkItems(const Core::ClusterSnapshot &snapshot, const Core::Health &health);
+CheckItem damagedProfileItem(const Core::Message &why); // a warning: an older profile is in use
 // A known problem ranks above Unknown, which ranks above Ok.
 CheckState worstCheckState(const QList<CheckItem> &items);
 

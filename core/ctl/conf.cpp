@@ -6,8 +6,10 @@
 #include "core/clusterconf/rollback.h"
 #include "core/collect/conffeed.h"
 #include "core/ctl/actioncall.h"
+#include "core/ctl/commandline.h"
 #include "core/ctl/confdiff.h"
 #include "core/ctl/confhistory.h"
+#include "core/ctl/console.h"
 #include "core/stack/stacks.h"
 
 #include <QFile>
@@ -126,11 +128,11 @@ QByteArray inLettersOfTheNodes(const QByteArray &bytes)
         .toUtf8();
 }
 
-int act(QStringList arguments, bool byFile, MakePlanner (*make)(const ConfCall &call))
+int act(const CommandLine &line, bool byFile, MakePlanner (*make)(const ConfCall &call))
 {
-    ActionOptions options;
-    if (const std::optional<int> wrong = takeActionOptions(arguments, options, "conf"))
-        return *wrong;
+    const QStringList arguments = line.operands().mid(1);
+    ActionOptions options = actionOptionsOf(line);
+    options.cluster = arguments.value(0);
     if (arguments.size() != 2)
         return wrongUsage(byFile ? Message::tr("expected CLUSTER and FILE")
                                  : Message::tr("expected CLUSTER and VERSION"),
@@ -149,21 +151,59 @@ int act(QStringList arguments, bool byFile, MakePlanner (*make)(const ConfCall &
         call.text = inLettersOfTheNodes(file.read(bytesOfALetter * largestClusterConf + 1));
     return runAction(call.profile, options, make(call), "conf");
 }
+
+int runConf(const CommandLine &line)
+{
+    const QStringList &arguments = line.operands();
+    if (arguments.value(0) == QStringLiteral("activate"))
+        return act(line, true, activation);
+    if (arguments.value(0) == QStringLiteral("rescue"))
+        return act(line, true, rescue);
+    if (arguments.value(0) == QStringLiteral("rollback"))
+        return act(line, false, rollback);
+    if (arguments.value(0) == QStringLiteral("diff"))
+        return diffConf(arguments.mid(1), line.has(jsonOption));
+    if (arguments.value(0) == QStringLiteral("history"))
+        return historyOfConf(line);
+    return wrongUsage(Message::tr("missing or unknown conf subcommand"), "conf");
+}
 } // namespace
 
-int runConf(const QStringList &arguments)
+Subcommand confSubcommand()
 {
-    const QStringList rest = arguments.mid(1);
-    if (arguments.value(0) == QStringLiteral("activate"))
-        return act(rest, true, activation);
-    if (arguments.value(0) == QStringLiteral("rescue"))
-        return act(rest, true, rescue);
-    if (arguments.value(0) == QStringLiteral("rollback"))
-        return act(rest, false, rollback);
-    if (arguments.value(0) == QStringLiteral("diff"))
-        return diffConf(rest);
-    if (arguments.value(0) == QStringLiteral("history"))
-        return historyOfConf(rest);
-    return wrongUsage(Message::tr("missing or unknown conf subcommand"), "conf");
+    return {
+        .name = "conf",
+        .run = runConf,
+        .summary = QT_TRANSLATE_NOOP("Core", "compare, activate and list versions of cluster.conf"),
+        .manual = "binomectl-conf",
+        .forms
+        = {{"diff FILE FILE",
+            QT_TRANSLATE_NOOP("Core",
+                              "Compare two files by line and by meaning. Passwords are masked."),
+            QList<Option>{jsonOption}},
+           {"diff CLUSTER FROM TO",
+            QT_TRANSLATE_NOOP("Core", "Compare two versions of the configuration."),
+            QList<Option>{jsonOption}},
+           {"history CLUSTER", QT_TRANSLATE_NOOP("Core", "List the recorded versions."),
+            QList<Option>{offlineOption, jsonOption}},
+           {"activate CLUSTER FILE",
+            QT_TRANSLATE_NOOP(
+                "Core", "Validate FILE on a node, activate it, and verify it on every member."),
+            withActionOptions()},
+           {"rollback CLUSTER VERSION",
+            QT_TRANSLATE_NOOP("Core",
+                              "Activate an earlier version, with the next version number and the "
+                              "nodes' current passwords."),
+            withActionOptions()},
+           {"rescue CLUSTER FILE",
+            QT_TRANSLATE_NOOP("Core", "Restore FILE when no node has quorum."),
+            withActionOptions()}},
+        .options = withActionOptions({offlineOption}),
+        .notes = QT_TRANSLATE_NOOP(
+            "Core",
+            "FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, "
+            "local, pending, one of these on a given node (node2:local), or a file."),
+        .example = "conf diff production committed new.conf",
+        .acceptsDash = true};
 }
 } // namespace Ctl

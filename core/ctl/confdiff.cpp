@@ -5,8 +5,8 @@
 #include "core/base/terminal.h"
 #include "core/clusterconf/maskedlines.h"
 #include "core/clusterconf/meaning.h"
-#include "core/ctl/commandtable.h"
 #include "core/ctl/confversions.h"
+#include "core/ctl/console.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/jsonwriter.h"
 
@@ -185,19 +185,15 @@ int compareSides(const ConfSide &before, const ConfSide &after, bool json)
     return code;
 }
 
-int diffConf(const QStringList &arguments)
+int diffConf(const QStringList &names, bool json)
 {
-    QStringList names = arguments;
-    const bool json = names.removeAll(QStringLiteral("--json")) > 0;
-    if (const std::optional<int> wrong = unknownOption(names, "conf", true))
-        return *wrong;
     if (names.size() == 3)
         return diffVersions(names[0], names[1], names[2], json);
     if (names.size() != 2)
         return wrongUsage(Message::tr("diff takes two files, or a cluster and two of its versions"),
                           "conf");
     QList<ConfSide> sides;
-    for (const QString &name : std::as_const(names)) {
+    for (const QString &name : names) {
         const Expected<QByteArray> input = readInput(name);
         if (!input)
             return complainAbout(name, input.error(), "conf");

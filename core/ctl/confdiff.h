@@ -19,5 +19,5 @@ ConfSide confSide(const QString &name, const QByteArray &bytes);
 // reason to stderr, when one of both is not well-formed (their lines were compared).
 int compareSides(const ConfSide &before, const ConfSide &after, bool json);
 
-int diffConf(const QStringList &arguments); // behind "conf diff"
+int diffConf(const QStringList &names, bool json); // the operands after "conf diff"
 } // namespace Ctl

@@ -4,6 +4,7 @@
 
 #include "core/base/terminal.h"
 #include "core/collect/conffeed.h"
+#include "core/ctl/console.h"
 #include "core/ctl/jsonwriter.h"
 #include "core/ctl/onecluster.h"
 #include "core/store/confhistory.h"
@@ -141,13 +142,11 @@ int tell(const QString &cluster, bool json, const Expected<ConfVersions> &versio
 }
 } // namespace
 
-int historyOfConf(const QStringList &arguments)
+int historyOfConf(const CommandLine &line)
 {
-    QStringList names = arguments;
-    const bool json = names.removeAll(QStringLiteral("--json")) > 0;
-    const bool offline = names.removeAll(QStringLiteral("--offline")) > 0;
-    if (const std::optional<int> wrong = unknownOption(names, "conf"))
-        return *wrong;
+    const QStringList names = line.operands().mid(1);
+    const bool json = line.has(jsonOption);
+    const bool offline = line.has(offlineOption);
     if (names.size() != 1)
         return wrongUsage(Message::tr("expected one CLUSTER"), "conf");
     const std::variant<ClusterProfile, int> profile = profileOf(names.constFirst(), "conf");

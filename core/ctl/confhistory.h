@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
 
 namespace Ctl
 {
-int historyOfConf(const QStringList &arguments); // behind "conf history"
+int historyOfConf(const CommandLine &line); // "conf history"
 } // namespace Ctl

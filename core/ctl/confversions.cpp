@@ -4,7 +4,7 @@
 
 #include "core/clusterconf/redactedconf.h"
 #include "core/collect/conffeed.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/console.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/onecluster.h"
 #include "core/store/confhistory.h"

@@ -3,7 +3,8 @@
 #include "core/ctl/guestlist.h"
 
 #include "core/base/terminal.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/parsejson.h"
 #include "core/ctl/pollonce.h"
 #include "core/ctl/texttable.h"
@@ -154,12 +155,12 @@ QByteArray GuestList::document() const
     return json.document();
 }
 
-int runGuests(const QStringList &arguments)
+namespace
 {
-    QStringList words = arguments;
-    const bool json = words.removeAll(u"--json"_s) > 0;
-    if (const std::optional<int> wrong = unknownOption(words, "guests"))
-        return *wrong;
+int runGuests(const CommandLine &line)
+{
+    const QStringList &words = line.operands();
+    const bool json = line.has(jsonOption);
     if (words.size() != 1)
         return wrongUsage(Message::tr("expected one CLUSTER"), "guests");
     return pollOnce(words.at(0), "guests", [json](Session &session) -> int {
@@ -173,5 +174,23 @@ int runGuests(const QStringList &arguments)
             say(list.text());
         return Done;
     });
+}
+} // namespace
+
+Subcommand guestsSubcommand()
+{
+    return {
+        .name = "guests",
+        .run = runGuests,
+        .summary = QT_TRANSLATE_NOOP("Core", "list Proxmox VE guests, their failures and backups"),
+        .manual = "binomectl-tasks",
+        .forms
+        = {{"CLUSTER",
+            QT_TRANSLATE_NOOP("Core",
+                              "List VMs, containers and templates, with the age of the last backup "
+                              "and the reason for each failed start, stop or migration.")}},
+        .options = {jsonOption},
+        .notes = QT_TRANSLATE_NOOP("Core", "Requires Proxmox VE 4 to 9."),
+        .example = "guests production"};
 }
 } // namespace Ctl

@@ -3,13 +3,14 @@
 #pragma once
 
 #include "core/ctl/jsonwriter.h"
+#include "core/ctl/subcommand.h"
 #include "core/stack/pve/guestbackups.h"
 #include "core/stack/pve/guestfailures.h"
 
 // `binomectl guests`. The JSON keys are a public interface; see binomectl-tasks(1).
 namespace Ctl
 {
-int runGuests(const QStringList &arguments);
+Subcommand guestsSubcommand();
 
 class GuestList
 {

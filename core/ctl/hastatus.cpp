@@ -3,7 +3,7 @@
 #include "core/ctl/hastatus.h"
 
 #include "core/base/terminal.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/console.h"
 #include "core/ctl/pollonce.h"
 #include "core/ctl/statusjson.h"
 #include "core/ctl/texttable.h"

@@ -6,9 +6,9 @@
 #include "core/base/username.h"
 #include "core/base/wholefile.h"
 #include "core/config/profilefile.h"
-#include "core/ctl/actionoptions.h"
 #include "core/ctl/addcluster.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/incidentsources.h"
 #include "core/ctl/incidenttext.h"
 #include "core/ctl/onecluster.h"
@@ -29,6 +29,13 @@ namespace
 {
 using namespace Core;
 using namespace Qt::StringLiterals;
+
+constexpr Option formatOption{
+    "--format", "md|html|pdf",
+    QT_TRANSLATE_NOOP("Core", "Export in this format, whatever the suffix.")};
+constexpr Option dataOption{
+    "--data", "FOLDER",
+    QT_TRANSLATE_NOOP("Core", "The watcher's data folder, unless it is the systemd service.")};
 
 constexpr const char *incidentsCommand = "incidents";
 
@@ -211,32 +218,16 @@ constexpr std::array incidentsActions{IncidentsAction{"list"_L1, listIncidents, 
                                       IncidentsAction{"export"_L1, exportIncident, 2, 2},
                                       IncidentsAction{"watcher"_L1, setWatcher, 1, 1}};
 
-// Leaves the operands in `arguments`. Everything after "--" is an operand.
-std::optional<int> takeIncidentsOptions(QStringList &arguments, IncidentsCall &call)
+int runIncidents(const CommandLine &line)
 {
-    QStringList literal;
-    if (const qsizetype end = arguments.indexOf(u"--"_s); end >= 0) {
-        literal = arguments.mid(end + 1);
-        arguments = arguments.first(end);
-    }
-    call.json = arguments.removeAll(u"--json"_s) > 0;
-    call.offline = arguments.removeAll(u"--offline"_s) > 0;
-    if (!takeText(arguments, u"--format"_s, call.format)
-        || !takeText(arguments, u"--data"_s, call.data))
-        return wrongUsage(Message::tr("%1 requires a value", {arguments.last()}), incidentsCommand);
-    if (const std::optional<int> wrong = takeHostKeys(arguments, call.hostKeys, incidentsCommand))
-        return wrong;
-    const std::optional<int> wrong = unknownOption(arguments, incidentsCommand, true);
-    arguments << literal;
-    return wrong;
-}
-} // namespace
-
-int runIncidents(const QStringList &arguments)
-{
+    const QStringList &words = line.operands();
     IncidentsCall call;
-    QStringList words = arguments;
-    if (const std::optional<int> wrong = takeIncidentsOptions(words, call))
+    call.json = line.has(jsonOption);
+    call.offline = line.has(offlineOption);
+    call.format = line.value(formatOption);
+    call.data = line.value(dataOption);
+    call.hostKeys = line.values(hostKeyOption);
+    if (const std::optional<int> wrong = checkFingerprints(call.hostKeys, incidentsCommand))
         return *wrong;
     if (words.isEmpty())
         return wrongUsage(Message::tr("expected one CLUSTER"), incidentsCommand);
@@ -263,5 +254,34 @@ int runIncidents(const QStringList &arguments)
         return *wrong;
     call.profile = std::get<ClusterProfile>(profile);
     return action->run(call);
+}
+} // namespace
+
+Subcommand incidentsSubcommand()
+{
+    return {
+        .name = "incidents",
+        .run = runIncidents,
+        .summary = QT_TRANSLATE_NOOP("Core", "list, annotate and export incidents"),
+        .manual = "binomectl-incidents",
+        .forms
+        = {{"CLUSTER [list]",
+            QT_TRANSLATE_NOOP("Core",
+                              "Read the watcher and the nodes' logs, and list the incidents.")},
+           {"CLUSTER show ID", QT_TRANSLATE_NOOP("Core", "Print one incident with its timeline.")},
+           {"CLUSTER note ID TEXT", QT_TRANSLATE_NOOP("Core", "Add a note.")},
+           {"CLUSTER acknowledge ID [TEXT]",
+            QT_TRANSLATE_NOOP("Core", "Acknowledge the incident.")},
+           {"CLUSTER export ID FILE",
+            QT_TRANSLATE_NOOP("Core",
+                              "Write a report in the format that the suffix of FILE names.")},
+           {"CLUSTER watcher MACHINE",
+            QT_TRANSLATE_NOOP("Core",
+                              "Share incidents with other consoles through the machine that runs "
+                              "binomectl watch. The word none ends that.")}},
+        .options = {offlineOption, formatOption, dataOption, hostKeyOption, jsonOption},
+        .notes = QT_TRANSLATE_NOOP("Core", "ID is an ID from the list, or latest."),
+        .example = "incidents production export latest report.pdf",
+        .acceptsDash = true};
 }
 } // namespace Ctl

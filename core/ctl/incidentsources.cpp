@@ -3,7 +3,7 @@
 #include "core/ctl/incidentsources.h"
 
 #include "core/base/terminal.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/console.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/onecluster.h"
 #include "core/session/watcherlink.h"

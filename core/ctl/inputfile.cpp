@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/inputfile.h"
 
-#include "core/ctl/commandtable.h"
+#include "core/ctl/console.h"
 
 #include <QFile>
 

@@ -5,6 +5,8 @@
 #include "core/base/terminal.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/actionjson.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/store/journal.h"
 
 #include <limits>
@@ -108,14 +110,11 @@ void sayText(const Found &found)
     if (found.entries.isEmpty())
         sayLine(Message::tr("No actions have been run on this cluster from this computer."));
 }
-} // namespace
 
-int runJournal(const QStringList &arguments)
+int runJournal(const CommandLine &line)
 {
-    QStringList names = arguments;
-    const bool json = names.removeAll(QStringLiteral("--json")) > 0;
-    if (const std::optional<int> wrong = unknownOption(names, "journal"))
-        return *wrong;
+    const QStringList &names = line.operands();
+    const bool json = line.has(jsonOption);
     if (names.size() != 1)
         return wrongUsage(Message::tr("expected one CLUSTER"), "journal");
     const std::variant<ClusterProfile, int> profile = profileOf(names.constFirst(), "journal");
@@ -130,5 +129,23 @@ int runJournal(const QStringList &arguments)
         return Done;
     complain(found->check.what);
     return NotWell;
+}
+} // namespace
+
+Subcommand journalSubcommand()
+{
+    return {.name = "journal",
+            .run = runJournal,
+            .summary = QT_TRANSLATE_NOOP("Core", "show this computer's audit log for a cluster"),
+            .manual = "binomectl-journal",
+            .forms
+            = {{"CLUSTER",
+                QT_TRANSLATE_NOOP(
+                    "Core", "List the actions, newest first, with user, reason and result.")}},
+            .options = {jsonOption},
+            .notes = QT_TRANSLATE_NOOP("Core",
+                                       "Every line of the audit log is verified. Exit status 1 "
+                                       "means that a line was modified or is missing."),
+            .example = "journal production"};
 }
 } // namespace Ctl

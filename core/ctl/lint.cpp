@@ -6,6 +6,8 @@
 #include "core/clusterconf/corosyncfacts.h"
 #include "core/clusterconf/lint.h"
 #include "core/clusterconf/reader.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/jsonwriter.h"
 
@@ -17,6 +19,19 @@ namespace
 {
 using namespace Core;
 
+constexpr Option againstOption{"--against", "FILE",
+                               QT_TRANSLATE_NOOP("Core",
+                                                 "Compare with the active file: require a higher "
+                                                 "version, and say when each change takes effect."),
+                               OptionKind::Repeatable};
+constexpr Option corosyncOption{
+    "--corosync", "VERSION",
+    QT_TRANSLATE_NOOP("Core", "Check for this corosync release, such as 2.4."),
+    OptionKind::Repeatable};
+constexpr Option stackOption{"--stack", "pacemaker|pve",
+                             QT_TRANSLATE_NOOP("Core", "Add the checks for this cluster type."),
+                             OptionKind::Repeatable};
+
 struct LintRequest {
     QString file;
     QString running;
@@ -25,43 +40,27 @@ struct LintRequest {
 };
 
 // The exit code when the value is wrong.
-std::optional<int> takeTarget(const QString &option, const QString &value, LintContext &context)
+// Returns the exit code if the arguments are wrong.
+std::optional<int> readLintRequest(const CommandLine &line, LintRequest &request)
 {
-    if (option == QStringLiteral("--corosync")) {
-        context.corosyncRelease = corosyncReleaseNamed(value);
-        if (context.corosyncRelease)
-            return std::nullopt;
-        return wrongUsage(Message::tr("--corosync takes a version such as 2.4 or 3.1"), "lint");
+    if (const std::optional<QString> release = line.value(corosyncOption)) {
+        request.context.corosyncRelease = corosyncReleaseNamed(*release);
+        if (!request.context.corosyncRelease)
+            return wrongUsage(Message::tr("--corosync takes a version such as 2.4 or 3.1"), "lint");
     }
-    context.byPacemaker = value == QStringLiteral("pacemaker");
-    context.byProxmoxVe = value == QStringLiteral("pve");
-    if (context.byPacemaker || context.byProxmoxVe)
-        return std::nullopt;
-    return wrongUsage(Message::tr("--stack takes pacemaker or pve"), "lint");
-}
-
-// Takes the arguments apart; the exit code when they are wrong.
-std::optional<int> understand(const QStringList &arguments, LintRequest &wish)
-{
-    for (qsizetype i = 0; i < arguments.size(); ++i) {
-        const QString &argument = arguments[i];
-        if (argument == QStringLiteral("--corosync") || argument == QStringLiteral("--stack")) {
-            if (const auto wrong = takeTarget(argument, arguments.value(++i), wish.context))
-                return wrong;
-            continue;
-        }
-        if (argument == QStringLiteral("--json"))
-            wish.json = true;
-        else if (argument == QStringLiteral("--against") && i + 1 < arguments.size())
-            wish.running = arguments[++i];
-        else if (argument.startsWith(u'-') && argument != QStringLiteral("-"))
-            return wrongUsage(Message::tr("unknown option %1", {argument}), "lint");
-        else if (!wish.file.isEmpty())
-            return wrongUsage(Message::tr("expected one FILE, got %1", {argument}), "lint");
-        else
-            wish.file = argument;
+    if (const std::optional<QString> stack = line.value(stackOption)) {
+        request.context.byPacemaker = *stack == u"pacemaker";
+        request.context.byProxmoxVe = *stack == u"pve";
+        if (!request.context.byPacemaker && !request.context.byProxmoxVe)
+            return wrongUsage(Message::tr("--stack takes pacemaker or pve"), "lint");
     }
-    if (wish.file.isEmpty())
+    if (line.operands().size() > 1)
+        return wrongUsage(Message::tr("expected one FILE, got %1", {line.operands().at(1)}),
+                          "lint");
+    request.file = line.operands().value(0);
+    request.running = line.value(againstOption).value_or(QString());
+    request.json = line.has(jsonOption);
+    if (request.file.isEmpty())
         return wrongUsage(Message::tr("missing FILE"), "lint");
     return std::nullopt;
 }
@@ -153,46 +152,61 @@ void nameExpectedFiles(Finding &finding)
     finding.source = QStringLiteral("binomectl-lint(1)");
 }
 
-int lintFile(const LintRequest &wish, const LintContext &context)
+int lintFile(const LintRequest &request, const LintContext &context)
 {
-    const Expected<QByteArray> input = readInput(wish.file);
+    const Expected<QByteArray> input = readInput(request.file);
     if (!input)
-        return complainAbout(wish.file, input.error(), "lint");
+        return complainAbout(request.file, input.error(), "lint");
     const bool xml = !looksLikeCorosync(*input);
     LintResult result = xml ? lint(*input, context) : lintCorosync(*input, context);
     if (xml && !result.wellFormed && !input->contains('<'))
         nameExpectedFiles(result.findings.first());
-    if (wish.json) {
+    if (request.json) {
         const QByteArray text = document(result, xml);
         Core::writeTo(stdout, text);
     } else {
-        sayText(wish.file, result);
+        sayText(request.file, result);
     }
     return countOf(result, Severity::Error, Severity::Blocker) > 0 ? NotWell : Done;
 }
-} // namespace
 
-int runLint(const QStringList &arguments)
+int runLint(const CommandLine &line)
 {
-    LintRequest wish;
-    if (const std::optional<int> wrong = understand(arguments, wish))
+    LintRequest request;
+    if (const std::optional<int> wrong = readLintRequest(line, request))
         return *wrong;
-    if (wish.running.isEmpty())
-        return lintFile(wish, wish.context);
-    LintContext context = wish.context;
-    const Expected<QByteArray> bytes = readInput(wish.running);
+    if (request.running.isEmpty())
+        return lintFile(request, request.context);
+    LintContext context = request.context;
+    const Expected<QByteArray> bytes = readInput(request.running);
     if (bytes && looksLikeCorosync(*bytes)) {
         context.runningCorosync = *bytes;
         if (const auto version = corosyncVersion(CorosyncText(QString::fromUtf8(*bytes))))
             context.knownVersions << *version;
-        return lintFile(wish, context);
+        return lintFile(request, context);
     }
     const Expected<Document> running = bytes.and_then(Document::fromBytes);
     if (!running)
-        return complainAbout(wish.running, running.error(), "lint");
+        return complainAbout(request.running, running.error(), "lint");
     context.running = &*running;
     if (const std::optional<quint32> version = clusterConfigOf(*running).version)
         context.knownVersions << *version;
-    return lintFile(wish, context);
+    return lintFile(request, context);
+}
+} // namespace
+
+Subcommand lintSubcommand()
+{
+    return {.name = "lint",
+            .run = runLint,
+            .summary = QT_TRANSLATE_NOOP("Core", "check a cluster.conf or corosync.conf offline"),
+            .manual = "binomectl-lint",
+            .forms = {{"FILE",
+                       QT_TRANSLATE_NOOP("Core",
+                                         "Report each problem with its location and cause. Exit "
+                                         "status 1 means that an error was found.")}},
+            .options = {againstOption, corosyncOption, stackOption, jsonOption},
+            .example = "lint corosync.conf.new --against corosync.conf",
+            .acceptsDash = true};
 }
 } // namespace Ctl

@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/onecluster.h"
 
-#include "core/config/profilefile.h"
-#include "core/ctl/commandtable.h"
+#include "core/config/bmcpasswordfile.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/model/facts/guests.h"
 #include "core/transport/certificatefingerprint.h"
 
@@ -22,6 +23,17 @@ using namespace std::chrono_literals;
 constexpr auto lookEvery = 50ms;
 // The probes that settle a doubt run at least every 10 s. Other doubts can last indefinitely.
 constexpr auto doubtSettlesWithin = 20s;
+
+struct BmcPasswordFile {
+    std::optional<QString> path;
+    QMap<NodeName, QString> passwords;
+};
+
+BmcPasswordFile &bmcPasswordFile()
+{
+    static BmcPasswordFile file;
+    return file;
+}
 } // namespace
 
 void declineQuestions(Session &session, const QStringList &hostKeys)
@@ -34,8 +46,8 @@ void declineQuestions(Session &session, const QStringList &hostKeys)
         &session, &Session::secretAsked, &session, [&session](const SecretQuestion &asked) {
             const char *words = asked.kind == SecretKind::BmcPassword
                 ? QT_TRANSLATE_NOOP("Core",
-                                    "%1: the BMC password is not in the keychain; enter it in the "
-                                    "graphical interface")
+                                    "%1: the BMC password is missing or was refused; pass "
+                                    "--bmc-password-file, or save it in the graphical interface")
                 : QT_TRANSLATE_NOOP("Core",
                                     "%1: a password is required; use a key or an agent, or save "
                                     "the password in the graphical interface");
@@ -74,19 +86,50 @@ QString profileFileOf(const QString &cluster)
     return QFileInfo(named).isFile() ? named : cluster;
 }
 
-std::variant<ClusterProfile, int> profileOf(const QString &cluster, const char *commandName)
+void setBmcPasswordFile(const std::optional<QString> &path)
+{
+    bmcPasswordFile() = {path, {}};
+}
+
+Expected<LoadedProfile> loadCluster(const QString &cluster)
 {
     const QString file = profileFileOf(cluster);
-    if (!QFileInfo(file).isFile())
-        return wrongUsage(Message::tr("no cluster named %1", {cluster}), commandName);
-    const Expected<LoadedProfile> loaded = loadProfile(file);
-    if (loaded) {
-        if (loaded->trouble)
-            complain(loaded->trouble->what);
-        return loaded->profile;
+    if (!QFileInfo(file).isFile()) {
+        QStringList saved;
+        for (const QString &path : profileFiles())
+            saved << QFileInfo(path).completeBaseName();
+        return failure(
+            ErrorKind::Storage,
+            withSuggestion(Message::tr("no cluster named %1", {cluster}), cluster, saved));
     }
-    complain(file + QStringLiteral(": ") + rendered(loaded.error().what));
-    return int(BadInput);
+    const auto inFile = [&file](const Message &text) {
+        return Message::tr("%1: %2", {file, MessageList{text}});
+    };
+    Expected<LoadedProfile> loaded = loadProfile(file);
+    if (!loaded)
+        return failure(ErrorKind::ParseFailed, inFile(loaded.error().what));
+    for (const Message &warning : std::as_const(loaded->warnings))
+        complain(inFile(warning));
+    if (const std::optional<Error> trouble = loaded->trouble)
+        complain(trouble->what);
+    if (const std::optional<QString> path = bmcPasswordFile().path) {
+        const Expected<QMap<NodeName, QString>> passwords
+            = readNodePasswords(*path, loaded->profile);
+        if (!passwords)
+            return failure(ErrorKind::ParseFailed, passwords.error().what);
+        bmcPasswordFile().passwords = *passwords;
+    }
+    return loaded;
+}
+
+std::variant<ClusterProfile, int> profileOf(const QString &cluster, const char *commandName)
+{
+    const Expected<LoadedProfile> loaded = loadCluster(cluster);
+    if (loaded)
+        return loaded->profile;
+    const Error &error = loaded.error();
+    return error.kind == ErrorKind::Storage ? wrongUsage(error.what, commandName)
+                                            : ended(BadInput, error.what);
 }
 
 OneCluster::OneCluster(const ClusterProfile &profile, std::chrono::seconds longestWait,
@@ -97,6 +140,7 @@ OneCluster::OneCluster(const ClusterProfile &profile, std::chrono::seconds longe
     connect(&m_session, &Session::historyFailed, this,
             [](const Error &error) { complain(error.what); });
     connect(&m_timer, &QTimer::timeout, this, &OneCluster::look);
+    m_session.useBmcPasswords(bmcPasswordFile().passwords);
     m_session.open();
     m_clock.start();
     m_timer.start(lookEvery);

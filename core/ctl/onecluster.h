@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/config/profilefile.h"
 #include "core/session/session.h"
 
 #include <QElapsedTimer>
@@ -24,7 +25,11 @@ Core::ClusterProfile withoutBmcs(Core::ClusterProfile profile);
 
 // `cluster` is the name of a saved cluster or the path of a profile.
 QString profileFileOf(const QString &cluster);
-// The profile called so, or in that file. The exit code when there is none; it was said why.
+// The file that loadCluster() reads the BMC passwords from, for every session of this process.
+void setBmcPasswordFile(const std::optional<QString> &path);
+// Prints the warnings about the profile. Storage: there is no such cluster.
+Core::Expected<Core::LoadedProfile> loadCluster(const QString &cluster);
+// The same, but prints the error and returns its exit code.
 std::variant<Core::ClusterProfile, int> profileOf(const QString &cluster, const char *commandName);
 
 // What a script that watches waits for at most. Past the slowest probe's time-out: what did not

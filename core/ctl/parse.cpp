@@ -3,6 +3,8 @@
 #include "core/ctl/parse.h"
 
 #include "core/base/terminal.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/formats.h"
 #include "core/ctl/inputfile.h"
 
@@ -11,6 +13,14 @@ namespace Ctl
 namespace
 {
 using Core::rendered;
+
+QStringList formatNames()
+{
+    QStringList names;
+    for (const Format &format : formats())
+        names << QString::fromLatin1(format.name);
+    return names;
+}
 
 int parseFile(const Format &format, const QString &name)
 {
@@ -30,19 +40,37 @@ int parseFile(const Format &format, const QString &name)
     Core::writeTo(stdout, *json);
     return Done;
 }
-} // namespace
 
-int runParse(const QStringList &arguments)
+int runParse(const CommandLine &line)
 {
+    const QStringList &arguments = line.operands();
     if (arguments.isEmpty())
         return wrongUsage(Core::Message::tr("missing FORMAT"), "parse");
-    if (const std::optional<int> wrong = unknownOption(arguments, "parse", true))
-        return *wrong;
     const Format *format = formatNamed(arguments.first());
     if (!format)
-        return wrongUsage(Core::Message::tr("unknown format %1", {arguments.first()}), "parse");
+        return wrongUsage(
+            withSuggestion(Core::Message::tr("unknown format %1", {arguments.first()}),
+                           arguments.first(), formatNames()),
+            "parse");
     if (arguments.size() > 2)
         return wrongUsage(Core::Message::tr("expected one FILE, got %1", {arguments[2]}), "parse");
     return parseFile(*format, arguments.value(1, QStringLiteral("-")));
+}
+} // namespace
+
+Subcommand parseSubcommand()
+{
+    return {.name = "parse",
+            .run = runParse,
+            .summary = QT_TRANSLATE_NOOP("Core", "read a tool's output and print JSON"),
+            .manual = "binomectl-parse",
+            .forms = {{"FORMAT [FILE]",
+                       QT_TRANSLATE_NOOP("Core",
+                                         "Read FILE, or standard input if FILE is missing or -, "
+                                         "and print it as one JSON document.")}},
+            .example = "parse proc-drbd /proc/drbd",
+            .acceptsDash = true,
+            .choicePlaceholder = "FORMAT",
+            .choices = formatNames};
 }
 } // namespace Ctl

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/ctl/commandtable.h"
+#include "core/ctl/subcommand.h"
 
 namespace Ctl
 {
-int runParse(const QStringList &arguments);
+Subcommand parseSubcommand();
 } // namespace Ctl

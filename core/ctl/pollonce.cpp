@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/pollonce.h"
 
-#include "core/ctl/commandtable.h"
+#include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/stack/pve/clustertasks.h"

@@ -4,7 +4,8 @@
 
 #include "core/action/node/powerfailure.h"
 #include "core/ctl/actioncall.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/powerproof.h"
@@ -18,6 +19,11 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
+constexpr Option deadlineOption{
+    "--deadline", "SECONDS",
+    QT_TRANSLATE_NOOP("Core", "The time left on the battery (60 to 14400).")};
+constexpr Option firstOption{"--first", "NODE", QT_TRANSLATE_NOOP("Core", "Stop this node first.")};
+
 constexpr auto powerFailureCommand = "power-failure";
 constexpr std::chrono::seconds shortestDeadline = 1min;
 constexpr std::chrono::seconds longestDeadline = 4h;
@@ -111,16 +117,13 @@ int shutDown(const PowerFailure &failure)
 }
 
 // Returns the exit code if the arguments are wrong.
-std::variant<PowerFailure, int> powerFailureFrom(QStringList words)
+std::variant<PowerFailure, int> powerFailureFrom(const CommandLine &line)
 {
-    std::optional<QString> deadline;
-    std::optional<QString> first;
-    const bool complete
-        = takeText(words, u"--deadline"_s, deadline) && takeText(words, u"--first"_s, first);
-    ActionOptions options;
-    if (const std::optional<int> wrong = takeActionOptions(words, options, powerFailureCommand))
-        return *wrong;
-    if (!complete || !deadline || words.size() != 1 || options.json || options.plan == options.yes)
+    const QStringList &words = line.operands();
+    const std::optional<QString> deadline = line.value(deadlineOption);
+    const std::optional<QString> first = line.value(firstOption);
+    ActionOptions options = actionOptionsOf(line);
+    if (!deadline || words.size() != 1 || options.plan == options.yes)
         return wrongUsage(Message::tr("expected CLUSTER, --deadline and either --plan or --yes"),
                           powerFailureCommand);
     const std::chrono::seconds seconds(deadline->toInt());
@@ -145,13 +148,32 @@ std::variant<PowerFailure, int> powerFailureFrom(QStringList words)
     options.longestWait = std::min(seconds / 10, toObserve);
     return PowerFailure{profile, options, seconds, NodeName(first.value_or(QString()))};
 }
-} // namespace
 
-int runPowerFailure(const QStringList &arguments)
+int runPowerFailure(const CommandLine &line)
 {
-    const std::variant<PowerFailure, int> failure = powerFailureFrom(arguments);
+    const std::variant<PowerFailure, int> failure = powerFailureFrom(line);
     if (const int *wrong = std::get_if<int>(&failure))
         return *wrong;
     return shutDown(std::get<PowerFailure>(failure));
+}
+} // namespace
+
+Subcommand powerFailureSubcommand()
+{
+    return {.name = "power-failure",
+            .run = runPowerFailure,
+            .summary = QT_TRANSLATE_NOOP("Core", "shut the cluster down before a UPS runs out"),
+            .manual = "binomectl-fence",
+            .forms = {{"CLUSTER --deadline SECONDS --plan|--yes",
+                       QT_TRANSLATE_NOOP("Core",
+                                         "Stop the guests and both nodes in order. If that is "
+                                         "blocked or fails, shut the nodes down directly.")}},
+            .options
+            = {deadlineOption, firstOption, planOption, yesOption, confirmOption, reasonOption},
+            .notes = QT_TRANSLATE_NOOP(
+                "Core",
+                "After two thirds of SECONDS, each node shuts itself down, even if it has lost "
+                "contact with this computer. Exit status 0 means that the ordered stop completed."),
+            .example = "power-failure production --deadline 300 --yes"};
 }
 } // namespace Ctl

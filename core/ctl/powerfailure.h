@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/ctl/subcommand.h"
+
 #include <QStringList>
 
 namespace Ctl
 {
-// Shuts the cluster down within a deadline. Meant for a UPS daemon.
-int runPowerFailure(const QStringList &arguments);
+Subcommand powerFailureSubcommand();
 } // namespace Ctl

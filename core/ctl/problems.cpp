@@ -5,7 +5,8 @@
 #include "core/base/terminal.h"
 #include "core/base/username.h"
 #include "core/ctl/actionoptions.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/incidentsources.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/statusjson.h"
@@ -28,6 +29,9 @@ namespace Ctl
 namespace
 {
 using namespace Core;
+
+constexpr Option forOption{"--for", "TIME",
+                           QT_TRANSLATE_NOOP("Core", "End the acceptance after 90m, 12h, 7d...")};
 
 constexpr const char *problemsCommand = "problems";
 
@@ -175,19 +179,17 @@ int reopenProblem(const ProblemsCall &call)
                            Message::tr("Problem %1 is open.", {call.id}));
 }
 
-// Leaves the operands in `arguments`.
-std::optional<int> takeProblemsOptions(QStringList &arguments, ProblemsCall &call)
+// Returns the exit code if an option is wrong.
+std::optional<int> readProblemsOptions(const CommandLine &line, ProblemsCall &call)
 {
-    std::optional<QString> duration;
-    if (!takeText(arguments, u"--reason"_s, call.reason)
-        || !takeText(arguments, u"--for"_s, duration))
-        return wrongUsage(Message::tr("%1 requires a value", {arguments.last()}), problemsCommand);
-    call.json = arguments.removeAll(u"--json"_s) > 0;
+    const std::optional<QString> duration = line.value(forOption);
+    call.reason = line.value(reasonOption);
+    call.json = line.has(jsonOption);
     call.duration = duration ? parseAcceptanceTime(*duration) : std::nullopt;
     if (duration && !call.duration)
         return wrongUsage(Message::tr("--for takes a time such as 90m, 12h or 7d, up to ten years"),
                           problemsCommand);
-    return unknownOption(arguments, problemsCommand);
+    return std::nullopt;
 }
 } // namespace
 
@@ -262,11 +264,13 @@ QString problemsText(const Problems &problems)
                               : paragraphs.join(u'\n');
 }
 
-int runProblems(const QStringList &arguments)
+namespace
+{
+int runProblems(const CommandLine &line)
 {
     ProblemsCall call;
-    QStringList words = arguments;
-    if (const std::optional<int> wrong = takeProblemsOptions(words, call))
+    const QStringList &words = line.operands();
+    if (const std::optional<int> wrong = readProblemsOptions(line, call))
         return *wrong;
     const bool accepts = words.size() == 3 && words.at(1) == u"accept";
     const bool reopens = words.size() == 3 && words.at(1) == u"reopen";
@@ -274,10 +278,8 @@ int runProblems(const QStringList &arguments)
         return wrongUsage(
             Message::tr("expected a CLUSTER, alone or with accept or reopen and an ID"),
             problemsCommand);
-    if (accepts != call.reason.has_value() || (call.duration && !accepts))
-        return wrongUsage(
-            Message::tr("accept requires --reason; --reason and --for only apply to accept"),
-            problemsCommand);
+    if (accepts && !call.reason)
+        return wrongUsage(Message::tr("accept requires --reason"), problemsCommand);
     const std::variant<ClusterProfile, int> profile = profileOf(words.first(), problemsCommand);
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
@@ -287,5 +289,26 @@ int runProblems(const QStringList &arguments)
         return reopenProblem(call);
     return withProblems(call,
                         std::bind_front(accepts ? acceptProblem : listProblems, std::cref(call)));
+}
+} // namespace
+
+Subcommand problemsSubcommand()
+{
+    return {.name = "problems",
+            .run = runProblems,
+            .summary = QT_TRANSLATE_NOOP("Core", "list problems, and accept or reopen them"),
+            .manual = "binomectl-problems",
+            .forms
+            = {{"CLUSTER",
+                QT_TRANSLATE_NOOP("Core",
+                                  "Poll the cluster once and list every problem, worst first. Exit "
+                                  "status 1 means that one needs attention."),
+                QList<Option>{jsonOption}},
+               {"CLUSTER accept ID --reason TEXT",
+                QT_TRANSLATE_NOOP("Core", "Stop the alerts for a problem until it gets worse.")},
+               {"CLUSTER reopen ID", QT_TRANSLATE_NOOP("Core", "End an acceptance."),
+                QList<Option>{jsonOption}}},
+            .options = {reasonOption, forOption, jsonOption},
+            .example = "problems production accept ID --reason \"disk ordered\" --for 7d"};
 }
 } // namespace Ctl

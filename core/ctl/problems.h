@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/ctl/jsonwriter.h"
+#include "core/ctl/subcommand.h"
 #include "core/model/health/problem.h"
 
 #include <QStringList>
@@ -14,8 +15,7 @@ class Session;
 
 namespace Ctl
 {
-// `binomectl problems`. Returns the exit code.
-int runProblems(const QStringList &arguments);
+Subcommand problemsSubcommand();
 
 // The problems of a polled cluster, with the acceptances and ages that this computer has stored.
 Core::Problems listedProblems(Core::Session &session);

@@ -3,7 +3,8 @@
 #include "core/ctl/replication.h"
 
 #include "core/base/terminal.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/replicationreport.h"
 #include "core/incidents/incidentfile.h"
@@ -64,14 +65,11 @@ int printReplication(const ClusterProfile &profile, bool json)
     });
     return QCoreApplication::exec();
 }
-} // namespace
 
-int runReplication(const QStringList &arguments)
+int runReplication(const CommandLine &line)
 {
-    QStringList names = arguments;
-    const bool json = names.removeAll(QStringLiteral("--json")) > 0;
-    if (const std::optional<int> wrong = unknownOption(names, replicationCommand))
-        return *wrong;
+    const QStringList &names = line.operands();
+    const bool json = line.has(jsonOption);
     if (names.size() > 1)
         return wrongUsage(Message::tr("expected one CLUSTER, got %1", {names[1]}),
                           replicationCommand);
@@ -81,5 +79,24 @@ int runReplication(const QStringList &arguments)
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
     return printReplication(std::get<ClusterProfile>(profile), json);
+}
+} // namespace
+
+Subcommand replicationSubcommand()
+{
+    return {.name = "replication",
+            .run = runReplication,
+            .summary = QT_TRANSLATE_NOOP("Core", "list ZFS pools and replication jobs"),
+            .manual = "binomectl-replication",
+            .forms
+            = {{"CLUSTER",
+                QT_TRANSLATE_NOOP("Core",
+                                  "List the pools, the jobs, the guests that are not replicated, "
+                                  "and the age of each guest's data after the last failover.")}},
+            .options = {jsonOption},
+            .notes = QT_TRANSLATE_NOOP("Core",
+                                       "Requires Proxmox VE 4 to 9. Exit status 1 means that a job "
+                                       "or its pool needs attention."),
+            .example = "replication production"};
 }
 } // namespace Ctl

@@ -3,7 +3,8 @@
 #include "core/ctl/risk.h"
 
 #include "core/config/profilefile.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/model/prediction/designrisks.h"
 
@@ -11,10 +12,11 @@ namespace Ctl
 {
 using namespace Core;
 
-int runRisk(const QStringList &arguments)
+namespace
 {
-    if (const std::optional<int> wrong = unknownOption(arguments, "risk"))
-        return *wrong;
+int runRisk(const CommandLine &line)
+{
+    const QStringList &arguments = line.operands();
     const bool accept = arguments.value(1) == u"accept";
     if (arguments.size() != 3 || (!accept && arguments.at(1) != u"reopen"))
         return wrongUsage(Message::tr("expected a CLUSTER, accept or reopen, and an ID"), "risk");
@@ -41,5 +43,22 @@ int runRisk(const QStringList &arguments)
     sayLine(accept ? Message::tr("Risk %1 is accepted.", {id})
                    : Message::tr("Risk %1 is open.", {id}));
     return Done;
+}
+} // namespace
+
+Subcommand riskSubcommand()
+{
+    return {
+        .name = "risk",
+        .run = runRisk,
+        .summary = QT_TRANSLATE_NOOP("Core", "accept or reopen a design risk"),
+        .manual = "binomectl",
+        .forms = {{"CLUSTER accept ID",
+                   QT_TRANSLATE_NOOP(
+                       "Core", "Keep the risk listed, but leave it out of the Failover verdict.")},
+                  {"CLUSTER reopen ID", QT_TRANSLATE_NOOP("Core", "Count the risk again.")}},
+        .notes = QT_TRANSLATE_NOOP(
+            "Core", "The status command shows the ID of each risk. Only the profile is changed."),
+        .example = "risk production reopen ID"};
 }
 } // namespace Ctl

@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/ctl/subcommand.h"
+
 #include <QStringList>
 
 namespace Ctl
 {
-// `binomectl risk`. Returns the exit code.
-int runRisk(const QStringList &arguments);
+Subcommand riskSubcommand();
 } // namespace Ctl

@@ -3,17 +3,19 @@
 #include "core/ctl/setup.h"
 
 #include "core/base/terminal.h"
+#include "core/config/bmcpasswordfile.h"
 #include "core/config/profilefile.h"
 #include "core/ctl/actioncall.h"
 #include "core/ctl/addcluster.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/setupreport.h"
+#include "core/ctl/validateprofile.h"
 #include "core/setup/repair/replacediskstage.h"
 #include "core/setup/repair/volumesurvey.h"
 #include "core/setup/runbook.h"
 
 #include <QCoreApplication>
-#include <QFile>
 
 #include <algorithm>
 
@@ -24,25 +26,37 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-constexpr qint64 passwordFileLimit = 1024;
+constexpr Option pduPasswordOption{
+    "--pdu-password-file", "FILE",
+    QT_TRANSLATE_NOOP("Core", "Read the PDU password, or one line per node.")};
+constexpr Option quorumServerOption{
+    "--quorum-server", "ADDRESS",
+    QT_TRANSLATE_NOOP("Core", "Add [user@]host[:port] to the profile.")};
+constexpr Option newDiskOption{
+    "--new-disk", "NODE:DEVICE",
+    QT_TRANSLATE_NOOP("Core", "The new disk for the stage replace-disk.")};
 
-// One line for both nodes, or one line for each, in the order of the profile.
-Expected<BmcPasswords> readPasswords(const std::optional<QString> &given, const SetupSpec &spec)
+Expected<BmcPasswords> readPasswords(const std::optional<QString> &path, const SetupSpec &spec)
 {
-    if (!given)
+    if (!path)
         return BmcPasswords();
-    const QString &path = *given;
-    QFile file(path);
-    if (!file.open(QIODevice::ReadOnly | QIODevice::Text))
-        return failure(ErrorKind::Storage, Message::tr("%1: %2", {path, file.errorString()}));
-    const QByteArray content = file.read(passwordFileLimit + 1);
-    QByteArrayList lines = content.split('\n');
-    lines.removeAll(QByteArray());
-    if (content.size() > passwordFileLimit || lines.isEmpty() || lines.size() > 2)
-        return failure(ErrorKind::ParseFailed,
-                       Message::tr("%1 must contain one or two passwords, one per line", {path}));
-    return BmcPasswords{{spec.nodes[0].name, Password(lines.first())},
-                        {spec.nodes[1].name, Password(lines.last())}};
+    return readNodePasswords(*path, spec.profile).map([](const QMap<NodeName, QString> &lines) {
+        BmcPasswords passwords;
+        for (auto line = lines.cbegin(); line != lines.cend(); ++line)
+            passwords.insert(line.key(), Password(line->toUtf8()));
+        return passwords;
+    });
+}
+
+QStringList stageIds()
+{
+    QStringList ids;
+    for (const Platform &platform : allPlatforms()) {
+        for (const Stage &stage : platform.stages)
+            ids << QString::fromLatin1(stage.id);
+    }
+    ids.removeDuplicates();
+    return ids;
 }
 
 bool isSettled(const StageStatus &status)
@@ -152,12 +166,7 @@ std::optional<int> takeStage(const QStringList &arguments, SetupCall &call)
     if (arguments.size() > 3 || !actions.contains(arguments.value(1)))
         return wrongUsage(Message::tr("expected a CLUSTER and one of: %1", {actions.join(u", ")}),
                           "setup");
-    QStringList ids;
-    for (const Platform &platform : allPlatforms()) {
-        for (const Stage &stage : platform.stages)
-            ids << QString::fromLatin1(stage.id);
-    }
-    ids.removeDuplicates();
+    const QStringList ids = stageIds();
     call.stage = arguments.value(2);
     if (ids.contains(call.stage) || (arguments.size() == 2 && arguments[1] != u"undo"))
         return std::nullopt;
@@ -200,45 +209,73 @@ std::optional<int> loadSetup(const QStringList &arguments, const std::optional<Q
         setQuorumServer(call.profile, *server);
     const Expected<SetupSpec> spec = profileFromJson(toJson(call.profile)).and_then(setupSpecOf);
     if (!spec)
-        return ended(BadInput, spec.error().what);
+        return ended(BadInput, locatedInProfile(spec.error(), arguments[0]).what);
     call.spec = *spec;
     if (!server || arguments[1] != u"apply" || call.options.plan)
         return std::nullopt;
     const Expected<void> saved = saveProfile(call.profile, profileFileOf(arguments[0]));
     return saved ? std::nullopt : std::optional(ended(NotWell, saved.error().what));
 }
-} // namespace
 
-int runSetup(const QStringList &arguments)
+int runSetup(const CommandLine &line)
 {
+    const QStringList &rest = line.operands();
+    if (line.has(validateOption))
+        return rest.size() == 1 ? validateProfile(rest.first(), "setup")
+                                : wrongUsage(Message::tr("expected one CLUSTER"), "setup");
     SetupCall call;
-    QStringList rest = arguments;
-    std::optional<QString> bmcFile;
-    std::optional<QString> pduFile;
-    std::optional<QString> server;
-    std::optional<QString> newDisk;
-    if (!takeText(rest, u"--bmc-password-file"_s, bmcFile)
-        || !takeText(rest, u"--pdu-password-file"_s, pduFile)
-        || !takeText(rest, u"--new-disk"_s, newDisk)
-        || !takeText(rest, u"--quorum-server"_s, server))
-        return wrongUsage(Message::tr("%1 requires a value", {rest.last()}), "setup");
-    std::optional<int> wrong = takeHostKeys(rest, call.hostKeys, "setup");
-    if (!wrong)
-        wrong = takeActionOptions(rest, call.options, "setup");
+    call.options = actionOptionsOf(line);
+    call.hostKeys = line.values(hostKeyOption);
+    std::optional<int> wrong = checkFingerprints(call.hostKeys, "setup");
     if (!wrong)
         wrong = takeStage(rest, call);
     if (!wrong)
-        wrong = loadSetup(rest, server, call);
+        wrong = loadSetup(rest, line.value(quorumServerOption), call);
     if (!wrong)
-        wrong = takeNewDisk(newDisk, call);
+        wrong = takeNewDisk(line.value(newDiskOption), call);
     if (wrong)
         return *wrong;
-    const Expected<BmcPasswords> bmcPasswords = readPasswords(bmcFile, call.spec);
-    const Expected<BmcPasswords> pduPasswords = readPasswords(pduFile, call.spec);
+    const Expected<BmcPasswords> bmcPasswords
+        = readPasswords(line.value(bmcPasswordOption), call.spec);
+    const Expected<BmcPasswords> pduPasswords
+        = readPasswords(line.value(pduPasswordOption), call.spec);
     if (!bmcPasswords || !pduPasswords)
         return ended(BadInput, (bmcPasswords ? pduPasswords : bmcPasswords).error().what);
     call.bmcPasswords = *bmcPasswords;
     call.pduPasswords = *pduPasswords;
     return call.run(rest[1]);
+}
+} // namespace
+
+Subcommand setupSubcommand()
+{
+    return {
+        .name = "setup",
+        .run = runSetup,
+        .summary = QT_TRANSLATE_NOOP("Core", "set up a cluster, or check its setup"),
+        .manual = "binomectl-setup",
+        .forms
+        = {{"CLUSTER check [STAGE]",
+            QT_TRANSLATE_NOOP("Core",
+                              "Report each stage and change nothing. Exit status 1 means that a "
+                              "stage is not done.")},
+           {"CLUSTER plan [STAGE]", QT_TRANSLATE_NOOP("Core", "Print the next plan.")},
+           {"CLUSTER apply [STAGE]",
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "Run every remaining plan, including the fence tests and the failover drill, which "
+                "reboot nodes. With --json, run only the next one.")},
+           {"CLUSTER undo STAGE", QT_TRANSLATE_NOOP("Core", "Revert one stage.")},
+           {"CLUSTER runbook", QT_TRANSLATE_NOOP("Core", "Print all commands as Markdown.")},
+           {"CLUSTER export",
+            QT_TRANSLATE_NOOP("Core", "Print a profile from which another cluster can be built.")},
+           {"CLUSTER --validate",
+            QT_TRANSLATE_NOOP("Core", "Check the setup file without connecting."),
+            QList<Option>{validateOption}}},
+        .options = withActionOptions(
+            {pduPasswordOption, quorumServerOption, newDiskOption, hostKeyOption, validateOption}),
+        .example = "setup pair.json apply --bmc-password-file bmc.txt",
+        .choicePlaceholder = "STAGE",
+        .choices = stageIds};
 }
 } // namespace Ctl

@@ -7,7 +7,8 @@
 #include "core/action/splitbrain/restoreplan.h"
 #include "core/base/terminal.h"
 #include "core/ctl/actioncall.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/repairstate.h"
 #include "core/ctl/splitsides.h"
 #include "core/model/facts/freshfacts.h"
@@ -25,6 +26,29 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
+constexpr Option discardOption{"--discard", "NODE",
+                               QT_TRANSLATE_NOOP("Core", "The node whose data is overwritten.")};
+constexpr Option folderOption{
+    "--folder", "FOLDER", QT_TRANSLATE_NOOP("Core", "The folder for saved copies, on that node.")};
+constexpr Option saveOption{"--save", "VOLUMES",
+                            QT_TRANSLATE_NOOP("Core", "Save these volumes too.")};
+constexpr Option giveUpOption{"--give-up", "VOLUMES",
+                              QT_TRANSLATE_NOOP("Core", "Do not save these volumes.")};
+constexpr Option leaveCopiesOption{
+    "--leave-copies", "", QT_TRANSLATE_NOOP("Core", "Keep the saved copies. This is the default.")};
+constexpr Option finishOption{"--finish", "",
+                              QT_TRANSLATE_NOOP("Core", "Resume an interrupted repair.")};
+constexpr Option acknowledgeLossOption{
+    "--acknowledge", "",
+    QT_TRANSLATE_NOOP("Core", "Clear the warning about writes that DRBD discarded.")};
+constexpr Option restoreOption{"--restore", "NAME",
+                               QT_TRANSLATE_NOOP("Core", "Restore a saved copy.")};
+constexpr Option dropOption{"--drop", "NAME", QT_TRANSLATE_NOOP("Core", "Abandon a saved copy.")};
+constexpr Option fromOption{"--from", "NODE",
+                            QT_TRANSLATE_NOOP("Core", "The node that has the saved copy.")};
+constexpr Option forceOption{
+    "--force", "", QT_TRANSLATE_NOOP("Core", "Restore or drop even if it is not recommended.")};
+
 constexpr const char *splitBrainCommand = "split-brain";
 
 struct SplitBrainOptions {
@@ -43,22 +67,18 @@ struct SplitBrainOptions {
     }
 };
 
-std::optional<int> takeSplitBrainOptions(QStringList &arguments, SplitBrainOptions &options)
+SplitBrainOptions splitBrainOptionsOf(const CommandLine &line)
 {
-    const std::pair<QString, std::optional<QString> *> texts[]{
-        {u"--discard"_s, &options.discard}, {u"--folder"_s, &options.folder},
-        {u"--save"_s, &options.save},       {u"--give-up"_s, &options.giveUp},
-        {u"--restore"_s, &options.restore}, {u"--drop"_s, &options.drop},
-        {u"--from"_s, &options.from}};
-    for (const auto &[option, text] : texts) {
-        if (!takeText(arguments, option, *text))
-            return wrongUsage(Message::tr("%1 requires a value", {option}), splitBrainCommand);
-    }
-    options.finish = arguments.removeAll(u"--finish"_s) > 0;
-    options.acknowledge = arguments.removeAll(u"--acknowledge"_s) > 0;
-    options.force = arguments.removeAll(u"--force"_s) > 0;
-    arguments.removeAll(u"--leave-copies"_s); // a repair always does
-    return std::nullopt;
+    return {.discard = line.value(discardOption),
+            .folder = line.value(folderOption),
+            .save = line.value(saveOption),
+            .giveUp = line.value(giveUpOption),
+            .restore = line.value(restoreOption),
+            .drop = line.value(dropOption),
+            .from = line.value(fromOption),
+            .finish = line.has(finishOption),
+            .acknowledge = line.has(acknowledgeLossOption),
+            .force = line.has(forceOption)};
 }
 
 // Empty: the combination is valid.
@@ -166,17 +186,12 @@ int showState(const ClusterProfile &profile, const QString &name, bool json)
     });
     return QCoreApplication::exec();
 }
-} // namespace
 
-int runSplitBrain(const QStringList &given)
+int runSplitBrain(const CommandLine &line)
 {
-    QStringList arguments = given;
-    SplitBrainOptions options;
-    ActionOptions action;
-    if (const std::optional<int> wrong = takeSplitBrainOptions(arguments, options))
-        return *wrong;
-    if (const std::optional<int> wrong = takeActionOptions(arguments, action, splitBrainCommand))
-        return *wrong;
+    const QStringList &arguments = line.operands();
+    const SplitBrainOptions options = splitBrainOptionsOf(line);
+    ActionOptions action = actionOptionsOf(line);
     if (const Message problem = usageProblem(options, arguments.size()); !problem.isEmpty())
         return wrongUsage(problem, splitBrainCommand);
     const QString name = arguments.first();
@@ -189,5 +204,38 @@ int runSplitBrain(const QStringList &given)
     return runAction(std::get<ClusterProfile>(profile), action,
                      plannerOf(options, ResourceName(arguments.value(1)), action.plan),
                      splitBrainCommand);
+}
+} // namespace
+
+Subcommand splitBrainSubcommand()
+{
+    return {.name = "split-brain",
+            .run = runSplitBrain,
+            .summary
+            = QT_TRANSLATE_NOOP("Core", "show and repair a split brain, and restore saved copies"),
+            .manual = "binomectl-drbd",
+            .forms
+            = {{"CLUSTER",
+                QT_TRANSLATE_NOOP("Core",
+                                  "List split brains, unfinished repairs and saved copies. Exit "
+                                  "status 1 means that a resource is disconnected.")},
+               {"CLUSTER RESOURCE --discard NODE",
+                QT_TRANSLATE_NOOP("Core",
+                                  "Save the volumes of NODE, overwrite them from the other node, "
+                                  "and verify that the other node did not change.")},
+               {"CLUSTER RESOURCE --finish",
+                QT_TRANSLATE_NOOP("Core", "Resume an interrupted repair.")},
+               {"CLUSTER RESOURCE --acknowledge",
+                QT_TRANSLATE_NOOP("Core", "Clear the warning about writes that DRBD discarded.")},
+               {"CLUSTER --restore NAME", QT_TRANSLATE_NOOP("Core", "Restore a saved copy.")},
+               {"CLUSTER --drop NAME", QT_TRANSLATE_NOOP("Core", "Abandon a saved copy.")}},
+            .options = withActionOptions({discardOption, folderOption, saveOption, giveUpOption,
+                                          leaveCopiesOption, finishOption, acknowledgeLossOption,
+                                          restoreOption, dropOption, fromOption, forceOption}),
+            .notes = QT_TRANSLATE_NOOP(
+                "Core",
+                "A guest whose data was saved stays stopped until its copy is restored or dropped. "
+                "NAME is a guest ID or a volume. VOLUMES are GROUP/VOLUME, separated by commas."),
+            .example = "split-brain production r1 --discard node2 --plan"};
 }
 } // namespace Ctl

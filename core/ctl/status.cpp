@@ -3,10 +3,13 @@
 #include "core/ctl/status.h"
 
 #include "core/base/terminal.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/problems.h"
 #include "core/ctl/statusjson.h"
 #include "core/ctl/statustext.h"
+#include "core/ctl/validateprofile.h"
 
 #include <QCoreApplication>
 
@@ -17,6 +20,9 @@ namespace Ctl
 namespace
 {
 using namespace Core;
+
+constexpr Option watchOption{
+    "--watch", "", QT_TRANSLATE_NOOP("Core", "Keep running, and print one JSON line per change.")};
 
 bool isRefused(const Machine &machine)
 {
@@ -107,23 +113,37 @@ private:
     Health m_told;
     bool m_complete = false;
 };
-} // namespace
 
-int runStatus(const QStringList &arguments)
+int runStatus(const CommandLine &line)
 {
-    QStringList names = arguments;
-    const bool json = names.removeAll(QStringLiteral("--json")) > 0;
-    const bool watch = names.removeAll(QStringLiteral("--watch")) > 0;
-    if (const std::optional<int> wrong = unknownOption(names, "status"))
-        return *wrong;
+    const QStringList &names = line.operands();
+    const bool json = line.has(jsonOption);
+    const bool watch = line.has(watchOption);
     if (names.size() > 1)
         return wrongUsage(Message::tr("expected one CLUSTER, got %1", {names[1]}), "status");
     if (names.value(0).isEmpty())
         return wrongUsage(Message::tr("missing CLUSTER"), "status");
+    if (line.has(validateOption))
+        return validateProfile(names[0], "status");
     const std::variant<ClusterProfile, int> profile = profileOf(names[0], "status");
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
     Observation observation(std::get<ClusterProfile>(profile), json, watch);
     return QCoreApplication::exec();
+}
+} // namespace
+
+Subcommand statusSubcommand()
+{
+    return {.name = "status",
+            .run = runStatus,
+            .summary = QT_TRANSLATE_NOOP("Core", "poll a cluster once and show its status"),
+            .manual = "binomectl-status",
+            .forms = {{"CLUSTER",
+                       QT_TRANSLATE_NOOP("Core",
+                                         "Show the verdicts, machines and guests. Exit status: 0 "
+                                         "if healthy, 1 otherwise.")}},
+            .options = {jsonOption, watchOption, validateOption},
+            .example = "status production --json"};
 }
 } // namespace Ctl

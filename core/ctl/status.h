@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/ctl/commandtable.h"
+#include "core/ctl/subcommand.h"
 
 namespace Ctl
 {
-int runStatus(const QStringList &arguments);
+Subcommand statusSubcommand();
 } // namespace Ctl

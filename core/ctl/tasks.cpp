@@ -4,7 +4,8 @@
 
 #include "core/base/terminal.h"
 #include "core/base/whendone.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
 #include "core/ctl/pollonce.h"
 #include "core/ctl/texttable.h"
 #include "core/diagnostics/machinetools.h"
@@ -18,6 +19,11 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
+constexpr Option failedOption{"--failed", "",
+                              QT_TRANSLATE_NOOP("Core", "List only the failed tasks.")};
+constexpr Option guestOption{"--guest", "VMID",
+                             QT_TRANSLATE_NOOP("Core", "List only the tasks of this guest.")};
+
 constexpr std::array taskStateWords{"unknown", "running", "ok", "warning", "error"};
 static_assert(taskStateWords.size() == size_t(PveTaskState::Failed) + 1);
 
@@ -125,21 +131,17 @@ QByteArray tasksDocument(const QList<ClusterTask> &tasks, const MessageList &gap
     return json.document();
 }
 
-int runTasks(const QStringList &arguments)
+namespace
 {
-    QStringList words = arguments;
-    const bool json = words.removeAll(u"--json"_s) > 0;
-    TaskFilter filter{.failedOnly = words.removeAll(u"--failed"_s) > 0};
-    if (const qsizetype at = words.indexOf(u"--guest"_s); at >= 0) {
-        filter.guest = words.value(at + 1).toInt();
-        if (filter.guest <= 0)
-            return wrongUsage(Message::tr("--guest requires a guest ID"), "tasks");
-        words.remove(at, 2);
-    }
-    if (const std::optional<int> wrong = unknownOption(words, "tasks"))
-        return *wrong;
-    const bool showsLog
-        = words.size() == 3 && words.at(1) == u"log" && !filter.failedOnly && filter.guest == 0;
+int runTasks(const CommandLine &line)
+{
+    const QStringList &words = line.operands();
+    const bool json = line.has(jsonOption);
+    const TaskFilter filter{.failedOnly = line.has(failedOption),
+                            .guest = line.value(guestOption).value_or(QString()).toInt()};
+    if (line.has(guestOption) && filter.guest <= 0)
+        return wrongUsage(Message::tr("--guest requires a guest ID"), "tasks");
+    const bool showsLog = words.size() == 3 && words.at(1) == u"log";
     if (words.size() != 1 && !showsLog)
         return wrongUsage(Message::tr("expected CLUSTER, or CLUSTER, log and a UPID"), "tasks");
     const QString upid = words.value(2);
@@ -151,5 +153,23 @@ int runTasks(const QStringList &arguments)
             return *refused;
         return showsLog ? printTaskLog(session, upid, json) : listTasks(*snapshot, filter, json);
     });
+}
+} // namespace
+
+Subcommand tasksSubcommand()
+{
+    return {.name = "tasks",
+            .run = runTasks,
+            .summary = QT_TRANSLATE_NOOP("Core", "list Proxmox VE tasks and read their logs"),
+            .manual = "binomectl-tasks",
+            .forms
+            = {{"CLUSTER",
+                QT_TRANSLATE_NOOP(
+                    "Core", "List the recent tasks of both nodes, wherever they were started.")},
+               {"CLUSTER log UPID", QT_TRANSLATE_NOOP("Core", "Print the log of one task."),
+                QList<Option>{jsonOption}}},
+            .options = {failedOption, guestOption, jsonOption},
+            .notes = QT_TRANSLATE_NOOP("Core", "Requires Proxmox VE 4 to 9."),
+            .example = "tasks production --failed --guest 101"};
 }
 } // namespace Ctl

@@ -3,12 +3,13 @@
 #pragma once
 
 #include "core/ctl/jsonwriter.h"
+#include "core/ctl/subcommand.h"
 #include "core/stack/pve/clustertasks.h"
 
 // `binomectl tasks`. The JSON keys are a public interface; see binomectl-tasks(1).
 namespace Ctl
 {
-int runTasks(const QStringList &arguments);
+Subcommand tasksSubcommand();
 
 QString tasksText(const QList<Core::ClusterTask> &tasks);
 QByteArray tasksDocument(const QList<Core::ClusterTask> &tasks, const Core::MessageList &gaps);

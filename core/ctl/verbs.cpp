@@ -3,11 +3,11 @@
 #include "core/ctl/verbs.h"
 
 #include "core/ctl/actioncall.h"
+#include "core/ctl/console.h"
 #include "core/ctl/hastatus.h"
 #include "core/ctl/powerstatus.h"
 #include "core/stack/stacks.h"
 
-// The commands that order one thing: what stands behind their options becomes a verb.
 namespace Ctl
 {
 using namespace Core;
@@ -23,7 +23,7 @@ std::optional<VerbKind> kindIn(const char *command, const QString &action)
     return std::nullopt;
 }
 
-// A guest's number, or that of its name where it has no other (Pacemaker); 0: it is neither.
+// A guest's ID, or the number derived from a Pacemaker resource name; 0 for anything else.
 int guestIn(const QString &word)
 {
     bool good = false;
@@ -33,10 +33,10 @@ int guestIn(const QString &word)
     return !word.isEmpty() && word[0].isLetter() ? numberOfName(word) : 0;
 }
 
-// The verb, or what is missing for one.
-using Order = std::variant<Verb, Message>;
+// The verb, or a usage error.
+using ParsedVerb = std::variant<Verb, Message>;
 
-Order orderOnGuests(VerbKind kind, const QStringList &words)
+ParsedVerb verbOnGuests(VerbKind kind, const QStringList &words)
 {
     QList<int> guests;
     for (const QString &word : words) {
@@ -48,20 +48,16 @@ Order orderOnGuests(VerbKind kind, const QStringList &words)
     return Verb{.kind = kind, .vmid = guests.first(), .moreGuests = guests.mid(1)};
 }
 
-// `orderOf` is given what is left behind the options, the cluster first.
-template <typename OrderOf>
-int runOrder(const char *command, QStringList arguments, OrderOf orderOf, bool json = false)
+template <typename ParseOperands>
+int runVerb(const char *command, const CommandLine &line, ParseOperands parseOperands)
 {
-    ActionOptions options;
-    if (const std::optional<int> wrong = takeActionOptions(arguments, options, command))
-        return *wrong;
-    const Order order = orderOf(arguments);
-    if (const auto *missing = std::get_if<Message>(&order))
+    ActionOptions options = actionOptionsOf(line);
+    const ParsedVerb parsed = parseOperands(line.operands());
+    if (const auto *missing = std::get_if<Message>(&parsed))
         return wrongUsage(*missing, command);
-    const Verb verb = std::get<Verb>(order);
-    options.json = options.json || json;
+    const Verb verb = std::get<Verb>(parsed);
     options.fencePaths = isDrill(verb.kind);
-    const std::variant<ClusterProfile, int> profile = profileOf(arguments.at(0), command);
+    const std::variant<ClusterProfile, int> profile = profileOf(options.cluster, command);
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;
     const auto planner = [verb](const ClusterSnapshot &now) { return planVerb(verb, now); };
@@ -71,11 +67,10 @@ int runOrder(const char *command, QStringList arguments, OrderOf orderOf, bool j
 }
 } // namespace
 
-int runFence(const QStringList &given)
+int runFence(const CommandLine &line)
 {
-    QStringList arguments = given;
-    const bool acknowledged = arguments.removeAll(QStringLiteral("--acknowledge")) > 0;
-    return runOrder("fence", arguments, [acknowledged](const QStringList &words) -> Order {
+    const bool acknowledged = line.has(acknowledgeFenceOption);
+    return runVerb("fence", line, [acknowledged](const QStringList &words) -> ParsedVerb {
         if (words.size() != 2)
             return Message::tr("expected CLUSTER and NODE");
         return Verb{.kind = acknowledged ? VerbKind::AckFence : VerbKind::Fence,
@@ -83,25 +78,24 @@ int runFence(const QStringList &given)
     });
 }
 
-int runPower(const QStringList &given)
+int runPower(const CommandLine &line)
 {
-    QStringList arguments = given;
-    const bool json = arguments.removeAll(QStringLiteral("--json")) > 0;
+    const QStringList &arguments = line.operands();
     if (arguments.size() == 3 && arguments.at(2) == QStringLiteral("status"))
-        return printPowerStatus(arguments.at(0), NodeName(arguments.at(1)), json);
-    const auto order = [](const QStringList &words) -> Order {
+        return printPowerStatus(arguments.at(0), NodeName(arguments.at(1)), line.has(jsonOption));
+    const auto parseOperands = [](const QStringList &words) -> ParsedVerb {
         const std::optional<VerbKind> kind = kindIn("power", words.value(2));
         if (words.size() != 3 || !kind)
             return Message::tr("expected CLUSTER, NODE and one of status, on, off, cycle, reset, "
                                "soft or identify");
         return Verb{.kind = *kind, .node = NodeName(words.at(1))};
     };
-    return runOrder("power", arguments, order, json);
+    return runVerb("power", line, parseOperands);
 }
 
-int runNode(const QStringList &arguments)
+int runNode(const CommandLine &line)
 {
-    return runOrder("node", arguments, [](const QStringList &words) -> Order {
+    return runVerb("node", line, [](const QStringList &words) -> ParsedVerb {
         const std::optional<VerbKind> kind = kindIn("node", words.value(1));
         if (words.size() == 2 && kind == VerbKind::DrillQuorumLoss)
             return Verb{.kind = *kind};
@@ -111,11 +105,10 @@ int runNode(const QStringList &arguments)
     });
 }
 
-int runMigrate(const QStringList &given)
+int runMigrate(const CommandLine &line)
 {
-    QStringList arguments = given;
-    const bool empties = arguments.removeAll(QStringLiteral("--empty")) > 0;
-    return runOrder("migrate", arguments, [empties](const QStringList &words) -> Order {
+    const bool empties = line.has(emptyOption);
+    return runVerb("migrate", line, [empties](const QStringList &words) -> ParsedVerb {
         const QString what = words.value(1);
         const int guest = empties ? 0 : guestIn(what);
         const bool enough = words.size() == 2 || (words.size() == 3 && !empties);
@@ -127,16 +120,15 @@ int runMigrate(const QStringList &given)
     });
 }
 
-int runHa(const QStringList &arguments)
+int runHa(const CommandLine &line)
 {
-    QStringList query = arguments;
-    const bool json = query.removeAll(QStringLiteral("--json")) > 0;
+    const QStringList &query = line.operands();
     if (query.size() == 2 && query.at(1) == u"status")
-        return printHaStatus(query.at(0), json);
-    return runOrder("ha", arguments, [](const QStringList &words) -> Order {
+        return printHaStatus(query.at(0), line.has(jsonOption));
+    return runVerb("ha", line, [](const QStringList &words) -> ParsedVerb {
         const std::optional<VerbKind> kind = kindIn("ha", words.value(1));
         if (kind && takesSeveralGuests(*kind))
-            return orderOnGuests(*kind, words.mid(2));
+            return verbOnGuests(*kind, words.mid(2));
         const int guest = guestIn(words.value(2));
         if (words.size() < 3 || words.size() > 4 || !kind || guest == 0)
             return Message::tr("expected CLUSTER, ACTION and a guest ID");
@@ -144,9 +136,9 @@ int runHa(const QStringList &arguments)
     });
 }
 
-int runReplicate(const QStringList &arguments)
+int runReplicate(const CommandLine &line)
 {
-    return runOrder("replicate", arguments, [](const QStringList &words) -> Order {
+    return runVerb("replicate", line, [](const QStringList &words) -> ParsedVerb {
         const int guest = words.value(1).toInt();
         if (words.size() != 2 || guest <= 0)
             return Message::tr("expected CLUSTER and a guest ID");
@@ -154,9 +146,9 @@ int runReplicate(const QStringList &arguments)
     });
 }
 
-int runDrbd(const QStringList &arguments)
+int runDrbd(const CommandLine &line)
 {
-    return runOrder("drbd", arguments, [](const QStringList &words) -> Order {
+    return runVerb("drbd", line, [](const QStringList &words) -> ParsedVerb {
         const std::optional<VerbKind> kind = kindIn("drbd", words.value(1));
         const bool rated = words.size() == 5 && kind == VerbKind::SetRate;
         if ((words.size() != 4 && !rated) || !kind)

@@ -2,15 +2,22 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
 
+// The commands whose operands name one verb.
 namespace Ctl
 {
-int runFence(const QStringList &arguments);
-int runPower(const QStringList &arguments);
-int runNode(const QStringList &arguments);
-int runMigrate(const QStringList &arguments);
-int runHa(const QStringList &arguments);
-int runReplicate(const QStringList &arguments);
-int runDrbd(const QStringList &arguments);
+inline constexpr Option acknowledgeFenceOption{
+    "--acknowledge", "", QT_TRANSLATE_NOOP("Core", "Confirm to the cluster that NODE is down.")};
+inline constexpr Option emptyOption{
+    "--empty", "NODE", QT_TRANSLATE_NOOP("Core", "Migrate all guests that run on NODE."),
+    OptionKind::BeforeOperand};
+
+int runFence(const CommandLine &line);
+int runPower(const CommandLine &line);
+int runNode(const CommandLine &line);
+int runMigrate(const CommandLine &line);
+int runHa(const CommandLine &line);
+int runReplicate(const CommandLine &line);
+int runDrbd(const CommandLine &line);
 } // namespace Ctl

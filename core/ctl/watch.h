@@ -2,9 +2,15 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/ctl/commandtable.h"
+#include "core/ctl/commandline.h"
 
 namespace Ctl
 {
-int runWatch(const QStringList &arguments);
+inline constexpr Option testOption{
+    "--test", "[TARGET]",
+    QT_TRANSLATE_NOOP("Core", "Send a test message to every target, or to TARGET."),
+    OptionKind::BeforeOperand};
+
+Subcommand watchSubcommand();
+int runWatch(const CommandLine &line); // one implementation per platform
 } // namespace Ctl

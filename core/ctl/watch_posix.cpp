@@ -3,6 +3,7 @@
 #include "core/ctl/watch.h"
 
 #include "core/base/endsignals.h"
+#include "core/ctl/console.h"
 #include "core/ctl/language.h"
 #include "core/watch/heartbeat.h"
 #include "core/watch/watcher.h"
@@ -86,13 +87,11 @@ int sendTestMessages(const Watch::WatchConfig &config, const QString &only)
 }
 } // namespace
 
-int runWatch(const QStringList &arguments)
+int runWatch(const CommandLine &line)
 {
-    QStringList words = arguments;
-    const bool test = words.removeAll(u"--test"_s) > 0;
-    const bool validate = words.removeAll(u"--validate"_s) > 0;
-    if (const std::optional<int> wrong = unknownOption(words, "watch"))
-        return *wrong;
+    const QStringList &words = line.operands();
+    const bool test = line.has(testOption);
+    const bool validate = line.has(validateOption);
     if (words.isEmpty() || words.size() > (test ? 2 : 1) || (test && validate))
         return wrongUsage(Message::tr("expected a FILE, and at most one of --validate and --test"),
                           "watch");
@@ -106,6 +105,10 @@ int runWatch(const QStringList &arguments)
     }
     if (!config->language.isEmpty())
         setLanguage(config->language);
+    for (const Message &warning : config->warnings)
+        complain(Message::tr("%1: %2", {words.first(), MessageList{warning}}));
+    if (validate && !config->warnings.isEmpty())
+        return BadInput;
     if (validate) {
         sayLine(Message::tr("The configuration is valid."));
         return Done;

@@ -1,10 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/console.h"
 #include "core/ctl/watch.h"
 
 namespace Ctl
 {
-int runWatch(const QStringList &)
+int runWatch(const CommandLine &)
 {
     return ended(WrongUsage,
                  Core::Message::tr("The watch command requires Linux. Run it on a Linux machine "

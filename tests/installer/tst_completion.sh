@@ -68,6 +68,13 @@ offers --empty binomectl migrate atelier --
 offers --reason binomectl ha atelier disable 100 --
 offers --confirm binomectl fence atelier node1 --
 offers --json binomectl node atelier leave node1 --
+offers split-brain binomectl sp
+offers power-failure binomectl power-
+offers update-both binomectl node atelier up
+offers invalidate binomectl drbd atelier in
+offers fencing binomectl setup atelier apply f
+offers pdf binomectl incidents atelier export latest report --format = p
+offers reboot binomectl node --reason = upgrade atelier reb
 offers atelier binomectl journal a
 offers atelier binomectl node a
 offers atelier binome ''

@@ -83,8 +83,7 @@ void TstLabNode::theWholeClusterDownAndUp()
     // from a keychain, which a test lacks, or from a prompt, which a script cannot answer.
     const CtlRun blind = act(lab, {u"node"_s, u"cold-start"_s, u"node2"_s});
     QVERIFY2(blind.exit == 77, blind.told().constData());
-    QVERIFY2(blind.err.contains("the BMC password is not in the keychain"),
-             blind.told().constData());
+    QVERIFY2(blind.err.contains("the BMC password is missing"), blind.told().constData());
     lab.close();
     QVERIFY(lab.open());
     const auto tellPasswords = [&] {

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actionjson.h"
 #include "core/ctl/actionoptions.h"
-#include "core/ctl/commandtable.h"
 #include "tests/testmain.h"
 
 #include <QJsonArray>
@@ -25,11 +24,8 @@ private slots:
     void yesAloneStopsNoService();
     void yesOverridesNoInterlock();
     void anOverrideIsConfirmedByItsText();
-    void optionsAreTakenOut();
-    void anOptionWithoutItsTextIsWrongUsage();
     void aPlanIsOneDocument();
     void anOutcomeIsInTheDocument();
-    void theHelpOfACommandNamesEachOfItsVerbs();
 };
 
 namespace
@@ -113,27 +109,6 @@ void TstActionOptions::anOverrideIsConfirmedByItsText()
     QCOMPARE(approval->typed, u"node2"_s);
 }
 
-void TstActionOptions::optionsAreTakenOut()
-{
-    QStringList arguments{u"pair"_s,     u"--yes"_s,  u"--confirm"_s, u"absolutely node2"_s,
-                          u"--reason"_s, u"--json"_s, u"node2"_s,     u"--json"_s};
-    ActionOptions options;
-    QVERIFY(!takeActionOptions(arguments, options, "fence"));
-    QVERIFY(options.yes && options.json && !options.plan);
-    QCOMPARE(options.confirm, u"absolutely node2"_s);
-    QCOMPARE(options.reason, u"--json"_s); // a text is a text
-    QCOMPARE(arguments, QStringList({u"pair"_s, u"node2"_s}));
-}
-
-void TstActionOptions::anOptionWithoutItsTextIsWrongUsage()
-{
-    for (const QString &option : {u"--confirm"_s, u"--reason"_s, u"--force"_s}) {
-        QStringList arguments{u"pair"_s, option};
-        ActionOptions options;
-        QCOMPARE(takeActionOptions(arguments, options, "fence"), std::optional(64));
-    }
-}
-
 void TstActionOptions::aPlanIsOneDocument()
 {
     const QJsonObject plan = object(planDocument(u"pair"_s, acknowledging(), {}));
@@ -161,18 +136,6 @@ void TstActionOptions::anOutcomeIsInTheDocument()
     outcome.result = message("down for 12 s");
     const QJsonObject more = object(actionDocument(u"pair"_s, acknowledging(), {}, {}, outcome));
     QCOMPARE(more[u"outcome"_s][u"message"_s].toString(), u"down for 12 s"_s);
-}
-
-void TstActionOptions::theHelpOfACommandNamesEachOfItsVerbs()
-{
-    QMap<QString, QString> help;
-    for (const Subcommand &command : subcommands())
-        help.insert(QString::fromLatin1(command.name), helpText(command));
-    for (const VerbEntry &verb : allVerbs()) {
-        const QStringList words = QString::fromLatin1(verb.command).split(u' ');
-        const QRegularExpression action(u"[ |]%1[ ,.:;|]"_s.arg(words.last()));
-        QVERIFY2(words.size() == 1 || help.value(words.first()).contains(action), verb.command);
-    }
 }
 
 BINOME_TEST(TstActionOptions)

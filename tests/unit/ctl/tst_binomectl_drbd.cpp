@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commandline.h"
 #include "core/ctl/commandtable.h"
-#include "core/ctl/splitbrain.h"
+#include "core/ctl/console.h"
 #include "core/ctl/splitsides.h"
-#include "core/ctl/verbs.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"
@@ -88,8 +88,9 @@ void TstBinomectlDrbd::wrongWords_data()
 void TstBinomectlDrbd::wrongWords()
 {
     QFETCH(const QStringList, words);
-    const bool drbd = words.first() == u"drbd"_s;
-    QCOMPARE((drbd ? Ctl::runDrbd : Ctl::runSplitBrain)(words.mid(1)), int(Ctl::WrongUsage));
+    const Ctl::Subcommand command = Ctl::subcommandNamed(words.first()).value_or(Ctl::Subcommand());
+    const Ctl::CommandLine line(command, words.mid(1));
+    QVERIFY(!line.error().isEmpty() || command.run(line) == Ctl::WrongUsage);
 }
 
 void TstBinomectlDrbd::invalidRepairOptionsAreExplained_data()

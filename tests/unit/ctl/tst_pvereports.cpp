@@ -66,7 +66,7 @@ private slots:
     {
         QTest::addColumn<QByteArray>("complaint");
         QTest::newRow("tasks") << QByteArray("expected CLUSTER");
-        QTest::newRow("tasks duo --guest") << QByteArray("requires a guest ID");
+        QTest::newRow("tasks duo --guest") << QByteArray("requires a value");
         QTest::newRow("tasks duo --guest web") << QByteArray("requires a guest ID");
         QTest::newRow("tasks duo --all") << QByteArray("unknown option");
         QTest::newRow("tasks duo log ../index") << QByteArray("not a task ID");

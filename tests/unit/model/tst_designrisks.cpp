@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/config/clusterprofile.h"
-#include "core/ctl/commandtable.h"
+#include "core/ctl/console.h"
 #include "core/model/facts/patch.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/model/prediction/failuremodel.h"

@@ -1,0 +1,54 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/console.h"
+
+#include "core/base/terminal.h"
+
+namespace Ctl
+{
+QByteArray printable(QString text)
+{
+    text.replace(QStringLiteral("\r\n"), QStringLiteral("\n"));
+    for (QChar &character : text) {
+        if (character.category() == QChar::Other_Control && character != u'\n'
+            && character != u'\t')
+            character = QChar::ReplacementCharacter;
+    }
+    return text.toUtf8();
+}
+
+void say(const QString &text)
+{
+    Core::writeTo(stdout, printable(text));
+}
+
+void sayLine(const Core::Message &text)
+{
+    say(Core::rendered(text) + u'\n');
+}
+
+void complain(const QString &text)
+{
+    Core::writeTo(stderr, printable(QStringLiteral("binomectl: ") + text + u'\n'));
+}
+
+void complain(const Core::Message &text)
+{
+    complain(Core::rendered(text));
+}
+
+int ended(int code, const Core::Message &why)
+{
+    complain(why);
+    return code;
+}
+
+int wrongUsage(const Core::Message &what, const char *commandName)
+{
+    complain(what);
+    const QString topic = commandName ? QString::fromLatin1(commandName) + QStringLiteral(" --help")
+                                      : QStringLiteral("--help");
+    complain(Core::rendered(Core::Message::tr("see: %1", {QStringLiteral("binomectl ") + topic})));
+    return WrongUsage;
+}
+} // namespace Ctl

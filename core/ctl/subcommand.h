@@ -1,0 +1,70 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/base/message.h"
+
+#include <array>
+#include <optional>
+
+// A command declares its arguments here once. The parser, the help, the shell completion and the
+// synopsis of its man page are derived from that. Texts are marked for translation in Core.
+namespace Ctl
+{
+class CommandLine;
+
+enum class OptionKind : quint8 {
+    Plain, // a flag, or one value
+    Repeatable,
+    BeforeOperand, // a flag; "--name=VALUE" passes VALUE as the last operand
+};
+
+struct Option {
+    const char *name; // "--reason"
+    const char *value; // "TEXT", or "en|fr" for a choice; empty for a flag
+    const char *help;
+    OptionKind kind = OptionKind::Plain;
+
+    bool takesValue() const { return *value != '\0' && kind != OptionKind::BeforeOperand; }
+};
+
+// One way to call a command.
+struct Form {
+    // Placeholders in capitals, literal words, "a|b", "[OPTIONAL]", "MANY..." and required options.
+    const char *usage;
+    const char *help;
+    std::optional<QList<Option>> only = {}; // if not all options of the command apply
+};
+
+struct Subcommand {
+    const char *name;
+    int (*run)(const CommandLine &line); // main thread; runs its own event loop if it waits
+    const char *summary;
+    const char *manual; // its man page: "binomectl-status"
+    QList<Form> forms;
+    QList<Option> options = {};
+    const char *notes = "";
+    const char *example; // after "binomectl "
+    bool acceptsDash = false; // as an operand, for standard input or output
+    const char *choicePlaceholder = ""; // an operand that takes one of choices()
+    QStringList (*choices)() = nullptr;
+    int (*reportUsageError)(const Core::Message &error) = nullptr; // null: wrongUsage()
+};
+
+inline constexpr Option helpOption{"--help", "", QT_TRANSLATE_NOOP("Core", "Show this help.")};
+inline constexpr Option languageOption{
+    "--lang", "en|fr", QT_TRANSLATE_NOOP("Core", "Override the language of the locale.")};
+inline constexpr Option bmcPasswordOption{
+    "--bmc-password-file", "FILE",
+    QT_TRANSLATE_NOOP("Core", "Read the BMC password, or one line per node.")};
+inline constexpr Option jsonOption{"--json", "",
+                                   QT_TRANSLATE_NOOP("Core", "Print one JSON document.")};
+inline constexpr Option offlineOption{
+    "--offline", "", QT_TRANSLATE_NOOP("Core", "Use only what is stored on this computer.")};
+inline constexpr Option hostKeyOption{
+    "--host-key", "FINGERPRINT",
+    QT_TRANSLATE_NOOP("Core", "Accept an unknown host key (SHA256:...)."), OptionKind::Repeatable};
+inline constexpr Option validateOption{
+    "--validate", "", QT_TRANSLATE_NOOP("Core", "Only check the file, and fail on a warning.")};
+inline constexpr std::array globalOptions{bmcPasswordOption, languageOption, helpOption};
+} // namespace Ctl

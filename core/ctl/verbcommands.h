@@ -1,0 +1,16 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/ctl/subcommand.h"
+
+namespace Ctl
+{
+Subcommand fenceSubcommand();
+Subcommand powerSubcommand();
+Subcommand nodeSubcommand();
+Subcommand migrateSubcommand();
+Subcommand haSubcommand();
+Subcommand replicateSubcommand();
+Subcommand drbdSubcommand();
+} // namespace Ctl
