@@ -31,27 +31,39 @@ bool failsWith(const Core::Expected<T> &result, Core::ErrorKind kind, const char
 
 enum class RedfishRoute : quint8 { Direct, ThroughNode };
 
-// A scripted BMC and a client that has pinned its first certificate.
+// Without the pauses that only a real BMC needs.
+constexpr Core::RedfishTiming quickRedfish{.pause = std::chrono::milliseconds(1)};
+
+// A client that has pinned the BMC's current certificate. `scripts`: those run on the node.
+inline std::unique_ptr<Core::RedfishClient>
+redfishClientOf(const ScriptedRedfish &bmc, RedfishRoute route,
+                const char *password = ScriptedRedfish::password,
+                Core::HttpsTiming timing = {.connect = std::chrono::seconds(30)},
+                QByteArrayList *scripts = nullptr, Core::RedfishTiming pauses = quickRedfish)
+{
+    using namespace Core;
+    const auto check = [pinned = bmc.certificate()](const QByteArray &der) -> Expected<void> {
+        if (der == pinned)
+            return {};
+        return failure(ErrorKind::HostKeyChanged, message("certificate has changed"));
+    };
+    const bool direct = route == RedfishRoute::Direct;
+    std::unique_ptr<HttpsChannel> channel;
+    if (direct)
+        channel = std::make_unique<DirectHttps>(bmc.address(), check, timing);
+    else
+        channel = std::make_unique<CurlHttps>(bmc.address(), check, localRunner(scripts));
+    return std::make_unique<RedfishClient>(
+        std::move(channel), bmc.address(), Password(QByteArrayView(password)),
+        direct ? RedfishAuth::Session : RedfishAuth::Basic, pauses);
+}
+
 struct RedfishRig {
     explicit RedfishRig(RedfishRoute route = RedfishRoute::Direct,
                         const char *password = ScriptedRedfish::password,
                         Core::HttpsTiming timing = {.connect = std::chrono::seconds(30)})
+        : client(redfishClientOf(bmc, route, password, timing, &scripts))
     {
-        using namespace Core;
-        const auto check = [pinned = bmc.certificate()](const QByteArray &der) -> Expected<void> {
-            if (der == pinned)
-                return {};
-            return failure(ErrorKind::HostKeyChanged, message("certificate has changed"));
-        };
-        const bool direct = route == RedfishRoute::Direct;
-        std::unique_ptr<HttpsChannel> channel;
-        if (direct)
-            channel = std::make_unique<DirectHttps>(bmc.address(), check, timing);
-        else
-            channel = std::make_unique<CurlHttps>(bmc.address(), check, localRunner(&scripts));
-        client = std::make_unique<RedfishClient>(
-            std::move(channel), bmc.address(), Password(QByteArrayView(password)),
-            direct ? RedfishAuth::Session : RedfishAuth::Basic);
     }
 
     ScriptedRedfish bmc;

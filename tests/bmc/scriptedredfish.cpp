@@ -60,6 +60,11 @@ void ScriptedRedfish::replaceCertificate()
     tls.setPrivateKey(QSslKey(pem, QSsl::Ec));
     tls.setPeerVerifyMode(QSslSocket::VerifyNone);
     m_server.setSslConfiguration(tls);
+    closeConnections();
+}
+
+void ScriptedRedfish::closeConnections()
+{
     for (QSslSocket *socket : m_server.findChildren<QSslSocket *>())
         socket->abort();
 }
@@ -92,10 +97,10 @@ void ScriptedRedfish::read(QSslSocket &socket, QByteArray &input)
     QByteArrayList &scripted = m_scripts[request];
     const QByteArray reply
         = scripted.isEmpty() ? answer(request, head, body) : scripted.takeFirst();
-    if (reply == hangUp)
-        socket.disconnectFromHost();
-    else if (reply != silence)
+    if (reply != hangUp && reply != silence)
         socket.write(reply);
+    if (reply == hangUp || reply.contains("\r\nConnection: close\r\n"))
+        socket.disconnectFromHost();
 }
 
 QByteArray ScriptedRedfish::answer(const QByteArray &request, const QByteArray &head,

@@ -27,6 +27,7 @@ public:
     Core::BmcAddress address() const;
     QByteArray certificate() const; // DER
     void replaceCertificate();
+    void closeConnections();
     void expireSessions() { m_token += 'x'; }
     void put(const QByteArray &path, const QByteArray &json) { m_resources[path] = json; }
     // The next requests like "GET /path" get these bytes instead of the usual response.
@@ -38,9 +39,13 @@ public:
     qsizetype resets() const { return count(QByteArray("POST ") + resetPath); }
     const QByteArray &received() const { return m_received; } // every decrypted byte
 
+protected:
+    // `request` is like "GET /path". A response with "Connection: close" ends the connection.
+    virtual QByteArray answer(const QByteArray &request, const QByteArray &head,
+                              const QByteArray &body);
+
 private:
     void read(QSslSocket &socket, QByteArray &input);
-    QByteArray answer(const QByteArray &request, const QByteArray &head, const QByteArray &body);
 
     QSslServer m_server;
     QHash<QByteArray, QByteArray> m_resources;

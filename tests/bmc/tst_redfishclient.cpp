@@ -40,8 +40,6 @@ private slots:
         QVERIFY(rig.bmc.received().endsWith("{\"ResetType\":\"ForceOff\"}"));
         QVERIFY(awaited(rig.client->order(BmcOrder::Identify)).has_value());
         QVERIFY(rig.bmc.received().endsWith("{\"IndicatorLED\":\"Blinking\"}"));
-        QVERIFY(failsWith(awaited(rig.client->setPower(PowerState::Cycling)), ErrorKind::Refused,
-                          "does not offer the Redfish command PowerCycle"));
         QCOMPARE(rig.bmc.resets(), 1);
     }
 
@@ -50,7 +48,7 @@ private slots:
         RedfishRig rig(RedfishRoute::ThroughNode);
         QVERIFY(awaited(rig.client->power()).has_value());
         QVERIFY(rig.scripts.takeFirst().contains("s_client"));
-        QCOMPARE(rig.scripts, QByteArrayList(2, "curl -q --config -"));
+        QCOMPARE(rig.scripts, QByteArrayList(3, "curl -q --config -"));
     }
 
     void usesOneSessionAndEndsIt()
@@ -142,6 +140,77 @@ private slots:
         QCOMPARE(rig.bmc.resets(), 1);
     }
 
+    void logsOutAfterTheBmcHasClosedTheConnection()
+    {
+        RedfishRig rig;
+        QVERIFY(awaited(rig.client->power()).has_value());
+        rig.bmc.closeConnections();
+        rig.client.reset();
+        QTRY_COMPARE_WITH_TIMEOUT(rig.bmc.count("DELETE /redfish/v1/Sessions/7"), 1, 30'000);
+    }
+
+    void recoversFromOneStray401_data() { addRedfishRoutes(); }
+    void recoversFromOneStray401()
+    {
+        QFETCH(RedfishRoute, route);
+        RedfishRig rig(route);
+        for (int round = 0; round < 6; ++round) {
+            QVERIFY(awaited(rig.client->power()) == PowerState::On);
+            rig.bmc.expireSessions();
+            rig.bmc.script(route == RedfishRoute::Direct ? postLogin : getSystem,
+                           ScriptedRedfish::response(401, "{}"));
+        }
+        QVERIFY(awaited(rig.client->power()) == PowerState::On);
+        rig.bmc.script(postReset, ScriptedRedfish::response(401, "{}"));
+        QVERIFY(awaited(rig.client->setPower(PowerState::Off)).has_value());
+        QCOMPARE(rig.bmc.resets(), 2); // the first was refused
+    }
+
+    void triesAChangedPasswordOnlyAFewTimes()
+    {
+        ScriptedRedfish bmc;
+        const auto client = redfishClientOf(bmc, RedfishRoute::Direct, ScriptedRedfish::password,
+                                            {.connect = 30s}, nullptr,
+                                            {.pause = 0ms, .loginRetries = {0ms, 0ms, 0ms}});
+        QVERIFY(awaited(client->power()).has_value());
+        bmc.expireSessions();
+        bmc.script(postLogin, ScriptedRedfish::response(401, "{}"), 100);
+        for (int i = 0; i < 10; ++i)
+            QVERIFY(failsWith(awaited(client->power()), ErrorKind::AuthRefused, "password"));
+        QCOMPARE(bmc.logins(), 1 + 5);
+    }
+
+    void followsNoRedirectToAnotherHost()
+    {
+        RedfishRig rig;
+        rig.bmc.script("GET /redfish/v1/Systems",
+                       ScriptedRedfish::response(
+                           308, {}, "Location: https://other.invalid/redfish/v1/Systems/1\r\n"));
+        QVERIFY(failsWith(awaited(rig.client->power()), ErrorKind::ParseFailed, "another host"));
+        QCOMPARE(rig.bmc.count(getSystem), 0);
+    }
+
+    void reportsAPowerCycleThatStopsHalfway()
+    {
+        RedfishRig rig; // its power stays on
+        QVERIFY(failsWith(awaited(rig.client->setPower(PowerState::Cycling)), ErrorKind::Timeout,
+                          "the server may be off"));
+        QCOMPARE(rig.bmc.resets(), 1);
+    }
+
+    void readsALongReplyInSmallChunks()
+    {
+        RedfishRig rig;
+        const QByteArray body = "{\"PowerState\":\"On\"}" + QByteArray(1'500'000, ' ');
+        QByteArray reply = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n";
+        for (qsizetype at = 0; at < body.size(); at += 64) {
+            const QByteArray chunk = body.mid(at, 64);
+            reply += QByteArray::number(chunk.size(), 16) + "\r\n" + chunk + "\r\n";
+        }
+        rig.bmc.script(getSystem, reply + "0\r\n\r\n");
+        QVERIFY(awaited(rig.client->power()) == PowerState::On);
+    }
+
     void doesNotLogInForeverWhenTokensAreRejected()
     {
         RedfishRig rig;
@@ -178,8 +247,10 @@ private slots:
             RedfishRoute::ThroughNode);
         row("server error", status(500), ErrorKind::Timeout, "may or may not");
         row("redirect", status(307), ErrorKind::Timeout, "may or may not");
+        row("see other",
+            ScriptedRedfish::response(303, "{}", "Location: /redfish/v1/Systems/1/Reset/\r\n"),
+            ErrorKind::Timeout, "may or may not");
         row("web page", status(200, "<html>"), ErrorKind::Timeout, "may or may not");
-        row("session expired", status(401), ErrorKind::Refused, "session had expired");
         row("read-only user", status(403), ErrorKind::Refused, "Operator role");
         row("conflict", status(409), ErrorKind::CommandFailed, "HTTP 409");
     }

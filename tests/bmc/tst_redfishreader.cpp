@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/diagnostics/redfishreader.h"
+#include "core/diagnostics/sensorwords.h"
 #include "tests/bmc/redfishrig.h"
 #include "tests/testmain.h"
 
@@ -96,6 +97,47 @@ private slots:
         const BmcReport report = rig.read();
         QVERIFY(logText(report.trouble.value_or(Error()).what).contains(u"more records"));
         QCOMPARE(rig.bmc.count("GET /redfish/v1/399"), 0);
+    }
+
+    void anEmptyLogGivesWayToTheNext()
+    {
+        ReaderRig rig;
+        rig.put("Logs",
+                pageOf({linkTo(u"Logs/PlatformLog"_s), linkTo(u"Logs/EventLog"_s),
+                        linkTo(u"Logs/Sel"_s)}));
+        rig.put("Logs/Sel", {{u"Id"_s, u"SEL"_s}});
+        rig.put("Logs/EventLog", {{u"Entries"_s, linkTo(u"None"_s)}});
+        rig.put("None", pageOf({}));
+        rig.put("Logs/PlatformLog", {{u"Entries"_s, linkTo(u"Entries"_s)}});
+        QJsonObject begun = logEntryAt(1);
+        begun.insert(u"Severity", u"Critical"_s);
+        QJsonObject ended = logEntryAt(2);
+        ended.insert(u"EntryCode", u"Deassert"_s);
+        rig.put("Entries", pageOf({begun, ended}));
+        QStringList texts;
+        for (const SelRecord &event : rig.read().events)
+            texts << eventText(event);
+        QCOMPARE(texts, QStringList({u"cleared: event 2"_s, u"critical: event 1"_s}));
+    }
+
+    void emptySensorsGiveWayToTheNext()
+    {
+        ReaderRig rig;
+        rig.put("Chassis/1",
+                {{u"Power"_s, linkTo(u"Empty"_s)},
+                 {u"PowerSubsystem"_s, linkTo(u"Power"_s)},
+                 {u"ThermalSubsystem"_s, linkTo(u"Cooling"_s)},
+                 {u"Sensors"_s, linkTo(u"Sensors"_s)}});
+        rig.put("Empty", {});
+        rig.put("Cooling", {{u"Fans"_s, linkTo(u"Fans"_s)}});
+        rig.put("Sensors",
+                pageOf({QJsonObject{{u"ReadingType"_s, u"Temperature"_s}, {u"Reading"_s, 21}}}));
+        rig.put("Fans", pageOf({}));
+        QCOMPARE(rig.read().sensors.value(1).reading.value, 21);
+        rig.put("Fans",
+                pageOf({QJsonObject{{u"Name"_s, u"Fan"_s},
+                                    {u"SpeedPercent"_s, QJsonObject{{u"SpeedRPM"_s, 900}}}}}));
+        QCOMPARE(rig.read().sensors.value(1).reading.value, 900);
     }
 
     void aMissingLogLeavesTheSensors()
