@@ -28,7 +28,7 @@ public:
     using Script = std::function<bool(const Alert &, const SendLimits &)>;
     explicit ScriptedTarget(Script accepts) : m_accepts(std::move(accepts)) { }
 
-    Expected<void> send(const Alert &alert, const SendLimits &limits) const override
+    SendResult send(const Alert &alert, const SendLimits &limits) const override
     {
         if (!m_accepts(alert, limits))
             return failure(ErrorKind::Refused, message("refused"));
@@ -37,6 +37,8 @@ public:
         return {};
     }
     bool needsRefresh() const override { return true; }
+    std::chrono::milliseconds notificationDelay() const override { return delay; }
+    std::chrono::milliseconds delay{0};
     QString received() const
     {
         const QMutexLocker lock(&m_mutex);
@@ -122,6 +124,19 @@ private slots:
         const Courier courier({u"one"_s, target}, rig.outbox);
         QTRY_COMPARE_WITH_TIMEOUT(rig.outbox.queue(u"one"_s).size(), 2, patience);
         QCOMPARE(target->received(), u"opened:b"_s);
+    }
+
+    void anIncidentStaysOpenUntilTheTargetHasNotified()
+    {
+        Rig rig;
+        const auto target = workingTarget();
+        target->delay = std::chrono::hours(1);
+        rig.queue(u"a"_s, AlertEvent::Opened);
+        rig.queue(u"a"_s, AlertEvent::Ended);
+        rig.queue(u"b"_s, AlertEvent::Opened);
+        const Courier courier({u"one"_s, target}, rig.outbox);
+        QTRY_COMPARE_WITH_TIMEOUT(rig.outbox.queue(u"one"_s).size(), 1, patience);
+        QCOMPARE(target->received(), u"opened:a opened:b"_s);
     }
 
     void aRefreshNeverReopensAnEndedIncident()

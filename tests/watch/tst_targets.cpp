@@ -118,6 +118,18 @@ private slots:
         QCOMPARE(states, QStringList({u"critical firing"_s, u"warning resolved"_s}));
     }
 
+    void anIncidentThatWasNeverAnnouncedFiresFirst()
+    {
+        Alert alert = alertAbout(nodeFailure(), AlertEvent::Ended);
+        const auto end = [&alert] {
+            return QDateTime::fromString(
+                alertmanagerAlerts(alert, nightAt(30)).at(0)[u"endsAt"].toString(), Qt::ISODate);
+        };
+        QVERIFY(end() > nightAt(30 + 5 * 60));
+        alert.previousSeverity = alert.severity;
+        QCOMPARE(end(), nightAt(30));
+    }
+
     void aCommandReceivesTheAlertAsData()
     {
         const QTemporaryDir folder;

@@ -82,7 +82,7 @@ private slots:
                                   m_folder.filePath(u"credentials"_s));
         QVERIFY(config);
         QCOMPARE(config->clusters.first().password, u"from the folder"_s);
-        QCOMPARE(config->clusters.first().bmcPassword, u"encrypted"_s);
+        QCOMPARE(config->clusters.first().bmcPasswords.first(), u"encrypted"_s);
     }
 
     void anErrorNamesTheKeyAndNoSecret_data()
@@ -95,7 +95,6 @@ private slots:
         };
         const QByteArray mail = "'type': 'mail', 'server': 'mail', 'from': 'a@example.org', ";
         row("Line 1", "'url': 'https://hunter2' oops");
-        row("target:", "'target': []");
         row("language", "'language': 'de'");
         row("heartbeat", "'heartbeat': 'https://hunter2'");
         row("metrics.listen", "'metrics': {'listen': 'localhost'}");
@@ -113,7 +112,7 @@ private slots:
         target("targets[0].topic", "'type': 'ntfy', 'url': 'http://a'");
         target("targets[0].command", "'type': 'command', 'command': ['logger']");
         target("targets[0].to", mail + "'to': ['Ops <b@example.org>']");
-        target("targets[0].password:", mail + "'to': ['b@example.org'], 'password': 'hunter2'");
+        target("Did you mean “urlFile”", "'type': 'slack', 'urlfile': 'hunter2'");
         target("targets[0].security",
                mail + "'security': 'none', 'user': 'a', 'passwordFile': 'smtp-password'");
     }
@@ -126,6 +125,19 @@ private slots:
         const QString text = logText(config.error().what) + config.error().detail;
         QVERIFY2(text.contains(QString::fromLatin1(QTest::currentDataTag())), qPrintable(text));
         QVERIFY2(!text.contains(u"hunter2"), qPrintable(text));
+    }
+
+    void unknownAndDuplicateKeysAreWarnings()
+    {
+        const auto config = parse("{'clusters': [{'profile': 'production.json'}], 'targets': [],\n"
+                                  "'targets': [{'type': 'slack', 'url': 'http://a', 'pasword': "
+                                  "'hunter2'}], 'hartbeat': {}}");
+        QVERIFY(config);
+        const QString text = logText(message("%1", {config->warnings}));
+        for (const QString &part : {u"Line 2, column 1: “targets” appears twice"_s,
+                                    u"Did you mean “heartbeat”"_s, u"“targets[0].pasword”"_s})
+            QVERIFY2(text.contains(part), qPrintable(text));
+        QVERIFY(!text.contains(u"hunter2"));
     }
 
     void clustersAreRequiredAndDistinct()

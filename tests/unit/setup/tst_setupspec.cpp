@@ -36,7 +36,7 @@ private slots:
         row("198.51.100.2/24", "198.51.100.300", "machines[1].setup.replicationAddress");
         row("\"cross\"", "\"eth1; reboot\"", "machines[0].setup.replicationInterface");
         row("\"cross\"", "\"-x\"", "machines[0].setup.replicationInterface");
-        row("replicationInterface", "replicationInterfase", "not a known setting");
+        row("replicationInterface", "replicationInterfase", "Did you mean “replicationInterface”");
         row("\"role\"", "\"setup\": {\"clusterName\": \"a }\"}, \"role\"", "setup.clusterName");
         row("\"role\"", "\"setup\": {\"ipmiCipher\": 0}, \"role\"", "setup.ipmiCipher");
         row("\"role\"", "\"setup\": [], \"role\"", "must be an object");

@@ -1,0 +1,158 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/wholefile.h"
+#include "core/config/bmcpasswordfile.h"
+#include "core/config/profilefile.h"
+#include "core/config/safefile.h"
+#include "tests/testmain.h"
+
+#include <QStringEncoder>
+#include <QTemporaryDir>
+#include <QTest>
+
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+const QString sample = uR"({
+  "formatVersion": 1,
+  "name": "Orléans // 1",
+  "machines": [
+    {"name": "alder", "address": "10.0.0.1"},
+    {"name": "birch", "address": "10.0.0.2"}
+  ]
+}
+)"_s;
+
+QByteArray edited(const QString &from, const QString &to)
+{
+    return QString(sample).replace(from, to).toUtf8();
+}
+
+QByteArrayList savedByEditors(const QString &text)
+{
+    QByteArrayList files;
+    for (const QString &lineEnd : {u"\n"_s, u"\r\n"_s, u"\r"_s, u"\n\n"_s}) {
+        for (const auto encoding :
+             {QStringEncoder::Utf8, QStringEncoder::Utf16LE, QStringEncoder::Utf16BE}) {
+            QStringEncoder encode(encoding, QStringEncoder::Flag::WriteBom);
+            files << encode(QString(text).replace(u'\n', lineEnd));
+        }
+        files << QString(text).replace(u'\n', lineEnd).toUtf8();
+    }
+    return files;
+}
+} // namespace
+
+class TstHandWritten : public QObject
+{
+    Q_OBJECT
+private slots:
+    void everyVariantIsTheSameProfile()
+    {
+        const ClusterProfile plain = profileFromJson(sample.toUtf8()).value();
+        QCOMPARE(plain.name, u"Orléans // 1"_s);
+        const QString relaxed = u"/* \"a\": { */ "_s
+            + QString(sample).replace(u"\"}"_s, u"\",}"_s).replace(u"\n  ]"_s, u", // ]\n  ],"_s)
+            + u"// end"_s;
+        for (const QByteArray &file : savedByEditors(sample) + savedByEditors(relaxed)) {
+            const Expected<CheckedProfile> checked = checkProfile(file);
+            QVERIFY2(checked && checked->profile == plain && checked->warnings.isEmpty(),
+                     file.toPercentEncoding().constData());
+        }
+    }
+
+    void anErrorHasItsPositionAndCause_data()
+    {
+        QTest::addColumn<QByteArray>("json");
+        const auto row
+            = [](const char *text, const QByteArray &json) { QTest::newRow(text) << json; };
+        row("Line 3, column 3: A comma", edited(u": 1,"_s, u": 1"_s));
+        row("Line 3, column 11: Text must be in straight",
+            edited(u"\"Orléans // 1\""_s, u"“Orléans”"_s));
+        row("Line 3, column 11: The closing quote", edited(u"// 1\""_s, {}));
+        row("Line 3, column 11: This text is neither UTF-8", sample.toLatin1());
+        row("Line 2, column 19: Replace this no-break", edited(u": 1,"_s, u":\u00A01,"_s));
+        row("Line 2, column 3: A comment must start", edited(u"\"formatV"_s, u"# a\n\"formatV"_s));
+        row("Line 2, column 20: A value is expected", edited(u": 1,"_s, u": True,"_s));
+        row("The file ends too early", sample.chopped(2).toUtf8());
+        row("nested more than 100", "{\"a\":" + QByteArray(200'000, '['));
+        row("Line 2, column 23: “role” must be one of: observer, operator, administrator",
+            edited(u": 1,"_s, u": 1, \"role\": \"admin\","_s));
+        row("Line 6, column 23: “machines[1].port” must be an integer from 1 to 65535",
+            edited(u"\"birch\","_s, u"\"birch\", \"port\": \"22\","_s));
+        row("Line 5, column 23: Unknown key “machines[0].Adress”. Did you mean “address”",
+            edited(u"address"_s, u"Adress"_s));
+        row("at most 100 machines", edited(u"["_s, u'[' + u"{},"_s.repeated(60'000)));
+    }
+    void anErrorHasItsPositionAndCause()
+    {
+        QFETCH(QByteArray, json);
+        const Expected<ClusterProfile> profile = profileFromJson(json);
+        QVERIFY(!profile);
+        const QString text = logText(profile.error().what);
+        QVERIFY2(text.contains(QString::fromUtf8(QTest::currentDataTag())), qPrintable(text));
+    }
+
+    void aDoubtfulKeyIsAWarning_data()
+    {
+        QTest::addColumn<QString>("member");
+        QTest::newRow("Did you mean “port”") << uR"("Port": 2222)"_s;
+        QTest::newRow("Did you mean “user”") << uR"("username": "ops")"_s;
+        QTest::newRow("Did you mean “bmc”") << uR"("BMC": "a@b")"_s;
+        QTest::newRow("The allowed keys are") << uR"("colour": "red")"_s;
+        QTest::newRow("appears twice") << uR"("address": "10.0.0.9")"_s;
+        QTest::newRow("backslash") << uR"("identityFile": "C:\Keys")"_s;
+    }
+    void aDoubtfulKeyIsAWarning()
+    {
+        QFETCH(QString, member);
+        const auto checked = checkProfile(edited(u"\"alder\""_s, u"\"alder\", "_s + member));
+        QVERIFY(checked);
+        QCOMPARE(checked->warnings.size(), 1);
+        const QString text = logText(checked->warnings.first());
+        QVERIFY2(text.startsWith(u"Line 5")
+                     && text.contains(QString::fromUtf8(QTest::currentDataTag())),
+                 qPrintable(text));
+    }
+
+    void aMistakeInAJumpHostNeverLeadsToADirectConnection()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"duo.json"_s);
+        QVERIFY(writeWhole(backupOf(path), sample.toUtf8()));
+        QByteArrayList files{edited(u"\"alder\""_s, u"\"alder\" \"jumpHost\": \"gate\""_s),
+                             edited(u": 1,"_s, u": 1, \"jumpHost\": \"gate\","_s)};
+        for (const QString &key :
+             u"jumphost JumpHost jump_host jumpHosts jumHost jmupHost jump ProxyJump bastion"_s
+                 .split(u' '))
+            files << edited(u"\"alder\""_s, u"\"alder\", \"%1\": \"gate\""_s.arg(key));
+        for (const QByteArray &file : std::as_const(files)) {
+            QVERIFY(writeWhole(path, file));
+            QVERIFY2(!loadProfile(path), file.constData());
+        }
+    }
+
+    void everyVariantOfAPasswordFileHasTheSamePasswords()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"passwords"_s);
+        const ClusterProfile profile = profileFromJson(sample.toUtf8()).value();
+        const auto read = [&](const QByteArray &content) {
+            const auto passwords = writeWhole(path, content).and_then([&] {
+                return readNodePasswords(path, profile);
+            });
+            return passwords ? passwords->values().join(u'|') : u"refused"_s;
+        };
+        for (const QByteArray &file : savedByEditors(u" sésame\nother\n"_s))
+            QCOMPARE(read(file), u" sésame|other"_s);
+        QCOMPARE(read("one"), u"one|one"_s);
+        for (const QByteArray &file :
+             {QByteArray(), QByteArray("a\nb\nc"), u"sésame"_s.toLatin1(), QByteArray(2000, 'a')})
+            QCOMPARE(read(file), u"refused"_s);
+    }
+};
+
+BINOME_TEST(TstHandWritten)
+#include "tst_handwritten.moc"
