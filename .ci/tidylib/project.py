@@ -2,6 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 """The project's C++ files: which have changed, and how a configured build compiles them."""
 
+import functools
 import json
 import os
 import re
@@ -11,6 +12,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from .cpptext import ANY_INCLUDE, INCLUDE, read, significant_text, with_sorted_includes
+from .renames import is_renaming, tokens
 
 ROOT = Path(__file__).resolve().parents[2]
 # Joint builds leave out -Wshadow, and the build folder may have been configured for g++.
@@ -40,7 +42,7 @@ def listed_files(*options: str) -> list[str]:
 @dataclass
 class Changes:
     code: list[str]
-    # Only comments changed, or the file or a header that it includes has moved.
+    # Only comments or names changed, or the file or a header that it includes has moved.
     cosmetic: list[str] = field(default_factory=list)
     lost_an_include: set[str] = field(default_factory=set)
 
@@ -57,6 +59,13 @@ def old_names(base: str) -> dict[str, str | None]:
     return names
 
 
+@functools.cache
+def names_at(commit: str) -> frozenset[str]:
+    """Every token of the C++ code in a commit."""
+    text = run("git", "grep", "-h", "", commit, "--", "*.cpp", "*.h").stdout
+    return frozenset(tokens(significant_text(text.replace("NOLINT", ""), LONGEST_FUNCTION)))
+
+
 def changes_since(base: str) -> Changes:
     names = old_names(base)
     moved = {old: new for new, old in names.items() if old}
@@ -70,7 +79,9 @@ def changes_since(base: str) -> Changes:
         new = read(file)
         before, after = (with_sorted_includes(significant_text(text, LONGEST_FUNCTION))
                          for text in (old, new))
-        (changes.cosmetic if before == after else changes.code).append(file)
+        is_cosmetic = before == after or is_renaming(file, before, after,
+                                                     lambda name: name in names_at(base))
+        (changes.cosmetic if is_cosmetic else changes.code).append(file)
         if set(ANY_INCLUDE.findall(old)) - set(ANY_INCLUDE.findall(new)):
             changes.lost_an_include.add(file)
     return changes

@@ -112,6 +112,16 @@ sed -i '1i // A comment.' core/*.{h,cpp}
 expect passes .ci/tidy
 expect printed '0 required files; 4 changed only'
 restore
+behaviour "a new name for one of the project's own needs no check"
+sed -i 's/inner()/innerValue()/' core/inner.h core/a.cpp
+expect passes .ci/tidy
+expect printed '0 required files; 2 changed only'
+restore
+behaviour "a call of another function is code, whether or not the project already used it"
+for name in b undeclared; do
+    sed -i "s/library()/$name()/" core/a.cpp
+    expect rejects core/a.cpp '' "undeclared identifier '$name'"
+done
 behaviour "text that only looks like a comment is code"
 echo 'const char *text = "//";' >>core/b.cpp && commit
 sed -i 's|"//";|"//"; size_t size();|' core/b.cpp
