@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Everything but main, so that the golden and mutation tests read and write by the same words.
-file(GLOB ctl_sources CONFIGURE_DEPENDS *.h *.cpp)
+# Everything except main, so that tests can use the same parsers and writers.
+file(GLOB_RECURSE ctl_sources CONFIGURE_DEPENDS *.h *.cpp)
 list(FILTER ctl_sources EXCLUDE REGEX "/main\\.cpp$")
 if(WIN32)
     list(FILTER ctl_sources EXCLUDE REGEX "_posix\\.cpp$")

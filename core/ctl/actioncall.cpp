@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/actioncall.h"
-#include "core/ctl/texttable.h"
+#include "core/ctl/output/texttable.h"
 
 #include "core/action/engine/planqueries.h"
 #include "core/action/safety/verbcommand.h"
@@ -9,8 +9,8 @@
 #include "core/base/endsignals.h"
 #include "core/base/terminal.h"
 #include "core/base/whendone.h"
-#include "core/ctl/actionjson.h"
 #include "core/ctl/console.h"
+#include "core/ctl/output/actionjson.h"
 
 #include <QCoreApplication>
 #include <QPointer>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/ctl/formats.h"
+#include "core/ctl/output/formats.h"
 #include "core/parse/cursor.h"
 #include "core/parse/procdrbd.h"
 #include "tests/golden/inputs.h"

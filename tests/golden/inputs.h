@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/ctl/formats.h"
+#include "core/ctl/output/formats.h"
 #include "tests/place.h"
 
 #include <QDirIterator>

@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/ctl/checkreport.h"
+#include "core/ctl/output/checkreport.h"
 #include "core/incidents/incidentstore.h"
 #include "core/model/facts/firstof.h"
 #include "core/monitor/clustermonitor.h"

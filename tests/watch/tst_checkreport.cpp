@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/ctl/checkreport.h"
+#include "core/ctl/output/checkreport.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
 

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/ctl/actionjson.h"
 #include "core/ctl/actionoptions.h"
+#include "core/ctl/output/actionjson.h"
 #include "tests/testmain.h"
 
 #include <QJsonArray>

@@ -3,7 +3,7 @@
 #include "core/ctl/commandline.h"
 #include "core/ctl/commandtable.h"
 #include "core/ctl/console.h"
-#include "core/ctl/splitsides.h"
+#include "core/ctl/output/splitsides.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/splitsample.h"

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/ctl/guestlist.h"
-#include "core/ctl/hastatus.h"
-#include "core/ctl/tasks.h"
+#include "core/ctl/commands/guestlist.h"
+#include "core/ctl/commands/hastatus.h"
+#include "core/ctl/commands/tasks.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
 #include "tests/unit/pveworkday.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
-#include "core/ctl/statusjson.h"
-#include "core/ctl/statustext.h"
+#include "core/ctl/output/statusjson.h"
+#include "core/ctl/output/statustext.h"
 #include "tests/fakecluster/fakeclock.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"

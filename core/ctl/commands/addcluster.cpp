@@ -1,0 +1,197 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/addcluster.h"
+
+#include "core/config/profilefile.h"
+#include "core/config/writtenaddress.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
+#include "core/ctl/onecluster.h"
+#include "core/session/clusterfinder.h"
+
+#include <QCoreApplication>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+namespace Ctl
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr Option identityOption{"--identity", "FILE",
+                                QT_TRANSLATE_NOOP("Core", "Log in with this private key.")};
+constexpr Option roleOption{
+    "--role", "ROLE",
+    QT_TRANSLATE_NOOP("Core", "observer (the default), operator or administrator.")};
+
+Expected<Discovery> discover(const ProfileMachine &first, const QStringList &hostKeys)
+{
+    ClusterFinder finder;
+    Expected<Discovery> result;
+    QObject::connect(&finder, &ClusterFinder::hostKeyAsked, &finder,
+                     [&](const HostKeyQuestion &asked) {
+                         finder.answerHostKey(asked.id, acceptsHostKey(asked, hostKeys));
+                     });
+    QObject::connect(
+        &finder, &ClusterFinder::secretAsked, &finder,
+        [&](const SecretQuestion &asked) { finder.answerSecret(asked.id, {}, false); });
+    QObject::connect(&finder, &ClusterFinder::found, &finder,
+                     [&](const Expected<Discovery> &found) {
+                         result = found;
+                         QCoreApplication::exit();
+                     });
+    finder.start(first);
+    QCoreApplication::exec();
+    return result;
+}
+
+// The exit code if the machines cannot be read. Several addresses are the nodes of a new cluster.
+std::variant<ClusterProfile, int> profileFromMachines(const QStringList &addresses,
+                                                      const QString &identity,
+                                                      const QStringList &hostKeys)
+{
+    ClusterProfile profile;
+    for (const QString &text : addresses) {
+        const WrittenAddress written = writtenAddress(text);
+        ProfileMachine first{.name = NodeName(u"node"_s),
+                             .address = written.host,
+                             .port = written.port.value_or(22),
+                             .user = written.user.isEmpty() ? u"root"_s : written.user,
+                             .identityFile = identity};
+        first.elevation = first.user == u"root" ? Elevation::None : Elevation::Sudo;
+        if (faultIn({.name = u"new"_s, .machines = {first}}))
+            return wrongUsage(Message::tr("“%1” is not an address or a host name.", {text}), "add");
+        first.name = NodeName(written.host);
+        const Expected<Discovery> found = discover(first, hostKeys);
+        if (!found)
+            return ended(found.error().kind == ErrorKind::Unreachable ? CannotReach : NotAllowed,
+                         found.error().what);
+        if (found->isBare != (addresses.size() == 2))
+            return ended(
+                NotAllowed,
+                found->isBare
+                    ? Message::tr("%1 is not in a cluster; give the addresses of both "
+                                  "servers to set one up",
+                                  {text})
+                    : Message::tr("%1 is already in a cluster; give only that address", {text}));
+        for (const Message &note : found->notes)
+            complain(note);
+        profile.machines << found->profile.machines;
+    }
+    return profile;
+}
+
+// Saves each unknown host key that has one of the fingerprints. Returns the exit code.
+int trustMachines(const ClusterProfile &profile, const QStringList &fingerprints)
+{
+    OneCluster cluster(withoutBmcs(profile), toObserve, false, fingerprints);
+    QObject::connect(&cluster, &OneCluster::ready, &cluster, [] { QCoreApplication::exit(); });
+    QCoreApplication::exec();
+    int code = Done;
+    const SnapshotPtr snapshot = cluster.session().store().current();
+    for (const Machine &machine : snapshot->machines) {
+        if (machine.contact.state == ContactState::Connected) {
+            sayLine(Message::tr("%1: connected", {machine.name.text()}));
+            continue;
+        }
+        complain(Message::tr("%1 is not connected", {machine.name.text()}));
+        if (code != NotAllowed)
+            code = machine.contact.state == ContactState::Refused ? NotAllowed : CannotReach;
+    }
+    return code;
+}
+} // namespace
+
+namespace
+{
+int runAdd(const CommandLine &line)
+{
+    QStringList rest = line.operands();
+    const QStringList hostKeys = line.values(hostKeyOption);
+    if (const std::optional<int> wrong = checkFingerprints(hostKeys, "add"))
+        return *wrong;
+    const std::optional<QString> identity = line.value(identityOption);
+    const std::optional<QString> role = line.value(roleOption);
+    const QStringList roles{u"observer"_s, u"operator"_s, u"administrator"_s};
+    if (rest.size() < 2 || rest.size() > 3 || !roles.contains(role.value_or(roles.first())))
+        return wrongUsage(Message::tr("expected a NAME, one or two addresses, and a valid role"),
+                          "add");
+    const QString name = rest.takeFirst();
+    if (QFileInfo::exists(profilePath(name)))
+        return ended(NotAllowed, Message::tr("A cluster named %1 already exists.", {name}));
+    std::variant<ClusterProfile, int> found = profileFromMachines(
+        rest, identity ? QFileInfo(*identity).absoluteFilePath() : QString(), hostKeys);
+    if (const int *failed = std::get_if<int>(&found))
+        return *failed;
+    auto &profile = std::get<ClusterProfile>(found);
+    profile.name = name;
+    profile.role = UserRole(roles.indexOf(role.value_or(roles.first())));
+    if (const Expected<void> saved = saveProfile(profile, profilePath(name)); !saved)
+        return ended(BadInput, saved.error().what);
+    sayLine(Message::tr("Cluster %1 was saved to %2", {name, profilePath(name)}));
+    // Discovery logs in to the given addresses only. The cluster is added whatever the others say.
+    if (!hostKeys.isEmpty() && profile.machines.size() > rest.size())
+        trustMachines(profile, hostKeys);
+    return Done;
+}
+
+int runTrust(const CommandLine &line)
+{
+    const QStringList &arguments = line.operands();
+    if (arguments.size() < 2)
+        return wrongUsage(Message::tr("expected a CLUSTER and at least one FINGERPRINT"), "trust");
+    if (const std::optional<int> wrong = checkFingerprints(arguments.mid(1), "trust"))
+        return *wrong;
+    const std::variant<ClusterProfile, int> loaded = profileOf(arguments.first(), "trust");
+    if (const int *wrong = std::get_if<int>(&loaded))
+        return *wrong;
+    return trustMachines(std::get<ClusterProfile>(loaded), arguments.mid(1));
+}
+} // namespace
+
+std::optional<int> checkFingerprints(const QStringList &fingerprints, const char *commandName)
+{
+    static const QRegularExpression sha256(u"^SHA256:[A-Za-z0-9+/]{43}$"_s);
+    for (const QString &fingerprint : fingerprints) {
+        if (!sha256.match(fingerprint).hasMatch())
+            return wrongUsage(
+                Message::tr("%1 is not a SHA256 fingerprint as printed by ssh-keygen -l",
+                            {fingerprint}),
+                commandName);
+    }
+    return std::nullopt;
+}
+
+Subcommand addSubcommand()
+{
+    return {
+        .name = "add",
+        .run = runAdd,
+        .summary = QT_TRANSLATE_NOOP("Core", "add a cluster, or two new servers"),
+        .manual = "binomectl-setup",
+        .forms = {{"NAME ADDRESS",
+                   QT_TRANSLATE_NOOP("Core", "Discover and save the cluster of that node.")},
+                  {"NAME ADDRESS ADDRESS",
+                   QT_TRANSLATE_NOOP("Core", "Save two new servers for the setup command.")}},
+        .options = {identityOption, hostKeyOption, roleOption},
+        .notes = QT_TRANSLATE_NOOP(
+            "Core", "ADDRESS is [user@]host[:port]. The host may be an alias from ~/.ssh/config."),
+        .example = "add production root@10.0.0.11 --role operator"};
+}
+
+Subcommand trustSubcommand()
+{
+    return {.name = "trust",
+            .run = runTrust,
+            .summary = QT_TRANSLATE_NOOP("Core", "accept host keys by fingerprint"),
+            .manual = "binomectl-setup",
+            .forms
+            = {{"CLUSTER FINGERPRINT...",
+                QT_TRANSLATE_NOOP("Core",
+                                  "Save the unknown host key of each machine that has one of these "
+                                  "SHA256 fingerprints. A changed host key is never accepted.")}},
+            .example = "trust production SHA256:fingerprint"};
+}
+} // namespace Ctl

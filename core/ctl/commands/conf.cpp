@@ -1,0 +1,209 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/conf.h"
+
+#include "core/base/wideencoding.h"
+#include "core/clusterconf/rollback.h"
+#include "core/collect/conffeed.h"
+#include "core/ctl/actioncall.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/commands/confdiff.h"
+#include "core/ctl/commands/confhistory.h"
+#include "core/ctl/console.h"
+#include "core/stack/stacks.h"
+
+#include <QFile>
+#include <QRegularExpression>
+
+namespace Ctl
+{
+namespace
+{
+using namespace Core;
+
+// What the nodes hold at this moment is what the change began from: a version that somebody else
+// took meanwhile is refused by its number.
+QByteArray committedIn(const ClusterSnapshot &snapshot)
+{
+    for (const Machine &machine : snapshot.machines) {
+        if (machine.quorum.value && machine.quorum.value->quorate && machine.configFile.value)
+            return machine.configFile.value->sha256;
+    }
+    return {};
+}
+
+ActivationRequest wishFor(const ClusterProfile &profile)
+{
+    ActivationRequest wish;
+    for (const ProfileMachine &machine : profile.machines)
+        wish.rootPrefixes.insert(machine.name, machine.rootPrefix);
+    return wish;
+}
+
+// The first picture is what the change began from.
+MakePlanner activating(ActivationRequest wish)
+{
+    return [wish](Session &session) mutable -> std::variant<Planner, int> {
+        wish.openedSha256 = committedIn(*session.store().current());
+        wish.running = session.conf().texts().value(0);
+        return activationOf(wish);
+    };
+}
+
+// What is kept under that name, as the next version: with the passwords that the nodes have now.
+// The exit code when there is none, said why.
+std::variant<QByteArray, int> restored(Session &session, const QString &name)
+{
+    const Expected<ConfVersions> versions = session.confHistory().versions().result();
+    const Expected<ConfVersion> version
+        = versions.and_then([&](const ConfVersions &known) { return versionNamed(known, name); });
+    if (!version)
+        return ended(version.error().kind == ErrorKind::Refused ? WrongUsage : NotWell,
+                     version.error().what);
+    const Expected<QByteArray> text = session.confHistory().text(version->id).result();
+    const quint32 highest = std::max({highestNumber(*versions), session.conf().highestNumber(),
+                                      highestVersionKnown(*session.store().current())});
+    const Expected<Rollback> rollback = text.and_then(
+        [&](const QByteArray &kept) { return rolledBack(kept, session.conf().texts(), highest); });
+    if (!rollback)
+        return ended(rollback.error().kind == ErrorKind::ParseFailed ? BadInput : NotWell,
+                     rollback.error().what);
+    for (const SecretPlace &place : rollback->missing)
+        complain(Message::tr("%1 is not in any file on the nodes, and passwords are not stored. "
+                             "Roll back in the graphical interface, which prompts for the password",
+                             {MessageList{placeText(place)}}));
+    return rollback->missing.isEmpty() ? std::variant<QByteArray, int>(rollback->text)
+                                       : std::variant<QByteArray, int>(int(NotAllowed));
+}
+
+// What stands behind the options of what changes something.
+struct ConfCall {
+    ClusterProfile profile;
+    QString second; // behind CLUSTER
+    QByteArray text; // of the file, where that is one
+};
+
+MakePlanner activation(const ConfCall &call)
+{
+    ActivationRequest wish = wishFor(call.profile);
+    wish.text = call.text;
+    return activating(wish);
+}
+
+MakePlanner rollback(const ConfCall &call)
+{
+    return [wish = wishFor(call.profile), name = call.second](Session &session) mutable {
+        const std::variant<QByteArray, int> text = restored(session, name);
+        if (const int *code = std::get_if<int>(&text))
+            return std::variant<Planner, int>(*code);
+        wish.text = std::get<QByteArray>(text);
+        return activating(wish)(session);
+    };
+}
+
+MakePlanner rescue(const ConfCall &call)
+{
+    return [call](Session &session) -> std::variant<Planner, int> {
+        const ClusterSnapshot &now = *session.store().current();
+        const std::optional<Planner> planner = rescueOf(
+            {.text = call.text, .rootPrefixes = wishFor(call.profile).rootPrefixes}, now);
+        if (!planner)
+            return ended(
+                NotAllowed,
+                Message::tr("rescue is not available: a node has quorum, or no node is reachable"));
+        return *planner;
+    };
+}
+
+// What Windows saved in UTF-16 would be committed and then reach no node: pmxcfs reads UTF-8.
+QByteArray inLettersOfTheNodes(const QByteArray &bytes)
+{
+    const auto wide = wideEncoding(bytes);
+    if (!wide)
+        return bytes;
+    static const QRegularExpression declared(
+        QStringLiteral(R"(^(<\?xml[^>]*?)\s+encoding=["'][^"']*["'])"));
+    return QString::fromUtf8(inUtf8(bytes, *wide))
+        .replace(declared, QStringLiteral("\\1"))
+        .toUtf8();
+}
+
+int act(const CommandLine &line, bool byFile, MakePlanner (*make)(const ConfCall &call))
+{
+    const QStringList arguments = line.operands().mid(1);
+    ActionOptions options = actionOptionsOf(line);
+    options.cluster = arguments.value(0);
+    if (arguments.size() != 2)
+        return wrongUsage(byFile ? Message::tr("expected CLUSTER and FILE")
+                                 : Message::tr("expected CLUSTER and VERSION"),
+                          "conf");
+    const std::variant<ClusterProfile, int> profile = profileOf(arguments.at(0), "conf");
+    if (const int *wrong = std::get_if<int>(&profile))
+        return *wrong;
+    ConfCall call{std::get<ClusterProfile>(profile), arguments.at(1), {}};
+    QFile file(call.second);
+    if (byFile && !file.open(QIODevice::ReadOnly)) {
+        complain(file.fileName() + QStringLiteral(": ") + file.errorString());
+        return BadInput;
+    }
+    constexpr qsizetype bytesOfALetter = 2;
+    if (byFile)
+        call.text = inLettersOfTheNodes(file.read(bytesOfALetter * largestClusterConf + 1));
+    return runAction(call.profile, options, make(call), "conf");
+}
+
+int runConf(const CommandLine &line)
+{
+    const QStringList &arguments = line.operands();
+    if (arguments.value(0) == QStringLiteral("activate"))
+        return act(line, true, activation);
+    if (arguments.value(0) == QStringLiteral("rescue"))
+        return act(line, true, rescue);
+    if (arguments.value(0) == QStringLiteral("rollback"))
+        return act(line, false, rollback);
+    if (arguments.value(0) == QStringLiteral("diff"))
+        return diffConf(arguments.mid(1), line.has(jsonOption));
+    if (arguments.value(0) == QStringLiteral("history"))
+        return historyOfConf(line);
+    return wrongUsage(Message::tr("missing or unknown conf subcommand"), "conf");
+}
+} // namespace
+
+Subcommand confSubcommand()
+{
+    return {
+        .name = "conf",
+        .run = runConf,
+        .summary = QT_TRANSLATE_NOOP("Core", "compare, activate and list versions of cluster.conf"),
+        .manual = "binomectl-conf",
+        .forms
+        = {{"diff FILE FILE",
+            QT_TRANSLATE_NOOP("Core",
+                              "Compare two files by line and by meaning. Passwords are masked."),
+            QList<Option>{jsonOption}},
+           {"diff CLUSTER FROM TO",
+            QT_TRANSLATE_NOOP("Core", "Compare two versions of the configuration."),
+            QList<Option>{jsonOption}},
+           {"history CLUSTER", QT_TRANSLATE_NOOP("Core", "List the recorded versions."),
+            QList<Option>{offlineOption, jsonOption}},
+           {"activate CLUSTER FILE",
+            QT_TRANSLATE_NOOP(
+                "Core", "Validate FILE on a node, activate it, and verify it on every member."),
+            withActionOptions()},
+           {"rollback CLUSTER VERSION",
+            QT_TRANSLATE_NOOP("Core",
+                              "Activate an earlier version, with the next version number and the "
+                              "nodes' current passwords."),
+            withActionOptions()},
+           {"rescue CLUSTER FILE",
+            QT_TRANSLATE_NOOP("Core", "Restore FILE when no node has quorum."),
+            withActionOptions()}},
+        .options = withActionOptions({offlineOption}),
+        .notes = QT_TRANSLATE_NOOP(
+            "Core",
+            "FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, "
+            "local, pending, one of these on a given node (node2:local), or a file."),
+        .example = "conf diff production committed new.conf",
+        .acceptsDash = true};
+}
+} // namespace Ctl

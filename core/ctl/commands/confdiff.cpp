@@ -1,0 +1,204 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/confdiff.h"
+
+#include "core/base/terminal.h"
+#include "core/clusterconf/maskedlines.h"
+#include "core/clusterconf/meaning.h"
+#include "core/ctl/commands/confversions.h"
+#include "core/ctl/console.h"
+#include "core/ctl/inputfile.h"
+#include "core/ctl/output/jsonwriter.h"
+
+namespace Ctl
+{
+namespace
+{
+using namespace Core;
+
+// The other one of what both texts show and how their lines differ.
+struct Comparison {
+    const QString before;
+    const QString after;
+    const MaskedLines shownBefore{before};
+    const MaskedLines shownAfter{after};
+    const QList<LineHunk> hunks = lineDiff(before, after);
+};
+
+// --- text ---
+
+constexpr int contextLines = 3;
+
+void sayUnchanged(const Comparison &diff, int from, int end)
+{
+    for (int i = from; i < end; ++i)
+        say(u' ' + diff.shownAfter.line(i) + u'\n');
+}
+
+void sayHunk(const Comparison &diff, const LineHunk &hunk)
+{
+    for (int i = 0; i < hunk.beforeCount; ++i)
+        say(u'-' + diff.shownBefore.line(hunk.before + i) + u'\n');
+    for (int i = 0; i < hunk.afterCount; ++i)
+        say(u'+' + diff.shownAfter.line(hunk.after + i) + u'\n');
+}
+
+// Neighbours whose context would overlap are one block, as diff -u has it.
+void sayBlock(const Comparison &diff, qsizetype first, qsizetype last)
+{
+    const LineHunk &head = diff.hunks.at(first);
+    const LineHunk &tail = diff.hunks.at(last);
+    const int lead = std::min({contextLines, head.before, head.after});
+    const int afterEnd
+        = std::min(diff.shownAfter.count(), tail.after + tail.afterCount + contextLines);
+    const int trail = afterEnd - tail.after - tail.afterCount;
+    say(QStringLiteral("@@ -%1,%2 +%3,%4 @@\n")
+            .arg(head.before - lead + 1)
+            .arg(tail.before + tail.beforeCount + trail - head.before + lead)
+            .arg(head.after - lead + 1)
+            .arg(afterEnd - head.after + lead));
+    int at = head.after - lead;
+    for (qsizetype i = first; i <= last; ++i) {
+        sayUnchanged(diff, at, diff.hunks.at(i).after);
+        sayHunk(diff, diff.hunks.at(i));
+        at = diff.hunks.at(i).after + diff.hunks.at(i).afterCount;
+    }
+    sayUnchanged(diff, at, afterEnd);
+}
+
+void sayLines(const Comparison &diff, const ConfSide &before, const ConfSide &after)
+{
+    if (diff.hunks.isEmpty())
+        return;
+    say(QStringLiteral("--- ") + shownName(before.name) + QStringLiteral("\n+++ ")
+        + shownName(after.name) + u'\n');
+    for (qsizetype first = 0; first < diff.hunks.size();) {
+        qsizetype last = first;
+        while (last + 1 < diff.hunks.size()
+               && diff.hunks.at(last + 1).after
+                   <= diff.hunks.at(last).after + diff.hunks.at(last).afterCount + 2 * contextLines)
+            ++last;
+        sayBlock(diff, first, last);
+        first = last + 1;
+    }
+    say(QStringLiteral("\n"));
+}
+
+void sayMeaning(const QList<ConfChange> &changes)
+{
+    if (changes.isEmpty())
+        sayLine(Message::tr("The configurations are equivalent."));
+    for (const ConfChange &change : changes)
+        sayLine(Message::tr("* %1 (%2)",
+                            {MessageList{change.text}, MessageList{effectText(change.effect)}}));
+}
+
+// --- JSON ---
+
+constexpr std::array effectWords{
+    "live",         "restart-qdiskd", "restart-cluster", "start-rgmanager", "restart-corosync",
+    "start-qdiskd", "restart-qdevice"};
+
+void writeLine(JsonWriter &json, const MaskedLines &lines, int line, const QList<LinePart> &marks)
+{
+    if (line < 0)
+        return json.null();
+    json.object({{"line", line + 1},
+                 {"text", lines.line(line)},
+                 {"marks", listOf(marks, [&](JsonWriter &to, const LinePart &mark) {
+                      const LinePart shown = lines.shown(line, mark);
+                      to.value(QList<qint64>{shown.start + 1, shown.size}); // column from 1
+                  })}});
+}
+
+void writeHunk(JsonWriter &json, const Comparison &diff, const LineHunk &hunk)
+{
+    json.object({{"before", hunk.before + 1},
+                 {"beforeCount", hunk.beforeCount},
+                 {"after", hunk.after + 1},
+                 {"afterCount", hunk.afterCount},
+                 {"rows", listOf(hunk.rows, [&](JsonWriter &to, const LineRow &row) {
+                      to.beginObject();
+                      to.key("before");
+                      writeLine(to, diff.shownBefore, row.before, row.marksBefore);
+                      to.key("after");
+                      writeLine(to, diff.shownAfter, row.after, row.marksAfter);
+                      to.endObject();
+                  })}});
+}
+
+void writeChange(JsonWriter &json, const ConfChange &change)
+{
+    const auto line = [](const std::optional<TextSpan> &span) {
+        return span ? std::optional(span->line) : std::nullopt;
+    };
+    json.object({{"message", rendered(change.text)},
+                 {"effect", scriptWord(effectWords, change.effect)},
+                 {"needs", rendered(effectText(change.effect))},
+                 {"lineBefore", line(change.before)},
+                 {"lineAfter", line(change.after)}});
+}
+
+void writeDocument(const Comparison &diff, const ConfSide &before, const ConfSide &after,
+                   const std::optional<QList<ConfChange>> &changes)
+{
+    JsonWriter json;
+    json.object({{"format", "conf-diff"},
+                 {"before", before.name},
+                 {"after", after.name},
+                 {"hunks",
+                  listOf(diff.hunks,
+                         [&](JsonWriter &to, const LineHunk &hunk) { writeHunk(to, diff, hunk); })},
+                 // null: one of both is not well-formed
+                 {"meaning", orNullList(changes, writeChange)}});
+    writeTo(stdout, json.document());
+}
+} // namespace
+
+QString ConfSide::text() const
+{
+    return ConfText::fromBytes(bytes).text;
+}
+
+ConfSide confSide(const QString &name, const QByteArray &bytes)
+{
+    return {name, bytes, Document::fromBytes(bytes)};
+}
+
+int compareSides(const ConfSide &before, const ConfSide &after, bool json)
+{
+    const Comparison diff{before.text(), after.text()};
+    std::optional<QList<ConfChange>> changes;
+    if (const auto told = changesBetween(before.bytes, after.bytes))
+        changes = *told;
+    if (json)
+        writeDocument(diff, before, after, changes);
+    else
+        sayLines(diff, before, after);
+    int code = Done;
+    for (const ConfSide *side : {&before, &after}) {
+        if (const Expected<void> read = readable(side->bytes); !read)
+            code = complainAbout(side->name, read.error(), "conf");
+    }
+    if (!json && changes)
+        sayMeaning(*changes);
+    return code;
+}
+
+int diffConf(const QStringList &names, bool json)
+{
+    if (names.size() == 3)
+        return diffVersions(names[0], names[1], names[2], json);
+    if (names.size() != 2)
+        return wrongUsage(Message::tr("diff takes two files, or a cluster and two of its versions"),
+                          "conf");
+    QList<ConfSide> sides;
+    for (const QString &name : names) {
+        const Expected<QByteArray> input = readInput(name);
+        if (!input)
+            return complainAbout(name, input.error(), "conf");
+        sides.append(confSide(name, *input));
+    }
+    return compareSides(sides[0], sides[1], json);
+}
+} // namespace Ctl

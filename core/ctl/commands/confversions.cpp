@@ -1,0 +1,106 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/confversions.h"
+
+#include "core/clusterconf/redactedconf.h"
+#include "core/collect/conffeed.h"
+#include "core/ctl/console.h"
+#include "core/ctl/inputfile.h"
+#include "core/ctl/onecluster.h"
+#include "core/store/confhistory.h"
+
+#include <QCoreApplication>
+
+namespace Ctl
+{
+namespace
+{
+using namespace Core;
+
+// "12" and "@5" are kept, "committed" and "node2:local" lie on a node, anything else is a file.
+struct Name {
+    explicit Name(const QString &given) : text(given)
+    {
+        const qsizetype colon = given.indexOf(u':');
+        place = confPlaceOf(QStringView(given).mid(colon + 1));
+        if (place && colon > 0)
+            node = NodeName(given.left(colon));
+        const QStringView digits = QStringView(given).mid(given.startsWith(u'@') ? 1 : 0);
+        kept = !digits.isEmpty() && std::all_of(digits.begin(), digits.end(), [](QChar c) {
+            return c >= u'0' && c <= u'9';
+        });
+    }
+    QString text;
+    std::optional<ConfPlace> place;
+    NodeName node; // empty: of any
+    bool kept = false;
+};
+
+// The bytes under a name; the exit code when there are none, said why. Without a session nothing on
+// a node is asked for.
+std::variant<QByteArray, int> bytesOf(const Name &name, const ConfVersions &versions,
+                                      ConfHistory &history, Session *session)
+{
+    if (name.kept) {
+        const Expected<ConfVersion> version = versionNamed(versions, name.text);
+        const Expected<QByteArray> text = version.and_then(
+            [&](const ConfVersion &one) { return history.text(one.id).result(); });
+        if (text)
+            return *text;
+        complain(text.error().what);
+        return int(version ? NotWell : WrongUsage);
+    }
+    if (!name.place) {
+        const Expected<QByteArray> input = readInput(name.text);
+        if (input)
+            return *input;
+        return complainAbout(name.text, input.error(), "conf");
+    }
+    for (const Machine &machine : session->store().current()->machines) {
+        if (!name.node.isEmpty() && machine.name != name.node)
+            continue;
+        if (const auto bytes = session->conf().text(machine.name, *name.place))
+            return *bytes;
+    }
+    complain(Message::tr("file not found on any node: %1", {name.text}));
+    return int(CannotReach);
+}
+
+int compare(const QList<Name> &names, ConfHistory &history, Session *session, bool json)
+{
+    const Expected<ConfVersions> versions = history.versions().result();
+    if (!versions)
+        return ended(NotWell, versions.error().what);
+    // A version that is kept has no password any more: then the other one's is no difference.
+    const bool masked = names[0].kept || names[1].kept;
+    QList<ConfSide> sides;
+    for (const Name &name : names) {
+        const std::variant<QByteArray, int> bytes = bytesOf(name, *versions, history, session);
+        if (const int *wrong = std::get_if<int>(&bytes))
+            return *wrong;
+        const QByteArray &text = std::get<QByteArray>(bytes);
+        sides << confSide(name.text, masked ? redactedConf(text).text : text);
+    }
+    return compareSides(sides[0], sides[1], json);
+}
+} // namespace
+
+int diffVersions(const QString &cluster, const QString &before, const QString &after, bool json)
+{
+    const std::variant<ClusterProfile, int> profile = profileOf(cluster, "conf");
+    if (const int *wrong = std::get_if<int>(&profile))
+        return *wrong;
+    const ClusterProfile &known = std::get<ClusterProfile>(profile);
+    const QList<Name> names{Name(before), Name(after)};
+    if (!names[0].place && !names[1].place) {
+        ConfHistory history(confHistoryPath(known.name));
+        return compare(names, history, nullptr, json);
+    }
+    OneCluster live(known);
+    QObject::connect(&live, &OneCluster::ready, &live, [&] {
+        Session &session = live.session();
+        QCoreApplication::exit(compare(names, session.confHistory(), &session, json));
+    });
+    return QCoreApplication::exec();
+}
+} // namespace Ctl

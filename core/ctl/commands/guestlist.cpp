@@ -1,0 +1,196 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/guestlist.h"
+
+#include "core/base/terminal.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
+#include "core/ctl/output/parsejson.h"
+#include "core/ctl/output/texttable.h"
+#include "core/ctl/pollonce.h"
+
+#include <algorithm>
+
+namespace Ctl
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr std::array operationWords{"start", "stop", "migration", "recovery"};
+static_assert(operationWords.size() == size_t(FailedOperation::Recovery) + 1);
+
+Message guestStateText(const GuestView &guest)
+{
+    if (guest.isTemplate)
+        return Message::tr("template");
+    switch (guest.state) {
+    case GuestState::Running:
+        return Message::tr("running");
+    case GuestState::Stopped:
+        return Message::tr("stopped");
+    case GuestState::Paused:
+        return Message::tr("paused");
+    case GuestState::IoError:
+        return Message::tr("I/O error");
+    case GuestState::Unknown:
+        break;
+    }
+    return Message::tr("unknown");
+}
+
+QString guestHaText(const GuestView &guest)
+{
+    if (guest.service)
+        return word(*guest.service);
+    return guest.highlyAvailable ? rendered(Message::tr("unknown")) : u"-"_s;
+}
+
+QString guestNodesText(const GuestView &guest)
+{
+    QStringList nodes;
+    for (const NodeName &host : guest.hosts)
+        nodes << host.text();
+    return nodes.isEmpty() ? guest.home.text() : nodes.join(u',');
+}
+} // namespace
+
+GuestList::GuestList(const ClusterSnapshot &snapshot, const QDateTime &now)
+    : m_now(now), m_guests(guestsOf(snapshot) + templatesOf(snapshot)),
+      m_failures(guestFailuresOf(m_guests, snapshot, now)), m_backups(guestBackupsOf(snapshot))
+{
+    std::ranges::sort(m_guests, {}, &GuestView::id);
+}
+
+QStringList GuestList::rowOf(const GuestView &guest) const
+{
+    return {QString::number(guest.id),
+            guest.isContainer ? u"CT"_s : u"VM"_s,
+            guest.name.text(),
+            guestNodesText(guest),
+            rendered(guestStateText(guest)),
+            guestHaText(guest),
+            guest.memory ? sizeText(*guest.memory) : u"-"_s,
+            rendered(backupAgeOf(m_backups.value(guest.id), m_now))};
+}
+
+QString GuestList::text() const
+{
+    QList<QStringList> rows{
+        renderedRow({Message::tr("ID"), Message::tr("Type"), Message::tr("Name"),
+                     Message::tr("Node"), Message::tr("State"), message("%1", {u"HA"_s}),
+                     Message::tr("Memory"), Message::tr("Last backup")})};
+    QList<QStringList> templates;
+    QList<QStringList> problems;
+    for (const GuestView &guest : m_guests) {
+        (guest.isTemplate ? templates : rows) << rowOf(guest);
+        const QString id = QString::number(guest.id);
+        if (const auto failure = m_failures.constFind(guest.id); failure != m_failures.cend()) {
+            problems << QStringList{id, rendered(summaryOf(*failure))};
+            for (const QString &detail : {failure->haMessage, failure->upid}) {
+                if (!detail.isEmpty())
+                    problems << QStringList{{}, detail};
+            }
+        }
+        if (const GuestBackup backup = m_backups.value(guest.id); backup.failed.isValid())
+            problems << QStringList{id, rendered(Message::tr("Backup failed: %1", {backup.error}))};
+    }
+    return textTable(rows + templates)
+        + (problems.isEmpty() ? QString() : u'\n' + textTable(problems));
+}
+
+void GuestList::writeFailure(JsonWriter &json, int guest) const
+{
+    const auto failure = m_failures.constFind(guest);
+    if (failure == m_failures.cend())
+        return json.null();
+    json.object({{"operation", scriptWord(operationWords, failure->operation)},
+                 {"node", failure->node},
+                 {"at", failure->at},
+                 {"reason", failure->reason},
+                 {"upid", orNull(failure->upid)},
+                 {"haMessage", orNull(failure->haMessage)}});
+}
+
+void GuestList::writeBackup(JsonWriter &json, int guest) const
+{
+    const GuestBackup backup = m_backups.value(guest);
+    std::optional<qint64> age;
+    if (backup.succeeded.isValid())
+        age = std::max<qint64>(backup.succeeded.secsTo(m_now), 0);
+    json.object({{"at", backup.succeeded},
+                 {"ageSeconds", age},
+                 {"failedAt", backup.failed},
+                 {"error", orNull(backup.error)}});
+}
+
+void GuestList::writeDetails(JsonWriter &json, const GuestView &guest) const
+{
+    json.members({{"container", guest.isContainer},
+                  {"template", guest.isTemplate},
+                  {"memoryBytes", guest.memory}});
+    json.key("failure");
+    writeFailure(json, guest.id);
+    json.key("lastBackup");
+    writeBackup(json, guest.id);
+}
+
+QByteArray GuestList::document() const
+{
+    const auto writeEntry = [this](JsonWriter &json, const GuestView &guest) {
+        json.beginObject();
+        json.members({{"vmid", guest.id},
+                      {"name", orNull(guest.name)},
+                      {"home", orNull(guest.home)},
+                      {"hosts", guest.hosts},
+                      {"state", orNull(scriptWord(guestWords, guest.state))},
+                      {"highlyAvailable", guest.highlyAvailable},
+                      {"haState", orNull(guest.service ? word(*guest.service) : QString())}});
+        writeDetails(json, guest);
+        json.endObject();
+    };
+    JsonWriter json;
+    json.object({{"format", "guests"}, {"at", m_now}, {"guests", listOf(m_guests, writeEntry)}});
+    return json.document();
+}
+
+namespace
+{
+int runGuests(const CommandLine &line)
+{
+    const QStringList &words = line.operands();
+    const bool json = line.has(jsonOption);
+    if (words.size() != 1)
+        return wrongUsage(Message::tr("expected one CLUSTER"), "guests");
+    return pollOnce(words.at(0), "guests", [json](Session &session) -> int {
+        const SnapshotPtr snapshot = session.store().current();
+        if (const std::optional<int> refused = refuseOtherStacks(*snapshot))
+            return *refused;
+        const GuestList list(*snapshot, QDateTime::currentDateTimeUtc());
+        if (json)
+            writeTo(stdout, list.document());
+        else
+            say(list.text());
+        return Done;
+    });
+}
+} // namespace
+
+Subcommand guestsSubcommand()
+{
+    return {
+        .name = "guests",
+        .run = runGuests,
+        .summary = QT_TRANSLATE_NOOP("Core", "list Proxmox VE guests, their failures and backups"),
+        .manual = "binomectl-tasks",
+        .forms
+        = {{"CLUSTER",
+            QT_TRANSLATE_NOOP("Core",
+                              "List VMs, containers and templates, with the age of the last backup "
+                              "and the reason for each failed start, stop or migration.")}},
+        .options = {jsonOption},
+        .notes = QT_TRANSLATE_NOOP("Core", "Requires Proxmox VE 4 to 9."),
+        .example = "guests production"};
+}
+} // namespace Ctl

@@ -1,0 +1,36 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/ctl/output/jsonwriter.h"
+#include "core/ctl/subcommand.h"
+#include "core/stack/pve/guestbackups.h"
+#include "core/stack/pve/guestfailures.h"
+
+// `binomectl guests`. The JSON keys are a public interface; see binomectl-tasks(1).
+namespace Ctl
+{
+Subcommand guestsSubcommand();
+
+class GuestList
+{
+public:
+    GuestList(const Core::ClusterSnapshot &snapshot, const QDateTime &now);
+
+    const QList<Core::GuestView> &guests() const { return m_guests; } // by id, templates included
+    QString text() const;
+    QByteArray document() const;
+    // The members that `binomectl status` prints too.
+    void writeDetails(JsonWriter &json, const Core::GuestView &guest) const;
+
+private:
+    QStringList rowOf(const Core::GuestView &guest) const;
+    void writeFailure(JsonWriter &json, int guest) const;
+    void writeBackup(JsonWriter &json, int guest) const;
+
+    QDateTime m_now;
+    QList<Core::GuestView> m_guests;
+    QMap<int, Core::GuestFailure> m_failures;
+    QMap<int, Core::GuestBackup> m_backups;
+};
+} // namespace Ctl

@@ -1,0 +1,133 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/powerstatus.h"
+
+#include "core/base/terminal.h"
+#include "core/base/whendone.h"
+#include "core/ctl/onecluster.h"
+#include "core/ctl/output/statusjson.h"
+#include "core/ctl/output/statustext.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace Ctl
+{
+namespace
+{
+using namespace Core;
+
+struct PowerView {
+    BmcWay way;
+    std::optional<Expected<PowerState>> told;
+    QDateTime at; // UTC
+};
+
+// One question by every way, over the time of one call. Main thread.
+class PowerQuestion : public QObject
+{
+public:
+    PowerQuestion(const ClusterProfile &profile, NodeName node, bool json)
+        : m_node(std::move(node)), m_json(json), m_cluster(profile)
+    {
+        connect(&m_cluster, &OneCluster::ready, this, &PowerQuestion::ask);
+    }
+
+private:
+    void ask()
+    {
+        const SnapshotPtr picture = m_cluster.session().store().current();
+        if (picture->machines.value(m_node).kind != MachineKind::Node
+            || !picture->machines.contains(m_node))
+            return QCoreApplication::exit(wrongUsage(
+                Message::tr("%1 is not a node of this cluster", {m_node.text()}), "power"));
+        m_views << PowerView{m_node, {}, {}};
+        for (const Machine &machine : picture->machines) {
+            if (machine.kind == MachineKind::Node && machine.name != m_node)
+                m_views << PowerView{{m_node, machine.name}, {}, {}};
+        }
+        for (qsizetype i = 0; i < m_views.size(); ++i)
+            whenDone(m_cluster.session().power(m_views[i].way), this,
+                     [this, i](const Expected<PowerState> &told) { take(i, told); });
+    }
+
+    void take(qsizetype view, const Expected<PowerState> &told)
+    {
+        m_views[view].told = told;
+        m_views[view].at = QDateTime::currentDateTimeUtc();
+        if (std::any_of(m_views.cbegin(), m_views.cend(),
+                        [](const PowerView &one) { return !one.told; }))
+            return;
+        m_json ? writeTo(stdout, document()) : tell();
+        QCoreApplication::exit(exitCode());
+    }
+
+    void tell() const
+    {
+        for (const PowerView &view : m_views) {
+            const QString by = view.way.through.isEmpty() ? rendered(Message::tr("this computer"))
+                                                          : view.way.through.text();
+            say(QStringLiteral("%1: %2\n")
+                    .arg(by,
+                         *view.told ? powerText(**view.told) : rendered(view.told->error().what)));
+        }
+    }
+
+    QByteArray document() const
+    {
+        JsonWriter json;
+        json.object({{"format", "power"},
+                     {"node", m_node},
+                     {"power", listOf(m_views, [](JsonWriter &to, const PowerView &view) {
+                          const Expected<PowerState> &told = *view.told;
+                          const auto value
+                              = told ? orNull(scriptWord(powerWords, *told)) : std::nullopt;
+                          const auto error = told ? std::nullopt : std::optional(told.error());
+                          to.object({{"value", value},
+                                     {"observer",
+                                      observerWord(view.way.through.isEmpty()
+                                                       ? Observer(Workstation())
+                                                       : Observer(view.way.through))},
+                                     {"at", view.at},
+                                     {"error", orNull(error, writeError)}});
+                      })}});
+        return json.document();
+    }
+
+    int exitCode() const
+    {
+        std::optional<PowerState> first;
+        bool refused = false;
+        for (const PowerView &view : m_views) {
+            const Expected<PowerState> &told = *view.told;
+            if (!told)
+                refused = refused || told.error().kind == ErrorKind::AuthRefused
+                    || told.error().kind == ErrorKind::Refused;
+            else if (*told == PowerState::Unknown || (first && *first != *told))
+                return NotWell;
+            else
+                first = *told;
+        }
+        return first ? Done : refused ? NotAllowed : CannotReach;
+    }
+
+    const NodeName m_node;
+    const bool m_json;
+    OneCluster m_cluster;
+    QList<PowerView> m_views;
+};
+} // namespace
+
+// Asks the BMC by this computer's own session and by ipmitool on every other node, and says what
+// each was told. The exit code: 0 when those who were answered agree, 1 when they do not, 69 (77
+// when the login was refused) when nobody was.
+int printPowerStatus(const QString &cluster, const NodeName &node, bool json)
+{
+    const std::variant<ClusterProfile, int> profile = profileOf(cluster, "power");
+    if (const int *wrong = std::get_if<int>(&profile))
+        return *wrong;
+    PowerQuestion question(std::get<ClusterProfile>(profile), node, json);
+    return QCoreApplication::exec();
+}
+} // namespace Ctl

@@ -1,0 +1,314 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/problems.h"
+
+#include "core/base/terminal.h"
+#include "core/base/username.h"
+#include "core/ctl/actionoptions.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/commands/incidentsources.h"
+#include "core/ctl/console.h"
+#include "core/ctl/onecluster.h"
+#include "core/ctl/output/statusjson.h"
+#include "core/incidents/acceptances.h"
+#include "core/incidents/failoverproofs.h"
+#include "core/incidents/incidentfile.h"
+#include "core/incidents/incidentstore.h"
+#include "core/model/facts/firstof.h"
+#include "core/model/health/problemlinks.h"
+#include "core/session/session.h"
+
+#include <QEventLoop>
+#include <QFileInfo>
+#include <QRegularExpression>
+
+using namespace Qt::StringLiterals;
+
+namespace Ctl
+{
+namespace
+{
+using namespace Core;
+
+constexpr Option forOption{"--for", "TIME",
+                           QT_TRANSLATE_NOOP("Core", "End the acceptance after 90m, 12h, 7d...")};
+
+constexpr const char *problemsCommand = "problems";
+
+struct ProblemsCall {
+    ClusterProfile profile;
+    QString id;
+    bool json = false;
+    std::optional<QString> reason;
+    std::optional<std::chrono::seconds> duration;
+};
+
+IncidentBatch storedBatchOf(const QString &cluster)
+{
+    const QString path = incidentsPath(cluster);
+    if (!QFileInfo::exists(path))
+        return {};
+    const Expected<IncidentBatch> batch
+        = IncidentFile(path, {}, IncidentFile::Access::ExistingOnly).read();
+    if (!batch)
+        complain(batch.error().what);
+    return batch.value_or(IncidentBatch());
+}
+
+QString localMoment(const QDateTime &at)
+{
+    return QLocale().toString(at.toLocalTime(), QLocale::ShortFormat);
+}
+
+Message acceptanceText(const Acceptance &acceptance)
+{
+    if (!acceptance.at.isValid())
+        return Message::tr("Accepted in the profile");
+    if (!acceptance.until.isValid())
+        return Message::tr("Accepted by %1: %2", {acceptance.author, acceptance.reason});
+    return Message::tr("Accepted by %1 until %2: %3",
+                       {acceptance.author, localMoment(acceptance.until), acceptance.reason});
+}
+
+Message problemHeading(const Problem &problem)
+{
+    constexpr std::array headings{
+        QT_TRANSLATE_NOOP("Core", "Unknown: %1"), QT_TRANSLATE_NOOP("Core", "Advice: %1"),
+        QT_TRANSLATE_NOOP("Core", "Warning: %1"), QT_TRANSLATE_NOOP("Core", "Critical: %1")};
+    return message(headings.at(size_t(problem.state)), {MessageList{problem.title}});
+}
+
+MessageList problemDetails(const Problem &problem)
+{
+    MessageList lines{problem.consequence};
+    if (!problem.nextStep.isEmpty())
+        lines << Message::tr("Next step: %1", {MessageList{problem.nextStep}});
+    if (problem.since && problem.since->at.isValid())
+        lines << (problem.since->orEarlier
+                      ? Message::tr("Since at least %1", {localMoment(problem.since->at)})
+                      : Message::tr("Since %1", {localMoment(problem.since->at)}));
+    if (!problem.explainedBy.isEmpty())
+        lines << Message::tr("Explained by %1", {problem.explainedBy});
+    if (problem.acceptance)
+        lines << acceptanceText(*problem.acceptance);
+    lines << Message::tr("ID: %1", {problem.id()});
+    lines.removeIf([](const Message &line) { return line.isEmpty(); });
+    return lines;
+}
+
+void writeAcceptance(JsonWriter &json, const Acceptance &acceptance)
+{
+    json.object({{"at", acceptance.at},
+                 {"until", acceptance.until},
+                 {"author", orNull(acceptance.author)},
+                 {"reason", orNull(acceptance.reason)}});
+}
+
+// Passes the problems of one poll to `use`, which returns the exit code.
+int withProblems(const ProblemsCall &call, const std::function<int(const Problems &)> &use)
+{
+    exchangeWithWatcher(call.profile); // a failure is reported, and the local acceptances apply
+    OneCluster cluster(call.profile, toObserve, true);
+    QEventLoop loop;
+    QObject::connect(&cluster, &OneCluster::ready, &loop, &QEventLoop::quit);
+    const int interrupted = loop.exec();
+    return interrupted != 0 ? interrupted : use(listedProblems(cluster.session()));
+}
+
+int listProblems(const ProblemsCall &call, const Problems &problems)
+{
+    if (call.json) {
+        JsonWriter json;
+        json.object({{"format", "problems"},
+                     {"cluster", call.profile.name},
+                     {"at", QDateTime::currentDateTimeUtc()},
+                     {"problems", listOf(problems, writeProblem)}});
+        writeTo(stdout, json.document());
+    } else {
+        say(problemsText(problems));
+    }
+    if (firstWith(problems, &Problem::kind, ProblemKind::ClusterUnreachable))
+        return CannotReach;
+    const auto needsAttention = [&problems](const Problem &problem) {
+        return !problem.isAdvice() && !problem.acceptance
+            && !rootCauseOf(problem, problems).acceptance;
+    };
+    return std::ranges::any_of(problems, needsAttention) ? NotWell : Done;
+}
+
+int storeAcceptance(const ProblemsCall &call, const Acceptance &decision, const Message &done)
+{
+    const Acceptance acceptance
+        = replacing(decision, acceptancesIn(storedBatchOf(call.profile.name).markers));
+    const QString &name = call.profile.name;
+    const Expected<void> written = IncidentFile(incidentsPath(name), historyPath(name))
+                                       .write({}, markersForNewer({acceptance}, {}));
+    if (!written)
+        return ended(NotWell, written.error().what);
+    sayLine(done);
+    return exchangeWithWatcher(call.profile);
+}
+
+int acceptProblem(const ProblemsCall &call, const Problems &problems)
+{
+    const Problem *problem = firstWith(problems, &Problem::id, call.id);
+    if (!problem)
+        return wrongUsage(Message::tr("the cluster has no problem with the ID %1", {call.id}),
+                          problemsCommand);
+    const Expected<Acceptance> acceptance
+        = acceptanceOf(*problem, userName(), call.reason.value_or(QString()), call.duration,
+                       QDateTime::currentDateTimeUtc());
+    if (!acceptance)
+        return ended(BadInput, acceptance.error().what);
+    return storeAcceptance(call, *acceptance, Message::tr("Problem %1 is accepted.", {call.id}));
+}
+
+int reopenProblem(const ProblemsCall &call)
+{
+    exchangeWithWatcher(call.profile);
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const QList<Acceptance> stored = acceptancesIn(storedBatchOf(call.profile.name).markers);
+    const Acceptance *acceptance = firstWith(stored, &Acceptance::problem, call.id);
+    if (!acceptance || !isInForce(*acceptance, now))
+        return wrongUsage(
+            Message::tr("problem %1 is not accepted; a design risk that is accepted in "
+                        "the profile is reopened with the risk command",
+                        {call.id}),
+            problemsCommand);
+    return storeAcceptance(call, revoked(*acceptance, now),
+                           Message::tr("Problem %1 is open.", {call.id}));
+}
+
+// Returns the exit code if an option is wrong.
+std::optional<int> readProblemsOptions(const CommandLine &line, ProblemsCall &call)
+{
+    const std::optional<QString> duration = line.value(forOption);
+    call.reason = line.value(reasonOption);
+    call.json = line.has(jsonOption);
+    call.duration = duration ? parseAcceptanceTime(*duration) : std::nullopt;
+    if (duration && !call.duration)
+        return wrongUsage(Message::tr("--for takes a time such as 90m, 12h or 7d, up to ten years"),
+                          problemsCommand);
+    return std::nullopt;
+}
+} // namespace
+
+std::optional<std::chrono::seconds> parseAcceptanceTime(const QString &text)
+{
+    using namespace std::chrono;
+    static const QRegularExpression pattern(uR"(\A([1-9][0-9]{0,6})([mhd])\z)"_s);
+    const QRegularExpressionMatch match = pattern.match(text);
+    if (!match.hasMatch())
+        return std::nullopt;
+    const std::array<seconds, 3> units{minutes(1), hours(1), days(1)};
+    const seconds time
+        = match.captured(1).toInt() * units.at(size_t(u"mhd"_s.indexOf(match.captured(2))));
+    return time <= days(3653) ? std::optional(time) : std::nullopt;
+}
+
+Problems listedProblems(Session &session)
+{
+    const IncidentBatch stored = storedBatchOf(session.profile().name);
+    ClusterMonitor &monitor = session.monitor();
+    monitor.incidents().mergeAcceptances(acceptancesIn(stored.markers));
+    monitor.refreshAges();
+    Problems problems;
+    for (const TrackedProblem &tracked : monitor.problems()) {
+        Problem problem = tracked.problem;
+        const IncidentRecord *open
+            = firstOf(stored.records, [id = problem.id()](const IncidentRecord &record) {
+                  return !record.until.isValid() && record.problems.contains(id);
+              });
+        if (open && problem.since && problem.since->orEarlier)
+            problem.since->at = std::min(problem.since->at, open->from);
+        problems << problem;
+    }
+    // This monitor has not read the stored incidents.
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    Problems untested = untestedFailover(stored.records, monitor.view(), now);
+    applyAcceptances(untested, monitor.incidents().acceptances(), now);
+    return firstWith(problems, &Problem::kind, ProblemKind::FailoverUntested) ? problems
+                                                                              : problems + untested;
+}
+
+void writeProblem(JsonWriter &json, const Problem &problem)
+{
+    json.object({{"id", problem.id()},
+                 {"code", problem.code()},
+                 {"subject", orNull(problem.subject)},
+                 {"verdict", orNull(scriptWord(enumWords<VerdictKind>, problem.verdict))},
+                 {"severity", severityWord(problem.state)},
+                 {"title", rendered(problem.title)},
+                 {"consequence", orNull(rendered(problem.consequence))},
+                 {"nextStep", orNull(rendered(problem.nextStep))},
+                 {"remedy", orNull(scriptWord(enumWords<Remedy>, problem.remedy))},
+                 {"node", orNull(problem.node)},
+                 {"vmid", problem.guest > 0 ? std::optional(problem.guest) : std::nullopt},
+                 {"evidence", listOf(problem.evidence, writeEvidence)},
+                 {"since", problem.since ? problem.since->at : QDateTime()},
+                 {"orEarlier", problem.since && problem.since->orEarlier},
+                 {"explainedBy", orNull(problem.explainedBy)},
+                 {"accepted", orNull(problem.acceptance, writeAcceptance)}});
+}
+
+QString problemsText(const Problems &problems)
+{
+    QStringList paragraphs;
+    for (const Problem &problem : problems) {
+        QString text = rendered(problemHeading(problem)).simplified() + u'\n';
+        for (const Message &line : problemDetails(problem))
+            text += u"    "_s + rendered(line).simplified() + u'\n';
+        paragraphs << text;
+    }
+    return problems.isEmpty() ? rendered(Message::tr("No problems were found.")) + u'\n'
+                              : paragraphs.join(u'\n');
+}
+
+namespace
+{
+int runProblems(const CommandLine &line)
+{
+    ProblemsCall call;
+    const QStringList &words = line.operands();
+    if (const std::optional<int> wrong = readProblemsOptions(line, call))
+        return *wrong;
+    const bool accepts = words.size() == 3 && words.at(1) == u"accept";
+    const bool reopens = words.size() == 3 && words.at(1) == u"reopen";
+    if (words.size() != 1 && !accepts && !reopens)
+        return wrongUsage(
+            Message::tr("expected a CLUSTER, alone or with accept or reopen and an ID"),
+            problemsCommand);
+    if (accepts && !call.reason)
+        return wrongUsage(Message::tr("accept requires --reason"), problemsCommand);
+    const std::variant<ClusterProfile, int> profile = profileOf(words.first(), problemsCommand);
+    if (const int *wrong = std::get_if<int>(&profile))
+        return *wrong;
+    call.profile = std::get<ClusterProfile>(profile);
+    call.id = words.value(2);
+    if (reopens)
+        return reopenProblem(call);
+    return withProblems(call,
+                        std::bind_front(accepts ? acceptProblem : listProblems, std::cref(call)));
+}
+} // namespace
+
+Subcommand problemsSubcommand()
+{
+    return {.name = "problems",
+            .run = runProblems,
+            .summary = QT_TRANSLATE_NOOP("Core", "list problems, and accept or reopen them"),
+            .manual = "binomectl-problems",
+            .forms
+            = {{"CLUSTER",
+                QT_TRANSLATE_NOOP("Core",
+                                  "Poll the cluster once and list every problem, worst first. Exit "
+                                  "status 1 means that one needs attention."),
+                QList<Option>{jsonOption}},
+               {"CLUSTER accept ID --reason TEXT",
+                QT_TRANSLATE_NOOP("Core", "Stop the alerts for a problem until it gets worse.")},
+               {"CLUSTER reopen ID", QT_TRANSLATE_NOOP("Core", "End an acceptance."),
+                QList<Option>{jsonOption}}},
+            .options = {reasonOption, forOption, jsonOption},
+            .example = "problems production accept ID --reason \"disk ordered\" --for 7d"};
+}
+} // namespace Ctl

@@ -1,0 +1,27 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/ctl/output/jsonwriter.h"
+#include "core/ctl/subcommand.h"
+#include "core/model/health/problem.h"
+
+#include <QStringList>
+
+namespace Core
+{
+class Session;
+}
+
+namespace Ctl
+{
+Subcommand problemsSubcommand();
+
+// The problems of a polled cluster, with the acceptances and ages that this computer has stored.
+Core::Problems listedProblems(Core::Session &session);
+// The keys are a public interface, see binomectl-problems(1).
+void writeProblem(JsonWriter &json, const Core::Problem &problem);
+QString problemsText(const Core::Problems &problems);
+// "90m", "12h" or "7d", up to ten years; none for anything else.
+std::optional<std::chrono::seconds> parseAcceptanceTime(const QString &text);
+} // namespace Ctl

@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/risk.h"
+
+#include "core/config/profilefile.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
+#include "core/ctl/onecluster.h"
+#include "core/model/prediction/designrisks.h"
+
+namespace Ctl
+{
+using namespace Core;
+
+namespace
+{
+int runRisk(const CommandLine &line)
+{
+    const QStringList &arguments = line.operands();
+    const bool accept = arguments.value(1) == u"accept";
+    if (arguments.size() != 3 || (!accept && arguments.at(1) != u"reopen"))
+        return wrongUsage(Message::tr("expected a CLUSTER, accept or reopen, and an ID"), "risk");
+    std::variant<ClusterProfile, int> loaded = profileOf(arguments.at(0), "risk");
+    if (const int *wrong = std::get_if<int>(&loaded))
+        return *wrong;
+    auto &profile = std::get<ClusterProfile>(loaded);
+    QList<NodeName> nodes;
+    for (const ProfileMachine &machine : std::as_const(profile.machines)) {
+        if (machine.kind == ProfileMachineKind::Node)
+            nodes << machine.name;
+    }
+    const QString &id = arguments.at(2);
+    const QStringList known = possibleRiskIds(nodes);
+    if (!known.contains(id))
+        return wrongUsage(Message::tr("unknown risk %1; expected one of: %2",
+                                      {id, known.join(QStringLiteral(", "))}),
+                          "risk");
+    profile.acceptedRisks.removeAll(id);
+    if (accept)
+        profile.acceptedRisks << id;
+    if (const Expected<void> saved = saveProfile(profile, profileFileOf(arguments.at(0))); !saved)
+        return ended(NotWell, saved.error().what);
+    sayLine(accept ? Message::tr("Risk %1 is accepted.", {id})
+                   : Message::tr("Risk %1 is open.", {id}));
+    return Done;
+}
+} // namespace
+
+Subcommand riskSubcommand()
+{
+    return {
+        .name = "risk",
+        .run = runRisk,
+        .summary = QT_TRANSLATE_NOOP("Core", "accept or reopen a design risk"),
+        .manual = "binomectl",
+        .forms = {{"CLUSTER accept ID",
+                   QT_TRANSLATE_NOOP(
+                       "Core", "Keep the risk listed, but leave it out of the Failover verdict.")},
+                  {"CLUSTER reopen ID", QT_TRANSLATE_NOOP("Core", "Count the risk again.")}},
+        .notes = QT_TRANSLATE_NOOP(
+            "Core", "The status command shows the ID of each risk. Only the profile is changed."),
+        .example = "risk production reopen ID"};
+}
+} // namespace Ctl

@@ -1,0 +1,281 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/setup.h"
+
+#include "core/base/terminal.h"
+#include "core/config/bmcpasswordfile.h"
+#include "core/config/profilefile.h"
+#include "core/ctl/actioncall.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/commands/addcluster.h"
+#include "core/ctl/commands/validateprofile.h"
+#include "core/ctl/console.h"
+#include "core/ctl/output/setupreport.h"
+#include "core/setup/repair/replacediskstage.h"
+#include "core/setup/repair/volumesurvey.h"
+#include "core/setup/runbook.h"
+
+#include <QCoreApplication>
+
+#include <algorithm>
+
+namespace Ctl
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr Option pduPasswordOption{
+    "--pdu-password-file", "FILE",
+    QT_TRANSLATE_NOOP("Core", "Read the PDU password, or one line per node.")};
+constexpr Option quorumServerOption{
+    "--quorum-server", "ADDRESS",
+    QT_TRANSLATE_NOOP("Core", "Add [user@]host[:port] to the profile.")};
+constexpr Option newDiskOption{
+    "--new-disk", "NODE:DEVICE",
+    QT_TRANSLATE_NOOP("Core", "The new disk for the stage replace-disk.")};
+
+Expected<BmcPasswords> readPasswords(const std::optional<QString> &path, const SetupSpec &spec)
+{
+    if (!path)
+        return BmcPasswords();
+    return readNodePasswords(*path, spec.profile).map([](const QMap<NodeName, QString> &lines) {
+        BmcPasswords passwords;
+        for (auto line = lines.cbegin(); line != lines.cend(); ++line)
+            passwords.insert(line.key(), Password(line->toUtf8()));
+        return passwords;
+    });
+}
+
+QStringList stageIds()
+{
+    QStringList ids;
+    for (const Platform &platform : allPlatforms()) {
+        for (const Stage &stage : platform.stages)
+            ids << QString::fromLatin1(stage.id);
+    }
+    ids.removeDuplicates();
+    return ids;
+}
+
+bool isSettled(const StageStatus &status)
+{
+    return status.report.state == StageState::Done || status.report.state == StageState::Skipped;
+}
+
+struct SetupCall {
+    ClusterProfile profile;
+    SetupSpec spec;
+    QString stage; // empty: all of them
+    ActionOptions options;
+    QStringList hostKeys;
+    BmcPasswords bmcPasswords;
+    BmcPasswords pduPasswords;
+
+    // At least one stage, or the exit code.
+    tl::expected<QList<StageStatus>, int> checkedStages() const
+    {
+        OneCluster cluster(withoutBmcs(profile), toObserve, false, hostKeys);
+        cluster.session().connectWatcher();
+        SetupChecks checks(profile, cluster.session().actions());
+        QObject::connect(&cluster, &OneCluster::ready, &checks, &SetupChecks::check);
+        QObject::connect(&checks, &SetupChecks::finished, &checks,
+                         [] { QCoreApplication::exit(); });
+        QList<StageStatus> stages
+            = QCoreApplication::exec() == Done ? checks.stages() : QList<StageStatus>();
+        if (stages.isEmpty())
+            return tl::unexpected(Interrupted);
+        if (!stage.isEmpty())
+            stages << checks.repairs();
+        stages.removeIf([this](const StageStatus &status) {
+            return !stage.isEmpty() && stage != QLatin1StringView(status.stage->id);
+        });
+        if (stages.isEmpty())
+            return tl::unexpected(
+                ended(BadInput, Message::tr("This system has no stage named %1.", {stage})));
+        return stages;
+    }
+
+    int report(const QList<StageStatus> &stages) const
+    {
+        if (options.json)
+            writeTo(stdout, setupDocument(profile.name, stages));
+        else
+            say(setupText(stages));
+        if (stages.first().report.state == StageState::Unknown)
+            return CannotReach;
+        return std::ranges::all_of(stages, isSettled) ? Done : NotWell;
+    }
+
+    int runPlan(const Stage &planned, StageDirection direction) const
+    {
+        const bool usesPdu = QLatin1StringView(planned.id) == u"second-fencing";
+        const Planner planner
+            = stagePlanner(planned, direction, spec, usesPdu ? pduPasswords : bmcPasswords);
+        ActionOptions wanted = options;
+        wanted.fencePaths = QLatin1StringView(planned.id) == u"drill"; // its prediction needs them
+        wanted.watcher = planned.readsWatcher;
+        return runAction(
+            withoutBmcs(profile), wanted, [&planner](Session &) { return planner; }, "setup");
+    }
+
+    // A plan that leaves its stage as it was is not run again: it might be a fence test.
+    int apply() const
+    {
+        std::optional<Message> previous;
+        for (;;) {
+            const auto checked = checkedStages();
+            if (!checked)
+                return checked.error();
+            const QList<StageStatus> &stages = *checked;
+            const auto next = std::ranges::find_if_not(stages, isSettled);
+            if (next == stages.end() || next->report.state == StageState::Unknown
+                || next->report.summary == previous)
+                return report(stages);
+            previous = next->report.summary;
+            const int code = runPlan(*next->stage, StageDirection::Apply);
+            if (code != Done || options.plan || options.json)
+                return code;
+        }
+    }
+
+    int run(const QString &action)
+    {
+        if (action == u"runbook" || action == u"export") {
+            say(action == u"runbook" ? setupRunbook({spec})
+                                     : QString::fromUtf8(toJson(exportedSetup(profile))));
+            return Done;
+        }
+        if (action == u"check" || action == u"undo") {
+            const auto checked = checkedStages();
+            if (!checked)
+                return checked.error();
+            return action == u"check" ? report(*checked)
+                                      : runPlan(*checked->first().stage, StageDirection::Undo);
+        }
+        options.plan = options.plan || action == u"plan";
+        return apply();
+    }
+};
+
+std::optional<int> takeStage(const QStringList &arguments, SetupCall &call)
+{
+    const QStringList actions{u"check"_s, u"plan"_s,    u"apply"_s,
+                              u"undo"_s,  u"runbook"_s, u"export"_s};
+    if (arguments.size() > 3 || !actions.contains(arguments.value(1)))
+        return wrongUsage(Message::tr("expected a CLUSTER and one of: %1", {actions.join(u", ")}),
+                          "setup");
+    const QStringList ids = stageIds();
+    call.stage = arguments.value(2);
+    if (ids.contains(call.stage) || (arguments.size() == 2 && arguments[1] != u"undo"))
+        return std::nullopt;
+    return wrongUsage(Message::tr("STAGE is one of: %1", {ids.join(u", ")}), "setup");
+}
+
+// It applies to this run only, and is never saved.
+std::optional<int> takeNewDisk(const std::optional<QString> &given, SetupCall &call)
+{
+    if (!given)
+        return std::nullopt;
+    const QString device = given->section(u':', 1);
+    const NodeName name(given->section(u':', 0, 0));
+    if (call.stage != QLatin1StringView(replaceDiskStage().id) || device.isEmpty()
+        || !call.spec.nodeNames().contains(name))
+        return wrongUsage(Message::tr("--new-disk requires the stage replace-disk and NODE:DEVICE"),
+                          "setup");
+    for (ProfileMachine &machine : call.profile.machines)
+        setSetupValue(machine.unknown, QString::fromLatin1(newDiskSetting().key),
+                      machine.name == name ? device : QString());
+    const Expected<SetupSpec> spec = setupSpecOf(call.profile);
+    if (!spec) {
+        Message invalid = newDiskSetting().invalid;
+        invalid.args = {device};
+        return ended(BadInput, invalid);
+    }
+    call.spec = *spec;
+    return std::nullopt;
+}
+
+// The new quorum server is saved only by a command that applies it.
+std::optional<int> loadSetup(const QStringList &arguments, const std::optional<QString> &server,
+                             SetupCall &call)
+{
+    const std::variant<ClusterProfile, int> loaded = profileOf(arguments[0], "setup");
+    if (const int *wrong = std::get_if<int>(&loaded))
+        return *wrong;
+    call.profile = std::get<ClusterProfile>(loaded);
+    if (server)
+        setQuorumServer(call.profile, *server);
+    const Expected<SetupSpec> spec = profileFromJson(toJson(call.profile)).and_then(setupSpecOf);
+    if (!spec)
+        return ended(BadInput, locatedInProfile(spec.error(), arguments[0]).what);
+    call.spec = *spec;
+    if (!server || arguments[1] != u"apply" || call.options.plan)
+        return std::nullopt;
+    const Expected<void> saved = saveProfile(call.profile, profileFileOf(arguments[0]));
+    return saved ? std::nullopt : std::optional(ended(NotWell, saved.error().what));
+}
+
+int runSetup(const CommandLine &line)
+{
+    const QStringList &rest = line.operands();
+    if (line.has(validateOption))
+        return rest.size() == 1 ? validateProfile(rest.first(), "setup")
+                                : wrongUsage(Message::tr("expected one CLUSTER"), "setup");
+    SetupCall call;
+    call.options = actionOptionsOf(line);
+    call.hostKeys = line.values(hostKeyOption);
+    std::optional<int> wrong = checkFingerprints(call.hostKeys, "setup");
+    if (!wrong)
+        wrong = takeStage(rest, call);
+    if (!wrong)
+        wrong = loadSetup(rest, line.value(quorumServerOption), call);
+    if (!wrong)
+        wrong = takeNewDisk(line.value(newDiskOption), call);
+    if (wrong)
+        return *wrong;
+    const Expected<BmcPasswords> bmcPasswords
+        = readPasswords(line.value(bmcPasswordOption), call.spec);
+    const Expected<BmcPasswords> pduPasswords
+        = readPasswords(line.value(pduPasswordOption), call.spec);
+    if (!bmcPasswords || !pduPasswords)
+        return ended(BadInput, (bmcPasswords ? pduPasswords : bmcPasswords).error().what);
+    call.bmcPasswords = *bmcPasswords;
+    call.pduPasswords = *pduPasswords;
+    return call.run(rest[1]);
+}
+} // namespace
+
+Subcommand setupSubcommand()
+{
+    return {
+        .name = "setup",
+        .run = runSetup,
+        .summary = QT_TRANSLATE_NOOP("Core", "set up a cluster, or check its setup"),
+        .manual = "binomectl-setup",
+        .forms
+        = {{"CLUSTER check [STAGE]",
+            QT_TRANSLATE_NOOP("Core",
+                              "Report each stage and change nothing. Exit status 1 means that a "
+                              "stage is not done.")},
+           {"CLUSTER plan [STAGE]", QT_TRANSLATE_NOOP("Core", "Print the next plan.")},
+           {"CLUSTER apply [STAGE]",
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "Run every remaining plan, including the fence tests and the failover drill, which "
+                "reboot nodes. With --json, run only the next one.")},
+           {"CLUSTER undo STAGE", QT_TRANSLATE_NOOP("Core", "Revert one stage.")},
+           {"CLUSTER runbook", QT_TRANSLATE_NOOP("Core", "Print all commands as Markdown.")},
+           {"CLUSTER export",
+            QT_TRANSLATE_NOOP("Core", "Print a profile from which another cluster can be built.")},
+           {"CLUSTER --validate",
+            QT_TRANSLATE_NOOP("Core", "Check the setup file without connecting."),
+            QList<Option>{validateOption}}},
+        .options = withActionOptions(
+            {pduPasswordOption, quorumServerOption, newDiskOption, hostKeyOption, validateOption}),
+        .example = "setup pair.json apply --bmc-password-file bmc.txt",
+        .choicePlaceholder = "STAGE",
+        .choices = stageIds};
+}
+} // namespace Ctl

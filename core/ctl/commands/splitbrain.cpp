@@ -1,0 +1,241 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/splitbrain.h"
+
+#include "core/action/splitbrain/dismissplans.h"
+#include "core/action/splitbrain/repairplan.h"
+#include "core/action/splitbrain/restoreplan.h"
+#include "core/base/terminal.h"
+#include "core/ctl/actioncall.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/console.h"
+#include "core/ctl/output/repairstate.h"
+#include "core/ctl/output/splitsides.h"
+#include "core/model/facts/freshfacts.h"
+#include "core/model/prediction/clusterkind.h"
+#include "core/store/journal.h"
+
+#include <QCoreApplication>
+
+#include <limits>
+
+namespace Ctl
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+constexpr Option discardOption{"--discard", "NODE",
+                               QT_TRANSLATE_NOOP("Core", "The node whose data is overwritten.")};
+constexpr Option folderOption{
+    "--folder", "FOLDER", QT_TRANSLATE_NOOP("Core", "The folder for saved copies, on that node.")};
+constexpr Option saveOption{"--save", "VOLUMES",
+                            QT_TRANSLATE_NOOP("Core", "Save these volumes too.")};
+constexpr Option giveUpOption{"--give-up", "VOLUMES",
+                              QT_TRANSLATE_NOOP("Core", "Do not save these volumes.")};
+constexpr Option leaveCopiesOption{
+    "--leave-copies", "", QT_TRANSLATE_NOOP("Core", "Keep the saved copies. This is the default.")};
+constexpr Option finishOption{"--finish", "",
+                              QT_TRANSLATE_NOOP("Core", "Resume an interrupted repair.")};
+constexpr Option acknowledgeLossOption{
+    "--acknowledge", "",
+    QT_TRANSLATE_NOOP("Core", "Clear the warning about writes that DRBD discarded.")};
+constexpr Option restoreOption{"--restore", "NAME",
+                               QT_TRANSLATE_NOOP("Core", "Restore a saved copy.")};
+constexpr Option dropOption{"--drop", "NAME", QT_TRANSLATE_NOOP("Core", "Abandon a saved copy.")};
+constexpr Option fromOption{"--from", "NODE",
+                            QT_TRANSLATE_NOOP("Core", "The node that has the saved copy.")};
+constexpr Option forceOption{
+    "--force", "", QT_TRANSLATE_NOOP("Core", "Restore or drop even if it is not recommended.")};
+
+constexpr const char *splitBrainCommand = "split-brain";
+
+struct SplitBrainOptions {
+    std::optional<QString> discard, folder, save, giveUp;
+    std::optional<QString> restore, drop, from;
+    bool finish = false;
+    bool acknowledge = false;
+    bool force = false;
+
+    bool actsOnResource() const { return discard || finish || acknowledge; }
+    bool actsOnCopy() const { return restore || drop; }
+    int actionCount() const
+    {
+        return int(discard.has_value()) + int(finish) + int(acknowledge) + int(restore.has_value())
+            + int(drop.has_value());
+    }
+};
+
+SplitBrainOptions splitBrainOptionsOf(const CommandLine &line)
+{
+    return {.discard = line.value(discardOption),
+            .folder = line.value(folderOption),
+            .save = line.value(saveOption),
+            .giveUp = line.value(giveUpOption),
+            .restore = line.value(restoreOption),
+            .drop = line.value(dropOption),
+            .from = line.value(fromOption),
+            .finish = line.has(finishOption),
+            .acknowledge = line.has(acknowledgeLossOption),
+            .force = line.has(forceOption)};
+}
+
+// Empty: the combination is valid.
+Message usageProblem(const SplitBrainOptions &options, qsizetype operands)
+{
+    if (options.actionCount() > 1)
+        return Message::tr(
+            "give only one of --discard, --finish, --acknowledge, --restore and --drop");
+    if (operands != (options.actsOnResource() ? 2 : 1))
+        return Message::tr("expected CLUSTER, and a RESOURCE with --discard, --finish or "
+                           "--acknowledge");
+    if ((options.force || options.from) && !options.actsOnCopy())
+        return Message::tr("--force and --from require --restore or --drop");
+    if (options.discard && options.discard->isEmpty())
+        return Message::tr("%1 requires a value", {u"--discard"_s});
+    return {};
+}
+
+// With --plan no interrupted entry has been concluded, so they all count as ended here.
+Expected<SplitBrainPast> pastOf(Session &session, const ResourceName &resource, bool onlyPlans)
+{
+    const auto entries = session.journal().entries(std::numeric_limits<int>::max()).result();
+    return entries.map([&](QList<JournalEntry> all) {
+        for (JournalEntry &entry : all) {
+            if (onlyPlans && !entry.outcome)
+                entry.outcome = Outcome{OutcomeKind::Unknown, -1, {}};
+        }
+        return splitBrainPast(all, session.profile().name, resource,
+                              kindOf(*session.store().current()).haTool());
+    });
+}
+
+MakePlanner repairPlanner(const SplitBrainOptions &options, const ResourceName &resource,
+                          bool onlyPlans)
+{
+    const auto volumes = [](const std::optional<QString> &list) {
+        return list.value_or(QString()).split(u',', Qt::SkipEmptyParts);
+    };
+    return [=](Session &session) -> std::variant<Planner, int> {
+        const Expected<SplitBrainPast> past = pastOf(session, resource, onlyPlans);
+        if (!past)
+            return ended(NotWell, past.error().what);
+        const RepairRequest request{.resource = resource,
+                                    .victim = NodeName(options.discard.value_or(QString())),
+                                    .folder = options.folder.value_or(QString()),
+                                    .save = volumes(options.save),
+                                    .giveUp = volumes(options.giveUp),
+                                    .past = *past};
+        return [request](const ClusterSnapshot &now) { return planRepair(request, now); };
+    };
+}
+
+Planner copyPlanner(const SplitBrainOptions &options)
+{
+    const QString name = options.restore ? *options.restore : options.drop.value_or(QString());
+    const int guest = name.toInt();
+    const CopyRequest request{.owner
+                              = guest > 0 ? CopyOwner{.guest = guest} : CopyOwner{.name = name},
+                              .from = NodeName(options.from.value_or(QString())),
+                              .force = options.force,
+                              .folder = options.folder.value_or(QString())};
+    const auto plan = options.restore ? planRestore : planDrop;
+    return [request, plan](const ClusterSnapshot &now) { return plan(request, now); };
+}
+
+MakePlanner plannerOf(const SplitBrainOptions &options, const ResourceName &resource,
+                      bool onlyPlans)
+{
+    if (options.discard || options.finish)
+        return repairPlanner(options, resource, onlyPlans);
+    const Planner planner = options.actsOnCopy()
+        ? copyPlanner(options)
+        : [resource](const ClusterSnapshot &now) { return planAcknowledgeLoss(resource, now); };
+    return [planner](Session &) { return planner; };
+}
+
+// Nodes that may have DRBD, and whose state of it is unknown.
+QStringList unreadNodes(const ClusterSnapshot &snapshot)
+{
+    QStringList names;
+    for (const NodeName &node : nodesOf(snapshot)) {
+        const Machine &machine = machineOf(snapshot, node);
+        if (!answers(machine) || machine.providers.isEmpty() || machine.drbd.error)
+            names << node.text();
+    }
+    return names;
+}
+
+// `name`: the cluster as the user typed it, for the suggested commands.
+int showState(const ClusterProfile &profile, const QString &name, bool json)
+{
+    OneCluster cluster(profile, toAct);
+    QObject::connect(&cluster, &OneCluster::ready, &cluster, [&cluster, name, json] {
+        const SnapshotPtr snapshot = cluster.session().store().current();
+        const QList<SplitBrain> all = splitBrains(*snapshot);
+        const QStringList unread = unreadNodes(*snapshot);
+        const bool blind = unread.size() == nodesOf(*snapshot).size();
+        if (!unread.isEmpty())
+            complain(Message::tr("The state of DRBD cannot be read on %1", {unread.join(u", "_s)}));
+        if (json)
+            writeTo(stdout, sidesDocument(cluster.session().profile().name, all, *snapshot));
+        else if (!blind)
+            say(sidesText(all) + repairStateText(name, *snapshot));
+        QCoreApplication::exit(all.isEmpty() && !blind ? Done : NotWell);
+    });
+    return QCoreApplication::exec();
+}
+
+int runSplitBrain(const CommandLine &line)
+{
+    const QStringList &arguments = line.operands();
+    const SplitBrainOptions options = splitBrainOptionsOf(line);
+    ActionOptions action = actionOptionsOf(line);
+    if (const Message problem = usageProblem(options, arguments.size()); !problem.isEmpty())
+        return wrongUsage(problem, splitBrainCommand);
+    const QString name = arguments.first();
+    const std::variant<ClusterProfile, int> profile = profileOf(name, splitBrainCommand);
+    if (const int *wrong = std::get_if<int>(&profile))
+        return *wrong;
+    if (options.actionCount() == 0)
+        return showState(std::get<ClusterProfile>(profile), name, action.json);
+    action.epilogue = [name](const ClusterSnapshot &now) { return repairStateText(name, now); };
+    return runAction(std::get<ClusterProfile>(profile), action,
+                     plannerOf(options, ResourceName(arguments.value(1)), action.plan),
+                     splitBrainCommand);
+}
+} // namespace
+
+Subcommand splitBrainSubcommand()
+{
+    return {.name = "split-brain",
+            .run = runSplitBrain,
+            .summary
+            = QT_TRANSLATE_NOOP("Core", "show and repair a split brain, and restore saved copies"),
+            .manual = "binomectl-drbd",
+            .forms
+            = {{"CLUSTER",
+                QT_TRANSLATE_NOOP("Core",
+                                  "List split brains, unfinished repairs and saved copies. Exit "
+                                  "status 1 means that a resource is disconnected.")},
+               {"CLUSTER RESOURCE --discard NODE",
+                QT_TRANSLATE_NOOP("Core",
+                                  "Save the volumes of NODE, overwrite them from the other node, "
+                                  "and verify that the other node did not change.")},
+               {"CLUSTER RESOURCE --finish",
+                QT_TRANSLATE_NOOP("Core", "Resume an interrupted repair.")},
+               {"CLUSTER RESOURCE --acknowledge",
+                QT_TRANSLATE_NOOP("Core", "Clear the warning about writes that DRBD discarded.")},
+               {"CLUSTER --restore NAME", QT_TRANSLATE_NOOP("Core", "Restore a saved copy.")},
+               {"CLUSTER --drop NAME", QT_TRANSLATE_NOOP("Core", "Abandon a saved copy.")}},
+            .options = withActionOptions({discardOption, folderOption, saveOption, giveUpOption,
+                                          leaveCopiesOption, finishOption, acknowledgeLossOption,
+                                          restoreOption, dropOption, fromOption, forceOption}),
+            .notes = QT_TRANSLATE_NOOP(
+                "Core",
+                "A guest whose data was saved stays stopped until its copy is restored or dropped. "
+                "NAME is a guest ID or a volume. VOLUMES are GROUP/VOLUME, separated by commas."),
+            .example = "split-brain production r1 --discard node2 --plan"};
+}
+} // namespace Ctl

@@ -1,0 +1,149 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/status.h"
+
+#include "core/base/terminal.h"
+#include "core/ctl/commandline.h"
+#include "core/ctl/commands/problems.h"
+#include "core/ctl/commands/validateprofile.h"
+#include "core/ctl/console.h"
+#include "core/ctl/onecluster.h"
+#include "core/ctl/output/statusjson.h"
+#include "core/ctl/output/statustext.h"
+
+#include <QCoreApplication>
+
+#include <cstdio>
+
+namespace Ctl
+{
+namespace
+{
+using namespace Core;
+
+constexpr Option watchOption{
+    "--watch", "", QT_TRANSLATE_NOOP("Core", "Keep running, and print one JSON line per change.")};
+
+bool isRefused(const Machine &machine)
+{
+    return machine.contact.state == ContactState::Refused
+        || machine.contact.state == ContactState::NeedsAnswer;
+}
+
+bool isConnected(const Machine &machine)
+{
+    return machine.contact.state == ContactState::Connected;
+}
+
+// What is known to be wrong counts more than who could not be asked; a cluster of which somebody
+// could not be asked is not healthy either.
+ExitCode exitCodeOf(const ClusterSnapshot &snapshot)
+{
+    const Health health = healthOf(snapshot);
+    const auto wrong = [](const Verdict &verdict) {
+        return verdict.state == VerdictState::Bad || verdict.state == VerdictState::Warning;
+    };
+    const auto &machines = snapshot.machines;
+    const bool anybody = std::any_of(machines.cbegin(), machines.cend(), isConnected);
+    if (anybody && (wrong(health.service) || wrong(health.data)))
+        return NotWell;
+    if (std::any_of(machines.cbegin(), machines.cend(), isRefused))
+        return NotAllowed;
+    if (!std::all_of(machines.cbegin(), machines.cend(), isConnected))
+        return CannotReach;
+    const bool good = health.service.state == VerdictState::Ok
+        && health.data.state == VerdictState::Ok && !wrong(health.nextFailure);
+    return good ? Done : NotWell;
+}
+
+// The cluster over the time of one call. Main thread.
+class Observation : public QObject
+{
+public:
+    Observation(const ClusterProfile &profile, bool json, bool watch)
+        : m_json(json), m_watch(watch), m_cluster(profile, toObserve, !watch)
+    {
+        connect(&m_cluster, &OneCluster::ready, this, &Observation::begin);
+        if (!m_watch)
+            return;
+        m_cluster.session().keepHistory(HistoryPriority::Background);
+        m_cluster.session().tryFencePathsWhenSettled();
+        const ClusterMonitor &monitor = m_cluster.session().monitor();
+        connect(&monitor, &ClusterMonitor::changed, this,
+                [this, &monitor](const QList<Event> &events) {
+                    if (m_complete)
+                        printChange(*monitor.view().snapshot, events);
+                });
+    }
+
+private:
+    void begin()
+    {
+        m_complete = true;
+        tell();
+        if (!m_watch)
+            QCoreApplication::exit(exitCodeOf(*m_cluster.session().store().current()));
+    }
+
+    void printChange(const ClusterSnapshot &snapshot, const QList<Event> &events)
+    {
+        const Health health = healthOf(snapshot);
+        if (!events.isEmpty() || !(health == m_told))
+            tell();
+    }
+
+    void tell()
+    {
+        SnapshotStore &store = m_cluster.session().store();
+        m_told = healthOf(*store.current());
+        if (!m_json && !m_watch) {
+            say(statusText(store, QDateTime::currentDateTimeUtc()));
+            return;
+        }
+        const auto layout = m_watch ? JsonWriter::Layout::OneLine : JsonWriter::Layout::Indented;
+        const QByteArray text = statusDocument(store, listedProblems(m_cluster.session()),
+                                               QDateTime::currentDateTimeUtc(), layout);
+        Core::writeTo(stdout, text);
+        std::fflush(stdout); // who watches wants the line now
+    }
+
+    const bool m_json;
+    const bool m_watch;
+    OneCluster m_cluster;
+    Health m_told;
+    bool m_complete = false;
+};
+
+int runStatus(const CommandLine &line)
+{
+    const QStringList &names = line.operands();
+    const bool json = line.has(jsonOption);
+    const bool watch = line.has(watchOption);
+    if (names.size() > 1)
+        return wrongUsage(Message::tr("expected one CLUSTER, got %1", {names[1]}), "status");
+    if (names.value(0).isEmpty())
+        return wrongUsage(Message::tr("missing CLUSTER"), "status");
+    if (line.has(validateOption))
+        return validateProfile(names[0], "status");
+    const std::variant<ClusterProfile, int> profile = profileOf(names[0], "status");
+    if (const int *wrong = std::get_if<int>(&profile))
+        return *wrong;
+    Observation observation(std::get<ClusterProfile>(profile), json, watch);
+    return QCoreApplication::exec();
+}
+} // namespace
+
+Subcommand statusSubcommand()
+{
+    return {.name = "status",
+            .run = runStatus,
+            .summary = QT_TRANSLATE_NOOP("Core", "poll a cluster once and show its status"),
+            .manual = "binomectl-status",
+            .forms = {{"CLUSTER",
+                       QT_TRANSLATE_NOOP("Core",
+                                         "Show the verdicts, machines and guests. Exit status: 0 "
+                                         "if healthy, 1 otherwise.")}},
+            .options = {jsonOption, watchOption, validateOption},
+            .example = "status production --json"};
+}
+} // namespace Ctl

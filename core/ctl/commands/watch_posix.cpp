@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/commands/watch.h"
+
+#include "core/base/endsignals.h"
+#include "core/ctl/console.h"
+#include "core/ctl/language.h"
+#include "core/watch/heartbeat.h"
+#include "core/watch/watcher.h"
+
+#include <QCoreApplication>
+#include <QTimer>
+
+#include <sys/resource.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
+
+namespace Ctl
+{
+namespace
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+// Each cluster needs about 20 descriptors, and the usual soft limit is 1024.
+void raiseOpenFileLimit()
+{
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) != 0)
+        return;
+    limit.rlim_cur = limit.rlim_max;
+    ::setrlimit(RLIMIT_NOFILE, &limit);
+}
+
+// glibc keeps the freed pages in the middle of its heap, so each peak would stay resident.
+void releaseFreedMemory()
+{
+#ifdef __GLIBC__
+    ::malloc_trim(0);
+#endif
+}
+
+int runWatcher(const Watch::WatchConfig &config)
+{
+    raiseOpenFileLimit();
+    QTimer memoryRelease;
+    memoryRelease.callOnTimeout(releaseFreedMemory);
+    memoryRelease.start(std::chrono::minutes(1));
+    Watch::Watcher watcher(config);
+    // One line each, so that text from a node cannot forge a log entry.
+    QObject::connect(&watcher, &Watch::Watcher::notice,
+                     [](const Message &text) { complain(rendered(text).simplified()); });
+    onEndSignal([] { QCoreApplication::exit(Done); });
+    if (const Expected<void> started = watcher.start(); !started)
+        return ended(NotWell, started.error().what);
+    return QCoreApplication::exec();
+}
+
+int sendTestMessages(const Watch::WatchConfig &config, const QString &only)
+{
+    const std::atomic_bool cancelled = false;
+    int tested = 0;
+    int status = Done;
+    const auto test = [&](const QString &name, const auto &send) {
+        if (!only.isEmpty() && name != only)
+            return;
+        ++tested;
+        const Expected<void> sent = send();
+        sayLine(sent ? Message::tr("%1: test sent", {name})
+                     : Message::tr("%1: test failed: %2", {name, MessageList{sent.error().what}}));
+        if (!sent)
+            status = NotWell;
+    };
+    const Watch::Alert alert = Watch::testAlert(QDateTime::currentDateTimeUtc());
+    for (const Watch::NamedTarget &one : config.targets)
+        test(one.name, [&] { return one.target->send(alert, {one.timeout, cancelled}); });
+    if (const std::optional<Watch::HeartbeatConfig> &heartbeat = config.heartbeat)
+        test(u"heartbeat"_s, [server = heartbeat->server, &cancelled] {
+            return Watch::httpGet(server, {Watch::Heartbeat::timeout, cancelled});
+        });
+    if (tested > 0)
+        return status;
+    return wrongUsage(only.isEmpty() ? Message::tr("the configuration has no target")
+                                     : Message::tr("no target named %1", {only}),
+                      "watch");
+}
+} // namespace
+
+int runWatch(const CommandLine &line)
+{
+    const QStringList &words = line.operands();
+    const bool test = line.has(testOption);
+    const bool validate = line.has(validateOption);
+    if (words.isEmpty() || words.size() > (test ? 2 : 1) || (test && validate))
+        return wrongUsage(Message::tr("expected a FILE, and at most one of --validate and --test"),
+                          "watch");
+    const Expected<Watch::WatchConfig> config = Watch::loadWatchConfig(words.first());
+    if (!config) {
+        const Error &error = config.error();
+        return ended(BadInput,
+                     error.kind == ErrorKind::Storage
+                         ? error.what
+                         : Message::tr("%1: %2", {words.first(), MessageList{error.what}}));
+    }
+    if (!config->language.isEmpty())
+        setLanguage(config->language);
+    for (const Message &warning : config->warnings)
+        complain(Message::tr("%1: %2", {words.first(), MessageList{warning}}));
+    if (validate && !config->warnings.isEmpty())
+        return BadInput;
+    if (validate) {
+        sayLine(Message::tr("The configuration is valid."));
+        return Done;
+    }
+    return test ? sendTestMessages(*config, words.value(1)) : runWatcher(*config);
+}
+} // namespace Ctl

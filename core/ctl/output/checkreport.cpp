@@ -1,0 +1,182 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/output/checkreport.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace Ctl
+{
+namespace
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+CheckState checkStateOf(VerdictState state)
+{
+    switch (state) {
+    case VerdictState::Ok:
+        return CheckState::Ok;
+    case VerdictState::Warning:
+        return CheckState::Warning;
+    case VerdictState::Bad:
+        return CheckState::Critical;
+    case VerdictState::Unknown:
+        break;
+    }
+    return CheckState::Unknown;
+}
+
+QString nagiosWord(CheckState state)
+{
+    static const QStringList words{u"OK"_s, u"WARNING"_s, u"CRITICAL"_s, u"UNKNOWN"_s};
+    return words.at(int(state));
+}
+
+// A line break or "|" would start another field, and Checkmk expands "\n".
+QString pluginText(QString text)
+{
+    return text.replace(u'|', u'/').replace(u'\\', u'/').simplified();
+}
+
+QString labelled(const CheckItem &item)
+{
+    return pluginText(rendered(Message::tr("%1: %2", {MessageList{item.label}, item.text})));
+}
+
+QString countMetric(const QString &name, qsizetype count, qsizetype total)
+{
+    return u"%1=%2;;;0;%3"_s.arg(name).arg(count).arg(total);
+}
+
+QString verdictSentence(const Verdict &verdict)
+{
+    if (verdict.state == VerdictState::Ok || verdict.reason.isEmpty())
+        return rendered(verdict.headline);
+    return u"%1 (%2)"_s.arg(rendered(verdict.headline), rendered(verdict.reason));
+}
+
+QStringList guestMetrics(const ClusterSnapshot &snapshot)
+{
+    const QList<GuestView> guests = guestsOf(snapshot);
+    const auto count = [&guests](GuestState state) {
+        return std::ranges::count(guests, state, &GuestView::state);
+    };
+    if (guests.isEmpty() || count(GuestState::Unknown) > 0)
+        return {};
+    return {countMetric(u"guests_running"_s, count(GuestState::Running), guests.size())};
+}
+
+// An unreachable machine is unknown, not down.
+CheckItem machinesItem(const ClusterSnapshot &snapshot)
+{
+    QStringList problems;
+    for (const Machine &machine : snapshot.machines) {
+        if (answers(machine))
+            continue;
+        const Message why
+            = machine.contact.error ? machine.contact.error->what : Message::tr("unreachable");
+        problems << u"%1 (%2)"_s.arg(machine.name.text(), rendered(why));
+    }
+    const qsizetype total = snapshot.machines.size();
+    return {.key = u"machines"_s,
+            .name = u"Machines"_s,
+            .label = Message::tr("Machines"),
+            .state = problems.isEmpty() ? CheckState::Ok : CheckState::Unknown,
+            .text
+            = problems.isEmpty() ? rendered(Message::tr("all reachable")) : problems.join(u", "_s),
+            .metrics = {countMetric(u"machines_reachable"_s, total - problems.size(), total)}};
+}
+} // namespace
+
+QStringList checkKeys()
+{
+    QStringList keys;
+    for (const CheckItem &item : checkItems({}, {}))
+        keys << item.key;
+    return keys;
+}
+
+QList<CheckItem> checkItems(const ClusterSnapshot &snapshot, const Health &health)
+{
+    const auto item = [](const QString &name, const Message &label, const Verdict &verdict) {
+        return CheckItem{.key = name.toLower(),
+                         .name = name,
+                         .label = label,
+                         .state = checkStateOf(verdict.state),
+                         .text = verdictSentence(verdict)};
+    };
+    CheckItem service = item(u"Service"_s, Message::tr("Service"), health.service);
+    service.metrics = guestMetrics(snapshot);
+    return {service, item(u"Data"_s, Message::tr("Data"), health.data),
+            item(u"Failover"_s, Message::tr("Failover"), health.nextFailure),
+            machinesItem(snapshot)};
+}
+
+CheckItem damagedProfileItem(const Message &why)
+{
+    return {.key = u"profile"_s,
+            .name = u"Profile"_s,
+            .label = Message::tr("Profile"),
+            .state = CheckState::Warning,
+            .text = rendered(why)};
+}
+
+CheckState worstCheckState(const QList<CheckItem> &items)
+{
+    for (const CheckState state :
+         {CheckState::Critical, CheckState::Warning, CheckState::Unknown}) {
+        if (std::ranges::count(items, state, &CheckItem::state) > 0)
+            return state;
+    }
+    return CheckState::Ok;
+}
+
+QString nagiosText(const QList<CheckItem> &items)
+{
+    const CheckState worst = worstCheckState(items);
+    QStringList summary;
+    QStringList metrics;
+    QString details;
+    for (const CheckItem &item : items) {
+        if (item.state == worst)
+            summary << labelled(item);
+        metrics << item.metrics;
+        details += u"[%1] %2\n"_s.arg(nagiosWord(item.state), labelled(item));
+    }
+    QString line = u"BINOME %1 - %2"_s.arg(nagiosWord(worst), summary.join(u", "_s));
+    if (!metrics.isEmpty())
+        line += u" | "_s + metrics.join(u' ');
+    return line + u'\n' + (items.size() > 1 ? details : QString());
+}
+
+QString nagiosUnknown(const QString &reason)
+{
+    return u"BINOME UNKNOWN - %1\n"_s.arg(pluginText(reason));
+}
+
+QString checkmkText(const QString &cluster, const QList<CheckItem> &items)
+{
+    static const QRegularExpression unsafe(u"[^\\p{L}\\p{N} ._-]"_s);
+    const QString safeName = QString(cluster).replace(unsafe, u"_"_s);
+    QString text;
+    for (const CheckItem &item : items) {
+        text += u"%1 \"Binome %2 %3\" %4 %5\n"_s.arg(
+            QString::number(int(item.state)), safeName, item.name,
+            item.metrics.isEmpty() ? u"-"_s : item.metrics.join(u'|'), pluginText(item.text));
+    }
+    return text;
+}
+
+QString checkmkUnknown(const QString &cluster, const QString &reason)
+{
+    QList<CheckItem> items = checkItems({}, {});
+    for (CheckItem &item : items) {
+        item.state = CheckState::Unknown;
+        item.text = reason;
+        item.metrics.clear();
+    }
+    return checkmkText(cluster, items);
+}
+} // namespace Ctl

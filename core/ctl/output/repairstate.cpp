@@ -1,0 +1,135 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/ctl/output/repairstate.h"
+
+#include "core/action/splitbrain/restoreplan.h"
+#include "core/base/command.h"
+#include "core/model/health/repairnotices.h"
+#include "core/model/health/savedcopies.h"
+
+namespace Ctl
+{
+using namespace Core;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+QString indented(const Message &text)
+{
+    return u"  "_s + rendered(text) + u'\n';
+}
+
+QString commandLine(const QString &cluster, const QStringList &arguments)
+{
+    const Command command{u"binomectl"_s, QStringList{u"split-brain"_s, cluster} + arguments};
+    return u"  $ "_s + QString::fromUtf8(shellLine(command)) + u'\n';
+}
+
+QString versionText(const QString &cluster, const SavedVersion &version,
+                    const ClusterSnapshot &snapshot)
+{
+    QString text = rendered(Message::tr("%1: copy saved from %2 on %3",
+                                        {MessageList{labelOf(version.owner)}, version.node.text(),
+                                         datedTime(version.savedAt())}))
+        + u'\n';
+    for (const SavedVolume &volume : version.volumes()) {
+        if (!volume.file.isEmpty())
+            text += u"  %1  %2\n"_s.arg(volume.path, volume.file);
+    }
+    text += indented(
+        Message::tr("Current version: %1", {MessageList{currentVersionOf(version, snapshot)}}));
+    QStringList restore{u"--restore"_s, version.owner.text()};
+    if (!version.obstacle.isEmpty()) {
+        text += indented(version.obstacle);
+    } else if (version.isRecommended()) {
+        text += indented(Message::tr("A restore is recommended.")) + commandLine(cluster, restore);
+    } else {
+        restore << u"--from"_s << version.node.text() << u"--force"_s;
+        text += indented(Message::tr("Not recommended. %1", {MessageList{version.objection}}))
+            + commandLine(cluster, restore);
+    }
+    return text + commandLine(cluster, {u"--drop"_s, version.owner.text()});
+}
+
+QString noticeText(const QString &cluster, const RepairNotice &notice)
+{
+    QString text = rendered(notice.verdict.headline) + u'\n' + indented(notice.verdict.reason);
+    if (notice.kind == NoticeKind::Unfinished)
+        text += commandLine(cluster, {notice.resource.text(), u"--finish"_s});
+    else if (notice.needsAcknowledgement())
+        text += commandLine(cluster, {notice.resource.text(), u"--acknowledge"_s});
+    return text;
+}
+
+void writeUnfinished(JsonWriter &json, const RepairRecord &record)
+{
+    QList<int> guests;
+    for (const StoppedGuest &guest : record.stopped)
+        guests << guest.id;
+    json.object({{"resource", record.resource},
+                 {"stage", word(record.stage)},
+                 {"discarded", record.discarded},
+                 {"kept", record.kept},
+                 {"stoppedGuests", guests}});
+}
+
+void writeVolume(JsonWriter &json, const SavedVolume &volume)
+{
+    json.object({{"path", volume.path},
+                 {"bytes", volume.size},
+                 {"file", orNull(volume.file)},
+                 {"sha256", orNull(volume.checksum)}});
+}
+
+void writeVersion(JsonWriter &json, const SavedVersion &version)
+{
+    const int guest = version.owner.guest;
+    const QList<SavedVolume> volumes = version.volumes();
+    const Message &why = version.obstacle.isEmpty() ? version.objection : version.obstacle;
+    json.object({{"name", version.owner.text()},
+                 {"vmid", guest > 0 ? std::optional(guest) : std::nullopt},
+                 {"node", version.node},
+                 {"savedAt", version.savedAt()},
+                 {"state", word(version.state)},
+                 {"blocksStart", version.blocksStart()},
+                 {"restorable", version.obstacle.isEmpty()},
+                 {"recommended", version.isRecommended()},
+                 {"why", orNull(rendered(why))},
+                 {"volumes", Ctl::listOf(volumes, writeVolume)}});
+}
+
+void writeWarning(JsonWriter &json, const RepairNotice &notice)
+{
+    json.object({{"id", notice.findingId()},
+                 {"resource", orNull(notice.resource)},
+                 {"node", notice.node},
+                 {"message", rendered(notice.verdict.headline)},
+                 {"reason", rendered(notice.verdict.reason)}});
+}
+} // namespace
+
+QString repairStateText(const QString &cluster, const ClusterSnapshot &snapshot)
+{
+    QString text;
+    for (const RepairNotice &notice : repairNotices(snapshot)) {
+        if (notice.kind != NoticeKind::SavedCopy)
+            text += noticeText(cluster, notice);
+    }
+    for (const SavedVersion &version : assessedVersions(snapshot))
+        text += versionText(cluster, version, snapshot);
+    return text;
+}
+
+void writeRepairState(JsonWriter &json, const ClusterSnapshot &snapshot)
+{
+    const RepairRecords unfinished = unfinishedRepairs(snapshot);
+    const QList<SavedVersion> versions = assessedVersions(snapshot);
+    QList<RepairNotice> warnings = repairNotices(snapshot);
+    warnings.removeIf([](const RepairNotice &notice) {
+        return notice.kind == NoticeKind::Unfinished || notice.kind == NoticeKind::SavedCopy;
+    });
+    json.members({{"unfinished", Ctl::listOf(unfinished, writeUnfinished)},
+                  {"copies", Ctl::listOf(versions, writeVersion)},
+                  {"warnings", Ctl::listOf(warnings, writeWarning)}});
+}
+} // namespace Ctl

@@ -1,0 +1,11 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/ctl/output/statusjson.h"
+
+namespace Ctl
+{
+// What one machine says, a member a fact.
+void writeMachine(JsonWriter &json, const Core::Machine &machine, const Core::SnapshotStore &store);
+} // namespace Ctl
