@@ -44,7 +44,7 @@ constexpr const char *boxes[8]
        "4b2ef08d3c975a61d0b7491ae35c2f8614bdc37eaf6805926bd814a7950fe23c",
        "d2846fb1a93e50c71fd8a374c56b0e927b419ce206adf35821e74a8dfc90356b"};
 
-quint64 picked(quint64 bits, int width, std::span<const quint8> table)
+quint64 permutedBits(quint64 bits, int width, std::span<const quint8> table)
 {
     quint64 out = 0;
     for (const quint8 bit : table)
@@ -59,21 +59,21 @@ quint32 rotated(quint32 half, int by) // a 28-bit rotation
 
 std::array<quint64, 16> roundKeys(quint64 key)
 {
-    const quint64 chosen = picked(key, 64, choice1);
+    const quint64 chosen = permutedBits(key, 64, choice1);
     auto left = quint32(chosen >> 28);
     auto right = quint32(chosen & 0xfffffffU);
     std::array<quint64, 16> keys{};
     for (size_t i = 0; i < keys.size(); ++i) {
         left = rotated(left, shifts[i]);
         right = rotated(right, shifts[i]);
-        keys[i] = picked(quint64(left) << 28 | right, 56, choice2);
+        keys[i] = permutedBits(quint64(left) << 28 | right, 56, choice2);
     }
     return keys;
 }
 
 quint32 mixed(quint32 half, quint64 key)
 {
-    const quint64 wide = picked(half, 32, expansion) ^ key;
+    const quint64 wide = permutedBits(half, 32, expansion) ^ key;
     quint32 out = 0;
     for (int box = 0; box < 8; ++box) {
         const auto six = quint8(wide >> (42 - 6 * box) & 63);
@@ -81,7 +81,7 @@ quint32 mixed(quint32 half, quint64 key)
         const int digit = boxes[box][row * 16 + (six >> 1 & 15)];
         out = out << 4 | quint32(digit <= '9' ? digit - '0' : digit - 'a' + 10);
     }
-    return quint32(picked(out, 32, permutation));
+    return quint32(permutedBits(out, 32, permutation));
 }
 
 quint64 number(const QByteArray &eight)
@@ -104,13 +104,13 @@ QByteArray mirrored(const QByteArray &password)
 
 QByteArray desEncrypted(const QByteArray &key, const QByteArray &block)
 {
-    const quint64 begun = picked(number(block), 64, initial);
+    const quint64 begun = permutedBits(number(block), 64, initial);
     auto left = quint32(begun >> 32);
     auto right = quint32(begun);
     for (const quint64 roundKey : roundKeys(number(key)))
         left = std::exchange(right, left ^ mixed(right, roundKey));
     QByteArray out(8, '\0');
-    qToBigEndian(picked(quint64(right) << 32 | left, 64, final), out.data());
+    qToBigEndian(permutedBits(quint64(right) << 32 | left, 64, final), out.data());
     return out;
 }
 

@@ -94,7 +94,7 @@ void GuestConsole::accept()
     connect(m_stream.get(), &Stream::written, this, &GuestConsole::feed);
     connect(m_stream.get(), &Stream::closed, this, [this](const Expected<int> &exitCode) {
         m_complaint.replace(m_password, "***");
-        end(vncTrouble(exitCode, m_complaint, m_place.guest, m_place.node));
+        end(vncProxyError(exitCode, m_complaint, m_place.guest, m_place.node));
     });
     connect(m_stream.get(), &Stream::errorData, this, [this](const QByteArray &bytes) {
         m_complaint = (m_complaint + bytes).right(mostComplaint);
@@ -134,7 +134,7 @@ void GuestConsole::pass(const QByteArray &bytes)
     const auto security = m_greeting.take(bytes);
     if (security && *security != RfbGreeting::Security::Password
         && *security != RfbGreeting::Security::Refused)
-        end(withoutPassword(*security, m_place.guest, m_place.node));
+        end(vncAuthError(*security, m_place.guest, m_place.node));
 }
 
 void GuestConsole::balance()

@@ -43,7 +43,7 @@ QByteArray printed(const QString &text)
 }
 } // namespace
 
-QStringList fencersOf(const NodeName &node, const ClusterConfig &configuration)
+QStringList fenceDeviceNamesOf(const NodeName &node, const ClusterConfig &configuration)
 {
     QStringList names;
     for (const ConfiguredNode &known : configuration.nodes) {
@@ -59,7 +59,7 @@ QList<FenceDevice> ipmiBmcs(const NodeName &node, const ClusterSnapshot &snapsho
     QList<FenceDevice> bmcs;
     if (!snapshot.configuration)
         return bmcs;
-    const QStringList used = fencersOf(node, *snapshot.configuration);
+    const QStringList used = fenceDeviceNamesOf(node, *snapshot.configuration);
     for (const FenceDevice &device : snapshot.configuration->fenceDevices) {
         const bool known = std::any_of(bmcs.cbegin(), bmcs.cend(), [&](const FenceDevice &bmc) {
             return bmc.address == device.address && bmc.port == device.port;
@@ -71,7 +71,7 @@ QList<FenceDevice> ipmiBmcs(const NodeName &node, const ClusterSnapshot &snapsho
     return bmcs;
 }
 
-Expected<NodeName> serialAsker(const NodeName &node, const ClusterSnapshot &snapshot)
+Expected<NodeName> serialRelayNode(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     QStringList silent;
     for (const Machine &machine : snapshot.machines) {

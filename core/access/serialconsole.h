@@ -11,14 +11,14 @@
 namespace Core
 {
 // The names of the devices that fence a node.
-QStringList fencersOf(const NodeName &node, const ClusterConfig &configuration);
+QStringList fenceDeviceNamesOf(const NodeName &node, const ClusterConfig &configuration);
 
 // The BMCs that fence a node according to cluster.conf, have an address and use an IPMI agent.
 QList<FenceDevice> ipmiBmcs(const NodeName &node, const ClusterSnapshot &snapshot);
 
 // The node from which to contact the BMC of `node`: the first other node that is reachable.
 // Unreachable: none is reachable. Refused: there is no other node.
-Expected<NodeName> serialAsker(const NodeName &node, const ClusterSnapshot &snapshot);
+Expected<NodeName> serialRelayNode(const NodeName &node, const ClusterSnapshot &snapshot);
 
 // Translated hints that the terminal prints around the console output.
 struct SerialHints {

@@ -46,8 +46,8 @@ Error error(ErrorKind kind, const char *sentence, int guest, const NodeName &nod
 }
 } // namespace
 
-Error vncTrouble(const Expected<int> &exitCode, const QByteArray &complaint, int guest,
-                 const NodeName &node)
+Error vncProxyError(const Expected<int> &exitCode, const QByteArray &complaint, int guest,
+                    const NodeName &node)
 {
     if (!exitCode)
         return exitCode.error();
@@ -74,7 +74,7 @@ Error vncTrouble(const Expected<int> &exitCode, const QByteArray &complaint, int
                  guest, node, detail);
 }
 
-Error withoutPassword(RfbGreeting::Security security, int guest, const NodeName &node)
+Error vncAuthError(RfbGreeting::Security security, int guest, const NodeName &node)
 {
     if (security == RfbGreeting::Security::Foreign)
         return error(

@@ -43,7 +43,7 @@ QList<QUrl> bmcPages(const NodeName &node, const ClusterSnapshot &snapshot)
         pages << *entered;
     if (!snapshot.configuration)
         return pages;
-    const QStringList used = fencersOf(node, *snapshot.configuration);
+    const QStringList used = fenceDeviceNamesOf(node, *snapshot.configuration);
     for (const FenceDevice &device : snapshot.configuration->fenceDevices) {
         // A switched power outlet may have no web interface.
         if (!used.contains(device.name) || !(isBmcAgent(device.agent) || speaksIpmi(device.agent)))

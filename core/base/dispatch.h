@@ -16,13 +16,13 @@ class Dispatch
 {
 public:
     // The sender calls this just before sending, possibly more than once. False: the command was
-    // withdrawn and must not be sent. `tellsEnd`: whether told() is called if it is ended early.
-    bool leave(bool tellsEnd = false)
+    // withdrawn and must not be sent. `reportsExit`: whether told() is called if it is ended early.
+    bool leave(bool reportsExit = false)
     {
         const std::lock_guard lock(m_mutex);
         if (m_state == State::Here)
             m_state = State::Left;
-        m_tellsEnd = tellsEnd;
+        m_reportsExit = reportsExit;
         return m_state == State::Left;
     }
     bool left() const
@@ -31,12 +31,12 @@ public:
         return m_state == State::Left;
     }
     // Called by the waiting side. True: the command has not been sent, and never will be.
-    bool takeBack()
+    bool tryWithdraw()
     {
         const std::lock_guard lock(m_mutex);
         if (m_state == State::Here)
-            m_state = State::TakenBack;
-        return m_state == State::TakenBack;
+            m_state = State::WithdrawnUnsent;
+        return m_state == State::WithdrawnUnsent;
     }
 
     // Reports whether the process exited after it was asked to terminate.
@@ -51,17 +51,17 @@ public:
                                  const std::stop_token &stop = {})
     {
         std::unique_lock lock(m_mutex);
-        if (m_state == State::Left && m_tellsEnd)
+        if (m_state == State::Left && m_reportsExit)
             m_told.wait_until(lock, stop, until, [this] { return m_ended.has_value(); });
         return m_ended;
     }
 
 private:
-    enum class State : unsigned char { Here, Left, TakenBack };
+    enum class State : unsigned char { Here, Left, WithdrawnUnsent };
     mutable std::mutex m_mutex;
     std::condition_variable_any m_told;
     State m_state = State::Here;
-    bool m_tellsEnd = false;
+    bool m_reportsExit = false;
     std::optional<bool> m_ended;
 };
 } // namespace Core

@@ -12,7 +12,7 @@ namespace Core
 namespace
 {
 // Keeps the line endings, so that a missing final newline is a difference.
-QList<QStringView> wholeLines(QStringView text)
+QList<QStringView> linesWithEndings(QStringView text)
 {
     QList<QStringView> lines;
     for (qsizetype from = 0; from < text.size();) {
@@ -31,12 +31,12 @@ QStringView withoutEnd(QStringView line)
 
 // Comparing all pairs of lines is only worthwhile for small edits, not for an unrelated file.
 // Beyond this limit, lines are paired in order.
-constexpr int mostComparisons = 1'500;
+constexpr int maxComparisons = 1'500;
 
 struct Texts {
     const QList<QStringView> before;
     const QList<QStringView> after;
-    int comparisons = mostComparisons; // remaining
+    int comparisons = maxComparisons; // remaining
 };
 
 LineRow paired(const Texts &texts, int before, int after)
@@ -48,7 +48,7 @@ LineRow paired(const Texts &texts, int before, int after)
 
 // Pairs the lines of a hunk that share the most words, in order (Needleman-Wunsch without a gap
 // penalty).
-std::vector<Match> alikePairs(const Texts &texts, const LineHunk &hunk)
+std::vector<Match> similarLinePairs(const Texts &texts, const LineHunk &hunk)
 {
     const size_t columns = size_t(hunk.afterCount) + 1;
     const auto cell = [columns](int i, int j) { return size_t(i) * columns + size_t(j); };
@@ -94,7 +94,7 @@ void addRows(Texts &texts, LineHunk &hunk)
     const bool plain = hunk.beforeCount == hunk.afterCount || comparisons > texts.comparisons;
     if (!plain)
         texts.comparisons -= int(comparisons);
-    std::vector<Match> pairs = plain ? pairsInOrder(hunk) : alikePairs(texts, hunk);
+    std::vector<Match> pairs = plain ? pairsInOrder(hunk) : similarLinePairs(texts, hunk);
     pairs.push_back({hunk.beforeCount, hunk.afterCount});
     int i = 0;
     int j = 0;
@@ -111,7 +111,7 @@ void addRows(Texts &texts, LineHunk &hunk)
 
 QList<QStringView> linesOf(QStringView text)
 {
-    QList<QStringView> lines = wholeLines(text);
+    QList<QStringView> lines = linesWithEndings(text);
     for (QStringView &line : lines)
         line = withoutEnd(line);
     return lines;
@@ -119,7 +119,7 @@ QList<QStringView> linesOf(QStringView text)
 
 QList<LineHunk> lineDiff(QStringView before, QStringView after)
 {
-    Texts texts{wholeLines(before), wholeLines(after)};
+    Texts texts{linesWithEndings(before), linesWithEndings(after)};
     std::vector<Match> matches = commonSequence(texts.before, texts.after);
     matches.push_back({int(texts.before.size()), int(texts.after.size())});
     QList<LineHunk> hunks;

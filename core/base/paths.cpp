@@ -13,7 +13,7 @@ namespace Core
 {
 namespace
 {
-QString made(QStandardPaths::StandardLocation location, const QString &name)
+QString ensureFolder(QStandardPaths::StandardLocation location, const QString &name)
 {
     QString folder = qEnvironmentVariable("BINOME_DATA");
     if (folder.isEmpty())
@@ -35,11 +35,11 @@ QString portableFolder(const QString &programFolder)
 
 QString profileFolder()
 {
-    return made(QStandardPaths::GenericConfigLocation, QStringLiteral("clusters"));
+    return ensureFolder(QStandardPaths::GenericConfigLocation, QStringLiteral("clusters"));
 }
 
 QString stateFolder()
 {
-    return made(QStandardPaths::GenericDataLocation, QStringLiteral("state"));
+    return ensureFolder(QStandardPaths::GenericDataLocation, QStringLiteral("state"));
 }
 } // namespace Core

@@ -10,7 +10,7 @@ namespace
 {
 // Time and memory grow with the square of this limit. Two versions of a file differ by less, and
 // unrelated files do not need a minimal diff.
-constexpr int mostChanges = 2'000;
+constexpr int maxDiffChanges = 2'000;
 
 // The furthest index in a on each diagonal (a - b) after a given number of changes. Starts at the
 // lowest diagonal and advances by two.
@@ -29,15 +29,15 @@ int nextPlace(const Round &round, int i)
 
 // Appends the matches starting at `from`, and returns the position reached. Source: E. W. Myers,
 // "An O(ND) Difference Algorithm and Its Variations", 1986.
-Match goOn(std::vector<Match> &matches, const Match &from, const Match &end,
-           const std::function<bool(int, int)> &same)
+Match extendMatches(std::vector<Match> &matches, const Match &from, const Match &end,
+                    const std::function<bool(int, int)> &same)
 {
     std::vector<Round> rounds;
     Match best = from;
     int changes = 0; // the round of `best`; `index` is its position in that round
     int index = 0;
     const auto diagonal = [&from](int d, int i) { return from.a - from.b + 2 * i - d; };
-    for (int d = 0; d <= mostChanges && !(best == end); ++d) {
+    for (int d = 0; d <= maxDiffChanges && !(best == end); ++d) {
         Round round(size_t(d) + 1);
         for (int i = 0; i <= d; ++i) {
             Match at{d == 0 ? from.a : nextPlace(rounds.back(), i), 0};
@@ -75,7 +75,7 @@ std::vector<Match> commonSequence(int a, int b, const std::function<bool(int, in
 {
     std::vector<Match> matches;
     for (Match at; at.a < a && at.b < b;)
-        at = goOn(matches, at, {a, b}, same);
+        at = extendMatches(matches, at, {a, b}, same);
     return matches;
 }
 } // namespace Core

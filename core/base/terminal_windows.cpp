@@ -26,7 +26,7 @@ bool isTerminal(HANDLE handle)
 }
 
 // A GUI program starts without a terminal, unless its output is redirected.
-void takeParentsTerminal()
+void attachParentTerminal()
 {
     if (handleOf(stdout) || !::AttachConsole(ATTACH_PARENT_PROCESS))
         return;
@@ -40,7 +40,7 @@ void takeParentsTerminal()
 
 void prepareTerminal()
 {
-    takeParentsTerminal();
+    attachParentTerminal();
     // The C library would write CR before LF, and end a file at the first Ctrl+Z.
     for (std::FILE *file : {stdin, stdout, stderr}) {
         if (const int number = ::_fileno(file); number >= 0)

@@ -14,10 +14,10 @@ QString userName()
         if (const QString value = qEnvironmentVariable(name); !value.isEmpty())
             return value;
     }
-    std::array<char, 16384> room{}; // buffer for one account entry, from any source
+    std::array<char, 16384> entryBuffer{}; // buffer for one account entry, from any source
     passwd account{};
     passwd *found = nullptr;
-    ::getpwuid_r(::getuid(), &account, room.data(), room.size(), &found);
+    ::getpwuid_r(::getuid(), &account, entryBuffer.data(), entryBuffer.size(), &found);
     // In a container the account may have only a numeric id.
     return found ? QString::fromLocal8Bit(found->pw_name) : QString::number(::getuid());
 }

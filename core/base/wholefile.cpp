@@ -12,8 +12,8 @@ bool committed(QSaveFile &file)
     return file.flush() && file.commit();
 }
 
-Expected<void> writeWhole(const QString &path, const QByteArray &content,
-                          QFileDevice::Permissions whenNew)
+Expected<void> writeAtomically(const QString &path, const QByteArray &content,
+                               QFileDevice::Permissions whenNew)
 {
     const bool narrowed = whenNew != QFileDevice::Permissions() && !QFileInfo::exists(path);
     QSaveFile file(path);

@@ -12,11 +12,11 @@ namespace Core
 namespace
 {
 // The number of characters checked if there is no byte order mark. All must be ASCII.
-constexpr qsizetype lettersWithoutMark = 8;
+constexpr qsizetype charsCheckedWithoutBom = 8;
 
 bool alternates(QByteArrayView bytes, qsizetype zeroAt)
 {
-    const qsizetype size = std::min(bytes.size(), 2 * lettersWithoutMark);
+    const qsizetype size = std::min(bytes.size(), 2 * charsCheckedWithoutBom);
     for (qsizetype i = 0; i + 1 < size; i += 2) {
         if (bytes[i + zeroAt] != '\0' || bytes[i + 1 - zeroAt] <= '\0')
             return false;
@@ -36,7 +36,7 @@ std::optional<QStringConverter::Encoding> wideEncoding(QByteArrayView bytes)
     return alternates(bytes, 0) ? std::optional(QStringConverter::Utf16BE) : std::nullopt;
 }
 
-QByteArray inUtf8(QByteArrayView bytes, QStringConverter::Encoding encoding)
+QByteArray convertedToUtf8(QByteArrayView bytes, QStringConverter::Encoding encoding)
 {
     constexpr qsizetype piece = 64 * 1024;
     QStringDecoder decoder(encoding);

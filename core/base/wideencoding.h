@@ -15,5 +15,5 @@ namespace Core
 // characters. None: a single-byte encoding or UTF-8.
 std::optional<QStringConverter::Encoding> wideEncoding(QByteArrayView bytes);
 // Converts to UTF-8 without a byte order mark. Needs no more memory than the result.
-QByteArray inUtf8(QByteArrayView bytes, QStringConverter::Encoding encoding);
+QByteArray convertedToUtf8(QByteArrayView bytes, QStringConverter::Encoding encoding);
 } // namespace Core

@@ -24,7 +24,7 @@ public:
     virtual QFuture<Expected<PowerState>> power(std::stop_token stop = {}) = 0;
     // Success only means that the BMC accepted the command. The caller verifies with power().
     virtual QFuture<Expected<void>> setPower(PowerState wanted, std::stop_token stop = {}) = 0;
-    virtual QFuture<Expected<void>> order(BmcOrder order, std::stop_token stop = {}) = 0;
+    virtual QFuture<Expected<void>> order(BmcOperation order, std::stop_token stop = {}) = 0;
     // Sends one raw read-only command at USER privilege. The response starts with its completion
     // code, which is not checked here. Refused: this kind of connection has no raw commands.
     virtual QFuture<Expected<QByteArray>> query(quint8 netFunction, quint8 command,

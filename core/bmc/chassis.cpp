@@ -32,13 +32,13 @@ Expected<void> acceptanceFrom(const ChassisAnswer &answer, const BmcAddress &bmc
     return {};
 }
 
-bool declinedForState(const ChassisAnswer &answer)
+bool isRefusedInThisState(const ChassisAnswer &answer)
 {
     return answer && completionCode(*answer) == notInPresentState;
 }
 
-Expected<void> settledByState(const ChassisAnswer &declined, const ChassisAnswer &status,
-                              PowerState wanted, const BmcAddress &bmc)
+Expected<void> resolveByPowerState(const ChassisAnswer &declined, const ChassisAnswer &status,
+                                   PowerState wanted, const BmcAddress &bmc)
 {
     const Expected<PowerState> state = powerFrom(status, bmc);
     if (state && *state == wanted)

@@ -19,8 +19,8 @@ Expected<PowerState> powerFrom(const ChassisAnswer &answer, const BmcAddress &bm
 Expected<void> acceptanceFrom(const ChassisAnswer &answer, const BmcAddress &bmc);
 
 // Some BMCs reject a command that changes nothing with code D5h. The power state then decides.
-bool declinedForState(const ChassisAnswer &answer);
+bool isRefusedInThisState(const ChassisAnswer &answer);
 // Succeeds if the machine is already in the wanted state; otherwise returns the refusal.
-Expected<void> settledByState(const ChassisAnswer &declined, const ChassisAnswer &status,
-                              PowerState wanted, const BmcAddress &bmc);
+Expected<void> resolveByPowerState(const ChassisAnswer &declined, const ChassisAnswer &status,
+                                   PowerState wanted, const BmcAddress &bmc);
 } // namespace Core

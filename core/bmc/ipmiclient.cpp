@@ -79,12 +79,12 @@ QFuture<Expected<QByteArray>> IpmiClient::query(quint8 netFunction, quint8 comma
                            {});
 }
 
-QFuture<Expected<void>> IpmiClient::order(BmcOrder order, std::stop_token stop)
+QFuture<Expected<void>> IpmiClient::order(BmcOperation order, std::stop_token stop)
 {
-    if (order == BmcOrder::Identify)
+    if (order == BmcOperation::Identify)
         return ask<void>({.privilege = Privilege::Operator, .command = chassisIdentify},
                          acceptanceFrom, std::move(stop));
-    return control(order == BmcOrder::Reset ? ChassisOrder::Reset : ChassisOrder::SoftOff,
+    return control(order == BmcOperation::Reset ? ChassisOrder::Reset : ChassisOrder::SoftOff,
                    std::nullopt, std::move(stop));
 }
 
@@ -97,11 +97,11 @@ QFuture<Expected<void>> IpmiClient::control(ChassisOrder order, std::optional<Po
                         .data = QByteArray(1, char(order))};
     request.answer
         = [call, wanted, session = m_session, bmc = m_address](const ChassisAnswer &answer) {
-              if (!wanted || !declinedForState(answer))
+              if (!wanted || !isRefusedInThisState(answer))
                   return call->give(acceptanceFrom(answer, bmc));
               IpmiRequest check{.command = chassisStatus};
               check.answer = [call, wanted, declined = answer, bmc](const ChassisAnswer &status) {
-                  call->give(settledByState(declined, status, *wanted, bmc));
+                  call->give(resolveByPowerState(declined, status, *wanted, bmc));
               };
               session->submit(std::move(check));
           };

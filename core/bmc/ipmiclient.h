@@ -28,7 +28,7 @@ public:
     QFuture<Expected<QByteArray>> query(quint8 netFunction, quint8 command,
                                         const QByteArray &data) override;
     // The effect cannot be verified afterwards, so only the BMC's response shows a refusal.
-    QFuture<Expected<void>> order(BmcOrder order, std::stop_token stop = {}) override;
+    QFuture<Expected<void>> order(BmcOperation order, std::stop_token stop = {}) override;
 
 private:
     QFuture<Expected<void>> control(ChassisOrder order, std::optional<PowerState> wanted,

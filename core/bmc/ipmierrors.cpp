@@ -190,7 +190,7 @@ Error withLikelyCause(const Error &error, const BmcAddress &bmc)
     return isIpmiSilence ? neverAnswered(bmc, error.detail) : error;
 }
 
-Error noWayToBmc(const BmcWay &way)
+Error noBmcRouteError(const BmcRoute &way)
 {
     return {ErrorKind::Unreachable,
             way.through.isEmpty()

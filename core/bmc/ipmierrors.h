@@ -12,7 +12,7 @@ namespace Core
 {
 QString bmcLabel(const BmcAddress &bmc); // host, with the port unless it is the default
 
-// The error for a session that failed to open. `complaint`: ipmiComplaint() at that moment.
+// The error for a session that failed to open. `complaint`: lastIpmiLogError() at that moment.
 Error sessionError(int error, const QString &complaint, const BmcAddress &bmc);
 // Whether the error is ambiguous, so that only a retry at a lower privilege shows its cause. RAKP
 // status 0Dh means both "no such user" and "user without this privilege". A channel limited to a
@@ -41,7 +41,7 @@ extern const BmcTrouble unusableLogin; // longer than the protocol allows
 
 // Adds likely causes, for a BMC that has not responded to IPMI since the cluster was opened.
 Error withLikelyCause(const Error &error, const BmcAddress &bmc);
-Error noWayToBmc(const BmcWay &way);
+Error noBmcRouteError(const BmcRoute &way);
 Error stopped(bool commandSent, const BmcAddress &bmc);
 Error malformedAnswer(const BmcAddress &bmc, const QByteArray &answer);
 } // namespace Core

@@ -168,7 +168,7 @@ os_handler_s *ipmiOsHandler()
     return handler;
 }
 
-QString ipmiComplaint()
+QString lastIpmiLogError()
 {
     return complaint;
 }

@@ -15,5 +15,5 @@ os_handler_s *ipmiOsHandler();
 
 // The error that the library logged while handling the current event, or empty. It is often the
 // only way to distinguish two of its errors. Never contains a secret.
-QString ipmiComplaint();
+QString lastIpmiLogError();
 } // namespace Core

@@ -25,7 +25,7 @@ IpmiSession::IpmiSession(BmcAddress address, Password password, IpmiTiming timin
 IpmiSession::~IpmiSession()
 {
     drop();
-    const bool sent = m_sent && activeActs();
+    const bool sent = m_sent && activeHasSideEffects();
     if (m_active && m_active->answer)
         m_active->answer(tl::unexpected(stopped(sent, m_address)));
     for (const IpmiRequest &request : m_waiting)
@@ -44,7 +44,7 @@ void IpmiSession::cancel(quint64 id)
     // one's. The next request can also reuse the session that it opens.
     if (m_active && m_active->id == id) {
         if (const auto answer = std::exchange(m_active->answer, nullptr))
-            answer(tl::unexpected(stopped(m_sent && activeActs(), m_address)));
+            answer(tl::unexpected(stopped(m_sent && activeHasSideEffects(), m_address)));
         return;
     }
     const auto found = std::find_if(m_waiting.begin(), m_waiting.end(),
@@ -64,7 +64,7 @@ void IpmiSession::advance()
     m_active = std::move(m_waiting.front());
     m_waiting.pop_front();
     m_sent = false;
-    m_askingUser = false;
+    m_probingUserLevel = false;
     if (m_up && m_privilege >= m_active->privilege)
         sendActive();
     else
@@ -116,7 +116,7 @@ void IpmiSession::open(const QByteArray &ip)
         return finish(tl::unexpected(unusableLogin(m_address)));
     m_connection = std::make_unique<IpmiConnection>(login, eventsOf(m_generation));
     if (const int error = m_connection->start(); error != 0)
-        openFailed(error, ipmiComplaint());
+        openFailed(error, lastIpmiLogError());
 }
 
 // The connection must not be closed from inside a library callback, so the events are queued.
@@ -125,7 +125,7 @@ IpmiConnection::Events IpmiSession::eventsOf(int generation)
     const auto changed = [this, generation](int error) {
         QMetaObject::invokeMethod(
             this,
-            [this, generation, error, complaint = ipmiComplaint()] {
+            [this, generation, error, complaint = lastIpmiLogError()] {
                 onChanged(generation, error, complaint);
             },
             Qt::QueuedConnection);
@@ -167,7 +167,7 @@ void IpmiSession::onChanged(int generation, int error, const QString &complaint)
 void IpmiSession::openFailed(int error, const QString &complaint)
 {
     if (mayMeanPrivilege(error) && m_privilege == Privilege::Operator) {
-        m_askingUser = true;
+        m_probingUserLevel = true;
         return reach(Privilege::User);
     }
     drop();
@@ -177,7 +177,7 @@ void IpmiSession::openFailed(int error, const QString &complaint)
 void IpmiSession::onUp()
 {
     m_up = true;
-    if (m_askingUser)
+    if (m_probingUserLevel)
         finish(tl::unexpected(
             privilegeTooLow(m_address, QStringLiteral("OPERATOR refused, USER accepted"))));
     else if (m_active)
@@ -194,12 +194,12 @@ void IpmiSession::sendActive()
             Qt::QueuedConnection);
     };
     m_sent = true;
-    m_silence.start(activeActs() ? m_timing.control : m_timing.silence);
+    m_silence.start(activeHasSideEffects() ? m_timing.control : m_timing.silence);
     const int error = m_connection->send(m_active->netFunction, m_active->command, m_active->data,
-                                         activeActs(), answered);
+                                         activeHasSideEffects(), answered);
     if (error != 0) {
         drop();
-        finish(tl::unexpected(sessionError(error, ipmiComplaint(), m_address)));
+        finish(tl::unexpected(sessionError(error, lastIpmiLogError(), m_address)));
     }
 }
 
@@ -216,7 +216,7 @@ void IpmiSession::onAnswer(int generation, const QByteArray &answer)
 
 void IpmiSession::onSilence()
 {
-    const bool unknown = m_sent && activeActs();
+    const bool unknown = m_sent && activeHasSideEffects();
     drop();
     finish(tl::unexpected(unknown ? outcomeUnknown(m_address) : silentBmc(m_address)));
 }
@@ -234,7 +234,7 @@ void IpmiSession::finish(Expected<QByteArray> result)
     QMetaObject::invokeMethod(this, &IpmiSession::advance, Qt::QueuedConnection);
 }
 
-bool IpmiSession::activeActs() const
+bool IpmiSession::activeHasSideEffects() const
 {
     return m_active && m_active->privilege == Privilege::Operator;
 }

@@ -67,7 +67,7 @@ private:
     void onAnswer(int generation, const QByteArray &answer);
     void onSilence();
     void finish(Expected<QByteArray> result);
-    bool activeActs() const;
+    bool activeHasSideEffects() const;
     IpmiConnection::Events eventsOf(int generation);
 
     const BmcAddress m_address;
@@ -76,7 +76,8 @@ private:
     std::deque<IpmiRequest> m_waiting;
     std::optional<IpmiRequest> m_active; // its `answer` is null once it is cancelled
     bool m_sent = false; // the active request has been sent
-    bool m_askingUser = false; // opened only to distinguish an unknown user from a low privilege
+    bool m_probingUserLevel
+        = false; // opened only to distinguish an unknown user from a low privilege
     std::unique_ptr<IpmiConnection> m_connection;
     Privilege m_privilege = Privilege::User; // of the connection
     bool m_up = false;

@@ -50,7 +50,7 @@ QString withoutSecret(QByteArray text, const Password &password)
 
 // ipmitool before 1.8.13, as in Proxmox VE 3, reads at most 15 bytes of a password file, up to the
 // first space. From the environment it takes the whole password; only root sees it, while it runs.
-bool isCutInFile(const Password &password)
+bool isTruncatedInFile(const Password &password)
 {
     const QByteArrayView bytes = password.view();
     return bytes.size() > 15 || bytes.contains(' ') || bytes.contains('\t');
@@ -73,7 +73,7 @@ bool needsSuite17(const FenceLogin &login, const Error &error)
 const QStringList ipmitoolStatus{QStringLiteral("chassis"), QStringLiteral("power"),
                                  QStringLiteral("status")};
 
-QStringList ipmitoolWords(PowerState wanted)
+QStringList ipmitoolArguments(PowerState wanted)
 {
     const QString word = wanted == PowerState::On ? QStringLiteral("on")
         : wanted == PowerState::Off               ? QStringLiteral("off")
@@ -81,12 +81,12 @@ QStringList ipmitoolWords(PowerState wanted)
     return {QStringLiteral("chassis"), QStringLiteral("power"), word};
 }
 
-QStringList ipmitoolWords(BmcOrder order)
+QStringList ipmitoolArguments(BmcOperation order)
 {
-    if (order == BmcOrder::Identify)
+    if (order == BmcOperation::Identify)
         return {QStringLiteral("chassis"), QStringLiteral("identify")};
     return {QStringLiteral("chassis"), QStringLiteral("power"),
-            order == BmcOrder::Reset ? QStringLiteral("reset") : QStringLiteral("soft")};
+            order == BmcOperation::Reset ? QStringLiteral("reset") : QStringLiteral("soft")};
 }
 
 QByteArray ipmitoolLine(const FenceLogin &login, const QStringList &words)
@@ -106,7 +106,7 @@ QByteArray ipmitoolLine(const FenceLogin &login, const QStringList &words)
         command.arguments << QStringLiteral("-L") << login.privilege.toUpper();
     if (login.lanplus && login.cipher)
         command.arguments << QStringLiteral("-C") << QString::number(*login.cipher);
-    if (isCutInFile(login.password)) {
+    if (isTruncatedInFile(login.password)) {
         command.arguments << QStringLiteral("-E") << words;
         return "{ IFS= read -r IPMITOOL_PASSWORD; export IPMITOOL_PASSWORD; " + shellLine(command)
             + "; }";

@@ -56,7 +56,7 @@ void RedfishClient::get(const QByteArray &path, const CallPtr &call, const Resou
         next(*resource);
     };
     m_session.submit({.request = {.path = path},
-                      .mayLeave = [call] { return !call->isStopped(); },
+                      .maySendNow = [call] { return !call->isStopped(); },
                       .done = done});
 }
 
@@ -89,7 +89,7 @@ void RedfishClient::getSystemWithResetTypes(const CallPtr &call, const ResourceH
             next(withResetInfo(system, info));
         };
         m_session.submit({.request = {.path = path},
-                          .mayLeave = [call] { return !call->isStopped(); },
+                          .maySendNow = [call] { return !call->isStopped(); },
                           .done = done});
     });
 }
@@ -99,7 +99,7 @@ void RedfishClient::command(const Expected<HttpRequest> &request, const CallPtr 
 {
     if (!request)
         return call->fail(request.error());
-    const auto mayLeave = [call] {
+    const auto maySendNow = [call] {
         if (call->isStopped())
             return false;
         call->markCommandSent();
@@ -119,7 +119,7 @@ void RedfishClient::command(const Expected<HttpRequest> &request, const CallPtr 
         const bool rejected = status / 100 == 4 || status == 501 || status == 503;
         call->fail(rejected ? error : outcomeUnknown(m_address, error.detail));
     };
-    m_session.submit({.request = *request, .mayLeave = mayLeave, .done = done});
+    m_session.submit({.request = *request, .maySendNow = maySendNow, .done = done});
 }
 
 void RedfishClient::switchPower(PowerState wanted, int retries, const CallPtr &call,
@@ -194,14 +194,14 @@ QFuture<Expected<void>> RedfishClient::setPower(PowerState wanted, std::stop_tok
     return call->future();
 }
 
-QFuture<Expected<void>> RedfishClient::order(BmcOrder order, std::stop_token stop)
+QFuture<Expected<void>> RedfishClient::order(BmcOperation order, std::stop_token stop)
 {
     const auto call = newCall<void>(std::move(stop));
     getSystemWithResetTypes(call, [this, call, order](const QJsonObject &system) {
         const Continuation succeed = [call] { call->finish({}); };
         const Expected<HttpRequest> request = requestFor(order, system, m_address);
         const bool isOn = powerStateOf(system, m_address) == PowerState::On;
-        if (!request && order == BmcOrder::Reset && isOn)
+        if (!request && order == BmcOperation::Reset && isOn)
             return cyclePower(system, call, succeed);
         command(request, call, succeed);
     });

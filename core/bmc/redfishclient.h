@@ -24,7 +24,7 @@ public:
     QFuture<Expected<PowerState>> power(std::stop_token stop = {}) override;
     // Cycling sends ForceOff and then On, unless the BMC lists PowerCycle.
     QFuture<Expected<void>> setPower(PowerState wanted, std::stop_token stop = {}) override;
-    QFuture<Expected<void>> order(BmcOrder order, std::stop_token stop = {}) override;
+    QFuture<Expected<void>> order(BmcOperation order, std::stop_token stop = {}) override;
 
     QFuture<Expected<QJsonObject>> system(); // the ComputerSystem resource of the node
     QFuture<Expected<QJsonObject>> resource(const QByteArray &path);

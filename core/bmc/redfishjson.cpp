@@ -190,11 +190,12 @@ Expected<HttpRequest> requestFor(PowerState wanted, const QJsonObject &system,
     return notOffered(u"Unknown"_s, bmc);
 }
 
-Expected<HttpRequest> requestFor(BmcOrder order, const QJsonObject &system, const BmcAddress &bmc)
+Expected<HttpRequest> requestFor(BmcOperation order, const QJsonObject &system,
+                                 const BmcAddress &bmc)
 {
-    if (order == BmcOrder::Identify)
+    if (order == BmcOperation::Identify)
         return locatorRequest(system, bmc);
-    if (order == BmcOrder::Reset)
+    if (order == BmcOperation::Reset)
         return resetRequest({u"ForceRestart"_s}, system, bmc);
     QStringList types{u"GracefulShutdown"_s};
     if (system.value(u"PowerState").toString() == u"On") // the button would start a stopped server

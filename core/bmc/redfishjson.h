@@ -40,5 +40,6 @@ bool listsResetType(const QJsonObject &system, const QString &type);
 // Refused if the system does not offer the command.
 Expected<HttpRequest> requestFor(PowerState wanted, const QJsonObject &system,
                                  const BmcAddress &bmc);
-Expected<HttpRequest> requestFor(BmcOrder order, const QJsonObject &system, const BmcAddress &bmc);
+Expected<HttpRequest> requestFor(BmcOperation order, const QJsonObject &system,
+                                 const BmcAddress &bmc);
 } // namespace Core

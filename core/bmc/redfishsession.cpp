@@ -146,7 +146,7 @@ void RedfishSession::useBasicAuth()
 
 void RedfishSession::sendFirst()
 {
-    if (!m_jobs.front().mayLeave())
+    if (!m_jobs.front().maySendNow())
         return finishFirst(tl::unexpected(HttpsChannel::Failure{stopped(false, m_address), false}));
     HttpRequest request = withHeaders(m_jobs.front().request);
     if (request.path == redfishSystemsPath && !m_systemsPath.isEmpty())

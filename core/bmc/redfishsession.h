@@ -38,7 +38,7 @@ public:
     struct Job {
         HttpRequest request;
         // Called just before the request is sent; false drops the job.
-        std::function<bool()> mayLeave;
+        std::function<bool()> maySendNow;
         HttpsChannel::Handler done;
     };
 

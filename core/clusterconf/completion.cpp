@@ -86,12 +86,12 @@ void addElements(Completions &completions, const QStringList &open)
 {
     const VocabularyElement *parent = Vocabulary::ofClusterConf().at(open);
     for (const VocabularyChild &child : parent ? parent->children : QList<VocabularyChild>()) {
-        completions.words << Completion{child.name, glossOf(child.name)};
+        completions.words << Completion{child.name, helpTextOf(child.name)};
     }
 }
 
 // The names in the text that this attribute may refer to.
-QStringList referredIn(const QString &text, const QString &element, const QString &attribute)
+QStringList referableNamesIn(const QString &text, const QString &element, const QString &attribute)
 {
     const bool device = element == u"device" && attribute == u"name";
     const bool domain = attribute == u"domain";
@@ -111,7 +111,7 @@ void addValues(Completions &completions, const QString &text, const VocabularyEl
     const VocabularyAttribute *known = element.attribute(attribute);
     for (const QString &value : known ? known->choices : QStringList())
         completions.words << Completion{value, {}};
-    for (const QString &value : referredIn(text, element.name, attribute))
+    for (const QString &value : referableNamesIn(text, element.name, attribute))
         completions.words << Completion{value, {}};
 }
 
@@ -122,7 +122,8 @@ void addAttributes(Completions &completions, const QString &tag, const Vocabular
         const QRegularExpression there(
             u"\\s%1\\s*="_s.arg(QRegularExpression::escape(attribute.name)));
         if (!tag.contains(there))
-            completions.words << Completion{attribute.name, glossOf(element.name, attribute.name)};
+            completions.words << Completion{attribute.name,
+                                            helpTextOf(element.name, attribute.name)};
     }
 }
 
@@ -130,7 +131,7 @@ void addAttributes(Completions &completions, const QString &tag, const Vocabular
 
 // The section that is open after these lines, found from the parser's error about an unclosed
 // section. -1: no section is open; none: the lines have another error.
-std::optional<int> openBehind(const QString &lines)
+std::optional<int> sectionOpenAfter(const QString &lines)
 {
     const CorosyncText read(lines);
     if (!read.fault())
@@ -163,7 +164,7 @@ Completions corosyncCompletionsAt(const QString &text, qsizetype caret)
     const qsizetype line = QStringView(text).first(caret).lastIndexOf(u'\n') + 1;
     const qsizetype next = text.indexOf(u'\n', caret);
     const QString typed = text.sliced(line, caret - line);
-    const std::optional<int> section = openBehind(text.first(line));
+    const std::optional<int> section = sectionOpenAfter(text.first(line));
     if (!section || typed.trimmed().startsWith(u'#'))
         return completions;
     const qsizetype colon = typed.indexOf(u':');

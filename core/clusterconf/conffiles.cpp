@@ -11,7 +11,7 @@ constexpr const char *script = "for f; do if [ -e \"$f\" ]; then wc -c < \"$f\" 
                                "cat \"$f\" || exit; else echo -; fi; done; echo .";
 
 // Removes and returns the first line. The wc of busybox pads its output.
-QByteArray takenLine(QByteArrayView &rest)
+QByteArray takeFirstLine(QByteArrayView &rest)
 {
     const qsizetype end = rest.indexOf('\n');
     const QByteArrayView line = end < 0 ? rest : rest.first(end);
@@ -38,7 +38,7 @@ Expected<ConfFiles> parseConfFiles(const NodeName &node, QByteArrayView answer)
         ErrorKind::Stale, Message::tr("The file changed while it was being read. Try again"));
     ConfFiles files{node, {}, {}, {}};
     for (std::optional<QByteArray> *file : {&files.committed, &files.pending, &files.local}) {
-        const QByteArray head = takenLine(answer);
+        const QByteArray head = takeFirstLine(answer);
         if (head == "-")
             continue;
         bool number = false;
@@ -51,7 +51,7 @@ Expected<ConfFiles> parseConfFiles(const NodeName &node, QByteArrayView answer)
         *file = answer.first(size).toByteArray();
         answer = answer.sliced(size);
     }
-    if (takenLine(answer) != ".")
+    if (takeFirstLine(answer) != ".")
         return changed;
     return files;
 }

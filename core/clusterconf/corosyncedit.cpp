@@ -9,7 +9,7 @@ namespace Core
 namespace
 {
 // The indentation that the file adds for each level of sections.
-QString blanksOfALevel(const CorosyncText &conf)
+QString indentOfOneLevel(const CorosyncText &conf)
 {
     for (const CorosyncSetting &one : conf.settings()) {
         if (one.section < 0)
@@ -31,7 +31,7 @@ QString blanksBefore(const CorosyncText &conf, TextRange place)
 
 QString blanksIn(const CorosyncText &conf, int section)
 {
-    return blanksBefore(conf, conf.sections()[section].head) + blanksOfALevel(conf);
+    return blanksBefore(conf, conf.sections()[section].head) + indentOfOneLevel(conf);
 }
 
 TextEdit addCorosyncLines(const CorosyncText &conf, TextRange place, const QString &blanks,
@@ -45,7 +45,7 @@ TextEdit addCorosyncLines(const CorosyncText &conf, TextRange place, const QStri
     QString added;
     for (QString line : lines) {
         const qsizetype deeper = line.count(u'\t');
-        added += (twoBytes ? u"\r\n"_s : u"\n"_s) + blanks + blanksOfALevel(conf).repeated(deeper)
+        added += (twoBytes ? u"\r\n"_s : u"\n"_s) + blanks + indentOfOneLevel(conf).repeated(deeper)
             + line.remove(u'\t');
     }
     return {at, 0, added};

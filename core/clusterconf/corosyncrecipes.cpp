@@ -141,7 +141,7 @@ namespace
 {
 // pvecm creates the certificates, writes the file and starts the daemons in one step. It refuses if
 // the file already has a device (pvecm.pm, setup_qdevice).
-void leaveToProxmoxVe(CorosyncFileDraft &draft, const QString &host)
+void refuseInFavourOfPvecm(CorosyncFileDraft &draft, const QString &host)
 {
     if (draft.conf().isOn(u"quorum.two_node"))
         draft.refuse(Message::tr("Proxmox VE adds the quorum server itself, but not while two_node "
@@ -161,7 +161,7 @@ void checkPair(CorosyncFileDraft &draft)
 }
 
 // Lets the nodelist determine the votes, which is correct with or without a device.
-void countByNodes(CorosyncFileDraft &draft, int quorum)
+void deriveVotesFromNodes(CorosyncFileDraft &draft, int quorum)
 {
     draft.remove(quorum, u"expected_votes");
     for (int i = 0; i < draft.nodes().size(); ++i) {
@@ -170,7 +170,7 @@ void countByNodes(CorosyncFileDraft &draft, int quorum)
     }
 }
 
-QList<Message> stepsOfTheServer(const CorosyncFileDraft &draft, const QString &host)
+QList<Message> quorumServerSteps(const CorosyncFileDraft &draft, const QString &host)
 {
     const QString cluster = draft.conf().value(u"totem.cluster_name");
     QStringList nodes;
@@ -211,12 +211,12 @@ Expected<Recipe> finishedWithDevice(CorosyncFileDraft &draft, const QString &hos
 {
     if (draft.failed())
         return draft.finished({});
-    countByNodes(draft, draft.conf().all(u"quorum").first());
+    deriveVotesFromNodes(draft, draft.conf().all(u"quorum").first());
     draft.remove(draft.conf().all(u"quorum").first(), u"two_node");
     draft.add(draft.conf().all(u"quorum").first(),
               {u"device {"_s, u"\tmodel: net"_s, u"\tvotes: 1"_s, u"\tnet {"_s,
                u"\t\thost: "_s + host, u"\t\talgorithm: ffsplit"_s, u"\t}"_s, u"}"_s});
-    return draft.finished(stepsOfTheServer(draft, host));
+    return draft.finished(quorumServerSteps(draft, host));
 }
 
 void removeDevice(CorosyncFileDraft &draft)
@@ -227,7 +227,7 @@ void removeDevice(CorosyncFileDraft &draft)
     if (draft.failed())
         return;
     draft.removeSection(draft.conf().all(u"quorum.device").first());
-    countByNodes(draft, draft.conf().all(u"quorum").first());
+    deriveVotesFromNodes(draft, draft.conf().all(u"quorum").first());
 }
 } // namespace
 
@@ -237,7 +237,7 @@ Expected<Recipe> withQuorumServer(const QByteArray &file, const QString &host,
     CorosyncFileDraft draft(file, known);
     checkNewDevice(draft, host);
     if (!known.byPacemaker)
-        leaveToProxmoxVe(draft, host);
+        refuseInFavourOfPvecm(draft, host);
     return finishedWithDevice(draft, host);
 }
 

@@ -167,7 +167,7 @@ TextEdit first(const Document &document, const ConfElement &parent, const NewEle
 }
 
 // A comment on the same line after an element stays with that element.
-qsizetype behindItsComment(const Document &document, const ConfElement &element)
+qsizetype endOfTrailingComment(const Document &document, const ConfElement &element)
 {
     const QString &text = document.text();
     const qsizetype end = element.whole.end();
@@ -187,7 +187,7 @@ TextEdit beside(const Document &document, const ConfElement &sibling, bool inFro
     const QString gap = ownLine ? layout.lineEnd + indent : QString();
     if (inFront)
         return {sibling.startTag.start, 0, text + gap};
-    return {ownLine ? behindItsComment(document, sibling) : sibling.whole.end(), 0, gap + text};
+    return {ownLine ? endOfTrailingComment(document, sibling) : sibling.whole.end(), 0, gap + text};
 }
 } // namespace
 

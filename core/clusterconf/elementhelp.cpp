@@ -111,7 +111,7 @@ const Gloss glosses[]{
 };
 } // namespace
 
-Message glossOf(QStringView element, QStringView attribute)
+Message helpTextOf(QStringView element, QStringView attribute)
 {
     const auto is = [&](const Gloss &gloss) {
         const bool place

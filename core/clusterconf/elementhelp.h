@@ -9,5 +9,5 @@ namespace Core
 // One sentence of help for an element or attribute of cluster.conf; empty if there is none. Based
 // on cman(5), qdisk(5), fenced(8), rgmanager's agents and fence_ipmilan(8) of cluster 3.2. Any
 // thread.
-Message glossOf(QStringView element, QStringView attribute = {});
+Message helpTextOf(QStringView element, QStringView attribute = {});
 } // namespace Core

@@ -33,9 +33,9 @@ LintResult unread(const char *source, std::optional<TextSpan> at, Message what, 
     return result;
 }
 
-constexpr auto rules = {judgeFile,        judgeVersion,    judgeNodes,   judgeVotes,
-                        judgeNetwork,     judgeQuorumDisk, judgeFencing, judgeFenceMethods,
-                        judgeFenceDaemon, judgeServices,   judgeEffects, judgeStartup};
+constexpr auto rules = {checkConfFile,    checkConfVersion,    checkConfNodes, checkConfVotes,
+                        checkConfNetwork, checkConfQuorumDisk, judgeFencing,   checkFenceMethods,
+                        checkFenceDaemon, checkServices,       checkEffects,   checkStartup};
 } // namespace
 
 quint32 LintContext::highestKnown() const

@@ -8,7 +8,7 @@ namespace Core
 {
 namespace
 {
-template <typename T> const T *told(const Observed<T> &fact)
+template <typename T> const T *currentValueOf(const Observed<T> &fact)
 {
     return fact.value && !fact.error ? &*fact.value : nullptr;
 }
@@ -51,8 +51,8 @@ std::optional<std::chrono::seconds> bootGap(const ClusterSnapshot &snapshot)
     for (const Machine &machine : snapshot.machines) {
         if (machine.kind != MachineKind::Node)
             continue;
-        const Uptime *uptime = told(machine.uptime);
-        const Members *members = told(machine.members);
+        const Uptime *uptime = currentValueOf(machine.uptime);
+        const Members *members = currentValueOf(machine.members);
         if (!uptime)
             return std::nullopt;
         ups << uptime->up;
@@ -88,7 +88,7 @@ bool carries(const NetInterface &bond, const QString &interface)
 // Adds the bonds below the interface that has one of cman's addresses.
 void addBonds(LintContext &context, const Machine &machine)
 {
-    const NetInterfaces *interfaces = told(machine.interfaces);
+    const NetInterfaces *interfaces = currentValueOf(machine.interfaces);
     if (!interfaces || !machine.quorum.value)
         return;
     QStringList heartbeat;
@@ -110,7 +110,7 @@ void addBonds(LintContext &context, const Machine &machine)
 // Only 3.1 prints its transport with the link status, and only corosync 3 has a statistics map.
 std::optional<CorosyncRelease> corosyncReleaseOn(const Machine &machine)
 {
-    const CorosyncLinks *links = told(machine.corosyncLinks);
+    const CorosyncLinks *links = currentValueOf(machine.corosyncLinks);
     if (!links)
         return std::nullopt;
     if (!links->transport.isEmpty())
@@ -147,10 +147,10 @@ LintContext lintFacts(const ClusterSnapshot &snapshot)
             continue;
         addCorosync(context, machine);
         addBonds(context, machine);
-        if (const RunningGuests *running = told(machine.running);
+        if (const RunningGuests *running = currentValueOf(machine.running);
             running && !running->ids.isEmpty())
             context.holders << machine.name;
-        if (const Members *members = told(machine.members)) {
+        if (const Members *members = currentValueOf(machine.members)) {
             if (context.quorumDevice.isEmpty())
                 context.quorumDevice = quorumDevice(*members);
         }

@@ -14,7 +14,7 @@ namespace Core
 {
 namespace
 {
-void judgeUse(LintSheet &sheet, int use)
+void checkUse(LintSheet &sheet, int use)
 {
     const QString name = sheet.nameOf(use);
     if (!name.isEmpty() && sheet.deviceNamed(name) < 0)
@@ -24,13 +24,13 @@ void judgeUse(LintSheet &sheet, int use)
 }
 
 // A method without devices counts as none: it has nothing that could succeed.
-void judgeNode(LintSheet &sheet, int node)
+void checkConfNode(LintSheet &sheet, int node)
 {
     bool usable = false;
     for (const int method : sheet.methodsOf(node)) {
         const QList<int> uses = sheet.usesOf(method);
         for (const int use : uses)
-            judgeUse(sheet, use);
+            checkUse(sheet, use);
         usable = usable || std::any_of(uses.begin(), uses.end(), [&](int use) {
                      return sheet.deviceOf(use) >= 0;
                  });
@@ -59,7 +59,7 @@ void addDomains(const LintSheet &sheet, int method, QStringList &domains)
 }
 
 // The failure that would disable a node's only fence method.
-Message whyOneWayIsFew(const QString &agent)
+Message singleMethodRisk(const QString &agent)
 {
     if (isBmcAgent(agent))
         return Message::tr("if the server loses power, so does its BMC: fencing fails and the "
@@ -71,7 +71,7 @@ Message whyOneWayIsFew(const QString &agent)
                        "administrator intervenes");
 }
 
-void judgeSecondMethod(LintSheet &sheet, int node)
+void checkSecondMethod(LintSheet &sheet, int node)
 {
     QStringList domains; // a few at most
     for (const int method : sheet.methodsOf(node))
@@ -81,11 +81,11 @@ void judgeSecondMethod(LintSheet &sheet, int node)
                    "fenced(8)",
                    Message::tr("%1 has no fallback fence method: it depends on %2",
                                {sheet.nameOf(node), domains.first()}),
-                   whyOneWayIsFew(domains.first()));
+                   singleMethodRisk(domains.first()));
 }
 
 // The schema on the nodes accepts any name; fenced fails only when it has to fence.
-void judgeAgentName(LintSheet &sheet, int device)
+void checkAgentName(LintSheet &sheet, int device)
 {
     const QString agent = sheet.at(device).value(u"agent");
     if (!agent.isEmpty() && !isPackagedAgent(agent))
@@ -94,10 +94,10 @@ void judgeAgentName(LintSheet &sheet, int device)
                    Message::tr("it must be installed in /usr/sbin on each node, or fencing fails"));
 }
 
-void judgeAgents(LintSheet &sheet)
+void checkAgents(LintSheet &sheet)
 {
     for (const int device : sheet.devices) {
-        judgeAgentName(sheet, device);
+        checkAgentName(sheet, device);
         if (sheet.at(device).value(u"agent") == u"fence_manual")
             sheet.tell(
                 "C06", Severity::Error, sheet.place(device, u"agent"), "fence_ack_manual(8)",
@@ -131,7 +131,7 @@ int delayOf(const LintSheet &sheet, int node)
 }
 
 // A delay on a node's fence device protects that node. Set on <device> if <fencedevice> has none.
-Fix protecting(const LintSheet &sheet, int node)
+Fix fenceDelayFix(const LintSheet &sheet, int node)
 {
     const int use = firstUse(sheet, node);
     const int device = sheet.deviceOf(use);
@@ -145,7 +145,7 @@ bool holds(const LintSheet &sheet, int node)
     return sheet.context.holders.contains(NodeName(sheet.nameOf(node)));
 }
 
-void judgeRace(LintSheet &sheet)
+void checkRace(LintSheet &sheet)
 {
     if (sheet.nodes.size() != 2 || firstUse(sheet, sheet.nodes[0]) < 0
         || firstUse(sheet, sheet.nodes[1]) < 0)
@@ -161,7 +161,7 @@ void judgeRace(LintSheet &sheet)
                    Message::tr("%1 and %2 have the same fence delay, or none", {first, second}),
                    Message::tr("if only the cluster network fails, the nodes may power each other "
                                "off at the same time (fence race)"),
-                   protecting(sheet, sheet.nodes[oneHolds ? only : 0]));
+                   fenceDelayFix(sheet, sheet.nodes[oneHolds ? only : 0]));
     else if (oneHolds && delays[only] < delays[1 - only])
         sheet.tell(
             "C07", Severity::Warning, sheet.place(firstUse(sheet, sheet.nodes[1 - only])),
@@ -174,7 +174,7 @@ void judgeRace(LintSheet &sheet)
 
 // --- devices ---
 
-void judgeSharedBmc(LintSheet &sheet)
+void checkSharedBmc(LintSheet &sheet)
 {
     QHash<QString, int> users; // by BMC: the first node that it fences
     for (const int node : sheet.nodes) {
@@ -200,7 +200,7 @@ void judgeSharedBmc(LintSheet &sheet)
     }
 }
 
-void judgeUnused(LintSheet &sheet)
+void checkConfUnused(LintSheet &sheet)
 {
     for (const int device : sheet.devices) {
         if (sheet.usesOfDevice(device).isEmpty())
@@ -210,7 +210,7 @@ void judgeUnused(LintSheet &sheet)
 }
 
 // The attribute on the device or on one of its uses; null if neither has it.
-const ConfAttribute *saidOf(const LintSheet &sheet, int device, QStringView name)
+const ConfAttribute *deviceAttributeOf(const LintSheet &sheet, int device, QStringView name)
 {
     if (const ConfAttribute *own = sheet.at(device).attribute(name))
         return own;
@@ -223,10 +223,10 @@ const ConfAttribute *saidOf(const LintSheet &sheet, int device, QStringView name
 }
 
 // Without a cipher the agent of Proxmox VE 3.3 and 3.4 asks for suite 0 (fence_ipmilan.py, 4.0.10).
-void judgeCipher(LintSheet &sheet, int device)
+void checkCipher(LintSheet &sheet, int device)
 {
     const ConfElement &element = sheet.at(device);
-    if (!saidOf(sheet, device, u"cipher"))
+    if (!deviceAttributeOf(sheet, device, u"cipher"))
         sheet.tell(
             "fence.cipher", Severity::Warning, sheet.place(device), "fence_ipmilan(8)",
             Message::tr(
@@ -241,19 +241,19 @@ void judgeCipher(LintSheet &sheet, int device)
 Fix lanplusFix(const LintSheet &sheet, int device)
 {
     Fix fix = sheet.setting(device, u"lanplus"_s, u"1"_s);
-    if (!saidOf(sheet, device, u"cipher"))
+    if (!deviceAttributeOf(sheet, device, u"cipher"))
         fix.edits << setAttribute(sheet.document, device, u"cipher"_s, u"3"_s);
     return fix;
 }
 
-void judgeLanplus(LintSheet &sheet)
+void checkLanplus(LintSheet &sheet)
 {
     for (const int device : sheet.devices) {
         const ConfElement &element = sheet.at(device);
-        const ConfAttribute *said = saidOf(sheet, device, u"lanplus");
+        const ConfAttribute *said = deviceAttributeOf(sheet, device, u"lanplus");
         const QString agent = element.value(u"agent");
         if (said ? isSwitchedOn(said->value) : isAlwaysLanplus(agent)) {
-            judgeCipher(sheet, device);
+            checkCipher(sheet, device);
             continue;
         }
         if (agent != u"fence_ipmilan")
@@ -274,13 +274,13 @@ void judgeLanplus(LintSheet &sheet)
 void judgeFencing(LintSheet &sheet)
 {
     for (const int node : sheet.nodes) {
-        judgeNode(sheet, node);
-        judgeSecondMethod(sheet, node);
+        checkConfNode(sheet, node);
+        checkSecondMethod(sheet, node);
     }
-    judgeAgents(sheet);
-    judgeRace(sheet);
-    judgeSharedBmc(sheet);
-    judgeUnused(sheet);
-    judgeLanplus(sheet);
+    checkAgents(sheet);
+    checkRace(sheet);
+    checkSharedBmc(sheet);
+    checkConfUnused(sheet);
+    checkLanplus(sheet);
 }
 } // namespace Core

@@ -20,7 +20,7 @@ constexpr qsizetype mostDevices = 8;
 constexpr qsizetype mostArguments = 4096; // bytes on the agent's standard input
 
 // fenced looks up a method's devices by method name, and finds those of the first match.
-void judgeMethodNames(LintSheet &sheet, int node)
+void checkMethodNames(LintSheet &sheet, int node)
 {
     QSet<QString> seen;
     for (const int method : sheet.methodsOf(node)) {
@@ -36,7 +36,7 @@ void judgeMethodNames(LintSheet &sheet, int node)
     }
 }
 
-void judgeCounts(LintSheet &sheet, int node)
+void checkCounts(LintSheet &sheet, int node)
 {
     const QList<int> methods = sheet.methodsOf(node);
     if (methods.size() > mostMethods)
@@ -65,7 +65,7 @@ bool isOutlet(const LintSheet &sheet, int use)
     return device >= 0 && isOutletAgent(sheet.at(device).value(u"agent"));
 }
 
-void judgeSupplies(LintSheet &sheet, int method)
+void checkSupplies(LintSheet &sheet, int method)
 {
     QList<int> rebooting;
     bool off = false;
@@ -88,7 +88,7 @@ void judgeSupplies(LintSheet &sheet, int method)
 }
 
 // Reports a method whose devices, of any agent, only power on.
-void judgeOnlyOn(LintSheet &sheet, int method)
+void checkPowerOnOnly(LintSheet &sheet, int method)
 {
     const QList<int> uses = sheet.usesOf(method);
     const bool onlyOn = !uses.isEmpty() && std::all_of(uses.begin(), uses.end(), [&](int use) {
@@ -101,7 +101,7 @@ void judgeOnlyOn(LintSheet &sheet, int method)
 }
 
 // Reports conflicting values: the agent reads those of <fencedevice> last.
-void judgeOverrides(LintSheet &sheet, int use)
+void checkOverrides(LintSheet &sheet, int use)
 {
     const int device = sheet.deviceOf(use);
     if (device < 0)
@@ -119,7 +119,7 @@ void judgeOverrides(LintSheet &sheet, int use)
     }
 }
 
-void judgeArguments(LintSheet &sheet, int node, int use)
+void checkArguments(LintSheet &sheet, int node, int use)
 {
     const int device = sheet.deviceOf(use);
     qsizetype bytes = qsizetype(qstrlen("nodename=\n")) + sheet.nameOf(node).toUtf8().size();
@@ -139,23 +139,23 @@ void judgeArguments(LintSheet &sheet, int node, int use)
 }
 } // namespace
 
-void judgeFenceMethods(LintSheet &sheet)
+void checkFenceMethods(LintSheet &sheet)
 {
     for (const int node : sheet.nodes) {
-        judgeMethodNames(sheet, node);
-        judgeCounts(sheet, node);
+        checkMethodNames(sheet, node);
+        checkCounts(sheet, node);
         for (const int method : sheet.methodsOf(node)) {
-            judgeSupplies(sheet, method);
-            judgeOnlyOn(sheet, method);
+            checkSupplies(sheet, method);
+            checkPowerOnOnly(sheet, method);
             for (const int use : sheet.usesOf(method)) {
-                judgeOverrides(sheet, use);
-                judgeArguments(sheet, node, use);
+                checkOverrides(sheet, use);
+                checkArguments(sheet, node, use);
             }
         }
     }
 }
 
-void judgeFenceDaemon(LintSheet &sheet)
+void checkFenceDaemon(LintSheet &sheet)
 {
     using namespace std::chrono_literals;
     const int daemon = sheet.document.indexOf({u"fence_daemon"});

@@ -7,6 +7,6 @@
 namespace Core
 {
 // Checks how fenced interprets methods and devices, and when it acts.
-void judgeFenceMethods(LintSheet &sheet);
-void judgeFenceDaemon(LintSheet &sheet);
+void checkFenceMethods(LintSheet &sheet);
+void checkFenceDaemon(LintSheet &sheet);
 } // namespace Core

@@ -15,7 +15,7 @@ namespace Core
 {
 namespace
 {
-void judgeSize(LintSheet &sheet)
+void checkSize(LintSheet &sheet)
 {
     const qsizetype size = sheet.document.bytes().size();
     if (size > largestClusterConf)
@@ -25,7 +25,7 @@ void judgeSize(LintSheet &sheet)
                    Message::tr("/etc/pve may truncate or reject it"));
 }
 
-void judgeEncoding(LintSheet &sheet)
+void checkEncoding(LintSheet &sheet)
 {
     if (sheet.document.file().latin1)
         sheet.tell("conf.encoding", Severity::Warning, {0, 1}, "PVE::Cluster",
@@ -47,7 +47,7 @@ void judgeEncoding(LintSheet &sheet)
 }
 
 // libxml2 accepts every encoding that iconv knows; their names begin with one of these.
-void judgeDeclaration(LintSheet &sheet)
+void checkDeclaration(LintSheet &sheet)
 {
     static const QRegularExpression declared(
         QStringLiteral(R"(^<\?xml[^>]*\sencoding\s*=\s*["']([^"']*))"));
@@ -59,15 +59,15 @@ void judgeDeclaration(LintSheet &sheet)
     if (match.hasMatch() && !known.match(match.captured(1)).hasMatch())
         sheet.tell("C01", Severity::Blocker, {match.capturedStart(1), match.capturedLength(1)},
                    "XML 1.0", Message::tr("“%1” is not a valid encoding", {match.captured(1)}),
-                   cmanStaysDown());
+                   cmanWillNotStart());
 }
 
 // Between two tags, such a character is text, which the schema does not allow.
-void judgeFalseBlanks(LintSheet &sheet)
+void checkLookAlikeSpaces(LintSheet &sheet)
 {
     const QString &text = sheet.document.text();
     for (qsizetype at = 0; at >= 0 && at < text.size(); ++at) {
-        if (isFalseBlank(text[at]))
+        if (isLookAlikeSpace(text[at]))
             return sheet.tell("conf.space", Severity::Error, {at, 1}, "XML 1.0", noBreakSpace());
         if (text[at] != u'<')
             continue;
@@ -79,7 +79,7 @@ void judgeFalseBlanks(LintSheet &sheet)
     }
 }
 
-void judgeProlog(LintSheet &sheet)
+void checkProlog(LintSheet &sheet)
 {
     const QStringView before
         = QStringView(sheet.document.text()).first(sheet.document.root().startTag.start);
@@ -91,7 +91,7 @@ void judgeProlog(LintSheet &sheet)
                                "DTDs, but other programs may download them"));
 }
 
-void judgeComments(LintSheet &sheet)
+void checkComments(LintSheet &sheet)
 {
     const qsizetype comment = sheet.document.text().indexOf(u"<!--");
     if (comment >= 0)
@@ -101,7 +101,7 @@ void judgeComments(LintSheet &sheet)
 }
 
 // The XML writer of Proxmox VE escapes only quotes, and reserves three names.
-void judgeAttribute(LintSheet &sheet, const ConfAttribute &attribute)
+void checkAttribute(LintSheet &sheet, const ConfAttribute &attribute)
 {
     if (attribute.value.contains(u'&') || attribute.value.contains(u'<'))
         sheet.tell(
@@ -129,17 +129,17 @@ void judgeAttribute(LintSheet &sheet, const ConfAttribute &attribute)
 }
 } // namespace
 
-void judgeFile(LintSheet &sheet)
+void checkConfFile(LintSheet &sheet)
 {
-    judgeSize(sheet);
-    judgeEncoding(sheet);
-    judgeDeclaration(sheet);
-    judgeFalseBlanks(sheet);
-    judgeProlog(sheet);
-    judgeComments(sheet);
+    checkSize(sheet);
+    checkEncoding(sheet);
+    checkDeclaration(sheet);
+    checkLookAlikeSpaces(sheet);
+    checkProlog(sheet);
+    checkComments(sheet);
     for (const ConfElement &element : sheet.document.elements()) {
         for (const ConfAttribute &attribute : element.attributes)
-            judgeAttribute(sheet, attribute);
+            checkAttribute(sheet, attribute);
     }
 }
 } // namespace Core

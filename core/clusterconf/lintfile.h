@@ -8,5 +8,5 @@ namespace Core
 {
 // Checks the text itself: its size, encoding and comments, and characters that no attribute may
 // contain.
-void judgeFile(LintSheet &sheet);
+void checkConfFile(LintSheet &sheet);
 } // namespace Core

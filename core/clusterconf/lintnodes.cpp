@@ -9,7 +9,7 @@ namespace Core
 {
 namespace
 {
-void judgeNames(LintSheet &sheet)
+void checkConfNames(LintSheet &sheet)
 {
     QHash<QString, TextRange> seen; // first position
     for (const int node : sheet.nodes) {
@@ -30,7 +30,7 @@ void judgeNames(LintSheet &sheet)
 }
 
 // The schema reports missing ids.
-void judgeIds(LintSheet &sheet)
+void checkIds(LintSheet &sheet)
 {
     QMap<int, int> seen;
     for (const int node : sheet.nodes) {
@@ -63,7 +63,7 @@ void judgeIds(LintSheet &sheet)
 
 // --- the cluster network ---
 
-void judgeTotem(LintSheet &sheet)
+void checkConfTotem(LintSheet &sheet)
 {
     for (const int totem : sheet.all({u"totem"})) {
         if (sheet.at(totem).attribute(u"transport"))
@@ -77,11 +77,11 @@ void judgeTotem(LintSheet &sheet)
                        Message::tr("the token “%1” is not a time in milliseconds", {token->value}));
         if (sheet.document.children(totem, u"interface").size() > 2)
             sheet.tell("conf.rings", Severity::Error, sheet.place(totem), "cman-preconfig.c",
-                       Message::tr("corosync supports at most two rings"), cmanStaysDown());
+                       Message::tr("corosync supports at most two rings"), cmanWillNotStart());
     }
 }
 
-void judgeBroadcast(LintSheet &sheet)
+void checkBroadcast(LintSheet &sheet)
 {
     const int cman = sheet.document.indexOf({u"cman"});
     if (cman < 0 || sheet.at(cman).value(u"broadcast") != u"yes")
@@ -91,10 +91,10 @@ void judgeBroadcast(LintSheet &sheet)
         sheet.tell("conf.broadcast", Severity::Error, sheet.place(cman, u"broadcast"),
                    "cman-preconfig.c",
                    Message::tr("broadcast cannot be used with the %1 transport", {transport}),
-                   cmanStaysDown(), sheet.removing(cman, QStringLiteral("broadcast")));
+                   cmanWillNotStart(), sheet.removing(cman, QStringLiteral("broadcast")));
 }
 
-void judgeTimeToLive(LintSheet &sheet)
+void checkTimeToLive(LintSheet &sheet)
 {
     const QList<int> places = sheet.all({u"cman", u"multicast"})
         + sheet.all({u"cman", u"altmulticast"}) + sheet.all({u"totem", u"interface"})
@@ -105,12 +105,12 @@ void judgeTimeToLive(LintSheet &sheet)
         if (value < 0 || value > 255)
             sheet.tell("conf.ttl", Severity::Error, ttl->range, "cman-preconfig.c",
                        Message::tr("ttl must be from 0 to 255, not %1", {ttl->value}),
-                       cmanStaysDown());
+                       cmanWillNotStart());
     }
 }
 
 // Before RHEL 6.4, only mode 1 suited the cluster network; the other modes can fail partially.
-void judgeBonds(LintSheet &sheet)
+void checkBonds(LintSheet &sheet)
 {
     for (const HeartbeatBond &bond : sheet.context.bonds) {
         if (bond.mode == u"active-backup")
@@ -124,21 +124,21 @@ void judgeBonds(LintSheet &sheet)
 }
 } // namespace
 
-void judgeNodes(LintSheet &sheet)
+void checkConfNodes(LintSheet &sheet)
 {
-    judgeNames(sheet);
-    judgeIds(sheet);
+    checkConfNames(sheet);
+    checkIds(sheet);
     if (sheet.nodes.isEmpty() && !sheet.all({u"clusternodes"}).isEmpty())
         sheet.tell("conf.nodes", Severity::Error, sheet.place(sheet.all({u"clusternodes"}).first()),
                    "cman-preconfig.c", Message::tr("the cluster has no nodes"),
                    Message::tr("cman cannot start without at least one node entry"));
 }
 
-void judgeNetwork(LintSheet &sheet)
+void checkConfNetwork(LintSheet &sheet)
 {
-    judgeTotem(sheet);
-    judgeBroadcast(sheet);
-    judgeTimeToLive(sheet);
-    judgeBonds(sheet);
+    checkConfTotem(sheet);
+    checkBroadcast(sheet);
+    checkTimeToLive(sheet);
+    checkBonds(sheet);
 }
 } // namespace Core

@@ -7,6 +7,6 @@
 namespace Core
 {
 // Checks the nodes and the network between them.
-void judgeNodes(LintSheet &sheet);
-void judgeNetwork(LintSheet &sheet);
+void checkConfNodes(LintSheet &sheet);
+void checkConfNetwork(LintSheet &sheet);
 } // namespace Core

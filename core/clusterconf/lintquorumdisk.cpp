@@ -12,13 +12,14 @@ namespace Core
 {
 namespace
 {
-void judgePlace(LintSheet &sheet, int disk)
+void checkPlace(LintSheet &sheet, int disk)
 {
     const QString label = sheet.at(disk).value(u"label");
     const QString device = sheet.at(disk).value(u"device");
     if (label.isEmpty() && device.isEmpty())
         sheet.tell("qdisk.place", Severity::Error, sheet.place(disk), "qdisk(5)",
-                   Message::tr("the quorum disk has neither label nor device"), qdiskdStaysDown());
+                   Message::tr("the quorum disk has neither label nor device"),
+                   qdiskdWillNotStart());
     if (!label.isEmpty() && !device.isEmpty())
         sheet.tell("C13", Severity::Warning, sheet.place(disk, u"device"), "qdisk(5)",
                    Message::tr("both label and device are set; only label is used"), {},
@@ -38,7 +39,7 @@ void judgePlace(LintSheet &sheet, int disk)
     }
 }
 
-void judgeSwitches(LintSheet &sheet, int disk)
+void checkSwitches(LintSheet &sheet, int disk)
 {
     if (sheet.at(disk).attribute(u"status_file"))
         sheet.tell(
@@ -60,7 +61,7 @@ void judgeSwitches(LintSheet &sheet, int disk)
 }
 
 // Without "votes", qdiskd enables master_wins for two nodes of one vote each, whatever is set.
-void judgeMasterWins(LintSheet &sheet, int disk)
+void checkMasterWins(LintSheet &sheet, int disk)
 {
     const bool heuristics = !sheet.document.children(disk, u"heuristic").isEmpty();
     const bool on = sheet.isOn(disk, u"master_wins");
@@ -80,7 +81,7 @@ void judgeMasterWins(LintSheet &sheet, int disk)
                    sheet.setting(disk, u"master_wins"_s, u"1"_s));
 }
 
-bool pingsWithoutEnd(const QString &program)
+bool pingsWithoutLimit(const QString &program)
 {
     const QStringList words = program.split(u' ', Qt::SkipEmptyParts);
     if (words.isEmpty() || words.first().section(u'/', -1) != u"ping")
@@ -90,9 +91,9 @@ bool pingsWithoutEnd(const QString &program)
     });
 }
 
-void judgeHeuristic(LintSheet &sheet, int heuristic)
+void checkHeuristic(LintSheet &sheet, int heuristic)
 {
-    if (pingsWithoutEnd(sheet.at(heuristic).value(u"program")))
+    if (pingsWithoutLimit(sheet.at(heuristic).value(u"program")))
         sheet.tell(
             "C12", Severity::Warning, sheet.place(heuristic, u"program"), "qdisk(5)",
             Message::tr("this ping has no timeout"),
@@ -114,13 +115,13 @@ void judgeHeuristic(LintSheet &sheet, int heuristic)
                 "a node would be declared dead before it detects that its heuristic failed"));
 }
 
-void judgeHeuristics(LintSheet &sheet, int disk)
+void checkHeuristics(LintSheet &sheet, int disk)
 {
     constexpr qsizetype mostHeuristics = 10;
     const QList<int> heuristics = sheet.document.children(disk, u"heuristic");
     int scores = 0;
     for (const int heuristic : heuristics) {
-        judgeHeuristic(sheet, heuristic);
+        checkHeuristic(sheet, heuristic);
         scores += std::clamp(sheet.number(heuristic, u"score").value_or(1), 0, 1'000'000);
     }
     if (heuristics.size() > mostHeuristics)
@@ -136,7 +137,7 @@ void judgeHeuristics(LintSheet &sheet, int disk)
                    Message::tr("no node would ever get the quorum disk's vote"));
 }
 
-void judgeCount(LintSheet &sheet, int disk)
+void checkCount(LintSheet &sheet, int disk)
 {
     constexpr qsizetype mostNodes = 16;
     if (sheet.nodes.size() > mostNodes)
@@ -149,7 +150,7 @@ void judgeCount(LintSheet &sheet, int disk)
         sheet.tell("qdisk.votes", Severity::Error, sheet.place(disk), "qdisk(5)",
                    Message::tr("the votes of the quorum disk must be set explicitly, because not "
                                "all nodes have 1 vote"),
-                   qdiskdStaysDown());
+                   qdiskdWillNotStart());
     const QString name = sheet.at(disk).value(u"label");
     constexpr qsizetype longestLabel = 127;
     if (name.toUtf8().size() > longestLabel)
@@ -179,7 +180,7 @@ TextRange tokenPlace(const LintSheet &sheet)
     return given ? sheet.place(totem, u"token") : sheet.place(sheet.document.indexOf({u"quorumd"}));
 }
 
-void judgeToken(LintSheet &sheet, const QuorumTiming &timing)
+void checkConfToken(LintSheet &sheet, const QuorumTiming &timing)
 {
     if (timing.token < 10s) {
         sheet.tell(
@@ -187,7 +188,7 @@ void judgeToken(LintSheet &sheet, const QuorumTiming &timing)
             Message::tr(
                 "the token timeout of %1 ms is too short for a quorum disk, which requires %2 ms",
                 {milliseconds(timing.token), milliseconds(10s)}),
-            qdiskdStaysDown(), tokenFix(sheet, timing));
+            qdiskdWillNotStart(), tokenFix(sheet, timing));
         return;
     }
     if (timing.refused())
@@ -199,7 +200,7 @@ void judgeToken(LintSheet &sheet, const QuorumTiming &timing)
                          QString::number(timing.interval.count() / 1'000),
                          QString::number(timing.tko), QString::number(timing.masterWait),
                          QString::number(timing.upgradeWait)}),
-            qdiskdStaysDown(), tokenFix(sheet, timing));
+            qdiskdWillNotStart(), tokenFix(sheet, timing));
     else if (timing.token < timing.leastToken())
         sheet.tell(
             "C10", Severity::Warning, tokenPlace(sheet), "qdisk/main.c",
@@ -218,7 +219,7 @@ void judgeToken(LintSheet &sheet, const QuorumTiming &timing)
             tokenFix(sheet, timing));
 }
 
-void judgePoll(LintSheet &sheet, int disk, const QuorumTiming &timing)
+void checkPoll(LintSheet &sheet, int disk, const QuorumTiming &timing)
 {
     if (timing.refused() || timing.tko == 0) // the right value depends on the fix for these
         return;
@@ -247,7 +248,7 @@ void judgePoll(LintSheet &sheet, int disk, const QuorumTiming &timing)
             fix);
 }
 
-void judgeNumbers(LintSheet &sheet, int disk, const QuorumTiming &timing)
+void checkNumbers(LintSheet &sheet, int disk, const QuorumTiming &timing)
 {
     for (const QStringView name : {u"interval", u"tko", u"tko_up", u"master_wait", u"upgrade_wait",
                                    u"io_timeout", u"min_score", u"votes"}) {
@@ -270,20 +271,20 @@ void judgeNumbers(LintSheet &sheet, int disk, const QuorumTiming &timing)
 }
 } // namespace
 
-void judgeQuorumDisk(LintSheet &sheet)
+void checkConfQuorumDisk(LintSheet &sheet)
 {
     const int disk = sheet.document.indexOf({u"quorumd"});
     if (disk < 0)
         return;
-    judgePlace(sheet, disk);
-    judgeSwitches(sheet, disk);
-    judgeMasterWins(sheet, disk);
-    judgeHeuristics(sheet, disk);
-    judgeCount(sheet, disk);
+    checkPlace(sheet, disk);
+    checkSwitches(sheet, disk);
+    checkMasterWins(sheet, disk);
+    checkHeuristics(sheet, disk);
+    checkCount(sheet, disk);
     if (const std::optional<QuorumTiming> timing = quorumTiming(sheet.document)) {
-        judgeToken(sheet, *timing);
-        judgePoll(sheet, disk, *timing);
-        judgeNumbers(sheet, disk, *timing);
+        checkConfToken(sheet, *timing);
+        checkPoll(sheet, disk, *timing);
+        checkNumbers(sheet, disk, *timing);
     }
 }
 } // namespace Core

@@ -7,5 +7,5 @@
 namespace Core
 {
 // Checks the quorum disk and its timing.
-void judgeQuorumDisk(LintSheet &sheet);
+void checkConfQuorumDisk(LintSheet &sheet);
 } // namespace Core

@@ -17,7 +17,7 @@ QSet<QString> names(const LintSheet &sheet, const QList<int> &elements)
     return found;
 }
 
-void judgeSection(LintSheet &sheet)
+void checkSection(LintSheet &sheet)
 {
     const QList<int> sections = sheet.all({u"rm"});
     if (sections.isEmpty())
@@ -33,7 +33,7 @@ void judgeSection(LintSheet &sheet)
     }
 }
 
-void judgeGuests(LintSheet &sheet)
+void checkConfGuests(LintSheet &sheet)
 {
     QHash<QString, TextRange> seen; // first position
     for (const int guest : sheet.all({u"rm", u"pvevm"})) {
@@ -56,7 +56,7 @@ void judgeGuests(LintSheet &sheet)
     }
 }
 
-void judgeDomains(LintSheet &sheet)
+void checkDomains(LintSheet &sheet)
 {
     const QSet<QString> domains
         = names(sheet, sheet.all({u"rm", u"failoverdomains", u"failoverdomain"}));
@@ -72,7 +72,7 @@ void judgeDomains(LintSheet &sheet)
     }
 }
 
-void judgeDomainNode(LintSheet &sheet, int domain, int node, const QSet<QString> &nodes)
+void checkDomainNode(LintSheet &sheet, int domain, int node, const QSet<QString> &nodes)
 {
     const QString name = sheet.nameOf(node);
     if (!nodes.contains(name))
@@ -88,7 +88,7 @@ void judgeDomainNode(LintSheet &sheet, int domain, int node, const QSet<QString>
                    Message::tr("the effective node order differs from the configured order"));
 }
 
-void judgeFailoverDomains(LintSheet &sheet)
+void checkFailoverDomains(LintSheet &sheet)
 {
     const QSet<QString> nodes = names(sheet, sheet.nodes);
     QSet<QString> seen;
@@ -99,11 +99,11 @@ void judgeFailoverDomains(LintSheet &sheet)
                        "rgmanager(8)", Message::tr("duplicate failover domain name “%1”", {name}));
         seen.insert(name);
         for (const int node : sheet.document.children(domain, u"failoverdomainnode"))
-            judgeDomainNode(sheet, domain, node, nodes);
+            checkDomainNode(sheet, domain, node, nodes);
     }
 }
 
-void judgeServiceNames(LintSheet &sheet)
+void checkServiceNames(LintSheet &sheet)
 {
     QSet<QString> seen;
     for (const QStringView kind : {u"service", u"vm"}) {
@@ -120,12 +120,12 @@ void judgeServiceNames(LintSheet &sheet)
 }
 } // namespace
 
-void judgeServices(LintSheet &sheet)
+void checkServices(LintSheet &sheet)
 {
-    judgeSection(sheet);
-    judgeGuests(sheet);
-    judgeDomains(sheet);
-    judgeFailoverDomains(sheet);
-    judgeServiceNames(sheet);
+    checkSection(sheet);
+    checkConfGuests(sheet);
+    checkDomains(sheet);
+    checkFailoverDomains(sheet);
+    checkServiceNames(sheet);
 }
 } // namespace Core

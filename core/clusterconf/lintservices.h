@@ -7,5 +7,5 @@
 namespace Core
 {
 // Checks rgmanager's services and failover domains.
-void judgeServices(LintSheet &sheet);
+void checkServices(LintSheet &sheet);
 } // namespace Core

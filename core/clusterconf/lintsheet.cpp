@@ -80,12 +80,12 @@ Fix LintSheet::removing(int element, const QString &name) const
     return {Message::tr("remove %1", {name}), edit ? QList{*edit} : QList<TextEdit>()};
 }
 
-Message cmanStaysDown()
+Message cmanWillNotStart()
 {
     return Message::tr("cman does not start with this setting");
 }
 
-Message qdiskdStaysDown()
+Message qdiskdWillNotStart()
 {
     return Message::tr("qdiskd does not start");
 }

@@ -56,6 +56,6 @@ private:
 };
 
 // Reasons shared by many rules.
-Message cmanStaysDown();
-Message qdiskdStaysDown();
+Message cmanWillNotStart();
+Message qdiskdWillNotStart();
 } // namespace Core

@@ -106,7 +106,7 @@ StartupRules::Setting StartupRules::firstSet(std::initializer_list<Setting> sett
 void StartupRules::refuse(Setting setting, Message problem)
 {
     m_sheet.tell("conf.startup", Severity::Error, m_sheet.place(setting.element, setting.name),
-                 "corosync 1.4", std::move(problem), cmanStaysDown());
+                 "corosync 1.4", std::move(problem), cmanWillNotStart());
 }
 
 void StartupRules::refuseRange(Setting setting, int least, int most)
@@ -299,7 +299,7 @@ QList<StartupFile> startupFiles(const Document &document)
     return files;
 }
 
-void judgeStartup(LintSheet &sheet)
+void checkStartup(LintSheet &sheet)
 {
     StartupRules rules(sheet);
     for (const int totem : sheet.all({u"totem"})) {

@@ -8,7 +8,7 @@
 // accept them, so the damage would show at the next boot.
 namespace Core
 {
-void judgeStartup(LintSheet &sheet);
+void checkStartup(LintSheet &sheet);
 
 // A file that corosync opens when it starts.
 struct StartupFile {

@@ -41,7 +41,7 @@ void reportNoNumber(LintSheet &sheet, const QString &value)
                tooLarge ? std::nullopt : raised(sheet, sheet.context.highestKnown()));
 }
 
-void judgeNumber(LintSheet &sheet)
+void checkNumber(LintSheet &sheet)
 {
     const ConfAttribute *attribute = sheet.document.root().attribute(version);
     if (!attribute)
@@ -65,7 +65,7 @@ void judgeNumber(LintSheet &sheet)
                    raised(sheet, known));
 }
 
-void judgeName(LintSheet &sheet)
+void checkConfName(LintSheet &sheet)
 {
     constexpr qsizetype longest = 15;
     const QString name = sheet.document.root().value(u"name");
@@ -73,13 +73,13 @@ void judgeName(LintSheet &sheet)
         sheet.tell("C03", Severity::Error, sheet.place(0, u"name"), "cman(5)",
                    Message::tr("the cluster name “%1” is longer than %2 characters",
                                {name, QString::number(longest)}),
-                   cmanStaysDown());
+                   cmanWillNotStart());
     else if (sheet.document.root().attribute(u"name") && name.isEmpty())
         sheet.tell("C03", Severity::Error, sheet.place(0, u"name"), "cman(5)",
-                   Message::tr("the cluster has no name"), cmanStaysDown());
+                   Message::tr("the cluster has no name"), cmanWillNotStart());
 }
 
-void judgeOtherNode(LintSheet &sheet)
+void checkOtherNode(LintSheet &sheet)
 {
     if (sheet.context.otherFile && *sheet.context.otherFile != sheet.document.bytes())
         sheet.tell("C15", Severity::Error, sheet.place(0), "pmxcfs",
@@ -89,15 +89,15 @@ void judgeOtherNode(LintSheet &sheet)
 }
 } // namespace
 
-void judgeVersion(LintSheet &sheet)
+void checkConfVersion(LintSheet &sheet)
 {
-    judgeNumber(sheet);
-    judgeName(sheet);
-    judgeOtherNode(sheet);
+    checkNumber(sheet);
+    checkConfName(sheet);
+    checkOtherNode(sheet);
 }
 
 // A removed element has no position in this text, so it is reported at the root.
-void judgeEffects(LintSheet &sheet)
+void checkEffects(LintSheet &sheet)
 {
     if (!sheet.context.running)
         return;

@@ -7,6 +7,6 @@
 namespace Core
 {
 // Checks the version and the cluster name, and compares the text with the running one.
-void judgeVersion(LintSheet &sheet);
-void judgeEffects(LintSheet &sheet);
+void checkConfVersion(LintSheet &sheet);
+void checkEffects(LintSheet &sheet);
 } // namespace Core

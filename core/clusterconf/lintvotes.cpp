@@ -14,7 +14,7 @@ namespace
 constexpr int mostVotes = 255;
 
 // The votes in a cluster.conf, as cman 3.2 counts them (cmanconfig.c, commands.c). Pure.
-struct Ballot {
+struct VoteConfiguration {
     struct Node {
         QString name;
         int votes = 1;
@@ -37,13 +37,13 @@ int votesIn(const ConfElement &element, int missing)
     return std::clamp(leadingNumber(element.value(u"votes")).value_or(missing), 0, mostVotes);
 }
 
-int Ballot::ofNodes() const
+int VoteConfiguration::ofNodes() const
 {
     return std::accumulate(nodes.begin(), nodes.end(), 0,
                            [](int sum, const Node &node) { return sum + node.votes; });
 }
 
-int Ballot::quorum(int present) const
+int VoteConfiguration::quorum(int present) const
 {
     constexpr qsizetype most = 2;
     if (twoNode && nodes.size() <= most)
@@ -51,9 +51,9 @@ int Ballot::quorum(int present) const
     return std::max(expected.value_or(ofNodes()), present) / 2 + 1;
 }
 
-Ballot ballotOf(const Document &document)
+VoteConfiguration ballotOf(const Document &document)
 {
-    Ballot ballot;
+    VoteConfiguration ballot;
     for (const int node : document.all({u"clusternodes", u"clusternode"})) {
         const ConfElement &element = document.elements().at(node);
         ballot.nodes.append({element.value(u"name"), votesIn(element, 1)});
@@ -69,12 +69,12 @@ Ballot ballotOf(const Document &document)
 
 // Data shared by the rules in this file.
 struct Votes {
-    const Ballot ballot;
+    const VoteConfiguration ballot;
     const int cman; // index of <cman>; -1: none
     const int disk; // of <quorumd>
 };
 
-void judgeEachVote(LintSheet &sheet)
+void checkEachVote(LintSheet &sheet)
 {
     for (const int node : sheet.nodes) {
         const int votes = sheet.votesOf(node);
@@ -84,7 +84,7 @@ void judgeEachVote(LintSheet &sheet)
                        Message::tr("%2 has %1 votes, but cman accepts only 0 to %3",
                                    {QString::number(votes), sheet.nameOf(node),
                                     QString::number(mostVotes)}),
-                       cmanStaysDown());
+                       cmanWillNotStart());
     }
 }
 
@@ -94,7 +94,7 @@ Fix expectedFix(const LintSheet &sheet, int expected)
                          sheet.document.indexOf({u"quorumd"}));
 }
 
-void judgeTwoNodeCount(LintSheet &sheet, const Votes &votes)
+void checkTwoNodeCount(LintSheet &sheet, const Votes &votes)
 {
     const TextRange place = sheet.place(votes.cman, u"two_node");
     if (sheet.nodes.size() != 2)
@@ -104,17 +104,17 @@ void judgeTwoNodeCount(LintSheet &sheet, const Votes &votes)
                 QT_TRANSLATE_N_NOOP(
                     "Core", "two_node requires exactly two nodes, but the cluster has %n node(s)"),
                 {}, int(sheet.nodes.size())),
-            cmanStaysDown(), sheet.removing(votes.cman, u"two_node"_s));
+            cmanWillNotStart(), sheet.removing(votes.cman, u"two_node"_s));
     for (const int node : sheet.nodes) {
         if (sheet.votesOf(node) != 1)
             sheet.tell("C08", Severity::Error, sheet.place(node, u"votes"), "cman(5)",
                        Message::tr("two_node requires 1 vote per node, but %1 has %2",
                                    {sheet.nameOf(node), QString::number(sheet.votesOf(node))}),
-                       cmanStaysDown(), sheet.setting(node, u"votes"_s, u"1"_s));
+                       cmanWillNotStart(), sheet.setting(node, u"votes"_s, u"1"_s));
     }
 }
 
-void judgeTwoNode(LintSheet &sheet, const Votes &votes)
+void checkConfTwoNode(LintSheet &sheet, const Votes &votes)
 {
     if (!votes.ballot.twoNode)
         return;
@@ -126,7 +126,7 @@ void judgeTwoNode(LintSheet &sheet, const Votes &votes)
                    sheet.removing(votes.cman, u"two_node"_s));
         return;
     }
-    judgeTwoNodeCount(sheet, votes);
+    checkTwoNodeCount(sheet, votes);
     if (sheet.nodes.size() == 2 && votes.ballot.expected != 1)
         sheet.tell("C08", Severity::Warning, sheet.place(votes.cman, u"expected_votes"), "cman(5)",
                    Message::tr("with two_node expected_votes should be 1"),
@@ -136,7 +136,7 @@ void judgeTwoNode(LintSheet &sheet, const Votes &votes)
 }
 
 // expected_votes must be the total, so that the two halves of a partition cannot both be quorate.
-void judgeExpected(LintSheet &sheet, const Votes &votes)
+void checkExpected(LintSheet &sheet, const Votes &votes)
 {
     if (votes.disk < 0 && !votes.ballot.twoNode && votes.ballot.expected
         && *votes.ballot.expected != votes.ballot.ofNodes() && !sheet.nodes.isEmpty())
@@ -152,12 +152,12 @@ void judgeExpected(LintSheet &sheet, const Votes &votes)
             expectedFix(sheet, votes.ballot.ofNodes()));
 }
 
-void judgeExpectedWithDisk(LintSheet &sheet, const Votes &votes)
+void checkExpectedWithDisk(LintSheet &sheet, const Votes &votes)
 {
     if (votes.disk < 0 || sheet.nodes.isEmpty() || votes.ballot.expected == votes.ballot.total())
         return;
     const bool missing = !votes.ballot.expected;
-    Ballot right = votes.ballot;
+    VoteConfiguration right = votes.ballot;
     right.expected = right.total();
     const bool same = votes.ballot.quorum(0) == right.quorum(0);
     const int element = votes.cman >= 0 ? votes.cman : votes.disk;
@@ -175,7 +175,7 @@ void judgeExpectedWithDisk(LintSheet &sheet, const Votes &votes)
         expectedFix(sheet, votes.ballot.total()));
 }
 
-void judgeDiskVotes(LintSheet &sheet, const Votes &votes)
+void checkDiskVotes(LintSheet &sheet, const Votes &votes)
 {
     if (votes.disk < 0 || sheet.nodes.size() != 2)
         return;
@@ -204,15 +204,15 @@ void judgeDiskVotes(LintSheet &sheet, const Votes &votes)
 }
 
 // Checks a cluster of two nodes without any other vote.
-void judgeMargin(LintSheet &sheet, const Votes &votes)
+void checkMargin(LintSheet &sheet, const Votes &votes)
 {
-    const Ballot &ballot = votes.ballot;
+    const VoteConfiguration &ballot = votes.ballot;
     if (ballot.nodes.size() != 2 || ballot.disk || ballot.twoNode)
         return;
     const int needed = ballot.quorum(ballot.total());
     const int first = ballot.nodes[0].votes < ballot.nodes[1].votes ? 1 : 0;
-    const Ballot::Node &strong = ballot.nodes[first];
-    const Ballot::Node &weak = ballot.nodes[1 - first];
+    const VoteConfiguration::Node &strong = ballot.nodes[first];
+    const VoteConfiguration::Node &weak = ballot.nodes[1 - first];
     const Message what = strong.votes >= needed
         ? Message::tr("%1 has %2 of %3 votes: it keeps quorum without %4, but %4 stops if %1 fails",
                       {strong.name, QString::number(strong.votes), QString::number(ballot.total()),
@@ -225,15 +225,15 @@ void judgeMargin(LintSheet &sheet, const Votes &votes)
 }
 } // namespace
 
-void judgeVotes(LintSheet &sheet)
+void checkConfVotes(LintSheet &sheet)
 {
     const Votes votes{ballotOf(sheet.document), sheet.document.indexOf({u"cman"}),
                       sheet.document.indexOf({u"quorumd"})};
-    judgeEachVote(sheet);
-    judgeTwoNode(sheet, votes);
-    judgeExpected(sheet, votes);
-    judgeExpectedWithDisk(sheet, votes);
-    judgeDiskVotes(sheet, votes);
-    judgeMargin(sheet, votes);
+    checkEachVote(sheet);
+    checkConfTwoNode(sheet, votes);
+    checkExpected(sheet, votes);
+    checkExpectedWithDisk(sheet, votes);
+    checkDiskVotes(sheet, votes);
+    checkMargin(sheet, votes);
 }
 } // namespace Core

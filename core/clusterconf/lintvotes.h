@@ -7,5 +7,5 @@
 namespace Core
 {
 // Checks the votes, with and without a quorum disk.
-void judgeVotes(LintSheet &sheet);
+void checkConfVotes(LintSheet &sheet);
 } // namespace Core

@@ -58,13 +58,13 @@ public:
         QList<Pair> open{{0, 0}}; // no recursion: a file may nest deeply
         while (!open.isEmpty()) {
             const Pair pair = open.takeLast();
-            if (isWrittenAlike(pair))
+            if (hasIdenticalText(pair))
                 continue;
             if (pair.before >= 0 && pair.after >= 0)
                 compare(pair);
-            else if (!isMereSection(one(pair)))
+            else if (!isContainerOnly(one(pair)))
                 reportPresence(pair);
-            if ((pair.before >= 0 && pair.after >= 0) || isMereSection(one(pair)))
+            if ((pair.before >= 0 && pair.after >= 0) || isContainerOnly(one(pair)))
                 open += pairsOf(m_before, m_after, pair);
         }
         sort();
@@ -73,7 +73,7 @@ public:
 
 private:
     // Between two keystrokes, this is true for most of a file.
-    bool isWrittenAlike(const Pair &pair) const
+    bool hasIdenticalText(const Pair &pair) const
     {
         const auto written = [](const Document &document, int element) {
             const TextRange whole = document.elements().at(element).whole;
@@ -168,8 +168,8 @@ private:
         const auto value = [](const ConfAttribute *one) {
             return one ? std::optional(shownValue(one->value)) : std::nullopt;
         };
-        change.text = changeText({MessageList{subject(pair)}, attributeWords(name)}, value(before),
-                                 value(after), isSecret(name));
+        change.text = changeText({MessageList{subject(pair)}, attributeLabelOf(name)},
+                                 value(before), value(after), isSecret(name));
         m_changes << change;
     }
 

@@ -53,7 +53,7 @@ QString sectionOf(const Document &document, int element)
 
 // qdiskd exits once the file has no <quorumd>, and only cman's init script starts it (qdisk/main.c,
 // cman.in).
-Effect ofTheDisk(const ConfElement &element, QStringView attribute, bool added)
+Effect quorumDiskEffect(const ConfElement &element, QStringView attribute, bool added)
 {
     if (element.name != u"quorumd")
         return Effect::QuorumDaemon; // a heuristic
@@ -68,7 +68,7 @@ Effect ofTheDisk(const ConfElement &element, QStringView attribute, bool added)
 
 // cman rereads these with each new version and recalculates the quorum (cman/daemon/cmanconfig.c,
 // read_cman_nodes). If expected_votes is removed, the running value stays.
-Effect ofCman(const ConfElement &element, QStringView attribute, bool added)
+Effect cmanChangeEffect(const ConfElement &element, QStringView attribute, bool added)
 {
     const auto reread
         = [](QStringView name) { return name == u"two_node" || name == u"expected_votes"; };
@@ -81,7 +81,7 @@ Effect ofCman(const ConfElement &element, QStringView attribute, bool added)
     return added && counts ? Effect::Live : Effect::Cluster;
 }
 
-Effect ofANode(const ConfElement &element, QStringView attribute, bool added)
+Effect nodeChangeEffect(const ConfElement &element, QStringView attribute, bool added)
 {
     if (element.name != u"clusternode")
         return element.name == u"altname" ? Effect::Cluster : Effect::Live; // fencing
@@ -91,7 +91,7 @@ Effect ofANode(const ConfElement &element, QStringView attribute, bool added)
 }
 
 // fenced reads its delays again, but keeps a value that was removed.
-Effect ofFenceDaemon(const ConfElement &daemon, QStringView attribute, bool added)
+Effect fenceDaemonEffect(const ConfElement &daemon, QStringView attribute, bool added)
 {
     const auto isDelay
         = [](QStringView name) { return name == u"post_join_delay" || name == u"post_fail_delay"; };
@@ -108,7 +108,7 @@ QString identityOf(const ConfElement &element)
     return name.isEmpty() ? element.name : element.name + u' ' + name;
 }
 
-bool isMereSection(const ConfElement &element)
+bool isContainerOnly(const ConfElement &element)
 {
     static constexpr std::array<QStringView, 6> sections{
         u"fencedevices", u"clusternodes", u"fence", u"unfence", u"resources", u"failoverdomains"};
@@ -149,7 +149,7 @@ Message subjectOf(const Document &document, int element)
     return message("%1", {name.isEmpty() ? tag : tag + u' ' + name});
 }
 
-Argument attributeWords(const QString &name)
+Argument attributeLabelOf(const QString &name)
 {
     static const QHash<QString, const char *> words{
         {u"ipaddr"_s, QT_TRANSLATE_NOOP("Core", "address")},
@@ -201,12 +201,12 @@ Effect effectOf(const Document &document, int element, QStringView attribute, bo
     if (section == u"rm" || section == u"logging" || section == u"fencedevices")
         return Effect::Live;
     if (section == u"fence_daemon")
-        return ofFenceDaemon(there, attribute, added);
+        return fenceDaemonEffect(there, attribute, added);
     if (section == u"clusternodes")
-        return ofANode(there, attribute, added);
+        return nodeChangeEffect(there, attribute, added);
     if (section == u"quorumd")
-        return ofTheDisk(there, attribute, added);
-    return there.name == u"cman" ? ofCman(there, attribute, added) : Effect::Cluster;
+        return quorumDiskEffect(there, attribute, added);
+    return there.name == u"cman" ? cmanChangeEffect(there, attribute, added) : Effect::Cluster;
 }
 
 // With different cycles on the nodes, one qdiskd may evict the other.

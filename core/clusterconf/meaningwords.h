@@ -11,13 +11,13 @@ namespace Core
 QString identityOf(const ConfElement &element);
 
 // Whether the element is only a container: <fencedevices>, <clusternodes>, <fence>, ...
-bool isMereSection(const ConfElement &element);
+bool isContainerOnly(const ConfElement &element);
 
 // "fence device ipmi2", "method 1 of node alpha".
 Message subjectOf(const Document &document, int element);
 
 // A readable label for the attribute, such as "address", or else its name.
-Argument attributeWords(const QString &name);
+Argument attributeLabelOf(const QString &name);
 
 // A value for a sentence: short, on one line.
 QString shownValue(const QString &value);

@@ -126,7 +126,7 @@ Expected<Recipe> fencedByBmc(const Document &document, const QList<BmcOfNode> &b
 namespace
 {
 // Refuses a configuration to which a quorum disk cannot be added.
-void refuseForDisk(Draft &draft)
+void checkDiskPreconditions(Draft &draft)
 {
     if (draft.nodes().size() != 2)
         draft.refuse(Message::tr("this requires a two-node cluster"));
@@ -167,16 +167,16 @@ void raiseToken(Draft &draft, std::chrono::milliseconds token)
 }
 
 // Only cman's init script starts qdiskd (cman.in); a reload does not.
-Message startOfTheDaemon()
+Message startQdiskdStep()
 {
     return Message::tr("start the quorum disk daemon on each node with qdiskd -Q");
 }
 
 // For the case in which each node reports the disk's vote.
-QList<Message> restartsInTurn(const Draft &draft)
+QList<Message> rollingRestartSteps(const Draft &draft)
 {
     QList<Message> steps{
-        startOfTheDaemon(),
+        startQdiskdStep(),
         Message::tr("before any restart, check on both nodes that qdiskd is running and cman_tool "
                     "status shows “Quorum device votes: 1”")};
     for (const int node : draft.nodes()) {
@@ -193,7 +193,7 @@ QList<Message> restartsInTurn(const Draft &draft)
 // the vote is moved before the master does.
 QList<Message> restartsMasterLast()
 {
-    return {startOfTheDaemon(),
+    return {startQdiskdStep(),
             Message::tr("check that qdiskd is running on both nodes and that cman_tool status "
                         "shows “Quorum device votes: 1” on the master (with master_wins, the other "
                         "node does not get this vote)"),
@@ -205,7 +205,7 @@ QList<Message> restartsMasterLast()
 }
 
 // Rule 3: never use "cman reload", and never continue before the disk's vote is visible.
-QList<Message> stepsOfTheDisk(const Draft &draft, const QuorumDiskRequest &wish)
+QList<Message> diskActivationSteps(const Draft &draft, const QuorumDiskRequest &wish)
 {
     QList<Message> steps{
         Message::tr("check with mkqdisk -L that both nodes show the label %1", {wish.label}),
@@ -213,7 +213,7 @@ QList<Message> stepsOfTheDisk(const Draft &draft, const QuorumDiskRequest &wish)
         Message::tr("check in clustat that both nodes are online: after activation, 2 of 3 votes "
                     "are required and the disk does not vote yet"),
         activation()};
-    steps += wish.masterWins ? restartsMasterLast() : restartsInTurn(draft);
+    steps += wish.masterWins ? restartsMasterLast() : rollingRestartSteps(draft);
     steps << Message::tr(
         "check that clustat lists the quorum disk, then enable the guests again (clusvcadm -e)");
     return steps;
@@ -224,7 +224,7 @@ Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskReques
                                 quint32 highestKnown)
 {
     Draft draft(document);
-    refuseForDisk(draft);
+    checkDiskPreconditions(draft);
     if (wish.label.trimmed().isEmpty())
         draft.refuse(Message::tr("the quorum disk requires a label"));
     if (draft.failed())
@@ -241,7 +241,7 @@ Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskReques
     raiseToken(draft, wish.token);
     draft.set(draft.indexOf({u"cman"}), "quorum_dev_poll",
               QString::number(voteTimeoutOf(draft.document()).advised.count()));
-    return draft.finished(highestKnown, stepsOfTheDisk(draft, wish));
+    return draft.finished(highestKnown, diskActivationSteps(draft, wish));
 }
 
 Expected<Recipe> withGuestUnderHa(const Document &document, int vmid, quint32 highestKnown)

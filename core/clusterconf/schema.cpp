@@ -20,7 +20,7 @@ const QString source = QStringLiteral("cluster.rng, ccs_config_validate(8)");
 // Removes insignificant white space. Characters that XML does not count as white space remain.
 QString normalized(const QString &value)
 {
-    return std::any_of(value.begin(), value.end(), isFalseBlank) ? value : value.simplified();
+    return std::any_of(value.begin(), value.end(), isLookAlikeSpace) ? value : value.simplified();
 }
 
 // XML Schema's positiveInteger, up to 24 digits: the limit of libxml2, which validates the file on
@@ -57,11 +57,11 @@ public:
         for (int i = 0; i < m_document.elements().size(); ++i) {
             const ConfElement &element = m_document.elements().at(i);
             if (m_words.at(i))
-                look(i);
+                validateElements(i);
             else if (element.parent < 0 || m_words.at(element.parent))
                 unknown(element);
         }
-        return {m_findings.isEmpty() && !refersToNothing(), m_findings};
+        return {m_findings.isEmpty() && !hasDanglingReference(), m_findings};
     }
 
 private:
@@ -88,25 +88,25 @@ private:
                         {element.name, m_document.elements().at(element.parent).name}));
     }
 
-    void look(int index)
+    void validateElements(int index)
     {
         const ConfElement &element = m_document.elements().at(index);
         for (const ConfAttribute &attribute : element.attributes)
-            lookAt(index, attribute);
+            validateElement(index, attribute);
         for (const VocabularyAttribute &wanted : word(index).attributes) {
             if (wanted.required && !element.attribute(wanted.name))
                 add(element.startTag,
                     Message::tr("“<%1>” requires the attribute “%2”", {element.name, wanted.name}));
         }
         countChildren(index);
-        lookForText(index);
+        rejectStrayText(index);
     }
 
-    void lookAt(int index, const ConfAttribute &attribute)
+    void validateElement(int index, const ConfAttribute &attribute)
     {
         const VocabularyAttribute *known = word(index).attribute(attribute.name);
         if (known)
-            lookAtValue(attribute, *known);
+            validateValue(attribute, *known);
         else if (!word(index).anyAttribute && !attribute.name.startsWith(u"xmlns:"))
             unknownAttribute(word(index).name, attribute);
     }
@@ -125,7 +125,7 @@ private:
             reason);
     }
 
-    void lookAtValue(const ConfAttribute &attribute, const VocabularyAttribute &known)
+    void validateValue(const ConfAttribute &attribute, const VocabularyAttribute &known)
     {
         switch (known.kind) {
         case ValueKind::Text:
@@ -146,13 +146,13 @@ private:
             return;
         case ValueKind::Identifier:
         case ValueKind::Reference:
-            lookAtName(attribute, known.kind == ValueKind::Identifier);
+            validateDeviceName(attribute, known.kind == ValueKind::Identifier);
             return;
         }
     }
 
     // `own`: the attribute defines the device's name; otherwise it refers to one.
-    void lookAtName(const ConfAttribute &attribute, bool own)
+    void validateDeviceName(const ConfAttribute &attribute, bool own)
     {
         const QString name = attribute.value.trimmed();
         const auto first = m_identifiers.constFind(name);
@@ -190,7 +190,7 @@ private:
     }
 
     // Only white space, comments and processing instructions are allowed between tags.
-    void lookForText(int index)
+    void rejectStrayText(int index)
     {
         const ConfElement &element = m_document.elements().at(index);
         if (element.empty || word(index).text)
@@ -207,7 +207,7 @@ private:
                 at = text.indexOf(u"-->", at) + 3;
             } else if (text.sliced(at).startsWith(u"<?")) {
                 at = text.indexOf(u"?>", at) + 2;
-            } else if (text[at].isSpace() && !isFalseBlank(text[at])) {
+            } else if (text[at].isSpace() && !isLookAlikeSpace(text[at])) {
                 ++at;
             } else {
                 return add({at, 1}, Message::tr("“<%1>” cannot contain text", {element.name}));
@@ -215,7 +215,7 @@ private:
         }
     }
 
-    bool refersToNothing() const
+    bool hasDanglingReference() const
     {
         return std::any_of(m_references.cbegin(), m_references.cend(),
                            [&](const QString &name) { return !m_identifiers.contains(name); });

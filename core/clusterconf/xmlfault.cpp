@@ -10,7 +10,7 @@ namespace Core
 {
 namespace
 {
-using MayComplain = std::optional<XmlFault>;
+using OptionalXmlFault = std::optional<XmlFault>;
 
 QString lineOf(const QString &text, const ConfElement &element)
 {
@@ -25,7 +25,7 @@ qsizetype firstNonBlank(const QString &text, qsizetype from)
     return from;
 }
 
-XmlFault ofTheEnd(const Progress &p)
+XmlFault faultAtEnd(const Progress &p)
 {
     const qsizetype end = p.text.size();
     if (p.open.isEmpty())
@@ -37,7 +37,7 @@ XmlFault ofTheEnd(const Progress &p)
 }
 
 // Text that was copied along with the file: a prompt, an empty line or earlier output.
-MayComplain beforeTheFile(const Progress &p)
+OptionalXmlFault faultBeforeFile(const Progress &p)
 {
     const bool declared = p.text.contains(u"<?xml");
     const QString head = declared ? QStringLiteral("<?xml") : QStringLiteral("<cluster");
@@ -62,14 +62,14 @@ Message lookAlike(QChar c)
 
 // Browsers and chat programs replace spaces and quotes with look-alike characters. Those are
 // allowed inside a value.
-MayComplain ofTheLookAlike(const Progress &p)
+OptionalXmlFault lookAlikeFault(const Progress &p)
 {
     const qsizetype tag = p.behind < 1 ? -1 : p.text.lastIndexOf(u'<', p.behind - 1);
     QChar quote;
     for (qsizetype at = std::max<qsizetype>(tag, 0); at < p.behind; ++at) {
         const QChar c = p.text[at];
         const bool curved = QStringView(u"“”„‘’").contains(c);
-        if (quote.isNull() && (curved || isFalseBlank(c)))
+        if (quote.isNull() && (curved || isLookAlikeSpace(c)))
             return XmlFault{at, lookAlike(c)};
         if (c == quote)
             quote = QChar();
@@ -80,7 +80,7 @@ MayComplain ofTheLookAlike(const Progress &p)
 }
 
 // Lines of exactly a terminal's width, and none longer, mean that the text was copied from one.
-MayComplain ofTheWidth(const Progress &p)
+OptionalXmlFault lineWrapFault(const Progress &p)
 {
     constexpr qsizetype width = 80;
     const QList<QStringView> lines = QStringView(p.text).split(u'\n');
@@ -103,7 +103,7 @@ MayComplain ofTheWidth(const Progress &p)
 }
 
 // Text before the root, or anything after it.
-MayComplain outsideOfTheRoot(const Progress &p)
+OptionalXmlFault faultOutsideRoot(const Progress &p)
 {
     if (p.elements.isEmpty()) {
         const qsizetype first = firstNonBlank(p.text, 0);
@@ -119,7 +119,7 @@ MayComplain outsideOfTheRoot(const Progress &p)
 }
 
 // A mistake found in several how-tos: nodeid="2"/> followed by <fence> ... </clusternode>.
-MayComplain closedTwice(const Progress &p, const QString &name, qsizetype start)
+OptionalXmlFault closedTwice(const Progress &p, const QString &name, qsizetype start)
 {
     const auto closed = std::find_if(p.elements.crbegin(), p.elements.crend(), [&](const auto &e) {
         return e.name == name && e.empty && e.parent == p.open.last();
@@ -132,7 +132,7 @@ MayComplain closedTwice(const Progress &p, const QString &name, qsizetype start)
 }
 
 // An end tag that does not match the innermost open element.
-MayComplain ofTheEndTag(const Progress &p)
+OptionalXmlFault endTagFault(const Progress &p)
 {
     if (p.open.isEmpty() || p.behind < 1 || p.text[p.behind - 1] != u'>')
         return std::nullopt;
@@ -140,7 +140,7 @@ MayComplain ofTheEndTag(const Progress &p)
     if (start < 0 || p.text[start + 1] != u'/')
         return std::nullopt;
     const QString name = p.text.sliced(start + 2, p.behind - start - 3).trimmed();
-    if (const MayComplain twice = closedTwice(p, name, start))
+    if (const OptionalXmlFault twice = closedTwice(p, name, start))
         return twice;
     const ConfElement &open = p.elements.at(p.open.last());
     return XmlFault{start,
@@ -149,7 +149,7 @@ MayComplain ofTheEndTag(const Progress &p)
 }
 
 // Proxmox VE's own editor wrote raw ampersands.
-MayComplain ofTheAmpersand(const Progress &p)
+OptionalXmlFault ampersandFault(const Progress &p)
 {
     constexpr qsizetype longestEntity = 40;
     const qsizetype from = std::max<qsizetype>(0, p.behind - longestEntity);
@@ -166,7 +166,7 @@ bool isWordCharacter(QChar c)
 }
 
 // Scans the tag's attributes up to the first mistake.
-MayComplain ofTheTag(const Progress &p)
+OptionalXmlFault tagSyntaxFault(const Progress &p)
 {
     const QString &text = p.text;
     const auto letter = [&text](qsizetype at) { return at < text.size() ? text[at] : QChar(); };
@@ -207,7 +207,7 @@ MayComplain ofTheTag(const Progress &p)
 }
 } // namespace
 
-bool isFalseBlank(QChar c)
+bool isLookAlikeSpace(QChar c)
 {
     const bool blank = c == u' ' || c == u'\t' || c == u'\n' || c == u'\r';
     return !blank && (c.isSpace() || c.category() == QChar::Other_Format);
@@ -221,10 +221,10 @@ Message noBreakSpace()
 XmlFault xmlFaultOf(const Progress &progress)
 {
     if (progress.atEnd)
-        return ofTheEnd(progress);
-    for (const auto rule : {beforeTheFile, ofTheLookAlike, ofTheWidth, outsideOfTheRoot,
-                            ofTheEndTag, ofTheAmpersand, ofTheTag}) {
-        if (const MayComplain complaint = rule(progress);
+        return faultAtEnd(progress);
+    for (const auto rule : {faultBeforeFile, lookAlikeFault, lineWrapFault, faultOutsideRoot,
+                            endTagFault, ampersandFault, tagSyntaxFault}) {
+        if (const OptionalXmlFault complaint = rule(progress);
             complaint && complaint->at < progress.behind)
             return *complaint;
     }

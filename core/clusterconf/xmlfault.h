@@ -26,6 +26,6 @@ XmlFault xmlFaultOf(const Progress &progress);
 
 // A character that looks like white space but is not to XML, such as a no-break or zero-width
 // space.
-bool isFalseBlank(QChar c);
+bool isLookAlikeSpace(QChar c);
 Message noBreakSpace(); // the message for one
 } // namespace Core

@@ -17,7 +17,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto inPeace = 300s; // a BMC records each login in its small log
+constexpr auto normalInterval = 300s; // a BMC records each login in its small log
 constexpr auto whileSilent = 60s; // no login takes place
 constexpr auto inTrouble = 2s;
 constexpr auto troubleLasts = 30s;
@@ -40,19 +40,19 @@ const FenceDevice *ipmiOf(const DevicesByName &devices, const ConfiguredNode &no
 std::map<NodeName, FenceLogin> fenceLogins(const QByteArray &clusterConf)
 {
     std::map<NodeName, FenceLogin> logins;
-    const Expected<ClusterConfig> told = readClusterConfig(clusterConf);
+    const Expected<ClusterConfig> parsedClusterConf = readClusterConfig(clusterConf);
     const Expected<QList<FenceSecret>> secrets = fenceSecrets(clusterConf);
-    if (!told || !secrets)
+    if (!parsedClusterConf || !secrets)
         return logins;
     DevicesByName devices;
-    for (const FenceDevice &device : told->fenceDevices) {
+    for (const FenceDevice &device : parsedClusterConf->fenceDevices) {
         if (!devices.contains(device.name)) // the first device with a name wins
             devices.insert(device.name, &device);
     }
     QHash<QString, QString> passwords;
     for (const FenceSecret &secret : *secrets)
         passwords.insert(secret.device, secret.password);
-    for (const ConfiguredNode &node : told->nodes) {
+    for (const ConfiguredNode &node : parsedClusterConf->nodes) {
         const FenceDevice *device = ipmiOf(devices, node);
         if (!device || !passwords.contains(device->name))
             continue;
@@ -149,7 +149,7 @@ void BmcWatch::ask(const NodeName &node, Watched &watched)
                  now.everAnswered = now.everAnswered || loggedIn;
                  const auto pause = now.unsent  ? 0s
                      : ended < now.troubleUntil ? inTrouble
-                     : loggedIn                 ? inPeace
+                     : loggedIn                 ? normalInterval
                                                 : whileSilent;
                  now.due = ended + pause;
                  Expected<PowerState> result = power;
@@ -166,7 +166,7 @@ void BmcWatch::askAll()
     tick();
 }
 
-void BmcWatch::askAnew()
+void BmcWatch::pollAgain()
 {
     for (const auto &[node, watched] : m_bmcs)
         watched->unsent = watched->anew = true;

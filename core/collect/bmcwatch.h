@@ -38,7 +38,7 @@ public:
     void tick();
     void askAll();
     // Polls all BMCs again. renewing() is true until those that replied last time have replied.
-    void askAnew();
+    void pollAgain();
     bool renewing() const;
     Bmc *bmc(const NodeName &of) const; // null: none is known; valid until learn()
     void hurry(const NodeName &node);

@@ -157,7 +157,7 @@ void Collector::tryFencePaths()
     m_fencePaths.askAll();
 }
 
-Bmc *Collector::bmc(const BmcWay &way) const
+Bmc *Collector::bmc(const BmcRoute &way) const
 {
     return way.through.isEmpty() ? m_bmcs.bmc(way.of) : m_fencePaths.bmc(way);
 }
@@ -167,7 +167,7 @@ void Collector::spare(const QList<NodeName> &machines)
     m_spared = !machines.isEmpty();
     for (const auto &member : m_members) {
         member->probes.spare(machines.contains(member->connection.machine()));
-        member->probes.askReally(m_spared); // shows an action's effect at once, logged or not
+        member->probes.setIgnoreTraces(m_spared); // shows an action's effect at once, logged or not
     }
 }
 
@@ -180,8 +180,8 @@ QFuture<SnapshotPtr> Collector::refreshed()
     const QFuture<SnapshotPtr> future = promise.future();
     m_refreshing.push_back(std::move(promise));
     for (const auto &member : m_members)
-        member->probes.askAnew();
-    m_bmcs.askAnew();
+        member->probes.pollAgain();
+    m_bmcs.pollAgain();
     m_publisher.start(0ms);
     return future;
 }

@@ -46,7 +46,7 @@ public:
     // others.
     void spare(const QList<NodeName> &machines);
     Transport *transport(const NodeName &of); // null: no such machine
-    Bmc *bmc(const BmcWay &way) const; // null: no such route; do not store the pointer
+    Bmc *bmc(const BmcRoute &way) const; // null: no such route; do not store the pointer
     BmcWatch &bmcs() { return m_bmcs; }
     FencePathWatch &fencePaths() { return m_fencePaths; }
     // Every machine has answered all its probes once, or cannot be polled now. An open prompt to

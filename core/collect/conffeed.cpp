@@ -32,7 +32,7 @@ void ConfFeed::take(const ProbeResult &result)
     if (was && held.bytes == bytes)
         return;
     held.bytes = bytes;
-    ConfSight sight{result.machine, *place, result.at, {}};
+    ConfObservation sight{result.machine, *place, result.at, {}};
     if (bytes)
         sight.file = redactedConf(*bytes);
     held.number = sight.file ? sight.file->number.value_or(0) : 0;

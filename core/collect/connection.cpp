@@ -66,7 +66,7 @@ void Connection::reconnect()
 {
     m_failures = 0;
     if (m_contact.state == ContactState::Silent) {
-        loseIt(noAnswer());
+        markConnectionLost(noAnswer());
         m_transport->close();
     }
     if (m_contact.state != ContactState::Connected)
@@ -77,7 +77,7 @@ void Connection::reconnect()
 void Connection::tick()
 {
     allowForStall();
-    judgeSilence();
+    checkForSilence();
     if (!m_tryAt || m_clock.elapsed() < *m_tryAt)
         return;
     const TransportState state = m_transport->state();
@@ -115,13 +115,13 @@ void Connection::allowForStall()
         m_graceEnds = now + pingTakes;
 }
 
-void Connection::judgeSilence()
+void Connection::checkForSilence()
 {
     if (!m_up || m_clock.elapsed() < m_graceEnds.value_or(0ms))
         return;
     const auto quiet = quietFor();
     if (quiet >= givenUpAfter) {
-        loseIt(noAnswer());
+        markConnectionLost(noAnswer());
         m_transport->close();
     } else if (quiet >= silentAfter && m_contact.state == ContactState::Connected) {
         setContact(ContactState::Silent, lastWord(), noAnswer());
@@ -143,7 +143,7 @@ void Connection::follow(TransportState state)
         becomeReady();
         return;
     case TransportState::Lost:
-        loseIt(m_transport->lastError());
+        markConnectionLost(m_transport->lastError());
         return;
     case TransportState::Refused:
         m_tryAt.reset();
@@ -165,7 +165,7 @@ void Connection::becomeReady()
     emit ready();
 }
 
-void Connection::loseIt(const std::optional<Error> &error)
+void Connection::markConnectionLost(const std::optional<Error> &error)
 {
     m_tryAt = m_clock.elapsed() + pauseAfter(m_failures++);
     const bool wasUp = std::exchange(m_up, false);

@@ -39,10 +39,10 @@ private:
     void heard(); // data was received
     void follow(TransportState state);
     void becomeReady();
-    void loseIt(const std::optional<Error> &error);
+    void markConnectionLost(const std::optional<Error> &error);
     void setContact(ContactState state, std::optional<QDateTime> since, std::optional<Error> error);
     void allowForStall();
-    void judgeSilence();
+    void checkForSilence();
     std::optional<QDateTime> lastWord() const;
 
     const NodeName m_machine;

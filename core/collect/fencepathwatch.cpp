@@ -107,7 +107,7 @@ std::unique_ptr<HttpsChannel> FencePathWatch::httpsThrough(const NodeName &asker
                                        scriptRunnerOn([this, asker] { return m_shellOf(asker); }));
 }
 
-Bmc *FencePathWatch::bmc(const BmcWay &way) const
+Bmc *FencePathWatch::bmc(const BmcRoute &way) const
 {
     const auto path = m_paths.find({way.through, way.of});
     return path == m_paths.end() ? nullptr : path->second->bmc.get();

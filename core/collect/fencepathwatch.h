@@ -44,7 +44,7 @@ public:
     // Every path that can be tried now was tried once; none can while paused.
     bool triedOnce() const;
     // The same route, for power commands; null: there is none. Valid until learn().
-    Bmc *bmc(const BmcWay &way) const;
+    Bmc *bmc(const BmcRoute &way) const;
 
 signals:
     // The result, or error, that `asker` got from the BMC of `node`.

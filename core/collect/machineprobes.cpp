@@ -13,9 +13,9 @@ using namespace std::chrono_literals;
 namespace
 {
 // Built-in probes, in addition to those of the providers.
-const ProbeId lookId(QStringLiteral("binome.look"));
+const ProbeId discoveryId(QStringLiteral("binome.look"));
 const ProbeId clockId(QStringLiteral("binome.clock"));
-const ProbeId livingId(QStringLiteral("binome.living"));
+const ProbeId liveProbesId(QStringLiteral("binome.living"));
 
 constexpr std::chrono::milliseconds lookTimeout = 10s;
 constexpr std::chrono::milliseconds holdsUp = 4s; // two intervals of the slow channel
@@ -29,7 +29,7 @@ constexpr auto logTakes = 1s; // until syslog has written it
 
 bool isOwn(const ProbeId &id)
 {
-    return id == lookId || id == clockId || id == livingId;
+    return id == discoveryId || id == clockId || id == liveProbesId;
 }
 
 // Smoothed like TCP's round-trip time: each new sample has a weight of one eighth.
@@ -53,7 +53,7 @@ int slowdownWithoutPerl(const QList<Probe> &probes)
 
 // In sequence, a potentially slow probe runs last, so that it delays nothing. In parallel, as the
 // heavy probes run at first, it starts first.
-void sortByPatience(QList<Probe> &probes, ProbeChannel channel)
+void sortByTimeout(QList<Probe> &probes, ProbeChannel channel)
 {
     std::stable_sort(probes.begin(), probes.end(), [channel](const Probe &a, const Probe &b) {
         return channel == ProbeChannel::Heavy ? a.timeout > b.timeout : a.timeout < b.timeout;
@@ -81,10 +81,10 @@ void MachineProbes::begin(Transport &transport)
     }
     for (const ProbeChannel channel : {ProbeChannel::Fast, ProbeChannel::Slow, ProbeChannel::Heavy})
         addSchedule(channel, all);
-    barOthers();
+    updateBarredProbes();
 }
 
-void MachineProbes::judgeTempo(const Probe &probe, const ProbeResult &result)
+void MachineProbes::trackSlowProbe(const Probe &probe, const ProbeResult &result)
 {
     if (probe.channel == ProbeChannel::Slow && m_slow.id.isEmpty() && result.duration > holdsUp)
         m_slow = probe;
@@ -95,7 +95,7 @@ void MachineProbes::judgeTempo(const Probe &probe, const ProbeResult &result)
 }
 
 // Moves one probe at a time, and none in the first round, which needs the session's channels.
-void MachineProbes::moveApart()
+void MachineProbes::isolateSlowProbe()
 {
     if (m_slow.id == m_apart.id || renewing() || !answeredOnce())
         return;
@@ -109,7 +109,7 @@ void MachineProbes::moveApart()
     m_moved = moved;
     if (!m_apart.id.isEmpty())
         addSchedule(ProbeChannel::Slow, {m_apart});
-    barOthers();
+    updateBarredProbes();
 }
 
 void MachineProbes::end()
@@ -126,9 +126,9 @@ void MachineProbes::end()
     m_transport = nullptr;
 }
 
-void MachineProbes::takeLook(const Probe &probe, const ProbeResult &result)
+void MachineProbes::takeDiscovery(const Probe &probe, const ProbeResult &result)
 {
-    Expected<MachineFacts> facts = parseLook(result.output, m_nonce);
+    Expected<MachineFacts> facts = parseDiscovery(result.output, m_nonce);
     if (result.error)
         facts = tl::unexpected(*result.error);
     else if (timedOut(result.exitCode))
@@ -162,7 +162,7 @@ void MachineProbes::takeFacts(const MachineFacts &facts)
     emit found(ids);
     if (!changed)
         return;
-    barOthers();
+    updateBarredProbes();
     // Queued, so that it does not run inside a lane's own signal.
     QMetaObject::invokeMethod(this, &MachineProbes::tick, Qt::QueuedConnection);
 }
@@ -174,7 +174,7 @@ void MachineProbes::addSchedule(ProbeChannel channel, const QList<Probe> &probes
                  [channel](const Probe &probe) { return probe.channel == channel; });
     if (own.isEmpty())
         return;
-    sortByPatience(own, channel);
+    sortByTimeout(own, channel);
     auto schedule = std::make_unique<ProbeSchedule>(
         ProbeStreamSetup{m_setup.context.name, channel, own, m_marker, m_setup.sudo}, *m_transport,
         m_clock);
@@ -183,7 +183,7 @@ void MachineProbes::addSchedule(ProbeChannel channel, const QList<Probe> &probes
     connect(schedule.get(), &ProbeSchedule::echoed, this, [this](std::chrono::microseconds time) {
         m_path.roundTrip = smoothed(m_path.roundTrip, time);
     });
-    schedule->askReally(m_really);
+    schedule->setIgnoreTraces(m_really);
     m_schedules.push_back(std::move(schedule));
     adjustPace();
 }
@@ -204,17 +204,17 @@ QList<Probe> MachineProbes::ownProbes() const
         paths << provider->paths;
     }
     commands.removeDuplicates();
-    const QByteArray look = lookScript(commands, paths, m_setup.context.rootPrefix, m_nonce);
+    const QByteArray look = discoveryScript(commands, paths, m_setup.context.rootPrefix, m_nonce);
     return {
         {clockId, clockScript(), 60s, 5s, 256, ProbeChannel::Fast},
-        {livingId, livingScript(m_marker), 10s, 10s, 16 * 1024, ProbeChannel::Heavy},
-        {lookId, look, 60s, lookTimeout, 64 * 1024, ProbeChannel::Heavy},
+        {liveProbesId, liveProbesScript(m_marker), 10s, 10s, 16 * 1024, ProbeChannel::Heavy},
+        {discoveryId, look, 60s, lookTimeout, 64 * 1024, ProbeChannel::Heavy},
     };
 }
 
 bool MachineProbes::isWanted(const ProbeId &probe) const
 {
-    if (probe == livingId)
+    if (probe == liveProbesId)
         return m_unsure || !m_suspects.isEmpty();
     if (m_spared && m_openers.contains(probe))
         return false;
@@ -223,7 +223,7 @@ bool MachineProbes::isWanted(const ProbeId &probe) const
 }
 
 // Rule 26: a probe is not started while its last run may be alive. Built-in probes are harmless.
-void MachineProbes::barOthers()
+void MachineProbes::updateBarredProbes()
 {
     QSet<ProbeId> barred = m_suspects;
     barred.removeIf(isOwn);
@@ -249,7 +249,7 @@ void MachineProbes::take(const Probe &probe, const ProbeResult &result, bool sam
     const bool changed = !same && m_answered.contains(probe.id);
     if (!result.error || result.error->kind != ErrorKind::Timeout)
         m_answered << probe.id;
-    judgeTempo(probe, result);
+    trackSlowProbe(probe, result);
     // After a lane change, an output equal to this lane's previous one may still be new.
     const bool moved = probe.id == m_moved;
     if (moved)
@@ -263,8 +263,8 @@ void MachineProbes::take(const Probe &probe, const ProbeResult &result, bool sam
 
 void MachineProbes::takeOwn(const Probe &probe, const ProbeResult &result)
 {
-    if (probe.id == lookId) {
-        takeLook(probe, result);
+    if (probe.id == discoveryId) {
+        takeDiscovery(probe, result);
     } else if (result.error || timedOut(result.exitCode)) {
         return;
     } else if (probe.id == clockId) {
@@ -272,24 +272,24 @@ void MachineProbes::takeOwn(const Probe &probe, const ProbeResult &result)
             = clockOffset(result.output, result.at, m_path.roundTrip.value_or(0us)))
             m_path.clockOffset = offset;
     } else {
-        const QStringList alive = parseLiving(result.output, m_marker);
+        const QStringList alive = parseLiveProbes(result.output, m_marker);
         m_suspects.removeIf(
             [&](const ProbeId &id) { return !alive.contains(QString::fromLatin1(plainId(id))); });
         for (const auto &schedule : m_schedules)
             schedule->keepAlive(alive);
-        barOthers();
+        updateBarredProbes();
     }
 }
 
 void MachineProbes::tick()
 {
-    moveApart();
+    isolateSlowProbe();
     for (const auto &schedule : m_schedules)
         schedule->tick();
     const bool unsure = std::any_of(m_schedules.cbegin(), m_schedules.cend(),
                                     [](const auto &schedule) { return schedule->unsure(); });
     if (std::exchange(m_unsure, unsure) != unsure)
-        barOthers();
+        updateBarredProbes();
 }
 
 void MachineProbes::askAll()
@@ -308,11 +308,11 @@ void MachineProbes::follow(EventKind event)
     }
 }
 
-void MachineProbes::askAnew()
+void MachineProbes::pollAgain()
 {
     for (const auto &schedule : m_schedules) {
         if (schedule->channel() != ProbeChannel::Heavy)
-            schedule->askAnew();
+            schedule->pollAgain();
     }
 }
 
@@ -327,7 +327,7 @@ void MachineProbes::spare(bool spared)
 {
     if (std::exchange(m_spared, spared) == spared)
         return;
-    barOthers();
+    updateBarredProbes();
     if (spared)
         return;
     // The action may have changed volumes, and the next plan depends on them.
@@ -335,11 +335,11 @@ void MachineProbes::spare(bool spared)
         schedule->askBy(m_openers, m_clock.elapsed());
 }
 
-void MachineProbes::askReally(bool always)
+void MachineProbes::setIgnoreTraces(bool always)
 {
     m_really = always;
     for (const auto &schedule : m_schedules)
-        schedule->askReally(always);
+        schedule->setIgnoreTraces(always);
     adjustPace();
 }
 
@@ -358,7 +358,7 @@ void MachineProbes::pingOneReader()
 }
 
 // Called after each result, so it copies nothing.
-template <typename F> bool MachineProbes::ofAllAsked(F holds) const
+template <typename F> bool MachineProbes::allActiveProbes(F holds) const
 {
     return std::all_of(m_schedules.cbegin(), m_schedules.cend(), [&](const auto &schedule) {
         const QList<Probe> &own = schedule->probes();
@@ -370,7 +370,7 @@ template <typename F> bool MachineProbes::ofAllAsked(F holds) const
 
 bool MachineProbes::answeredOnce() const
 {
-    return m_facts && ofAllAsked([this](const Probe &probe) {
+    return m_facts && allActiveProbes([this](const Probe &probe) {
                return m_answered.contains(probe.id) || m_suspects.contains(probe.id);
            });
 }
@@ -378,7 +378,7 @@ bool MachineProbes::answeredOnce() const
 QList<Probe> MachineProbes::probes() const
 {
     QList<Probe> all;
-    ofAllAsked([&all](const Probe &probe) {
+    allActiveProbes([&all](const Probe &probe) {
         all << probe;
         return true;
     });

@@ -32,10 +32,10 @@ public:
     void tick();
     void askAll(); // now, including the heavy probes
     void follow(EventKind event); // runs the infrequent probes that explain the event
-    void askAnew(); // now, without heavy probes; renewing() until they reply or are overdue
+    void pollAgain(); // now, without heavy probes; renewing() until they reply or are overdue
     bool renewing() const; // also while a spared machine's block devices are still open
     void spare(bool spared); // suspends the probes that open block devices
-    void askReally(bool always); // runs probes even if their traces are unchanged
+    void setIgnoreTraces(bool always); // runs probes even if their traces are unchanged
     void ping(); // gets a reply even while a probe hangs
     void pingOneReader(); // more than one only if the first may be blocked
     bool answeredOnce() const; // every probe has replied once, or cannot
@@ -50,16 +50,16 @@ signals:
 
 private:
     void addSchedule(ProbeChannel channel, const QList<Probe> &probes);
-    void judgeTempo(const Probe &probe, const ProbeResult &result);
-    void moveApart();
-    void takeLook(const Probe &probe, const ProbeResult &result);
+    void trackSlowProbe(const Probe &probe, const ProbeResult &result);
+    void isolateSlowProbe();
+    void takeDiscovery(const Probe &probe, const ProbeResult &result);
     void takeFacts(const MachineFacts &facts);
     void take(const Probe &probe, const ProbeResult &result, bool same);
     void takeOwn(const Probe &probe, const ProbeResult &result);
     QList<Probe> ownProbes() const;
     bool isWanted(const ProbeId &probe) const; // according to the discovery so far
-    template <typename F> bool ofAllAsked(F holds) const;
-    void barOthers();
+    template <typename F> bool allActiveProbes(F holds) const;
+    void updateBarredProbes();
     void adjustPace();
 
     const MachineProbesSetup m_setup;

@@ -54,7 +54,7 @@ NodeScriptRunner scriptRunnerOn(std::function<std::optional<NodeShell>()> shell)
             .then([dispatch = command.dispatch](Expected<CommandOutput> output) {
                 if (!output)
                     output.error().kind
-                        = dispatch->takeBack() ? ErrorKind::Unreachable : ErrorKind::Timeout;
+                        = dispatch->tryWithdraw() ? ErrorKind::Unreachable : ErrorKind::Timeout;
                 return output;
             });
     };
@@ -109,7 +109,7 @@ QFuture<Expected<T>> NodeSideIpmi::ranOnce(const QStringList &words, std::stop_t
                login = m_login](const Expected<CommandOutput> &output) -> Expected<T> {
             if (output)
                 return read(*output, login);
-            const bool ordered = std::is_void_v<T> && !dispatch->takeBack();
+            const bool ordered = std::is_void_v<T> && !dispatch->tryWithdraw();
             const bool unseen = ordered && output.error().kind != ErrorKind::Cancelled;
             return tl::unexpected(unseen ? outcomeUnknown(login.address) : output.error());
         });
@@ -122,12 +122,12 @@ QFuture<Expected<PowerState>> NodeSideIpmi::power(std::stop_token stop)
 
 QFuture<Expected<void>> NodeSideIpmi::setPower(PowerState wanted, std::stop_token stop)
 {
-    return ran<void>(ipmitoolWords(wanted), std::move(stop), ipmitoolAccepted);
+    return ran<void>(ipmitoolArguments(wanted), std::move(stop), ipmitoolAccepted);
 }
 
-QFuture<Expected<void>> NodeSideIpmi::order(BmcOrder order, std::stop_token stop)
+QFuture<Expected<void>> NodeSideIpmi::order(BmcOperation order, std::stop_token stop)
 {
-    return ran<void>(ipmitoolWords(order), std::move(stop), ipmitoolAccepted);
+    return ran<void>(ipmitoolArguments(order), std::move(stop), ipmitoolAccepted);
 }
 } // namespace Core
 

@@ -34,7 +34,7 @@ public:
 
     QFuture<Expected<PowerState>> power(std::stop_token stop = {}) override;
     QFuture<Expected<void>> setPower(PowerState wanted, std::stop_token stop = {}) override;
-    QFuture<Expected<void>> order(BmcOrder order, std::stop_token stop = {}) override;
+    QFuture<Expected<void>> order(BmcOperation order, std::stop_token stop = {}) override;
 
 private:
     template <typename T, typename Read>

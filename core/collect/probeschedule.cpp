@@ -47,7 +47,7 @@ std::unique_ptr<ProbeStream> ProbeSchedule::newStream(Claim claim)
     setup.claim = claim;
     auto stream = std::make_unique<ProbeStream>(std::move(setup), m_transport, m_clock);
     connect(stream.get(), &ProbeStream::answered, this, &ProbeSchedule::take);
-    connect(stream.get(), &ProbeStream::moved, this, &ProbeSchedule::takeMoved);
+    connect(stream.get(), &ProbeStream::moved, this, &ProbeSchedule::takeTraceChange);
     return stream;
 }
 
@@ -69,14 +69,14 @@ void ProbeSchedule::startStream()
             return;
         m_gone = true;
         m_troubled = true;
-        giveUpAnew();
+        abandonRenewal();
         emit trouble(error);
     });
     connect(stream, &ProbeStream::closed, this, [this, stream] {
         if (stream != m_stream.get())
             return;
         m_gone = true;
-        giveUpAnew();
+        abandonRenewal();
     });
 }
 
@@ -145,29 +145,29 @@ void ProbeSchedule::runFollowersOf(const ProbeId &leader)
         m_due[i] = m_clock.elapsed();
         m_following << i;
         m_hurried = m_unrested == 0ms;
-        tickRested();
+        tickAfterRest();
     }
 }
 
 // An infrequent probe may wait until it is due, or a constantly changing log would keep triggering
 // it. This does not apply to a probe whose result is never reused, as its traces are not a log.
-void ProbeSchedule::takeMoved(int index)
+void ProbeSchedule::takeTraceChange(int index)
 {
     const Probe &probe = m_setup.probes.at(index);
     if (probe.period > onTheBeat && probe.traces.stands > 0s)
         return;
     m_due[index] = m_clock.elapsed();
     m_hurried = m_unrested == 0ms;
-    tickRested(); // deferred, so that simultaneous changes share one line
+    tickAfterRest(); // deferred, so that simultaneous changes share one line
 }
 
-void ProbeSchedule::tickRested()
+void ProbeSchedule::tickAfterRest()
 {
     const std::chrono::milliseconds rest = m_hurried ? 0ms : m_restUntil - m_clock.elapsed() + 1ms;
     QTimer::singleShot(std::max(rest, 0ms), this, &ProbeSchedule::tick);
 }
 
-void ProbeSchedule::askAnew()
+void ProbeSchedule::pollAgain()
 {
     const auto now = m_clock.elapsed();
     for (int i = 0; i < m_setup.probes.size(); ++i) {
@@ -175,13 +175,13 @@ void ProbeSchedule::askAnew()
             && now - m_settledAt.value(i) < settingsKeep;
         if (known || isBarred(i))
             continue;
-        m_anew << i;
+        m_renewing << i;
         m_due[i] = now;
     }
-    m_unsent = m_anew;
+    m_unsent = m_renewing;
     m_restUntil = {};
     if (isLost())
-        giveUpAnew(); // no reply can come for a while
+        abandonRenewal(); // no reply can come for a while
     else
         tick();
 }
@@ -192,10 +192,10 @@ void ProbeSchedule::reportLate(int index)
     emit answered(probe, noAnswer(m_setup.machine, probe, m_clock, tooLate(probe)), false);
 }
 
-void ProbeSchedule::giveUpAnew()
+void ProbeSchedule::abandonRenewal()
 {
     m_unsent.clear();
-    for (const int index : std::exchange(m_anew, {}))
+    for (const int index : std::exchange(m_renewing, {}))
         reportLate(index);
 }
 
@@ -256,10 +256,10 @@ void ProbeSchedule::spread()
     if (m_stream->greeted() && !m_alone)
         for (auto wanted = waiting.size() - coming; wanted > 0 && m_beside.size() < besideAtMost;
              --wanted)
-            startBeside();
+            startExtraStream();
 }
 
-void ProbeSchedule::startBeside()
+void ProbeSchedule::startExtraStream()
 {
     m_beside.push_back(newStream(Claim::Beside));
     connect(m_beside.back().get(), &ProbeStream::started, this, &ProbeSchedule::tick);
@@ -290,18 +290,19 @@ bool ProbeSchedule::mayReplace() const
 
 void ProbeSchedule::checkLate()
 {
-    const auto tell = [this](ProbeStream &stream) {
+    const auto reportIfOverdue = [this](ProbeStream &stream) {
         const std::optional<QList<int>> late = stream.newlyOverdue();
         for (const int index : late.value_or(QList<int>()))
             reportLate(index);
         if (late)
-            giveUpAnew(); // the probes queued after it are delayed too
+            abandonRenewal(); // the probes queued after it are delayed too
         return late.has_value();
     };
-    tell(*m_stream);
+    reportIfOverdue(*m_stream);
     // An extra channel that fails to start is dropped, and the main channel runs its probe.
-    std::erase_if(m_beside,
-                  [&](const auto &stream) { return tell(*stream) && !stream->greeted(); });
+    std::erase_if(m_beside, [&](const auto &stream) {
+        return reportIfOverdue(*stream) && !stream->greeted();
+    });
 }
 
 // A hung probe is left to end by itself. It is tracked until the machine reports that it ended.
@@ -350,7 +351,7 @@ void ProbeSchedule::take(int index, const ProbeResult &result, bool same)
 {
     const Probe &probe = m_setup.probes.at(index);
     if (!m_unsent.contains(index))
-        m_anew.remove(index);
+        m_renewing.remove(index);
     const auto now = m_clock.elapsed();
     if (result.error || result.exitCode != 0)
         m_settledAt.remove(index);
@@ -371,6 +372,6 @@ void ProbeSchedule::take(int index, const ProbeResult &result, bool same)
     if (!m_unasked.isEmpty() || !m_beside.empty())
         QMetaObject::invokeMethod(this, &ProbeSchedule::tick, Qt::QueuedConnection);
     else if (m_stream->idle())
-        tickRested();
+        tickAfterRest();
 }
 } // namespace Core

@@ -38,9 +38,12 @@ public:
     void runFollowersOf(const ProbeId &leader);
     // Runs all allowed probes now, except for settings read in the last few seconds. Runs already
     // in progress do not count. renewing() is true until each probe has replied or been given up.
-    void askAnew();
-    bool renewing() const { return !m_anew.isEmpty(); }
-    void askReally(bool always) { m_really = always; } // even if a probe's traces are unchanged
+    void pollAgain();
+    bool renewing() const { return !m_renewing.isEmpty(); }
+    void setIgnoreTraces(bool always)
+    {
+        m_really = always;
+    } // even if a probe's traces are unchanged
     ReaderKind reader() const { return m_stream->reader(); }
     void slowDown(int factor); // multiplies the periods; 1 restores them
     void ping();
@@ -59,15 +62,15 @@ private:
     void startStream();
     void retire();
     void spread();
-    void startBeside();
+    void startExtraStream();
     QList<int> unasked() const; // and not barred
     void ask(ProbeStream &stream, const QList<int> &indexes);
     void take(int index, const ProbeResult &result, bool same);
     void reportLate(int index);
-    void giveUpAnew();
+    void abandonRenewal();
     void askDue();
-    void takeMoved(int index);
-    void tickRested();
+    void takeTraceChange(int index);
+    void tickAfterRest();
     bool isBarred(int index) const;
     bool isLost() const;
     bool mayReplace() const;
@@ -82,7 +85,7 @@ private:
     QList<std::chrono::milliseconds> m_due;
     QHash<int, std::chrono::milliseconds> m_settledAt; // time of the last successful result
     QSet<int> m_unasked;
-    QSet<int> m_anew; // no result yet since askAnew()
+    QSet<int> m_renewing; // no result yet since pollAgain()
     QSet<int> m_unsent; // those of m_anew not sent yet
     QSet<int> m_following; // their leader has changed since they last ran
     QSet<ProbeId> m_barred;

@@ -93,8 +93,8 @@ Command shellCommand(const QByteArray &script, bool sudo)
     return command;
 }
 
-QByteArray lookScript(const QStringList &commands, const QStringList &paths,
-                      const QString &rootPrefix, const QByteArray &nonce)
+QByteArray discoveryScript(const QStringList &commands, const QStringList &paths,
+                           const QString &rootPrefix, const QByteArray &nonce)
 {
     QByteArray text
         = QByteArray(prologue) + "N=" + nonce + " R=" + quoted(rootPrefix) + "\nfor c in";
@@ -109,7 +109,7 @@ QByteArray lookScript(const QStringList &commands, const QStringList &paths,
           "printf '%s u %s\\n%s end\\n' $N \"$(id -u)\" $N\n";
 }
 
-Expected<MachineFacts> parseLook(const QByteArray &output, const QByteArray &nonce)
+Expected<MachineFacts> parseDiscovery(const QByteArray &output, const QByteArray &nonce)
 {
     MachineFacts facts;
     bool complete = false;
@@ -130,7 +130,7 @@ Expected<MachineFacts> parseLook(const QByteArray &output, const QByteArray &non
     return facts;
 }
 
-QByteArray livingScript(const QByteArray &marker)
+QByteArray liveProbesScript(const QByteArray &marker)
 {
     // Finds probes by their environment, which a command keeps after its guard is killed. The
     // brackets around one letter keep this pipeline from matching itself.
@@ -139,7 +139,7 @@ QByteArray livingScript(const QByteArray &marker)
         + "' | sort -u";
 }
 
-QStringList parseLiving(const QByteArray &output, const QByteArray &marker)
+QStringList parseLiveProbes(const QByteArray &output, const QByteArray &marker)
 {
     QStringList ids;
     for (const QByteArray &id : markedLines(output, marker))

@@ -25,12 +25,13 @@ namespace Core
 struct ChannelScript {
     QList<Probe> probes; // INDEX is the position in this list
     QByteArray nonce; // random letters and digits
-    QByteArray marker; // BINOME in each probe's environment, followed by its id: see livingScript()
+    QByteArray
+        marker; // BINOME in each probe's environment, followed by its id: see liveProbesScript()
     ProbeChannel kind = ProbeChannel::Fast;
 };
 Command channelCommand(const ChannelScript &channel, bool sudo);
 // True for channels of frequent, fast probes. While one probe hangs there, those before it in the
-// line may also appear to hang, until livingScript() shows otherwise.
+// line may also appear to hang, until liveProbesScript() shows otherwise.
 bool mayHold(ProbeChannel kind);
 
 // `sh -c TEXT`, with `sudo -n` in front for a login that is not root.
@@ -38,16 +39,16 @@ Command shellCommand(const QByteArray &script, bool sudo);
 
 // Looks for commands and paths. Prints the lines "c NAME", "p PATH", "u UID" and "end", each
 // prefixed with `nonce` and a space.
-QByteArray lookScript(const QStringList &commands, const QStringList &paths,
-                      const QString &rootPrefix, const QByteArray &nonce);
+QByteArray discoveryScript(const QStringList &commands, const QStringList &paths,
+                           const QString &rootPrefix, const QByteArray &nonce);
 // Fails with ParseFailed if the last line is missing.
-Expected<MachineFacts> parseLook(const QByteArray &output, const QByteArray &nonce);
+Expected<MachineFacts> parseDiscovery(const QByteArray &output, const QByteArray &nonce);
 
 // Prints the IDs of the probes of `marker` that are still alive on the machine, one per line. Run
 // after a reconnection and when a probe hangs: a probe that `timeout` cannot kill (state D) must
 // not be started a second time.
-QByteArray livingScript(const QByteArray &marker);
-QStringList parseLiving(const QByteArray &output, const QByteArray &marker);
+QByteArray liveProbesScript(const QByteArray &marker);
+QStringList parseLiveProbes(const QByteArray &output, const QByteArray &marker);
 
 QByteArray clockScript();
 

@@ -72,7 +72,7 @@ void ProbeStream::ask(const QList<int> &indexes, bool withEcho, bool really)
     m_asked = indexes;
     m_done.clear();
     m_waitingSince = m_clock.elapsed();
-    m_overdueTold = false;
+    m_overdueReported = false;
     m_lastWrite = m_waitingSince;
     m_stream->write(line + '\n');
 }
@@ -140,9 +140,10 @@ void ProbeStream::keepAlive(const QStringList &plainIds)
 std::optional<QList<int>> ProbeStream::newlyOverdue()
 {
     const bool waiting = !greeted() || !m_asked.isEmpty();
-    if (m_ended || m_overdueTold || !waiting || m_clock.elapsed() - m_waitingSince <= deadline())
+    if (m_ended || m_overdueReported || !waiting
+        || m_clock.elapsed() - m_waitingSince <= deadline())
         return std::nullopt;
-    m_overdueTold = true;
+    m_overdueReported = true;
     return running();
 }
 
@@ -166,7 +167,7 @@ void ProbeStream::takeFrame(const Frame &frame)
 {
     switch (frame.kind) {
     case FrameKind::Hello:
-        m_overdueTold = false;
+        m_overdueReported = false;
         m_reader = frame.reader;
         if (m_reader != ReaderKind::None)
             emit started();
@@ -210,7 +211,7 @@ void ProbeStream::takeAnswer(const Frame &frame)
     if (timedOut(frame.status))
         m_asked.clear(); // the script skipped the rest of the line
     m_waitingSince = m_clock.elapsed();
-    m_overdueTold = false;
+    m_overdueReported = false;
     const ProbeResult result = resultOf(frame);
     m_last.insert(frame.index, result);
     emit answered(frame.index, result, same);

@@ -43,7 +43,7 @@ public:
     // Takes the list of commands that are alive on the machine, and marks the others as done.
     void keepAlive(const QStringList &plainIds);
 
-    bool late() const { return m_overdueTold; } // the running probe was reported as overdue
+    bool late() const { return m_overdueReported; } // the running probe was reported as overdue
     // Only when idle(). `really`: run the probes even if their traces are unchanged.
     void ask(const QList<int> &indexes, bool withEcho, bool really = false);
     void ping(); // an echo; answered at once when idle, and always on a Heavy channel
@@ -86,7 +86,7 @@ private:
     std::chrono::milliseconds m_lastWrite{0};
     ReaderKind m_reader = ReaderKind::None;
     QList<std::chrono::steady_clock::time_point> m_pings; // pending echoes, oldest first
-    bool m_overdueTold = false;
+    bool m_overdueReported = false;
     bool m_finishing = false;
     bool m_broken = false;
     bool m_ended = false;

@@ -83,7 +83,8 @@ Expected<void> thinFile(const RecordingFolder &folder, const RecordingFile &file
         return tl::unexpected(recording.error());
     const QByteArray bytes
         = bytesOfRecording(thinned(*recording, folder.kept(recording->header.cluster)));
-    if (auto written = writeWhole(file.thinnedPath(), bytes, QFile::ReadOwner | QFile::WriteOwner);
+    if (auto written
+        = writeAtomically(file.thinnedPath(), bytes, QFile::ReadOwner | QFile::WriteOwner);
         !written)
         return written;
     QFile replacement(file.thinnedPath());

@@ -73,7 +73,7 @@ void SnapshotStore::apply(const QList<Patch> &patches)
     const SnapshotPtr now = m_current;
     QList<Event> events = diff(*before, *now);
     const std::optional<Event> outlook
-        = sameButCounters(*before, *now) ? std::nullopt : m_outlook.record(*now);
+        = equalIgnoringCounters(*before, *now) ? std::nullopt : m_outlook.record(*now);
     if (outlook)
         events << *outlook;
     emit published(now, events);

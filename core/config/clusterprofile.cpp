@@ -156,7 +156,7 @@ Expected<QList<ProfileMachine>> machinesFrom(const QJsonArray &array, QList<Erro
 }
 
 // A chain of jump hosts must not form a loop.
-bool jumpsInACircle(const QList<ProfileMachine> &machines, const ProfileMachine &from)
+bool hasJumpHostLoop(const QList<ProfileMachine> &machines, const ProfileMachine &from)
 {
     const ProfileMachine *at = &from;
     for (qsizetype hops = 0; at && !at->jumpHost.isEmpty(); ++hops) {
@@ -167,7 +167,7 @@ bool jumpsInACircle(const QList<ProfileMachine> &machines, const ProfileMachine 
     return false;
 }
 
-void checkTogether(const QList<ProfileMachine> &machines, JsonObjectReader &reader)
+void checkMachineSet(const QList<ProfileMachine> &machines, JsonObjectReader &reader)
 {
     QSet<NodeName> names;
     for (qsizetype i = 0; i < machines.size(); ++i) {
@@ -175,7 +175,7 @@ void checkTogether(const QList<ProfileMachine> &machines, JsonObjectReader &read
             reader.fail(place(i) + QStringLiteral("name"),
                         Message::tr("“%1” duplicates the name of another machine."));
         names.insert(machines.at(i).name);
-        if (jumpsInACircle(machines, machines.at(i)))
+        if (hasJumpHostLoop(machines, machines.at(i)))
             reader.fail(place(i) + QStringLiteral("jumpHost"),
                         Message::tr("“%1” creates a loop of jump hosts."));
     }
@@ -228,7 +228,7 @@ Expected<ClusterProfile> profileFrom(const QJsonObject &object, QList<Error> &wa
     reader.allow(QStringLiteral("$schema"));
     warnings = reader.unknownKeyWarnings() + warnings;
     if (machines)
-        checkTogether(*machines, reader);
+        checkMachineSet(*machines, reader);
     if (reader.failed())
         return tl::unexpected(reader.error());
     if (!machines)

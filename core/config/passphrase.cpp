@@ -34,7 +34,7 @@ bool same(const QByteArray &a, const QByteArray &b)
 }
 } // namespace
 
-QString sealedPassphrase(const QString &passphrase)
+QString hashedPassphrase(const QString &passphrase)
 {
     quint32 words[saltWords];
     QRandomGenerator::system()->fillRange(words);
@@ -44,7 +44,7 @@ QString sealedPassphrase(const QString &passphrase)
         .join(u'$');
 }
 
-bool opensSeal(const QString &seal, const QString &passphrase)
+bool matchesPassphraseHash(const QString &seal, const QString &passphrase)
 {
     const QStringList parts = seal.split(u'$');
     const int times = parts.value(1).toInt();

@@ -10,7 +10,7 @@
 namespace Core
 {
 // "pbkdf2-sha512$ROUNDS$SALT$KEY", the last two in base64.
-QString sealedPassphrase(const QString &passphrase);
+QString hashedPassphrase(const QString &passphrase);
 // Also false if `seal` is malformed.
-bool opensSeal(const QString &seal, const QString &passphrase);
+bool matchesPassphraseHash(const QString &seal, const QString &passphrase);
 } // namespace Core

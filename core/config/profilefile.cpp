@@ -90,7 +90,7 @@ Expected<void> saveProfile(const ClusterProfile &profile, const QString &path)
     if (!before && before.error().kind == ErrorKind::Refused)
         return tl::unexpected(before.error());
     if (there && !before) {
-        if (Expected<void> aside = writeWhole(damagedOf(path), *there, ownerOnly); !aside)
+        if (Expected<void> aside = writeAtomically(damagedOf(path), *there, ownerOnly); !aside)
             return aside;
     }
     return replaceFile(path, content,

@@ -71,13 +71,13 @@ Expected<QUrl> updateAddress(const QString &text)
         return failure(ErrorKind::Refused, Message::tr("No update address is configured."));
     if (!url.userInfo().isEmpty())
         return failure(ErrorKind::Refused, Message::tr("The address must not contain a login."));
-    if (isHttps(url) || (isPlain(url) && isOwnComputer(url)))
+    if (isHttps(url) || (isPlain(url) && isLoopbackUrl(url)))
         return url;
     return failure(ErrorKind::Refused,
                    Message::tr("The address must be a full URL starting with https://."));
 }
 
-bool isOwnComputer(const QUrl &address)
+bool isLoopbackUrl(const QUrl &address)
 {
     const bool web
         = address.scheme() == QStringLiteral("http") || address.scheme() == QStringLiteral("https");

@@ -24,7 +24,7 @@ bool isNewer(const QVersionNumber &offered, const QString &own); // own: "0.1.0"
 // Validates the entered address: https, or http to this computer, for tests. Refused: it is empty,
 // has another scheme, or contains a login.
 Expected<QUrl> updateAddress(const QString &text);
-bool isOwnComputer(const QUrl &address); // a loopback address, not a name
+bool isLoopbackUrl(const QUrl &address); // a loopback address, not a name
 bool mayFollow(const QUrl &from, const QUrl &to); // for redirects: https may only lead to https
 
 // Whether a day has passed since `lastAsked` (ISO 8601). Also true if that is invalid or in the

@@ -41,9 +41,9 @@ Expected<void> replaceFile(const QString &path, const QByteArray &content, const
     if (before && *before == content)
         return {};
     if (before && valid(*before)) {
-        if (Expected<void> kept = writeWhole(backupOf(path), *before, ownerOnly); !kept)
+        if (Expected<void> kept = writeAtomically(backupOf(path), *before, ownerOnly); !kept)
             return kept;
     }
-    return writeWhole(path, content, ownerOnly);
+    return writeAtomically(path, content, ownerOnly);
 }
 } // namespace Core

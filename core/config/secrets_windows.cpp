@@ -81,7 +81,7 @@ Expected<void> removeCredential(const std::wstring &name)
     return failed(code);
 }
 
-template <typename T> QFuture<Expected<T>> elsewhere(std::function<Expected<T>()> work)
+template <typename T> QFuture<Expected<T>> runOffMainThread(std::function<Expected<T>()> work)
 {
     return QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), std::move(work));
 }
@@ -93,18 +93,18 @@ KeychainStore::KeychainStore(std::chrono::milliseconds patience) : m_patience(pa
 
 QFuture<Expected<Secret>> KeychainStore::read(const SecretKey &key)
 {
-    return elsewhere<Secret>([name = nameOf(key)] { return readCredential(name); });
+    return runOffMainThread<Secret>([name = nameOf(key)] { return readCredential(name); });
 }
 
 QFuture<Expected<void>> KeychainStore::write(const SecretKey &key, const QString &secret)
 {
-    return elsewhere<void>([name = nameOf(key), user = key.user.toStdWString(), secret] {
+    return runOffMainThread<void>([name = nameOf(key), user = key.user.toStdWString(), secret] {
         return writeCredential(name, user, secret);
     });
 }
 
 QFuture<Expected<void>> KeychainStore::remove(const SecretKey &key)
 {
-    return elsewhere<void>([name = nameOf(key)] { return removeCredential(name); });
+    return runOffMainThread<void>([name = nameOf(key)] { return removeCredential(name); });
 }
 } // namespace Core

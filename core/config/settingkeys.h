@@ -25,7 +25,7 @@ enum class SettingKey : quint8 {
     OpenLastCluster, // at start
     TrayIcon, // the worst verdict in the system's tray
     MutedIncidents, // the kinds without a desktop notification, as codes separated by spaces
-    LockPassphrase, // for the program's lock, hashed by sealedPassphrase(); empty: not set
+    LockPassphrase, // for the program's lock, hashed by hashedPassphrase(); empty: not set
     Locked, // read-only until the passphrase is entered
     LookForUpdates, // at startup, at most once a day
     UpdateAddress, // URL for the update check; empty: none. The packager sets the default

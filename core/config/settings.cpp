@@ -23,7 +23,7 @@ QString nameOf(const SettingRow &row)
 }
 
 // The value if it is valid for this setting, else the default.
-QJsonValue possible(const SettingRow &row, const QJsonValue &value)
+QJsonValue validOrDefault(const SettingRow &row, const QJsonValue &value)
 {
     if (!row.words.isEmpty()) {
         const qsizetype index = row.words.indexOf(value.toString());
@@ -81,7 +81,7 @@ QJsonObject Settings::valuesOf(const SettingRow &row, const QString &profile) co
 QJsonValue Settings::read(SettingKey key, const QString &profile) const
 {
     const SettingRow &row = settingRow(key);
-    return possible(row, valuesOf(row, profile).value(nameOf(row)));
+    return validOrDefault(row, valuesOf(row, profile).value(nameOf(row)));
 }
 
 void Settings::write(SettingKey key, const QString &profile, const QJsonValue &value)
@@ -89,7 +89,7 @@ void Settings::write(SettingKey key, const QString &profile, const QJsonValue &v
     const SettingRow &row = settingRow(key);
     const QJsonValue before = read(key, profile);
     QJsonObject values = valuesOf(row, profile);
-    const QJsonValue now = row.words.isEmpty() ? possible(row, value) : value;
+    const QJsonValue now = row.words.isEmpty() ? validOrDefault(row, value) : value;
     values[nameOf(row)] = now;
     if (row.perProfile) {
         QJsonObject profiles = m_file.values.value(profilesKey).toObject();

@@ -13,7 +13,7 @@ QByteArray normalizedText(const QByteArray &bytes)
 {
     const QByteArray utf8Mark = "\xEF\xBB\xBF";
     const std::optional<QStringConverter::Encoding> wide = wideEncoding(bytes);
-    QByteArray text = wide ? inUtf8(bytes, *wide) : bytes;
+    QByteArray text = wide ? convertedToUtf8(bytes, *wide) : bytes;
     if (text.startsWith(utf8Mark))
         text.remove(0, utf8Mark.size());
     return text.replace("\r\n", "\n").replace('\r', '\n');

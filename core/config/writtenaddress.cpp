@@ -7,7 +7,7 @@ namespace Core
 namespace
 {
 // Removes and returns ":PORT". An IPv6 address without brackets has no port.
-std::optional<int> takenPort(QString &host)
+std::optional<int> takePortSuffix(QString &host)
 {
     const qsizetype bracket = host.indexOf(u']');
     const qsizetype colon = host.lastIndexOf(u':');
@@ -31,7 +31,7 @@ WrittenAddress writtenAddress(const QString &text)
     if (place.contains(u'@'))
         address.user = place.section(u'@', 0, -2);
     address.host = place.section(u'@', -1);
-    address.port = takenPort(address.host);
+    address.port = takePortSuffix(address.host);
     if (!scheme.isEmpty() && scheme != QLatin1String("ssh"))
         address.port.reset();
     address.host.remove(u'[').remove(u']');

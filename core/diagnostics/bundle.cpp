@@ -31,7 +31,7 @@ Passwords are replaced by ***. The bundle contains host names and addresses: rev
 share it.
 )";
 
-QByteArray when(const QDateTime &at)
+QByteArray timestampText(const QDateTime &at)
 {
     return at.toUTC().toString(Qt::ISODateWithMs).toLatin1();
 }
@@ -39,9 +39,9 @@ QByteArray when(const QDateTime &at)
 QByteArray timeline(const QList<BundledEvent> &events)
 {
     QByteArray text;
-    for (const BundledEvent &told : events)
-        text += when(told.at) + ' ' + told.event.machine.text().toUtf8() + ' '
-            + logText(told.event.text).toUtf8() + '\n';
+    for (const BundledEvent &bundledEvent : events)
+        text += timestampText(bundledEvent.at) + ' ' + bundledEvent.event.machine.text().toUtf8()
+            + ' ' + logText(bundledEvent.event.text).toUtf8() + '\n';
     return text;
 }
 
@@ -58,17 +58,18 @@ QByteArray outcomeWords(const JournalEntry &entry)
     return text;
 }
 
-QByteArray story(const JournalEntry &entry)
+QByteArray auditEntryText(const JournalEntry &entry)
 {
-    QByteArray text = when(entry.at) + ' ' + entry.user.toUtf8() + '@' + entry.host.toUtf8() + ' '
-        + logText(entry.title).toUtf8() + " -> " + outcomeWords(entry) + '\n';
+    QByteArray text = timestampText(entry.at) + ' ' + entry.user.toUtf8() + '@'
+        + entry.host.toUtf8() + ' ' + logText(entry.title).toUtf8() + " -> " + outcomeWords(entry)
+        + '\n';
     if (!entry.reason.isEmpty())
         text += "  reason: " + entry.reason.toUtf8() + '\n';
     for (const JournalStep &step : entry.steps)
         text += "  step: " + logText(step.title).toUtf8() + "  " + step.preview.toUtf8() + '\n';
     for (const JournalLine &line : entry.lines)
-        text += "  " + when(line.at) + ' ' + line.machine.text().toUtf8() + ' ' + line.text.toUtf8()
-            + logText(line.message).toUtf8() + '\n';
+        text += "  " + timestampText(line.at) + ' ' + line.machine.text().toUtf8() + ' '
+            + line.text.toUtf8() + logText(line.message).toUtf8() + '\n';
     return text;
 }
 
@@ -78,7 +79,7 @@ QByteArray journalText(const Expected<QList<JournalEntry>> &journal)
         return "The journal cannot be read: " + logText(journal.error().what).toUtf8() + '\n';
     QByteArray text;
     for (const JournalEntry &entry : *journal)
-        text += story(entry);
+        text += auditEntryText(entry);
     return text;
 }
 
@@ -129,7 +130,7 @@ QList<ArchiveFile> bundleFiles(const Bundle &bundle)
 Expected<void> writeBundle(const Bundle &bundle, const QString &file)
 {
     return zipped(bundleFiles(bundle), bundle.at).and_then([&file](const QByteArray &archive) {
-        return writeWhole(file, archive, ownerOnly);
+        return writeAtomically(file, archive, ownerOnly);
     });
 }
 } // namespace Core

@@ -10,7 +10,7 @@ constexpr qsizetype longest = 4096; // bytes
 // Buffers more than is shown, so that a secret that spans the cut is still recognized.
 constexpr qsizetype held = 2 * longest;
 
-bool turnsDirection(QChar c)
+bool isBidiControl(QChar c)
 {
     const ushort code = c.unicode();
     return (code >= 0x202a && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069)
@@ -27,14 +27,14 @@ QString shown(const QByteArray &bytes)
     QString text = QString::fromUtf8(bytes);
     for (QChar &c : text) {
         const bool control = c.category() == QChar::Other_Control && c != u'\t';
-        if (control || turnsDirection(c) || breaksLine(c))
+        if (control || isBidiControl(c) || breaksLine(c))
             c = QChar::ReplacementCharacter;
     }
     return text;
 }
 
 // A cut inside a character would show as garbage that the log does not have.
-void dropHalfCharacter(QByteArray &bytes)
+void dropPartialCharacter(QByteArray &bytes)
 {
     qsizetype at = bytes.size();
     while (at > 0 && bytes.size() - at < 4 && (uchar(bytes[at - 1]) & 0xc0) == 0x80)
@@ -91,7 +91,7 @@ void LogLines::finish(QStringList &lines)
     if (line.size() > longest) {
         missing += line.size() - longest;
         line.truncate(longest);
-        dropHalfCharacter(line);
+        dropPartialCharacter(line);
     }
     QString text = shown(line);
     if (missing > 0)

@@ -64,7 +64,7 @@ QByteArrayList programLog()
     return {kept().lines.cbegin(), kept().lines.cend()};
 }
 
-bool passProgramLog(void (*take)(const char *line, size_t size))
+bool dumpProgramLog(void (*take)(const char *line, size_t size))
 {
     const std::unique_lock lock(kept().mutex, std::try_to_lock);
     if (!lock)

@@ -12,5 +12,5 @@ void keepProgramLog();
 QByteArrayList programLog(); // the oldest first; any thread
 // For crash handlers: never allocates or blocks. Returns false, without passing any line, if the
 // log is being written.
-bool passProgramLog(void (*take)(const char *line, size_t size));
+bool dumpProgramLog(void (*take)(const char *line, size_t size));
 } // namespace Core

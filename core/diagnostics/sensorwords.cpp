@@ -83,7 +83,7 @@ QString hex(const QByteArray &bytes)
 }
 } // namespace
 
-Message sensorTypeWord(quint8 type)
+Message sensorTypeText(quint8 type)
 {
     if (const char *known = wordOf(types, type))
         return message(known);
@@ -97,7 +97,7 @@ QString sensorUnitText(const SensorRecord &sensor)
     return QString::fromUtf8(wordOf(units, sensor.unit));
 }
 
-Message selMeaning(const SelRecord &record)
+Message selDescription(const SelRecord &record)
 {
     if (record.oem)
         return Message::tr("OEM-specific: %1", {hex(record.data)});
@@ -120,13 +120,13 @@ QString eventSource(const SelRecord &record, const QHash<quint8, QString> &names
     if (record.oem || !record.text.isEmpty())
         return record.source;
     const QString name = names.value(record.sensor);
-    return name.isEmpty() ? rendered(sensorTypeWord(record.sensorType)) : name;
+    return name.isEmpty() ? rendered(sensorTypeText(record.sensorType)) : name;
 }
 
 QString eventText(const SelRecord &record)
 {
     if (record.text.isEmpty())
-        return rendered(selMeaning(record));
+        return rendered(selDescription(record));
     if (record.ended)
         return rendered(Message::tr("cleared: %1", {record.text}));
     if (record.severity == SensorHealth::Critical)

@@ -9,10 +9,10 @@
 namespace Core
 {
 // Display texts for BMC sensors and events. They are in English, and translated when shown.
-Message sensorTypeWord(quint8 type);
+Message sensorTypeText(quint8 type);
 
 QString sensorUnitText(const SensorRecord &sensor); // "°C", "rpm"; empty for an unsupported unit
-Message selMeaning(const SelRecord &record); // describes the event
+Message selDescription(const SelRecord &record); // describes the event
 // For display, of an entry of either protocol. `names`: of the sensors, by number.
 QString eventSource(const SelRecord &record, const QHash<quint8, QString> &names);
 QString eventText(const SelRecord &record);

@@ -56,7 +56,8 @@ quint16 dosDate(const QDate &date)
 }
 
 // The fields shared by a file's local header and its central directory entry.
-QByteArray facts(const ArchiveFile &file, const QByteArray &packed, const QDateTime &at)
+QByteArray commonHeaderFields(const ArchiveFile &file, const QByteArray &packed,
+                              const QDateTime &at)
 {
     QByteArray out;
     put<quint16>(out, madeFor);
@@ -72,11 +73,11 @@ QByteArray facts(const ArchiveFile &file, const QByteArray &packed, const QDateT
     return out;
 }
 
-QByteArray directoryEntry(const QByteArray &facts, const QByteArray &name, quint32 at)
+QByteArray directoryEntry(const QByteArray &commonHeaderFields, const QByteArray &name, quint32 at)
 {
     QByteArray out("PK\x01\x02", 4);
     put<quint16>(out, madeFor);
-    out += facts;
+    out += commonHeaderFields;
     put<quint16>(out, 0); // comment
     put<quint16>(out, 0); // disk
     put<quint16>(out, 0); // internal attributes
@@ -117,7 +118,7 @@ Expected<QByteArray> zipped(const QList<ArchiveFile> &files, const QDateTime &at
     QByteArray directory;
     for (const ArchiveFile &file : files) {
         const QByteArray packed = deflated(file.bytes);
-        const QByteArray about = facts(file, packed, at);
+        const QByteArray about = commonHeaderFields(file, packed, at);
         const QByteArray name = file.name.toUtf8();
         directory += directoryEntry(about, name, quint32(archive.size()));
         archive += QByteArray("PK\x03\x04", 4) + about + name + packed;

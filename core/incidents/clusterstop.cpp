@@ -87,7 +87,7 @@ void ClusterStop::followBoot(const ClusterView &view, const QDateTime &now)
         return;
     }
     const bool hasBooted = std::ranges::any_of(
-        tellersOf(snapshot, &Machine::uptime), [&](const Teller<Uptime> &node) {
+        reportsOfFact(snapshot, &Machine::uptime), [&](const Teller<Uptime> &node) {
             return node.machine.kind == MachineKind::Node
                 && node.told.up.count() < m_unreachableSince.secsTo(now);
         });

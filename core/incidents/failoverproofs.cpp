@@ -90,9 +90,9 @@ std::optional<bool> haveSettingsChanged(const QJsonObject &then, const QJsonObje
 QJsonObject failoverSettingsOf(const ClusterSnapshot &snapshot)
 {
     QJsonObject digests;
-    if (const auto files = tellersOf(snapshot, &Machine::configFile); !files.empty())
+    if (const auto files = reportsOfFact(snapshot, &Machine::configFile); !files.empty())
         digests.insert(u"file"_s, settingsDigest({QString::fromLatin1(files.front().told.sha256)}));
-    if (const auto fencers = tellersOf(snapshot, &Machine::pacemakerFencer); !fencers.empty())
+    if (const auto fencers = reportsOfFact(snapshot, &Machine::pacemakerFencer); !fencers.empty())
         digests.insert(u"fencing"_s, settingsDigest(fencingSettings(fencers.front().told)));
     if (const HaStatus *ha = haView(snapshot); ha && ha->managerAnswers) {
         QStringList services;

@@ -97,7 +97,7 @@ bool wasReversedBy(const QDateTime &time, const JournalEntry &action, const Verb
         if (later.at <= action.at || !later.outcome || later.outcome->kind != OutcomeKind::Done
             || time < later.endedAt.addSecs(-lastSignOfLifeLeads))
             return false;
-        const std::optional<Verb> reversal = wishFrom(later.wish);
+        const std::optional<Verb> reversal = requestFromJson(later.wish);
         return reversal && reversal->node == verb.node
             && isOneOf(reversal->kind, {VerbKind::EndMaintenance, VerbKind::JoinCluster});
     });
@@ -141,7 +141,7 @@ const JournalEntry *plannedBy(const QList<JournalEntry> &actions,
     return firstOf(actions, [&](const JournalEntry &action) {
         if (!wasActiveAt(action, since))
             return false;
-        const std::optional<Verb> verb = wishFrom(action.wish);
+        const std::optional<Verb> verb = requestFromJson(action.wish);
         if (!verb)
             return isExpectedWithoutVerb(condition);
         const bool isNodeLoss = condition.type == IncidentType::NodeFailure;
@@ -156,14 +156,14 @@ bool isAnyActionActive(const QList<JournalEntry> &actions, const QDateTime &time
         actions, [&time](const JournalEntry &action) { return wasActiveAt(action, time); });
 }
 
-QList<JournalEntry> withoutSpentRestarts(QList<JournalEntry> actions, const QDateTime &healthyAt)
+QList<JournalEntry> withoutFinishedRestarts(QList<JournalEntry> actions, const QDateTime &healthyAt)
 {
     using enum VerbKind;
     actions.removeIf([&healthyAt](const JournalEntry &action) {
         if (!action.outcome || action.outcome->kind != OutcomeKind::Done
             || action.endedAt.secsTo(healthyAt) <= lastSignOfLifeLeads)
             return false;
-        const std::optional<Verb> verb = wishFrom(action.wish);
+        const std::optional<Verb> verb = requestFromJson(action.wish);
         return verb
             && isOneOf(verb->kind, {StopBoth, ColdStart, RebootNode, UpdateNodes, RestartDaemons});
     });
@@ -174,7 +174,7 @@ bool isClusterStopRequested(const QList<JournalEntry> &actions, const QDateTime 
 {
     return std::ranges::any_of(actions, [&time](const JournalEntry &action) {
         const std::optional<Verb> verb
-            = wasActiveAt(action, time) ? wishFrom(action.wish) : std::nullopt;
+            = wasActiveAt(action, time) ? requestFromJson(action.wish) : std::nullopt;
         return verb && isOneOf(verb->kind, {VerbKind::StopBoth, VerbKind::ColdStart});
     });
 }
@@ -182,7 +182,7 @@ bool isClusterStopRequested(const QList<JournalEntry> &actions, const QDateTime 
 bool isNodeOverdue(const JournalEntry &action, const QDateTime &now)
 {
     using enum VerbKind;
-    const std::optional<Verb> verb = wishFrom(action.wish);
+    const std::optional<Verb> verb = requestFromJson(action.wish);
     const bool restartsNode = verb
         && isOneOf(verb->kind,
                    {RestartDaemons, RebootNode, PowerCycle, PowerReset, DrillPowerLoss,
@@ -229,7 +229,7 @@ QList<TimelineEntry> timelineOf(const JournalEntry &action)
 
 QString drillWordOf(const JournalEntry &action)
 {
-    const std::optional<Verb> verb = wishFrom(action.wish);
+    const std::optional<Verb> verb = requestFromJson(action.wish);
     return verb && isDrill(verb->kind) ? QString::fromLatin1(entryOf(verb->kind).word) : QString();
 }
 } // namespace Core

@@ -15,7 +15,8 @@ const JournalEntry *plannedBy(const QList<JournalEntry> &actions,
 // An action stays active for a minute after its end.
 bool isAnyActionActive(const QList<JournalEntry> &actions, const QDateTime &time);
 // A stop or a reboot explains nothing more once the cluster has been seen healthy after it.
-QList<JournalEntry> withoutSpentRestarts(QList<JournalEntry> actions, const QDateTime &healthyAt);
+QList<JournalEntry> withoutFinishedRestarts(QList<JournalEntry> actions,
+                                            const QDateTime &healthyAt);
 bool isClusterStopRequested(const QList<JournalEntry> &actions, const QDateTime &time);
 
 // The action restarted a node, which should have returned by now.

@@ -59,7 +59,7 @@ IncidentCondition quorumServerCondition(const ClusterSnapshot &snapshot)
             = Message::tr("The quorum server %1 is down or disconnected", {silent.text()});
         condition.cause.detail = CauseDetail::Specific;
     }
-    for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum))
+    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum))
         condition.cause.evidence << CauseEvidence{
             Message::tr("%1 has no vote from the quorum server", {node.machine.name.text()}),
             node.evidence, u"votes"_s};
@@ -77,9 +77,10 @@ QString resourceNamesOf(const QList<Apart> &resources)
 
 bool hasChangedOnBothSides(const Apart &apart)
 {
-    return std::ranges::count_if(
-               apart.sides,
-               [](const ApartSide &side) { return side.changed.value_or(Bytes()) > Bytes(); })
+    return std::ranges::count_if(apart.sides,
+                                 [](const DisconnectedSide &side) {
+                                     return side.changed.value_or(Bytes()) > Bytes();
+                                 })
         > 1;
 }
 
@@ -101,7 +102,7 @@ Message divergedAmounts(const QList<Apart> &split)
 IncidentCondition splitBrainCondition(const ClusterView &view)
 {
     QList<Apart> split = view.apart;
-    split.removeIf([](const Apart &apart) { return apart.kind != ApartKind::SplitBrain; });
+    split.removeIf([](const Apart &apart) { return apart.kind != DisconnectCause::SplitBrain; });
     return {.type = IncidentType::SplitBrain,
             .subject = resourceNamesOf(split),
             .cause = {Message::tr("Both nodes changed the data while replication was interrupted"),

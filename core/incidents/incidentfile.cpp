@@ -22,7 +22,7 @@ constexpr qint64 sameIncidentMarginMs = 60'000;
 constexpr qint64 stillOpen = std::numeric_limits<qint64>::max();
 const QString fileMarker = u"file"_s;
 
-// Sqlite::openOrBegin() sets a file aside if preparing it fails with this code.
+// Sqlite::openOrRecreate() sets a file aside if preparing it fails with this code.
 tl::unexpected<Error> unusableIncidentFile()
 {
     return failure(ErrorKind::Storage,
@@ -62,9 +62,9 @@ Expected<void> IncidentFile::open()
     const QString options = u"QSQLITE_BUSY_TIMEOUT=5000"_s;
     if (m_access == Access::ExistingOnly)
         return m_sqlite.open(options).and_then([this] { return prepare(); });
-    const Expected<void> opened = m_sqlite.openOrBegin(options, [this] { return prepare(); });
-    if (!m_sqlite.putAsideAs().isEmpty())
-        m_setAsideAs = m_sqlite.putAsideAs();
+    const Expected<void> opened = m_sqlite.openOrRecreate(options, [this] { return prepare(); });
+    if (!m_sqlite.damagedFilePath().isEmpty())
+        m_setAsideAs = m_sqlite.damagedFilePath();
     return opened;
 }
 

@@ -18,7 +18,7 @@ qint64 startsApart(const IncidentRecord &a, const IncidentRecord &b)
     return std::abs(a.from.msecsTo(b.from));
 }
 
-int gravityOf(IncidentType type)
+int seriousnessOf(IncidentType type)
 {
     switch (type) {
     case IncidentType::FenceLoop:
@@ -112,7 +112,7 @@ IncidentFamily familyOf(IncidentType type)
 
 bool isEscalation(IncidentType from, IncidentType to)
 {
-    return gravityOf(to) > gravityOf(from);
+    return seriousnessOf(to) > seriousnessOf(from);
 }
 
 QDateTime lastActivityOf(const IncidentRecord &record)

@@ -26,13 +26,13 @@ constexpr auto longestToken = 90s; // a dead node is listed as a member for that
 bool hasReplicationRecovered(const ClusterView &view)
 {
     return view.apart.isEmpty() && !firstOf(view.replication, hasLostDisk)
-        && !tellersOf(*view.snapshot, &Machine::drbd).empty()
+        && !reportsOfFact(*view.snapshot, &Machine::drbd).empty()
         && (view.replication.isEmpty() || haveAllNodesJoined(*view.snapshot));
 }
 
 bool hasGuestRecovered(const IncidentRecord &record, const ClusterView &view)
 {
-    const GuestView *guest = guestCalled(view, record.subject);
+    const GuestView *guest = guestWithName(view, record.subject);
     const HaStatus *ha = haView(*view.snapshot);
     if (!guest) // deleted
         return ha && ha->managerAnswers;

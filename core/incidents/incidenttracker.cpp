@@ -142,7 +142,7 @@ QList<IncidentCondition> IncidentTracker::currentConditions(const QDateTime &now
 void IncidentTracker::followClusterStop(QList<IncidentCondition> &conditions, const QDateTime &now)
 {
     ClusterStop::Intent intent = ClusterStop::Intent::None;
-    if (isClusterStopRequested(withoutSpentRestarts(m_actions.all(), m_healthyAt), now))
+    if (isClusterStopRequested(withoutFinishedRestarts(m_actions.all(), m_healthyAt), now))
         intent = ClusterStop::Intent::Requested;
     else if (m_consoleActionAt.isValid() && m_consoleActionAt.secsTo(now) <= consoleActionLags)
         intent = ClusterStop::Intent::ConsoleAction;
@@ -180,7 +180,7 @@ void IncidentTracker::evaluate()
         return;
     const QScopedValueRollback evaluating(m_isEvaluating, true);
     const QDateTime now = m_sources.now();
-    const QList<JournalEntry> actions = withoutSpentRestarts(m_actions.all(), m_healthyAt);
+    const QList<JournalEntry> actions = withoutFinishedRestarts(m_actions.all(), m_healthyAt);
     const TrackedMoment moment{m_sources.view, now, m_sources.output, actions};
     const bool wasPaused = std::exchange(m_evaluated, now).secsTo(now) > longestPause;
     const bool isBlind = reachableNodeCount(*moment.view.snapshot) == 0;

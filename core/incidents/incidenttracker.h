@@ -71,7 +71,7 @@ private:
     void continueStoredIncidents(const QList<IncidentCondition> &conditions);
     TrackedIncident *incidentFor(const IncidentCondition &condition, const TrackedMoment &moment);
     void followClusterStop(QList<IncidentCondition> &conditions, const QDateTime &now);
-    QString coverOfStopOrBoot(const QDateTime &now) const;
+    QString stopOrBootIncidentId(const QDateTime &now) const;
     bool isDueAcrossRestart(const IncidentCondition &condition, const QDateTime &firstSeen,
                             const QDateTime &now) const;
     bool isDue(const IncidentCondition &condition, const QDateTime &firstSeen,

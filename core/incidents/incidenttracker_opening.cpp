@@ -124,7 +124,8 @@ void IncidentTracker::open(const IncidentCondition &condition, const QDateTime &
     const QDateTime firstEvent = incident.record().from.addSecs(-lead);
     const QList<TimedEvent> &events = m_sources.log.events(); // newest first
     for (auto event = events.crbegin(); event != events.crend(); ++event) {
-        if (event->at >= firstEvent && event->number < m_nextEvent && !EventLog::isOfBefore(*event))
+        if (event->at >= firstEvent && event->number < m_nextEvent
+            && !EventLog::isFromHistory(*event))
             incident.addEvent(*event, moment);
     }
     incident.addActions(m_actions.all());
@@ -199,7 +200,7 @@ bool IncidentTracker::mayOpen(const IncidentCondition &condition, const QDateTim
 }
 
 // The id of the incident that explains a cluster that is stopping or starting; empty: none.
-QString IncidentTracker::coverOfStopOrBoot(const QDateTime &now) const
+QString IncidentTracker::stopOrBootIncidentId(const QDateTime &now) const
 {
     const TrackedIncident *cover = firstOf(m_incidents, [&](const TrackedIncident &one) {
         if (m_stop.isPlanned(now))
@@ -224,7 +225,7 @@ IncidentTracker::applyConditions(const QList<IncidentCondition> &conditions,
     m_isSteady = true;
     for (const IncidentCondition &condition : conditions) {
         TrackedIncident *incident = incidentFor(condition, moment);
-        const QString cover = coverOfStopOrBoot(moment.now);
+        const QString cover = stopOrBootIncidentId(moment.now);
         const bool isCovered = ClusterStop::involves(condition)
             && (m_stop.isPlanned(moment.now) || (!incident && !cover.isEmpty()));
         if (isCovered) {

@@ -97,7 +97,7 @@ private:
         const auto stopped
             = [](const Observed<BmcState> &view) { return view.value && view.error; };
         return std::ranges::any_of(m_node.bmc, stopped)
-            && powerProof(m_node.name, m_snapshot) == PowerProof::NotTold;
+            && powerProof(m_node.name, m_snapshot) == PowerProof::NotReported;
     }
 
     LikelyCause cause() const
@@ -144,7 +144,7 @@ std::optional<IncidentCondition> quorumCondition(const Machine &node,
 {
     const QuorumState *quorum = freshFact(node, node.quorum);
     const Machine &peer = machineOf(snapshot, peerOf(snapshot, node.name));
-    if (!quorum || quorum->quorate || reportsQuorum(peer) || startsAgain(node, snapshot))
+    if (!quorum || quorum->quorate || reportsQuorum(peer) || isRejoining(node, snapshot))
         return std::nullopt;
     const QList<Argument> names{peer.name.text(), node.name.text()};
     IncidentCondition condition{.type = IncidentType::QuorumLost, .delay = quorumSettles};

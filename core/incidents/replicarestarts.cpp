@@ -13,7 +13,7 @@ namespace
 {
 bool hasLeftCluster(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    return std::ranges::any_of(tellersOf(snapshot, &Machine::members),
+    return std::ranges::any_of(reportsOfFact(snapshot, &Machine::members),
                                [&node](const Teller<Members> &list) {
                                    const Member *member = firstWith(list.told, &Member::name, node);
                                    return member && member->state != MemberState::Member;

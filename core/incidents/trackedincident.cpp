@@ -275,7 +275,7 @@ void TrackedIncident::checkRecovery(const TrackedMoment &moment)
     }
     m_state = State::WaitingForGuests;
     const bool haIsStartingGuests = std::ranges::any_of(m_down, [&moment](const QString &name) {
-        const GuestView *guest = guestCalled(moment.view, name);
+        const GuestView *guest = guestWithName(moment.view, name);
         return guest && guest->highlyAvailable;
     });
     if (!haIsStartingGuests

@@ -71,7 +71,7 @@ void TrackedIncident::closeOutages(const TrackedMoment &moment)
     const HaStatus *ha = haView(*moment.view.snapshot);
     m_replicas.observe(moment.view);
     for (const QString &name : QSet(m_down)) {
-        const GuestView *guest = guestCalled(moment.view, name);
+        const GuestView *guest = guestWithName(moment.view, name);
         const bool runs = guest && !guest->hosts.isEmpty() && guest->state != GuestState::IoError;
         const bool isDeleted = !guest && ha && ha->managerAnswers;
         const bool isDisabled = guest && guest->highlyAvailable && !shouldRun(*guest)

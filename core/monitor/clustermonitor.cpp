@@ -203,7 +203,7 @@ std::optional<TrackedProblem> ClusterMonitor::leadingProblem() const
 
 void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &events)
 {
-    if (events.isEmpty() && m_view.snapshot && sameButCounters(*m_view.snapshot, *snapshot)) {
+    if (events.isEmpty() && m_view.snapshot && equalIgnoringCounters(*m_view.snapshot, *snapshot)) {
         m_view.snapshot = snapshot; // readers poll it for ages and counters
         const auto interval = m_tracker->isSteady() ? steadyIncidentInterval : incidentInterval;
         const QDateTime now = m_now();
@@ -280,11 +280,11 @@ void ClusterMonitor::restore(Past stored)
     });
     const RestoredPast restored = restoredPast(stored, m_opened);
     if (!std::exchange(m_restored, true)) {
-        m_past.lanes.bringBack(restored.lanes);
-        m_past.log.bringBack(restored.events);
+        m_past.lanes.restoreStored(restored.lanes);
+        m_past.log.restoreStored(restored.events);
         amendLanes();
     }
-    m_past.homes.bringBack(restored.homes);
+    m_past.homes.restoreStored(restored.homes);
     m_view.homes = m_past.homes.all();
     emit changed({});
 }

@@ -91,7 +91,7 @@ QList<PastNote> PastRecorder::notesSince(const QDateTime &from) const
     }
     const QList<TimedEvent> &events = m_past.log.events();
     for (auto event = events.crbegin(); event != events.crend(); ++event) {
-        if (event->at >= from && !EventLog::isOfBefore(*event))
+        if (event->at >= from && !EventLog::isFromHistory(*event))
             notes << PastNotes::of(*event);
     }
     return notes;

@@ -27,7 +27,7 @@ void StateHistory::forgetRenamed(const ClusterView &view)
 }
 
 // A guest or resource that is no longer reported becomes unknown.
-void StateHistory::endSilent(const ClusterView &view, const QDateTime &at)
+void StateHistory::markUnreported(const ClusterView &view, const QDateTime &at)
 {
     for (const Lane &lane : QList<Lane>(m_lanes)) {
         const Subject &subject = lane.subject;
@@ -80,7 +80,7 @@ void StateHistory::record(const ClusterView &view, const QDateTime &at)
         if (guest.highlyAvailable || tone != Tone::Neutral || find(subject) != m_lanes.end())
             note(subject, shortGuestName(guest.id, guest.name), tone, at);
     }
-    endSilent(view, at);
+    markUnreported(view, at);
 }
 
 QList<Lane>::iterator StateHistory::find(const Subject &subject)
@@ -113,7 +113,7 @@ void StateHistory::note(const Subject &subject, const QString &title, Tone tone,
         lane.spans.removeFirst();
 }
 
-void StateHistory::bringBack(const QList<Lane> &older)
+void StateHistory::restoreStored(const QList<Lane> &older)
 {
     for (const Lane &past : older) {
         Lane &lane = laneOf(past.subject, past.title);

@@ -37,7 +37,7 @@ public:
 
     void record(const ClusterView &view, const QDateTime &at);
     // Prepends lanes from the stored history.
-    void bringBack(const QList<Lane> &older);
+    void restoreStored(const QList<Lane> &older);
     // Marks the unknown spans of guests as down where they fall within an outage.
     void amend(const QList<IncidentOutage> &outages);
     void clear();
@@ -47,7 +47,7 @@ public:
 
 private:
     void forgetRenamed(const ClusterView &view);
-    void endSilent(const ClusterView &view, const QDateTime &at);
+    void markUnreported(const ClusterView &view, const QDateTime &at);
     QList<Lane>::iterator find(const Subject &subject);
     Lane &laneOf(const Subject &subject, const QString &title); // created if missing
     void note(const Subject &subject, const QString &title, Tone tone, const QDateTime &at);

@@ -161,7 +161,7 @@ HaService readService(const Lines &lines)
 
 enum class Part : quint8 { Head, MembersWithId, MembersWithoutId, Services };
 
-std::optional<Part> partBegunBy(QByteArrayView line)
+std::optional<Part> partStartedBy(QByteArrayView line)
 {
     if (line.startsWith("Member Name"))
         return line.contains(" ID ") ? Part::MembersWithId : Part::MembersWithoutId;
@@ -199,7 +199,7 @@ private:
     {
         if (line.startsWith("----") || isRemark(line))
             return;
-        if (const std::optional<Part> begun = partBegunBy(line)) {
+        if (const std::optional<Part> begun = partStartedBy(line)) {
             m_part = *begun;
             m_status.managerAnswers |= m_part == Part::Services;
             return;

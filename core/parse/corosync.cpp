@@ -82,7 +82,7 @@ private:
     Lines m_lines;
     CorosyncQuorum m_quorum;
     quint32 m_members = 0; // expected rows; the output may be truncated
-    bool m_tellsId = false;
+    bool m_hasNodeIdLine = false;
     bool m_tellsQuorum = false;
 };
 
@@ -112,7 +112,7 @@ void Quorumtool::readKey(const KeyValue &pair)
     } else if (pair.key == QByteArrayView("Nodes")) {
         m_members = nextCount(value);
     } else if (pair.key == QByteArrayView("Node ID")) {
-        m_tellsId = true;
+        m_hasNodeIdLine = true;
         m_quorum.nodeId = nextNodeId(value);
     } else if (pair.key == QByteArrayView("Quorate")) {
         m_quorum.quorate = pair.value == QByteArrayView("Yes");
@@ -183,9 +183,9 @@ CorosyncQuorum Quorumtool::read()
         throw m_lines.failure(1, Message::tr("a node"));
     const auto local = std::find_if(m_quorum.nodes.cbegin(), m_quorum.nodes.cend(),
                                     [](const CorosyncNode &node) { return node.local; });
-    if (!m_tellsId && local == m_quorum.nodes.cend())
+    if (!m_hasNodeIdLine && local == m_quorum.nodes.cend())
         throw m_lines.failure(1, lineOf("Node ID:"));
-    if (!m_tellsId) // if the paste lacks the first lines
+    if (!m_hasNodeIdLine) // if the paste lacks the first lines
         m_quorum.nodeId = local->id;
     return m_quorum;
 }

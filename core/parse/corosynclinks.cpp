@@ -99,15 +99,15 @@ void LinkByLink::read(Cursor cursor, CorosyncLinks &links)
     }
     if (cursor.skip("node"))
         return readNode(cursor, links);
-    const std::optional<KeyValue> told = keyValue(cursor.rest(), '=');
-    if (!told) {
+    const std::optional<KeyValue> statusPair = keyValue(cursor.rest(), '=');
+    if (!statusPair) {
         if (!cursor.rest().startsWith("status:"))
             throw cursor.failure(lineOf("LINK ID"));
-    } else if (told->key != QByteArrayView("status")) {
-        m_link.from = QString::fromLatin1(told->value);
+    } else if (statusPair->key != QByteArrayView("status")) {
+        m_link.from = QString::fromLatin1(statusPair->value);
     } else {
         m_link.enabled = true;
-        m_link.connected = !told->value.contains("FAULTY");
+        m_link.connected = !statusPair->value.contains("FAULTY");
         peerNumber(0, links).links.append(m_link);
     }
 }

@@ -15,7 +15,7 @@ constexpr qsizetype usualWidth = 80; // of a terminal
 constexpr qsizetype leastWidth = 60; // of a mail or a terminal
 } // namespace
 
-qsizetype lettersOf(QByteArrayView utf8)
+qsizetype characterCountOf(QByteArrayView utf8)
 {
     while (!utf8.isEmpty() && isBlank(utf8.back()))
         utf8.chop(1);

@@ -17,7 +17,7 @@ struct PastedLine {
 };
 
 // The length in characters without trailing spaces, which only some copies preserve.
-qsizetype lettersOf(QByteArrayView utf8);
+qsizetype characterCountOf(QByteArrayView utf8);
 
 class CutLines
 {

@@ -53,80 +53,81 @@ std::optional<std::chrono::seconds> finishOf(const QJsonObject &object)
 }
 
 // "no", "user", "user,peer,dependency"; "max-parallel" of DRBD 9.3 waits for others, too.
-std::optional<Drbd9Pause> pauseOf(const QJsonObject &told)
+std::optional<Drbd9Pause> pauseOf(const QJsonObject &jsonFields)
 {
-    const QStringList by = wordAt(told, "resync-suspended").split(u',', Qt::SkipEmptyParts);
+    const QStringList by = wordAt(jsonFields, "resync-suspended").split(u',', Qt::SkipEmptyParts);
     if (by.isEmpty())
         return std::nullopt;
     return Drbd9Pause{by.contains(u"user"), by.contains(u"peer"),
                       by.contains(u"dependency") || by.contains(u"max-parallel")};
 }
 
-Drbd9PeerVolume peerVolumeOf(const QJsonObject &told)
+Drbd9PeerVolume peerVolumeOf(const QJsonObject &jsonFields)
 {
     Drbd9PeerVolume volume;
-    const QJsonValue oldDone = told[QStringLiteral("resync-done")]; // of drbd-utils 9.0
+    const QJsonValue oldDone = jsonFields[QStringLiteral("resync-done")]; // of drbd-utils 9.0
     const QJsonValue done
-        = oldDone.isDouble() ? oldDone : told[QStringLiteral("percent-resync-done")];
-    volume.volume = told[QStringLiteral("volume")].toInt();
-    volume.replication = drbd9Replication(wordAt(told, "replication-state"));
-    volume.disk = drbdDisk(wordAt(told, "peer-disk-state").toLatin1());
-    volume.client = isTrue(told, "peer-client");
-    volume.paused = pauseOf(told);
-    volume.outOfSync = kibOf(told, "out-of-sync");
+        = oldDone.isDouble() ? oldDone : jsonFields[QStringLiteral("percent-resync-done")];
+    volume.volume = jsonFields[QStringLiteral("volume")].toInt();
+    volume.replication = drbd9Replication(wordAt(jsonFields, "replication-state"));
+    volume.disk = drbdDisk(wordAt(jsonFields, "peer-disk-state").toLatin1());
+    volume.client = isTrue(jsonFields, "peer-client");
+    volume.paused = pauseOf(jsonFields);
+    volume.outOfSync = kibOf(jsonFields, "out-of-sync");
     volume.percentDone = done.isDouble() ? std::optional(done.toDouble()) : std::nullopt;
-    volume.finish = finishOf(told);
-    if (const std::optional<Bytes> twice = kibOf(told, "rs-total")) // in sectors
+    volume.finish = finishOf(jsonFields);
+    if (const std::optional<Bytes> twice = kibOf(jsonFields, "rs-total")) // in sectors
         volume.total = Bytes{twice->value / 2};
-    volume.speed = speedOf(told, "db1/dt1 [MiB/s]"); // the basis of DRBD's estimate
-    volume.average = speedOf(told, "db/dt [MiB/s]");
-    if (const std::optional<Bytes> wanted = speedOf(told, "want"); wanted && wanted->value > 0)
+    volume.speed = speedOf(jsonFields, "db1/dt1 [MiB/s]"); // the basis of DRBD's estimate
+    volume.average = speedOf(jsonFields, "db/dt [MiB/s]");
+    if (const std::optional<Bytes> wanted = speedOf(jsonFields, "want");
+        wanted && wanted->value > 0)
         volume.wanted = wanted;
-    volume.sent = countOf(told, "sent");
-    volume.received = countOf(told, "received");
-    volume.pending = countOf(told, "pending");
-    volume.unacknowledged = countOf(told, "unacked");
+    volume.sent = countOf(jsonFields, "sent");
+    volume.received = countOf(jsonFields, "received");
+    volume.pending = countOf(jsonFields, "pending");
+    volume.unacknowledged = countOf(jsonFields, "unacked");
     return volume;
 }
 
-Drbd9Volume volumeOf(const QJsonObject &told)
+Drbd9Volume volumeOf(const QJsonObject &jsonFields)
 {
     Drbd9Volume volume;
-    const QJsonValue quorum = told[QStringLiteral("quorum")];
-    volume.volume = told[QStringLiteral("volume")].toInt();
-    volume.minor = told[QStringLiteral("minor")].toInt(-1);
-    volume.disk = drbdDisk(wordAt(told, "disk-state").toLatin1());
-    volume.client = isTrue(told, "client");
+    const QJsonValue quorum = jsonFields[QStringLiteral("quorum")];
+    volume.volume = jsonFields[QStringLiteral("volume")].toInt();
+    volume.minor = jsonFields[QStringLiteral("minor")].toInt(-1);
+    volume.disk = drbdDisk(wordAt(jsonFields, "disk-state").toLatin1());
+    volume.client = isTrue(jsonFields, "client");
     volume.quorum = quorum.isBool() ? std::optional(quorum.toBool()) : std::nullopt;
-    volume.size = kibOf(told, "size");
-    volume.read = countOf(told, "read");
-    volume.written = countOf(told, "written");
-    volume.logWrites = countOf(told, "al-writes");
+    volume.size = kibOf(jsonFields, "size");
+    volume.read = countOf(jsonFields, "read");
+    volume.written = countOf(jsonFields, "written");
+    volume.logWrites = countOf(jsonFields, "al-writes");
     return volume;
 }
 
-Drbd9Peer peerOf(const QJsonObject &told)
+Drbd9Peer peerOf(const QJsonObject &jsonFields)
 {
     Drbd9Peer peer;
-    peer.id = told[QStringLiteral("peer-node-id")].toInt(-1);
-    peer.name = NodeName(wordAt(told, "name"));
-    peer.connection = drbd9Connection(wordAt(told, "connection-state"));
-    peer.role = drbdRole(wordAt(told, "peer-role").toLatin1());
-    for (const QJsonValue volume : told[QStringLiteral("peer_devices")].toArray())
+    peer.id = jsonFields[QStringLiteral("peer-node-id")].toInt(-1);
+    peer.name = NodeName(wordAt(jsonFields, "name"));
+    peer.connection = drbd9Connection(wordAt(jsonFields, "connection-state"));
+    peer.role = drbdRole(wordAt(jsonFields, "peer-role").toLatin1());
+    for (const QJsonValue volume : jsonFields[QStringLiteral("peer_devices")].toArray())
         peer.volumes.append(peerVolumeOf(volume.toObject()));
     return peer;
 }
 
-Drbd9Resource resourceOf(const QJsonObject &told)
+Drbd9Resource resourceOf(const QJsonObject &jsonFields)
 {
     Drbd9Resource resource;
-    resource.name = ResourceName(wordAt(told, "name"));
-    resource.role = drbdRole(wordAt(told, "role").toLatin1());
-    resource.suspended = isTrue(told, "suspended");
-    resource.suspendedByQuorum = isTrue(told, "suspended-quorum");
-    for (const QJsonValue volume : told[QStringLiteral("devices")].toArray())
+    resource.name = ResourceName(wordAt(jsonFields, "name"));
+    resource.role = drbdRole(wordAt(jsonFields, "role").toLatin1());
+    resource.suspended = isTrue(jsonFields, "suspended");
+    resource.suspendedByQuorum = isTrue(jsonFields, "suspended-quorum");
+    for (const QJsonValue volume : jsonFields[QStringLiteral("devices")].toArray())
         resource.volumes.append(volumeOf(volume.toObject()));
-    for (const QJsonValue peer : told[QStringLiteral("connections")].toArray())
+    for (const QJsonValue peer : jsonFields[QStringLiteral("connections")].toArray())
         resource.peers.append(peerOf(peer.toObject()));
     return resource;
 }
@@ -140,12 +141,12 @@ Expected<Drbd9Status> parseDrbd9Status(QByteArrayView text)
             throw failureAt(text, 0, Message::tr("a list of resources"));
         Drbd9Status status;
         for (const QJsonValue one : document.array()) {
-            const QJsonObject told = one.toObject();
+            const QJsonObject jsonFields = one.toObject();
             for (const char *key : {"name", "role", "devices", "connections"}) {
-                if (!told.contains(QLatin1StringView(key)))
-                    throw failureAtKey(text, wordAt(told, "name"), valueFor(key));
+                if (!jsonFields.contains(QLatin1StringView(key)))
+                    throw failureAtKey(text, wordAt(jsonFields, "name"), valueFor(key));
             }
-            status << resourceOf(told);
+            status << resourceOf(jsonFields);
         }
         return status;
     });

@@ -61,8 +61,8 @@ DrbdGeneration readGeneration(const Lines &lines)
 
 Expected<DrbdGenerations> parseDrbdGenerations(QByteArrayView text)
 {
-    return rowsOf(text, readGeneration).map([](const QList<DrbdGeneration> &told) {
-        DrbdGenerations generations{told};
+    return rowsOf(text, readGeneration).map([](const QList<DrbdGeneration> &generationRows) {
+        DrbdGenerations generations{generationRows};
         QHash<ResourceName, int> volumes;
         for (DrbdGeneration &one : generations.list)
             one.volume = volumes[one.resource]++;

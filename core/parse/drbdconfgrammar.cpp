@@ -56,7 +56,7 @@ constexpr std::array openings{
     Opening{Place::ProxyHost, "options", Place::Proxy, 0},
 };
 
-bool mayStandIn(Place place, const Opening &opening)
+bool isAllowedIn(Place place, const Opening &opening)
 {
     return opening.around == (place == Place::Common ? Place::Resource : place);
 }
@@ -66,7 +66,7 @@ template <typename Table> auto rowOf(Place place, const QString &word, const Tab
 {
     const QByteArray name = word.toUtf8();
     const auto found = std::find_if(table.begin(), table.end(), [&](const auto &row) {
-        return mayStandIn(place, row) && isOneOf(name, row.words);
+        return isAllowedIn(place, row) && isOneOf(name, row.words);
     });
     return found == table.end() ? nullptr : &*found;
 }
@@ -82,7 +82,7 @@ template <typename Table> QString namesIn(Place place, const Table &table)
 {
     QStringList names;
     for (const auto &row : table) {
-        if (mayStandIn(place, row))
+        if (isAllowedIn(place, row))
             names << QString::fromLatin1(row.words).split(u'|');
     }
     names.removeIf([](const QString &name) { return name.startsWith(u'_'); });
@@ -180,7 +180,7 @@ constexpr std::array statements{
 };
 
 // A host or a resource may have statements that apply to all its volumes.
-bool mayStandIn(Place place, const Statement &statement)
+bool isAllowedIn(Place place, const Statement &statement)
 {
     const Place own = place == Place::Common ? Place::Resource
         : place == Place::Path               ? Place::Connection
@@ -191,7 +191,7 @@ bool mayStandIn(Place place, const Statement &statement)
 
 // --- values ---
 
-std::optional<Slip> slipOfAddress(Words words, qsizetype from)
+std::optional<Slip> addressErrorOf(Words words, qsizetype from)
 {
     static const QRegularExpression address(
         QStringLiteral(R"(^(\d{1,3}(\.\d{1,3}){3}|\[[0-9A-Fa-f:.]+(%[\w.-]+)?\]):(\d{1,5})$)"));
@@ -207,7 +207,7 @@ std::optional<Slip> slipOfAddress(Words words, qsizetype from)
                 Message::tr("an address and its port, like %1", {QStringLiteral("10.0.0.1:7788")})};
 }
 
-std::optional<Slip> slipOfDevice(Words words)
+std::optional<Slip> deviceErrorOf(Words words)
 {
     const QString device = words.value(1);
     const bool minorAlone = device == QStringLiteral("minor");
@@ -215,24 +215,25 @@ std::optional<Slip> slipOfDevice(Words words)
     bool numbered = false;
     if (name.startsWith(QStringLiteral("drbd")))
         name.sliced(4).toUInt(&numbered);
-    bool told = false;
+    bool hasMinorNumber = false;
     if (words.size() > 2)
-        words.last().toUInt(&told);
-    if (minorAlone ? told : name.startsWith(QStringLiteral("drbd")) && (told || numbered))
+        words.last().toUInt(&hasMinorNumber);
+    if (minorAlone ? hasMinorNumber
+                   : name.startsWith(QStringLiteral("drbd")) && (hasMinorNumber || numbered))
         return std::nullopt;
     return Slip{
         1, Message::tr("a DRBD device with its number, like %1", {QStringLiteral("/dev/drbd0")})};
 }
 
-std::optional<Slip> slipOfValue(Words words)
+std::optional<Slip> valueErrorOf(Words words)
 {
     const QString &word = words.first();
     if (word == QStringLiteral("device"))
-        return slipOfDevice(words);
+        return deviceErrorOf(words);
     if (word == QStringLiteral("address") || word == QStringLiteral("floating"))
-        return slipOfAddress(words, 1);
+        return addressErrorOf(words, 1);
     if (word == QStringLiteral("host") && words.value(2) == QStringLiteral("address"))
-        return slipOfAddress(words, 3);
+        return addressErrorOf(words, 3);
     static const QStringList protocols{QStringLiteral("A"), QStringLiteral("B"),
                                        QStringLiteral("C")};
     if (word == QStringLiteral("protocol") && !protocols.contains(words.value(1).toUpper()))
@@ -240,7 +241,7 @@ std::optional<Slip> slipOfValue(Words words)
     return std::nullopt;
 }
 
-std::optional<Slip> slipOfOption(Place place, Words words)
+std::optional<Slip> optionErrorOf(Place place, Words words)
 {
     const std::optional<OptionKind> kind = optionIn(place, words.first());
     if (!kind)
@@ -254,7 +255,7 @@ std::optional<Slip> slipOfOption(Place place, Words words)
         return semicolonBefore(words, 2);
     if (*kind == OptionKind::Value && words.size() < 2)
         return Slip{1, Message::tr("a value for “%1”", {words.first()})};
-    return slipOfValue(words);
+    return valueErrorOf(words);
 }
 } // namespace
 
@@ -266,14 +267,14 @@ Place opened(Place around, const QStringList &words, std::optional<Slip> &slip)
     const qsizetype via = words.indexOf(QStringLiteral("via"));
     if ((around == Place::Connection || around == Place::Path) && via > 1
         && words.value(via + 1) == QStringLiteral("proxy")) {
-        slip = slipOf(around, words.first(via));
+        slip = statementErrorOf(around, words.first(via));
         return Place::ProxyHost;
     }
     const Opening *opening = openingOf(around, words.first());
     const bool fits = opening && (opening->most < 0 || words.size() - 1 <= opening->most);
     if (fits) {
         if (opening->words == QByteArrayView("floating"))
-            slip = slipOfAddress(words, 1);
+            slip = addressErrorOf(words, 1);
         return opening->place;
     }
     // The preceding statement lacks its semicolon.
@@ -292,12 +293,12 @@ Place opened(Place around, const QStringList &words, std::optional<Slip> &slip)
     return Place::Skipped;
 }
 
-std::optional<Slip> slipOf(Place place, const QStringList &words)
+std::optional<Slip> statementErrorOf(Place place, const QStringList &words)
 {
     if (place == Place::Skipped)
         return std::nullopt;
     if (holdsOptions(place))
-        return slipOfOption(place, words);
+        return optionErrorOf(place, words);
     const Statement *statement = rowOf(place, words.first(), statements);
     if (!statement) {
         if (openingOf(place, words.first()))
@@ -309,6 +310,6 @@ std::optional<Slip> slipOf(Place place, const QStringList &words)
         return semicolonBefore(words, length);
     if (words.size() < length)
         return Slip{words.size(), Message::tr("a value for “%1”", {words.first()})};
-    return slipOfValue(words);
+    return valueErrorOf(words);
 }
 } // namespace Core::DrbdConfGrammar

@@ -46,5 +46,5 @@ struct Slip {
 // The section that these words open, given without the brace. Sets `slip` if drbdadm rejects them.
 Place opened(Place around, const QStringList &words, std::optional<Slip> &slip);
 // Checks a statement, given as its words without the semicolon.
-std::optional<Slip> slipOf(Place place, const QStringList &words);
+std::optional<Slip> statementErrorOf(Place place, const QStringList &words);
 } // namespace Core::DrbdConfGrammar

@@ -15,13 +15,13 @@ void setDevice(DrbdHost &host, const QStringList &words)
     const qsizetype at = words.indexOf(QStringLiteral("minor"));
     if (words.size() > 1 && at != 1)
         host.device = words[1];
-    bool told = false;
+    bool hasExplicitMinor = false;
     if (at > 0 && at + 1 < words.size())
-        host.minor = words[at + 1].toInt(&told);
+        host.minor = words[at + 1].toInt(&hasExplicitMinor);
     const QString prefix = QStringLiteral("/dev/drbd");
-    if (!told && host.device.startsWith(prefix))
-        host.minor = host.device.mid(prefix.size()).toInt(&told);
-    if (!told)
+    if (!hasExplicitMinor && host.device.startsWith(prefix))
+        host.minor = host.device.mid(prefix.size()).toInt(&hasExplicitMinor);
+    if (!hasExplicitMinor)
         host.minor = -1;
 }
 

@@ -113,7 +113,7 @@ void DrbdConfReader::set(const DrbdConfFile &file, const Tokens &tokens, const T
     if (++m_statements > maximumRows)
         throw tokens.failure(token,
                              Message::tr("at most %1 options and sections", {qint64(maximumRows)}));
-    const std::optional<Slip> slip = DrbdConfGrammar::slipOf(place(), m_words);
+    const std::optional<Slip> slip = DrbdConfGrammar::statementErrorOf(place(), m_words);
     if (slip && m_frames.isEmpty() && slip->word == 0)
         throw tokens.failure(m_places.first(),
                              Message::tr("global, common, resource NAME or include"));

@@ -217,7 +217,7 @@ std::optional<quint64> bitsOf(DrbdLogKind kind, QByteArrayView text)
 }
 
 // "peer( Primary -> Unknown ) conn( Connected -> NetworkFailure )"
-Role peerUntilThen(DrbdLogKind kind, QByteArrayView text)
+Role previousPeerRole(DrbdLogKind kind, QByteArrayView text)
 {
     Cursor cursor(text);
     const bool parts = kind == DrbdLogKind::ConnectionLost || kind == DrbdLogKind::Disconnecting;
@@ -284,7 +284,7 @@ std::optional<DrbdLogEntry> readEntry(QByteArrayView line, int number,
     if (!kind)
         return std::nullopt;
     entry.kind = *kind;
-    entry.peer = peerUntilThen(*kind, text);
+    entry.peer = previousPeerRole(*kind, text);
     entry.bits = countsBlocks(*kind) ? bitsOf(*kind, text) : std::nullopt;
     if ((countsBlocks(*kind) && !entry.bits) || !takeSectors(text, entry))
         return std::nullopt;

@@ -27,7 +27,7 @@ int readNumber(Cursor &cursor)
 }
 
 // Reads the next line, which must start with `key`, and returns a cursor after the key.
-Cursor behind(Lines &lines, const char *key)
+Cursor cursorAfterKey(Lines &lines, const char *key)
 {
     lines.nextFilled();
     Cursor cursor = lines.cursor();
@@ -38,9 +38,9 @@ Cursor behind(Lines &lines, const char *key)
     return cursor;
 }
 
-int numberBehind(Lines &lines, const char *key)
+int numberAfterKey(Lines &lines, const char *key)
 {
-    Cursor cursor = behind(lines, key);
+    Cursor cursor = cursorAfterKey(lines, key);
     return readNumber(cursor);
 }
 
@@ -51,15 +51,15 @@ FenceDomain readDomain(Lines &lines)
     lines.nextFilled();
     if (withoutBlanks(lines.line()) != "fence domain")
         throw lines.failure(1, lineOf("fence domain"));
-    domain.memberCount = numberBehind(lines, "member count");
-    domain.victimCount = numberBehind(lines, "victim count");
-    domain.victimNow = numberBehind(lines, "victim now");
-    domain.masterId = numberBehind(lines, "master nodeid");
-    const Cursor wait = behind(lines, "wait state");
+    domain.memberCount = numberAfterKey(lines, "member count");
+    domain.victimCount = numberAfterKey(lines, "victim count");
+    domain.victimNow = numberAfterKey(lines, "victim now");
+    domain.masterId = numberAfterKey(lines, "master nodeid");
+    const Cursor wait = cursorAfterKey(lines, "wait state");
     if (wait.atEnd())
         throw wait.failure(Message::tr("a wait state"));
     domain.wait = fenceWait(withoutBlanks(wait.rest()));
-    for (Cursor members = behind(lines, "members"); !members.atEnd(); members.skipBlanks())
+    for (Cursor members = cursorAfterKey(lines, "members"); !members.atEnd(); members.skipBlanks())
         domain.members << readNumber(members);
     return domain;
 }

@@ -86,7 +86,7 @@ void takeDrive(QList<GuestDisk> &disks, int guest, const KeyValue &drive, int li
 
 // The volumes that a migration includes besides the disks (qemu-server, QemuServer.pm,
 // foreach_volid).
-void takeKept(GuestStorage &found, int guest, QByteArrayView line, int number)
+void takeExtraVolume(GuestStorage &found, int guest, QByteArrayView line, int number)
 {
     if (const std::optional<KeyValue> pair = keyValue(line);
         pair && (isVolume(pair->key) || pair->key == QByteArrayView("vmstate")))
@@ -152,7 +152,7 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
             else if (inSnapshot != *guest)
                 takeGuestLine(found, *guest, cursor.rest(), lines.number());
             else
-                takeKept(found, *guest, cursor.rest(), lines.number());
+                takeExtraVolume(found, *guest, cursor.rest(), lines.number());
         }
         for (const PveSection &one : std::as_const(storages))
             found.storages << Storage{one.name,

@@ -10,7 +10,7 @@ namespace Core
 namespace
 {
 // "[0] 0:bash*        "n1" 10:00 02-Mar-26"
-bool isOfTmux(QByteArrayView line)
+bool isTmuxStatusLine(QByteArrayView line)
 {
     Cursor cursor(line);
     return cursor.skip('[') && cursor.skipPast("] ") && !cursor.digits().isEmpty()
@@ -18,7 +18,7 @@ bool isOfTmux(QByteArrayView line)
 }
 } // namespace
 
-qsizetype citationBefore(QByteArrayView line)
+qsizetype quoteMarkLength(QByteArrayView line)
 {
     Cursor cursor(line);
     cursor.skipBlanks();
@@ -28,7 +28,7 @@ qsizetype citationBefore(QByteArrayView line)
     return cursor.column() - 1;
 }
 
-qsizetype bulletBefore(QByteArrayView line)
+qsizetype bulletMarkLength(QByteArrayView line)
 {
     Cursor cursor(line);
     cursor.skipBlanks();
@@ -36,7 +36,7 @@ qsizetype bulletBefore(QByteArrayView line)
     return bullet && cursor.skip(' ') ? cursor.column() - 1 : 0;
 }
 
-qsizetype stampBefore(QByteArrayView line)
+qsizetype timestampMarkLength(QByteArrayView line)
 {
     const qsizetype time = timeBefore(line);
     if (time == 0)
@@ -51,9 +51,9 @@ qsizetype stampBefore(QByteArrayView line)
     return time + cursor.column() - 1;
 }
 
-qsizetype stampBeforeStamp(QByteArrayView line)
+qsizetype outerTimestampLength(QByteArrayView line)
 {
-    const qsizetype stamp = stampBefore(line);
+    const qsizetype stamp = timestampMarkLength(line);
     const QByteArrayView rest = line.sliced(stamp);
     return rest.startsWith('[') || timeBefore(rest) > 0 ? stamp : 0;
 }
@@ -72,7 +72,7 @@ QByteArrayView withoutCodeMarks(QByteArrayView line)
     return line;
 }
 
-bool isOfTerminal(QByteArrayView line)
+bool isTerminalArtifact(QByteArrayView line)
 {
     line = withoutBlanks(line);
     return isOneOf(line, ":|~|~~~|#|$|(END)|^C|Code:")
@@ -80,6 +80,6 @@ bool isOfTerminal(QByteArrayView line)
                            "```|{code|{noformat|--More--|[sudo] |Warning: Permanently added "
                            "|Script started on |Script done on |</pre>|</code>|</nowiki>")
         || (line.startsWith("lines ") && line.size() > 6 && isDigit(line[6]))
-        || line.endsWith("'s password:") || isOfTmux(line);
+        || line.endsWith("'s password:") || isTmuxStatusLine(line);
 }
 } // namespace Core

@@ -9,15 +9,15 @@ namespace Core
 {
 // The length of such a mark at the start of a line, or 0. It counts only if most lines of the text
 // have one, because a single one may be the continuation of a wrapped line.
-qsizetype citationBefore(QByteArrayView line); // "> " and "| " of a mail
-qsizetype bulletBefore(QByteArrayView line); // "- ", "* " and "+ " of a list
-qsizetype stampBefore(QByteArrayView line); // a time, and "n1 status[4711]: " of syslog
+qsizetype quoteMarkLength(QByteArrayView line); // "> " and "| " of a mail
+qsizetype bulletMarkLength(QByteArrayView line); // "- ", "* " and "+ " of a list
+qsizetype timestampMarkLength(QByteArrayView line); // a time, and "n1 status[4711]: " of syslog
 // The same for a timestamp that precedes a log's own timestamp.
-qsizetype stampBeforeStamp(QByteArrayView line);
+qsizetype outerTimestampLength(QByteArrayView line);
 
 // Without the marks that a forum or a ticket puts around code.
 QByteArrayView withoutCodeMarks(QByteArrayView line);
 // Whether the line is a pager's prompt, tmux's status line, a password prompt or forum markup. No
 // cluster tool prints these.
-bool isOfTerminal(QByteArrayView line);
+bool isTerminalArtifact(QByteArrayView line);
 } // namespace Core

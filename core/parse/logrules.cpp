@@ -96,7 +96,7 @@ constexpr LogRule logRules[] = {
      R"(Cluster node (?<node>\S+) will be fenced: (?<detail>.+))"},
     {pacemakerScheduler, " will be fenced because ", Logged::FenceDecided,
      R"(Node (?<node>\S+) will be fenced because (of )?(?<detail>.+))"},
-    {pacemakerController, "allegedly just fenced", Logged::ToldOfOwnFence},
+    {pacemakerController, "allegedly just fenced", Logged::OwnFenceReported},
     {pacemakerFencer, " wants to fence ", Logged::FenceOrdered,
      R"(Client stonith_admin\S* wants to fence \((reboot|off)\) '?(?<node>[^\s']+))"},
     {pacemakerController, "Requesting fencing (", Logged::FenceRequested,

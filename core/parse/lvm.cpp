@@ -49,21 +49,21 @@ public:
     template <typename T> T whole(T row) const // fails if more fields follow
     {
         if (!m_cursor.atEnd())
-            throw notFive();
+            throw columnCountError();
         if (m_badName)
             throw *m_badName;
         return row;
     }
 
 private:
-    tl::unexpected<Error> notFive() const
+    tl::unexpected<Error> columnCountError() const
     {
         return m_cursor.failure(Message::tr("five fields separated by “|”"));
     }
     QByteArrayView field()
     {
         if (!std::exchange(m_first, false) && !m_cursor.skip('|'))
-            throw notFive();
+            throw columnCountError();
         return withoutBlanks(m_cursor.until('|'));
     }
 

@@ -22,8 +22,8 @@ QStringList texts(const QJsonValue &list)
 // The same key has underscores for a virtual machine and hyphens for a container.
 QJsonValue either(const QJsonObject &answer, const QString &key)
 {
-    const QJsonValue told = answer[key];
-    return told.isUndefined() ? answer[QString(key).replace(u'_', u'-')] : told;
+    const QJsonValue parsedValue = answer[key];
+    return parsedValue.isUndefined() ? answer[QString(key).replace(u'_', u'-')] : parsedValue;
 }
 
 // "blocking-ha-resources": [{"sid": "vm:101", "cause": "resource-affinity"}]
@@ -97,23 +97,24 @@ Expected<MovePreflight> parseMovePreflight(QByteArrayView text)
         const QJsonObject answer = readJson(text).object();
         if (!answer.contains(QStringLiteral("running"))) // the only key that every release has
             throw failureAt(text, 0, valueFor("running"));
-        MovePreflight told;
-        told.devices = texts(answer[QStringLiteral("local_resources")]);
+        MovePreflight parsedValue;
+        parsedValue.devices = texts(answer[QStringLiteral("local_resources")]);
         if (!answer[QStringLiteral("running")].toVariant().toBool()) {
             // A mapped USB device is listed as local even though qm moves a stopped VM that has
             // one.
             for (const QString &mapped : texts(answer[QStringLiteral("mapped-resources")]))
-                told.devices.removeAll(mapped);
+                parsedValue.devices.removeAll(mapped);
         }
-        told.liveDevices = liveDevices(answer[QStringLiteral("mapped-resource-info")].toObject());
-        told.disks = localVolumes(answer[QStringLiteral("local_disks")]);
-        told.followers = texts(answer[QStringLiteral("dependent-ha-resources")]);
+        parsedValue.liveDevices
+            = liveDevices(answer[QStringLiteral("mapped-resource-info")].toObject());
+        parsedValue.disks = localVolumes(answer[QStringLiteral("local_disks")]);
+        parsedValue.followers = texts(answer[QStringLiteral("dependent-ha-resources")]);
         const QJsonValue nodes = either(answer, QStringLiteral("allowed_nodes"));
         if (nodes.isArray())
-            told.allowed = texts(nodes);
-        told.obstacles
+            parsedValue.allowed = texts(nodes);
+        parsedValue.obstacles
             = obstaclesIn(either(answer, QStringLiteral("not_allowed_nodes")).toObject());
-        return told;
+        return parsedValue;
     });
 }
 } // namespace Core

@@ -213,7 +213,7 @@ void takeElement(const XmlText &xml, PacemakerStatus &status)
     }
 }
 
-void seeRemotes(PacemakerStatus &status)
+void markRemoteNodes(PacemakerStatus &status)
 {
     QSet<NodeName> remotes;
     for (const PacemakerNode &node : std::as_const(status.nodes)) {
@@ -276,7 +276,7 @@ Expected<PacemakerStatus> parseCrmMon(QByteArrayView text)
 {
     return parsed([&] {
         auto status = readAll<PacemakerStatus>(text, takeElement);
-        seeRemotes(status);
+        markRemoteNodes(status);
         nameContainers(status);
         return status;
     });

@@ -41,7 +41,7 @@ bool isBeforePrompt(QByteArrayView text)
     return (text.startsWith('(') && text.endsWith(')')) || timeBefore(text) == text.size();
 }
 
-tl::unexpected<Error> secondAnswer(int line, QByteArrayView text)
+tl::unexpected<Error> secondOutputError(int line, QByteArrayView text)
 {
     return parseFailure(
         line, 1, Message::tr("the end of the input (the output of a second command starts here)"),
@@ -49,11 +49,11 @@ tl::unexpected<Error> secondAnswer(int line, QByteArrayView text)
 }
 } // namespace
 
-class Mender
+class PasteCleaner
 {
 public:
     // `own` holds the text if it differs from the caller's.
-    Mender(const QByteArray &own, QByteArrayView text, const PastedFormat &format)
+    PasteCleaner(const QByteArray &own, QByteArrayView text, const PastedFormat &format)
         : m_given(own), m_text(text), m_format(format)
     {
     }
@@ -90,7 +90,7 @@ private:
     std::vector<Answer> m_answers{Answer()};
 };
 
-bool Mender::split()
+bool PasteCleaner::split()
 {
     const char end = m_text.contains('\n') ? '\n' : '\r'; // CR: classic Mac OS
     for (qsizetype from = 0; from < m_text.size();) {
@@ -114,14 +114,14 @@ bool Mender::split()
     return true;
 }
 
-void Mender::beginAnswer(QByteArrayView command)
+void PasteCleaner::beginAnswer(QByteArrayView command)
 {
     const bool fits = anyWord(m_format.commands,
                               [command](QByteArrayView part) { return command.contains(part); });
     m_answers.push_back({fits ? commandFits : behindOther, 0, false});
 }
 
-bool Mender::isHead(QByteArrayView line) const
+bool PasteCleaner::isHead(QByteArrayView line) const
 {
     line = withoutBlanks(line);
     return beginsWithOneOf(m_format.isLog ? line.sliced(timeBefore(line)) : line, m_format.once);
@@ -129,7 +129,7 @@ bool Mender::isHead(QByteArrayView line) const
 
 // Matches "clustat" after any prompt or as a heading, but not inside a path, XML or an error
 // message.
-bool Mender::isOwnCommand(QByteArrayView line) const
+bool PasteCleaner::isOwnCommand(QByteArrayView line) const
 {
     if (!isAnswer() || m_format.isLog || line.startsWith('<'))
         return false;
@@ -143,7 +143,7 @@ bool Mender::isOwnCommand(QByteArrayView line) const
     });
 }
 
-void Mender::takePrompt(PastedLine &line)
+void PasteCleaner::takePrompt(PastedLine &line)
 {
     const bool bare = m_format.kind != PastedKind::Configuration;
     std::optional<QByteArrayView> command = commandOfPrompt(line.text, bare);
@@ -154,7 +154,7 @@ void Mender::takePrompt(PastedLine &line)
         line.text = {};
         return;
     }
-    const qsizetype prompt = promptBehind(line.text);
+    const qsizetype prompt = trailingPromptStart(line.text);
     if (prompt == line.text.size())
         return;
     beginAnswer(commandOfPrompt(line.text.sliced(prompt), false).value_or(QByteArrayView()));
@@ -163,7 +163,7 @@ void Mender::takePrompt(PastedLine &line)
         line.text = {};
 }
 
-template <typename Change> void Mender::change(Change made)
+template <typename Change> void PasteCleaner::change(Change made)
 {
     for (PastedLine &line : m_lines) {
         QByteArray own;
@@ -173,7 +173,7 @@ template <typename Change> void Mender::change(Change made)
     }
 }
 
-bool Mender::takeMarks(Mark mark, Mark surely)
+bool PasteCleaner::takeMarks(Mark mark, Mark surely)
 {
     qsizetype sure = 0;
     qsizetype marked = 0;
@@ -192,26 +192,26 @@ bool Mender::takeMarks(Mark mark, Mark surely)
     return true;
 }
 
-void Mender::clean()
+void PasteCleaner::clean()
 {
     if (m_format.kind != PastedKind::Configuration) {
         constexpr int deepest = 8; // depth of nested quotations
-        change(inPlainLetters);
+        change(withPlainCharacters);
         bool marked = true;
         for (int depth = 0; marked && depth < deepest; ++depth) {
-            const bool cited = takeMarks(citationBefore, citationBefore);
-            const bool listed = takeMarks(bulletBefore, bulletBefore);
-            const bool stamped
-                = takeMarks(stampBefore, m_format.isLog ? stampBeforeStamp : stampBefore);
+            const bool cited = takeMarks(quoteMarkLength, quoteMarkLength);
+            const bool listed = takeMarks(bulletMarkLength, bulletMarkLength);
+            const bool stamped = takeMarks(
+                timestampMarkLength, m_format.isLog ? outerTimestampLength : timestampMarkLength);
             marked = cited || listed || stamped;
         }
         change([](QByteArrayView line, QByteArray &own) {
             line = withoutCodeMarks(line);
-            return isOfTerminal(line) ? QByteArrayView() : inPlainType(line, own);
+            return isTerminalArtifact(line) ? QByteArrayView() : withoutTextMarkup(line, own);
         });
     }
     for (PastedLine &line : m_lines) {
-        line.width = lettersOf(line.text);
+        line.width = characterCountOf(line.text);
         line.answer = int(m_answers.size()) - 1;
         takePrompt(line);
         Answer &answer = m_answers[size_t(line.answer)];
@@ -223,7 +223,7 @@ void Mender::clean()
 
 // Selects one of several outputs: the one with this format's header, else the one whose command
 // prints the format, else the text before all prompts. Keeps all if the format allows several.
-Expected<void> Mender::choose()
+Expected<void> PasteCleaner::choose()
 {
     const bool byHead = !m_format.isLog
         && std::any_of(m_answers.begin(), m_answers.end(),
@@ -245,13 +245,13 @@ Expected<void> Mender::choose()
         heads += isHead(line.text) ? 1 : 0;
         answers += answer.firstLine == number && !byHead ? 1 : 0;
         if (heads > 1 || (answers > 1 && isAnswer()))
-            return secondAnswer(number, line.text);
+            return secondOutputError(number, line.text);
     }
     return {};
 }
 
 // Detects headerless lists from two machines without a prompt between them.
-Expected<void> Mender::checkNames() const
+Expected<void> PasteCleaner::checkNames() const
 {
     QSet<QByteArrayView> names;
     for (const PastedLine &line : m_lines) {
@@ -269,7 +269,7 @@ Expected<void> Mender::checkNames() const
 }
 
 // Drops the text above the header, such as a login banner, a date or a title.
-void Mender::dropAbove()
+void PasteCleaner::dropAbove()
 {
     if (!isAnswer() || m_format.isLog)
         return;
@@ -280,7 +280,7 @@ void Mender::dropAbove()
         std::for_each(m_lines.begin(), head, [](PastedLine &line) { line.text = {}; });
 }
 
-void Mender::dedent()
+void PasteCleaner::dedent()
 {
     if (m_format.keepsIndentation || m_format.kind == PastedKind::Configuration)
         return;
@@ -296,14 +296,14 @@ void Mender::dedent()
         line.text = line.text.sliced(std::min(least, line.text.size()));
 }
 
-bool Mender::isChanged() const
+bool PasteCleaner::isChanged() const
 {
     return std::any_of(m_lines.begin(), m_lines.end(),
                        [](const PastedLine &line) { return line.text != line.given; })
         || (!m_text.contains('\n') && m_text.contains('\r'));
 }
 
-QByteArray Mender::text() const
+QByteArray PasteCleaner::text() const
 {
     QByteArray all;
     all.reserve(m_text.size());
@@ -321,14 +321,14 @@ Expected<PastedText> pastedText(QByteArrayView bytes, const PastedFormat &format
     PastedText pasted;
     pasted.text = bytes;
     if (const auto encoding = wideEncoding(bytes)) {
-        pasted.own = inUtf8(bytes, *encoding);
+        pasted.own = convertedToUtf8(bytes, *encoding);
         pasted.text = pasted.own;
     }
     if (pasted.text.startsWith("\xEF\xBB\xBF"))
         pasted.text = pasted.text.sliced(3);
     if (pasted.text.size() > longestPaste)
         return pasted;
-    for (const auto shown : {shownByMail, shownByPage}) {
+    for (const auto shown : {decodedFromMail, decodedFromHtml}) {
         QByteArray text
             = format.kind == PastedKind::Configuration ? QByteArray() : shown(pasted.text);
         if (text.isNull())
@@ -336,7 +336,7 @@ Expected<PastedText> pastedText(QByteArrayView bytes, const PastedFormat &format
         pasted.own = std::move(text);
         pasted.text = pasted.own;
     }
-    const auto mender = std::make_shared<Mender>(pasted.own, pasted.text, format);
+    const auto mender = std::make_shared<PasteCleaner>(pasted.own, pasted.text, format);
     if (!mender->split())
         return pasted;
     mender->clean();

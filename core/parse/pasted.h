@@ -10,7 +10,7 @@
 
 namespace Core
 {
-class Mender;
+class PasteCleaner;
 
 enum class PastedKind : quint8 {
     Output, // a tool's lines; one output at a time
@@ -44,7 +44,7 @@ struct PastedText {
     QByteArray own; // holds the text if it differs from the caller's
     QByteArrayView text;
     bool joined = false; // wrapped lines were rejoined
-    std::shared_ptr<Mender> mender; // holds the lines; null: not pasted text
+    std::shared_ptr<PasteCleaner> mender; // holds the lines; null: not pasted text
 };
 enum class Joins : quint8 {
     None,

@@ -13,7 +13,7 @@ namespace Core::Pasted
 namespace
 {
 // The text after a leading number, as in "12:" and "12 M".
-QByteArrayView behindNumber(QByteArrayView line)
+QByteArrayView textAfterNumber(QByteArrayView line)
 {
     Cursor cursor(line);
     const bool number = !cursor.digits().isEmpty();
@@ -25,7 +25,7 @@ bool isRestOfProcDrbd(QByteArrayView, QByteArrayView line)
     constexpr QByteArrayView heads("version:|GIT-hash:|srcversion:|Transports|[|finish:|resync:|"
                                    "act_log:|stalled|ns:|nn:|built-in");
     line = withoutBlanks(line);
-    const QByteArrayView behind = behindNumber(line);
+    const QByteArrayView behind = textAfterNumber(line);
     const bool device = behind.startsWith(": cs:") || behind.startsWith(":cs:");
     return !device && !beginsWithOneOf(line, heads) && !line.contains("% sector pos:");
 }
@@ -68,7 +68,7 @@ bool isRestOfNode(QByteArrayView, QByteArrayView line)
 {
     constexpr QByteArrayView heads("Node|NOTE:|members list|Addresses:|--");
     line = withoutBlanks(line);
-    const QByteArrayView state = withoutBlanks(behindNumber(line));
+    const QByteArrayView state = withoutBlanks(textAfterNumber(line));
     const bool row = state.size() > 1 && isBlank(state[1]) && !isDigit(state[0]);
     return !row && !beginsWithOneOf(line, heads);
 }
@@ -76,7 +76,7 @@ bool isRestOfNode(QByteArrayView, QByteArrayView line)
 bool isRestOfQmRow(QByteArrayView, QByteArrayView line)
 {
     line = withoutBlanks(line);
-    const QByteArrayView behind = behindNumber(line);
+    const QByteArrayView behind = textAfterNumber(line);
     const auto blanks = std::count_if(behind.begin(), behind.end(), isBlank);
     return !line.startsWith("VMID") && blanks < 5;
 }
@@ -147,7 +147,7 @@ bool isRestOfSession(QByteArrayView, QByteArrayView line)
 bool isRestOfInterface(QByteArrayView, QByteArrayView line)
 {
     return !line.startsWith("if ") && !line.startsWith("bond ")
-        && !behindNumber(line).startsWith(": ");
+        && !textAfterNumber(line).startsWith(": ");
 }
 
 // "r1 0123...:...:...:...:1:0"

@@ -18,7 +18,7 @@ bool isPlainByte(char c)
 }
 
 // Zero-width spaces, direction marks and soft hyphens. Joiners are part of their characters.
-bool isEmptyLetter(QChar c)
+bool isZeroWidthCharacter(QChar c)
 {
     return c == u'\u200B' || c == u'\u200E' || c == u'\u200F' || c == u'\u2060' || c == u'\uFEFF'
         || c == u'\u00AD';
@@ -26,7 +26,7 @@ bool isEmptyLetter(QChar c)
 
 // The position after a colour code such as "[1m", whose ESC was lost or spelled "^[" or "ESC" by a
 // pager. Returns `at`, the position of the bracket, if it is not a colour code.
-qsizetype behindLostColour(QByteArrayView line, qsizetype at, bool spelled)
+qsizetype endOfBareColourCode(QByteArrayView line, qsizetype at, bool spelled)
 {
     Cursor cursor(line.sliced(at + 1));
     while (isDigit(cursor.peek()) || cursor.peek() == ';')
@@ -36,14 +36,14 @@ qsizetype behindLostColour(QByteArrayView line, qsizetype at, bool spelled)
     return colour || cleared ? at + 1 + cursor.column() : at;
 }
 
-QByteArrayView withoutLostColours(QByteArrayView line, QByteArray &own)
+QByteArrayView withoutBareColourCodes(QByteArrayView line, QByteArray &own)
 {
     QByteArray plain;
     qsizetype from = 0;
     for (qsizetype at = line.indexOf('['); at >= 0; at = line.indexOf('[', at + 1)) {
         QByteArrayView before = line.sliced(from, at - from);
         const qsizetype spelled = before.endsWith("^[") ? 2 : before.endsWith("ESC") ? 3 : 0;
-        const qsizetype end = behindLostColour(line, at, spelled > 0);
+        const qsizetype end = endOfBareColourCode(line, at, spelled > 0);
         if (end == at || before.endsWith('\x1B'))
             continue;
         before.chop(spelled);
@@ -59,7 +59,7 @@ QByteArrayView withoutLostColours(QByteArrayView line, QByteArray &own)
 }
 
 // The position after an escape sequence: colours "ESC[1m", titles "ESC]0;...BEL", "ESC(B".
-qsizetype behindEscape(const QString &text, qsizetype at)
+qsizetype endOfEscapeSequence(const QString &text, qsizetype at)
 {
     const QChar kind = at + 1 < text.size() ? text[at + 1] : QChar();
     const auto ends = [kind](QChar c) {
@@ -72,7 +72,7 @@ qsizetype behindEscape(const QString &text, qsizetype at)
 }
 
 // Maps a typographic character that no tool prints to the plain one that it replaced.
-QChar plainLetter(QChar c)
+QChar plainCharacterOf(QChar c)
 {
     if (c.isSpace() && c != u'\t')
         return u' ';
@@ -85,7 +85,7 @@ QChar plainLetter(QChar c)
 
 // Expands dashes, ellipses and ligatures such as "fi" in a PDF. A dash between spaces becomes one
 // "-".
-QString writtenOut(const QString &text, qsizetype at)
+QString expandedCharacter(const QString &text, qsizetype at)
 {
     const QChar c = text[at];
     const bool alone
@@ -96,7 +96,7 @@ QString writtenOut(const QString &text, qsizetype at)
         return QStringLiteral("...");
     const bool ligature = c >= u'\uFB00' && c <= u'\uFB06';
     return ligature ? QString(c).normalized(QString::NormalizationForm_KC)
-                    : QString(plainLetter(c));
+                    : QString(plainCharacterOf(c));
 }
 
 QByteArray inPlainText(const QString &text)
@@ -105,13 +105,13 @@ QByteArray inPlainText(const QString &text)
     plain.reserve(text.size());
     for (qsizetype at = 0; at < text.size(); ++at) {
         if (text[at] == u'\x1B')
-            at = behindEscape(text, at) - 1;
+            at = endOfEscapeSequence(text, at) - 1;
         else if (text[at] == u'\b')
             plain.chop(1);
-        else if (text[at] < u'\u2000' && !isEmptyLetter(text[at]))
-            plain += plainLetter(text[at]);
-        else if (!isEmptyLetter(text[at]))
-            plain += writtenOut(text, at);
+        else if (text[at] < u'\u2000' && !isZeroWidthCharacter(text[at]))
+            plain += plainCharacterOf(text[at]);
+        else if (!isZeroWidthCharacter(text[at]))
+            plain += expandedCharacter(text, at);
     }
     return plain.toUtf8();
 }
@@ -171,9 +171,9 @@ QByteArray withoutTypeMarks(QByteArrayView line)
 
 } // namespace
 
-QByteArrayView inPlainLetters(QByteArrayView line, QByteArray &own)
+QByteArrayView withPlainCharacters(QByteArrayView line, QByteArray &own)
 {
-    line = withoutEnd(withoutLostColours(withoutEnd(line), own));
+    line = withoutEnd(withoutBareColourCodes(withoutEnd(line), own));
     if (std::all_of(line.begin(), line.end(), isPlainByte))
         return line;
     const bool utf8 = QUtf8StringView(line.data(), line.size()).isValidUtf8();
@@ -185,7 +185,7 @@ QByteArrayView inPlainLetters(QByteArrayView line, QByteArray &own)
     return withoutEnd(own);
 }
 
-QByteArrayView inPlainType(QByteArrayView line, QByteArray &own)
+QByteArrayView withoutTextMarkup(QByteArrayView line, QByteArray &own)
 {
     line = withoutBullet(line);
     if (std::any_of(line.begin(), line.end(), isTypeMark)) {

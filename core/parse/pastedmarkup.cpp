@@ -11,11 +11,11 @@ namespace Core
 {
 namespace
 {
-constexpr QByteArrayView ofPages(
+constexpr QByteArrayView htmlTagNames(
     "!doctype|a|article|b|blockquote|body|br|center|code|dd|del|div|dl|dt|em|font|footer|h1|h2|h3|"
     "h4|head|header|hr|html|i|img|ins|kbd|li|link|main|meta|nav|nowiki|ol|p|pre|s|samp|section|"
     "small|span|strong|sub|sup|table|tbody|td|th|thead|title|tr|tt|u|ul");
-constexpr QByteArrayView endingALine("blockquote|br|div|h1|h2|h3|h4|li|p|pre|title|tr");
+constexpr QByteArrayView lineBreakingTags("blockquote|br|div|h1|h2|h3|h4|li|p|pre|title|tr");
 
 struct Tag {
     QByteArray name; // lower case, without its slash; empty: not a tag
@@ -38,26 +38,26 @@ Tag tagAt(QByteArrayView text, qsizetype at)
     return {name.toByteArray().toLower(), closed ? at + cursor.column() - 1 : 0};
 }
 
-bool isOfPage(const Tag &tag)
+bool isHtmlTag(const Tag &tag)
 {
-    return tag.end > 0 && isOneOf(tag.name, ofPages);
+    return tag.end > 0 && isOneOf(tag.name, htmlTagNames);
 }
 
 // A tool's XML, whose names may contain anything, is recognized by tags that HTML does not have.
-bool isSourceOfPage(QByteArrayView text)
+bool isHtmlSource(QByteArrayView text)
 {
     bool marked = text.contains('&');
     for (qsizetype at = text.indexOf('<'); at >= 0; at = text.indexOf('<', at + 1)) {
         const Tag tag = tagAt(text, at);
-        if (!isOfPage(tag) && !tag.name.isEmpty() && !tag.name.startsWith("!--"))
+        if (!isHtmlTag(tag) && !tag.name.isEmpty() && !tag.name.startsWith("!--"))
             return false;
-        marked = marked || isOfPage(tag);
+        marked = marked || isHtmlTag(tag);
     }
     return marked;
 }
 
 // Decodes "&lt;", "&#60;" or "&#x3c;" into `into` and returns its end; `at` if it is no entity.
-qsizetype behindEntity(QByteArrayView text, qsizetype at, QByteArray &into)
+qsizetype decodeEntityAt(QByteArrayView text, qsizetype at, QByteArray &into)
 {
     struct Named {
         QByteArrayView name;
@@ -90,19 +90,19 @@ qsizetype behindEntity(QByteArrayView text, qsizetype at, QByteArray &into)
 }
 } // namespace
 
-QByteArray shownByPage(QByteArrayView text)
+QByteArray decodedFromHtml(QByteArrayView text)
 {
-    if (!isSourceOfPage(text))
+    if (!isHtmlSource(text))
         return {};
     QByteArray shown;
     shown.reserve(text.size());
     for (qsizetype at = 0; at < text.size();) {
         const qsizetype from = at;
         if (text[at] == '&')
-            at = behindEntity(text, at, shown);
-        if (const Tag tag = text[from] == '<' ? tagAt(text, from) : Tag(); isOfPage(tag)) {
+            at = decodeEntityAt(text, at, shown);
+        if (const Tag tag = text[from] == '<' ? tagAt(text, from) : Tag(); isHtmlTag(tag)) {
             at = tag.end;
-            const bool ends = isOneOf(tag.name, endingALine) && !shown.endsWith('\n')
+            const bool ends = isOneOf(tag.name, lineBreakingTags) && !shown.endsWith('\n')
                 && !text.sliced(at).startsWith('\n') && !text.sliced(at).startsWith("\r\n");
             if (ends)
                 shown += '\n';
@@ -115,13 +115,13 @@ QByteArray shownByPage(QByteArrayView text)
     return shown;
 }
 
-QByteArray shownByMail(QByteArrayView text)
+QByteArray decodedFromMail(QByteArrayView text)
 {
-    const bool told = text.contains("quoted-printable");
-    if (!told && !text.contains("=20\n") && !text.contains("=20\r\n"))
+    const bool declaresEncoding = text.contains("quoted-printable");
+    if (!declaresEncoding && !text.contains("=20\n") && !text.contains("=20\r\n"))
         return {};
     QByteArray body = text.toByteArray().replace("\r\n", "\n");
-    if (told) // in the header, which ends at an empty line
+    if (declaresEncoding) // in the header, which ends at an empty line
         body.remove(0, std::max<qsizetype>(0, body.indexOf("\n\n", body.indexOf("quoted-"))));
     return QByteArray::fromPercentEncoding(body.replace("=\n", ""), '=');
 }

@@ -8,6 +8,6 @@
 // neither. A tool's XML keeps its own tags.
 namespace Core
 {
-QByteArray shownByPage(QByteArrayView text); // HTML of a wiki or a ticket
-QByteArray shownByMail(QByteArrayView text); // "quoted-printable"
+QByteArray decodedFromHtml(QByteArrayView text); // HTML of a wiki or a ticket
+QByteArray decodedFromMail(QByteArrayView text); // "quoted-printable"
 } // namespace Core

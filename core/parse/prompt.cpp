@@ -29,7 +29,7 @@ bool skipPromptName(Cursor &cursor)
 }
 
 // The text after the "#", "$", "%" or ">" that ends a prompt. A space or nothing must follow it.
-std::optional<QByteArrayView> behindMark(QByteArrayView rest, QByteArrayView marks)
+std::optional<QByteArrayView> textAfterPromptMark(QByteArrayView rest, QByteArrayView marks)
 {
     const qsizetype last = std::min(rest.size(), longestPrompt);
     for (qsizetype i = 0; i < last; ++i) {
@@ -50,7 +50,7 @@ bool leadsToFolder(QByteArrayView rest, bool bracket, bool host)
     return begins ? colon || host : host && (rest.startsWith('#') || rest.startsWith('$'));
 }
 
-std::optional<QByteArrayView> ofUnixShell(QByteArrayView line)
+std::optional<QByteArrayView> unixPromptCommand(QByteArrayView line)
 {
     Cursor cursor(line);
     const bool bracket = cursor.skip('[');
@@ -64,11 +64,11 @@ std::optional<QByteArrayView> ofUnixShell(QByteArrayView line)
         return std::nullopt;
     if ((host && !skipPromptName(cursor)) || !leadsToFolder(cursor.rest(), bracket, host))
         return std::nullopt;
-    return behindMark(cursor.rest(), host ? "#$%>" : "#$%");
+    return textAfterPromptMark(cursor.rest(), host ? "#$%>" : "#$%");
 }
 
 // Shorter prompts: "n1# clustat", "-bash-4.1#", "[n1]~# clustat", "~ # clustat".
-std::optional<QByteArrayView> ofPlainShell(QByteArrayView line)
+std::optional<QByteArrayView> plainPromptCommand(QByteArrayView line)
 {
     constexpr QByteArrayView marks("#$%");
     const auto isPart
@@ -91,13 +91,13 @@ std::optional<QByteArrayView> ofPlainShell(QByteArrayView line)
 }
 
 // "➜  ~ clustat", "└─# clustat": symbols that no cluster tool prints.
-std::optional<QByteArrayView> ofSigns(QByteArrayView line)
+std::optional<QByteArrayView> symbolPromptCommand(QByteArrayView line)
 {
     return beginsWithOneOf(line, "➜|❯|λ|┌|└|╭|╰") ? std::optional(line) : std::nullopt;
 }
 
 // "PS C:\Users\jo> ssh n1" and "C:\>ssh n1".
-std::optional<QByteArrayView> ofWindows(QByteArrayView line)
+std::optional<QByteArrayView> windowsPromptCommand(QByteArrayView line)
 {
     const QByteArrayView drive = line.startsWith("PS ") ? line.sliced(3) : line;
     if (drive.size() < 4 || !isPromptName(drive[0]) || drive[1] != ':' || drive[2] != '\\')
@@ -107,7 +107,7 @@ std::optional<QByteArrayView> ofWindows(QByteArrayView line)
 }
 
 // Documentation writes "# clustat". A bare mark is a prompt only before a known cluster command.
-std::optional<QByteArrayView> ofDocument(QByteArrayView line)
+std::optional<QByteArrayView> barePromptCommand(QByteArrayView line)
 {
     constexpr QByteArrayView tools(
         "cat|clustat|cman_tool|cd|dmesg|drbd-overview|drbdadm|drbdsetup|egrep|fence_tool|grep|head|"
@@ -123,7 +123,7 @@ std::optional<QByteArrayView> ofDocument(QByteArrayView line)
 
 // "Every 2.0s: cat /proc/drbd   Thu Jun  5 21:07:33 2014", "==> /var/log/syslog <==", and the end
 // of a session.
-std::optional<QByteArrayView> ofProgram(QByteArrayView line)
+std::optional<QByteArrayView> programTitleCommand(QByteArrayView line)
 {
     if (line.startsWith("Every ") && line.contains("s: "))
         return line.sliced(line.indexOf("s: ") + 3);
@@ -139,8 +139,8 @@ std::optional<QByteArrayView> ofProgram(QByteArrayView line)
 
 std::optional<QByteArrayView> commandOfPrompt(QByteArrayView line, bool bare)
 {
-    constexpr std::array readers{ofUnixShell, ofWindows,    ofProgram,
-                                 ofDocument,  ofPlainShell, ofSigns};
+    constexpr std::array readers{unixPromptCommand, windowsPromptCommand, programTitleCommand,
+                                 barePromptCommand, plainPromptCommand,   symbolPromptCommand};
     constexpr size_t sure = 3; // this many also apply in a configuration
     line = withoutBlanks(line);
     for (size_t i = 0; i < (bare ? readers.size() : sure); ++i) {
@@ -150,7 +150,7 @@ std::optional<QByteArrayView> commandOfPrompt(QByteArrayView line, bool bare)
     return std::nullopt;
 }
 
-qsizetype promptBehind(QByteArrayView line)
+qsizetype trailingPromptStart(QByteArrayView line)
 {
     const qsizetype at = line.lastIndexOf('@');
     if (at <= 0)
@@ -161,7 +161,7 @@ qsizetype promptBehind(QByteArrayView line)
     // Nothing separates the user name from the output before it, so only "root" is certain.
     if (line.first(at).endsWith(administrator))
         from = at - administrator.size();
-    const bool prompt = from > 0 && ofUnixShell(line.sliced(from));
+    const bool prompt = from > 0 && unixPromptCommand(line.sliced(from));
     return prompt ? from : line.size();
 }
 } // namespace Core

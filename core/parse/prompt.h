@@ -16,5 +16,5 @@ namespace Core
 std::optional<QByteArrayView> commandOfPrompt(QByteArrayView line, bool bare);
 
 // The start of a prompt that follows output without a final newline; the line's length if none.
-qsizetype promptBehind(QByteArrayView line);
+qsizetype trailingPromptStart(QByteArrayView line);
 } // namespace Core

@@ -33,14 +33,15 @@ QList<PveMember> pveMembers(QByteArrayView text, const QJsonObject &list)
 {
     QList<PveMember> nodes;
     for (auto entry = list.begin(); entry != list.end(); ++entry) {
-        const QJsonObject told = entry->toObject();
-        const QJsonValue id = told[QStringLiteral("id")];
+        const QJsonObject entryObject = entry->toObject();
+        const QJsonValue id = entryObject[QStringLiteral("id")];
         if (!id.isDouble())
             throw failureAtKey(text, entry.key(), valueFor("id"));
-        if (!told.contains(QStringLiteral("online")))
+        if (!entryObject.contains(QStringLiteral("online")))
             throw failureAtKey(text, entry.key(), valueFor("online"));
-        nodes.append({NodeName(entry.key()), id.toInt(), isPerlTrue(told[QStringLiteral("online")]),
-                      told[QStringLiteral("ip")].toString()});
+        nodes.append({NodeName(entry.key()), id.toInt(),
+                      isPerlTrue(entryObject[QStringLiteral("online")]),
+                      entryObject[QStringLiteral("ip")].toString()});
     }
     std::sort(nodes.begin(), nodes.end(),
               [](const PveMember &a, const PveMember &b) { return a.id < b.id; });
@@ -62,21 +63,21 @@ QList<PveHaService> haServices(QByteArrayView text, const QJsonObject &list)
 {
     QList<PveHaService> services;
     for (auto entry = list.begin(); entry != list.end(); ++entry) {
-        const QJsonObject told = entry->toObject();
+        const QJsonObject entryObject = entry->toObject();
         PveHaService service;
         service.name = ServiceName(entry.key());
-        service.state = pveServiceState(told[QStringLiteral("state")].toString());
-        service.node = nodeIn(told, "node");
-        service.target = nodeIn(told, "target");
-        service.home = nodeIn(told, "maintenance_node");
-        service.running = isPerlTrue(told[QStringLiteral("running")]);
+        service.state = pveServiceState(entryObject[QStringLiteral("state")].toString());
+        service.node = nodeIn(entryObject, "node");
+        service.target = nodeIn(entryObject, "target");
+        service.home = nodeIn(entryObject, "maintenance_node");
+        service.running = isPerlTrue(entryObject[QStringLiteral("running")]);
         if (!service.target.isEmpty())
-            service.moveId = told[QStringLiteral("uid")].toString();
-        for (const QJsonValue node : told[QStringLiteral("failed_nodes")].toArray())
+            service.moveId = entryObject[QStringLiteral("uid")].toString();
+        for (const QJsonValue node : entryObject[QStringLiteral("failed_nodes")].toArray())
             service.failedNodes.append(NodeName(node.toString()));
         if (service.node.isEmpty())
             throw failureAtKey(text, entry.key(), valueFor("node"));
-        if (!told.contains(QStringLiteral("state")))
+        if (!entryObject.contains(QStringLiteral("state")))
             throw failureAtKey(text, entry.key(), valueFor("state"));
         services.append(service);
     }
@@ -144,21 +145,21 @@ QString withoutSshOptions(QString error)
     return error.replace(ssh, QStringLiteral("ssh"));
 }
 
-PveCopy copyOf(const QString &guest, const QString &job, const QJsonObject &told)
+PveCopy copyOf(const QString &guest, const QString &job, const QJsonObject &entryObject)
 {
     PveCopy copy;
     copy.guest = guest.toInt();
     copy.target = NodeName(job.section(u'/', 1)); // "local/pve2"
-    if (const qint64 last = told[QStringLiteral("last_sync")].toVariant().toLongLong())
+    if (const qint64 last = entryObject[QStringLiteral("last_sync")].toVariant().toLongLong())
         copy.last = QDateTime::fromSecsSinceEpoch(last, Qt::UTC);
-    if (const qint64 tried = told[QStringLiteral("last_try")].toVariant().toLongLong())
+    if (const qint64 tried = entryObject[QStringLiteral("last_try")].toVariant().toLongLong())
         copy.lastTry = QDateTime::fromSecsSinceEpoch(tried, Qt::UTC);
-    copy.failures = told[QStringLiteral("fail_count")].toVariant().toInt();
-    copy.error = withoutSshOptions(told[QStringLiteral("error")].toString().trimmed());
-    copy.running = told.contains(QStringLiteral("pid"));
+    copy.failures = entryObject[QStringLiteral("fail_count")].toVariant().toInt();
+    copy.error = withoutSshOptions(entryObject[QStringLiteral("error")].toString().trimmed());
+    copy.running = entryObject.contains(QStringLiteral("pid"));
     constexpr double longestRun = 7 * 86400;
-    copy.duration = std::chrono::seconds(qint64(
-        std::clamp(told[QStringLiteral("duration")].toVariant().toDouble(), 0.0, longestRun)));
+    copy.duration = std::chrono::seconds(qint64(std::clamp(
+        entryObject[QStringLiteral("duration")].toVariant().toDouble(), 0.0, longestRun)));
     return copy;
 }
 } // namespace
@@ -195,7 +196,7 @@ namespace
 {
 // "... node 'pve2': state changed from 'online' => 'maintenance'", "... got crm command: disarm-ha
 // freeze" and "... arm-ha". Other lines are ignored.
-std::optional<PveModeTurn> turnIn(Cursor cursor)
+std::optional<PveModeTurn> modeChangeIn(Cursor cursor)
 {
     if (cursor.skipPast("]: got crm command: "))
         return cursor.rest().startsWith("disarm-ha") || cursor.rest().startsWith("arm-ha")
@@ -218,7 +219,7 @@ Expected<PveModeTurns> parsePveModes(QByteArrayView text)
             lines.limit(turns.list.size());
             Cursor cursor = lines.cursor();
             const auto at = cursor.needed<qint64>();
-            if (const std::optional<PveModeTurn> turn = turnIn(cursor))
+            if (const std::optional<PveModeTurn> turn = modeChangeIn(cursor))
                 turns.list << PveModeTurn{at, turn->node, turn->on};
         }
         return turns;

@@ -163,7 +163,7 @@ Expected<QmStatus> parseQmStatus(QByteArrayView text)
     QmStatus status;
     bool byQemu = false;
     Lines lines(text);
-    bool told = false;
+    bool hasStatusLine = false;
     while (lines.next()) {
         // Indented lines are parts of a nested value of later releases.
         if (lines.line().isEmpty() || isBlank(lines.line()[0]))
@@ -172,11 +172,11 @@ Expected<QmStatus> parseQmStatus(QByteArrayView text)
         if (!pair)
             continue;
         const bool word = pair->key == QByteArrayView("status");
-        if (told && word)
+        if (hasStatusLine && word)
             return lines.failure(
                 1,
                 Message::tr("the end of the input (the output of a second command starts here)"));
-        told = told || word;
+        hasStatusLine = hasStatusLine || word;
         readStatusLine(status, *pair, byQemu);
     }
     if (status.word.isEmpty())
@@ -239,7 +239,7 @@ bool startsAtBoot(QByteArrayView setting)
     return value == "1" || value == "yes";
 }
 
-QList<int> eachOnce(QList<int> ids)
+QList<int> sortedUniqueIds(QList<int> ids)
 {
     std::sort(ids.begin(), ids.end());
     ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
@@ -262,7 +262,7 @@ Expected<BootGuests> parseBootGuests(QByteArrayView text)
         else if (inSnapshot != *id && startsAtBoot(cursor.rest()))
             guests << *id;
     }
-    return BootGuests{eachOnce(guests)};
+    return BootGuests{sortedUniqueIds(guests)};
 }
 
 Expected<RunningGuests> parseRunningGuests(QByteArrayView text)
@@ -274,6 +274,6 @@ Expected<RunningGuests> parseRunningGuests(QByteArrayView text)
                           throw lines.failure(1, Message::tr("a guest ID"));
                       return *id;
                   })
-        .map([](const QList<int> &ids) { return RunningGuests{eachOnce(ids)}; });
+        .map([](const QList<int> &ids) { return RunningGuests{sortedUniqueIds(ids)}; });
 }
 } // namespace Core

@@ -17,7 +17,7 @@ namespace
 // Proxmox VE 3 and 4 write no year. Lines of programs that the migration starts have no stamp.
 bool skipStamp(Cursor &cursor)
 {
-    const qsizetype size = stampBefore(cursor.rest());
+    const qsizetype size = timestampMarkLength(cursor.rest());
     return size > 0 && cursor.skip(cursor.rest().first(size));
 }
 

@@ -121,7 +121,7 @@ QJsonObject copyJson(const SavedCopy &copy)
 SavedCopy copyFrom(const QJsonValue &json)
 {
     SavedCopy copy{.owner = {json[u"guest"].toInt(), json[u"name"].toString()},
-                   .origin = stateCalled<WriteOrigin>(json[u"origin"].toString()),
+                   .origin = stateFromName<WriteOrigin>(json[u"origin"].toString()),
                    .volumes = fromArray(json[u"volumes"], volumeFrom),
                    .lastStarts = startsFrom(json[u"lastStarts"]),
                    .lastTransition = json[u"lastTransition"].toInteger(),
@@ -155,7 +155,7 @@ RepairRecord recordFrom(const QJsonValue &json)
         .resource = ResourceName(json[u"resource"].toString()),
         .number = json[u"number"].toInt(),
         .revision = json[u"revision"].toInt(),
-        .stage = stateCalled<RepairStage>(json[u"stage"].toString()),
+        .stage = stateFromName<RepairStage>(json[u"stage"].toString()),
         .discarded = NodeName(json[u"discarded"].toString()),
         .kept = NodeName(json[u"kept"].toString()),
         .splitAt = QDateTime::fromString(json[u"splitAt"].toString(), Qt::ISODate),

@@ -41,9 +41,10 @@ public:
     }
     // Whether this step has sent anything to a machine, whatever the result.
     virtual bool sent() const { return true; }
-    virtual Expected<PowerState> power(const BmcWay &of) = 0;
-    virtual Expected<void> setPower(const BmcWay &of, PowerState wanted) = 0;
-    virtual Expected<void> order(const BmcWay &of, BmcOrder order) = 0; // success means accepted
+    virtual Expected<PowerState> power(const BmcRoute &of) = 0;
+    virtual Expected<void> setPower(const BmcRoute &of, PowerState wanted) = 0;
+    virtual Expected<void> order(const BmcRoute &of, BmcOperation order)
+        = 0; // success means accepted
     virtual SnapshotPtr freshSnapshot() = 0; // from probes sent after this call began
     // The result of regular polling; sends no extra probes. Meant for long waits, after one
     // freshSnapshot().
@@ -51,10 +52,10 @@ public:
     virtual bool sleepFor(std::chrono::milliseconds time) = 0; // false: stop requested
     // Whether the user asked to abort the running step, which has StepInfo::recall. follow() then
     // signals this by calling `heard` with no data.
-    virtual bool recallAsked() const { return false; }
+    virtual bool isAbortRequested() const { return false; }
     // Declares that the rest of this step does not conflict with the next, which may start if
     // StepInfo::mayBeginEarly allows it. This step is still completed and verified.
-    virtual void letNextBegin() { }
+    virtual void allowNextStep() { }
     virtual void tell(const StepProgress &progress) = 0; // shown and logged, at 1 Hz
 };
 
@@ -83,22 +84,22 @@ struct StepInfo {
     bool pointOfNoReturn = false; // a cancel is too late from this step on
     // After the point of no return, a cancel may still end the action before this step, because the
     // earlier steps are complete in themselves (for example, one migrated guest).
-    bool mayBeLeftOut = false;
+    bool isSkippable = false;
     // The command that the user can send to abort the running step; empty if there is none. Never
     // translated.
     QString recall = {};
-    Message noRecall = {}; // why it cannot be aborted, if users would expect that
-    // May start before the previous step ends, once that step calls Shell::letNextBegin().
+    Message whyNotAbortable = {}; // why it cannot be aborted, if users would expect that
+    // May start before the previous step ends, once that step calls Shell::allowNextStep().
     bool mayBeginEarly = false;
     // verify() waits a long time for something that happens by itself. The user may stop the wait,
     // even after the point of no return, to free the cluster for other actions.
     bool mayStopWatching = false;
     // The node completes the step by itself, however long it takes. execute() only follows it and
     // can be stopped in the same way.
-    bool goesOnAlone = false;
+    bool runsUnattended = false;
     // A recovery step that undoes what an earlier step broke on purpose. Once anything was sent, it
     // runs even if the steps in between fail.
-    bool wayBack = false;
+    bool isRecoveryStep = false;
     StepEffect effect = {};
     // A warning about what this step leaves behind if the action is cancelled during or after it.
     Message leftOnCancel = {};

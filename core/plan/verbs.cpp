@@ -112,7 +112,7 @@ const VerbEntry &entryOf(VerbKind kind)
     return *std::ranges::find(verbEntries, kind, &VerbEntry::kind);
 }
 
-QJsonObject wishJson(const Verb &verb)
+QJsonObject requestToJson(const Verb &verb)
 {
     QJsonObject json{{u"verb"_s, QString::fromLatin1(entryOf(verb.kind).word)},
                      {u"node"_s, verb.node.text()},
@@ -127,7 +127,7 @@ QJsonObject wishJson(const Verb &verb)
     return json;
 }
 
-std::optional<Verb> wishFrom(const QJsonObject &json)
+std::optional<Verb> requestFromJson(const QJsonObject &json)
 {
     for (const VerbEntry &one : verbEntries) {
         if (json[u"verb"_s].toString() != QLatin1StringView(one.word))

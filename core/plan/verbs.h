@@ -158,6 +158,6 @@ std::span<const VerbEntry> allVerbs(); // in the order of the menus
 const VerbEntry &entryOf(VerbKind kind);
 
 // The request as stored in the audit log.
-QJsonObject wishJson(const Verb &verb);
-std::optional<Verb> wishFrom(const QJsonObject &json); // none: from a later release
+QJsonObject requestToJson(const Verb &verb);
+std::optional<Verb> requestFromJson(const QJsonObject &json); // none: from a later release
 } // namespace Core

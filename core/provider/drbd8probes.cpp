@@ -68,9 +68,10 @@ QByteArray logScript(const MachineContext &context)
 
 QList<Fact> stateFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
-    const auto told = observedBy(result, failure, parseDrbdStatus);
+    const auto observedStatus = observedBy(result, failure, parseDrbdStatus);
     // With DRBD 9, the file has only the version; see drbd9Probes().
-    return told.value && told.value->stub ? QList<Fact>() : QList<Fact>{told};
+    return observedStatus.value && observedStatus.value->stub ? QList<Fact>()
+                                                              : QList<Fact>{observedStatus};
 }
 
 // A probe that runs once a minute, on a channel where its slowness delays nothing else.

@@ -26,38 +26,38 @@ void ActionTraces::follow(const ActionRunPtr &run)
 
 void ActionTraces::followPower(ActionRun &run, const Verb &verb)
 {
-    const auto tell = [this, verb, touches = run.plan().touches](bool happened, bool seen) {
+    const auto reportTrace = [this, verb, touches = run.plan().touches](bool happened, bool seen) {
         const auto at = happened ? std::optional(m_clock.now()) : std::nullopt;
         m_store.apply(powerOrders(verb, touches, at, seen));
     };
-    connect(&run, &ActionRun::stepBegan, this, [&run, tell](int step) {
+    connect(&run, &ActionRun::stepBegan, this, [&run, reportTrace](int step) {
         if (run.plan().steps[size_t(step)].info.pointOfNoReturn)
-            tell(true, false);
+            reportTrace(true, false);
     });
     // The guests are down once the fence has succeeded, long before the node is back.
     connect(&run, &ActionRun::progressed, this,
-            [&run, verb, tell](int step, const StepProgress &progress) {
+            [&run, verb, reportTrace](int step, const StepProgress &progress) {
                 if (verb.kind == VerbKind::Fence && step == run.plan().noReturn()
                     && progress.fraction >= 1.0)
-                    tell(true, true);
+                    reportTrace(true, true);
             });
-    connect(&run, &ActionRun::finished, this, [tell](const Outcome &outcome) {
+    connect(&run, &ActionRun::finished, this, [reportTrace](const Outcome &outcome) {
         const bool done = outcome.kind == OutcomeKind::Done;
-        tell(done || outcome.kind == OutcomeKind::NotConfirmed, done);
+        reportTrace(done || outcome.kind == OutcomeKind::NotConfirmed, done);
     });
 }
 
 void ActionTraces::followMove(ActionRun &run, const Verb &verb)
 {
-    const auto tell
+    const auto reportTrace
         = [this, verb, from = run.plan().touches.value(0)](std::optional<double> share) {
               m_store.apply({Patch{from, Observer(Workstation()), {MoveFact{verb.vmid, share}}}});
           };
-    connect(&run, &ActionRun::progressed, this, [tell](int, const StepProgress &progress) {
+    connect(&run, &ActionRun::progressed, this, [reportTrace](int, const StepProgress &progress) {
         if (progress.fraction)
-            tell(progress.fraction);
+            reportTrace(progress.fraction);
     });
-    connect(&run, &ActionRun::finished, this, [tell] { tell(std::nullopt); });
+    connect(&run, &ActionRun::finished, this, [reportTrace] { reportTrace(std::nullopt); });
 }
 
 void ActionTraces::recall(Journal &journal, const QString &cluster)

@@ -28,7 +28,7 @@ bool BmcDetection::settled() const
     });
 }
 
-void BmcDetection::takeResult(const BmcWay &way, const Expected<PowerState> &power)
+void BmcDetection::takeResult(const BmcRoute &way, const Expected<PowerState> &power)
 {
     // Trying a refused password with another protocol would bring a lockout closer.
     if (power || power.error().kind == ErrorKind::AuthRefused)

@@ -61,7 +61,7 @@ Expected<void> pinCertificate(const QString &file, const BmcAddress &bmc,
     const QString prefix = pinPrefix(bmc);
     lines->removeIf([&prefix](const QString &line) { return line.startsWith(prefix); });
     lines->append(prefix + fingerprint);
-    return writeWhole(file, lines->join(u'\n').toUtf8() + '\n', ownerOnly);
+    return writeAtomically(file, lines->join(u'\n').toUtf8() + '\n', ownerOnly);
 }
 
 BmcTrust::BmcTrust(QString file, QList<ProfileMachine> machines, LoginPrompts &prompts)

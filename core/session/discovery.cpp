@@ -36,7 +36,8 @@ NodeName selfIn(const ClusterConfig &config, const QString &hostName)
     return alike.size() == 1 ? alike.first() : NodeName();
 }
 
-ProfileMachine likeFirst(const ProfileMachine &first, const NodeName &name, const QString &address)
+ProfileMachine withFirstNodeSettings(const ProfileMachine &first, const NodeName &name,
+                                     const QString &address)
 {
     ProfileMachine machine = first;
     machine.name = name;
@@ -106,11 +107,11 @@ Discovery proposedDiscovery(const ProfileMachine &first, const NodeKnowledge &kn
     Discovery found;
     found.isBare = knowledge.isBare;
     if (knowledge.isBare)
-        found.profile.machines << likeFirst(first, knowledge.self, first.address);
+        found.profile.machines << withFirstNodeSettings(first, knowledge.self, first.address);
     found.profile.name = knowledge.configuration.name;
     for (const ConfiguredNode &node : knowledge.configuration.nodes) {
         const bool self = node.name == knowledge.self;
-        found.profile.machines << likeFirst(
+        found.profile.machines << withFirstNodeSettings(
             first, node.name,
             self ? first.address : knowledge.addresses.value(node.name, node.address));
         found.profile.machines.last().bmc = knowledge.bmcs.value(node.name);
@@ -118,8 +119,8 @@ Discovery proposedDiscovery(const ProfileMachine &first, const NodeKnowledge &kn
             found.profile.machines.last().rootPrefix = first.rootPrefix;
     }
     if (!knowledge.quorumServer.isEmpty()) {
-        found.profile.machines << likeFirst(first, NodeName(QStringLiteral("quorum")),
-                                            knowledge.quorumServer);
+        found.profile.machines << withFirstNodeSettings(first, NodeName(QStringLiteral("quorum")),
+                                                        knowledge.quorumServer);
         found.profile.machines.last().kind = ProfileMachineKind::QuorumServer;
     }
     if (!knowledge.roots.isEmpty()) {

@@ -23,7 +23,8 @@ constexpr qint64 longestProviderList = 4096; // bytes
 void writeProviders(const QString &path, const QStringList &providers)
 {
     QDir().mkpath(QFileInfo(path).path());
-    if (const Expected<void> written = writeWhole(path, providers.join(u'\n').toUtf8(), ownerOnly);
+    if (const Expected<void> written
+        = writeAtomically(path, providers.join(u'\n').toUtf8(), ownerOnly);
         !written)
         qCWarning(lcStore) << logText(written.error().what);
 }

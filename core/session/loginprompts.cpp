@@ -88,7 +88,7 @@ void LoginPrompts::takeSecret(SshSession &session, SecretQuestion question)
     else
         m_remember[&session].removeIf(
             [key = secretKey(question)](const ToRemember &entry) { return entry.key == key; });
-    if (answersAgain(session, question, subject) || joins(subject, session, question.id))
+    if (answerFromCache(session, question, subject) || joins(subject, session, question.id))
         return;
     question.id = newQuestion({subject, secretKey(question), {{&session, question.id}}});
     // After a refusal, the keychain is not checked again.
@@ -100,8 +100,8 @@ void LoginPrompts::takeSecret(SshSession &session, SecretQuestion question)
 
 // Answers from the cache. If this connection has already tried the cached secret, it was refused
 // and is dropped. A secret entered since then is still tried.
-bool LoginPrompts::answersAgain(SshSession &session, const SecretQuestion &question,
-                                const QString &subject)
+bool LoginPrompts::answerFromCache(SshSession &session, const SecretQuestion &question,
+                                   const QString &subject)
 {
     const std::optional<SecretCache::Given> known = m_given->of(subject);
     if (!known)

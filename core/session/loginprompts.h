@@ -53,7 +53,8 @@ private:
     quint64 newQuestion(const Pending &pending);
     void takeHostKey(SshSession &session, HostKeyQuestion question);
     void takeSecret(SshSession &session, SecretQuestion question);
-    bool answersAgain(SshSession &session, const SecretQuestion &question, const QString &subject);
+    bool answerFromCache(SshSession &session, const SecretQuestion &question,
+                         const QString &subject);
     void lookUp(quint64 id, const SecretQuestion &question);
     void follow(SshSession &session, TransportState state);
 

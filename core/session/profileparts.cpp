@@ -22,17 +22,17 @@ QString textOf(const QStringList &names)
 }
 } // namespace
 
-HangsOn partsOf(const ProfileMachine &machine)
+PartConnections partsOf(const ProfileMachine &machine)
 {
     return {namesIn(machine.supply), namesIn(machine.networkSwitch), namesIn(machine.bmcSupply),
             namesIn(machine.bmcSwitch)};
 }
 
-void setParts(ClusterProfile &profile, const QMap<NodeName, HangsOn> &told)
+void setParts(ClusterProfile &profile, const QMap<NodeName, PartConnections> &partsByMachine)
 {
     for (ProfileMachine &machine : profile.machines) {
-        const auto on = told.constFind(machine.name);
-        if (on == told.cend())
+        const auto on = partsByMachine.constFind(machine.name);
+        if (on == partsByMachine.cend())
             continue;
         machine.supply = textOf(on->supplies);
         machine.networkSwitch = textOf(on->switches);

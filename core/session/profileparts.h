@@ -8,7 +8,7 @@
 namespace Core
 {
 // Parses the comma-separated power supplies and switches in a machine's profile.
-HangsOn partsOf(const ProfileMachine &machine);
+PartConnections partsOf(const ProfileMachine &machine);
 // Ignores machines that are not in the profile, and leaves unlisted machines unchanged.
-void setParts(ClusterProfile &profile, const QMap<NodeName, HangsOn> &told);
+void setParts(ClusterProfile &profile, const QMap<NodeName, PartConnections> &told);
 } // namespace Core

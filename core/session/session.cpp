@@ -49,7 +49,8 @@ QString fileOf(const QString &cluster, const QString &folder,
         + QString::fromLatin1(cluster.toUtf8().toPercentEncoding()) + suffix;
 }
 
-Message whyNoBmc(const BmcWay &way, const ClusterProfile &profile, const ClusterSnapshot &snapshot)
+Message missingBmcReason(const BmcRoute &way, const ClusterProfile &profile,
+                         const ClusterSnapshot &snapshot)
 {
     const NodeName &node = way.of;
     // The training cluster takes its passwords from cluster.conf.
@@ -168,7 +169,7 @@ void Session::connectBmcs()
     connect(
         &m_bmcTrust, &BmcTrust::accepted, this,
         [this] {
-            m_collector.bmcs().askAnew();
+            m_collector.bmcs().pollAgain();
             m_collector.tryFencePaths();
         },
         Qt::QueuedConnection);
@@ -195,14 +196,14 @@ void Session::open()
     m_collector.open();
 }
 
-QFuture<Expected<PowerState>> Session::power(const BmcWay &way)
+QFuture<Expected<PowerState>> Session::power(const BmcRoute &way)
 {
     if (Bmc *bmc = m_reach.bmc(way))
         return bmc->power();
     const bool unused = way.through.isEmpty() && !m_profile.ipmiFromWorkstation;
-    Error error = noWayToBmc(way);
+    Error error = noBmcRouteError(way);
     if (!unused)
-        error.what = whyNoBmc(way, m_profile, *m_store.current());
+        error.what = missingBmcReason(way, m_profile, *m_store.current());
     return QtFuture::makeReadyFuture(Expected<PowerState>(tl::unexpected(error)));
 }
 
@@ -363,12 +364,14 @@ void Session::follow(const ActionRunPtr &run)
     const QByteArray *text = configurationIn(run->planner());
     if (!text)
         return;
-    connect(
-        run.get(), &ActionRun::stepBegan, &m_confHistory,
-        [this, run = run.get(), file = redactedConf(*text), told = false](int step) mutable {
-            if (run->plan().steps[size_t(step)].info.pointOfNoReturn && !std::exchange(told, true))
-                m_confHistory.wrote(
-                    file, {userName(), QSysInfo::machineHostName(), run->reason(), m_clock.now()});
-        });
+    connect(run.get(), &ActionRun::stepBegan, &m_confHistory,
+            [this, run = run.get(), file = redactedConf(*text),
+             isWriteRecorded = false](int step) mutable {
+                if (run->plan().steps[size_t(step)].info.pointOfNoReturn
+                    && !std::exchange(isWriteRecorded, true))
+                    m_confHistory.wrote(
+                        file,
+                        {userName(), QSysInfo::machineHostName(), run->reason(), m_clock.now()});
+            });
 }
 } // namespace Core

@@ -58,7 +58,7 @@ public:
     QFuture<Expected<ConfFiles>> readConf(const NodeName &node);
     ConfReader confReader(); // readConf() for the window; the session outlives it
     // Queries a node's BMC now, by this route. Unreachable: there is no such route.
-    QFuture<Expected<PowerState>> power(const BmcWay &way);
+    QFuture<Expected<PowerState>> power(const BmcRoute &way);
     // Starts recording to a bounded ring of files below stateFolder().
     void record();
     // Restores and stores the incidents of this cluster, in a file of their own below

@@ -20,7 +20,7 @@ public:
 
     QList<NodeName> machines() const override;
     Transport *transport(const NodeName &of) override;
-    Bmc *bmc(const BmcWay &way) override { return m_collector.bmc(way); }
+    Bmc *bmc(const BmcRoute &way) override { return m_collector.bmc(way); }
     MachineContext context(const NodeName &of) const override;
     bool sudo(const NodeName &of) const override;
     QFuture<SnapshotPtr> fresh() override { return m_collector.refreshed(); }

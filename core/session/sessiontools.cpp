@@ -43,7 +43,7 @@ QByteArrayList checksums(const QByteArrayList &texts)
     return sums;
 }
 
-QByteArray told(const ProbeResult &result)
+QByteArray probeResultText(const ProbeResult &result)
 {
     QByteArray text = result.output;
     if (result.exitCode != 0)
@@ -66,7 +66,7 @@ QList<BundledText> outputsOf(const QList<Record> &records)
         if (outputs.isEmpty() || outputs.last().machine != answer->machine
             || outputs.last().name != name)
             outputs << BundledText{answer->machine, name, {}};
-        outputs.last().bytes += told(*answer);
+        outputs.last().bytes += probeResultText(*answer);
     }
     return outputs;
 }

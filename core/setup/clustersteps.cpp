@@ -51,7 +51,7 @@ Step copyKeyStep(const NodeName &from, const NodeName &to)
         });
     };
     const auto verify = [=](Shell &shell) {
-        return sumOn(shell, from, authkeyPath).and_then([&](const QByteArray &sum) {
+        return fileChecksumOn(shell, from, authkeyPath).and_then([&](const QByteArray &sum) {
             return isThere(shell, to, authkeyPath, sum,
                            Message::tr("The nodes have different corosync keys."));
         });

@@ -183,10 +183,10 @@ Step proveBmcsStep(const SetupSpec &spec, const BmcPasswords &passwords)
         }
         return checkBmcOwners(spec, identities);
     };
-    return lookStep({.title = Message::tr("Check that each BMC belongs to its node"),
-                     .preview = preview.join(u'\n'),
-                     .timeout = 2min},
-                    prove);
+    return readOnlyStep({.title = Message::tr("Check that each BMC belongs to its node"),
+                         .preview = preview.join(u'\n'),
+                         .timeout = 2min},
+                        prove);
 }
 
 Step passwordScriptStep(Message title, const QString &path, const Password &password,

@@ -148,9 +148,9 @@ Step reachQnetdStep(const SetupSpec &spec)
                                   {node.text(), spec.quorumAddress})});
         preview << previewOn(node, connect);
     }
-    return lookStep({.title = Message::tr("Check that both nodes reach the quorum server"),
-                     .preview = preview.join(u'\n')},
-                    [tests](Shell &shell) { return awaitTests(shell, tests, 3s); });
+    return readOnlyStep({.title = Message::tr("Check that both nodes reach the quorum server"),
+                         .preview = preview.join(u'\n')},
+                        [tests](Shell &shell) { return awaitTests(shell, tests, 3s); });
 }
 
 Step certificatesStep(const SetupSpec &spec, const QString &clusterName)

@@ -52,7 +52,7 @@ Expected<void> SetupHistory::record(const QString &stage, StageState state, cons
     QDir().mkpath(QFileInfo(m_path).path());
     const QJsonObject stored{
         {u"formatVersion"_s, 1}, {u"settings"_s, m_settings}, {u"stages"_s, m_stages}};
-    return writeWhole(m_path, QJsonDocument(stored).toJson(), ownerOnly);
+    return writeAtomically(m_path, QJsonDocument(stored).toJson(), ownerOnly);
 }
 
 std::optional<QDateTime> SetupHistory::failingSince(const QString &stage) const

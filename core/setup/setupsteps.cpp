@@ -93,7 +93,7 @@ Step installStep(const NodeName &machine, const QList<Package> &packages,
     const bool inService
         = survey.has("stored-resources") || (survey.quorum && survey.quorum->nodes.size() > 1);
     step.execute = [=, install = step.execute](Shell &shell) {
-        shell.letNextBegin();
+        shell.allowNextStep();
         const Expected<void> safe
             = inService ? checkNoRestart(shell, machine, names) : Expected<void>();
         return safe ? install(shell) : safe;

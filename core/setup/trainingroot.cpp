@@ -35,20 +35,20 @@ public:
             on, m_shell.follow(on, confinedTo(m_spec.trainingRoots.value(on), command), heard));
     }
     bool sent() const override { return m_shell.sent(); }
-    Expected<PowerState> power(const BmcWay &of) override { return m_shell.power(of); }
-    Expected<void> setPower(const BmcWay &of, PowerState wanted) override
+    Expected<PowerState> power(const BmcRoute &of) override { return m_shell.power(of); }
+    Expected<void> setPower(const BmcRoute &of, PowerState wanted) override
     {
         return m_shell.setPower(of, wanted);
     }
-    Expected<void> order(const BmcWay &of, BmcOrder order) override
+    Expected<void> order(const BmcRoute &of, BmcOperation order) override
     {
         return m_shell.order(of, order);
     }
     SnapshotPtr freshSnapshot() override { return m_shell.freshSnapshot(); }
     SnapshotPtr latestSnapshot() override { return m_shell.latestSnapshot(); }
     bool sleepFor(std::chrono::milliseconds time) override { return m_shell.sleepFor(time); }
-    bool recallAsked() const override { return m_shell.recallAsked(); }
-    void letNextBegin() override { m_shell.letNextBegin(); }
+    bool isAbortRequested() const override { return m_shell.isAbortRequested(); }
+    void allowNextStep() override { m_shell.allowNextStep(); }
     void tell(const StepProgress &progress) override { m_shell.tell(progress); }
 
 private:

@@ -21,7 +21,7 @@ Expected<void> ConfHistory::open()
     if (m_file.isOpen())
         return {};
     const Expected<void> done = m_file.open();
-    if (const QString aside = m_file.putAsideAs(); !aside.isEmpty()) {
+    if (const QString aside = m_file.damagedFilePath(); !aside.isEmpty()) {
         qCWarning(lcStore) << "put aside:" << aside;
         emit putAside(aside);
     }
@@ -40,7 +40,7 @@ Expected<void> ConfHistory::told(const Expected<void> &done)
     return done;
 }
 
-QFuture<Expected<void>> ConfHistory::saw(const ConfSight &sight)
+QFuture<Expected<void>> ConfHistory::saw(const ConfObservation &sight)
 {
     return m_thread.run([this, sight] {
         return told(open().and_then([&] { return m_file.saw(sight); }).map([this](bool news) {

@@ -24,7 +24,7 @@ public:
                          QObject *parent = nullptr);
     ~ConfHistory() override; // completes pending requests first
 
-    QFuture<Expected<void>> saw(const ConfSight &sight);
+    QFuture<Expected<void>> saw(const ConfObservation &sight);
     QFuture<Expected<void>> wrote(const RedactedConf &file, const ConfAuthor &author);
     QFuture<Expected<ConfVersions>> versions();
     QFuture<Expected<QByteArray>> text(qint64 id); // "***" for each secret

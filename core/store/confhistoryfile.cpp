@@ -34,7 +34,7 @@ ConfHistoryFile::ConfHistoryFile(const QString &path, ConfHistoryLimits limits)
 
 Expected<void> ConfHistoryFile::open()
 {
-    return m_database.openOrBegin(QStringLiteral("QSQLITE_BUSY_TIMEOUT=5000"), [this] {
+    return m_database.openOrRecreate(QStringLiteral("QSQLITE_BUSY_TIMEOUT=5000"), [this] {
         return m_database.layOut(
             QT_TRANSLATE_NOOP("Core", "The configuration history was written by a newer release"),
             {"PRAGMA journal_mode=DELETE", "PRAGMA synchronous=FULL",
@@ -66,7 +66,7 @@ Expected<qint64> ConfHistoryFile::idOf(const RedactedConf &file)
         });
 }
 
-Expected<bool> ConfHistoryFile::saw(const ConfSight &sight)
+Expected<bool> ConfHistoryFile::saw(const ConfObservation &sight)
 {
     return m_database.transaction([&]() -> Expected<bool> {
         const Expected<qint64> conf = sight.file ? idOf(*sight.file) : 0; // 0: there is no file
@@ -141,7 +141,7 @@ Expected<void> ConfHistoryFile::readStays(QHash<qint64, ConfVersion> &versions)
         const auto next = later.constFind(place);
         const auto version = versions.find(row.value(0).toLongLong());
         if (version != versions.end() && known) {
-            ConfStay stay{NodeName(place.first), *known, timeIn(row, 3), {}};
+            ConfPeriod stay{NodeName(place.first), *known, timeIn(row, 3), {}};
             if (next != later.constEnd())
                 stay.until = *next;
             version->stays.prepend(stay);

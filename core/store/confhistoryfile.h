@@ -31,10 +31,10 @@ public:
     bool isOpen() const { return m_database.isOpen(); }
     void close() { m_database.close(); }
     // By open(); empty: it was intact.
-    QString putAsideAs() const { return m_database.putAsideAs(); }
+    QString damagedFilePath() const { return m_database.damagedFilePath(); }
 
     // Atomic. Returns whether the file differs from the last one seen at that place.
-    Expected<bool> saw(const ConfSight &sight);
+    Expected<bool> saw(const ConfObservation &sight);
     Expected<void> wrote(const RedactedConf &file, const ConfAuthor &author);
     Expected<ConfVersions> versions(); // those that were seen
     // Storage: the version no longer exists, or its text is damaged.

@@ -144,12 +144,12 @@ Expected<void> HistoryFile::prune(qint64 now, const HistoryLimits &limits)
         if (*used <= limits.bytes)
             break;
     }
-    return giveBack();
+    return releaseFreePages();
 }
 
 // The pragma frees one page per step, and a query runs one step. Pages above the limit wait for the
 // next call, because other writers are blocked meanwhile.
-Expected<void> HistoryFile::giveBack()
+Expected<void> HistoryFile::releaseFreePages()
 {
     constexpr qint64 mostPages = 5000; // 20 MB
     const Expected<qint64> unused = m_sqlite.number(QStringLiteral("PRAGMA freelist_count"));
@@ -167,7 +167,7 @@ Expected<QList<SeriesKey>> HistoryFile::series()
 {
     QList<SeriesKey> keys;
     const auto take = [&](const QSqlQuery &row) {
-        const auto quantity = stateCalled<Quantity>(row.value(2).toString());
+        const auto quantity = stateFromName<Quantity>(row.value(2).toString());
         if (row.value(2).toString() == word(quantity)) // else from a later release
             keys << SeriesKey{NodeName(row.value(0).toString()), row.value(1).toString(), quantity};
     };

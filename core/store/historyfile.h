@@ -51,7 +51,7 @@ private:
     void putAside();
     Expected<qint64> idOf(const SeriesKey &key, Access access); // 0: it was never written
     Expected<QList<PastNote>> notes(const QString &where); // oldest first
-    Expected<void> giveBack(); // returns free pages to the file system
+    Expected<void> releaseFreePages(); // returns free pages to the file system
 
     Sqlite m_sqlite;
     QHash<SeriesKey, qint64> m_ids;

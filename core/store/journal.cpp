@@ -9,7 +9,7 @@
 
 namespace Core
 {
-Journal::Journal(const QString &path, QObject *parent, JournalPatience patience)
+Journal::Journal(const QString &path, QObject *parent, JournalBusyTimeouts patience)
     : QObject(parent), m_patience(patience), m_file(path)
 {
     m_file.setPatience(patience.otherwise);
@@ -27,8 +27,8 @@ Expected<void> Journal::opened()
     const Expected<void> done = m_file.open();
     if (!done)
         qCWarning(lcStore) << logText(done.error().what) << done.error().detail;
-    if (const QString aside = m_file.putAsideAs(); !aside.isEmpty()) {
-        m_untold = aside;
+    if (const QString aside = m_file.damagedFilePath(); !aside.isEmpty()) {
+        m_unreportedDamage = aside;
         m_gone += std::exchange(m_given, {});
         m_reader = {};
         m_read = 0;
@@ -41,7 +41,7 @@ Expected<qint64> Journal::begin(const QByteArray &line)
 {
     if (const Expected<void> done = opened(); !done)
         return tl::unexpected(done.error());
-    if (const QString aside = std::exchange(m_untold, {}); !aside.isEmpty())
+    if (const QString aside = std::exchange(m_unreportedDamage, {}); !aside.isEmpty())
         return failure(ErrorKind::Storage,
                        Message::tr("The audit log was damaged. It was renamed to %1 and a new one "
                                    "was started. Nothing was sent",

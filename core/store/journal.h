@@ -13,7 +13,7 @@ namespace Core
 // How long to wait while another program locks the audit log, as it does to read a large one.
 // Before an action, nothing has been sent: waiting is cheap, and giving up fails the whole action.
 // For later lines, a long wait would delay a running action.
-struct JournalPatience {
+struct JournalBusyTimeouts {
     std::chrono::milliseconds intending{20'000};
     std::chrono::milliseconds otherwise{5'000};
 };
@@ -27,7 +27,8 @@ class Journal : public QObject
 {
     Q_OBJECT
 public:
-    explicit Journal(const QString &path, QObject *parent = nullptr, JournalPatience patience = {});
+    explicit Journal(const QString &path, QObject *parent = nullptr,
+                     JournalBusyTimeouts patience = {});
     ~Journal() override; // completes pending writes first
 
     QFuture<Expected<void>> open(); // the other calls open it on demand
@@ -56,8 +57,8 @@ private:
     QFuture<Expected<void>> write(qint64 of, const QByteArray &line);
 
     // Used only by the worker thread.
-    const JournalPatience m_patience;
-    QString m_untold; // a damaged file that is not reported yet
+    const JournalBusyTimeouts m_patience;
+    QString m_unreportedDamage; // a damaged file that is not reported yet
     QSet<qint64> m_given; // entries of this file
     QSet<qint64> m_gone; // ids of a renamed file, which now mean other entries
     JournalFile m_file;

@@ -65,7 +65,7 @@ QJsonObject effectJson(const StepEffect &effect)
 
 StepEffect effectFrom(const QJsonValue &json)
 {
-    return {.kind = stateCalled<EffectKind>(json[u"kind"_s].toString()),
+    return {.kind = stateFromName<EffectKind>(json[u"kind"_s].toString()),
             .node = NodeName(json[u"node"_s].toString()),
             .guest = json[u"guest"_s].toInt(),
             .object = json[u"object"_s].toString(),
@@ -101,7 +101,7 @@ Finding findingFrom(const QJsonValue &json)
 {
     Finding finding;
     finding.id = json[u"id"_s].toString();
-    finding.severity = stateCalled<Severity>(json[u"severity"_s].toString());
+    finding.severity = stateFromName<Severity>(json[u"severity"_s].toString());
     finding.text = messageFrom(json[u"text"_s].toObject());
     return finding;
 }
@@ -139,7 +139,7 @@ JournalLine eventFrom(const QJsonObject &json, JournalEvent event)
 void conclude(JournalEntry &entry, const QJsonObject &json)
 {
     Outcome outcome;
-    const OutcomeKind kind = stateCalled<OutcomeKind>(json[u"outcome"_s].toString());
+    const OutcomeKind kind = stateFromName<OutcomeKind>(json[u"outcome"_s].toString());
     outcome.kind = json[u"outcome"_s] == word(kind) ? kind : OutcomeKind::Unknown;
     outcome.step = json[u"step"_s].toInt(-1);
     if (json.contains(u"error"_s))
@@ -224,7 +224,7 @@ void JournalReader::take(qint64 number, const QByteArray &line)
         conclude(*entry, json);
         return;
     }
-    const JournalEvent event = stateCalled<JournalEvent>(json[u"kind"_s].toString());
+    const JournalEvent event = stateFromName<JournalEvent>(json[u"kind"_s].toString());
     if (json[u"kind"_s] == word(event))
         entry->lines << eventFrom(json, event);
 }

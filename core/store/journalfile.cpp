@@ -36,7 +36,7 @@ Expected<void> JournalFile::open()
 {
     // No write-ahead log: one file is easier to keep intact than three. EXTRA, because with FULL a
     // power loss may bring the rollback journal back, which then undoes the last line.
-    const Expected<void> done = m_sqlite.openOrBegin(
+    const Expected<void> done = m_sqlite.openOrRecreate(
         QStringLiteral("QSQLITE_BUSY_TIMEOUT=%1").arg(qint64(m_patience.count())), [this] {
             return m_sqlite.layOut(
                 QT_TRANSLATE_NOOP("Core", "The audit log was written by a newer release"),
@@ -48,14 +48,15 @@ Expected<void> JournalFile::open()
                  "CREATE TRIGGER IF NOT EXISTS unchanged BEFORE UPDATE ON line "
                  "BEGIN SELECT RAISE(ABORT, 'the journal only grows'); END"});
         });
-    if (!done || putAsideAs().isEmpty())
+    if (!done || damagedFilePath().isEmpty())
         return done;
     const QJsonObject note{{QStringLiteral("kind"), QStringLiteral("putAside")},
-                           {QStringLiteral("file"), QFileInfo(putAsideAs()).fileName()}};
-    const Expected<qint64> told = append(QJsonDocument(note).toJson(QJsonDocument::Compact));
-    if (!told)
+                           {QStringLiteral("file"), QFileInfo(damagedFilePath()).fileName()}};
+    const Expected<qint64> appendedNote
+        = append(QJsonDocument(note).toJson(QJsonDocument::Compact));
+    if (!appendedNote)
         close();
-    return told.map([](qint64) {});
+    return appendedNote.map([](qint64) {});
 }
 
 Expected<qint64> JournalFile::append(const QByteArray &body)

@@ -33,7 +33,10 @@ public:
     using Taker = std::function<void(qint64 number, const QByteArray &body)>;
     Expected<void> read(const Taker &take, qint64 after = 0); // the lines after `after`
     Expected<JournalCheck> check();
-    QString putAsideAs() const { return m_sqlite.putAsideAs(); } // by open(); empty: it was intact
+    QString damagedFilePath() const
+    {
+        return m_sqlite.damagedFilePath();
+    } // by open(); empty: it was intact
 
 private:
     Sqlite m_sqlite;

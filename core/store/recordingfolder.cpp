@@ -160,7 +160,7 @@ Expected<void> RecordingFolder::keep(const QString &cluster,
         array << QJsonArray{period.from.toMSecsSinceEpoch(), period.until.toMSecsSinceEpoch()};
     const QString path = keptPath(cluster);
     QDir().mkpath(QFileInfo(path).path());
-    return writeWhole(path, QJsonDocument(array).toJson(QJsonDocument::Compact), ownerOnly);
+    return writeAtomically(path, QJsonDocument(array).toJson(QJsonDocument::Compact), ownerOnly);
 }
 
 QList<RecordedPeriod> RecordingFolder::kept(const QString &cluster) const

@@ -46,8 +46,8 @@ Expected<void> Sqlite::open(const QString &options)
     return {};
 }
 
-Expected<void> Sqlite::openOrBegin(const QString &options,
-                                   const std::function<Expected<void>()> &prepare)
+Expected<void> Sqlite::openOrRecreate(const QString &options,
+                                      const std::function<Expected<void>()> &prepare)
 {
     m_aside.clear();
     QDir().mkpath(QFileInfo(m_path).path());

@@ -25,9 +25,12 @@ public:
     Expected<void> open(const QString &options); // those of QSqlDatabase::setConnectOptions()
     // Also creates the file, readable only by this user, and calls `prepare` to set up its schema.
     // A damaged file is renamed and replaced by a new one.
-    Expected<void> openOrBegin(const QString &options,
-                               const std::function<Expected<void>()> &prepare);
-    QString putAsideAs() const { return m_aside; } // by the last openOrBegin(); empty: intact
+    Expected<void> openOrRecreate(const QString &options,
+                                  const std::function<Expected<void>()> &prepare);
+    QString damagedFilePath() const
+    {
+        return m_aside;
+    } // by the last openOrRecreate(); empty: intact
     void close();
 
     // Creates missing tables and checks every page. `newer` is the error message for a file from a

@@ -248,6 +248,6 @@ Expected<void> appendKnownHost(const QString &path, const QString &host, int por
     // Connections that share a jump host all accept its key at the same time.
     return text->contains(line)
         ? Expected<void>()
-        : writeWhole(path, *text + line, QFile::ReadOwner | QFile::WriteOwner);
+        : writeAtomically(path, *text + line, QFile::ReadOwner | QFile::WriteOwner);
 }
 } // namespace Core

@@ -39,7 +39,7 @@ QByteArray forAnyLoginShell(const QByteArray &posixLine)
 }
 } // namespace
 
-QByteArray announcedLine(const Command &command)
+QByteArray lineWithPidHeader(const Command &command)
 {
     return forAnyLoginShell("echo " + mark.toByteArray() + "$$; exec " + shellLine(command));
 }

@@ -14,7 +14,7 @@
 namespace Core
 {
 // The command line for sshd's shell. It prints the PID on the first line of stdout.
-QByteArray announcedLine(const Command &command);
+QByteArray lineWithPidHeader(const Command &command);
 
 // Asks the process and its children to terminate (sshd gives each command a process group), and
 // waits up to two seconds. Exits with 0 if they ended. Only root can kill a command run by sudo.

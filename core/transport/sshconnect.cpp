@@ -131,8 +131,8 @@ Expected<HostKey> serverKey(ssh_session session)
     return HostKey{QByteArray::fromBase64(takenString(text).toLatin1())};
 }
 
-Expected<void> askedPerson(const SshEndpoint &endpoint, const HostRecords &records,
-                           const HostKey &key, SshWorker &worker)
+Expected<void> confirmHostKeyWithUser(const SshEndpoint &endpoint, const HostRecords &records,
+                                      const HostKey &key, SshWorker &worker)
 {
     const HostKeyQuestion question{0,
                                    endpoint.machine,
@@ -161,7 +161,7 @@ Expected<void> verifiedHostKey(const SshEndpoint &endpoint, const HostRecords &r
         return tl::unexpected(known.error());
     if (*known)
         return {};
-    return askedPerson(endpoint, records, *key, worker);
+    return confirmHostKeyWithUser(endpoint, records, *key, worker);
 }
 
 // Peeks at the server's banner. An SSH server sends it as soon as a client connects.

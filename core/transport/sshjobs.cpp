@@ -15,7 +15,7 @@ namespace Core
 {
 namespace
 {
-Error outOfTime(std::chrono::milliseconds time)
+Error commandTimeoutError(std::chrono::milliseconds time)
 {
     return {ErrorKind::Timeout, Message::tr("The command timed out after %1", {time}), {}};
 }
@@ -48,7 +48,7 @@ void SshJobs::start(quint64 id, const Command &command)
     made.dispatch = command.dispatch;
     made.sudo = command.program == QLatin1String("sudo");
     made.channel = std::make_unique<SshChannel>(
-        m_session, execRequests(id, announcedLine(command), command.timeout), receiverOf(id));
+        m_session, execRequests(id, lineWithPidHeader(command), command.timeout), receiverOf(id));
     made.channel->hold(m_paused);
     made.channel->write(command.input);
     if (!command.input.isEmpty())
@@ -64,14 +64,14 @@ std::vector<SshChannel::Request> SshJobs::execRequests(quint64 id, const QByteAr
 {
     return {[](ssh_channel channel) { return ssh_channel_open_session(channel); },
             [this, id, line, timeout, left = false](ssh_channel channel) mutable {
-                left = left || mayLeave(id, timeout);
+                left = left || maySendNow(id, timeout);
                 return left ? ssh_channel_request_exec(channel, line.constData()) : SSH_AGAIN;
             }};
 }
 
 // From here on the command may have reached the machine, and its timeout runs. Returns false for a
 // cancelled command, which waits to be dropped.
-bool SshJobs::mayLeave(quint64 id, std::chrono::milliseconds timeout)
+bool SshJobs::maySendNow(quint64 id, std::chrono::milliseconds timeout)
 {
     Job *leaving = job(id);
     if (!leaving || leaving->channel->ended())
@@ -81,7 +81,8 @@ bool SshJobs::mayLeave(quint64 id, std::chrono::milliseconds timeout)
     leaving->left = true;
     leaving->deadline.reset();
     if (timeout.count() > 0)
-        setDeadline(*leaving, id, timeout, [timeout](const Job &) { return outOfTime(timeout); });
+        setDeadline(*leaving, id, timeout,
+                    [timeout](const Job &) { return commandTimeoutError(timeout); });
     return true;
 }
 
@@ -108,11 +109,11 @@ void SshJobs::setDeadline(Job &made, quint64 id, std::chrono::milliseconds time,
     made.deadline = std::make_unique<QTimer>();
     made.deadline->setSingleShot(true);
     QObject::connect(made.deadline.get(), &QTimer::timeout,
-                     [this, id, error = std::move(error)] { endLate(id, error); });
+                     [this, id, error = std::move(error)] { endOverdueJob(id, error); });
     made.deadline->start(time);
 }
 
-void SshJobs::endLate(quint64 id, const std::function<Error(const Job &)> &error)
+void SshJobs::endOverdueJob(quint64 id, const std::function<Error(const Job &)> &error)
 {
     Job *late = job(id);
     if (!late)
@@ -142,7 +143,7 @@ void SshJobs::tunnel(quint64 id, const QString &host, int port)
         std::move(receiver));
     way->attach(made.channel.get());
     const auto time = m_endpoint.times.connect;
-    setDeadline(made, id, time, [time](const Job &) { return outOfTime(time); });
+    setDeadline(made, id, time, [time](const Job &) { return commandTimeoutError(time); });
 }
 
 void SshJobs::write(quint64 id, const QByteArray &bytes)
@@ -220,9 +221,9 @@ bool SshJobs::advance()
         SshChannel &channel = *open.channel;
         const bool needsPlace = !open.tunnel && !channel.started() && !channel.ended();
         const size_t ending = id <= m_lastKill ? 0 : m_ending; // kill jobs do not wait for these
-        if (needsPlace && places + ending >= placesFor(open.claim)) {
-            if (!mayWait(open.claim) && staying >= placesFor(open.claim))
-                channel.end(tl::unexpected(noPlace(m_endpoint.host)));
+        if (needsPlace && places + ending >= slotLimitFor(open.claim)) {
+            if (!mayWait(open.claim) && staying >= slotLimitFor(open.claim))
+                channel.end(tl::unexpected(noFreeSlotError(m_endpoint.host)));
             continue;
         }
         places += needsPlace ? 1 : 0;
@@ -235,7 +236,7 @@ bool SshJobs::advance()
 
 // An ended job must be kept while the server has yet to answer its open request, or while its PID,
 // which is needed to kill it, may still arrive.
-bool SshJobs::mustStay(const Job &ended)
+bool SshJobs::mustKeepJob(const Job &ended)
 {
     return ended.channel->openPending()
         || (ended.left && !ended.channel->remoteEnded() && ended.process.mayFollow());
@@ -253,9 +254,10 @@ void SshJobs::reap()
         }
     }
     for (Job &ended : m_abandoned)
-        ended.process.taken(ended.channel->takeUnheard());
+        ended.process.taken(ended.channel->takeLateOutput());
     std::vector<Job> gone;
-    const auto answered = std::stable_partition(m_abandoned.begin(), m_abandoned.end(), mustStay);
+    const auto answered
+        = std::stable_partition(m_abandoned.begin(), m_abandoned.end(), mustKeepJob);
     std::move(answered, m_abandoned.end(), std::back_inserter(gone));
     m_abandoned.erase(answered, m_abandoned.end());
     if (!gone.empty())
@@ -266,14 +268,14 @@ void SshJobs::release(std::vector<Job> gone)
 {
     for (const Job &open : gone) {
         if (open.process.pid() && !open.channel->remoteEnded())
-            endRemote(open);
+            killRemoteProcess(open);
     }
     gone.clear();
     m_worker.pumpSoon();
 }
 
 // A kill job gets an id below all others, so that it does not wait in the queue.
-void SshJobs::endRemote(const Job &left)
+void SshJobs::killRemoteProcess(const Job &left)
 {
     const quint64 id = ++m_lastKill;
     const qint64 pid = *left.process.pid();

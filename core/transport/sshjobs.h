@@ -66,23 +66,23 @@ private:
     Job *job(quint64 id);
     std::vector<SshChannel::Request> execRequests(quint64 id, const QByteArray &line,
                                                   std::chrono::milliseconds timeout);
-    bool mayLeave(quint64 id, std::chrono::milliseconds timeout);
+    bool maySendNow(quint64 id, std::chrono::milliseconds timeout);
     SshChannel::Receiver receiverOf(quint64 id);
     void setDeadline(Job &job, quint64 id, std::chrono::milliseconds time,
                      std::function<Error(const Job &)> error);
-    void endLate(quint64 id, const std::function<Error(const Job &)> &error);
+    void endOverdueJob(quint64 id, const std::function<Error(const Job &)> &error);
     size_t taken() const;
     size_t lasting() const;
-    static bool mustStay(const Job &ended);
+    static bool mustKeepJob(const Job &ended);
     void release(std::vector<Job> gone);
-    void endRemote(const Job &left);
+    void killRemoteProcess(const Job &left);
 
     ssh_session m_session;
     const SshEndpoint &m_endpoint;
     SshWorker &m_worker;
     std::map<quint64, Job> m_jobs;
     quint64 m_lastKill = 0; // kill jobs have lower ids than all others
-    std::vector<Job> m_abandoned; // see mustStay()
+    std::vector<Job> m_abandoned; // see mustKeepJob()
     size_t m_ending = 0; // processes being killed; they hold their sshd slots until they exit
     QList<SshNews> m_news; // not reported yet
     bool m_paused = false;

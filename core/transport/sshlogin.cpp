@@ -25,7 +25,7 @@ constexpr int mostRounds = 8; // consecutive partial successes; no real server n
 SshLogin::SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker)
     : m_session(session), m_endpoint(endpoint),
       m_settings(endpoint.settings ? *endpoint.settings : SshSettings()), m_worker(worker),
-      m_user(endpoint.user.toUtf8()), m_farewell({QStringLiteral("SSH_MSG_DISCONNECT")})
+      m_user(endpoint.user.toUtf8()), m_disconnectLog({QStringLiteral("SSH_MSG_DISCONNECT")})
 {
 }
 
@@ -43,13 +43,13 @@ Expected<void> SshLogin::run()
     if (outcome == Outcome::Accepted)
         return {};
     const Error error = refusal(outcome);
-    if (outcome == Outcome::Broken && error.kind == ErrorKind::AuthRefused && agentWasInTheWay())
-        emit m_worker.agentInTheWay();
+    if (outcome == Outcome::Broken && error.kind == ErrorKind::AuthRefused && agentUsedUpAttempts())
+        emit m_worker.agentExhaustedAttempts();
     return tl::unexpected(error);
 }
 
 // Whether the agent's refused keys used up the server's attempts before all methods were tried.
-bool SshLogin::agentWasInTheWay() const
+bool SshLogin::agentUsedUpAttempts() const
 {
     const QStringList files = keyFiles();
     return m_tried.contains(agentName)
@@ -203,8 +203,8 @@ SshLogin::Outcome SshLogin::withKey(const QString &path, bool mayAsk)
     const SshKey key = importedKey(path, nullptr);
     if (key)
         return mayAsk ? Outcome::Denied : withPrivateKey(path, key);
-    return mayAsk && QFileInfo(path).isReadable() && serverTakes(path) ? withPassphrase(path)
-                                                                       : Outcome::Denied;
+    return mayAsk && QFileInfo(path).isReadable() && serverAcceptsKey(path) ? withPassphrase(path)
+                                                                            : Outcome::Denied;
 }
 
 SshLogin::Outcome SshLogin::withPrivateKey(const QString &path, const SshKey &key)
@@ -230,7 +230,7 @@ SshLogin::Outcome SshLogin::signWith(const SshKey &key)
 
 // Prompt for a passphrase only if the server would accept the key. If the public key cannot be read
 // without the passphrase, prompt only for a key that was named explicitly.
-bool SshLogin::serverTakes(const QString &path)
+bool SshLogin::serverAcceptsKey(const QString &path)
 {
     const SshKey key = importedPublicKey(path);
     if (!key)
@@ -359,7 +359,7 @@ OldSignatures SshLogin::oldSignatures() const
 
 Error SshLogin::refusal(Outcome outcome) const
 {
-    const QString detail = m_farewell.reason(m_session);
+    const QString detail = m_disconnectLog.reason(m_session);
     if (outcome == Outcome::GivenUp)
         return sshError(m_endpoint, ErrorKind::Cancelled,
                         Message::tr("The login to %1 was cancelled"));
@@ -368,7 +368,7 @@ Error SshLogin::refusal(Outcome outcome) const
                         Message::tr("The SSH server on %1, port %2 is not responding"), detail);
     // A server that refuses by disconnecting sends a reason (RFC 4253, 11.1). A silent disconnect
     // is not a refusal: sshd does that when LoginGraceTime expires while the user is typing.
-    if (outcome == Outcome::Broken && (m_tried.isEmpty() || !m_farewell.found()))
+    if (outcome == Outcome::Broken && (m_tried.isEmpty() || !m_disconnectLog.found()))
         return sshError(m_endpoint, ErrorKind::Unreachable,
                         Message::tr("%1 closed the connection during the login"), detail);
     if (const std::optional<Message> problem = keyFormatProblem())

@@ -53,14 +53,14 @@ private:
     Outcome withPassphrase(const QString &path);
     Outcome withPrivateKey(const QString &path, const SshKey &key);
     Outcome signWith(const SshKey &key);
-    bool serverTakes(const QString &path);
+    bool serverAcceptsKey(const QString &path);
     Outcome promptsAnswered(int attempt);
     bool promptAnswered(unsigned number, int attempt); // false: the user cancelled
     void hear(const QString &words);
     SecretQuestion question(SecretKind kind, const QString &prompt, int attempt);
     OldSignatures oldSignatures() const;
     Error refusal(Outcome outcome) const;
-    bool agentWasInTheWay() const;
+    bool agentUsedUpAttempts() const;
     QStringList namedKeyFiles() const; // by the profile, then by the OpenSSH configuration
     QStringList keyFiles() const; // the named ones, or the default ones
     QStringList certificateFiles() const;
@@ -71,7 +71,7 @@ private:
     const SshSettings m_settings;
     SshWorker &m_worker;
     const QByteArray m_user; // not an option of the session: libssh takes no "DOMAIN\\user" there
-    const SshLog m_farewell; // captures the server's disconnect message
+    const SshLog m_disconnectLog; // captures the server's disconnect message
     std::unique_ptr<AgentRelay> m_agent;
     QStringList m_tried;
     QStringList m_said; // server text other than prompts, not shown yet

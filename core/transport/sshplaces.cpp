@@ -7,7 +7,7 @@ namespace Core
 // An idle node permanently uses three probe channels and one for BMC queries, and a fifth during a
 // slow probe. That leaves two slots for tools that the user opens, one for short queries, and two
 // for an action with its lease, its cancellation, and killing a hung command.
-size_t placesFor(Claim claim)
+size_t slotLimitFor(Claim claim)
 {
     switch (claim) {
     case Claim::Acting:
@@ -28,7 +28,7 @@ bool mayWait(Claim claim)
     return claim != Claim::Opened && claim != Claim::Beside;
 }
 
-Error noPlace(const QString &host)
+Error noFreeSlotError(const QString &host)
 {
     return {
         ErrorKind::Refused,

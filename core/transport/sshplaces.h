@@ -9,9 +9,9 @@
 namespace Core
 {
 // The most slots that may be in use, including its own, when a command with this claim starts.
-size_t placesFor(Claim claim);
+size_t slotLimitFor(Claim claim);
 bool mayWait(Claim claim); // whether it may wait for a slot; others are refused
-Error noPlace(const QString &host); // the error for a command that may not wait
+Error noFreeSlotError(const QString &host); // the error for a command that may not wait
 // The error for a command that could not be sent within this time.
 Error neverSent(const QString &host, std::chrono::milliseconds time, bool hadPlace);
 } // namespace Core

@@ -19,7 +19,7 @@ Error closedByUs()
     return {ErrorKind::Cancelled, Message::tr("The connection was closed"), {}};
 }
 
-Error noWayOn(const SshEndpoint &jump, const SshEndpoint &machine, const QString &detail)
+Error noTunnelError(const SshEndpoint &jump, const SshEndpoint &machine, const QString &detail)
 {
     return {ErrorKind::Unreachable,
             Message::tr("The jump host %1 cannot connect to %2, port %3",
@@ -173,18 +173,19 @@ void SshSession::hear(SshWorker *worker)
                 emit secretAsked(asked);
             }));
     connect(worker, &SshWorker::answered, this, current([this] { setState(Connecting); }));
-    connect(worker, &SshWorker::agentInTheWay, this, current([this] { connectWithoutAgent(); }));
+    connect(worker, &SshWorker::agentExhaustedAttempts, this,
+            current([this] { connectWithoutAgent(); }));
     connect(worker, &SshWorker::ready, this, current([this] { setState(Ready); }));
     connect(worker, &SshWorker::failed, this, current([this](const Error &error) { fail(error); }));
     connect(worker, &SshWorker::told, this,
             current([this](const QList<SshNews> &news, bool grew) { take(news, grew); }));
-    connect(worker, &SshWorker::ended, this,
-            current([this](quint64 id, const Expected<int> &exitCode) {
-                if (SshStream *stream = m_streams.take(id))
-                    stream->end(exitCode);
-                if (const auto inner = m_tunnels.take(id); inner && !exitCode)
-                    inner->fail(noWayOn(m_endpoint, inner->m_endpoint, exitCode.error().detail));
-            }));
+    connect(
+        worker, &SshWorker::ended, this, current([this](quint64 id, const Expected<int> &exitCode) {
+            if (SshStream *stream = m_streams.take(id))
+                stream->end(exitCode);
+            if (const auto inner = m_tunnels.take(id); inner && !exitCode)
+                inner->fail(noTunnelError(m_endpoint, inner->m_endpoint, exitCode.error().detail));
+        }));
     connect(worker, &SshWorker::tunnelled, this,
             current([this](quint64 id, const std::shared_ptr<OwnedSocket> &socket) {
                 if (const auto inner = m_tunnels.take(id))
@@ -198,7 +199,7 @@ void SshSession::take(const QList<SshNews> &news, bool grew)
     const QPointer<SshSession> self(this);
     m_traffic->told = false;
     const qint64 untaken = m_traffic->untaken.fetch_sub(sizeOf(news));
-    if (untaken > SshTraffic::mostUntaken && m_traffic->untaken <= SshTraffic::mostUntaken)
+    if (untaken > SshTraffic::maxBacklogBytes && m_traffic->untaken <= SshTraffic::maxBacklogBytes)
         QMetaObject::invokeMethod(m_worker, &SshWorker::pump);
     if (grew)
         emit received();

@@ -95,7 +95,7 @@ SocketAddress socketAddress(const QHostAddress &address, quint16 port)
 
 // 1: writable; 0: not yet; negative: a Winsock error. Uses select(), because WSAPoll() does not
 // report a refused connection before Windows 10 2004.
-int connectedYet(SOCKET socket)
+int pollConnectResult(SOCKET socket)
 {
     fd_set writable;
     fd_set broken;
@@ -147,7 +147,7 @@ SOCKET loopbackListener(sockaddr_in &address)
 }
 
 // Another process may have connected to the listener in the meantime.
-bool areEnds(SOCKET one, SOCKET other)
+bool areConnectedPair(SOCKET one, SOCKET other)
 {
     sockaddr_in local{};
     sockaddr_in peer{};
@@ -184,7 +184,7 @@ SocketResult connectedSocket(const QHostAddress &address, quint16 port,
     while (!deadline.hasExpired()) {
         if (stopped())
             return {{}, SocketFailure::Stopped, {}};
-        const int state = connectedYet(made);
+        const int state = pollConnectResult(made);
         if (state < 0)
             return failed(-state);
         if (state > 0)
@@ -206,7 +206,7 @@ std::pair<OwnedSocket, OwnedSocket> socketPair()
         || ::connect(handle(one.fd()), reinterpret_cast<sockaddr *>(&address), sizeof address) != 0)
         return {};
     OwnedSocket other(number(::accept(handle(listener.fd()), nullptr, nullptr)));
-    if (!other.isOpen() || !areEnds(handle(one.fd()), handle(other.fd()))
+    if (!other.isOpen() || !areConnectedPair(handle(one.fd()), handle(other.fd()))
         || !prepare(handle(one.fd())) || !prepare(handle(other.fd())))
         return {};
     return {std::move(one), std::move(other)};

@@ -13,7 +13,7 @@ namespace Core
 {
 namespace
 {
-Error noName(const SshEndpoint &endpoint, const QString &detail)
+Error nameLookupError(const SshEndpoint &endpoint, const QString &detail)
 {
     return sshError(endpoint, ErrorKind::Unreachable, Message::tr("The name %1 cannot be resolved"),
                     detail);
@@ -68,7 +68,7 @@ void SshWorker::connectDirect()
         if (!m_lookup)
             return;
         QHostInfo::abortHostLookup(*std::exchange(m_lookup, std::nullopt));
-        lose(noName(m_endpoint, QStringLiteral("no answer")));
+        lose(nameLookupError(m_endpoint, QStringLiteral("no answer")));
     });
 }
 
@@ -76,7 +76,7 @@ void SshWorker::takeLookup(const QHostInfo &info)
 {
     m_lookup.reset();
     if (info.addresses().isEmpty())
-        lose(noName(m_endpoint, info.errorString()));
+        lose(nameLookupError(m_endpoint, info.errorString()));
     else
         dial(info.addresses());
 }
@@ -90,7 +90,7 @@ void SshWorker::connectByProxy(const QString &command)
     auto session = establishedSession(m_endpoint, std::move(*socket), *m_control, *this);
     if (!session)
         return lose(m_proxy->explained(session.error(), m_endpoint.host));
-    goLive(std::move(*session));
+    startEventHandling(std::move(*session));
 }
 
 void SshWorker::dial(const QList<QHostAddress> &addresses)
@@ -116,7 +116,7 @@ void SshWorker::establish(OwnedSocket socket)
 {
     auto session = establishedSession(m_endpoint, std::move(socket), *m_control, *this);
     if (session)
-        goLive(std::move(*session));
+        startEventHandling(std::move(*session));
     else
         lose(session.error());
 }
@@ -134,7 +134,7 @@ void SshWorker::end(quint64 id, const Expected<int> &exitCode)
 
 // The socket stays guarded: libssh has made it blocking, and a write to a machine that vanished
 // would hold this thread until TCP gives up.
-void SshWorker::goLive(SshHandle session)
+void SshWorker::startEventHandling(SshHandle session)
 {
     m_session = std::move(session);
     ssh_set_blocking(m_session.get(), 0);
@@ -166,7 +166,7 @@ void SshWorker::pump()
 {
     if (!m_session || std::exchange(m_pumping, true))
         return;
-    awaitOwner();
+    applyBackpressure();
     int polled = SSH_OK;
     do {
         polled = ssh_event_dopoll(m_event, 0);
@@ -190,9 +190,9 @@ bool SshWorker::isGone() const
 }
 
 // Backpressure: a flooding log would otherwise be queued without limit while the window is busy.
-void SshWorker::awaitOwner()
+void SshWorker::applyBackpressure()
 {
-    const bool much = m_traffic->untaken > SshTraffic::mostUntaken;
+    const bool much = m_traffic->untaken > SshTraffic::maxBacklogBytes;
     if (std::exchange(m_waiting, much) != much)
         m_jobs->pause(much);
 }

@@ -23,7 +23,7 @@ struct SshTraffic {
     std::atomic<qint64> sent{0};
     std::atomic<bool> told{false}; // a signal that only reports growth of `received` is queued
     std::atomic<qint64> untaken{0}; // bytes of output queued for the owner
-    static constexpr qint64 mostUntaken = 8 * 1024 * 1024; // above this, reading is paused
+    static constexpr qint64 maxBacklogBytes = 8 * 1024 * 1024; // above this, reading is paused
 };
 
 // A single-use connection: the libssh session and its channels. Lives in its own thread, where
@@ -57,7 +57,7 @@ signals:
     void hostKeyAsked(const Core::HostKeyQuestion &question);
     void secretAsked(const Core::SecretQuestion &question);
     void answered();
-    void agentInTheWay(); // failed() follows, but a connection without the agent may work
+    void agentExhaustedAttempts(); // failed() follows, but a connection without the agent may work
     void ready();
     void failed(const Core::Error &error); // connecting failed or the link is lost; the last signal
     // Batched, because each signal wakes the other thread. `grew`: bytes were received.
@@ -72,13 +72,13 @@ private:
     void connectByProxy(const QString &command);
     void dial(const QList<QHostAddress> &addresses);
     void establish(OwnedSocket socket);
-    void goLive(SshHandle session);
+    void startEventHandling(SshHandle session);
     void hangUp();
     void lose(const Error &error);
 
     bool isGone() const;
     void tell();
-    void awaitOwner();
+    void applyBackpressure();
     void keepAlive();
 
     SshEndpoint m_endpoint;

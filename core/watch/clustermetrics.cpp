@@ -122,7 +122,7 @@ void addLink(const ClusterSamples &samples, const Link &link, const ClusterSnaps
     for (const auto &[observer, end] : link.ends.asKeyValueRange()) {
         const NodeName *node = std::get_if<NodeName>(&observer);
         const std::optional<bool> up = end.value ? end.value->up : std::nullopt;
-        if (!node || !stillSpeaks(observer, snapshot) || !up)
+        if (!node || !isObserverReachable(observer, snapshot) || !up)
             continue;
         if (link.kind == LinkKind::Ipmi) { // an error is the result here, not a missing fact
             samples.set(fencePathUp, {{"node", node->text()}, {"target", link.b.text()}}, *up);
@@ -150,7 +150,7 @@ void addReplication(const ClusterSamples &samples, const ClusterSnapshot &snapsh
 
 void addReplicas(const ClusterSamples &samples, const ClusterSnapshot &snapshot)
 {
-    for (const Teller<GuestStorage> &node : tellersOf(snapshot, &Machine::guestStorage)) {
+    for (const Teller<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
         for (const GuestCopy &job : node.told.copies) {
             if (const auto age = judgeReplication(job, snapshot).age)
                 samples.set(replicaAge,
@@ -169,7 +169,7 @@ void addStateMetrics(MetricSet &metrics, const QString &cluster, const ClusterVi
     samples.set(clusterInfo, {}, 1);
     addVerdict(samples, u"service"_s, view.health.service);
     // "No replication" outlives the connections on which it was reported.
-    if (view.health.data.applies || !tellersOf(snapshot, &Machine::quorum).empty())
+    if (view.health.data.applies || !reportsOfFact(snapshot, &Machine::quorum).empty())
         addVerdict(samples, u"data"_s, view.health.data);
     addVerdict(samples, u"failover"_s, view.health.nextFailure);
     addPredictions(samples, view.health);

@@ -37,7 +37,7 @@ Outbox::Outbox(const QString &file, QStringList targets)
 
 Expected<void> Outbox::open()
 {
-    const Expected<void> opened = m_database.openOrBegin(u"QSQLITE_BUSY_TIMEOUT=200"_s, [this] {
+    const Expected<void> opened = m_database.openOrRecreate(u"QSQLITE_BUSY_TIMEOUT=200"_s, [this] {
         return m_database.layOut(
             QT_TRANSLATE_NOOP("Core", "The alert queue was written by a newer release."),
             {"CREATE TABLE IF NOT EXISTS clusters (name TEXT PRIMARY KEY, since INTEGER)",
@@ -46,9 +46,9 @@ Expected<void> Outbox::open()
              "CREATE TABLE IF NOT EXISTS queue (position INTEGER PRIMARY KEY, target TEXT, "
              "alert_id TEXT, alert TEXT)"});
     });
-    if (!m_database.putAsideAs().isEmpty())
+    if (!m_database.damagedFilePath().isEmpty())
         emit notice(Message::tr("The alert queue was damaged and was renamed to %1.",
-                                {m_database.putAsideAs()}));
+                                {m_database.damagedFilePath()}));
     if (const Expected<void> loaded = opened.and_then([this] { return load(); }); !loaded)
         return loaded;
     for (auto queue = m_queues.cbegin(); queue != m_queues.cend(); ++queue) {

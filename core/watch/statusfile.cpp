@@ -92,8 +92,8 @@ Expected<void> StatusFile::save(const QMap<QString, QList<Alert>> &queues,
                              {u"waiting"_s, waiting}};
     if (status == m_saved)
         return {};
-    return writeWhole(m_path, QJsonDocument(status).toJson(QJsonDocument::Compact),
-                      QFileDevice::ReadOwner | QFileDevice::WriteOwner)
+    return writeAtomically(m_path, QJsonDocument(status).toJson(QJsonDocument::Compact),
+                           QFileDevice::ReadOwner | QFileDevice::WriteOwner)
         .map([&] { m_saved = status; });
 }
 } // namespace Watch

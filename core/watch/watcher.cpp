@@ -173,7 +173,7 @@ void Watcher::writeMetricsFile()
 {
     const auto readable
         = QFile::ReadOwner | QFile::WriteOwner | QFile::ReadGroup | QFile::ReadOther;
-    const Expected<void> written = writeWhole(m_config.metrics.file, metricsText(), readable);
+    const Expected<void> written = writeAtomically(m_config.metrics.file, metricsText(), readable);
     if (!std::exchange(m_metricsFileFails, !written) && !written)
         emit notice(written.error().what);
 }

@@ -58,7 +58,7 @@ void ActionCenter::setCurrentCluster(const QString &cluster)
         sheet()->close();
 }
 
-QString ActionCenter::whyNever(const QString &cluster) const
+QString ActionCenter::whyUnavailable(const QString &cluster) const
 {
     const auto it = m_clusters.constFind(cluster);
     if (it == m_clusters.cend())
@@ -91,7 +91,7 @@ ActionSheet *ActionCenter::openSheet(const QString &cluster, const Core::Planner
                                      const Core::ActionPlan &plan)
 {
     auto *made = new ActionSheet(m_theme, cluster, plan, m_clusters.value(cluster).facts, m_host);
-    made->setWhyNever(whyNever(cluster));
+    made->setWhyUnavailable(whyUnavailable(cluster));
     connect(made, &ActionSheet::confirmed, this,
             [this, made](const Core::ActionPlan &shown, const Core::Approval &approval) {
                 start(*made, shown, approval);
@@ -158,7 +158,7 @@ void ActionCenter::takeSnapshot(const QString &cluster)
     const Core::SnapshotPtr snapshot = m_clusters.value(cluster).facts->snapshot();
     // The tour shows sheets of its own, which have no planner.
     if (m_planner && sheet() && sheet()->cluster() == cluster && sheet()->asking()) {
-        sheet()->setWhyNever(whyNever(cluster)); // the role may have changed
+        sheet()->setWhyUnavailable(whyUnavailable(cluster)); // the role may have changed
         offer(*sheet(), m_planner(*snapshot));
     }
     for (Entry &entry : m_entries) {
@@ -268,7 +268,7 @@ const ActionRecord *ActionCenter::runningOn(const QString &cluster) const
     return nullptr;
 }
 
-void ActionCenter::whenMayLeave(const QString &cluster, std::function<void()> then)
+void ActionCenter::confirmLeaving(const QString &cluster, std::function<void()> then)
 {
     const ActionRecord *runs = runningOn(cluster);
     if (!runs)

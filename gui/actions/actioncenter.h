@@ -37,7 +37,7 @@ public:
     // Closes a sheet of another cluster, so that it is never confirmed beside the wrong page.
     void setCurrentCluster(const QString &cluster);
     QString
-    whyNever(const QString &cluster) const; // why no action can be started; empty if one can
+    whyUnavailable(const QString &cluster) const; // why no action can be started; empty if one can
     std::optional<Core::UserRole> role(const QString &cluster) const; // none without an engine
 
     // Plans on the current snapshot and replaces the open sheet. Null if the cluster is not open.
@@ -54,7 +54,7 @@ public:
     bool runsOn(const QString &cluster) const { return runningOn(cluster) != nullptr; }
     // Calls `then` at once, or after the user has agreed to abandon a running action. An empty
     // cluster name means all clusters.
-    void whenMayLeave(const QString &cluster, std::function<void()> then);
+    void confirmLeaving(const QString &cluster, std::function<void()> then);
     QList<const ActionRecord *> records() const; // newest first
 
 signals:

@@ -53,7 +53,7 @@ void addOffer(QList<ActionOffer> &offers, const Core::Verb &verb, const ClusterV
         offers << offerOf(verb, view);
 }
 
-void addWhole(QList<ActionOffer> &offers, const Subject &subject, const ClusterView &view)
+void addSubjectOffers(QList<ActionOffer> &offers, const Subject &subject, const ClusterView &view)
 {
     const QList<VerbPlace> places = placesOf(subject, view);
     // An ignored guest behaves like one outside HA, but can still be removed from HA.
@@ -84,7 +84,7 @@ void addSide(QList<ActionOffer> &offers, const Core::ResourceName &resource,
 QList<ActionOffer> offersFor(const Subject &subject, const ClusterView &view)
 {
     QList<ActionOffer> offers;
-    addWhole(offers, subject, view);
+    addSubjectOffers(offers, subject, view);
     for (const Core::ReplicationView &resource : view.replication) {
         for (const Core::NodeName &node : resource.sides.keys()) {
             if (subject == resourceSubject(resource.name) || subject == machineSubject(node))
@@ -98,11 +98,11 @@ QList<ActionOffer> allOffers(const ClusterView &view)
 {
     QList<ActionOffer> offers;
     for (const Core::NodeName &node : Core::nodesOf(*view.snapshot))
-        addWhole(offers, machineSubject(node), view);
+        addSubjectOffers(offers, machineSubject(node), view);
     for (const Core::GuestView &guest : view.guests)
-        addWhole(offers, guestSubject(guest.id), view);
+        addSubjectOffers(offers, guestSubject(guest.id), view);
     for (const Core::OtherResource &other : Core::otherResources(*view.snapshot))
-        addWhole(offers, guestSubject(other.number), view);
+        addSubjectOffers(offers, guestSubject(other.number), view);
     for (const Core::ReplicationView &resource : view.replication)
         offers << offersFor(resourceSubject(resource.name), view);
     return offers;

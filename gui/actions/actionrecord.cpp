@@ -148,7 +148,7 @@ void ActionRecord::cancel()
 
 bool ActionRecord::recallable() const
 {
-    return running() && !recallAsked() && m_run->recallable();
+    return running() && !isAbortRequested() && m_run->recallable();
 }
 
 void ActionRecord::recall()

@@ -63,7 +63,7 @@ public:
     bool cancelAsked() const { return m_cancelAsked; }
     void cancel();
     bool recallable() const;
-    bool recallAsked() const { return m_recallAsked >= 0 && m_recallAsked == m_step; }
+    bool isAbortRequested() const { return m_recallAsked >= 0 && m_recallAsked == m_step; }
     void recall(); // the running step; no effect unless recallable()
 
 signals:

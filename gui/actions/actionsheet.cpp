@@ -133,9 +133,9 @@ void ActionSheet::ask(const Core::ActionPlan &plan, std::optional<Core::ActionPl
         takeFocus();
 }
 
-void ActionSheet::setWhyNever(const QString &sentence)
+void ActionSheet::setWhyUnavailable(const QString &sentence)
 {
-    m_whyNever = sentence;
+    m_whyUnavailable = sentence;
     refresh();
 }
 
@@ -175,8 +175,8 @@ QString ActionSheet::whyNot() const
 {
     if (!asking())
         return tr("This plan can no longer be confirmed.");
-    if (!m_whyNever.isEmpty())
-        return m_whyNever;
+    if (!m_whyUnavailable.isEmpty())
+        return m_whyUnavailable;
     if (m_state == State::Simulating)
         return m_plan.verb ? tr("Simulating the change…") : tr("Checking the machines…");
     if (m_state == State::Outdated)
@@ -261,7 +261,7 @@ void ActionSheet::refresh()
     QWidget *const focused = containsFocus() ? window()->focusWidget() : nullptr;
     m_planView->setAsking(asking());
     m_summary->setVisible(asking() && !m_summary->text().isEmpty());
-    m_fields->setVisible(asking() && m_whyNever.isEmpty() && !m_plan.blocked());
+    m_fields->setVisible(asking() && m_whyUnavailable.isEmpty() && !m_plan.blocked());
     m_confirm->setVisible(asking());
     m_close->setText(asking() ? tr("Cancel") : tr("Close"));
     m_next->setVisible(m_aftermath.next.has_value());
@@ -294,7 +294,8 @@ void ActionSheet::refreshAsking()
     const QString reason = whyNot();
     m_confirm->setEnabled(mayRun()); // a click highlights a missing field
     m_confirm->setToolTip(ActionText::plainToolTip(reason));
-    const bool listedAbove = m_plan.blocked() && m_state == State::Planned && m_whyNever.isEmpty();
+    const bool listedAbove
+        = m_plan.blocked() && m_state == State::Planned && m_whyUnavailable.isEmpty();
     m_why->setText(listedAbove ? tr("This action is blocked.") : reason);
     m_why->setVisible(!mayRun() || m_why->property("wanted").toBool());
     m_again->setText(tr("Show the new plan"));
@@ -331,7 +332,7 @@ void ActionSheet::refreshEnded()
 
 bool ActionSheet::mayRun() const
 {
-    return m_state == State::Planned && m_whyNever.isEmpty() && !m_plan.blocked()
+    return m_state == State::Planned && m_whyUnavailable.isEmpty() && !m_plan.blocked()
         && !m_plan.steps.empty();
 }
 

@@ -52,7 +52,7 @@ public:
     ~ActionSheet() override;
 
     // Why no action can be started at all, for instance in a recording; empty if one can.
-    void setWhyNever(const QString &sentence);
+    void setWhyUnavailable(const QString &sentence);
     // Passes the plan for the current snapshot. While it differs, the sheet cannot be confirmed.
     void offer(const Core::ActionPlan &now);
     // Replaces a provisional plan, which cannot be confirmed, by the complete one.
@@ -107,7 +107,7 @@ private:
     std::optional<Core::ActionPlan> m_before; // the plan that m_plan replaced
     std::optional<Core::ActionPlan> m_newer; // set in State::Outdated
     bool m_changedAfterConfirming = false;
-    QString m_whyNever;
+    QString m_whyUnavailable;
     QPointer<ActionRecord> m_record;
     ActionAftermath m_aftermath;
     QTimer m_second;

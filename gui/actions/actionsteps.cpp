@@ -101,7 +101,7 @@ QString StepRow::stateText() const
 }
 
 NoReturnLine::NoReturnLine(const Theme &theme, bool grave, QWidget *parent)
-    : QWidget(parent), m_theme(theme), m_grave(grave)
+    : QWidget(parent), m_theme(theme), m_isDestructive(grave)
 {
     setAccessibleName(ActionText::pointOfNoReturnText());
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
@@ -121,7 +121,7 @@ void NoReturnLine::paintEvent(QPaintEvent *)
     painter.setFont(m_theme.font(TextSize::Small, true));
     const int half = painter.fontMetrics().horizontalAdvance(words) / 2 + 8;
     const int middle = width() / 2;
-    painter.setPen(m_grave ? QPen(colors.bad, 2) : QPen(colors.muted, 1));
+    painter.setPen(m_isDestructive ? QPen(colors.bad, 2) : QPen(colors.muted, 1));
     painter.drawLine(0, height() / 2, middle - half, height() / 2);
     painter.drawLine(middle + half, height() / 2, width(), height() / 2);
     painter.drawText(rect(), Qt::AlignCenter, words);

@@ -48,7 +48,7 @@ protected:
 
 private:
     const Theme &m_theme;
-    const bool m_grave;
+    const bool m_isDestructive;
 };
 
 // The steps of a plan, with their progress once it runs.

@@ -33,7 +33,7 @@ QStringList planLines(const Core::JournalEntry &entry)
     return lines;
 }
 
-QString happened(const Core::JournalEntry &entry, const Core::JournalLine &line)
+QString eventLineText(const Core::JournalEntry &entry, const Core::JournalLine &line)
 {
     switch (line.event) {
     case Core::JournalEvent::StepBegan:
@@ -51,11 +51,11 @@ QString happened(const Core::JournalEntry &entry, const Core::JournalLine &line)
     return {};
 }
 
-QStringList whatHappened(const Core::JournalEntry &entry)
+QStringList timedEventLines(const Core::JournalEntry &entry)
 {
     QStringList lines;
     for (const Core::JournalLine &line : entry.lines) {
-        QStringList parts = happened(entry, line).split(u'\n', Qt::SkipEmptyParts);
+        QStringList parts = eventLineText(entry, line).split(u'\n', Qt::SkipEmptyParts);
         for (qsizetype i = 0; i < parts.size(); ++i)
             lines << (i == 0 ? Words::clock(line.at) : QString(8, u' ')) + QStringLiteral("  ")
                     + parts[i];
@@ -105,7 +105,7 @@ QString story(const Core::JournalEntry &entry)
         lines << Text::tr(
             "Binôme exited during this action. The outcome was recorded at the next start.");
     lines << QString() << planLines(entry);
-    const QStringList events = whatHappened(entry);
+    const QStringList events = timedEventLines(entry);
     if (!events.isEmpty())
         lines << QString() << Text::tr("EXECUTION") << events;
     return lines.join(u'\n');

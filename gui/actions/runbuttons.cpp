@@ -26,7 +26,7 @@ QList<int> skippedByCancel(const Core::ActionPlan &plan, int current)
     QList<int> skipped;
     for (int step = current + 1; step < int(plan.steps.size()); ++step) {
         const Core::StepInfo &info = plan.steps[size_t(step)].info;
-        if (stopsAtOnce || info.mayBeLeftOut || (!skipped.isEmpty() && !info.wayBack))
+        if (stopsAtOnce || info.isSkippable || (!skipped.isEmpty() && !info.isRecoveryStep))
             skipped << step;
     }
     return skipped;
@@ -101,12 +101,12 @@ QString RunButtons::stopText() const
 
 QString RunButtons::recallText(const Core::StepInfo &step) const
 {
-    if (m_record->recallAsked())
+    if (m_record->isAbortRequested())
         return tr("Cancelling the migration, then checking where the guest runs…");
     if (!step.recall.isEmpty())
         return tr("If you cancel the migration in time, the guest stays on its current node.");
-    return step.noRecall.isEmpty()
+    return step.whyNotAbortable.isEmpty()
         ? QString()
-        : tr("This migration cannot be cancelled: %1.").arg(Core::rendered(step.noRecall));
+        : tr("This migration cannot be cancelled: %1.").arg(Core::rendered(step.whyNotAbortable));
 }
 } // namespace Gui

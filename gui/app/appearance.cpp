@@ -17,7 +17,7 @@ Appearance::Appearance(Core::Settings &settings, const Options &options)
     connect(&settings, &Core::Settings::changed, this, &Appearance::follow);
     // The system theme is changed in another application, so check it on reactivation.
     connect(qApp, &QApplication::applicationStateChanged, this, [this](Qt::ApplicationState state) {
-        if (state == Qt::ApplicationActive && m_theme.lookAgain())
+        if (state == Qt::ApplicationActive && m_theme.refreshSystemTheme())
             m_theme.applyTo(*qApp);
     });
 }

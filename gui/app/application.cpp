@@ -31,7 +31,7 @@ using Core::SettingKey;
 
 namespace
 {
-constexpr int tourPatience = 60; // seconds to wait for the first complete snapshot
+constexpr int tourTimeoutSeconds = 60; // seconds to wait for the first complete snapshot
 } // namespace
 
 Application::Application(Options options, QObject *parent)
@@ -41,7 +41,7 @@ Application::Application(Options options, QObject *parent)
     // Adds a note to the features that differ or are missing on this system.
     whenLanguageChanges(&m_window, [this] {
         const QString noTraining = Training::whyNot();
-        m_window.welcome().setTrainingInstead(noTraining);
+        m_window.welcome().setTrainingFallback(noTraining);
         m_window.actions().setNote(ActionId::OpenTraining, noTraining);
         m_window.actions().setNote(ActionId::ExportPicture, whyNoSvg());
     });
@@ -51,7 +51,7 @@ Application::Application(Options options, QObject *parent)
     followSettings();
     m_appearance.applyTheme();
     connect(qApp, &QApplication::aboutToQuit, this, [this] {
-        m_sessions.keepWindow();
+        m_sessions.saveWindowState();
         m_training.stop();
     });
 }
@@ -124,11 +124,11 @@ void Application::start()
         startTour();
     showStartupProblems();
     if (!m_options.ownWindow()) // tours and replays send no request
-        m_updates.lookAtStart();
+        m_updates.checkAtStartup();
     openFirst();
 }
 
-void Application::takeStart(const QString &profile)
+void Application::handleSecondLaunch(const QString &profile)
 {
     comeToFront();
     if (!profile.isEmpty())
@@ -161,7 +161,7 @@ void Application::showStartupProblems()
 {
     if (m_settings.trouble())
         m_notices.say(*m_settings.trouble());
-    const QStringList reports = m_options.tour.isEmpty() ? takeUntoldCrashes() : QStringList();
+    const QStringList reports = m_options.tour.isEmpty() ? takeUnreportedCrashes() : QStringList();
     if (reports.isEmpty())
         return;
     QMessageBox *box
@@ -229,7 +229,7 @@ void Application::startTour()
     connect(&m_waiting, &QTimer::timeout, this, [this] {
         const bool any
             = m_options.demo || !m_options.replay.isEmpty() || !m_options.profile.isEmpty();
-        if (any && !m_sessions.settled() && ++m_waited < tourPatience)
+        if (any && !m_sessions.settled() && ++m_waited < tourTimeoutSeconds)
             return;
         m_waiting.stop();
         walk();

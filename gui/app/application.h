@@ -23,7 +23,7 @@ public:
     explicit Application(Options options, QObject *parent = nullptr);
     void start();
     // Handles a second launch: raises the window and opens the profile (name or file), if any.
-    void takeStart(const QString &profile);
+    void handleSecondLaunch(const QString &profile);
 
 private:
     void connectWindow();

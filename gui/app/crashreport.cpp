@@ -46,7 +46,7 @@ void keepCrashReports()
     trapCrashes(file.filesystemAbsoluteFilePath(), heading(start).toStdString());
 }
 
-QStringList takeUntoldCrashes()
+QStringList takeUnreportedCrashes()
 {
     QDir folder = crashFolder();
     QStringList taken;

@@ -12,5 +12,5 @@ void keepCrashReports(); // enables reports for this run; call once, after keepP
 
 // The reports that have not been shown yet, oldest first. Each is returned only once. Of the
 // reports already shown, the newest ten are kept.
-QStringList takeUntoldCrashes();
+QStringList takeUnreportedCrashes();
 } // namespace Gui

@@ -25,10 +25,10 @@ struct Prepared {
     std::string heading;
 };
 const Prepared *prepared = nullptr;
-std::atomic_flag told = ATOMIC_FLAG_INIT;
+std::atomic_flag crashReported = ATOMIC_FLAG_INIT;
 std::atomic<const char *> cause = nullptr;
 int report = -1;
-char stackOfHandler[64 * 1024]; // the handler cannot run on an overflowed stack
+char handlerStack[64 * 1024]; // the handler cannot run on an overflowed stack
 
 void put(std::string_view text)
 {
@@ -71,7 +71,7 @@ void putBacktrace()
 #endif
 }
 
-void tell(int signal)
+void writeCrashReport(int signal)
 {
     report = ::open(prepared->file.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     if (report < 0)
@@ -86,15 +86,15 @@ void tell(int signal)
     put("\n");
     putBacktrace();
     put("\nprogram log, the oldest first:\n");
-    if (!Core::passProgramLog(putLine))
+    if (!Core::dumpProgramLog(putLine))
         put("(it was just being written to)\n");
     ::close(report);
 }
 
 void onSignal(int signal)
 {
-    if (!told.test_and_set())
-        tell(signal);
+    if (!crashReported.test_and_set())
+        writeCrashReport(signal);
     ::raise(signal); // default action on return, so the shell and the core dump get the real cause
 }
 
@@ -115,8 +115,8 @@ void trapCrashes(const std::filesystem::path &file, std::string heading)
     ::backtrace(&frame, 1); // loads its dependencies now, not in the handler
 #endif
     stack_t stack = {};
-    stack.ss_sp = stackOfHandler;
-    stack.ss_size = sizeof stackOfHandler;
+    stack.ss_sp = handlerStack;
+    stack.ss_size = sizeof handlerStack;
     ::sigaltstack(&stack, nullptr); // main thread only; others use their own stack
     struct sigaction action = {};
     action.sa_handler = onSignal;

@@ -20,7 +20,7 @@ struct Prepared {
     std::string heading;
 };
 const Prepared *prepared = nullptr;
-std::atomic_flag told = ATOMIC_FLAG_INIT;
+std::atomic_flag crashReported = ATOMIC_FLAG_INIT;
 HANDLE report = INVALID_HANDLE_VALUE;
 
 void put(std::string_view text)
@@ -45,7 +45,7 @@ void putHex(unsigned long long value)
 
 void tell(std::string_view cause, const EXCEPTION_RECORD *record = nullptr)
 {
-    if (told.test_and_set())
+    if (crashReported.test_and_set())
         return;
     report = CreateFileW(prepared->file.c_str(), GENERIC_WRITE, 0, nullptr, CREATE_NEW,
                          FILE_ATTRIBUTE_NORMAL, nullptr);
@@ -61,7 +61,7 @@ void tell(std::string_view cause, const EXCEPTION_RECORD *record = nullptr)
         putHex(reinterpret_cast<unsigned long long>(record->ExceptionAddress));
     }
     put("\r\nprogram log, the oldest first:\r\n");
-    if (!Core::passProgramLog(putLine))
+    if (!Core::dumpProgramLog(putLine))
         put("(it was just being written to)\r\n");
     CloseHandle(report);
 }

@@ -23,10 +23,10 @@ KnownClusters::KnownClusters(OpenSessions &sessions, Core::Settings &settings, M
     : m_sessions(sessions), m_settings(settings), m_window(window), m_lock(lock),
       m_notices(notices), m_finder(std::move(secrets))
 {
-    const auto withFile = [this](void (KnownClusters::*wish)(const QString &)) {
-        return [this, wish] {
+    const auto withFile = [this](void (KnownClusters::*profileSlot)(const QString &)) {
+        return [this, profileSlot] {
             if (const QString file = m_sessions.fileOf(m_window.currentCluster()); !file.isEmpty())
-                (this->*wish)(file);
+                (this->*profileSlot)(file);
         };
     };
     window.actions().on(ActionId::AddCluster, *this, &KnownClusters::add);
@@ -39,7 +39,7 @@ KnownClusters::KnownClusters(OpenSessions &sessions, Core::Settings &settings, M
     connect(&window.page().setup(), &SetupPage::saveRequested, this,
             withFile(&KnownClusters::saveSetup));
     answerQuestions(m_finder, window);
-    showThem();
+    showClusterList();
 }
 
 KnownClusters::~KnownClusters()
@@ -47,7 +47,7 @@ KnownClusters::~KnownClusters()
     m_finder.cancel();
 }
 
-void KnownClusters::showThem()
+void KnownClusters::showClusterList()
 {
     m_window.welcome().setClusters(Core::profileFiles());
 }
@@ -83,7 +83,7 @@ void KnownClusters::add()
                 const QString file = Core::profilePath(profile.name);
                 if (!keep(profile, file))
                     return;
-                openAnew(profile, file);
+                reopenCluster(profile, file);
                 if (dialog->isNewCluster())
                     m_window.showPanel(QStringLiteral("setup"));
             });
@@ -112,7 +112,7 @@ void KnownClusters::change(const QString &file)
     connect(dialog, &ClusterDialog::profileReady, this,
             [this, file](const Core::ClusterProfile &profile) {
                 if (keep(profile, file) && !m_sessions.fileOf(profile.name).isEmpty())
-                    openAnew(profile, file);
+                    reopenCluster(profile, file);
             });
     dialog->open();
 }
@@ -127,7 +127,7 @@ void KnownClusters::saveSetup(const QString &file)
         return m_notices.say(loaded.error());
     m_window.page().setup().applySettingsTo(loaded->profile);
     if (keep(loaded->profile, file))
-        openAnew(loaded->profile, file);
+        reopenCluster(loaded->profile, file);
 }
 
 // If the disk is full, the profile is still used until the program ends.
@@ -136,11 +136,11 @@ bool KnownClusters::keep(const Core::ClusterProfile &profile, const QString &fil
     const auto saved = Core::saveProfile(profile, file);
     if (!saved)
         m_notices.say(saved.error());
-    showThem();
+    showClusterList();
     return saved || saved.error().kind == Core::ErrorKind::Storage;
 }
 
-void KnownClusters::openAnew(const Core::ClusterProfile &profile, const QString &file)
+void KnownClusters::reopenCluster(const Core::ClusterProfile &profile, const QString &file)
 {
     if (m_window.actionCenter().runsOn(profile.name)) {
         m_notices.say(
@@ -148,9 +148,9 @@ void KnownClusters::openAnew(const Core::ClusterProfile &profile, const QString 
                 .arg(profile.name));
         return;
     }
-    m_window.configurations().whenDraftsMayGo(profile.name, [this, profile, file] {
+    m_window.configurations().confirmDiscardDraft(profile.name, [this, profile, file] {
         if (!m_sessions.fileOf(profile.name).isEmpty()) {
-            m_sessions.keepWindow();
+            m_sessions.saveWindowState();
             m_sessions.close(profile.name);
         }
         m_sessions.open(profile, file);
@@ -181,7 +181,7 @@ void KnownClusters::askToForget(const QString &file)
                  "itself is not changed."),
               tr("Keep"), tr("Remove")},
              m_window, [this, name, file] {
-                 m_window.configurations().whenDraftsMayGo(
+                 m_window.configurations().confirmDiscardDraft(
                      name, [this, name, file] { this->forget(name, file); });
              });
 }
@@ -199,6 +199,6 @@ void KnownClusters::forget(const QString &name, const QString &file)
     m_settings.forgetProfile(name);
     if (m_settings.value<Core::SettingKey::LastCluster>() == name)
         m_settings.set<Core::SettingKey::LastCluster>({});
-    showThem();
+    showClusterList();
 }
 } // namespace Gui

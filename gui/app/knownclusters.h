@@ -22,13 +22,13 @@ public:
     QString open(const QString &nameOrFile);
 
 private:
-    void showThem();
+    void showClusterList();
     void add();
     void change(const QString &file); // the profile file
     void saveSetup(const QString &file); // saves the edits of the Setup page
     // Returns false, after showing an error, if the profile is invalid.
     bool keep(const Core::ClusterProfile &profile, const QString &file);
-    void openAnew(const Core::ClusterProfile &profile, const QString &file); // closes it first
+    void reopenCluster(const Core::ClusterProfile &profile, const QString &file); // closes it first
     void askToForget(const QString &file);
     void forget(const QString &name, const QString &file);
 

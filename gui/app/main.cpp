@@ -31,7 +31,7 @@ void nameProgram()
 }
 
 // Help and version need no display.
-bool onlyTold(int argc, char **argv)
+bool printHelpOrVersion(int argc, char **argv)
 {
     const QCoreApplication program(argc, argv);
     nameProgram();
@@ -42,13 +42,13 @@ bool onlyTold(int argc, char **argv)
 }
 
 // Makes a file path absolute, because the running instance has another working directory.
-QString wholeName(const QString &profile)
+QString absoluteProfileName(const QString &profile)
 {
     const QFileInfo file(profile);
     return file.exists() ? file.absoluteFilePath() : profile;
 }
 
-void endHandedOver()
+void exitAfterHandOver()
 {
     const QString sentence = QCoreApplication::translate(
         "Gui::Application", "Binôme is already running. Switching to its window.");
@@ -60,7 +60,7 @@ void endHandedOver()
 int main(int argc, char **argv)
 {
     Core::prepareTerminal();
-    if (onlyTold(argc, argv))
+    if (printHelpOrVersion(argc, argv))
         return 0;
     QApplication program(argc, argv);
     nameProgram();
@@ -83,12 +83,13 @@ int main(int argc, char **argv)
         application->start();
     };
     QObject::connect(&instance, &Core::OneInstance::alone, qApp, start);
-    QObject::connect(&instance, &Core::OneInstance::handedOver, qApp, endHandedOver);
-    QObject::connect(&instance, &Core::OneInstance::asked, qApp,
-                     [&application](const QString &profile) { application->takeStart(profile); });
+    QObject::connect(&instance, &Core::OneInstance::handedOver, qApp, exitAfterHandOver);
+    QObject::connect(
+        &instance, &Core::OneInstance::asked, qApp,
+        [&application](const QString &profile) { application->handleSecondLaunch(profile); });
     if (options.ownWindow())
         start();
     else
-        instance.ask(wholeName(options.profile));
+        instance.ask(absoluteProfileName(options.profile));
     return QApplication::exec();
 }

@@ -21,10 +21,11 @@ QMessageBox *Notices::say(const QString &sentence, const QString &detail) const
     Core::writeTo(stderr, (QStringLiteral("binome: ") + sentence + u'\n').toUtf8());
     // A repeated failure, such as a full disk, opens only one box.
     const auto open = m_window.findChildren<QMessageBox *>();
-    const bool isSaid = std::any_of(open.cbegin(), open.cend(), [&](const QMessageBox *box) {
-        return box->isVisible() && box->text() == sentence;
-    });
-    return m_boxes && !isSaid
+    const bool isAlreadyShown
+        = std::any_of(open.cbegin(), open.cend(), [&](const QMessageBox *box) {
+              return box->isVisible() && box->text() == sentence;
+          });
+    return m_boxes && !isAlreadyShown
         ? openBox(QMessageBox::Warning, QStringLiteral("Binôme"), sentence, detail, &m_window)
         : nullptr;
 }

@@ -156,7 +156,7 @@ bool OpenSessions::settled() const
 
 // ---- window state, saved per cluster
 
-void OpenSessions::keepWindow() const
+void OpenSessions::saveWindowState() const
 {
     const QString cluster = m_window.currentCluster();
     if (!m_options.tour.isEmpty() || cluster.isEmpty()) // the state is saved per cluster
@@ -246,17 +246,18 @@ void OpenSessions::changeProfile(const OpenSession &open,
         m_notices.say(saved.error());
 }
 
-void OpenSessions::takeParts(const QMap<Core::NodeName, Core::HangsOn> &told)
+void OpenSessions::takeParts(const QMap<Core::NodeName, Core::PartConnections> &partsByNode)
 {
     const auto open = m_open.find(m_window.currentCluster());
     if (open == m_open.end() || m_lock.refuses(m_notices))
         return;
     QList<Core::Patch> patches;
-    for (auto on = told.cbegin(); on != told.cend(); ++on)
+    for (auto on = partsByNode.cbegin(); on != partsByNode.cend(); ++on)
         patches << Core::Patch{on.key(), Core::Workstation(), {*on}};
     open->second.session->store().apply(patches);
-    changeProfile(open->second,
-                  [&told](Core::ClusterProfile &kept) { Core::setParts(kept, told); });
+    changeProfile(open->second, [&partsByNode](Core::ClusterProfile &kept) {
+        Core::setParts(kept, partsByNode);
+    });
 }
 
 void OpenSessions::takeAcceptedRisks(const QStringList &ids)

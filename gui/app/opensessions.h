@@ -33,7 +33,7 @@ public:
     QString fileOf(const QString &name) const; // profile file; empty: no session
     bool settled() const; // at least one is open, and every snapshot is complete
     void showEnd(); // seeks the recordings to their end
-    void keepWindow() const; // saves the window state for the current cluster
+    void saveWindowState() const; // saves the window state for the current cluster
 
 signals:
     void notRead(); // a recording failed to open; the error was shown
@@ -53,7 +53,7 @@ private:
     void chooseRole(const QString &cluster, Core::UserRole role);
     // Store the accepted risks, or the power supplies and switches, of the current cluster.
     void takeAcceptedRisks(const QStringList &ids);
-    void takeParts(const QMap<Core::NodeName, Core::HangsOn> &told);
+    void takeParts(const QMap<Core::NodeName, Core::PartConnections> &told);
     void changeProfile(const OpenSession &open,
                        const std::function<void(Core::ClusterProfile &)> &change);
     void enforceLock(); // in the engine of every open cluster

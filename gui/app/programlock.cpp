@@ -21,7 +21,7 @@ namespace
 using Core::SettingKey;
 
 // Key derivation is slow by design, so it runs on a worker thread.
-template <typename Call> auto beside(Call call)
+template <typename Call> auto runOnWorker(Call call)
 {
     return QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), std::move(call));
 }
@@ -66,8 +66,8 @@ void ProgramLock::toggle()
         if (unlock)
             return typed(prompt, passphrase);
         prompt->close();
-        Core::whenDone(beside([passphrase] { return Core::sealedPassphrase(passphrase); }), this,
-                       [this](const QString &seal) {
+        Core::whenDone(runOnWorker([passphrase] { return Core::hashedPassphrase(passphrase); }),
+                       this, [this](const QString &seal) {
                            m_settings.set<SettingKey::LockPassphrase>(seal);
                            setLocked(true);
                        });
@@ -78,17 +78,18 @@ void ProgramLock::toggle()
 void ProgramLock::typed(LockPrompt *prompt, const QString &passphrase)
 {
     const QString seal = m_settings.value<SettingKey::LockPassphrase>();
-    Core::whenDone(beside([seal, passphrase] { return Core::opensSeal(seal, passphrase); }), this,
-                   [this, asked = QPointer(prompt)](bool opens) {
-                       if (!asked)
-                           return; // the user cancelled
-                       if (!opens)
-                           return asked->refuse();
-                       if (asked->forgets())
-                           m_settings.set<SettingKey::LockPassphrase>(QString());
-                       asked->close();
-                       setLocked(false);
-                   });
+    Core::whenDone(
+        runOnWorker([seal, passphrase] { return Core::matchesPassphraseHash(seal, passphrase); }),
+        this, [this, asked = QPointer(prompt)](bool opens) {
+            if (!asked)
+                return; // the user cancelled
+            if (!opens)
+                return asked->refuse();
+            if (asked->forgets())
+                m_settings.set<SettingKey::LockPassphrase>(QString());
+            asked->close();
+            setLocked(false);
+        });
 }
 
 void ProgramLock::setLocked(bool locked)

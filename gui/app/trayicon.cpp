@@ -84,11 +84,11 @@ void TrayIcon::refresh()
 {
     if (!m_icon)
         return;
-    m_icon->setIcon(trayPicture(m_theme.colors(), tone()));
+    m_icon->setIcon(trayIconWithTone(m_theme.colors(), tone()));
     m_icon->setToolTip(words());
 }
 
-QIcon trayPicture(const Tokens &colors, Tone tone)
+QIcon trayIconWithTone(const Tokens &colors, Tone tone)
 {
     constexpr int side = 64;
     constexpr int sign = 40;

@@ -42,5 +42,5 @@ private:
 };
 
 // The application icon with the tone's icon in its corner.
-QIcon trayPicture(const Tokens &colors, Tone tone);
+QIcon trayIconWithTone(const Tokens &colors, Tone tone);
 } // namespace Gui

@@ -17,7 +17,7 @@ UpdateWatch::UpdateWatch(Core::Settings &settings, MainWindow &window)
     : m_settings(settings), m_window(window)
 {
     connect(&m_check, &UpdateCheck::answered, this, &UpdateWatch::tell);
-    m_window.actions().on(ActionId::NewerVersion, *this, &UpdateWatch::lookNow);
+    m_window.actions().on(ActionId::NewerVersion, *this, &UpdateWatch::checkManually);
     connect(&m_settings, &Core::Settings::changed, this, [this](SettingKey key) {
         if (key == SettingKey::UpdateAddress)
             showReason();
@@ -42,23 +42,23 @@ void UpdateWatch::showReason()
     m_window.actions().setReason(ActionId::NewerVersion, reason);
 }
 
-bool UpdateWatch::noteAsking()
+bool UpdateWatch::saveCheckTime()
 {
     m_settings.set<SettingKey::UpdateAsked>(QDateTime::currentDateTimeUtc().toString(Qt::ISODate));
     return m_settings.save().has_value();
 }
 
-void UpdateWatch::lookAtStart()
+void UpdateWatch::checkAtStartup()
 {
     const auto known = address();
     const bool wanted = m_settings.value<SettingKey::LookForUpdates>() && known
         && Core::isDue(m_settings.value<SettingKey::UpdateAsked>(),
                        QDateTime::currentDateTimeUtc());
-    if (wanted && noteAsking())
+    if (wanted && saveCheckTime())
         m_check.ask(*known);
 }
 
-void UpdateWatch::lookNow()
+void UpdateWatch::checkManually()
 {
     const auto known = address();
     if (!known)
@@ -67,7 +67,7 @@ void UpdateWatch::lookNow()
     m_dialog->setAttribute(Qt::WA_ShowWithoutActivating, false);
     m_dialog->show();
     m_dialog->raise();
-    static_cast<void>(noteAsking()); // notSaved() reports a failure
+    static_cast<void>(saveCheckTime()); // notSaved() reports a failure
     m_check.ask(*known);
 }
 

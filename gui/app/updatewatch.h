@@ -20,14 +20,14 @@ class UpdateWatch : public QObject
 public:
     UpdateWatch(Core::Settings &settings, MainWindow &window); // both outlive it
 
-    void lookAtStart(); // unless disabled, or done within the last day
+    void checkAtStartup(); // unless disabled, or done within the last day
     const UpdateCheck &check() const { return m_check; }
 
 private:
     Core::Expected<QUrl> address() const;
     void showReason(); // shows in the menu why no check is possible
-    void lookNow();
-    bool noteAsking(); // saves the time to disk, to enforce the daily limit
+    void checkManually();
+    bool saveCheckTime(); // saves the time to disk, to enforce the daily limit
     void tell(const Core::Expected<Core::ReleaseNotice> &outcome);
     UpdateDialog &dialog(); // created on demand
 

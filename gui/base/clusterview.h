@@ -7,9 +7,9 @@
 
 namespace Gui
 {
-using Core::awayOf;
 using Core::ClusterView;
 using Core::guestOf;
+using Core::homeIfAway;
 using Core::needsAssistant;
 using Core::resourceOf;
 using Core::viewOf;

@@ -9,7 +9,7 @@ namespace Gui
 {
 namespace
 {
-constexpr int leastColumn = 92; // px: a date, or a state with its icon
+constexpr int minColumnWidth = 92; // px: a date, or a state with its icon
 constexpr int longestShortText = 170; // px: a state with its icon and node
 
 int wholeWidth(const QList<int> &widths)
@@ -24,7 +24,7 @@ int commonLimit(QList<int> needed, int room)
     for (qsizetype i = 0; i < needed.size(); ++i) {
         const int share = room / int(needed.size() - i);
         if (needed[i] > share)
-            return std::max(share, leastColumn);
+            return std::max(share, minColumnWidth);
         room -= needed[i];
     }
     return needed.isEmpty() ? 0 : needed.last();

@@ -26,7 +26,7 @@ FoldedText::FoldedText(const QString &text)
     }
 }
 
-bool FoldedText::holdsAll(const QString &words) const
+bool FoldedText::containsAllWords(const QString &words) const
 {
     const QStringList wanted = FoldedText(words).letters.split(u' ', Qt::SkipEmptyParts);
     return std::all_of(wanted.cbegin(), wanted.cend(),

@@ -18,7 +18,7 @@ constexpr int threeLines = 54;
 constexpr int oneLine = twoLines / 2;
 
 // Draws as many whole lines as fit, and elides the last one.
-void drawBroken(QPainter &painter, const QRect &room, Qt::Alignment alignment, const QString &text)
+void drawWrapped(QPainter &painter, const QRect &room, Qt::Alignment alignment, const QString &text)
 {
     const int most = std::max(1, (room.height() + 2) / oneLine);
     QTextLayout layout(text, painter.font());
@@ -72,7 +72,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     if (second >= 0 && room.height() >= twoLines) {
         drawParts(*painter, room, alignment, text.left(second), text.mid(second + 1));
     } else if (room.height() >= twoLines && !fits(painter->font(), room, text))
-        drawBroken(*painter, room, alignment, text);
+        drawWrapped(*painter, room, alignment, text);
     else
         drawTabular(*painter, room, alignment, text);
     if (option.state & QStyle::State_HasFocus && selected) {
@@ -95,7 +95,7 @@ void RowDelegate::drawParts(QPainter &painter, const QRect &room, Qt::Alignment 
     const QRect upper(room.left(), room.center().y() - lines * oneLine / 2, room.width(),
                       firstBroken ? 2 * oneLine : oneLine);
     if (firstBroken)
-        drawBroken(painter, upper, alignment, first);
+        drawWrapped(painter, upper, alignment, first);
     else
         drawTabular(painter, upper, alignment, first);
     painter.setPen(m_theme.colors().muted);
@@ -103,7 +103,7 @@ void RowDelegate::drawParts(QPainter &painter, const QRect &room, Qt::Alignment 
     const QRect lower(room.left(), upper.bottom() + 1, room.width(),
                       secondBroken ? 2 * oneLine : oneLine);
     if (secondBroken)
-        drawBroken(painter, lower, alignment, second);
+        drawWrapped(painter, lower, alignment, second);
     else
         drawTabular(painter, lower, alignment, second);
 }

@@ -27,7 +27,7 @@ bool RowFilter::filterAcceptsRow(int row, const QModelIndex &) const
     QString text;
     for (const Cell &cell : m_rows.rows()[row].cells)
         text += cell.text + u' ';
-    return FoldedText(text).holdsAll(m_words);
+    return FoldedText(text).containsAllWords(m_words);
 }
 
 bool RowFilter::lessThan(const QModelIndex &left, const QModelIndex &right) const

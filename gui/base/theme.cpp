@@ -122,7 +122,7 @@ void Theme::choose(ThemeChoice choice)
     emit changed();
 }
 
-bool Theme::lookAgain()
+bool Theme::refreshSystemTheme()
 {
     const bool before = m_dark;
     choose(m_choice);

@@ -28,7 +28,7 @@ public:
     explicit Theme(QObject *parent = nullptr, std::function<bool()> systemDark = systemIsDark);
 
     void choose(ThemeChoice choice);
-    bool lookAgain(); // rereads the system theme, if followed; true if the look changed
+    bool refreshSystemTheme(); // rereads the system theme, if followed; true if the look changed
     bool dark() const { return m_dark; }
     const Tokens &colors() const { return tokens(m_dark); }
 

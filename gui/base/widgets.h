@@ -24,11 +24,11 @@ constexpr Space space; // takes the remaining space
 
 // An item in a row or column, with its stretch factor.
 struct Placed {
-    Placed(QWidget *one, int ofRoom = 0, Qt::Alignment at = {})
-        : widget(one), share(ofRoom), alignment(at)
+    Placed(QWidget *one, int stretchShare = 0, Qt::Alignment at = {})
+        : widget(one), share(stretchShare), alignment(at)
     {
     }
-    Placed(QLayout *one, int ofRoom = 0) : layout(one), share(ofRoom) { }
+    Placed(QLayout *one, int stretchShare = 0) : layout(one), share(stretchShare) { }
     Placed(Space) { }
     QWidget *widget = nullptr;
     QLayout *layout = nullptr;

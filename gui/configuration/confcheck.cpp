@@ -13,7 +13,7 @@ namespace Gui
 {
 namespace
 {
-void judgeCorosync(ConfVerdict &verdict, const ConfQuestion &question, quint32 highest)
+void validateCorosync(ConfVerdict &verdict, const ConfQuestion &question, quint32 highest)
 {
     verdict.lint = Core::lintCorosync(question.file.text.toUtf8(), question.facts);
     const Core::CorosyncText conf(question.file.text);
@@ -31,7 +31,7 @@ ConfVerdict verdictOn(const ConfQuestion &question)
     verdict.change = question.change;
     const quint32 highest = question.facts.highestKnown();
     if (question.corosync) {
-        judgeCorosync(verdict, question, highest);
+        validateCorosync(verdict, question, highest);
         return verdict;
     }
     const Core::Document *running = question.running.get();

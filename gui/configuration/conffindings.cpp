@@ -24,7 +24,7 @@ int lineOf(const Core::Finding &finding)
 }
 
 // Ignores the column, which changes with most keystrokes and is not displayed.
-bool showTheSame(const Core::Finding &a, const Core::Finding &b)
+bool haveSameRow(const Core::Finding &a, const Core::Finding &b)
 {
     return a.id == b.id && a.severity == b.severity && lineOf(a) == lineOf(b) && a.text == b.text;
 }
@@ -122,7 +122,7 @@ void ConfFindings::fill(const QList<Core::Finding> &before)
     while (m_list->count() < m_findings.size())
         m_list->addItem(new QListWidgetItem);
     for (int row = 0; row < m_findings.size(); ++row) {
-        if (row >= before.size() || !showTheSame(before[row], m_findings[row]))
+        if (row >= before.size() || !haveSameRow(before[row], m_findings[row]))
             fillItem(*m_list->item(row), m_findings[row]);
     }
     m_summary->setText(summary());

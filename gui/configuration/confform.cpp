@@ -31,8 +31,8 @@ QString namingOf(const ConfElement &element)
 }
 
 // Whether the element that a field or button was created for is still at that index.
-bool isStill(const QList<ConfElement> &elements, int element, const QString &name,
-             const QString &naming)
+bool isSameElement(const QList<ConfElement> &elements, int element, const QString &name,
+                   const QString &naming)
 {
     return element < elements.size() && elements.at(element).name == name
         && namingOf(elements.at(element)) == naming;
@@ -79,7 +79,7 @@ ConfForm::Change insertion(const QList<QStringView> &section, const NewElement &
 ConfForm::Change methodFor(int node, const QString &naming)
 {
     return ofDocument([node, naming](const Document &document) -> QList<TextEdit> {
-        if (!isStill(document.elements(), node, u"clusternode"_s, naming))
+        if (!isSameElement(document.elements(), node, u"clusternode"_s, naming))
             return {};
         return {addedMethod(document, node, {{u"device"_s, {{u"name"_s, {}}}, {}}})};
     });
@@ -201,7 +201,7 @@ void ConfForm::addRow(int element, const QStringList &attributes, bool removable
         title->setFont(m_theme.font(TextSize::Body, true));
     } else {
         title->setProperty("role", u"muted"_s);
-        title->setToolTip(rendered(glossOf(there.name)));
+        title->setToolTip(rendered(helpTextOf(there.name)));
     }
     m_grid->addWidget(title, row, 0);
     const int inARow = m_corosync ? 4 : int(attributes.size());
@@ -216,7 +216,7 @@ void ConfForm::addRow(int element, const QStringList &attributes, bool removable
     connect(remove, &QToolButton::clicked, this,
             [this, element, name = there.name, naming = namingOf(there)] {
                 emit changeWanted(ofDocument([=](const Document &document) -> QList<TextEdit> {
-                    if (!isStill(document.elements(), element, name, naming))
+                    if (!isSameElement(document.elements(), element, name, naming))
                         return {};
                     return {removeElement(document, element)};
                 }));
@@ -228,7 +228,7 @@ void ConfForm::addField(int element, const QString &attribute, int row, int colu
     const ConfElement &there = m_elements.at(element);
     auto *label = new QLabel(attribute);
     label->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
-    const QString gloss = m_corosync ? QString() : rendered(glossOf(there.name, attribute));
+    const QString gloss = m_corosync ? QString() : rendered(helpTextOf(there.name, attribute));
     label->setToolTip(gloss);
     auto *edit = new QLineEdit;
     edit->setObjectName(QStringLiteral("field/%1/%2").arg(element).arg(attribute));
@@ -342,19 +342,20 @@ void ConfForm::addGuests()
 void ConfForm::take(const Field &field)
 {
     const QString value = m_corosync ? field.edit->text().trimmed() : field.edit->text();
-    if (m_readOnly || !isStill(m_elements, field.element, field.elementName, field.naming)
+    if (m_readOnly || !isSameElement(m_elements, field.element, field.elementName, field.naming)
         || value == m_elements.at(field.element).value(field.attribute))
         return;
     if (m_corosync)
         emit changeWanted([field, value](const ConfText &file) {
             const CorosyncText conf(file.text);
-            return isStill(conf.elements(), field.element, field.elementName, field.naming)
+            return isSameElement(conf.elements(), field.element, field.elementName, field.naming)
                 ? putCorosync(conf, field.element, field.attribute, value)
                 : QList<TextEdit>();
         });
     else
         emit changeWanted(ofDocument([field, value](const Document &document) {
-            return isStill(document.elements(), field.element, field.elementName, field.naming)
+            return isSameElement(document.elements(), field.element, field.elementName,
+                                 field.naming)
                 ? putAttribute(document, field.element, field.attribute, value)
                 : QList<TextEdit>();
         }));

@@ -120,7 +120,7 @@ QString whereText(const Core::ConfVersion &version)
     for (const Core::ConfPlace place :
          {Core::ConfPlace::Committed, Core::ConfPlace::Local, Core::ConfPlace::Pending}) {
         QStringList nodes;
-        for (const Core::ConfStay &stay : version.stays) {
+        for (const Core::ConfPeriod &stay : version.stays) {
             if (stay.place == place && !stay.until)
                 nodes << stay.node.text();
         }

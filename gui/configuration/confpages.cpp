@@ -52,11 +52,11 @@ void ConfPages::connectParts()
 {
     connect(&m_panel, &ConfPanel::textChanged, m_compare, &ConfComparePage::refresh);
     connect(&m_panel, &ConfPanel::fileRead, this, [this] {
-        renewSides();
-        renewConcurrent();
+        refreshSides();
+        refreshConcurrent();
     });
-    connect(&m_panel, &ConfPanel::theirsFound, this, &ConfPages::renewConcurrent);
-    whenLanguageChanges(m_compare, [this] { renewSides(); });
+    connect(&m_panel, &ConfPanel::theirsFound, this, &ConfPages::refreshConcurrent);
+    whenLanguageChanges(m_compare, [this] { refreshSides(); });
     connect(m_history, &ConfHistoryPage::compareWanted, this, [this](qint64 before, qint64 after) {
         m_compare->compare(kept(before), after < 0 ? edited : kept(after));
         showCompare();
@@ -87,7 +87,7 @@ void ConfPages::readHistory()
     Core::whenDone(reader->history->versions(), this,
                    [this](const Core::Expected<Core::ConfVersions> &versions) {
                        m_history->show(versions);
-                       renewSides();
+                       refreshSides();
                    });
 }
 
@@ -116,7 +116,7 @@ QList<ConfSide> ConfPages::sidesOfOthers() const
     return sides;
 }
 
-void ConfPages::renewSides()
+void ConfPages::refreshSides()
 {
     QList<ConfSide> sides{
         {edited, tr("the draft"),
@@ -143,7 +143,7 @@ void ConfPages::renewSides()
     m_compare->setSides(sides);
 }
 
-void ConfPages::renewConcurrent()
+void ConfPages::refreshConcurrent()
 {
     std::optional<std::array<QByteArray, 3>> texts;
     if (const auto &theirs = m_panel.theirs())

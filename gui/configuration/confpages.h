@@ -34,8 +34,8 @@ public:
 
 private:
     void connectParts();
-    void renewSides();
-    void renewConcurrent();
+    void refreshSides();
+    void refreshConcurrent();
     QList<ConfSide> sidesOfOthers() const;
     // Loads the version into the editor, or asks for the missing passwords.
     void take(const Core::ConfVersion &version, const Core::Expected<QByteArray> &kept,

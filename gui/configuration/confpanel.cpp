@@ -115,7 +115,7 @@ void ConfPanel::connectParts()
     connect(m_conf, &OpenedConf::moved, this, &ConfPanel::update);
     connect(&editor(), &QsciScintilla::textChanged, this, &ConfPanel::changed);
     connect(&findings(), &ConfFindings::fixWanted, this, [this](const Core::Fix &fix) {
-        if (isJudged())
+        if (isValidated())
             apply(fix.edits);
     });
     connect(m_form, &ConfForm::changeWanted, this,
@@ -125,7 +125,7 @@ void ConfPanel::connectParts()
     connect(&m_check, &ConfCheck::judged, this, &ConfPanel::takeVerdict);
     const Core::ConfReader *reader = m_conf->source().confReader();
     if (reader && reader->history) // the other node's file may differ
-        connect(reader->history, &Core::ConfHistory::changed, this, &ConfPanel::judgeAgain);
+        connect(reader->history, &Core::ConfHistory::changed, this, &ConfPanel::revalidateDraft);
 }
 
 // ---- the file and its text
@@ -144,7 +144,7 @@ void ConfPanel::show(const ClusterView &view)
     m_conf->follow(view.snapshot, isVisible());
     if (m_named != m_conf->fileName())
         nameParts();
-    judgeAgain();
+    revalidateDraft();
     update();
 }
 
@@ -198,9 +198,9 @@ void ConfPanel::takeTheirs()
 
 // ---- validation
 
-void ConfPanel::judgeAgain()
+void ConfPanel::revalidateDraft()
 {
-    if (isOpen() && isJudged() && m_facts != m_conf->facts()) // else a validation is pending
+    if (isOpen() && isValidated() && m_facts != m_conf->facts()) // else a validation is pending
         m_asking.start();
 }
 
@@ -217,7 +217,7 @@ void ConfPanel::ask()
 void ConfPanel::takeVerdict(const ConfVerdict &verdict)
 {
     m_verdict = verdict;
-    if (!isJudged()) // a newer text is already being validated
+    if (!isValidated()) // a newer text is already being validated
         return;
     editor().showFindings(verdict.lint.findings);
     findings().show(verdict.lint.findings);
@@ -225,7 +225,7 @@ void ConfPanel::takeVerdict(const ConfVerdict &verdict)
     fillForm();
     raiseVersion();
     update();
-    if (isJudged()) {
+    if (isValidated()) {
         openWantedRecipe();
         emit judged();
     }
@@ -267,7 +267,7 @@ void ConfPanel::wantRecipe(ConfRecipeId recipe, int guest)
 
 void ConfPanel::openWantedRecipe()
 {
-    if (m_wantedRecipe && isOpen() && isJudged()
+    if (m_wantedRecipe && isOpen() && isValidated()
         && openRecipe(m_wantedRecipe->first, m_wantedRecipe->second))
         m_wantedRecipe.reset();
 }
@@ -336,9 +336,9 @@ void ConfPanel::update()
     m_activate->setToolTip(why.isEmpty() ? tr("Shows the plan before anything is sent") : why);
     m_state->setText(m_conf->stateText());
     m_state->setToolTip(m_state->text());
-    const bool editable = isOpen() && !m_conf->isReadOnly() && isJudged();
+    const bool editable = isOpen() && !m_conf->isReadOnly() && isValidated();
     const QSignalBlocker quiet(m_version);
-    if (isJudged() && m_verdict.version)
+    if (isValidated() && m_verdict.version)
         m_version->setValue(int(std::min(*m_verdict.version, Core::highestVersion)));
     m_version->setEnabled(editable && m_verdict.version);
     m_reload->setVisible(m_conf->source().confReader());

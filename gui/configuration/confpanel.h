@@ -54,7 +54,7 @@ public:
     ConfForm &form() { return *m_form; }
     const ConfVerdict &verdict() const { return m_verdict; } // may be for an older text
     // verdict() is for the current text.
-    bool isJudged() const { return m_verdict.change == m_change; }
+    bool isValidated() const { return m_verdict.change == m_change; }
 
     // See ConfRecipeButton and ConfActivation.
     QDialog *openRecipe(ConfRecipeId recipe, int guest = 0)
@@ -85,7 +85,7 @@ private:
     void changed();
     void apply(const QList<Core::TextEdit> &edits); // does nothing if read-only
     void ask();
-    void judgeAgain(); // validates again if the context has changed
+    void revalidateDraft(); // validates again if the context has changed
     void takeVerdict(const ConfVerdict &verdict);
     void raiseVersion();
     void setVersion(int version);

@@ -21,7 +21,7 @@ namespace Gui
 {
 namespace
 {
-constexpr int mostAtOnce = 200; // px: height of the input fields
+constexpr int maxFieldsHeight = 200; // px: height of the input fields
 } // namespace
 
 ConfRecipeDialog::ConfRecipeDialog(const Theme &theme, QByteArray before, QWidget *parent)
@@ -101,7 +101,7 @@ void ConfRecipeDialog::setMake(Make make)
     m_make = std::move(make);
     // Fits the height to the input fields, and scrolls if there are many.
     const int whole = m_form->sizeHint().height();
-    m_questions->setMinimumHeight(std::min(whole, mostAtOnce));
+    m_questions->setMinimumHeight(std::min(whole, maxFieldsHeight));
     m_questions->setMaximumHeight(whole);
     remake();
 }

@@ -24,7 +24,7 @@ struct Said {
 };
 
 // The context from which the functions below build their input fields.
-struct Kitchen {
+struct RecipeContext {
     ConfRecipeDialog &dialog;
     QByteArray file;
     LintContext known;
@@ -49,86 +49,88 @@ struct BmcQueries {
     QLineEdit *password;
 };
 
-void fenceByBmc(const Kitchen &kitchen)
+void fenceByBmc(const RecipeContext &recipeContext)
 {
     QList<BmcQueries> asked;
-    for (const ConfiguredNode &node : kitchen.config.nodes) {
+    for (const ConfiguredNode &node : recipeContext.config.nodes) {
         if (!node.methods.isEmpty())
             continue;
         const QString name = node.name.text();
         asked << BmcQueries{node.name,
-                            kitchen.dialog.addText(Said::tr("BMC address of %1").arg(name)),
-                            kitchen.dialog.addText(Said::tr("login")),
-                            kitchen.dialog.addText(Said::tr("password"), {}, true)};
+                            recipeContext.dialog.addText(Said::tr("BMC address of %1").arg(name)),
+                            recipeContext.dialog.addText(Said::tr("login")),
+                            recipeContext.dialog.addText(Said::tr("password"), {}, true)};
     }
-    kitchen.dialog.setMake([asked, kitchen] {
+    recipeContext.dialog.setMake([asked, recipeContext] {
         QList<BmcOfNode> bmcs;
         for (const BmcQueries &one : asked) {
             if (!one.address->text().trimmed().isEmpty())
                 bmcs << BmcOfNode{one.node, one.address->text().trimmed(), one.login->text(),
                                   one.password->text()};
         }
-        return bmcs.isEmpty() ? Expected<Recipe>(failure(
-                   ErrorKind::Refused,
-                   message(asked.isEmpty()
-                               ? QT_TRANSLATE_NOOP("Core", "every node already has a fence method")
-                               : QT_TRANSLATE_NOOP("Core", "a BMC address is required"))))
-                              : fencedByBmc(kitchen.document, bmcs, kitchen.highestKnown);
+        return bmcs.isEmpty()
+            ? Expected<Recipe>(failure(
+                ErrorKind::Refused,
+                message(asked.isEmpty()
+                            ? QT_TRANSLATE_NOOP("Core", "every node already has a fence method")
+                            : QT_TRANSLATE_NOOP("Core", "a BMC address is required"))))
+            : fencedByBmc(recipeContext.document, bmcs, recipeContext.highestKnown);
     });
 }
 
-void quorumDisk(const Kitchen &kitchen)
+void quorumDisk(const RecipeContext &recipeContext)
 {
     constexpr int usual = 54;
     constexpr int least = 10;
     constexpr int most = 600;
-    auto *label = kitchen.dialog.addText(Said::tr("Disk label (mkqdisk -l)"));
-    auto *token = kitchen.dialog.addNumber(Said::tr("Token timeout"), usual, least, most, u" s"_s);
-    auto *wins = kitchen.dialog.addCheck(
+    auto *label = recipeContext.dialog.addText(Said::tr("Disk label (mkqdisk -l)"));
+    auto *token
+        = recipeContext.dialog.addNumber(Said::tr("Token timeout"), usual, least, most, u" s"_s);
+    auto *wins = recipeContext.dialog.addCheck(
         Said::tr("Only the qdiskd master gets the vote (master_wins)"), true);
-    kitchen.dialog.setMake([label, token, wins, kitchen] {
+    recipeContext.dialog.setMake([label, token, wins, recipeContext] {
         return withQuorumDisk(
-            kitchen.document,
+            recipeContext.document,
             {label->text().trimmed(), std::chrono::seconds(token->value()), wins->isChecked()},
-            kitchen.highestKnown);
+            recipeContext.highestKnown);
     });
 }
 
-void guestUnderHa(const Kitchen &kitchen)
+void guestUnderHa(const RecipeContext &recipeContext)
 {
     constexpr int first = 100;
     constexpr int last = 999'999'999;
-    auto *vmid = kitchen.dialog.addNumber(Said::tr("Guest ID"), std::max(kitchen.guest, first),
-                                          first, last);
-    kitchen.dialog.setMake([vmid, kitchen] {
-        return withGuestUnderHa(kitchen.document, vmid->value(), kitchen.highestKnown);
+    auto *vmid = recipeContext.dialog.addNumber(Said::tr("Guest ID"),
+                                                std::max(recipeContext.guest, first), first, last);
+    recipeContext.dialog.setMake([vmid, recipeContext] {
+        return withGuestUnderHa(recipeContext.document, vmid->value(), recipeContext.highestKnown);
     });
 }
 
-void guestOutOfHa(const Kitchen &kitchen)
+void guestOutOfHa(const RecipeContext &recipeContext)
 {
     QStringList guests;
-    for (const HaGuest &guest : kitchen.config.haGuests)
+    for (const HaGuest &guest : recipeContext.config.haGuests)
         guests << QString::number(guest.vmid);
-    auto *vmid = kitchen.dialog.addChoice(Said::tr("Guest ID"), guests);
-    if (kitchen.guest > 0)
-        vmid->setCurrentText(QString::number(kitchen.guest));
-    kitchen.dialog.setMake([vmid, kitchen] {
-        return withoutGuestUnderHa(kitchen.document, vmid->currentText().toInt(),
-                                   kitchen.highestKnown);
+    auto *vmid = recipeContext.dialog.addChoice(Said::tr("Guest ID"), guests);
+    if (recipeContext.guest > 0)
+        vmid->setCurrentText(QString::number(recipeContext.guest));
+    recipeContext.dialog.setMake([vmid, recipeContext] {
+        return withoutGuestUnderHa(recipeContext.document, vmid->currentText().toInt(),
+                                   recipeContext.highestKnown);
     });
 }
 
-void protectNode(const Kitchen &kitchen)
+void protectNode(const RecipeContext &recipeContext)
 {
     constexpr int usual = 15;
     constexpr int most = 120;
-    auto *node
-        = kitchen.dialog.addChoice(Said::tr("Node hosting the guests"), nodesOf(kitchen.config));
-    auto *delay = kitchen.dialog.addNumber(Said::tr("Fence delay"), usual, 1, most, u" s"_s);
-    kitchen.dialog.setMake([node, delay, kitchen] {
-        return withProtectedNode(kitchen.document, NodeName(node->currentText()),
-                                 std::chrono::seconds(delay->value()), kitchen.highestKnown);
+    auto *node = recipeContext.dialog.addChoice(Said::tr("Node hosting the guests"),
+                                                nodesOf(recipeContext.config));
+    auto *delay = recipeContext.dialog.addNumber(Said::tr("Fence delay"), usual, 1, most, u" s"_s);
+    recipeContext.dialog.setMake([node, delay, recipeContext] {
+        return withProtectedNode(recipeContext.document, NodeName(node->currentText()),
+                                 std::chrono::seconds(delay->value()), recipeContext.highestKnown);
     });
 }
 
@@ -141,109 +143,114 @@ struct StripQuestions {
     QList<QLineEdit *> outlets; // by node
 };
 
-StripQuestions askStrip(const Kitchen &kitchen, int number)
+StripQuestions askStrip(const RecipeContext &recipeContext, int number)
 {
-    ConfRecipeDialog &dialog = kitchen.dialog;
+    ConfRecipeDialog &dialog = recipeContext.dialog;
     StripQuestions asked;
     asked.name
         = dialog.addText(Said::tr("PDU %1: name").arg(number), number == 1 ? u"pdu1"_s : QString());
     asked.address = dialog.addText(Said::tr("address"));
     asked.login = dialog.addText(Said::tr("login"));
     asked.password = dialog.addText(Said::tr("password"), {}, true);
-    for (const QString &node : nodesOf(kitchen.config))
+    for (const QString &node : nodesOf(recipeContext.config))
         asked.outlets << dialog.addText(Said::tr("outlet of %1").arg(node));
     return asked;
 }
 
-void secondMethod(const Kitchen &kitchen)
+void secondMethod(const RecipeContext &recipeContext)
 {
     const QStringList agents{u"fence_apc_snmp"_s, u"fence_apc"_s, u"fence_eaton_snmp"_s,
                              u"fence_wti"_s};
-    auto *agent = kitchen.dialog.addChoice(Said::tr("PDU fence agent"), agents);
-    const QList<StripQuestions> asked{askStrip(kitchen, 1), askStrip(kitchen, 2)};
-    kitchen.dialog.setMake([agent, asked, nodes = nodesOf(kitchen.config), kitchen] {
-        QList<PowerStrip> strips;
-        QList<OutletsOfNode> outlets;
-        for (const QString &node : nodes)
-            outlets << OutletsOfNode{NodeName(node), {}};
-        for (const StripQuestions &strip : asked) {
-            const QString name = strip.name->text().trimmed();
-            if (name.isEmpty())
-                continue;
-            strips << PowerStrip{name, agent->currentText(), strip.address->text().trimmed(),
-                                 strip.login->text(), strip.password->text()};
-            for (int i = 0; i < outlets.size(); ++i) {
-                if (!strip.outlets[i]->text().trimmed().isEmpty())
-                    outlets[i].outlets.append({name, strip.outlets[i]->text().trimmed()});
+    auto *agent = recipeContext.dialog.addChoice(Said::tr("PDU fence agent"), agents);
+    const QList<StripQuestions> asked{askStrip(recipeContext, 1), askStrip(recipeContext, 2)};
+    recipeContext.dialog.setMake(
+        [agent, asked, nodes = nodesOf(recipeContext.config), recipeContext] {
+            QList<PowerStrip> strips;
+            QList<OutletsOfNode> outlets;
+            for (const QString &node : nodes)
+                outlets << OutletsOfNode{NodeName(node), {}};
+            for (const StripQuestions &strip : asked) {
+                const QString name = strip.name->text().trimmed();
+                if (name.isEmpty())
+                    continue;
+                strips << PowerStrip{name, agent->currentText(), strip.address->text().trimmed(),
+                                     strip.login->text(), strip.password->text()};
+                for (int i = 0; i < outlets.size(); ++i) {
+                    if (!strip.outlets[i]->text().trimmed().isEmpty())
+                        outlets[i].outlets.append({name, strip.outlets[i]->text().trimmed()});
+                }
             }
-        }
-        return withSecondMethod(kitchen.document, strips, outlets, kitchen.highestKnown);
-    });
+            return withSecondMethod(recipeContext.document, strips, outlets,
+                                    recipeContext.highestKnown);
+        });
 }
 
 // ---- for a corosync.conf
 
-void secondLink(const Kitchen &kitchen)
+void secondLink(const RecipeContext &recipeContext)
 {
     QList<QLineEdit *> asked;
-    for (const QString &node : nodesOfCorosync(kitchen.file))
-        asked << kitchen.dialog.addText(Said::tr("Address of %1 on the new link").arg(node));
-    kitchen.dialog.setMake([asked, kitchen] {
+    for (const QString &node : nodesOfCorosync(recipeContext.file))
+        asked << recipeContext.dialog.addText(Said::tr("Address of %1 on the new link").arg(node));
+    recipeContext.dialog.setMake([asked, recipeContext] {
         QStringList addresses;
         for (const QLineEdit *one : asked)
             addresses << one->text().trimmed();
-        return withSecondLink(kitchen.file, addresses, kitchen.known);
+        return withSecondLink(recipeContext.file, addresses, recipeContext.known);
     });
 }
 
-void linkAway(const Kitchen &kitchen)
+void removeLinkRecipe(const RecipeContext &recipeContext)
 {
     QStringList links;
-    for (const int link : linksOfCorosync(kitchen.file))
+    for (const int link : linksOfCorosync(recipeContext.file))
         links << QString::number(link);
-    auto *link = kitchen.dialog.addChoice(Said::tr("Link number"), links);
+    auto *link = recipeContext.dialog.addChoice(Said::tr("Link number"), links);
     link->setCurrentIndex(link->count() - 1);
-    kitchen.dialog.setMake([link, kitchen] {
-        return withoutLink(kitchen.file, link->currentText().toInt(), kitchen.known);
+    recipeContext.dialog.setMake([link, recipeContext] {
+        return withoutLink(recipeContext.file, link->currentText().toInt(), recipeContext.known);
     });
 }
 
-void quorumServer(const Kitchen &kitchen)
+void quorumServer(const RecipeContext &recipeContext)
 {
-    auto *host = kitchen.dialog.addText(Said::tr("Address of the quorum server"));
-    kitchen.dialog.setMake([host, kitchen] {
-        return withQuorumServer(kitchen.file, host->text().trimmed(), kitchen.known);
+    auto *host = recipeContext.dialog.addText(Said::tr("Address of the quorum server"));
+    recipeContext.dialog.setMake([host, recipeContext] {
+        return withQuorumServer(recipeContext.file, host->text().trimmed(), recipeContext.known);
     });
 }
 
-void tieBreaker(const Kitchen &kitchen)
+void tieBreaker(const RecipeContext &recipeContext)
 {
-    auto *node = kitchen.dialog.addChoice(Said::tr("Node hosting the guests"),
-                                          nodesOfCorosync(kitchen.file));
-    kitchen.dialog.setMake([node, kitchen] {
-        return withTieBreaker(kitchen.file, node->currentText(), kitchen.known);
+    auto *node = recipeContext.dialog.addChoice(Said::tr("Node hosting the guests"),
+                                                nodesOfCorosync(recipeContext.file));
+    recipeContext.dialog.setMake([node, recipeContext] {
+        return withTieBreaker(recipeContext.file, node->currentText(), recipeContext.known);
     });
 }
 
-void longerToken(const Kitchen &kitchen)
+void longerToken(const RecipeContext &recipeContext)
 {
     constexpr int usual = 10;
     constexpr int most = 60;
-    auto *token = kitchen.dialog.addNumber(Said::tr("Token timeout"), usual, 1, most, u" s"_s);
-    kitchen.dialog.setMake([token, kitchen] {
-        return withLongerToken(kitchen.file, std::chrono::seconds(token->value()), kitchen.known);
+    auto *token
+        = recipeContext.dialog.addNumber(Said::tr("Token timeout"), usual, 1, most, u" s"_s);
+    recipeContext.dialog.setMake([token, recipeContext] {
+        return withLongerToken(recipeContext.file, std::chrono::seconds(token->value()),
+                               recipeContext.known);
     });
 }
 
-void quorumServerAway(const Kitchen &kitchen)
+void removeQdeviceRecipe(const RecipeContext &recipeContext)
 {
-    kitchen.dialog.setMake([kitchen] { return withoutQuorumServer(kitchen.file, kitchen.known); });
+    recipeContext.dialog.setMake(
+        [recipeContext] { return withoutQuorumServer(recipeContext.file, recipeContext.known); });
 }
 
 // In the order of ConfRecipeId.
 constexpr struct {
     const char *name;
-    void (*ask)(const Kitchen &);
+    void (*ask)(const RecipeContext &);
 } confRecipes[]{
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Set up BMC fencing…"), fenceByBmc},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Move from two_node to a quorum disk…"), quorumDisk},
@@ -252,9 +259,10 @@ constexpr struct {
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a fence delay…"), protectNode},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a second fence level…"), secondMethod},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a second link between the nodes…"), secondLink},
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove a link or change its addresses…"), linkAway},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove a link or change its addresses…"),
+     removeLinkRecipe},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Add a quorum server…"), quorumServer},
-    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove the quorum server…"), quorumServerAway},
+    {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Remove the quorum server…"), removeQdeviceRecipe},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Choose the tie-breaker node…"), tieBreaker},
     {QT_TRANSLATE_NOOP("Gui::ConfRecipes", "Increase the token timeout…"), longerToken},
 };

@@ -43,13 +43,13 @@ bool OpenedConf::isInPve() const
 }
 
 // Prefers a quorate node, like the activation plan. Otherwise any reachable node, for viewing.
-Core::NodeName OpenedConf::nodeToAsk() const
+Core::NodeName OpenedConf::nodeToQuery() const
 {
     Core::NodeName answering;
     for (const Core::Machine &machine : m_snapshot->machines) {
         const bool node = machine.kind == Core::MachineKind::Node;
-        const bool told = machine.configFile.value && !machine.configFile.error;
-        if (node && told && isQuorate(machine))
+        const bool hasConfigFile = machine.configFile.value && !machine.configFile.error;
+        if (node && hasConfigFile && isQuorate(machine))
             return machine.name;
         if (node && answering.isEmpty() && machine.contact.state == Core::ContactState::Connected)
             answering = machine.name;
@@ -68,7 +68,7 @@ void OpenedConf::follow(const Core::SnapshotPtr &snapshot, bool wanted)
 
 void OpenedConf::read()
 {
-    const Core::NodeName node = nodeToAsk();
+    const Core::NodeName node = nodeToQuery();
     if (m_reading || node.isEmpty())
         return;
     const Core::ConfReader *reader = m_source.confReader();
@@ -176,10 +176,10 @@ void OpenedConf::setText(const QString &text)
 void OpenedConf::compareWithCommitted()
 {
     if (!m_source.confReader()) {
-        readEvidence(nodeToAsk());
+        readEvidence(nodeToQuery());
         return;
     }
-    const auto machine = m_snapshot->machines.constFind(nodeToAsk());
+    const auto machine = m_snapshot->machines.constFind(nodeToQuery());
     if (machine != m_snapshot->machines.cend() && machine->configFile.value
         && machine->configFile.value->sha256 != m_seenSum)
         read();
@@ -203,7 +203,7 @@ quint32 OpenedConf::highestKnown() const
 QString OpenedConf::stateText() const
 {
     if (!m_open)
-        return m_reading ? tr("reading from %1…").arg(nodeToAsk().text()) : tr("not read yet");
+        return m_reading ? tr("reading from %1…").arg(nodeToQuery().text()) : tr("not read yet");
     const Core::Machine machine = m_snapshot->machines.value(m_files.node);
     const auto running
         = machine.quorum.value ? std::optional(machine.quorum.value->configVersion) : std::nullopt;

@@ -31,7 +31,7 @@ public:
     QString fileName() const; // such as "cluster.conf"; depends on the cluster type
     bool isCorosync() const { return fileName() == u"corosync.conf"; }
     bool isInPve() const; // the file is managed by Proxmox VE and shared by all nodes
-    Core::NodeName nodeToAsk() const; // empty: no node can be queried
+    Core::NodeName nodeToQuery() const; // empty: no node can be queried
 
     const Core::ConfFiles &files() const { return m_files; }
     const std::optional<Core::ConfFiles> &theirs() const { return m_theirs; }

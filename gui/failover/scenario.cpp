@@ -44,7 +44,7 @@ QList<Core::Prediction> singleFailures(const ClusterView &view)
 }
 
 // A failure that stops no guest and can go unnoticed, followed by any other. Unlike
-// Core::hurtingPairs(), this keeps the pairs that are harmless or cannot be checked.
+// Core::harmfulFailurePairs(), this keeps the pairs that are harmless or cannot be checked.
 QList<Core::Prediction> doubleFailures(const ClusterView &view)
 {
     using enum Core::FailureKind;

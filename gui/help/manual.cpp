@@ -34,7 +34,7 @@ QString windowLanguage()
 }
 
 // Qt's Markdown import adds no padding to table cells.
-void airTables(QTextDocument &document)
+void padTableCells(QTextDocument &document)
 {
     for (QTextFrame *frame : document.rootFrame()->childFrames()) {
         if (auto *table = qobject_cast<QTextTable *>(frame)) {
@@ -57,7 +57,7 @@ bool isCode(const QTextBlock &block)
 }
 
 // Qt's Markdown import adds no spacing between paragraphs.
-void airParagraphs(QTextDocument &document)
+void spaceParagraphs(QTextDocument &document)
 {
     QTextCursor cursor(&document);
     for (QTextBlock block = document.begin(); block.isValid(); block = block.next()) {
@@ -180,12 +180,13 @@ void Manual::fillList()
     int named = 0;
     for (const QString &id : chapters()) {
         const QString text = pageText(id, windowLanguage());
-        if (!FoldedText(text).holdsAll(words))
+        if (!FoldedText(text).containsAllWords(words))
             continue;
         const QString title = text.section(u'\n', 0, 0).mid(2); // "# Title"
         auto *item = new QListWidgetItem(title);
         item->setData(idRole, id);
-        m_list->insertItem(FoldedText(title).holdsAll(words) ? named++ : m_list->count(), item);
+        m_list->insertItem(FoldedText(title).containsAllWords(words) ? named++ : m_list->count(),
+                           item);
         if (id == shown)
             m_list->setCurrentItem(item);
     }
@@ -199,8 +200,8 @@ void Manual::turnTo(const QString &chapter)
     m_page->document()->setBaseUrl(QUrl(QStringLiteral("qrc:/manual/%1/").arg(windowLanguage())));
     m_page->document()->setLayoutEnabled(false); // or each change would lay out the page again
     m_page->document()->setMarkdown(pageText(chapter, windowLanguage()));
-    airTables(*m_page->document());
-    airParagraphs(*m_page->document());
+    padTableCells(*m_page->document());
+    spaceParagraphs(*m_page->document());
     m_page->document()->setLayoutEnabled(true);
     const QList<QTextEdit::ExtraSelection> marks
         = wordsFoundIn(*m_page->document(), m_search->text(), palette());

@@ -22,7 +22,7 @@ namespace Gui
 namespace
 {
 // In "2013-10-22T02:58:00.000Z warning binome.ssh ...", the second word is the level.
-bool isTrouble(const QByteArray &line)
+bool isWarningOrWorse(const QByteArray &line)
 {
     const QByteArray kind = line.mid(line.indexOf(' ') + 1, 8);
     return kind == "warning " || kind == "critical" || kind.startsWith("fatal ");
@@ -80,7 +80,8 @@ void ProgramLogView::refill()
     QStringList shown;
     for (const QByteArray &line : std::as_const(m_read)) {
         const QString text = QString::fromUtf8(line);
-        if (containsWords(text, m_words->text()) && (!m_troubles->isChecked() || isTrouble(line)))
+        if (containsWords(text, m_words->text())
+            && (!m_troubles->isChecked() || isWarningOrWorse(line)))
             shown << text;
     }
     m_text->setPlainText(shown.join(u'\n'));
@@ -111,7 +112,7 @@ void ProgramLogView::chooseFile()
 
 void ProgramLogView::save(const QString &path)
 {
-    const auto written = Core::writeWhole(path, shownText().toUtf8() + '\n');
+    const auto written = Core::writeAtomically(path, shownText().toUtf8() + '\n');
     say([written, path] {
         return written ? tr("Saved as %1.").arg(path)
                        : Core::rendered(written.error().what) + u' ' + written.error().detail;

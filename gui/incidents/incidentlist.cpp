@@ -81,7 +81,7 @@ bool IncidentList::matchesSearch(const Core::IncidentRecord &incident)
         return true;
     if (!m_searchTexts.contains(incident.id))
         m_searchTexts.emplace(incident.id, IncidentWords::searchText(incident, m_now));
-    return m_searchTexts.at(incident.id).holdsAll(searchWords());
+    return m_searchTexts.at(incident.id).containsAllWords(searchWords());
 }
 
 void IncidentList::fill()

@@ -35,7 +35,7 @@ Core::Expected<void> writeReport(const QString &path, const QString &cluster,
                              Core::Message::tr("The report was not exported. Use a file name that "
                                                "ends in .pdf, .html or .md."));
     }
-    return Core::writeWhole(path, Core::exportIncidentReport(cluster, incident, now, *format));
+    return Core::writeAtomically(path, Core::exportIncidentReport(cluster, incident, now, *format));
 }
 } // namespace
 

@@ -40,14 +40,14 @@ bool isUnreachable(const Core::Machine &machine)
 
 QString disconnectedWord(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
 {
-    switch (Core::orderedState(machine, snapshot)) {
-    case Core::OrderedState::GoingDown:
+    switch (Core::commandedState(machine, snapshot)) {
+    case Core::CommandedState::GoingDown:
         return CardText::tr("Shutting down");
-    case Core::OrderedState::Off:
+    case Core::CommandedState::Off:
         return CardText::tr("Powered off");
-    case Core::OrderedState::Booting:
+    case Core::CommandedState::Booting:
         return CardText::tr("Booting");
-    case Core::OrderedState::None:
+    case Core::CommandedState::None:
         break;
     }
     if (Core::isProvenOff(machine, snapshot))
@@ -74,7 +74,7 @@ QString stateWord(const Core::Machine &machine, const Core::ClusterSnapshot &sna
 QString sinceLine(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot,
                   const ClusterSource &source)
 {
-    if (machine.order && Core::orderedState(machine, snapshot) != Core::OrderedState::None)
+    if (machine.order && Core::commandedState(machine, snapshot) != Core::CommandedState::None)
         return CardText::tr("Requested: %1").arg(timeOrDate(machine.order->at, source));
     if (!isUnreachable(machine) || !machine.contact.since)
         return {};
@@ -149,7 +149,7 @@ QStringList quorumViews(const Core::ClusterSnapshot &snapshot)
 {
     QStringList texts;
     QStringList lines;
-    for (const auto &node : Core::tellersOf(snapshot, &Core::Machine::quorum)) {
+    for (const auto &node : Core::reportsOfFact(snapshot, &Core::Machine::quorum)) {
         texts << quorumText(node.told);
         lines << CardText::tr("%1: %2").arg(node.machine.name.text(), texts.last());
     }
@@ -163,7 +163,7 @@ bool powerReadingsDiffer(const Core::Machine &machine, const Core::ClusterSnapsh
 {
     QList<Core::PowerState> states;
     for (auto reading = machine.bmc.cbegin(); reading != machine.bmc.cend(); ++reading) {
-        if (reading->known() && Core::stillSpeaks(reading.key(), snapshot))
+        if (reading->known() && Core::isObserverReachable(reading.key(), snapshot))
             states << reading->value->power;
     }
     return states.contains(Core::PowerState::On) && states.contains(Core::PowerState::Off);
@@ -187,7 +187,7 @@ void setPower(CardFacts &facts, const Core::Machine &machine, const Core::Cluste
         facts.bmc = CardText::tr("Powered off");
         facts.bmcTone = Tone::Bad;
         break;
-    case Core::PowerProof::NotTold:
+    case Core::PowerProof::NotReported:
         facts.bmc = Core::answers(machine) ? CardText::tr("No BMC data")
                                            : CardText::tr("Power state unknown");
         break;
@@ -211,7 +211,7 @@ QString chipNote(const Core::GuestView &guest, const ClusterView &view)
         return Core::word(*guest.service);
     if (guest.state != Core::GuestState::Running)
         return Words::guest(guest.state);
-    if (const Core::GuestHome *home = awayOf(view, guest))
+    if (const Core::GuestHome *home = homeIfAway(view, guest))
         return CardText::tr("from %1").arg(home->node.text());
     return {};
 }

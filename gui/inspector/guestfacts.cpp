@@ -21,7 +21,7 @@ struct GuestText {
 };
 
 // Matches a line of clustat -x, of crm_mon's XML, or the first column of qm list.
-bool speaksOf(const QString &line, const Core::GuestView &guest)
+bool mentionsGuest(const QString &line, const Core::GuestView &guest)
 {
     return (guest.service && line.contains(guest.service->name.text() + u'"'))
         || line.contains(QStringLiteral("<resource id=\"%1\"").arg(guest.name.text()))
@@ -36,13 +36,13 @@ Core::EvidenceRef lineAbout(const Core::GuestView &guest, const ClusterView &vie
     const Core::EvidenceRef first = guest.evidence.value(0);
     if (first.firstLine > 0)
         return first;
-    QList<Core::EvidenceRef> told = guest.evidence;
+    QList<Core::EvidenceRef> candidateRefs = guest.evidence;
     for (const Core::NodeName &host : guest.hosts + QList<Core::NodeName>{guest.home})
-        told << view.snapshot->machines.value(host).vms.evidence;
-    for (const Core::EvidenceRef &ref : std::as_const(told)) {
+        candidateRefs << view.snapshot->machines.value(host).vms.evidence;
+    for (const Core::EvidenceRef &ref : std::as_const(candidateRefs)) {
         const QStringList lines = QString::fromUtf8(source.evidence(ref).output).split(u'\n');
         for (int i = 0; i < lines.size(); ++i) {
-            if (speaksOf(lines[i], guest))
+            if (mentionsGuest(lines[i], guest))
                 return {ref.machine, ref.probe, i + 1, i + 1};
         }
     }
@@ -105,7 +105,7 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
     facts.badge = Words::guest(guest.state);
     facts.tone = guestTone(guest);
     facts.note = guestWord(guest);
-    if (const Core::GuestHome *home = awayOf(view, guest))
+    if (const Core::GuestHome *home = homeIfAway(view, guest))
         facts.note = GuestText::tr("%1 since %2 (usual node: %3)")
                          .arg(facts.note, Words::moment(home->since), home->node.text());
     facts.facts << guestFailureFacts(guest, view, source.now())

@@ -161,7 +161,7 @@ void addRuns(InspectorFacts &facts, const Core::ReplicationView &resource, const
 }
 
 // The node whose output is quoted: the sync target, or else the first reachable node.
-Core::NodeName witness(const Core::ReplicationView &resource, const ClusterView &view)
+Core::NodeName quotedNode(const Core::ReplicationView &resource, const ClusterView &view)
 {
     if (resource.target && resource.sides.contains(*resource.target))
         return *resource.target;
@@ -176,7 +176,7 @@ InspectorFacts inspectResource(const Core::ReplicationView &resource, const Clus
                                const ClusterSource &source)
 {
     InspectorFacts facts;
-    const Core::NodeName node = witness(resource, view);
+    const Core::NodeName node = quotedNode(resource, view);
     const Core::DrbdResource side = resource.sides.value(node);
     facts.title = InspectorText::tr("%1 on %2").arg(resource.name.text(), node.text());
     facts.badge = connectionWord(side);
@@ -203,7 +203,7 @@ InspectorFacts inspectResource(const Core::ReplicationView &resource, const Clus
 
 // ---- a link
 
-QString tri(const std::optional<bool> &value, const QString &yes, const QString &no)
+QString triStateText(const std::optional<bool> &value, const QString &yes, const QString &no)
 {
     return value ? (*value ? yes : no) : InspectorText::tr("unknown");
 }
@@ -212,15 +212,16 @@ void addEnd(InspectorFacts &facts, const Core::Observer &observer,
             const Core::Observed<Core::LinkEnd> &end)
 {
     const QString who = Words::observer(observer);
-    const Core::LinkEnd told = end.value.value_or(Core::LinkEnd());
-    add(facts, who, tri(told.up, InspectorText::tr("up"), InspectorText::tr("down")));
+    const Core::LinkEnd reportedEnd = end.value.value_or(Core::LinkEnd());
+    add(facts, who,
+        triStateText(reportedEnd.up, InspectorText::tr("up"), InspectorText::tr("down")));
     add(facts, InspectorText::tr("%1, interface").arg(who),
-        Words::joined({told.interface, told.address}));
-    if (told.carrier)
+        Words::joined({reportedEnd.interface, reportedEnd.address}));
+    if (reportedEnd.carrier)
         add(facts, InspectorText::tr("%1, link state").arg(who),
-            tri(told.carrier, InspectorText::tr("yes"), InspectorText::tr("no")));
-    if (told.speedMbit)
-        add(facts, InspectorText::tr("%1, speed").arg(who), Words::speed(*told.speedMbit));
+            triStateText(reportedEnd.carrier, InspectorText::tr("yes"), InspectorText::tr("no")));
+    if (reportedEnd.speedMbit)
+        add(facts, InspectorText::tr("%1, speed").arg(who), Words::speed(*reportedEnd.speedMbit));
     if (end.error)
         facts.note = Core::rendered(end.error->what);
 }

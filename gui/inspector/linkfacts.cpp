@@ -143,7 +143,7 @@ QString replicationLabel(const Core::ReplicationView &resource, const ClusterVie
     const auto apart = std::ranges::find(view.apart, resource.name, &Core::Apart::volume);
     if (apart == view.apart.end())
         return LinkText::tr("%1 degraded").arg(name);
-    return apart->kind == Core::ApartKind::SplitBrain
+    return apart->kind == Core::DisconnectCause::SplitBrain
         ? LinkText::tr("%1 split brain").arg(name)
         : LinkText::tr("%1 not replicating").arg(name);
 }
@@ -242,7 +242,7 @@ QString bmcLabel(const Core::Link &link, Tone tone)
 void takeIpmi(LinkFacts &facts, const Core::Link &link, const ClusterView &view)
 {
     // The last test from a node that is now unreachable proves nothing.
-    if (link.ends.isEmpty() || !Core::stillSpeaks(link.ends.firstKey(), *view.snapshot))
+    if (link.ends.isEmpty() || !Core::isObserverReachable(link.ends.firstKey(), *view.snapshot))
         facts.tone = Tone::Unknown;
     facts.toneA = facts.toneB = facts.tone;
     facts.label = bmcLabel(link, facts.tone);

@@ -48,7 +48,7 @@ QList<Fact> predictionFacts(const ClusterView &view)
     QList<Fact> facts;
     const QList<Core::Prediction> &single = view.health.failures;
     const QList<Core::Prediction> pairs
-        = Core::hurtingPairs(single, *view.snapshot, view.replication);
+        = Core::harmfulFailurePairs(single, *view.snapshot, view.replication);
     for (const Core::Prediction &prediction : single) {
         if (!prediction.designRisk)
             facts << Fact{{}, outcomeLine(prediction), toneOf(prediction.state)}

@@ -18,7 +18,7 @@ struct Text {
 };
 using Core::ForecastState;
 
-QString apartReason(const Core::ReplicationView &resource, const ClusterView &view)
+QString disconnectReason(const Core::ReplicationView &resource, const ClusterView &view)
 {
     for (const Core::Apart &apart : view.apart) {
         if (apart.volume != resource.name)
@@ -83,7 +83,7 @@ QString remark(const Core::ReplicationView &resource, const ClusterView &view,
     const std::optional<Core::RunForecast> run = source.forecast(resource.name);
     if (run && !run->forecast.notice.isEmpty())
         return Core::rendered(run->forecast.notice);
-    return apartReason(resource, view);
+    return disconnectReason(resource, view);
 }
 
 Run lastResync(const Core::ReplicationView &resource, const ClusterView &view)

@@ -165,7 +165,7 @@ void BmcView::fillSensors()
         const Core::SensorLine &line = m_report.sensors[row];
         const auto [word, tone] = judged(line.reading.health);
         setRow(*m_sensors, row,
-               {line.sensor.name, Core::rendered(Core::sensorTypeWord(line.sensor.type)),
+               {line.sensor.name, Core::rendered(Core::sensorTypeText(line.sensor.type)),
                 valueText(line), word});
         m_sensors->item(row, 3)->setIcon(toneIcon(m_theme.colors(), tone));
     }

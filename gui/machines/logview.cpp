@@ -204,7 +204,7 @@ void LogView::chooseFile()
 void LogView::save(const QString &file)
 {
     m_notSaved.reset();
-    if (const auto written = Core::writeWhole(file, shownText().toUtf8() + '\n'); !written)
+    if (const auto written = Core::writeAtomically(file, shownText().toUtf8() + '\n'); !written)
         m_notSaved = written.error();
     tell();
 }

@@ -27,7 +27,7 @@ Core::Expected<void> openTerminal(const QStringList &sshArguments, const QString
             Core::ErrorKind::Refused,
             Core::Message::tr("ssh was not found on this computer. Install the OpenSSH client"));
     const auto terminal = terminalProgram(folders);
-    if (!terminal && !canDoWithout())
+    if (!terminal && !isTerminalOptional())
         return Core::failure(Core::ErrorKind::Refused,
                              Core::Message::tr("No terminal program was found on this computer. "
                                                "Copy the command line and run it yourself"));

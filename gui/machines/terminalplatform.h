@@ -10,7 +10,7 @@
 namespace Gui
 {
 QList<TerminalProgram> knownTerminals(); // by name, the preferred first
-bool canDoWithout(); // whether ssh gets its own window without a terminal emulator
+bool isTerminalOptional(); // whether ssh gets its own window without a terminal emulator
 // Returns false if the process did not start. The process outlives this program.
 bool startTerminal(const std::optional<TerminalProgram> &terminal, const QString &ssh,
                    const QStringList &arguments);

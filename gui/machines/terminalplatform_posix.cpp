@@ -10,7 +10,8 @@ namespace
 {
 // On status 255, an error of ssh itself, the window stays open so that the user can read it. ssh
 // and its arguments are passed as parameters; the script is constant.
-const QString untilRead = QStringLiteral(R"("$@"; s=$?; [ $s = 255 ] && read -r key; exit $s)");
+const QString pauseOnErrorScript
+    = QStringLiteral(R"("$@"; s=$?; [ $s = 255 ] && read -r key; exit $s)");
 } // namespace
 
 QList<TerminalProgram> knownTerminals()
@@ -23,7 +24,7 @@ QList<TerminalProgram> knownTerminals()
             {QStringLiteral("xterm"), {e}}};
 }
 
-bool canDoWithout()
+bool isTerminalOptional()
 {
     return false;
 }
@@ -32,8 +33,8 @@ bool startTerminal(const std::optional<TerminalProgram> &terminal, const QString
                    const QStringList &arguments)
 {
     const QStringList words = terminal->before
-        + QStringList{QStringLiteral("sh"), QStringLiteral("-c"), untilRead, QStringLiteral("sh"),
-                      ssh}
+        + QStringList{QStringLiteral("sh"), QStringLiteral("-c"), pauseOnErrorScript,
+                      QStringLiteral("sh"), ssh}
         + arguments;
     return QProcess::startDetached(terminal->program, words);
 }

@@ -13,7 +13,7 @@ QList<TerminalProgram> knownTerminals()
     return {{QStringLiteral("wt.exe"), {QStringLiteral("new-tab"), QStringLiteral("--")}}};
 }
 
-bool canDoWithout()
+bool isTerminalOptional()
 {
     return true; // a console program can be started in a new console
 }

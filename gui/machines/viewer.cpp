@@ -50,7 +50,7 @@ QStringList viewerFolders()
     return folders;
 }
 
-Core::Expected<QString> written(const QByteArray &bytes, const QString &name)
+Core::Expected<QString> writePrivateFile(const QByteArray &bytes, const QString &name)
 {
     QTemporaryFile file(name); // created with owner-only permissions
     file.setAutoRemove(false);
@@ -99,7 +99,7 @@ std::optional<ViewerProgram> viewerProgram(const QStringList &folders)
     return std::nullopt;
 }
 
-QByteArray connectionFile(const ViewerGoal &goal)
+QByteArray connectionFile(const ViewerTarget &goal)
 {
     QString title = goal.title;
     for (QChar &c : title)
@@ -108,15 +108,16 @@ QByteArray connectionFile(const ViewerGoal &goal)
         + "\npassword=" + goal.password + "\ntitle=" + title.toUtf8() + "\ndelete-this-file=1\n";
 }
 
-Core::Expected<QString> openViewer(const ViewerProgram &viewer, const ViewerGoal &goal,
+Core::Expected<QString> openViewer(const ViewerProgram &viewer, const ViewerTarget &goal,
                                    const QString &folder)
 {
     Core::Expected<QString> file = QString();
     if (viewer.kind == ViewerKind::ConnectionFile)
-        file = written(connectionFile(goal), folder + QStringLiteral("/console-XXXXXX.vv"));
+        file
+            = writePrivateFile(connectionFile(goal), folder + QStringLiteral("/console-XXXXXX.vv"));
     else if (viewer.kind == ViewerKind::PasswordFile)
-        file = written(Core::vncPasswordFile(goal.password),
-                       folder + QStringLiteral("/console-XXXXXX.vnc"));
+        file = writePrivateFile(Core::vncPasswordFile(goal.password),
+                                folder + QStringLiteral("/console-XXXXXX.vnc"));
     if (!file)
         return file;
     if (QProcess::startDetached(viewer.program, words(viewer.kind, *file, goal.port)))

@@ -23,7 +23,7 @@ struct ViewerProgram {
 };
 
 // The console that a viewer connects to.
-struct ViewerGoal {
+struct ViewerTarget {
     QString title;
     quint16 port = 0; // on 127.0.0.1
     QByteArray password;
@@ -38,9 +38,9 @@ QStringList viewersToInstall();
 // Starts the viewer. The password file is created in `folder` with mode 0600. Returns its path, or
 // an empty string if none was written; the caller removes it once the viewer has sent the password.
 // Errors: Storage if the file cannot be written; Internal if the viewer did not start.
-Core::Expected<QString> openViewer(const ViewerProgram &viewer, const ViewerGoal &goal,
+Core::Expected<QString> openViewer(const ViewerProgram &viewer, const ViewerTarget &goal,
                                    const QString &folder);
 
 // The content of a .vv file; see remote-viewer(1), "CONNECTION FILE". A value ends with its line.
-QByteArray connectionFile(const ViewerGoal &goal);
+QByteArray connectionFile(const ViewerTarget &goal);
 } // namespace Gui

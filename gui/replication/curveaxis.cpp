@@ -9,13 +9,13 @@ namespace Gui
 {
 namespace
 {
-constexpr double nearly = 0.999; // keeps an exactly round value from rounding up
+constexpr double roundingTolerance = 0.999; // keeps an exactly round value from rounding up
 
 double decimalStep(double raw)
 {
     const double power = std::pow(10, std::floor(std::log10(raw)));
     for (const int step : {1, 2, 5}) {
-        if (step * power >= raw * nearly)
+        if (step * power >= raw * roundingTolerance)
             return step * power;
     }
     return 10 * power;
@@ -28,7 +28,7 @@ double durationStep(double raw)
     constexpr int day = 24 * hour;
     for (const int step : {10, 30, minute, 2 * minute, 5 * minute, 10 * minute, 30 * minute, hour,
                            2 * hour, 6 * hour, 12 * hour}) {
-        if (step >= raw * nearly)
+        if (step >= raw * roundingTolerance)
             return step;
     }
     return day * std::max(1.0, decimalStep(raw / day));
@@ -42,7 +42,8 @@ double AmountTicker::roundStep(CurveUnit unit, double raw)
         return 1;
     if (unit == CurveUnit::Seconds)
         return durationStep(raw);
-    return bytes ? std::max(1.0, std::exp2(std::ceil(std::log2(raw * nearly)))) : decimalStep(raw);
+    return bytes ? std::max(1.0, std::exp2(std::ceil(std::log2(raw * roundingTolerance))))
+                 : decimalStep(raw);
 }
 
 double AmountTicker::shortestAxis(CurveUnit unit)

@@ -71,10 +71,10 @@ QByteArray heading(const QList<PlottedCurve> &curves, CurveUnit unit, bool coars
 }
 
 // Adds the legend and the heading to the plot during an export only.
-class Dressed
+class ExportDecoration
 {
 public:
-    Dressed(CurvePlot &plot, const QString &heading)
+    ExportDecoration(CurvePlot &plot, const QString &heading)
         : m_plot(plot),
           m_title(new QCPTextElement(&plot, heading, plot.theme().font(TextSize::Title, true)))
     {
@@ -88,14 +88,14 @@ public:
         plot.legend->setBorderPen(QPen(colors.border));
         plot.legend->setVisible(true);
     }
-    ~Dressed()
+    ~ExportDecoration()
     {
         m_plot.legend->setVisible(false);
         m_plot.plotLayout()->remove(m_title);
         m_plot.plotLayout()->simplify();
     }
-    Dressed(const Dressed &) = delete;
-    Dressed &operator=(const Dressed &) = delete;
+    ExportDecoration(const ExportDecoration &) = delete;
+    ExportDecoration &operator=(const ExportDecoration &) = delete;
 
 private:
     CurvePlot &m_plot;
@@ -160,9 +160,9 @@ Core::Expected<void> exportCurves(CurvePlot &plot, const QString &heading, const
 {
     const QString kind = QFileInfo(file).suffix().toLower();
     if (kind == QStringLiteral("csv"))
-        return Core::writeWhole(
+        return Core::writeAtomically(
             file, curvesAsCsv(plot.curves(), unitOf(plot.group()), plot.span(), plot.step()));
-    const Dressed dressed(plot, heading);
+    const ExportDecoration dressed(plot, heading);
     if (savePicture(plot, file, kind))
         return {};
     return Core::failure(Core::ErrorKind::Storage,

@@ -147,8 +147,8 @@ QString axisValue(CurveUnit unit, double value)
 {
     if (unit == CurveUnit::Seconds && value == 0)
         return countText(value);
-    static const QRegularExpression needless(QStringLiteral("[.,]0(?=[\\s\\x{a0}\\x{202f}])"));
-    return curveValue(unit, value).remove(needless);
+    static const QRegularExpression zeroDecimal(QStringLiteral("[.,]0(?=[\\s\\x{a0}\\x{202f}])"));
+    return curveValue(unit, value).remove(zeroDecimal);
 }
 
 QStringList subjectsOf(CurveGroup group, const QList<SeriesKey> &known)

@@ -57,7 +57,7 @@ QString shortState(const Core::ReplicationView &resource, const ClusterView &vie
         disconnected = disconnected || !Core::isConnected(Core::connectionOf(*side));
     }
     const auto apart = std::ranges::find(view.apart, resource.name, &Core::Apart::volume);
-    if (apart != view.apart.end() && apart->kind == Core::ApartKind::SplitBrain)
+    if (apart != view.apart.end() && apart->kind == Core::DisconnectCause::SplitBrain)
         return DrbdModel::tr("Split brain");
     if (diskLost)
         return DrbdModel::tr("Disk lost");

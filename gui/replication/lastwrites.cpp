@@ -11,7 +11,7 @@ namespace Gui
 {
 namespace
 {
-constexpr qint64 often = 5; // s; enough for display, as the history has one value a second
+constexpr qint64 queryInterval = 5; // s; enough for display, as the history has one value a second
 }
 
 LastWrites::LastWrites(const ClusterSource &source, QObject *parent)
@@ -23,7 +23,7 @@ void LastWrites::ask(const QList<Core::SplitBrain> &splits)
 {
     Core::History *history = m_source.history();
     const QDateTime now = m_source.now();
-    const bool soon = m_asked.isValid() && std::abs(m_asked.secsTo(now)) < often;
+    const bool soon = m_asked.isValid() && std::abs(m_asked.secsTo(now)) < queryInterval;
     if (!history || splits.isEmpty() || m_open > 0 || soon)
         return;
     m_asked = now;

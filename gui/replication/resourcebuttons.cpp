@@ -54,7 +54,7 @@ QList<ResourceButtons::Button>
 ResourceButtons::buttonsFor(const Core::ReplicationView &resource) const
 {
     const auto apart = std::ranges::find(m_view.apart, resource.name, &Core::Apart::volume);
-    if (apart != m_view.apart.end() && apart->kind == Core::ApartKind::SplitBrain)
+    if (apart != m_view.apart.end() && apart->kind == Core::DisconnectCause::SplitBrain)
         return {{tr("Repair…"), Request::SplitBrainRepair}};
     if (Core::hasLostDisk(resource))
         return {{tr("Replace disk…"), Request::DiskReplacement}};

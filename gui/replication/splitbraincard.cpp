@@ -49,7 +49,7 @@ SplitBrainCard::SplitBrainCard(const Theme &theme, const Core::SplitBrain &split
       m_reason(textLabel())
 {
     setObjectName(QStringLiteral("panelCard"));
-    if (split.apart.kind == Core::ApartKind::SplitBrain) {
+    if (split.apart.kind == Core::DisconnectCause::SplitBrain) {
         m_saving = new SplitBrainSaving(m_split.resource);
         connect(m_saving, &SplitBrainSaving::changed, this, &SplitBrainCard::chosen);
         setLayout(
@@ -124,15 +124,15 @@ QLayout *SplitBrainCard::foldedComparison()
 
 void SplitBrainCard::tell()
 {
-    const bool split = m_split.apart.kind == Core::ApartKind::SplitBrain;
+    const bool split = m_split.apart.kind == Core::DisconnectCause::SplitBrain;
     m_reason->setText(split ? SplitBrainWords::proposal(m_split)
                             : Core::rendered(m_split.apart.reason));
     if (!split)
         return;
-    auto told = m_told.cbegin();
+    auto cellLabel = m_told.cbegin();
     for (const Line &line : comparison(m_split)) {
         for (const Core::SplitSide &side : std::as_const(m_split.sides))
-            (*told++)->setText(line.word(side));
+            (*cellLabel++)->setText(line.word(side));
     }
     for (qsizetype kept = 0; kept < m_choices.size(); ++kept) {
         SplitBrainChoice *choice = m_choices.at(kept);
@@ -141,7 +141,7 @@ void SplitBrainCard::tell()
     }
 }
 
-bool SplitBrainCard::showAnew(const Core::SplitBrain &split)
+bool SplitBrainCard::updateFigures(const Core::SplitBrain &split)
 {
     const auto sameNode
         = [](const Core::SplitSide &a, const Core::SplitSide &b) { return a.node == b.node; };

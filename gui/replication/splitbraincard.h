@@ -25,7 +25,7 @@ public:
     SplitBrainCard(const Theme &theme, const Core::SplitBrain &split, QWidget *parent = nullptr);
     // Updates the figures, which grow while guests write. Returns false and does nothing if the
     // sides or the kind have changed, which requires a new card.
-    bool showAnew(const Core::SplitBrain &split);
+    bool updateFigures(const Core::SplitBrain &split);
     // The side to discard; none until the user chooses. Only a proven split brain has this choice.
     std::optional<Core::NodeName> victim() const;
     void choose(const Core::NodeName &victim);

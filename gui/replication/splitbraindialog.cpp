@@ -128,7 +128,7 @@ bool SplitBrainDialog::showChoices()
 {
     bool fit = m_cards.size() == m_splits.size();
     for (qsizetype i = 0; fit && i < m_cards.size(); ++i)
-        fit = m_cards[i]->showAnew(m_splits[i]);
+        fit = m_cards[i]->updateFigures(m_splits[i]);
     return fit;
 }
 
@@ -185,7 +185,7 @@ void SplitBrainDialog::addEvidence(QVBoxLayout &box, const Core::SplitBrain &spl
                                textLabel(Core::rendered(split.apart.reason)),
                                textLabel(SplitBrainWords::since(split.apart, m_source), "muted")});
     for (const Core::SplitSide &side : split.sides) {
-        if (split.apart.kind == Core::ApartKind::SplitBrain)
+        if (split.apart.kind == Core::DisconnectCause::SplitBrain)
             in->addWidget(textLabel(tr("Data written on %1 since the split brain: %2")
                                         .arg(side.node.text(), SplitBrainWords::changed(side))));
     }

@@ -15,7 +15,7 @@ namespace
 {
 Core::ResourceName repairedBy(const Core::JournalEntry &entry)
 {
-    const std::optional<Core::Verb> wish = Core::wishFrom(entry.wish);
+    const std::optional<Core::Verb> wish = Core::requestFromJson(entry.wish);
     return wish && wish->kind == Core::VerbKind::Repair ? wish->resource : Core::ResourceName();
 }
 } // namespace

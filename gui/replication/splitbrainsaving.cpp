@@ -60,7 +60,7 @@ void SplitBrainSaving::tell(const Core::SplitSide *victim)
     }
     if (suggest)
         m_folder->setText(root + usualFolder);
-    retell();
+    updateSavingTexts();
 }
 
 void SplitBrainSaving::rebuild(const QList<Offer> &offers)
@@ -75,7 +75,7 @@ void SplitBrainSaving::rebuild(const QList<Offer> &offers)
         m_list->addWidget(tick);
         connect(tick, &QCheckBox::toggled, this, [this, path](bool on) {
             m_ticks.insert(path, on);
-            retell();
+            updateSavingTexts();
             emit changed();
         });
     }
@@ -98,7 +98,7 @@ QStringList SplitBrainSaving::paths(bool must, bool ticked) const
     return found;
 }
 
-void SplitBrainSaving::retell()
+void SplitBrainSaving::updateSavingTexts()
 {
     const QString node = m_victim.text();
     const bool any = std::any_of(m_offers.cbegin(), m_offers.cend(),

@@ -38,7 +38,7 @@ private:
     };
     static QList<Offer> offersOf(const Core::SplitSide &victim);
     void rebuild(const QList<Offer> &offers);
-    void retell();
+    void updateSavingTexts();
     bool isTicked(const QString &path) const;
     QStringList paths(bool must, bool ticked) const;
 

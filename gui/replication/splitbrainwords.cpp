@@ -24,21 +24,21 @@ using ActionText::Judged; // lupdate takes a qualifier for the translation conte
 Judged verdict(const Core::Apart &apart)
 {
     switch (apart.kind) {
-    case Core::ApartKind::Unknown:
+    case Core::DisconnectCause::Unknown:
         return {Text::tr("Cause unknown"), Tone::Unknown};
-    case Core::ApartKind::SplitBrain:
+    case Core::DisconnectCause::SplitBrain:
         return {Text::tr("Split brain confirmed"), Tone::Bad};
-    case Core::ApartKind::SecretMismatch:
+    case Core::DisconnectCause::SecretMismatch:
         return {Text::tr("No split brain: the shared secrets differ"), Tone::Warning};
-    case Core::ApartKind::UnrelatedData:
+    case Core::DisconnectCause::UnrelatedData:
         return {Text::tr("No split brain: the copies hold unrelated data"), Tone::Warning};
-    case Core::ApartKind::Disconnected:
+    case Core::DisconnectCause::Disconnected:
         return {apart.by.isEmpty()
                     ? Text::tr("No split brain: disconnected by an administrator")
                     : Text::tr("No split brain: disconnected by an administrator on %1")
                           .arg(apart.by.text()),
                 Tone::Warning};
-    case Core::ApartKind::NetworkDown:
+    case Core::DisconnectCause::NetworkDown:
         return {Text::tr("No split brain: each node is waiting for its peer"), Tone::Warning};
     }
     return {};

@@ -82,7 +82,7 @@ void UpdateCheck::ask(const QUrl &address)
 
 void UpdateCheck::askByProxy()
 {
-    if (Core::isOwnComputer(m_address))
+    if (Core::isLoopbackUrl(m_address))
         return send(QNetworkProxy::NoProxy);
     Core::whenDone(systemProxy(m_address), this,
                    [this, serial = m_serial](const QNetworkProxy &proxy) {

@@ -348,7 +348,8 @@ void SetupPage::saveFile(const QString &title, const QString &name, const QStrin
 {
     connect(askForNewFile(title, name, {kind}, this), &QFileDialog::fileSelected, this,
             [this, title, content](const QString &path) {
-                if (const Core::Expected<void> written = Core::writeWhole(path, content); !written)
+                if (const Core::Expected<void> written = Core::writeAtomically(path, content);
+                    !written)
                     openBox(QMessageBox::Warning, title, Core::rendered(written.error().what),
                             written.error().detail, this);
             });

@@ -15,7 +15,7 @@ namespace Gui
 using Core::Part;
 using Core::PartKind;
 
-QString hangerName(const Core::Hanger &hanger)
+QString attachedDeviceName(const Core::Hanger &hanger)
 {
     return hanger.bmc ? PartsEditor::tr("BMC of %1").arg(hanger.machine.text())
                       : hanger.machine.text();
@@ -63,8 +63,9 @@ QString PartsEditor::nameOn(const Part &part, const Core::Hanger &hanger) const
 {
     const Core::Hanger bmc{hanger.machine, true};
     const bool together = !hanger.bmc && m_hangers.contains(bmc) && m_drawn.carries(part, bmc)
-        && !m_drawn.hangersOf(part).contains(bmc);
-    return together ? tr("%1 and its BMC").arg(hangerName(hanger)) : hangerName(hanger);
+        && !m_drawn.consumersOf(part).contains(bmc);
+    return together ? tr("%1 and its BMC").arg(attachedDeviceName(hanger))
+                    : attachedDeviceName(hanger);
 }
 
 // ---- menus
@@ -104,9 +105,9 @@ void PartsEditor::fill(QMenu &menu, const Part &part)
 
 void PartsEditor::fillHangers(QMenu &menu, const Part &part)
 {
-    const QList<Core::Hanger> listed = m_drawn.hangersOf(part);
+    const QList<Core::Hanger> listed = m_drawn.consumersOf(part);
     for (const Core::Hanger &hanger : std::as_const(m_hangers)) {
-        QAction *action = menu.addAction(hangerName(hanger));
+        QAction *action = menu.addAction(attachedDeviceName(hanger));
         const bool on = m_drawn.carries(part, hanger);
         action->setCheckable(true);
         action->setChecked(on);
@@ -181,7 +182,7 @@ void PartsEditor::drop(const Core::Hanger &dragged, const std::optional<Part> &f
     if (to)
         next.hang(hanger, *to);
     if (from && (!to || to->kind == from->kind)) // a drop on a switch keeps the supply
-        next.takeOff(hanger, *from);
+        next.detachFromPart(hanger, *from);
     take(next, to ? *to : *from);
 }
 

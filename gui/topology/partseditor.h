@@ -12,7 +12,7 @@ class QWidget;
 
 namespace Gui
 {
-QString hangerName(const Core::Hanger &hanger); // "node1", "BMC of node1"
+QString attachedDeviceName(const Core::Hanger &hanger); // "node1", "BMC of node1"
 QString menuText(QString words); // escapes & in the name of a part
 
 // Edits the power supplies and switches that machines share, through menus and drag and drop.

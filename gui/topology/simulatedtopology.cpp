@@ -19,7 +19,7 @@ struct SimulationText {
     Q_DECLARE_TR_FUNCTIONS(Gui::SimulatedTopology)
 };
 
-CardFacts withoutToday(CardFacts card)
+CardFacts withoutLiveValues(CardFacts card)
 {
     const bool node = card.kind == Core::MachineKind::Node;
     card.lines.clear();
@@ -36,7 +36,7 @@ CardFacts withoutToday(CardFacts card)
     return card;
 }
 
-LinkFacts withoutToday(LinkFacts link)
+LinkFacts withoutLiveValues(LinkFacts link)
 {
     link.caption.clear();
     link.addresses.clear();
@@ -105,7 +105,7 @@ public:
         }
         for (const Core::GuestFate &guest : prediction.guests) {
             if (line.guests.contains(guest.id))
-                befall(guest);
+                applyGuestFate(guest);
         }
     }
 
@@ -161,7 +161,7 @@ private:
         }
     }
 
-    void befall(const Core::GuestFate &guest)
+    void applyGuestFate(const Core::GuestFate &guest)
     {
         ChipFacts chip;
         for (CardFacts &card : m_picture.cards) {
@@ -209,9 +209,9 @@ SimulatedTopology simulatedTopology(const Core::Prediction &prediction, qsizetyp
 {
     SimulatedTopology picture;
     for (const CardFacts &card : allCards(view, source))
-        picture.cards << withoutToday(card);
+        picture.cards << withoutLiveValues(card);
     for (const LinkFacts &link : allLinks(view))
-        picture.links << withoutToday(link);
+        picture.links << withoutLiveValues(link);
     Painter painter(picture);
     for (const Core::Failure &failure : prediction.failures)
         painter.fail(failure);

@@ -83,23 +83,23 @@ void SimulationView::carryTo(const QPoint &position)
 {
     const PartItem *part = partAt(position);
     aimAt(part ? std::optional(part->facts().part) : std::nullopt);
-    const QString name = hangerName(m_grabbed->hanger);
+    const QString name = attachedDeviceName(m_grabbed->hanger);
     m_scene.carry(part ? QStringLiteral("%1 → %2").arg(name, part->facts().part.name) : name,
                   mapToScene(position));
 }
 
-void SimulationView::letGo()
+void SimulationView::endCarry()
 {
     aimAt({});
     m_grabbed.reset();
     m_carrying = false;
-    m_scene.letGo();
+    m_scene.endCarry();
 }
 
 void SimulationView::mousePressEvent(QMouseEvent *event)
 {
     event->accept();
-    letGo();
+    endCarry();
     m_pressedAt = event->position().toPoint();
     if (event->button() == Qt::LeftButton)
         m_grabbed = grabAt(m_pressedAt);
@@ -125,7 +125,7 @@ void SimulationView::mouseReleaseEvent(QMouseEvent *event)
     const PartItem *to = partAt(at);
     const std::optional<Core::Part> part = to ? std::optional(to->facts().part) : std::nullopt;
     const std::optional<Grab> carried = m_carrying ? m_grabbed : std::nullopt;
-    letGo();
+    endCarry();
     if (carried)
         return emit dropped(carried->hanger, carried->from, part);
     if ((at - m_pressedAt).manhattanLength() >= QApplication::startDragDistance())
@@ -150,7 +150,7 @@ void SimulationView::contextMenuEvent(QContextMenuEvent *event)
 // The mouse button may be released elsewhere.
 void SimulationView::hideEvent(QHideEvent *event)
 {
-    letGo();
+    endCarry();
     TopologyView::hideEvent(event);
 }
 } // namespace Gui

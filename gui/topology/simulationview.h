@@ -43,7 +43,7 @@ private:
     PartItem *partAt(const QPoint &position) const; // null: no named part is there
     void carryTo(const QPoint &position);
     void aimAt(const std::optional<Core::Part> &part);
-    void letGo();
+    void endCarry();
 
     std::optional<Core::Failure> failureOfCard(const NodeItem &item, const QPointF &position) const;
     Core::NodeName nearestEnd(const LinkFacts &link, const QPointF &position) const;

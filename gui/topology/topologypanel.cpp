@@ -78,7 +78,7 @@ void TopologyPanel::setWhatIf(bool on)
         m_whatIf->end();
     updateButtons();
     emit whatIfChanged(on);
-    focusPicture();
+    focusTopologyView();
 }
 
 bool TopologyPanel::isWhatIf() const
@@ -86,7 +86,7 @@ bool TopologyPanel::isWhatIf() const
     return m_pages->currentWidget() == m_whatIf;
 }
 
-void TopologyPanel::focusPicture()
+void TopologyPanel::focusTopologyView()
 {
     m_pages->currentWidget()->setFocus();
 }

@@ -27,7 +27,7 @@ public:
     void setWhatIf(bool on);
     bool isWhatIf() const;
     WhatIf &whatIf() { return *m_whatIf; }
-    void focusPicture();
+    void focusTopologyView();
     void retranslate();
     TopologyScene &scene() { return *m_scene; }
     TopologyView &view() { return *m_view; }

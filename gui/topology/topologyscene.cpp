@@ -213,7 +213,7 @@ void TopologyScene::carry(const QString &words, const QPointF &position)
     m_carried->setPos(position + QPointF(12, 12));
 }
 
-void TopologyScene::letGo()
+void TopologyScene::endCarry()
 {
     delete std::exchange(m_carried, nullptr);
 }
@@ -230,7 +230,7 @@ void TopologyScene::carryChip(const NodeItem &from, int guest, const QPointF &po
 
 void TopologyScene::dropChip(const NodeItem &from, int guest, const QPointF &position)
 {
-    letGo();
+    endCarry();
     const CardFacts *card = nodeAt(position);
     if (card && card->name != from.facts().name)
         emit guestDropped(guest, Core::NodeName(card->name));

@@ -52,7 +52,7 @@ public:
     PartItem *partItem(const Core::Part &part) const; // null: it is not shown
     // A text that follows the pointer during a drag.
     void carry(const QString &words, const QPointF &position);
-    void letGo();
+    void endCarry();
 
 signals:
     void picked(const Gui::Subject &subject); // nothing for a click on the background

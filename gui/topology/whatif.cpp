@@ -20,7 +20,7 @@ namespace Gui
 {
 namespace
 {
-constexpr int stepLasts = 1800; // ms; long enough to read a line
+constexpr int stepDurationMs = 1800; // ms; long enough to read a line
 } // namespace
 
 WhatIf::WhatIf(const Theme &theme, QWidget *parent)
@@ -45,12 +45,12 @@ WhatIf::WhatIf(const Theme &theme, QWidget *parent)
     connect(m_view, &SimulationView::pointedAt, this, &WhatIf::toggle);
     connectParts();
     connect(m_time, &QSlider::valueChanged, this, [this](int step) {
-        m_film.stop();
+        m_playTimer.stop();
         setStep(step);
         emit touched();
     });
-    m_film.setInterval(stepLasts);
-    connect(&m_film, &QTimer::timeout, this, [this] { setStep(m_step + 1); });
+    m_playTimer.setInterval(stepDurationMs);
+    connect(&m_playTimer, &QTimer::timeout, this, [this] { setStep(m_step + 1); });
     buildRows();
     setFocusProxy(m_failures);
     retranslate();
@@ -124,7 +124,7 @@ void WhatIf::begin(const QMap<Core::NodeName, QPointF> &moved)
 
 void WhatIf::end()
 {
-    m_film.stop();
+    m_playTimer.stop();
     m_source.clear();
 }
 
@@ -136,7 +136,7 @@ void WhatIf::show(const ClusterView &view, const ClusterSource &source)
     m_source = &source;
     if (!news)
         return refresh();
-    lookAtParts();
+    predictPartLosses();
     predict();
     const int last = int(m_prediction.timeline.size());
     m_step = atEnd ? last : std::min(m_step, last);
@@ -186,11 +186,11 @@ void WhatIf::takeParts(const Core::Part &touched)
     if (!m_seen.snapshot)
         return;
     Core::ClusterSnapshot next = *m_seen.snapshot;
-    const QMap<Core::NodeName, Core::HangsOn> told = m_parts->drawn().told();
+    const QMap<Core::NodeName, Core::PartConnections> told = m_parts->drawn().told();
     for (Core::Machine &machine : next.machines)
         machine.on = told.value(machine.name, machine.on);
     m_seen.snapshot = std::make_shared<const Core::ClusterSnapshot>(std::move(next));
-    lookAtParts();
+    predictPartLosses();
     simulate(lossOf(touched));
     emit partsDrawn(told);
 }
@@ -200,14 +200,14 @@ PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Prediction &loss) 
     PartFacts facts;
     facts.part = part;
     const Core::DrawnParts &drawn = m_parts->drawn();
-    for (const Core::Hanger &hanger : drawn.hangersOf(part))
+    for (const Core::Hanger &hanger : drawn.consumersOf(part))
         facts.hangers << HangerFacts{hanger, m_parts->nameOn(part, hanger)};
     if (facts.hangers.isEmpty()) {
         facts.note = tr("Drag connected devices here");
     } else if (!loss.failures.isEmpty()) {
         facts.note = Core::rendered(Core::outcomeOf(loss));
         facts.tone = toneOf(loss.state);
-    } else if (drawn.isOnlyOneOf(part)) {
+    } else if (drawn.isSinglePointOfFailure(part)) {
         facts.note = tr("Unknown: a machine is unreachable");
         facts.tone = Tone::Unknown;
     } else {
@@ -217,7 +217,7 @@ PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Prediction &loss) 
     return facts;
 }
 
-void WhatIf::lookAtParts()
+void WhatIf::predictPartLosses()
 {
     m_parts->show(*m_seen.snapshot);
     QList<PartFacts> all;
@@ -241,7 +241,7 @@ void WhatIf::play()
     const bool still = m_theme.reduceMotion();
     setStep(still ? int(m_prediction.timeline.size()) : 0);
     if (!still && !m_prediction.timeline.isEmpty())
-        m_film.start();
+        m_playTimer.start();
 }
 
 void WhatIf::setStep(int step)
@@ -249,7 +249,7 @@ void WhatIf::setStep(int step)
     const int last = int(m_prediction.timeline.size());
     m_step = std::clamp(step, 0, last);
     if (m_step == last)
-        m_film.stop();
+        m_playTimer.stop();
     refresh();
 }
 
@@ -357,7 +357,7 @@ void WhatIf::retranslate()
     m_view->setAccessibleName(tr("Topology during the simulated failure"));
     m_parts->retranslate();
     if (m_seen.snapshot)
-        lookAtParts();
+        predictPartLosses();
     refresh();
 }
 } // namespace Gui

@@ -47,7 +47,7 @@ signals:
     void drillRequested(const QList<Core::Failure> &failures);
     void touched(); // the user changed the failures or the step
     // The supplies and switches of each machine, to be stored. The next snapshot contains them.
-    void partsDrawn(const QMap<Core::NodeName, Core::HangsOn> &told);
+    void partsDrawn(const QMap<Core::NodeName, Core::PartConnections> &told);
     void endWanted();
 
 private:
@@ -57,7 +57,7 @@ private:
     QMenu *temporaryMenu();
     void connectParts();
     void takeParts(const Core::Part &touched); // applies the edit and simulates its loss
-    void lookAtParts(); // predicts the loss of each part
+    void predictPartLosses(); // predicts the loss of each part
     PartFacts factsOf(const Core::Part &part, const Core::Prediction &loss) const;
     QList<Core::Failure> lossOf(const Core::Part &part) const;
     void predict();
@@ -77,7 +77,7 @@ private:
     QToolButton *m_forth;
     QSlider *m_time;
     QLabel *m_line;
-    QTimer m_film; // advances one step per timeout
+    QTimer m_playTimer; // advances one step per timeout
     ClusterView m_seen;
     QPointer<const ClusterSource> m_source;
     QList<Core::Failure> m_simulated;

@@ -191,7 +191,7 @@ void Tour::planConfiguration()
             },
             [this] {
                 const ConfPanel *panel = m_window.configuration();
-                return panel->isOpen() && panel->isJudged()
+                return panel->isOpen() && panel->isValidated()
                     && !panel->findChild<ConfComparePage *>()->isBusy();
             });
     };

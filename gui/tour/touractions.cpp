@@ -14,7 +14,7 @@ namespace Gui::TourActions
 namespace
 {
 // A fake run that never contacts a cluster. The tour supplies its events.
-class MadeUp : public Core::ActionRun
+class FakeActionRun : public Core::ActionRun
 {
 public:
     using ActionRun::ActionRun;
@@ -22,13 +22,13 @@ public:
     void cancel() override { }
 };
 
-class MadeUpRuns : public Core::ActionSource
+class FakeActionRuns : public Core::ActionSource
 {
 public:
     using ActionSource::ActionSource;
     Core::ActionRunPtr run(Core::Planner, Core::ActionPlan shown, Core::Approval) override
     {
-        last = std::make_shared<MadeUp>(std::move(shown));
+        last = std::make_shared<FakeActionRun>(std::move(shown));
         return last;
     }
     Core::ActionRunPtr last;
@@ -109,7 +109,7 @@ QWidget *run(MainWindow &window, Moment moment)
         return nullptr;
     auto *sheet = openSheet(window, *found);
     auto *record = new ActionRecord(window.currentCluster(), *found, clock, sheet);
-    const auto made = std::make_shared<MadeUp>(*found);
+    const auto made = std::make_shared<FakeActionRun>(*found);
     record->follow(made);
     sheet->follow(*record);
     drive(*made, *found, moment);
@@ -126,7 +126,7 @@ QWidget *tasks(MainWindow &window)
     const QString &cluster = window.currentCluster();
     auto *bar = new QWidget(&window, Qt::Window);
     auto *center = new ActionCenter(window.theme(), clock, *bar);
-    auto *runs = new MadeUpRuns(bar);
+    auto *runs = new FakeActionRuns(bar);
     center->add(cluster, source, runs);
     bar->setLayout(inRow({new TaskStrip(window.theme(), *center)}, 0, {16, 4, 16, 4}));
     bar->setFixedWidth(1100);

@@ -53,7 +53,7 @@ bool node1WentDown(const Situation &s)
     return !s.truth.machines["node1"_L1].up;
 }
 
-bool node2WaitsForNobody(const Situation &s)
+bool node2HasNoPendingFence(const Situation &s)
 {
     const LabMachine node2 = s.truth.machines["node2"_L1];
     return node2.up && node2.victims == 0 && node2.members == 1;
@@ -150,7 +150,7 @@ Exercise Incidents::plug()
          {QT_TR_NOOP("Finally, restore power to node1. It boots, rejoins and resynchronizes."), "",
           "binome-lab boot node1"}},
         {{QT_TR_NOOP("node1 has no power"), node1WentDown, true},
-         {QT_TR_NOOP("node2 has no pending fencing"), node2WaitsForNobody, true},
+         {QT_TR_NOOP("node2 has no pending fencing"), node2HasNoPendingFence, true},
          guest100Moved,
          consoleSees100}};
 }

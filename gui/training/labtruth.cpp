@@ -14,26 +14,26 @@ namespace
 {
 using namespace Qt::StringLiterals;
 
-LabMachine machineOf(const QJsonObject &told)
+LabMachine machineOf(const QJsonObject &statusJson)
 {
     LabMachine machine;
-    machine.up = told["stage"_L1].toString() == "up"_L1 && !told["hung"_L1].toBool();
-    machine.members = int(told["members"_L1].toArray().size());
-    machine.victims = int(told["victims"_L1].toArray().size());
-    machine.quorumDisk = told["quorumDisk"_L1].toBool();
-    machine.address = told["address"_L1].toString();
-    machine.port = told["port"_L1].toInt();
-    machine.plugged = told["mains"_L1].toBool(true);
+    machine.up = statusJson["stage"_L1].toString() == "up"_L1 && !statusJson["hung"_L1].toBool();
+    machine.members = int(statusJson["members"_L1].toArray().size());
+    machine.victims = int(statusJson["victims"_L1].toArray().size());
+    machine.quorumDisk = statusJson["quorumDisk"_L1].toBool();
+    machine.address = statusJson["address"_L1].toString();
+    machine.port = statusJson["port"_L1].toInt();
+    machine.plugged = statusJson["mains"_L1].toBool(true);
     return machine;
 }
 
-LabCopy copyOf(const QJsonObject &told)
+LabCopy copyOf(const QJsonObject &statusJson)
 {
     LabCopy copy;
-    copy.primary = told["role"_L1].toString() == "Primary"_L1;
-    copy.same = told["connection"_L1].toString() == "Connected"_L1
-        && told["disk"_L1].toString() == "UpToDate"_L1;
-    copy.outOfSyncKiB = qint64(told["outOfSyncKiB"_L1].toDouble());
+    copy.primary = statusJson["role"_L1].toString() == "Primary"_L1;
+    copy.same = statusJson["connection"_L1].toString() == "Connected"_L1
+        && statusJson["disk"_L1].toString() == "UpToDate"_L1;
+    copy.outOfSyncKiB = qint64(statusJson["outOfSyncKiB"_L1].toDouble());
     return copy;
 }
 } // namespace

@@ -208,7 +208,7 @@ QAction *ActionMenus::actionOf(const ToolOffer &offer, QObject *parent)
 
 QAction *ActionMenus::actionOf(const FaultOffer &offer, QObject *parent)
 {
-    return actionOf(offer.title, m_center.whyNever(m_clusters.currentName()), parent,
+    return actionOf(offer.title, m_center.whyUnavailable(m_clusters.currentName()), parent,
                     [this, steps = offer.steps] { emit m_faults->stepsRequested(steps); });
 }
 
@@ -239,7 +239,7 @@ void ActionMenus::fill(TopologyScene &scene)
     const Core::ClusterSnapshot &snapshot = *cluster->view.snapshot;
     if (m_clusters.isTraining())
         m_faults->follow(snapshot);
-    const QString never = m_center.whyNever(cluster->name);
+    const QString never = m_center.whyUnavailable(cluster->name);
     QList<TopologyButton> buttons;
     for (const Core::Machine &machine : snapshot.machines) {
         if (const std::optional<VerbKind> kind = cardVerb(machine, snapshot))
@@ -261,7 +261,7 @@ void ActionMenus::clickButton(const Subject &subject, ButtonRole role)
     const OpenCluster *cluster = m_clusters.current();
     if (!cluster)
         return;
-    if (const QString never = m_center.whyNever(cluster->name); !never.isEmpty())
+    if (const QString never = m_center.whyUnavailable(cluster->name); !never.isEmpty())
         return emit refused(tr("Action unavailable"), never);
     if (role == ButtonRole::Fault) {
         for (const FaultOffer &offer : faultOffers()) {
@@ -349,13 +349,13 @@ QList<PaletteEntry> ActionMenus::paletteEntries(const QList<ActionOffer> &planne
 
 QString ActionMenus::whyNot(const ActionOffer &offer) const
 {
-    const QString never = m_center.whyNever(m_clusters.currentName());
+    const QString never = m_center.whyUnavailable(m_clusters.currentName());
     return never.isEmpty() ? Gui::whyNot(offer) : never;
 }
 
 QString ActionMenus::whyNot(VerbKind kind, const Subject &subject) const
 {
-    const QString never = m_center.whyNever(m_clusters.currentName());
+    const QString never = m_center.whyUnavailable(m_clusters.currentName());
     if (!never.isEmpty())
         return never;
     if (const auto wanted = offerOf(kind, subject, m_clusters.current()->view))

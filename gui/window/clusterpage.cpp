@@ -154,7 +154,7 @@ void ClusterPage::connectParts()
     connect(&m_awaitRelease, &QTimer::timeout, this, &ClusterPage::placeInspector);
     connect(m_pages, &PageStack::currentChanged, this, [this] {
         if (m_pages->current() == PageStack::overviewId)
-            m_picture.focusPicture();
+            m_picture.focusTopologyView();
         placeInspector();
     });
     connect(m_inspectorCard, &InspectorCard::closeRequested, this, [this] {

@@ -45,14 +45,14 @@ CommandPalette::CommandPalette(QList<PaletteEntry> entries, QWidget *parent)
     connect(m_input, &QLineEdit::textChanged, this, &CommandPalette::fill);
     connect(m_input, &QLineEdit::returnPressed, this, [this] { run(m_list->currentItem()); });
     connect(m_list, &QListWidget::itemActivated, this, &CommandPalette::run);
-    connect(m_list, &QListWidget::currentItemChanged, this, &CommandPalette::sayWhyNot);
+    connect(m_list, &QListWidget::currentItemChanged, this, &CommandPalette::showWhyNot);
     fill({});
 }
 
 void CommandPalette::expectEntries()
 {
     m_isLoading = true;
-    sayWhyNot();
+    showWhyNot();
 }
 
 void CommandPalette::addEntries(const QList<PaletteEntry> &entries)
@@ -66,7 +66,7 @@ void CommandPalette::addEntries(const QList<PaletteEntry> &entries)
 
 bool CommandPalette::matches(const QString &name, const QString &typed)
 {
-    return FoldedText(QString(name).remove(u'&')).holdsAll(QString(typed).remove(u'&'));
+    return FoldedText(QString(name).remove(u'&')).containsAllWords(QString(typed).remove(u'&'));
 }
 
 void CommandPalette::fill(const QString &typed)
@@ -86,7 +86,7 @@ void CommandPalette::fill(const QString &typed)
             item->setForeground(palette().brush(QPalette::Disabled, QPalette::Text));
     }
     m_list->setCurrentRow(0);
-    sayWhyNot();
+    showWhyNot();
 }
 
 QAction *CommandPalette::actionOf(const QListWidgetItem *item) const
@@ -94,7 +94,7 @@ QAction *CommandPalette::actionOf(const QListWidgetItem *item) const
     return item ? m_entries[item->data(Qt::UserRole).toInt()].action.data() : nullptr;
 }
 
-void CommandPalette::sayWhyNot()
+void CommandPalette::showWhyNot()
 {
     const QAction *action = actionOf(m_list->currentItem());
     if (action && !action->isEnabled())
@@ -107,7 +107,7 @@ void CommandPalette::run(const QListWidgetItem *item)
 {
     const QPointer<QAction> action = actionOf(item);
     if (!action || !action->isEnabled())
-        return sayWhyNot();
+        return showWhyNot();
     accept();
     if (action)
         action->trigger();

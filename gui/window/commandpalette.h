@@ -39,7 +39,7 @@ private:
     void fill(const QString &typed);
     void run(const QListWidgetItem *item);
     QAction *actionOf(const QListWidgetItem *item) const; // null: it was deleted meanwhile
-    void sayWhyNot();
+    void showWhyNot();
 
     QList<PaletteEntry> m_entries;
     QLineEdit *m_input;

@@ -63,7 +63,7 @@ void Configurations::askToDiscard(const QStringList &clusters, std::function<voi
     m_question = askAboutDrafts(clusters, m_window, std::move(discarded));
 }
 
-void Configurations::whenDraftsMayGo(const QString &cluster, std::function<void()> then)
+void Configurations::confirmDiscardDraft(const QString &cluster, std::function<void()> then)
 {
     if (drafts().contains(cluster))
         askToDiscard({cluster}, std::move(then));

@@ -36,7 +36,7 @@ public:
     // Shows one prompt at a time; the latest request wins.
     void askToDiscard(const QStringList &clusters, std::function<void()> discarded);
     // Calls `then` at once, or after the user agrees to lose the cluster's draft by closing it.
-    void whenDraftsMayGo(const QString &cluster, std::function<void()> then);
+    void confirmDiscardDraft(const QString &cluster, std::function<void()> then);
 
 protected:
     void focusInEvent(QFocusEvent *event) override; // passes the focus to the current page

@@ -86,7 +86,7 @@ QString MachineAccess::whyNoShell(const QString &whyNot) const
 {
     const QString &cluster = m_clusters.currentName();
     const bool onlooks = m_center.role(cluster) == Core::UserRole::Viewer;
-    return whyNot.isEmpty() && onlooks ? m_center.whyNever(cluster) : whyNot;
+    return whyNot.isEmpty() && onlooks ? m_center.whyUnavailable(cluster) : whyNot;
 }
 
 QList<ToolOffer> MachineAccess::offersFor(const Subject &subject)
@@ -100,7 +100,7 @@ QList<ToolOffer> MachineAccess::offersFor(const Subject &subject)
     for (const Core::NodeLog log : logsOf(machine))
         offers << ToolOffer{Core::logTitle(log, name), whyNot(name),
                             [this, name, log] { showLog(name, log); }, shortLogTitle(log)};
-    offers += waysTo(machine);
+    offers += accessOffers(machine);
     const Core::GuestView *guest
         = subject.kind == SubjectKind::Guest ? guestOf(cluster->view, subject.id.toInt()) : nullptr;
     if (!guest)
@@ -138,7 +138,7 @@ QList<ToolOffer> MachineAccess::failedTaskOf(const Core::GuestView &guest)
 }
 
 // Also offered for an unreachable machine, which the user may be able to reach in another way.
-QList<ToolOffer> MachineAccess::waysTo(const Core::Machine &machine)
+QList<ToolOffer> MachineAccess::accessOffers(const Core::Machine &machine)
 {
     const Core::NodeName name = machine.name;
     const QString noTools = m_clusters.whyNoTools();
@@ -197,7 +197,7 @@ QList<ToolOffer> MachineAccess::serialConsolesOf(const Core::NodeName &node, con
         if (const std::optional<Core::FenceDevice> entered = tools()->profileBmc(node))
             bmcs << *entered;
     }
-    const auto asker = Core::serialAsker(node, snapshot);
+    const auto asker = Core::serialRelayNode(node, snapshot);
     const QString noWay = whyNot.isEmpty() && !asker ? Core::rendered(asker.error().what) : whyNot;
     QList<ToolOffer> offers;
     for (const Core::FenceDevice &bmc : bmcs)

@@ -35,7 +35,7 @@ signals:
 private:
     QString whyNot(const Core::NodeName &machine) const; // empty: it can be queried
     QString whyNoShell(const QString &whyNot) const; // the same for interactive tools
-    QList<ToolOffer> waysTo(const Core::Machine &machine);
+    QList<ToolOffer> accessOffers(const Core::Machine &machine);
     QList<ToolOffer> consolesOf(const Core::GuestView &guest);
     QList<ToolOffer> failedTaskOf(const Core::GuestView &guest);
     QList<ToolOffer> serialConsolesOf(const Core::NodeName &node, const QString &whyNot);

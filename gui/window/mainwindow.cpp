@@ -351,8 +351,9 @@ QStringList MainWindow::drafts() const
 
 void MainWindow::closeCurrent()
 {
-    m_center->whenMayLeave(currentCluster(), [this, name = currentCluster()] {
-        configurations().whenDraftsMayGo(name, [this, name] { emit closeClusterRequested(name); });
+    m_center->confirmLeaving(currentCluster(), [this, name = currentCluster()] {
+        configurations().confirmDiscardDraft(name,
+                                             [this, name] { emit closeClusterRequested(name); });
     });
 }
 
@@ -367,7 +368,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
         m_leaving = true;
         close();
     };
-    m_center->whenMayLeave({}, [this, leave] {
+    m_center->confirmLeaving({}, [this, leave] {
         if (const QStringList lost = drafts(); !lost.isEmpty())
             configurations().askToDiscard(lost, leave);
         else

@@ -50,8 +50,8 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
     column->addSpacing(16);
     auto *doors = new QHBoxLayout;
     doors->setSpacing(24);
-    m_training = addDoor(doors, m_trainingText, QStringLiteral(":/icons/training.svg"));
-    m_add = addDoor(doors, m_addText, QStringLiteral(":/icons/add.svg"));
+    m_training = addStartOption(doors, m_trainingText, QStringLiteral(":/icons/training.svg"));
+    m_add = addStartOption(doors, m_addText, QStringLiteral(":/icons/add.svg"));
     column->addLayout(doors);
     m_knownTitle = heading(1.0);
     m_known = new QListWidget;
@@ -66,12 +66,12 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
         emit clusterRequested(item->data(Qt::UserRole).toString());
     });
     m_known->setContextMenuPolicy(Qt::ActionsContextMenu);
-    for (const auto wish : {&WelcomePage::clusterRequested, &WelcomePage::changeRequested,
-                            &WelcomePage::forgetRequested}) {
+    for (const auto requestSignal : {&WelcomePage::clusterRequested, &WelcomePage::changeRequested,
+                                     &WelcomePage::forgetRequested}) {
         auto *action = new QAction(m_known);
-        connect(action, &QAction::triggered, this, [this, wish] {
+        connect(action, &QAction::triggered, this, [this, requestSignal] {
             if (const QListWidgetItem *item = m_known->currentItem())
-                emit(this->*wish)(item->data(Qt::UserRole).toString());
+                emit(this->*requestSignal)(item->data(Qt::UserRole).toString());
         });
         m_known->addAction(action);
         m_knownActions << action;
@@ -80,7 +80,7 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
     whenLanguageChanges(this, [this] { retranslate(); });
 }
 
-QPushButton *WelcomePage::addDoor(QBoxLayout *row, QLabel *&caption, const QString &icon)
+QPushButton *WelcomePage::addStartOption(QBoxLayout *row, QLabel *&caption, const QString &icon)
 {
     auto *door = new QVBoxLayout;
     door->setSpacing(8);
@@ -112,9 +112,9 @@ void WelcomePage::setClusters(const QStringList &files)
     m_knownTitle->setVisible(!files.isEmpty());
 }
 
-void WelcomePage::setTrainingInstead(const QString &instead)
+void WelcomePage::setTrainingFallback(const QString &instead)
 {
-    m_trainingInstead = instead;
+    m_trainingFallback = instead;
     retranslate();
 }
 
@@ -122,10 +122,10 @@ void WelcomePage::retranslate()
 {
     m_training->setText(tr("Open the training cluster"));
     m_trainingText->setText(
-        m_trainingInstead.isEmpty()
+        m_trainingFallback.isEmpty()
             ? tr("Two simulated nodes and a quorum server on this computer. Cut a link or power "
                  "off a node to see how the cluster reacts, at no risk.")
-            : m_trainingInstead);
+            : m_trainingFallback);
     m_add->setText(tr("Add cluster…"));
     m_addText->setText(tr("Enter the address of one node. Binôme discovers the rest of the cluster "
                           "and shows the result before connecting to the other machines."));

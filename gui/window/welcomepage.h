@@ -21,7 +21,7 @@ public:
     // Profile files; shown by their base name, opened by double click or Enter. Each has a menu.
     void setClusters(const QStringList &files);
     // Describes the replacement for the training cluster where it cannot run; empty if it can.
-    void setTrainingInstead(const QString &instead);
+    void setTrainingFallback(const QString &instead);
 
 signals:
     void trainingRequested();
@@ -35,7 +35,7 @@ protected:
 
 private:
     void retranslate();
-    QPushButton *addDoor(QBoxLayout *row, QLabel *&caption, const QString &icon);
+    QPushButton *addStartOption(QBoxLayout *row, QLabel *&caption, const QString &icon);
 
     QPushButton *m_training;
     QLabel *m_trainingText = nullptr;
@@ -44,6 +44,6 @@ private:
     QLabel *m_knownTitle;
     QListWidget *m_known;
     QList<QAction *> m_knownActions; // open, change, forget
-    QString m_trainingInstead;
+    QString m_trainingFallback;
 };
 } // namespace Gui

@@ -12,7 +12,7 @@ namespace Gui
 namespace
 {
 constexpr int widestNotice = 560;
-constexpr int aboveTheEdge = 48; // the status bar and a margin
+constexpr int bottomOffset = 48; // the status bar and a margin
 constexpr std::chrono::milliseconds shortestRead{4000};
 constexpr std::chrono::milliseconds readPerLetter{60};
 } // namespace
@@ -25,13 +25,13 @@ WhyNotice::WhyNotice(const Theme &theme, QWidget &window)
     connect(&m_read, &QTimer::timeout, this, &QWidget::hide);
 }
 
-void WhyNotice::tell(const QString &wish, const QString &reason)
+void WhyNotice::tell(const QString &refusedAction, const QString &reason)
 {
-    show(Tone::Warning, wish, reason);
+    show(Tone::Warning, refusedAction, reason);
     const QSize room = parentWidget()->size();
-    const int width = std::min(widestNotice, room.width() - aboveTheEdge);
+    const int width = std::min(widestNotice, room.width() - bottomOffset);
     const int height = std::max(heightForWidth(width), minimumSizeHint().height());
-    setGeometry((room.width() - width) / 2, room.height() - height - aboveTheEdge, width, height);
+    setGeometry((room.width() - width) / 2, room.height() - height - bottomOffset, width, height);
     raise();
     m_read.start(shortestRead + readPerLetter * reason.size());
     QAccessibleEvent said(this, QAccessible::Alert);

@@ -113,7 +113,7 @@ WindowActions::WindowActions(QWidget *window) : QObject(window)
         window->addAction(action); // its shortcut works with the menu bar hidden
         m_actions.insert(int(spec.id), action);
         if (!action->shortcut().isEmpty())
-            answerKeys(spec.id, *window);
+            addRefusalShortcut(spec.id, *window);
     }
     action(ActionId::ToggleTree)->setCheckable(true);
     action(ActionId::WhatIf)->setCheckable(true);
@@ -122,7 +122,7 @@ WindowActions::WindowActions(QWidget *window) : QObject(window)
     retranslate();
 }
 
-void WindowActions::answerKeys(ActionId id, QWidget &window)
+void WindowActions::addRefusalShortcut(ActionId id, QWidget &window)
 {
     auto *keys = new QShortcut(action(id)->shortcut(), &window);
     keys->setEnabled(false);

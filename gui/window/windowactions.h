@@ -91,7 +91,7 @@ signals:
     void refused(const QString &wish, const QString &whyNot);
 
 private:
-    void answerKeys(ActionId id, QWidget &window);
+    void addRefusalShortcut(ActionId id, QWidget &window);
     QString toolTip(ActionId id) const;
 
     QHash<int, QAction *> m_actions;

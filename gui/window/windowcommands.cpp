@@ -56,7 +56,7 @@ WindowCommands::WindowCommands(MainWindow &window, ActionMenus &menus, MachineAc
 {
     connectClusters();
     connectSelected();
-    connectPicture();
+    connectTopology();
     connectHelp();
 }
 
@@ -123,7 +123,7 @@ void WindowCommands::openPalette()
     });
 }
 
-void WindowCommands::connectPicture()
+void WindowCommands::connectTopology()
 {
     TopologyPanel &picture = m_window.topology();
     m_actions.on(ActionId::ToggleTree, picture, &TopologyPanel::setTree);
@@ -142,7 +142,7 @@ void WindowCommands::connectPicture()
             &QAction::setChecked);
     picture.view().setContextMenuPolicy(Qt::CustomContextMenu);
     connect(&picture.view(), &QWidget::customContextMenuRequested, this,
-            &WindowCommands::openPictureMenu);
+            &WindowCommands::openTopologyMenu);
     for (const Panel &panel : Panel::all())
         m_actions.on(actionOfPanel(panel.id), m_window,
                      [this, id = panel.id] { m_window.showPanel(id); });
@@ -154,7 +154,7 @@ void WindowCommands::connectPicture()
                  [this](bool full) { full ? m_window.showFullScreen() : m_window.showNormal(); });
 }
 
-void WindowCommands::openPictureMenu(const QPoint &position)
+void WindowCommands::openTopologyMenu(const QPoint &position)
 {
     const TopologyView &view = m_window.topology().view();
     const QGraphicsItem *item = view.itemAt(position);
@@ -232,7 +232,7 @@ void WindowCommands::updateReasons() const
     m_actions.setReason(ActionId::DetachPage,
                         cluster && onOverview ? tr("The overview stays in the main window.")
                                               : noCluster);
-    updatePictureReasons();
+    updateTopologyReasons();
     m_actions.setReason(ActionId::Refresh,
                         cluster && cluster->source->replay() ? OpenClusters::whyRecorded()
                                                              : noCluster);
@@ -257,7 +257,7 @@ void WindowCommands::updateReasons() const
 }
 
 // These commands apply to the real topology, not to a simulation.
-void WindowCommands::updatePictureReasons() const
+void WindowCommands::updateTopologyReasons() const
 {
     const QString reason = !m_window.clusters().current() ? OpenClusters::whyNone()
         : m_window.topology().isWhatIf()                  ? tr("End the simulation first (Esc).")

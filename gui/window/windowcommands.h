@@ -23,13 +23,13 @@ public:
 private:
     void connectClusters();
     void connectSelected();
-    void connectPicture();
+    void connectTopology();
     void connectHelp();
     void openPalette();
-    void openPictureMenu(const QPoint &position);
+    void openTopologyMenu(const QPoint &position);
     void chooseRecording();
     void exportPicture();
-    void updatePictureReasons() const;
+    void updateTopologyReasons() const;
     QString whyNoProfile() const; // why there is no profile to edit
     QString whyNoExercise() const;
     QString whyNotReconnect() const;

@@ -20,7 +20,7 @@ namespace
 constexpr qsizetype mostLines = 400;
 constexpr qsizetype mostScriptLines = 8;
 
-bool isNobodysSource(const QString &path)
+bool isIgnoredPath(const QString &path)
 {
     static const QList<QString> skipped{u"build"_s, u".git"_s, u".cache"_s,
                                         u"CMakeUserPresets.json"_s};
@@ -33,7 +33,7 @@ void collect(const QDir &root, const QString &folder, QList<QString> &files)
     const auto all = QDir::AllEntries | QDir::Hidden | QDir::NoDotAndDotDot;
     for (const QFileInfo &entry : here.entryInfoList(all)) {
         const QString path = root.relativeFilePath(entry.filePath());
-        if (isNobodysSource(path))
+        if (isIgnoredPath(path))
             continue;
         if (entry.isDir())
             collect(root, path, files);
@@ -63,7 +63,7 @@ bool hasLicence(const QString &text)
 }
 
 // Finds a type name with a vague, generic word. Qt's own class names are exempt.
-bool namesAnEmptyWord(const QString &text, QString &name)
+bool hasVagueTypeName(const QString &text, QString &name)
 {
     static const QRegularExpression type(
         u"^\\s*(?:class|struct)\\s+(\\w*(?:Manager|Helper|Utils?))\\b"_s,
@@ -143,7 +143,7 @@ QList<QString> checkSource(const QString &file, const QString &text)
     if (product && embedsALongScript(text))
         complain(u"a shell script of more than %1 lines belongs in resources/node"_s.arg(
             mostScriptLines));
-    if (namesAnEmptyWord(text, word))
+    if (hasVagueTypeName(text, word))
         complain(u"%1 says nothing of the trade"_s.arg(word));
     if (file.startsWith(u"gui/") && blocksTheWindow(text, word))
         complain(u"%1 blocks the window"_s.arg(word));

@@ -10,7 +10,7 @@ class TstIncludes : public QObject
 {
     Q_OBJECT
 private slots:
-    void everyArrowOfTheProjectIsRight()
+    void everyIncludeIsAllowed()
     {
         const QList<QString> sources = Arch::cppSources();
         QVERIFY2(sources.size() > 20, "the sources were not found");
@@ -20,7 +20,7 @@ private slots:
         QVERIFY2(complaints.isEmpty(), qPrintable(complaints.join(u'\n')));
     }
 
-    void aWrongIncludeIsRefused_data()
+    void aForbiddenIncludeIsReported_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("text");
@@ -50,14 +50,14 @@ private slots:
         row("a POSIX call", "core/base/x.cpp", "#include <sys/socket.h>");
         row("not in the first line", "core/base/x.cpp", "int a;\n\n #include <QWidget>");
     }
-    void aWrongIncludeIsRefused()
+    void aForbiddenIncludeIsReported()
     {
         QFETCH(QString, file);
         QFETCH(QString, text);
         QCOMPARE(Arch::checkIncludes(file, text).size(), 1);
     }
 
-    void aRightIncludeIsAccepted_data()
+    void anAllowedIncludeIsAccepted_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("text");
@@ -78,7 +78,7 @@ private slots:
         row("a test of core on the lab", "tests/lab/tst_x.cpp", "#include \"core/base/names.h\"");
         row("a comment", "core/base/x.h", "// #include <QWidget>");
     }
-    void aRightIncludeIsAccepted()
+    void anAllowedIncludeIsAccepted()
     {
         QFETCH(QString, file);
         QFETCH(QString, text);

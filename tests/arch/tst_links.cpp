@@ -24,7 +24,7 @@ class TstLinks : public QObject
 {
     Q_OBJECT
 private slots:
-    void everyTargetLinksWhatItMay()
+    void everyLinkDependencyIsAllowed()
     {
         const QList<Arch::Target> targets = realTargets();
         const bool coreIsThere

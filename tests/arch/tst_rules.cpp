@@ -13,13 +13,13 @@ class TstRules : public QObject
 {
     Q_OBJECT
 private slots:
-    void everyCitedRuleStandsInTheManual_data()
+    void everyCitedRuleIsInTheManual_data()
     {
         QTest::addColumn<QString>("page");
         QTest::newRow("English") << u"docs/manual/en/rules.md"_s;
         QTest::newRow("French") << u"docs/manual/fr/rules.md"_s;
     }
-    void everyCitedRuleStandsInTheManual()
+    void everyCitedRuleIsInTheManual()
     {
         QFETCH(QString, page);
         static const QRegularExpression cited(u"\"(rule \\d+|[PC]\\d\\d)\""_s);

@@ -18,7 +18,7 @@ class TstSources : public QObject
 {
     Q_OBJECT
 private slots:
-    void everySourceKeepsTheRules()
+    void everySourceFollowsTheRules()
     {
         QList<QString> complaints;
         for (const QString &file : Arch::cppSources())
@@ -40,7 +40,7 @@ private slots:
         QVERIFY2(complaints.isEmpty(), qPrintable(complaints.join(u'\n')));
     }
 
-    void aClassThatIsCutIntoFilesIsRefused()
+    void aClassSplitAcrossFilesIsRefused()
     {
         const QString part = u"bool Dialog::mayRun() const\n{\n}\n"_s;
         QCOMPARE(Arch::checkHeader(u"x.cpp"_s, part, u"class Dialog\n{\n};\n"_s).size(), 0);
@@ -50,7 +50,7 @@ private slots:
         QCOMPARE(Arch::checkHeader(u"x.cpp"_s, u"void free()\n{\n}\n"_s, {}).size(), 1);
     }
 
-    void everyFileOfCodeSaysItsLicence()
+    void everyCodeFileHasALicenceHeader()
     {
         QList<QString> complaints;
         for (const QString &file : Arch::projectFiles())
@@ -67,7 +67,7 @@ private slots:
         QCOMPARE(Arch::checkLicence(u"README.md"_s, u"text\n"_s), QList<QString>());
     }
 
-    void noFileNamesAPlaceOfOneMachine()
+    void noFileHasAMachineSpecificPath()
     {
         QList<QString> complaints;
         for (const QString &file : Arch::projectFiles())
@@ -97,7 +97,7 @@ private slots:
         QCOMPARE(Arch::checkSource(file, text).size(), 1);
     }
 
-    void aPlaceOfOneMachineIsRefused_data()
+    void aMachineSpecificPathIsRefused_data()
     {
         QTest::addColumn<QString>("text"); // %1: a slash, so that this file has no such path itself
         QTest::addColumn<bool>("refused");
@@ -107,7 +107,7 @@ private slots:
         QTest::newRow("a node's own") << u"%1root/.ssh/config"_s << false;
         QTest::newRow("a part of a longer one") << u"core/network%1work/x"_s << false;
     }
-    void aPlaceOfOneMachineIsRefused()
+    void aMachineSpecificPathIsRefused()
     {
         QFETCH(QString, text);
         QFETCH(bool, refused);

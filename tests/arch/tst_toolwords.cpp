@@ -11,7 +11,7 @@ class TstToolWords : public QObject
 {
     Q_OBJECT
 private slots:
-    void theToolsOfOneKindStayInTheirRooms()
+    void stackToolsAreNamedOnlyInTheirFolders()
     {
         QList<QString> complaints;
         int read = 0;
@@ -48,7 +48,7 @@ private slots:
         QCOMPARE(readers, known);
     }
 
-    void aWordOutsideIsRefused_data()
+    void aToolNameElsewhereIsRefused_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QString>("line");
@@ -67,7 +67,7 @@ private slots:
         row("more than that finding", "core/action/node/x.cpp", "\"votes.cman\" // cman", true);
         row("another kind's", "core/action/guest/x.cpp", "// as Pacemaker does", false);
     }
-    void aWordOutsideIsRefused()
+    void aToolNameElsewhereIsRefused()
     {
         QFETCH(QString, file);
         QFETCH(QString, line);

@@ -50,7 +50,7 @@ public:
         stamp();
         return m_behind.transport(of);
     }
-    Bmc *bmc(const BmcWay &way) override
+    Bmc *bmc(const BmcRoute &way) override
     {
         stamp();
         return m_behind.bmc(way);

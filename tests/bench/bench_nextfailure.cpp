@@ -45,7 +45,7 @@ void withPairs(benchmark::State &state)
     const ClusterSnapshot snapshot = crowded();
     const QList<ReplicationView> copies = replicationOf(snapshot);
     for (auto _ : state) {
-        if (hurtingPairs(failuresOf(snapshot, copies), snapshot, copies).isEmpty())
+        if (harmfulFailurePairs(failuresOf(snapshot, copies), snapshot, copies).isEmpty())
             state.SkipWithError("no pair hurts");
     }
 }

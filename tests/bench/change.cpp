@@ -65,9 +65,9 @@ int main(int argc, char **argv)
     }
     Session session(profile->profile);
     const auto isOn = [&] {
-        const ProbeResult told
+        const ProbeResult probeOutcome
             = session.store().evidence(NodeName(words.at(2)), ProbeId(words.at(3)));
-        return told.output.contains(words.at(4).toUtf8());
+        return probeOutcome.output.contains(words.at(4).toUtf8());
     };
     bool wanted = false;
     std::optional<qint64> seen;

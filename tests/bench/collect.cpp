@@ -143,7 +143,7 @@ void waitFor(int seconds)
 }
 
 // Measured from the last login to a machine; none if no complete snapshot arrived.
-std::optional<Milliseconds> firstPicture(Console &console)
+std::optional<Milliseconds> timeToFirstSnapshot(Console &console)
 {
     QObject here; // disconnects when this function returns
     qsizetype connected = 0;
@@ -210,14 +210,14 @@ Slowest slowestAlone(Console &console, const ClusterProfile &profile)
     return slowest;
 }
 
-bool pictureAgainstSlowest(const ClusterProfile &profile, const char *what)
+bool compareWithSlowestProbe(const ClusterProfile &profile, const char *what)
 {
     constexpr int rounds = 5;
     QList<Milliseconds> pictures;
     Slowest slowest;
     for (int round = 0; round < rounds; ++round) {
         Console console(profile);
-        const std::optional<Milliseconds> picture = firstPicture(console);
+        const std::optional<Milliseconds> picture = timeToFirstSnapshot(console);
         if (!picture)
             return false;
         pictures << *picture;
@@ -253,7 +253,7 @@ bool processesOfANode(ClusterProfile profile, int seconds)
     profile.machines.resize(std::min<qsizetype>(1, profile.machines.size()));
     const double without = counted();
     Console console(profile);
-    if (!firstPicture(console))
+    if (!timeToFirstSnapshot(console))
         return false;
     waitFor(3);
     const double with = counted();
@@ -351,13 +351,13 @@ int main(int argc, char **argv)
     const ClusterProfile profile = lab.profile();
     const int seconds = arguments.value(1, u"60"_s).toInt();
     if (profile.machines.isEmpty() || !processesOfANode(profile, seconds)
-        || !pictureAgainstSlowest(profile, "commands that cost processor time alone")
-        || !slowedDown(lab) || !pictureAgainstSlowest(profile, "commands that take their time")) {
+        || !compareWithSlowestProbe(profile, "commands that cost processor time alone")
+        || !slowedDown(lab) || !compareWithSlowestProbe(profile, "commands that take their time")) {
         std::fprintf(stderr, "the laboratory's cluster was not seen whole\n");
         return 1;
     }
     Console console(profile);
-    if (!firstPicture(console))
+    if (!timeToFirstSnapshot(console))
         return 1;
     QTest::qWait(3000);
     quiet(console, seconds);

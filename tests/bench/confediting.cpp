@@ -87,7 +87,7 @@ void print(const char *what, const QList<double> &times, int allowed = 0)
 
 bool judged(ConfPanel &panel)
 {
-    return QTest::qWaitFor([&panel] { return panel.isOpen() && panel.isJudged(); }, 60'000);
+    return QTest::qWaitFor([&panel] { return panel.isOpen() && panel.isValidated(); }, 60'000);
 }
 
 Costs typed(Program &program, ConfPanel &panel)
@@ -101,7 +101,7 @@ Costs typed(Program &program, ConfPanel &panel)
         timer.start();
         const std::clock_t before = std::clock();
         QTest::keyClick(&editor, Qt::Key_Space);
-        while (!panel.isJudged())
+        while (!panel.isValidated())
             QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
         costs.findings << double(timer.nsecsElapsed()) / 1e6;
         costs.processor << 1e3 * double(std::clock() - before) / CLOCKS_PER_SEC;

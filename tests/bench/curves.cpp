@@ -93,7 +93,7 @@ bool fill(const QString &path, qint64 now)
 }
 
 // `allowed` is the target for the 95th percentile, in milliseconds.
-void tell(const char *what, QList<double> values, int allowed)
+void printPercentiles(const char *what, QList<double> values, int allowed)
 {
     std::sort(values.begin(), values.end());
     const auto at = [&](double share) {
@@ -130,7 +130,7 @@ bool open(const Source &source, const Gui::Theme &theme, int range, const char *
         panel.plot().replot(QCustomPlot::rpImmediateRefresh);
         taken << elapsed(timer);
     }
-    tell(what, taken, 300);
+    printPercentiles(what, taken, 300);
     return true;
 }
 
@@ -165,8 +165,8 @@ bool frames(const Source &source, const Gui::Theme &theme, const QString &subjec
     for (int i = 0; i < 120; ++i)
         frame(zooms, [&] { axis->scaleRange(i % 40 < 20 ? 0.95 : 1 / 0.95); });
     std::printf("%s\n", what);
-    tell("  a frame while panning", pans, 16);
-    tell("  a frame while zooming", zooms, 16);
+    printPercentiles("  a frame while panning", pans, 16);
+    printPercentiles("  a frame while zooming", zooms, 16);
     return true;
 }
 } // namespace

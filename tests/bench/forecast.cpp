@@ -60,7 +60,7 @@ double endOfResync(BenchLab &lab, const QElapsedTimer &clock)
     return now && end ? written - (*now - *end) : written;
 }
 
-struct Said {
+struct ForecastSample {
     double at; // s since the resync was first seen
     double remaining; // s
     bool inside(double truly) const { return truly >= earliest && truly <= latest; }
@@ -73,11 +73,11 @@ double seconds(std::chrono::milliseconds time)
 }
 
 // The predictions until the resync of r1 ended; empty if it never did.
-QList<Said> follow(Session &session, BenchLab &lab, const std::function<void(double)> &meanwhile,
-                   double *end)
+QList<ForecastSample> follow(Session &session, BenchLab &lab,
+                             const std::function<void(double)> &meanwhile, double *end)
 {
     const ResourceName resource(u"r1"_s);
-    QList<Said> said;
+    QList<ForecastSample> said;
     QElapsedTimer clock;
     const auto running = [&] { return session.forecasts().of(resource).has_value(); };
     if (!QTest::qWaitFor(running, 30'000))
@@ -87,13 +87,13 @@ QList<Said> follow(Session &session, BenchLab &lab, const std::function<void(dou
         const auto now = session.forecasts().of(resource);
         const Forecast &forecast = now->forecast;
         if (forecast.remaining)
-            said << Said{double(clock.elapsed()) / 1000, seconds(*forecast.remaining),
-                         seconds(forecast.earliest.value_or(*forecast.remaining)),
-                         seconds(forecast.latest.value_or(*forecast.remaining))};
+            said << ForecastSample{double(clock.elapsed()) / 1000, seconds(*forecast.remaining),
+                                   seconds(forecast.earliest.value_or(*forecast.remaining)),
+                                   seconds(forecast.latest.value_or(*forecast.remaining))};
         meanwhile(double(clock.elapsed()) / 1000);
         const auto ended = [&] {
-            const auto told = session.forecasts().of(resource);
-            return !told || told->forecast.state == ForecastState::Done;
+            const auto currentForecast = session.forecasts().of(resource);
+            return !currentForecast || currentForecast->forecast.state == ForecastState::Done;
         };
         if (QTest::qWaitFor(ended, 1000)) // to within milliseconds
             break;
@@ -102,14 +102,14 @@ QList<Said> follow(Session &session, BenchLab &lab, const std::function<void(dou
     return said;
 }
 
-void report(const char *name, const QList<Said> &said, double end)
+void report(const char *name, const QList<ForecastSample> &said, double end)
 {
     constexpr double from = 10; // s; the rate is unreliable before that
     double worst = 0;
     double sum = 0;
     int counted = 0;
     int inside = 0;
-    for (const Said &one : said) {
+    for (const ForecastSample &one : said) {
         const double truly = end - one.at;
         if (one.at < from || truly < 5)
             continue;
@@ -140,7 +140,7 @@ int main(int argc, char **argv)
     double end = 0;
     setRate(lab, rate);
     lab.call({u"do"_s, u"drbd-invalidate"_s, u"node2"_s, u"r1"_s});
-    const QList<Said> constant = follow(session, lab, nothing, &end);
+    const QList<ForecastSample> constant = follow(session, lab, nothing, &end);
     report("constant rate", constant, end);
 
     QTest::qWait(3000);
@@ -153,7 +153,7 @@ int main(int argc, char **argv)
             setRate(lab, wanted ? rate / 1.5 : rate / 3);
         fast = wanted;
     };
-    const QList<Said> swinging = follow(session, lab, swing, &end);
+    const QList<ForecastSample> swinging = follow(session, lab, swing, &end);
     report("halved, doubled each minute", swinging, end);
     return 0;
 }

@@ -50,7 +50,7 @@ struct Watch {
 };
 
 // Prints the time span of a series over the whole recording, and its longest gap.
-void tellCurve(History &history, const SeriesKey &key, qint64 seconds)
+void printSeriesCoverage(History &history, const SeriesKey &key, qint64 seconds)
 {
     const qint64 from = simulatedStart().toSecsSinceEpoch();
     const Watch watch;
@@ -101,8 +101,8 @@ int main(int argc, char **argv)
         watch.tell("its curves are there");
         for (const Quantity quantity :
              {Quantity::OutOfSync, Quantity::ResyncRate, Quantity::DiskWritten})
-            tellCurve(*session.history(), {simulatedNode(1), QStringLiteral("drbd1"), quantity},
-                      seconds);
+            printSeriesCoverage(*session.history(),
+                                {simulatedNode(1), QStringLiteral("drbd1"), quantity}, seconds);
         const Watch seeking;
         session.replay()->seek(session.replay()->duration() / 2);
         seeking.tell("a seek to its middle");

@@ -83,7 +83,7 @@ double percentile(QList<double> values, double part)
 }
 
 // `allowed` is the target for the 95th percentile, in milliseconds.
-void tell(const char *what, const QList<double> &values, int allowed)
+void printTimings(const char *what, const QList<double> &values, int allowed)
 {
     const double most = percentile(values, 0.95);
     std::printf("%-58s median %7.1f ms  p95 %7.1f ms  max %7.1f ms  (%lld)%s\n", what,
@@ -149,8 +149,8 @@ void publications(int turns)
         QCoreApplication::processEvents();
         painted << double(timer.nsecsElapsed()) / 1e6;
     }
-    tell("main thread, four clusters publish at once", published, 16);
-    tell("main thread, the events and painting after that", painted, 16);
+    printTimings("main thread, four clusters publish at once", published, 16);
+    printTimings("main thread, the events and painting after that", painted, 16);
 }
 
 bool diskless(const SnapshotPtr &snapshot)
@@ -195,7 +195,7 @@ void toggles(const BenchLab &lab, Session &session, Paintings &paintings, const 
             continue;
         taken << double(timer.elapsed());
     }
-    tell(toggle.name, taken, toggle.allowed);
+    printTimings(toggle.name, taken, toggle.allowed);
 }
 
 double processorSeconds(const QString &process)

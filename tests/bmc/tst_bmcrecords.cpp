@@ -66,7 +66,7 @@ void TstBmcRecords::sensorsAndLogAreReadOverOneSession()
     QVERIFY(report->eventsStored >= 1);
     const SelRecord &event = report->events.first();
     QCOMPARE(report->names.value(event.sensor), u"PS2 Status"_s);
-    QCOMPARE(rendered(selMeaning(event)), u"input lost"_s);
+    QCOMPARE(rendered(selDescription(event)), u"input lost"_s);
     QCOMPARE(sim.sessions(), 1);
 }
 

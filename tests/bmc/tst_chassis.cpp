@@ -48,10 +48,10 @@ void TstChassis::noPowerWithoutAWholeAnswer()
 
 void TstChassis::declinedForStateIsItsOwnCode()
 {
-    QVERIFY(declinedForState(answer("d5")));
-    QVERIFY(!declinedForState(answer("00")));
-    QVERIFY(!declinedForState(answer("d4")));
-    QVERIFY(!declinedForState(unreachable));
+    QVERIFY(isRefusedInThisState(answer("d5")));
+    QVERIFY(!isRefusedInThisState(answer("00")));
+    QVERIFY(!isRefusedInThisState(answer("d4")));
+    QVERIFY(!isRefusedInThisState(unreachable));
 }
 
 void TstChassis::whatIsAlreadySoIsAccepted_data()
@@ -73,7 +73,7 @@ void TstChassis::whatIsAlreadySoIsAccepted()
     QFETCH(QByteArray, status);
     QFETCH(PowerState, wanted);
     QFETCH(bool, accepted);
-    const Expected<void> settled = settledByState(answer("d5"), status, wanted, bmc);
+    const Expected<void> settled = resolveByPowerState(answer("d5"), status, wanted, bmc);
     QCOMPARE(settled.has_value(), accepted);
     if (!accepted)
         QCOMPARE(settled.error().kind, ErrorKind::Refused);

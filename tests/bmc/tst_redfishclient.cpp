@@ -38,7 +38,7 @@ private slots:
         QVERIFY(awaited(rig.client->power()) == PowerState::On);
         QVERIFY(awaited(rig.client->setPower(PowerState::Off)).has_value());
         QVERIFY(rig.bmc.received().endsWith("{\"ResetType\":\"ForceOff\"}"));
-        QVERIFY(awaited(rig.client->order(BmcOrder::Identify)).has_value());
+        QVERIFY(awaited(rig.client->order(BmcOperation::Identify)).has_value());
         QVERIFY(rig.bmc.received().endsWith("{\"IndicatorLED\":\"Blinking\"}"));
         QCOMPARE(rig.bmc.resets(), 1);
     }

@@ -188,8 +188,9 @@ QFuture<Expected<void>> start(RedfishClient &client, const QByteArray &action)
 {
     const QHash<QByteArray, PowerState> states{
         {"on", PowerState::On}, {"off", PowerState::Off}, {"cycle", PowerState::Cycling}};
-    const QHash<QByteArray, BmcOrder> orders{
-        {"reset", BmcOrder::Reset}, {"soft", BmcOrder::SoftOff}, {"identify", BmcOrder::Identify}};
+    const QHash<QByteArray, BmcOperation> orders{{"reset", BmcOperation::Reset},
+                                                 {"soft", BmcOperation::SoftOff},
+                                                 {"identify", BmcOperation::Identify}};
     return states.contains(action) ? client.setPower(states[action]) : client.order(orders[action]);
 }
 } // namespace

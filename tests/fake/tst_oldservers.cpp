@@ -49,7 +49,7 @@ class TstOldServers : public LoginFixture
     Q_OBJECT
 private slots:
     void oldServerIsRefusedWithAdvice();
-    void oldServerThatSaysAllAtOnceIsRefusedWithAdvice();
+    void oldServerWithEarlyOfferIsRefusedWithAdvice();
     void keyRefusedByAnOldServerComesWithAdvice();
     void oldServerConnectsWithOldAlgorithms();
 };
@@ -67,7 +67,7 @@ void TstOldServers::oldServerIsRefusedWithAdvice()
 
 // This happens when the client is slow: the library then reports a closed socket instead of the
 // algorithm mismatch.
-void TstOldServers::oldServerThatSaysAllAtOnceIsRefusedWithAdvice()
+void TstOldServers::oldServerWithEarlyOfferIsRefusedWithAdvice()
 {
     QTcpServer server;
     QVERIFY(server.listen(QHostAddress::LocalHost));

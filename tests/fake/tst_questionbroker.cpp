@@ -28,14 +28,14 @@ private slots:
     void machinesBehindOneJumpHostAskOnce();
     void laterMachineIsNotAskedAgain();
     void refusedSecretIsAskedOnceMore();
-    void givingUpEndsEveryLogin();
+    void cancellingThePromptEndsEveryLogin();
     void codesAreAskedEachTime_data();
     void codesAreAskedEachTime();
     void hostKeyIsAskedAndRecordedOnce();
-    void connectionThatGoesAwayLeavesTheQuestion();
-    void passwordTypedTooLateServesTheNextConnection();
+    void promptSurvivesAClosedConnection();
+    void latePasswordIsUsedForTheNextConnection();
     void rememberedSecretIsNotAsked();
-    void whatTheFirstNodeWasToldServesItsCluster();
+    void firstNodeSecretIsReusedForItsCluster();
 
 private:
     SshSession &listenedTo(const SshEndpoint &endpoint);
@@ -168,7 +168,7 @@ void TstQuestionBroker::refusedSecretIsAskedOnceMore()
     QCOMPARE(m_asked.last().attempt, 2);
 }
 
-void TstQuestionBroker::givingUpEndsEveryLogin()
+void TstQuestionBroker::cancellingThePromptEndsEveryLogin()
 {
     SshServer gate;
     trust(gate);
@@ -221,7 +221,7 @@ void TstQuestionBroker::hostKeyIsAskedAndRecordedOnce()
     QCOMPARE(file.readAll().count('\n'), 1);
 }
 
-void TstQuestionBroker::connectionThatGoesAwayLeavesTheQuestion()
+void TstQuestionBroker::promptSurvivesAClosedConnection()
 {
     SshServer gate;
     trust(gate);
@@ -235,7 +235,7 @@ void TstQuestionBroker::connectionThatGoesAwayLeavesTheQuestion()
     QCOMPARE(m_asked.size(), 1);
 }
 
-void TstQuestionBroker::passwordTypedTooLateServesTheNextConnection()
+void TstQuestionBroker::latePasswordIsUsedForTheNextConnection()
 {
     SshServer node;
     trust(node);
@@ -265,7 +265,7 @@ void TstQuestionBroker::rememberedSecretIsNotAsked()
 }
 
 // A cluster is added by address, but its session uses names and starts with no cached secrets.
-void TstQuestionBroker::whatTheFirstNodeWasToldServesItsCluster()
+void TstQuestionBroker::firstNodeSecretIsReusedForItsCluster()
 {
     SshServer node;
     trust(node);

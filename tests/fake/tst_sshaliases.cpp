@@ -68,8 +68,8 @@ private slots:
     void initTestCase();
     void cleanupTestCase();
 
-    void theRouteIsThatOfSsh_data();
-    void theRouteIsThatOfSsh();
+    void theRouteMatchesOpenSsh_data();
+    void theRouteMatchesOpenSsh();
     void eachHopHasItsOwnLogin();
     void enteredValuesWin();
     void aProfileWithoutAliasIgnoresTheConfiguration();
@@ -124,7 +124,7 @@ void TstSshAliases::cleanupTestCase()
     m_agent.waitForFinished();
 }
 
-void TstSshAliases::theRouteIsThatOfSsh_data()
+void TstSshAliases::theRouteMatchesOpenSsh_data()
 {
     QTest::addColumn<QString>("config");
     QTest::addColumn<QString>("logins");
@@ -179,7 +179,7 @@ void TstSshAliases::verifyRoute(const QString &logins)
     QCOMPARE(m_site.takeLogins(), logins);
 }
 
-void TstSshAliases::theRouteIsThatOfSsh()
+void TstSshAliases::theRouteMatchesOpenSsh()
 {
     QFETCH(QString, config);
     QFETCH(QString, logins);

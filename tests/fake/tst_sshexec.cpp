@@ -40,14 +40,14 @@ private slots:
     void init();
     void cleanup();
     void outputAndExitStatusComeBack();
-    void errorsComeApart();
+    void stderrArrivesSeparately();
     void argumentsArriveUnchanged();
     void exitStatus255IsNoTransportError();
     void killedCommandHasNoStatus();
-    void eightMegabytesGoIn();
-    void fiveMegabytesComeOut();
+    void eightMegabytesOfInputArrive();
+    void fiveMegabytesOfOutputArrive();
     void moreThanTheCapIsAnError();
-    void twelveCommandsShareThePlaces();
+    void twelveCommandsShareTheSlots();
     void timeoutEndsOnlyItsCommand();
     void stopGivesCancelled();
     void stopBeforeTheStartGivesCancelled();
@@ -56,14 +56,14 @@ private slots:
     void inputIsTakenWhileTheCommandRuns();
     void aHeldCommandWaits_data();
     void aHeldCommandWaits();
-    void aHeldCommandThatEndedIsToldWhole();
-    void aFloodWaitsForTheWindow();
-    void whatIsWrittenIsCountedUntilItLeft();
+    void aHeldStreamDeliversAllOutputAfterExit();
+    void largeOutputWaitsForABusyReader();
+    void bytesToWriteCountsUnsentInput();
     void deletingAStreamEndsTheRemoteProcess();
     void closeEndsEveryStreamOnce();
     void closedConnectionLeavesNoDescriptor();
     void startWithoutConnectionIsUnreachable();
-    void receivedIsToldWithTheBytes();
+    void receivedIsEmittedAndBytesAreCounted();
 
 private:
     CommandOutput output(const Command &command);
@@ -118,7 +118,7 @@ void TstSshExec::outputAndExitStatusComeBack()
     QCOMPARE(result.exitCode, 3);
 }
 
-void TstSshExec::errorsComeApart()
+void TstSshExec::stderrArrivesSeparately()
 {
     const CommandOutput result = output(shell(QStringLiteral("echo good; echo bad >&2")));
     QCOMPARE(result.out, QByteArray("good\n"));
@@ -144,14 +144,14 @@ void TstSshExec::killedCommandHasNoStatus()
     QCOMPARE(result.exitCode, -1);
 }
 
-void TstSshExec::eightMegabytesGoIn()
+void TstSshExec::eightMegabytesOfInputArrive()
 {
     Command command = shell(QStringLiteral("wc -c"), 60s);
     command.input = QByteArray(8'000'000, 'x');
     QCOMPARE(output(command).out.trimmed(), QByteArray("8000000"));
 }
 
-void TstSshExec::fiveMegabytesComeOut()
+void TstSshExec::fiveMegabytesOfOutputArrive()
 {
     Command command = shell(QStringLiteral("head -c 5000000 /dev/zero"), 60s);
     command.outputCap = 5'000'000;
@@ -168,7 +168,7 @@ void TstSshExec::moreThanTheCapIsAnError()
     QCOMPARE(future.result().error().kind, ErrorKind::ParseFailed);
 }
 
-void TstSshExec::twelveCommandsShareThePlaces()
+void TstSshExec::twelveCommandsShareTheSlots()
 {
     QList<QFuture<Expected<CommandOutput>>> futures;
     for (int i = 0; i < 12; ++i)
@@ -280,7 +280,7 @@ void TstSshExec::aHeldCommandWaits()
     QCOMPARE(end->value_or(-1), 0);
 }
 
-void TstSshExec::aHeldCommandThatEndedIsToldWhole()
+void TstSshExec::aHeldStreamDeliversAllOutputAfterExit()
 {
     auto stream
         = m_session->start(shell(QStringLiteral("echo started; read x; echo last; exit 7")));
@@ -300,7 +300,7 @@ void TstSshExec::aHeldCommandThatEndedIsToldWhole()
     QCOMPARE(end->value_or(-1), 7);
 }
 
-void TstSshExec::aFloodWaitsForTheWindow()
+void TstSshExec::largeOutputWaitsForABusyReader()
 {
     constexpr qint64 all = 40'000'000;
     const auto stream = m_session->start(shell(QStringLiteral("head -c 40000000 /dev/urandom")));
@@ -318,7 +318,7 @@ void TstSshExec::aFloodWaitsForTheWindow()
     QCOMPARE(got, all);
 }
 
-void TstSshExec::whatIsWrittenIsCountedUntilItLeft()
+void TstSshExec::bytesToWriteCountsUnsentInput()
 {
     constexpr qint64 all = 8 * 1024 * 1024;
     auto stream = m_session->start(shell(QStringLiteral("exec cat >/dev/null")));
@@ -384,7 +384,7 @@ void TstSshExec::startWithoutConnectionIsUnreachable()
     QCOMPARE(closed.first().first().value<Expected<int>>().error().kind, ErrorKind::Unreachable);
 }
 
-void TstSshExec::receivedIsToldWithTheBytes()
+void TstSshExec::receivedIsEmittedAndBytesAreCounted()
 {
     QSignalSpy received(m_session.get(), &Transport::received);
     const qint64 before = m_session->bytesReceived();

@@ -44,7 +44,7 @@ private slots:
     void silentPortIsATimeout();
     void otherServiceIsNoSshServer();
     void serviceThatClosesIsUnreachable();
-    void noiseBeforeTheVersionIsNoHindrance();
+    void linesBeforeTheVersionAreAccepted();
 
     void hungServerDoesNotStallTheOthers();
     void hungServerIsSentNothing();
@@ -53,12 +53,12 @@ private slots:
     void slowOutputArrivesPieceByPiece();
     void outputWithoutAnnouncementIsComplete();
     void noiseBeforeTheAnnouncementIsDropped();
-    void deafMachineIsLost();
+    void unresponsiveMachineIsLost();
     void idleConnectionStaysAlive();
     void reconnectAfterALossWorks();
     void closeWhileConnectingIsImmediate();
     void quittingWhileConnectingByNameDoesNotCrash();
-    void withoutASocketTheJumpHostIsNotPassed();
+    void withoutASocketTheJumpHostIsNotBypassed();
 
 private:
     void connectTo(const SshServer &server);
@@ -173,7 +173,7 @@ void TstSshFaults::serviceThatClosesIsUnreachable()
 }
 
 // RFC 4253, 4.2: lines before the version are allowed.
-void TstSshFaults::noiseBeforeTheVersionIsNoHindrance()
+void TstSshFaults::linesBeforeTheVersionAreAccepted()
 {
     SshServer server({.noise = "Welcome to node1\r\nNo strangers\r\n"});
     connectTo(server);
@@ -206,7 +206,7 @@ void TstSshFaults::hungServerIsSentNothing()
         QTRY_VERIFY_WITH_TIMEOUT(future.isFinished(), deadline);
         QCOMPARE(future.result().error().kind, ErrorKind::Unreachable);
     }
-    QVERIFY(command.dispatch->takeBack());
+    QVERIFY(command.dispatch->tryWithdraw());
 }
 
 void TstSshFaults::commandDroppedWhileItOpensLeavesTheSessionUsable()
@@ -262,7 +262,7 @@ void TstSshFaults::noiseBeforeTheAnnouncementIsDropped()
     QCOMPARE(outputOf(anyCommand()), QByteArray("fine\n"));
 }
 
-void TstSshFaults::deafMachineIsLost()
+void TstSshFaults::unresponsiveMachineIsLost()
 {
     SshServer server({.deaf = true});
     m_times.keepalive = 100ms;
@@ -333,7 +333,7 @@ void TstSshFaults::quittingWhileConnectingByNameDoesNotCrash()
 }
 
 // No file descriptor is left for the tunnel through the jump host.
-void TstSshFaults::withoutASocketTheJumpHostIsNotPassed()
+void TstSshFaults::withoutASocketTheJumpHostIsNotBypassed()
 {
     QTcpServer machine; // would receive a direct connection
     QVERIFY(machine.listen(QHostAddress::LocalHost));

@@ -28,9 +28,9 @@ private slots:
     void unknownHostIsAskedAndRemembered();
     void declinedHostKeyIsNotRemembered();
     void changedHostKeyStopsWithoutQuestion();
-    void otherKeyTypeOnRecordStops();
-    void brokenKnownHostsStops();
-    void recordedKeyTypeIsAskedFor();
+    void otherRecordedKeyTypeStopsTheLogin();
+    void brokenKnownHostsStopsTheLogin();
+    void recordedKeyTypeIsPreferred();
 };
 
 void TstSshHostKeys::knownHostIsNotAsked()
@@ -90,7 +90,7 @@ void TstSshHostKeys::changedHostKeyStopsWithoutQuestion()
     QVERIFY2(errorText().contains(m_knownHosts), qPrintable(errorText())); // the file to fix
 }
 
-void TstSshHostKeys::otherKeyTypeOnRecordStops()
+void TstSshHostKeys::otherRecordedKeyTypeStopsTheLogin()
 {
     OpenSshServer server;
     QVERIFY(server.start());
@@ -106,7 +106,7 @@ void TstSshHostKeys::otherKeyTypeOnRecordStops()
     QCOMPARE(m_hostKeys.size(), 0);
 }
 
-void TstSshHostKeys::brokenKnownHostsStops()
+void TstSshHostKeys::brokenKnownHostsStopsTheLogin()
 {
     SshServer server;
     QVERIFY(fill(m_knownHosts, "node9 ssh-ed25519 ~~~~\n"));
@@ -116,7 +116,7 @@ void TstSshHostKeys::brokenKnownHostsStops()
     QCOMPARE(m_hostKeys.size(), 0);
 }
 
-void TstSshHostKeys::recordedKeyTypeIsAskedFor()
+void TstSshHostKeys::recordedKeyTypeIsPreferred()
 {
     OpenSshServer server; // has an ed25519 key, which would win, and the ecdsa key on record
     QVERIFY(server.makeKey(QStringLiteral("other"), QStringLiteral("ecdsa")));

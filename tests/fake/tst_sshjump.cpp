@@ -44,17 +44,17 @@ private slots:
 
     void commandRunsBehindTheJumpHost();
     void twoHopsWork();
-    void muchDataPassesBothWays();
+    void largeDataPassesBothWays();
     void questionsOfTheJumpHostAreAskedToo();
     void refusedJumpHostRefusesTheMachine();
-    void closedPortBehindTheJumpHostIsTold();
-    void forbiddenForwardingIsTold();
+    void closedPortBehindTheJumpHostIsReported();
+    void forbiddenForwardingIsReported();
     void lostJumpHostLosesTheMachine();
     void closeEndsTheJumpHostsConnection();
 
 private:
     void connectTo(const SshEndpoint &endpoint);
-    void tell() const;
+    void logLastError() const;
     SshEndpoint through(SshEndpoint machine, const SshEndpoint &jump) const;
     SshEndpoint fakeJump(const SshServer &server) const;
     std::unique_ptr<OpenSshServer> m_outer = std::make_unique<OpenSshServer>();
@@ -89,7 +89,7 @@ SshEndpoint TstSshJump::through(SshEndpoint machine, const SshEndpoint &jump) co
     return machine;
 }
 
-void TstSshJump::tell() const
+void TstSshJump::logLastError() const
 {
     if (m_session->lastError())
         qInfo("%s [%s]", qPrintable(rendered(m_session->lastError()->what)),
@@ -110,7 +110,7 @@ void TstSshJump::connectTo(const SshEndpoint &endpoint)
     m_session->open();
     QTRY_VERIFY_WITH_TIMEOUT(m_session->state() == TransportState::Ready || m_session->lastError(),
                              deadline);
-    tell();
+    logLastError();
 }
 
 void TstSshJump::commandRunsBehindTheJumpHost()
@@ -141,7 +141,7 @@ void TstSshJump::twoHopsWork()
     QCOMPARE(future.result()->out, QByteArray("hello\n"));
 }
 
-void TstSshJump::muchDataPassesBothWays()
+void TstSshJump::largeDataPassesBothWays()
 {
     connectTo(through(endpointOf(m_inner, QStringLiteral("node1")),
                       endpointOf(*m_outer, QStringLiteral("jump"))));
@@ -181,7 +181,7 @@ void TstSshJump::refusedJumpHostRefusesTheMachine()
     QCOMPARE(m_session->lastError()->kind, ErrorKind::AuthRefused);
 }
 
-void TstSshJump::closedPortBehindTheJumpHostIsTold()
+void TstSshJump::closedPortBehindTheJumpHostIsReported()
 {
     SshEndpoint machine = endpointOf(m_inner, QStringLiteral("node1"));
     QTcpServer taken;
@@ -195,7 +195,7 @@ void TstSshJump::closedPortBehindTheJumpHostIsTold()
     QVERIFY2(text.contains(QString::number(machine.port)), qPrintable(text));
 }
 
-void TstSshJump::forbiddenForwardingIsTold()
+void TstSshJump::forbiddenForwardingIsReported()
 {
     OpenSshServer strict;
     QVERIFY(strict.start({QStringLiteral("AllowTcpForwarding no")}));

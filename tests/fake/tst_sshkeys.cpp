@@ -37,7 +37,7 @@ public:
         return process.waitForFinished() && process.exitCode() == 0;
     }
     // sshd counts each refused key, and ends the connection after six.
-    bool addStrangers(const OpenSshServer &server)
+    bool addUnauthorizedKeys(const OpenSshServer &server)
     {
         for (int i = 0; i < 7; ++i) {
             const QString stranger = QStringLiteral("stranger%1").arg(i);
@@ -82,7 +82,7 @@ class TstSshKeys : public LoginFixture
 private slots:
     void slowServerIsWaitedFor_data();
     void slowServerIsWaitedFor();
-    void aLoginWithoutAnyKeyIsAdvised();
+    void aLoginWithoutAnyKeyFailsWithAdvice();
     void keyThenPasswordLogsIn();
     void refusedKeyNamesWhatWasTried();
     void agentLogsIn();
@@ -133,7 +133,7 @@ void TstSshKeys::slowServerIsWaitedFor()
     QCOMPARE(m_session->state(), TransportState::Ready);
 }
 
-void TstSshKeys::aLoginWithoutAnyKeyIsAdvised()
+void TstSshKeys::aLoginWithoutAnyKeyFailsWithAdvice()
 {
     OpenSshServer server;
     QVERIFY(server.start());
@@ -209,7 +209,7 @@ void TstSshKeys::theNamedKeyGoesBeforeTheOthersOfTheAgent()
     QVERIFY(server.start());
     SshEndpoint endpoint = endpointOf(server);
     Agent agent;
-    QVERIFY(agent.addStrangers(server));
+    QVERIFY(agent.addUnauthorizedKeys(server));
     QVERIFY(agent.add(endpoint.identityFile));
     QVERIFY(lockKey(endpoint.identityFile));
     connectTo(endpoint);
@@ -229,7 +229,7 @@ void TstSshKeys::aDefaultKeyGoesBeforeTheOthersOfTheAgent()
     SshEndpoint endpoint = endpointOf(server);
     endpoint.identityFile.clear();
     Agent agent;
-    QVERIFY(agent.addStrangers(server));
+    QVERIFY(agent.addUnauthorizedKeys(server));
     QVERIFY(agent.add(server.identity()));
     QVERIFY(lockKey(madeDefault(server.identity())));
     connectTo(endpoint);
@@ -245,7 +245,7 @@ void TstSshKeys::aPasswordIsAskedWhenTheAgentUsedUpTheTries()
     SshEndpoint endpoint = endpointOf(server);
     endpoint.identityFile.clear();
     Agent agent;
-    QVERIFY(agent.addStrangers(server));
+    QVERIFY(agent.addUnauthorizedKeys(server));
     m_answers = decltype(m_answers){std::nullopt};
     connectTo(endpoint);
     QCOMPARE(errorKind(), ErrorKind::Cancelled);
@@ -261,7 +261,7 @@ void TstSshKeys::theAgentIsNotTriedAgainAfterItUsedUpTheTries()
     SshEndpoint endpoint = endpointOf(server);
     endpoint.identityFile.clear();
     Agent agent;
-    QVERIFY(agent.addStrangers(server));
+    QVERIFY(agent.addUnauthorizedKeys(server));
     QVERIFY(!madeDefault(server.identity()).isEmpty());
     connectTo(endpoint);
     QCOMPARE(m_session->state(), TransportState::Ready);

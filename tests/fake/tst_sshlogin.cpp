@@ -17,7 +17,7 @@ class TstSshLogin : public LoginFixture
 private slots:
     void passwordLogsIn();
     void wrongPasswordIsAskedThreeTimes();
-    void givenUpPasswordEndsTheLogin();
+    void cancelledPasswordPromptEndsTheLogin();
     void passwordTypedTooLateIsNotRefused();
     void serverThatFallsSilentIsNotRefused();
     void tooManyTriesAreRefused();
@@ -28,7 +28,7 @@ private slots:
     void wrongTokenIsAskedAgain();
     void closeEndsAQuestion();
     void deletingEndsAQuestion();
-    void reopenAfterRefusalConnectsAnew();
+    void reopenAfterRefusalReconnects();
 };
 
 void TstSshLogin::passwordLogsIn()
@@ -58,7 +58,7 @@ void TstSshLogin::wrongPasswordIsAskedThreeTimes()
     QVERIFY2(!errorText().contains(QLatin1String("wrong")), qPrintable(errorText()));
 }
 
-void TstSshLogin::givenUpPasswordEndsTheLogin()
+void TstSshLogin::cancelledPasswordPromptEndsTheLogin()
 {
     SshServer server;
     trust(server);
@@ -208,7 +208,7 @@ void TstSshLogin::deletingEndsAQuestion()
     m_session.reset(); // a thread that still waited would keep the test program from ending
 }
 
-void TstSshLogin::reopenAfterRefusalConnectsAnew()
+void TstSshLogin::reopenAfterRefusalReconnects()
 {
     SshServer server;
     trust(server);

@@ -38,14 +38,14 @@ private slots:
     void initTestCase();
     void init();
     void cleanup();
-    void anActionFindsAPlaceWhateverIsOpen();
-    void whatAPersonOpensIsTurnedAway();
-    void aCommandThatFindsNoPlaceIsNeverSent();
-    void itsTimeRunsFromTheRequest();
-    void whatWasTakenBackIsNeverSent();
-    void whatDoesNotEndIsTold();
-    void aPlaceIsFreeWhenTheProcessHasEnded();
-    void whatIsGivenUpAtOnceEndsToo();
+    void anActionAlwaysGetsASlot();
+    void userStreamsAreRefusedWhenSlotsAreLow();
+    void aCommandWithoutASlotIsNeverSent();
+    void theTimeoutStartsAtTheRequest();
+    void aWithdrawnCommandIsNeverSent();
+    void aProcessThatKeepsRunningIsReported();
+    void aSlotIsFreeWhenTheProcessHasEnded();
+    void anImmediatelyCancelledCommandEnds();
 
 private:
     void fill(int streams, Claim claim); // with commands that run until their input ends
@@ -104,7 +104,7 @@ void TstSshPlaces::fill(int streams, Claim claim)
         stream->disconnect(this);
 }
 
-void TstSshPlaces::anActionFindsAPlaceWhateverIsOpen()
+void TstSshPlaces::anActionAlwaysGetsASlot()
 {
     fill(4, Claim::Standing); // the probes, and the BMC query
     fill(2, Claim::Opened); // a log, and a guest's console
@@ -119,7 +119,7 @@ void TstSshPlaces::anActionFindsAPlaceWhateverIsOpen()
     QVERIFY(!action.isFinished());
 }
 
-void TstSshPlaces::whatAPersonOpensIsTurnedAway()
+void TstSshPlaces::userStreamsAreRefusedWhenSlotsAreLow()
 {
     fill(6, Claim::Standing);
     for (const Claim claim : {Claim::Opened, Claim::Beside}) {
@@ -134,7 +134,7 @@ void TstSshPlaces::whatAPersonOpensIsTurnedAway()
     fill(1, Claim::Opened);
 }
 
-void TstSshPlaces::aCommandThatFindsNoPlaceIsNeverSent()
+void TstSshPlaces::aCommandWithoutASlotIsNeverSent()
 {
     fill(8, Claim::Asking);
     const Command ninth = claimingCommand(Claim::Asking, QStringLiteral("echo"));
@@ -142,10 +142,10 @@ void TstSshPlaces::aCommandThatFindsNoPlaceIsNeverSent()
     QVERIFY(isOver(future));
     QVERIFY(!future.result());
     QCOMPARE(future.result().error().kind, ErrorKind::Unreachable);
-    QVERIFY(ninth.dispatch->takeBack());
+    QVERIFY(ninth.dispatch->tryWithdraw());
 }
 
-void TstSshPlaces::itsTimeRunsFromTheRequest()
+void TstSshPlaces::theTimeoutStartsAtTheRequest()
 {
     fill(8, Claim::Asking);
     const auto waiting
@@ -157,20 +157,20 @@ void TstSshPlaces::itsTimeRunsFromTheRequest()
     QCOMPARE(waiting.result().error().kind, ErrorKind::Timeout);
 }
 
-void TstSshPlaces::whatWasTakenBackIsNeverSent()
+void TstSshPlaces::aWithdrawnCommandIsNeverSent()
 {
     fill(8, Claim::Asking);
     const Command ninth = claimingCommand(Claim::Asking, QStringLiteral("echo"), 0ms);
     const auto stream = m_session->start(ninth);
     QSignalSpy data(stream.get(), &Stream::data);
-    QVERIFY(ninth.dispatch->takeBack());
+    QVERIFY(ninth.dispatch->tryWithdraw());
     m_streams.pop_back();
     QCOMPARE(output(claimingCommand(Claim::Acting, QStringLiteral("sleep 0.3; echo"))),
              QByteArray("\n"));
     QCOMPARE(data.size(), 0);
 }
 
-void TstSshPlaces::whatDoesNotEndIsTold()
+void TstSshPlaces::aProcessThatKeepsRunningIsReported()
 {
     const QString stubborn = QStringLiteral("trap '' TERM; echo $$; exec sleep 100");
     for (const bool ends : {true, false}) {
@@ -189,7 +189,7 @@ void TstSshPlaces::whatDoesNotEndIsTold()
 }
 
 // sshd keeps the slot while the process lives, even after its channel is closed.
-void TstSshPlaces::aPlaceIsFreeWhenTheProcessHasEnded()
+void TstSshPlaces::aSlotIsFreeWhenTheProcessHasEnded()
 {
     fill(7, Claim::Asking);
     const Command stubborn = claimingCommand(
@@ -204,7 +204,7 @@ void TstSshPlaces::aPlaceIsFreeWhenTheProcessHasEnded()
 }
 
 // The command is cancelled before the process can report its PID.
-void TstSshPlaces::whatIsGivenUpAtOnceEndsToo()
+void TstSshPlaces::anImmediatelyCancelledCommandEnds()
 {
     std::stop_source stop;
     const Command command = claimingCommand(Claim::Acting, QStringLiteral("exec sleep 100"));

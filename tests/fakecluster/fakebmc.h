@@ -12,7 +12,7 @@ namespace Testing
 struct FakeBmcState {
     Core::Expected<Core::PowerState> power = Core::PowerState::On;
     int asked = 0;
-    QList<Core::BmcOrder> orders;
+    QList<Core::BmcOperation> orders;
     bool hangs = false;
     // Pending replies. They may outlive the BMC object, like those of a busy thread.
     std::vector<std::shared_ptr<QPromise<Core::Expected<Core::PowerState>>>> held;
@@ -56,7 +56,7 @@ public:
         return promise.future();
     }
 
-    QFuture<Core::Expected<void>> order(Core::BmcOrder order, std::stop_token) override
+    QFuture<Core::Expected<void>> order(Core::BmcOperation order, std::stop_token) override
     {
         m_state->orders << order;
         QPromise<Core::Expected<void>> promise;

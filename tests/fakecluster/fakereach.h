@@ -33,7 +33,7 @@ public:
         const auto found = m_transports.find(of);
         return found == m_transports.end() ? nullptr : found->second.get();
     }
-    Core::Bmc *bmc(const Core::BmcWay &way) override
+    Core::Bmc *bmc(const Core::BmcRoute &way) override
     {
         const auto found = m_bmcs.find(way.of);
         return found == m_bmcs.end() ? nullptr : found->second.get();

@@ -162,12 +162,12 @@ void FakeShell::shutDown(const NodeName &on, bool reboots)
     setGroups(on, true);
 }
 
-Expected<PowerState> FakeShell::power(const BmcWay &of)
+Expected<PowerState> FakeShell::power(const BmcRoute &of)
 {
     return powers.value(of.of, PowerState::Unknown);
 }
 
-Expected<void> FakeShell::setPower(const BmcWay &of, PowerState wanted)
+Expected<void> FakeShell::setPower(const BmcRoute &of, PowerState wanted)
 {
     const QString by
         = of.through.isEmpty() ? QString() : QStringLiteral(" through ") + of.through.text();
@@ -185,19 +185,19 @@ Expected<void> FakeShell::setPower(const BmcWay &of, PowerState wanted)
     return {};
 }
 
-Expected<void> FakeShell::order(const BmcWay &of, BmcOrder order)
+Expected<void> FakeShell::order(const BmcRoute &of, BmcOperation order)
 {
     const QString by
         = of.through.isEmpty() ? QString() : QStringLiteral(" through ") + of.through.text();
     const QString words[]
         = {QStringLiteral(" reset"), QStringLiteral(" soft"), QStringLiteral(" identify")};
     ordered << of.of.text() + words[int(order)] + by;
-    if (obeys && order == BmcOrder::Reset) {
+    if (obeys && order == BmcOperation::Reset) {
         leave(of.of);
         picture.machines[of.of].contact.state = ContactState::Connected;
         picture.machines[of.of].uptime.value = Uptime{std::chrono::seconds(5)};
         join(of.of);
-    } else if (obeys && order == BmcOrder::SoftOff) {
+    } else if (obeys && order == BmcOperation::SoftOff) {
         shutDown(of.of, false);
     }
     return {};

@@ -18,12 +18,12 @@ public:
 
     Core::Expected<Core::CommandOutput> run(const Core::NodeName &on,
                                             const Core::Command &asked) override;
-    Core::Expected<Core::PowerState> power(const Core::BmcWay &of) override;
-    Core::Expected<void> setPower(const Core::BmcWay &of, Core::PowerState wanted) override;
-    Core::Expected<void> order(const Core::BmcWay &of, Core::BmcOrder order) override;
+    Core::Expected<Core::PowerState> power(const Core::BmcRoute &of) override;
+    Core::Expected<void> setPower(const Core::BmcRoute &of, Core::PowerState wanted) override;
+    Core::Expected<void> order(const Core::BmcRoute &of, Core::BmcOperation order) override;
     Core::SnapshotPtr freshSnapshot() override;
     bool sleepFor(std::chrono::milliseconds) override { return !stopped && ++m_slept < patience; }
-    bool recallAsked() const override { return recalled; }
+    bool isAbortRequested() const override { return recalled; }
     void tell(const Core::StepProgress &progress) override { told << progress; }
 
     Core::ClusterSnapshot picture = Core::recognised({}); // the current snapshot

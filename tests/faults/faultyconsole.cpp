@@ -44,7 +44,7 @@ ActionResult FaultyConsole::runPlan(const ActionPlan &plan)
         if (outcome.kind == OutcomeKind::Done) {
             committed = committed || step.info.pointOfNoReturn;
             outcome = runStep(step, index);
-        } else if (committed && step.info.wayBack) {
+        } else if (committed && step.info.isRecoveryStep) {
             runStep(step, index);
         }
         injectFault();
@@ -125,7 +125,7 @@ bool FaultyConsole::sleepFor(std::chrono::milliseconds time)
     return true;
 }
 
-Expected<PowerState> FaultyConsole::power(const BmcWay &of)
+Expected<PowerState> FaultyConsole::power(const BmcRoute &of)
 {
     const Lab::World &world = m_cluster.world();
     const Lab::Node &node = world.node(nodeNumber(of.of));
@@ -137,7 +137,7 @@ Expected<PowerState> FaultyConsole::power(const BmcWay &of)
     return node.stage == Lab::Stage::Off ? PowerState::Off : PowerState::On;
 }
 
-Expected<void> FaultyConsole::sendToBmc(const BmcWay &of,
+Expected<void> FaultyConsole::sendToBmc(const BmcRoute &of,
                                         const std::function<void(int node)> &command)
 {
     if (!power(of))
@@ -150,7 +150,7 @@ Expected<void> FaultyConsole::sendToBmc(const BmcWay &of,
     return {};
 }
 
-Expected<void> FaultyConsole::setPower(const BmcWay &of, PowerState wanted)
+Expected<void> FaultyConsole::setPower(const BmcRoute &of, PowerState wanted)
 {
     return sendToBmc(of, [&](int node) {
         if (wanted != PowerState::On)
@@ -160,12 +160,12 @@ Expected<void> FaultyConsole::setPower(const BmcWay &of, PowerState wanted)
     });
 }
 
-Expected<void> FaultyConsole::order(const BmcWay &of, BmcOrder order)
+Expected<void> FaultyConsole::order(const BmcRoute &of, BmcOperation order)
 {
     return sendToBmc(of, [&](int node) {
-        if (order == BmcOrder::Reset)
+        if (order == BmcOperation::Reset)
             m_cluster.simulation().chassisReset(node);
-        else if (order == BmcOrder::SoftOff)
+        else if (order == BmcOperation::SoftOff)
             m_cluster.simulation().chassisShutdown(node);
     });
 }

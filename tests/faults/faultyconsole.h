@@ -34,16 +34,16 @@ public:
     Core::Expected<Core::CommandOutput> run(const Core::NodeName &on,
                                             const Core::Command &command) override;
     bool sent() const override { return m_sent; }
-    Core::Expected<Core::PowerState> power(const Core::BmcWay &of) override;
-    Core::Expected<void> setPower(const Core::BmcWay &of, Core::PowerState wanted) override;
-    Core::Expected<void> order(const Core::BmcWay &of, Core::BmcOrder order) override;
+    Core::Expected<Core::PowerState> power(const Core::BmcRoute &of) override;
+    Core::Expected<void> setPower(const Core::BmcRoute &of, Core::PowerState wanted) override;
+    Core::Expected<void> order(const Core::BmcRoute &of, Core::BmcOperation order) override;
     Core::SnapshotPtr freshSnapshot() override { return m_cluster.snapshot(); }
     bool sleepFor(std::chrono::milliseconds time) override;
     void tell(const Core::StepProgress &) override { }
 
 private:
     Core::Outcome runStep(const Core::Step &step, int index);
-    Core::Expected<void> sendToBmc(const Core::BmcWay &of,
+    Core::Expected<void> sendToBmc(const Core::BmcRoute &of,
                                    const std::function<void(int node)> &command);
     void begin(Lab::Time allowed);
     void injectFault();

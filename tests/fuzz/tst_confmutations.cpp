@@ -94,8 +94,8 @@ class TstConfmutations : public QObject
 private slots:
     void damagedAtRandom();
     void cutAnywhere();
-    void aMebibyteOfNothingUseful_data();
-    void aMebibyteOfNothingUseful();
+    void aMebibyteOfGarbage_data();
+    void aMebibyteOfGarbage();
     void staysBelowThreeTimesTheInput();
 };
 
@@ -134,7 +134,7 @@ void TstConfmutations::cutAnywhere()
     }
 }
 
-void TstConfmutations::aMebibyteOfNothingUseful_data()
+void TstConfmutations::aMebibyteOfGarbage_data()
 {
     QTest::addColumn<QByteArray>("inside");
     const auto row = [](const char *name, const QByteArray &piece) {
@@ -152,7 +152,7 @@ void TstConfmutations::aMebibyteOfNothingUseful_data()
     row("comments", "<!-- -->");
 }
 
-void TstConfmutations::aMebibyteOfNothingUseful()
+void TstConfmutations::aMebibyteOfGarbage()
 {
     QFETCH(QByteArray, inside);
     const QByteArray text

@@ -63,7 +63,7 @@ private slots:
         QVERIFY(logText(parseExchangeRequest(sample).error().what).contains(u"newer version"));
     }
 
-    void whateverIsAcceptedCanBeStoredAndShown()
+    void acceptedMessagesCanBeStoredAndShown()
     {
         const QByteArray sample = sampleExchangeReply();
         QRandomGenerator random(20261227);

@@ -98,7 +98,7 @@ QByteArray withOtherNumbers(QByteArray text, QRandomGenerator &random)
 }
 
 // Inserts the artifacts that terminals, mail clients and chats add between and within lines.
-QByteArray withMarksOfAPaste(QByteArray text, QRandomGenerator &random)
+QByteArray withPasteArtifacts(QByteArray text, QRandomGenerator &random)
 {
     static const QByteArrayList pieces{"\nroot@a:~# clustat\n",
                                        "root@a:~# ",
@@ -126,7 +126,7 @@ QByteArray withMarksOfAPaste(QByteArray text, QRandomGenerator &random)
     return text;
 }
 
-QByteArray inWideLetters(QByteArray text, QRandomGenerator &random)
+QByteArray inWideEncoding(QByteArray text, QRandomGenerator &random)
 {
     const auto encoding = random.bounded(2) ? QStringConverter::Utf16LE : QStringConverter::Utf16BE;
     QStringEncoder encoder(encoding,
@@ -136,8 +136,8 @@ QByteArray inWideLetters(QByteArray text, QRandomGenerator &random)
     return wide.first(anyPlace(wide, random)); // may split a character
 }
 
-constexpr std::array damages{flipped,          withNoise,         withNul,      withLinesMoved,
-                             withOtherNumbers, withMarksOfAPaste, inWideLetters};
+constexpr std::array damages{flipped,          withNoise,          withNul,       withLinesMoved,
+                             withOtherNumbers, withPasteArtifacts, inWideEncoding};
 
 // Empty if the parser returns a value or a proper error; otherwise describes the problem.
 QString fault(const Ctl::Format &format, const QByteArray &text)

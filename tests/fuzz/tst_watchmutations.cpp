@@ -44,10 +44,11 @@ private slots:
         const QTemporaryDir folder;
         for (const QString &name :
              {u"ssh-key"_s, u"smtp-password"_s, u"slack-url"_s, u"heartbeat-url"_s})
-            QVERIFY(writeWhole(folder.filePath(name), "https://example.org/hunter2"));
-        QVERIFY(writeWhole(folder.filePath(u"production.json"_s),
-                           "{\"formatVersion\":1,\"name\":\"duo\",\"machines\":[{\"name\":\"n1\","
-                           "\"address\":\"127.0.0.1\"}]}"));
+            QVERIFY(writeAtomically(folder.filePath(name), "https://example.org/hunter2"));
+        QVERIFY(
+            writeAtomically(folder.filePath(u"production.json"_s),
+                            "{\"formatVersion\":1,\"name\":\"duo\",\"machines\":[{\"name\":\"n1\","
+                            "\"address\":\"127.0.0.1\"}]}"));
         const QByteArray sample
             = readSmallFile(Testing::source(u"resources/watch/watch.example.json"_s)).value();
         QVERIFY(parseWatchConfig(sample, {folder.path()}));

@@ -14,8 +14,8 @@ class TstGolden : public QObject
 private slots:
     void everyFormatHasInputs();
     void everyFormatIsInTheManual();
-    void everyInputGivesItsText_data();
-    void everyInputGivesItsText();
+    void everyInputGivesItsExpectedOutput_data();
+    void everyInputGivesItsExpectedOutput();
     void noExpectationWithoutInput();
 };
 
@@ -42,7 +42,7 @@ void TstGolden::everyFormatIsInTheManual()
         QVERIFY2(headings.contains(QByteArray(format.name)), format.name);
 }
 
-void TstGolden::everyInputGivesItsText_data()
+void TstGolden::everyInputGivesItsExpectedOutput_data()
 {
     QTest::addColumn<QString>("format");
     QTest::addColumn<QString>("file");
@@ -54,7 +54,7 @@ void TstGolden::everyInputGivesItsText_data()
     }
 }
 
-void TstGolden::everyInputGivesItsText()
+void TstGolden::everyInputGivesItsExpectedOutput()
 {
     QFETCH(QString, format);
     QFETCH(QString, file);

@@ -256,7 +256,7 @@ bool changesLetters(const Way &way)
 }
 
 // Whether the outputs of several machines may be concatenated in this format.
-bool mayFollowItself(const QString &format)
+bool allowsConcatenation(const QString &format)
 {
     static const QStringList those{
         QStringLiteral("drbd-log"),    QStringLiteral("drbd-generations"),
@@ -275,13 +275,13 @@ class TstPastedInputs : public QObject
 {
     Q_OBJECT
 private slots:
-    void sameValueHoweverItCame_data();
-    void sameValueHoweverItCame();
-    void twoAnswersAreNotOne();
+    void pastedInputGivesTheSameValue_data();
+    void pastedInputGivesTheSameValue();
+    void twoOutputsAreNotMerged();
     void twoMachinesAreNotMerged();
 };
 
-void TstPastedInputs::sameValueHoweverItCame_data()
+void TstPastedInputs::pastedInputGivesTheSameValue_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<int>("way");
@@ -293,7 +293,7 @@ void TstPastedInputs::sameValueHoweverItCame_data()
     }
 }
 
-void TstPastedInputs::sameValueHoweverItCame()
+void TstPastedInputs::pastedInputGivesTheSameValue()
 {
     QFETCH(QString, name);
     QFETCH(int, way);
@@ -320,12 +320,12 @@ void TstPastedInputs::sameValueHoweverItCame()
     }
 }
 
-void TstPastedInputs::twoAnswersAreNotOne()
+void TstPastedInputs::twoOutputsAreNotMerged()
 {
     for (const Ctl::Format &format : Ctl::formats()) {
         for (const QString &file : Golden::inputs(format.name)) {
             const QByteArray text = Golden::contents(file);
-            if (mayFollowItself(QString::fromLatin1(format.name)) || !isWhole(text)
+            if (allowsConcatenation(QString::fromLatin1(format.name)) || !isWhole(text)
                 || !format.json(format.name, text))
                 continue;
             const QByteArray both
@@ -342,7 +342,7 @@ void TstPastedInputs::twoMachinesAreNotMerged()
         for (const QString &file : Golden::inputs(format.name)) {
             const QByteArray text = Golden::contents(file);
             const Core::Expected<QByteArray> one = format.json(format.name, text);
-            if (mayFollowItself(QString::fromLatin1(format.name)) || !isWhole(text) || !one)
+            if (allowsConcatenation(QString::fromLatin1(format.name)) || !isWhole(text) || !one)
                 continue;
             const Core::Expected<QByteArray> both = format.json(format.name, text + text);
             QVERIFY2(!both || valueOf(*both) == valueOf(*one), qPrintable(file));

@@ -41,7 +41,7 @@ void paintWindow(Gui::Theme &theme, const QSize &size, const QDir &folder, const
     window.show();
     window.showPanel(QStringLiteral("configuration"));
     Gui::ConfPanel &panel = *window.configuration();
-    const auto judged = [&] { return panel.isOpen() && panel.isJudged(); };
+    const auto judged = [&] { return panel.isOpen() && panel.isValidated(); };
     if (!QTest::qWaitFor(judged))
         return;
     panel.setText(edited());

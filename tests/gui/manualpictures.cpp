@@ -117,7 +117,8 @@ void paintPanels(Gui::Theme &theme, const QDir &folder)
             source.publish(SampleCluster::resyncing());
         window.showPanel(panel);
         if (panel == QStringLiteral("configuration"))
-            static_cast<void>(QTest::qWaitFor([&] { return window.configuration()->isJudged(); }));
+            static_cast<void>(
+                QTest::qWaitFor([&] { return window.configuration()->isValidated(); }));
         save(*window.page().pages().page(panel), folder, Gui::Manual::chapterOf(panel));
     }
 }

@@ -32,7 +32,7 @@ bool isFullyInSync(const Lab::Resource &resource)
 bool hasSplitBrain(const QString &resource, const ClusterSnapshot &snapshot)
 {
     const std::optional<SplitBrain> brain = splitBrainOf(snapshot, ResourceName(resource));
-    return brain && brain->apart.kind == ApartKind::SplitBrain;
+    return brain && brain->apart.kind == DisconnectCause::SplitBrain;
 }
 
 bool isUnfinished(const QString &resource, const ClusterSnapshot &snapshot)

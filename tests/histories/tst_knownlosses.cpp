@@ -31,7 +31,7 @@ private slots:
     void anInterruptedRepairNamesTheWaitingGuest();
     void aGuestComesBackWithAllItsDisks();
     void haDoesNotRestartACrashedGuestOnStaleData();
-    void aWholeDiskCopyCountsBesideAnotherCopy();
+    void aWholeDiskCopyCountsAlongsideAnother();
     void finishingStartsNoGuestWhoseCopyIsUndecided();
     void aResizedDiskDoesNotDisplaceAWaitingCopy();
 
@@ -183,7 +183,7 @@ void TstKnownLosses::haDoesNotRestartACrashedGuestOnStaleData()
 }
 
 // The snapshot makes the repair of r2 save the whole disk.
-void TstKnownLosses::aWholeDiskCopyCountsBesideAnotherCopy()
+void TstKnownLosses::aWholeDiskCopyCountsAlongsideAnother()
 {
     History history;
     play(history,

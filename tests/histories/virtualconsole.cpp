@@ -42,7 +42,7 @@ Outcome VirtualConsole::runPlan(const ActionPlan &plan)
         if (outcome.kind == OutcomeKind::Done) {
             committed = committed || step.info.pointOfNoReturn;
             outcome = runStep(step, index);
-        } else if (committed && step.info.wayBack) {
+        } else if (committed && step.info.isRecoveryStep) {
             runStep(step, index);
         }
     }
@@ -100,17 +100,17 @@ bool VirtualConsole::sleepFor(std::chrono::milliseconds time)
     return true;
 }
 
-Expected<PowerState> VirtualConsole::power(const BmcWay &)
+Expected<PowerState> VirtualConsole::power(const BmcRoute &)
 {
     return noBmc();
 }
 
-Expected<void> VirtualConsole::setPower(const BmcWay &, PowerState)
+Expected<void> VirtualConsole::setPower(const BmcRoute &, PowerState)
 {
     return noBmc();
 }
 
-Expected<void> VirtualConsole::order(const BmcWay &, BmcOrder)
+Expected<void> VirtualConsole::order(const BmcRoute &, BmcOperation)
 {
     return noBmc();
 }

@@ -38,9 +38,9 @@ public:
     Core::Expected<Core::CommandOutput> run(const Core::NodeName &on,
                                             const Core::Command &command) override;
     bool sent() const override { return m_sent; }
-    Core::Expected<Core::PowerState> power(const Core::BmcWay &) override;
-    Core::Expected<void> setPower(const Core::BmcWay &, Core::PowerState) override;
-    Core::Expected<void> order(const Core::BmcWay &, Core::BmcOrder) override;
+    Core::Expected<Core::PowerState> power(const Core::BmcRoute &) override;
+    Core::Expected<void> setPower(const Core::BmcRoute &, Core::PowerState) override;
+    Core::Expected<void> order(const Core::BmcRoute &, Core::BmcOperation) override;
     Core::SnapshotPtr freshSnapshot() override { return m_cluster.snapshot(); }
     bool sleepFor(std::chrono::milliseconds time) override;
     void tell(const Core::StepProgress &) override { }

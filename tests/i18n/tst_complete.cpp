@@ -118,8 +118,8 @@ private slots:
         QVERIFY2(unfinished.isEmpty(), qPrintable(unfinished.join(u'\n')));
     }
 
-    void theFileHoldsWhatTheSourcesSay_data() { languages(); }
-    void theFileHoldsWhatTheSourcesSay()
+    void theTsFileMatchesTheSources_data() { languages(); }
+    void theTsFileMatchesTheSources()
     {
         QFETCH(QString, language);
         QString failure;

@@ -21,13 +21,13 @@ class TstTranslations : public QObject
 {
     Q_OBJECT
 private slots:
-    void everyTranslationKeepsTheRules_data()
+    void everyTranslationFollowsTheRules_data()
     {
         QTest::addColumn<QString>("language");
         QTest::newRow("fr") << u"fr"_s;
         QTest::newRow("en") << u"en"_s;
     }
-    void everyTranslationKeepsTheRules()
+    void everyTranslationFollowsTheRules()
     {
         QFETCH(QString, language);
         const QString path = Testing::source(QStringLiteral("translations/%1.ts")).arg(language);
@@ -107,7 +107,7 @@ private slots:
         QVERIFY(!file.entries[1].finished);
     }
 
-    void aBrokenFileSaysWhere()
+    void aMalformedFileReportsItsLine()
     {
         QByteArray text("<TS language=\"fr\">\n<context><name>");
         QBuffer buffer(&text);

@@ -134,7 +134,7 @@ public:
     static bool within(const std::function<bool()> &so) { return QTest::qWaitFor(so, labPatience); }
     // Like within(), but polls less often, for conditions that start a process such as a lab
     // command.
-    static bool labSays(const std::function<bool()> &so)
+    static bool waitForLabState(const std::function<bool()> &so)
     {
         QDeadlineTimer rest(0);
         return within([&] {
@@ -146,7 +146,7 @@ public:
         });
     }
     // Like within(), but refreshes all probes periodically, for values that are rarely polled.
-    bool askedWithin(const std::function<bool()> &so)
+    bool waitWithRefresh(const std::function<bool()> &so)
     {
         QDeadlineTimer patience(0);
         return within([&] {

@@ -87,9 +87,9 @@ public:
     std::optional<Core::SplitBrain> seen(const Core::ResourceName &resource)
     {
         std::optional<Core::SplitBrain> brain;
-        static_cast<void>(askedWithin([&] {
+        static_cast<void>(waitWithRefresh([&] {
             brain = Core::splitBrainOf(*snapshot(), resource);
-            return brain && brain->apart.kind == Core::ApartKind::SplitBrain
+            return brain && brain->apart.kind == Core::DisconnectCause::SplitBrain
                 && brain->sides.size() == 2 && known(brain->sides[0]) && known(brain->sides[1]);
         }));
         return brain;
@@ -99,7 +99,7 @@ public:
     bool splitUnderGuest103()
     {
         return split(r2, 4096, 4096) && event(QStringLiteral("set guest-write-rate 103:64"))
-            && labSays([this] { return markOf103(node1) != markOf103(node2); })
+            && waitForLabState([this] { return markOf103(node1) != markOf103(node2); })
             && event(QStringLiteral("set guest-write-rate 103:0")) && seen(r2);
     }
     QString markOf103(const Core::NodeName &node)

@@ -72,7 +72,7 @@ class TstLabAction : public QObject
     Q_OBJECT
 private slots:
     void actionIsVerifiedAndJournalled();
-    void nodeThatDiesInTheMiddleIsToldTruthfully();
+    void nodeDeathDuringAnActionIsReported();
 
 private:
     static ActionRunPtr start(OpenLab &lab, const ActionPlan &plan)
@@ -112,7 +112,7 @@ void TstLabAction::actionIsVerifiedAndJournalled()
     }));
 }
 
-void TstLabAction::nodeThatDiesInTheMiddleIsToldTruthfully()
+void TstLabAction::nodeDeathDuringAnActionIsReported()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());

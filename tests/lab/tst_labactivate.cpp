@@ -18,10 +18,10 @@ class TstLabActivate : public QObject
     Q_OBJECT
 private slots:
     void newVersionRunsOnBothNodes();
-    void planAloneChangesNothing();
+    void planningChangesNothing();
     void sameVersionIsRefused();
     void fileThatBreaksTheSchemaIsNotWritten();
-    void someoneElsesPendingFileStops();
+    void foreignPendingFileBlocksActivation();
     void withoutQuorumNothingIsWritten();
     void nodeThatMissedAnActivationRejoins();
     void voteTimeoutIsReportedUntilCmanRestarts();
@@ -89,7 +89,7 @@ void TstLabActivate::newVersionRunsOnBothNodes()
     QVERIFY(!(run.out + run.err).contains(text.mid(at, text.indexOf('"', at) - at)));
 }
 
-void TstLabActivate::planAloneChangesNothing()
+void TstLabActivate::planningChangesNothing()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());
@@ -126,7 +126,7 @@ void TstLabActivate::fileThatBreaksTheSchemaIsNotWritten()
     QVERIFY(fileOf(lab, u"node1"_s, u"/etc/pve/cluster.conf.new"_s).isEmpty());
 }
 
-void TstLabActivate::someoneElsesPendingFileStops()
+void TstLabActivate::foreignPendingFileBlocksActivation()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());

@@ -86,13 +86,13 @@ private slots:
     void theLinkMayBeCutAtEachStep_data();
     void theLinkMayBeCutAtEachStep();
     void aSecondSplitDuringTheRepairEndsIt();
-    void aSilentSideIsNeverSacrificed();
+    void anUnreachableSideIsNeverOverwritten();
     void sidesThatDisagreeAreNotRepaired();
-    void clocksThatDifferAreSurvived();
+    void repairToleratesClockSkew();
     void minorsWithoutNamesAreNotTouched();
-    void aResyncOfNothingIsDone();
-    void eachNodeHearsTheWordsOfItsRelease();
-    void aCounterThatWrapsIsNoJump();
+    void anEmptyResyncCompletes();
+    void eachNodeGetsTheSyntaxOfItsRelease();
+    void counterWraparoundIsHandled();
     void cleanupTestCase() { m_cut.reset(); }
 
 private:
@@ -197,7 +197,7 @@ void TstLabApart::aSecondSplitDuringTheRepairEndsIt()
     QCOMPARE(lab.story().id, story.id);
 }
 
-void TstLabApart::aSilentSideIsNeverSacrificed()
+void TstLabApart::anUnreachableSideIsNeverOverwritten()
 {
     SplitLab lab;
     QVERIFY2(lab.quiet(), lab.said().constData());
@@ -241,7 +241,7 @@ void TstLabApart::sidesThatDisagreeAreNotRepaired()
     }
 }
 
-void TstLabApart::clocksThatDifferAreSurvived()
+void TstLabApart::repairToleratesClockSkew()
 {
     QStandardPaths::setTestModeEnabled(true);
     SplitLab lab;
@@ -299,9 +299,9 @@ void TstLabApart::minorsWithoutNamesAreNotTouched()
     QVERIFY(lab.open() && lab.silenced());
     QVERIFY(lab.split(r1, 40960, 8192));
     const QJsonArray lost = lab.marks(r1, node2);
-    QVERIFY(lab.askedWithin([&] {
+    QVERIFY(lab.waitWithRefresh([&] {
         const auto nameless = splitBrainOf(*lab.snapshot(), ResourceName(u"drbd1"_s));
-        return nameless && nameless->apart.kind == ApartKind::SplitBrain;
+        return nameless && nameless->apart.kind == DisconnectCause::SplitBrain;
     }));
     QVERIFY(!splitBrainOf(*lab.snapshot(), r1));
     for (const QString &name : {u"r1"_s, u"drbd1"_s}) {
@@ -317,7 +317,7 @@ void TstLabApart::minorsWithoutNamesAreNotTouched()
     QVERIFY2(lab.whole(r1), lab.said().constData());
 }
 
-void TstLabApart::aResyncOfNothingIsDone()
+void TstLabApart::anEmptyResyncCompletes()
 {
     SplitLab lab;
     QVERIFY2(lab.quiet(), lab.said().constData());
@@ -333,7 +333,7 @@ void TstLabApart::aResyncOfNothingIsDone()
     QCOMPARE(lab.story().outcome->kind, OutcomeKind::Done);
 }
 
-void TstLabApart::eachNodeHearsTheWordsOfItsRelease()
+void TstLabApart::eachNodeGetsTheSyntaxOfItsRelease()
 {
     SplitLab lab;
     QVERIFY2(lab.started(), lab.said().constData());
@@ -354,7 +354,7 @@ void TstLabApart::eachNodeHearsTheWordsOfItsRelease()
     QCOMPARE(lab.marks(r2, node1), kept2);
 }
 
-void TstLabApart::aCounterThatWrapsIsNoJump()
+void TstLabApart::counterWraparoundIsHandled()
 {
     QStandardPaths::setTestModeEnabled(true);
     constexpr quint64 wrap = quint64(1) << 31; // KiB

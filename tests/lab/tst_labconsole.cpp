@@ -116,9 +116,9 @@ private slots:
     void aViewerSeesTheGuest();
     void aWrongPasswordIsRefused();
     void closingLeavesNothingBehind();
-    void aStoppedGuestIsSaid();
-    void anUnknownGuestIsSaid();
-    void theGuestsEndIsSaid();
+    void aStoppedGuestIsReported();
+    void anUnknownGuestIsReported();
+    void aGuestExitIsReported();
     void aCutLinkEndsBothSides();
 
 private:
@@ -188,7 +188,7 @@ void TstLabConsole::closingLeavesNothingBehind()
     QCOMPARE(m_lab->contact(u"node1"_s), ContactState::Connected);
 }
 
-void TstLabConsole::aStoppedGuestIsSaid()
+void TstLabConsole::aStoppedGuestIsReported()
 {
     auto console = open(100, u"node2"_s); // it runs on the other node
     Viewer viewer;
@@ -198,7 +198,7 @@ void TstLabConsole::aStoppedGuestIsSaid()
     QCOMPARE(m_ends.first()->kind, ErrorKind::Refused);
 }
 
-void TstLabConsole::anUnknownGuestIsSaid()
+void TstLabConsole::anUnknownGuestIsReported()
 {
     auto console = open(4711, u"node1"_s);
     Viewer viewer;
@@ -207,7 +207,7 @@ void TstLabConsole::anUnknownGuestIsSaid()
     QVERIFY(m_ends.first() && logText(m_ends.first()->what).contains(u"no longer on node1"_s));
 }
 
-void TstLabConsole::theGuestsEndIsSaid()
+void TstLabConsole::aGuestExitIsReported()
 {
     auto console = open(100, u"node1"_s);
     Viewer viewer;

@@ -38,7 +38,7 @@ class TstLabDrill : public QObject
 private slots:
     void theNodeComesBackAndTheOutageIsMeasured();
     void aNodeWithoutItsNetworkComesBackToo();
-    void aScriptTriesThePathsOfFencingFirst();
+    void binomectlTestsTheFencingPathsFirst();
 };
 
 void TstLabDrill::theNodeComesBackAndTheOutageIsMeasured()
@@ -96,7 +96,7 @@ void TstLabDrill::aNodeWithoutItsNetworkComesBackToo()
 }
 
 // A single binomectl run starts without a snapshot, and the plan needs a complete one.
-void TstLabDrill::aScriptTriesThePathsOfFencingFirst()
+void TstLabDrill::binomectlTestsTheFencingPathsFirst()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());

@@ -16,7 +16,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-struct Deed {
+struct ActionCase {
     ActionPlan (*plan)(const Verb &, const ClusterSnapshot &);
     VerbKind kind;
     int vmid; // 0: the action targets node2
@@ -24,20 +24,20 @@ struct Deed {
     QString link = u"ssh:node2"_s; // the link that the action needs to start
 };
 
-Planner plannerOf(const Deed &deed)
+Planner plannerOf(const ActionCase &actionCase)
 {
     Verb verb;
-    verb.kind = deed.kind;
-    verb.vmid = deed.vmid;
+    verb.kind = actionCase.kind;
+    verb.vmid = actionCase.vmid;
     verb.node = NodeName(u"node2"_s);
-    return [verb, plan = deed.plan](const ClusterSnapshot &now) { return plan(verb, now); };
+    return [verb, plan = actionCase.plan](const ClusterSnapshot &now) { return plan(verb, now); };
 }
 
 // Records the machine that an action sends its first SSH command to.
-class FirstWord : public QObject
+class FirstCommandSpy : public QObject
 {
 public:
-    explicit FirstWord(ActionRunner &runner)
+    explicit FirstCommandSpy(ActionRunner &runner)
     {
         connect(&runner, &ActionRunner::began, this, [this](const ActionRunPtr &run) {
             to.clear();
@@ -62,12 +62,12 @@ class TstLabEachAction : public QObject
 {
     Q_OBJECT
 private slots:
-    void ofAGuest();
-    void ofAService();
-    void ofAFrozenAndAFailedService();
-    void ofANode();
-    void ofBothNodes();
-    void ofABmc();
+    void guestActionsHandleFaults();
+    void serviceActionsHandleFaults();
+    void freezeAndRecoverHandleFaults();
+    void nodeActionsHandleFaults();
+    void clusterActionsHandleFaults();
+    void bmcActionsHandleFaults();
 
 private:
     static bool shows(OpenLab &lab, const QString &line)
@@ -75,64 +75,66 @@ private:
         return lab.lab({u"status"_s})
             && QRegularExpression(line).match(QString::fromUtf8(lab.said())).hasMatch();
     }
-    static void cancelledAtOnce(OpenLab &lab, const Deed &deed);
-    static void refusedWithoutLink(OpenLab &lab, const Deed &deed, const ActionPlan &shown);
-    static void linkLostUnseen(OpenLab &lab, const Deed &deed);
-    static void linkLostBefore(OpenLab &lab, const Deed &deed);
-    static void linkLostMeanwhile(OpenLab &lab, const Deed &deed);
-    static void bmcLostMeanwhile(OpenLab &lab, const Deed &deed);
-    using Fault = void (*)(OpenLab &lab, const Deed &deed);
-    static bool tried(OpenLab &lab, const Deed &deed, const QList<Fault> &faults);
-    static void all(const QList<Deed> &deeds);
+    static void cancelledAtOnce(OpenLab &lab, const ActionCase &actionCase);
+    static void refusedWithoutLink(OpenLab &lab, const ActionCase &actionCase,
+                                   const ActionPlan &shown);
+    static void linkLostUndetected(OpenLab &lab, const ActionCase &actionCase);
+    static void linkLostBefore(OpenLab &lab, const ActionCase &actionCase);
+    static void linkLostMeanwhile(OpenLab &lab, const ActionCase &actionCase);
+    static void bmcLostMeanwhile(OpenLab &lab, const ActionCase &actionCase);
+    using Fault = void (*)(OpenLab &lab, const ActionCase &actionCase);
+    static bool tried(OpenLab &lab, const ActionCase &actionCase, const QList<Fault> &faults);
+    static void all(const QList<ActionCase> &deeds);
 };
 
-void TstLabEachAction::cancelledAtOnce(OpenLab &lab, const Deed &deed)
+void TstLabEachAction::cancelledAtOnce(OpenLab &lab, const ActionCase &actionCase)
 {
-    const Planner planner = plannerOf(deed);
+    const Planner planner = plannerOf(actionCase);
     QVERIFY2(OpenLab::within([&] { return !planner(*lab.snapshot()).blocked(); }),
              told(planner(*lab.snapshot())).constData());
     const ActionRunPtr run = lab.begun(planner);
     run->cancel();
     const Outcome outcome = outcomeOf(run);
     QVERIFY2(outcome.kind == OutcomeKind::Cancelled, why(outcome).constData());
-    QVERIFY2(shows(lab, deed.before), lab.said().constData());
+    QVERIFY2(shows(lab, actionCase.before), lab.said().constData());
 }
 
-void TstLabEachAction::refusedWithoutLink(OpenLab &lab, const Deed &deed, const ActionPlan &shown)
+void TstLabEachAction::refusedWithoutLink(OpenLab &lab, const ActionCase &actionCase,
+                                          const ActionPlan &shown)
 {
     const Outcome outcome = outcomeOf(lab.session().actions().run(
-        plannerOf(deed), shown, {shown.confirmation.expected, u"a test"_s}));
+        plannerOf(actionCase), shown, {shown.confirmation.expected, u"a test"_s}));
     QVERIFY2(outcome.kind == OutcomeKind::Refused, why(outcome).constData());
-    QVERIFY2(shows(lab, deed.before), lab.said().constData());
-    QVERIFY2(lab.lab({u"heal"_s, deed.link}), lab.said().constData());
+    QVERIFY2(shows(lab, actionCase.before), lab.said().constData());
+    QVERIFY2(lab.lab({u"heal"_s, actionCase.link}), lab.said().constData());
     lab.session().reconnect(NodeName(u"node2"_s)); // skips the TCP timeout
 }
 
 // The link loss is still undetected, so the action has to discover it by timing out.
-void TstLabEachAction::linkLostUnseen(OpenLab &lab, const Deed &deed)
+void TstLabEachAction::linkLostUndetected(OpenLab &lab, const ActionCase &actionCase)
 {
-    const Planner planner = plannerOf(deed);
+    const Planner planner = plannerOf(actionCase);
     QVERIFY(OpenLab::within([&] { return !planner(*lab.snapshot()).blocked(); }));
     const ActionPlan shown = planner(*lab.snapshot());
-    QVERIFY2(lab.lab({u"cut"_s, deed.link}), lab.said().constData());
-    refusedWithoutLink(lab, deed, shown);
+    QVERIFY2(lab.lab({u"cut"_s, actionCase.link}), lab.said().constData());
+    refusedWithoutLink(lab, actionCase, shown);
 }
 
 // The link is lost while the plan is displayed, and the plan is confirmed anyway.
-void TstLabEachAction::linkLostBefore(OpenLab &lab, const Deed &deed)
+void TstLabEachAction::linkLostBefore(OpenLab &lab, const ActionCase &actionCase)
 {
-    const Planner planner = plannerOf(deed);
+    const Planner planner = plannerOf(actionCase);
     QVERIFY(OpenLab::within([&] { return !planner(*lab.snapshot()).blocked(); }));
     const ActionPlan shown = planner(*lab.snapshot());
-    QVERIFY2(lab.lab({u"cut"_s, deed.link}), lab.said().constData());
+    QVERIFY2(lab.lab({u"cut"_s, actionCase.link}), lab.said().constData());
     QVERIFY(lab.gaveUp(u"node2"_s));
-    refusedWithoutLink(lab, deed, shown);
+    refusedWithoutLink(lab, actionCase, shown);
 }
 
-void TstLabEachAction::linkLostMeanwhile(OpenLab &lab, const Deed &deed)
+void TstLabEachAction::linkLostMeanwhile(OpenLab &lab, const ActionCase &actionCase)
 {
-    const FirstWord word(lab.session().actions());
-    const ActionRunPtr run = lab.underWay(plannerOf(deed));
+    const FirstCommandSpy word(lab.session().actions());
+    const ActionRunPtr run = lab.underWay(plannerOf(actionCase));
     QVERIFY(OpenLab::within([&] { return !word.to.isEmpty() || run->outcome(); }));
     if (!run->outcome()) {
         QVERIFY2(lab.lab({u"cut"_s, u"ssh:"_s + word.to}), lab.said().constData());
@@ -142,35 +144,36 @@ void TstLabEachAction::linkLostMeanwhile(OpenLab &lab, const Deed &deed)
     }
     const Outcome outcome = outcomeOf(run);
     QVERIFY2(outcome.kind == OutcomeKind::Done, why(outcome).constData());
-    QVERIFY2(shows(lab, deed.after), lab.said().constData());
+    QVERIFY2(shows(lab, actionCase.after), lab.said().constData());
     QCOMPARE(lab.story().outcome->kind, outcome.kind);
 }
 
-bool TstLabEachAction::tried(OpenLab &lab, const Deed &deed, const QList<Fault> &faults)
+bool TstLabEachAction::tried(OpenLab &lab, const ActionCase &actionCase, const QList<Fault> &faults)
 {
     for (const Fault fault : faults) {
-        fault(lab, deed);
+        fault(lab, actionCase);
         if (QTest::currentTestFailed()) {
-            qInfo("This was %s", qPrintable(logText(plannerOf(deed)(*lab.snapshot()).title)));
+            qInfo("This was %s", qPrintable(logText(plannerOf(actionCase)(*lab.snapshot()).title)));
             return false;
         }
     }
     return true;
 }
 
-void TstLabEachAction::all(const QList<Deed> &deeds)
+void TstLabEachAction::all(const QList<ActionCase> &deeds)
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
     QVERIFY(lab.settled());
-    for (const Deed &deed : deeds) {
-        const Fault before = &deed == &deeds.constFirst() ? linkLostUnseen : linkLostBefore;
-        if (!tried(lab, deed, {cancelledAtOnce, before, linkLostMeanwhile}))
+    for (const ActionCase &actionCase : deeds) {
+        const Fault before
+            = &actionCase == &deeds.constFirst() ? linkLostUndetected : linkLostBefore;
+        if (!tried(lab, actionCase, {cancelledAtOnce, before, linkLostMeanwhile}))
             return;
     }
 }
 
-void TstLabEachAction::ofAGuest()
+void TstLabEachAction::guestActionsHandleFaults()
 {
     const QString there = u"103 +(booting|running) node2"_s;
     const QString stopped = u"103 +stopped"_s;
@@ -180,7 +183,7 @@ void TstLabEachAction::ofAGuest()
          {planGuest, VerbKind::StopGuest, 103, there, stopped}});
 }
 
-void TstLabEachAction::ofAService()
+void TstLabEachAction::serviceActionsHandleFaults()
 {
     const QString there = u"102 +(booting|running) node2"_s;
     const QString stopped = u"102 +stopped"_s;
@@ -190,16 +193,17 @@ void TstLabEachAction::ofAService()
 }
 
 // Freezing only changes a flag in rgmanager, so either node can run and verify it.
-void TstLabEachAction::ofAFrozenAndAFailedService()
+void TstLabEachAction::freezeAndRecoverHandleFaults()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
     QVERIFY(lab.settled());
     const QString free = u"pvevm:102 started node2\n"_s;
     const QString frozen = u"pvevm:102 started node2 frozen\n"_s;
-    for (const Deed &deed : QList<Deed>{{planService, VerbKind::FreezeService, 102, free, frozen},
-                                        {planService, VerbKind::ThawService, 102, frozen, free}}) {
-        if (!tried(lab, deed, {cancelledAtOnce, linkLostMeanwhile}))
+    for (const ActionCase &actionCase :
+         QList<ActionCase>{{planService, VerbKind::FreezeService, 102, free, frozen},
+                           {planService, VerbKind::ThawService, 102, frozen, free}}) {
+        if (!tried(lab, actionCase, {cancelledAtOnce, linkLostMeanwhile}))
             return;
     }
     QVERIFY2(lab.lab({u"do"_s, u"service-stop-fails"_s, u"102"_s}), lab.said().constData());
@@ -211,7 +215,7 @@ void TstLabEachAction::ofAFrozenAndAFailedService()
           {cancelledAtOnce, linkLostBefore, linkLostMeanwhile});
 }
 
-void TstLabEachAction::ofANode()
+void TstLabEachAction::nodeActionsHandleFaults()
 {
     const QString member = u"node2 +up +quorate"_s;
     const QString alone = u"node2 +up +inquorate"_s;
@@ -221,7 +225,7 @@ void TstLabEachAction::ofANode()
          {planNode, VerbKind::ShutDownNode, 0, member, u"node2 +off"_s}});
 }
 
-void TstLabEachAction::ofBothNodes()
+void TstLabEachAction::clusterActionsHandleFaults()
 {
     const QString up = u"node2 +up +quorate"_s;
     const QString off = u"node2 +off"_s;
@@ -231,39 +235,39 @@ void TstLabEachAction::ofBothNodes()
 
 // The link to the BMC is lost as the command is sent. The node's state shows whether it arrived,
 // and it is never resent automatically.
-void TstLabEachAction::bmcLostMeanwhile(OpenLab &lab, const Deed &deed)
+void TstLabEachAction::bmcLostMeanwhile(OpenLab &lab, const ActionCase &actionCase)
 {
-    const ActionRunPtr run = lab.underWay(plannerOf(deed));
+    const ActionRunPtr run = lab.underWay(plannerOf(actionCase));
     bool unseen = false;
     connect(run.get(), &ActionRun::noted, run.get(),
             [&](const Finding &note) { unseen = unseen || note.id == u"action.unseen"_s; });
-    QVERIFY2(lab.lab({u"cut"_s, deed.link}), lab.said().constData());
+    QVERIFY2(lab.lab({u"cut"_s, actionCase.link}), lab.said().constData());
     QVERIFY(OpenLab::within([&] { return unseen || run->outcome(); }));
-    QVERIFY2(lab.lab({u"heal"_s, deed.link}), lab.said().constData());
-    if (shows(lab, deed.before)) { // the expected state will never come
+    QVERIFY2(lab.lab({u"heal"_s, actionCase.link}), lab.said().constData());
+    if (shows(lab, actionCase.before)) { // the expected state will never come
         QVERIFY(OpenLab::within([&] { return run->cancellable() || run->outcome(); }));
         run->cancel();
     }
     const Outcome outcome = outcomeOf(run);
     QCOMPARE(lab.story().outcome->kind, outcome.kind);
     if (outcome.kind == OutcomeKind::Done) {
-        QVERIFY2(shows(lab, deed.after), lab.said().constData());
+        QVERIFY2(shows(lab, actionCase.after), lab.said().constData());
         return;
     }
     // Failed: the link was lost before the command was sent. NotConfirmed: the result is unknown,
     // and on a slow machine the BMC may act after the cancellation.
     QVERIFY2(outcome.kind == OutcomeKind::NotConfirmed || outcome.kind == OutcomeKind::Failed,
              why(outcome).constData());
-    if (outcome.kind == OutcomeKind::NotConfirmed && !shows(lab, deed.before)) {
-        QVERIFY(OpenLab::labSays([&] { return shows(lab, deed.after); }));
+    if (outcome.kind == OutcomeKind::NotConfirmed && !shows(lab, actionCase.before)) {
+        QVERIFY(OpenLab::waitForLabState([&] { return shows(lab, actionCase.after); }));
         return;
     }
-    QVERIFY2(shows(lab, deed.before), lab.said().constData());
-    DONE(lab.done(plannerOf(deed)));
-    QVERIFY2(shows(lab, deed.after), lab.said().constData());
+    QVERIFY2(shows(lab, actionCase.before), lab.said().constData());
+    DONE(lab.done(plannerOf(actionCase)));
+    QVERIFY2(shows(lab, actionCase.after), lab.said().constData());
 }
 
-void TstLabEachAction::ofABmc()
+void TstLabEachAction::bmcActionsHandleFaults()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -272,14 +276,15 @@ void TstLabEachAction::ofABmc()
     const QString member = u"node2 +up +quorate"_s;
     const QString alone = u"node2 +up +inquorate"_s;
     const QString off = u"node2 +off"_s;
-    const Deed leave{planNode, VerbKind::LeaveCluster, 0, member, alone};
-    for (const Deed &deed : QList<Deed>{{planPower, VerbKind::PowerOff, 0, alone, off, bmc},
-                                        {planPower, VerbKind::PowerOn, 0, off, member, bmc},
-                                        {planPower, VerbKind::PowerCycle, 0, alone, member, bmc},
-                                        {planPower, VerbKind::PowerReset, 0, alone, member, bmc}}) {
-        if (deed.before == alone)
+    const ActionCase leave{planNode, VerbKind::LeaveCluster, 0, member, alone};
+    for (const ActionCase &actionCase :
+         QList<ActionCase>{{planPower, VerbKind::PowerOff, 0, alone, off, bmc},
+                           {planPower, VerbKind::PowerOn, 0, off, member, bmc},
+                           {planPower, VerbKind::PowerCycle, 0, alone, member, bmc},
+                           {planPower, VerbKind::PowerReset, 0, alone, member, bmc}}) {
+        if (actionCase.before == alone)
             DONE(lab.done(plannerOf(leave)));
-        if (!tried(lab, deed, {cancelledAtOnce, linkLostUnseen, bmcLostMeanwhile}))
+        if (!tried(lab, actionCase, {cancelledAtOnce, linkLostUndetected, bmcLostMeanwhile}))
             return;
     }
 }

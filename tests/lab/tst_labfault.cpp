@@ -39,21 +39,21 @@ class TstLabFault : public QObject
 {
     Q_OBJECT
 private slots:
-    void calledBackInTime();
-    void calledBackTooLate();
+    void migrationCancelledInTime();
+    void migrationCancelledTooLate();
     void twoConsolesAtOnce();
     void theGuestStoppedSinceThePlan();
     void emptyingStopsBetweenTwoGuests();
     void maintenanceStopsBetweenTwoGuests();
     void theServiceWasDisabledSinceThePlan();
-    void theLinkWasLostBefore();
-    void theLinkIsLostOnTheWay();
-    void theLinkIsLostBeforeItIsCalledBack();
-    void theLinkOfAServiceComesBack();
+    void linkLostBeforeMigration();
+    void linkLostDuringMigration();
+    void linkLostBeforeCancellation();
+    void relocationSurvivesALinkLoss();
 };
 
 // The guest keeps running on its source, unlocked, and can be migrated again.
-void TstLabFault::calledBackInTime()
+void TstLabFault::migrationCancelledInTime()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -84,7 +84,7 @@ static pid_t taskShellOn(const OpenLab &lab, const QString &node)
     return pid.open(QIODevice::ReadOnly) ? pid.readAll().trimmed().toInt() : 0;
 }
 
-void TstLabFault::calledBackTooLate()
+void TstLabFault::migrationCancelledTooLate()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -102,7 +102,7 @@ void TstLabFault::calledBackTooLate()
     QVERIFY(OpenLab::within([&] { return output.contains(u"starting migration"_s); }));
     QCOMPARE(::kill(shell, SIGSTOP), 0);
     QVERIFY2(lab.lab({u"set"_s, u"migration-rate"_s, u"1000000"_s}), lab.said().constData());
-    QVERIFY(OpenLab::labSays(
+    QVERIFY(OpenLab::waitForLabState(
         [&] { return lab.lab({u"status"_s}) && lab.said().contains("103     running node1"); }));
     QVERIFY(run->recallable());
     run->recall();
@@ -213,7 +213,7 @@ void TstLabFault::theServiceWasDisabledSinceThePlan()
     QCOMPARE(outcome.error->kind, ErrorKind::Stale);
 }
 
-void TstLabFault::theLinkWasLostBefore()
+void TstLabFault::linkLostBeforeMigration()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -226,7 +226,7 @@ void TstLabFault::theLinkWasLostBefore()
     QVERIFY(lab.lab({u"status"_s}) && lab.said().contains("103     running node2"));
 }
 
-void TstLabFault::theLinkIsLostOnTheWay()
+void TstLabFault::linkLostDuringMigration()
 {
     OpenLab lab;
     QVERIFY2(lab.up(20, 1), lab.said().constData()); // slow enough to interrupt
@@ -243,7 +243,7 @@ void TstLabFault::theLinkIsLostOnTheWay()
 }
 
 // The migration continues meanwhile. The cancel is sent to QEMU once the link is back.
-void TstLabFault::theLinkIsLostBeforeItIsCalledBack()
+void TstLabFault::linkLostBeforeCancellation()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -265,7 +265,7 @@ void TstLabFault::theLinkIsLostBeforeItIsCalledBack()
     QVERIFY(lab.lab({u"status"_s}) && lab.said().contains("103     running node2"));
 }
 
-void TstLabFault::theLinkOfAServiceComesBack()
+void TstLabFault::relocationSurvivesALinkLoss()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());

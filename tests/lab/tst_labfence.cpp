@@ -20,11 +20,11 @@ class TstLabFence : public QObject
     Q_OBJECT
 private slots:
     void fencedNodeLeavesAndComesBack();
-    void fencedNodeStaysOffAndIsSwitchedOn();
+    void fencedNodeStaysOffUntilPoweredOn();
     void deadBmcIsAFailureAndTheNodeStays();
-    void lastQuorumIsKept();
+    void fencingThatLosesQuorumIsRefused();
     void memberIsNotSwitchedOff();
-    void powerIsToldByBothWays();
+    void powerStateIsReadOverBothPaths();
 
 private:
     // Runs the action in the open session, which already knows which machines are unreachable.
@@ -56,7 +56,7 @@ void TstLabFence::fencedNodeLeavesAndComesBack()
     QVERIFY(run.out.contains("Wait for node2 to rejoin"));
 }
 
-void TstLabFence::fencedNodeStaysOffAndIsSwitchedOn()
+void TstLabFence::fencedNodeStaysOffUntilPoweredOn()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -84,7 +84,7 @@ void TstLabFence::deadBmcIsAFailureAndTheNodeStays()
     QVERIFY2(run.err.contains("fence node2 failed"), run.err.constData());
 }
 
-void TstLabFence::lastQuorumIsKept()
+void TstLabFence::fencingThatLosesQuorumIsRefused()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -108,7 +108,7 @@ void TstLabFence::memberIsNotSwitchedOff()
     QVERIFY2(run.out.contains("node2 is a cluster member"), run.out.constData());
 }
 
-void TstLabFence::powerIsToldByBothWays()
+void TstLabFence::powerStateIsReadOverBothPaths()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());

@@ -13,7 +13,7 @@ class TstLabKilled : public QObject
 {
     Q_OBJECT
 private slots:
-    void interruptedWhileItWatchesTheReturn();
+    void interruptedWhileAwaitingRejoin();
     void killedInTheMiddleOfAFence();
     void killedInTheMiddleOfAMigration();
     void killedInTheMiddleOfAnAcknowledgement();
@@ -22,7 +22,7 @@ private slots:
     void killedInTheMiddle();
 };
 
-void TstLabKilled::interruptedWhileItWatchesTheReturn()
+void TstLabKilled::interruptedWhileAwaitingRejoin()
 {
     OpenLab lab;
     QVERIFY2(lab.started(3000), lab.said().constData()); // it does not come back
@@ -42,7 +42,7 @@ void TstLabKilled::killedInTheMiddleOfAFence()
     QVERIFY2(lab.lab({u"set"_s, u"fence-action"_s, u"off"_s}), lab.said().constData());
     MidwayConsole console(lab, {u"fence"_s, u"node2"_s});
     QVERIFY2(console.says("\n1. Fence node2 from node1\n"), console.said().constData());
-    QVERIFY(OpenLab::labSays(
+    QVERIFY(OpenLab::waitForLabState(
         [&] { return lab.lab({u"status"_s}) && lab.said().contains("node2   off"); }));
     QVERIFY2(console.died(), console.said().constData());
     QVERIFY(lab.open());
@@ -200,9 +200,9 @@ void TstLabKilled::killedInTheMiddle()
     QVERIFY(entry);
     QCOMPARE(entry->outcome->kind, OutcomeKind::Unknown);
     QCOMPARE(entry->outcome->step, step);
-    const QString told = logText(entry->lines.constLast().message);
+    const QString lastMessage = logText(entry->lines.constLast().message);
     for (const QString &part : truth)
-        QVERIFY2(told.contains(part), qPrintable(told));
+        QVERIFY2(lastMessage.contains(part), qPrintable(lastMessage));
     // The guest runs on exactly one node. Poll, because the nodes are read at different times and a
     // command that was sent may still be running.
     QVERIFY(OpenLab::within([&] {

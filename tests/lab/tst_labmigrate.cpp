@@ -14,14 +14,14 @@ class TstLabMigrate : public QObject
 {
     Q_OBJECT
 private slots:
-    void haGuestGoesAndComesBackAlive();
-    void plainGuestGoesByQmAndALockedOneStays();
+    void haGuestMigratesLiveAndBack();
+    void plainGuestMigratesByQmUnlessLocked();
     void aNodeIsEmptied();
     void aServiceIsRelocatedFrozenAndRecovered();
     void aPlainGuestIsStoppedAndStarted();
 };
 
-void TstLabMigrate::haGuestGoesAndComesBackAlive()
+void TstLabMigrate::haGuestMigratesLiveAndBack()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());
@@ -39,7 +39,7 @@ void TstLabMigrate::haGuestGoesAndComesBackAlive()
     QVERIFY(ping.longestSilence() < 2000);
 }
 
-void TstLabMigrate::plainGuestGoesByQmAndALockedOneStays()
+void TstLabMigrate::plainGuestMigratesByQmUnlessLocked()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());

@@ -17,7 +17,8 @@ namespace
 {
 bool becomesTrue(OpenLab &lab, const QByteArray &fact)
 {
-    return OpenLab::labSays([&] { return lab.lab({u"facts"_s}) && lab.said().contains(fact); });
+    return OpenLab::waitForLabState(
+        [&] { return lab.lab({u"facts"_s}) && lab.said().contains(fact); });
 }
 
 const QList<IncidentRecord> &storedIncidents(OpenLab &lab)

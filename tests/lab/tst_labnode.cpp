@@ -21,15 +21,15 @@ class TstLabNode : public QObject
 {
     Q_OBJECT
 private slots:
-    void maintenanceAndBackWithTheGuestsAlive();
-    void shutDownAndRebootFromWithin();
+    void maintenanceKeepsTheGuestsRunning();
+    void nodeShutsDownAndRebootsCleanly();
     void theWholeClusterDownAndUp();
     void aPowerFailureOutlastsAFailedStop();
     void refusals();
     void theBmcIsReachedThroughTheOtherNode();
 };
 
-void TstLabNode::maintenanceAndBackWithTheGuestsAlive()
+void TstLabNode::maintenanceKeepsTheGuestsRunning()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -55,7 +55,7 @@ void TstLabNode::maintenanceAndBackWithTheGuestsAlive()
     QVERIFY(ping.longestSilence() < 2000);
 }
 
-void TstLabNode::shutDownAndRebootFromWithin()
+void TstLabNode::nodeShutsDownAndRebootsCleanly()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());

@@ -15,7 +15,7 @@ class TstLabOverride : public QObject
     Q_OBJECT
 private slots:
     void aFenceThatFailsIsAcknowledged();
-    void whatHangsWithoutQuorumIsCutAndTheOtherGoesOn();
+    void inquorateNodeResumesOnceItsHungPeerIsOff();
 };
 
 void TstLabOverride::aFenceThatFailsIsAcknowledged()
@@ -47,7 +47,7 @@ void TstLabOverride::aFenceThatFailsIsAcknowledged()
     }));
 }
 
-void TstLabOverride::whatHangsWithoutQuorumIsCutAndTheOtherGoesOn()
+void TstLabOverride::inquorateNodeResumesOnceItsHungPeerIsOff()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());

@@ -15,16 +15,16 @@ class TstLabPicture : public QObject
 private slots:
     void init();
     void cleanup() { m_lab.reset(); }
-    void wholeClusterIsSeenWhole();
+    void healthyClusterIsFullyReported();
     void everyFactComesFromTheMachineItself();
-    void powerCutIsSilenceUntilTheBmcSaysOff();
+    void powerCutIsUnreachableUntilTheBmcReportsOff();
     void killedNodeComesBackByItself();
-    void cutPathIsSilentAndTheOthersGoOn();
+    void cutPathAffectsOnlyOneMachine();
     void hangingMachineIsSilent();
-    void guestThatStandsStillIsNoGreenService();
-    void cutReplicationIsToldByBothSides();
+    void stalledGuestIsNotAHealthyService();
+    void cutReplicationIsReportedByBothSides();
     void cutClusterNetworkMakesTheNodesDisagree();
-    void unreachableBmcIsNoUnreachableNode();
+    void unreachableBmcLeavesTheNodeReachable();
     void eachNodeProvesThatItCouldFenceTheOther();
 
 private:
@@ -38,7 +38,7 @@ void TstLabPicture::init()
     QVERIFY(m_lab->settled());
 }
 
-void TstLabPicture::wholeClusterIsSeenWhole()
+void TstLabPicture::healthyClusterIsFullyReported()
 {
     for (const QString &name : {u"node1"_s, u"node2"_s, u"quorum"_s})
         QCOMPARE(m_lab->contact(name), ContactState::Connected);
@@ -68,7 +68,7 @@ void TstLabPicture::everyFactComesFromTheMachineItself()
     QVERIFY(m_lab->machine(u"quorum"_s).iscsiTargets.known());
 }
 
-void TstLabPicture::powerCutIsSilenceUntilTheBmcSaysOff()
+void TstLabPicture::powerCutIsUnreachableUntilTheBmcReportsOff()
 {
     QVERIFY2(m_lab->lab({u"power-cut"_s, u"node2"_s}), m_lab->said().constData());
     QVERIFY(OpenLab::within([&] { return m_lab->contact(u"node2"_s) == ContactState::Silent; }));
@@ -101,7 +101,7 @@ void TstLabPicture::killedNodeComesBackByItself()
     }));
 }
 
-void TstLabPicture::cutPathIsSilentAndTheOthersGoOn()
+void TstLabPicture::cutPathAffectsOnlyOneMachine()
 {
     QVERIFY2(m_lab->lab({u"cut"_s, u"ssh:node1"_s}), m_lab->said().constData());
     QVERIFY(OpenLab::within([&] { return m_lab->contact(u"node1"_s) == ContactState::Silent; }));
@@ -125,7 +125,7 @@ void TstLabPicture::hangingMachineIsSilent()
 }
 
 // `qm list` reports the guest as running throughout.
-void TstLabPicture::guestThatStandsStillIsNoGreenService()
+void TstLabPicture::stalledGuestIsNotAHealthyService()
 {
     QVERIFY2(m_lab->lab({u"do"_s, u"guest-io-error"_s, u"100"_s}), m_lab->said().constData());
     m_lab->session().refresh();
@@ -135,7 +135,7 @@ void TstLabPicture::guestThatStandsStillIsNoGreenService()
     QVERIFY2(rendered(service.headline).contains(u"100"_s), qPrintable(rendered(service.headline)));
 }
 
-void TstLabPicture::cutReplicationIsToldByBothSides()
+void TstLabPicture::cutReplicationIsReportedByBothSides()
 {
     QCOMPARE(m_lab->replication(u"node1"_s), DrbdConnection::Connected);
     QVERIFY2(m_lab->lab({u"cut"_s, u"drbd"_s}), m_lab->said().constData());
@@ -162,7 +162,7 @@ void TstLabPicture::cutClusterNetworkMakesTheNodesDisagree()
         [&] { return deadSeenBy(u"node1"_s, u"node2"_s) || deadSeenBy(u"node2"_s, u"node1"_s); }));
 }
 
-void TstLabPicture::unreachableBmcIsNoUnreachableNode()
+void TstLabPicture::unreachableBmcLeavesTheNodeReachable()
 {
     QVERIFY2(m_lab->lab({u"do"_s, u"bmc-cut"_s, u"node1"_s}), m_lab->said().constData());
     m_lab->session().refresh();

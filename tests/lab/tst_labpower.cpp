@@ -23,7 +23,7 @@ Planner fencing(const QString &node)
 // Returns the next version of cluster.conf, in which node2 is fenced by a switched outlet before
 // its BMC. The outlet's agent is not installed. Both devices are in one method, so both must
 // succeed.
-QByteArray withDeadSocket(QByteArray conf)
+QByteArray withFailingOutlet(QByteArray conf)
 {
     const qsizetype version = conf.indexOf("config_version=\"") + 16;
     const qsizetype end = conf.indexOf('"', version);
@@ -46,12 +46,12 @@ class TstLabPower : public QObject
     Q_OBJECT
 private slots:
     void theFenceIsSeenAlthoughTheLinkWasLost();
-    void aBmcThatKnowsAnotherPasswordIsSaid();
-    void aNodeThatHangsGetsNoOtherOrder();
+    void aRejectedBmcPasswordIsReported();
+    void aHungNodeBlocksActionsThatNeedIt();
     void aNodeThatHangsIsFenced();
     void aNodeThatHangsIsReset();
-    void outOfTheClusterItIsSwitchedOffAndOn();
-    void whatTheClusterCannotFenceIsSwitchedOffAndAcknowledged();
+    void aNonMemberIsPoweredOffAndOn();
+    void anUnfenceableNodeIsPoweredOffAndAcknowledged();
     void aPowerCutIsAcknowledgedDespiteAnOldBmcReading();
 };
 
@@ -76,7 +76,7 @@ void TstLabPower::theFenceIsSeenAlthoughTheLinkWasLost()
     DONE(outcomeOf(run));
 }
 
-void TstLabPower::aBmcThatKnowsAnotherPasswordIsSaid()
+void TstLabPower::aRejectedBmcPasswordIsReported()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());
@@ -92,7 +92,7 @@ void TstLabPower::aBmcThatKnowsAnotherPasswordIsSaid()
 }
 
 // An action that needs a response from the node is not started.
-void TstLabPower::aNodeThatHangsGetsNoOtherOrder()
+void TstLabPower::aHungNodeBlocksActionsThatNeedIt()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -134,7 +134,7 @@ void TstLabPower::aNodeThatHangsIsReset()
     QVERIFY2(run.out.contains("will treat it as failed"), run.out.constData());
 }
 
-void TstLabPower::outOfTheClusterItIsSwitchedOffAndOn()
+void TstLabPower::aNonMemberIsPoweredOffAndOn()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());
@@ -148,7 +148,7 @@ void TstLabPower::outOfTheClusterItIsSwitchedOffAndOn()
 }
 
 // The BMC works for the user but fencing fails, so rgmanager starts nothing until the user acts.
-void TstLabPower::whatTheClusterCannotFenceIsSwitchedOffAndAcknowledged()
+void TstLabPower::anUnfenceableNodeIsPoweredOffAndAcknowledged()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -157,7 +157,7 @@ void TstLabPower::whatTheClusterCannotFenceIsSwitchedOffAndAcknowledged()
     QVERIFY(running.open(QIODevice::ReadOnly));
     QFile edited(lab.folder() + u"/edited.conf"_s);
     QVERIFY(edited.open(QIODevice::WriteOnly));
-    edited.write(withDeadSocket(running.readAll()));
+    edited.write(withFailingOutlet(running.readAll()));
     edited.close();
     const CtlRun activated = act(lab, {u"conf"_s, u"activate"_s, edited.fileName()});
     QVERIFY2(activated.exit == 0, activated.told().constData());
@@ -184,7 +184,7 @@ void TstLabPower::aPowerCutIsAcknowledgedDespiteAnOldBmcReading()
 {
     OpenLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
-    QVERIFY(lab.askedWithin(
+    QVERIFY(lab.waitWithRefresh(
         [&] { return lab.machine(u"node2"_s).bmc.value(NodeName(u"node1"_s)).known(); }));
     QVERIFY2(lab.lab({u"power-cut"_s, u"--with-bmc"_s, u"node2"_s}), lab.said().constData());
     QVERIFY(lab.gaveUp(u"node2"_s));

@@ -19,10 +19,10 @@ private slots:
     void cleanup();
     void trustedKeyOpensTheConnection();
     void declinedKeyIsRefusedUntilAskedAgain();
-    void silenceIsToldSoonAfterTheLastByte();
+    void silenceIsReportedSoonAfterTheLastByte();
 
 private:
-    std::unique_ptr<Session> strangers(); // a session that knows none of the host keys
+    std::unique_ptr<Session> untrustedSession(); // a session that knows none of the host keys
 
     std::unique_ptr<OpenLab> m_lab;
 };
@@ -38,7 +38,7 @@ void TstLabQuestions::cleanup()
     m_lab.reset();
 }
 
-std::unique_ptr<Session> TstLabQuestions::strangers()
+std::unique_ptr<Session> TstLabQuestions::untrustedSession()
 {
     ClusterProfile profile = m_lab->session().profile();
     for (ProfileMachine &machine : profile.machines)
@@ -48,7 +48,7 @@ std::unique_ptr<Session> TstLabQuestions::strangers()
 
 void TstLabQuestions::trustedKeyOpensTheConnection()
 {
-    const auto session = strangers();
+    const auto session = untrustedSession();
     QMap<NodeName, HostKeyQuestion> asked;
     QSet<quint64> ids;
     connect(session.get(), &Session::hostKeyAsked, session.get(),
@@ -75,7 +75,7 @@ void TstLabQuestions::trustedKeyOpensTheConnection()
 
 void TstLabQuestions::declinedKeyIsRefusedUntilAskedAgain()
 {
-    const auto session = strangers();
+    const auto session = untrustedSession();
     int asked = 0;
     connect(session.get(), &Session::hostKeyAsked, session.get(),
             [&](const HostKeyQuestion &question) {
@@ -91,22 +91,23 @@ void TstLabQuestions::declinedKeyIsRefusedUntilAskedAgain()
     QVERIFY(OpenLab::within([&] { return asked == 4; }));
 }
 
-void TstLabQuestions::silenceIsToldSoonAfterTheLastByte()
+void TstLabQuestions::silenceIsReportedSoonAfterTheLastByte()
 {
     QVERIFY(m_lab->settled());
-    QDateTime told;
+    QDateTime reportedAt;
     connect(&m_lab->session().store(), &SnapshotStore::published, this,
             [&](const SnapshotPtr &snapshot) {
                 const Contact contact = snapshot->machines.value(NodeName(u"node1"_s)).contact;
-                if (contact.state == ContactState::Silent && !told.isValid())
-                    told = QDateTime::currentDateTimeUtc();
+                if (contact.state == ContactState::Silent && !reportedAt.isValid())
+                    reportedAt = QDateTime::currentDateTimeUtc();
             });
     QVERIFY2(m_lab->lab({u"cut"_s, u"ssh:node1"_s}), m_lab->said().constData());
-    QVERIFY(OpenLab::within([&] { return told.isValid(); }));
+    QVERIFY(OpenLab::within([&] { return reportedAt.isValid(); }));
     // The target is two seconds, which the benchmark checks. A loaded machine may take longer.
     const QDateTime since = m_lab->machine(u"node1"_s).contact.since.value_or(QDateTime());
     QVERIFY(since.isValid());
-    QVERIFY2(since.msecsTo(told) < 4'000, QByteArray::number(since.msecsTo(told)).constData());
+    QVERIFY2(since.msecsTo(reportedAt) < 4'000,
+             QByteArray::number(since.msecsTo(reportedAt)).constData());
 }
 
 BINOME_TEST(TstLabQuestions)

@@ -17,7 +17,7 @@ class TstLabQuorumDisk : public QObject
 {
     Q_OBJECT
 private slots:
-    void fencingThenTheDisk();
+    void activatesFencingThenTheQuorumDisk();
 
 private:
     static Document committed(const OpenLab &lab);
@@ -46,7 +46,7 @@ CtlRun TstLabQuorumDisk::activate(const OpenLab &lab, const Expected<Recipe> &re
                lab.folder() + u"/state"_s);
 }
 
-void TstLabQuorumDisk::fencingThenTheDisk()
+void TstLabQuorumDisk::activatesFencingThenTheQuorumDisk()
 {
     OpenLab lab;
     QVERIFY2(startedWithoutDisk(lab) && lab.open(), lab.said().constData());

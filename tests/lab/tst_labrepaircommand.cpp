@@ -78,7 +78,7 @@ void TstLabRepairCommand::aSecondConsoleFinishesAKilledRepair()
     const QString kept = lab.markOf103(node1);
     QVERIFY(lab.event(u"set resync-rate 1"_s)); // so that the repair cannot end before it is killed
     MidwayConsole first(lab, repairWords(lab));
-    QVERIFY(OpenLab::labSays(
+    QVERIFY(OpenLab::waitForLabState(
         [&] { return lab.copy(r2, node2)[u"connection"_s].toString() == u"SyncTarget"; }));
     QVERIFY(first.died());
     QVERIFY(lab.event(u"set resync-rate 102400"_s));
@@ -86,7 +86,7 @@ void TstLabRepairCommand::aSecondConsoleFinishesAKilledRepair()
     const CtlRun shown = secondConsole(lab, {});
     QVERIFY2(shown.out.contains("--finish") && shown.out.contains("103"), shown.told().constData());
     CtlRun finished; // refused until the lease of the killed console has expired
-    QVERIFY(OpenLab::labSays([&] {
+    QVERIFY(OpenLab::waitForLabState([&] {
         finished = secondConsole(lab, {u"r2"_s, u"--finish"_s});
         return !lab.copy(r2, node2)[u"role"_s].toString().startsWith(u"Secondary");
     }));

@@ -100,14 +100,14 @@ class TstLabSetup : public QObject
     Q_OBJECT
 
 private slots:
-    void binomectlCompletesTheArticle();
+    void binomectlSetsUpABareCluster();
     void theBuiltClusterHasNothingToSetUp();
     void aProvedOutletFencesANodeWithoutPower();
     void aSwappedOutletIsSwitchedOnAgainAndNotUsed();
     void setupCannotReachTheWorkstation();
 };
 
-void TstLabSetup::binomectlCompletesTheArticle()
+void TstLabSetup::binomectlSetsUpABareCluster()
 {
     OpenLab lab;
     QVERIFY2(lab.lab({u"up"_s, u"--bare"_s, u"--speed"_s, u"10"_s}), lab.said().constData());

@@ -117,7 +117,7 @@ void TstLabSplitBrain::thePolicyCannotOverwriteASecondaryThatIsKept()
     SplitLab lab;
     QVERIFY2(lab.quiet() && lab.event(u"set resync-rate 1048576"_s), lab.said().constData());
     QVERIFY(lab.split(r2, 0, 4096) && lab.seen(r2));
-    QVERIFY(OpenLab::labSays([&] { return lab.event(u"drbd-secondary node1 r2"_s); }));
+    QVERIFY(OpenLab::waitForLabState([&] { return lab.event(u"drbd-secondary node1 r2"_s); }));
     QVERIFY(OpenLab::within([&] {
         const auto side = sideOf(*lab.snapshot(), node1, r2);
         return side && side->role == Role::Secondary;

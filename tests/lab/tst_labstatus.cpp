@@ -20,17 +20,17 @@ class TstLabStatus : public QObject
 private slots:
     void initTestCase();
     void cleanupTestCase() { m_unchanged.reset(); }
-    void healthyClusterIsZeroAndEveryKeyIsThere();
-    void tableIsForPeople();
-    void silentNodeIsToldAndNotHealthy();
+    void healthyClusterExitsZeroWithAllKeys();
+    void tableOutputIsHumanReadable();
+    void silentNodeIsReportedAsUnhealthy();
     void aGuestThatRunsTwiceIsNotHealthy();
     void aProblemIsListedAcceptedAndReopened();
     void unreachableHostIs69();
     void unknownHostKeyIs77();
     void changedHostKeyIs77();
-    void watchPrintsALineAChange();
-    void wrongWordsAreToldApart_data();
-    void wrongWordsAreToldApart();
+    void watchPrintsOneLinePerChange();
+    void usageErrorsAreDistinguished_data();
+    void usageErrorsAreDistinguished();
 
 private:
     static QString profileOf(const OpenLab &lab) { return lab.folder() + u"/profile.json"_s; }
@@ -59,7 +59,7 @@ QString TstLabStatus::changedProfile(const OpenLab &lab,
     return saveProfile(loaded->profile, path) ? path : QString();
 }
 
-void TstLabStatus::healthyClusterIsZeroAndEveryKeyIsThere()
+void TstLabStatus::healthyClusterExitsZeroWithAllKeys()
 {
     const OpenLab &lab = *m_unchanged;
     const CtlRun run = ctl({u"status"_s, profileOf(lab), u"--json"_s});
@@ -91,7 +91,7 @@ void TstLabStatus::healthyClusterIsZeroAndEveryKeyIsThere()
     QVERIFY(!run.out.contains(text.mid(at, text.indexOf('"', at) - at)));
 }
 
-void TstLabStatus::tableIsForPeople()
+void TstLabStatus::tableOutputIsHumanReadable()
 {
     const OpenLab &lab = *m_unchanged;
     const CtlRun run = ctl({u"status"_s, profileOf(lab), u"--lang"_s, u"en"_s});
@@ -101,7 +101,7 @@ void TstLabStatus::tableIsForPeople()
     QVERIFY(run.out.contains("quorate, 3 of 3 votes"));
 }
 
-void TstLabStatus::silentNodeIsToldAndNotHealthy()
+void TstLabStatus::silentNodeIsReportedAsUnhealthy()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());
@@ -198,7 +198,7 @@ void TstLabStatus::changedHostKeyIs77()
     QCOMPARE(ctl({u"status"_s, path}).exit, 77);
 }
 
-void TstLabStatus::watchPrintsALineAChange()
+void TstLabStatus::watchPrintsOneLinePerChange()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.said().constData());
@@ -220,7 +220,7 @@ void TstLabStatus::watchPrintsALineAChange()
         QVERIFY(QJsonDocument::fromJson(line).isObject());
 }
 
-void TstLabStatus::wrongWordsAreToldApart_data()
+void TstLabStatus::usageErrorsAreDistinguished_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::addColumn<int>("exit");
@@ -233,7 +233,7 @@ void TstLabStatus::wrongWordsAreToldApart_data()
     QTest::newRow("help") << QStringList{u"status"_s, u"--help"_s} << 0;
 }
 
-void TstLabStatus::wrongWordsAreToldApart()
+void TstLabStatus::usageErrorsAreDistinguished()
 {
     QFETCH(QStringList, arguments);
     QFETCH(int, exit);

@@ -39,11 +39,11 @@ class TstLabTools : public QObject
 private slots:
     void initTestCase();
     void cleanupTestCase();
-    void theSerialConsoleIsAskedForFromTheOtherNode(); // before node2 loses its power
-    void aLogIsFollowedWhileSomebodyLooks();
-    void theWayInIsTheSessionsOwn();
+    void serialConsoleIsOpenedThroughThePeer(); // before node2 loses its power
+    void aLogIsFollowedOnlyWhileViewed();
+    void terminalUsesTheSessionsSshSettings();
     void theBundleHoldsNoPassword();
-    void aBmcTellsItsSensors();
+    void aBmcReportsItsSensors();
 
 private:
     std::unique_ptr<OpenLab> m_lab;
@@ -61,7 +61,7 @@ void TstLabTools::cleanupTestCase()
     m_lab.reset();
 }
 
-void TstLabTools::aLogIsFollowedWhileSomebodyLooks()
+void TstLabTools::aLogIsFollowedOnlyWhileViewed()
 {
     const NodeName node1(u"node1"_s);
     QStringList lines;
@@ -79,7 +79,7 @@ void TstLabTools::aLogIsFollowedWhileSomebodyLooks()
     QCOMPARE(m_lab->contact(u"node1"_s), ContactState::Connected);
 }
 
-void TstLabTools::theWayInIsTheSessionsOwn()
+void TstLabTools::terminalUsesTheSessionsSshSettings()
 {
     const ClusterProfile &profile = m_lab->session().profile();
     const auto words = m_lab->session().machineTools().terminal(profile.machines.first().name);
@@ -132,12 +132,12 @@ void TstLabTools::theBundleHoldsNoPassword()
     }
 }
 
-void TstLabTools::aBmcTellsItsSensors()
+void TstLabTools::aBmcReportsItsSensors()
 {
     const auto reader = m_lab->session().machineTools().bmcReader(NodeName(u"node1"_s));
     std::optional<Expected<BmcReport>> report;
     connect(reader.get(), &BmcReader::done, this,
-            [&](const Expected<BmcReport> &told) { report = told; });
+            [&](const Expected<BmcReport> &bmcResult) { report = bmcResult; });
     reader->start();
     QVERIFY(OpenLab::within([&] { return report.has_value(); }));
     QVERIFY2(*report, *report ? "" : qPrintable(logText(report->error().what)));
@@ -148,12 +148,12 @@ void TstLabTools::aBmcTellsItsSensors()
 
 // The lab's BMC has no serial console. It accepts the login, with the password typed in the remote
 // terminal, and then refuses the console.
-void TstLabTools::theSerialConsoleIsAskedForFromTheOtherNode()
+void TstLabTools::serialConsoleIsOpenedThroughThePeer()
 {
     const NodeName node2(u"node2"_s);
     const auto bmcs = ipmiBmcs(node2, *m_lab->snapshot());
     QVERIFY(!bmcs.isEmpty());
-    const auto asker = serialAsker(node2, *m_lab->snapshot());
+    const auto asker = serialRelayNode(node2, *m_lab->snapshot());
     QCOMPARE(asker.value_or(node2), NodeName(u"node1"_s));
     const auto line = serialConsoleLine(bmcs.first(), {u"before"_s, u"failed"_s, u"wait"_s});
     const auto words = m_lab->session().machineTools().terminal(*asker, line.value_or(QString()));

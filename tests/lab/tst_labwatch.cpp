@@ -81,10 +81,10 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
     QVERIFY2(lab.lab({u"power-cut"_s, u"node1"_s}), lab.said().constData());
     QVERIFY(OpenLab::within([&] { return reportsCriticalIncident(watch); }));
     QVERIFY2(lab.lab({u"do"_s, u"bmc-heal"_s, u"node1"_s}), lab.said().constData());
-    QVERIFY(OpenLab::labSays(
+    QVERIFY(OpenLab::waitForLabState(
         [] { return std::ranges::any_of(storedLabIncidents(), hasRestartedGuest); }));
     QVERIFY2(lab.lab({u"boot"_s, u"node1"_s}), lab.said().constData());
-    QVERIFY(OpenLab::labSays(
+    QVERIFY(OpenLab::waitForLabState(
         [] { return std::ranges::any_of(storedLabIncidents(), deservesSummary); }));
     watch.kill(); // it has no chance to flush anything
     QVERIFY(watch.waitForFinished());
@@ -101,7 +101,7 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
     const ClusterPast &past = lab.session().monitor().past();
     const ClusterMonitor &monitor = lab.session().monitor();
     QVERIFY(OpenLab::within([&] {
-        return monitor.resolvedIncident() && past.log.events().size() > past.log.sinceOpened();
+        return monitor.resolvedIncident() && past.log.events().size() > past.log.countThisSession();
     }));
     QVERIFY(failed.isEmpty());
     const IncidentRecord incident = monitor.resolvedIncident().value();
@@ -116,7 +116,7 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
     const QByteArray timeline = timelineIn(bundle);
     bool lostNode1 = false;
     for (const TimedEvent &timed : past.log.events()) {
-        if (!EventLog::isOfBefore(timed))
+        if (!EventLog::isFromHistory(timed))
             continue;
         const Event &event = timed.event;
         lostNode1 = lostNode1 || (event.kind == EventKind::Membership && event.subject == u"node1");

@@ -16,8 +16,8 @@ class TstAnyorder : public QObject
     Q_OBJECT
 
 private slots:
-    void nothingImpossibleHappens_data();
-    void nothingImpossibleHappens();
+    void invariantsHoldForRandomEvents_data();
+    void invariantsHoldForRandomEvents();
 
 private:
     static QString impossible(const World &world);
@@ -89,7 +89,7 @@ const std::vector<std::string> events{"kill node1",
 
 } // namespace
 
-void TstAnyorder::nothingImpossibleHappens_data()
+void TstAnyorder::invariantsHoldForRandomEvents_data()
 {
     QTest::addColumn<unsigned>("seed");
     for (unsigned seed = 1; seed <= 60; ++seed)
@@ -183,7 +183,7 @@ bool TstAnyorder::runsEverything(const World &world)
     return true;
 }
 
-void TstAnyorder::nothingImpossibleHappens()
+void TstAnyorder::invariantsHoldForRandomEvents()
 {
     QFETCH(unsigned, seed);
     std::mt19937 random(seed);

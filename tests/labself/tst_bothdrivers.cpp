@@ -18,8 +18,8 @@ class TstBothdrivers : public QObject
     Q_OBJECT
 
 private slots:
-    void endAlike_data();
-    void endAlike();
+    void bothDriversReachTheSameState_data();
+    void bothDriversReachTheSameState();
 };
 
 namespace
@@ -58,7 +58,7 @@ QByteArray difference(const QByteArray &live, const QByteArray &wanted)
 
 } // namespace
 
-void TstBothdrivers::endAlike_data()
+void TstBothdrivers::bothDriversReachTheSameState_data()
 {
     QTest::addColumn<QString>("name");
     const QString only = qEnvironmentVariable("BINOME_LIVE_SCENARIO");
@@ -69,7 +69,7 @@ void TstBothdrivers::endAlike_data()
     }
 }
 
-void TstBothdrivers::endAlike()
+void TstBothdrivers::bothDriversReachTheSameState()
 {
     QFETCH(QString, name);
     LiveLab lab(60);

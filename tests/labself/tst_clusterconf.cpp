@@ -15,25 +15,25 @@ class TstClusterconf : public QObject
     Q_OBJECT
 
 private slots:
-    void theFileWrittenIsTheFileRead();
-    void theFileSaysWhatTheDaemonsDo();
-    void defaultsAreTheDaemons();
-    void masterWinsIsQdiskdsOwnDecision();
-    void brokenXmlIsToldWithItsLine_data();
-    void brokenXmlIsToldWithItsLine();
-    void whatTheSchemaRefuses_data();
-    void whatTheSchemaRefuses();
+    void generatedFileRoundTrips();
+    void theDaemonsFollowTheFile();
+    void defaultsMatchTheDaemons();
+    void qdiskdOverridesMasterWins();
+    void brokenXmlIsReportedWithItsLine_data();
+    void brokenXmlIsReportedWithItsLine();
+    void schemaRejectsInvalidFiles_data();
+    void schemaRejectsInvalidFiles();
     void activationSpreadsTheNewVersion();
-    void aReloadComputesTheQuorumAnew_data();
-    void aReloadComputesTheQuorumAnew();
+    void aReloadRecomputesTheQuorum_data();
+    void aReloadRecomputesTheQuorum();
     void activationOfASyntaxErrorFails();
     void activationOfTheSameVersionChangesNothing();
-    void aVersionThatIsNoNumberIsIgnored();
+    void aNonNumericVersionIsIgnored();
     void withoutQuorumNothingIsWritten();
     void changesAreShownAsADifference();
     void aNodeThatWasAwayTakesTheNewFile();
     void aBrokenFileStopsCmanAtItsNextStart();
-    void expectedVotesAreSetOnlyWithinReason();
+    void expectedVotesMustBeInRange();
     void anSshSessionEditsAndActivates();
 
 private:
@@ -56,7 +56,7 @@ private:
     }
 };
 
-void TstClusterconf::theFileWrittenIsTheFileRead()
+void TstClusterconf::generatedFileRoundTrips()
 {
     Scenario s;
     s.event("set qdisk-tko 8");
@@ -71,7 +71,7 @@ void TstClusterconf::theFileWrittenIsTheFileRead()
     QCOMPARE(validateConf(text, "f").text, std::string());
 }
 
-void TstClusterconf::theFileSaysWhatTheDaemonsDo()
+void TstClusterconf::theDaemonsFollowTheFile()
 {
     Scenario s;
     stage(s, next(s, "<totem", "<fence_daemon post_join_delay=\"42\"/><totem"));
@@ -80,7 +80,7 @@ void TstClusterconf::theFileSaysWhatTheDaemonsDo()
     QVERIFY(s.node(2).conf.postJoinDelay == Time{42000});
 }
 
-void TstClusterconf::defaultsAreTheDaemons()
+void TstClusterconf::defaultsMatchTheDaemons()
 {
     const auto read = readClusterConf("<cluster name='c' config_version='1'><quorumd label='q'/>"
                                       "<clusternodes><clusternode name='a' nodeid='1'/>"
@@ -97,7 +97,7 @@ void TstClusterconf::defaultsAreTheDaemons()
 
 // qdiskd 3.2.0, main.c: master_wins="0" is ignored if votes is missing, and "1" is ignored with
 // heuristics or a node that has two votes.
-void TstClusterconf::masterWinsIsQdiskdsOwnDecision()
+void TstClusterconf::qdiskdOverridesMasterWins()
 {
     const auto wins = [](const char *disk, const char *inside = "", const char *votes = "1") {
         const std::string text = std::string("<cluster name='c' config_version='1'><quorumd ")
@@ -112,7 +112,7 @@ void TstClusterconf::masterWinsIsQdiskdsOwnDecision()
     QVERIFY(!wins("label='q' master_wins='1' votes='1'", "", "2"));
 }
 
-void TstClusterconf::brokenXmlIsToldWithItsLine_data()
+void TstClusterconf::brokenXmlIsReportedWithItsLine_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<int>("line");
@@ -132,7 +132,7 @@ void TstClusterconf::brokenXmlIsToldWithItsLine_data()
                           << QByteArray("Extra content at the end of the document");
 }
 
-void TstClusterconf::brokenXmlIsToldWithItsLine()
+void TstClusterconf::brokenXmlIsReportedWithItsLine()
 {
     QFETCH(QByteArray, text);
     const auto read = readXml(text.toStdString());
@@ -142,7 +142,7 @@ void TstClusterconf::brokenXmlIsToldWithItsLine()
     QTEST(QByteArray::fromStdString(error->text), "why");
 }
 
-void TstClusterconf::whatTheSchemaRefuses_data()
+void TstClusterconf::schemaRejectsInvalidFiles_data()
 {
     QTest::addColumn<QString>("what");
     QTest::addColumn<QString>("by");
@@ -162,7 +162,7 @@ void TstClusterconf::whatTheSchemaRefuses_data()
     row("deep in rm", "autostart=\"1\"", "autostrat=\"1\"", "Extra element rm in interleave");
 }
 
-void TstClusterconf::whatTheSchemaRefuses()
+void TstClusterconf::schemaRejectsInvalidFiles()
 {
     QFETCH(QString, what);
     QFETCH(QString, by);
@@ -194,7 +194,7 @@ void TstClusterconf::activationSpreadsTheNewVersion()
 
 // cman 3.2.0: cmanconfig.c reads two_node, expected_votes and votes at each reload, and commands.c
 // computes the quorum from them at once.
-void TstClusterconf::aReloadComputesTheQuorumAnew_data()
+void TstClusterconf::aReloadRecomputesTheQuorum_data()
 {
     QTest::addColumn<QString>("before");
     QTest::addColumn<QString>("changes");
@@ -208,7 +208,7 @@ void TstClusterconf::aReloadComputesTheQuorumAnew_data()
 }
 
 // One node alone, without a disk.
-void TstClusterconf::aReloadComputesTheQuorumAnew()
+void TstClusterconf::aReloadRecomputesTheQuorum()
 {
     QFETCH(QString, before);
     QFETCH(QString, changes);
@@ -263,7 +263,7 @@ void TstClusterconf::activationOfTheSameVersionChangesNothing()
     QVERIFY(s.node(1).conf.token == Time{54000});
 }
 
-void TstClusterconf::aVersionThatIsNoNumberIsIgnored()
+void TstClusterconf::aNonNumericVersionIsIgnored()
 {
     Scenario s;
     stage(s, with(s, "config_version=\"5\"", "config_version=\"next\""));
@@ -333,7 +333,7 @@ void TstClusterconf::aBrokenFileStopsCmanAtItsNextStart()
     QVERIFY2(s.node(2).cman && s.node(2).view.quorate, qPrintable(s.log()));
 }
 
-void TstClusterconf::expectedVotesAreSetOnlyWithinReason()
+void TstClusterconf::expectedVotesMustBeInRange()
 {
     Scenario s;
     QCOMPARE(s.command("node1", "pvecm expected 9").exit, 1);

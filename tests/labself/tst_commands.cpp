@@ -14,8 +14,8 @@ class TstCommands : public QObject
     Q_OBJECT
 
 private slots:
-    void aLineFollowsItsState_data();
-    void aLineFollowsItsState();
+    void outputFollowsTheState_data();
+    void outputFollowsTheState();
     void exitStatusFollowsTheState_data();
     void exitStatusFollowsTheState();
     void clustatCutsAtEightyColumns();
@@ -31,7 +31,7 @@ private slots:
     void noPasswordInAnyCommandsOutput();
 };
 
-void TstCommands::aLineFollowsItsState_data()
+void TstCommands::outputFollowsTheState_data()
 {
     QTest::addColumn<QString>("machine");
     QTest::addColumn<QString>("command");
@@ -142,7 +142,7 @@ void TstCommands::aLineFollowsItsState_data()
         "0 received");
 }
 
-void TstCommands::aLineFollowsItsState()
+void TstCommands::outputFollowsTheState()
 {
     QFETCH(QString, machine);
     QFETCH(QString, command);

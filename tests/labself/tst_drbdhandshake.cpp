@@ -12,7 +12,7 @@ using namespace Lab;
 
 namespace
 {
-void splitAndMeet(Scenario &s)
+void splitAndReconnect(Scenario &s)
 {
     s.event("cut drbd");
     s.run(20);
@@ -31,11 +31,11 @@ private slots:
     void policiesDecide_data();
     void policiesDecide();
     void anotherSecretIsRefused();
-    void unrelatedDataIsNoSplitBrain();
-    void otherPoliciesOnTheOtherSideAreIncompatible();
+    void unrelatedDataIsNotASplitBrain();
+    void mismatchedPoliciesAreIncompatible();
     void bothSidesMayNotDiscard();
-    void chosenDivergenceOnBothSides();
-    void theKernelTellsItsStory();
+    void injectedDivergenceShowsOnBothSides();
+    void theKernelLogsTheHandshake();
 };
 
 void TstDrbdHandshake::generationsDecide_data()
@@ -158,7 +158,7 @@ void TstDrbdHandshake::anotherSecretIsRefused()
     QVERIFY(!log.contains(QStringLiteral("Split-Brain")));
 }
 
-void TstDrbdHandshake::unrelatedDataIsNoSplitBrain()
+void TstDrbdHandshake::unrelatedDataIsNotASplitBrain()
 {
     Scenario s;
     s.event("drbd-secondary node2 r1");
@@ -173,7 +173,7 @@ void TstDrbdHandshake::unrelatedDataIsNoSplitBrain()
     QVERIFY(!log.contains(QStringLiteral("Split-Brain")));
 }
 
-void TstDrbdHandshake::otherPoliciesOnTheOtherSideAreIncompatible()
+void TstDrbdHandshake::mismatchedPoliciesAreIncompatible()
 {
     Scenario s;
     s.event("drbd-secondary node2 r1");
@@ -192,7 +192,7 @@ void TstDrbdHandshake::bothSidesMayNotDiscard()
     s.event("service-disable 101");
     s.run(10);
     s.command("node1", "vgchange -an drbd1vg");
-    splitAndMeet(s);
+    splitAndReconnect(s);
     for (const char *node : {"node1", "node2"}) {
         QCOMPARE(s.event(std::string("drbd-secondary ") + node + " r1"), QString());
         QCOMPARE(s.event(std::string("drbd-discard ") + node + " r1"), QString());
@@ -203,7 +203,7 @@ void TstDrbdHandshake::bothSidesMayNotDiscard()
                 .contains(QStringLiteral("both sides have the 'want_lose' flag set")));
 }
 
-void TstDrbdHandshake::chosenDivergenceOnBothSides()
+void TstDrbdHandshake::injectedDivergenceShowsOnBothSides()
 {
     Scenario s;
     QCOMPARE(s.event("split-brain r1 71590684 33818816"), QString());
@@ -218,11 +218,11 @@ void TstDrbdHandshake::chosenDivergenceOnBothSides()
     QVERIFY(log.contains(QStringLiteral("bits:8454704 flags:0")));
 }
 
-void TstDrbdHandshake::theKernelTellsItsStory()
+void TstDrbdHandshake::theKernelLogsTheHandshake()
 {
     Scenario s;
     s.run(1);
-    splitAndMeet(s);
+    splitAndReconnect(s);
     const QString log = s.file("node1", "var/log/kern.log");
     constexpr auto lost = "block drbd1: peer( Primary -> Unknown ) "
                           "conn( Connected -> NetworkFailure ) pdsk( UpToDate -> DUnknown ) ";

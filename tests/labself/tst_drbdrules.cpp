@@ -19,13 +19,13 @@ private slots:
     void fencingWithoutHandlerSuspendsIo();
     void aLoneSideUnderFencingIsConsistentOnly();
     void statesPassInTheirOrder();
-    void aFailedDiskGoesOnOverTheNetwork();
-    void aNewDiskIsCopiedWhole();
+    void aFailedDiskFallsBackToThePeer();
+    void aNewDiskGetsAFullResync();
     void withoutAnyDataGuestsGetErrors();
     void refusalsNameTheirReason_data();
     void refusalsNameTheirReason();
     void oneResourceWaitsForTheOther();
-    void busyDisksAreSparedByTheMinimumRate();
+    void busyDisksThrottleToTheMinimumRate();
     void aSlowDiskSlowsTheResync();
     void aRateChangesOnTheFly();
     void speedsComeFromMarks();
@@ -113,7 +113,7 @@ void TstDrbdrules::statesPassInTheirOrder()
                             "Inconsistent, Connected UpToDate"));
 }
 
-void TstDrbdrules::aFailedDiskGoesOnOverTheNetwork()
+void TstDrbdrules::aFailedDiskFallsBackToThePeer()
 {
     Scenario s;
     s.event("drbd-option r1 on-io-error detach");
@@ -129,7 +129,7 @@ void TstDrbdrules::aFailedDiskGoesOnOverTheNetwork()
     QVERIFY(s.event("disk-attach node1 r1").contains(QStringLiteral("(118)")));
 }
 
-void TstDrbdrules::aNewDiskIsCopiedWhole()
+void TstDrbdrules::aNewDiskGetsAFullResync()
 {
     Scenario s;
     s.event("drbd-option r1 on-io-error detach");
@@ -236,7 +236,7 @@ void TstDrbdrules::oneResourceWaitsForTheOther()
     QVERIFY(s.side(1, "r2").connection == Connection::SyncTarget);
 }
 
-void TstDrbdrules::busyDisksAreSparedByTheMinimumRate()
+void TstDrbdrules::busyDisksThrottleToTheMinimumRate()
 {
     Scenario s;
     s.event("drbd-invalidate node2 r1");

@@ -13,16 +13,16 @@ class TstEventqueue : public QObject
     Q_OBJECT
 
 private slots:
-    void runsInOrderOfTimeThenOfAsking();
-    void runsWhatIsDueAndNoMore();
+    void runsInTimeThenInsertionOrder();
+    void runsOnlyDueEvents();
     void anEventInThePastRunsNow();
-    void anAlarmIsForgottenWhenCleared();
+    void aClearedAlarmDoesNotFire();
     void aRunningAlarmKeepsItsDelay();
     void quorum_data();
     void quorum();
 };
 
-void TstEventqueue::runsInOrderOfTimeThenOfAsking()
+void TstEventqueue::runsInTimeThenInsertionOrder()
 {
     EventQueue queue;
     QByteArray order;
@@ -33,7 +33,7 @@ void TstEventqueue::runsInOrderOfTimeThenOfAsking()
     QCOMPARE(order, QByteArray("abc"));
 }
 
-void TstEventqueue::runsWhatIsDueAndNoMore()
+void TstEventqueue::runsOnlyDueEvents()
 {
     EventQueue queue;
     int runs = 0;
@@ -54,7 +54,7 @@ void TstEventqueue::anEventInThePastRunsNow()
     QCOMPARE(seen.count(), 100);
 }
 
-void TstEventqueue::anAlarmIsForgottenWhenCleared()
+void TstEventqueue::aClearedAlarmDoesNotFire()
 {
     EventQueue queue;
     bool rang = false;

@@ -19,14 +19,14 @@ private slots:
     void aSlowDiskHoldsCommandsUp();
     void aSlowDiskSlowsDrbdDown();
     void aSlowPeerDelaysItsWriter();
-    void aLostSwitchTakesBothNodesTheirDisk();
+    void aSwitchFailureCutsBothNodesOffTheDisk();
     void eachEndOfTheCableCutsIt();
-    void aBmcWithAnotherPasswordFencesNobody();
-    void aBmcThatRefusesFencesNobody();
+    void fencingFailsAfterABmcPasswordChange();
+    void fencingFailsIfTheBmcRefuses();
     void withoutMemoryNothingStarts();
     void wrongFaultsAreRefused();
     void theRealBmcTakesTheNewPasswordOnly();
-    void theRealClockIsWrongThere();
+    void clockSkewShowsOnALiveNode();
 };
 
 namespace
@@ -92,7 +92,7 @@ void TstFaults::aSlowPeerDelaysItsWriter()
     QVERIFY(sent > 0 && sent <= 2 * 10240);
 }
 
-void TstFaults::aLostSwitchTakesBothNodesTheirDisk()
+void TstFaults::aSwitchFailureCutsBothNodesOffTheDisk()
 {
     Scenario lab;
     lab.event("set token 10000");
@@ -116,7 +116,7 @@ void TstFaults::eachEndOfTheCableCutsIt()
     }
 }
 
-void TstFaults::aBmcWithAnotherPasswordFencesNobody()
+void TstFaults::fencingFailsAfterABmcPasswordChange()
 {
     Scenario good;
     QVERIFY(fenced(good));
@@ -126,7 +126,7 @@ void TstFaults::aBmcWithAnotherPasswordFencesNobody()
     QCOMPARE(lab.node(1).fence.victims, std::set<int>{2});
 }
 
-void TstFaults::aBmcThatRefusesFencesNobody()
+void TstFaults::fencingFailsIfTheBmcRefuses()
 {
     Scenario lab;
     QCOMPARE(lab.event("bmc-refuse node2"), QString());
@@ -182,7 +182,7 @@ void TstFaults::theRealBmcTakesTheNewPasswordOnly()
     QCOMPARE(lab.exit(), 1);
 }
 
-void TstFaults::theRealClockIsWrongThere()
+void TstFaults::clockSkewShowsOnALiveNode()
 {
     LiveLab lab;
     QVERIFY2(lab.up(), lab.said().constData());

@@ -13,23 +13,23 @@ class TstFencecommands : public QObject
     Q_OBJECT
 
 private slots:
-    void fenceNodeRebootsAndSaysSoOnStandardError();
+    void fenceNodeRebootsAndReportsOnStderr();
     void fenceNodeFailsWhenTheBmcIsDead();
-    void fenceNodeOfAStrangerIsUndefined();
+    void fenceNodeRejectsAnUnknownNode();
     void fenceNodeNeedsCman();
-    void fenceNodeAsksForThePower();
+    void fenceNodeQueriesThePowerState();
     void theOverrideReleasesTheVictim();
-    void theOverrideIsRefusedWithoutTheWord();
+    void theOverrideRequiresConfirmation();
     void theOverrideWaitsForThatVictim();
-    void theOverrideOfAnotherNameReleasesNobody();
+    void anOverrideForAnotherNodeIsIgnored();
     void secondMethodIsTriedAfterTheFirst();
     void oneFailingDeviceEndsItsMethod();
-    void twoMethodsOfOneNameAreTheFirstOneTwice();
+    void duplicateMethodNamesRunTheFirstTwice();
     void aVictimWithoutMethodIsNeverFenced();
-    void aWrongPasswordFencesNobody();
+    void fencingFailsWithAWrongPassword();
     void leavingTheDomainIsRefusedWhileRgmanagerRuns();
-    void joiningWaitsForQuorumAsLongAsAsked();
-    void dumpTellsOfTheAttempts();
+    void joinWaitsForQuorumUntilItsTimeout();
+    void dumpListsTheAttempts();
 
 private:
     static void useMethods(Scenario &s, std::vector<FenceMethod> methods)
@@ -43,7 +43,7 @@ private:
     }
 };
 
-void TstFencecommands::fenceNodeRebootsAndSaysSoOnStandardError()
+void TstFencecommands::fenceNodeRebootsAndReportsOnStderr()
 {
     Scenario s;
     const Answer answer = s.command("node1", "fence_node node2 -v");
@@ -66,7 +66,7 @@ void TstFencecommands::fenceNodeFailsWhenTheBmcIsDead()
     QVERIFY(s.now() > 20);
 }
 
-void TstFencecommands::fenceNodeOfAStrangerIsUndefined()
+void TstFencecommands::fenceNodeRejectsAnUnknownNode()
 {
     Scenario s;
     const Answer answer = s.command("node1", "fence_node node7");
@@ -85,7 +85,7 @@ void TstFencecommands::fenceNodeNeedsCman()
              QStringLiteral("fence_node: cannot connect to cman\n"));
 }
 
-void TstFencecommands::fenceNodeAsksForThePower()
+void TstFencecommands::fenceNodeQueriesThePowerState()
 {
     Scenario s;
     QCOMPARE(s.command("node1", "fence_node -S node2").err,
@@ -117,7 +117,7 @@ void TstFencecommands::theOverrideReleasesTheVictim()
     QVERIFY2(s.when([&] { return runsOn(*s.world().guest(102), 1); }, 20) > 0, qPrintable(s.log()));
 }
 
-void TstFencecommands::theOverrideIsRefusedWithoutTheWord()
+void TstFencecommands::theOverrideRequiresConfirmation()
 {
     Scenario s;
     s.event("power-cut node2 --with-bmc");
@@ -142,7 +142,7 @@ void TstFencecommands::theOverrideWaitsForThatVictim()
     QVERIFY(s.now() > 56);
 }
 
-void TstFencecommands::theOverrideOfAnotherNameReleasesNobody()
+void TstFencecommands::anOverrideForAnotherNodeIsIgnored()
 {
     Scenario s;
     s.event("power-cut node2 --with-bmc");
@@ -175,7 +175,7 @@ void TstFencecommands::oneFailingDeviceEndsItsMethod()
                             "fence node2 failed\n"));
 }
 
-void TstFencecommands::twoMethodsOfOneNameAreTheFirstOneTwice()
+void TstFencecommands::duplicateMethodNamesRunTheFirstTwice()
 {
     Scenario s;
     useMethods(s, {{"1", {{"broken", {}}}}, {"1", {{"ipminode2", {}}}}});
@@ -196,7 +196,7 @@ void TstFencecommands::aVictimWithoutMethodIsNeverFenced()
     QCOMPARE(s.command("node1", "fence_ack_manual node2", {"absolutely"}).exit, 0);
 }
 
-void TstFencecommands::aWrongPasswordFencesNobody()
+void TstFencecommands::fencingFailsWithAWrongPassword()
 {
     Scenario s;
     FenceSetup setup = bmcFencing(s.world());
@@ -224,7 +224,7 @@ void TstFencecommands::leavingTheDomainIsRefusedWhileRgmanagerRuns()
     QVERIFY(!s.node(1).fence.members.count(2));
 }
 
-void TstFencecommands::joiningWaitsForQuorumAsLongAsAsked()
+void TstFencecommands::joinWaitsForQuorumUntilItsTimeout()
 {
     Scenario s;
     s.event("fence-leave node2");
@@ -239,7 +239,7 @@ void TstFencecommands::joiningWaitsForQuorumAsLongAsAsked()
     QVERIFY(s.node(2).fence.joined);
 }
 
-void TstFencecommands::dumpTellsOfTheAttempts()
+void TstFencecommands::dumpListsTheAttempts()
 {
     Scenario s;
     s.event("power-cut node2 --with-bmc");

@@ -15,11 +15,11 @@ class TstFencejoin : public QObject
     Q_OBJECT
 
 private slots:
-    void aNodeThatBootsStaysOutside();
-    void cmanJoinsOnlyWhereItIsTold();
+    void aBootedNodeDoesNotJoinTheDomain();
+    void cmanJoinsOnlyWithFenceJoin();
     void stoppingCmanInsideTheDomainFails();
-    void afterLeavingByHandItStops();
-    void theFileSaysSo();
+    void cmanStopsAfterAManualLeave();
+    void theDefaultsFileShowsFenceJoin();
 
 private:
     static void withoutRgmanager(Scenario &s)
@@ -30,7 +30,7 @@ private:
     }
 };
 
-void TstFencejoin::aNodeThatBootsStaysOutside()
+void TstFencejoin::aBootedNodeDoesNotJoinTheDomain()
 {
     Scenario s;
     s.event("set fence-join 0");
@@ -44,7 +44,7 @@ void TstFencejoin::aNodeThatBootsStaysOutside()
     QVERIFY(s.node(2).fence.joined);
 }
 
-void TstFencejoin::cmanJoinsOnlyWhereItIsTold()
+void TstFencejoin::cmanJoinsOnlyWithFenceJoin()
 {
     Scenario s;
     withoutRgmanager(s);
@@ -67,7 +67,7 @@ void TstFencejoin::stoppingCmanInsideTheDomainFails()
     QVERIFY(s.node(1).cman && s.node(1).fence.joined);
 }
 
-void TstFencejoin::afterLeavingByHandItStops()
+void TstFencejoin::cmanStopsAfterAManualLeave()
 {
     Scenario s;
     withoutRgmanager(s);
@@ -76,7 +76,7 @@ void TstFencejoin::afterLeavingByHandItStops()
     QVERIFY(!s.node(1).cman && s.node(2).fence.victims.empty());
 }
 
-void TstFencejoin::theFileSaysSo()
+void TstFencejoin::theDefaultsFileShowsFenceJoin()
 {
     Scenario s;
     const std::string path = "etc/default/redhat-cluster-pve";

@@ -14,9 +14,9 @@ class TstFencing : public QObject
 private slots:
     void theVictimIsRebootedByDefault();
     void actionOffLeavesTheVictimOff();
-    void aDeadBmcIsTriedForEver();
+    void aDeadBmcIsRetriedForever();
     void nothingIsFencedWithoutQuorum();
-    void ofTwoHalvesTheDiskMastersIsFirst();
+    void theDiskMastersPartitionFencesFirst();
     void aNodeThatStartsAloneFencesTheAbsentOne();
     void fencingByHandIsRemembered();
 };
@@ -41,7 +41,7 @@ void TstFencing::actionOffLeavesTheVictimOff()
     QVERIFY(s.node(2).stage == Stage::Off);
 }
 
-void TstFencing::aDeadBmcIsTriedForEver()
+void TstFencing::aDeadBmcIsRetriedForever()
 {
     Scenario s;
     s.event("power-cut node2 --with-bmc");
@@ -66,7 +66,7 @@ void TstFencing::nothingIsFencedWithoutQuorum()
     QVERIFY(s.out("node1", "fence_tool ls").contains(QStringLiteral("wait state    quorum")));
 }
 
-void TstFencing::ofTwoHalvesTheDiskMastersIsFirst()
+void TstFencing::theDiskMastersPartitionFencesFirst()
 {
     Scenario s;
     s.event("cut lan");

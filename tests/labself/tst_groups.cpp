@@ -17,23 +17,23 @@ private slots:
     void aFailedStatusFollowsTheRecoveryPolicy();
     void tooManyRestartsRelocate();
     void restartsFarApartDoNotCount();
-    void aRestrictedDomainIsAWall();
-    void aBetterNodeTakesItsServiceBack();
-    void withNofailbackItStays();
+    void aRestrictedDomainExcludesOtherNodes();
+    void aServiceFailsBackToItsPreferredNode();
+    void nofailbackPreventsFailback();
     void anExclusiveServiceSharesNoNode();
     void aFailedStopNeedsDisable();
     void aStartThatFailsIsTriedOnTheOtherNode();
-    void aStopAsksTheGuestFirst_data();
-    void aStopAsksTheGuestFirst();
+    void aStopTriesAShutdownFirst_data();
+    void aStopTriesAShutdownFirst();
     void qmStopDisables();
     void rgmanagerEndsAfterItsGuests();
-    void whatClusvcadmAnswers_data();
-    void whatClusvcadmAnswers();
-    void relocateSaysWhereItRuns();
+    void clusvcadmPrintsItsResults_data();
+    void clusvcadmPrintsItsResults();
+    void relocateReportsTheNewOwner();
     void restartKeepsTheNode();
     void aStoppedServiceWaitsForATransition();
     void lockedManagersStartNothing();
-    void migrateTakesItsTime();
+    void migrateBlocksUntilDone();
     void theClosestNameIsTaken();
     void withoutQuorumNothingIsDone();
 
@@ -88,7 +88,7 @@ void TstGroups::restartsFarApartDoNotCount()
     QCOMPARE(service(s, 100).restarts, 5);
 }
 
-void TstGroups::aRestrictedDomainIsAWall()
+void TstGroups::aRestrictedDomainExcludesOtherNodes()
 {
     Scenario s;
     s.event("set failover-domain only1:restricted:node1");
@@ -107,7 +107,7 @@ void TstGroups::aRestrictedDomainIsAWall()
              qPrintable(s.log()));
 }
 
-void TstGroups::aBetterNodeTakesItsServiceBack()
+void TstGroups::aServiceFailsBackToItsPreferredNode()
 {
     Scenario s;
     s.event("set failover-domain prefer1:ordered:node1=1,node2=2");
@@ -121,7 +121,7 @@ void TstGroups::aBetterNodeTakesItsServiceBack()
     QCOMPARE(service(s, 101).owner, 2);
 }
 
-void TstGroups::withNofailbackItStays()
+void TstGroups::nofailbackPreventsFailback()
 {
     Scenario s;
     s.event("set failover-domain prefer1:ordered,nofailback:node1=1,node2=2");
@@ -176,7 +176,7 @@ void TstGroups::aStartThatFailsIsTriedOnTheOtherNode()
 }
 
 // bin/ocf/pvevm of Proxmox VE 3: vm_shutdown with forceStop, after the 75 s of its stop action.
-void TstGroups::aStopAsksTheGuestFirst_data()
+void TstGroups::aStopTriesAShutdownFirst_data()
 {
     QTest::addColumn<QString>("event");
     QTest::addColumn<double>("from");
@@ -185,7 +185,7 @@ void TstGroups::aStopAsksTheGuestFirst_data()
     QTest::newRow("paused") << QStringLiteral("guest-pause 100") << 75.0 << 75.3;
 }
 
-void TstGroups::aStopAsksTheGuestFirst()
+void TstGroups::aStopTriesAShutdownFirst()
 {
     QFETCH(QString, event);
     QFETCH(double, from);
@@ -231,7 +231,7 @@ void TstGroups::rgmanagerEndsAfterItsGuests()
     QVERIFY(s.when([&] { return runsOn(*s.world().guest(100), 2); }, 10) > 0);
 }
 
-void TstGroups::whatClusvcadmAnswers_data()
+void TstGroups::clusvcadmPrintsItsResults_data()
 {
     QTest::addColumn<QByteArray>("event");
     QTest::addColumn<QByteArray>("command");
@@ -263,7 +263,7 @@ void TstGroups::whatClusvcadmAnswers_data()
     row("", "clusvcadm -v", "3.2.0\n", 0);
 }
 
-void TstGroups::whatClusvcadmAnswers()
+void TstGroups::clusvcadmPrintsItsResults()
 {
     QFETCH(QByteArray, event);
     QFETCH(QByteArray, command);
@@ -277,7 +277,7 @@ void TstGroups::whatClusvcadmAnswers()
     QTEST(answer.exit, "exit");
 }
 
-void TstGroups::relocateSaysWhereItRuns()
+void TstGroups::relocateReportsTheNewOwner()
 {
     Scenario s;
     const Answer answer = s.command("node1", "clusvcadm -r pvevm:100 -m node2");
@@ -321,7 +321,7 @@ void TstGroups::lockedManagersStartNothing()
     QCOMPARE(s.command("node1", "clusvcadm -e pvevm:100").exit, 0);
 }
 
-void TstGroups::migrateTakesItsTime()
+void TstGroups::migrateBlocksUntilDone()
 {
     Scenario s;
     const Answer answer = s.command("node1", "clusvcadm -M pvevm:100 -m node2");

@@ -26,7 +26,7 @@ private slots:
     void everyStartLeavesATask();
     void aFailedStartHasAnotherStatus();
     void dfShowsFileSystemsInMemory();
-    void theNeighbourFollowsTheCable();
+    void neighbourStateFollowsTheLink();
     void aWholeDiskChangesWithItsMetadata();
     void discardNodeNamesTheLoser();
     void anInvalidatedSideLosesWhateverThePolicy();
@@ -144,7 +144,7 @@ void TstGuestDisks::dfShowsFileSystemsInMemory()
     QCOMPARE(s.out("node1", "df -P -T -k -l").count(u'\n'), 5);
 }
 
-void TstGuestDisks::theNeighbourFollowsTheCable()
+void TstGuestDisks::neighbourStateFollowsTheLink()
 {
     Scenario s;
     QCOMPARE(s.command("node1", "ping -c 1 -W 3 192.168.99.2").exit, 0);

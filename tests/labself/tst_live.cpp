@@ -18,16 +18,16 @@ class TstLive : public QObject
 
 private slots:
     void downLeavesNoProcessAndNoFile();
-    void aKilledSupervisorTakesEverythingAlong();
+    void killingTheSupervisorEndsAllProcesses();
     void aStartThatFailsLeavesNothing();
     void aStartThatFailsHalfWayLeavesNothing();
     void twoLaboratoriesSideBySide();
     void commandsAnswerThroughSsh();
     void noPersonalStartUpFileInterferes();
     void killResetsAndTheNodeComesBack();
-    void powerCutIsSilence();
-    void aCutPathIsSilentAndHealsWithItsConnections();
-    void aHangingNodeAcceptsAndSaysNothing();
+    void aPowerCutDropsAllTraffic();
+    void connectionsSurviveAHealedCut();
+    void aHungNodeAcceptsButNeverResponds();
     void fenceNodePowersTheRealBmc();
     void aSurvivorFencesAndRecovers();
     void processesDieWithTheirNode();
@@ -79,7 +79,7 @@ void TstLive::downLeavesNoProcessAndNoFile()
     QVERIFY(!QFile::exists(lock));
 }
 
-void TstLive::aKilledSupervisorTakesEverythingAlong()
+void TstLive::killingTheSupervisorEndsAllProcesses()
 {
     LiveLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -209,7 +209,7 @@ void TstLive::killResetsAndTheNodeComesBack()
         [&] { return lab.ssh(QStringLiteral("node2"), QStringLiteral("hostname")) == "node2\n"; }));
 }
 
-void TstLive::powerCutIsSilence()
+void TstLive::aPowerCutDropsAllTraffic()
 {
     LiveLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -232,7 +232,7 @@ void TstLive::powerCutIsSilence()
         [&] { return lab.ssh(QStringLiteral("node1"), QStringLiteral("hostname")) == "node1\n"; }));
 }
 
-void TstLive::aCutPathIsSilentAndHealsWithItsConnections()
+void TstLive::connectionsSurviveAHealedCut()
 {
     LiveLab lab;
     QVERIFY2(lab.up(), lab.said().constData());
@@ -252,7 +252,7 @@ void TstLive::aCutPathIsSilentAndHealsWithItsConnections()
     QVERIFY(session.waitForFinished(10000));
 }
 
-void TstLive::aHangingNodeAcceptsAndSaysNothing()
+void TstLive::aHungNodeAcceptsButNeverResponds()
 {
     LiveLab lab;
     QVERIFY2(lab.up(), lab.said().constData());

@@ -12,7 +12,7 @@ class TstLivefence : public QObject
 
 private slots:
     void fenceNodeDrivesTheRealBmc();
-    void theOverrideIsAskedForAndWaited();
+    void theOverridePromptsAndWaits();
 };
 
 void TstLivefence::fenceNodeDrivesTheRealBmc()
@@ -28,7 +28,7 @@ void TstLivefence::fenceNodeDrivesTheRealBmc()
     QCOMPARE(lab.said(), QByteArray("status node2 success on\n"));
 }
 
-void TstLivefence::theOverrideIsAskedForAndWaited()
+void TstLivefence::theOverridePromptsAndWaits()
 {
     LiveLab lab;
     QVERIFY2(lab.up(), lab.said().constData());

@@ -13,8 +13,8 @@ class TstLiveqm : public QObject
 
 private slots:
     void initTestCase() { QVERIFY2(m_lab.up(), m_lab.said().constData()); }
-    void intoAPipeItPrintsBlocks();
-    void aPipeThatNobodyReadsEndsTheTask();
+    void pipeOutputIsBlockBuffered();
+    void aBrokenPipeEndsTheTask();
 
 private:
     void setRate(int rate)
@@ -31,7 +31,7 @@ private:
     LiveLab m_lab;
 };
 
-void TstLiveqm::intoAPipeItPrintsBlocks()
+void TstLiveqm::pipeOutputIsBlockBuffered()
 {
     const QString source = QStringLiteral("node2");
     setRate(512); // keeps it running while its log is checked
@@ -49,7 +49,7 @@ void TstLiveqm::intoAPipeItPrintsBlocks()
 }
 
 // The pipe breaks at the first block of output, which is 80 lines, or 160 s of a slow migration.
-void TstLiveqm::aPipeThatNobodyReadsEndsTheTask()
+void TstLiveqm::aBrokenPipeEndsTheTask()
 {
     const QString source = QStringLiteral("node1");
     setRate(512);

@@ -13,16 +13,16 @@ class TstMembership : public QObject
     Q_OBJECT
 
 private slots:
-    void aDeadNodeStaysAMemberForTheToken();
+    void aDeadNodeIsAMemberUntilTokenTimeout();
     void aShortCutIsNotNoticed();
-    void leavingInOrderIsSeenAtOnceAndFencesNobody();
-    void losingTheDiskTakesItsVotesAfterTheToken();
+    void aCleanLeaveIsImmediateAndNotFenced();
+    void diskVotesLapseAfterTheTokenTimeout();
     void aNodeCutFromTheNetworkLosesQuorum();
     void withMasterWinsOnlyTheMasterKeepsTheDisk();
     void aNodeThatKeptItsStateMayNotRejoin();
 };
 
-void TstMembership::aDeadNodeStaysAMemberForTheToken()
+void TstMembership::aDeadNodeIsAMemberUntilTokenTimeout()
 {
     Scenario s;
     s.run(10);
@@ -45,7 +45,7 @@ void TstMembership::aShortCutIsNotNoticed()
     QVERIFY(s.node(1).fence.victims.empty());
 }
 
-void TstMembership::leavingInOrderIsSeenAtOnceAndFencesNobody()
+void TstMembership::aCleanLeaveIsImmediateAndNotFenced()
 {
     Scenario s;
     s.event("cman-stop node2");
@@ -56,7 +56,7 @@ void TstMembership::leavingInOrderIsSeenAtOnceAndFencesNobody()
     QVERIFY(!s.log().contains(QStringLiteral("fencing")));
 }
 
-void TstMembership::losingTheDiskTakesItsVotesAfterTheToken()
+void TstMembership::diskVotesLapseAfterTheTokenTimeout()
 {
     Scenario s;
     s.event("set quorum-dev-poll 0");

@@ -16,16 +16,16 @@ class TstMigration : public QObject
 private slots:
     void theLogIsThatOfProxmox3();
     void theGuestIsSilentForOnePacket();
-    void bothNodesHaveAProcessMeanwhile();
-    void memoryDecidesHowLongItTakes();
+    void bothNodesRunQemuDuringMigration();
+    void durationDependsOnGuestMemory();
     void aGuestThatWritesTooFastDoesNotConverge();
-    void theDowntimeIsDoubledUntilItDoes();
-    void cancelledItStays();
-    void theMonitorCancelsWhileItCopiesAlone();
-    void withoutStorageThereItStays();
-    void withoutMemoryThereItStays();
+    void downtimeDoublesUntilConvergence();
+    void aCancelledMigrationKeepsTheSource();
+    void theMonitorCancelsOnlyDuringTheCopy();
+    void failsWithoutStorageOnTheTarget();
+    void failsWithoutMemoryOnTheTarget();
     void anUnreachableTargetAborts();
-    void aCutNetworkOnlyHoldsItUp();
+    void aNetworkCutOnlyDelaysMigration();
     void theSourcesDeathLeavesTheLock();
     void refusals_data();
     void refusals();
@@ -116,7 +116,7 @@ void TstMigration::theGuestIsSilentForOnePacket()
     QVERIFY2(silent >= 100 && silent <= 250, qPrintable(QString::number(silent)));
 }
 
-void TstMigration::bothNodesHaveAProcessMeanwhile()
+void TstMigration::bothNodesRunQemuDuringMigration()
 {
     Scenario lab;
     lab.event("guest-migrate 103 node1");
@@ -132,7 +132,7 @@ void TstMigration::bothNodesHaveAProcessMeanwhile()
     QVERIFY(!lab.file("node1", "etc/pve/qemu-server/103.conf").contains(QStringLiteral("lock")));
 }
 
-void TstMigration::memoryDecidesHowLongItTakes()
+void TstMigration::durationDependsOnGuestMemory()
 {
     Scenario small;
     Scenario large;
@@ -155,7 +155,7 @@ void TstMigration::aGuestThatWritesTooFastDoesNotConverge()
     QVERIFY(answers(guest(lab, 103), 2, lab.simulation().queue().now()));
 }
 
-void TstMigration::theDowntimeIsDoubledUntilItDoes()
+void TstMigration::downtimeDoublesUntilConvergence()
 {
     Scenario lab;
     lab.event("set guest-dirty-rate 103:400000");
@@ -167,7 +167,7 @@ void TstMigration::theDowntimeIsDoubledUntilItDoes()
     QVERIFY(log(lab, 103).contains(QStringLiteral("migrate_set_downtime: 0.4\n")));
 }
 
-void TstMigration::cancelledItStays()
+void TstMigration::aCancelledMigrationKeepsTheSource()
 {
     Scenario lab;
     lab.event("guest-migrate 103 node1");
@@ -183,7 +183,7 @@ void TstMigration::cancelledItStays()
     QVERIFY(guest(lab, 103).waiting.empty());
 }
 
-void TstMigration::theMonitorCancelsWhileItCopiesAlone()
+void TstMigration::theMonitorCancelsOnlyDuringTheCopy()
 {
     Scenario lab;
     const auto cancel = [&] {
@@ -208,7 +208,7 @@ void TstMigration::theMonitorCancelsWhileItCopiesAlone()
     QCOMPARE(hostOf(guest(lab, 103)), 1);
 }
 
-void TstMigration::withoutStorageThereItStays()
+void TstMigration::failsWithoutStorageOnTheTarget()
 {
     Scenario lab;
     QCOMPARE(lab.event("drbd-secondary node1 r2"), QString());
@@ -224,7 +224,7 @@ void TstMigration::withoutStorageThereItStays()
     QCOMPARE(guest(lab, 103).configNode, 2);
 }
 
-void TstMigration::withoutMemoryThereItStays()
+void TstMigration::failsWithoutMemoryOnTheTarget()
 {
     Scenario lab;
     lab.change().node(1).memoryMiB = 6400;
@@ -248,7 +248,7 @@ void TstMigration::anUnreachableTargetAborts()
             != std::string::npos);
 }
 
-void TstMigration::aCutNetworkOnlyHoldsItUp()
+void TstMigration::aNetworkCutOnlyDelaysMigration()
 {
     Scenario lab;
     lab.event("guest-migrate 103 node1");

@@ -15,14 +15,14 @@ class TstNodelog : public QObject
 
 private slots:
     void aDaemonWritesToSyslogAndItsOwnFile();
-    void theKernelWritesToItsMemoryToo();
-    void aHangingNodeKeepsOnlyTheKernelsMemory();
+    void kernelLinesAlsoGoToDmesg();
+    void aHungNodeLogsOnlyToDmesg();
     void aFullRootLosesLines();
-    void aBootEmptiesTheKernelsMemoryAndKeepsTheFiles();
-    void aFileIsMovedAwayWhenItIsLarge();
-    void stampsAreThoseOfTheNodesClock();
+    void aBootClearsDmesgAndKeepsTheFiles();
+    void aLargeLogIsRotated();
+    void timestampsUseTheNodesClock();
     void aFencingCanBeReadInTheSurvivorsLogs();
-    void quorumLostStandsInTheLogs();
+    void quorumLossIsLogged();
     void aMigrationIsATaskInSyslog();
 };
 
@@ -55,7 +55,7 @@ void TstNodelog::aDaemonWritesToSyslogAndItsOwnFile()
         !lab.file("node2", "var/log/cluster/fenced.log").contains(QStringLiteral("fencing node")));
 }
 
-void TstNodelog::theKernelWritesToItsMemoryToo()
+void TstNodelog::kernelLinesAlsoGoToDmesg()
 {
     Scenario lab;
     lab.run(12);
@@ -67,7 +67,7 @@ void TstNodelog::theKernelWritesToItsMemoryToo()
     QVERIFY(lab.file("node1", "var/log/syslog").contains(line));
 }
 
-void TstNodelog::aHangingNodeKeepsOnlyTheKernelsMemory()
+void TstNodelog::aHungNodeLogsOnlyToDmesg()
 {
     Scenario lab;
     lab.event("hang node1");
@@ -90,7 +90,7 @@ void TstNodelog::aFullRootLosesLines()
     QVERIFY(last(lab, "var/log/syslog").endsWith(QStringLiteral(": heard")));
 }
 
-void TstNodelog::aBootEmptiesTheKernelsMemoryAndKeepsTheFiles()
+void TstNodelog::aBootClearsDmesgAndKeepsTheFiles()
 {
     Scenario lab;
     say(lab, "kernel", "from the first life");
@@ -101,7 +101,7 @@ void TstNodelog::aBootEmptiesTheKernelsMemoryAndKeepsTheFiles()
     QVERIFY(lab.file("node1", "var/log/kern.log").contains(QStringLiteral("from the first life")));
 }
 
-void TstNodelog::aFileIsMovedAwayWhenItIsLarge()
+void TstNodelog::aLargeLogIsRotated()
 {
     Scenario lab;
     const std::string text(1000, 'x');
@@ -116,7 +116,7 @@ void TstNodelog::aFileIsMovedAwayWhenItIsLarge()
              old.section(QLatin1Char('x'), -1).toInt() + 1);
 }
 
-void TstNodelog::stampsAreThoseOfTheNodesClock()
+void TstNodelog::timestampsUseTheNodesClock()
 {
     Scenario lab;
     say(lab, "fenced", "before");
@@ -150,7 +150,7 @@ void TstNodelog::aFencingCanBeReadInTheSurvivorsLogs()
     QVERIFY(!lab.file("node2", "var/log/syslog").contains(QStringLiteral("processor failed")));
 }
 
-void TstNodelog::quorumLostStandsInTheLogs()
+void TstNodelog::quorumLossIsLogged()
 {
     Scenario lab;
     lab.event("set token 10000");

@@ -17,15 +17,15 @@ class TstPlayer : public QObject
 private slots:
     void aBadLineIsNamed_data();
     void aBadLineIsNamed();
-    void whatNeverComesIsAFailure();
-    void aRefusalNotForeseenIsAFailure();
-    void aRefusalForeseenIsNone();
+    void anUnmetConditionFails();
+    void anUnexpectedRefusalFails();
+    void anExpectedRefusalPasses();
     void theEndIsChecked();
     void anOutageIsMeasuredFromOutside();
     void aSeedChangesTimes();
-    void aCommandMayTakeItsTime();
-    void theProgramPlaysWithoutALaboratory();
-    void theProgramRefusesWhatItDoesNotKnow();
+    void aBlockingCommandIsAwaited();
+    void theProgramRunsWithoutALiveLab();
+    void theProgramRejectsInvalidRequests();
 
 private:
     static Performance played(const std::string &steps, std::uint64_t seed = 1);
@@ -76,20 +76,20 @@ void TstPlayer::aBadLineIsNamed()
     QCOMPARE(QString::fromStdString(*wrong), error);
 }
 
-void TstPlayer::whatNeverComesIsAFailure()
+void TstPlayer::anUnmetConditionFails()
 {
     const Performance performance = played("until node1 off limit 30\nend node1 up\n");
     QCOMPARE(performance.failures, std::vector<std::string>{"line 3: not within 30.0 s"});
     QCOMPARE(performance.lasted, Time{30000});
 }
 
-void TstPlayer::aRefusalNotForeseenIsAFailure()
+void TstPlayer::anUnexpectedRefusalFails()
 {
     QCOMPARE(played("cut moon\nend node1 up\n").failures,
              std::vector<std::string>{"line 3: was refused"});
 }
 
-void TstPlayer::aRefusalForeseenIsNone()
+void TstPlayer::anExpectedRefusalPasses()
 {
     QVERIFY(played("refused cut moon\nend node1 up\n").failures.empty());
     QCOMPARE(played("refused cut lan\nend node1 up\n").failures,
@@ -121,7 +121,7 @@ void TstPlayer::aSeedChangesTimes()
     QCOMPARE(played(steps, 2).log, played(steps, 2).log);
 }
 
-void TstPlayer::aCommandMayTakeItsTime()
+void TstPlayer::aBlockingCommandIsAwaited()
 {
     const Performance performance
         = played("node1$ fence_node node2\nuntil node2 booting limit 1\nend node2 booting\n");
@@ -130,7 +130,7 @@ void TstPlayer::aCommandMayTakeItsTime()
     QVERIFY(performance.log.find("! fence node2 success") != std::string::npos);
 }
 
-void TstPlayer::theProgramPlaysWithoutALaboratory()
+void TstPlayer::theProgramRunsWithoutALiveLab()
 {
     LiveLab lab;
     QCOMPARE(lab.run({QStringLiteral("run"), QStringLiteral("migration"),
@@ -145,7 +145,7 @@ void TstPlayer::theProgramPlaysWithoutALaboratory()
     QVERIFY(lab.said().contains("\nmigration "));
 }
 
-void TstPlayer::theProgramRefusesWhatItDoesNotKnow()
+void TstPlayer::theProgramRejectsInvalidRequests()
 {
     LiveLab lab;
     const QString run = QStringLiteral("run");

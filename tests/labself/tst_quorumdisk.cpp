@@ -13,29 +13,29 @@ class TstQuorumdisk : public QObject
     Q_OBJECT
 
 private slots:
-    void whatQdiskdRefusesAtStart_data();
-    void whatQdiskdRefusesAtStart();
-    void newTimingsCountAtItsNextStart();
+    void qdiskdRejectsBadSettingsAtStart_data();
+    void qdiskdRejectsBadSettingsAtStart();
+    void newTimingsApplyAtTheNextStart();
     void theVoteLapsesAfterQuorumDevPoll();
     void aShortSilenceKeepsTheVote();
     void aStoppedQdiskdLeavesItsVoteForQuorumDevPoll();
-    void withMasterWinsTheOthersDiskBringsNothing();
-    void aMasterThatGoesIsFollowed_data();
-    void aMasterThatGoesIsFollowed();
-    void onlyCmanOrAPersonStartsQdiskd();
+    void withMasterWinsOnlyTheMasterGetsVotes();
+    void aLostMasterIsReplaced_data();
+    void aLostMasterIsReplaced();
+    void onlyCmanOrAUserStartsQdiskd();
     void aLostPingRebootsTheNode();
-    void aProgramThatFailsIsWeighed();
+    void aFailedHeuristicLowersTheScore();
     void withAllowKillTheMasterEvicts();
     void stoppingCmanIsRefusedWhileRgmanagerRuns();
     void reloadLeavesAndComesBack();
     void theSurvivorOfALeaveExpectsFewerVotes();
     void startWithoutQuorumStopsBeforeFenced();
-    void leaveIsRefusedWhileDaemonsWork();
+    void leaveIsRefusedWhileDaemonsRun();
     void aKilledCmanIsFenced();
     void twoNodesRaceAndTheDelayedOneLives();
 };
 
-void TstQuorumdisk::whatQdiskdRefusesAtStart_data()
+void TstQuorumdisk::qdiskdRejectsBadSettingsAtStart_data()
 {
     QTest::addColumn<QString>("event");
     QTest::addColumn<QString>("says");
@@ -49,7 +49,7 @@ void TstQuorumdisk::whatQdiskdRefusesAtStart_data()
                            << QStringLiteral("Multiple partitions matching label 'pve_quorum'");
 }
 
-void TstQuorumdisk::whatQdiskdRefusesAtStart()
+void TstQuorumdisk::qdiskdRejectsBadSettingsAtStart()
 {
     QFETCH(QString, event);
     QFETCH(QString, says);
@@ -67,7 +67,7 @@ void TstQuorumdisk::whatQdiskdRefusesAtStart()
     QVERIFY(s.node(2).qdiskd && s.node(2).view.qdiskMember);
 }
 
-void TstQuorumdisk::newTimingsCountAtItsNextStart()
+void TstQuorumdisk::newTimingsApplyAtTheNextStart()
 {
     Scenario s;
     QCOMPARE(s.event("conf-new node1 qdisk-tko 20"), QString());
@@ -116,7 +116,7 @@ void TstQuorumdisk::aStoppedQdiskdLeavesItsVoteForQuorumDevPoll()
 
 // qdiskd 3.2.0, main.c, register_device: 0 votes unless S_MASTER; cman_tool/main.c prints the line
 // for every device that is a member.
-void TstQuorumdisk::withMasterWinsTheOthersDiskBringsNothing()
+void TstQuorumdisk::withMasterWinsOnlyTheMasterGetsVotes()
 {
     Scenario s;
     s.event("set master-wins 1");
@@ -130,7 +130,7 @@ void TstQuorumdisk::withMasterWinsTheOthersDiskBringsNothing()
 }
 
 // main.c: quorum_reelect_master on a clean exit; otherwise a timeout of tko intervals, then a bid.
-void TstQuorumdisk::aMasterThatGoesIsFollowed_data()
+void TstQuorumdisk::aLostMasterIsReplaced_data()
 {
     QTest::addColumn<QString>("event");
     QTest::addColumn<double>("from");
@@ -139,7 +139,7 @@ void TstQuorumdisk::aMasterThatGoesIsFollowed_data()
     QTest::newRow("dead") << QStringLiteral("power-cut node1 --with-bmc") << 15.0 << 16.2;
 }
 
-void TstQuorumdisk::aMasterThatGoesIsFollowed()
+void TstQuorumdisk::aLostMasterIsReplaced()
 {
     QFETCH(QString, event);
     Scenario s;
@@ -155,7 +155,7 @@ void TstQuorumdisk::aMasterThatGoesIsFollowed()
 }
 
 // cman.in starts it with -Q; there is no script of its own, and a new <quorumd> alone does nothing.
-void TstQuorumdisk::onlyCmanOrAPersonStartsQdiskd()
+void TstQuorumdisk::onlyCmanOrAUserStartsQdiskd()
 {
     Scenario s;
     s.event("set qdisk 0");
@@ -183,7 +183,7 @@ void TstQuorumdisk::aLostPingRebootsTheNode()
     QCOMPARE(s.node(2).boots, 1);
 }
 
-void TstQuorumdisk::aProgramThatFailsIsWeighed()
+void TstQuorumdisk::aFailedHeuristicLowersTheScore()
 {
     Scenario s;
     s.event("set heuristic 2:1:1:/bin/a");
@@ -273,7 +273,7 @@ void TstQuorumdisk::startWithoutQuorumStopsBeforeFenced()
     QVERIFY(s.node(1).cman && !s.node(1).fenced);
 }
 
-void TstQuorumdisk::leaveIsRefusedWhileDaemonsWork()
+void TstQuorumdisk::leaveIsRefusedWhileDaemonsRun()
 {
     Scenario s;
     const Answer answer = s.command("node2", "cman_tool leave");

@@ -15,9 +15,9 @@ class TstRecovery : public QObject
 private slots:
     void healthyStaysHealthy();
     void lostNodeIsRecoveredAfterFencing();
-    void dyingOneAfterTheOtherEndsWithEverythingRunning();
+    void guestsRecoverFromSuccessiveNodeFailures();
     void anUnpluggedClusterNetworkMovesTheGuests();
-    void withoutQuorumHaGuestsStopAndOthersGoOn();
+    void quorumLossStopsOnlyHaGuests();
     void guestsComeBackWithQuorum();
     void aGuestStoppedByHandIsStartedAgain();
     void stoppingRgmanagerMovesItsGuests();
@@ -59,7 +59,7 @@ void TstRecovery::lostNodeIsRecoveredAfterFencing()
     QVERIFY2(outage >= 70 && outage <= 120, qPrintable(QString::number(outage) + s.log()));
 }
 
-void TstRecovery::dyingOneAfterTheOtherEndsWithEverythingRunning()
+void TstRecovery::guestsRecoverFromSuccessiveNodeFailures()
 {
     Scenario s;
     s.run(10);
@@ -83,7 +83,7 @@ void TstRecovery::anUnpluggedClusterNetworkMovesTheGuests()
     QVERIFY(!runsOn(*s.world().guest(100), 1));
 }
 
-void TstRecovery::withoutQuorumHaGuestsStopAndOthersGoOn()
+void TstRecovery::quorumLossStopsOnlyHaGuests()
 {
     Scenario s;
     s.event("qdisk-loss");

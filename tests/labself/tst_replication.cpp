@@ -13,16 +13,16 @@ class TstReplication : public QObject
 
 private slots:
     void aCutIsNoticedAfterPingInterval();
-    void writesHangUntilItIsNoticed();
-    void twoPrimariesApartAreASplitBrain();
-    void aSecondarySplitFromItsPeerFollowsAlone();
+    void writesBlockUntilACutIsDetected();
+    void disconnectedPrimariesCauseASplitBrain();
+    void aSplitSecondaryResyncsAutomatically();
     void aRebootedNodeCopiesOnlyWhatChanged();
     void outOfSyncGrowsWithTheGuestsWrites();
     void resyncRunsAtTheRateAndEnds();
     void aCutDuringResyncKeepsTheTargetInconsistent();
     void detachedDiskIsCopiedWhenItReturns();
-    void verificationFindsWhatIsHidden();
-    void aPausedResyncStandsStill();
+    void verificationFindsHiddenDifferences();
+    void aPausedResyncMakesNoProgress();
     void repairAfterSplitBrainByDiscard();
     void disconnectingInDualPrimaryMakesTheSplitBrain();
 
@@ -49,7 +49,7 @@ void TstReplication::aCutIsNoticedAfterPingInterval()
     QVERIFY(r1(s, 2).connection == Connection::WFConnection);
 }
 
-void TstReplication::writesHangUntilItIsNoticed()
+void TstReplication::writesBlockUntilACutIsDetected()
 {
     Scenario s;
     s.run(7);
@@ -63,7 +63,7 @@ void TstReplication::writesHangUntilItIsNoticed()
     QCOMPARE(r1(s, 1).counters.ap, 0);
 }
 
-void TstReplication::twoPrimariesApartAreASplitBrain()
+void TstReplication::disconnectedPrimariesCauseASplitBrain()
 {
     Scenario s;
     s.event("cut drbd");
@@ -79,7 +79,7 @@ void TstReplication::twoPrimariesApartAreASplitBrain()
     QVERIFY(s.log().contains(QStringLiteral("Split-Brain detected but unresolved")));
 }
 
-void TstReplication::aSecondarySplitFromItsPeerFollowsAlone()
+void TstReplication::aSplitSecondaryResyncsAutomatically()
 {
     Scenario s;
     s.event("drbd-secondary node2 r1");
@@ -173,7 +173,7 @@ void TstReplication::detachedDiskIsCopiedWhenItReturns()
     QVERIFY(r1(s, 2).disk == Disk::UpToDate);
 }
 
-void TstReplication::verificationFindsWhatIsHidden()
+void TstReplication::verificationFindsHiddenDifferences()
 {
     Scenario s;
     s.event("drbd-hidden r1 3072");
@@ -187,7 +187,7 @@ void TstReplication::verificationFindsWhatIsHidden()
     QCOMPARE(r1(s, 1).outOfSyncKiB, std::uint64_t{3072});
 }
 
-void TstReplication::aPausedResyncStandsStill()
+void TstReplication::aPausedResyncMakesNoProgress()
 {
     Scenario s;
     s.event("drbd-invalidate node2 r1");

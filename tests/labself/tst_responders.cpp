@@ -16,7 +16,7 @@ class TstResponders : public QObject
 private slots:
     void aLiveMigrationIsOneSlowPacket();
     void aStopIsAnOutageAndConnectionsEnd();
-    void aPowerCutIsSilence();
+    void aPowerCutDropsAllPackets();
 
 private:
     static QJsonObject guest(LiveLab &lab);
@@ -25,7 +25,7 @@ private:
 namespace
 {
 
-bool upAsInLife(LiveLab &lab)
+bool startAtRealSpeed(LiveLab &lab)
 {
     return lab.run({QStringLiteral("up"), QStringLiteral("--speed"), QStringLiteral("1"),
                     QStringLiteral("--boot-time"), QStringLiteral("3")})
@@ -87,7 +87,7 @@ QJsonObject TstResponders::guest(LiveLab &lab)
 void TstResponders::aLiveMigrationIsOneSlowPacket()
 {
     LiveLab lab;
-    QVERIFY2(upAsInLife(lab), lab.said().constData());
+    QVERIFY2(startAtRealSpeed(lab), lab.said().constData());
     QCOMPARE(lab.run(happening("set migration-rate 1000000")), 0);
     Pinger pinger(guest(lab));
     QVERIFY(pinger.ping(5000) >= 0);
@@ -107,7 +107,7 @@ void TstResponders::aLiveMigrationIsOneSlowPacket()
 void TstResponders::aStopIsAnOutageAndConnectionsEnd()
 {
     LiveLab lab;
-    QVERIFY2(upAsInLife(lab), lab.said().constData());
+    QVERIFY2(startAtRealSpeed(lab), lab.said().constData());
     QCOMPARE(lab.run(happening("set guest-boot-time 2000")), 0);
     const QJsonObject there = guest(lab);
     Pinger pinger(there);
@@ -132,10 +132,10 @@ void TstResponders::aStopIsAnOutageAndConnectionsEnd()
     }));
 }
 
-void TstResponders::aPowerCutIsSilence()
+void TstResponders::aPowerCutDropsAllPackets()
 {
     LiveLab lab;
-    QVERIFY2(upAsInLife(lab), lab.said().constData());
+    QVERIFY2(startAtRealSpeed(lab), lab.said().constData());
     const QJsonObject there = guest(lab);
     Pinger pinger(there);
     QVERIFY(pinger.ping(5000) >= 0);

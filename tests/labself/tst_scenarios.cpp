@@ -23,12 +23,12 @@ class TstScenarios : public QObject
 private slots:
     void initTestCase();
     void cleanupTestCase();
-    void goesAsWritten_data();
-    void goesAsWritten();
+    void matchesTheExpectedLog_data();
+    void matchesTheExpectedLog();
     void sameSeedSameLog_data() { names(); }
     void sameSeedSameLog();
-    void anotherSeedEndsAlike_data() { names(); }
-    void anotherSeedEndsAlike();
+    void otherSeedsReachTheSameState_data() { names(); }
+    void otherSeedsReachTheSameState();
 
 private:
     static void names();
@@ -109,12 +109,12 @@ QString TstScenarios::firstDifference(const QByteArray &is, const QByteArray &wa
     return {};
 }
 
-void TstScenarios::goesAsWritten_data()
+void TstScenarios::matchesTheExpectedLog_data()
 {
     names();
 }
 
-void TstScenarios::goesAsWritten()
+void TstScenarios::matchesTheExpectedLog()
 {
     QFETCH(QString, name);
     const Performance performance = played(usualSeed);
@@ -142,7 +142,7 @@ void TstScenarios::sameSeedSameLog()
     QVERIFY2(difference.isEmpty(), qPrintable(difference));
 }
 
-void TstScenarios::anotherSeedEndsAlike()
+void TstScenarios::otherSeedsReachTheSameState()
 {
     QFETCH(QString, name);
     const bool free = scriptOf(name.toStdString()).endDiffers;

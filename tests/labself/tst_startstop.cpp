@@ -22,7 +22,7 @@ class TstStartstop : public QObject
     Q_OBJECT
 
 private slots:
-    void nothingStays();
+    void stoppingLeavesNothingBehind();
     void usesLittleMemory();
     void aProcessMayEndWhileItIsRead();
 };
@@ -96,7 +96,7 @@ qint64 proportionalKiB(pid_t process)
 
 } // namespace
 
-void TstStartstop::nothingStays()
+void TstStartstop::stoppingLeavesNothingBehind()
 {
     bool given = false;
     const int wanted = qEnvironmentVariableIntValue("BINOME_LAB_ROUNDS", &given);

@@ -19,12 +19,12 @@ private slots:
     void eachVerbLeavesALog_data();
     void eachVerbLeavesALog();
     void theLogGrowsWhileTheTaskRuns();
-    void whatWasRefusedBeforeLeavesNone();
-    void theIndexHasWhatEnded();
-    void whatDiedWithItsNodeHasNoEnd();
-    void aGuestThatDoesNotHearIsEndedWhereAsked();
-    void theInterfaceTellsAPausedGuest();
-    void qmItselfTellsNoPause();
+    void aRefusedCommandLeavesNoTask();
+    void theIndexListsFinishedTasks();
+    void aTaskLostWithItsNodeHasNoEndLine();
+    void forceStopKillsAnUnresponsiveGuest();
+    void theApiReportsAPausedGuest();
+    void qmStatusDoesNotReportAPause();
 
 private:
     static QString newest(Scenario &s, int node)
@@ -79,7 +79,7 @@ void TstTasks::theLogGrowsWhileTheTaskRuns()
     QVERIFY2(newest(s, 2).endsWith(QStringLiteral("\nTASK OK\n")), qPrintable(newest(s, 2)));
 }
 
-void TstTasks::whatWasRefusedBeforeLeavesNone()
+void TstTasks::aRefusedCommandLeavesNoTask()
 {
     Scenario s;
     s.event("guest-stop 103");
@@ -88,7 +88,7 @@ void TstTasks::whatWasRefusedBeforeLeavesNone()
     QVERIFY(s.node(2).tasks.empty());
 }
 
-void TstTasks::theIndexHasWhatEnded()
+void TstTasks::theIndexListsFinishedTasks()
 {
     Scenario s;
     s.command("node2", "qm stop 103");
@@ -105,7 +105,7 @@ void TstTasks::theIndexHasWhatEnded()
              qPrintable(index));
 }
 
-void TstTasks::whatDiedWithItsNodeHasNoEnd()
+void TstTasks::aTaskLostWithItsNodeHasNoEndLine()
 {
     Scenario s;
     s.event("guest-migrate 103 node1");
@@ -122,7 +122,7 @@ void TstTasks::whatDiedWithItsNodeHasNoEnd()
 }
 
 // QemuServer.pm, vm_stop: forceStop kills the guest after the timeout, which may be zero.
-void TstTasks::aGuestThatDoesNotHearIsEndedWhereAsked()
+void TstTasks::forceStopKillsAnUnresponsiveGuest()
 {
     Scenario s;
     s.event("guest-pause 103");
@@ -137,7 +137,7 @@ void TstTasks::aGuestThatDoesNotHearIsEndedWhereAsked()
 }
 
 // API2/Qemu.pm, vm_status; and QEMU's own monitor.
-void TstTasks::theInterfaceTellsAPausedGuest()
+void TstTasks::theApiReportsAPausedGuest()
 {
     const std::string path = "pvesh get /nodes/node2/qemu/103/status/current";
     Scenario s;
@@ -153,7 +153,7 @@ void TstTasks::theInterfaceTellsAPausedGuest()
 }
 
 // In PVE 3, qm status queries without "full", so it reports only running or stopped.
-void TstTasks::qmItselfTellsNoPause()
+void TstTasks::qmStatusDoesNotReportAPause()
 {
     Scenario s;
     s.event("guest-pause 103");

@@ -13,17 +13,17 @@ class TstVolumes : public QObject
     Q_OBJECT
 
 private slots:
-    void bothSidesHoldTheSame();
-    void eachSideWritesItsOwnAfterASplit();
-    void aRepairLosesTheVictimsAndKeepsTheOthers();
+    void bothSidesHaveTheSameContent();
+    void theSidesDivergeAfterASplit();
+    void aRepairDiscardsOnlyTheVictimsWrites();
     void differentVictimsForTwoResources();
-    void aStoppedGuestsVolumeIsGone_data();
-    void aStoppedGuestsVolumeIsGone();
+    void aStoppedGuestsVolumeIsDeactivated_data();
+    void aStoppedGuestsVolumeIsDeactivated();
     void anActiveVolumeHoldsTheDevice();
     void aReadingCommandHoldsTheDevice();
     void aVolumeMadeOnOneSideIsSeenThereOnly();
-    void volumesInUseAreNotTakenAway();
-    void duplicatesAreToldWithoutAFilter();
+    void volumesInUseCannotBeRemoved();
+    void duplicatesAreReportedWithoutAFilter();
     void aTargetReadsTheSourcesVolumes();
 
 private:
@@ -53,7 +53,7 @@ private:
     }
 };
 
-void TstVolumes::bothSidesHoldTheSame()
+void TstVolumes::bothSidesHaveTheSameContent()
 {
     Scenario s;
     s.run(60);
@@ -64,7 +64,7 @@ void TstVolumes::bothSidesHoldTheSame()
     QVERIFY(here.mark != volume(s, 1, "vm-101-disk-1").mark);
 }
 
-void TstVolumes::eachSideWritesItsOwnAfterASplit()
+void TstVolumes::theSidesDivergeAfterASplit()
 {
     Scenario s;
     s.run(5);
@@ -77,7 +77,7 @@ void TstVolumes::eachSideWritesItsOwnAfterASplit()
              volume(s, 1, "vm-100-disk-1").aloneKiB + volume(s, 1, "vm-101-disk-1").aloneKiB);
 }
 
-void TstVolumes::aRepairLosesTheVictimsAndKeepsTheOthers()
+void TstVolumes::aRepairDiscardsOnlyTheVictimsWrites()
 {
     Scenario s;
     s.event("split-brain r1 400000 8000");
@@ -119,7 +119,7 @@ void TstVolumes::differentVictimsForTwoResources()
 
 // QemuServer.pm of PVE 3, vm_stop_cleanup: stopping a guest deactivates its volumes, so they cannot
 // be copied. A guest that powers itself off leaves them active.
-void TstVolumes::aStoppedGuestsVolumeIsGone_data()
+void TstVolumes::aStoppedGuestsVolumeIsDeactivated_data()
 {
     QTest::addColumn<QString>("command");
     QTest::addColumn<int>("guest");
@@ -130,7 +130,7 @@ void TstVolumes::aStoppedGuestsVolumeIsGone_data()
     QTest::newRow("by itself") << QString() << 103 << true;
 }
 
-void TstVolumes::aStoppedGuestsVolumeIsGone()
+void TstVolumes::aStoppedGuestsVolumeIsDeactivated()
 {
     QFETCH(QString, command);
     QFETCH(int, guest);
@@ -200,7 +200,7 @@ void TstVolumes::aVolumeMadeOnOneSideIsSeenThereOnly()
                     QStringLiteral("  Found volume group \"drbd1vg\" using metadata type lvm2\n")));
 }
 
-void TstVolumes::volumesInUseAreNotTakenAway()
+void TstVolumes::volumesInUseCannotBeRemoved()
 {
     Scenario s;
     s.run(1);
@@ -217,7 +217,7 @@ void TstVolumes::volumesInUseAreNotTakenAway()
     QCOMPARE(s.command("node1", "lvcreate -n big -L 900G drbd1vg").exit, 5);
 }
 
-void TstVolumes::duplicatesAreToldWithoutAFilter()
+void TstVolumes::duplicatesAreReportedWithoutAFilter()
 {
     Scenario s;
     QVERIFY(s.command("node1", "pvs").err.empty());

@@ -21,8 +21,8 @@ class TstPrediction : public QObject
     Q_OBJECT
 private slots:
     void cleanupTestCase();
-    void comesAsPredicted_data();
-    void comesAsPredicted();
+    void outcomeMatchesPrediction_data();
+    void outcomeMatchesPrediction();
 
 private:
     int m_guests = 0;
@@ -112,7 +112,7 @@ bool isRight(Fate fate, const Ping &ping)
 }
 } // namespace
 
-void TstPrediction::comesAsPredicted_data()
+void TstPrediction::outcomeMatchesPrediction_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<int>("step");
@@ -129,7 +129,7 @@ void TstPrediction::comesAsPredicted_data()
     }
 }
 
-void TstPrediction::comesAsPredicted()
+void TstPrediction::outcomeMatchesPrediction()
 {
     QFETCH(const QByteArray, text);
     QFETCH(const int, step);
@@ -144,18 +144,18 @@ void TstPrediction::comesAsPredicted()
 
     const ClusterSnapshot snapshot = Predicting::seen(stage);
     const QList<ReplicationView> copies = replicationOf(snapshot);
-    const Prediction told = FailureModel(snapshot, copies).predict(failuresOf(event));
+    const Prediction predictedOutcome = FailureModel(snapshot, copies).predict(failuresOf(event));
     QVERIFY(!stage.apply(event));
     QMap<int, Ping> pings;
     const Lab::Time began = stage.now();
     stage.pass(began + aftermath, [&] {
-        for (const GuestFate &guest : told.guests)
+        for (const GuestFate &guest : predictedOutcome.guests)
             pings[guest.id].look(stage.facts(), guest.id, stage.now() - began);
         return false;
     });
 
     QStringList wrong;
-    for (const GuestFate &guest : told.guests) {
+    for (const GuestFate &guest : predictedOutcome.guests) {
         ++m_guests;
         m_unknown += guest.fate == Fate::Unknown ? 1 : 0;
         const Ping ping = pings[guest.id];

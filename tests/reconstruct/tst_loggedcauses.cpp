@@ -128,7 +128,7 @@ private slots:
         QCOMPARE(logText(timeline.value(2).text), u"a regained the QDevice vote"_s);
     }
 
-    void theDaemonsOfPacemaker11TellTheSameStory()
+    void pacemaker11DaemonsGiveTheSameIncident()
     {
         const QString old = QString(failedStop)
                                 .replace(u"pacemaker-controld"_s, u"crmd"_s)

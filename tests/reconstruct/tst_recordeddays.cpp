@@ -57,7 +57,7 @@ class TstRecordedDays : public QObject
     Q_OBJECT
 private slots:
     // 105 was migrated, and a disk of n2 failed. n1 was then killed, and 100 started 188 s later.
-    void theDemoShowsWhatWasDone()
+    void theDemoShowsItsRecordedEvents()
     {
         const ReplayedDay day(u"resources/training/proxmox.binrec"_s);
         QCOMPARE(day.ways.size(), 12);

@@ -16,7 +16,7 @@ inline const ResourceName r1(QStringLiteral("r1"));
 inline const ResourceName r2(QStringLiteral("r2"));
 inline constexpr qint64 mib = 1 << 20;
 
-inline void tellSplit(ClusterSnapshot &s, int minor)
+inline void logSplitBrain(ClusterSnapshot &s, int minor)
 {
     DrbdLogEntry line;
     line.kind = DrbdLogKind::SplitBrain;
@@ -38,7 +38,7 @@ inline ClusterSnapshot split()
     ClusterSnapshot s = whole();
     for (const int minor : {1, 2}) {
         part(s, minor, alone, alone);
-        tellSplit(s, minor);
+        logSplitBrain(s, minor);
         drbd(s, 1, minor).counters.dw = drbd(s, 2, minor).counters.dw = 65536;
         wrote(s, minor, minor == 1 ? 40 * mib : 0, minor == 1 ? 0 : 40 * mib);
     }

@@ -68,9 +68,9 @@ public:
         obey(on, command);
         return CommandOutput{.exitCode = 0};
     }
-    Core::Expected<Core::PowerState> power(const Core::BmcWay &) override { return {}; }
-    Core::Expected<void> setPower(const Core::BmcWay &, Core::PowerState) override { return {}; }
-    Core::Expected<void> order(const Core::BmcWay &, Core::BmcOrder) override { return {}; }
+    Core::Expected<Core::PowerState> power(const Core::BmcRoute &) override { return {}; }
+    Core::Expected<void> setPower(const Core::BmcRoute &, Core::PowerState) override { return {}; }
+    Core::Expected<void> order(const Core::BmcRoute &, Core::BmcOperation) override { return {}; }
     Core::SnapshotPtr freshSnapshot() override
     {
         ++pair.managerTime;

@@ -88,7 +88,7 @@ class TstSchemas : public QObject
 private slots:
     void initTestCase()
     {
-        QVERIFY(writeWhole(m_folder.filePath(u"profile.json"_s), profileSample));
+        QVERIFY(writeAtomically(m_folder.filePath(u"profile.json"_s), profileSample));
     }
 
     void eachObjectHasTheKeysOfItsSchema_data()

@@ -23,7 +23,7 @@ class TstWatchConfig : public QObject
     }
     void put(const QString &name, const QByteArray &content)
     {
-        QVERIFY(writeWhole(m_folder.filePath(name), content));
+        QVERIFY(writeAtomically(m_folder.filePath(name), content));
     }
     QTemporaryDir m_folder;
 

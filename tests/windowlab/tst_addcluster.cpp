@@ -73,13 +73,13 @@ class TstAddCluster : public QObject
 private slots:
     void init();
     void cleanup();
-    void addressOfOneNodeBecomesThePicture();
+    void oneNodeAddressLeadsToTheTopology();
 
 private:
     bool within(const std::function<bool()> &so) const { return Testing::OpenLab::within(so); }
     void typeFirstNode();
     void reviewAddresses();
-    void answerWhatIsAsked();
+    void answerOpenPrompt();
     bool nodeIsGood(const QString &name) const;
 
     Testing::OpenLab m_lab;
@@ -141,7 +141,7 @@ void TstAddCluster::reviewAddresses()
     button(*dialog, u"Save and open"_s)->click();
 }
 
-void TstAddCluster::answerWhatIsAsked()
+void TstAddCluster::answerOpenPrompt()
 {
     if (auto *asked = shown<HostKeyPrompt>(*m_window)) {
         m_keysTrusted << asked->question().port;
@@ -162,16 +162,16 @@ bool TstAddCluster::nodeIsGood(const QString &name) const
     });
 }
 
-void TstAddCluster::addressOfOneNodeBecomesThePicture()
+void TstAddCluster::oneNodeAddressLeadsToTheTopology()
 {
     typeFirstNode();
     button(*shown<ClusterDialog>(*m_window), u"Connect"_s)->click();
     QVERIFY(within([this] { return shown<HostKeyPrompt>(*m_window) != nullptr; }));
     QCOMPARE(shown<HostKeyPrompt>(*m_window)->question().port, m_servers[u"node1"_s]->port());
-    answerWhatIsAsked();
+    answerOpenPrompt();
     QVERIFY(within([this] { return shown<SecretPrompt>(*m_window) != nullptr; }));
     QCOMPARE(shown<SecretPrompt>(*m_window)->question().user, u"root"_s);
-    answerWhatIsAsked();
+    answerOpenPrompt();
     QVERIFY(within([this] { // the names reported by the cluster
         const auto *dialog = shown<ClusterDialog>(*m_window);
         return dialog && button(*dialog, u"Save and open"_s)
@@ -182,7 +182,7 @@ void TstAddCluster::addressOfOneNodeBecomesThePicture()
     QCOMPARE(m_passwordsTyped, QList<int>{first});
     reviewAddresses();
     QVERIFY(within([this] {
-        answerWhatIsAsked();
+        answerOpenPrompt();
         return m_passwordsTyped.contains(m_servers[u"quorum"_s]->port()) && nodeIsGood(u"node1"_s)
             && nodeIsGood(u"node2"_s);
     }));

@@ -34,7 +34,7 @@ private:
     QByteArray fileOn(const QString &node, const QString &name = local) const;
     void loseQuorum();
     void reviewed(ConfPanel &panel, const QString &inItsLines);
-    void carriedOut();
+    void confirmAndAwait();
     static QByteArray withoutFencing(const QByteArray &file);
     static void fillIn(QDialog &recipe, const QByteArray &from);
     void confirm(ConfPanel &panel, const QString &inItsLines);
@@ -104,7 +104,7 @@ void TstConfOnLab::open()
     QVERIFY(m_lab->settled());
     m_window->showPanel(u"configuration"_s);
     ConfPanel &panel = *m_window->configuration();
-    QVERIFY(m_lab->within([&] { return panel.isOpen() && panel.isJudged(); }));
+    QVERIFY(m_lab->within([&] { return panel.isOpen() && panel.isValidated(); }));
     QCOMPARE(panel.text(), fileOn(u"node1"_s));
 }
 
@@ -129,11 +129,11 @@ void TstConfOnLab::reviewed(ConfPanel &panel, const QString &inItsLines)
     QVERIFY(review);
     QVERIFY(review->changes().lines().contains(inItsLines));
     review->accept();
-    carriedOut();
+    confirmAndAwait();
 }
 
 // Confirms the plan and follows it to its end.
-void TstConfOnLab::carriedOut()
+void TstConfOnLab::confirmAndAwait()
 {
     auto *plan = m_window->findChild<ActionSheet *>();
     QVERIFY(plan);
@@ -164,14 +164,14 @@ void TstConfOnLab::fencingIsAddedAndRunsOnBothNodes()
     const int version = int(readClusterConfig(before)->version.value_or(0));
 
     panel.setText(withoutFencing(before));
-    QVERIFY(m_lab->within([&] { return panel.isJudged(); }));
+    QVERIFY(m_lab->within([&] { return panel.isValidated(); }));
     QDialog *recipe = panel.openRecipe(ConfRecipeId::FenceByBmc);
     QVERIFY(recipe);
     fillIn(*recipe, before);
     QVERIFY2(static_cast<ConfRecipeDialog *>(recipe)->recipe().has_value(),
              qPrintable(static_cast<ConfRecipeDialog *>(recipe)->refusal()));
     recipe->accept();
-    QVERIFY(m_lab->within([&] { return panel.isJudged(); }));
+    QVERIFY(m_lab->within([&] { return panel.isValidated(); }));
     const int raised = int(panel.verdict().version.value_or(0));
     QVERIFY(raised > version);
     confirm(panel, u"fence_ipmilan"_s);
@@ -203,11 +203,11 @@ void TstConfOnLab::quorumDiskIsAddedAndClustatShowsIt()
     recipe->findChild<QLineEdit *>()->setText(Testing::labelOfTheDisk());
     QVERIFY2(recipe->recipe().has_value(), qPrintable(recipe->refusal()));
     recipe->accept();
-    QVERIFY(m_lab->within([&] { return panel.isJudged(); }));
+    QVERIFY(m_lab->within([&] { return panel.isValidated(); }));
     panel.activate();
     QVERIFY2(panel.whyNotActivated().isEmpty(), qPrintable(panel.whyNotActivated()));
     QVERIFY(!panel.findChild<ConfReview *>()); // the recipe already showed the changes
-    carriedOut();
+    confirmAndAwait();
     QVERIFY(Testing::diskVotes(*m_lab));
     QVERIFY(Testing::restartedMasterLast(*m_lab));
     QVERIFY(Testing::clustatShowsTheDisk(*m_lab));
@@ -240,7 +240,7 @@ void TstConfOnLab::withoutQuorumTheRescueIsOfferedAndVerified()
     wanted.replace("token=\"54000\"", "token=\"56000\"");
     QVERIFY(wanted != before);
     panel.setText(wanted);
-    QVERIFY(m_lab->within([&] { return panel.isJudged(); }));
+    QVERIFY(m_lab->within([&] { return panel.isValidated(); }));
     const int raised = int(panel.verdict().version.value_or(0));
     loseQuorum();
 

@@ -20,15 +20,15 @@ class TstExercises : public QObject
 {
     Q_OBJECT
 private slots:
-    void hintsSolveItAndLeaveTheLabWhole_data();
-    void hintsSolveItAndLeaveTheLabWhole();
+    void hintsSolveItAndLeaveTheLabHealthy_data();
+    void hintsSolveItAndLeaveTheLabHealthy();
     void cleanup();
 
 private:
     static const Exercise *named(const QByteArray &id);
     void begin(const Exercise &exercise);
     bool truthIs(const std::function<bool(const LabTruth &)> &so);
-    bool waitsForAPerson(const QString &resource);
+    bool needsManualRepair(const QString &resource);
     bool typed(const Hint &hint);
     bool solves(const Exercise &exercise); // evaluates the current state
     QString missing(const Exercise &exercise) const;
@@ -46,7 +46,7 @@ bool TstExercises::truthIs(const std::function<bool(const LabTruth &)> &so)
     return truth && so(*truth);
 }
 
-bool TstExercises::waitsForAPerson(const QString &resource)
+bool TstExercises::needsManualRepair(const QString &resource)
 {
     if (!m_lab->lab({u"status"_s, u"--json"_s}))
         return false;
@@ -73,7 +73,7 @@ bool TstExercises::typed(const Hint &hint)
     if (!*hint.machine)
         return m_lab->lab(line.split(u' ').mid(1));
     m_refusals.clear();
-    return m_lab->labSays([this, &line] {
+    return m_lab->waitForLabState([this, &line] {
         QProcess shell;
         shell.setProcessChannelMode(QProcess::MergedChannels);
         shell.start(u"sh"_s, {u"-c"_s, line});
@@ -113,7 +113,7 @@ const Exercise *TstExercises::named(const QByteArray &id)
     return nullptr;
 }
 
-void TstExercises::hintsSolveItAndLeaveTheLabWhole_data()
+void TstExercises::hintsSolveItAndLeaveTheLabHealthy_data()
 {
     QTest::addColumn<QByteArray>("id");
     QTest::addColumn<Seen>("noticed"); // the incident must happen before the repair
@@ -140,26 +140,28 @@ void TstExercises::begin(const Exercise &exercise)
     }
 }
 
-void TstExercises::hintsSolveItAndLeaveTheLabWhole()
+void TstExercises::hintsSolveItAndLeaveTheLabHealthy()
 {
     QFETCH(QByteArray, id);
     QFETCH(Seen, noticed);
     const Exercise *exercise = named(id);
     QVERIFY(exercise);
     begin(*exercise);
-    QVERIFY(m_lab->labSays([&] { return truthIs(noticed); }));
+    QVERIFY(m_lab->waitForLabState([&] { return truthIs(noticed); }));
     QVERIFY(!solves(*exercise));
     for (const Hint &hint : exercise->hints) {
         // A side that is Secondary at reconnection resyncs by itself (after-sb-1pri), and the rest
         // of the line then always fails. So wait until both are StandAlone, as the hint says.
         const QString line = QString::fromUtf8(hint.command);
         if (line.contains("--discard-my-data"_L1))
-            QVERIFY(m_lab->labSays([&] { return waitsForAPerson(line.section(u' ', -1)); }));
+            QVERIFY(
+                m_lab->waitForLabState([&] { return needsManualRepair(line.section(u' ', -1)); }));
         QVERIFY2(typed(hint), QByteArray(hint.command + ('\n' + m_refusals)).constData());
         solves(*exercise);
     }
-    QVERIFY2(m_lab->labSays([&] { return solves(*exercise); }), qPrintable(missing(*exercise)));
-    QVERIFY(m_lab->labSays([&] { return truthIs(isWhole); }));
+    QVERIFY2(m_lab->waitForLabState([&] { return solves(*exercise); }),
+             qPrintable(missing(*exercise)));
+    QVERIFY(m_lab->waitForLabState([&] { return truthIs(isWhole); }));
 }
 
 void TstExercises::cleanup()

@@ -23,7 +23,7 @@ private slots:
     void fencedMigratedPutUnderHaAndFailedOver();
 
 private:
-    static bool bothCopiesMeet(OpenLab &lab);
+    static bool bothReplicasConnected(OpenLab &lab);
     static bool isUnderHa(OpenLab &lab, int vmid);
     static void fence(ActingWindow &acting);
     static void sendThereAndBack(ActingWindow &acting);
@@ -31,7 +31,7 @@ private:
     static void surviveTheLoss(ActingWindow &acting, int vmid);
 };
 
-bool TstFirstEvening::bothCopiesMeet(OpenLab &lab)
+bool TstFirstEvening::bothReplicasConnected(OpenLab &lab)
 {
     return OpenLab::within([&] {
         return lab.replication(u"node1"_s) == Core::DrbdConnection::Connected
@@ -42,8 +42,8 @@ bool TstFirstEvening::bothCopiesMeet(OpenLab &lab)
 
 bool TstFirstEvening::isUnderHa(OpenLab &lab, int vmid)
 {
-    const auto told = lab.machine(u"node1"_s).ha.value.value_or(Core::HaStatus());
-    return std::any_of(told.services.cbegin(), told.services.cend(),
+    const auto reportedHa = lab.machine(u"node1"_s).ha.value.value_or(Core::HaStatus());
+    return std::any_of(reportedHa.services.cbegin(), reportedHa.services.cend(),
                        [vmid](const Core::HaService &service) {
                            return service.name.text() == u"pvevm:%1"_s.arg(vmid)
                                && service.state == Core::ServiceState::Started;
@@ -57,7 +57,7 @@ void TstFirstEvening::fence(ActingWindow &acting)
     QVERIFY2(sheet, qPrintable(acting.why()));
     QVERIFY2(acting.confirm(*sheet, u"to see that it works"_s), qPrintable(acting.why()));
     QVERIFY(ActingWindow::closed(sheet));
-    QVERIFY(bothCopiesMeet(acting.lab()));
+    QVERIFY(bothReplicasConnected(acting.lab()));
 }
 
 void TstFirstEvening::sendThereAndBack(ActingWindow &acting)
@@ -81,13 +81,13 @@ void TstFirstEvening::putUnderHa(ActingWindow &acting, int vmid)
     QVERIFY(!isUnderHa(acting.lab(), vmid));
     acting.window().showPanel(u"configuration"_s);
     ConfPanel &panel = *acting.window().configuration();
-    QVERIFY(OpenLab::within([&] { return panel.isOpen() && panel.isJudged(); }));
+    QVERIFY(OpenLab::within([&] { return panel.isOpen() && panel.isValidated(); }));
     auto *recipe
         = static_cast<ConfRecipeDialog *>(panel.openRecipe(ConfRecipeId::GuestUnderHa, vmid));
     QVERIFY(recipe);
     QVERIFY2(recipe->recipe().has_value(), qPrintable(recipe->refusal()));
     recipe->accept();
-    QVERIFY(OpenLab::within([&] { return panel.isJudged(); }));
+    QVERIFY(OpenLab::within([&] { return panel.isValidated(); }));
     panel.activate();
     QVERIFY2(panel.whyNotActivated().isEmpty(), qPrintable(panel.whyNotActivated()));
     ActionSheet *sheet = acting.sheet();

@@ -34,7 +34,7 @@ class TstRepair : public QObject
 private slots:
     void init();
     void cleanup();
-    void theAssistantRepairsBothAndTheJournalTells();
+    void theAssistantRepairsBothAndIsAudited();
     void aRepairLeadsToTheRecommendedRestore();
 
 private:
@@ -84,9 +84,9 @@ bool TstRepair::split(const QString &resource) const
             return false;
     }
     const auto split = Core::splitBrainOf(*now, name);
-    return split && split->apart.kind == Core::ApartKind::SplitBrain && split->sides.size() == 2
-        && split->sides[0].guests && split->sides[1].guests && split->sides[0].volumes
-        && split->sides[1].volumes;
+    return split && split->apart.kind == Core::DisconnectCause::SplitBrain
+        && split->sides.size() == 2 && split->sides[0].guests && split->sides[1].guests
+        && split->sides[0].volumes && split->sides[1].volumes;
 }
 
 QJsonObject TstRepair::copy(const QString &resource, const QString &node)
@@ -138,15 +138,15 @@ QString TstRepair::outcomeOf(const ActionSheet &dialog) const
     const ActionRecord *record = dialog.record();
     if (!record || !record->outcome())
         return u"no outcome"_s;
-    QString told
+    QString outcomeReport
         = u"%1 at step %2"_s.arg(int(record->outcome()->kind)).arg(record->outcome()->step);
     if (record->outcome()->error)
-        told += u": "_s + Core::rendered(record->outcome()->error->what) + u' '
+        outcomeReport += u": "_s + Core::rendered(record->outcome()->error->what) + u' '
             + record->outcome()->error->detail;
     for (const OutputLine &line :
          record->output().mid(std::max<qsizetype>(0, record->output().size() - 12)))
-        told += u'\n' + line.text;
-    return told;
+        outcomeReport += u'\n' + line.text;
+    return outcomeReport;
 }
 
 void TstRepair::confirm(ActionSheet &plan, const QString &reason)
@@ -183,14 +183,14 @@ void TstRepair::repair(SplitBrainDialog &assistant, const QString &resource, con
     QVERIFY(m_lab->within([&] { return !plan; }));
 }
 
-void TstRepair::theAssistantRepairsBothAndTheJournalTells()
+void TstRepair::theAssistantRepairsBothAndIsAudited()
 {
     // Stop all guest writes, so that only the repair can change a mark.
     for (const QString &id : {u"100"_s, u"101"_s, u"102"_s, u"103"_s})
         QVERIFY(m_lab->lab({u"do"_s, u"set"_s, u"guest-write-rate"_s, id + u":0"_s}));
     QVERIFY(m_lab->lab({u"do"_s, u"split-brain"_s, u"r1"_s, u"40960"_s, u"8192"_s}));
     QVERIFY(m_lab->lab({u"do"_s, u"split-brain"_s, u"r2"_s, u"4096"_s, u"20480"_s}));
-    QVERIFY(m_lab->askedWithin([this] { return split(u"r1"_s) && split(u"r2"_s); }));
+    QVERIFY(m_lab->waitWithRefresh([this] { return split(u"r1"_s) && split(u"r2"_s); }));
     const QJsonArray keptOfR1 = marks(u"r1"_s, u"node1"_s);
     const QJsonArray keptOfR2 = marks(u"r2"_s, u"node2"_s);
     QVERIFY(!keptOfR1.isEmpty() && marks(u"r1"_s, u"node2"_s) != keptOfR1);
@@ -227,16 +227,16 @@ void TstRepair::aRepairLeadsToTheRecommendedRestore()
     const QTemporaryDir folder;
     QVERIFY(m_lab->lab({u"do"_s, u"service-migrate"_s, u"102"_s, u"node1"_s}));
     const auto runsOn = [this](int id, const QString &node) {
-        const std::optional<Core::GuestView> guest = Core::guestNumber(id, *m_lab->snapshot());
+        const std::optional<Core::GuestView> guest = Core::guestWithId(id, *m_lab->snapshot());
         return guest && guest->hosts == QList{Core::NodeName(node)} && guest->movingTo.isEmpty();
     };
-    QVERIFY(m_lab->askedWithin([&] { return runsOn(102, u"node1"_s); }));
+    QVERIFY(m_lab->waitWithRefresh([&] { return runsOn(102, u"node1"_s); }));
     QVERIFY(m_lab->lab({u"do"_s, u"split-brain"_s, u"r2"_s, u"4096"_s, u"4096"_s}));
     // The plan states a limit for the loss. A guest that kept writing would outgrow that limit,
     // and so change the plan before its confirmation.
     for (const QString &id : {u"102"_s, u"103"_s})
         QVERIFY(m_lab->lab({u"do"_s, u"set"_s, u"guest-write-rate"_s, id + u":0"_s}));
-    QVERIFY(m_lab->askedWithin([this] { return split(u"r2"_s); }));
+    QVERIFY(m_lab->waitWithRefresh([this] { return split(u"r2"_s); }));
     m_window->actions().action(ActionId::SplitBrain)->trigger();
     auto *assistant = m_window->findChild<SplitBrainDialog *>();
     assistant->showPage(SplitBrainDialog::Choice);

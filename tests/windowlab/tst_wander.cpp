@@ -45,15 +45,15 @@ private:
     QString wrongVerdict() const;
     QString story(const QString &what) const;
 
-    WalkChance m_chance{quint64(fromEnvironment("BINOME_WALK_SEED", 1))};
+    WalkRandom m_chance{quint64(fromEnvironment("BINOME_WALK_SEED", 1))};
     std::unique_ptr<OpenLab> m_lab;
     std::unique_ptr<Application> m_application;
     MainWindow *m_window = nullptr;
-    std::unique_ptr<WalkHands> m_hands;
+    std::unique_ptr<RandomUser> m_hands;
     std::unique_ptr<WindowPulse> m_glow;
     std::unique_ptr<QtWarnings> m_warnings;
     WalkIncidents m_incidents;
-    WalkTruth m_truth;
+    WalkLabState m_truth;
     QProcess m_look;
     QMap<QString, int> m_stepsByPage;
     QStringList m_done; // the steps taken, newest last
@@ -63,9 +63,9 @@ namespace
 {
 // A debug build is several times slower, and is not used in production.
 #ifdef __OPTIMIZE__
-constexpr auto longestStandstill = 100ms;
+constexpr auto longestStallAllowed = 100ms;
 #else
-constexpr auto longestStandstill = 500ms;
+constexpr auto longestStallAllowed = 500ms;
 #endif
 constexpr int shortWalk = 400;
 constexpr int stepsOfAnIncident = 250; // steps healthy, then as many with a fault
@@ -101,7 +101,7 @@ void TstWander::initTestCase()
 
 void TstWander::openCluster()
 {
-    m_application->takeStart(m_lab->folder() + u"/profile.json"_s);
+    m_application->handleSecondLaunch(m_lab->folder() + u"/profile.json"_s);
 }
 
 // Sends the event to the lab without blocking the window.
@@ -129,9 +129,9 @@ QString TstWander::oneStep()
         return u"lab: "_s + event;
     }
     if (phase == 0 && m_chance.step() > 0) {
-        for (const QString &cure : m_incidents.cures())
+        for (const QString &cure : m_incidents.repairEvents())
             labDo(cure);
-        m_incidents.cured();
+        m_incidents.markRepaired();
         return u"lab: put right again"_s;
     }
     if (m_window->currentCluster().isEmpty()) {
@@ -152,11 +152,11 @@ QString TstWander::wrongVerdict() const
     const QList<const Core::Verdict *> cells{&health.service, &health.data, &health.nextFailure};
     for (const Core::Verdict *cell : cells) {
         const auto patience = cell == &health.nextFailure ? fencePathSeen : forgotten;
-        if (cell->state == Core::VerdictState::Bad && m_truth.wholeFor(patience))
+        if (cell->state == Core::VerdictState::Bad && m_truth.healthyFor(patience))
             return u"red without a cause: "_s + Core::rendered(cell->headline) + u" "_s
                 + Core::rendered(cell->reason);
     }
-    const QString hurt = m_truth.hurtFor(noticed);
+    const QString hurt = m_truth.faultLasting(noticed);
     const bool green = std::all_of(cells.cbegin(), cells.cend(), is(Core::VerdictState::Ok));
     return green && !hurt.isEmpty() ? u"green although: "_s + hurt : QString();
 }
@@ -166,7 +166,7 @@ QString TstWander::wrong()
     const QStringList warnings = QtWarnings::takeAll();
     if (!warnings.isEmpty())
         return u"Qt warns: "_s + warnings.join(u'\n');
-    const QString standstill = m_glow->takeStandstill();
+    const QString standstill = m_glow->takeLongestStall();
     return standstill.isEmpty() ? wrongVerdict() : standstill;
 }
 
@@ -187,14 +187,14 @@ void TstWander::nothingBreaks()
     m_application = std::make_unique<Application>(options);
     for (QWidget *widget : QApplication::topLevelWidgets())
         m_window = m_window ? m_window : qobject_cast<MainWindow *>(widget);
-    m_hands = std::make_unique<WalkHands>(*m_window, m_chance);
+    m_hands = std::make_unique<RandomUser>(*m_window, m_chance);
     openCluster();
     QVERIFY(OpenLab::within([this] {
         return viewOf(m_window->source()->snapshot()).health.service.state
             == Core::VerdictState::Ok;
     }));
     m_warnings = std::make_unique<QtWarnings>();
-    m_glow = std::make_unique<WindowPulse>(longestStandstill);
+    m_glow = std::make_unique<WindowPulse>(longestStallAllowed);
     for (; m_chance.step() < steps; m_chance.next()) {
         lookAtLab();
         m_done << QString::number(m_chance.step()) + u' ' + oneStep();

@@ -23,13 +23,13 @@ class TstWhatFails : public QObject
 {
     Q_OBJECT
 private slots:
-    void comesAsTheWindowSaid_data();
-    void comesAsTheWindowSaid();
+    void theOutcomeMatchesThePrediction_data();
+    void theOutcomeMatchesThePrediction();
 
 private:
     static int fromEnvironment(const char *name, int otherwise);
-    static QString chosen(WhatIf &whatIf, WalkChance &chance);
-    static QString told(const InspectorFacts &facts);
+    static QString chosen(WhatIf &whatIf, WalkRandom &chance);
+    static QString factsAsText(const InspectorFacts &facts);
     static void keepPictures(MainWindow &window, const QString &name);
 };
 
@@ -41,7 +41,7 @@ int TstWhatFails::fromEnvironment(const char *name, int otherwise)
 }
 
 // Selects one failure from the list, and sometimes a second one. Returns a description of them.
-QString TstWhatFails::chosen(WhatIf &whatIf, WalkChance &chance)
+QString TstWhatFails::chosen(WhatIf &whatIf, WalkRandom &chance)
 {
     QStringList taken;
     for (const int more = chance.once(u"two at once"_s, 3) ? 2 : 1; taken.size() < more;) {
@@ -67,7 +67,7 @@ QString TstWhatFails::chosen(WhatIf &whatIf, WalkChance &chance)
     return taken.join(u" + "_s);
 }
 
-QString TstWhatFails::told(const InspectorFacts &facts)
+QString TstWhatFails::factsAsText(const InspectorFacts &facts)
 {
     QStringList lines{facts.title + u": "_s + facts.badge, facts.note};
     for (const Fact &fact : facts.facts)
@@ -89,7 +89,7 @@ void TstWhatFails::keepPictures(MainWindow &window, const QString &name)
     }
 }
 
-void TstWhatFails::comesAsTheWindowSaid_data()
+void TstWhatFails::theOutcomeMatchesThePrediction_data()
 {
     QTest::addColumn<int>("seed");
     const int first = fromEnvironment("BINOME_FAILURES_SEED", 1);
@@ -97,7 +97,7 @@ void TstWhatFails::comesAsTheWindowSaid_data()
         QTest::addRow("seed %d", seed) << seed;
 }
 
-void TstWhatFails::comesAsTheWindowSaid()
+void TstWhatFails::theOutcomeMatchesThePrediction()
 {
     QFETCH(const int, seed);
     ActingWindow acting;
@@ -119,10 +119,10 @@ void TstWhatFails::comesAsTheWindowSaid()
     }));
     window.topology().setWhatIf(true);
     WhatIf &whatIf = window.topology().whatIf();
-    WalkChance chance{quint64(seed)};
+    WalkRandom chance{quint64(seed)};
     const QString what = chosen(whatIf, chance);
     QVERIFY(!what.isEmpty());
-    qInfo("%s\n%s", qPrintable(what), qPrintable(told(whatIf.facts())));
+    qInfo("%s\n%s", qPrintable(what), qPrintable(factsAsText(whatIf.facts())));
     keepPictures(window, u"%1-before"_s.arg(seed));
 
     auto *tryIt = whatIf.findChild<QPushButton *>(u"try"_s);
@@ -131,10 +131,10 @@ void TstWhatFails::comesAsTheWindowSaid()
     QVERIFY(window.trial().isUnderWay());
     QVERIFY(QTest::qWaitFor([&] { return !window.trial().isUnderWay(); }, 2 * labPatience));
     const InspectorFacts result = window.trial().facts();
-    qInfo("%s", qPrintable(told(result)));
+    qInfo("%s", qPrintable(factsAsText(result)));
     keepPictures(window, u"%1-after"_s.arg(seed));
     QCOMPARE(refused, QStringList());
-    QVERIFY2(result.badge == u"As predicted"_s, qPrintable(told(result)));
+    QVERIFY2(result.badge == u"As predicted"_s, qPrintable(factsAsText(result)));
 }
 
 BINOME_TEST(TstWhatFails)

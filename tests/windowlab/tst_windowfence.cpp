@@ -13,8 +13,8 @@ class TstWindowFence : public QObject
 {
     Q_OBJECT
 private slots:
-    void fencedNodeGoesAndComesBack();
-    void nodeThatStaysOffIsSwitchedOn();
+    void fencedNodeLeavesAndRejoins();
+    void nodeThatStaysOffIsPoweredOn();
 
 private:
     static Core::MemberState stateOfNode2(OpenLab &lab, int *incarnation = nullptr);
@@ -34,7 +34,7 @@ Core::MemberState TstWindowFence::stateOfNode2(OpenLab &lab, int *incarnation)
     return Core::MemberState::Unknown;
 }
 
-void TstWindowFence::fencedNodeGoesAndComesBack()
+void TstWindowFence::fencedNodeLeavesAndRejoins()
 {
     ActingWindow acting;
     QVERIFY2(acting.up(5), acting.lab().said().constData());
@@ -61,7 +61,7 @@ void TstWindowFence::fencedNodeGoesAndComesBack()
     }));
 }
 
-void TstWindowFence::nodeThatStaysOffIsSwitchedOn()
+void TstWindowFence::nodeThatStaysOffIsPoweredOn()
 {
     ActingWindow acting;
     QVERIFY2(acting.up(5), acting.lab().said().constData());

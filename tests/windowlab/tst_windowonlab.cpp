@@ -18,9 +18,9 @@ class TstWindowOnLab : public QObject
 private slots:
     void init();
     void cleanup();
-    void powerCutNodeIsSaidNotToAnswer();
+    void poweredOffNodeIsShownAsUnreachable();
     void killedNodeLeavesAndComesBack();
-    void cutPathIsSilenceOfOneMachineOnly();
+    void aCutPathMakesOnlyOneMachineUnreachable();
     void cutReplicationIsDrawnAndItsSplitStays();
 
 private:
@@ -83,7 +83,7 @@ bool TstWindowOnLab::everythingGood() const
         && std::all_of(scene.links().cbegin(), scene.links().cend(), good);
 }
 
-void TstWindowOnLab::powerCutNodeIsSaidNotToAnswer()
+void TstWindowOnLab::poweredOffNodeIsShownAsUnreachable()
 {
     QVERIFY(m_lab->lab({u"power-cut"_s, u"node2"_s}));
     QVERIFY(m_lab->within([this] { return card(u"node2"_s).stale; }));
@@ -100,7 +100,7 @@ void TstWindowOnLab::killedNodeLeavesAndComesBack()
     QVERIFY(m_lab->within([this] { return !card(u"node2"_s).stale; }));
 }
 
-void TstWindowOnLab::cutPathIsSilenceOfOneMachineOnly()
+void TstWindowOnLab::aCutPathMakesOnlyOneMachineUnreachable()
 {
     QVERIFY(m_lab->lab({u"cut"_s, u"ssh:quorum"_s}));
     QVERIFY(m_lab->within([this] { return card(u"quorum"_s).stale; }));

@@ -10,10 +10,10 @@ namespace Testing
 // Random choices for the walk, derived only from a seed and the step number. A list item is chosen
 // by its name, so the other items, which depend on timing, do not matter and the same seed repeats
 // the same walk.
-class WalkChance
+class WalkRandom
 {
 public:
-    explicit WalkChance(quint64 seed) : m_seed(seed) { }
+    explicit WalkRandom(quint64 seed) : m_seed(seed) { }
     quint64 seed() const { return m_seed; }
     int step() const { return m_step; }
     void next() { ++m_step; }

@@ -29,7 +29,7 @@ namespace Testing
 namespace
 {
 // Dialogs that are only opened and closed, because input there would reach other machines or files.
-bool isForClosing(const QWidget &window)
+bool isOnlyOpenedAndClosed(const QWidget &window)
 {
     return qobject_cast<const ClusterDialog *>(&window)
         || qobject_cast<const UpdateDialog *>(&window)
@@ -56,7 +56,7 @@ QStringList words(const QList<QAction *> &actions)
 }
 } // namespace
 
-WalkHands::WalkHands(MainWindow &window, const WalkChance &chance)
+RandomUser::RandomUser(MainWindow &window, const WalkRandom &chance)
     : m_window(window), m_chance(chance)
 {
     // These would open another lab, contact another machine or end the walk.
@@ -65,17 +65,24 @@ WalkHands::WalkHands(MainWindow &window, const WalkChance &chance)
         window.actions().action(id)->blockSignals(true);
 }
 
-QString WalkHands::step()
+QString RandomUser::step()
 {
     static constexpr Habit habits[] = {
-        {14, &WalkHands::openMenu},      {10, &WalkHands::triggerAction},
-        {14, &WalkHands::pressButton},   {10, &WalkHands::pressKey},
-        {6, &WalkHands::typeText},       {8, &WalkHands::closeDialog},
-        {10, &WalkHands::confirmAction}, {12, &WalkHands::clickPicture},
-        {10, &WalkHands::askPicture},    {5, &WalkHands::dragGuest},
-        {3, &WalkHands::dragCard},       {8, &WalkHands::clickTable},
-        {5, &WalkHands::askTable},       {4, &WalkHands::resizeWindow},
-        {3, &WalkHands::turnWheel},
+        {14, &RandomUser::openMenu},
+        {10, &RandomUser::triggerAction},
+        {14, &RandomUser::pressButton},
+        {10, &RandomUser::pressKey},
+        {6, &RandomUser::typeText},
+        {8, &RandomUser::closeDialog},
+        {10, &RandomUser::confirmAction},
+        {12, &RandomUser::clickTopology},
+        {10, &RandomUser::rightClickTopology},
+        {5, &RandomUser::dragGuest},
+        {3, &RandomUser::dragCard},
+        {8, &RandomUser::clickTable},
+        {5, &RandomUser::openTableMenu},
+        {4, &RandomUser::resizeWindow},
+        {3, &RandomUser::turnWheel},
     };
     if (auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget()))
         return inMenu(*menu);
@@ -95,7 +102,7 @@ QString WalkHands::step()
     return {};
 }
 
-QWidget *WalkHands::front() const
+QWidget *RandomUser::front() const
 {
     if (QWidget *modal = QApplication::activeModalWidget())
         return modal;
@@ -110,14 +117,14 @@ QWidget *WalkHands::front() const
     return open[m_chance.oneOf(names)];
 }
 
-QString WalkHands::describe(const QWidget &widget) const
+QString RandomUser::describe(const QWidget &widget) const
 {
     const auto *button = qobject_cast<const QAbstractButton *>(&widget);
     return QString::fromLatin1(widget.metaObject()->className()) + u' '
         + (button ? button->text() : widget.objectName());
 }
 
-QPoint WalkHands::someWhere(const QWidget &widget) const
+QPoint RandomUser::randomPointIn(const QWidget &widget) const
 {
     return {m_chance.number(u"x"_s, std::max(1, widget.width())),
             m_chance.number(u"y"_s, std::max(1, widget.height()))};
@@ -125,7 +132,7 @@ QPoint WalkHands::someWhere(const QWidget &widget) const
 
 // ---- menus
 
-QString WalkHands::inMenu(QMenu &menu)
+QString RandomUser::inMenu(QMenu &menu)
 {
     QList<QAction *> offered;
     for (QAction *action : menu.actions()) {
@@ -143,7 +150,7 @@ QString WalkHands::inMenu(QMenu &menu)
     return u"menu: "_s + text;
 }
 
-QString WalkHands::openMenu()
+QString RandomUser::openMenu()
 {
     if (front() != &m_window)
         return {};
@@ -154,7 +161,7 @@ QString WalkHands::openMenu()
 }
 
 // Triggers an action by shortcut or through the palette: language, theme, panels and so on.
-QString WalkHands::triggerAction()
+QString RandomUser::triggerAction()
 {
     if (front() != &m_window)
         return {};
@@ -173,10 +180,10 @@ QString WalkHands::triggerAction()
 
 // ---- windows and dialogs
 
-QString WalkHands::pressButton()
+QString RandomUser::pressButton()
 {
     QWidget *window = front();
-    if (isForClosing(*window))
+    if (isOnlyOpenedAndClosed(*window))
         return closeDialog();
     QList<QAbstractButton *> buttons;
     QStringList names;
@@ -194,7 +201,7 @@ QString WalkHands::pressButton()
     return u"button: "_s + names[chosen];
 }
 
-QString WalkHands::pressKey()
+QString RandomUser::pressKey()
 {
     static constexpr Qt::Key keys[]
         = {Qt::Key_Tab,  Qt::Key_Backtab, Qt::Key_Escape, Qt::Key_Up,     Qt::Key_Down,
@@ -203,7 +210,7 @@ QString WalkHands::pressKey()
     QWidget *window = front();
     QWidget *target = window->focusWidget() ? window->focusWidget() : window;
     const WelcomePage *welcome = window->findChild<WelcomePage *>();
-    if (isForClosing(*window) || (welcome && welcome->isVisible()))
+    if (isOnlyOpenedAndClosed(*window) || (welcome && welcome->isVisible()))
         return {};
     const Qt::Key key = keys[m_chance.number(u"key"_s, int(std::size(keys)))];
     const QString what = describe(*target);
@@ -212,11 +219,11 @@ QString WalkHands::pressKey()
 }
 
 // Types only into search and reason fields, never into an address or a setting.
-QString WalkHands::typeText()
+QString RandomUser::typeText()
 {
     static const QStringList texts{u"node"_s, u"1"_s, u"walk"_s, u"é ü"_s, u"100"_s, u"?"_s};
     QWidget *window = front();
-    if (isForClosing(*window) || qobject_cast<SettingsDialog *>(window))
+    if (isOnlyOpenedAndClosed(*window) || qobject_cast<SettingsDialog *>(window))
         return {};
     QList<QLineEdit *> fields;
     QStringList names;
@@ -238,7 +245,7 @@ QString WalkHands::typeText()
     return u"typed %1 into %2"_s.arg(text, names[chosen]);
 }
 
-QString WalkHands::closeDialog()
+QString RandomUser::closeDialog()
 {
     QWidget *window = front();
     if (window == &m_window)
@@ -252,7 +259,7 @@ QString WalkHands::closeDialog()
 }
 
 // Enters the confirmation that the plan requires, then presses the button.
-QString WalkHands::confirmAction()
+QString RandomUser::confirmAction()
 {
     ActionSheet *sheet = m_window.actionCenter().sheet();
     if (!sheet || !sheet->asking())
@@ -265,7 +272,7 @@ QString WalkHands::confirmAction()
     return u"confirmed: "_s + title + (why.isEmpty() ? QString() : u", blocked: "_s + why);
 }
 
-QString WalkHands::resizeWindow()
+QString RandomUser::resizeWindow()
 {
     switch (m_chance.number(u"size"_s, 5)) {
     case 0:
@@ -285,17 +292,17 @@ QString WalkHands::resizeWindow()
 
 // ---- topology and tables
 
-QPoint WalkHands::pictureOf(const QPointF &scene) const
+QPoint RandomUser::pictureOf(const QPointF &scene) const
 {
     return m_window.topology().view().mapFromScene(scene);
 }
 
-QString WalkHands::clickPicture()
+QString RandomUser::clickTopology()
 {
     QWidget *ground = m_window.topology().view().viewport();
     if (front() != &m_window || !ground->isVisible())
         return {};
-    const QPoint at = someWhere(*ground);
+    const QPoint at = randomPointIn(*ground);
     if (m_chance.once(u"double"_s, 4))
         QTest::mouseDClick(ground, Qt::LeftButton, {}, at);
     else
@@ -303,7 +310,7 @@ QString WalkHands::clickPicture()
     return u"clicked the picture at %1, %2"_s.arg(at.x()).arg(at.y());
 }
 
-QString WalkHands::askPicture()
+QString RandomUser::rightClickTopology()
 {
     QWidget *ground = m_window.topology().view().viewport();
     const QList<CardFacts> &cards = m_window.topology().scene().cards();
@@ -320,7 +327,7 @@ QString WalkHands::askPicture()
     return u"asked for the menu of "_s + card.name.text();
 }
 
-QString WalkHands::drag(const QPointF &from, const QPointF &to, const QString &what)
+QString RandomUser::drag(const QPointF &from, const QPointF &to, const QString &what)
 {
     QWidget *ground = m_window.topology().view().viewport();
     const QPoint begin = pictureOf(from);
@@ -335,7 +342,7 @@ QString WalkHands::drag(const QPointF &from, const QPointF &to, const QString &w
     return u"dragged "_s + what;
 }
 
-QString WalkHands::dragGuest()
+QString RandomUser::dragGuest()
 {
     const TopologyScene &scene = m_window.topology().scene();
     const QList<CardFacts> &cards = scene.cards();
@@ -356,7 +363,7 @@ QString WalkHands::dragGuest()
                 u"a guest to "_s + card.name.text());
 }
 
-QString WalkHands::dragCard()
+QString RandomUser::dragCard()
 {
     const TopologyScene &scene = m_window.topology().scene();
     const QList<CardFacts> &cards = scene.cards();
@@ -368,7 +375,7 @@ QString WalkHands::dragCard()
     return drag(head, head + by, card.name.text());
 }
 
-QString WalkHands::clickTable()
+QString RandomUser::clickTable()
 {
     QList<QAbstractItemView *> views;
     QStringList names;
@@ -377,13 +384,13 @@ QString WalkHands::clickTable()
         names << describe(*view) + QString::number(names.size());
     }
     const qsizetype chosen = m_chance.oneOf(names);
-    if (chosen < 0 || isForClosing(*views[chosen]->window()))
+    if (chosen < 0 || isOnlyOpenedAndClosed(*views[chosen]->window()))
         return {};
     QWidget *ground = views[chosen]->viewport();
     const WelcomePage *welcome = m_window.findChild<WelcomePage *>();
     if (welcome && welcome->isAncestorOf(ground))
         return {};
-    const QPoint at = someWhere(*ground);
+    const QPoint at = randomPointIn(*ground);
     if (m_chance.once(u"double"_s, 4))
         QTest::mouseDClick(ground, Qt::LeftButton, {}, at);
     else
@@ -391,24 +398,24 @@ QString WalkHands::clickTable()
     return u"clicked in "_s + names[chosen];
 }
 
-QString WalkHands::askTable()
+QString RandomUser::openTableMenu()
 {
     const QList<QAbstractItemView *> views = usable<QAbstractItemView>(m_window);
     if (front() != &m_window || views.isEmpty())
         return {};
     QAbstractItemView *view = views[m_chance.number(u"table"_s, int(views.size()))];
-    const QPoint at = someWhere(*view->viewport());
+    const QPoint at = randomPointIn(*view->viewport());
     QContextMenuEvent event(QContextMenuEvent::Mouse, at, view->viewport()->mapToGlobal(at));
     QCoreApplication::sendEvent(view->viewport(), &event);
     return u"asked for the menu in "_s + describe(*view);
 }
 
-QString WalkHands::turnWheel()
+QString RandomUser::turnWheel()
 {
     QWidget *ground = m_window.topology().view().viewport();
     if (front() != &m_window || !ground->isVisible())
         return {};
-    const QPoint at = someWhere(*ground);
+    const QPoint at = randomPointIn(*ground);
     const int by = m_chance.once(u"up"_s, 2) ? 120 : -120;
     QWheelEvent event(at, ground->mapToGlobal(at), {}, QPoint(0, by), Qt::NoButton, Qt::NoModifier,
                       Qt::NoScrollPhase, false);

@@ -13,17 +13,17 @@ namespace Testing
 // Simulates random user input: each step is one action on the widgets currently on screen. No step
 // has an effect outside the window, the lab or this machine: no program is started, no file is
 // written and no address is typed.
-class WalkHands
+class RandomUser
 {
 public:
-    WalkHands(Gui::MainWindow &window, const WalkChance &chance);
+    RandomUser(Gui::MainWindow &window, const WalkRandom &chance);
 
     // Performs one step. Returns its description for the log, or an empty string if none was
     // possible.
     QString step();
 
 private:
-    using Deed = QString (WalkHands::*)();
+    using Deed = QString (RandomUser::*)();
     struct Habit {
         int weight;
         Deed deed;
@@ -31,7 +31,7 @@ private:
 
     QWidget *front() const; // the window that takes the next click
     QString describe(const QWidget &widget) const;
-    QPoint someWhere(const QWidget &widget) const;
+    QPoint randomPointIn(const QWidget &widget) const;
 
     QString inMenu(QMenu &menu);
     QString openMenu();
@@ -41,12 +41,12 @@ private:
     QString typeText();
     QString closeDialog();
     QString confirmAction();
-    QString clickPicture();
-    QString askPicture(); // opens the context menu
+    QString clickTopology();
+    QString rightClickTopology(); // opens the context menu
     QString dragGuest();
     QString dragCard();
     QString clickTable();
-    QString askTable();
+    QString openTableMenu();
     QString resizeWindow();
     QString turnWheel();
 
@@ -54,6 +54,6 @@ private:
     QString drag(const QPointF &from, const QPointF &to, const QString &what);
 
     Gui::MainWindow &m_window;
-    const WalkChance &m_chance;
+    const WalkRandom &m_chance;
 };
 } // namespace Testing

@@ -14,7 +14,7 @@ class WalkIncidents
 {
 public:
     // Chooses a fault and returns the event that causes it.
-    QString next(const WalkChance &chance)
+    QString next(const WalkRandom &chance)
     {
         static const QList<Incident> all{
             {"cut drbd", "heal drbd"},
@@ -42,7 +42,7 @@ public:
     // The events that restore every link, machine and daemon. A split brain is resolved by
     // discarding the side that has no guests of its own. Many events are refused because there is
     // nothing to repair.
-    QStringList cures()
+    QStringList repairEvents()
     {
         QStringList events(m_cures.cbegin(), m_cures.cend());
         for (const char *machine : {"node1", "node2"}) {
@@ -67,7 +67,7 @@ public:
                    << QStringLiteral("service-enable %1").arg(guest);
         return events << QStringLiteral("guest-start 103");
     }
-    void cured()
+    void markRepaired()
     {
         m_faults.clear();
         m_cures.clear();

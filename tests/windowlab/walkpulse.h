@@ -46,7 +46,7 @@ public:
     }
 
     // The longest stall over the limit since the last call; empty if there was none.
-    QString takeStandstill()
+    QString takeLongestStall()
     {
         const std::lock_guard lock(m_mutex);
         return std::exchange(m_told, {});
@@ -93,7 +93,7 @@ private:
             QString where;
             while (!*answered && !pause(Milliseconds(2))) {
                 if (where.isEmpty() && since(asked) > m_limit)
-                    where = whereItIs();
+                    where = currentLocationText();
             }
             note(since(asked), where);
         }
@@ -110,7 +110,7 @@ private:
         if (!m_ends && !where.isEmpty() && m_told.isEmpty())
             m_told = QStringLiteral("no event taken for %1 ms, at\n").arg(lasted.count()) + where;
     }
-    QString whereItIs()
+    QString currentLocationText()
     {
         s_depth = 0;
         ::pthread_kill(m_windowThread, SIGUSR2);

@@ -13,13 +13,13 @@
 namespace Testing
 {
 // The lab's actual state, from the output of `binome-lab facts`, and how long it has lasted.
-class WalkTruth
+class WalkLabState
 {
 public:
     void take(const QByteArray &facts, const QStringList &faults)
     {
         m_lines = QString::fromUtf8(facts).split(u'\n', Qt::SkipEmptyParts);
-        const QStringList hurts = hurtsIn(m_lines);
+        const QStringList hurts = labFaultsIn(m_lines);
         for (auto it = m_hurts.begin(); it != m_hurts.end();)
             it = hurts.contains(it.key()) ? std::next(it) : m_hurts.erase(it);
         for (const QString &hurt : hurts) {
@@ -35,13 +35,13 @@ public:
     }
     const QStringList &lines() const { return m_lines; }
     // Whether the lab has been in its initial healthy state for `time`, or since the start.
-    bool wholeFor(std::chrono::seconds time) const
+    bool healthyFor(std::chrono::seconds time) const
     {
         return m_untouched
             || (m_whole.isValid() && std::chrono::milliseconds(m_whole.elapsed()) >= time);
     }
     // A fault that has lasted for `time`; empty if there is none.
-    QString hurtFor(std::chrono::seconds time) const
+    QString faultLasting(std::chrono::seconds time) const
     {
         for (auto it = m_hurts.cbegin(); it != m_hurts.cend(); ++it) {
             if (std::chrono::milliseconds(it->elapsed()) >= time)
@@ -53,7 +53,7 @@ public:
 private:
     // Only the faults that a node reports about itself within seconds. A state that only the user
     // can judge, such as a guest stopped on purpose, counts as neither healthy nor faulty.
-    static QStringList hurtsIn(const QStringList &lines)
+    static QStringList labFaultsIn(const QStringList &lines)
     {
         static const QRegularExpression machine(QStringLiteral("^(node\\d|quorum) (?!up$|up )"));
         static const QRegularExpression cluster(

@@ -18,7 +18,7 @@ QByteArray sha256Of(const QByteArray &text)
     return QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex();
 }
 
-Expected<QByteArray> sumOn(Shell &on, const NodeName &node, const QString &path)
+Expected<QByteArray> fileChecksumOn(Shell &on, const NodeName &node, const QString &path)
 {
     const Expected<CommandOutput> output
         = ran(on, node, shellCommand("[ ! -s \"$1\" ] || sha256sum < \"$1\"", {path}));
@@ -30,7 +30,7 @@ Expected<QByteArray> sumOn(Shell &on, const NodeName &node, const QString &path)
 Expected<void> isThere(Shell &on, const NodeName &node, const QString &path,
                        const QByteArray &wanted, const Message &otherwise)
 {
-    const Expected<QByteArray> sum = sumOn(on, node, path);
+    const Expected<QByteArray> sum = fileChecksumOn(on, node, path);
     if (!sum)
         return tl::unexpected(sum.error());
     return *sum == wanted ? Expected<void>() : unseen(otherwise);

@@ -10,7 +10,7 @@ namespace Core
 QByteArray sha256Of(const QByteArray &text); // lower-case hex
 // The checksum of a file on the node. The content is not transferred, because it may hold fence
 // device passwords. Empty: the file is missing or empty.
-Expected<QByteArray> sumOn(Shell &on, const NodeName &node, const QString &path);
+Expected<QByteArray> fileChecksumOn(Shell &on, const NodeName &node, const QString &path);
 // Fails with Stale and the message `otherwise` unless the file has the `wanted` checksum.
 Expected<void> isThere(Shell &on, const NodeName &node, const QString &path,
                        const QByteArray &wanted, const Message &otherwise);

@@ -27,7 +27,7 @@ void DrbdDraft::order(const char *title, const char *drbdVerb, Condition conditi
         std::move(condition)));
 }
 
-void DrbdDraft::blockNothing(const QString &state)
+void DrbdDraft::blockAsNoOp(const QString &state)
 {
     block("drbd.nothing",
           Message::tr("Nothing to do: %1 on %2 is %3", {name().text(), node().text(), state}));

@@ -27,7 +27,7 @@ struct DrbdDraft : PlanDraft {
     // `what` means the whole resource.
     void order(const char *title, const char *drbdVerb, Condition condition,
                const ResourceName &what = {});
-    void blockNothing(const QString &state); // the state already holds
+    void blockAsNoOp(const QString &state); // the state already holds
     void blockNoConfig(const NodeName &on);
     bool blockedWhileBothPrimary(const char *id); // rule 14; also if the roles are unknown
     bool configured(const char *key, const char *older, QString *value = nullptr) const;

@@ -12,7 +12,7 @@ bool attached(DiskState disk)
     return disk != DiskState::Diskless && disk != DiskState::Failed && disk != DiskState::Detaching;
 }
 
-void judgeLastCopy(DrbdDraft &draft)
+void checkLastGoodCopy(DrbdDraft &draft)
 {
     const bool reached = isConnected(draft.pair.own.connection());
     if (!reached || draft.pair.peerDisk() != DiskState::UpToDate)
@@ -38,7 +38,7 @@ bool reconnects(const QByteArray &commands)
 }
 } // namespace
 
-void judgeAdjust(DrbdDraft &draft, const DrbdSide &side)
+void checkAdjust(DrbdDraft &draft, const DrbdSide &side)
 {
     if (side.connection() == DrbdConnection::StandAlone)
         draft.block("drbd.connection",
@@ -53,7 +53,7 @@ Step dryAdjustStep(const DrbdDraft &draft, const NodeName &on)
                        {QStringLiteral("--dry-run"), QStringLiteral("adjust"),
                         withoutVolume(draft.name()).text()}};
     const StepInfo info{Message::tr("Preview the changes on %1", {on.text()}), previewOf(look)};
-    return lookStep(info, [on, look](Shell &shell) -> Expected<void> {
+    return readOnlyStep(info, [on, look](Shell &shell) -> Expected<void> {
         const Expected<CommandOutput> said = ran(shell, on, look);
         if (!said)
             return tl::unexpected(said.error());
@@ -70,7 +70,7 @@ Step dryAdjustStep(const DrbdDraft &draft, const NodeName &on)
 void planAttach(DrbdDraft &draft)
 {
     if (attached(draft.pair.own.disk()))
-        draft.blockNothing(word(draft.pair.own.disk()));
+        draft.blockAsNoOp(word(draft.pair.own.disk()));
     draft.note(
         "drbd.resync",
         Message::tr("Blocks changed while the disk was detached will be resynced from the peer"));
@@ -82,8 +82,8 @@ void planAttach(DrbdDraft &draft)
 void planDetach(DrbdDraft &draft)
 {
     if (!attached(draft.pair.own.disk()))
-        draft.blockNothing(word(draft.pair.own.disk()));
-    judgeLastCopy(draft);
+        draft.blockAsNoOp(word(draft.pair.own.disk()));
+    checkLastGoodCopy(draft);
     draft.noteSlowdown();
     draft.warn("drbd.diskless",
                Message::tr("%1 will access the only remaining copy over the network. If %2 or the "
@@ -100,7 +100,7 @@ void planAdjust(DrbdDraft &draft)
 {
     if (!configOf(draft.snapshot, draft.node(), draft.name()))
         draft.blockNoConfig(draft.node());
-    judgeAdjust(draft, draft.pair.own);
+    checkAdjust(draft, draft.pair.own);
     draft.note("drbd.adjust",
                Message::tr("The configuration files will be applied on this node. If the "
                            "connection settings have changed, DRBD will disconnect and reconnect"));

@@ -11,7 +11,7 @@ void planDetach(DrbdDraft &draft);
 void planAdjust(DrbdDraft &draft);
 
 // Blocks the plan if adjusting would connect copies that have not been checked.
-void judgeAdjust(DrbdDraft &draft, const DrbdSide &side);
+void checkAdjust(DrbdDraft &draft, const DrbdSide &side);
 // Refuses if adjusting would disconnect the resource or detach the disk (rule 14).
 Step dryAdjustStep(const DrbdDraft &draft, const NodeName &on);
 } // namespace Core

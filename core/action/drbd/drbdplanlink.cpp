@@ -13,20 +13,20 @@ namespace Core
 namespace
 {
 // Ranks the strongest reason against connecting first.
-int rankOf(ApartKind kind)
+int rankOf(DisconnectCause kind)
 {
-    if (kind == ApartKind::SplitBrain)
+    if (kind == DisconnectCause::SplitBrain)
         return 0;
-    if (kind == ApartKind::UnrelatedData || kind == ApartKind::SecretMismatch)
+    if (kind == DisconnectCause::UnrelatedData || kind == DisconnectCause::SecretMismatch)
         return 1;
-    return kind == ApartKind::Unknown ? 2 : 3;
+    return kind == DisconnectCause::Unknown ? 2 : 3;
 }
 
 // All volumes connect at once, and any one of them may have diverged.
 std::optional<Apart> apartOf(const DrbdDraft &draft)
 {
     std::optional<Apart> worst;
-    for (const Apart &one : apartResources(draft.snapshot)) {
+    for (const Apart &one : disconnectedResources(draft.snapshot)) {
         if (draft.has(one.volume) && (!worst || rankOf(one.kind) < rankOf(worst->kind)))
             worst = one;
     }
@@ -34,36 +34,36 @@ std::optional<Apart> apartOf(const DrbdDraft &draft)
 }
 
 // DRBD would drop the connection again, or discard one side automatically under an after-sb policy.
-void judgeApart(DrbdDraft &draft, const Apart &apart)
+void judgeDisconnected(DrbdDraft &draft, const Apart &apart)
 {
     switch (apart.kind) {
-    case ApartKind::SplitBrain:
+    case DisconnectCause::SplitBrain:
         return block(draft.plan, "drbd.splitbrain",
                      Message::tr("The copies of %1 have diverged (%2). Repair the split brain to "
                                  "choose which copy to keep",
                                  {draft.name().text(), MessageList{apart.reason}}),
                      "rule 15", apart.evidence);
-    case ApartKind::UnrelatedData:
-    case ApartKind::SecretMismatch:
+    case DisconnectCause::UnrelatedData:
+    case DisconnectCause::SecretMismatch:
         return block(
             draft.plan, "drbd.apart",
             Message::tr("DRBD would refuse the connection again: %1", {MessageList{apart.reason}}),
             "", apart.evidence);
-    case ApartKind::Unknown:
+    case DisconnectCause::Unknown:
         return warn(
             draft.plan, "drbd.apart",
             Message::tr(
                 "The cause of the disconnection is unknown. After a split brain, DRBD drops the "
                 "connection again or applies its after-sb-0pri to after-sb-2pri policies"),
             "rule 15", apart.evidence);
-    case ApartKind::Disconnected:
-    case ApartKind::NetworkDown:
+    case DisconnectCause::Disconnected:
+    case DisconnectCause::NetworkDown:
         return note(draft.plan, "drbd.apart", message("%1", {MessageList{apart.reason}}), "",
                     apart.evidence);
     }
 }
 
-void judgeRolesApart(DrbdDraft &draft)
+void checkDisconnectedRoles(DrbdDraft &draft)
 {
     if (draft.pair.bothPrimary().value_or(true))
         draft.warn("drbd.bothprimary",
@@ -83,7 +83,7 @@ bool policyDiscards(const DrbdDraft &draft)
 }
 
 // Rule 13: a guest may later start on the stale side as if it were current.
-void judgeStaleRestart(DrbdDraft &draft)
+void checkStaleRestart(DrbdDraft &draft)
 {
     if (!draft.use.guestsKnown) {
         draft.warn(
@@ -96,7 +96,7 @@ void judgeStaleRestart(DrbdDraft &draft)
     }
     QList<int> restarted = draft.use.guests;
     restarted.removeIf([&](int id) {
-        const std::optional<GuestView> guest = guestNumber(id, draft.snapshot);
+        const std::optional<GuestView> guest = guestWithId(id, draft.snapshot);
         return guest && !guest->highlyAvailable;
     });
     if (restarted.isEmpty())
@@ -110,7 +110,7 @@ void judgeStaleRestart(DrbdDraft &draft)
 }
 
 // drbd_sync_handshake of release 9 clears the bitmaps of two copies of the same generation.
-void reportForgotten(DrbdDraft &draft)
+void warnOfClearedBitmap(DrbdDraft &draft)
 {
     const Bytes differs = outOfSync(draft.pair.volumes).value_or(Bytes());
     const bool connected = draft.pair.own.connection() == DrbdConnection::Connected;
@@ -126,13 +126,13 @@ void planConnect(DrbdDraft &draft)
 {
     const DrbdConnection now = draft.pair.own.connection();
     if (now != DrbdConnection::StandAlone)
-        draft.blockNothing(word(now));
+        draft.blockAsNoOp(word(now));
     const std::optional<Apart> apart = apartOf(draft);
     if (apart)
-        judgeApart(draft, *apart);
-    if (apart && apart->kind != ApartKind::SplitBrain)
-        judgeRolesApart(draft);
-    if (apart && apart->kind == ApartKind::Unknown && policyDiscards(draft))
+        judgeDisconnected(draft, *apart);
+    if (apart && apart->kind != DisconnectCause::SplitBrain)
+        checkDisconnectedRoles(draft);
+    if (apart && apart->kind == DisconnectCause::Unknown && policyDiscards(draft))
         draft.askName(draft.name().text());
     draft.order(QT_TRANSLATE_NOOP("Core", "Connect on %1"), "connect",
                 seesConnecting(draft.node(), draft.name()), draft.link());
@@ -142,14 +142,14 @@ void planDisconnect(DrbdDraft &draft)
 {
     const DrbdConnection now = draft.pair.own.connection();
     if (now == DrbdConnection::StandAlone || now == DrbdConnection::Unconfigured)
-        draft.blockNothing(word(now));
+        draft.blockAsNoOp(word(now));
     draft.blockedWhileBothPrimary("drbd.bothprimary");
     if (isSyncing(now))
         draft.warn("drbd.resync",
                    Message::tr("The resync will be interrupted. The target copy will remain "
                                "Inconsistent and unusable"));
-    judgeStaleRestart(draft);
-    reportForgotten(draft);
+    checkStaleRestart(draft);
+    warnOfClearedBitmap(draft);
     draft.askName(draft.name().text());
     draft.order(QT_TRANSLATE_NOOP("Core", "Disconnect on %1"), "disconnect",
                 seesStandAlone(draft.node(), draft.name()), draft.link());

@@ -47,7 +47,7 @@ Command rateCommand(const DrbdDraft &draft, const DrbdSide &side)
     return command;
 }
 
-Command backCommand(const DrbdDraft &draft, const DrbdSide &side)
+Command restoreRateCommand(const DrbdDraft &draft, const DrbdSide &side)
 {
     const bool newer = *side.syntax != DrbdSyntax::Before84;
     return drbdadm(*side.syntax, newer ? QStringLiteral("adjust") : QStringLiteral("syncer"),
@@ -76,7 +76,7 @@ Step rateStep(const DrbdDraft &draft, const DrbdSide &side, const std::optional<
     Step step
         = commandStep(back ? Message::tr("Restore the configured rate on %1", {side.node.text()})
                            : Message::tr("Set the rate on %1", {side.node.text()}),
-                      side.node, back ? backCommand(draft, side) : rateCommand(draft, side));
+                      side.node, back ? restoreRateCommand(draft, side) : rateCommand(draft, side));
     step.verify = [node = side.node, show = showCommand(side, draft.name(), draft.pair.minor),
                    wanted](Shell &shell) { return showsRate(shell, node, show, wanted); };
     return step;
@@ -135,7 +135,7 @@ void planOn(DrbdDraft &draft, const DrbdSide &side, bool risky)
     const bool adjusts
         = draft.verb.rate.bytesPerSecond <= 0 && *side.syntax != DrbdSyntax::Before84;
     if (adjusts)
-        judgeAdjust(draft, side);
+        checkAdjust(draft, side);
     const std::optional<Rate> wanted = wantedRate(draft, side);
     if (adjusts && risky)
         draft.add(dryAdjustStep(draft, side.node));

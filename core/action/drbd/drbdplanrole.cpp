@@ -28,9 +28,9 @@ QString protocolOf(const DrbdDraft &draft)
     return configured;
 }
 
-void judgeManager(DrbdDraft &draft)
+void checkRoleManager(DrbdDraft &draft)
 {
-    const Message why = kindOf(draft.snapshot).keepsDrbdRole(draft.node(), draft.snapshot);
+    const Message why = kindOf(draft.snapshot).whyDrbdRoleIsFixed(draft.node(), draft.snapshot);
     if (!why.isEmpty())
         draft.block("drbd.managed", why);
 }
@@ -47,7 +47,7 @@ void reportPromotion(DrbdDraft &draft)
 }
 
 // P28: either the kernel refuses a second Primary, or a second writer is unsafe.
-void judgeTwoPrimaries(DrbdDraft &draft)
+void checkDualPrimary(DrbdDraft &draft)
 {
     const DrbdResourceConfig *config = configOf(draft.snapshot, draft.node(), draft.name());
     if (!config)
@@ -70,7 +70,7 @@ void judgeTwoPrimaries(DrbdDraft &draft)
 
 bool peerIsNewer(const DrbdDraft &draft)
 {
-    for (const Apart &apart : apartResources(draft.snapshot)) {
+    for (const Apart &apart : disconnectedResources(draft.snapshot)) {
         if (!draft.has(apart.volume) || apart.sides.size() != 2)
             continue;
         const bool first = apart.sides.firstKey() == draft.node();
@@ -81,7 +81,7 @@ bool peerIsNewer(const DrbdDraft &draft)
 }
 
 // Without a connection a second writer would go unnoticed.
-void judgeAlone(DrbdDraft &draft)
+void checkUnconnectedPromotion(DrbdDraft &draft)
 {
     const Role peer = draft.pair.peerRole();
     if (peer == Role::Unknown)
@@ -111,7 +111,7 @@ void judgeAlone(DrbdDraft &draft)
     draft.askName(draft.name().text());
 }
 
-void judgeOwnDisk(DrbdDraft &draft)
+void checkOwnDisk(DrbdDraft &draft)
 {
     const bool throughPeer = connectedNow(draft) && draft.pair.peerDisk() == DiskState::UpToDate;
     if (draft.pair.own.disk() != DiskState::UpToDate && !throughPeer)
@@ -120,7 +120,7 @@ void judgeOwnDisk(DrbdDraft &draft)
                                 {draft.node().text(), word(draft.pair.own.disk())}));
 }
 
-void judgeGuests(DrbdDraft &draft)
+void checkRunningGuests(DrbdDraft &draft)
 {
     const std::optional<QList<int>> running
         = runningOn(draft.snapshot.machines.value(draft.node()), draft.use);
@@ -139,7 +139,7 @@ void judgeGuests(DrbdDraft &draft)
             "rule 17");
 }
 
-void judgeVolumes(DrbdDraft &draft)
+void checkResourceVolumes(DrbdDraft &draft)
 {
     std::optional<LogicalVolumes> active
         = volumesOn(draft.snapshot.machines.value(draft.node()), draft.use);
@@ -159,7 +159,7 @@ void judgeVolumes(DrbdDraft &draft)
 }
 
 // The after-sb policy may discard a Secondary's writes as soon as the sides connect.
-void judgeDiscarding(DrbdDraft &draft)
+void checkDiscardPolicy(DrbdDraft &draft)
 {
     const Bytes alone = outOfSync(draft.pair.volumes).value_or(Bytes());
     const Contender demoted{.node = draft.node(), .role = Role::Secondary, .hasChanges = true};
@@ -179,7 +179,7 @@ void judgeDiscarding(DrbdDraft &draft)
     draft.askName(draft.node().text());
 }
 
-void judgeVictim(DrbdDraft &draft)
+void checkInvalidatedSide(DrbdDraft &draft)
 {
     if (draft.pair.own.role() == Role::Primary)
         draft.block("drbd.primary",
@@ -242,18 +242,18 @@ Step invalidateStep(const DrbdDraft &draft)
 void planPrimary(DrbdDraft &draft)
 {
     if (draft.pair.own.role() == Role::Primary)
-        draft.blockNothing(word(Role::Primary));
-    judgeManager(draft);
+        draft.blockAsNoOp(word(Role::Primary));
+    checkRoleManager(draft);
     reportPromotion(draft);
-    judgeOwnDisk(draft);
+    checkOwnDisk(draft);
     if (!connectedNow(draft))
-        judgeAlone(draft);
+        checkUnconnectedPromotion(draft);
     else if (draft.pair.peerRole() == Role::Unknown)
         draft.block("drbd.peer",
                     Message::tr("the role of %1 on %2 is unknown",
                                 {draft.name().text(), draft.peer().text()}));
     else if (draft.pair.peerRole() == Role::Primary)
-        judgeTwoPrimaries(draft);
+        checkDualPrimary(draft);
     draft.order(QT_TRANSLATE_NOOP("Core", "Promote to Primary on %1"), "primary",
                 seesRole(draft.node(), draft.name(), Role::Primary));
 }
@@ -261,21 +261,21 @@ void planPrimary(DrbdDraft &draft)
 void planSecondary(DrbdDraft &draft)
 {
     if (draft.pair.own.role() == Role::Secondary)
-        draft.blockNothing(word(Role::Secondary));
-    judgeManager(draft);
+        draft.blockAsNoOp(word(Role::Secondary));
+    checkRoleManager(draft);
     reportPromotion(draft);
-    judgeGuests(draft);
-    judgeVolumes(draft);
-    judgeDiscarding(draft);
+    checkRunningGuests(draft);
+    checkResourceVolumes(draft);
+    checkDiscardPolicy(draft);
     draft.order(QT_TRANSLATE_NOOP("Core", "Demote to Secondary on %1"), "secondary",
                 seesRole(draft.node(), draft.name(), Role::Secondary));
 }
 
 void planInvalidate(DrbdDraft &draft)
 {
-    judgeVictim(draft);
+    checkInvalidatedSide(draft);
     if (draft.pair.own.role() == Role::Primary)
-        judgeGuests(draft);
+        checkRunningGuests(draft);
     reportSize(draft);
     draft.askName(draft.node().text());
     draft.add(invalidateStep(draft));

@@ -44,7 +44,7 @@ Condition seesPaused(const NodeName &node, const ResourceName &resource, bool pa
 
 // The volumes that still have to be paused or resumed. DRBD refuses the command for a volume that
 // is already in that state, and skips the remaining ones.
-QList<ResourceName> notYet(const DrbdDraft &draft, bool paused)
+QList<ResourceName> volumesToChange(const DrbdDraft &draft, bool paused)
 {
     QList<ResourceName> volumes;
     for (const DrbdResource &one : draft.pair.volumes) {
@@ -55,7 +55,7 @@ QList<ResourceName> notYet(const DrbdDraft &draft, bool paused)
                                                        : volumes;
 }
 
-void judgeCopies(DrbdDraft &draft)
+void checkCopyStates(DrbdDraft &draft)
 {
     if (draft.pair.own.connection() != DrbdConnection::Connected)
         draft.block(
@@ -74,7 +74,7 @@ void judgeCopies(DrbdDraft &draft)
     }
 }
 
-void judgeAlgorithm(DrbdDraft &draft)
+void checkVerifyAlgorithm(DrbdDraft &draft)
 {
     const bool known = configOf(draft.snapshot, draft.node(), draft.name());
     if (!known && draft.isDrbd9())
@@ -95,7 +95,7 @@ void reportLastRun(DrbdDraft &draft)
         return;
     note(draft.plan, "drbd.lastverify",
          Message::tr("The last verification ended %1: %2",
-                     {last.last->ended, MessageList{verifyWords(last)}}),
+                     {last.last->ended, MessageList{verifySummary(last)}}),
          "", {last.evidence});
 }
 
@@ -117,7 +117,7 @@ Expected<void> awaitResult(Shell &shell, const ResourceName &resource, int minor
     for (auto waited = 0s; waited < logComesWithin; waited += 1s) {
         const VerifyHistory found = verifyHistory(*shell.freshSnapshot(), resource, minor);
         if (found.last && (!before.isValid() || before < found.last->ended)) {
-            shell.tell({verifyWords(found), 1.0});
+            shell.tell({verifySummary(found), 1.0});
             return {};
         }
         if (!shell.sleepFor(1s))
@@ -178,7 +178,7 @@ Step resultStep(const DrbdDraft &draft)
 }
 
 // A Primary that loses its peer starts a new generation, which makes it the next sync source.
-void judgeRepairRoles(DrbdDraft &draft)
+void checkRepairRoles(DrbdDraft &draft)
 {
     const bool kept = draft.pair.peerRole() == Role::Primary;
     if (draft.blockedWhileBothPrimary("drbd.bothprimary"))
@@ -198,7 +198,7 @@ void judgeRepairRoles(DrbdDraft &draft)
             "rule 14");
 }
 
-void judgeDifference(DrbdDraft &draft)
+void checkOutOfSyncBlocks(DrbdDraft &draft)
 {
     const std::optional<Bytes> differs = outOfSync(draft.pair.volumes);
     if (!differs)
@@ -241,7 +241,7 @@ void planPaused(DrbdDraft &draft)
         return draft.block("drbd.unknown",
                            Message::tr("cannot determine whether %1 is paused on %2",
                                        {draft.name().text(), draft.node().text()}));
-    const QList<ResourceName> left = notYet(draft, pauses);
+    const QList<ResourceName> left = volumesToChange(draft, pauses);
     if (left.isEmpty())
         draft.block("drbd.nothing",
                     pauses ? Message::tr("Nothing to do: %1 is already paused on %2",
@@ -272,8 +272,8 @@ void planPaused(DrbdDraft &draft)
 
 void planVerify(DrbdDraft &draft)
 {
-    judgeCopies(draft);
-    judgeAlgorithm(draft);
+    checkCopyStates(draft);
+    checkVerifyAlgorithm(draft);
     reportLastRun(draft);
     draft.noteSlowdown();
     draft.note("drbd.onlyreports",
@@ -292,9 +292,9 @@ void planRepair(DrbdDraft &draft)
             "drbd.release",
             Message::tr("DRBD 9 may lose track of the differing blocks on reconnection and resync "
                         "nothing. Invalidate one copy instead to force a full resync"));
-    judgeCopies(draft);
-    judgeRepairRoles(draft);
-    judgeDifference(draft);
+    checkCopyStates(draft);
+    checkRepairRoles(draft);
+    checkOutOfSyncBlocks(draft);
     reportLastRun(draft);
     draft.askName(draft.node().text());
     draft.order(QT_TRANSLATE_NOOP("Core", "Disconnect on %1"), "disconnect",

@@ -12,7 +12,7 @@ namespace
 {
 constexpr auto resyncTakes = 72h; // at most; the user may stop watching earlier
 
-tl::unexpected<Error> notTold(const NodeName &node, const ResourceName &resource)
+tl::unexpected<Error> stateUnknownError(const NodeName &node, const ResourceName &resource)
 {
     return untold(Message::tr("the state of %1 on %2 is unknown", {resource.text(), node.text()}));
 }
@@ -52,7 +52,7 @@ void reportSync(Shell &shell, const Sides &sides)
             {Message::tr("A node is unreachable. The resync continues unmonitored"), std::nullopt});
 }
 
-Condition seesWhole(const NodeName &node, const ResourceName &resource)
+Condition seesFullySynced(const NodeName &node, const ResourceName &resource)
 {
     return sees(node, resource,
                 message("%1, %2", {word(DrbdConnection::Connected), word(DiskState::UpToDate)}),
@@ -76,8 +76,8 @@ Expected<void> followSync(Shell &shell, const ResourceName &resource, const Node
         }
         reportSync(shell, sides);
         if (!shell.sleepFor(1s))
-            return seesWhole(a, resource)(*now).and_then(
-                [&] { return seesWhole(b, resource)(*now); });
+            return seesFullySynced(a, resource)(*now).and_then(
+                [&] { return seesFullySynced(b, resource)(*now); });
     }
 }
 } // namespace
@@ -116,7 +116,7 @@ Condition sees(const NodeName &node, const ResourceName &resource, const Message
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         const QList<DrbdResource> volumes = volumesOf(now, node, resource);
         if (volumes.isEmpty())
-            return notTold(node, resource);
+            return stateUnknownError(node, resource);
         const auto other = std::find_if_not(volumes.cbegin(), volumes.cend(), is);
         if (other != volumes.cend())
             return unseen(Message::tr("%1 on %2 is %3, %4, %5; expected: %6",

@@ -38,7 +38,7 @@ JournalEntry entryOf(const ActionPlan &plan)
     entry.touches = plan.touches;
     entry.findings = plan.findings;
     if (plan.verb)
-        entry.wish = wishJson(*plan.verb);
+        entry.wish = requestToJson(*plan.verb);
     for (const Step &step : plan.steps) {
         const SafeState &safe = step.info.safeState;
         entry.steps << JournalStep{.title = step.info.title,
@@ -102,9 +102,9 @@ void ActionRecord::progressed(int step, const StepProgress &progress)
 {
     {
         const std::lock_guard lock(m_mutex);
-        if (progress.fraction != 1.0 && m_setup.clock->elapsed() - m_toldAt < 1s)
+        if (progress.fraction != 1.0 && m_setup.clock->elapsed() - m_progressLoggedAt < 1s)
             return;
-        m_toldAt = m_setup.clock->elapsed();
+        m_progressLoggedAt = m_setup.clock->elapsed();
     }
     JournalLine line = lineOf(JournalEvent::Progress, step);
     line.message = progress.text;
@@ -127,9 +127,9 @@ Expected<void> ActionRecord::conclude(const Outcome &outcome)
 {
     if (!m_id)
         return {};
-    Outcome told = outcome;
-    if (told.error)
-        told.error->detail = clean(told.error->detail);
-    return waited(m_setup.journal->conclude(*m_id, told, m_setup.clock->now()));
+    Outcome redactedOutcome = outcome;
+    if (redactedOutcome.error)
+        redactedOutcome.error->detail = clean(redactedOutcome.error->detail);
+    return waited(m_setup.journal->conclude(*m_id, redactedOutcome, m_setup.clock->now()));
 }
 } // namespace Core

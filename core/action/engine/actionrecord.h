@@ -33,6 +33,6 @@ private:
     const ActionSetup m_setup;
     std::optional<qint64> m_id;
     std::mutex m_mutex; // guards m_toldAt
-    std::chrono::milliseconds m_toldAt{-10'000};
+    std::chrono::milliseconds m_progressLoggedAt{-10'000};
 };
 } // namespace Core

@@ -25,7 +25,7 @@ const QString around
                      "PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin:/usr/local/bin:/usr/bin:/bin; "
                      "export PATH; umask go-w; exec \"$@\"");
 
-tl::unexpected<Error> noWay(const NodeName &to)
+tl::unexpected<Error> notConnectedError(const NodeName &to)
 {
     return failure(ErrorKind::Unreachable,
                    Message::tr("%1 is not connected. No command was sent", {to.text()}));
@@ -57,7 +57,7 @@ private:
 };
 
 // Buffers output received in the main thread until the action's thread takes it.
-class Letters
+class OutputMailbox
 {
 public:
     void put(const QByteArray &bytes)
@@ -196,13 +196,13 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
     bounded.claim = Claim::Acting;
     bounded.dispatch = dispatch;
     const auto lines = std::make_shared<PrintedLines>(m_told.printed);
-    const auto letters = heard ? std::make_shared<Letters>() : nullptr;
+    const auto letters = heard ? std::make_shared<OutputMailbox>() : nullptr;
     using Answer = Expected<QFuture<Expected<CommandOutput>>>;
     Expected<CommandOutput> result = asked<CommandOutput>(
         [reach = &m_reach, on, bounded, lines, letters](const auto &stop) -> Answer {
             Transport *transport = reach->transport(on);
             if (!transport || transport->state() != TransportState::Ready)
-                return noWay(on);
+                return notConnectedError(on);
             lines->tell(on.text().toUtf8() + "# " + shownLine(bounded));
             return transport->run(elevated(bounded, reach->context(on), reach->sudo(on)), stop,
                                   [lines, letters](const QByteArray &bytes) {
@@ -213,10 +213,10 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
         },
         heard ? [this, &heard, letters] {
             letters->hand(heard);
-            if (recallAsked())
+            if (isAbortRequested())
                 heard({});
         } : std::function<void()>());
-    note(!dispatch->takeBack(), result.has_value());
+    note(!dispatch->tryWithdraw(), result.has_value());
     result = unlessStopped(std::move(result), m_stop);
     if (!result)
         reportRunningCommand(on, *dispatch, result.error());
@@ -237,20 +237,20 @@ void ActionShell::reportRunningCommand(const NodeName &on, Dispatch &dispatch, E
             "The command is still running on %1 despite a request to terminate", {on.text()});
 }
 
-Expected<PowerState> ActionShell::power(const BmcWay &of)
+Expected<PowerState> ActionShell::power(const BmcRoute &of)
 {
     using Answer = Expected<QFuture<Expected<PowerState>>>;
     return unlessStopped(asked<PowerState>([reach = &m_reach, of](const auto &stop) -> Answer {
                              Bmc *bmc = reach->bmc(of);
                              if (!bmc)
-                                 return tl::unexpected(noWayToBmc(of));
+                                 return tl::unexpected(noBmcRouteError(of));
                              return bmc->power(stop);
                          }),
                          m_stop);
 }
 
 // The callable (bmc, stop) sends the request, in the main thread.
-template <typename Tell> Expected<void> ActionShell::told(const BmcWay &of, Tell tell)
+template <typename Tell> Expected<void> ActionShell::told(const BmcRoute &of, Tell tell)
 {
     if (Expected<void> allowed = maySend(); !allowed) {
         note(false, false);
@@ -262,22 +262,22 @@ template <typename Tell> Expected<void> ActionShell::told(const BmcWay &of, Tell
         = asked<void>([reach = &m_reach, of, tell, dispatch](const auto &stop) -> Answer {
               Bmc *bmc = reach->bmc(of);
               if (!bmc)
-                  return tl::unexpected(noWayToBmc(of));
+                  return tl::unexpected(noBmcRouteError(of));
               dispatch->leave();
               return tell(*bmc, stop);
           });
     const auto endedAs = [&](ErrorKind kind) { return !answer && answer.error().kind == kind; };
-    note(!dispatch->takeBack() && !endedAs(ErrorKind::Unreachable),
+    note(!dispatch->tryWithdraw() && !endedAs(ErrorKind::Unreachable),
          !endedAs(ErrorKind::Timeout) && !endedAs(ErrorKind::Cancelled));
     return unlessStopped(std::move(answer), m_stop);
 }
 
-Expected<void> ActionShell::setPower(const BmcWay &of, PowerState wanted)
+Expected<void> ActionShell::setPower(const BmcRoute &of, PowerState wanted)
 {
     return told(of, [wanted](Bmc &bmc, const auto &stop) { return bmc.setPower(wanted, stop); });
 }
 
-Expected<void> ActionShell::order(const BmcWay &of, BmcOrder order)
+Expected<void> ActionShell::order(const BmcRoute &of, BmcOperation order)
 {
     return told(of, [order](Bmc &bmc, const auto &stop) { return bmc.order(order, stop); });
 }
@@ -321,10 +321,10 @@ bool ActionShell::sleepFor(milliseconds time)
     return wake <= m_deadline;
 }
 
-void ActionShell::letNextBegin()
+void ActionShell::allowNextStep()
 {
-    if (m_told.letNextBegin)
-        m_told.letNextBegin();
+    if (m_told.allowNextStep)
+        m_told.allowNextStep();
 }
 
 void ActionShell::tell(const StepProgress &progress)

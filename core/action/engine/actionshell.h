@@ -30,8 +30,8 @@ public:
         // Receives each line, redacted. Called in the main thread, possibly after the shell is
         // destroyed.
         std::function<void(const QString &)> printed;
-        std::function<bool()> recallAsked = {}; // polled on the action's thread
-        std::function<void()> letNextBegin = {}; // on the action's thread, possibly more than once
+        std::function<bool()> isAbortRequested = {}; // polled on the action's thread
+        std::function<void()> allowNextStep = {}; // on the action's thread, possibly more than once
         std::stop_token closed = {}; // the cluster is being closed; do not wait
         // Called on the action's thread before each command or BMC request. On error, nothing is
         // sent.
@@ -54,22 +54,25 @@ public:
     Expected<CommandOutput> run(const NodeName &on, const Command &command) override;
     Expected<CommandOutput> follow(const NodeName &on, const Command &command,
                                    const Heard &heard) override;
-    Expected<PowerState> power(const BmcWay &of) override;
-    Expected<void> setPower(const BmcWay &of, PowerState wanted) override;
-    Expected<void> order(const BmcWay &of, BmcOrder order) override;
+    Expected<PowerState> power(const BmcRoute &of) override;
+    Expected<void> setPower(const BmcRoute &of, PowerState wanted) override;
+    Expected<void> order(const BmcRoute &of, BmcOperation order) override;
     // Returns an empty snapshot, in which everything is unknown, after a stop or a timeout.
     SnapshotPtr freshSnapshot() override;
     SnapshotPtr latestSnapshot() override;
     bool sleepFor(std::chrono::milliseconds time) override; // false also at the deadline
-    bool recallAsked() const override { return m_told.recallAsked && m_told.recallAsked(); }
-    void letNextBegin() override;
+    bool isAbortRequested() const override
+    {
+        return m_told.isAbortRequested && m_told.isAbortRequested();
+    }
+    void allowNextStep() override;
     void tell(const StepProgress &progress) override;
 
 private:
     // `meanwhile` is called periodically during the wait; it may be empty.
     template <typename T, typename Ask>
     Expected<T> asked(Ask ask, const std::function<void()> &meanwhile = {});
-    template <typename Tell> Expected<void> told(const BmcWay &of, Tell tell);
+    template <typename Tell> Expected<void> told(const BmcRoute &of, Tell tell);
     Expected<void> maySend() const;
     void note(bool left, bool answered);
     void reportRunningCommand(const NodeName &on, Dispatch &dispatch, Error &error);

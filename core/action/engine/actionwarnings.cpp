@@ -9,7 +9,7 @@ Finding fromError(const QString &id, const Error &error)
     return {.id = id, .severity = Severity::Warning, .text = error.what};
 }
 
-Finding endUnseen(const Error &error)
+Finding resultUnconfirmed(const Error &error)
 {
     return {.id = QStringLiteral("action.unseen"),
             .severity = Severity::Warning,

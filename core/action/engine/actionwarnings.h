@@ -10,7 +10,8 @@
 namespace Core::ActionWarnings
 {
 Finding fromError(const QString &id, const Error &error);
-Finding endUnseen(const Error &error); // the reply was lost, or the effect is not visible yet
+Finding
+resultUnconfirmed(const Error &error); // the reply was lost, or the effect is not visible yet
 Finding unwritten(const Error &error); // to the audit log
 Finding recoverySkipped(const Message &stepTitle);
 QList<Finding> leftovers(const ActionPlan &plan, int cancelledStep);

@@ -57,7 +57,7 @@ bool hasGapAfter(const ActionPlan &plan, int step)
 {
     const auto from = plan.steps.cbegin() + std::clamp(step + 1, 0, int(plan.steps.size()));
     return std::any_of(from, plan.steps.cend(),
-                       [](const Step &later) { return later.info.mayBeLeftOut; });
+                       [](const Step &later) { return later.info.isSkippable; });
 }
 
 ActionWork::ActionWork(ActionRun &run, QObject &main, ActionReach &reach, const ActionSetup &setup)
@@ -143,7 +143,7 @@ Outcome ActionWork::approvedOutcome(const ActionPlan &plan)
         note(finding);
     Outcome outcome = runSteps(plan);
     if (outcome.kind != OutcomeKind::Done && m_gate->committed() && !m_gate->abandoned())
-        goBack(plan, outcome.step);
+        runRecoverySteps(plan, outcome.step);
     if (outcome.kind == OutcomeKind::Cancelled) {
         for (const Finding &warning : ActionWarnings::leftovers(plan, outcome.step))
             note(warning);
@@ -200,7 +200,7 @@ Outcome ActionWork::runSteps(const ActionPlan &plan)
     for (int i = 0; i < int(plan.steps.size()); ++i) {
         std::optional<Outcome> refused = stoppedByLease(i);
         if (!refused)
-            refused = unbegun(i, plan);
+            refused = reasonNotToStart(i, plan);
         std::optional<StepThread> flight;
         if (!refused)
             flight.emplace(begun(i, plan)).awaitTurn();
@@ -222,18 +222,18 @@ Outcome ActionWork::runSteps(const ActionPlan &plan)
 }
 
 // The outcome remains that of the step that ended the action.
-void ActionWork::goBack(const ActionPlan &plan, int after)
+void ActionWork::runRecoverySteps(const ActionPlan &plan, int after)
 {
     for (int i = after + 1; i < int(plan.steps.size()); ++i) {
         const StepInfo &info = plan.steps[size_t(i)].info;
-        if (!info.wayBack)
+        if (!info.isRecoveryStep)
             continue;
         // The new holder may rely on the state it found, such as a node being powered off.
         if (!m_lock.confirmBeforeStep(m_main, m_reach, m_gate->token())) {
             note(ActionWarnings::recoverySkipped(info.title));
             continue;
         }
-        if (unbegun(i, plan))
+        if (reasonNotToStart(i, plan))
             continue;
         const std::optional<Outcome> ended = begun(i, plan).end();
         if (ended && ended->error)
@@ -271,12 +271,12 @@ std::optional<Outcome> ActionWork::stoppedByLease(int index)
     return Outcome{OutcomeKind::Failed, index, held.error()};
 }
 
-std::optional<Outcome> ActionWork::unbegun(int index, const ActionPlan &plan)
+std::optional<Outcome> ActionWork::reasonNotToStart(int index, const ActionPlan &plan)
 {
     const StepInfo &info = plan.steps[size_t(index)].info;
     if (m_gate->cancelled() || (info.pointOfNoReturn && !m_gate->commit()))
         return Outcome{OutcomeKind::Cancelled, index, {}};
-    if (m_gate->stopsBetween() && info.mayBeLeftOut)
+    if (m_gate->stopsBetween() && info.isSkippable)
         return Outcome{OutcomeKind::Cancelled, index,
                        error(ErrorKind::Cancelled,
                              Message::tr("The action was cancelled before this step. Completed "
@@ -353,12 +353,12 @@ std::optional<Outcome> ActionWork::runStep(int index, const Step &step,
 std::optional<Outcome> ActionWork::executed(ActionShell &shell, ActionShell &watching, int index,
                                             const Step &step)
 {
-    ActionShell &sending = step.info.goesOnAlone ? watching : shell;
+    ActionShell &sending = step.info.runsUnattended ? watching : shell;
     sending.begin(step.info.timeout);
     const Expected<void> done = step.execute(sending);
     if (done)
         return std::nullopt;
-    if (step.info.goesOnAlone && m_gate->unwatched() && sending.sent())
+    if (step.info.runsUnattended && m_gate->unwatched() && sending.sent())
         return noLongerWatched(index);
     if (m_gate->cancelled())
         return Outcome{OutcomeKind::Cancelled, index, done.error()};
@@ -372,7 +372,7 @@ std::optional<Outcome> ActionWork::executed(ActionShell &shell, ActionShell &wat
     if (!sending.sent() || !leavesOpen(done.error().kind)
         || step.info.effect.kind == EffectKind::Check)
         return Outcome{OutcomeKind::Failed, index, done.error()};
-    note(ActionWarnings::endUnseen(done.error()));
+    note(ActionWarnings::resultUnconfirmed(done.error()));
     const std::optional<Outcome> seen = verified(watching, index, step);
     return seen ? std::optional(Outcome{seen->kind, index, done.error()}) : std::nullopt;
 }

@@ -37,11 +37,11 @@ private:
     Message result(const ActionPlan &plan); // of a completed action
     Outcome runSteps(const ActionPlan &plan);
     Outcome withEndStateChecked(const ActionPlan &plan, Outcome done);
-    void goBack(const ActionPlan &plan, int after); // runs the remaining recovery steps
+    void runRecoverySteps(const ActionPlan &plan, int after); // runs the remaining recovery steps
     void recover(const ActionPlan &plan, const Outcome &outcome); // goes to the safe state
     std::optional<Outcome> stoppedByLease(int index); // none: the lease allows the step
     // Returns why the step does not start, or nullopt after reporting its start.
-    std::optional<Outcome> unbegun(int index, const ActionPlan &plan);
+    std::optional<Outcome> reasonNotToStart(int index, const ActionPlan &plan);
     StepThread begun(int index, const ActionPlan &plan);
     // Runs the whole step on its own thread. Returns nullopt if it was verified.
     std::optional<Outcome> runStep(int index, const Step &step,

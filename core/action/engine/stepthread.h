@@ -19,8 +19,8 @@ class StepThread
 public:
     // Runs the step and returns nullopt if it was verified. May call letNext from its own thread
     // any number of times.
-    using Fly = std::function<std::optional<Outcome>(const std::function<void()> &letNext)>;
-    explicit StepThread(Fly fly) : m_thread(flown, m_state, std::move(fly)) { }
+    using StepBody = std::function<std::optional<Outcome>(const std::function<void()> &letNext)>;
+    explicit StepThread(StepBody stepBody) : m_thread(runStepBody, m_state, std::move(stepBody)) { }
 
     void awaitTurn() // blocks until the step ends or lets the next one start
     {
@@ -47,9 +47,9 @@ private:
         bool over = false;
         std::optional<Outcome> outcome;
     };
-    static void flown(const std::shared_ptr<State> &state, const Fly &fly)
+    static void runStepBody(const std::shared_ptr<State> &state, const StepBody &stepBody)
     {
-        std::optional<Outcome> outcome = fly([&state] {
+        std::optional<Outcome> outcome = stepBody([&state] {
             const std::lock_guard lock(state->mutex);
             state->free = true;
             state->changed.notify_all();

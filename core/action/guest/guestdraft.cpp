@@ -29,7 +29,7 @@ void checkRoles(GuestDraft &draft, const NodeName &on)
 
 GuestDraft guestDraft(const Verb &verb, const ClusterSnapshot &snapshot, const char *title)
 {
-    const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
+    const std::optional<GuestView> guest = guestWithId(verb.vmid, snapshot);
     GuestDraft draft{{verb, snapshot, planFor(verb, snapshot)}, guest.value_or(GuestView())};
     draft.guest.id = verb.vmid;
     draft.evidence = draft.guest.evidence;
@@ -56,7 +56,7 @@ void checkStart(GuestDraft &draft, const NodeName &on)
         draft.askNumber(true);
 }
 
-void addProofs(GuestDraft &draft)
+void addPowerOffProofs(GuestDraft &draft)
 {
     for (const NodeName &node : nodesOff(draft.snapshot))
         draft.add(provenOffStep(bmcWayTo(node, draft.snapshot)));

@@ -26,5 +26,5 @@ GuestDraft guestDraft(const Verb &verb, const ClusterSnapshot &snapshot, const c
 // confirmation, since starting on an old copy requires an administrator.
 void checkStart(GuestDraft &draft, const NodeName &on);
 // Before a start, a node assumed to run nothing because it is off must read as off twice again.
-void addProofs(GuestDraft &draft);
+void addPowerOffProofs(GuestDraft &draft);
 } // namespace Core

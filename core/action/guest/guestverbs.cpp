@@ -56,7 +56,7 @@ void checkNotManaged(GuestDraft &draft)
                     "rule 15");
 }
 
-void askWhatIsLost(GuestDraft &draft, const char *what)
+void confirmDataLoss(GuestDraft &draft, const char *what)
 {
     draft.warn("guest.hard", message(what, {draft.name()}));
     draft.askNumber(true);
@@ -68,7 +68,7 @@ void planStart(GuestDraft &draft)
     checkNotManaged(draft);
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     checkStart(draft, draft.node());
-    addProofs(draft);
+    addPowerOffProofs(draft);
     draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Start %1 on %2"), {QStringLiteral("start")},
                      starting, seesGuestOn(draft.guest.id, {draft.node()})));
 }
@@ -86,7 +86,7 @@ void planShutdown(GuestDraft &draft)
 // For an HA guest, `qm stop` is a request to the HA manager, which tries the power button for 75 s
 // first; without a running manager nothing happens. `qm shutdown` is never forwarded. pvectl treats
 // a timeout of 0 as no timeout (PVE/Tools.pm, run_command).
-QStringList stopWords(const GuestDraft &draft)
+QStringList stopArguments(const GuestDraft &draft)
 {
     if (!draft.guest.highlyAvailable)
         return {QStringLiteral("stop")};
@@ -101,11 +101,11 @@ void planStop(GuestDraft &draft)
     expectStop(draft.plan, {draft.guest});
     checkNotManaged(draft);
     checkProcesses(draft.plan, draft.guest, 1, draft.snapshot);
-    askWhatIsLost(draft,
-                  QT_TRANSLATE_NOOP("Core",
-                                    "%1 will be powered off immediately and any unwritten data "
-                                    "will be lost. Use Shut down if the guest still responds"));
-    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Force stop %1 on %2"), stopWords(draft),
+    confirmDataLoss(draft,
+                    QT_TRANSLATE_NOOP("Core",
+                                      "%1 will be powered off immediately and any unwritten data "
+                                      "will be lost. Use Shut down if the guest still responds"));
+    draft.add(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Force stop %1 on %2"), stopArguments(draft),
                      stopping, seesGuestOn(draft.guest.id, {})));
 }
 
@@ -117,9 +117,10 @@ void planReset(GuestDraft &draft)
         draft.block("guest.container",
                     Message::tr("%1 is a container and cannot be reset. Stop it, then start it",
                                 {draft.name()}));
-    askWhatIsLost(draft,
-                  QT_TRANSLATE_NOOP(
-                      "Core", "%1 will be reset immediately and any unwritten data will be lost"));
+    confirmDataLoss(
+        draft,
+        QT_TRANSLATE_NOOP("Core",
+                          "%1 will be reset immediately and any unwritten data will be lost"));
     draft.add(provenByAnswer(qmStep(draft, QT_TRANSLATE_NOOP("Core", "Reset %1 on %2"),
                                     {QStringLiteral("reset")}, stopping,
                                     seesGuestOn(draft.guest.id, {draft.node()}))));

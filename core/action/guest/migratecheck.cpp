@@ -59,7 +59,7 @@ void checkService(const Draft &draft, const GuestView &guest)
                     "P22");
     if (hasHaManager(move.target, draft.snapshot) != true)
         addFinding(draft.plan, Severity::Blocker, "migrate.rgmanager",
-                   managerUnseen(move.target, draft.snapshot), "P22");
+                   managerNotRunningText(move.target, draft.snapshot), "P22");
 }
 
 // ---- disks
@@ -127,7 +127,7 @@ void blockLocal(const Draft &draft, const GuestDisk &disk)
           "P29", {draft.evidenceOf(disk)});
 }
 
-void blockKept(const Draft &draft, const GuestDisk &disk)
+void blockLeftoverVolume(const Draft &draft, const GuestDisk &disk)
 {
     block(draft.plan, "migrate.kept",
           Message::tr("%1 has the local volume %2, unused or held by a snapshot. qm cannot migrate "
@@ -154,7 +154,7 @@ const ReplicationView *resourceBelow(const QList<ReplicationView> &views, const 
 }
 
 // qm trusts storage.cfg, regardless of the underlying device.
-void checkMark(const Draft &draft, const GuestDisk &disk, const Storage *storage)
+void checkSharedFlag(const Draft &draft, const GuestDisk &disk, const Storage *storage)
 {
     if (disk.storage.isEmpty())
         draft.block("migrate.path",
@@ -168,7 +168,7 @@ void checkMark(const Draft &draft, const GuestDisk &disk, const Storage *storage
                                 {disk.storage, draft.move.name}));
 }
 
-void checkElsewhere(const Draft &draft, const GuestDisk &disk, const Storage *storage)
+void checkNonDrbdDisk(const Draft &draft, const GuestDisk &disk, const Storage *storage)
 {
     if (!storage || !isShared(*storage))
         return blockLocal(draft, disk);
@@ -219,7 +219,7 @@ void checkLeftOver(const Draft &draft, const GuestStorage &files)
             };
             if (volume.group == storage.volumeGroup && volume.name.startsWith(own)
                 && std::ranges::none_of(named, same))
-                blockKept(draft, {draft.move.vmid, {}, storage.id, volume.name, 0});
+                blockLeftoverVolume(draft, {draft.move.vmid, {}, storage.id, volume.name, 0});
         }
     }
 }
@@ -230,7 +230,7 @@ const Storage *storageOf(const GuestStorage &files, const GuestDisk &disk)
 }
 
 // The image in a CD drive is not copied.
-bool goesAlong(const GuestDisk &disk, const Storage *storage)
+bool isCopiedWithGuest(const GuestDisk &disk, const Storage *storage)
 {
     return storage && !isShared(*storage) && !disk.volume.startsWith(QStringLiteral("iso/"));
 }
@@ -255,7 +255,7 @@ void reportCopied(const Draft &draft, const QList<GuestDisk> &disks)
 }
 
 // A snapshot can move only if storage replication has copied it to the other node.
-bool keepsItHere(const Draft &draft, const GuestDisk &kept, const GuestStorage &files)
+bool preventsMigration(const Draft &draft, const GuestDisk &kept, const GuestStorage &files)
 {
     if (const Storage *const storage = storageOf(files, kept); storage && isShared(*storage))
         return false;
@@ -286,17 +286,17 @@ void checkDisks(const Draft &draft)
             if (!checked.contains(view->minor))
                 checkResource(draft, *view);
             checked << view->minor;
-            checkMark(draft, disk, storage);
-        } else if (draft.move.copiesDisks && goesAlong(disk, storage)) {
+            checkSharedFlag(draft, disk, storage);
+        } else if (draft.move.copiesDisks && isCopiedWithGuest(disk, storage)) {
             copied << disk;
         } else {
-            checkElsewhere(draft, disk, storage);
+            checkNonDrbdDisk(draft, disk, storage);
         }
     }
     reportCopied(draft, copied);
     for (const GuestDisk &disk : files->kept) {
-        if (disk.guest == draft.move.vmid && keepsItHere(draft, disk, *files))
-            blockKept(draft, disk);
+        if (disk.guest == draft.move.vmid && preventsMigration(draft, disk, *files))
+            blockLeftoverVolume(draft, disk);
     }
     checkLeftOver(draft, *files);
 }
@@ -307,7 +307,7 @@ bool copiesDisks(int vmid, const NodeName &source, const ClusterSnapshot &snapsh
     const GuestStorage *files = freshFact(snapshot, source, &Machine::guestStorage);
     return files && kindOf(snapshot).movesLocalDisks()
         && std::ranges::any_of(files->disks, [&](const GuestDisk &disk) {
-               return disk.guest == vmid && goesAlong(disk, storageOf(*files, disk));
+               return disk.guest == vmid && isCopiedWithGuest(disk, storageOf(*files, disk));
            });
 }
 

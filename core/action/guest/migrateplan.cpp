@@ -63,7 +63,7 @@ void addSteps(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot 
 {
     if (moves.isEmpty())
         return;
-    checkRoom(plan, moves, snapshot);
+    checkTargetCapacity(plan, moves, snapshot);
     if (plan.blocked())
         return;
     if (moves.size() > 1)
@@ -71,7 +71,7 @@ void addSteps(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot 
              Message::tr("If you cancel, the remaining guests are not migrated. Guests already "
                          "migrated stay on the target node"));
     reportRecall(plan, moves, snapshot);
-    plan.steps.push_back(roomStep(moves));
+    plan.steps.push_back(capacityCheckStep(moves));
     for (const Move &move : moves)
         plan.steps.push_back(moveStep(move));
 }

@@ -113,28 +113,29 @@ void checkLockAndDevices(ActionPlan &plan, const Move &move, const ClusterSnapsh
         checkSettings(plan, move, *guest, machineOf(snapshot, move.source));
 }
 
-void checkRoom(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot)
+void checkTargetCapacity(ActionPlan &plan, const QList<Move> &moves,
+                         const ClusterSnapshot &snapshot)
 {
     const Machine source = snapshot.machines.value(moves.constFirst().source);
     const Machine target = snapshot.machines.value(moves.constFirst().target);
-    const bool sourceTold = freshFact(source, source.capacity);
-    const bool targetTold = freshFact(target, target.capacity);
-    bool guestsTold = true;
+    const bool sourceReported = freshFact(source, source.capacity);
+    const bool targetReported = freshFact(target, target.capacity);
+    bool guestsReported = true;
     Bytes needed;
     for (const Move &move : moves) {
         const GuestSettings *guest = settingsOf(move, snapshot);
-        guestsTold = guestsTold && guest;
+        guestsReported = guestsReported && guest;
         if (!guest)
             continue;
         checkSettings(plan, move, *guest, source);
-        if (sourceTold && targetTold)
+        if (sourceReported && targetReported)
             checkProcessors(plan, move, *guest, source, target);
         needed.value += guest->memory.value_or(defaultMemory).value;
     }
-    if (targetTold && guestsTold)
+    if (targetReported && guestsReported)
         checkMemory(plan, target, needed);
     // The snapshot may be ten seconds old.
-    if (sourceTold && targetTold && guestsTold)
+    if (sourceReported && targetReported && guestsReported)
         note(plan, "migrate.asked",
              Message::tr("The first step rechecks locks, devices, CPUs and memory. The migration "
                          "aborts if a pre-check fails"),
@@ -206,7 +207,7 @@ Expected<Bytes> checkGuest(Shell &shell, const Move &move, const Capacity &targe
     return runsThere.map([&] { return guest->memory.value_or(defaultMemory); });
 }
 
-Expected<void> askRoom(Shell &shell, const QList<Move> &moves)
+Expected<void> queryTargetCapacity(Shell &shell, const QList<Move> &moves)
 {
     const NodeName target = moves.constFirst().target;
     const Expected<Capacity> capacity = capacityOf(shell, target);
@@ -226,16 +227,16 @@ Expected<void> askRoom(Shell &shell, const QList<Move> &moves)
 }
 } // namespace
 
-Step roomStep(const QList<Move> &moves)
+Step capacityCheckStep(const QList<Move> &moves)
 {
     QStringList lines;
     for (const Move &move : moves)
         lines << previewOf(qmConfig(move.vmid));
     lines << QStringLiteral("cat /proc/meminfo /proc/cpuinfo");
-    return lookStep(
+    return readOnlyStep(
         {Message::tr("Check locks, devices and CPU on %1, and free memory on %2",
                      {moves.constFirst().source.text(), moves.constFirst().target.text()}),
          lines.join(u'\n'), asking},
-        [moves](Shell &shell) { return askRoom(shell, moves); });
+        [moves](Shell &shell) { return queryTargetCapacity(shell, moves); });
 }
 } // namespace Core

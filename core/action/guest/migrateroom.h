@@ -7,8 +7,9 @@
 namespace Core
 {
 // Checks locks, devices, processors and memory in the snapshot, and adds blockers or warnings. A
-// note lists the facts that the snapshot lacks. roomStep() checks again on the nodes.
-void checkRoom(ActionPlan &plan, const QList<Move> &moves, const ClusterSnapshot &snapshot);
+// note lists the facts that the snapshot lacks. capacityCheckStep() checks again on the nodes.
+void checkTargetCapacity(ActionPlan &plan, const QList<Move> &moves,
+                         const ClusterSnapshot &snapshot);
 void checkLockAndDevices(ActionPlan &plan, const Move &move, const ClusterSnapshot &snapshot);
 // Host devices without a cluster-wide mapping. Proxmox VE's own pre-check decides on mapped ones.
 QStringList unmappedDevicesOf(const GuestSettings &guest);
@@ -17,5 +18,5 @@ bool usesHostProcessor(const GuestSettings &guest);
 
 // A read-only step that reads the guests' configurations and the target's capacity. Fails if a
 // guest is locked or depends on its node's devices or processor, or if the target lacks memory.
-Step roomStep(const QList<Move> &moves);
+Step capacityCheckStep(const QList<Move> &moves);
 } // namespace Core

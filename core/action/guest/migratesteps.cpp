@@ -29,8 +29,8 @@ Command migrationCommand(const Move &move)
     if (move.copiesDisks)
         command.arguments << QStringLiteral("--with-local-disks");
     if (move.manager)
-        command
-            = move.manager->command(ServiceOrder::Migrate, move.vmid, move.target, migrationTakes);
+        command = move.manager->command(ServiceCommand::Migrate, move.vmid, move.target,
+                                        migrationTakes);
     command.outputCap = move.copiesDisks ? copyLogCap : logCap;
     return command;
 }
@@ -78,8 +78,8 @@ Argument reasonOf(const Move &move, const CommandOutput &output, const Expected<
 }
 
 // A migration that ended with problems may still have moved the guest, so check where it runs.
-Expected<void> afterTrouble(Shell &shell, const Move &move, const CommandOutput &output,
-                            const Expected<Migration> &log)
+Expected<void> locateAfterFailure(Shell &shell, const Move &move, const CommandOutput &output,
+                                  const Expected<Migration> &log)
 {
     const Expected<void> moved = awaitSoon(shell, seesMoved(move), 2s);
     if (moved)
@@ -136,24 +136,24 @@ Expected<void> migrate(Shell &shell, const Move &move)
         if (const std::optional<StepProgress> progress = watch.take(bytes, now()))
             shell.tell(*progress);
         if (watch.arrived())
-            shell.letNextBegin(); // the link is free during the cleanup
+            shell.allowNextStep(); // the link is free during the cleanup
         // There is nothing to cancel until QEMU starts copying.
-        if (recalled || move.manager || !watch.copying(now()) || !shell.recallAsked())
+        if (recalled || move.manager || !watch.copying(now()) || !shell.isAbortRequested())
             return;
         // Sent once; the reply goes to the audit log and proves nothing. It is sent again only if
         // the connection was down.
-        const Expected<CommandOutput> told = shell.run(move.source, recallOf(move));
-        recalled = told || told.error().kind != ErrorKind::Unreachable;
+        const Expected<CommandOutput> cancelOutput = shell.run(move.source, recallOf(move));
+        recalled = cancelOutput || cancelOutput.error().kind != ErrorKind::Unreachable;
     };
     const Expected<CommandOutput> output
-        = carriedOut(shell, task, hear, [&watch] { return watch.resumed(); });
+        = runNodeTask(shell, task, hear, [&watch] { return watch.resumed(); });
     if (!output)
         return tl::unexpected(output.error());
     const Expected<Migration> log = parseQmMigrate(watch.log());
     if (output->exitCode != 0 && recalled)
         return afterRecall(shell, move);
     if (output->exitCode != 0)
-        return afterTrouble(shell, move, *output, log);
+        return locateAfterFailure(shell, move, *output, log);
     const auto summary = log ? migrationSummary(*log) : std::nullopt;
     if (summary)
         shell.tell(*summary);
@@ -171,12 +171,12 @@ Step moveStep(const Move &move)
                   .preview = previewOf(command),
                   .timeout = std::chrono::duration_cast<std::chrono::seconds>(command.timeout),
                   .pointOfNoReturn = true,
-                  .mayBeLeftOut = true,
+                  .isSkippable = true,
                   .mayBeginEarly = true,
                   .mayStopWatching = move.copiesDisks, // may take hours
-                  .goesOnAlone = move.copiesDisks};
+                  .runsUnattended = move.copiesDisks};
     if (move.manager)
-        info.noRecall = Message::tr("the HA manager does not support cancellation");
+        info.whyNotAbortable = Message::tr("the HA manager does not support cancellation");
     else
         info.recall = QStringLiteral("echo migrate_cancel | ") + previewOf(recallOf(move));
     return {std::move(info), [move](Shell &shell) { return migrate(shell, move); },

@@ -19,7 +19,7 @@ namespace
 {
 
 // Both sides are replicating, with nothing left to resync or verify.
-bool isWhole(const ReplicationView &copy)
+bool isFullyReplicated(const ReplicationView &copy)
 {
     const auto isWholeSide = [](const DrbdResource &side) {
         return side.disk == DiskState::UpToDate && !side.peers.isEmpty()
@@ -30,10 +30,10 @@ bool isWhole(const ReplicationView &copy)
         && std::ranges::all_of(copy.sides, isWholeSide);
 }
 
-void checkWhole(ActionPlan &plan, const ClusterSnapshot &snapshot)
+void checkClusterIntact(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
     for (const ReplicationView &copy : replicationOf(snapshot)) {
-        if (!isWhole(copy))
+        if (!isFullyReplicated(copy))
             block(plan, "drill.copy",
                   Message::tr("The test requires %1 to be connected and in sync on both nodes",
                               {copy.name.text()}),
@@ -48,15 +48,16 @@ void checkWhole(ActionPlan &plan, const ClusterSnapshot &snapshot)
 
 void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const Prediction told = predictionOf(verb, snapshot);
-    const Consequence *cause = causeOf(told);
-    if (told.state != VerdictState::Ok && cause)
+    const Prediction drillPrediction = predictionOf(verb, snapshot);
+    const Consequence *cause = causeOf(drillPrediction);
+    if (drillPrediction.state != VerdictState::Ok && cause)
         block(plan, "drill.foretold",
               Message::tr("The cluster may not survive this test: %1",
                           {MessageList{sentenceOf(*cause)}}),
               "rule 20", cause->evidence);
     // A fence delay may favour the disconnected node, and a second link keeps it in the cluster.
-    const Consequence *fence = firstWith(told.timeline, &Consequence::turn, Turn::Fenced);
+    const Consequence *fence
+        = firstWith(drillPrediction.timeline, &Consequence::turn, Turn::Fenced);
     if (verb.kind == VerbKind::DrillNetworkLoss && !plan.blocked()
         && (!fence || fence->node != verb.node))
         block(plan, "drill.foretold",
@@ -67,7 +68,7 @@ void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &
 }
 
 // The power is switched off and on through the same BMC route.
-void checkWay(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot)
+void checkBmcRoute(ActionPlan &plan, const BmcRoute &way, const ClusterSnapshot &snapshot)
 {
     const Observer by = way.through.isEmpty() ? Observer(Workstation()) : Observer(way.through);
     const Observed<BmcState> view = snapshot.machines.value(way.of).bmc.value(by);
@@ -108,7 +109,7 @@ void checkReadyForDrill(ActionPlan &plan, const Verb &verb, const ClusterSnapsho
                               "the whole cluster, then start it again",
                               {daemon.changes}));
     }
-    checkWhole(plan, snapshot);
+    checkClusterIntact(plan, snapshot);
     checkPrediction(plan, verb, snapshot);
 }
 
@@ -123,7 +124,7 @@ ActionPlan planNodeDrill(DrillMethodOf methodOf, const Verb &verb, const Cluster
     if (plan.blocked())
         return plan;
     const NodeName survivor = peerOf(snapshot, verb.node);
-    const BmcWay way = bmcWayTo(verb.node, snapshot);
+    const BmcRoute way = bmcWayTo(verb.node, snapshot);
     checkReadyForDrill(plan, verb, snapshot);
     const Expected<NetworkCut> cut = networkCutOf(verb.node, snapshot);
     if (network)
@@ -132,7 +133,7 @@ ActionPlan planNodeDrill(DrillMethodOf methodOf, const Verb &verb, const Cluster
     expectFailoverOutage(plan, verb.node, snapshot);
     const DrillMethod method = methodOf(plan, verb, snapshot);
     if (!method.reset)
-        checkWay(plan, way, snapshot);
+        checkBmcRoute(plan, way, snapshot);
     if (plan.blocked())
         return plan;
     plan.touches << survivor;

@@ -32,7 +32,7 @@ constexpr auto guestBoots = 2min; // longest wait for a guest to respond
 struct Test : DrillRequest {
     explicit Test(const DrillRequest &wish) : DrillRequest(wish) { }
     bool isOfNetwork() const { return verb.kind == VerbKind::DrillNetworkLoss; }
-    HeardOutages heard() const { return calls ? calls->heard() : HeardOutages(); }
+    MeasuredOutages heard() const { return calls ? calls->heard() : MeasuredOutages(); }
     PlannedChanges confirmed;
     NetworkTimer timer;
     std::unique_ptr<GuestCalls> calls;
@@ -50,7 +50,7 @@ Step callStep(const TestPtr &test)
     const StepInfo info{Message::tr("Find the guests of %1 and test access from this computer",
                                     {test->verb.node.text()}),
                         QStringLiteral("grep ^net /etc/pve/qemu-server/*.conf\ncat /proc/net/arp")};
-    return lookStep(info, [test](Shell &shell) -> Expected<void> {
+    return readOnlyStep(info, [test](Shell &shell) -> Expected<void> {
         const Expected<CommandOutput> output
             = shell.run(test->verb.node, shellCommand(askAddresses));
         if (!output)
@@ -103,7 +103,7 @@ Step timerStep(const TestPtr &test)
 // Also from the survivor, whose last proof of its fence path may be minutes old.
 Expected<void> checkBmcsReportOn(Shell &shell, const Test &test)
 {
-    for (const BmcWay &way : {test.way, BmcWay(test.way.of, test.survivor)}) {
+    for (const BmcRoute &way : {test.way, BmcRoute(test.way.of, test.survivor)}) {
         const Expected<PowerState> power = shell.power(way);
         if (!power)
             return tl::unexpected(power.error());
@@ -167,7 +167,7 @@ Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
         return fenced;
     for (const GuestFate &guest : test.drill->prediction().guests) {
         if (guest.to == test.survivor
-            && !guestNumber(guest.id, now).value_or(GuestView()).hosts.contains(test.survivor))
+            && !guestWithId(guest.id, now).value_or(GuestView()).hosts.contains(test.survivor))
             return unseen(Message::tr("Guest %1 is not running on %2 yet",
                                       {guest.name, test.survivor.text()}));
     }
@@ -177,7 +177,7 @@ Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
 // A guest's process exists before its operating system responds.
 bool isSilent(const Test &test)
 {
-    const HeardOutages heard = test.heard();
+    const MeasuredOutages heard = test.heard();
     return std::ranges::any_of(test.drill->prediction().guests, [&](const GuestFate &guest) {
         const std::optional<GuestOutage> outage = heard.value(guest.id);
         return guest.to == test.survivor && outage && !outage->until.isValid();
@@ -249,14 +249,14 @@ Expected<void> reportStaysOff(const Test &test, const Expected<void> &isOn)
 }
 
 // Most fence devices reboot the node, so it is usually on already.
-Step wayBackStep(const TestPtr &test)
+Step powerBackOnStep(const TestPtr &test)
 {
     Step step = powerStep(test->way, PowerState::On);
     step.info.title
         = Message::tr("Power on %1 through its BMC, unless fencing has already restarted it",
                       {test->verb.node.text()});
     step.info.pointOfNoReturn = false;
-    step.info.wayBack = true;
+    step.info.isRecoveryStep = true;
     step.execute = [test](Shell &shell) -> Expected<void> {
         if (!test->cut)
             return {};
@@ -317,7 +317,7 @@ void addDrillSteps(ActionPlan &plan, const DrillRequest &request, const ClusterS
     steps.push_back(failoverStep(
         test, kind.times(request.verb.node, snapshot).value_or(FailoverTimes()).fenced.most));
     if (kind.fencesByBmc() && request.hasBmc)
-        steps.push_back(wayBackStep(test));
+        steps.push_back(powerBackOnStep(test));
     append(steps, request.method.recovery);
     if (!replicationOf(snapshot).isEmpty())
         steps.push_back(copiesStep(request.verb.node, request.survivor));

@@ -10,7 +10,7 @@ namespace Core
 {
 struct DrillRequest {
     Verb verb;
-    BmcWay way; // used to power it off and on
+    BmcRoute way; // used to power it off and on
     bool hasBmc = false;
     NodeName survivor;
     Member victim; // as the survivor lists it beforehand

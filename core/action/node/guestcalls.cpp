@@ -106,10 +106,10 @@ void GuestCalls::note(int guest)
     m_answers[guest].add(SystemClock().now());
 }
 
-HeardOutages GuestCalls::heard() const
+MeasuredOutages GuestCalls::heard() const
 {
     const std::lock_guard lock(m_mutex);
-    HeardOutages outages;
+    MeasuredOutages outages;
     for (auto guest = m_answers.cbegin(); guest != m_answers.cend(); ++guest)
         outages.insert(guest.key(), guest->longestSilence(guest.key(), SystemClock().now()));
     return outages;

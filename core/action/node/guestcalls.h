@@ -38,7 +38,7 @@ public:
     };
     explicit GuestCalls(const QMap<int, Place> &guests);
     ~GuestCalls();
-    HeardOutages heard() const; // for the guests that responded at least once
+    MeasuredOutages heard() const; // for the guests that responded at least once
 
 private:
     class Caller;

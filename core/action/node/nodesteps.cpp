@@ -24,7 +24,7 @@ Command shutdownNow(const char *how)
 }
 } // namespace
 
-Step haltStep(const BmcWay &way)
+Step haltStep(const BmcRoute &way)
 {
     Step step
         = commandStep({.title = Message::tr("Shut down %1 and wait for power-off", {way.of.text()}),

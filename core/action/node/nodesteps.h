@@ -8,7 +8,7 @@
 namespace Core
 {
 // Shuts the node down through its init system, then verifies through `way` that it is off.
-Step haltStep(const BmcWay &way);
+Step haltStep(const BmcRoute &way);
 // Verified when the node no longer responds and `peer` no longer lists it as a member. An empty
 // `peer` means that the node is the last one.
 Step haltWithoutBmcStep(const NodeName &node, const NodeName &peer);

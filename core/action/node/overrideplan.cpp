@@ -23,7 +23,7 @@ QList<NodeName> nodesWithOldReading(const NodeName &node, const ClusterSnapshot 
     readers.removeIf([&](const NodeName &reader) {
         const Observed<BmcState> view = machineOf(snapshot, node).bmc.value(reader);
         return !view.value || view.error || view.value->power != PowerState::On
-            || !stillSpeaks(reader, snapshot);
+            || !isObserverReachable(reader, snapshot);
     });
     return readers;
 }
@@ -45,7 +45,7 @@ void checkDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sn
     case PowerProof::Off:
         return note(plan, "dead.off", Message::tr("The BMC reports that %1 is powered off", name),
                     rule);
-    case PowerProof::NotTold:
+    case PowerProof::NotReported:
         plan.confirmation.expected = QStringLiteral("absolutely ") + node.text();
         return addFinding(plan, Severity::Error, "dead.attested",
                           Message::tr("The power state of %1 is unknown. Continue only if you have "
@@ -89,7 +89,7 @@ void requireDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &
 
 namespace
 {
-void checkAlone(ActionPlan &plan, const Machine &machine, const ClusterSnapshot &snapshot)
+void checkLacksQuorum(ActionPlan &plan, const Machine &machine, const ClusterSnapshot &snapshot)
 {
     if (!freshFact(machine, machine.quorum))
         return block(
@@ -109,7 +109,7 @@ ActionPlan planLowerVotes(const Verb &verb, const ClusterSnapshot &snapshot)
     askOverride(plan, VerbKind::LowerVotes);
     if (plan.blocked())
         return plan;
-    checkAlone(plan, snapshot.machines.value(verb.node), snapshot);
+    checkLacksQuorum(plan, snapshot.machines.value(verb.node), snapshot);
     reportRecovery(plan, verb.node, snapshot);
     for (const Machine &machine : snapshot.machines) {
         if (machine.kind != MachineKind::Node || machine.name == verb.node)

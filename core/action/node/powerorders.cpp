@@ -19,8 +19,8 @@ QList<Patch> powerOrders(const Verb &verb, const QList<NodeName> &touches,
     if (!off && !restarts.contains(verb.kind))
         return {};
     const bool ofBoth = verb.kind == StopBoth || verb.kind == ColdStart;
-    const std::optional<PowerOrder> order
-        = at ? std::optional(PowerOrder{off, *at, seen}) : std::nullopt;
+    const std::optional<PowerRequest> order
+        = at ? std::optional(PowerRequest{off, *at, seen}) : std::nullopt;
     QList<Patch> patches;
     for (const NodeName &node : ofBoth ? touches : QList<NodeName>{verb.node})
         patches << Patch{node, Observer(Workstation()), {OrderFact{order}}};
@@ -32,7 +32,7 @@ QList<Patch> powerOrders(const QList<JournalEntry> &entries, const QString &clus
     QList<Patch> patches;
     QSet<NodeName> known;
     for (const JournalEntry &entry : entries) {
-        const std::optional<Verb> verb = wishFrom(entry.wish);
+        const std::optional<Verb> verb = requestFromJson(entry.wish);
         if (entry.cluster != cluster || !verb || !entry.outcome
             || entry.outcome->kind != OutcomeKind::Done)
             continue;

@@ -22,7 +22,7 @@ constexpr int pollsWithoutVote = 3;
 
 using SharedDrill = std::shared_ptr<std::optional<Drill>>;
 
-Condition seesThirdVote(bool given)
+Condition seesQuorumServerVote(bool given)
 {
     return [given](const ClusterSnapshot &now) -> Expected<void> {
         for (const NodeName &node : nodesOf(now)) {
@@ -64,7 +64,7 @@ Expected<void> watchWithoutVote(Shell &shell, Drill &drill)
                 return unseen(
                     Message::tr("%1 is not a member of a quorate cluster", {node.text()}));
         }
-        const Expected<void> lost = seesThirdVote(false)(*now);
+        const Expected<void> lost = seesQuorumServerVote(false)(*now);
         polls += lost ? 1 : 0;
         if (polls == pollsWithoutVote || !shell.sleepFor(lost ? 4s : 1s))
             return lost;
@@ -96,9 +96,9 @@ Step quorumRestoreStep(const Command &restore)
     return {{.title = Message::tr("Reconnect the quorum server"),
              .preview = previewOf(restore),
              .timeout = 2min,
-             .wayBack = true},
+             .isRecoveryStep = true},
             [restore](Shell &shell) { return executedOnBothNodes(shell, restore); },
-            [](Shell &shell) { return awaitCondition(shell, seesThirdVote(true)); }};
+            [](Shell &shell) { return awaitCondition(shell, seesQuorumServerVote(true)); }};
 }
 
 // A step of its own, so that a drill that failed gets no result.
@@ -120,7 +120,7 @@ ActionPlan planQuorumLoss(const QuorumCut &method, const Verb &verb,
     ActionPlan plan = planFor(verb, snapshot, Message::tr("Test the loss of the quorum server"));
     plan.needs = UserRole::Administrator;
     plan.touches = nodesOf(snapshot);
-    if (const Expected<void> votes = seesThirdVote(true)(snapshot); !votes)
+    if (const Expected<void> votes = seesQuorumServerVote(true)(snapshot); !votes)
         block(plan, "drill.vote", votes.error().what);
     checkReadyForDrill(plan, verb, snapshot);
     if (plan.blocked())
@@ -135,7 +135,8 @@ ActionPlan planQuorumLoss(const QuorumCut &method, const Verb &verb,
     for (Step &step : plan.steps) {
         step.info.safeState = {Message::tr("both nodes have the vote of the quorum server"),
                                u"binomectl problems CLUSTER"_s};
-        step.recover = [](Shell &shell) { return seesThirdVote(true)(*shell.freshSnapshot()); };
+        step.recover
+            = [](Shell &shell) { return seesQuorumServerVote(true)(*shell.freshSnapshot()); };
     }
     return plan;
 }

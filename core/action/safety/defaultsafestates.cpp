@@ -42,13 +42,13 @@ DefaultSafeState victimIsHarmless(const NodeName &node, const ClusterSnapshot &s
 
 DefaultSafeState guestRunsOnce(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const GuestView guest = guestNumber(verb.vmid, snapshot).value_or(GuestView{.id = verb.vmid});
+    const GuestView guest = guestWithId(verb.vmid, snapshot).value_or(GuestView{.id = verb.vmid});
     Verb remedy{.kind = guest.highlyAvailable ? VerbKind::EnableService : VerbKind::StartGuest,
                 .vmid = verb.vmid};
     if (verb.kind == VerbKind::TakeOverGuest)
         remedy = verb;
     const auto runsOnce = [id = verb.vmid](const ClusterSnapshot &now) -> Expected<void> {
-        const QList<NodeName> hosts = guestNumber(id, now).value_or(GuestView()).hosts;
+        const QList<NodeName> hosts = guestWithId(id, now).value_or(GuestView()).hosts;
         return seesGuestOn(id, {hosts.value(0)})(now);
     };
     return {safeStateBy(Message::tr("%1 runs on exactly one node", {guestName(guest)}), remedy,
@@ -119,7 +119,7 @@ Condition seesInService(const NodeName &node)
         // Only some managers list the nodes on which they run.
         if (!hasHaManager(node, now).value_or(kindOf(now).haManager(node, now).state
                                               == VerdictState::Ok))
-            return unseen(managerUnseen(node, now));
+            return unseen(managerNotRunningText(node, now));
         return {};
     });
 }

@@ -61,7 +61,7 @@ void declareStarts(ActionPlan &plan, const ClusterSnapshot &snapshot)
         StepInfo &info = step.info;
         const bool sends
             = info.effect.kind != EffectKind::Check && info.effect.kind != EffectKind::Wait;
-        if (sends && !info.wayBack && info.starts == GuestStarts())
+        if (sends && !info.isRecoveryStep && info.starts == GuestStarts())
             info.starts = starts;
     }
 }
@@ -82,7 +82,7 @@ bool stopsServiceUnasked(const ActionPlan &plan, int id, const ClusterSnapshot &
     if (change.until == StoppedUntil::NodeReturns && !nodeStaysAway)
         return false;
     // Pacemaker also runs resources that are not guests, such as a service address.
-    const std::optional<GuestView> guest = guestNumber(id, snapshot);
+    const std::optional<GuestView> guest = guestWithId(id, snapshot);
     return !guest || guest->highlyAvailable;
 }
 

@@ -25,7 +25,7 @@ VerbKind adaptNodeVerb(const Verb &verb, const ClusterSnapshot &now)
 
 VerbKind adaptGuestVerb(const Verb &verb, const ClusterSnapshot &now)
 {
-    const std::optional<GuestView> guest = guestNumber(verb.vmid, now);
+    const std::optional<GuestView> guest = guestWithId(verb.vmid, now);
     if (!guest)
         return verb.kind;
     if (guest->service && guest->service->state == ServiceState::Failed)

@@ -216,7 +216,7 @@ Expected<void> checkStarts(Shell &shell, const StepInfo &step)
 
 bool runsOutsideHa(int guest, const ClusterSnapshot &snapshot)
 {
-    const std::optional<GuestView> view = guestNumber(guest, snapshot);
+    const std::optional<GuestView> view = guestWithId(guest, snapshot);
     if (!view || !kindOf(snapshot).haManagerCheck())
         return false;
     const HaManagers managers = inferredManagers(snapshot);

@@ -44,7 +44,7 @@ QStringList commandWords(const Verb &verb, const QString &guest)
 QString commandFor(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const VmName name = isNumberOfName(verb.vmid)
-        ? guestNumber(verb.vmid, snapshot).value_or(GuestView()).name
+        ? guestWithId(verb.vmid, snapshot).value_or(GuestView()).name
         : VmName();
     QStringList words = commandWords(verb, shortGuestName(verb.vmid, name));
     for (const int guest : verb.moreGuests)

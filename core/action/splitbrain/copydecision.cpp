@@ -92,7 +92,7 @@ ActionPlan beginDecisionPlan(VerbKind kind, const CopyDecision &decision, Messag
     }
     ActionPlan plan = planFor(verb, snapshot, std::move(title));
     plan.touches = decision.nodes;
-    if (tellersOf(snapshot, &Machine::repairRecords).empty())
+    if (reportsOfFact(snapshot, &Machine::repairRecords).empty())
         block(plan, "restore.unreachable",
               Message::tr("The repair records could not be read from any node"));
     else if (decision.versions.isEmpty())

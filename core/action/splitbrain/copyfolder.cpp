@@ -178,7 +178,7 @@ Step folderStep(const FolderNeed &need, const std::function<Bytes()> &moreRoom)
                          previewOf(trustedPathCommand(need.folder))};
     for (const QString &file : need.files)
         previews << previewOf(absenceCommand(file));
-    return lookStep(
+    return readOnlyStep(
         {.title = Message::tr("Check the folder %1 on %2", {need.folder, need.node.text()}),
          .preview = previews.join(u'\n'),
          .timeout = std::chrono::minutes(2)},

@@ -308,8 +308,8 @@ std::optional<Step> linkStep(const Repair &repair, const ClusterSnapshot &snapsh
         return std::nullopt;
     const Command ping{u"ping"_s, {u"-c"_s, u"1"_s, u"-W"_s, u"3"_s, name->address}};
     const Command neighbour{u"ip"_s, {u"neigh"_s, u"show"_s, name->address}};
-    return lookStep({Message::tr("Test the replication link"), previewOf(ping)},
-                    [=](Shell &shell) { return testLink(shell, repair, ping, neighbour); });
+    return readOnlyStep({Message::tr("Test the replication link"), previewOf(ping)},
+                        [=](Shell &shell) { return testLink(shell, repair, ping, neighbour); });
 }
 
 std::vector<Step> discardSteps(const Repair &repair)

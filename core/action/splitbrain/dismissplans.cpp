@@ -47,7 +47,7 @@ void describeDrop(ActionPlan &plan, const SavedVersion &version, const CopyReque
 bool hasSplitBrain(int guest, const ClusterSnapshot &snapshot)
 {
     const QList<ResourceName> resources = resourcesOfGuest(guest, snapshot);
-    return std::ranges::any_of(apartResources(snapshot), [&resources](const Apart &apart) {
+    return std::ranges::any_of(disconnectedResources(snapshot), [&resources](const Apart &apart) {
         return resources.contains(apart.resource);
     });
 }

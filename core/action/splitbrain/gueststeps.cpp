@@ -34,7 +34,7 @@ Expected<void> guestIs(const ClusterSnapshot &now, const SplitGuest &guest, cons
 }
 
 // The guest must also run elsewhere, or its only process would be ended and never restarted.
-Condition seesItBeside(const SplitGuest &guest, const NodeName &on)
+Condition seesOtherInstance(const SplitGuest &guest, const NodeName &on)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         for (const NodeName &node : nodesOf(now)) {
@@ -56,9 +56,9 @@ Step guestStep(Message title, const SplitGuest &guest, const NodeName &on, Comma
 }
 
 Step serviceStep(Message title, const SplitGuest &guest, const NodeName &on, const HaTool &tool,
-                 ServiceOrder order)
+                 ServiceCommand order)
 {
-    const bool runs = order == ServiceOrder::Enable;
+    const bool runs = order == ServiceCommand::Enable;
     return orderStep(std::move(title), on, tool,
                      tool.command(order, guest.id, runs ? on : NodeName(), guestTakes),
                      [=](const ClusterSnapshot &now) { return guestIs(now, guest, on, runs); });
@@ -84,7 +84,7 @@ Step stopStep(const SplitGuest &guest, const NodeName &on, const HaTool &tool)
         return endProcessStep(guest, on);
     if (guest.highlyAvailable)
         return serviceStep(Message::tr("Disable guest %1 (HA)", {id}), guest, on, tool,
-                           ServiceOrder::Disable);
+                           ServiceCommand::Disable);
     return guestStep(
         Message::tr("Shut down guest %1", {id}), guest, on,
         Command{u"qm"_s, {u"shutdown"_s, id, u"-timeout"_s, u"120"_s, u"-forceStop"_s, u"1"_s}},
@@ -97,7 +97,7 @@ Step startStep(const StoppedGuest &guest, const HaTool &tool)
     const SplitGuest meant{guest.id, {}, guest.highlyAvailable};
     if (guest.highlyAvailable)
         return serviceStep(Message::tr("Enable guest %1 again (HA)", {id}), meant, guest.on, tool,
-                           ServiceOrder::Enable);
+                           ServiceCommand::Enable);
     return guestStep(Message::tr("Start guest %1 again", {id}), meant, guest.on,
                      Command{u"qm"_s, {u"start"_s, id}}, true);
 }
@@ -106,7 +106,7 @@ Step startStep(const StoppedGuest &guest, const HaTool &tool)
 Step stopGuestStep(const SplitGuest &guest, const NodeName &on, const HaTool &tool)
 {
     Step step = withEffect({EffectKind::StopGuest, on, guest.id}, stopStep(guest, on, tool));
-    return guest.twice ? onlyIf(seesItBeside(guest, on), std::move(step)) : step;
+    return guest.twice ? onlyIf(seesOtherInstance(guest, on), std::move(step)) : step;
 }
 
 Step startGuestStep(const StoppedGuest &guest, const HaTool &tool)

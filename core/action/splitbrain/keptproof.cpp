@@ -295,11 +295,11 @@ Step checksumKeptStep(const Repair &repair)
                       previewOf(activateCommand(volume)), checksumPreview(volume),
                       previewOf(deactivateCommand(volume))}
         : QStringList{checksumPreview(u"DISK"_s)};
-    return lookStep({.title = Message::tr("Compute checksums of inactive data on %1",
-                                          {repair.keptNode().text()}),
-                     .preview = previews.join(u'\n'),
-                     .timeout = copyTimeout},
-                    [repair](Shell &shell) { return checksumBefore(shell, repair); });
+    return readOnlyStep({.title = Message::tr("Compute checksums of inactive data on %1",
+                                              {repair.keptNode().text()}),
+                         .preview = previews.join(u'\n'),
+                         .timeout = copyTimeout},
+                        [repair](Shell &shell) { return checksumBefore(shell, repair); });
 }
 
 // As a verification: an unanswered command then counts as "not confirmed", never as a success.

@@ -41,14 +41,14 @@ QStringList wordsOfLine(const QString &line)
     return any ? words << word : words;
 }
 
-struct ToldStep {
+struct LoggedStep {
     QStringList words; // of its first command
     bool began = false;
     bool sent = false; // at least one of its commands
     bool wrote = false; // at least one piece of a copy
     bool ended = false; // verified
     NodeName on;
-    std::optional<ServiceOrder> order = {}; // to the HA manager
+    std::optional<ServiceCommand> order = {}; // to the HA manager
 
     bool is(const QString &program, const QString &verb) const
     {
@@ -62,13 +62,14 @@ struct ToldStep {
         if (endsProcess()) // "/var/run/qemu-server/103.pid"
             return after(u"--pidfile"_s).section(u'/', -1).section(u'.', 0, 0).toInt();
         static const QStringList verbs{u"start"_s, u"stop"_s, u"shutdown"_s, u"migrate"_s};
-        const bool changes = order ? order != ServiceOrder::Freeze && order != ServiceOrder::Thaw
-                                   : words.value(0) == u"qm"_s && verbs.contains(words.value(1));
+        const bool changes = order
+            ? order != ServiceCommand::Freeze && order != ServiceCommand::Thaw
+            : words.value(0) == u"qm"_s && verbs.contains(words.value(1));
         return changes ? words.value(2).section(u':', -1).toInt() : 0;
     }
     bool stopsGuest() const
     {
-        return endsProcess() || order == ServiceOrder::Disable || is(u"qm"_s, u"shutdown"_s);
+        return endsProcess() || order == ServiceCommand::Disable || is(u"qm"_s, u"shutdown"_s);
     }
     bool lowers() const { return is(u"drbdadm"_s, u"secondary"_s); }
     bool raises() const { return is(u"drbdadm"_s, u"primary"_s); }
@@ -92,18 +93,19 @@ struct ToldStep {
     }
 };
 
-QList<ToldStep> toldSteps(const JournalEntry &entry, const NodeName &usual, const HaTool *tool)
+QList<LoggedStep> loggedSteps(const JournalEntry &entry, const NodeName &usual, const HaTool *tool)
 {
-    QList<ToldStep> steps;
+    QList<LoggedStep> steps;
     for (const JournalStep &step : entry.steps) {
         const QStringList words = wordsOfLine(step.preview.section(u'\n', 0, 0));
-        steps << ToldStep{
-            .words = words, .on = usual, .order = tool ? tool->orderIn(words) : std::nullopt};
+        steps << LoggedStep{.words = words,
+                            .on = usual,
+                            .order = tool ? tool->serviceCommandIn(words) : std::nullopt};
     }
     for (const JournalLine &line : entry.lines) {
         if (line.step < 0 || line.step >= steps.size())
             continue;
-        ToldStep &step = steps[line.step];
+        LoggedStep &step = steps[line.step];
         step.began = step.began || line.event == JournalEvent::StepBegan;
         step.ended = step.ended || line.event == JournalEvent::StepEnded;
         if (line.event == JournalEvent::Output) {
@@ -127,11 +129,11 @@ public:
 
 private:
     void takeTyped(const JournalEntry &entry);
-    void takeGuest(const ToldStep &step, bool repair);
-    void takeRole(const QList<ToldStep> &steps, qsizetype at, bool repair);
-    void takeCopies(const QList<ToldStep> &steps);
-    void takeReturn(const QList<ToldStep> &steps, qsizetype at, bool thrown);
-    bool wasTheRest(const QList<ToldStep> &steps) const;
+    void takeGuest(const LoggedStep &step, bool repair);
+    void takeRole(const QList<LoggedStep> &steps, qsizetype at, bool repair);
+    void takeCopies(const QList<LoggedStep> &steps);
+    void takeReturn(const QList<LoggedStep> &steps, qsizetype at, bool thrown);
+    bool wasFinishingRun(const QList<LoggedStep> &steps) const;
 
     const ResourceName m_resource;
     const HaTool *const m_tool;
@@ -140,7 +142,7 @@ private:
 
 void PastReader::take(const JournalEntry &entry)
 {
-    const std::optional<Verb> wish = wishFrom(entry.wish);
+    const std::optional<Verb> wish = requestFromJson(entry.wish);
     const bool repair = wish && wish->kind == VerbKind::Repair && wish->resource == m_resource;
     if (!entry.steps.isEmpty() && entry.steps.first().effect.kind != EffectKind::Unknown)
         return takeTyped(entry);
@@ -148,7 +150,7 @@ void PastReader::take(const JournalEntry &entry)
         m_past.victim = wish->node;
         m_past.at = entry.at;
     }
-    const QList<ToldStep> steps = toldSteps(entry, wish ? wish->node : NodeName(), m_tool);
+    const QList<LoggedStep> steps = loggedSteps(entry, wish ? wish->node : NodeName(), m_tool);
     for (qsizetype i = 0; i < steps.size(); ++i) {
         if (!steps[i].began)
             continue;
@@ -157,14 +159,14 @@ void PastReader::take(const JournalEntry &entry)
     }
     if (repair)
         takeCopies(steps);
-    if (repair && entry.outcome->kind == OutcomeKind::Done && wasTheRest(steps))
+    if (repair && entry.outcome->kind == OutcomeKind::Done && wasFinishingRun(steps))
         m_past.stopped.clear();
 }
 
 // The first record that a repair stores takes over everything that was left.
 void PastReader::takeTyped(const JournalEntry &entry)
 {
-    const std::optional<Verb> wish = wishFrom(entry.wish);
+    const std::optional<Verb> wish = requestFromJson(entry.wish);
     if (!wish || wish->kind != VerbKind::Repair)
         return;
     for (const JournalLine &line : entry.lines) {
@@ -178,16 +180,16 @@ void PastReader::takeTyped(const JournalEntry &entry)
 // A finishing run started every guest it could, and reported the others. A run that promoted a side
 // to list the volumes awaiting their copies leaves the guests to the next run. A run that connects
 // is a full repair, or a repair of out-of-sync blocks.
-bool PastReader::wasTheRest(const QList<ToldStep> &steps) const
+bool PastReader::wasFinishingRun(const QList<LoggedStep> &steps) const
 {
     const bool connects = std::ranges::any_of(
-        steps, [](const ToldStep &one) { return one.is(u"drbdadm"_s, u"connect"_s); });
+        steps, [](const LoggedStep &one) { return one.is(u"drbdadm"_s, u"connect"_s); });
     return !connects && !steps.isEmpty() && steps.last().is(u"cat"_s, u"/proc/drbd"_s)
-        && (m_past.returns.isEmpty() || std::ranges::none_of(steps, &ToldStep::raises));
+        && (m_past.returns.isEmpty() || std::ranges::none_of(steps, &LoggedStep::raises));
 }
 
 // A later start or stop by the user takes precedence.
-void PastReader::takeGuest(const ToldStep &step, bool repair)
+void PastReader::takeGuest(const LoggedStep &step, bool repair)
 {
     const int id = step.guest();
     if (id == 0)
@@ -204,25 +206,25 @@ void PastReader::takeGuest(const ToldStep &step, bool repair)
 }
 
 // A side that was already Secondary is promoted only for the copies, then demoted again.
-void PastReader::takeRole(const QList<ToldStep> &steps, qsizetype at, bool repair)
+void PastReader::takeRole(const QList<LoggedStep> &steps, qsizetype at, bool repair)
 {
-    const ToldStep &step = steps[at];
+    const LoggedStep &step = steps[at];
     if (step.words.value(0) != u"drbdadm"_s || step.words.last() != m_resource.text())
         return;
     if (step.lowers() && repair) {
-        const bool raised = std::ranges::any_of(steps.first(at), &ToldStep::raises);
+        const bool raised = std::ranges::any_of(steps.first(at), &LoggedStep::raises);
         if (!raised && !m_past.lowered.contains(step.on))
             m_past.lowered << step.on;
     } else if (step.lowers() || (step.raises() && step.ended)) {
-        const bool forAWhile = std::ranges::any_of(steps.sliced(at + 1), &ToldStep::lowers);
+        const bool forAWhile = std::ranges::any_of(steps.sliced(at + 1), &LoggedStep::lowers);
         if (!forAWhile)
             m_past.lowered.removeAll(step.on);
     }
 }
 
-void PastReader::takeCopies(const QList<ToldStep> &steps)
+void PastReader::takeCopies(const QList<LoggedStep> &steps)
 {
-    const auto discard = std::ranges::find_if(steps, &ToldStep::discards);
+    const auto discard = std::ranges::find_if(steps, &LoggedStep::discards);
     const bool thrown = discard != steps.cend() && discard->sent;
     for (qsizetype i = 0; i < steps.size(); ++i) {
         const QString file = steps[i].operand(u"of"_s);
@@ -235,7 +237,7 @@ void PastReader::takeCopies(const QList<ToldStep> &steps)
     }
 }
 
-void PastReader::takeReturn(const QList<ToldStep> &steps, qsizetype at, bool thrown)
+void PastReader::takeReturn(const QList<LoggedStep> &steps, qsizetype at, bool thrown)
 {
     VolumeReturn wanted{steps[at].volume(u"of"_s), steps[at].operand(u"if"_s), steps[at].on};
     const auto known

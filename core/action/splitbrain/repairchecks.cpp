@@ -52,7 +52,7 @@ void checkService(ActionPlan &plan, const Repair &repair, const SplitGuest &gues
         block(plan, "splitbrain.ha",
               Message::tr(
                   "Guest %1 is frozen: unfreeze it first (%2)",
-                  {id, previewOf(repair.tool->command(ServiceOrder::Thaw, guest.id, {}, {}))}));
+                  {id, previewOf(repair.tool->command(ServiceCommand::Thaw, guest.id, {}, {}))}));
 }
 
 void checkGuest(ActionPlan &plan, const Repair &repair, const SplitGuest &guest,

@@ -85,7 +85,7 @@ void describeOutages(ActionPlan &plan, const Repair &repair, const ClusterSnapsh
     }
 }
 
-void describeRestoreRoom(ActionPlan &plan, const Repair &repair, const ClusterSnapshot &snapshot)
+void describeRestoreSpace(ActionPlan &plan, const Repair &repair, const ClusterSnapshot &snapshot)
 {
     const FolderNeed need = folderNeedOf(repair);
     const Bytes replaced{qint64(bytesWhere(repair.saved, [&repair](const SplitVolume &one) {
@@ -127,6 +127,6 @@ void describeCost(ActionPlan &plan, const Repair &repair, const ClusterSnapshot 
     if (repair.victim.whole) // the data is extracted by hand
         return;
     describeOutages(plan, repair, snapshot);
-    describeRestoreRoom(plan, repair, snapshot);
+    describeRestoreSpace(plan, repair, snapshot);
 }
 } // namespace Core

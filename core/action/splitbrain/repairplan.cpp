@@ -124,7 +124,7 @@ void addDormantGuests(Repair &repair, const ClusterSnapshot &snapshot)
     if (!repair.tool || !repair.victim.guests)
         return;
     for (const int id : std::as_const(repair.use.guests)) {
-        const std::optional<GuestView> guest = guestNumber(id, snapshot);
+        const std::optional<GuestView> guest = guestWithId(id, snapshot);
         if (!guest || !guest->hosts.isEmpty() || !guest->service
             || guest->service->state == ServiceState::Disabled
             || guest->service->state == ServiceState::Failed)
@@ -256,7 +256,7 @@ ActionPlan planNewRepair(const RepairRequest &request, const SplitBrain &brain,
                     {request.resource.text(), repair.keptNode().text(), request.victim.text()}),
         snapshot);
     plan.confirmation = {ConfirmationKind::TypeName, request.victim.text(), true};
-    if (brain.apart.kind != ApartKind::SplitBrain)
+    if (brain.apart.kind != DisconnectCause::SplitBrain)
         block(plan, "splitbrain.kind",
               Message::tr("There is no evidence of a split brain: %1",
                           {MessageList{brain.apart.reason}}),
@@ -292,7 +292,7 @@ bool canResumeDiscard(const RepairRecord &record, const SplitBrain &brain,
     const DrbdPair pair = pairOf(snapshot, record.discarded, record.resource);
     if (record.stage == RepairStage::Discarding && pair.own.disk() == DiskState::Inconsistent)
         return pair.own.role() == Role::Secondary;
-    if (pair.own.disk() != DiskState::Outdated || brain.apart.kind != ApartKind::SplitBrain)
+    if (pair.own.disk() != DiskState::Outdated || brain.apart.kind != DisconnectCause::SplitBrain)
         return false;
     if (victimHasNewGeneration(record, snapshot))
         return false;
@@ -369,7 +369,7 @@ ActionPlan planRepair(const RepairRequest &request, const ClusterSnapshot &snaps
         return planResumption(unfinished, brain, snapshot);
     if (!request.victim.isEmpty())
         return planNewRepair(request, *brain, unfinished, snapshot);
-    if (brain->apart.kind != ApartKind::SplitBrain)
+    if (brain->apart.kind != DisconnectCause::SplitBrain)
         return blockedPlan(request, "splitbrain.kind",
                            Message::tr("%1 is disconnected. Reconnect it first.", {resource}),
                            snapshot);

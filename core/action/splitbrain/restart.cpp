@@ -64,7 +64,7 @@ QList<ResourceName> resourcesOfGuest(int guest, const ClusterSnapshot &snapshot)
 
 bool needsRestart(const StoppedGuest &guest, const ClusterSnapshot &snapshot)
 {
-    const std::optional<GuestView> view = guestNumber(guest.id, snapshot);
+    const std::optional<GuestView> view = guestWithId(guest.id, snapshot);
     if (!view)
         return false;
     const bool disabled = view->service && view->service->state == ServiceState::Disabled;
@@ -75,7 +75,7 @@ std::optional<StoppedGuest> placeRestart(StoppedGuest guest, const PlannedRoles 
                                          const ClusterSnapshot &snapshot)
 {
     // qm starts a guest only on the node that holds its configuration.
-    const std::optional<GuestView> view = guestNumber(guest.id, snapshot);
+    const std::optional<GuestView> view = guestWithId(guest.id, snapshot);
     QList<NodeName> candidates{guest.on, peerOf(snapshot, guest.on)};
     if (!guest.highlyAvailable)
         candidates = {view && !view->home.isEmpty() ? view->home : guest.on};

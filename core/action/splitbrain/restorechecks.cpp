@@ -163,15 +163,15 @@ Expected<void> confirmReplicated(Shell &shell, const Restore &restore)
 
 Step inspectStep(const Restore &restore, const SharedRestoreProgress &found)
 {
-    return lookStep({.title = Message::tr("Check that the volumes are not in use"),
-                     .preview = previewOf(listVolumesCommand(restore.groups)) + u'\n'
-                         + previewOf(listGroupsCommand(restore.groups)),
-                     .timeout = 4 * lvmTimeout},
-                    [restore, found](Shell &shell) {
-                        return confirmUnused(shell, restore, *found).and_then([&] {
-                            return checkGroupSpace(shell, restore, *found);
+    return readOnlyStep({.title = Message::tr("Check that the volumes are not in use"),
+                         .preview = previewOf(listVolumesCommand(restore.groups)) + u'\n'
+                             + previewOf(listGroupsCommand(restore.groups)),
+                         .timeout = 4 * lvmTimeout},
+                        [restore, found](Shell &shell) {
+                            return confirmUnused(shell, restore, *found).and_then([&] {
+                                return checkGroupSpace(shell, restore, *found);
+                            });
                         });
-                    });
 }
 
 Step verifyCopyStep(const Restore &restore, const SavedVolume &saved,
@@ -191,10 +191,10 @@ Step verifyCopyStep(const Restore &restore, const SavedVolume &saved,
         found->checksums.insert(saved.path, *checksum);
         return {};
     };
-    return lookStep({.title = Message::tr("Verify the copy %1", {saved.file}),
-                     .preview = previewOf(checksumCommand(file)),
-                     .timeout = copyTimeout},
-                    verify);
+    return readOnlyStep({.title = Message::tr("Verify the copy %1", {saved.file}),
+                         .preview = previewOf(checksumCommand(file)),
+                         .timeout = copyTimeout},
+                        verify);
 }
 
 Step verifyPeerStep(const Restore &restore, const SharedRestoreProgress &found)

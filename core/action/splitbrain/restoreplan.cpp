@@ -29,16 +29,16 @@ QList<ResourceName> restoredResources(const SavedVersion &version)
 
 // A guest's other disks may be on a resource whose split brain is still to be decided. Where LVM
 // cannot list a resource, the guest is assumed to use it.
-QList<Apart> resourcesInTheWay(const SavedVersion &version, const ClusterSnapshot &snapshot)
+QList<Apart> blockingResources(const SavedVersion &version, const ClusterSnapshot &snapshot)
 {
     const int guest = version.owner.guest;
     const bool peerIsOff = nodesOff(snapshot).contains(peerOf(snapshot, version.node));
     QList<Apart> found;
-    for (const Apart &apart : apartResources(snapshot)) {
+    for (const Apart &apart : disconnectedResources(snapshot)) {
         const ResourceUse use = useOf(snapshot, apart.resource, apart.minor);
         const bool used = restoredResources(version).contains(apart.resource)
             || use.guests.contains(guest) || (guest > 0 && !use.guestsKnown);
-        if (used && (apart.kind == ApartKind::SplitBrain || !peerIsOff))
+        if (used && (apart.kind == DisconnectCause::SplitBrain || !peerIsOff))
             found << apart;
     }
     return found;
@@ -68,7 +68,7 @@ void checkUnused(ActionPlan &plan, const Restore &restore, const ClusterSnapshot
     const QString id = restore.version.owner.text();
     if (restore.guest() > 0 && restore.disks.isEmpty())
         block(plan, "restore.unknown", Message::tr("The disks of guest %1 are unknown", {id}));
-    const std::optional<GuestView> guest = guestNumber(restore.guest(), snapshot);
+    const std::optional<GuestView> guest = guestWithId(restore.guest(), snapshot);
     if (guest && !guest->hosts.isEmpty())
         return block(plan, "restore.running",
                      Message::tr("Guest %1 is running on %2. Stop it first.",
@@ -79,7 +79,7 @@ void checkUnused(ActionPlan &plan, const Restore &restore, const ClusterSnapshot
               Message::tr("HA could start guest %1 during the restore. Disable it first.", {id}));
     if (guest) // the list of volumes may still show it running; the first step checks again
         return;
-    for (const Teller<LogicalVolumes> &node : tellersOf(snapshot, &Machine::logicalVolumes)) {
+    for (const Teller<LogicalVolumes> &node : reportsOfFact(snapshot, &Machine::logicalVolumes)) {
         for (const SavedVolume &saved : restore.version.volumes()) {
             const LogicalVolume *volume = firstWith(node.told, pathOf, saved.path);
             if (volume && isOpen(*volume))
@@ -264,7 +264,7 @@ QList<SavedVersion> assessedVersions(const ClusterSnapshot &snapshot)
     QList<SavedVersion> versions = savedVersions(snapshot);
     for (SavedVersion &version : versions) {
         version.objection = objectionTo(version, snapshot);
-        const QList<Apart> inTheWay = resourcesInTheWay(version, snapshot);
+        const QList<Apart> inTheWay = blockingResources(version, snapshot);
         if (version.obstacle.isEmpty() && !inTheWay.isEmpty())
             version.obstacle = reconnectFirst(inTheWay.first());
     }
@@ -296,7 +296,7 @@ ActionPlan planRestore(const CopyRequest &request, const ClusterSnapshot &snapsh
     checkNodes(plan, restore, snapshot);
     checkPeerDisks(plan, restore, snapshot);
     checkUnused(plan, restore, snapshot);
-    for (const Apart &apart : resourcesInTheWay(restore.version, snapshot))
+    for (const Apart &apart : blockingResources(restore.version, snapshot))
         block(plan, "restore.apart", reconnectFirst(apart), "", apart.evidence);
     checkRecommendation(plan, restore, request, snapshot);
     describeVersions(plan, restore, snapshot);

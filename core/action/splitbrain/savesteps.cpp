@@ -54,7 +54,7 @@ Step findDiskStep(const Repair &repair, const SplitVolume &disk, const SharedPro
         progress->backingDisks.insert(disk.path(), {node, *device, bytes});
         return {};
     };
-    return lookStep(
+    return readOnlyStep(
         {.title = Message::tr("Find the backing disk of %1 on %2", {disk.name, node.text()}),
          .preview = previewOf(showCommand(repair.pair.own, repair.resource(), minorOf(disk)))
              + u'\n' + previewOf(diskSizeCommand(u"/dev/DISK"_s))},
@@ -97,10 +97,11 @@ Step checkVolumesStep(const Repair &repair, VolumeUse use)
         }
         return {};
     };
-    return lookStep({.title = Message::tr("Check the volumes on %1", {repair.victimNode().text()}),
-                     .preview = previewOf(listVolumesCommand(repair.use.groups)),
-                     .timeout = lvmTimeout},
-                    check);
+    return readOnlyStep(
+        {.title = Message::tr("Check the volumes on %1", {repair.victimNode().text()}),
+         .preview = previewOf(listVolumesCommand(repair.use.groups)),
+         .timeout = lvmTimeout},
+        check);
 }
 
 // An earlier attempt at the same split brain overwrote nothing, so this repair's copies replace
@@ -154,7 +155,7 @@ Step noteCounterStep(const Repair &repair, const SharedProgress &progress)
             return unseen(writtenMeanwhile(repair));
         return unsavedVolumesAreUnused(repair, now);
     };
-    return lookStep(
+    return readOnlyStep(
         {.title = Message::tr("Read the write counter on %1", {repair.victimNode().text()}),
          .preview = repair.pair.look(),
          .timeout = lvmTimeout},

@@ -47,11 +47,11 @@ std::optional<QList<SplitGuest>> guestsOn(const Machine &machine, const Resource
 
 std::optional<QList<SplitVolume>> volumesOf(const Machine &machine, const ResourceUse &use)
 {
-    const std::optional<LogicalVolumes> told = volumesOn(machine, use);
-    if (!told)
+    const std::optional<LogicalVolumes> listedVolumes = volumesOn(machine, use);
+    if (!listedVolumes)
         return std::nullopt;
     QList<SplitVolume> volumes;
-    for (const LogicalVolume &one : *told) {
+    for (const LogicalVolume &one : *listedVolumes) {
         SplitVolume volume{.group = one.group,
                            .name = one.name,
                            .size = one.size,
@@ -129,7 +129,7 @@ SplitSide sideOn(const Machine &machine, const SplitBrain &brain, const QList<Gu
     return side;
 }
 
-void markAlone(SplitSide &side, const SplitSide &other)
+void markUniqueVolumes(SplitSide &side, const SplitSide &other)
 {
     if (!side.volumes || !other.volumes)
         return;
@@ -205,7 +205,7 @@ void propose(SplitBrain &brain, const Weight &victim, Message why)
 // The missing fact that prevents proposing a victim. Empty: nothing is missing.
 Message missingFact(const SplitBrain &brain)
 {
-    if (brain.apart.kind != ApartKind::SplitBrain)
+    if (brain.apart.kind != DisconnectCause::SplitBrain)
         return Message::tr("no split brain is confirmed: %1", {MessageList{brain.apart.reason}});
     if (brain.sides.size() != 2)
         return Message::tr("the state of the resource is unknown on at least one node");
@@ -276,19 +276,19 @@ void recommend(SplitBrain &brain)
 }
 
 // DRBD discards all volumes of a resource at once, so each side's changes are summed over them.
-QList<Apart> apartWholes(const ClusterSnapshot &snapshot)
+QList<Apart> apartPerResource(const ClusterSnapshot &snapshot)
 {
     QList<Apart> all;
-    for (Apart one : apartResources(snapshot)) {
+    for (Apart one : disconnectedResources(snapshot)) {
         const auto known = std::ranges::find(all, one.resource, &Apart::resource);
         if (known == all.end()) {
             all << one;
             continue;
         }
-        if (one.kind == ApartKind::SplitBrain && known->kind != ApartKind::SplitBrain)
+        if (one.kind == DisconnectCause::SplitBrain && known->kind != DisconnectCause::SplitBrain)
             std::swap(*known, one);
         for (auto side = known->sides.begin(); side != known->sides.end(); ++side) {
-            const ApartSide more = one.sides.value(side.key());
+            const DisconnectedSide more = one.sides.value(side.key());
             side->changed = side->changed && more.changed
                 ? std::optional(Bytes{side->changed->value + more.changed->value})
                 : std::nullopt;
@@ -320,8 +320,8 @@ SplitBrain brainOf(const ClusterSnapshot &snapshot, const Apart &apart,
     for (const NodeName &node : nodesOf(snapshot))
         brain.sides << sideOn(*snapshot.machines.constFind(node), brain, guests);
     if (brain.sides.size() == 2) {
-        markAlone(brain.sides[0], brain.sides[1]);
-        markAlone(brain.sides[1], brain.sides[0]);
+        markUniqueVolumes(brain.sides[0], brain.sides[1]);
+        markUniqueVolumes(brain.sides[1], brain.sides[0]);
     }
     for (SplitSide &side : brain.sides)
         side.whyWhole = side.answers ? whyWholeDisks(side, brain, snapshot) : Message();
@@ -343,7 +343,7 @@ QList<SplitBrain> splitBrains(const ClusterSnapshot &snapshot)
 {
     const QList<GuestView> guests = guestsOf(snapshot);
     QList<SplitBrain> all;
-    for (const Apart &apart : apartWholes(snapshot))
+    for (const Apart &apart : apartPerResource(snapshot))
         all << brainOf(snapshot, apart, guests);
     return all;
 }
@@ -351,7 +351,7 @@ QList<SplitBrain> splitBrains(const ClusterSnapshot &snapshot)
 std::optional<SplitBrain> splitBrainOf(const ClusterSnapshot &snapshot,
                                        const ResourceName &resource)
 {
-    const QList<Apart> all = apartWholes(snapshot);
+    const QList<Apart> all = apartPerResource(snapshot);
     const Apart *found = firstWith(all, &Apart::resource, resource);
     return found ? std::optional(brainOf(snapshot, *found, guestsOf(snapshot))) : std::nullopt;
 }

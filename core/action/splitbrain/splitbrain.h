@@ -35,7 +35,7 @@ struct SplitVolume {
 
 struct SplitSide {
     NodeName node;
-    ApartSide state;
+    DisconnectedSide state;
     bool answers = false;
     // The guests that run on this side with a disk on the resource, and so write to it; none:
     // unknown.

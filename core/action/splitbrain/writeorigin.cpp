@@ -78,7 +78,7 @@ bool mayHaveRun(const Presence &here, const Presence &there)
 
 WriteOrigin writeOriginOf(int guest, const SplitFacts &split, const ClusterSnapshot &snapshot)
 {
-    const std::optional<GuestView> view = guestNumber(guest, snapshot);
+    const std::optional<GuestView> view = guestWithId(guest, snapshot);
     if (!view)
         return WriteOrigin::Unknown;
     const Presence discarded = presenceOn(split.discarded, *view, split.since, snapshot);
@@ -96,7 +96,7 @@ WriteOrigin writeOriginOf(int guest, const SplitFacts &split, const ClusterSnaps
 
 bool ranOnKeptSide(int guest, const SplitFacts &split, const ClusterSnapshot &snapshot)
 {
-    const std::optional<GuestView> view = guestNumber(guest, snapshot);
+    const std::optional<GuestView> view = guestWithId(guest, snapshot);
     return view && presenceOn(split.kept, *view, split.since, snapshot).active;
 }
 } // namespace Core

@@ -98,13 +98,13 @@ std::optional<bool> hasHaManager(const NodeName &node, const ClusterSnapshot &sn
     return std::nullopt;
 }
 
-Message managerUnseen(const NodeName &node, const ClusterSnapshot &snapshot)
+Message managerNotRunningText(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     return Message::tr("%1 is not reported as running on %2",
                        {kindOf(snapshot).words().haManager, node.text()});
 }
 
-Condition managerTells(const std::function<bool(const ClusterSnapshot &)> &isSo)
+Condition haManagerReports(const std::function<bool(const ClusterSnapshot &)> &isSo)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         if (isSo(now))
@@ -120,10 +120,11 @@ void checkNode(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sn
     if (isSoundNode(node, snapshot))
         return checkFencing(plan, machine);
     const std::optional<Error> &untold = machine.quorum.error;
-    const bool told = answers(machine) && (!untold || untold->kind == ErrorKind::CommandFailed);
+    const bool quorumReported
+        = answers(machine) && (!untold || untold->kind == ErrorKind::CommandFailed);
     block(plan, "node.unsound",
-          told ? Message::tr("%1 is not a member of a quorate cluster", {node.text()})
-               : Message::tr("%1 is unreachable, so its state is unknown", {node.text()}),
+          quorumReported ? Message::tr("%1 is not a member of a quorate cluster", {node.text()})
+                         : Message::tr("%1 is unreachable, so its state is unknown", {node.text()}),
           "rule 1", {machine.quorum.evidence});
 }
 
@@ -160,7 +161,7 @@ void checkProcesses(ActionPlan &plan, const GuestView &guest, int wanted,
 Condition seesGuestOn(int vmid, const QList<NodeName> &nodes)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
-        const std::optional<GuestView> guest = guestNumber(vmid, now);
+        const std::optional<GuestView> guest = guestWithId(vmid, now);
         const QString name = shortGuestName(vmid, guest ? guest->name : VmName());
         if (!guest || !isLocationKnown(*guest, now))
             return unseen(Message::tr("the location of guest %1 is unknown", {name}));
@@ -192,7 +193,7 @@ Condition seesGuestAssignedTo(int vmid, const NodeName &node)
 Condition seesService(int vmid, ServiceState state, const NodeName &owner)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
-        const std::optional<GuestView> guest = guestNumber(vmid, now);
+        const std::optional<GuestView> guest = guestWithId(vmid, now);
         if (!guest || !guest->service)
             return unseen(Message::tr("the state of %1 is unknown",
                                       {guest ? guestName(*guest) : kindOf(now).serviceName(vmid)}));
@@ -213,8 +214,8 @@ Condition seesServiceOn(int vmid, ServiceState state, const NodeName &on)
 
 Condition seesFrozen(int vmid, bool frozen)
 {
-    return managerTells([=](const ClusterSnapshot &now) {
-        const std::optional<GuestView> guest = guestNumber(vmid, now);
+    return haManagerReports([=](const ClusterSnapshot &now) {
+        const std::optional<GuestView> guest = guestWithId(vmid, now);
         return guest && guest->service && guest->service->frozen == frozen;
     });
 }

@@ -19,9 +19,9 @@ QList<NodeName> nodesOff(const ClusterSnapshot &snapshot);
 // Whether the cluster reports the node's HA manager as running; none: unknown.
 std::optional<bool> hasHaManager(const NodeName &node, const ClusterSnapshot &snapshot);
 // The message for an HA manager that is not reported as running.
-Message managerUnseen(const NodeName &node, const ClusterSnapshot &snapshot);
+Message managerNotRunningText(const NodeName &node, const ClusterSnapshot &snapshot);
 // A condition on the HA manager's status. Its error says that the change is not reported yet.
-Condition managerTells(const std::function<bool(const ClusterSnapshot &)> &isSo);
+Condition haManagerReports(const std::function<bool(const ClusterSnapshot &)> &isSo);
 // Adds a check result about several guests. In the translatable text, %1 is the node and %2 their
 // names.
 void addGuestFinding(ActionPlan &plan, Severity severity, const char *id, const char *text,

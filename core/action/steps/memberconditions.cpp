@@ -26,7 +26,7 @@ namespace
 {
 // A node that rejoined since `before` was away, however briefly: a reboot may be shorter than the
 // token timeout.
-bool isAnew(const Member &now, const Member &before)
+bool hasRejoined(const Member &now, const Member &before)
 {
     return now.state == MemberState::Member && now.incarnation != before.incarnation;
 }
@@ -51,7 +51,7 @@ Condition seesGone(const NodeName &observer, const Member &before)
         const std::optional<Member> member = memberOf(now, observer, before.name);
         if (!member)
             return notTold(observer, before.name);
-        if (member->state != MemberState::Member || isAnew(*member, before))
+        if (member->state != MemberState::Member || hasRejoined(*member, before))
             return {};
         return unseen(
             Message::tr("%2 still lists %1 as a member", {before.name.text(), observer.text()}));
@@ -64,7 +64,7 @@ Condition seesBack(const NodeName &observer, const Member &before)
         const std::optional<Member> member = memberOf(now, observer, before.name);
         if (!member)
             return notTold(observer, before.name);
-        if (isAnew(*member, before))
+        if (hasRejoined(*member, before))
             return {};
         return unseen(Message::tr("%2 does not list %1 as a member yet",
                                   {before.name.text(), observer.text()}));

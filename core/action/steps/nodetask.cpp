@@ -48,8 +48,8 @@ bool linkComesBack(Shell &shell, const NodeTask &task)
 }
 } // namespace
 
-Expected<CommandOutput> carriedOut(Shell &shell, const NodeTask &task, const Shell::Heard &heard,
-                                   const std::function<int()> &linesHeard)
+Expected<CommandOutput> runNodeTask(Shell &shell, const NodeTask &task, const Shell::Heard &heard,
+                                    const std::function<int()> &linesHeard)
 {
     const QString key = QUuid::createUuid().toString(QUuid::Id128);
     const auto follow = [&](int lines, const QStringList &words) {
@@ -73,7 +73,7 @@ Step taskStep(StepInfo info, const NodeTask &task, Condition condition)
     info.effect.guest = task.vmid;
     Step step = commandStep(std::move(info), task.on, task.order, std::move(condition));
     step.execute = [task](Shell &shell) -> Expected<void> {
-        return unlessRefused(task.on, task.order, carriedOut(shell, task))
+        return unlessRefused(task.on, task.order, runNodeTask(shell, task))
             .map([](const CommandOutput &) {});
     };
     return step;

@@ -23,9 +23,9 @@ struct NodeTask {
 // followed again after the lines that `linesHeard` counts. The output has the command's exit status
 // and, besides the log, its stderr, or all its output if it started no such log. Fails with
 // Unreachable if the connection stays down or the node no longer knows the task.
-Expected<CommandOutput> carriedOut(Shell &shell, const NodeTask &task,
-                                   const Shell::Heard &heard = {},
-                                   const std::function<int()> &linesHeard = {});
+Expected<CommandOutput> runNodeTask(Shell &shell, const NodeTask &task,
+                                    const Shell::Heard &heard = {},
+                                    const std::function<int()> &linesHeard = {});
 // Done when the command exits with 0 and the condition holds.
 Step taskStep(StepInfo info, const NodeTask &task, Condition condition);
 } // namespace Core

@@ -74,7 +74,7 @@ bool diedConnected(const NodeName &node, const ReplicationView &view,
         || side->peers.constFirst().disk != DiskState::UpToDate
         || side->peers.constFirst().connection != DrbdConnection::Connected)
         return false;
-    const QList<Apart> all = apartResources(snapshot);
+    const QList<Apart> all = disconnectedResources(snapshot);
     return std::ranges::any_of(all, [&](const Apart &apart) {
         return apart.volume == view.name && apart.since.isValid()
             && std::abs(gone.contact.since->secsTo(apart.since)) <= diedWithin;
@@ -111,7 +111,7 @@ Found foundBy(const GuestView &guest, const Side &here, const Side &there)
 // ago.
 Argument dataOf(const ReplicationView &view, const ClusterSnapshot &snapshot)
 {
-    for (const Apart &apart : apartResources(snapshot)) {
+    for (const Apart &apart : disconnectedResources(snapshot)) {
         if (apart.volume == view.name && apart.since.isValid())
             return MessageList{Message::tr(
                 "data from %1",
@@ -134,7 +134,7 @@ void reportFound(ActionPlan &plan, Found found, const QStringList &guests, const
     const QString resource = start.view.name.text();
     const QString here = start.here.node.text();
     const QString there = start.there.node.text();
-    const auto tell
+    const auto addCopyFinding
         = [&](Severity severity, const char *id, const char *text, const QList<Argument> &words) {
               addFinding(plan, severity, id, message(text, words), rule, start.view.evidence);
           };
@@ -142,19 +142,20 @@ void reportFound(ActionPlan &plan, Found found, const QStringList &guests, const
     case Found::Everything:
         return;
     case Found::OverNetwork:
-        return tell(Severity::Warning, "copy.incomplete",
-                    QT_TRANSLATE_NOOP("Core",
-                                      "%1 will access the only remaining copy over the network. If "
-                                      "%2 or the replication link fails, its guests stop"),
-                    {here, there});
+        return addCopyFinding(
+            Severity::Warning, "copy.incomplete",
+            QT_TRANSLATE_NOOP("Core",
+                              "%1 will access the only remaining copy over the network. If "
+                              "%2 or the replication link fails, its guests stop"),
+            {here, there});
     case Found::NoCopy:
-        return tell(
+        return addCopyFinding(
             Severity::Blocker, "copy.none",
             QT_TRANSLATE_NOOP("Core", "No valid copy of %1 on %2 (%3): %4 would not start there"),
             {resource, here, word(start.here.fresh ? start.here.disk() : DiskState::DUnknown),
              names});
     case Found::PerhapsOlder:
-        return tell(
+        return addCopyFinding(
             Severity::Warning, "copy.unheard",
             QT_TRANSLATE_NOOP("Core",
                               "%1 would start on %2 with %3. %4 may have written to %5 since then"),
@@ -163,15 +164,16 @@ void reportFound(ActionPlan &plan, Found found, const QStringList &guests, const
         break;
     }
     const bool answering = answers(snapshot.machines.value(start.there.node));
-    tell(answering ? Severity::Blocker : Severity::Error, "copy.older",
-         answering
-             ? QT_TRANSLATE_NOOP("Core",
-                                 "%1 would start on %2 with %3. Later writes by %4 to %5 would be "
-                                 "missing. Connect %5 first")
-             : QT_TRANSLATE_NOOP("Core",
-                                 "%1 would start on %2 with %3. Later writes by %4 to %5 would be "
-                                 "missing. If %4 rejoins, only one of the two copies can be kept"),
-         {names, here, dataOf(start.view, snapshot), there, resource});
+    addCopyFinding(
+        answering ? Severity::Blocker : Severity::Error, "copy.older",
+        answering
+            ? QT_TRANSLATE_NOOP("Core",
+                                "%1 would start on %2 with %3. Later writes by %4 to %5 would be "
+                                "missing. Connect %5 first")
+            : QT_TRANSLATE_NOOP("Core",
+                                "%1 would start on %2 with %3. Later writes by %4 to %5 would be "
+                                "missing. If %4 rejoins, only one of the two copies can be kept"),
+        {names, here, dataOf(start.view, snapshot), there, resource});
 }
 
 // Whether HA would restart the guest elsewhere if its node is lost.
@@ -261,7 +263,7 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
 void warnOfBootWithoutCopy(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
 {
     for (const SavedVersion &version : savedVersions(snapshot)) {
-        const std::optional<GuestView> guest = guestNumber(version.owner.guest, snapshot);
+        const std::optional<GuestView> guest = guestWithId(version.owner.guest, snapshot);
         if (version.blocksStart() && guest && guest->startsAtBoot && !guest->highlyAvailable
             && guest->home == node)
             warn(plan, "copy.saved",

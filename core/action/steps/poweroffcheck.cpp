@@ -14,20 +14,20 @@ constexpr auto powerOffTakes = 60s;
 constexpr auto betweenReadings = 1s; // between the two power readings
 constexpr auto quorumTakes = 60s;
 
-QString powerQueryPreview(const BmcWay &way)
+QString powerQueryPreview(const BmcRoute &way)
 {
     return (way.through.isEmpty() ? QStringLiteral("ipmi ")
                                   : way.through.text() + QStringLiteral("# ipmitool "))
         + QStringLiteral("chassis power status");
 }
 
-Expected<void> notReportedOff(const BmcWay &way)
+Expected<void> notReportedOff(const BmcRoute &way)
 {
     return unseen(Message::tr("The BMC does not report %1 as powered off. Nothing was changed",
                               {way.of.text()}));
 }
 
-Expected<void> readsOffOrNothing(Shell &shell, const BmcWay &way)
+Expected<void> readsOffOrNothing(Shell &shell, const BmcRoute &way)
 {
     const Expected<PowerState> power = shell.power(way);
     if (power)
@@ -40,7 +40,7 @@ Expected<void> readsOffOrNothing(Shell &shell, const BmcWay &way)
     return executed(shell, way.through, {.program = QStringLiteral("true")});
 }
 
-Expected<void> readsOffTwice(Shell &shell, const BmcWay &way)
+Expected<void> readsOffTwice(Shell &shell, const BmcRoute &way)
 {
     for (int reading = 0; reading < 2; ++reading) {
         if (reading > 0 && !shell.sleepFor(betweenReadings))
@@ -55,16 +55,17 @@ Expected<void> readsOffTwice(Shell &shell, const BmcWay &way)
 }
 } // namespace
 
-Step provenOffStep(const BmcWay &way)
+Step provenOffStep(const BmcRoute &way)
 {
-    return lookStep({Message::tr("Verify that %1 is powered off (two readings)", {way.of.text()}),
-                     powerQueryPreview(way), powerOffTakes},
-                    [way](Shell &shell) { return readsOffTwice(shell, way); });
+    return readOnlyStep(
+        {Message::tr("Verify that %1 is powered off (two readings)", {way.of.text()}),
+         powerQueryPreview(way), powerOffTakes},
+        [way](Shell &shell) { return readsOffTwice(shell, way); });
 }
 
-Step noLongerOnStep(const BmcWay &way)
+Step noLongerOnStep(const BmcRoute &way)
 {
-    return lookStep(
+    return readOnlyStep(
         {Message::tr("Verify that the BMC no longer reports %1 as powered on", {way.of.text()}),
          powerQueryPreview(way), powerOffTakes},
         [way](Shell &shell) { return readsOffOrNothing(shell, way); });

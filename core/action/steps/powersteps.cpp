@@ -25,7 +25,7 @@ View viewOf(const Observer &by, const NodeName &node, const ClusterSnapshot &sna
 }
 
 // Another reachable node whose view of the BMC is `wanted`; empty: none.
-NodeName askerOf(const NodeName &node, View wanted, const ClusterSnapshot &snapshot)
+NodeName queryingNodeOf(const NodeName &node, View wanted, const ClusterSnapshot &snapshot)
 {
     for (const Machine &machine : snapshot.machines) {
         if (machine.kind == MachineKind::Node && machine.name != node && answers(machine)
@@ -36,7 +36,7 @@ NodeName askerOf(const NodeName &node, View wanted, const ClusterSnapshot &snaps
 }
 
 // The command as it would be typed, without the way the password is passed.
-QString previewOn(const BmcWay &way, const QString &words)
+QString previewOn(const BmcRoute &way, const QString &words)
 {
     return way.through.isEmpty()
         ? QStringLiteral("ipmi chassis ") + words
@@ -44,15 +44,15 @@ QString previewOn(const BmcWay &way, const QString &words)
 }
 } // namespace
 
-BmcWay bmcWayTo(const NodeName &node, const ClusterSnapshot &snapshot)
+BmcRoute bmcWayTo(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     if (viewOf(Workstation(), node, snapshot) == View::Good)
         return node;
-    const NodeName good = askerOf(node, View::Good, snapshot);
-    return {node, good.isEmpty() ? askerOf(node, View::None, snapshot) : good};
+    const NodeName good = queryingNodeOf(node, View::Good, snapshot);
+    return {node, good.isEmpty() ? queryingNodeOf(node, View::None, snapshot) : good};
 }
 
-void reportBmcPath(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot)
+void reportBmcPath(ActionPlan &plan, const BmcRoute &way, const ClusterSnapshot &snapshot)
 {
     const Observed<BmcState> own = snapshot.machines.value(way.of).bmc.value(Workstation());
     const Message why = own.error ? own.error->what : Message();
@@ -77,7 +77,7 @@ void reportBmcPath(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &s
 namespace
 {
 // Shows the user at once why nothing happens, for example on a machine without power.
-const char *waitingWords(const Expected<PowerState> &state)
+const char *powerWaitText(const Expected<PowerState> &state)
 {
     if (!state)
         return QT_TRANSLATE_NOOP("Core", "The BMC of %1 is not responding");
@@ -87,18 +87,18 @@ const char *waitingWords(const Expected<PowerState> &state)
 }
 } // namespace
 
-Expected<void> readTwice(Shell &shell, const BmcWay &way, PowerState wanted)
+Expected<void> readTwice(Shell &shell, const BmcRoute &way, PowerState wanted)
 {
     int seen = 0;
-    const char *told = nullptr;
+    const char *commandText = nullptr;
     for (;;) {
         const Expected<PowerState> state = shell.power(way);
         seen = state && *state == wanted ? seen + 1 : 0;
         if (seen == 2)
             return {};
-        if (seen == 0 && told != waitingWords(state)) { // once each; it is logged
-            told = waitingWords(state);
-            shell.tell({message(told, {way.of.text()}), {}});
+        if (seen == 0 && commandText != powerWaitText(state)) { // once each; it is logged
+            commandText = powerWaitText(state);
+            shell.tell({message(commandText, {way.of.text()}), {}});
         }
         if (!shell.sleepFor(between))
             return state ? unseen(Message::tr(
@@ -110,12 +110,12 @@ Expected<void> readTwice(Shell &shell, const BmcWay &way, PowerState wanted)
 
 namespace
 {
-struct Told {
+struct BmcCommandText {
     const char *title; // marked for translation; %1 is the machine
     const char *words; // ipmitool's arguments after "chassis"
 };
 
-Told toldFor(PowerState wanted)
+BmcCommandText bmcCommandText(PowerState wanted)
 {
     if (wanted == PowerState::On)
         return {QT_TRANSLATE_NOOP("Core", "Power on %1 via its BMC"), "power on"};
@@ -124,26 +124,26 @@ Told toldFor(PowerState wanted)
     return {QT_TRANSLATE_NOOP("Core", "Power off %1 via its BMC"), "power off"};
 }
 
-Told toldFor(BmcOrder order)
+BmcCommandText bmcCommandText(BmcOperation order)
 {
-    if (order == BmcOrder::Reset)
+    if (order == BmcOperation::Reset)
         return {QT_TRANSLATE_NOOP("Core", "Reset %1 via its BMC"), "power reset"};
-    if (order == BmcOrder::SoftOff)
+    if (order == BmcOperation::SoftOff)
         return {QT_TRANSLATE_NOOP("Core", "Request a clean shutdown of %1 via its BMC"),
                 "power soft"};
     return {QT_TRANSLATE_NOOP("Core", "Turn on the locator LED of %1"), "identify"};
 }
 
-StepInfo infoOf(const BmcWay &way, const Told &told)
+StepInfo infoOf(const BmcRoute &way, const BmcCommandText &commandText)
 {
-    return {message(told.title, {way.of.text()}), previewOn(way, QString::fromLatin1(told.words)),
-            powerTakes};
+    return {message(commandText.title, {way.of.text()}),
+            previewOn(way, QString::fromLatin1(commandText.words)), powerTakes};
 }
 } // namespace
 
-Step powerStep(const BmcWay &way, PowerState wanted)
+Step powerStep(const BmcRoute &way, PowerState wanted)
 {
-    StepInfo info = infoOf(way, toldFor(wanted));
+    StepInfo info = infoOf(way, bmcCommandText(wanted));
     info.pointOfNoReturn = true;
     // A power cycle ends in On, and its brief Off state may be missed.
     const PowerState left = wanted == PowerState::Off ? PowerState::Off : PowerState::On;
@@ -151,7 +151,7 @@ Step powerStep(const BmcWay &way, PowerState wanted)
             [way, left](Shell &shell) { return readTwice(shell, way, left); }};
 }
 
-Step staysOffStep(const BmcWay &way)
+Step staysOffStep(const BmcRoute &way)
 {
     StepInfo info = infoOf(
         way,
@@ -161,12 +161,12 @@ Step staysOffStep(const BmcWay &way)
                      [way](Shell &shell) { return readTwice(shell, way, PowerState::Off); });
 }
 
-Step orderStep(const BmcWay &way, BmcOrder order)
+Step orderStep(const BmcRoute &way, BmcOperation order)
 {
-    StepInfo info = infoOf(way, toldFor(order));
-    info.pointOfNoReturn = order != BmcOrder::Identify;
+    StepInfo info = infoOf(way, bmcCommandText(order));
+    info.pointOfNoReturn = order != BmcOperation::Identify;
     const auto accepted = [order](Shell &) -> Expected<void> {
-        if (order != BmcOrder::Identify)
+        if (order != BmcOperation::Identify)
             return {};
         // No command reports whether the LED is lit.
         return unseen(Message::tr(

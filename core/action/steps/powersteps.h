@@ -10,16 +10,16 @@ namespace Core
 {
 // The route to the BMC: directly from this workstation if that works or no other route is known,
 // else ipmitool on a node whose last query succeeded.
-BmcWay bmcWayTo(const NodeName &node, const ClusterSnapshot &snapshot);
+BmcRoute bmcWayTo(const NodeName &node, const ClusterSnapshot &snapshot);
 // Adds a warning if the last query on that route failed, and a note if the route goes through a
 // node.
-void reportBmcPath(ActionPlan &plan, const BmcWay &way, const ClusterSnapshot &snapshot);
+void reportBmcPath(ActionPlan &plan, const BmcRoute &way, const ClusterSnapshot &snapshot);
 
 // Reads twice, since a BMC may report its previous state right after a command.
-Expected<void> readTwice(Shell &shell, const BmcWay &way, PowerState wanted);
-Step powerStep(const BmcWay &way, PowerState wanted);
-Step staysOffStep(const BmcWay &way);
+Expected<void> readTwice(Shell &shell, const BmcRoute &way, PowerState wanted);
+Step powerStep(const BmcRoute &way, PowerState wanted);
+Step staysOffStep(const BmcRoute &way);
 // Checks only that the BMC accepts the command; the caller adds the verification. An LED command
 // ends as not confirmed.
-Step orderStep(const BmcWay &way, BmcOrder order);
+Step orderStep(const BmcRoute &way, BmcOperation order);
 } // namespace Core

@@ -51,7 +51,7 @@ Copy copyOn(const NodeName &node, const ReplicationView &view)
 NodeName survivorOf(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     for (const Machine &machine : snapshot.machines) {
-        if (machine.name != node && answers(machine) && tellsQuorum(machine)
+        if (machine.name != node && answers(machine) && hasQuorumReport(machine)
             && machine.quorum.value->quorate)
             return machine.name;
     }
@@ -66,7 +66,7 @@ bool lacksQuorum(const Machine &machine)
                                 : machine.quorum.value && !machine.quorum.value->quorate;
 }
 
-bool isLeftToPeople(const NodeName &node, const ClusterSnapshot &snapshot)
+bool needsManualFencing(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const QList<NodeName> off = nodesOff(snapshot);
     const auto isOut = [&](const Machine &other) {
@@ -104,8 +104,9 @@ void checkVotes(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &s
     if (!kindOf(snapshot).hasFenceDomain()) // Pacemaker's plans check its own fencing list
         return;
     const FenceDomain domain = observer.fenceDomain.value.value_or(FenceDomain());
-    const bool told = observer.fenceDomain.value && !observer.fenceDomain.error;
-    if (!told && !isOutsideFenceDomain(observer)) // a node outside the domain never fences
+    const bool domainReported = observer.fenceDomain.value && !observer.fenceDomain.error;
+    if (!domainReported
+        && !isOutsideFenceDomain(observer)) // a node outside the domain never fences
         warn(plan, "fencing.unknown",
              Message::tr("Cannot determine whether fencing is in progress: %1 does not report its "
                          "fence domain",

@@ -15,7 +15,7 @@ NodeName survivorOf(const NodeName &node, const ClusterSnapshot &snapshot);
 bool lacksQuorum(const Machine &machine);
 // The node is unreachable and every other node lacks quorum or is off, so the cluster cannot fence
 // it.
-bool isLeftToPeople(const NodeName &node, const ClusterSnapshot &snapshot);
+bool needsManualFencing(const NodeName &node, const ClusterSnapshot &snapshot);
 
 // As reported by the survivor; none: there is no survivor, or it reports no votes.
 std::optional<VotesLeft> votesWithout(const NodeName &node, const ClusterSnapshot &snapshot);

@@ -10,12 +10,13 @@ namespace Core
 {
 namespace
 {
-void noteOnce(ActionPlan &plan, const char *id, const Consequence &told)
+void noteOnce(ActionPlan &plan, const char *id, const Consequence &notedConsequence)
 {
     const bool known = std::ranges::any_of(
         plan.findings, [id](const Finding &one) { return one.id == QLatin1StringView(id); });
-    if (!known && !told.text.isEmpty())
-        addFinding(plan, Severity::Note, id, told.text, told.rule.toLatin1().constData());
+    if (!known && !notedConsequence.text.isEmpty())
+        addFinding(plan, Severity::Note, id, notedConsequence.text,
+                   notedConsequence.rule.toLatin1().constData());
 }
 } // namespace
 
@@ -28,7 +29,7 @@ Step orderStep(Message title, const NodeName &on, const HaTool &tool, const Comm
         const Expected<CommandOutput> output = shell.run(on, order);
         if (!output)
             return tl::unexpected(output.error());
-        const OrderAnswer answer = tool.answer(*output);
+        const HaToolReply answer = tool.answer(*output);
         if (!answer.done)
             return failure(ErrorKind::CommandFailed,
                            Message::tr("Refused on %1: %2", {on.text(), MessageList{answer.words}}),

@@ -224,7 +224,7 @@ void append(std::vector<Step> &steps, std::vector<Step> more)
     std::ranges::move(more, std::back_inserter(steps));
 }
 
-Step lookStep(StepInfo info, std::function<Expected<void>(Shell &)> look)
+Step readOnlyStep(StepInfo info, std::function<Expected<void>(Shell &)> look)
 {
     info.effect.kind = EffectKind::Check;
     // The engine verifies a step whose reply was lost, and there is nothing here to verify.

@@ -75,7 +75,7 @@ Step commandStep(Message title, const NodeName &on, const Command &command,
                  Condition condition = {});
 void append(std::vector<Step> &steps, std::vector<Step> more);
 // A read-only check that may fail. It needs no verification.
-Step lookStep(StepInfo info, std::function<Expected<void>(Shell &)> look);
+Step readOnlyStep(StepInfo info, std::function<Expected<void>(Shell &)> look);
 // Sends nothing, and waits for a change that happens by itself.
 Step watchStep(StepInfo info, std::function<Expected<void>(Shell &)> see);
 Step withEffect(StepEffect effect, Step step);

@@ -55,10 +55,11 @@ std::optional<bool> waitsForFencing(const Machine &machine)
 {
     if (const FenceDomain *domain = freshFact(machine, machine.fenceDomain))
         return domain->victimCount > 0 || domain->victimNow != 0;
-    const PacemakerStatus *told = freshFact(machine, machine.pacemaker);
-    if (!told || told->answer.code != 0)
+    const PacemakerStatus *reportedState = freshFact(machine, machine.pacemaker);
+    if (!reportedState || reportedState->answer.code != 0)
         return std::nullopt;
-    return std::ranges::any_of(told->nodes, [](const PacemakerNode &one) { return one.unclean; });
+    return std::ranges::any_of(reportedState->nodes,
+                               [](const PacemakerNode &one) { return one.unclean; });
 }
 
 // Prefers a reachable node that still waits for the fencing, else uses any reachable node.
@@ -107,7 +108,7 @@ Message guestsLeft(const Verb &verb, const ClusterSnapshot &snapshot)
     if (running->ids.isEmpty())
         return Message::tr("no guests are running on %1", {verb.node.text()});
     const auto name = [&snapshot](int id) {
-        return shortGuestName(id, guestNumber(id, snapshot).value_or(GuestView()).name);
+        return shortGuestName(id, guestWithId(id, snapshot).value_or(GuestView()).name);
     };
     return Message::tr("guests still running on %1: %2",
                        {verb.node.text(), listOf(running->ids, name)});
@@ -115,7 +116,7 @@ Message guestsLeft(const Verb &verb, const ClusterSnapshot &snapshot)
 
 Message guest(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
+    const std::optional<GuestView> guest = guestWithId(verb.vmid, snapshot);
     if (!guest && isNumberOfName(verb.vmid))
         return {}; // a group or a clone, which the action itself has verified
     const QString name = shortGuestName(verb.vmid, guest ? guest->name : VmName());
@@ -150,7 +151,7 @@ Message replicaOfGuest(const Verb &verb, const ClusterSnapshot &snapshot)
 
 Message frozen(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
+    const std::optional<GuestView> guest = guestWithId(verb.vmid, snapshot);
     if (!guest && isNumberOfName(verb.vmid))
         return {};
     const QString name = shortGuestName(verb.vmid, guest ? guest->name : VmName());
@@ -185,10 +186,10 @@ Message versionOn(const Machine &machine, const QString &file)
 }
 
 // Joins the results of an action that changes several things. Empty if there are none.
-Message joined(const QList<Message> &told)
+Message joined(const QList<Message> &reportedState)
 {
     Message all;
-    for (const Message &one : told) {
+    for (const Message &one : reportedState) {
         if (all.isEmpty())
             all = one;
         else if (!one.isEmpty())
@@ -247,7 +248,7 @@ Message notices(const Verb &, const ClusterSnapshot &snapshot)
 
 Message openDecisions(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    if (tellersOf(snapshot, &Machine::repairRecords).empty())
+    if (reportsOfFact(snapshot, &Machine::repairRecords).empty())
         return Message::tr("the repair records could not be read");
     const Message open = notices(verb, snapshot);
     return open.isEmpty() ? Message::tr("no other action is required") : open;
@@ -258,7 +259,7 @@ Message guestIfAny(const Verb &verb, const ClusterSnapshot &snapshot)
     return verb.vmid > 0 ? guest(verb, snapshot) : Message();
 }
 
-QList<Look> looksAfter(VerbKind kind)
+QList<Look> resultChecksFor(VerbKind kind)
 {
     switch (entryOf(kind).afterwards) {
     case Afterwards::MemberAndPower:
@@ -304,25 +305,26 @@ QList<Look> looksAfter(VerbKind kind)
 
 Message aftermath(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    QList<Message> told;
-    for (const Look look : looksAfter(verb.kind))
-        told << look(verb, snapshot);
-    const Message all = joined(told);
+    QList<Message> reportedState;
+    for (const Look look : resultChecksFor(verb.kind))
+        reportedState << look(verb, snapshot);
+    const Message all = joined(reportedState);
     return all.isEmpty() ? Message::tr("Check the result on the cluster") : all;
 }
 
 Message resultOf(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    QList<Message> told;
-    for (const Look look : looksAfter(verb.kind)) {
+    QList<Message> reportedState;
+    for (const Look look : resultChecksFor(verb.kind)) {
         const Message seen = look(verb, snapshot);
         // A manager is not reported if it has no service, or once the last one has ended. Its init
         // script was queried before the action was reported as done.
         const bool silent = (look == haManager || look == haManagerBack)
             && !hasHaManager(verb.node, snapshot) && !seen.isEmpty();
         if (look != power && look != ofPeer<power>)
-            told << (silent ? groups(verb.node, verb.kind != VerbKind::StopHa, snapshot) : seen);
+            reportedState << (silent ? groups(verb.node, verb.kind != VerbKind::StopHa, snapshot)
+                                     : seen);
     }
-    return joined(told);
+    return joined(reportedState);
 }
 } // namespace Core

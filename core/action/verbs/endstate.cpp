@@ -155,7 +155,7 @@ NodeEndState EndStatePredictor::nodeState(const NodeName &node) const
     else if (end.change == NodeChange::Leaves)
         end.member = Presence::Absent;
     else if (end.change != NodeChange::Unpredicted && !m_changes.recovers
-             && isAnyQuorate(m_snapshot) && !tellersOf(m_snapshot, &Machine::members).empty())
+             && isAnyQuorate(m_snapshot) && !reportsOfFact(m_snapshot, &Machine::members).empty())
         end.member = isListedAsMember(node, m_snapshot) ? Presence::Present : Presence::Absent;
     return end;
 }
@@ -249,10 +249,11 @@ std::optional<Verdict> EndStatePredictor::data(const Verdict &now) const
         return change != NodeChange::StopsServing && change != NodeChange::ServesAgain;
     });
     // Replication jobs follow their guests, and Pacemaker runs DRBD as a resource.
-    const bool followsHa = replicationOf(m_snapshot).isEmpty()
+    const bool followsHa
+        = replicationOf(m_snapshot).isEmpty()
         || std::ranges::any_of(nodesOf(m_snapshot), [this](const NodeName &node) {
-                               return !kindOf(m_snapshot).keepsDrbdRole(node, m_snapshot).isEmpty();
-                           });
+               return !kindOf(m_snapshot).whyDrbdRoleIsFixed(node, m_snapshot).isEmpty();
+           });
     if (changesReplication() || membersChange || m_changes.recovers
         || (followsHa && m_changes != PlannedChanges{.configuration = m_changes.configuration}))
         return std::nullopt;
@@ -262,7 +263,7 @@ std::optional<Verdict> EndStatePredictor::data(const Verdict &now) const
 ClusterSnapshot EndStatePredictor::withMemoryMoved(const EndState &end) const
 {
     ClusterSnapshot snapshot = m_snapshot;
-    const auto files = tellersOf(m_snapshot, &Machine::guestStorage);
+    const auto files = reportsOfFact(m_snapshot, &Machine::guestStorage);
     const auto add = [&snapshot](const NodeName &node, qint64 bytes) {
         const auto machine = snapshot.machines.find(node);
         if (machine != snapshot.machines.end() && machine->capacity.value)

@@ -25,8 +25,8 @@ constexpr int pollsUntilSettled = 7;
 constexpr qsizetype namedAtMost = 5;
 
 // Whether HA can still be expected to get the guest running.
-bool isOnItsWay(const GuestView &guest, const GuestEndState &expected,
-                const ClusterSnapshot &snapshot)
+bool mayStillStart(const GuestView &guest, const GuestEndState &expected,
+                   const ClusterSnapshot &snapshot)
 {
     if (expected.runs != Presence::Present || !guest.highlyAvailable)
         return false;
@@ -46,7 +46,7 @@ bool isOnItsWay(const GuestView &guest, const GuestEndState &expected,
     });
 }
 
-Message whereItIs(const GuestView &guest)
+Message currentLocationText(const GuestView &guest)
 {
     if (!guest.hosts.isEmpty())
         return Message::tr("on %1", {listOf(guest.hosts, &NodeName::text)});
@@ -101,9 +101,9 @@ void compareGuests(QList<EndStateDifference> &found, const EndState &expected,
         const GuestView guest = seen ? *seen : GuestView{.id = one.id};
         if (!isAsExpected(guest, one) && !reported.contains(one.id))
             found.append({Message::tr("%1 is %2 instead of %3",
-                                      {one.name, MessageList{whereItIs(guest)},
+                                      {one.name, MessageList{currentLocationText(guest)},
                                        MessageList{locationText(one)}}),
-                          isOnItsWay(guest, one, snapshot)});
+                          mayStillStart(guest, one, snapshot)});
     }
 }
 

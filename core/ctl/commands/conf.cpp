@@ -123,7 +123,7 @@ QByteArray inLettersOfTheNodes(const QByteArray &bytes)
         return bytes;
     static const QRegularExpression declared(
         QStringLiteral(R"(^(<\?xml[^>]*?)\s+encoding=["'][^"']*["'])"));
-    return QString::fromUtf8(inUtf8(bytes, *wide))
+    return QString::fromUtf8(convertedToUtf8(bytes, *wide))
         .replace(declared, QStringLiteral("\\1"))
         .toUtf8();
 }

@@ -19,7 +19,7 @@ using namespace Core;
 
 // --- JSON ---
 
-void writeStay(JsonWriter &json, const ConfStay &stay)
+void writeStay(JsonWriter &json, const ConfPeriod &stay)
 {
     json.object({{"node", stay.node},
                  {"place", word(stay.place)},
@@ -88,7 +88,7 @@ QString whereNow(const ConfVersion &version)
     QStringList places;
     for (const ConfPlace place : {ConfPlace::Committed, ConfPlace::Local, ConfPlace::Pending}) {
         QStringList nodes;
-        for (const ConfStay &stay : version.stays) {
+        for (const ConfPeriod &stay : version.stays) {
             if (stay.place == place && !stay.until)
                 nodes << stay.node.text();
         }

@@ -178,7 +178,7 @@ int exportIncident(const IncidentsCall &call)
             writeTo(stdout, report);
             return int(Done);
         }
-        if (const Expected<void> written = writeWhole(file, report); !written)
+        if (const Expected<void> written = writeAtomically(file, report); !written)
             return ended(NotWell, written.error().what);
         sayLine(Message::tr("Report saved to %1.", {file}));
         return int(Done);

@@ -19,7 +19,7 @@ namespace
 using namespace Core;
 
 struct PowerView {
-    BmcWay way;
+    BmcRoute way;
     std::optional<Expected<PowerState>> told;
     QDateTime at; // UTC
 };

@@ -82,7 +82,7 @@ QString sidesText(const QList<SplitBrain> &all)
     QString text;
     for (const SplitBrain &brain : all) {
         text += QStringLiteral("%1: %2\n").arg(brain.resource.text(), rendered(brain.apart.reason));
-        if (brain.apart.kind != ApartKind::SplitBrain)
+        if (brain.apart.kind != DisconnectCause::SplitBrain)
             continue; // then nothing was written alone, and discarding is no answer
         for (const SplitSide &side : brain.sides)
             text += sideText(side);
@@ -104,7 +104,7 @@ QByteArray sidesDocument(const QString &cluster, const QList<SplitBrain> &all,
     json.members({{"format", "split-brain"},
                   {"cluster", cluster},
                   {"resources", Ctl::listOf(all, [](JsonWriter &to, const SplitBrain &brain) {
-                       const bool split = brain.apart.kind == ApartKind::SplitBrain;
+                       const bool split = brain.apart.kind == DisconnectCause::SplitBrain;
                        to.object({{"name", brain.resource},
                                   {"minor", brain.minor},
                                   {"kind", orNull(scriptWord(apartWords, brain.apart.kind))},

@@ -215,7 +215,7 @@ void writeVerdicts(JsonWriter &json, const Health &health, const ClusterSnapshot
     json.members({{"foretold", listOf(health.failures, writePrediction)},
                   {"designRisks", listOf(health.designRisks, writePrediction)},
                   {"pairs",
-                   listOf(hurtingPairs(health.failures, snapshot, replicationOf(snapshot)),
+                   listOf(harmfulFailurePairs(health.failures, snapshot, replicationOf(snapshot)),
                           writePrediction)}});
     json.endObject();
     json.endObject();

@@ -106,7 +106,8 @@ QString failuresText(const Health &health, const ClusterSnapshot &snapshot)
             rows << QStringList{QStringLiteral("  ") + rendered(timeOf(line)),
                                 verdictText(line.state), rendered(line.text)};
     }
-    for (const Prediction &pair : hurtingPairs(health.failures, snapshot, replicationOf(snapshot)))
+    for (const Prediction &pair :
+         harmfulFailurePairs(health.failures, snapshot, replicationOf(snapshot)))
         rows << QStringList{rendered(orderOf(pair.failures)), verdictText(pair.state),
                             rendered(outcomeOf(pair))};
     return rows.isEmpty()

@@ -71,7 +71,7 @@ LogEvents failureEventsIn(const BmcReport &report, const NodeName &node, qint64 
                         .text = sensor + QStringLiteral(": ") + QString::fromLatin1(fatal->name),
                         .meaning = Message::tr(
                             "Event on the BMC of %1 (%2)",
-                            {node.text(), MessageList{sensorTypeWord(record.sensorType)}})});
+                            {node.text(), MessageList{sensorTypeText(record.sensorType)}})});
     }
     return events;
 }

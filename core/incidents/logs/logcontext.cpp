@@ -31,7 +31,7 @@ void addGuestsTo(LogContext &context, const ClusterSnapshot &snapshot)
         guest->isReplicationFailing
             = judgeReplication(job, snapshot).state == ReplicaState::Failing;
     }
-    for (const Teller<ZfsReplicas> &node : tellersOf(snapshot, &Machine::zfsReplicas)) {
+    for (const Teller<ZfsReplicas> &node : reportsOfFact(snapshot, &Machine::zfsReplicas)) {
         for (const ZfsReplica &replica : node.told) {
             const auto guest = context.guests.find(QString::number(replica.guest));
             if (guest != context.guests.end())
@@ -49,7 +49,7 @@ void addReplicationTo(LogContext &context, const ClusterSnapshot &snapshot)
             context.drbdResources.insert(QStringLiteral("drbd%1").arg(named.minor),
                                          named.name.text());
     }
-    for (const Teller<DrbdStatus> &node : tellersOf(snapshot, &Machine::drbd)) {
+    for (const Teller<DrbdStatus> &node : reportsOfFact(snapshot, &Machine::drbd)) {
         for (const DrbdResource &resource : node.told.resources) {
             if (isConnected(connectionOf(resource)))
                 context.connectedResources << nameOf(resource).text();
@@ -73,7 +73,7 @@ LogContext logContextOf(const ClusterSnapshot &snapshot, const QDateTime &now)
         context.token = configuration->totemToken.value_or(context.token);
         context.hasQuorumServer = configuration->quorumDisk || configuration->quorumServer;
     }
-    for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum)) {
+    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
         context.nodesTogether |= node.told.memberCount > 1;
         context.quorumServerVotes |= node.told.quorumDeviceVotes.value_or(0) > 0;
     }

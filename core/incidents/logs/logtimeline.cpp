@@ -38,7 +38,8 @@ constexpr EventSentence eventSentences[] = {
     {LogEventKind::FenceAgentError, QT_TRANSLATE_NOOP("Core", "The fence agent failed on %1")},
     {LogEventKind::InterfaceDown, QT_TRANSLATE_NOOP("Core", "A network link went down on %1")},
     {LogEventKind::Stalled, QT_TRANSLATE_NOOP("Core", "Corosync was not scheduled on %1")},
-    {LogEventKind::ToldOfOwnFence, QT_TRANSLATE_NOOP("Core", "%1 learned that it had been fenced")},
+    {LogEventKind::OwnFenceReported,
+     QT_TRANSLATE_NOOP("Core", "%1 learned that it had been fenced")},
     {LogEventKind::WatchdogExpired, QT_TRANSLATE_NOOP("Core", "The watchdog of %1 expired")},
 };
 

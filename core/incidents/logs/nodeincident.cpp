@@ -145,7 +145,7 @@ void NodeIncident::classify(IncidentRecord &record,
         record.planned = true;
         explain(record, {});
     } else {
-        record.planned = fenceOrder(m_separation) != nullptr;
+        record.planned = manualFenceEvent(m_separation) != nullptr;
         const bool bothFailed
             = m_separation.kind == SeparationKind::Crash && otherCrash(m_separation);
         record.title

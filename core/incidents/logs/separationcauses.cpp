@@ -163,7 +163,7 @@ const LogEvent *otherCrash(const Separation &separation)
     });
 }
 
-const LogEvent *fenceOrder(const Separation &separation)
+const LogEvent *manualFenceEvent(const Separation &separation)
 {
     return firstOf(separation.events, [&separation](const LogEvent &event) {
         return event.kind == LogEventKind::FenceOrdered && event.node == separation.node
@@ -178,7 +178,7 @@ LoggedCause causeOfSeparation(const Separation &separation)
         return withStatedFault(separation,
                                {Message::tr("%1 left the cluster in an orderly shutdown.", {node}),
                                 {separation.opening}});
-    const LogEvent *order = fenceOrder(separation);
+    const LogEvent *order = manualFenceEvent(separation);
     if (order && separation.kind != SeparationKind::Partition)
         return {
             Message::tr("An administrator fenced %1.", {node}), {*order, separation.opening}, true};
@@ -222,7 +222,7 @@ LoggedCause causeOfFencingFailure(const Separation &separation, const LogEvent &
 
 LoggedCause causeOfLateReturn(const Separation &separation)
 {
-    const LogEvents notices = separation.eventsOf(LogEventKind::ToldOfOwnFence);
+    const LogEvents notices = separation.eventsOf(LogEventKind::OwnFenceReported);
     if (notices.isEmpty())
         return {};
     if (notices.first().at <= separation.opening.at)

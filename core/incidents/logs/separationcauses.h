@@ -18,7 +18,7 @@ LoggedCause causeOfFencingFailure(const Separation &separation, const LogEvent &
 LoggedCause causeOfLateReturn(const Separation &separation); // empty text: nothing delayed it
 
 // These are null if there is none.
-const LogEvent *fenceOrder(const Separation &separation); // requested by a user
+const LogEvent *manualFenceEvent(const Separation &separation); // requested by a user
 const LogEvent *faultBehind(const Separation &separation); // see statedfaults.h
 const LogEvent *otherCrash(const Separation &separation); // of the other node
 } // namespace Core

@@ -273,7 +273,7 @@ void describeOrderly(Separation &separation, const LogEvents &events, const QDat
 {
     const QDateTime left = separation.opening.at;
     const LogEvents recent = eventsBetween(events, std::max(notBefore, left - lateFence), left);
-    const LogEvent *notice = firstWith(recent, &LogEvent::kind, LogEventKind::ToldOfOwnFence);
+    const LogEvent *notice = firstWith(recent, &LogEvent::kind, LogEventKind::OwnFenceReported);
     if (!notice || notice->machine != separation.node) {
         separation.from = startOfShutdown(separation, events, notBefore);
         return;

@@ -7,21 +7,21 @@
 namespace Core
 {
 // BMC commands that have no target power state.
-enum class BmcOrder : quint8 {
+enum class BmcOperation : quint8 {
     Reset, // hard, without cutting the power
     SoftOff, // asks the operating system to shut down, like the power button
     Identify, // lights the chassis LED for 15 seconds
 };
 
 // A BMC and the route to it.
-struct BmcWay {
+struct BmcRoute {
     NodeName of;
     NodeName through; // node that runs ipmitool; empty: direct from this workstation
-    BmcWay() = default;
-    BmcWay(NodeName machine, NodeName by = {}) // NOLINT(google-explicit-constructor)
+    BmcRoute() = default;
+    BmcRoute(NodeName machine, NodeName by = {}) // NOLINT(google-explicit-constructor)
         : of(std::move(machine)), through(std::move(by))
     {
     }
-    friend bool operator==(const BmcWay &, const BmcWay &) = default;
+    friend bool operator==(const BmcRoute &, const BmcRoute &) = default;
 };
 } // namespace Core

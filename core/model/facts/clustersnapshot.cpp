@@ -36,7 +36,7 @@ bool sameStates(const Machine &a, const Machine &b)
 }
 } // namespace
 
-bool sameButCounters(const ClusterSnapshot &a, const ClusterSnapshot &b)
+bool equalIgnoringCounters(const ClusterSnapshot &a, const ClusterSnapshot &b)
 {
     return a.clusterName == b.clusterName && a.links == b.links
         && a.configuration == b.configuration && a.doubled == b.doubled

@@ -8,14 +8,14 @@ namespace Core
 {
 std::optional<ConfPlace> confPlaceOf(QStringView text)
 {
-    const ConfPlace place = stateCalled<ConfPlace>(text);
+    const ConfPlace place = stateFromName<ConfPlace>(text);
     return word(place) == text ? std::optional(place) : std::nullopt;
 }
 
 bool ConfVersion::isAt(ConfPlace place) const
 {
     return std::ranges::any_of(
-        stays, [place](const ConfStay &stay) { return stay.place == place && !stay.until; });
+        stays, [place](const ConfPeriod &stay) { return stay.place == place && !stay.until; });
 }
 
 quint32 highestNumber(const ConfVersions &versions)
@@ -23,7 +23,7 @@ quint32 highestNumber(const ConfVersions &versions)
     quint32 highest = 0;
     for (const ConfVersion &version : versions) {
         const bool wasActive = std::ranges::any_of(
-            version.stays, [](const ConfStay &stay) { return stay.place != ConfPlace::Pending; });
+            version.stays, [](const ConfPeriod &stay) { return stay.place != ConfPlace::Pending; });
         if (wasActive)
             highest = std::max(highest, version.number.value_or(0));
     }

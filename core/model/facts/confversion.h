@@ -37,7 +37,7 @@ struct RedactedConf {
 };
 
 // One observation of one location on one node.
-struct ConfSight {
+struct ConfObservation {
     NodeName node;
     ConfPlace place = ConfPlace::Committed;
     QDateTime at; // UTC
@@ -54,12 +54,12 @@ struct ConfAuthor {
 };
 
 // A period during which a version was at one location on one node.
-struct ConfStay {
+struct ConfPeriod {
     NodeName node;
     ConfPlace place = ConfPlace::Committed;
     QDateTime from; // first seen there; UTC
     std::optional<QDateTime> until; // when a replacement was first seen; none: still there
-    friend bool operator==(const ConfStay &, const ConfStay &) = default;
+    friend bool operator==(const ConfPeriod &, const ConfPeriod &) = default;
 };
 
 struct ConfVersion {
@@ -68,7 +68,7 @@ struct ConfVersion {
     qint64 bytes = 0;
     bool wellFormed = false;
     bool kept = false; // the text is stored; false for a non-text file
-    QList<ConfStay> stays; // chronological; never empty
+    QList<ConfPeriod> stays; // chronological; never empty
     QList<ConfAuthor> authors; // chronological; empty: not activated with this program
 
     QDateTime firstSeen() const { return stays.constFirst().from; }

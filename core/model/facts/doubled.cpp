@@ -14,7 +14,7 @@ namespace Core
 {
 namespace
 {
-bool tellsOf(const Fact &fact, const ProbeId &probe)
+bool isFromProbe(const Fact &fact, const ProbeId &probe)
 {
     return std::visit(
         [&probe](const auto &one) {
@@ -26,13 +26,14 @@ bool tellsOf(const Fact &fact, const ProbeId &probe)
         fact);
 }
 
-bool spoke(const AwaitedAnswer &who, const QList<Patch> &patches)
+bool hasProbeReported(const AwaitedAnswer &who, const QList<Patch> &patches)
 {
     return std::ranges::any_of(patches, [&who](const Patch &patch) {
         return patch.machine == who.machine
             && (patch.unchanged == who.probe
-                || std::ranges::any_of(
-                    patch.facts, [&who](const Fact &fact) { return tellsOf(fact, who.probe); }));
+                || std::ranges::any_of(patch.facts, [&who](const Fact &fact) {
+                       return isFromProbe(fact, who.probe);
+                   }));
     });
 }
 
@@ -45,8 +46,8 @@ QList<AwaitedAnswer> processLists(const QList<NodeName> &hosts, const ClusterSna
 }
 
 // The probes whose next result can decide between a migration and a second instance.
-QList<AwaitedAnswer> witnesses(int guest, const QList<NodeName> &hosts,
-                               const ClusterSnapshot &snapshot)
+QList<AwaitedAnswer> decidingProbes(int guest, const QList<NodeName> &hosts,
+                                    const ClusterSnapshot &snapshot)
 {
     QList<AwaitedAnswer> all = processLists(hosts, snapshot);
     const bool managed = serviceOf(guest, snapshot);
@@ -66,7 +67,7 @@ NodeName firstHost(const QList<NodeName> &hosts, const ClusterSnapshot &snapshot
 {
     QList<NodeName> before;
     for (const NodeName &host : hosts) {
-        if (!spoke({host, machineOf(snapshot, host).running.evidence.probe}, patches))
+        if (!hasProbeReported({host, machineOf(snapshot, host).running.evidence.probe}, patches))
             before << host;
     }
     return before.size() == 1 ? before.first() : NodeName();
@@ -75,7 +76,7 @@ NodeName firstHost(const QList<NodeName> &hosts, const ClusterSnapshot &snapshot
 QMap<int, QList<NodeName>> hostsOfEach(const ClusterSnapshot &snapshot)
 {
     QMap<int, QList<NodeName>> hosts;
-    for (const Teller<RunningGuests> &node : tellersOf(snapshot, &Machine::running)) {
+    for (const Teller<RunningGuests> &node : reportsOfFact(snapshot, &Machine::running)) {
         for (const int guest : node.told.ids)
             hosts[guest] << node.machine.name;
     }
@@ -100,12 +101,12 @@ bool isAwaited(const DoubledGuests &guests, const NodeName &machine, const Probe
     });
 }
 
-bool isToldToMove(int guest, const ClusterSnapshot &snapshot)
+bool isMigrationReported(int guest, const ClusterSnapshot &snapshot)
 {
     if (const HaService *service = serviceOf(guest, snapshot))
         return service->state == ServiceState::Migrating;
     return std::ranges::any_of(
-        tellersOf(snapshot, &Machine::guestStorage), [guest](const Teller<GuestStorage> &node) {
+        reportsOfFact(snapshot, &Machine::guestStorage), [guest](const Teller<GuestStorage> &node) {
             return node.told.settings.value(guest).lock == QStringLiteral("migrate");
         });
 }
@@ -118,17 +119,18 @@ DoubledGuests doubledGuests(const ClusterSnapshot &snapshot, const QList<Patch> 
         const auto known = snapshot.doubled.constFind(guest.key());
         const bool isNew = known == snapshot.doubled.cend();
         if (guest->size() < 2) {
-            if (!isNew && !isToldToMove(guest.key(), snapshot)
+            if (!isNew && !isMigrationReported(guest.key(), snapshot)
                 && mayStillRunOnBoth(guest.key(), snapshot))
                 now.insert(guest.key(), *known);
             continue;
         }
         Doubled one = isNew ? Doubled{firstHost(*guest, snapshot, patches), {}} : *known;
-        if (isNew || isToldToMove(guest.key(), snapshot)) {
-            one.awaited = witnesses(guest.key(), *guest, snapshot);
+        if (isNew || isMigrationReported(guest.key(), snapshot)) {
+            one.awaited = decidingProbes(guest.key(), *guest, snapshot);
             one.confirming = false;
         } else {
-            one.awaited.removeIf([&](const AwaitedAnswer &who) { return spoke(who, patches); });
+            one.awaited.removeIf(
+                [&](const AwaitedAnswer &who) { return hasProbeReported(who, patches); });
         }
         if (one.awaited.isEmpty() && !std::exchange(one.confirming, true))
             one.awaited = processLists(*guest, snapshot);

@@ -42,5 +42,5 @@ DoubledGuests doubledGuests(const ClusterSnapshot &snapshot, const QList<Patch> 
 bool isAwaited(const DoubledGuests &guests, const NodeName &machine, const ProbeId &probe);
 
 // Whether the HA manager or the guest's configuration lock reports a live migration.
-bool isToldToMove(int guest, const ClusterSnapshot &snapshot);
+bool isMigrationReported(int guest, const ClusterSnapshot &snapshot);
 } // namespace Core

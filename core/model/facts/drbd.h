@@ -148,9 +148,9 @@ struct DrbdName {
 };
 using DrbdNames = QList<DrbdName>;
 
-constexpr auto drbdConnection = stateCalled<DrbdConnection>;
-constexpr auto drbdRole = stateCalled<Role>;
-constexpr auto drbdDisk = stateCalled<DiskState>;
+constexpr auto drbdConnection = stateFromName<DrbdConnection>;
+constexpr auto drbdRole = stateFromName<Role>;
+constexpr auto drbdDisk = stateFromName<DiskState>;
 bool isSyncing(DrbdConnection state); // SyncSource, SyncTarget and their paused states
 bool isConnected(DrbdConnection state); // Connected and all later states
 } // namespace Core

@@ -41,12 +41,12 @@ std::optional<SyncProgress> progressOf(const Drbd9PeerVolume &volume)
 }
 
 // In the format of DRBD 8's /proc/drbd: "r/s a p u d s".
-QString flagsOf(const Drbd9Resource &told, const std::optional<Drbd9Pause> &paused)
+QString flagsOf(const Drbd9Resource &drbd9State, const std::optional<Drbd9Pause> &paused)
 {
     if (!paused)
         return {};
     const auto flag = [](bool is, char16_t letter) { return QChar(is ? letter : u'-'); };
-    return QString(QChar(told.suspended ? u's' : u'r')) + flag(paused->others, u'a')
+    return QString(QChar(drbd9State.suspended ? u's' : u'r')) + flag(paused->others, u'a')
         + flag(paused->there, u'p') + flag(paused->here, u'u') + QStringLiteral("--");
 }
 
@@ -71,16 +71,16 @@ bool holdsACopy(const DrbdPeer &peer)
     return peer.disk != DiskState::Diskless;
 }
 
-DrbdResource sideOf(const Drbd9Resource &told, const Drbd9Volume &own)
+DrbdResource sideOf(const Drbd9Resource &drbd9State, const Drbd9Volume &own)
 {
     DrbdResource side;
-    side.name = told.name;
+    side.name = drbd9State.name;
     side.volume = own.volume;
     side.minor = own.minor;
-    side.role = told.role;
+    side.role = drbd9State.role;
     side.disk = own.disk;
     side.size = own.size.value_or(Bytes());
-    for (const Drbd9Peer &peer : told.peers) {
+    for (const Drbd9Peer &peer : drbd9State.peers) {
         for (const Drbd9PeerVolume &volume : peer.volumes) {
             if (volume.volume != own.volume)
                 continue;
@@ -91,7 +91,7 @@ DrbdResource sideOf(const Drbd9Resource &told, const Drbd9Volume &own)
             if (!side.counters.outOfSync)
                 side.counters = countersOf(own, volume);
             if (side.flags.isEmpty())
-                side.flags = flagsOf(told, volume.paused);
+                side.flags = flagsOf(drbd9State, volume.paused);
         }
     }
     std::stable_partition(side.peers.begin(), side.peers.end(), holdsACopy);
@@ -99,11 +99,11 @@ DrbdResource sideOf(const Drbd9Resource &told, const Drbd9Volume &own)
 }
 } // namespace
 
-DrbdStatus drbdStatusOf(const Drbd9Status &told)
+DrbdStatus drbdStatusOf(const Drbd9Status &drbd9State)
 {
     DrbdStatus status;
     status.version = QStringLiteral("9");
-    for (const Drbd9Resource &resource : told) {
+    for (const Drbd9Resource &resource : drbd9State) {
         for (const Drbd9Volume &volume : resource.volumes) {
             if (!volume.client)
                 status.resources << sideOf(resource, volume);

@@ -114,6 +114,6 @@ using Drbd9Status = QList<Drbd9Resource>;
 // that hold a replica first. Volumes that this node uses as a diskless client are omitted.
 DrbdStatus drbdStatusOf(const Drbd9Status &told);
 
-constexpr auto drbd9Connection = stateCalled<Drbd9Connection>;
-constexpr auto drbd9Replication = stateCalled<Drbd9Replication>;
+constexpr auto drbd9Connection = stateFromName<Drbd9Connection>;
+constexpr auto drbd9Replication = stateFromName<Drbd9Replication>;
 } // namespace Core

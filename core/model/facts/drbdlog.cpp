@@ -49,7 +49,7 @@ std::optional<Bytes> amountOf(const DrbdLogEntry &entry)
                       : std::nullopt;
 }
 
-Kinship kinshipOf(const DrbdGeneration &first, const DrbdGeneration &second)
+Kinship generationRelation(const DrbdGeneration &first, const DrbdGeneration &second)
 {
     const std::array<quint64, 4> a = identities(first);
     const std::array<quint64, 4> b = identities(second);

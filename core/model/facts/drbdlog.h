@@ -85,5 +85,5 @@ enum class Kinship : quint8 {
     Diverged, // both changed since a common generation: split brain
     Unrelated, // no common generation
 };
-Kinship kinshipOf(const DrbdGeneration &first, const DrbdGeneration &second);
+Kinship generationRelation(const DrbdGeneration &first, const DrbdGeneration &second);
 } // namespace Core

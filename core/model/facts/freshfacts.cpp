@@ -9,7 +9,7 @@ namespace Core
 namespace
 {
 // A node reports only the state of its own HA manager, so without one it lists no services.
-int worth(const HaStatus &told)
+int reliabilityOf(const HaStatus &told)
 {
     return (told.quorate ? 2 : 0) + (told.managerAnswers ? 1 : 0);
 }
@@ -25,8 +25,8 @@ const Machine &machineOf(const ClusterSnapshot &snapshot, const NodeName &name)
 const HaStatus *haView(const ClusterSnapshot &snapshot, EvidenceRef *evidence)
 {
     const HaStatus *best = nullptr;
-    for (const Teller<HaStatus> &one : tellersOf(snapshot, &Machine::ha)) {
-        if (best && worth(*best) >= worth(one.told))
+    for (const Teller<HaStatus> &one : reportsOfFact(snapshot, &Machine::ha)) {
+        if (best && reliabilityOf(*best) >= reliabilityOf(one.told))
             continue;
         best = &one.told;
         if (evidence)

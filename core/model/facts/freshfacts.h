@@ -34,14 +34,14 @@ const T *freshFact(const ClusterSnapshot &snapshot, const NodeName &of, Observed
     return freshFact(machine, machine.*fact);
 }
 
-// A machine that reports a fresh fact. tellersOf() returns them in name order.
+// A machine that reports a fresh fact. reportsOfFact() returns them in name order.
 template <typename T> struct Teller {
     const Machine &machine;
     const T &told;
     const EvidenceRef &evidence;
 };
 template <typename T>
-std::vector<Teller<T>> tellersOf(const ClusterSnapshot &snapshot, Observed<T> Machine::*fact)
+std::vector<Teller<T>> reportsOfFact(const ClusterSnapshot &snapshot, Observed<T> Machine::*fact)
 {
     std::vector<Teller<T>> all;
     for (const Machine &machine : snapshot.machines) {

@@ -126,10 +126,10 @@ void takeSettings(GuestView &guest, const ClusterSnapshot &snapshot)
 
 // The node's pvestatd is blocked, for example by a lost storage, so it is unknown which guests are
 // halted.
-bool saysNothing(const Machine &machine)
+bool isStatusBlocked(const Machine &machine)
 {
-    const std::optional<Error> &untold = machine.qemuStates.error;
-    return answers(machine) && untold && untold->kind == ErrorKind::CommandFailed;
+    const std::optional<Error> &qemuStatusError = machine.qemuStates.error;
+    return answers(machine) && qemuStatusError && qemuStatusError->kind == ErrorKind::CommandFailed;
 }
 
 // The guest has a process on this machine. It counts as running unless it is reported halted, in
@@ -149,14 +149,14 @@ void takeState(GuestView &guest, const Machine &machine)
         evidence = {machine.name, machine.qemuStates.evidence.probe, qemu->line, qemu->line};
     guest.evidence << evidence;
     if (!isHalted(guest.state))
-        guest.state = isHalted(told) ? told
-            : saysNothing(machine)   ? GuestState::Unknown
-                                     : GuestState::Running;
+        guest.state = isHalted(told)   ? told
+            : isStatusBlocked(machine) ? GuestState::Unknown
+                                       : GuestState::Running;
 }
 
 void takeProcesses(GuestView &guest, const ClusterSnapshot &snapshot)
 {
-    bool everyNodeTold = true;
+    bool allNodesReported = true;
     for (const Machine &machine : snapshot.machines) {
         if (machine.kind != MachineKind::Node)
             continue;
@@ -164,18 +164,18 @@ void takeProcesses(GuestView &guest, const ClusterSnapshot &snapshot)
         const std::optional<bool> runs = freshFact(machine, machine.pacemaker) && !off
             ? byPacemaker(machine, guest.id, snapshot)
             : runsOn(machine, guest.id, off, snapshot);
-        everyNodeTold
-            = everyNodeTold && (runs.has_value() || belongsToSurvivor(guest, machine, snapshot));
+        allNodesReported
+            = allNodesReported && (runs.has_value() || belongsToSurvivor(guest, machine, snapshot));
         if (off && machine.running.value.value_or(RunningGuests()).ids.contains(guest.id)) {
-            guest.fellWith = machine.name;
-            guest.byOrder = orderedState(machine, snapshot) == OrderedState::Off;
+            guest.downWithNode = machine.name;
+            guest.offByCommand = commandedState(machine, snapshot) == CommandedState::Off;
         }
         if (!runs.value_or(false))
             continue;
         guest.hosts << machine.name;
         takeState(guest, machine);
     }
-    if (guest.hosts.isEmpty() && everyNodeTold)
+    if (guest.hosts.isEmpty() && allNodesReported)
         guest.state = GuestState::Stopped;
 }
 
@@ -220,7 +220,7 @@ void classifyPacemakerResource(GuestView &guest, const ClusterSnapshot &snapshot
     bool partitioned = true;
     bool activeOnBoth = true;
     bool leftAlone = true;
-    for (const Teller<PacemakerStatus> &node : tellersOf(snapshot, &Machine::pacemaker)) {
+    for (const Teller<PacemakerStatus> &node : reportsOfFact(snapshot, &Machine::pacemaker)) {
         const PacemakerResource *resource
             = firstWith(node.told.resources, &PacemakerResource::id, guest.name.text());
         const PacemakerNode *peer
@@ -258,7 +258,7 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
     }
     if (snapshot.configuration && firstWith(snapshot.configuration->haGuests, &HaGuest::vmid, id))
         guest.highlyAvailable = true;
-    for (const Teller<BootGuests> &node : tellersOf(snapshot, &Machine::bootGuests))
+    for (const Teller<BootGuests> &node : reportsOfFact(snapshot, &Machine::bootGuests))
         guest.startsAtBoot = guest.startsAtBoot || node.told.ids.contains(id);
     return guest;
 }
@@ -297,7 +297,7 @@ bool runsTwice(const GuestView &guest)
 bool shouldRun(const GuestView &guest)
 {
     if (!guest.highlyAvailable)
-        return guest.startsAtBoot || (!guest.fellWith.isEmpty() && !guest.byOrder);
+        return guest.startsAtBoot || (!guest.downWithNode.isEmpty() && !guest.offByCommand);
     if (guest.stopRequested)
         return false;
     return !guest.service || guest.service->state != ServiceState::Disabled;
@@ -313,7 +313,7 @@ QList<GuestView> guestsOf(const ClusterSnapshot &snapshot)
     return guests;
 }
 
-std::optional<GuestView> guestNumber(int vmid, const ClusterSnapshot &snapshot)
+std::optional<GuestView> guestWithId(int vmid, const ClusterSnapshot &snapshot)
 {
     bool isListed = false;
     visitGuestIds(snapshot, [&](int id) { isListed = isListed || id == vmid; });

@@ -20,8 +20,8 @@ struct GuestView {
     bool startsAtBoot = false; // configured to start with its node; HA ignores this
     std::optional<HaService> service;
     bool ownerLost = false; // HA reports it started on an unreachable node
-    NodeName fellWith; // the node it last ran on, if that is powered off
-    bool byOrder = false; // that node was powered off from this console
+    NodeName downWithNode; // the node it last ran on, if that is powered off
+    bool offByCommand = false; // that node was powered off from this console
     QList<EvidenceRef> evidence;
     bool isContainer = false;
     bool isTemplate = false;
@@ -35,7 +35,7 @@ struct GuestView {
 QList<GuestView> guestsOf(const ClusterSnapshot &snapshot);
 QList<GuestView> templatesOf(const ClusterSnapshot &snapshot);
 // One entry of guestsOf(), without the cost of the others.
-std::optional<GuestView> guestNumber(int vmid, const ClusterSnapshot &snapshot);
+std::optional<GuestView> guestWithId(int vmid, const ClusterSnapshot &snapshot);
 bool isTemplate(int vmid, const ClusterSnapshot &snapshot);
 bool isContainer(int vmid, const ClusterSnapshot &snapshot); // of OpenVZ or LXC, by .vmlist
 // Whether the guest runs on two nodes outside a migration. This is the most severe condition.

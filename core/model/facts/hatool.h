@@ -9,10 +9,10 @@
 namespace Core
 {
 // A command to an HA manager about one of its guests.
-enum class ServiceOrder : quint8 { Enable, Disable, Relocate, Migrate, Restart, Freeze, Thaw };
+enum class ServiceCommand : quint8 { Enable, Disable, Relocate, Migrate, Restart, Freeze, Thaw };
 
 // The tool's response to a command.
-struct OrderAnswer {
+struct HaToolReply {
     bool done = false;
     Message words; // the reason for a failure; otherwise a remark, or empty
 };
@@ -24,10 +24,10 @@ class HaTool
 public:
     virtual ~HaTool() = default;
     // `to` is empty if the manager chooses the node, or if nothing moves.
-    virtual Command command(ServiceOrder order, int vmid, const NodeName &to,
+    virtual Command command(ServiceCommand order, int vmid, const NodeName &to,
                             std::chrono::seconds time) const = 0;
-    virtual OrderAnswer answer(const CommandOutput &output) const = 0;
+    virtual HaToolReply answer(const CommandOutput &output) const = 0;
     // Identifies the request in a command line; nullopt if there is none.
-    virtual std::optional<ServiceOrder> orderIn(const QStringList &words) const = 0;
+    virtual std::optional<ServiceCommand> serviceCommandIn(const QStringList &words) const = 0;
 };
 } // namespace Core

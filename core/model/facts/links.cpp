@@ -68,8 +68,9 @@ Observed<LinkEnd> replicationEnd(const Machine &machine, const QString &address,
                                  const DrbdResource &resource)
 {
     LinkEnd end = endAt(machine, address.isEmpty() ? QStringList() : QStringList(address));
-    if (const DrbdConnection told = connectionOf(resource); told != DrbdConnection::Unknown)
-        end.up = isConnected(told);
+    if (const DrbdConnection reportedState = connectionOf(resource);
+        reportedState != DrbdConnection::Unknown)
+        end.up = isConnected(reportedState);
     return endOf(std::move(end), machine.drbd);
 }
 

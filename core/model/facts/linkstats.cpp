@@ -8,7 +8,7 @@ namespace Core
 {
 namespace
 {
-constexpr qint64 calmAfter = 3600; // seconds
+constexpr qint64 lossSeriesGap = 3600; // seconds
 
 // A lower count than before means that corosync has restarted and reset its counter.
 LinkLosses lossesOf(const LinkStats &now, const QDateTime &at, const LinkStats &before,
@@ -16,7 +16,7 @@ LinkLosses lossesOf(const LinkStats &now, const QDateTime &at, const LinkStats &
 {
     const quint32 fresh = now.lost > before.lost ? now.lost - before.lost : 0;
     LinkLosses losses = before.lately;
-    if (now.lost < before.lost || (losses.count > 0 && losses.last.secsTo(at) > calmAfter))
+    if (now.lost < before.lost || (losses.count > 0 && losses.last.secsTo(at) > lossSeriesGap))
         losses = {};
     if (fresh == 0)
         return losses;

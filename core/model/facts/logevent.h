@@ -41,7 +41,7 @@ enum class LogEventKind : quint8 {
     FenceFailed,
     Fenced,
     FenceConfirmed, // by a user
-    ToldOfOwnFence, // after it had rejoined
+    OwnFenceReported, // after it had rejoined
     WatchdogExpired,
     WatchdogFenced, // the peer's watchdog must have reset it by now
 

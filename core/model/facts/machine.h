@@ -187,12 +187,12 @@ using Members = QList<Member>;
 
 // The user-defined names of the power supplies and switches that a machine is connected to; empty:
 // not specified. A machine with two survives the loss of one.
-struct HangsOn {
+struct PartConnections {
     QStringList supplies;
     QStringList switches;
     QStringList bmcSupplies; // empty: same as the machine
     QStringList bmcSwitches;
-    friend bool operator==(const HangsOn &, const HangsOn &) = default;
+    friend bool operator==(const PartConnections &, const PartConnections &) = default;
 };
 
 struct BmcEndpoint {
@@ -207,7 +207,7 @@ struct Machine {
     NodeName name;
     MachineKind kind = MachineKind::Node;
     QString address;
-    HangsOn on;
+    PartConnections on;
     BmcEndpoint bmcEndpoint; // from the profile
     Contact contact;
     QStringList providers; // ids of the detected providers; empty until detection
@@ -267,7 +267,7 @@ struct Machine {
     Observed<HostSettings> hostSettings;
     Observed<SmartStatus> smart;
     Views<BmcState> bmc; // this machine's BMC, by observer
-    std::optional<PowerOrder> order; // kept until the machine responds again
+    std::optional<PowerRequest> order; // kept until the machine responds again
     QMap<int, double> moves; // outgoing migrations started by this console, by guest: 0 to 1
     friend bool operator==(const Machine &, const Machine &) = default;
 };

@@ -13,7 +13,7 @@ namespace
 {
 // The tool ran to completion and reported a failure. A timeout, a lost connection or missing rights
 // prove nothing.
-template <typename T> bool saidNo(const Machine &node, const Observed<T> &fact)
+template <typename T> bool reportedFailure(const Machine &node, const Observed<T> &fact)
 {
     return answers(node) && fact.error && fact.error->kind == ErrorKind::CommandFailed
         && !loginLacksRights(node);
@@ -28,7 +28,7 @@ std::optional<bool> countsQuorumDisk(const Machine &node, const ClusterSnapshot 
     if (!own || *own > 0 || node.corosync.value) // a QDevice has no master
         return own.value_or(0) > 0;
     const bool another = std::ranges::any_of(
-        tellersOf(snapshot, &Machine::quorum),
+        reportsOfFact(snapshot, &Machine::quorum),
         [](const Teller<QuorumState> &one) { return one.told.quorumDeviceVotes.value_or(0) > 0; });
     return another ? std::optional(true) : std::nullopt;
 }
@@ -44,7 +44,8 @@ bool loginLacksRights(const Machine &node)
 bool isOutsideCluster(const Machine &node)
 {
     const QuorumState *quorum = freshFact(node, node.quorum);
-    return quorum ? quorum->membership == MemberState::NotInCluster : saidNo(node, node.quorum);
+    return quorum ? quorum->membership == MemberState::NotInCluster
+                  : reportedFailure(node, node.quorum);
 }
 
 bool isOutsideFenceDomain(const Machine &node)
@@ -53,7 +54,8 @@ bool isOutsideFenceDomain(const Machine &node)
     if (!quorum || !quorum->quorate)
         return false;
     const FenceDomain *domain = freshFact(node, node.fenceDomain);
-    return domain ? !domain->members.contains(quorum->nodeId) : saidNo(node, node.fenceDomain);
+    return domain ? !domain->members.contains(quorum->nodeId)
+                  : reportedFailure(node, node.fenceDomain);
 }
 
 bool isWithoutHaManager(const Machine &node, const ClusterSnapshot &snapshot)
@@ -66,7 +68,7 @@ bool isWithoutHaManager(const Machine &node, const ClusterSnapshot &snapshot)
 bool isDeniedByPeer(const Machine &node, const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(
-        tellersOf(snapshot, &Machine::members), [&node](const Teller<Members> &other) {
+        reportsOfFact(snapshot, &Machine::members), [&node](const Teller<Members> &other) {
             const Member *told = firstWith(other.told, &Member::name, node.name);
             return other.machine.name != node.name && told && told->state != MemberState::Member;
         });
@@ -94,7 +96,7 @@ bool isAnyQuorate(const ClusterSnapshot &snapshot)
 
 bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    return std::ranges::any_of(tellersOf(snapshot, &Machine::members),
+    return std::ranges::any_of(reportsOfFact(snapshot, &Machine::members),
                                [&node](const Teller<Members> &list) {
                                    const Member *member = firstWith(list.told, &Member::name, node);
                                    return member && member->state == MemberState::Member;
@@ -123,7 +125,7 @@ bool reportsQuorum(const Machine &node)
 bool haveAllNodesJoined(const ClusterSnapshot &snapshot)
 {
     const qsizetype nodes = nodesOf(snapshot).size();
-    return std::ranges::any_of(tellersOf(snapshot, &Machine::quorum),
+    return std::ranges::any_of(reportsOfFact(snapshot, &Machine::quorum),
                                [nodes](const Teller<QuorumState> &node) {
                                    return node.told.quorate && node.told.memberCount >= nodes;
                                });
@@ -153,7 +155,7 @@ bool areNodesSeparated(const ClusterSnapshot &snapshot)
 
 qsizetype nodesWithServerVote(const ClusterSnapshot &snapshot, bool counted)
 {
-    return std::ranges::count_if(tellersOf(snapshot, &Machine::quorum),
+    return std::ranges::count_if(reportsOfFact(snapshot, &Machine::quorum),
                                  [&](const Teller<QuorumState> &node) {
                                      return countsQuorumDisk(node.machine, snapshot) == counted;
                                  });

@@ -139,6 +139,6 @@ PacemakerRole pacemakerRole(QStringView word)
 {
     return word == u"Master" ? PacemakerRole::Promoted
         : word == u"Slave"   ? PacemakerRole::Unpromoted
-                             : stateCalled<PacemakerRole>(word);
+                             : stateFromName<PacemakerRole>(word);
 }
 } // namespace Core

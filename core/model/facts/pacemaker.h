@@ -181,7 +181,7 @@ bool isBanned(const PacemakerResource &resource, const NodeName &node, const Pac
 // Converts to the status type shared by all stacks.
 HaStatus haStatusOf(const PacemakerStatus &told);
 
-constexpr auto fenceAction = stateCalled<FenceAction>;
-constexpr auto fenceOutcome = stateCalled<FenceOutcome>;
+constexpr auto fenceAction = stateFromName<FenceAction>;
+constexpr auto fenceOutcome = stateFromName<FenceOutcome>;
 PacemakerRole pacemakerRole(QStringView word); // also accepts the names used before 2.1
 } // namespace Core

@@ -12,7 +12,7 @@ namespace
 {
 // The workstation renews its own reading within seconds. That reading may also be newer than a
 // power-on recalled from the audit log.
-bool isOutdated(PowerState reading, const Observer &observer, const PowerOrder &verified)
+bool isOutdated(PowerState reading, const Observer &observer, const PowerRequest &verified)
 {
     if (verified.off)
         return reading == PowerState::On;
@@ -62,7 +62,7 @@ struct FactInto {
     }
     void operator()(const ProvidersFact &fact) const { machine.providers = fact.providers; }
     void operator()(const AcceptedRisksFact &) const { } // not a fact of a machine
-    void operator()(const HangsOn &fact) const { machine.on = fact; }
+    void operator()(const PartConnections &fact) const { machine.on = fact; }
     void operator()(const BmcFact &fact) const { replace(machine.bmc[observer], fact.state); }
     void operator()(Observed<CorosyncLinkStats> fact) const
     {
@@ -79,9 +79,9 @@ struct FactInto {
                 && sameSchedulerInput(*machine.pacemaker.value,
                                       machine.pacemakerPredictions.value->basis);
         // The running version comes with the quorum state, or from a separate probe.
-        constexpr bool tells
+        constexpr bool affectsVersion
             = std::is_same_v<T, QuorumState> || std::is_same_v<T, CorosyncVersions>;
-        if (tells && machine.quorum.value && machine.corosyncVersions.value)
+        if (affectsVersion && machine.quorum.value && machine.corosyncVersions.value)
             machine.quorum.value->configVersion = int(machine.corosyncVersions.value->running.value(
                 machine.quorum.value->nodeId, quint32(machine.quorum.value->configVersion)));
     }
@@ -111,8 +111,8 @@ QHash<int, Volume> volumesOf(const Machine &machine, const Machine &peer)
 {
     QHash<int, Volume> volumes;
     QHash<ResourceName, int> next;
-    const Machine &told = machine.drbdNames.value ? machine : peer;
-    for (const DrbdName &name : told.drbdNames.value.value_or(DrbdNames()))
+    const Machine &reportedValue = machine.drbdNames.value ? machine : peer;
+    for (const DrbdName &name : reportedValue.drbdNames.value.value_or(DrbdNames()))
         volumes.insert(name.minor, {name.name, next[name.name]++});
     return volumes;
 }
@@ -125,11 +125,11 @@ void nameResourcesOf(Machine &machine, const Machine &other)
     QList<DrbdResource> &resources = machine.drbd.value->resources;
     for (qsizetype i = 0; i < resources.size(); ++i) {
         const DrbdResource &resource = std::as_const(resources)[i];
-        const auto told = volumes.constFind(resource.minor);
-        if (told != volumes.constEnd()
-            && (told->name != resource.name || told->number != resource.volume)) {
-            resources[i].name = told->name;
-            resources[i].volume = told->number;
+        const auto reportedValue = volumes.constFind(resource.minor);
+        if (reportedValue != volumes.constEnd()
+            && (reportedValue->name != resource.name || reportedValue->number != resource.volume)) {
+            resources[i].name = reportedValue->name;
+            resources[i].volume = reportedValue->number;
         }
         const QList<DrbdPeer> &peers = std::as_const(resources)[i].peers;
         if (peers.size() == 1 && peers.first().node.isEmpty() && !peer.isEmpty())
@@ -150,9 +150,11 @@ void chooseConfiguration(ClusterSnapshot &snapshot)
 {
     snapshot.configuration.reset();
     for (const Machine &machine : std::as_const(snapshot.machines)) {
-        const auto &told = machine.configuration.value;
-        if (told && (!snapshot.configuration || told->version > snapshot.configuration->version))
-            snapshot.configuration = told;
+        const auto &reportedValue = machine.configuration.value;
+        if (reportedValue
+            && (!snapshot.configuration
+                || reportedValue->version > snapshot.configuration->version))
+            snapshot.configuration = reportedValue;
     }
     if (snapshot.configuration && !snapshot.configuration->name.isEmpty())
         snapshot.clusterName = snapshot.configuration->name;

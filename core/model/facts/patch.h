@@ -20,7 +20,7 @@ struct ContactFact {
     friend bool operator==(const ContactFact &, const ContactFact &) = default;
 };
 struct OrderFact {
-    std::optional<PowerOrder> order;
+    std::optional<PowerRequest> order;
     friend bool operator==(const OrderFact &, const OrderFact &) = default;
 };
 // The progress of a live migration away from the machine; no share: it has ended.
@@ -96,8 +96,8 @@ constexpr std::tuple factPlaces{&Machine::quorum,
                                 &Machine::pacemakerPredictions,
                                 &Machine::pacemakerFencer};
 template <typename... T>
-std::variant<ContactFact, OrderFact, MoveFact, ProvidersFact, AcceptedRisksFact, HangsOn, BmcFact,
-             Observed<T>...>
+std::variant<ContactFact, OrderFact, MoveFact, ProvidersFact, AcceptedRisksFact, PartConnections,
+             BmcFact, Observed<T>...>
 factAt(const std::tuple<Observed<T> Machine::*...> &places);
 // One typed fact; an Observed without value but with an error says why it is unknown now.
 using Fact = decltype(factAt(factPlaces));

@@ -8,10 +8,10 @@
 // distinguishes a deliberate power-off from a failure.
 namespace Core
 {
-struct PowerOrder {
+struct PowerRequest {
     bool off = false; // false: powered on or restarted
     QDateTime at; // UTC, workstation's clock
     bool seen = false; // verified; false: in progress, or it ended otherwise
-    friend bool operator==(const PowerOrder &, const PowerOrder &) = default;
+    friend bool operator==(const PowerRequest &, const PowerRequest &) = default;
 };
 } // namespace Core

@@ -6,7 +6,7 @@
 
 namespace Core
 {
-bool stillSpeaks(const Observer &observer, const ClusterSnapshot &snapshot)
+bool isObserverReachable(const Observer &observer, const ClusterSnapshot &snapshot)
 {
     const NodeName *node = std::get_if<NodeName>(&observer);
     return !node || answers(machineOf(snapshot, *node));
@@ -14,10 +14,10 @@ bool stillSpeaks(const Observer &observer, const ClusterSnapshot &snapshot)
 
 PowerProof powerProof(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    PowerProof proof = PowerProof::NotTold;
+    PowerProof proof = PowerProof::NotReported;
     const Machine &machine = machineOf(snapshot, node);
     for (auto view = machine.bmc.cbegin(); view != machine.bmc.cend(); ++view) {
-        if (!view->known() || !stillSpeaks(view.key(), snapshot))
+        if (!view->known() || !isObserverReachable(view.key(), snapshot))
             continue;
         if (view->value->power == PowerState::On)
             return PowerProof::On;
@@ -32,22 +32,24 @@ bool isProvenOff(const Machine &machine, const ClusterSnapshot &snapshot)
     return !answers(machine) && powerProof(machine.name, snapshot) == PowerProof::Off;
 }
 
-OrderedState orderedState(const Machine &machine, const ClusterSnapshot &snapshot)
+CommandedState commandedState(const Machine &machine, const ClusterSnapshot &snapshot)
 {
     if (answers(machine) || !machine.order)
-        return OrderedState::None;
+        return CommandedState::None;
     const PowerProof proof = powerProof(machine.name, snapshot);
     if (proof == PowerProof::Off) // after a power-on command, the node has failed
-        return machine.order->off ? OrderedState::Off : OrderedState::None;
+        return machine.order->off ? CommandedState::Off : CommandedState::None;
     if (!machine.order->off)
-        return OrderedState::Booting;
+        return CommandedState::Booting;
     if (!machine.order->seen)
-        return OrderedState::GoingDown;
-    return proof == PowerProof::On ? OrderedState::None : OrderedState::Off; // turned on externally
+        return CommandedState::GoingDown;
+    return proof == PowerProof::On ? CommandedState::None
+                                   : CommandedState::Off; // turned on externally
 }
 
 bool isKnownOff(const Machine &machine, const ClusterSnapshot &snapshot)
 {
-    return isProvenOff(machine, snapshot) || orderedState(machine, snapshot) == OrderedState::Off;
+    return isProvenOff(machine, snapshot)
+        || commandedState(machine, snapshot) == CommandedState::Off;
 }
 } // namespace Core

@@ -7,24 +7,24 @@
 namespace Core
 {
 // Based on the BMC results of the reachable observers; On if any of them reports On.
-enum class PowerProof : quint8 { NotTold, Off, On };
+enum class PowerProof : quint8 { NotReported, Off, On };
 PowerProof powerProof(const NodeName &node, const ClusterSnapshot &snapshot);
 
 // A report from a node that has since become unreachable proves nothing (rule 21).
-bool stillSpeaks(const Observer &observer, const ClusterSnapshot &snapshot);
+bool isObserverReachable(const Observer &observer, const ClusterSnapshot &snapshot);
 
 // A powered-off machine runs nothing; any other unreachable machine may be running anything.
 bool isProvenOff(const Machine &machine, const ClusterSnapshot &snapshot);
 
 // The state of an unreachable machine implied by a power command. Its BMC takes precedence over the
 // audit log.
-enum class OrderedState : quint8 {
+enum class CommandedState : quint8 {
     None, // no command from this console applies
     GoingDown,
     Off,
     Booting,
 };
-OrderedState orderedState(const Machine &machine, const ClusterSnapshot &snapshot);
+CommandedState commandedState(const Machine &machine, const ClusterSnapshot &snapshot);
 // Whether the machine is off by proof or by a verified command from this console. What depends on
 // it is then not considered faulty.
 bool isKnownOff(const Machine &machine, const ClusterSnapshot &snapshot);

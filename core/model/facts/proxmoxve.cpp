@@ -79,6 +79,6 @@ QString PveCopy::reason() const
 PveServiceState pveServiceState(QStringView word)
 {
     return word == u"request_start_balance" ? PveServiceState::RequestStart
-                                            : stateCalled<PveServiceState>(word);
+                                            : stateFromName<PveServiceState>(word);
 }
 } // namespace Core

@@ -163,6 +163,6 @@ using PveCopies = QList<PveCopy>;
 // Converts to the status type shared by all stacks. A stale status yields no services.
 HaStatus haStatusOf(const PveHaStatus &told);
 
-constexpr auto pveNodeState = stateCalled<PveNodeState>;
+constexpr auto pveNodeState = stateFromName<PveNodeState>;
 PveServiceState pveServiceState(QStringView word);
 } // namespace Core

@@ -55,7 +55,7 @@ void takeGroups(ResourceUse &use, const ClusterSnapshot &snapshot, const Resourc
                 int anyMinor)
 {
     const DrbdResource wanted = volumeOf(snapshot, resource, anyMinor);
-    for (const Teller<PhysicalVolumes> &node : tellersOf(snapshot, &Machine::physicalVolumes)) {
+    for (const Teller<PhysicalVolumes> &node : reportsOfFact(snapshot, &Machine::physicalVolumes)) {
         const int minor = minorOn(node.machine, wanted, anyMinor);
         bool told = canRead(node.machine, minor);
         for (const PhysicalVolume &volume : node.told) {
@@ -96,7 +96,7 @@ ResourceUse useOf(const ClusterSnapshot &snapshot, const ResourceName &resource,
 {
     ResourceUse use;
     takeGroups(use, snapshot, resource, minor);
-    const std::vector<Teller<GuestStorage>> files = tellersOf(snapshot, &Machine::guestStorage);
+    const std::vector<Teller<GuestStorage>> files = reportsOfFact(snapshot, &Machine::guestStorage);
     if (files.empty())
         return use;
     use.guestsKnown = use.groupsKnown;
@@ -108,7 +108,7 @@ ResourceUse useOf(const ClusterSnapshot &snapshot, const ResourceName &resource,
 bool becomesPrimary(const ClusterSnapshot &snapshot, const NodeName &node,
                     const ResourceName &resource)
 {
-    if (!kindOf(snapshot).keepsDrbdRole(node, snapshot).isEmpty())
+    if (!kindOf(snapshot).whyDrbdRoleIsFixed(node, snapshot).isEmpty())
         return true;
     const DrbdStatus *status = freshFact(snapshot, node, &Machine::drbd);
     const DrbdConfig *files = freshFact(snapshot, node, &Machine::drbdConfig);

@@ -11,7 +11,7 @@ QString word(const HaService &service)
 
 ServiceState serviceState(QByteArrayView word)
 {
-    return stateCalled<ServiceState>(word);
+    return stateFromName<ServiceState>(word);
 }
 
 } // namespace Core

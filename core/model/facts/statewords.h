@@ -21,7 +21,7 @@ template <typename State, size_t size = enumWords<State>.size()> QString word(St
 }
 
 // Returns the first value, Unknown, for an unrecognized name.
-template <typename State> State stateCalled(QAnyStringView word)
+template <typename State> State stateFromName(QAnyStringView word)
 {
     const auto found = std::ranges::find_if(
         enumWords<State>, [word](const char *one) { return word == QLatin1StringView(one); });

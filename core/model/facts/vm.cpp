@@ -6,7 +6,7 @@ namespace Core
 {
 namespace
 {
-constexpr int highestOwn = 999'999'999; // the highest Proxmox VE guest id
+constexpr int highestPveId = 999'999'999; // the highest Proxmox VE guest id
 }
 
 // FNV-1a, so that the id is the same on every console and after a restart.
@@ -15,22 +15,22 @@ int numberOfName(const QString &name)
     quint32 sum = 2'166'136'261U;
     for (const char byte : name.toUtf8())
         sum = (sum ^ quint8(byte)) * 16'777'619U;
-    return highestOwn + 1 + int(sum % 1'000'000'000U);
+    return highestPveId + 1 + int(sum % 1'000'000'000U);
 }
 
 bool isNumberOfName(int id)
 {
-    return id > highestOwn;
+    return id > highestPveId;
 }
 
 QString shortGuestName(int id, const VmName &name)
 {
-    return id > highestOwn && !name.isEmpty() ? name.text() : QString::number(id);
+    return id > highestPveId && !name.isEmpty() ? name.text() : QString::number(id);
 }
 
 QString longGuestName(int id, const VmName &name)
 {
-    return id > highestOwn || name.isEmpty() ? shortGuestName(id, name)
-                                             : QString::number(id) + u' ' + name.text();
+    return id > highestPveId || name.isEmpty() ? shortGuestName(id, name)
+                                               : QString::number(id) + u' ' + name.text();
 }
 } // namespace Core

@@ -79,7 +79,7 @@ bool reportsFault(const FaultCheck &check, const Finding &result, const ClusterS
 // Two copies of the configuration that differ work until the next reboot, so nothing else shows it.
 void addConfigurationFinding(QList<Finding> &findings, const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<ConfigFile>> nodes = tellersOf(snapshot, &Machine::configFile);
+    const std::vector<Teller<ConfigFile>> nodes = reportsOfFact(snapshot, &Machine::configFile);
     for (const Teller<ConfigFile> &node : nodes) {
         const Teller<ConfigFile> &first = nodes.front();
         if (first.told.sha256 == node.told.sha256)

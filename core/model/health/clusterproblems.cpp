@@ -68,7 +68,7 @@ Problem lostQuorumServer(const ClusterSnapshot &snapshot)
         problem.node = server->name;
         problem.subject = server->name.text();
     }
-    for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum))
+    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum))
         problem.evidence << node.evidence;
     return problem;
 }
@@ -117,8 +117,8 @@ Problem maintenanceOf(const NodeName &node, const QList<Finding> &checks)
 Problems lostQuorumProblems(const ClusterSnapshot &snapshot, const QDateTime &now)
 {
     Problems problems;
-    for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum)) {
-        if (node.told.quorate || startsAgain(node.machine, snapshot))
+    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
+        if (node.told.quorate || isRejoining(node.machine, snapshot))
             continue;
         const NodeName &name = node.machine.name;
         const NodeName peer = peerOf(snapshot, name);

@@ -18,7 +18,7 @@ ClusterView viewOf(const SnapshotPtr &snapshot, const AgeOf &age)
 
 bool needsAssistant(const ClusterView &view)
 {
-    return std::ranges::count(view.apart, ApartKind::SplitBrain, &Apart::kind) > 0
+    return std::ranges::count(view.apart, DisconnectCause::SplitBrain, &Apart::kind) > 0
         || !repairNotices(*view.snapshot).isEmpty();
 }
 
@@ -28,14 +28,14 @@ const GuestView *guestOf(const ClusterView &view, int id)
     return it == view.guests.end() ? nullptr : &*it;
 }
 
-const GuestView *guestCalled(const ClusterView &view, const QString &name)
+const GuestView *guestWithName(const ClusterView &view, const QString &name)
 {
     return firstOf(view.guests, [&name](const GuestView &guest) {
         return shortGuestName(guest.id, guest.name) == name;
     });
 }
 
-const GuestHome *awayOf(const ClusterView &view, const GuestView &guest)
+const GuestHome *homeIfAway(const ClusterView &view, const GuestView &guest)
 {
     const auto home = view.homes.constFind(guest.id);
     const bool away = home != view.homes.cend() && home->isAway() && guest.movingTo.isEmpty()

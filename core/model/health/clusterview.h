@@ -25,8 +25,8 @@ ClusterView viewOf(const SnapshotPtr &snapshot, const AgeOf &age = {});
 // A split brain is proven, or a repair needs a decision.
 bool needsAssistant(const ClusterView &view);
 const GuestView *guestOf(const ClusterView &view, int id); // null if there is no such guest
-const GuestView *guestCalled(const ClusterView &view, const QString &name); // by shortGuestName()
+const GuestView *guestWithName(const ClusterView &view, const QString &name); // by shortGuestName()
 // The home of a guest that runs on another node; null if it runs at home or its home is unknown.
-const GuestHome *awayOf(const ClusterView &view, const GuestView &guest);
+const GuestHome *homeIfAway(const ClusterView &view, const GuestView &guest);
 const ReplicationView *resourceOf(const ClusterView &view, const ResourceName &name);
 } // namespace Core

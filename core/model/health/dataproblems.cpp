@@ -70,7 +70,8 @@ bool hasNoReplication(const ClusterSnapshot &snapshot)
 // A side that still reports Connected may have just died: its state predates the disconnection.
 bool isWrittenOnBothSides(const Apart &apart)
 {
-    return apart.sides.size() == 2 && std::ranges::all_of(apart.sides, [](const ApartSide &side) {
+    return apart.sides.size() == 2
+        && std::ranges::all_of(apart.sides, [](const DisconnectedSide &side) {
                return side.role == Role::Primary && side.disk == DiskState::UpToDate
                    && side.connection != DrbdConnection::Connected;
            });
@@ -78,7 +79,7 @@ bool isWrittenOnBothSides(const Apart &apart)
 
 ProblemKind drbdProblemKind(const ReplicationView &view, const Apart *apart)
 {
-    if (apart && apart->kind == ApartKind::SplitBrain)
+    if (apart && apart->kind == DisconnectCause::SplitBrain)
         return ProblemKind::SplitBrain;
     if (apart && isWrittenOnBothSides(*apart))
         return ProblemKind::Diverging;

@@ -12,7 +12,7 @@ namespace Core
 {
 namespace
 {
-struct Told {
+struct SideReport {
     NodeName node;
     const Machine *machine = nullptr;
     DrbdResource side;
@@ -34,7 +34,7 @@ QList<DrbdLogEntry> logOf(const Machine &machine, const DrbdResource &side)
     return entries;
 }
 
-const DrbdLogEntry *last(const Told &told, DrbdLogKind kind)
+const DrbdLogEntry *last(const SideReport &told, DrbdLogKind kind)
 {
     for (auto entry = told.log.crbegin(); entry != told.log.crend(); ++entry) {
         if (entry->kind == kind)
@@ -43,7 +43,7 @@ const DrbdLogEntry *last(const Told &told, DrbdLogKind kind)
     return nullptr;
 }
 
-EvidenceRef lineOf(const Told &told, const DrbdLogEntry &entry)
+EvidenceRef lineOf(const SideReport &told, const DrbdLogEntry &entry)
 {
     EvidenceRef evidence = told.machine->drbdLog.evidence;
     evidence.firstLine = evidence.lastLine = entry.line;
@@ -51,11 +51,11 @@ EvidenceRef lineOf(const Told &told, const DrbdLogEntry &entry)
 }
 
 // Uses the side's own counter. If it has lost its bitmap, uses the amount logged at the handshake.
-std::optional<Bytes> changedOn(const Told &told, const QList<Told> &all)
+std::optional<Bytes> changedOn(const SideReport &told, const QList<SideReport> &all)
 {
     if (told.side.counters.outOfSync)
         return told.side.counters.outOfSync;
-    for (const Told &one : QList<Told>{told} + all) {
+    for (const SideReport &one : QList<SideReport>{told} + all) {
         const DrbdLogEntry *heard = last(
             one, one.node == told.node ? DrbdLogKind::HandshakeSelf : DrbdLogKind::HandshakePeer);
         if (const auto changed = heard ? amountOf(*heard) : std::nullopt)
@@ -64,7 +64,7 @@ std::optional<Bytes> changedOn(const Told &told, const QList<Told> &all)
     return std::nullopt;
 }
 
-const DrbdGeneration *generationOf(const Told &told)
+const DrbdGeneration *generationOf(const SideReport &told)
 {
     const DrbdGenerations *known = freshFact(*told.machine, told.machine->drbdGenerations);
     return !known ? nullptr : firstOf(known->list, [&](const DrbdGeneration &one) {
@@ -72,38 +72,38 @@ const DrbdGeneration *generationOf(const Told &told)
     });
 }
 
-Kinship kinshipOf(const QList<Told> &all)
+Kinship generationRelation(const QList<SideReport> &all)
 {
     if (all.size() != 2)
         return Kinship::Unknown;
     const DrbdGeneration *a = generationOf(all[0]);
     const DrbdGeneration *b = generationOf(all[1]);
-    return a && b ? kinshipOf(*a, *b) : Kinship::Unknown;
+    return a && b ? generationRelation(*a, *b) : Kinship::Unknown;
 }
 
 struct Sign {
     DrbdLogKind line;
-    ApartKind kind;
+    DisconnectCause kind;
     const char *words; // %1: the reporting node
 };
 // In order of precedence, for when several were logged since the disconnection.
 constexpr std::array signs{
-    Sign{DrbdLogKind::SplitBrain, ApartKind::SplitBrain,
+    Sign{DrbdLogKind::SplitBrain, DisconnectCause::SplitBrain,
          QT_TRANSLATE_NOOP("Core",
                            "split brain: %1 rejected the peer because the copies have diverged")},
-    Sign{DrbdLogKind::UnrelatedData, ApartKind::UnrelatedData,
+    Sign{DrbdLogKind::UnrelatedData, DisconnectCause::UnrelatedData,
          QT_TRANSLATE_NOOP("Core",
                            "%1 detected unrelated data: discarding changes is not enough, and one "
                            "node needs a full resync")},
-    Sign{DrbdLogKind::SecretMismatch, ApartKind::SecretMismatch,
+    Sign{DrbdLogKind::SecretMismatch, DisconnectCause::SecretMismatch,
          QT_TRANSLATE_NOOP(
              "Core",
              "%1 rejected the peer's shared secret; compare the configuration on both nodes")},
 };
 
-bool judgeByLog(Apart &apart, const QList<Told> &all, const Sign &sign)
+bool judgeByLog(Apart &apart, const QList<SideReport> &all, const Sign &sign)
 {
-    for (const Told &told : all) {
+    for (const SideReport &told : all) {
         const DrbdLogEntry *entry = last(told, sign.line);
         if (!entry)
             continue;
@@ -116,28 +116,28 @@ bool judgeByLog(Apart &apart, const QList<Told> &all, const Sign &sign)
     return !apart.evidence.isEmpty();
 }
 
-bool judgeByGenerations(Apart &apart, const QList<Told> &all)
+bool judgeByGenerations(Apart &apart, const QList<SideReport> &all)
 {
     if (apart.kinship != Kinship::Diverged && apart.kinship != Kinship::Unrelated)
         return false;
     const bool diverged = apart.kinship == Kinship::Diverged;
-    apart.kind = diverged ? ApartKind::SplitBrain : ApartKind::UnrelatedData;
+    apart.kind = diverged ? DisconnectCause::SplitBrain : DisconnectCause::UnrelatedData;
     apart.reason = message(
         diverged ? QT_TRANSLATE_NOOP(
             "Core", "split brain: both copies have changed since their last common data generation")
                  : QT_TRANSLATE_NOOP("Core", "the copies have no data generation in common"));
-    for (const Told &told : all)
+    for (const SideReport &told : all)
         apart.evidence << told.machine->drbdGenerations.evidence;
     return true;
 }
 
-bool judgeDisconnect(Apart &apart, const QList<Told> &all)
+bool judgeDisconnect(Apart &apart, const QList<SideReport> &all)
 {
-    for (const Told &told : all) {
+    for (const SideReport &told : all) {
         const DrbdLogEntry *entry = last(told, DrbdLogKind::Disconnecting);
         if (!entry || connectionOf(told.side) != DrbdConnection::StandAlone)
             continue;
-        apart.kind = ApartKind::Disconnected;
+        apart.kind = DisconnectCause::Disconnected;
         apart.by = told.node;
         apart.since = entry->at;
         apart.sinceBy = told.node;
@@ -148,14 +148,14 @@ bool judgeDisconnect(Apart &apart, const QList<Told> &all)
     return false;
 }
 
-void judgeStates(Apart &apart, const QList<Told> &all)
+void judgeStates(Apart &apart, const QList<SideReport> &all)
 {
-    const bool alone = firstOf(all, [](const Told &told) {
+    const bool alone = firstOf(all, [](const SideReport &told) {
         return connectionOf(told.side) == DrbdConnection::StandAlone;
     });
-    for (const Told &told : all)
+    for (const SideReport &told : all)
         apart.evidence << evidenceOf(*told.machine, told.side);
-    apart.kind = alone ? ApartKind::Unknown : ApartKind::NetworkDown;
+    apart.kind = alone ? DisconnectCause::Unknown : DisconnectCause::NetworkDown;
     apart.reason = message(
         alone ? QT_TRANSLATE_NOOP("Core",
                                   "StandAlone, cause unknown: split brain, manual disconnect, "
@@ -163,9 +163,9 @@ void judgeStates(Apart &apart, const QList<Told> &all)
               : QT_TRANSLATE_NOOP("Core", "the peer is unreachable over the replication link"));
 }
 
-void setSince(Apart &apart, const QList<Told> &all)
+void setSince(Apart &apart, const QList<SideReport> &all)
 {
-    for (const Told &told : all) {
+    for (const SideReport &told : all) {
         const DrbdLogEntry *lost = last(told, DrbdLogKind::ConnectionLost);
         if (!lost || !lost->at.isValid() || (apart.since.isValid() && lost->at >= apart.since))
             continue;
@@ -175,29 +175,29 @@ void setSince(Apart &apart, const QList<Told> &all)
 }
 
 // The peer's log records the role that this side had at the disconnection.
-bool wasPrimary(const Told &told, const QList<Told> &all)
+bool wasPrimary(const SideReport &told, const QList<SideReport> &all)
 {
     if (told.side.role == Role::Primary)
         return true;
-    return std::ranges::any_of(all, [&told](const Told &other) {
+    return std::ranges::any_of(all, [&told](const SideReport &other) {
         return other.node != told.node && firstWith(other.log, &DrbdLogEntry::peer, Role::Primary);
     });
 }
 
-Apart apartOf(QList<Told> all)
+Apart apartOf(QList<SideReport> all)
 {
-    for (Told &told : all)
+    for (SideReport &told : all)
         told.log = logOf(*told.machine, told.side);
     Apart apart;
     const DrbdResource &any = all.first().side;
     apart.volume = nameOf(any);
     apart.resource = any.name.isEmpty() ? apart.volume : any.name;
     apart.minor = any.minor;
-    for (const Told &told : std::as_const(all))
+    for (const SideReport &told : std::as_const(all))
         apart.sides.insert(told.node,
                            {told.side.minor, connectionOf(told.side), told.side.role,
                             told.side.disk, wasPrimary(told, all), changedOn(told, all)});
-    apart.kinship = kinshipOf(all);
+    apart.kinship = generationRelation(all);
     const bool judged
         = std::ranges::any_of(signs, [&](const Sign &sign) { return judgeByLog(apart, all, sign); })
         || judgeByGenerations(apart, all) || judgeDisconnect(apart, all);
@@ -207,9 +207,9 @@ Apart apartOf(QList<Told> all)
     return apart;
 }
 
-bool isApart(const QList<Told> &all)
+bool isApart(const QList<SideReport> &all)
 {
-    return std::ranges::any_of(all, [](const Told &told) {
+    return std::ranges::any_of(all, [](const SideReport &told) {
         const DrbdConnection connection = connectionOf(told.side);
         return connection != DrbdConnection::Unknown && connection != DrbdConnection::Unconfigured
             && !isConnected(connection);
@@ -217,15 +217,15 @@ bool isApart(const QList<Told> &all)
 }
 } // namespace
 
-QList<Apart> apartResources(const ClusterSnapshot &snapshot)
+QList<Apart> disconnectedResources(const ClusterSnapshot &snapshot)
 {
-    QMap<ResourceName, QList<Told>> volumes;
-    for (const Teller<DrbdStatus> &node : tellersOf(snapshot, &Machine::drbd)) {
+    QMap<ResourceName, QList<SideReport>> volumes;
+    for (const Teller<DrbdStatus> &node : reportsOfFact(snapshot, &Machine::drbd)) {
         for (const DrbdResource &side : node.told.resources)
-            volumes[nameOf(side)] << Told{node.machine.name, &node.machine, side, {}};
+            volumes[nameOf(side)] << SideReport{node.machine.name, &node.machine, side, {}};
     }
     QList<Apart> found;
-    for (const QList<Told> &all : std::as_const(volumes)) {
+    for (const QList<SideReport> &all : std::as_const(volumes)) {
         if (isApart(all))
             found << apartOf(all);
     }
@@ -242,7 +242,8 @@ bool isLinkDown(const Apart &apart, const ClusterSnapshot &snapshot)
                 return true;
         }
     }
-    return apart.sides.size() == 2 && std::ranges::all_of(apart.sides, [](const ApartSide &side) {
+    return apart.sides.size() == 2
+        && std::ranges::all_of(apart.sides, [](const DisconnectedSide &side) {
                return side.connection == DrbdConnection::WFConnection;
            });
 }

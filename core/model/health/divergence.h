@@ -8,7 +8,7 @@
 // proves nothing: a manual disconnect, a wrong secret and unrelated data all produce it.
 namespace Core
 {
-enum class ApartKind : quint8 {
+enum class DisconnectCause : quint8 {
     Unknown, // no evidence yet
     SplitBrain, // proven: the kernel logged it, or both sides diverged from a common generation
     SecretMismatch,
@@ -17,7 +17,7 @@ enum class ApartKind : quint8 {
     NetworkDown, // both wait for each other
 };
 
-struct ApartSide {
+struct DisconnectedSide {
     int minor = -1;
     DrbdConnection connection = DrbdConnection::Unknown;
     Role role = Role::Unknown;
@@ -26,26 +26,26 @@ struct ApartSide {
     // The amount changed on this side since the disconnection, from its bitmap or else from the
     // last handshake (4 KiB blocks). None: unknown.
     std::optional<Bytes> changed;
-    friend bool operator==(const ApartSide &, const ApartSide &) = default;
+    friend bool operator==(const DisconnectedSide &, const DisconnectedSide &) = default;
 };
 
 struct Apart {
     ResourceName resource; // "drbd3" while its name is unknown
     ResourceName volume; // as ReplicationView names it
     int minor = -1; // on the first of the sides
-    ApartKind kind = ApartKind::Unknown;
+    DisconnectCause kind = DisconnectCause::Unknown;
     NodeName by; // the node that noticed or disconnected; empty if both or neither report it
     QDateTime since; // last contact, by the clock of sinceBy, UTC; invalid: unknown
     NodeName sinceBy;
     Message reason; // one sentence
     Kinship kinship = Kinship::Unknown; // with the sides in name order
-    QMap<NodeName, ApartSide> sides; // reachable nodes only
+    QMap<NodeName, DisconnectedSide> sides; // reachable nodes only
     QList<EvidenceRef> evidence; // lines of the kernel log, generations, /proc/drbd
     friend bool operator==(const Apart &, const Apart &) = default;
 };
 
 // Returns one entry per resource that a reachable node reports as disconnected, sorted by name.
-QList<Apart> apartResources(const ClusterSnapshot &snapshot);
+QList<Apart> disconnectedResources(const ClusterSnapshot &snapshot);
 // Whether the replication interface has no carrier, or both sides are waiting for a connection.
 bool isLinkDown(const Apart &apart, const ClusterSnapshot &snapshot);
 } // namespace Core

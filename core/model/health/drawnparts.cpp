@@ -11,7 +11,7 @@ namespace Core
 namespace
 {
 // A BMC that is attached to the same parts as its machine follows the machine from then on.
-void join(HangsOn &on, PartKind kind)
+void join(PartConnections &on, PartKind kind)
 {
     QStringList &own = on.*namesOf(kind, true);
     if (own == on.*namesOf(kind, false))
@@ -29,7 +29,7 @@ DrawnParts::DrawnParts(const ClusterSnapshot &snapshot, const DrawnParts &before
 QList<Part> DrawnParts::parts() const
 {
     QList<Part> all = m_added;
-    for (const HangsOn &on : m_told) {
+    for (const PartConnections &on : m_told) {
         for (const PartKind kind : {PartKind::Supply, PartKind::Switch}) {
             for (const QString &name : on.*namesOf(kind, false) + on.*namesOf(kind, true)) {
                 if (!all.contains(Part{kind, name}))
@@ -43,7 +43,7 @@ QList<Part> DrawnParts::parts() const
     return all;
 }
 
-QList<Hanger> DrawnParts::hangersOf(const Part &part) const
+QList<Hanger> DrawnParts::consumersOf(const Part &part) const
 {
     QList<Hanger> hangers;
     for (auto told = m_told.cbegin(); told != m_told.cend(); ++told) {
@@ -57,14 +57,14 @@ QList<Hanger> DrawnParts::hangersOf(const Part &part) const
 
 bool DrawnParts::carries(const Part &part, const Hanger &hanger) const
 {
-    const HangsOn on = m_told.value(hanger.machine);
+    const PartConnections on = m_told.value(hanger.machine);
     const bool own = hanger.bmc && !(on.*namesOf(part.kind, true)).isEmpty();
     return (on.*namesOf(part.kind, own)).contains(part.name);
 }
 
-bool DrawnParts::isOnlyOneOf(const Part &part) const
+bool DrawnParts::isSinglePointOfFailure(const Part &part) const
 {
-    return std::ranges::any_of(hangersOf(part), [&](const Hanger &hanger) {
+    return std::ranges::any_of(consumersOf(part), [&](const Hanger &hanger) {
         return (m_told.value(hanger.machine).*namesOf(part.kind, hanger.bmc)).size() == 1;
     });
 }
@@ -78,7 +78,7 @@ void DrawnParts::add(const Part &part)
 void DrawnParts::remove(const Part &part)
 {
     m_added.removeAll(part);
-    for (HangsOn &on : m_told) {
+    for (PartConnections &on : m_told) {
         for (const bool bmc : {false, true})
             (on.*namesOf(part.kind, bmc)).removeAll(part.name);
         join(on, part.kind);
@@ -99,7 +99,7 @@ Expected<void> DrawnParts::rename(const Part &part, const QString &name)
         return failure(ErrorKind::Refused,
                        Message::tr("The name “%1” is already in use.", {wanted}));
     std::ranges::replace(m_added, part, Part{part.kind, wanted});
-    for (HangsOn &on : m_told) {
+    for (PartConnections &on : m_told) {
         for (const bool bmc : {false, true})
             std::ranges::replace(on.*namesOf(part.kind, bmc), part.name, wanted);
     }
@@ -116,7 +116,7 @@ void DrawnParts::hang(const Hanger &hanger, const Part &part)
     join(*on, part.kind);
 }
 
-void DrawnParts::takeOff(const Hanger &hanger, const Part &part)
+void DrawnParts::detachFromPart(const Hanger &hanger, const Part &part)
 {
     const auto on = m_told.find(hanger.machine);
     if (on == m_told.end())

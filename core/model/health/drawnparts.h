@@ -25,23 +25,23 @@ public:
 
     QList<Part> parts() const; // supplies first, by name
     // A node's BMC is on the same part unless it is listed separately.
-    QList<Hanger> hangersOf(const Part &part) const;
+    QList<Hanger> consumersOf(const Part &part) const;
     bool carries(const Part &part, const Hanger &hanger) const;
     // Whether a machine or BMC depends on this part and on no other of its kind.
-    bool isOnlyOneOf(const Part &part) const;
-    const QMap<NodeName, HangsOn> &told() const { return m_told; } // to be saved
+    bool isSinglePointOfFailure(const Part &part) const;
+    const QMap<NodeName, PartConnections> &told() const { return m_told; } // to be saved
 
     void add(const Part &part);
     void remove(const Part &part);
     // Fails with Refused if the name is empty, is used by another part, or cannot be stored.
     Expected<void> rename(const Part &part, const QString &name);
     void hang(const Hanger &hanger, const Part &part); // keeps existing attachments
-    void takeOff(const Hanger &hanger, const Part &part);
+    void detachFromPart(const Hanger &hanger, const Part &part);
 
     friend bool operator==(const DrawnParts &, const DrawnParts &) = default;
 
 private:
-    QMap<NodeName, HangsOn> m_told;
+    QMap<NodeName, PartConnections> m_told;
     QList<Part> m_added;
 };
 } // namespace Core

@@ -84,7 +84,8 @@ void judge(QList<Finding> &findings, const Teller<DrbdConfig> &node,
            const ClusterSnapshot &snapshot)
 {
     const QList<DrbdResourceConfig> &resources = node.told.resources;
-    const bool isManaged = !kindOf(snapshot).keepsDrbdRole(node.machine.name, snapshot).isEmpty();
+    const bool isManaged
+        = !kindOf(snapshot).whyDrbdRoleIsFixed(node.machine.name, snapshot).isEmpty();
     for (const DrbdResourceConfig &resource : resources)
         judgeResource(findings, resource, node.evidence, isManaged);
     if (resources.size() == 1 && dualPrimary(resources.first()) && guestsOnBothNodes(snapshot))
@@ -140,7 +141,7 @@ QList<Finding> merged(const QList<Finding> &findings)
 QList<Finding> drbdFindings(const ClusterSnapshot &snapshot)
 {
     QList<Finding> findings;
-    const std::vector<Teller<DrbdConfig>> nodes = tellersOf(snapshot, &Machine::drbdConfig);
+    const std::vector<Teller<DrbdConfig>> nodes = reportsOfFact(snapshot, &Machine::drbdConfig);
     for (const Teller<DrbdConfig> &node : nodes)
         judge(findings, node, snapshot);
     if (nodes.size() == 2 && peerOf(snapshot, nodes[0].machine.name) == nodes[1].machine.name)

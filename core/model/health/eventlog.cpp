@@ -14,7 +14,7 @@ void EventLog::add(const QList<Event> &events, const QDateTime &at)
         m_events.resize(capacity);
 }
 
-void EventLog::bringBack(QList<TimedEvent> older)
+void EventLog::restoreStored(QList<TimedEvent> older)
 {
     quint64 number = first;
     for (TimedEvent &event : older)
@@ -24,7 +24,7 @@ void EventLog::bringBack(QList<TimedEvent> older)
         m_events.resize(capacity);
 }
 
-qsizetype EventLog::sinceOpened() const
+qsizetype EventLog::countThisSession() const
 {
     return std::count_if(m_events.cbegin(), m_events.cend(),
                          [](const TimedEvent &event) { return event.number >= first; });

@@ -21,13 +21,13 @@ public:
     static constexpr int capacity = 1000;
 
     void add(const QList<Event> &events, const QDateTime &at);
-    void bringBack(QList<TimedEvent> older); // from the stored history; newest first
+    void restoreStored(QList<TimedEvent> older); // from the stored history; newest first
     void clear() { m_events.clear(); }
     const QList<TimedEvent> &events() const { return m_events; }
-    qsizetype sinceOpened() const; // the number of events that this session observed
+    qsizetype countThisSession() const; // the number of events that this session observed
     quint64 next() const { return m_next; } // the number that the next event gets
     // Whether the event comes from the stored history.
-    static bool isOfBefore(const TimedEvent &event) { return event.number < first; }
+    static bool isFromHistory(const TimedEvent &event) { return event.number < first; }
 
 private:
     static constexpr quint64 first = quint64(1) << 32; // stored events have lower numbers

@@ -23,7 +23,7 @@ void GuestHomes::record(const QList<GuestView> &guests, const QDateTime &at)
     }
 }
 
-void GuestHomes::bringBack(const QMap<int, GuestHome> &known)
+void GuestHomes::restoreStored(const QMap<int, GuestHome> &known)
 {
     for (auto was = known.cbegin(); was != known.cend(); ++was) {
         const GuestHome seen = m_homes.value(was.key());

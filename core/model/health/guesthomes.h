@@ -25,7 +25,7 @@ public:
 
     void record(const QList<GuestView> &guests, const QDateTime &at);
     // Homes saved by an earlier session take precedence over first sightings in this one.
-    void bringBack(const QMap<int, GuestHome> &known);
+    void restoreStored(const QMap<int, GuestHome> &known);
     const QMap<int, GuestHome> &all() const { return m_homes; } // by guest
     QMap<int, GuestHome> takeChanges() { return std::exchange(m_changes, {}); } // since last call
 

@@ -25,8 +25,9 @@ QString guestLabel(const GuestView &guest)
 // Why the guest does not run, or what the HA manager is doing about it.
 Message serviceWord(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
-    if (!guest.service && !guest.fellWith.isEmpty())
-        return Message::tr("it was running on %1, which is powered off", {guest.fellWith.text()});
+    if (!guest.service && !guest.downWithNode.isEmpty())
+        return Message::tr("it was running on %1, which is powered off",
+                           {guest.downWithNode.text()});
     if (!guest.service && guest.startsAtBoot && guest.state == GuestState::Stopped)
         return Message::tr("it is set to start at boot and should be running");
     if (!guest.service)
@@ -46,7 +47,7 @@ Problem aboutGuest(ProblemKind kind, const GuestView &guest, VerdictState state,
                     .title = message(title, {guestLabel(guest)}),
                     .consequence = std::move(consequence),
                     .evidence = guest.evidence,
-                    .node = guest.hosts.value(0, guest.fellWith),
+                    .node = guest.hosts.value(0, guest.downWithNode),
                     .guest = guest.id};
     if (problem.node.isEmpty())
         problem.node = guest.service ? guest.service->owner.value_or(guest.home) : guest.home;
@@ -131,7 +132,7 @@ Problem stoppedGuest(const GuestView &guest, const ClusterSnapshot &snapshot)
     const bool failed = hasFailed(guest);
     Problem problem = aboutGuest(
         failed ? ProblemKind::GuestFailed : ProblemKind::GuestDown, guest,
-        guest.byOrder && !failed ? VerdictState::Warning : VerdictState::Bad,
+        guest.offByCommand && !failed ? VerdictState::Warning : VerdictState::Bad,
         usesResourceTerms(snapshot) ? QT_TRANSLATE_NOOP("Core", "Resource %1 is not running")
                                     : QT_TRANSLATE_NOOP("Core", "Guest %1 is not running"),
         serviceWord(guest, snapshot));

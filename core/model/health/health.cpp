@@ -76,7 +76,8 @@ QList<Finding> dataResultsOf(const QList<ReplicationView> &replication,
 
 HealthAssessment::HealthAssessment(const ClusterSnapshot &snapshot)
     : m_guests(guestsOf(snapshot)), m_replication(replicationOf(snapshot)),
-      m_apart(apartResources(snapshot)), m_failures(failuresOf(snapshot, m_replication, m_guests)),
+      m_apart(disconnectedResources(snapshot)),
+      m_failures(failuresOf(snapshot, m_replication, m_guests)),
       m_risks(designRisksOf(m_failures, snapshot, m_replication)),
       m_weaknesses(weaknessesOf(snapshot)), m_checkResults(checkResultsOf(snapshot)),
       m_guestProblems(guestProblems(m_guests, snapshot))

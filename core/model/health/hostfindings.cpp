@@ -110,7 +110,7 @@ QList<Finding> hostFindings(const HostsByNode &hosts)
 QList<Finding> hostFindings(const ClusterSnapshot &snapshot)
 {
     HostsByNode hosts;
-    for (const Teller<HostSettings> &node : tellersOf(snapshot, &Machine::hostSettings))
+    for (const Teller<HostSettings> &node : reportsOfFact(snapshot, &Machine::hostSettings))
         hosts.insert(node.machine.name, node.told);
     QList<Finding> findings = hostFindings(hosts);
     for (Finding &finding : findings)

@@ -19,8 +19,8 @@ using namespace std::chrono_literals;
 
 // The phases of a failover (rule 10), counted from the node's last sign of life.
 constexpr std::chrono::milliseconds defaultToken = 10s; // if the configuration has none
-constexpr auto agentTakes = 20s; // for fence_ipmilan to confirm the power-off
-constexpr auto startTakes = 10s; // for the HA manager to start the guest's process
+constexpr auto fenceAgentTime = 20s; // for fence_ipmilan to confirm the power-off
+constexpr auto guestStartTime = 10s; // for the HA manager to start the guest's process
 constexpr auto longestFencing = 180s;
 constexpr auto membershipLagsTokenBy = 15s;
 constexpr auto powerOnTakes = 30s;
@@ -199,7 +199,7 @@ Problem NodeJudgement::fencing() const
         problem.summary = Message::tr("%2 unreachable, %1 is fencing it", words);
     } else {
         problem.summary = message(text, words, down.count);
-        problem.nextStep = expectedRestart(token() + agentTakes + startTakes);
+        problem.nextStep = expectedRestart(token() + fenceAgentTime + guestStartTime);
     }
     return withOutage(problem, down);
 }
@@ -213,7 +213,7 @@ std::optional<Problem> NodeJudgement::awaitingWatchdog() const
     const MissingGuests down = stranded();
     const bool canRestart = ha->stoppedUnits.isEmpty();
     const bool isWholeClusterAction
-        = !canRestart && orderedState(m_node, m_snapshot) != OrderedState::None;
+        = !canRestart && commandedState(m_node, m_snapshot) != CommandedState::None;
     if (down.count == 0 || isWholeClusterAction)
         return std::nullopt;
     Problem problem
@@ -265,7 +265,7 @@ Problem NodeJudgement::switchedOff() const
     problem.title = Message::tr("%1 is powered off", {m_node.name.text()});
     problem.summary = Message::tr(
         "No redundancy: %1 was powered off from this computer at %2, running on %3 only",
-        {m_node.name.text(), m_node.order.value_or(PowerOrder()).at, m_peer.name.text()});
+        {m_node.name.text(), m_node.order.value_or(PowerRequest()).at, m_peer.name.text()});
     problem.nextStep = {};
     if (m_node.bmc.isEmpty())
         problem.nextStep = Message::tr("The node has no BMC. Power it on by hand");
@@ -284,7 +284,7 @@ Problem NodeJudgement::restarting() const
     }
     Problem problem = unreachable();
     problem.kind = ProblemKind::NodeSilent;
-    const PowerOrder order = m_node.order.value_or(PowerOrder());
+    const PowerRequest order = m_node.order.value_or(PowerRequest());
     const MissingGuests down = stranded();
     if (!order.seen || down.count == 0 || hasPassed(order.at, token() + membershipLagsTokenBy))
         return problem;
@@ -321,12 +321,12 @@ std::optional<Problem> NodeJudgement::seenByPeer() const
         return waiting;
     if (kindOf(m_snapshot).awaitsFencing(m_node.name, m_peer.name, m_snapshot))
         return cannotFence() ? fencingFails() : fencing();
-    const OrderedState ordered = orderedState(m_node, m_snapshot);
+    const CommandedState ordered = commandedState(m_node, m_snapshot);
     // A node that is a member long after its shutdown has been powered on by hand.
-    const bool isBack = ordered == OrderedState::Off && !hasLeftCluster(m_node, m_snapshot)
+    const bool isBack = ordered == CommandedState::Off && !hasLeftCluster(m_node, m_snapshot)
         && hasPassed(m_node.order->at, token() + membershipLagsTokenBy);
-    if (ordered != OrderedState::None && !isBack)
-        return ordered == OrderedState::Off ? switchedOff() : restarting();
+    if (ordered != CommandedState::None && !isBack)
+        return ordered == CommandedState::Off ? switchedOff() : restarting();
     return isDeniedByPeer(m_node, m_snapshot) ? afterFencing() : silent();
 }
 

@@ -125,7 +125,7 @@ void addPoolFaults(PoolStatus &status, const Machine &node)
 // The storages with a disk that a job replicates.
 QList<Storage> replicatedStorages(const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
     if (nodes.empty())
         return {};
     const GuestStorage &files = nodes.front().told;

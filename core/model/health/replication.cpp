@@ -92,16 +92,16 @@ bool upToDate(const Side &side)
 
 // An interrupted resync resumes by itself, and both sides then count the same blocks as out of
 // sync, so this is not divergence. The same applies after a verification.
-bool wentOwnWays(const Apart &apart, const Side &a, const Side &b)
+bool haveDiverged(const Apart &apart, const Side &a, const Side &b)
 {
     if (a.resource->disk == DiskState::Inconsistent || b.resource->disk == DiskState::Inconsistent)
         return false;
-    return apart.kind == ApartKind::SplitBrain
+    return apart.kind == DisconnectCause::SplitBrain
         || (upToDate(a) && upToDate(b) && apart.sides.value(a.node).wasPrimary
             && apart.sides.value(b.node).wasPrimary);
 }
 
-void judgeOwnWays(ReplicationView &view, const Side &a, const Side &b)
+void judgeDiverged(ReplicationView &view, const Side &a, const Side &b)
 {
     if (a.outOfSync().value > 0 && b.outOfSync().value > 0)
         judge(view, VerdictState::Bad,
@@ -126,10 +126,10 @@ const Side *olderOf(const Side &a, const Side &b)
     return nullptr;
 }
 
-void judgeApart(ReplicationView &view, const Side &a, const Side &b, const Apart &apart)
+void judgeDisconnected(ReplicationView &view, const Side &a, const Side &b, const Apart &apart)
 {
-    if (wentOwnWays(apart, a, b)) {
-        judgeOwnWays(view, a, b);
+    if (haveDiverged(apart, a, b)) {
+        judgeDiverged(view, a, b);
         return;
     }
     const Bytes differs{std::max(a.outOfSync().value, b.outOfSync().value)};
@@ -183,7 +183,7 @@ NodeName unfinishedCopy(const Side &side, const NodeName &absent)
 }
 
 // One side is unreachable, so the evidence comes from the other side only.
-void judgeAlone(ReplicationView &view, const Side &side, const NodeName &absent)
+void judgeOneSide(ReplicationView &view, const Side &side, const NodeName &absent)
 {
     if (isConnected(side.connection())) {
         judge(view, VerdictState::Unknown,
@@ -209,7 +209,7 @@ void judgeAlone(ReplicationView &view, const Side &side, const NodeName &absent)
 void judgeSplitBrain(ReplicationView &view, const Side &side, const NodeName &absent,
                      const Apart &apart)
 {
-    if (apart.kind != ApartKind::SplitBrain)
+    if (apart.kind != DisconnectCause::SplitBrain)
         return;
     judge(view, VerdictState::Bad,
           QT_TRANSLATE_NOOP("Core", "split brain: %1 changed on %2, and %3 is unreachable"),
@@ -226,7 +226,7 @@ void judgeBoth(ReplicationView &view, const Side &a, const Side &b, const Apart 
     } else if (isConnected(a.connection())) {
         judgeConnected(view, a, b);
     } else {
-        judgeApart(view, a, b, apart);
+        judgeDisconnected(view, a, b, apart);
     }
 }
 
@@ -239,7 +239,7 @@ void judgeSides(ReplicationView &view, const Sides &sides, const NodeName &absen
     } else if (judgeDisks(view, sides) || judgeSync(view, sides, absent)) {
         return;
     } else if (sides.size() == 1) {
-        judgeAlone(view, sides.first(), absent);
+        judgeOneSide(view, sides.first(), absent);
         if (sides.first().connection() == DrbdConnection::StandAlone)
             judgeSplitBrain(view, sides.first(), absent, apart);
     } else {
@@ -267,7 +267,7 @@ QList<ReplicationView> replicationOf(const ClusterSnapshot &snapshot)
 {
     QMap<ResourceName, ReplicationView> views = collected(snapshot);
     QHash<ResourceName, Apart> apart; // by volume
-    for (const Apart &one : apartResources(snapshot))
+    for (const Apart &one : disconnectedResources(snapshot))
         apart.insert(one.volume, one);
     for (ReplicationView &view : views) {
         Sides fresh;

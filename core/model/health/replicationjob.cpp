@@ -172,7 +172,7 @@ Verdict someReplicasBehind(QList<ReplicationJob> jobs)
 
 QList<GuestCopy> replicationJobsOf(const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
     if (nodes.empty())
         return {};
     const GuestStorage &files = nodes.front().told;
@@ -193,7 +193,7 @@ ReplicationJob judgeReplication(const GuestCopy &job, const ClusterSnapshot &sna
     ReplicationJob judged{.guest = job.guest,
                           .detail = Message::tr("the time of the last replication to %1 is unknown",
                                                 {job.target.text()})};
-    for (const Teller<PveCopies> &node : tellersOf(snapshot, &Machine::pveCopies)) {
+    for (const Teller<PveCopies> &node : reportsOfFact(snapshot, &Machine::pveCopies)) {
         const PveCopy *copy = runTo(job.target, job.guest, node.told);
         if (!copy)
             continue;
@@ -212,7 +212,7 @@ ReplicationJob judgeReplication(const GuestCopy &job, const ClusterSnapshot &sna
 
 const PveCopy *lastRunOf(const GuestCopy &job, const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveCopies> &node : tellersOf(snapshot, &Machine::pveCopies)) {
+    for (const Teller<PveCopies> &node : reportsOfFact(snapshot, &Machine::pveCopies)) {
         if (const PveCopy *run = runTo(job.target, job.guest, node.told))
             return run;
     }
@@ -252,7 +252,7 @@ SentReplicas replicasSentBy(const Machine &source)
 
 LocalDisks localDisksOf(int guest, const NodeName &target, const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
     if (nodes.empty())
         return {};
     const GuestStorage &files = nodes.front().told;
@@ -275,7 +275,7 @@ LocalDisks localDisksOf(int guest, const NodeName &target, const ClusterSnapshot
 
 QList<UnreplicatedGuest> unreplicatedGuestsOf(const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
     if (nodes.empty())
         return {};
     const GuestStorage &files = nodes.front().told;
@@ -322,7 +322,8 @@ std::optional<Verdict> replicationJobsVerdict(const QList<ReplicationJob> &jobs,
     Verdict verdict = allCurrent ? allReplicasCurrent(jobs, snapshot) : someReplicasBehind(jobs);
     for (const ReplicationJob &job : jobs)
         addEvidence(verdict.evidence, job.evidence);
-    addEvidence(verdict.evidence, {tellersOf(snapshot, &Machine::guestStorage).front().evidence});
+    addEvidence(verdict.evidence,
+                {reportsOfFact(snapshot, &Machine::guestStorage).front().evidence});
     return verdict;
 }
 

@@ -112,7 +112,7 @@ Message replicaStateName(ReplicaState state)
 
 NodeName replicationSourceOf(int guest, const ClusterSnapshot &snapshot)
 {
-    for (const Teller<VmPlacements> &node : tellersOf(snapshot, &Machine::placements)) {
+    for (const Teller<VmPlacements> &node : reportsOfFact(snapshot, &Machine::placements)) {
         if (const VmPlacement *placement = firstWith(node.told, &VmPlacement::id, guest))
             return placement->node;
     }

@@ -249,7 +249,7 @@ Message currentVersionOf(const SavedVersion &version, const ClusterSnapshot &sna
 bool isRunningAnywhere(int guest, const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(
-        tellersOf(snapshot, &Machine::running),
+        reportsOfFact(snapshot, &Machine::running),
         [guest](const Teller<RunningGuests> &node) { return node.told.ids.contains(guest); });
 }
 

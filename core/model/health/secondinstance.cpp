@@ -16,7 +16,7 @@ namespace
 // A migration that was killed leaves its lock in the guest's configuration.
 bool hasLockWithoutTask(const GuestView &guest, const ClusterSnapshot &snapshot)
 {
-    if (guest.service || !isToldToMove(guest.id, snapshot))
+    if (guest.service || !isMigrationReported(guest.id, snapshot))
         return false;
     const GuestTask migration{.guest = guest.id, .endedAt = taskStillRunning};
     return std::ranges::all_of(guest.hosts, [&](const NodeName &host) {
@@ -40,7 +40,7 @@ NodeName migrationTargetOf(const GuestView &guest, const ClusterSnapshot &snapsh
 
 bool doBothNodesListGuests(const ClusterSnapshot &snapshot)
 {
-    return tellersOf(snapshot, &Machine::running).size() > 1;
+    return reportsOfFact(snapshot, &Machine::running).size() > 1;
 }
 
 } // namespace
@@ -50,7 +50,7 @@ void classifySecondInstance(GuestView &guest, const ClusterSnapshot &snapshot)
     if (guest.hosts.isEmpty())
         return;
     const bool hasTwoProcesses = guest.hosts.size() > 1;
-    if ((guest.service || hasTwoProcesses) && isToldToMove(guest.id, snapshot)) {
+    if ((guest.service || hasTwoProcesses) && isMigrationReported(guest.id, snapshot)) {
         guest.mayRunTwice = hasLockWithoutTask(guest, snapshot);
         if (!guest.mayRunTwice)
             guest.movingTo = migrationTargetOf(guest, snapshot);

@@ -244,12 +244,13 @@ void guestEvents(Events &events, const ClusterSnapshot &before, const ClusterSna
         if (was == old.cend())
             continue;
         const bool moves = !now.movingTo.isEmpty() && was->movingTo == now.movingTo;
-        const bool stands
+        const bool samePlacement
             = was->hosts == now.hosts && was->movingTo == now.movingTo && !was->mayRunTwice;
         // A process state that becomes unknown, or known again, is not a guest event.
-        const bool goesOn
-            = stands && !now.hosts.isEmpty() && !isHalted(was->state) && !isHalted(now.state);
-        if (!now.mayRunTwice && ((!moves && !stands) || (was->state != now.state && !goesOn)))
+        const bool keepsExecuting = samePlacement && !now.hosts.isEmpty() && !isHalted(was->state)
+            && !isHalted(now.state);
+        if (!now.mayRunTwice
+            && ((!moves && !samePlacement) || (was->state != now.state && !keepsExecuting)))
             events << guestEvent(now);
         serviceEvent(events, *was, now, kindOf(after).words().haManager);
     }

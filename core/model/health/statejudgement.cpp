@@ -31,7 +31,7 @@ VerdictState nodeState(const Machine &machine, const ClusterSnapshot &snapshot)
 VerdictState quorumServerState(const ClusterSnapshot &snapshot)
 {
     VerdictState state = VerdictState::Unknown;
-    for (const Teller<QuorumState> &node : tellersOf(snapshot, &Machine::quorum)) {
+    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
         const std::optional<bool> counts = countsQuorumDisk(node.machine, snapshot);
         if (counts == false)
             return VerdictState::Warning;
@@ -60,11 +60,11 @@ VerdictState endsState(const Link &link, const ClusterSnapshot &snapshot)
     bool down = false;
     bool unseen = false;
     for (auto end = link.ends.cbegin(); end != link.ends.cend(); ++end) {
-        const bool told
-            = stillSpeaks(end.key(), snapshot) && end->known() && end->value->up.has_value();
-        unseen = unseen || !told;
-        up = up || (told && *end->value->up);
-        down = down || (told && !*end->value->up);
+        const bool isEndKnown = isObserverReachable(end.key(), snapshot) && end->known()
+            && end->value->up.has_value();
+        unseen = unseen || !isEndKnown;
+        up = up || (isEndKnown && *end->value->up);
+        down = down || (isEndKnown && !*end->value->up);
     }
     if (down)
         return up ? VerdictState::Warning : VerdictState::Bad;
@@ -74,7 +74,7 @@ VerdictState endsState(const Link &link, const ClusterSnapshot &snapshot)
 
 VerdictState stateOf(const Machine &machine, const ClusterSnapshot &snapshot)
 {
-    if (orderedState(machine, snapshot) == OrderedState::Off)
+    if (commandedState(machine, snapshot) == CommandedState::Off)
         return VerdictState::Warning; // intentional, but redundancy is still lost
     if (!answers(machine))
         return isProvenOff(machine, snapshot) ? VerdictState::Bad : VerdictState::Unknown;

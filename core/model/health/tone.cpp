@@ -30,7 +30,7 @@ Tone guestTone(const GuestView &guest)
         return Tone::Unknown;
     if (!shouldRun(guest))
         return Tone::Neutral;
-    return guest.byOrder ? Tone::Warning : Tone::Bad;
+    return guest.offByCommand ? Tone::Warning : Tone::Bad;
 }
 
 Tone worse(Tone a, Tone b)

@@ -57,7 +57,7 @@ VerifyHistory historyOf(const Teller<DrbdLog> &node, const ResourceName &resourc
     return history;
 }
 
-Message foundWords(const VerifyRun &run)
+Message differencesText(const VerifyRun &run)
 {
     if (run.ranges.isEmpty())
         return Message::tr("no differing blocks");
@@ -65,7 +65,7 @@ Message foundWords(const VerifyRun &run)
                    {sizeOf(run.ranges)}, int(run.ranges.size()));
 }
 
-Message comparedWords(const BlockRanges &now, const BlockRanges &again)
+Message comparisonText(const BlockRanges &now, const BlockRanges &again)
 {
     if (again.isEmpty())
         return Message::tr("none of these blocks differed in the previous run; buffers modified in "
@@ -129,7 +129,7 @@ VerifyHistory verifyHistory(const ClusterSnapshot &snapshot, const ResourceName 
                             int minor)
 {
     VerifyHistory newest;
-    for (const Teller<DrbdLog> &node : tellersOf(snapshot, &Machine::drbdLog)) {
+    for (const Teller<DrbdLog> &node : reportsOfFact(snapshot, &Machine::drbdLog)) {
         const VerifyHistory told = historyOf(node, resource, minor);
         if (told.last && (!newest.last || newest.last->ended < told.last->ended))
             newest = told;
@@ -137,15 +137,15 @@ VerifyHistory verifyHistory(const ClusterSnapshot &snapshot, const ResourceName 
     return newest;
 }
 
-Message verifyWords(const VerifyHistory &history)
+Message verifySummary(const VerifyHistory &history)
 {
     if (!history.last)
         return Message::tr("no completed verification on record");
-    const Message found = foundWords(*history.last);
+    const Message found = differencesText(*history.last);
     const BlockRanges &now = history.last->ranges;
     if (now.isEmpty() || !history.before)
         return found;
     const BlockRanges again = common(history.before->ranges, now);
-    return Message::tr("%1; %2", {MessageList{found}, MessageList{comparedWords(now, again)}});
+    return Message::tr("%1; %2", {MessageList{found}, MessageList{comparisonText(now, again)}});
 }
 } // namespace Core

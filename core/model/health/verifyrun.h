@@ -38,5 +38,5 @@ struct VerifyHistory {
 VerifyHistory verifyHistory(const ClusterSnapshot &snapshot, const ResourceName &resource,
                             int minor);
 // Describes how much differs, and whether the previous run found the same blocks.
-Message verifyWords(const VerifyHistory &history);
+Message verifySummary(const VerifyHistory &history);
 } // namespace Core

@@ -24,9 +24,9 @@ public:
     Consequence fencing(const NodeName &victim, bool, const NodeName &by,
                         const ClusterSnapshot &) const override
     {
-        return fencingIs(VerdictState::Unknown,
-                         QT_TRANSLATE_NOOP("Core", "fencing of %2 by %1 is not verified"),
-                         {by.text(), victim.text()}, {});
+        return fencingResult(VerdictState::Unknown,
+                             QT_TRANSLATE_NOOP("Core", "fencing of %2 by %1 is not verified"),
+                             {by.text(), victim.text()}, {});
     }
     GuestFate recovery(const GuestView &, const NodeName &, const ClusterSnapshot &) const override
     {
@@ -57,14 +57,14 @@ Consequence ClusterKind::withoutQuorum(const NodeName &node) const
             {}};
 }
 
-Consequence fencingIs(VerdictState state, const char *text, const QList<Argument> &words,
-                      const EvidenceRef &evidence)
+Consequence fencingResult(VerdictState state, const char *text, const QList<Argument> &words,
+                          const EvidenceRef &evidence)
 {
     return {state, message(text, words), QStringLiteral("rule 9"), {evidence}};
 }
 
-GuestFate fateIs(Fate fate, const char *why, const QList<Argument> &words,
-                 const QList<EvidenceRef> &evidence)
+GuestFate recoveryResult(Fate fate, const char *why, const QList<Argument> &words,
+                         const QList<EvidenceRef> &evidence)
 {
     return {0, {}, fate, message(why, words), QStringLiteral("rule 19"), evidence};
 }
@@ -77,7 +77,7 @@ const ClusterKind &kindOf(const ClusterSnapshot &snapshot)
     return unknown;
 }
 
-bool startsAgain(const Machine &node, const ClusterSnapshot &snapshot)
+bool isRejoining(const Machine &node, const ClusterSnapshot &snapshot)
 {
     const NodeName peer = peerOf(snapshot, node.name);
     const QuorumState *quorum = freshFact(snapshot, peer, &Machine::quorum);

@@ -93,7 +93,10 @@ public:
     // Whether the HA manager reports the node in maintenance, and so starts nothing on it.
     virtual bool isInMaintenance(const NodeName &, const ClusterSnapshot &) const { return false; }
     // Why the user must not change the DRBD role on the node; empty if that is allowed.
-    virtual Message keepsDrbdRole(const NodeName &, const ClusterSnapshot &) const { return {}; }
+    virtual Message whyDrbdRoleIsFixed(const NodeName &, const ClusterSnapshot &) const
+    {
+        return {};
+    }
 
     // Includes the delays that are configured for the loss of that node.
     virtual std::optional<FailoverTimes> times(const NodeName & /*lost*/,
@@ -180,14 +183,14 @@ private:
 };
 
 // Build the results of fencing() and recovery(), with their rules.
-Consequence fencingIs(VerdictState state, const char *text, const QList<Argument> &words,
-                      const EvidenceRef &evidence);
-GuestFate fateIs(Fate fate, const char *why, const QList<Argument> &words,
-                 const QList<EvidenceRef> &evidence);
+Consequence fencingResult(VerdictState state, const char *text, const QList<Argument> &words,
+                          const EvidenceRef &evidence);
+GuestFate recoveryResult(Fate fate, const char *why, const QList<Argument> &words,
+                         const QList<EvidenceRef> &evidence);
 
 const ClusterKind &kindOf(const ClusterSnapshot &snapshot);
 
 // Whether the node was fenced and has not rejoined yet. Its lack of quorum is then harmless: the
 // other node has quorum and is not waiting.
-bool startsAgain(const Machine &node, const ClusterSnapshot &snapshot);
+bool isRejoining(const Machine &node, const ClusterSnapshot &snapshot);
 } // namespace Core

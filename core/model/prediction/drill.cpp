@@ -31,7 +31,7 @@ bool isWithin(const DrillGuest &guest)
 }
 
 // Uses seconds, because 2.5 minutes rounded to "2 min" would seem to match "at most 2 min".
-Argument exactly(std::chrono::milliseconds time)
+Argument preciseDuration(std::chrono::milliseconds time)
 {
     if (time >= 10min)
         return time;
@@ -39,13 +39,13 @@ Argument exactly(std::chrono::milliseconds time)
         Message::tr("%1 s", {qint64(std::chrono::round<std::chrono::seconds>(time).count())})};
 }
 
-Message cameOf(const DrillGuest &guest, const QDateTime &seen)
+Message observedOutageText(const DrillGuest &guest, const QDateTime &seen)
 {
     const QString &name = guest.prediction.name;
     if (!guest.down)
         return Message::tr("%1 had no outage", {name});
     const bool ended = guest.down->until.isValid();
-    const Argument lasted = exactly(
+    const Argument lasted = preciseDuration(
         std::chrono::milliseconds(guest.down->from.msecsTo(ended ? guest.down->until : seen)));
     const char *words = guest.heard
         ? (ended ? QT_TRANSLATE_NOOP("Core", "%1 was unreachable from this computer for %2")
@@ -55,11 +55,12 @@ Message cameOf(const DrillGuest &guest, const QDateTime &seen)
     return message(words, {name, lasted});
 }
 
-Message wantedOf(const DrillGuest &guest)
+Message expectedOutageText(const DrillGuest &guest)
 {
     if (guest.expected)
-        return Message::tr("%1 to %2",
-                           {exactly(guest.expected->least), exactly(guest.expected->most)});
+        return Message::tr(
+            "%1 to %2",
+            {preciseDuration(guest.expected->least), preciseDuration(guest.expected->most)});
     return guest.prediction.why.isEmpty() ? Message::tr("no outage") : guest.prediction.why;
 }
 } // namespace
@@ -146,9 +147,10 @@ Message resultOf(const Drill &drill)
     MessageList unheard;
     for (const DrillGuest &guest : drill.guests()) {
         if (guest.down || guest.prediction.fate != Fate::GoesOn)
-            (guest.heard ? all : unheard) << Message::tr(
-                "%1 (predicted: %2)",
-                {MessageList{cameOf(guest, drill.lastSeen())}, MessageList{wantedOf(guest)}});
+            (guest.heard ? all : unheard)
+                << Message::tr("%1 (predicted: %2)",
+                               {MessageList{observedOutageText(guest, drill.lastSeen())},
+                                MessageList{expectedOutageText(guest)}});
     }
     if (!unheard.isEmpty())
         all << Message::tr("according to the cluster, %1", {unheard});

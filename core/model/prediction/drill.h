@@ -16,7 +16,7 @@ struct DrillGuest {
 };
 
 // Outages measured from outside the cluster, by guest; none: the guest always responded.
-using HeardOutages = QMap<int, std::optional<GuestOutage>>;
+using MeasuredOutages = QMap<int, std::optional<GuestOutage>>;
 
 // A deliberate failure: compares the prediction with the observed result.
 class Drill
@@ -25,7 +25,7 @@ public:
     // `now`: just before the failure.
     Drill(Prediction prediction, const ClusterSnapshot &now, const QDateTime &at);
     void record(const ClusterSnapshot &snapshot, const QDateTime &at);
-    void hear(const HeardOutages &outages) { m_heard = outages; }
+    void hear(const MeasuredOutages &outages) { m_heard = outages; }
     void end() { m_ended = true; } // everything has happened, or the wait is over
 
     const Prediction &prediction() const { return m_prediction; }
@@ -43,7 +43,7 @@ private:
     QDateTime m_began;
     QDateTime m_seen;
     GuestOutages m_outages{GuestOutages::Scope::AllGuests};
-    HeardOutages m_heard;
+    MeasuredOutages m_heard;
     bool m_ended = false;
 };
 // Summarizes a finished drill: measured and predicted downtime.

@@ -26,10 +26,10 @@ FailureModel::FailureModel(const ClusterSnapshot &snapshot, const QList<Replicat
     m_guests.removeIf([](const GuestView &guest) { return guest.hosts.isEmpty(); });
 }
 
-void FailureModel::decide(Prediction &told, const Decide &one) const
+void FailureModel::decide(Prediction &predictedResult, const Decide &one) const
 {
     for (qsizetype i = 0; i < m_guests.size(); ++i)
-        one(m_guests[i], told.guests[i]);
+        one(m_guests[i], predictedResult.guests[i]);
 }
 
 QList<Failure> FailureModel::single() const
@@ -83,79 +83,80 @@ LostParts FailureModel::lossOf(const QList<Failure> &failures) const
 Prediction FailureModel::predict(const QList<Failure> &failures) const
 {
     const LostParts loss = lossOf(failures);
-    Prediction told;
-    told.failures = failures;
+    Prediction predictedResult;
+    predictedResult.failures = failures;
     const bool two = nodesOf(m_snapshot).size() == 2;
     for (const GuestView &guest : two ? m_guests : QList<GuestView>())
-        told.guests << GuestFate{
+        predictedResult.guests << GuestFate{
             guest.id, longGuestName(guest.id, guest.name), Fate::GoesOn, {}, {}, guest.evidence};
     if (!two)
-        told.timeline << timelineEntry(
+        predictedResult.timeline << timelineEntry(
             VerdictState::Unknown, "",
             QT_TRANSLATE_NOOP("Core", "predictions require a two-node cluster"));
     else if (loss.nodes.isEmpty())
-        keepNodes(told, loss);
+        predictWithBothNodes(predictedResult, loss);
     else
-        NodeLoss(m_snapshot, m_guests, m_takeover).loseNode(told, loss);
-    told.state = VerdictState::Ok;
-    for (const Consequence &line : told.timeline)
-        told.state = rank(line.state) > rank(told.state) ? line.state : told.state;
-    told.designRisk
-        = told.designRisk && failures.size() == 1 && told.state == VerdictState::Warning;
-    return told;
+        NodeLoss(m_snapshot, m_guests, m_takeover).loseNode(predictedResult, loss);
+    predictedResult.state = VerdictState::Ok;
+    for (const Consequence &line : predictedResult.timeline)
+        predictedResult.state
+            = rank(line.state) > rank(predictedResult.state) ? line.state : predictedResult.state;
+    predictedResult.designRisk = predictedResult.designRisk && failures.size() == 1
+        && predictedResult.state == VerdictState::Warning;
+    return predictedResult;
 }
 
 // ---- both nodes stay up
 
-void FailureModel::keepNodes(Prediction &told, const LostParts &loss) const
+void FailureModel::predictWithBothNodes(Prediction &predictedResult, const LostParts &loss) const
 {
     if (loss.disk || !loss.cutOff.isEmpty())
-        countAlone(told, !loss.cutOff.isEmpty());
+        predictWithoutDisk(predictedResult, !loss.cutOff.isEmpty());
     else if (loss.clusterLink)
-        cutClusterLink(told);
+        cutClusterLink(predictedResult);
     if (!loss.unreached.isEmpty())
-        loseUsersNetwork(told, loss.unreached);
+        loseUsersNetwork(predictedResult, loss.unreached);
     if (loss.link)
-        cutReplicationLink(told, m_guests, m_copies, m_takeover, m_snapshot);
+        cutReplicationLink(predictedResult, m_guests, m_copies, m_takeover, m_snapshot);
     for (const NodeName &node : loss.bmcs)
-        told.timeline << timelineEntry(
+        predictedResult.timeline << timelineEntry(
             VerdictState::Ok, "rule 9",
             QT_TRANSLATE_NOOP("Core", "no outage, but %1 could not be fenced"), {node.text()});
-    appendGuestOutcomes(told, {});
+    appendGuestOutcomes(predictedResult, {});
 }
 
-void FailureModel::cutClusterLink(Prediction &told) const
+void FailureModel::cutClusterLink(Prediction &predictedResult) const
 {
     if (bothKeepQuorumDisk(m_snapshot)) {
-        fenceEachOther(told);
+        fenceEachOther(predictedResult);
         if (const NodeName winner = m_kind.fenceRaceWinner(m_snapshot); !winner.isEmpty())
-            told.timeline.last() = wonFenceRace(winner);
-        told.timeline << fenceLoop();
+            predictedResult.timeline.last() = wonFenceRace(winner);
+        predictedResult.timeline << fenceLoop();
         return;
     }
     const char *const missing
         = QT_TRANSLATE_NOOP("Core", "the deciding vote could go to either node");
-    told.timeline << timelineEntry(VerdictState::Unknown, "rule 2", missing);
-    for (GuestFate &fate : told.guests)
+    predictedResult.timeline << timelineEntry(VerdictState::Unknown, "rule 2", missing);
+    for (GuestFate &fate : predictedResult.guests)
         setFate(fate, Fate::Unknown, "rule 2", missing);
 }
 
 // The nodes stay members, because corosync has another link between them.
-void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nodes) const
+void FailureModel::loseUsersNetwork(Prediction &predictedResult, const QList<NodeName> &nodes) const
 {
     for (const NodeName &node : nodes)
-        told.timeline << quorumAfter(node, {.disk = true}, m_snapshot);
+        predictedResult.timeline << quorumAfter(node, {.disk = true}, m_snapshot);
     if (nodes.size() > 1) {
         // A switch that they share may carry the other link as well.
         const char *const missing
             = QT_TRANSLATE_NOOP("Core", "the other cluster link may also be affected");
-        told.timeline << timelineEntry(VerdictState::Unknown, "rule 2", missing);
-        for (GuestFate &guest : told.guests)
+        predictedResult.timeline << timelineEntry(VerdictState::Unknown, "rule 2", missing);
+        for (GuestFate &guest : predictedResult.guests)
             setFate(guest, Fate::Unknown, "rule 2", missing);
         return;
     }
     bool stranded = false;
-    decide(told, [&](const GuestView &guest, GuestFate &fate) {
+    decide(predictedResult, [&](const GuestView &guest, GuestFate &fate) {
         if (!guest.hosts.contains(nodes.first()))
             return;
         const std::optional<GuestFate> reaction = m_kind.afterNetworkLoss(guest, m_snapshot);
@@ -164,13 +165,15 @@ void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nod
             adopt(fate, *reaction);
     });
     if (!stranded) {
-        told.timeline << timelineEntry(VerdictState::Ok, "rule 2",
-                                       QT_TRANSLATE_NOOP("Core", "the cluster uses another link"));
+        predictedResult.timeline << timelineEntry(
+            VerdictState::Ok, "rule 2", QT_TRANSLATE_NOOP("Core", "the cluster uses another link"));
         return;
     }
-    told.designRisk = std::ranges::all_of(
-        told.timeline, [](const Consequence &line) { return line.state == VerdictState::Ok; });
-    told.timeline << timelineEntry(
+    predictedResult.designRisk
+        = std::ranges::all_of(predictedResult.timeline, [](const Consequence &line) {
+              return line.state == VerdictState::Ok;
+          });
+    predictedResult.timeline << timelineEntry(
         VerdictState::Warning, "rule 2",
         QT_TRANSLATE_NOOP(
             "Core",
@@ -179,7 +182,7 @@ void FailureModel::loseUsersNetwork(Prediction &told, const QList<NodeName> &nod
 }
 
 // Counts each node's votes without the quorum disk and, if `apart`, without its peer.
-void FailureModel::countAlone(Prediction &told, bool apart) const
+void FailureModel::predictWithoutDisk(Prediction &predictedResult, bool apart) const
 {
     QList<NodeName> quorate;
     for (const NodeName &node : nodesOf(m_snapshot)) {
@@ -188,12 +191,12 @@ void FailureModel::countAlone(Prediction &told, bool apart) const
         if (apart)
             loss.nodes << peerOf(m_snapshot, node);
         const Consequence quorum = quorumAfter(node, loss, m_snapshot);
-        told.timeline << quorum;
+        predictedResult.timeline << quorum;
         if (quorum.state == VerdictState::Ok)
             quorate << node;
         if (quorum.state == VerdictState::Warning)
-            told.timeline << m_kind.withoutQuorum(node);
-        decide(told, [&](const GuestView &guest, GuestFate &fate) {
+            predictedResult.timeline << m_kind.withoutQuorum(node);
+        decide(predictedResult, [&](const GuestView &guest, GuestFate &fate) {
             if (!guest.hosts.contains(node))
                 return;
             if (quorum.state == VerdictState::Warning
@@ -206,6 +209,6 @@ void FailureModel::countAlone(Prediction &told, bool apart) const
         });
     }
     if (apart && quorate.size() > 1)
-        fenceEachOther(told);
+        fenceEachOther(predictedResult);
 }
 } // namespace Core

@@ -27,8 +27,8 @@ private:
     void decide(Prediction &told, const Decide &one) const;
     void cutClusterLink(Prediction &told) const;
     void loseUsersNetwork(Prediction &told, const QList<NodeName> &nodes) const;
-    void keepNodes(Prediction &told, const LostParts &loss) const;
-    void countAlone(Prediction &told, bool apart) const;
+    void predictWithBothNodes(Prediction &told, const LostParts &loss) const;
+    void predictWithoutDisk(Prediction &told, bool apart) const;
 
     const ClusterSnapshot &m_snapshot;
     const ClusterKind &m_kind;

@@ -36,7 +36,7 @@ bool votesContradictMasterWins(const ClusterSnapshot &snapshot)
     const auto hasVote = [](const Teller<QuorumState> &node) {
         return node.told.quorumDeviceVotes.value_or(0) > 0;
     };
-    return std::ranges::count_if(tellersOf(snapshot, &Machine::quorum), hasVote) > 1;
+    return std::ranges::count_if(reportsOfFact(snapshot, &Machine::quorum), hasVote) > 1;
 }
 
 Problem pendingRestartProblem(const NodeName &node, const QList<StartupSettings> &daemons)

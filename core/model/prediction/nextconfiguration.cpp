@@ -69,10 +69,10 @@ QList<FenceDevice> fencedWith(const ClusterConfig &config, const NodeName &name)
 }
 
 // Different failures of one node have the same effect on the survivor, so only one is reported.
-bool isTold(const QList<Prediction> &told, const Prediction &one)
+bool isAlreadyReported(const QList<Prediction> &reportedPredictions, const Prediction &one)
 {
     const NodeName node = one.failures.value(0).node;
-    return std::ranges::any_of(told, [&](const Prediction &other) {
+    return std::ranges::any_of(reportedPredictions, [&](const Prediction &other) {
         return !node.isEmpty() && other.failures.value(0).node == node && other.state == one.state;
     });
 }
@@ -114,16 +114,16 @@ QList<Finding> nextFailureUnder(const ClusterConfig &next, const ClusterSnapshot
 {
     const ClusterSnapshot changed = underConfiguration(next, snapshot);
     const QList<Prediction> today = failuresOf(snapshot, replicationOf(snapshot));
-    QList<Prediction> told;
+    QList<Prediction> reportedPredictions;
     QList<Finding> findings;
     for (const Prediction &then : failuresOf(changed, replicationOf(changed))) {
         const Prediction *now = firstOf(today, [&then](const Prediction &one) {
             return one.failures == then.failures && one.shared == then.shared;
         });
         const int change = now ? compared(then, *now) : 0;
-        if (change == 0 || isTold(told, then))
+        if (change == 0 || isAlreadyReported(reportedPredictions, then))
             continue;
-        told << then;
+        reportedPredictions << then;
         findings << Finding{
             QStringLiteral("conf.nextfailure"),
             change > 0 ? Severity::Warning : Severity::Note,

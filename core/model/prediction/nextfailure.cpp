@@ -50,7 +50,7 @@ void addWeakness(QList<Verdict> &found, const Machine &node, const ClusterSnapsh
 }
 
 // The ways of losing a node have the same effect on its peer, so one kind represents them all.
-bool standsForItsLike(const Failure &failure)
+bool isRepresentativeFailure(const Failure &failure)
 {
     return failure.kind != FailureKind::PowerLoss && failure.kind != FailureKind::Network;
 }
@@ -83,8 +83,9 @@ QList<Prediction> failuresOf(const ClusterSnapshot &snapshot, const QList<Replic
     return all;
 }
 
-QList<Prediction> hurtingPairs(const QList<Prediction> &single, const ClusterSnapshot &snapshot,
-                               const QList<ReplicationView> &copies)
+QList<Prediction> harmfulFailurePairs(const QList<Prediction> &single,
+                                      const ClusterSnapshot &snapshot,
+                                      const QList<ReplicationView> &copies)
 {
     QList<Failure> silent; // failures that go unnoticed
     QList<Failure> nodes;
@@ -94,7 +95,7 @@ QList<Prediction> hurtingPairs(const QList<Prediction> &single, const ClusterSna
         const Failure failure = one.failures.value(0);
         const bool stopsNothing = one.state == VerdictState::Ok
             || (one.designRisk && std::ranges::any_of(one.timeline, isLosslessSplitBrain));
-        if (stopsNothing && standsForItsLike(failure))
+        if (stopsNothing && isRepresentativeFailure(failure))
             (failure.kind == FailureKind::Hang ? nodes : silent) << failure;
     }
     const FailureModel model(snapshot, copies);
@@ -179,13 +180,13 @@ Verdict survives(const QList<Prediction> &failures, const AgeOf &age, int openRi
     const QList<EvidenceRef> proofs = proofsOf(failures);
     std::chrono::milliseconds oldest{0};
     for (const EvidenceRef &proof : proofs) {
-        const auto told = age ? age(proof) : std::nullopt;
-        if (!told)
+        const auto ageOfEvidence = age ? age(proof) : std::nullopt;
+        if (!ageOfEvidence)
             return notKnown(
                 Message::tr("the data from %1 has no timestamp", {proof.machine.text()}), {proof});
-        if (*told > (powerProbeOf(proof.probe) ? pathIsFresh : factIsFresh))
-            return notKnown(missing(proof, *told), {proof});
-        oldest = std::max(oldest, *told);
+        if (*ageOfEvidence > (powerProbeOf(proof.probe) ? pathIsFresh : factIsFresh))
+            return notKnown(missing(proof, *ageOfEvidence), {proof});
+        oldest = std::max(oldest, *ageOfEvidence);
     }
     Message headline = openRisks == 0
         ? Message::tr("Ready")

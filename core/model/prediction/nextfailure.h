@@ -16,8 +16,9 @@ QList<Prediction> failuresOf(const ClusterSnapshot &snapshot, const QList<Replic
 // Returns the sequences of two failures that cause harm although each alone is survived, worst
 // first. The loss of both nodes is omitted. `single` is the result of failuresOf(). Costs twice as
 // much as that, so call it on demand rather than for every snapshot.
-QList<Prediction> hurtingPairs(const QList<Prediction> &single, const ClusterSnapshot &snapshot,
-                               const QList<ReplicationView> &copies);
+QList<Prediction> harmfulFailurePairs(const QList<Prediction> &single,
+                                      const ClusterSnapshot &snapshot,
+                                      const QList<ReplicationView> &copies);
 
 // The Failover verdict. Ok if the cluster would survive each failure and all evidence is fresh;
 // includes the age of the oldest evidence. The result changes as time passes.

@@ -94,15 +94,15 @@ Consequence fenceLoop()
 }
 
 // Both nodes have quorum and can reach each other's BMC, so either may win.
-void fenceEachOther(Prediction &told)
+void fenceEachOther(Prediction &predictedResult)
 {
-    told.designRisk = true;
-    told.timeline << timelineEntry(
+    predictedResult.designRisk = true;
+    predictedResult.timeline << timelineEntry(
         VerdictState::Warning, "rule 20",
         QT_TRANSLATE_NOOP(
             "Core",
             "fence race: both nodes keep quorum and fence each other; the faster one survives"));
-    for (GuestFate &fate : told.guests)
+    for (GuestFate &fate : predictedResult.guests)
         setFate(fate, Fate::Unknown, "rule 20",
                 QT_TRANSLATE_NOOP("Core", "the surviving node cannot be predicted"));
 }
@@ -163,12 +163,12 @@ SurvivorChecks NodeLoss::checkSurvivor(const LostParts &loss, const NodeName &st
     return checks;
 }
 
-void NodeLoss::loseNode(Prediction &told, const LostParts &loss) const
+void NodeLoss::loseNode(Prediction &predictedResult, const LostParts &loss) const
 {
     const NodeName lost = loss.nodes.first();
     const NodeName stays = peerOf(m_snapshot, lost);
     const SurvivorChecks checks = checkSurvivor(loss, stays);
-    decide(told, [&](const GuestView &guest, GuestFate &fate) {
+    decide(predictedResult, [&](const GuestView &guest, GuestFate &fate) {
         if (guest.hosts.contains(lost))
             fate = predictRestart({guest, stays, loss.link, m_takeover, m_snapshot}, checks);
     });
@@ -177,26 +177,26 @@ void NodeLoss::loseNode(Prediction &told, const LostParts &loss) const
         there = timelineEntry(VerdictState::Warning, "rule 20",
                               QT_TRANSLATE_NOOP("Core", "no nodes remain"));
     if (there.state != VerdictState::Ok)
-        return withoutSurvivor(told, loss, there);
-    told.timeline << checks.quorum;
+        return withoutSurvivor(predictedResult, loss, there);
+    predictedResult.timeline << checks.quorum;
     if (checks.quorum.state == VerdictState::Warning)
-        return loseQuorum(told, lost, stays);
+        return loseQuorum(predictedResult, lost, stays);
     const bool bothKeepQuorum = !loss.cutOff.isEmpty()
         && quorumAfter(lost, {.nodes = {stays}, .disk = true}, m_snapshot).state
             == VerdictState::Ok;
     if (bothKeepQuorum)
-        return raceToFence(told, loss);
+        return raceToFence(predictedResult, loss);
     if (!loss.cutOff.isEmpty() && !loss.bmcs.contains(stays)
         && mayFenceWhenIsolated(lost, m_snapshot))
-        return fenceFromIsolation(told, lost, stays);
-    failOver(told, checks, stays);
+        return fenceFromIsolation(predictedResult, lost, stays);
+    failOver(predictedResult, checks, stays);
 }
 
-void NodeLoss::withoutSurvivor(Prediction &told, const LostParts &loss,
+void NodeLoss::withoutSurvivor(Prediction &predictedResult, const LostParts &loss,
                                const Consequence &why) const
 {
-    told.timeline << why;
-    decide(told, [&](const GuestView &guest, GuestFate &fate) {
+    predictedResult.timeline << why;
+    decide(predictedResult, [&](const GuestView &guest, GuestFate &fate) {
         if (why.state == VerdictState::Unknown)
             setFate(fate, Fate::Unknown, "rule 21", why.text.source, why.text.args);
         else if (loss.nodes.contains(guest.hosts.first()))
@@ -204,46 +204,47 @@ void NodeLoss::withoutSurvivor(Prediction &told, const LostParts &loss,
                     QT_TRANSLATE_NOOP("Core", "down until an administrator intervenes"));
     });
     if (why.state == VerdictState::Warning)
-        appendGuestOutcomes(told, {});
+        appendGuestOutcomes(predictedResult, {});
 }
 
-void NodeLoss::raceToFence(Prediction &told, const LostParts &loss) const
+void NodeLoss::raceToFence(Prediction &predictedResult, const LostParts &loss) const
 {
     const NodeName winner = m_kind.fenceRaceWinner(m_snapshot);
     if (winner.isEmpty()) {
-        fenceEachOther(told);
-        appendGuestOutcomes(told, {});
+        fenceEachOther(predictedResult);
+        appendGuestOutcomes(predictedResult, {});
         return;
     }
-    told.timeline = {wonFenceRace(winner)};
-    decide(told, [](const GuestView &guest, GuestFate &fate) {
+    predictedResult.timeline = {wonFenceRace(winner)};
+    decide(predictedResult, [](const GuestView &guest, GuestFate &fate) {
         fate = {.id = fate.id, .name = fate.name, .evidence = guest.evidence};
     });
-    loseNode(told,
+    loseNode(predictedResult,
              {.nodes = {peerOf(m_snapshot, winner)},
               .bmcs = loss.bmcs,
               .disk = loss.disk,
               .link = loss.link});
-    if (std::ranges::any_of(told.timeline, [](const Consequence &entry) {
+    if (std::ranges::any_of(predictedResult.timeline, [](const Consequence &entry) {
             return entry.state != VerdictState::Ok;
         }))
         return;
-    told.designRisk = true;
+    predictedResult.designRisk = true;
     if (loss.cutOff.contains(winner))
-        told.timeline << timelineEntry(
+        predictedResult.timeline << timelineEntry(
             VerdictState::Warning, "rule 20",
             QT_TRANSLATE_NOOP("Core",
                               "if %1 can still fence its peer, all guests end up on the node that "
                               "has no network"),
             {winner.text()});
     else if (m_kind.hasFenceDomain()) // a booting node does not wait for its peer
-        told.timeline << fenceLoop();
+        predictedResult.timeline << fenceLoop();
 }
 
-void NodeLoss::loseQuorum(Prediction &told, const NodeName &lost, const NodeName &stays) const
+void NodeLoss::loseQuorum(Prediction &predictedResult, const NodeName &lost,
+                          const NodeName &stays) const
 {
-    told.timeline << m_kind.withoutQuorum(stays);
-    decide(told, [&](const GuestView &guest, GuestFate &fate) {
+    predictedResult.timeline << m_kind.withoutQuorum(stays);
+    decide(predictedResult, [&](const GuestView &guest, GuestFate &fate) {
         if (m_kind.stopsWithoutQuorum(guest, m_snapshot))
             setFate(fate, Fate::StaysDown, "rule 1",
                     QT_TRANSLATE_NOOP("Core", "down until quorum is restored"));
@@ -251,37 +252,40 @@ void NodeLoss::loseQuorum(Prediction &told, const NodeName &lost, const NodeName
             setFate(fate, Fate::Unprotected, "rule 20",
                     QT_TRANSLATE_NOOP("Core", "not under HA, down until its node is back"));
     });
-    appendGuestOutcomes(told, {});
+    appendGuestOutcomes(predictedResult, {});
 }
 
-void NodeLoss::failOver(Prediction &told, const SurvivorChecks &checks, const NodeName &stays) const
+void NodeLoss::failOver(Prediction &predictedResult, const SurvivorChecks &checks,
+                        const NodeName &stays) const
 {
-    told.timeline << checks.fencing;
+    predictedResult.timeline << checks.fencing;
     const auto restarts = [](const GuestFate &guest) { return !guest.to.isEmpty(); };
-    if (std::ranges::any_of(told.guests, restarts))
-        told.timeline << checks.memory;
+    if (std::ranges::any_of(predictedResult.guests, restarts))
+        predictedResult.timeline << checks.memory;
     const bool stalled = checks.requiresFencing && checks.fencing.state == VerdictState::Warning;
-    decide(told, [&](const GuestView &guest, GuestFate &fate) {
+    decide(predictedResult, [&](const GuestView &guest, GuestFate &fate) {
         if (stalled || fate.fate != Fate::GoesOn)
             return;
         if (const std::optional<GuestFate> effect = m_kind.sideEffect(guest, stays, m_snapshot))
             adopt(fate, *effect);
     });
     const std::optional<FailoverTimes> times = m_kind.times(checks.fencing.node, m_snapshot);
-    appendGuestOutcomes(
-        told, times ? std::optional(times->noticed + times->fenced + times->booted) : std::nullopt);
-    told.timeline << m_kind.otherLosses(stays, m_snapshot);
+    appendGuestOutcomes(predictedResult,
+                        times ? std::optional(times->noticed + times->fenced + times->booted)
+                              : std::nullopt);
+    predictedResult.timeline << m_kind.otherLosses(stays, m_snapshot);
     // A guest's outcome is the more useful message, but the data of a stopped guest counts too.
-    const bool harmless = std::ranges::none_of(told.timeline, [](const Consequence &line) {
-        return rank(line.state) > rank(VerdictState::Unknown);
-    });
+    const bool harmless
+        = std::ranges::none_of(predictedResult.timeline, [](const Consequence &line) {
+              return rank(line.state) > rank(VerdictState::Unknown);
+          });
     if (const auto data = m_takeover.dataLeftOn(peerOf(m_snapshot, stays), stays); data && harmless)
-        told.timeline << *data;
+        predictedResult.timeline << *data;
     // Only running guests have an outcome, but a stopped HA guest needs the manager too.
     const auto isStoppedUnderHa
         = [](const GuestView &guest) { return guest.highlyAvailable && guest.hosts.isEmpty(); };
     if (harmless && checks.haManager.state == VerdictState::Warning
         && std::ranges::any_of(guestsOf(m_snapshot), isStoppedUnderHa))
-        told.timeline << checks.haManager;
+        predictedResult.timeline << checks.haManager;
 }
 } // namespace Core

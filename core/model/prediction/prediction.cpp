@@ -42,7 +42,7 @@ constexpr std::array failureWords{
 };
 static_assert(failureWords.size() == size_t(FailureKind::Bmc) + 1);
 
-Message told(const Failure &failure, const char *FailureWords::*words)
+Message formatOutcomeText(const Failure &failure, const char *FailureWords::*words)
 {
     const QList<Argument> node{failure.node.text()};
     return message(failureWords[size_t(failure.kind)].*words,
@@ -73,7 +73,7 @@ Message sentenceOf(const QList<Failure> &failures)
 {
     Message all;
     for (const Failure &failure : failures) {
-        const Message one = told(failure, &FailureWords::sentence);
+        const Message one = formatOutcomeText(failure, &FailureWords::sentence);
         all = all.isEmpty() ? one : Message::tr("%1, %2", {MessageList{all}, MessageList{one}});
     }
     return all;
@@ -89,8 +89,9 @@ Message sentenceOf(const Prediction &prediction)
 
 Message nameOf(const Prediction &prediction)
 {
-    return prediction.shared.isEmpty() ? told(prediction.failures.value(0), &FailureWords::name)
-                                       : message("%1", {prediction.shared});
+    return prediction.shared.isEmpty()
+        ? formatOutcomeText(prediction.failures.value(0), &FailureWords::name)
+        : message("%1", {prediction.shared});
 }
 
 Message notSurvived(const Prediction &prediction)
@@ -102,7 +103,7 @@ Message notSurvived(const Prediction &prediction)
     }
     const Failure failure = prediction.failures.value(0);
     const bool alone = prediction.shared.isEmpty();
-    const Message headline = alone ? told(failure, &FailureWords::notSurvived)
+    const Message headline = alone ? formatOutcomeText(failure, &FailureWords::notSurvived)
                                    : Message::tr("No failover if %1 fails", {prediction.shared});
     // Any other outcome is a whole sentence, which belongs in the verdict's reason.
     if (prediction.state != VerdictState::Warning
@@ -115,7 +116,7 @@ Message orderOf(const QList<Failure> &failures)
 {
     Message all;
     for (const Failure &failure : failures) {
-        const Message one = told(failure, &FailureWords::name);
+        const Message one = formatOutcomeText(failure, &FailureWords::name);
         all = all.isEmpty() ? Message::tr("first %1", {MessageList{one}})
                             : Message::tr("%1, then %2", {MessageList{all}, MessageList{one}});
     }
@@ -167,18 +168,20 @@ const Consequence *causeOf(const Prediction &prediction)
 
 Message outcomeOf(const Prediction &prediction)
 {
-    const auto told = [&](Fate fate, const char *words) {
+    const auto formatOutcomeText = [&](Fate fate, const char *words) {
         const Message numbers = numbersOf(prediction, fate);
         return numbers.isEmpty() ? Message() : message(words, {MessageList{numbers}});
     };
     Message outcome;
     if (prediction.state == VerdictState::Bad)
-        outcome = told(Fate::RestartsOnOldData,
-                       QT_TRANSLATE_NOOP("Core", "%1 would restart with outdated data"));
+        outcome
+            = formatOutcomeText(Fate::RestartsOnOldData,
+                                QT_TRANSLATE_NOOP("Core", "%1 would restart with outdated data"));
     else if (prediction.state == VerdictState::Warning)
-        outcome = told(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "%1 would stay down"));
+        outcome
+            = formatOutcomeText(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "%1 would stay down"));
     else if (prediction.state == VerdictState::Ok)
-        outcome = told(Fate::Restarts, QT_TRANSLATE_NOOP("Core", "%1 would restart"));
+        outcome = formatOutcomeText(Fate::Restarts, QT_TRANSLATE_NOOP("Core", "%1 would restart"));
     if (!outcome.isEmpty())
         return outcome;
     const Consequence *cause = causeOf(prediction);

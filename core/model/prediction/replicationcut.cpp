@@ -47,7 +47,7 @@ bool isPrimaryOnBoth(const ReplicationView &copy)
 
 bool fencesOnCut(const ReplicationView &copy, const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<DrbdConfig>> nodes = tellersOf(snapshot, &Machine::drbdConfig);
+    const std::vector<Teller<DrbdConfig>> nodes = reportsOfFact(snapshot, &Machine::drbdConfig);
     const ResourceName name(copy.name.text().section(u'/', 0, 0)); // without the volume
     const auto fences = [&name](const Teller<DrbdConfig> &node) {
         const DrbdResourceConfig *resource = resourceNamed(node.told, name);

@@ -13,22 +13,23 @@ namespace
 {
 using Parts = QMap<QString, QList<Failure>>;
 
-void hang(Parts &parts, const QStringList &on, const Failure &failure)
+void addPartFailure(Parts &parts, const QStringList &on, const Failure &failure)
 {
     if (on.size() == 1)
         parts[on.first()] << failure;
 }
 
-void hang(Parts &parts, const Machine &machine, PartKind kind, bool bmc)
+void addPartFailure(Parts &parts, const Machine &machine, PartKind kind, bool bmc)
 {
     const QStringList &on = machine.on.*namesOf(kind, false);
     const QStringList &own = machine.on.*namesOf(kind, true);
     if (machine.kind == MachineKind::QuorumServer)
-        return hang(parts, on, {FailureKind::QuorumDisk, {}});
-    hang(parts, on,
-         {kind == PartKind::Supply ? FailureKind::PowerLoss : FailureKind::Network, machine.name});
+        return addPartFailure(parts, on, {FailureKind::QuorumDisk, {}});
+    addPartFailure(
+        parts, on,
+        {kind == PartKind::Supply ? FailureKind::PowerLoss : FailureKind::Network, machine.name});
     if (bmc)
-        hang(parts, own.isEmpty() ? on : own, {FailureKind::Bmc, machine.name});
+        addPartFailure(parts, own.isEmpty() ? on : own, {FailureKind::Bmc, machine.name});
 }
 } // namespace
 
@@ -41,7 +42,7 @@ QList<SharedPart> sharedParts(const ClusterSnapshot &snapshot, const ClusterKind
             // The effect of losing an unreachable node cannot be predicted.
             if (machine.kind == MachineKind::QuorumServer
                 || (answers(machine) && !isLost(machine, snapshot)))
-                hang(parts, machine, one, kind.fencesByBmc());
+                addPartFailure(parts, machine, one, kind.fencesByBmc());
         }
         for (auto part = parts.cbegin(); part != parts.cend(); ++part)
             all << SharedPart{{one, part.key()}, part.value()};

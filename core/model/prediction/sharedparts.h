@@ -15,11 +15,11 @@ struct Part {
 };
 
 // The HangsOn member that lists parts of this kind, for the machine or its BMC.
-constexpr QStringList HangsOn::*namesOf(PartKind kind, bool bmc)
+constexpr QStringList PartConnections::*namesOf(PartKind kind, bool bmc)
 {
     if (kind == PartKind::Supply)
-        return bmc ? &HangsOn::bmcSupplies : &HangsOn::supplies;
-    return bmc ? &HangsOn::bmcSwitches : &HangsOn::switches;
+        return bmc ? &PartConnections::bmcSupplies : &PartConnections::supplies;
+    return bmc ? &PartConnections::bmcSwitches : &PartConnections::switches;
 }
 
 // A part and the failures that its loss causes.

@@ -90,11 +90,11 @@ Takeover::Takeover(const ClusterSnapshot &snapshot, const QList<ReplicationView>
         m_devices.insert(byResource + copies[i].name.text(), i);
         m_devices.insert(byResource + copies[i].name.text() + QStringLiteral("/0"), i);
     }
-    for (const Apart &apart : apartResources(snapshot))
+    for (const Apart &apart : disconnectedResources(snapshot))
         m_apartSince.insert(apart.volume, apart.since);
-    for (const Teller<PhysicalVolumes> &one : tellersOf(snapshot, &Machine::physicalVolumes))
+    for (const Teller<PhysicalVolumes> &one : reportsOfFact(snapshot, &Machine::physicalVolumes))
         takeGroups(one);
-    const std::vector<Teller<GuestStorage>> files = tellersOf(snapshot, &Machine::guestStorage);
+    const std::vector<Teller<GuestStorage>> files = reportsOfFact(snapshot, &Machine::guestStorage);
     if (files.empty())
         return;
     m_files = &files.front().told;
@@ -149,8 +149,8 @@ std::optional<QList<ResourceName>> Takeover::resourcesOf(int guest) const
     return found;
 }
 
-void Takeover::seeCopy(GuestFate &fate, const ReplicationView &copy, const NodeName &to,
-                       bool apart) const
+void Takeover::checkDrbdCopy(GuestFate &fate, const ReplicationView &copy, const NodeName &to,
+                             bool apart) const
 {
     const QString name = copy.name.text();
     const Machine &machine = machineOf(m_snapshot, to);
@@ -189,7 +189,7 @@ bool Takeover::isCopied(int guest, const NodeName &to) const
 }
 
 // Such a cluster is designed to continue from a replica that is on schedule.
-void Takeover::seeReplicated(GuestFate &fate, const NodeName &to) const
+void Takeover::checkReplicaJob(GuestFate &fate, const NodeName &to) const
 {
     const ReplicationJob job = judgeReplication(*replicationTo(fate.id, to, *m_files), m_snapshot);
     fate.evidence << job.evidence;
@@ -206,7 +206,8 @@ void Takeover::seeReplicated(GuestFate &fate, const NodeName &to) const
         fate.why = Message::tr("restart on %1 with data from the last replication", {to.text()});
 }
 
-void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &to, bool apart) const
+void Takeover::checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const NodeName &to,
+                                 bool apart) const
 {
     const Storage storage = m_storages.value(disk.storage);
     if (!isOn(storage, to))
@@ -224,7 +225,7 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
     if (m_groupsSeen.contains(storage.volumeGroup))
         fate.evidence << m_groupsSeen.value(storage.volumeGroup);
     if (const ReplicationView *copy = below(disk))
-        return seeCopy(fate, *copy, to, apart);
+        return checkDrbdCopy(fate, *copy, to, apart);
     if (const ResourceName own = linstorResourceOf(disk, storage); !own.isEmpty())
         return worsen(fate, Fate::Unknown, "rule 13",
                       QT_TRANSLATE_NOOP("Core", "%2 has not reported the state of %1"),
@@ -235,7 +236,7 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
             QT_TRANSLATE_NOOP("Core", "the device of volume group %1 could not be identified"),
             {storage.volumeGroup});
     if (isLocal(disk, storage) && isReplicable(disk, storage) && isCopied(disk.guest, to))
-        return seeReplicated(fate, to);
+        return checkReplicaJob(fate, to);
     if (isLocal(disk, storage))
         return worsen(
             fate, Fate::StaysDown, "rule 20",
@@ -251,7 +252,7 @@ void Takeover::seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &t
 }
 
 // A list of interfaces that lacks even the bridge in use proves nothing about the other node.
-void Takeover::seeBridges(GuestFate &fate, const NodeName &to) const
+void Takeover::checkBridges(GuestFate &fate, const NodeName &to) const
 {
     const Machine &machine = machineOf(m_snapshot, to);
     for (const QString &bridge : m_files->settings.value(fate.id).bridges) {
@@ -275,7 +276,7 @@ GuestFate Takeover::allReplicasOn(const NodeName &to, const GuestView &guest, bo
 {
     GuestFate fate = restarting(guest, Message::tr("restart on %1 with current data", {to.text()}));
     for (const ReplicationView &copy : m_copies)
-        seeCopy(fate, copy, to, apart);
+        checkDrbdCopy(fate, copy, to, apart);
     return fate;
 }
 
@@ -288,7 +289,7 @@ GuestFate Takeover::disksOn(const NodeName &to, const GuestView &guest, bool apa
     }
     fate.evidence << m_filesSeen;
     for (const GuestDisk &disk : m_disks.value(guest.id))
-        seeDisk(fate, disk, to, apart);
+        checkDiskOnTarget(fate, disk, to, apart);
     for (const UnmetNeed &need :
          unmetNeedsOn(machineOf(m_snapshot, to), guest.id, NeedGroup::Files))
         worsen(fate, need);
@@ -303,7 +304,7 @@ GuestFate Takeover::networksOn(const NodeName &to, const GuestView &guest) const
         return fate;
     }
     fate.evidence << m_filesSeen;
-    seeBridges(fate, to);
+    checkBridges(fate, to);
     const Machine &node = machineOf(m_snapshot, to);
     for (const UnmetNeed &need : unmetNeedsOn(node, guest.id, NeedGroup::Devices))
         worsen(fate, need);

@@ -31,12 +31,13 @@ public:
 private:
     const ReplicationView *below(const GuestDisk &disk) const; // null: not on a known resource
     void takeGroups(const Teller<PhysicalVolumes> &by);
-    void seeReplicated(GuestFate &fate, const NodeName &to) const;
+    void checkReplicaJob(GuestFate &fate, const NodeName &to) const;
     bool isCopied(int guest, const NodeName &to) const; // by storage replication
-    void seeDisk(GuestFate &fate, const GuestDisk &disk, const NodeName &to, bool apart) const;
-    void seeCopy(GuestFate &fate, const ReplicationView &copy, const NodeName &to,
-                 bool apart) const;
-    void seeBridges(GuestFate &fate, const NodeName &to) const;
+    void checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const NodeName &to,
+                           bool apart) const;
+    void checkDrbdCopy(GuestFate &fate, const ReplicationView &copy, const NodeName &to,
+                       bool apart) const;
+    void checkBridges(GuestFate &fate, const NodeName &to) const;
 
     const ClusterSnapshot &m_snapshot;
     const QList<ReplicationView> m_copies;

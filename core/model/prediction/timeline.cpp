@@ -31,9 +31,9 @@ void adopt(GuestFate &guest, const GuestFate &answer)
     addEvidence(guest.evidence, answer.evidence);
 }
 
-void appendGuestOutcomes(Prediction &told, const std::optional<TimeRange> &restarted)
+void appendGuestOutcomes(Prediction &predictedResult, const std::optional<TimeRange> &restarted)
 {
-    QList<GuestFate> left = told.guests;
+    QList<GuestFate> left = predictedResult.guests;
     left.removeIf([](const GuestFate &guest) { return guest.fate == Fate::GoesOn; });
     while (!left.isEmpty()) {
         const GuestFate first = left.first();
@@ -51,7 +51,7 @@ void appendGuestOutcomes(Prediction &told, const std::optional<TimeRange> &resta
         line.text = Message::tr("%1: %2", {shortList(names), MessageList{first.why}});
         if (first.fate == Fate::Restarts || first.fate == Fate::RestartsOnOldData)
             line.after = restarted;
-        told.timeline << line;
+        predictedResult.timeline << line;
     }
 }
 } // namespace Core

@@ -33,7 +33,7 @@ int diskVotesToCome(const Machine &survivor)
 }
 } // namespace
 
-bool tellsQuorum(const Machine &machine)
+bool hasQuorumReport(const Machine &machine)
 {
     return machine.kind == MachineKind::Node && machine.quorum.known();
 }
@@ -41,7 +41,7 @@ bool tellsQuorum(const Machine &machine)
 int votesOf(const NodeName &node, const Machine &observer, const ClusterSnapshot &snapshot)
 {
     const Machine &machine = machineOf(snapshot, node);
-    if (tellsQuorum(machine) && machine.quorum.value->nodeVotes)
+    if (hasQuorumReport(machine) && machine.quorum.value->nodeVotes)
         return *machine.quorum.value->nodeVotes;
     return observer.configuration.value ? votesIn(*observer.configuration.value, node) : 1;
 }
@@ -65,7 +65,7 @@ std::optional<VotesLeft> votesLeft(const NodeName &observer, const VotesGone &go
                                    const ClusterSnapshot &snapshot)
 {
     const Machine &machine = machineOf(snapshot, observer);
-    if (!tellsQuorum(machine))
+    if (!hasQuorumReport(machine))
         return std::nullopt;
     const QuorumState &quorum = *machine.quorum.value;
     int left = quorum.totalVotes;
@@ -96,7 +96,7 @@ bool bothKeepQuorumDisk(const ClusterSnapshot &snapshot)
 
 std::optional<QuorumState> quorumUnder(const ClusterConfig &next, const Machine &node)
 {
-    if (!tellsQuorum(node))
+    if (!hasQuorumReport(node))
         return std::nullopt;
     QuorumState then = *node.quorum.value;
     const int diskNow = then.quorumDeviceVotes.value_or(0);

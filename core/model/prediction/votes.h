@@ -8,7 +8,7 @@
 namespace Core
 {
 // Based on the machine's last report, with no error since.
-bool tellsQuorum(const Machine &machine);
+bool hasQuorumReport(const Machine &machine);
 
 // As the node reports them, else from the observer's configuration, else 1.
 int votesOf(const NodeName &node, const Machine &observer, const ClusterSnapshot &snapshot);

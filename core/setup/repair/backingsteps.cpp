@@ -136,10 +136,10 @@ std::vector<Step> hidingSteps(const SetupState &state, const DiskReplacement &re
     if (const QByteArray after = withLvmFilter(before, patterns, key);
         !patterns.isEmpty() && !after.isEmpty())
         steps.push_back(writeStep({node, u"/etc/lvm/lvm.conf"_s, after}, before));
-    steps.push_back(lookStep({.title = Message::tr("Check that LVM ignores the new disk"),
-                              .preview = preview.join(u'\n'),
-                              .timeout = 2min},
-                             [tests](Shell &shell) { return awaitTests(shell, tests, 0s); }));
+    steps.push_back(readOnlyStep({.title = Message::tr("Check that LVM ignores the new disk"),
+                                  .preview = preview.join(u'\n'),
+                                  .timeout = 2min},
+                                 [tests](Shell &shell) { return awaitTests(shell, tests, 0s); }));
     return steps;
 }
 

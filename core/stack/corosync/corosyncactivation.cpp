@@ -110,7 +110,7 @@ const NodelistEntry *entryOf(const CorosyncDraft &draft, const CorosyncNode &mem
 
 void checkMembers(CorosyncDraft &draft)
 {
-    for (const auto &observer : tellersOf(draft.snapshot, &Machine::corosync)) {
+    for (const auto &observer : reportsOfFact(draft.snapshot, &Machine::corosync)) {
         if (observer.told.nodes.size() > draft.partition.size())
             draft.partition = observer.told.nodes;
     }
@@ -149,7 +149,7 @@ void checkConnectedLinks(CorosyncDraft &draft)
     const bool removesLink = std::ranges::any_of(draft.changes, [](const CorosyncChange &change) {
         return !change.after && linkOfKey(change.key());
     });
-    for (const auto &observer : tellersOf(draft.snapshot, &Machine::corosync)) {
+    for (const auto &observer : reportsOfFact(draft.snapshot, &Machine::corosync)) {
         const auto self = std::ranges::find(observer.told.nodes, true, &CorosyncNode::local);
         const NodelistEntry *node
             = self == observer.told.nodes.end() ? nullptr : entryOf(draft, *self);

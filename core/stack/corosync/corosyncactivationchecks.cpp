@@ -16,7 +16,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto rereadingTakes = 60s; // pmxcfs copies the file and asks corosync to read it
+constexpr auto confReloadTakes = 60s; // pmxcfs copies the file and asks corosync to read it
 
 // ---- before the file is written
 
@@ -94,7 +94,7 @@ Step runsVersionStep(const NodeName &node, quint32 version)
     };
     return conditionStep(
         Message::tr("Check that %1 runs version %2", {node.text(), qint64(version)}),
-        "corosync-cmapctl runtime.members", rereadingTakes,
+        "corosync-cmapctl runtime.members", confReloadTakes,
         seesThat(
             isRunning,
             Message::tr(
@@ -271,9 +271,10 @@ Step nodeCheckStep(const CorosyncDraft &draft)
         }
         return {};
     };
-    return lookStep({.title = Message::tr("Check the corosync version, key and SBD on each node"),
-                     .preview = u"corosync -v"_s},
-                    check);
+    return readOnlyStep(
+        {.title = Message::tr("Check the corosync version, key and SBD on each node"),
+         .preview = u"corosync -v"_s},
+        check);
 }
 
 void addVerificationSteps(CorosyncDraft &draft)

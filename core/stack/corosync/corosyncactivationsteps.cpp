@@ -28,8 +28,8 @@ Step sameFileStep(const CorosyncDraft &draft, const NodeName &node)
     const QByteArrayList expected{file ? file->sha256 : QByteArray(), sha256Of(draft.wish.text)};
     const StepInfo info{Message::tr("Check that the files on %1 are unchanged", {node.text()}),
                         QStringLiteral("sha256sum ") + path};
-    return lookStep(info, [=](Shell &on) -> Expected<void> {
-        const Expected<QByteArray> sum = sumOn(on, node, path);
+    return readOnlyStep(info, [=](Shell &on) -> Expected<void> {
+        const Expected<QByteArray> sum = fileChecksumOn(on, node, path);
         if (!sum)
             return tl::unexpected(sum.error());
         if (expected.contains(*sum)) // or the new file, from an earlier attempt
@@ -52,7 +52,7 @@ printf '%s\n' "$told" >&2
 exit $code)";
 
 // Tests the file outside /etc/pve, where every write would be copied to all nodes.
-Step triedStep(const CorosyncDraft &draft, const NodeName &node)
+Step testConfigStep(const CorosyncDraft &draft, const NodeName &node)
 {
     const QString path = pathOn(draft, node, draft.files.local) + QStringLiteral(".new");
     Command command = shellCommand(tryScript, {path}, draft.wish.text);
@@ -87,7 +87,7 @@ constexpr auto placeScript = R"(cp -p "$2" "$4" 2>/dev/null
 cp -p "$2" "$3" 2>/dev/null
 cat "$1" >"$3" && mv -f "$3" "$2" && rm -f "$1")";
 
-Step placeStep(const CorosyncDraft &draft, const NodeName &node)
+Step installConfigStep(const CorosyncDraft &draft, const NodeName &node)
 {
     const QString tested = pathOn(draft, node, draft.files.local) + QStringLiteral(".new");
     const QString path = pathOn(draft, node, draft.files.committed);
@@ -106,7 +106,7 @@ Expected<void> restoreFile(Shell &on, const LeftFile &previous, const QByteArray
 {
     const Command restore = shellCommand(
         R"(cp -p "$1.before" "$1.binome" && mv -f "$1.binome" "$1")", {previous.path});
-    return sumOn(on, previous.node, previous.path)
+    return fileChecksumOn(on, previous.node, previous.path)
         .and_then([&](const QByteArray &sum) {
             return sum == installed && sum != previous.sha256 ? executed(on, previous.node, restore)
                                                               : Expected<void>();
@@ -169,13 +169,13 @@ void addActivationSteps(CorosyncDraft &draft)
     draft.add(nodeCheckStep(draft));
     for (const NodeName &node : std::as_const(draft.writers)) {
         draft.add(sameFileStep(draft, node));
-        draft.add(triedStep(draft, node));
+        draft.add(testConfigStep(draft, node));
     }
     draft.add(saveStartupCopySteps(draft.wish, draft.members, corosyncDaemons()));
     fillSafeStates(draft.plan.steps, configurationUnchanged());
     for (const NodeName &node : std::as_const(draft.writers))
-        draft.add(draft.shared ? placeStep(draft, node)
-                               : restoringFiles(placeStep(draft, node), draft));
+        draft.add(draft.shared ? installConfigStep(draft, node)
+                               : restoringFiles(installConfigStep(draft, node), draft));
     if (!draft.shared && !draft.members.isEmpty())
         draft.add(reloadStep(draft.members.first()));
     addVerificationSteps(draft);

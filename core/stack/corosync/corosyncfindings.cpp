@@ -8,7 +8,7 @@ namespace Core
 {
 namespace
 {
-const char *whyNoThirdVote(const QdeviceFlags &node)
+const char *whyNoQdeviceVote(const QdeviceFlags &node)
 {
     if (!node.registered)
         return QT_TRANSLATE_NOOP(
@@ -20,7 +20,7 @@ const char *whyNoThirdVote(const QdeviceFlags &node)
 }
 
 // The number of losses shared by all links to a node. They are due to the node, as in a restart.
-quint32 lostTogether(const LinkStats &link, const CorosyncLinkStats &stats)
+quint32 sharedLossCount(const LinkStats &link, const CorosyncLinkStats &stats)
 {
     std::optional<quint32> together;
     for (const LinkStats &other : stats.links) {
@@ -35,12 +35,12 @@ QList<Finding> quorumFindings(const CorosyncQuorum &quorum, const EvidenceRef &e
 {
     AnswerFindings findings{evidence};
     for (const CorosyncNode &node : quorum.nodes) {
-        const QdeviceFlags told = node.qdevice.value_or(QdeviceFlags());
-        const bool gets = told.registered && told.alive && told.votes && quorum.qdevice
-            && quorum.qdevice->votes > 0;
+        const QdeviceFlags nodeQdeviceFlags = node.qdevice.value_or(QdeviceFlags());
+        const bool gets = nodeQdeviceFlags.registered && nodeQdeviceFlags.alive
+            && nodeQdeviceFlags.votes && quorum.qdevice && quorum.qdevice->votes > 0;
         if (node.qdevice && !gets)
-            findings.add("corosync.thirdvote", Severity::Warning, whyNoThirdVote(told),
-                         {node.name.text()});
+            findings.add("corosync.thirdvote", Severity::Warning,
+                         whyNoQdeviceVote(nodeQdeviceFlags), {node.name.text()});
     }
     return findings.all;
 }
@@ -71,7 +71,7 @@ QList<Finding> lostLinkFindings(const CorosyncLinkStats &stats, const EvidenceRe
     constexpr quint32 often = 3; // moving a cable causes one or two losses
     AnswerFindings findings{evidence};
     for (const LinkStats &link : stats.links) {
-        const quint32 lost = link.lately.count - lostTogether(link, stats);
+        const quint32 lost = link.lately.count - sharedLossCount(link, stats);
         const std::chrono::milliseconds within(link.lately.since.msecsTo(link.lately.last));
         if (link.connected && lost >= often)
             findings.add(

@@ -17,7 +17,7 @@ namespace Core
 {
 namespace
 {
-struct NodeOrder : NodeDraft {
+struct CorosyncNodeDraft : NodeDraft {
     const ClusterKind &kind = kindOf(snapshot);
     ManagedGuestsPlanner managedGuests = nullptr; // null: the manager moves them
 
@@ -27,12 +27,12 @@ struct NodeOrder : NodeDraft {
     }
 };
 
-bool hasBmc(const NodeOrder &order)
+bool hasBmc(const CorosyncNodeDraft &order)
 {
     return !machineOf(order.snapshot, order.node()).bmc.isEmpty();
 }
 
-void checkBmc(NodeOrder &order)
+void checkBmc(CorosyncNodeDraft &order)
 {
     if (hasBmc(order))
         return reportBmcPath(order.plan, order.way, order.snapshot);
@@ -43,7 +43,7 @@ void checkBmc(NodeOrder &order)
 }
 
 // With watchdog fencing, HA waits for the node's lock to expire, and the node may boot sooner.
-void expectRestartOnEitherNode(NodeOrder &order)
+void expectRestartOnEitherNode(CorosyncNodeDraft &order)
 {
     bool anyRestarts = false;
     for (GuestChange &change : order.plan.changes.guests) {
@@ -62,7 +62,7 @@ void expectRestartOnEitherNode(NodeOrder &order)
                                {order.node().text()}));
 }
 
-bool fencingMayFail(const NodeOrder &order)
+bool fencingMayFail(const CorosyncNodeDraft &order)
 {
     const ClusterKind &kind = order.kind;
     if (!kind.fencesByBmc() || order.stays.isEmpty()
@@ -75,10 +75,10 @@ bool fencingMayFail(const NodeOrder &order)
 }
 
 // Checks the consequences of cutting a node's power.
-void checkCut(NodeOrder &order)
+void checkPowerCut(CorosyncNodeDraft &order)
 {
     order.expect(NodeChange::Leaves);
-    if (isLeftToPeople(order.node(), order.snapshot)) {
+    if (needsManualFencing(order.node(), order.snapshot)) {
         order.plan.needs = UserRole::Administrator;
         order.tell(
             Severity::Error, "power.unfenced",
@@ -102,7 +102,7 @@ void checkCut(NodeOrder &order)
 }
 
 // The node is back when the surviving node lists it as a member and its replicas are resyncing.
-void addJoin(NodeOrder &order)
+void addJoin(CorosyncNodeDraft &order)
 {
     order.expect(order.stays.isEmpty() ? NodeChange::Unpredicted : NodeChange::Joins);
     if (order.stays.isEmpty())
@@ -123,7 +123,7 @@ void addJoin(NodeOrder &order)
 }
 
 // corosync reports no incarnation numbers, so a member must first be seen to leave.
-void addGone(NodeOrder &order)
+void addWaitForLeave(CorosyncNodeDraft &order)
 {
     if (!order.stays.isEmpty() && order.isMember())
         order.add(
@@ -134,17 +134,17 @@ void addGone(NodeOrder &order)
 
 // ---- through the BMC
 
-void planFenced(NodeOrder &order)
+void planFenceByBmc(CorosyncNodeDraft &order)
 {
     checkBmc(order);
-    checkCut(order);
+    checkPowerCut(order);
     order.add(powerStep(order.way, PowerState::Off));
-    addGone(order);
+    addWaitForLeave(order);
     order.add(powerStep(order.way, PowerState::On));
     addJoin(order);
 }
 
-void planCutOff(NodeOrder &order)
+void planHardPowerAction(CorosyncNodeDraft &order)
 {
     checkBmc(order);
     if (order.answering() && order.isMember())
@@ -159,9 +159,9 @@ void planCutOff(NodeOrder &order)
                                      "%1 is still a member. %2 will treat it as failed and may "
                                      "fence it, which can power it on again"),
                    "rule 6");
-    checkCut(order);
+    checkPowerCut(order);
     order.add(order.verb.kind == VerbKind::PowerReset
-                  ? orderStep(order.way, BmcOrder::Reset)
+                  ? orderStep(order.way, BmcOperation::Reset)
                   : powerStep(order.way,
                               order.verb.kind == VerbKind::PowerCycle ? PowerState::Cycling
                                                                       : PowerState::Off));
@@ -169,11 +169,11 @@ void planCutOff(NodeOrder &order)
         order.expect(NodeChange::Unpredicted); // the fence may power it on again
     if (order.verb.kind == VerbKind::PowerOff)
         return;
-    addGone(order);
+    addWaitForLeave(order);
     addJoin(order);
 }
 
-void planOn(NodeOrder &order)
+void planBmcPowerOn(CorosyncNodeDraft &order)
 {
     order.askOneClick();
     checkBmc(order);
@@ -196,16 +196,16 @@ void planOn(NodeOrder &order)
     addJoin(order);
 }
 
-void planLamp(NodeOrder &order)
+void planIdentifyLed(CorosyncNodeDraft &order)
 {
     order.askOneClick();
     checkBmc(order);
-    order.add(orderStep(order.way, BmcOrder::Identify));
+    order.add(orderStep(order.way, BmcOperation::Identify));
 }
 
 // ---- through the operating system
 
-void checkLeaving(NodeOrder &order)
+void checkLeaving(CorosyncNodeDraft &order)
 {
     order.expect(NodeChange::Leaves);
     if (!order.answering())
@@ -222,7 +222,7 @@ void checkLeaving(NodeOrder &order)
 }
 
 // Reports what the HA manager does with the node's guests.
-void reportManaged(NodeOrder &order)
+void reportManaged(CorosyncNodeDraft &order)
 {
     QList<GuestView> managed = guestsOn(order.node(), order.snapshot);
     QList<GuestView> stranded;
@@ -252,7 +252,7 @@ void reportManaged(NodeOrder &order)
          message(text, {order.node().text(), order.stays.text(), namesOf(managed)}), "rule 11");
 }
 
-void addHalt(NodeOrder &order)
+void addHalt(CorosyncNodeDraft &order)
 {
     if (hasBmc(order)) {
         reportBmcPath(order.plan, order.way, order.snapshot);
@@ -266,7 +266,7 @@ void addHalt(NodeOrder &order)
     order.add(haltWithoutBmcStep(order.node(), order.stays));
 }
 
-void planFromWithin(NodeOrder &order)
+void planOsShutdown(CorosyncNodeDraft &order)
 {
     order.askName(order.node().text());
     checkLeaving(order);
@@ -277,7 +277,7 @@ void planFromWithin(NodeOrder &order)
         reportManaged(order);
     if (order.verb.kind == VerbKind::RebootNode) {
         order.add(rebootStep(order.node()));
-        addGone(order);
+        addWaitForLeave(order);
         addJoin(order);
     } else {
         addHalt(order);
@@ -285,15 +285,16 @@ void planFromWithin(NodeOrder &order)
     order.add(std::move(afterwards));
 }
 
-constexpr VerbRow<NodeOrder> nodeVerbs[] = {
-    {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planFenced},
-    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "Power on %1"), planOn},
-    {VerbKind::PowerOff, QT_TRANSLATE_NOOP("Core", "Power off %1"), planCutOff},
-    {VerbKind::PowerCycle, QT_TRANSLATE_NOOP("Core", "Power cycle %1"), planCutOff},
-    {VerbKind::PowerReset, QT_TRANSLATE_NOOP("Core", "Hard reset %1"), planCutOff},
-    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "Turn on the locator LED of %1"), planLamp},
-    {VerbKind::RebootNode, QT_TRANSLATE_NOOP("Core", "Restart %1 cleanly"), planFromWithin},
-    {VerbKind::ShutDownNode, QT_TRANSLATE_NOOP("Core", "Shut down %1 cleanly"), planFromWithin},
+constexpr VerbRow<CorosyncNodeDraft> nodeVerbs[] = {
+    {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planFenceByBmc},
+    {VerbKind::PowerOn, QT_TRANSLATE_NOOP("Core", "Power on %1"), planBmcPowerOn},
+    {VerbKind::PowerOff, QT_TRANSLATE_NOOP("Core", "Power off %1"), planHardPowerAction},
+    {VerbKind::PowerCycle, QT_TRANSLATE_NOOP("Core", "Power cycle %1"), planHardPowerAction},
+    {VerbKind::PowerReset, QT_TRANSLATE_NOOP("Core", "Hard reset %1"), planHardPowerAction},
+    {VerbKind::Identify, QT_TRANSLATE_NOOP("Core", "Turn on the locator LED of %1"),
+     planIdentifyLed},
+    {VerbKind::RebootNode, QT_TRANSLATE_NOOP("Core", "Restart %1 cleanly"), planOsShutdown},
+    {VerbKind::ShutDownNode, QT_TRANSLATE_NOOP("Core", "Shut down %1 cleanly"), planOsShutdown},
 };
 } // namespace
 
@@ -310,8 +311,8 @@ ActionPlan planCorosyncNode(const Verb &verb, const ClusterSnapshot &snapshot)
 ActionPlan planCorosyncNodeWith(const Verb &verb, const ClusterSnapshot &snapshot,
                                 ManagedGuestsPlanner managedGuests)
 {
-    const VerbRow<NodeOrder> &row = *rowOf(verb.kind, nodeVerbs);
-    NodeOrder order{{{verb, snapshot, nodePlan(verb, snapshot, row.title)}}};
+    const VerbRow<CorosyncNodeDraft> &row = *rowOf(verb.kind, nodeVerbs);
+    CorosyncNodeDraft order{{{verb, snapshot, nodePlan(verb, snapshot, row.title)}}};
     if (order.plan.blocked())
         return order.plan;
     order.managedGuests = managedGuests;

@@ -44,7 +44,7 @@ QByteArray confScript(const MachineContext &context)
 
 // corosync logs each link change and each reload of its file. A query costs the daemon more than
 // the tool: 10 ms per connection, and quorumtool opens four.
-Traces ownWords(const MachineContext &context)
+Traces corosyncLogTraces(const MachineContext &context)
 {
     Traces traces = ownLog(
         context, QStringLiteral("/var/log/corosync/corosync.log"),
@@ -54,30 +54,31 @@ Traces ownWords(const MachineContext &context)
 }
 
 // The quorum server's vote as this node sees it; nullopt if no node has a QDevice.
-std::optional<int> thirdVote(const CorosyncQuorum &told)
+std::optional<int> qdeviceVotesOf(const CorosyncQuorum &parsedOutput)
 {
-    const bool known = told.qdevice
-        || std::any_of(told.nodes.cbegin(), told.nodes.cend(),
+    const bool known = parsedOutput.qdevice
+        || std::any_of(parsedOutput.nodes.cbegin(), parsedOutput.nodes.cend(),
                        [](const CorosyncNode &node) { return node.qdevice.has_value(); });
-    return known ? std::optional(told.qdevice ? int(told.qdevice->given) : 0) : std::nullopt;
+    return known ? std::optional(parsedOutput.qdevice ? int(parsedOutput.qdevice->given) : 0)
+                 : std::nullopt;
 }
 
-QuorumState quorumOf(const CorosyncQuorum &told, const NodeName &self)
+QuorumState quorumOf(const CorosyncQuorum &parsedOutput, const NodeName &self)
 {
     QuorumState quorum;
     quorum.membership = MemberState::Member;
-    quorum.nodeId = int(told.nodeId);
+    quorum.nodeId = int(parsedOutput.nodeId);
     quorum.nodeName = self;
-    quorum.quorate = told.quorate;
-    quorum.memberCount = int(told.nodes.size());
-    quorum.quorumDeviceVotes = thirdVote(told);
-    if (told.votes) {
-        quorum.expectedVotes = int(told.votes->expected);
-        quorum.totalVotes = int(told.votes->total);
-        quorum.quorum = int(told.votes->quorum);
-        quorum.flags = told.votes->flags;
+    quorum.quorate = parsedOutput.quorate;
+    quorum.memberCount = int(parsedOutput.nodes.size());
+    quorum.quorumDeviceVotes = qdeviceVotesOf(parsedOutput);
+    if (parsedOutput.votes) {
+        quorum.expectedVotes = int(parsedOutput.votes->expected);
+        quorum.totalVotes = int(parsedOutput.votes->total);
+        quorum.quorum = int(parsedOutput.votes->quorum);
+        quorum.flags = parsedOutput.votes->flags;
     }
-    for (const CorosyncNode &node : told.nodes) {
+    for (const CorosyncNode &node : parsedOutput.nodes) {
         if (node.local && node.votes)
             quorum.nodeVotes = int(*node.votes);
     }
@@ -86,8 +87,8 @@ QuorumState quorumOf(const CorosyncQuorum &told, const NodeName &self)
 
 QList<Fact> quorumFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
-    const auto told = observedBy(result, failure, parseQuorumtool);
-    return {told, derived(told, [&](const CorosyncQuorum &quorum) {
+    const auto parsedOutput = observedBy(result, failure, parseQuorumtool);
+    return {parsedOutput, derived(parsedOutput, [&](const CorosyncQuorum &quorum) {
                 return quorumOf(quorum, result.machine);
             })};
 }
@@ -103,12 +104,12 @@ QList<Fact> linkStatsFacts(const ProbeResult &result, const std::optional<Error>
 // The file is reported even if it cannot be parsed, so that it can be compared.
 QList<Fact> confFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
-    const auto told = observedBy(result, failure, parseCorosyncConf);
-    Observed<ConfigFile> file{{}, failure, told.evidence};
+    const auto parsedOutput = observedBy(result, failure, parseCorosyncConf);
+    Observed<ConfigFile> file{{}, failure, parsedOutput.evidence};
     if (!failure)
         file.value = ConfigFile{
             QCryptographicHash::hash(result.output, QCryptographicHash::Sha256).toHex()};
-    return {told, file};
+    return {parsedOutput, file};
 }
 
 Expected<QList<StartupSettings>> parseCorosyncStartup(QByteArrayView output)
@@ -133,7 +134,7 @@ QList<Probe> corosyncProbes(const MachineContext &context)
     links.script = linksScript;
     links.period = 2s;
     links.channel = ProbeChannel::Slow;
-    links.traces = ownWords(context);
+    links.traces = corosyncLogTraces(context);
     links.facts = factsBy<parseReachablePeers>;
     Probe linkStats;
     linkStats.id = ProbeId(u"corosync-link-stats"_s);

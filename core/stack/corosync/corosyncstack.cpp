@@ -26,13 +26,13 @@ void addVotesAndLinks(QList<Finding> &findings, const Machine &node)
     const CorosyncQuorum *quorum = freshFact(node, node.corosync);
     if (quorum && !isQdeviceRemoved(*quorum, freshFact(node, node.configuration)))
         own = quorumFindings(*quorum, node.corosync.evidence);
-    const auto isTold
+    const auto isAlreadyListed
         = [&findings](QStringView id) { return firstWith(findings, &Finding::id, id); };
     const CorosyncLinks *links = freshFact(node, node.corosyncLinks);
-    if (links && !isTold(u"corosync.link"))
+    if (links && !isAlreadyListed(u"corosync.link"))
         own << linkFindings(*links, node.corosyncLinks.evidence);
     const CorosyncLinkStats *stats = freshFact(node, node.corosyncLinkStats);
-    if (stats && !isTold(u"corosync.flapping"))
+    if (stats && !isAlreadyListed(u"corosync.flapping"))
         own << lostLinkFindings(*stats, node.corosyncLinkStats.evidence);
     for (const Finding &one : std::as_const(own)) {
         if (!firstWith(findings, &Finding::text, one.text))
@@ -51,8 +51,9 @@ void addQuorumServer(QList<Finding> &findings, const Machine &server,
     if (error && error->kind == ErrorKind::CommandFailed)
         findings << findingOf("corosync.qnetd", Severity::Warning, error->what.source,
                               error->what.args, server.qnetd.evidence);
-    const QnetdClusters *told = freshFact(server, server.qnetd);
-    if (told && !snapshot.clusterName.isEmpty() && !told->names.contains(snapshot.clusterName))
+    const QnetdClusters *servedClusters = freshFact(server, server.qnetd);
+    if (servedClusters && !snapshot.clusterName.isEmpty()
+        && !servedClusters->names.contains(snapshot.clusterName))
         findings << findingOf(
             "corosync.qnetd", Severity::Warning,
             QT_TRANSLATE_NOOP("Core", "No node of cluster %1 is connected to corosync-qnetd on %2"),

@@ -33,7 +33,8 @@ void blockWhileDisarmed(ActionPlan &plan)
 
 Condition seesArmed(bool wanted)
 {
-    return managerTells([wanted](const ClusterSnapshot &now) { return isArmed(now) == wanted; });
+    return haManagerReports(
+        [wanted](const ClusterSnapshot &now) { return isArmed(now) == wanted; });
 }
 
 void checkArrival(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &on,

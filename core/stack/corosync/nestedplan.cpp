@@ -26,12 +26,12 @@ Expected<CommandOutput> LimitedShell::follow(const NodeName &on, const Command &
     return m_shell.follow(on, command, heard);
 }
 
-Expected<void> LimitedShell::setPower(const BmcWay &of, PowerState wanted)
+Expected<void> LimitedShell::setPower(const BmcRoute &of, PowerState wanted)
 {
     return m_shell.setPower(of, wanted);
 }
 
-Expected<void> LimitedShell::order(const BmcWay &of, BmcOrder order)
+Expected<void> LimitedShell::order(const BmcRoute &of, BmcOperation order)
 {
     return m_shell.order(of, order);
 }
@@ -87,7 +87,7 @@ Expected<void> runNested(Shell &shell, const ActionPlan &plan)
     Expected<void> result;
     const Step *failed = nullptr;
     for (const Step &step : plan.steps) {
-        if (failed && !step.info.wayBack)
+        if (failed && !step.info.isRecoveryStep)
             continue;
         shell.tell({step.info.title, {}});
         if (const Expected<void> done = runNestedStep(shell, step); !done && !failed) {

@@ -18,9 +18,9 @@ public:
     Expected<CommandOutput> follow(const NodeName &on, const Command &command,
                                    const Heard &heard) override;
     bool sent() const override { return m_shell.sent(); }
-    Expected<PowerState> power(const BmcWay &of) override { return m_shell.power(of); }
-    Expected<void> setPower(const BmcWay &of, PowerState wanted) override;
-    Expected<void> order(const BmcWay &of, BmcOrder order) override;
+    Expected<PowerState> power(const BmcRoute &of) override { return m_shell.power(of); }
+    Expected<void> setPower(const BmcRoute &of, PowerState wanted) override;
+    Expected<void> order(const BmcRoute &of, BmcOperation order) override;
     SnapshotPtr freshSnapshot() override { return m_shell.freshSnapshot(); }
     SnapshotPtr latestSnapshot() override { return m_shell.latestSnapshot(); }
     bool sleepFor(std::chrono::milliseconds time) override;

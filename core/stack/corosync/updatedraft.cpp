@@ -104,7 +104,7 @@ void takeDrain(UpdateDraft &draft, const NodeName &node, const ActionPlan &drain
         const auto guest = draft.record.guests.find(change.key());
         if (guest == draft.record.guests.end())
             continue;
-        const std::optional<GuestView> view = guestNumber(change.key(), draft.snapshot);
+        const std::optional<GuestView> view = guestWithId(change.key(), draft.snapshot);
         if (view && view->hosts.contains(node))
             guest->live = change->kind == GuestChangeKind::Migrates;
         else if (change->kind == GuestChangeKind::Restarts)

@@ -95,7 +95,7 @@ Expected<void> rerunLateReplications(Shell &shell, const UpdateStack &stack,
     if (!stack.planOf(VerbKind::Replicate))
         return {};
     const SnapshotPtr now = shell.freshSnapshot();
-    for (const Teller<PveCopies> &source : tellersOf(*now, &Machine::pveCopies)) {
+    for (const Teller<PveCopies> &source : reportsOfFact(*now, &Machine::pveCopies)) {
         for (const PveCopy &job : source.told) {
             if (job.failures == 0 || job.running || job.target != record.node)
                 continue;
@@ -252,7 +252,7 @@ Expected<void> moveGuestsBack(Shell &shell, const UpdateStack &stack, const Upda
     for (auto guest = record.guests.cbegin(); guest != record.guests.cend(); ++guest) {
         if (guest->home != record.node)
             continue;
-        const std::optional<GuestView> view = guestNumber(guest.key(), *now);
+        const std::optional<GuestView> view = guestWithId(guest.key(), *now);
         if (!view || view->hosts.isEmpty() || view->hosts.contains(record.node))
             continue;
         const Expected<void> moved = moveGuestBack(shell, stack, record, guest.key());

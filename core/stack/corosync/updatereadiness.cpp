@@ -94,7 +94,7 @@ Expected<void> checkRedundant(const UpdateStack &stack, const ClusterSnapshot &s
 
 Expected<void> checkNoReplicationRunning(const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveCopies> &source : tellersOf(snapshot, &Machine::pveCopies)) {
+    for (const Teller<PveCopies> &source : reportsOfFact(snapshot, &Machine::pveCopies)) {
         if (const PveCopy *job = firstWith(source.told, &PveCopy::running, true))
             return unseen(Message::tr("The replication of guest %1 is in progress",
                                       {QString::number(job->guest)}));

@@ -64,9 +64,9 @@ StepInfo updateStepInfo(Message title, QString preview, const NodeName &node)
     return {.title = std::move(title),
             .preview = std::move(preview),
             .timeout = updateStepTakes,
-            .mayBeLeftOut = true,
+            .isSkippable = true,
             .mayStopWatching = true,
-            .goesOnAlone = true,
+            .runsUnattended = true,
             .effect = {.node = node},
             .leftOnCancel
             = Message::tr("The update is not finished. To resume, run “Update both nodes” again")};
@@ -120,7 +120,7 @@ void addUpgradeSteps(std::vector<Step> &steps, const UpdateStack &stack, const U
                                }));
     if (!record.modules.isEmpty()) {
         const QStringList modules = record.modules.keys();
-        steps.push_back(lookStep(
+        steps.push_back(readOnlyStep(
             updateStepInfo(Message::tr("Check that the next kernel of %1 has these modules: %2",
                                        {node.text(), modules.join(u", "_s)}),
                            u"modinfo -k KERNEL "_s + modules.join(u' '), node),
@@ -151,7 +151,8 @@ void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const Up
         return;
     StepInfo moving = updateStepInfo(Message::tr("Move the guests of %1 back", {node.text()}),
                                      stack.moveGuest.arg(node.text()), node);
-    moving.mayStopWatching = moving.goesOnAlone = false; // a move may have to clean up after itself
+    moving.mayStopWatching = moving.runsUnattended
+        = false; // a move may have to clean up after itself
     steps.push_back(updateStep(stack, moving, [&stack, record](Shell &shell) {
         return moveGuestsBack(shell, stack, record);
     }));

@@ -76,7 +76,7 @@ void addShutdowns(WholeClusterDraft &draft)
 {
     for (const NodeName &node : std::as_const(draft.nodes)) {
         const bool isLast = node == draft.nodes.constLast();
-        const BmcWay way = bmcWayTo(node, draft.snapshot);
+        const BmcRoute way = bmcWayTo(node, draft.snapshot);
         const bool bmcConfirms = powerProof(node, draft.snapshot) == PowerProof::On
             && (way.through.isEmpty() || (!isLast && way.through == draft.nodes.constLast()));
         draft.plan.changes.nodes.insert(node, NodeChange::Leaves);
@@ -150,7 +150,7 @@ void addPowerOn(WholeClusterDraft &draft, const NodeName &node)
             draft.add(reachableStep(node));
         return;
     }
-    const BmcWay way = bmcWayTo(node, draft.snapshot);
+    const BmcRoute way = bmcWayTo(node, draft.snapshot);
     reportBmcPath(draft.plan, way, draft.snapshot);
     draft.add(powerStep(way, PowerState::On));
 }

@@ -33,7 +33,7 @@ Step removalStep(const PacemakerChange &change, const ExpectedState &expected, b
                                  : Message::tr("Remove the location constraint"),
                              .timeout = pacemakerTakes,
                              .mayStopWatching = true,
-                             .wayBack = true},
+                             .isRecoveryStep = true},
                             change.on, command);
     step.execute = [=, on = change.on](Shell &shell) {
         *arrived = differenceFrom(expected, *shell.freshSnapshot()).isEmpty();
@@ -101,7 +101,7 @@ Step changeStep(const NodeName &on, const PacemakerCommand &command, const Expec
                              .timeout = pacemakerTakes,
                              .pointOfNoReturn = true,
                              .mayStopWatching = true,
-                             .goesOnAlone = true},
+                             .runsUnattended = true},
                             on, command.command);
     // The wait belongs to the execution, so that a different end state is reported as a failure.
     step.execute = [=, send = step.execute](Shell &shell) {

@@ -73,7 +73,7 @@ Expected<void> undoStandby(Shell &shell, const NodeName &node, const QList<int> 
 Expected<void> undoLeave(Shell &shell, const NodeName &node, const QList<int> &guests)
 {
     const auto isOnline = [&node](const ClusterSnapshot &now) {
-        const std::optional<PacemakerNode> member = nodeTold(node, now);
+        const std::optional<PacemakerNode> member = pacemakerEntryOf(node, now);
         return member && member->online;
     };
     return executed(shell, node, joinCommand())
@@ -92,7 +92,7 @@ ActionPlan planDrainedShutdown(const Verb &verb, const ClusterSnapshot &snapshot
     const NodeName node = verb.node;
     const NodeName by = pacemakerNode(snapshot, node);
     const QList<int> moving = resourcesThatMove(plan, node, snapshot);
-    const std::optional<PacemakerNode> member = nodeTold(node, snapshot);
+    const std::optional<PacemakerNode> member = pacemakerEntryOf(node, snapshot);
     if (plan.steps.empty() || moving.isEmpty() || by.isEmpty() || !member || member->standby
         || isArmed(snapshot) != true)
         return plan;

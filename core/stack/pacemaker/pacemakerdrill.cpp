@@ -53,7 +53,7 @@ DrillMethod pacemakerDrillMethod(ActionPlan &plan, const Verb &verb,
           .preview = method.statusCommand,
           .timeout = bootTakes,
           .mayStopWatching = true,
-          .goesOnAlone = true},
+          .runsUnattended = true},
          [node](Shell &shell) { return rejoinAfterDrill(shell, node); },
          [node](Shell &shell) { return awaitWithin(shell, 1min, seesInService(node)); }});
     return method;

@@ -290,8 +290,8 @@ Consequence pacemakerFencing(const NodeName &victim, bool bmcDied, const NodeNam
     const FencingAnswer answer
         = status ? judgePacemakerFencing(victim, bmcDied, machine, *status) : FencingAnswer();
     Consequence result
-        = fencingIs(answer.state, answer.text, {by.text(), victim.text(), answer.devices},
-                    machine.pacemaker.evidence);
+        = fencingResult(answer.state, answer.text, {by.text(), victim.text(), answer.devices},
+                        machine.pacemaker.evidence);
     if (machine.pacemakerFencer.known())
         result.evidence << machine.pacemakerFencer.evidence;
     return result;

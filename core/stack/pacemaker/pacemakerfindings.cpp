@@ -13,7 +13,7 @@ namespace Core
 namespace
 {
 // No other view shows a failed clone, and crm_mon still reports a failed guest as started.
-void judgeFailed(AnswerFindings &findings, const PacemakerStatus &status)
+void addFailedResources(AnswerFindings &findings, const PacemakerStatus &status)
 {
     for (const PacemakerResource &one : status.resources) {
         if (isFenceDevice(one) || !(one.failed || one.blocked))
@@ -147,7 +147,7 @@ void judgeModes(AnswerFindings &findings, const PacemakerStatus &status,
 }
 
 // Only the latest confirmed fencing of each node counts.
-void judgeProofs(AnswerFindings &findings, const PacemakerStatus &status)
+void addManualFencings(AnswerFindings &findings, const PacemakerStatus &status)
 {
     QSet<NodeName> proven;
     for (const FenceEvent &event : status.fencing) {
@@ -169,8 +169,8 @@ QList<Finding> pacemakerFindings(const PacemakerStatus &status, const EvidenceRe
     AnswerFindings findings{evidence};
     judgeFencing(findings, status);
     judgeModes(findings, status, versions);
-    judgeProofs(findings, status);
-    judgeFailed(findings, status);
+    addManualFencings(findings, status);
+    addFailedResources(findings, status);
     judgeFailureRecords(findings, status);
     for (const PacemakerBan &ban : status.bans) {
         if (ban.id.startsWith(u"drbd-fence-by-handler"))

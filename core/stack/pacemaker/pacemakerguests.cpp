@@ -96,13 +96,13 @@ QList<GuestView> runningGuestsIn(const QString &name, const ResourceDraft &draft
         if (!isOrIsIn(resource, name) || !resource.active)
             continue;
         if (const std::optional<GuestView> guest
-            = guestNumber(numberOfName(resource.id), draft.snapshot))
+            = guestWithId(numberOfName(resource.id), draft.snapshot))
             guests << *guest;
     }
     return guests;
 }
 
-void planStopped(ResourceDraft &draft)
+void planResourceStop(ResourceDraft &draft)
 {
     draft.askName(draft.name);
     if (!draft.any(isActive))
@@ -139,7 +139,7 @@ Message whyStopped(const QString &name, const PacemakerStatus &known)
                        {name});
 }
 
-void planStarted(ResourceDraft &draft)
+void planResourceStart(ResourceDraft &draft)
 {
     const auto heldBack = [](const PacemakerResource &one) {
         return !one.active || one.target == PacemakerRole::Unpromoted;
@@ -174,7 +174,7 @@ ChangeGoal runsOn(const QString &name, const NodeName &target, const PacemakerSt
 }
 
 // A group moves as a whole, and for a promotable clone the promoted role moves.
-void planMoved(ResourceDraft &draft)
+void planResourceMove(ResourceDraft &draft)
 {
     const PacemakerResource &first = draft.members.constFirst();
     const QString unit = first.top.isEmpty() ? draft.name : first.top;
@@ -225,7 +225,7 @@ bool hasFailureRecord(const QString &name, const PacemakerStatus &status)
 }
 
 // A cleanup is a request to the controller and cannot be simulated on a copy of the CIB.
-void planCleaned(ResourceDraft &draft)
+void planResourceCleanup(ResourceDraft &draft)
 {
     draft.plan.changes.othersUnpredicted = true;
     draft.warn(
@@ -247,7 +247,7 @@ void planCleaned(ResourceDraft &draft)
                          {.goal = goal}));
 }
 
-void planLeftAlone(ResourceDraft &draft)
+void planUnmanageResource(ResourceDraft &draft)
 {
     draft.warn(
         "service.unprotected",
@@ -275,7 +275,7 @@ QStringList relatedNames(const ResourceDraft &draft)
     return names;
 }
 
-void planManagedAgain(ResourceDraft &draft)
+void planManageResource(ResourceDraft &draft)
 {
     if (!draft.any(isUnmanaged))
         draft.block("service.frozen",
@@ -303,7 +303,7 @@ QStringList constrainedByCommand(QStringList names, const PacemakerStatus &statu
     return names;
 }
 
-void planCleared(ResourceDraft &draft)
+void planClearConstraints(ResourceDraft &draft)
 {
     const QStringList names
         = constrainedByCommand(relatedNames(draft), draft.status, pinsIn(draft.snapshot));
@@ -325,14 +325,15 @@ void planCleared(ResourceDraft &draft)
 }
 
 constexpr VerbRow<ResourceDraft> resourceVerbs[] = {
-    {VerbKind::Migrate, QT_TRANSLATE_NOOP("Core", "Move %1 to %2"), planMoved},
-    {VerbKind::EnableService, QT_TRANSLATE_NOOP("Core", "Start resource %1"), planStarted},
-    {VerbKind::DisableService, QT_TRANSLATE_NOOP("Core", "Stop resource %1"), planStopped},
+    {VerbKind::Migrate, QT_TRANSLATE_NOOP("Core", "Move %1 to %2"), planResourceMove},
+    {VerbKind::EnableService, QT_TRANSLATE_NOOP("Core", "Start resource %1"), planResourceStart},
+    {VerbKind::DisableService, QT_TRANSLATE_NOOP("Core", "Stop resource %1"), planResourceStop},
     {VerbKind::RecoverService, QT_TRANSLATE_NOOP("Core", "Clean up the failures of %1"),
-     planCleaned},
-    {VerbKind::FreezeService, QT_TRANSLATE_NOOP("Core", "Unmanage %1"), planLeftAlone},
-    {VerbKind::ThawService, QT_TRANSLATE_NOOP("Core", "Manage %1 again"), planManagedAgain},
-    {VerbKind::ClearBans, QT_TRANSLATE_NOOP("Core", "Allow %1 on all nodes again"), planCleared},
+     planResourceCleanup},
+    {VerbKind::FreezeService, QT_TRANSLATE_NOOP("Core", "Unmanage %1"), planUnmanageResource},
+    {VerbKind::ThawService, QT_TRANSLATE_NOOP("Core", "Manage %1 again"), planManageResource},
+    {VerbKind::ClearBans, QT_TRANSLATE_NOOP("Core", "Allow %1 on all nodes again"),
+     planClearConstraints},
 };
 } // namespace
 
@@ -348,7 +349,7 @@ ActionPlan planResource(const Verb &verb, const ClusterSnapshot &snapshot)
     const PacemakerStatus *status = pacemakerOn(by, snapshot);
     const QString name = status ? nameOfNumber(verb.vmid, *status) : QString();
     if (name.isEmpty()) {
-        const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
+        const std::optional<GuestView> guest = guestWithId(verb.vmid, snapshot);
         ActionPlan plan
             = planFor(verb, snapshot,
                       message(row.title, {guest ? guestName(*guest) : u"?"_s, verb.target.text()}));

@@ -71,17 +71,18 @@ void warnOfDualPrimary(NodeDraft &draft)
 }
 } // namespace
 
-void planEmptied(NodeDraft &draft)
+void planNodeStandby(NodeDraft &draft)
 {
-    const std::optional<PacemakerNode> told = nodeTold(draft.node(), draft.snapshot);
+    const std::optional<PacemakerNode> reportedState
+        = pacemakerEntryOf(draft.node(), draft.snapshot);
     const NodeName peer = peerOf(draft.snapshot, draft.node());
     draft.askOneClick();
     const QList<GuestView> moving = guestsOn(draft.node(), draft.snapshot);
     expectRestart(draft.plan, moving, peer);
     draft.expect(NodeChange::StopsServing);
-    if (!told)
+    if (!reportedState)
         blockWithoutPacemaker(draft.plan);
-    else if (told->standby)
+    else if (reportedState->standby)
         draft.block("node.maintenance",
                     Message::tr("%1 is already in standby", {draft.node().text()}));
     else if (!isArmed(draft.snapshot).value_or(true))
@@ -108,12 +109,13 @@ void planEmptied(NodeDraft &draft)
 
 // Ends both modes: standby, which drains a node, and maintenance, which leaves its resources
 // running.
-void planUsedAgain(NodeDraft &draft)
+void planBackInService(NodeDraft &draft)
 {
-    const std::optional<PacemakerNode> told = nodeTold(draft.node(), draft.snapshot);
+    const std::optional<PacemakerNode> reportedState
+        = pacemakerEntryOf(draft.node(), draft.snapshot);
     draft.askOneClick();
     draft.expect(NodeChange::ServesAgain);
-    if (!told)
+    if (!reportedState)
         return blockWithoutPacemaker(draft.plan);
     const NodeName by = pacemakerNode(draft.snapshot);
     const QList<Argument> name{draft.node().text()};
@@ -121,12 +123,12 @@ void planUsedAgain(NodeDraft &draft)
                               QStringLiteral("--delete")};
     PacemakerChange change{
         .on = by, .goal = isAvailable(draft.node()), .subject = draft.node().text()};
-    if (told->maintenance)
+    if (reportedState->maintenance)
         change.commands << PacemakerCommand{
             Message::tr("Resume resource monitoring on %1", name),
             {QStringLiteral("crm_attribute"),
              deleted + QStringList{QStringLiteral("--name"), QStringLiteral("maintenance")}}};
-    if (told->standby)
+    if (reportedState->standby)
         change.commands << PacemakerCommand{Message::tr("Allow resources on %1 again", name),
                                             {QStringLiteral("crm_standby"), deleted}};
     if (change.commands.isEmpty())
@@ -135,7 +137,7 @@ void planUsedAgain(NodeDraft &draft)
     addChange(draft, change);
 }
 
-ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
+ActionPlan planMaintenanceMode(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool arms = verb.kind == VerbKind::ArmHa;
     ActionPlan plan
@@ -146,11 +148,11 @@ ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot)
     plan.title
         = arms ? Message::tr("Leave maintenance mode") : Message::tr("Enter maintenance mode");
     const NodeName by = pacemakerNode(snapshot);
-    const PacemakerStatus *told = pacemakerOn(by, snapshot);
-    if (!told)
+    const PacemakerStatus *reportedState = pacemakerOn(by, snapshot);
+    if (!reportedState)
         blockWithoutPacemaker(plan);
     else if (arms)
-        checkAbsentNodes(plan, *told, snapshot);
+        checkAbsentNodes(plan, *reportedState, snapshot);
     plan.changes.othersUnpredicted = arms; // Pacemaker applies pending changes
     if (plan.blocked())
         return plan;

@@ -7,7 +7,7 @@
 namespace Core
 {
 // Maintenance plans: emptying a node, returning it to service, and cluster-wide maintenance mode.
-void planEmptied(NodeDraft &draft);
-void planUsedAgain(NodeDraft &draft);
-ActionPlan planWatched(const Verb &verb, const ClusterSnapshot &snapshot);
+void planNodeStandby(NodeDraft &draft);
+void planBackInService(NodeDraft &draft);
+ActionPlan planMaintenanceMode(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

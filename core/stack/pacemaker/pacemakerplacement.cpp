@@ -120,8 +120,9 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
     const Scenario scenario = scenarioOn(to, snapshot);
     const QString name = guest.name.text();
     if (!scenario.now || !guest.service)
-        return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
-                      {QStringLiteral("Pacemaker")}, guest.evidence);
+        return recoveryResult(Fate::Unknown,
+                              QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
+                              {QStringLiteral("Pacemaker")}, guest.evidence);
     if (!scenario.simulation) {
         const Message obstacle = obstacleOn(to, name, *scenario.now);
         return obstacle.isEmpty() ? fateOf(Fate::Unknown, missingSimulation(to, snapshot), scenario)

@@ -31,10 +31,10 @@ namespace
 {
 constexpr auto fencingTakes = 300s; // stonith-timeout is 60 s, plus retries
 
-std::optional<QDateTime> lastCut(const NodeName &node, const ClusterSnapshot &snapshot)
+std::optional<QDateTime> lastFencedAt(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const PacemakerStatus *told = pacemakerOn(pacemakerNode(snapshot, node), snapshot);
-    for (const FenceEvent &event : told ? told->fencing : QList<FenceEvent>()) {
+    const PacemakerStatus *reportedState = pacemakerOn(pacemakerNode(snapshot, node), snapshot);
+    for (const FenceEvent &event : reportedState ? reportedState->fencing : QList<FenceEvent>()) {
         if (event.target == node && event.proof == FenceProof::Device)
             return event.completed;
     }
@@ -56,35 +56,36 @@ void checkFenceDevice(NodeDraft &draft, const NodeName &by)
                fencing.text, "rule 9", fencing.evidence);
 }
 
-void planCut(NodeDraft &draft)
+void planStonith(NodeDraft &draft)
 {
     checkVotes(draft.plan, draft.node(), draft.snapshot);
     checkCopies(draft.plan, draft.node(), draft.snapshot, Severity::Error);
     checkGuests(draft.plan, draft.node(), draft.snapshot);
     draft.expect(NodeChange::Unpredicted);
     const NodeName by = pacemakerNode(draft.snapshot, draft.node());
-    const PacemakerStatus *told = pacemakerOn(by, draft.snapshot);
-    if (!told || told->options.fencing != true)
+    const PacemakerStatus *reportedState = pacemakerOn(by, draft.snapshot);
+    if (!reportedState || reportedState->options.fencing != true)
         draft.block("fencing.off",
                     Message::tr("Fencing is disabled in Pacemaker, or its state is unknown"),
                     "rule 7");
     else
         checkFenceDevice(draft, by);
-    if (told && std::ranges::any_of(told->fencing, [](const FenceEvent &event) {
+    if (reportedState && std::ranges::any_of(reportedState->fencing, [](const FenceEvent &event) {
             return event.outcome == FenceOutcome::Pending;
         }))
         draft.block("fencing.now",
                     Message::tr("%1 is waiting for a node to be fenced", {by.text()}), "rule 7");
     // Done when a device reports a new fencing of the node.
-    const auto isCut = [node = draft.node(), before = lastCut(draft.node(), draft.snapshot)](
-                           const ClusterSnapshot &now) {
-        const std::optional<QDateTime> cut = lastCut(node, now);
-        return cut && cut != before;
-    };
+    const auto isNewlyFenced
+        = [node = draft.node(),
+           before = lastFencedAt(draft.node(), draft.snapshot)](const ClusterSnapshot &now) {
+              const std::optional<QDateTime> cut = lastFencedAt(node, now);
+              return cut && cut != before;
+          };
     draft.add(pacemakerStep(by, Message::tr("Fence %1 through Pacemaker", {draft.node().text()}),
                             QStringLiteral("stonith_admin"),
                             {QStringLiteral("--reboot"), draft.node().text()},
-                            seesThat(isCut,
+                            seesThat(isNewlyFenced,
                                      Message::tr("no device has confirmed the fencing of %1 yet",
                                                  {draft.node().text()})),
                             fencingTakes));
@@ -117,15 +118,15 @@ void checkMembership(NodeDraft &draft, bool joins)
                           : Message::tr("Pacemaker is not running on %1", name));
 }
 
-void planJoined(NodeDraft &draft)
+void planNodeJoin(NodeDraft &draft)
 {
     const QList<Argument> name{draft.node().text()};
     draft.askOneClick();
     checkMembership(draft, true);
     draft.expect(NodeChange::Joins);
     const auto isMember = [node = draft.node()](const ClusterSnapshot &now) {
-        const std::optional<PacemakerNode> told = nodeTold(node, now);
-        return told && told->online && pacemakerOn(node, now);
+        const std::optional<PacemakerNode> reportedState = pacemakerEntryOf(node, now);
+        return reportedState && reportedState->online && pacemakerOn(node, now);
     };
     draft.add(managerStep(
         draft.node(), Message::tr("Start corosync and Pacemaker on %1", name), joinCommand(),
@@ -147,7 +148,7 @@ void warnOfUnmanaged(NodeDraft &draft, const QList<GuestView> &guests)
 }
 
 // For the resources, a node that leaves is like one in standby.
-void planLeft(NodeDraft &draft)
+void planNodeLeave(NodeDraft &draft)
 {
     const NodeName node = draft.node();
     const QList<Argument> name{node.text()};
@@ -189,11 +190,11 @@ void planLeft(NodeDraft &draft)
 // Pacemaker waits indefinitely for fencing; until then the node's resources start nowhere.
 bool isUnclean(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const std::optional<PacemakerNode> told = nodeTold(node, snapshot);
-    return told && told->unclean;
+    const std::optional<PacemakerNode> reportedState = pacemakerEntryOf(node, snapshot);
+    return reportedState && reportedState->unclean;
 }
 
-void planConfirmed(NodeDraft &draft)
+void planConfirmFencing(NodeDraft &draft)
 {
     askOverride(draft.plan, VerbKind::AckFence);
     const NodeName by = pacemakerNode(draft.snapshot, draft.node());
@@ -208,7 +209,7 @@ void planConfirmed(NodeDraft &draft)
         return;
     draft.plan.touches = {by};
     const auto isSettled = [node = draft.node()](const ClusterSnapshot &now) {
-        return nodeTold(node, now) && !isUnclean(node, now);
+        return pacemakerEntryOf(node, now) && !isUnclean(node, now);
     };
     draft.add(pacemakerStep(
         by, Message::tr("Confirm to Pacemaker that %1 is off", {draft.node().text()}),
@@ -220,14 +221,15 @@ void planConfirmed(NodeDraft &draft)
 }
 
 constexpr VerbRow<NodeDraft> nodeVerbs[] = {
-    {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planCut},
+    {VerbKind::Fence, QT_TRANSLATE_NOOP("Core", "Fence %1"), planStonith},
     {VerbKind::AckFence, QT_TRANSLATE_NOOP("Core", "Manually acknowledge the fencing of %1"),
-     planConfirmed},
-    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Rejoin %1 to the cluster"), planJoined},
-    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Take %1 out of the cluster"), planLeft},
-    {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into standby"), planEmptied},
+     planConfirmFencing},
+    {VerbKind::JoinCluster, QT_TRANSLATE_NOOP("Core", "Rejoin %1 to the cluster"), planNodeJoin},
+    {VerbKind::LeaveCluster, QT_TRANSLATE_NOOP("Core", "Take %1 out of the cluster"),
+     planNodeLeave},
+    {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into standby"), planNodeStandby},
     {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End standby or maintenance on %1"),
-     planUsedAgain},
+     planBackInService},
 };
 
 ActionPlan planPacemakerNode(const Verb &verb, const ClusterSnapshot &snapshot)
@@ -250,7 +252,7 @@ PlanOfVerb planOnPacemaker(VerbKind kind)
         {planRestoreVotes, {RestoreVotes}},
         {planPacemakerDrill, {DrillPowerLoss, DrillNetworkLoss}},
         {planQuorumDrill, {DrillQuorumLoss}},
-        {planWatched, {DisarmHa, ArmHa}},
+        {planMaintenanceMode, {DisarmHa, ArmHa}},
         {planPacemakerUpdate, {RefreshPackages, UpdateNodes, AbandonUpdate, RestartDaemons}},
         {planPacemakerWholeCluster, {StopBoth, ColdStart}},
     };

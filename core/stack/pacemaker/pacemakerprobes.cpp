@@ -49,10 +49,10 @@ grep -HsE "$p" "$@"
 :)sh";
 }
 
-Members membersIn(const PacemakerStatus &told)
+Members membersIn(const PacemakerStatus &crmStatus)
 {
     Members members;
-    for (const PacemakerNode &node : told.nodes) {
+    for (const PacemakerNode &node : crmStatus.nodes) {
         if (node.remote)
             continue;
         Member member;
@@ -68,10 +68,10 @@ Members membersIn(const PacemakerStatus &told)
 }
 
 // The guests that their resource agents last found running on this node, as the node reports it.
-RunningGuests runningOn(const NodeName &node, const PacemakerStatus &told)
+RunningGuests runningOn(const NodeName &node, const PacemakerStatus &crmStatus)
 {
     RunningGuests running;
-    for (const PacemakerResource &resource : guestResources(told)) {
+    for (const PacemakerResource &resource : guestResources(crmStatus)) {
         if (resource.nodes.contains(node))
             running.ids << numberOfName(resource.id);
     }
@@ -79,10 +79,10 @@ RunningGuests runningOn(const NodeName &node, const PacemakerStatus &told)
     return running;
 }
 
-QList<Vm> namedGuests(const NodeName &node, const PacemakerStatus &told)
+QList<Vm> namedGuests(const NodeName &node, const PacemakerStatus &crmStatus)
 {
     QList<Vm> guests;
-    for (const PacemakerResource &resource : guestResources(told)) {
+    for (const PacemakerResource &resource : guestResources(crmStatus)) {
         Vm guest;
         guest.id = numberOfName(resource.id);
         guest.name = VmName(resource.id);
@@ -95,20 +95,20 @@ QList<Vm> namedGuests(const NodeName &node, const PacemakerStatus &told)
 // Derives the facts common to all cluster types. They are unavailable if Pacemaker is not running.
 QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
-    const Observed<PacemakerStatus> told = observedBy(result, failure, parseCrmMon);
-    Observed<PacemakerStatus> running = told;
-    if (told.value && told.value->answer.code != 0)
+    const Observed<PacemakerStatus> crmStatus = observedBy(result, failure, parseCrmMon);
+    Observed<PacemakerStatus> running = crmStatus;
+    if (crmStatus.value && crmStatus.value->answer.code != 0)
         running = {{},
                    Error{ErrorKind::CommandFailed,
                          Message::tr("Pacemaker is not running on %1", {result.machine.text()}),
-                         told.value->answer.message},
-                   told.evidence};
+                         crmStatus.value->answer.message},
+                   crmStatus.evidence};
     const auto here = [&](auto facts) {
         return [&result, facts](const PacemakerStatus &status) {
             return facts(result.machine, status);
         };
     };
-    return {told, derived(running, membersIn),
+    return {crmStatus, derived(running, membersIn),
             derived(running, [](const PacemakerStatus &status) { return haStatusOf(status); }),
             derived(running, here(runningOn)), derived(running, here(namedGuests))};
 }

@@ -131,7 +131,8 @@ public:
     }
     QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
     bool isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const override;
-    Message keepsDrbdRole(const NodeName &node, const ClusterSnapshot &snapshot) const override;
+    Message whyDrbdRoleIsFixed(const NodeName &node,
+                               const ClusterSnapshot &snapshot) const override;
 
     QList<Provider> providers() const override
     {
@@ -160,7 +161,7 @@ const PacemakerStatus *pacemakerOn(const NodeName &node, const ClusterSnapshot &
 
 PacemakerPins pinsIn(const ClusterSnapshot &snapshot, EvidenceRef *evidence)
 {
-    for (const Teller<PacemakerPins> &one : tellersOf(snapshot, &Machine::pacemakerPins)) {
+    for (const Teller<PacemakerPins> &one : reportsOfFact(snapshot, &Machine::pacemakerPins)) {
         if (evidence)
             *evidence = one.evidence;
         return one.told;
@@ -286,9 +287,10 @@ GuestFate PacemakerStack::network(const GuestRestart &restart) const
     const PacemakerStatus *status = pacemakerOn(restart.to, restart.snapshot);
     const QList<EvidenceRef> evidence{machineOf(restart.snapshot, restart.to).pacemaker.evidence};
     if (!status)
-        return fateIs(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
-                      {words().haManager}, evidence);
-    return fateIs(
+        return recoveryResult(Fate::Unknown,
+                              QT_TRANSLATE_NOOP("Core", "%1 has not reported its state"),
+                              {words().haManager}, evidence);
+    return recoveryResult(
         Fate::Restarts,
         QT_TRANSLATE_NOOP("Core", "depends on Pacemaker's monitors and connectivity rules on %1"),
         {restart.to.text()}, evidence);
@@ -339,7 +341,8 @@ bool PacemakerStack::isInMaintenance(const NodeName &node, const ClusterSnapshot
 
 // The DRBD agent would treat a role that it did not set as a failure. Pacemaker does not report
 // which DRBD resource an agent manages.
-Message PacemakerStack::keepsDrbdRole(const NodeName &node, const ClusterSnapshot &snapshot) const
+Message PacemakerStack::whyDrbdRoleIsFixed(const NodeName &node,
+                                           const ClusterSnapshot &snapshot) const
 {
     const PacemakerStatus *told = pacemakerOn(node, snapshot);
     for (const PacemakerResource &one : told ? told->resources : QList<PacemakerResource>()) {

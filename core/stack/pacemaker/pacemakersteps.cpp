@@ -30,10 +30,10 @@ Step pacemakerStep(const NodeName &on, Message title, const QString &program,
     return managerStep(on, std::move(title), command, std::move(condition), takes);
 }
 
-std::optional<PacemakerNode> nodeTold(const NodeName &node, const ClusterSnapshot &snapshot)
+std::optional<PacemakerNode> pacemakerEntryOf(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const PacemakerStatus *told = pacemakerOn(pacemakerNode(snapshot), snapshot);
-    for (const PacemakerNode &one : told ? told->nodes : QList<PacemakerNode>()) {
+    const PacemakerStatus *crmStatus = pacemakerOn(pacemakerNode(snapshot), snapshot);
+    for (const PacemakerNode &one : crmStatus ? crmStatus->nodes : QList<PacemakerNode>()) {
         if (one.name == node)
             return one;
     }

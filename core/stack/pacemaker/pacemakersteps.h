@@ -11,7 +11,8 @@ namespace Core
 // none.
 NodeName pacemakerNode(const ClusterSnapshot &snapshot, const NodeName &but = {});
 // Pacemaker's entry for the node; nullopt if no status is available or the node is not listed.
-std::optional<PacemakerNode> nodeTold(const NodeName &node, const ClusterSnapshot &snapshot);
+std::optional<PacemakerNode> pacemakerEntryOf(const NodeName &node,
+                                              const ClusterSnapshot &snapshot);
 void blockWithoutPacemaker(ActionPlan &plan);
 Step pacemakerStep(const NodeName &on, Message title, const QString &program,
                    const QStringList &words, Condition condition, std::chrono::seconds takes);

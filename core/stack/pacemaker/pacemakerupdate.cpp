@@ -21,7 +21,7 @@ namespace
 Expected<void> checkEmptyStandby(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const PacemakerStatus *status = pacemakerOn(pacemakerNode(snapshot), snapshot);
-    const std::optional<PacemakerNode> member = nodeTold(node, snapshot);
+    const std::optional<PacemakerNode> member = pacemakerEntryOf(node, snapshot);
     if (!status || !member)
         return unseen(Message::tr("No quorate node reports a Pacemaker status"));
     if (!member->standby)
@@ -33,7 +33,7 @@ Expected<void> checkEmptyStandby(const NodeName &node, const ClusterSnapshot &sn
 
 bool runsPacemaker(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const std::optional<PacemakerNode> member = nodeTold(node, snapshot);
+    const std::optional<PacemakerNode> member = pacemakerEntryOf(node, snapshot);
     return member && member->online && !member->pending && pacemakerOn(node, snapshot);
 }
 

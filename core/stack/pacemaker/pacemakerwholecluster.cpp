@@ -81,7 +81,7 @@ void endStandbyUntilReboot(WholeClusterDraft &draft)
     const auto isOnline = [](const NodeName &node) {
         return seesThat(
             [node](const ClusterSnapshot &now) {
-                const std::optional<PacemakerNode> state = nodeTold(node, now);
+                const std::optional<PacemakerNode> state = pacemakerEntryOf(node, now);
                 return state && state->online && pacemakerOn(node, now);
             },
             Message::tr("%1 has not joined the cluster yet", {node.text()}));
@@ -90,7 +90,7 @@ void endStandbyUntilReboot(WholeClusterDraft &draft)
         = commandStep({.title = Message::tr("Allow resources on %1 again", {names.join(u", "_s)}),
                        .timeout = pacemakerTakes,
                        .mayStopWatching = true,
-                       .goesOnAlone = true},
+                       .runsUnattended = true},
                       by, pacemakerStopCommand(u"release_resources"_s, names, u"--delete"_s));
     step.execute = [ready = both(isOnline(by), isOnline(draft.nodes.constLast())),
                     send = step.execute](Shell &shell) {

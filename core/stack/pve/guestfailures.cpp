@@ -87,7 +87,7 @@ std::optional<GuestFailure> failureInJournal(int guest, const QDateTime &after,
                                              const ClusterSnapshot &snapshot)
 {
     std::optional<GuestFailure> last;
-    for (const Teller<PveHaMessages> &node : tellersOf(snapshot, &Machine::pveHaMessages)) {
+    for (const Teller<PveHaMessages> &node : reportsOfFact(snapshot, &Machine::pveHaMessages)) {
         for (const PveHaMessage &entry : node.told) {
             const bool outdated
                 = (after.isValid() && entry.at < after) || (last && entry.at < last->at);

@@ -24,7 +24,7 @@ struct AwaitedLocks {
 // A lock without a running task is a leftover, which no wait would end.
 bool isBeingBackedUp(int guest, const ClusterSnapshot &snapshot)
 {
-    for (const Teller<GuestStorage> &node : tellersOf(snapshot, &Machine::guestStorage)) {
+    for (const Teller<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
         if (node.told.settings.value(guest).lock == u"backup"
             && isBackupRunningOn(node.machine.name, snapshot))
             return true;
@@ -38,7 +38,7 @@ Message lockingTaskOf(int guest, const AwaitedLocks &locks, const ClusterSnapsho
     const QList<Argument> id{QString::number(guest)};
     if (isBeingBackedUp(guest, snapshot))
         return Message::tr("The backup of guest %1 is in progress", id);
-    for (const Teller<PveCopies> &source : tellersOf(snapshot, &Machine::pveCopies)) {
+    for (const Teller<PveCopies> &source : reportsOfFact(snapshot, &Machine::pveCopies)) {
         if (locks.ofReplication && firstOf(source.told, [guest](const PveCopy &job) {
                 return job.guest == guest && job.running;
             }))
@@ -87,7 +87,7 @@ void repeatAfterGuestLocks(Step &step, const AwaitedLocks &locks)
         Expected<void> done = send(shell);
         for (int attempt = 1; attempt < attemptsAgainstLocks && failedOnGuestLock(done);
              ++attempt) {
-            if (shell.recallAsked() || !shell.sleepFor(3s) || !awaitGuestLocks(shell, locks))
+            if (shell.isAbortRequested() || !shell.sleepFor(3s) || !awaitGuestLocks(shell, locks))
                 break;
             done = send(shell);
         }
@@ -98,7 +98,7 @@ void repeatAfterGuestLocks(Step &step, const AwaitedLocks &locks)
 ClusterSnapshot withoutBackupLocks(const ClusterSnapshot &snapshot)
 {
     ClusterSnapshot unlocked = snapshot;
-    for (const Teller<GuestStorage> &node : tellersOf(snapshot, &Machine::guestStorage)) {
+    for (const Teller<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
         for (const auto &[guest, settings] : node.told.settings.asKeyValueRange()) {
             if (settings.lock == u"backup" && isBeingBackedUp(guest, snapshot))
                 unlocked.machines[node.machine.name]
@@ -122,11 +122,12 @@ void addLockNote(ActionPlan &plan, const AwaitedLocks &locks, const ClusterSnaps
 
 Step lockWaitStep(const AwaitedLocks &locks)
 {
-    return lookStep({.title = Message::tr("Wait for running backups and replications of %1",
-                                          {numbersOf(locks.guests)}),
-                     .preview = u"pvenode task list --source active\npvesr status"_s,
-                     .timeout = std::chrono::ceil<std::chrono::seconds>(longestLockWait + 1min)},
-                    [locks](Shell &shell) { return awaitGuestLocks(shell, locks); });
+    return readOnlyStep(
+        {.title = Message::tr("Wait for running backups and replications of %1",
+                              {numbersOf(locks.guests)}),
+         .preview = u"pvenode task list --source active\npvesr status"_s,
+         .timeout = std::chrono::ceil<std::chrono::seconds>(longestLockWait + 1min)},
+        [locks](Shell &shell) { return awaitGuestLocks(shell, locks); });
 }
 } // namespace
 

@@ -89,7 +89,7 @@ HaOverview haOverviewOf(const ClusterSnapshot &snapshot)
 
     // The configuration stays readable while the manager's state is outdated.
     const PveHaStatus *configured = current;
-    for (const Teller<PveHaStatus> &node : tellersOf(snapshot, &Machine::pveHa)) {
+    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         if (!configured)
             configured = &node.told;
     }
@@ -105,7 +105,7 @@ bool isIgnoredByHa(int guest, const ClusterSnapshot &snapshot)
     const auto isItsEntry = [guest](const PveHaResource &resource) {
         return resource.ignored && resource.name.text().section(u':', 1).toInt() == guest;
     };
-    const auto nodes = tellersOf(snapshot, &Machine::pveHa);
+    const auto nodes = reportsOfFact(snapshot, &Machine::pveHa);
     return !nodes.empty() && firstOf(nodes.front().told.resources, isItsEntry);
 }
 

@@ -35,7 +35,7 @@ bool isContainerService(const ServiceName &service)
 
 const PveHaStatus *currentHaStatus(const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveHaStatus> &node : tellersOf(snapshot, &Machine::pveHa)) {
+    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         if (!node.told.old)
             return &node.told;
     }

@@ -228,7 +228,7 @@ std::optional<HaWatch::Failure> HaWatch::followTask(Shell &shell)
     if (task->error.isEmpty())
         return std::nullopt;
     const std::optional<GuestView> guest
-        = guestNumber(guestOfHaService(move.name), *shell.freshSnapshot());
+        = guestWithId(guestOfHaService(move.name), *shell.freshSnapshot());
     if (!guest || guest->home != move.node)
         return std::nullopt;
     return Failure{Message::tr("Moving %1 to %2 failed", {move.name.text(), move.target.text()}),
@@ -238,7 +238,7 @@ std::optional<HaWatch::Failure> HaWatch::followTask(Shell &shell)
 Message HaWatch::daemonFault(const ClusterSnapshot &now) const
 {
     const PveHaStatus *status = currentHaStatus(now);
-    if (status ? status->idle : !tellersOf(now, &Machine::pveHa).empty())
+    if (status ? status->idle : !reportsOfFact(now, &Machine::pveHa).empty())
         return Message::tr("no pve-ha-crm instance is the HA master");
     for (const NodeName &node : m_goal.workers) {
         if (Message fault = lrmFaultOf(node, now); !fault.isEmpty())
@@ -321,7 +321,7 @@ Step haCommandStep(const NodeName &on, Message title, const QStringList &words, 
                           .arguments = words,
                           .timeout = 30s}; // Perl takes 0.5 s, then writes a file
     Step step = managerStep(on, std::move(title), command, {}, takes);
-    step.info.goesOnAlone = true;
+    step.info.runsUnattended = true;
     const auto result = std::make_shared<std::optional<Expected<void>>>();
     step.execute = [=, send = step.execute](Shell &shell) -> Expected<void> {
         result->reset();

@@ -73,7 +73,7 @@ Step offlineMoveStep(const GuestDraft &draft, const NodeName &target)
                      .timeout = moveTakes,
                      .pointOfNoReturn = true,
                      .mayStopWatching = true,
-                     .goesOnAlone = true},
+                     .runsUnattended = true},
                     {draft.node(), draft.guest.id, command, target, logType},
                     restarts ? seesGuestOn(draft.guest.id, {target})
                              : seesGuestAssignedTo(draft.guest.id, target));

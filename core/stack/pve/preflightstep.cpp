@@ -12,9 +12,9 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto asking = 60s; // pvesh is Perl, on a node that may be busy
+constexpr auto preflightTakes = 60s; // pvesh is Perl, on a node that may be busy
 
-Command questionOf(const Move &move, bool container)
+Command preflightCommandOf(const Move &move, bool container)
 {
     const QString type = container ? QStringLiteral("lxc") : QStringLiteral("qemu");
     return {
@@ -24,10 +24,10 @@ Command questionOf(const Move &move, bool container)
            QStringLiteral("/nodes/%1/%2/%3/migrate").arg(move.source.text(), type).arg(move.vmid),
            QStringLiteral("--target"), move.target.text(), QStringLiteral("--output-format"),
            QStringLiteral("json")},
-        .timeout = asking};
+        .timeout = preflightTakes};
 }
 
-Message inOne(const MessageList &clauses)
+Message joinedClauses(const MessageList &clauses)
 {
     Message all = clauses.constFirst();
     for (const Message &next : clauses.mid(1))
@@ -52,17 +52,19 @@ Message clauseOf(const MoveObstacle &obstacle, const NodeName &target)
     return Message::tr("the reported reason is “%1”", {names});
 }
 
-MessageList refusals(const MovePreflight &told, const Move &move)
+MessageList refusals(const MovePreflight &preflightResult, const Move &move)
 {
     MessageList all;
-    for (const MoveObstacle &obstacle : told.obstacles.value(move.target.text()))
+    for (const MoveObstacle &obstacle : preflightResult.obstacles.value(move.target.text()))
         all << clauseOf(obstacle, move.target);
-    if (all.isEmpty() && told.allowed && !told.allowed->contains(move.target.text()))
+    if (all.isEmpty() && preflightResult.allowed
+        && !preflightResult.allowed->contains(move.target.text()))
         all << Message::tr("no reason reported");
-    if (!told.devices.isEmpty())
-        all << Message::tr("it uses local devices on %1: %2",
-                           {move.source.text(), told.devices.join(QStringLiteral(", "))});
-    for (const LocalVolume &disk : told.disks) {
+    if (!preflightResult.devices.isEmpty())
+        all << Message::tr(
+            "it uses local devices on %1: %2",
+            {move.source.text(), preflightResult.devices.join(QStringLiteral(", "))});
+    for (const LocalVolume &disk : preflightResult.disks) {
         if (disk.stays)
             all << Message::tr("its CD drive contains %1, which is local to %2; eject it",
                                {disk.volume, move.source.text()});
@@ -70,13 +72,14 @@ MessageList refusals(const MovePreflight &told, const Move &move)
     return all;
 }
 
-MessageList notes(const MovePreflight &told, const Move &move, const ClusterSnapshot &snapshot)
+MessageList notes(const MovePreflight &preflightResult, const Move &move,
+                  const ClusterSnapshot &snapshot)
 {
     const QList<GuestDisk> replicated = localDisksOf(move.vmid, move.target, snapshot).replicated;
     MessageList all;
     MessageList copied;
     QStringList updated;
-    for (const LocalVolume &disk : told.disks) {
+    for (const LocalVolume &disk : preflightResult.disks) {
         const auto isSame = [&disk](const GuestDisk &one) {
             return one.storage + u':' + one.volume == disk.volume;
         };
@@ -92,13 +95,13 @@ MessageList notes(const MovePreflight &told, const Move &move, const ClusterSnap
     if (!copied.isEmpty())
         all << Message::tr("its local disks on %1 (%2) will be copied, which can take a long time",
                            {move.source.text(), copied});
-    if (!told.followers.isEmpty())
+    if (!preflightResult.followers.isEmpty())
         all << Message::tr("HA will also migrate these guests: %1",
-                           {told.followers.join(QStringLiteral(", "))});
-    if (!told.liveDevices.isEmpty())
+                           {preflightResult.followers.join(QStringLiteral(", "))});
+    if (!preflightResult.liveDevices.isEmpty())
         all << Message::tr(
             "its mapped devices (%1) will also be migrated, which is experimental in Proxmox VE",
-            {told.liveDevices.join(QStringLiteral(", "))});
+            {preflightResult.liveDevices.join(QStringLiteral(", "))});
     return all;
 }
 
@@ -108,18 +111,20 @@ tl::unexpected<Error> refusal(const Move &move, const Argument &why)
                                {move.name, move.target.text(), why}));
 }
 
-Expected<void> judged(Shell &shell, const MovePreflight &told, const Move &move)
+Expected<void> checkPreflight(Shell &shell, const MovePreflight &preflightResult, const Move &move)
 {
-    if (const MessageList against = refusals(told, move); !against.isEmpty())
-        return refusal(move, MessageList{inOne(against)});
-    if (const MessageList beside = notes(told, move, *shell.latestSnapshot()); !beside.isEmpty())
-        shell.tell({Message::tr("Proxmox VE allows migrating %1 to %2: %3",
-                                {move.name, move.target.text(), MessageList{inOne(beside)}}),
-                    {}});
+    if (const MessageList against = refusals(preflightResult, move); !against.isEmpty())
+        return refusal(move, MessageList{joinedClauses(against)});
+    if (const MessageList beside = notes(preflightResult, move, *shell.latestSnapshot());
+        !beside.isEmpty())
+        shell.tell(
+            {Message::tr("Proxmox VE allows migrating %1 to %2: %3",
+                         {move.name, move.target.text(), MessageList{joinedClauses(beside)}}),
+             {}});
     return {};
 }
 
-Expected<void> leftOpen(Shell &shell, const Move &move, const Argument &why)
+Expected<void> reportUnchecked(Shell &shell, const Move &move, const Argument &why)
 {
     shell.tell({Message::tr("%1 cannot check the migration preconditions of %2 (%3). Problems will "
                             "only be detected during the migration",
@@ -130,7 +135,7 @@ Expected<void> leftOpen(Shell &shell, const Move &move, const Argument &why)
 
 // Among the failures, only a lock is a refusal. Any other means that the tool is missing or does
 // not support the query.
-Expected<void> ask(Shell &shell, const Move &move, const Command &question)
+Expected<void> runPreflight(Shell &shell, const Move &move, const Command &question)
 {
     const Expected<CommandOutput> output = shell.run(move.source, question);
     if (!output)
@@ -139,19 +144,21 @@ Expected<void> ask(Shell &shell, const Move &move, const Command &question)
     if (output->exitCode != 0 && words.contains(QStringLiteral(" is locked (")))
         return refusal(move, words);
     if (output->exitCode != 0)
-        return leftOpen(shell, move, words);
-    const Expected<MovePreflight> told = parseMovePreflight(output->out);
-    return told ? judged(shell, *told, move)
-                : leftOpen(shell, move, MessageList{told.error().what});
+        return reportUnchecked(shell, move, words);
+    const Expected<MovePreflight> preflightResult = parseMovePreflight(output->out);
+    return preflightResult
+        ? checkPreflight(shell, *preflightResult, move)
+        : reportUnchecked(shell, move, MessageList{preflightResult.error().what});
 }
 } // namespace
 
 Step preflightStep(const Move &move, bool container)
 {
-    const Command question = questionOf(move, container);
-    return lookStep({Message::tr("Check the preconditions for migrating %1 to %2",
-                                 {move.name, move.target.text()}),
-                     previewOf(question), asking},
-                    [move, question](Shell &shell) { return ask(shell, move, question); });
+    const Command question = preflightCommandOf(move, container);
+    return readOnlyStep(
+        {Message::tr("Check the preconditions for migrating %1 to %2",
+                     {move.name, move.target.text()}),
+         previewOf(question), preflightTakes},
+        [move, question](Shell &shell) { return runPreflight(shell, move, question); });
 }
 } // namespace Core

@@ -52,7 +52,7 @@ ProtectDraft protectDraft(const Verb &verb, const ClusterSnapshot &snapshot, con
     draft.plan.changes.dataUnpredicted = true;
     for (const NodeName &node : nodesOf(snapshot))
         checkNode(draft.plan, node, snapshot);
-    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
     if (draft.plan.touches.size() != 2)
         draft.block("protect.pair", Message::tr("This action requires exactly two nodes"));
     else if (nodes.empty())
@@ -112,7 +112,7 @@ bool checkProtectable(ProtectDraft &draft, const GuestView &guest, const Takeove
 }
 
 // Without a quorum server, HA resets the healthy node when the other one fails.
-void checkRoomForProtection(ProtectDraft &draft, const NodeName &node, const Takeover &takeover)
+void checkTakeoverCapacity(ProtectDraft &draft, const NodeName &node, const Takeover &takeover)
 {
     if (const auto votes = votesWithout(node, draft.snapshot);
         !votes || votes->left < votes->needed)
@@ -184,7 +184,7 @@ void addMembershipChange(ProtectDraft &draft, VerbKind kind, const GuestView &gu
     const ActionPlan part = planMembership({.kind = kind, .vmid = guest.id}, snapshot);
     addFindingsOnce(draft.plan, part.findings);
     for (Step step : part.steps) {
-        step.info.mayBeLeftOut = true;
+        step.info.isSkippable = true;
         draft.add(onlyIf(seesGuestOn(guest.id, guest.hosts), std::move(step)));
     }
 }
@@ -194,7 +194,7 @@ Condition seesGuestsProtected(const QList<int> &guests)
     return [guests](const ClusterSnapshot &now) -> Expected<void> {
         const FailureModel model(now, replicationOf(now));
         for (const int id : guests) {
-            const NodeName host = guestNumber(id, now).value_or(GuestView()).hosts.value(0);
+            const NodeName host = guestWithId(id, now).value_or(GuestView()).hosts.value(0);
             const QList<GuestFate> fates = host.isEmpty()
                 ? QList<GuestFate>()
                 : model.predict({{FailureKind::Hang, host}}).guests;
@@ -230,7 +230,7 @@ void addReplicaDeletion(ProtectDraft &draft, const GuestView &guest)
                            {guestName(guest), draft.peerOf(guest).text(), guest.home.text()}));
     draft.askName(QString::number(draft.verb.vmid));
     Step step = deleteJobStep(plannedJobOf(draft, guest));
-    step.info.mayBeLeftOut = true;
+    step.info.isSkippable = true;
     draft.add(onlyIf(both(seesGuestAssignedTo(guest.id, guest.home), isOriginalHealthy),
                      std::move(step)));
 }
@@ -259,7 +259,7 @@ ActionPlan planProtect(const Verb &verb, const ClusterSnapshot &snapshot)
             addMembershipChange(draft, VerbKind::ManageGuest, guest, replicated);
     }
     for (const NodeName &node : nodesOf(snapshot))
-        checkRoomForProtection(draft, node, takeover);
+        checkTakeoverCapacity(draft, node, takeover);
     if (!provable.isEmpty())
         draft.add(conditionStep(
             Message::tr("Check that these guests would fail over: %1", {numbersOf(provable)}),

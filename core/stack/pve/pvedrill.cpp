@@ -54,7 +54,7 @@ Step releaseRejoinStep(const NodeName &node)
         {.title = Message::tr("Wait for %1 to boot, then rejoin it to the cluster", {node.text()}),
          .timeout = bootTakes,
          .mayStopWatching = true,
-         .goesOnAlone = true},
+         .runsUnattended = true},
         node, release,
         seesThat(serves, Message::tr("%1 has not joined the cluster yet", {node.text()})));
     step.execute = [booted, send = step.execute](Shell &shell) {
@@ -77,7 +77,7 @@ Step startAfterDrillStep(const GuestView &guest, const NodeName &node)
     return {{.title = Message::tr("Start %1 on %2", {guestName(guest), node.text()}),
              .preview = u"%1 start %2"_s.arg(guest.isContainer ? u"pct"_s : u"qm"_s).arg(guest.id),
              .timeout = 5min,
-             .mayBeLeftOut = true},
+             .isSkippable = true},
             start,
             [runs](Shell &shell) { return awaitWithin(shell, 1min, runs); }};
 }
@@ -99,7 +99,7 @@ Step resumeReplicationStep()
              .preview = u"pvesr schedule-now JOB"_s,
              .timeout = 1h,
              .mayStopWatching = true,
-             .goesOnAlone = true},
+             .runsUnattended = true},
             rerun,
             [](Shell &shell) { return awaitWithin(shell, 3min, replicationIsCurrent); }};
 }

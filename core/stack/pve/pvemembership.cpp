@@ -96,7 +96,7 @@ void planIgnoredLeaving(GuestDraft &draft, const NodeName &by, const PveHaStatus
     warnOfLostRules(draft, status);
     draft.add(commandStep({.title = draft.plan.title, .timeout = 60s, .pointOfNoReturn = true}, by,
                           {QStringLiteral("ha-manager"), {QStringLiteral("remove"), sid.text()}},
-                          managerTells(isRemoved)));
+                          haManagerReports(isRemoved)));
 }
 
 void planLeaving(GuestDraft &draft, const NodeName &by, const PveHaStatus &status)

@@ -74,7 +74,7 @@ void mergeMove(NodeDraft &draft, ActionPlan move)
         draft.askName(draft.node().text(),
                       draft.plan.confirmation.reason || move.confirmation.reason);
     for (Step &step : move.steps) {
-        step.info.mayBeLeftOut = step.info.pointOfNoReturn;
+        step.info.isSkippable = step.info.pointOfNoReturn;
         step.info.mayBeginEarly = false;
     }
     draft.add(std::move(move.steps));
@@ -91,7 +91,7 @@ void checkAllVms(NodeDraft &draft, const QList<GuestView> &guests, const NodeNam
     if (moves.isEmpty())
         return;
     ActionPlan checked;
-    checkRoom(checked, moves, draft.snapshot);
+    checkTargetCapacity(checked, moves, draft.snapshot);
     checked.findings.removeIf([](const Finding &one) {
         return one.id == u"migrate.asked" || one.id == u"migrate.locked";
     });
@@ -113,7 +113,7 @@ void noteStoppedGuests(NodeDraft &draft)
 
 ActionPlan planPveMove(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const std::optional<GuestView> guest = guestNumber(verb.vmid, snapshot);
+    const std::optional<GuestView> guest = guestWithId(verb.vmid, snapshot);
     return guest ? planMoveOf(verb, *guest, snapshot) : planMigrate(verb, snapshot);
 }
 

@@ -54,7 +54,7 @@ const PveHaService *firstFrozen(const PveHaStatus &status, const QList<NodeName>
 }
 
 // Disarming needs pve-ha-lrm on each online node, and is deferred while a guest moves.
-HaGoal goalOfSwitch(ActionPlan &plan, bool arms, const ClusterSnapshot &snapshot)
+HaGoal armingGoalOf(ActionPlan &plan, bool arms, const ClusterSnapshot &snapshot)
 {
     HaGoal goal{.cluster = seesArmed(arms)};
     for (const NodeName &node : nodesOf(snapshot)) {
@@ -78,7 +78,7 @@ HaGoal goalOfSwitch(ActionPlan &plan, bool arms, const ClusterSnapshot &snapshot
     return goal;
 }
 
-ActionPlan planHaSwitched(const Verb &verb, const ClusterSnapshot &snapshot)
+ActionPlan planHaArming(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool arms = verb.kind == VerbKind::ArmHa;
     const NodeName by = haManagerNode(snapshot);
@@ -89,7 +89,7 @@ ActionPlan planHaSwitched(const Verb &verb, const ClusterSnapshot &snapshot)
                                       "again. Requires pve-ha-manager 5.1.3 or later"));
     if (by.isEmpty())
         blockWithoutHaManager(plan);
-    const HaGoal goal = goalOfSwitch(plan, arms, snapshot);
+    const HaGoal goal = armingGoalOf(plan, arms, snapshot);
     if (plan.blocked())
         return plan;
     plan.steps.push_back(haCommandStep(
@@ -114,7 +114,7 @@ PlanOfVerb planOnPve(VerbKind kind)
         {planUnprotect, {UnprotectGuest}},
         {planPveNodeDrill, {DrillPowerLoss, DrillNetworkLoss}},
         {planQuorumDrill, {DrillQuorumLoss}},
-        {planHaSwitched, {DisarmHa, ArmHa}},
+        {planHaArming, {DisarmHa, ArmHa}},
         {aroundLocks<planPveMove>, {Migrate}},
         {planPveEmptyNode, {EmptyNode}},
         {planTakeOver, {TakeOverGuest}},

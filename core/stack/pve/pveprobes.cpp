@@ -44,9 +44,9 @@ journalctl -q --no-pager -o short-unix -t pve-ha-crm -n 500 \
 
 Expected<Members> readMembers(QByteArrayView text)
 {
-    return parsePveMembers(text).map([](const PveMembers &told) {
+    return parsePveMembers(text).map([](const PveMembers &parsedOutput) {
         Members members;
-        for (const PveMember &node : told.nodes) {
+        for (const PveMember &node : parsedOutput.nodes) {
             Member member;
             member.name = node.name;
             member.id = node.id;
@@ -60,8 +60,9 @@ Expected<Members> readMembers(QByteArrayView text)
 
 QList<Fact> haFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
-    const auto told = observedBy(result, failure, parsePveHaFiles);
-    return {told, derived(told, [](const PveHaStatus &status) { return haStatusOf(status); })};
+    const auto parsedOutput = observedBy(result, failure, parsePveHaFiles);
+    return {parsedOutput,
+            derived(parsedOutput, [](const PveHaStatus &status) { return haStatusOf(status); })};
 }
 
 // Recordings made by earlier releases lack the node's clock.

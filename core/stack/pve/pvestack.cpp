@@ -31,7 +31,7 @@ constexpr int watchdogSeconds = 67; // measured on a pair of release 9
 
 // The mode changes logged by all nodes. Empty if a node has not been queried, since it may have
 // logged a later change.
-PveModeTurns turnsIn(const ClusterSnapshot &snapshot)
+PveModeTurns modeChangesIn(const ClusterSnapshot &snapshot)
 {
     PveModeTurns turns;
     for (const NodeName &name : nodesOf(snapshot)) {
@@ -46,8 +46,8 @@ PveModeTurns turnsIn(const ClusterSnapshot &snapshot)
 // The manager's status is the same on every node.
 QList<Finding> modesIn(const ClusterSnapshot &snapshot)
 {
-    const PveModeTurns turns = turnsIn(snapshot);
-    for (const Teller<PveHaStatus> &node : tellersOf(snapshot, &Machine::pveHa)) {
+    const PveModeTurns turns = modeChangesIn(snapshot);
+    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         AnswerFindings findings{node.evidence};
         if (!node.told.old && node.told.disarmed) {
             findings.add("pve.disarmed", Severity::Warning,
@@ -212,7 +212,7 @@ Consequence PveStack::fencing(const NodeName &victim, bool, const NodeName &by,
                               const ClusterSnapshot &snapshot) const
 {
     const auto line = [&](VerdictState state, const char *text, const QList<Argument> &words = {}) {
-        return fencingIs(state, text, words, machineOf(snapshot, by).pveHa.evidence);
+        return fencingResult(state, text, words, machineOf(snapshot, by).pveHa.evidence);
     };
     const PveHaStatus *told = freshFact(snapshot, by, &Machine::pveHa);
     if (!told || told->old)
@@ -230,7 +230,7 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
                              const ClusterSnapshot &snapshot) const
 {
     const auto is = [&guest](Fate fate, const char *why, const QList<Argument> &words = {}) {
-        return fateIs(fate, why, words, guest.evidence);
+        return recoveryResult(fate, why, words, guest.evidence);
     };
     const PveHaStatus *told = freshFact(snapshot, to, &Machine::pveHa);
     if (!told || told->old) // unknown whether the guest is under HA

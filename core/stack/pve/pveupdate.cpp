@@ -72,7 +72,7 @@ Message migrationObstacleOf(const GuestView &guest, const GuestStorage &files,
 QMap<int, Message> immovablePveGuests(const ClusterSnapshot &snapshot)
 {
     QMap<int, Message> guests;
-    for (const Teller<GuestStorage> &node : tellersOf(snapshot, &Machine::guestStorage)) {
+    for (const Teller<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
         for (const GuestView &guest : guestsOn(node.machine.name, snapshot)) {
             if (const Message why = migrationObstacleOf(guest, node.told, snapshot); !why.isEmpty())
                 guests.insert(guest.id, why);

@@ -57,7 +57,7 @@ Step replicateStep(const GuestCopy &job, const NodeName &source)
     const auto run = std::make_shared<ReplicationRun>(job.guest, job.id, QList{source, job.target});
     const Condition seesNewerReplica
         = [run, guest = job.guest](const ClusterSnapshot &now) -> Expected<void> {
-        for (const Teller<PveCopies> &node : tellersOf(now, &Machine::pveCopies)) {
+        for (const Teller<PveCopies> &node : reportsOfFact(now, &Machine::pveCopies)) {
             if (firstOf(node.told, [&](const PveCopy &copy) {
                     return copy.guest == guest && run->hasSucceeded(copy);
                 }))
@@ -97,7 +97,7 @@ void checkJobPools(PlanDraft &draft, int guest, const GuestStorage &files)
 
 ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = tellersOf(snapshot, &Machine::guestStorage);
+    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
     const GuestStorage files = nodes.empty() ? GuestStorage() : nodes.front().told;
     const QString name = longGuestName(verb.vmid, files.settings.value(verb.vmid).name);
     PlanDraft draft{verb, snapshot,

@@ -167,7 +167,7 @@ void checkLostNodeIsDown(GuestDraft &draft, const NodeName &lost, const Takeover
                                        "connection, or power it off",
                                        {lost.text(), evidence->pinged.first()}),
                            lostNodeRule);
-    if (powerProof(lost, snapshot) != PowerProof::NotTold)
+    if (powerProof(lost, snapshot) != PowerProof::NotReported)
         return checkDead(draft.plan, lost, snapshot, lostNodeRule);
     if (isAboutToBeFenced(lost, snapshot))
         return draft.block("dead.fencing",

@@ -144,7 +144,7 @@ void takeOverPlainGuest(TakeoverDraft &draft)
     draft.askNumber(true);
     checkTakeoverData(draft, draft.survivor, draft.evidenceOfSurvivor);
     checkLostNodeIsDown(draft, draft.lost, draft.evidenceOfSurvivor);
-    addProofs(draft);
+    addPowerOffProofs(draft);
     draft.add(moveConfigurationStep(draft));
     addUnlock(draft);
     draft.add(

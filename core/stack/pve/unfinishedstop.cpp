@@ -11,7 +11,7 @@ namespace Core
 {
 Problems unfinishedStopProblems(const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveHaStatus> &node : tellersOf(snapshot, &Machine::pveHa)) {
+    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         const auto count
             = std::ranges::count_if(node.told.resources, [&node](const PveHaResource &resource) {
                   return resource.stopped && node.told.awaitingClusterStart.contains(resource.name);
@@ -32,7 +32,7 @@ Problems unfinishedStopProblems(const ClusterSnapshot &snapshot)
 
 QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveHaStatus> &node : tellersOf(snapshot, &Machine::pveHa)) {
+    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         if (!node.told.awaitingClusterStart.isEmpty())
             return {findingOf(
                 "pve.unfinishedStop", Severity::Warning,

@@ -38,12 +38,12 @@ Step compareStep(const ActivationTarget &target)
         = [=, node = target.node, opened = target.wish.openedSha256](Shell &on) -> Expected<void> {
         if (const Expected<void> same = isThere(on, node, files.committed, opened, changed); !same)
             return same;
-        const Expected<QByteArray> waiting = sumOn(on, node, files.pending);
+        const Expected<QByteArray> waiting = fileChecksumOn(on, node, files.pending);
         if (!waiting)
             return tl::unexpected(waiting.error());
         return harmless.contains(*waiting) ? Expected<void>() : unseen(pending);
     };
-    return lookStep(info, unchanged);
+    return readOnlyStep(info, unchanged);
 }
 
 // Writes a temporary file and renames it, because pmxcfs sends every write to the other nodes.
@@ -83,7 +83,7 @@ Step validateStep(const ActivationTarget &target)
                 valid = validates(on, member, ConfPaths(roots.value(member)).pending);
         }
         // Remove the invalid file if it is still ours, so that it is not activated by accident.
-        if (!valid && sumOn(on, node, files.pending) == Expected<QByteArray>(sum))
+        if (!valid && fileChecksumOn(on, node, files.pending) == Expected<QByteArray>(sum))
             static_cast<void>(on.run(node, shellCommand("rm -f \"$1\"", {files.pending})));
         return valid;
     };
@@ -114,7 +114,7 @@ Step memberStep(const ActivationTarget &target, const NodeName &node)
     const auto look
         = [=, version = int(target.version), sum = sha256Of(target.wish.text)](Shell &on) {
               return isThere(on, node, path, sum, otherwise).and_then([&] {
-                  return runsIt(on, node, version);
+                  return checkRunsVersion(on, node, version);
               });
           };
     return watchStep(

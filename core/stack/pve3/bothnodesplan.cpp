@@ -34,7 +34,7 @@ struct BothDraft : PlanDraft {
 // ---- stop
 
 // Merges the plan for one guest. A blocker in it blocks the whole plan.
-void takeGuest(BothDraft &draft, const GuestView &guest)
+void mergeGuestPlan(BothDraft &draft, const GuestView &guest)
 {
     const bool managed = guest.service.has_value() && guest.service->state != ServiceState::Disabled
         && guest.service->state != ServiceState::Failed;
@@ -97,7 +97,7 @@ void addDown(BothDraft &draft)
             }
         }
         // No other node is left to query the last BMC.
-        draft.add(haltStep(node == last ? BmcWay(node) : bmcWayTo(node, draft.snapshot)));
+        draft.add(haltStep(node == last ? BmcRoute(node) : bmcWayTo(node, draft.snapshot)));
     }
 }
 
@@ -141,7 +141,7 @@ void planStopBoth(BothDraft &draft)
         return;
     QList<GuestView> stopping = guestsOf(draft.snapshot);
     for (const GuestView &guest : std::as_const(stopping))
-        takeGuest(draft, guest);
+        mergeGuestPlan(draft, guest);
     stopping.removeIf([](const GuestView &guest) { return guest.hosts.isEmpty(); });
     addFinding(draft.plan, Severity::Warning, "guests.all",
                message(QT_TRANSLATE_N_NOOP("Core",
@@ -150,7 +150,7 @@ void planStopBoth(BothDraft &draft)
                        {namesOf(stopping), draft.running().constLast().text()},
                        int(stopping.size())),
                "rule 4");
-    reportForgotten(draft.plan, draft.snapshot);
+    warnOfClearedBitmap(draft.plan, draft.snapshot);
     expectStop(draft.plan, stopping, StoppedUntil::ClusterStarts);
     if (draft.plan.blocked())
         return;
@@ -167,10 +167,10 @@ void addPowerOnIfOff(BothDraft &draft, const NodeName &node)
 {
     const Machine machine = draft.snapshot.machines.value(node);
     const Observed<BmcState> view = machine.bmc.value(Workstation());
-    const bool told = view.value && !view.error;
+    const bool hasPowerState = view.value && !view.error;
     if (answers(machine))
         return draft.note("power.on", Message::tr("%1 is already up and reachable", {node.text()}));
-    if (!told)
+    if (!hasPowerState)
         return draft.block("power.unknown",
                            Message::tr("The power state of %1 is unknown. While both nodes are "
                                        "down, only this computer can query its BMC",
@@ -190,7 +190,7 @@ Condition seesServed(const NodeName &node)
     return [node](const ClusterSnapshot &now) -> Expected<void> {
         if (hasHaManager(node, now) == true || isWithoutServices(now))
             return {};
-        return unseen(managerUnseen(node, now));
+        return unseen(managerNotRunningText(node, now));
     };
 }
 
@@ -210,7 +210,7 @@ void planColdStart(BothDraft &draft)
             "The node that stopped last has the newest data and is powered on first. The other "
             "node is powered on immediately afterwards, so that it is not fenced while booting"),
         "rule 4");
-    reportForgotten(draft.plan, draft.snapshot);
+    warnOfClearedBitmap(draft.plan, draft.snapshot);
     draft.askName(draft.first().text());
     draft.add(conditionStep(Message::tr("Wait for %1 and %2 to form a quorate cluster",
                                         {draft.first().text(), draft.other.text()}),

@@ -38,7 +38,7 @@ Expected<void> validates(Shell &on, const NodeName &node, const QString &path)
                    QString::fromUtf8(output->out + output->err));
 }
 
-Expected<void> runsIt(Shell &on, const NodeName &node, int version)
+Expected<void> checkRunsVersion(Shell &on, const NodeName &node, int version)
 {
     const Command command{QStringLiteral("cman_tool"), {QStringLiteral("version")}};
     const Expected<CommandOutput> output = ran(on, node, command);

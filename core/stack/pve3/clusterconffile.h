@@ -23,7 +23,7 @@ Command validation(const QString &path);
 // Fails with the reason.
 Expected<void> validates(Shell &on, const NodeName &node, const QString &path);
 // Checks that the node's cman runs that version; fails with Stale if it runs another.
-Expected<void> runsIt(Shell &on, const NodeName &node, int version);
+Expected<void> checkRunsVersion(Shell &on, const NodeName &node, int version);
 
 ClusterDaemons cmanDaemons();
 } // namespace Core

@@ -42,10 +42,10 @@ constexpr int disabledWithRest = 237;
 
 class Clusvcadm : public HaTool
 {
-    Command command(ServiceOrder order, int vmid, const NodeName &to,
+    Command command(ServiceCommand order, int vmid, const NodeName &to,
                     std::chrono::seconds time) const override;
-    OrderAnswer answer(const CommandOutput &output) const override;
-    std::optional<ServiceOrder> orderIn(const QStringList &words) const override;
+    HaToolReply answer(const CommandOutput &output) const override;
+    std::optional<ServiceCommand> serviceCommandIn(const QStringList &words) const override;
 };
 } // namespace
 
@@ -56,7 +56,7 @@ const HaTool &clusvcadm()
 }
 
 // clusvcadm has no timeout of its own. A start can take minutes, and waits for any pending fencing.
-Command Clusvcadm::command(ServiceOrder order, int vmid, const NodeName &to,
+Command Clusvcadm::command(ServiceCommand order, int vmid, const NodeName &to,
                            std::chrono::seconds time) const
 {
     QStringList words{QStringLiteral("-") + letters[qsizetype(order)],
@@ -66,7 +66,7 @@ Command Clusvcadm::command(ServiceOrder order, int vmid, const NodeName &to,
     return {.program = clusvcadmProgram, .arguments = words, .timeout = time};
 }
 
-OrderAnswer Clusvcadm::answer(const CommandOutput &output) const
+HaToolReply Clusvcadm::answer(const CommandOutput &output) const
 {
     if (output.exitCode == 0)
         return {true, {}};
@@ -84,11 +84,11 @@ OrderAnswer Clusvcadm::answer(const CommandOutput &output) const
                         {words.trimmed().section(u'\n', -1).section(QStringLiteral("..."), -1)})};
 }
 
-std::optional<ServiceOrder> Clusvcadm::orderIn(const QStringList &words) const
+std::optional<ServiceCommand> Clusvcadm::serviceCommandIn(const QStringList &words) const
 {
     const QString option = words.value(1);
     const qsizetype order = option.size() == 2 ? letters.indexOf(option.back()) : -1;
-    return words.value(0) == clusvcadmProgram && order >= 0 ? std::optional(ServiceOrder(order))
+    return words.value(0) == clusvcadmProgram && order >= 0 ? std::optional(ServiceCommand(order))
                                                             : std::nullopt;
 }
 } // namespace Core

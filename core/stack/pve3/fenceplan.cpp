@@ -119,7 +119,7 @@ ActionPlan planFence(const Verb &verb, const ClusterSnapshot &snapshot)
         return plan;
     const AfterFence after = afterFence(verb.node, snapshot);
     checkVotes(plan, verb.node, snapshot);
-    if (isLeftToPeople(verb.node, snapshot))
+    if (needsManualFencing(verb.node, snapshot))
         draft.note("fence.byhand",
                    Message::tr("The cluster cannot fence without quorum. An administrator can "
                                "reset %1 through its BMC",

@@ -163,7 +163,7 @@ void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot 
         ended, node, "rule 11");
 }
 
-void reportForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot)
+void warnOfClearedBitmap(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
     const QList<GuestView> disabled = guestsThat(
         [&](const GuestView &guest) {

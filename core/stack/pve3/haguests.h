@@ -23,7 +23,7 @@ void reportRestart(ActionPlan &plan, const ClusterSnapshot &snapshot);
 void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 // When the last rgmanager stops, it forgets which services were disabled, and the next one starts
 // them.
-void reportForgotten(ActionPlan &plan, const ClusterSnapshot &snapshot);
+void warnOfClearedBitmap(ActionPlan &plan, const ClusterSnapshot &snapshot);
 // rgmanager starts the guests that a new cluster.conf puts under HA.
 void guardNewHaGuests(ActionPlan &plan, const QByteArray &newFile, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -19,7 +19,7 @@ namespace
 constexpr auto serviceTakes = 600s; // a guest's orderly shutdown and its start elsewhere
 
 // The node that receives the command: the service's owner, or else any node that can run it.
-NodeName teller(const GuestDraft &draft)
+NodeName commandNodeOf(const GuestDraft &draft)
 {
     QList<NodeName> candidates{draft.guest.home};
     if (draft.guest.service && draft.guest.service->owner)
@@ -37,7 +37,8 @@ struct ServiceDraft : GuestDraft {
     QString service() const { return kindOf(snapshot).serviceName(guest.id); }
     bool frozen() const { return guest.service->frozen; }
     // `to`: as in HaTool::command().
-    Step step(const char *title, ServiceOrder order, const NodeName &to, Condition condition) const
+    Step step(const char *title, ServiceCommand order, const NodeName &to,
+              Condition condition) const
     {
         const HaTool &tool = clusvcadm();
         Step step
@@ -70,8 +71,8 @@ void checkTarget(ServiceDraft &draft, const NodeName &target)
 {
     checkNode(draft.plan, target, draft.snapshot);
     if (hasHaManager(target, draft.snapshot) != true)
-        draft.find(Severity::Blocker, "service.rgmanager", managerUnseen(target, draft.snapshot),
-                   "P22");
+        draft.find(Severity::Blocker, "service.rgmanager",
+                   managerNotRunningText(target, draft.snapshot), "P22");
 }
 
 Condition seesStarted(const ServiceDraft &draft, const NodeName &on)
@@ -82,14 +83,14 @@ Condition seesStarted(const ServiceDraft &draft, const NodeName &on)
 
 Step enableStep(const ServiceDraft &draft, const NodeName &on)
 {
-    return draft.step(QT_TRANSLATE_NOOP("Core", "Start %1 through rgmanager"), ServiceOrder::Enable,
-                      on, seesStarted(draft, on));
+    return draft.step(QT_TRANSLATE_NOOP("Core", "Start %1 through rgmanager"),
+                      ServiceCommand::Enable, on, seesStarted(draft, on));
 }
 
 Step disableStep(const ServiceDraft &draft)
 {
     return draft.step(QT_TRANSLATE_NOOP("Core", "Stop and disable %1 through rgmanager"),
-                      ServiceOrder::Disable, {},
+                      ServiceCommand::Disable, {},
                       seesServiceOn(draft.guest.id, ServiceState::Disabled, {}));
 }
 
@@ -105,7 +106,7 @@ void planEnable(ServiceDraft &draft)
                                                   : QT_TRANSLATE_NOOP("Core", "%1 is already %2"));
     checkProcesses(draft.plan, draft.guest, 0, draft.snapshot);
     checkStart(draft, on);
-    addProofs(draft);
+    addPowerOffProofs(draft);
     expectStart(draft.plan, {draft.guest}, on);
     draft.add(enableStep(draft, on));
 }
@@ -157,7 +158,7 @@ void planRelocate(ServiceDraft &draft)
     draft.plan.touches << target;
     draft.add(
         draft.step(QT_TRANSLATE_NOOP("Core", "Relocate %1 to the other node through rgmanager"),
-                   ServiceOrder::Relocate, target, seesStarted(draft, target)));
+                   ServiceCommand::Relocate, target, seesStarted(draft, target)));
 }
 
 void planRestart(ServiceDraft &draft)
@@ -175,7 +176,7 @@ void planRestart(ServiceDraft &draft)
     expectRestart(draft.plan, {draft.guest}, draft.owner());
     draft.add(provenByAnswer(
         draft.step(QT_TRANSLATE_NOOP("Core", "Restart %1 in place through rgmanager"),
-                   ServiceOrder::Restart, {}, seesStarted(draft, draft.owner()))));
+                   ServiceCommand::Restart, {}, seesStarted(draft, draft.owner()))));
 }
 
 void planFreeze(ServiceDraft &draft)
@@ -194,13 +195,13 @@ void planFreeze(ServiceDraft &draft)
             "rule 19");
     draft.add(draft.step(freeze ? QT_TRANSLATE_NOOP("Core", "Freeze %1 in rgmanager")
                                 : QT_TRANSLATE_NOOP("Core", "Unfreeze %1 in rgmanager"),
-                         freeze ? ServiceOrder::Freeze : ServiceOrder::Thaw, {},
+                         freeze ? ServiceCommand::Freeze : ServiceCommand::Thaw, {},
                          seesFrozen(draft.guest.id, freeze)));
 }
 
 // Verifies again at run time that the guest has no process: a leftover one would write to the same
 // disk as the new one.
-Step nowhereStep(const ServiceDraft &draft)
+Step verifyNoProcessStep(const ServiceDraft &draft)
 {
     return watchStep({Message::tr("Check that %1 is not running on any node", {draft.name()}),
                       QStringLiteral("cat /var/run/qemu-server/%1.pid").arg(draft.guest.id), 20s},
@@ -225,8 +226,8 @@ void planRecover(ServiceDraft &draft)
                            "disabled, checked again and then enabled",
                            {draft.name()}),
                "P22");
-    addProofs(draft);
-    draft.add(nowhereStep(draft));
+    addPowerOffProofs(draft);
+    draft.add(verifyNoProcessStep(draft));
     draft.add(disableStep(draft));
     expectStart(draft.plan, {draft.guest}, on);
     draft.add(enableStep(draft, on));
@@ -258,7 +259,7 @@ ActionPlan planService(const Verb &verb, const ClusterSnapshot &snapshot)
     ServiceDraft draft{guestDraft(verb, snapshot, row.title)};
     if (draft.plan.blocked())
         return draft.plan;
-    draft.by = teller(draft);
+    draft.by = commandNodeOf(draft);
     if (!draft.guest.service && draft.guest.highlyAvailable)
         draft.block("service.none",
                     Message::tr("The state of %1 is unknown: rgmanager returned no status",

@@ -29,7 +29,7 @@ struct ServicesDraft : NodeDraft {
 
 // Every plan here needs a reachable node to run the commands, and a peer to report the cluster's
 // state.
-void checkBoth(ServicesDraft &draft)
+void checkNodeAndPeer(ServicesDraft &draft)
 {
     if (!draft.answering())
         draft.block(
@@ -67,7 +67,7 @@ void addLeaving(ServicesDraft &draft, bool emptied)
 
 void checkLeaving(ServicesDraft &draft)
 {
-    checkBoth(draft);
+    checkNodeAndPeer(draft);
     if (!draft.stays.isEmpty() && draft.isMember())
         checkVotes(draft.plan, draft.node(), draft.snapshot);
 }
@@ -75,7 +75,7 @@ void checkLeaving(ServicesDraft &draft)
 // ---- maintenance
 
 // Takes the migrations from the plan that drains the node. Having none is not an error.
-void takeMoves(ServicesDraft &draft)
+void mergeDrainMoves(ServicesDraft &draft)
 {
     const Verb emptying{VerbKind::EmptyNode, draft.node(), draft.stays};
     const ActionPlan moves = planEmptyNode(emptying, draft.snapshot);
@@ -135,7 +135,7 @@ void planMaintenance(ServicesDraft &draft)
     checkLeaving(draft);
     checkIsMember(draft);
     if (!draft.plan.blocked())
-        takeMoves(draft);
+        mergeDrainMoves(draft);
     checkRemaining(draft);
     dropRepeated(draft.plan);
     draft.askName(draft.node().text());
@@ -154,7 +154,7 @@ void planMaintenance(ServicesDraft &draft)
 void planEndMaintenance(ServicesDraft &draft)
 {
     draft.expect(NodeChange::Joins);
-    checkBoth(draft);
+    checkNodeAndPeer(draft);
     reportStarts(draft.plan, draft.node(), draft.snapshot);
     draft.askOneClick();
     const bool restarts = isHalfJoined(draft.node(), draft.snapshot);
@@ -198,10 +198,10 @@ void planRestartDaemons(ServicesDraft &draft)
 void planStopRgmanager(ServicesDraft &draft)
 {
     draft.expect(NodeChange::StopsServing);
-    checkBoth(draft);
+    checkNodeAndPeer(draft);
     if (!hasHaManager(draft.node(), draft.snapshot).value_or(draft.isMember()))
         draft.find(Severity::Blocker, "rgmanager.stopped",
-                   managerUnseen(draft.node(), draft.snapshot), "rule 11");
+                   managerNotRunningText(draft.node(), draft.snapshot), "rule 11");
     if (reportStops(draft.plan, draft.node(), draft.stays, draft.snapshot))
         draft.askName(draft.node().text());
     else
@@ -240,7 +240,7 @@ void planStartCman(ServicesDraft &draft)
     if (isHalfJoined(draft.node(), draft.snapshot))
         return planEndMaintenance(draft);
     draft.expect(NodeChange::Joins);
-    checkBoth(draft);
+    checkNodeAndPeer(draft);
     if (draft.isMember() && draft.inDomain())
         draft.block("node.member",
                     Message::tr("%1 is already a member of the cluster and the fence domain",

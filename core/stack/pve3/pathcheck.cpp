@@ -66,7 +66,7 @@ void addPathCheck(ActionPlan &plan, const QByteArray &text,
     QStringList commands;
     for (const StartupFile &file : files)
         commands << previewOf(usabilityTest(file, {}));
-    plan.steps.push_back(lookStep(
+    plan.steps.push_back(readOnlyStep(
         {.title
          = Message::tr("Check the key and log files on %1", {listOf(nodes, &NodeName::text)}),
          .preview = commands.join(u'\n'),

@@ -55,7 +55,7 @@ void allowVictim(NodeDraft &draft)
 // Without quorum there is no fencing, so a hung node would block the other one indefinitely.
 void allowUnfenced(NodeDraft &draft)
 {
-    if (!isLeftToPeople(draft.node(), draft.snapshot)
+    if (!needsManualFencing(draft.node(), draft.snapshot)
         || !leaveToAdministrator(draft.plan,
                                  {QStringLiteral("votes.unknown"), QStringLiteral("power.member")}))
         return;
@@ -183,7 +183,7 @@ void planPowerReset(NodeDraft &draft)
                 {draft.node().text(), draft.stays.text()}),
             "rule 6");
     checkTaken(draft, draft.answering() ? Severity::Blocker : Severity::Error);
-    draft.add(orderStep(draft.way, BmcOrder::Reset));
+    draft.add(orderStep(draft.way, BmcOperation::Reset));
     addBootAndJoin(draft);
 }
 
@@ -195,7 +195,7 @@ void planPowerSoft(NodeDraft &draft)
                     "be disabled on nodes that can be fenced, in which case nothing happens"),
         "rule 12");
     checkTaken(draft, Severity::Blocker);
-    Step step = orderStep(draft.way, BmcOrder::SoftOff);
+    Step step = orderStep(draft.way, BmcOperation::SoftOff);
     step.info.timeout = shutdownTakes;
     step.info.mayStopWatching = true;
     step.verify
@@ -206,7 +206,7 @@ void planPowerSoft(NodeDraft &draft)
 void planLamp(NodeDraft &draft)
 {
     draft.askOneClick();
-    draft.add(orderStep(draft.way, BmcOrder::Identify));
+    draft.add(orderStep(draft.way, BmcOperation::Identify));
 }
 
 constexpr VerbRow<NodeDraft> powerVerbs[] = {

@@ -12,7 +12,8 @@ namespace
 {
 QList<Finding> voteTimeoutFindings(const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<ClusterConfig>> nodes = tellersOf(snapshot, &Machine::configuration);
+    const std::vector<Teller<ClusterConfig>> nodes
+        = reportsOfFact(snapshot, &Machine::configuration);
     if (nodes.empty() || !snapshot.configuration || !hasUnsafeVoteTimeout(*snapshot.configuration))
         return {};
     return {

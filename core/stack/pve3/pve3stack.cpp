@@ -39,11 +39,11 @@ const ConfiguredNode *configuredNode(const ClusterSnapshot &snapshot, const Node
 
 // A node is fenced only by members of its fence domain, and only if it was a member itself. A reply
 // from the BMC verifies only one method with one device.
-std::optional<Consequence> fencingTrouble(const Machine &victim, const Machine &by,
-                                          const ClusterSnapshot &snapshot)
+std::optional<Consequence> fencingProblemOf(const Machine &victim, const Machine &by,
+                                            const ClusterSnapshot &snapshot)
 {
     const auto line = [&](VerdictState state, const char *text, const EvidenceRef &evidence) {
-        return fencingIs(state, text, {by.name.text(), victim.name.text()}, evidence);
+        return fencingResult(state, text, {by.name.text(), victim.name.text()}, evidence);
     };
     const EvidenceRef &domainSeen = by.fenceDomain.evidence;
     const FenceDomain *domain = freshFact(by, by.fenceDomain);
@@ -248,11 +248,11 @@ Consequence Pve3Stack::fencing(const NodeName &victim, bool bmcDied, const NodeN
                                const ClusterSnapshot &snapshot) const
 {
     const Machine &lost = machineOf(snapshot, victim);
-    if (const auto trouble = fencingTrouble(lost, machineOf(snapshot, by), snapshot))
+    if (const auto trouble = fencingProblemOf(lost, machineOf(snapshot, by), snapshot))
         return *trouble;
     const Observed<BmcState> path = lost.bmc.value(by);
     const auto line = [&](VerdictState state, const char *text) {
-        return fencingIs(state, text, {by.text(), victim.text()}, path.evidence);
+        return fencingResult(state, text, {by.text(), victim.text()}, path.evidence);
     };
     if (!bmcDied && path.known() && path.value->power != PowerState::Unknown)
         return line(VerdictState::Ok,
@@ -304,7 +304,7 @@ GuestFate Pve3Stack::recovery(const GuestView &guest, const NodeName &to,
 {
     QList<EvidenceRef> evidence = guest.evidence;
     const auto is = [&evidence](Fate fate, const char *why, const QList<Argument> &words = {}) {
-        return fateIs(fate, why, words, evidence);
+        return recoveryResult(fate, why, words, evidence);
     };
     const QString &manager = words().haManager;
     if (!guest.service && !guest.highlyAvailable)

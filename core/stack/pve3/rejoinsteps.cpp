@@ -66,7 +66,7 @@ Step fetchVersionStep(const NodeName &node, int version)
                        .arguments = {u"cman"_s, u"start"_s, u"join"_s},
                        .timeout = initScriptTakes});
     step.verify = [node, version](Shell &shell) {
-        return awaited(shell, [&] { return runsIt(shell, node, version); });
+        return awaited(shell, [&] { return checkRunsVersion(shell, node, version); });
     };
     return step;
 }

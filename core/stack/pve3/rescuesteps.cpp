@@ -151,7 +151,7 @@ Step startStep(const RescueTarget &target, const NodeName &node)
              previewOf(command), cmanStartTakes},
             [=](Shell &on) { return on.run(node, command).map([](const CommandOutput &) {}); },
             [=, version = int(target.version)](Shell &on) {
-                return awaited(on, [&] { return runsIt(on, node, version); });
+                return awaited(on, [&] { return checkRunsVersion(on, node, version); });
             }};
 }
 } // namespace

@@ -18,9 +18,9 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto groupsTake = 600s; // for the orderly shutdown of its guests
+constexpr auto rgmanagerTakes = 600s; // for the orderly shutdown of its guests
 constexpr auto cmanTakes = 180s; // it waits for quorum, the quorum disk and the fence domain
-constexpr int tells = 30; // seconds that a status script may take
+constexpr int statusScriptSeconds = 30; // seconds that a status script may take
 
 Command script(const char *service, const char *action, std::chrono::seconds time)
 {
@@ -34,7 +34,7 @@ Expected<void> awaitScript(Shell &shell, const NodeName &node, const char *servi
 {
     for (;;) {
         const Expected<CommandOutput> said
-            = shell.run(node, script(service, "status", std::chrono::seconds(tells)));
+            = shell.run(node, script(service, "status", std::chrono::seconds(statusScriptSeconds)));
         if (said && (said->exitCode == 0) == running)
             return {};
         if (!shell.sleepFor(1s))
@@ -60,8 +60,8 @@ Step scriptStep(const NodeName &node, const Turn &turn, Condition condition)
                              .pointOfNoReturn = true},
                             node, script(turn.service, turn.start ? "start" : "stop", turn.time));
     step.verify = [node, turn, condition = std::move(condition)](Shell &shell) -> Expected<void> {
-        const Expected<void> told = awaitScript(shell, node, turn.service, turn.start);
-        return told ? awaitCondition(shell, condition) : told;
+        const Expected<void> checkOutcome = awaitScript(shell, node, turn.service, turn.start);
+        return checkOutcome ? awaitCondition(shell, condition) : checkOutcome;
     };
     return step;
 }
@@ -87,11 +87,11 @@ Condition keepsQuorumWithout(const NodeName &node)
         if (!probe.blocked())
             return {};
         const Message why = probe.findings.constFirst().text;
-        const bool told = votesWithout(node, now)
+        const bool checkOutcome = votesWithout(node, now)
             || std::ranges::any_of(now.machines, [&](const Machine &other) {
-                              return other.name != node && lacksQuorum(other);
-                          });
-        return failure(told ? ErrorKind::Stale : ErrorKind::Unreachable, why);
+                                      return other.name != node && lacksQuorum(other);
+                                  });
+        return failure(checkOutcome ? ErrorKind::Stale : ErrorKind::Unreachable, why);
     };
 }
 
@@ -121,11 +121,11 @@ Condition ownsNothing(const NodeName &node)
 Condition seesRgmanager(const NodeName &node, bool running)
 {
     return [=](const ClusterSnapshot &now) -> Expected<void> {
-        const std::optional<bool> told = hasHaManager(node, now);
+        const std::optional<bool> checkOutcome = hasHaManager(node, now);
         // No status is reported after the last rgmanager stops, or if there is no service.
-        if (told == running || (!told && (!running || isWithoutServices(now))))
+        if (checkOutcome == running || (!checkOutcome && (!running || isWithoutServices(now))))
             return {};
-        return unseen(running ? managerUnseen(node, now)
+        return unseen(running ? managerNotRunningText(node, now)
                               : Message::tr("rgmanager is still running on %1", {node.text()}));
     };
 }
@@ -158,7 +158,8 @@ Command fenceTool(const char *verb, int seconds, std::chrono::seconds time)
 Step stopRgmanagerStep(const NodeName &node, bool emptied)
 {
     Step step = scriptStep(
-        node, {QT_TRANSLATE_NOOP("Core", "Stop rgmanager on %1"), "rgmanager", false, groupsTake},
+        node,
+        {QT_TRANSLATE_NOOP("Core", "Stop rgmanager on %1"), "rgmanager", false, rgmanagerTakes},
         seesRgmanager(node, false));
     if (emptied)
         guard(step, ownsNothing(node));

@@ -26,7 +26,7 @@ Expected<void> awaitHaGuests(Shell &shell, const QList<int> &ids)
         const SnapshotPtr now = shell.freshSnapshot();
         QList<GuestView> down;
         for (const int id : ids) {
-            const GuestView guest = guestNumber(id, *now).value_or(GuestView{.id = id});
+            const GuestView guest = guestWithId(id, *now).value_or(GuestView{.id = id});
             if (guest.hosts.isEmpty())
                 down << guest;
         }

@@ -46,22 +46,22 @@ class TstActionCenter : public QObject
 {
     Q_OBJECT
 private slots:
-    void aPlanIsMadeOnWhatIsTrueNow();
-    void whatIsConfirmedIsStartedWithWhatWasTyped();
-    void withoutAnEngineTheReasonIsSaid();
+    void aPlanUsesTheCurrentSnapshot();
+    void aConfirmedPlanStartsWithTheTypedInput();
+    void withoutAnEngineTheReasonIsShown();
     void aSecondPlanReplacesTheFirst();
     void aSheetIsOnlyShownBesideItsCluster();
     void aLatePlanDoesNotTakeTheFocus();
     void theOutcomeShowsTheMeasuredOutage();
     void aPlannedStopIsNotAnUnconfirmedRestart();
-    void aPictureThatMovedIsOffered();
+    void aNewSnapshotUpdatesTheOpenPlan();
     void aPlanThatChangedCanBeConfirmedAgain();
     void aGuestThatAFailedActionLeftStoppedIsNamed();
     void closingTheClusterClosesItsSheet();
-    void whatRunsIsNotLeftUnasked();
+    void closingDuringAnActionAsksFirst();
 };
 
-void TstActionCenter::aPlanIsMadeOnWhatIsTrueNow()
+void TstActionCenter::aPlanUsesTheCurrentSnapshot()
 {
     Desk desk;
     quint64 seen = 0;
@@ -74,7 +74,7 @@ void TstActionCenter::aPlanIsMadeOnWhatIsTrueNow()
     QVERIFY(!desk.center().ask(u"another"_s, always(FakeAction::safe())));
 }
 
-void TstActionCenter::whatIsConfirmedIsStartedWithWhatWasTyped()
+void TstActionCenter::aConfirmedPlanStartsWithTheTypedInput()
 {
     Desk desk;
     ActionSheet *sheet = desk.ask(FakeAction::destructive());
@@ -89,7 +89,7 @@ void TstActionCenter::whatIsConfirmedIsStartedWithWhatWasTyped()
     QCOMPARE(desk.actions.plans.size(), 1);
 }
 
-void TstActionCenter::withoutAnEngineTheReasonIsSaid()
+void TstActionCenter::withoutAnEngineTheReasonIsShown()
 {
     Desk desk(false);
     ActionSheet *sheet = desk.ask(FakeAction::safe());
@@ -208,7 +208,7 @@ void TstActionCenter::aGuestThatAFailedActionLeftStoppedIsNamed()
     QCOMPARE(desk.center().sheet()->plan().verb->vmid, 103);
 }
 
-void TstActionCenter::aPictureThatMovedIsOffered()
+void TstActionCenter::aNewSnapshotUpdatesTheOpenPlan()
 {
     Desk desk;
     bool moved = false;
@@ -254,7 +254,7 @@ void TstActionCenter::closingTheClusterClosesItsSheet()
     QVERIFY(!desk.actions.feed);
 }
 
-void TstActionCenter::whatRunsIsNotLeftUnasked()
+void TstActionCenter::closingDuringAnActionAsksFirst()
 {
     Desk desk;
     const QSignalSpy closing(&desk.window, &MainWindow::closeClusterRequested);

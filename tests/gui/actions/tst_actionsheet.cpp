@@ -29,30 +29,30 @@ class TstActionSheet : public QObject
 private slots:
     void theSameLinesAreQuotedOnce();
     void theHeadOfADocumentIsNotQuoted();
-    void aQuotedLineWithoutBlanksFitsIn();
+    void aQuotedLineWithoutSpacesFits();
     void thePlanShowsItsStepsAndTheirExactCommands();
-    void findingsStandWorstFirstWithTheirEvidence();
-    void theLineOfNoReturnStandsBeforeItsStep();
+    void findingsAreListedWorstFirstWithEvidence();
+    void thePointOfNoReturnIsMarkedBeforeItsStep();
     void thePlanIsCopiedAsText();
     void aSafePlanIsConfirmedByOneClick();
-    void enterRunsWhatIsHarmless();
-    void aReasonAloneIsAskedForFirst();
-    void whatIsMissingIsPointedOut();
-    void enterBesideAFieldThrowsNothingAway();
-    void aBlockedPlanIsNotConfirmedByAnyWay();
-    void theNameMustBeTypedAsItIs_data();
-    void theNameMustBeTypedAsItIs();
+    void enterRunsAHarmlessPlan();
+    void aRequiredReasonGetsTheFocus();
+    void missingInputIsPointedOut();
+    void enterKeepsIncompleteInput();
+    void aBlockedPlanCannotBeConfirmed();
+    void theNameMustBeTypedExactly_data();
+    void theNameMustBeTypedExactly();
     void theNameAndEnterConfirm();
     void anOverrideAlsoTakesAReason();
     void aHeldEnterConfirmsNothing();
     void detailsAreFoldedAndProblemsAreNot();
     void onlyADestructiveButtonIsRed();
     void aClosedSheetCannotBeConfirmed();
-    void whereNothingMayRunTheReasonIsSaid();
-    void aPlanOvertakenByThePictureIsLookedAtFirst();
+    void theReasonIsShownWhenActionsAreDisabled();
+    void anOutdatedPlanMustBeReviewedFirst();
     void aRunIsConfirmedOnlyOnce();
-    void anotherLanguageTranslatesWhatIsOpen();
-    void machineWordsAreNeverMarkup();
+    void aLanguageChangeTranslatesTheOpenSheet();
+    void machineOutputIsNeverMarkup();
 };
 
 void TstActionSheet::thePlanShowsItsStepsAndTheirExactCommands()
@@ -65,7 +65,7 @@ void TstActionSheet::thePlanShowsItsStepsAndTheirExactCommands()
     QVERIFY(open.visibleText().contains(u"Cluster pve-ha"_s));
 }
 
-void TstActionSheet::findingsStandWorstFirstWithTheirEvidence()
+void TstActionSheet::findingsAreListedWorstFirstWithEvidence()
 {
     SampleCluster::Source source(SampleCluster::healthy());
     ActionPlan plan = FakeAction::blocked();
@@ -80,7 +80,7 @@ void TstActionSheet::findingsStandWorstFirstWithTheirEvidence()
     QVERIFY(text.contains(u"/proc/drbd on node2, "_s));
 }
 
-void TstActionSheet::theLineOfNoReturnStandsBeforeItsStep()
+void TstActionSheet::thePointOfNoReturnIsMarkedBeforeItsStep()
 {
     Open open(FakeAction::destructive());
     const auto *steps = open.sheet.findChild<ActionSteps *>();
@@ -111,7 +111,7 @@ void TstActionSheet::aSafePlanIsConfirmedByOneClick()
     QCOMPARE(open.confirmed.size(), 1);
 }
 
-void TstActionSheet::enterRunsWhatIsHarmless()
+void TstActionSheet::enterRunsAHarmlessPlan()
 {
     Open open(FakeAction::safe());
     QCOMPARE(open.focus(), open.button("confirm"));
@@ -122,7 +122,7 @@ void TstActionSheet::enterRunsWhatIsHarmless()
     QVERIFY(!blocked.sheet.isVisible());
 }
 
-void TstActionSheet::aReasonAloneIsAskedForFirst()
+void TstActionSheet::aRequiredReasonGetsTheFocus()
 {
     ActionPlan plan = FakeAction::safe();
     plan.confirmation.reason = true;
@@ -136,7 +136,7 @@ void TstActionSheet::aReasonAloneIsAskedForFirst()
     QCOMPARE(open.confirmed.size(), 1);
 }
 
-void TstActionSheet::whatIsMissingIsPointedOut()
+void TstActionSheet::missingInputIsPointedOut()
 {
     Open open(FakeAction::overriding());
     QTest::keyClicks(open.child<QLineEdit>("typedName"), u"node2"_s);
@@ -150,7 +150,7 @@ void TstActionSheet::whatIsMissingIsPointedOut()
     QVERIFY(!reason->property("wanted").toBool());
 }
 
-void TstActionSheet::enterBesideAFieldThrowsNothingAway()
+void TstActionSheet::enterKeepsIncompleteInput()
 {
     Open open(FakeAction::destructive());
     auto *typed = open.child<QLineEdit>("typedName");
@@ -162,7 +162,7 @@ void TstActionSheet::enterBesideAFieldThrowsNothingAway()
     QCOMPARE(open.confirmed.size(), 0);
 }
 
-void TstActionSheet::aBlockedPlanIsNotConfirmedByAnyWay()
+void TstActionSheet::aBlockedPlanCannotBeConfirmed()
 {
     Open open(FakeAction::blocked());
     open.child<QLineEdit>("typedName")->setText(u"node2"_s);
@@ -177,7 +177,7 @@ void TstActionSheet::aBlockedPlanIsNotConfirmedByAnyWay()
     QCOMPARE(open.confirmed.size(), 0);
 }
 
-void TstActionSheet::theNameMustBeTypedAsItIs_data()
+void TstActionSheet::theNameMustBeTypedExactly_data()
 {
     QTest::addColumn<QString>("typed");
     QTest::addColumn<QString>("reason");
@@ -192,7 +192,7 @@ void TstActionSheet::theNameMustBeTypedAsItIs_data()
     QTest::newRow("right") << u"node2"_s << u"a reason"_s << true;
 }
 
-void TstActionSheet::theNameMustBeTypedAsItIs()
+void TstActionSheet::theNameMustBeTypedExactly()
 {
     QFETCH(const QString, typed);
     QFETCH(const QString, reason);
@@ -272,17 +272,17 @@ void TstActionSheet::aClosedSheetCannotBeConfirmed()
     QCOMPARE(open.confirmed.size(), 0);
 }
 
-void TstActionSheet::whereNothingMayRunTheReasonIsSaid()
+void TstActionSheet::theReasonIsShownWhenActionsAreDisabled()
 {
     Open open(FakeAction::safe());
-    open.sheet.setWhyNever(u"This is a recording."_s);
+    open.sheet.setWhyUnavailable(u"This is a recording."_s);
     open.button("confirm")->click();
     open.sheet.confirm();
     QCOMPARE(open.confirmed.size(), 0);
     QCOMPARE(open.why(), u"This is a recording."_s);
 }
 
-void TstActionSheet::aPlanOvertakenByThePictureIsLookedAtFirst()
+void TstActionSheet::anOutdatedPlanMustBeReviewedFirst()
 {
     Open open(FakeAction::safe());
     ActionPlan now = FakeAction::safe();
@@ -314,7 +314,7 @@ void TstActionSheet::aRunIsConfirmedOnlyOnce()
     QCOMPARE(open.confirmed.size(), 0);
 }
 
-void TstActionSheet::anotherLanguageTranslatesWhatIsOpen()
+void TstActionSheet::aLanguageChangeTranslatesTheOpenSheet()
 {
     QTranslator french;
     QVERIFY(french.load(u":/i18n/fr.qm"_s));
@@ -330,7 +330,7 @@ void TstActionSheet::anotherLanguageTranslatesWhatIsOpen()
     QVERIFY(open.allText().contains(u"cannot be undone"_s));
 }
 
-void TstActionSheet::machineWordsAreNeverMarkup()
+void TstActionSheet::machineOutputIsNeverMarkup()
 {
     ActionPlan plan = FakeAction::destructive();
     plan.title = message("Discard %1", {u"<b>r1</b>"_s});
@@ -385,7 +385,7 @@ void TstActionSheet::theHeadOfADocumentIsNotQuoted()
     QVERIFY(quotes("[ 2035.037364] drbd r1: Split-Brain detected\n"));
 }
 
-void TstActionSheet::aQuotedLineWithoutBlanksFitsIn()
+void TstActionSheet::aQuotedLineWithoutSpacesFits()
 {
     Answering source(SampleCluster::healthy());
     source.answer.output = QByteArray("8C0FA1D2E3B49577:").repeated(4) + "1:1:1:1:0:0:0\n";

@@ -12,7 +12,7 @@ class TstActionText : public QObject
 {
     Q_OBJECT
 private slots:
-    void aTestThatWentOtherwiseThanForetoldIsNotGood()
+    void aDrillThatDiffersFromItsPredictionIsNotOk()
     {
         const auto ended = [](const char *result) {
             return ActionText::judged({Core::OutcomeKind::Done, 5, {}, message(result, {})}).tone;
@@ -32,7 +32,7 @@ private slots:
     }
 
     // A drill powered off a node that could not be powered on again.
-    void whatStaysBrokenIsSaidAtOnce()
+    void aRemainingFaultIsInTheExplanation()
     {
         Core::Finding note;
         note.id = QStringLiteral("action.wayback");

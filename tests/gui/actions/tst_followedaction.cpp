@@ -32,26 +32,26 @@ class TstFollowedAction : public QObject
 {
     Q_OBJECT
 private slots:
-    void stepsTellHowFarTheyAre();
+    void stepsShowTheirState();
     void progressIsShownWhileAStepRuns();
     void theWaitForTheEndStateIsExplained();
     void cancelIsOfferedUpToThePointOfNoReturn();
-    void whatIsOnlyWatchedMayBeLeft();
+    void theUserCanStopWaitingForAStep();
     void stoppingToWaitNamesTheStepsLeftUndone();
     void stepsAfterAFailureAreSkipped();
     void aCancelledActionNamesItsRemainingChanges();
     void enterDoesNotConfirmAPlanThatJustChanged();
-    void whatRunsIsCalledBackOnce();
-    void whyNothingCallsItBackIsSaid();
+    void aRunningCommandIsCancelledOnce();
+    void showsWhyACommandCannotBeCancelled();
     void closingLeavesTheActionRunning();
-    void aSheetOpenedLateShowsWhatWasTold();
-    void theEndIsTold_data();
-    void theEndIsTold();
-    void aPlanThatChangedIsAskedAgain();
-    void whatARunPrintsNeverShowsASecret();
+    void aSheetOpenedLateShowsEarlierOutput();
+    void theFinalOutcomeIsShown_data();
+    void theFinalOutcomeIsShown();
+    void aChangedPlanNeedsANewConfirmation();
+    void runOutputNeverShowsASecret();
 };
 
-void TstFollowedAction::stepsTellHowFarTheyAre()
+void TstFollowedAction::stepsShowTheirState()
 {
     Open open(FakeAction::destructive());
     FakeAction::Feed *feed = open.run();
@@ -127,7 +127,7 @@ void TstFollowedAction::cancelIsOfferedUpToThePointOfNoReturn()
     QVERIFY(early.why().contains(u"Cancelling"_s));
 }
 
-void TstFollowedAction::whatIsOnlyWatchedMayBeLeft()
+void TstFollowedAction::theUserCanStopWaitingForAStep()
 {
     Core::ActionPlan plan = FakeAction::destructive();
     plan.steps[2].info.mayStopWatching = true;
@@ -187,7 +187,7 @@ void TstFollowedAction::enterDoesNotConfirmAPlanThatJustChanged()
     QCOMPARE(open.confirmed.size(), 0);
 }
 
-void TstFollowedAction::whatRunsIsCalledBackOnce()
+void TstFollowedAction::aRunningCommandIsCancelledOnce()
 {
     Core::ActionPlan plan = FakeAction::safe();
     plan.steps[1].info.recall = u"echo migrate_cancel | qm monitor 103"_s;
@@ -212,10 +212,10 @@ void TstFollowedAction::whatRunsIsCalledBackOnce()
     QVERIFY(open.button("recall")->isHidden());
 }
 
-void TstFollowedAction::whyNothingCallsItBackIsSaid()
+void TstFollowedAction::showsWhyACommandCannotBeCancelled()
 {
     Core::ActionPlan plan = FakeAction::safe();
-    plan.steps[0].info.noRecall = Core::message("rgmanager runs it");
+    plan.steps[0].info.whyNotAbortable = Core::message("rgmanager runs it");
     Open open(plan);
     FakeAction::Feed *feed = open.run();
     emit feed->stepBegan(0);
@@ -235,7 +235,7 @@ void TstFollowedAction::closingLeavesTheActionRunning()
     QCOMPARE(feed->cancelled, 0);
 }
 
-void TstFollowedAction::aSheetOpenedLateShowsWhatWasTold()
+void TstFollowedAction::aSheetOpenedLateShowsEarlierOutput()
 {
     Open open(FakeAction::destructive());
     FakeAction::Feed *feed = open.run();
@@ -250,7 +250,7 @@ void TstFollowedAction::aSheetOpenedLateShowsWhatWasTold()
     QCOMPARE(late.notice()->tone(), Tone::Ok);
 }
 
-void TstFollowedAction::theEndIsTold_data()
+void TstFollowedAction::theFinalOutcomeIsShown_data()
 {
     QTest::addColumn<OutcomeKind>("kind");
     QTest::addColumn<Tone>("tone");
@@ -269,7 +269,7 @@ void TstFollowedAction::theEndIsTold_data()
                              << true;
 }
 
-void TstFollowedAction::theEndIsTold()
+void TstFollowedAction::theFinalOutcomeIsShown()
 {
     QFETCH(const OutcomeKind, kind);
     QFETCH(const Tone, tone);
@@ -292,7 +292,7 @@ void TstFollowedAction::theEndIsTold()
         QVERIFY(open.notice()->sentence().contains(u"Check the output and node1, node2"_s));
 }
 
-void TstFollowedAction::aPlanThatChangedIsAskedAgain()
+void TstFollowedAction::aChangedPlanNeedsANewConfirmation()
 {
     Open open(FakeAction::destructive());
     open.child<QLineEdit>("typedName")->setText(u"node2"_s);
@@ -317,7 +317,7 @@ void TstFollowedAction::aPlanThatChangedIsAskedAgain()
     QVERIFY(open.confirmed.first().first().value<ActionPlan>().sameAs(now));
 }
 
-void TstFollowedAction::whatARunPrintsNeverShowsASecret()
+void TstFollowedAction::runOutputNeverShowsASecret()
 {
     Open open(FakeAction::destructive());
     FakeAction::Feed *feed = open.run();

@@ -61,9 +61,9 @@ private slots:
     void everyVerbOfAGuestIsOfferedOrSaysWhyNot();
     void anUnsupervisedHaGuestCanBeShutDown();
     void noTwoEntriesOfAMenuReadTheSame();
-    void aNodeIsOfferedAsAWhole();
-    void anObserverIsToldWhy();
-    void theRoleLeavesByASignalAndIsShown();
+    void nodeActionsAreOfferedOnlyForNodes();
+    void aReadOnlyUserSeesTheReason();
+    void aRoleChangeIsSignalledAndShown();
     void aChipDroppedOnTheOtherNodeOpensThePlan();
     void aChipDroppedOnItsOwnCardDoesNothing();
 };
@@ -110,7 +110,7 @@ void TstGuestActions::noTwoEntriesOfAMenuReadTheSame()
     QCOMPARE(titles, once);
 }
 
-void TstGuestActions::aNodeIsOfferedAsAWhole()
+void TstGuestActions::nodeActionsAreOfferedOnlyForNodes()
 {
     const ClusterView view = healthyView();
     const Subject node = machineSubject(SampleCluster::node(2));
@@ -122,7 +122,7 @@ void TstGuestActions::aNodeIsOfferedAsAWhole()
     QVERIFY(!offerOf(VerbKind::Fence, machineSubject(quorum), view)); // never fenced
 }
 
-void TstGuestActions::anObserverIsToldWhy()
+void TstGuestActions::aReadOnlyUserSeesTheReason()
 {
     Open open;
     open.window.selection().select(machineSubject(SampleCluster::node(2)));
@@ -131,7 +131,7 @@ void TstGuestActions::anObserverIsToldWhy()
     QVERIFY2(fence->toolTip().contains(u"read-only"_s), qPrintable(fence->toolTip()));
 }
 
-void TstGuestActions::theRoleLeavesByASignalAndIsShown()
+void TstGuestActions::aRoleChangeIsSignalledAndShown()
 {
     Open open;
     QMenu *menu = roleMenu(open.window);

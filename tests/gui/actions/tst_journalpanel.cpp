@@ -77,10 +77,10 @@ class TstJournalPanel : public QObject
 private slots:
     void theModelKeepsTheContract();
     void anEntryIsARowWithItsOutcome();
-    void theStoryTellsEverything();
+    void theEntryDetailsAreComplete();
     void theNewestIsShownFirst();
-    void aChangedLineIsSaid();
-    void anotherLanguageTellsTheSameStory();
+    void aTamperedEntryIsReported();
+    void theEntryDetailsAreTranslated();
     void itOpensOnTheNewestEntry();
 };
 
@@ -118,7 +118,7 @@ void TstJournalPanel::anEntryIsARowWithItsOutcome()
     QTRY_COMPARE(open.cell(0, JournalModel::Result), u"not confirmed"_s);
 }
 
-void TstJournalPanel::theStoryTellsEverything()
+void TstJournalPanel::theEntryDetailsAreComplete()
 {
     Open open;
     open.end(open.write(u"r1"_s), OutcomeKind::Done);
@@ -143,7 +143,7 @@ void TstJournalPanel::theNewestIsShownFirst()
     QTRY_VERIFY(open.panel.story().startsWith(u"Discard r1 on node2"_s));
 }
 
-void TstJournalPanel::aChangedLineIsSaid()
+void TstJournalPanel::aTamperedEntryIsReported()
 {
     QTemporaryDir folder;
     const QString path = folder.filePath(u"journal.db"_s);
@@ -176,7 +176,7 @@ void TstJournalPanel::aChangedLineIsSaid()
     QVERIFY2(panel.checkText().startsWith(u"Line 1 was altered"_s), qPrintable(panel.checkText()));
 }
 
-void TstJournalPanel::anotherLanguageTellsTheSameStory()
+void TstJournalPanel::theEntryDetailsAreTranslated()
 {
     QTranslator french;
     QVERIFY(french.load(u":/i18n/fr.qm"_s));

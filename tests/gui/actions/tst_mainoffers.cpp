@@ -56,15 +56,15 @@ class TstMainOffers : public QObject
 {
     Q_OBJECT
 private slots:
-    void theButtonsFitWhatIsSelected();
+    void theButtonsMatchTheSelection();
     void aButtonAsksForItsPlan();
     void aBlockedButtonSaysWhy();
-    void aGuestAwayFromHomeHasTheWayBack();
+    void aDisplacedGuestOffersMigrationBack();
     void aGuestOutsideHaIsQuotedFromQm();
-    void theMenuHoldsNothingUp();
+    void openingTheMenuDoesNotBlock();
 };
 
-void TstMainOffers::theButtonsFitWhatIsSelected()
+void TstMainOffers::theButtonsMatchTheSelection()
 {
     ButtonDesk desk;
     const Subject node2 = machineSubject(SampleCluster::node(2));
@@ -106,7 +106,7 @@ void TstMainOffers::aBlockedButtonSaysWhy()
     QVERIFY2(notice->sentence().contains(u"not live"_s), qPrintable(notice->sentence()));
 }
 
-void TstMainOffers::aGuestAwayFromHomeHasTheWayBack()
+void TstMainOffers::aDisplacedGuestOffersMigrationBack()
 {
     ButtonDesk desk;
     Core::ClusterSnapshot moved = SampleCluster::healthy();
@@ -115,20 +115,20 @@ void TstMainOffers::aGuestAwayFromHomeHasTheWayBack()
     desk.facts.publish(moved);
     const QStringList buttons{u"Back to node1…"_s, u"Shut down…"_s};
     QCOMPARE(desk.buttonsOf(guestSubject(100)), buttons);
-    const QString told = desk.window.inspector().asText();
-    QVERIFY2(told.contains(u"(usual node: node1)"_s), qPrintable(told));
+    const QString inspectorText = desk.window.inspector().asText();
+    QVERIFY2(inspectorText.contains(u"(usual node: node1)"_s), qPrintable(inspectorText));
 }
 
 void TstMainOffers::aGuestOutsideHaIsQuotedFromQm()
 {
     ButtonDesk desk;
     desk.window.selection().select(guestSubject(103));
-    const QString told = desk.window.inspector().asText();
-    QVERIFY2(told.contains(u"103 build     running"_s), qPrintable(told));
+    const QString inspectorText = desk.window.inspector().asText();
+    QVERIFY2(inspectorText.contains(u"103 build     running"_s), qPrintable(inspectorText));
 }
 
 // With QToolButton's own menu, the click would not return until the menu is closed.
-void TstMainOffers::theMenuHoldsNothingUp()
+void TstMainOffers::openingTheMenuDoesNotBlock()
 {
     ButtonDesk desk;
     desk.window.selection().select(guestSubject(100));

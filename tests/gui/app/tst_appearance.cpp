@@ -14,7 +14,7 @@ class TstAppearance : public QObject
     Q_OBJECT
 private slots:
     // Command-line options override the settings for this run.
-    void aSwitchWorksAtItsFirstUse()
+    void theFirstToggleOverridesTheCommandLine()
     {
         const QTemporaryDir folder;
         Core::Settings settings(folder.filePath(u"settings.json"_s));

@@ -75,7 +75,7 @@ private slots:
         QVERIFY(put(m_home->filePath(u"file"_s), "x"));
     }
 
-    void theVersionIsSaidWithoutADisplay()
+    void theVersionIsPrintedWithoutADisplay()
     {
         QProcess program;
         QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -108,7 +108,7 @@ private slots:
         QCOMPARE(second.state(), QProcess::Running);
     }
 
-    void aProgramThatDiedIsToldOfAtTheNextStart()
+    void aCrashIsReportedAtTheNextStart()
     {
 #ifdef Q_OS_UNIX
         Program first(m_home->path(), {u"none-of-this-name"_s});
@@ -131,7 +131,7 @@ private slots:
 #endif
     }
 
-    void settingsOfANewerReleaseAreToldAndKept()
+    void settingsOfANewerReleaseAreReportedAndKept()
     {
         const QByteArray newer = "{\"formatVersion\": 99, \"theme\": \"dark\"}\n";
         QVERIFY(put(settings(), newer));
@@ -142,7 +142,7 @@ private slots:
         QCOMPARE(content(settings()), newer);
     }
 
-    void settingsThatWereCutShortAreToldAndKept()
+    void truncatedSettingsAreReportedAndKept()
     {
         QVERIFY(put(settings(), "{\"theme\": \"da"));
         Program program(m_home->path(), {});
@@ -154,7 +154,7 @@ private slots:
     }
 
     // The window opens, reports the problem, and exits normally.
-    void aFolderThatCannotBeWrittenIsSaidAndStopsNothing()
+    void anUnwritableFolderIsReportedButNotFatal()
     {
         Program program(m_nothing, {u"none-of-this-name"_s});
         QVERIFY2(program.says("none-of-this-name"), program.said().constData());

@@ -30,7 +30,7 @@ class TstEnding : public QObject
     Q_OBJECT
 
 private slots:
-    void withoutAClusterItEndsAndKeepsNoWindow()
+    void withoutAClusterItQuitsAndSavesNoWindow()
     {
         const QTemporaryDir home;
         QProcess program;

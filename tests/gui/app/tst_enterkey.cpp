@@ -42,12 +42,12 @@ class TstEnterKey : public QObject
 {
     Q_OBJECT
 private slots:
-    void enterPressesWhatHasTheFocus();
+    void enterPressesTheFocusedButton();
     void aHeldKeyPressesNothing();
-    void enterInAFieldGoesOn();
+    void enterInAFieldAcceptsTheDialog();
 };
 
-void TstEnterKey::enterPressesWhatHasTheFocus()
+void TstEnterKey::enterPressesTheFocusedButton()
 {
     const EnterKey keys;
     EnterDialog dialog;
@@ -73,7 +73,7 @@ void TstEnterKey::aHeldKeyPressesNothing()
 }
 
 // Uses the program's own style, which places the accept button after the cancel button.
-void TstEnterKey::enterInAFieldGoesOn()
+void TstEnterKey::enterInAFieldAcceptsTheDialog()
 {
     const Theme theme;
     theme.applyTo(*qApp);

@@ -61,7 +61,7 @@ class TstKnownClusters : public QObject
 {
     Q_OBJECT
 private slots:
-    void aChangedClusterIsKeptAndOpenedAnew()
+    void anEditedClusterIsSavedAndReopened()
     {
         const Desk desk;
         QCOMPARE(desk.window->currentCluster(), cluster);
@@ -78,7 +78,7 @@ private slots:
         QCOMPARE(snapshot->machines.value(node1).address, u"localhost"_s);
     }
 
-    void aRoleIsKeptBesideWhatWaitsForTheNextOpening()
+    void savingARoleKeepsOtherProfileChanges()
     {
         const Desk desk;
         Core::ClusterProfile changed = Core::loadProfile(desk.file)->profile;
@@ -89,7 +89,7 @@ private slots:
         QCOMPARE(Core::loadProfile(desk.file)->profile, changed);
     }
 
-    void aForgottenClusterIsClosedAndGone()
+    void aForgottenClusterIsClosedAndDeleted()
     {
         const Desk desk;
         desk.trigger(ActionId::ForgetCluster);
@@ -101,13 +101,13 @@ private slots:
         QVERIFY(desk.window->clusters().names().isEmpty());
     }
 
-    void aDamagedProfileIsTold()
+    void aDamagedProfileIsReported()
     {
         const Desk desk;
         QVERIFY(QFile::copy(desk.file, desk.file + u".bak"_s));
         QFile damaged(desk.file);
         QVERIFY(damaged.resize(20));
-        desk.application->takeStart(cluster);
+        desk.application->handleSecondLaunch(cluster);
         const auto *box = desk.window->findChild<QMessageBox *>();
         QVERIFY(box && box->text().contains(desk.file));
     }

@@ -49,8 +49,8 @@ class TstProgramLock : public QObject
 private slots:
     void aPassphraseIsChosenOnce();
     void onlyThePassphraseUnlocks();
-    void aWordThatIsTooShortOrMistypedIsNotTaken();
-    void itOutlivesARestart();
+    void aShortOrMistypedPassphraseIsRejected();
+    void theLockSurvivesARestart();
 };
 
 void TstProgramLock::aPassphraseIsChosenOnce()
@@ -96,7 +96,7 @@ void TstProgramLock::onlyThePassphraseUnlocks()
     QVERIFY(desk.becomes(false));
 }
 
-void TstProgramLock::aWordThatIsTooShortOrMistypedIsNotTaken()
+void TstProgramLock::aShortOrMistypedPassphraseIsRejected()
 {
     Desk desk;
     desk.lock.toggle();
@@ -108,7 +108,7 @@ void TstProgramLock::aWordThatIsTooShortOrMistypedIsNotTaken()
     QVERIFY(desk.ok()->isEnabled());
 }
 
-void TstProgramLock::itOutlivesARestart()
+void TstProgramLock::theLockSurvivesARestart()
 {
     Desk desk;
     desk.lock.toggle();

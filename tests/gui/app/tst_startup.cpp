@@ -60,7 +60,7 @@ private slots:
         QVERIFY(!options.output.isEmpty());
     }
 
-    void theVersionIsSaid()
+    void theVersionIsPrinted()
     {
         const Options options = parsed({QStringLiteral("--version")});
         QVERIFY(options.done);
@@ -75,7 +75,7 @@ private slots:
         QCOMPARE(profileLine(QStringLiteral("node1  running\n")), QString());
     }
 
-    void theWindowsStateSurvivesItsText()
+    void theWindowStateRoundTripsThroughText()
     {
         WindowState state;
         state.detached.insert(QStringLiteral("events"), QRect(10, 20, 600, 400));
@@ -89,7 +89,7 @@ private slots:
         QCOMPARE(again.moved, state.moved);
     }
 
-    void aDamagedStateReadsAsNothing()
+    void aDamagedStateParsesAsEmpty()
     {
         const WindowState state = unpacked(QByteArray("{\"selectedKind\": 99, \"panels\": 7"));
         QCOMPARE(state.selected, Subject());
@@ -97,7 +97,7 @@ private slots:
         QVERIFY(state.moved.isEmpty());
     }
 
-    void aLanguageBringsItsWordsAndItsNumbers()
+    void aLanguageSetsTextsAndNumberFormats()
     {
         const QLocale before;
         {

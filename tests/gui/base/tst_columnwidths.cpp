@@ -15,12 +15,12 @@ class TstColumnWidths : public QObject
 {
     Q_OBJECT
 private slots:
-    void theRoomIsShared_data();
-    void theRoomIsShared();
-    void aLongSentenceUsesTheRoomBesideIt();
+    void columnsShareTheWidth_data();
+    void columnsShareTheWidth();
+    void aLongSentenceUsesTheSpareWidth();
 };
 
-void TstColumnWidths::theRoomIsShared_data()
+void TstColumnWidths::columnsShareTheWidth_data()
 {
     QTest::addColumn<QList<int>>("needed");
     QTest::addColumn<int>("filling");
@@ -36,7 +36,7 @@ void TstColumnWidths::theRoomIsShared_data()
     QTest::newRow("none") << QList<int>() << 0 << 600 << QList<int>();
 }
 
-void TstColumnWidths::theRoomIsShared()
+void TstColumnWidths::columnsShareTheWidth()
 {
     QFETCH(const QList<int>, needed);
     QFETCH(const int, filling);
@@ -44,7 +44,7 @@ void TstColumnWidths::theRoomIsShared()
     QTEST(columnWidths(needed, filling, room), "widths");
 }
 
-void TstColumnWidths::aLongSentenceUsesTheRoomBesideIt()
+void TstColumnWidths::aLongSentenceUsesTheSpareWidth()
 {
     const Theme theme;
     Selection selection;

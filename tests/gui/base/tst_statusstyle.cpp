@@ -14,7 +14,7 @@ class TstStatusStyle : public QObject
 {
     Q_OBJECT
 private slots:
-    void contrastIsThatOfWcag()
+    void contrastFollowsWcag()
     {
         QCOMPARE(contrast(Qt::black, Qt::white), 21.0);
         QCOMPARE(contrast(Qt::white, Qt::white), 1.0);
@@ -85,7 +85,7 @@ private slots:
         QVERIFY(!words.contains(QString()));
     }
 
-    void statesWithTroubleHaveTheirOwnLineStyle()
+    void faultStatesHaveTheirOwnLineStyle()
     {
         const Tokens &t = tokens(false);
         QCOMPARE(tonePen(t, Tone::Ok, 2).style(), Qt::SolidLine);
@@ -95,7 +95,7 @@ private slots:
                 != tonePen(t, Tone::Bad, 2).dashPattern());
     }
 
-    void worseOutranks()
+    void aWorseToneRanksHigher()
     {
         QCOMPARE(worse(Tone::Ok, Tone::Unknown), Tone::Unknown);
         QCOMPARE(worse(Tone::Unknown, Tone::Warning), Tone::Warning);

@@ -17,39 +17,39 @@ class TstTheme : public QObject
 {
     Q_OBJECT
 private slots:
-    void followsTheSystemWhenItIsAsked();
-    void aChoiceOfOnesOwnStays();
-    void ownPaletteIsNotTakenForTheSystem();
-    void anotherFontOfOutputsStylesNothingAnew();
-    void numbersAndChoicesAreAsHighAsTexts();
+    void followsTheSystemThemeIfChosen();
+    void anExplicitThemeIsKept();
+    void ownPaletteIsNotMistakenForTheSystems();
+    void changingTheOutputFontRestylesNothing();
+    void spinAndComboBoxesMatchLineEditHeight();
 };
 
-void TstTheme::followsTheSystemWhenItIsAsked()
+void TstTheme::followsTheSystemThemeIfChosen()
 {
     bool dark = false;
     Theme theme(nullptr, [&dark] { return dark; });
     const QSignalSpy changed(&theme, &Theme::changed);
     QVERIFY(!theme.dark());
-    QVERIFY(!theme.lookAgain());
+    QVERIFY(!theme.refreshSystemTheme());
     dark = true;
-    QVERIFY(theme.lookAgain());
+    QVERIFY(theme.refreshSystemTheme());
     QVERIFY(theme.dark());
     QCOMPARE(changed.size(), 1);
 }
 
-void TstTheme::aChoiceOfOnesOwnStays()
+void TstTheme::anExplicitThemeIsKept()
 {
     bool dark = false;
     Theme theme(nullptr, [&dark] { return dark; });
     theme.choose(ThemeChoice::Light);
     dark = true;
-    QVERIFY(!theme.lookAgain());
+    QVERIFY(!theme.refreshSystemTheme());
     QVERIFY(!theme.dark());
     theme.choose(ThemeChoice::System); // the current system theme, not the initial one
     QVERIFY(theme.dark());
 }
 
-void TstTheme::ownPaletteIsNotTakenForTheSystem()
+void TstTheme::ownPaletteIsNotMistakenForTheSystems()
 {
     const bool before = systemIsDark();
     Theme theme;
@@ -62,7 +62,7 @@ void TstTheme::ownPaletteIsNotTakenForTheSystem()
 }
 
 // Restyling every widget would freeze the window.
-void TstTheme::anotherFontOfOutputsStylesNothingAnew()
+void TstTheme::changingTheOutputFontRestylesNothing()
 {
     struct Styled : QWidget {
         int times = 0;
@@ -81,7 +81,7 @@ void TstTheme::anotherFontOfOutputsStylesNothingAnew()
     QVERIFY(widget.times > 0);
 }
 
-void TstTheme::numbersAndChoicesAreAsHighAsTexts()
+void TstTheme::spinAndComboBoxesMatchLineEditHeight()
 {
     Theme().applyTo(*qApp);
     QWidget form;

@@ -75,18 +75,18 @@ class TstConfdiff : public QObject
     Q_OBJECT
 private slots:
     void onlyLinesNearAChangeAreShown();
-    void unifiedShowsWhatWasBeforeWhatIs();
-    void passwordsAreInNoRow();
-    void threeWaysTellsWhoChangedWhat();
-    void threeWaysOfAnInsertion();
+    void unifiedShowsOldLinesBeforeNewOnes();
+    void noRowContainsAPassword();
+    void threeWayDiffAttributesEachChange();
+    void threeWayDiffOfAnInsertion();
     void signsDoNotNeedAColour();
-    void textOfEachFillCanBeRead();
+    void textIsReadableOnEachBackground();
     void pageComparesByMeaningWithEachEffect();
     void pageComparesBrokenTextByLine();
-    void pageTellsWhatCannotBeRead();
+    void pageReportsUnreadableInput();
     void pageMasksTheOtherSideOfAKeptVersion();
-    void historyListsTheNewestFirstAndTellsWhy();
-    void historyOffersWhatFitsTheSelection();
+    void historyListsNewestFirstWithReasons();
+    void historyActionsMatchTheSelection();
 };
 
 void TstConfdiff::onlyLinesNearAChangeAreShown()
@@ -103,7 +103,7 @@ void TstConfdiff::onlyLinesNearAChangeAreShown()
     QVERIFY(sideBySide(before, before).size() <= 1);
 }
 
-void TstConfdiff::unifiedShowsWhatWasBeforeWhatIs()
+void TstConfdiff::unifiedShowsOldLinesBeforeNewOnes()
 {
     const DiffRows rows = unified(u"a\nb\nc\n"_s, u"a\nB\nc\n"_s);
     QCOMPARE(kindsOf(rows), u"= - + ="_s);
@@ -114,7 +114,7 @@ void TstConfdiff::unifiedShowsWhatWasBeforeWhatIs()
     QCOMPARE(rows[3].otherLine, 2);
 }
 
-void TstConfdiff::passwordsAreInNoRow()
+void TstConfdiff::noRowContainsAPassword()
 {
     const QString before = u"<a passwd=\"hunter2\"/>\n"_s;
     const QString after = u"<a passwd=\"hunter3\"/>\n"_s;
@@ -128,7 +128,7 @@ void TstConfdiff::passwordsAreInNoRow()
     }
 }
 
-void TstConfdiff::threeWaysTellsWhoChangedWhat()
+void TstConfdiff::threeWayDiffAttributesEachChange()
 {
     const QString opened = lines(1, 12);
     QString mine = opened;
@@ -144,7 +144,7 @@ void TstConfdiff::threeWaysTellsWhoChangedWhat()
     QVERIFY(!kindsOf(threeWays(opened, mine, theirs)).contains(u'!'));
 }
 
-void TstConfdiff::threeWaysOfAnInsertion()
+void TstConfdiff::threeWayDiffOfAnInsertion()
 {
     const DiffRows rows = threeWays(u"a\nb\n"_s, u"a\nx\nb\n"_s, u"a\nb\ny\nz\n"_s);
     QCOMPARE(kindsOf(rows), u"=== +.. === ..+ ..+"_s);
@@ -170,7 +170,7 @@ void TstConfdiff::signsDoNotNeedAColour()
     }
 }
 
-void TstConfdiff::textOfEachFillCanBeRead()
+void TstConfdiff::textIsReadableOnEachBackground()
 {
     for (const bool dark : {false, true}) {
         const Tokens &colors = tokens(dark);
@@ -224,7 +224,7 @@ void TstConfdiff::pageComparesBrokenTextByLine()
     QVERIFY(page.lines().rows().rowCount() > 0);
 }
 
-void TstConfdiff::pageTellsWhatCannotBeRead()
+void TstConfdiff::pageReportsUnreadableInput()
 {
     Gui::Theme theme;
     ConfComparePage page(theme);
@@ -253,7 +253,7 @@ void TstConfdiff::pageMasksTheOtherSideOfAKeptVersion()
     QVERIFY2(page.summary().contains(u"same settings"_s), qPrintable(page.summary()));
 }
 
-void TstConfdiff::historyListsTheNewestFirstAndTellsWhy()
+void TstConfdiff::historyListsNewestFirstWithReasons()
 {
     Gui::Theme theme;
     ConfHistoryPage page(theme);
@@ -268,7 +268,7 @@ void TstConfdiff::historyListsTheNewestFirstAndTellsWhy()
     QVERIFY(page.list().topLevelItem(1)->text(3).contains(u"the address was wrong"_s));
 }
 
-void TstConfdiff::historyOffersWhatFitsTheSelection()
+void TstConfdiff::historyActionsMatchTheSelection()
 {
     Gui::Theme theme;
     ConfHistoryPage page(theme);

@@ -63,11 +63,11 @@ class TstConfDrafts : public QObject
     Q_OBJECT
 private slots:
     void aWindowWithoutDraftsIsClosedAtOnce();
-    void theWindowStaysUntilTheDraftsMayGo();
-    void keepingThemKeepsTheText();
+    void theWindowStaysUntilDraftsAreDiscarded();
+    void keepingDraftsPreservesTheText();
     void aClusterWithoutADraftIsClosedAtOnce();
-    void aClusterWithADraftIsClosedWhenItMayGo();
-    void whatIsActivatedIsNoDraft();
+    void aClusterClosesOnceItsDraftIsDiscarded();
+    void anActivatedTextIsNotADraft();
 };
 
 void TstConfDrafts::aWindowWithoutDraftsIsClosedAtOnce()
@@ -78,7 +78,7 @@ void TstConfDrafts::aWindowWithoutDraftsIsClosedAtOnce()
     QVERIFY(!desk.question());
 }
 
-void TstConfDrafts::theWindowStaysUntilTheDraftsMayGo()
+void TstConfDrafts::theWindowStaysUntilDraftsAreDiscarded()
 {
     Desk desk;
     QVERIFY(desk.opened());
@@ -92,7 +92,7 @@ void TstConfDrafts::theWindowStaysUntilTheDraftsMayGo()
     QTRY_VERIFY(!desk.window.isVisible());
 }
 
-void TstConfDrafts::keepingThemKeepsTheText()
+void TstConfDrafts::keepingDraftsPreservesTheText()
 {
     Desk desk;
     QVERIFY(desk.opened());
@@ -121,7 +121,7 @@ void TstConfDrafts::aClusterWithoutADraftIsClosedAtOnce()
     QVERIFY(!desk.question());
 }
 
-void TstConfDrafts::aClusterWithADraftIsClosedWhenItMayGo()
+void TstConfDrafts::aClusterClosesOnceItsDraftIsDiscarded()
 {
     Desk desk;
     QVERIFY(desk.opened());
@@ -136,7 +136,7 @@ void TstConfDrafts::aClusterWithADraftIsClosedWhenItMayGo()
     QCOMPARE(closed.first().first().toString(), u"south"_s);
 }
 
-void TstConfDrafts::whatIsActivatedIsNoDraft()
+void TstConfDrafts::anActivatedTextIsNotADraft()
 {
     Desk desk;
     QVERIFY(desk.opened());

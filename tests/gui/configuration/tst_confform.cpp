@@ -40,7 +40,8 @@ struct Desk {
     }
     bool judged()
     {
-        return QTest::qWaitFor([this] { return panel().isOpen() && panel().isJudged(); }, 10'000);
+        return QTest::qWaitFor([this] { return panel().isOpen() && panel().isValidated(); },
+                               10'000);
     }
     // Fills in a field and leaves it, as a user would.
     void fill(const QString &element, const QString &naming, const QString &attribute,
@@ -80,27 +81,27 @@ class TstConfForm : public QObject
 {
     Q_OBJECT
 private slots:
-    void aFieldChangesItsPlaceAndNothingElse();
-    void anEmptiedFieldTakesItsAttributeAway();
-    void whatIsTypedInTheTextIsInTheForm();
-    void theFormIsMadeWhenItIsLookedAt();
-    void theFormIsFilledWhenItIsSeenAgain();
+    void aFieldChangesOnlyItsAttribute();
+    void clearingAFieldRemovesItsAttribute();
+    void textEditsAppearInTheForm();
+    void theFormIsBuiltWhenFirstShown();
+    void theFormIsRefreshedWhenShownAgain();
     void anotherThemeLeavesTheFieldsAlone();
     void elementsAreAddedAndRemoved();
     void aMalformedTextHasNoForm();
-    void ofTooManyElementsTheTextIsNamed();
+    void tooManyElementsShowANoticeInstead();
     void passwordsAreHiddenInTheForm();
-    void theTimingLineSaysItInWords_data();
-    void theTimingLineSaysItInWords();
+    void theTimingLineExplainsTheTimeouts_data();
+    void theTimingLineExplainsTheTimeouts();
     void aRecipeShowsItsChangesAndIsUndone();
     void aRecipeThatDoesNotFitSaysWhy();
-    void manyQuestionsKeepTheirHeight();
-    void noPasswordStandsInAComparison();
+    void manyRecipeFieldsKeepTheirHeight();
+    void aComparisonShowsNoPassword();
     void wordsAreFoundAndReplaced();
     void aCompletionPutsTheCaretBetweenTheQuotes();
 };
 
-void TstConfForm::aFieldChangesItsPlaceAndNothingElse()
+void TstConfForm::aFieldChangesOnlyItsAttribute()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -112,7 +113,7 @@ void TstConfForm::aFieldChangesItsPlaceAndNothingElse()
     QCOMPARE(desk.panel().text(), wanted);
 }
 
-void TstConfForm::anEmptiedFieldTakesItsAttributeAway()
+void TstConfForm::clearingAFieldRemovesItsAttribute()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -123,7 +124,7 @@ void TstConfForm::anEmptiedFieldTakesItsAttributeAway()
     QCOMPARE(desk.panel().text(), wanted.remove(at, 12));
 }
 
-void TstConfForm::whatIsTypedInTheTextIsInTheForm()
+void TstConfForm::textEditsAppearInTheForm()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -133,7 +134,7 @@ void TstConfForm::whatIsTypedInTheTextIsInTheForm()
     QCOMPARE(desk.form().field(u"fencedevice"_s, u"ipmi1"_s, u"ipaddr"_s)->text(), u"10.9.0.77"_s);
 }
 
-void TstConfForm::theFormIsMadeWhenItIsLookedAt()
+void TstConfForm::theFormIsBuiltWhenFirstShown()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -151,7 +152,7 @@ void TstConfForm::anotherThemeLeavesTheFieldsAlone()
     QVERIFY(field);
 }
 
-void TstConfForm::theFormIsFilledWhenItIsSeenAgain()
+void TstConfForm::theFormIsRefreshedWhenShownAgain()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -198,7 +199,7 @@ void TstConfForm::aMalformedTextHasNoForm()
     QVERIFY(!desk.panel().openRecipe(ConfRecipeId::GuestUnderHa));
 }
 
-void TstConfForm::ofTooManyElementsTheTextIsNamed()
+void TstConfForm::tooManyElementsShowANoticeInstead()
 {
     Desk desk(BenchText::conf(2, 600));
     QVERIFY(desk.judged());
@@ -221,7 +222,7 @@ void TstConfForm::passwordsAreHiddenInTheForm()
     QCOMPARE(field->echoMode(), QLineEdit::Normal);
 }
 
-void TstConfForm::theTimingLineSaysItInWords_data()
+void TstConfForm::theTimingLineExplainsTheTimeouts_data()
 {
     QTest::addColumn<int>("token");
     QTest::addColumn<QString>("said");
@@ -230,7 +231,7 @@ void TstConfForm::theTimingLineSaysItInWords_data()
     QTest::newRow("short") << 12 << u"Too short"_s;
 }
 
-void TstConfForm::theTimingLineSaysItInWords()
+void TstConfForm::theTimingLineExplainsTheTimeouts()
 {
     QFETCH(int, token);
     QFETCH(QString, said);
@@ -276,7 +277,7 @@ void TstConfForm::aRecipeThatDoesNotFitSaysWhy()
     QCOMPARE(desk.panel().text(), ConfSample::fenced(12));
 }
 
-void TstConfForm::manyQuestionsKeepTheirHeight()
+void TstConfForm::manyRecipeFieldsKeepTheirHeight()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -288,7 +289,7 @@ void TstConfForm::manyQuestionsKeepTheirHeight()
     dialog->reject();
 }
 
-void TstConfForm::noPasswordStandsInAComparison()
+void TstConfForm::aComparisonShowsNoPassword()
 {
     const Gui::Theme theme;
     ConfChanges changes(theme);

@@ -53,7 +53,7 @@ struct Desk {
     {
         return QTest::qWaitFor(
             [this] {
-                return panel().isOpen() && panel().isJudged()
+                return panel().isOpen() && panel().isValidated()
                     && pages->history().versions().size() == 3;
             },
             20'000);
@@ -89,11 +89,11 @@ private slots:
     void brokenTextIsComparedByLine();
     void keptVersionIsComparedWithoutPasswords();
     void concurrentEditIsShownThreeWays();
-    void historyTellsWhoAndWhy();
+    void historyShowsAuthorAndReason();
     void twoVersionsAreCompared();
-    void rollBackPutsTheTextUnderTheNextNumber();
+    void rollBackUsesTheNextVersionNumber();
     void missingPasswordIsAskedFor();
-    void brokenVersionIsNoWayBack();
+    void brokenVersionCannotBeRestored();
 };
 
 void TstConfpages::comparedByMeaningWithItsEffect()
@@ -163,7 +163,7 @@ void TstConfpages::concurrentEditIsShownThreeWays()
     }));
 }
 
-void TstConfpages::historyTellsWhoAndWhy()
+void TstConfpages::historyShowsAuthorAndReason()
 {
     Desk desk;
     QVERIFY(desk.ready());
@@ -187,7 +187,7 @@ void TstConfpages::twoVersionsAreCompared()
     QVERIFY(desk.pages->compare().summary().contains(u"2 line(s) differ"_s));
 }
 
-void TstConfpages::rollBackPutsTheTextUnderTheNextNumber()
+void TstConfpages::rollBackUsesTheNextVersionNumber()
 {
     Desk desk;
     QVERIFY(desk.ready());
@@ -219,7 +219,7 @@ void TstConfpages::missingPasswordIsAskedFor()
     QVERIFY(desk.panel().text().contains("passwd=\"n3w\""));
 }
 
-void TstConfpages::brokenVersionIsNoWayBack()
+void TstConfpages::brokenVersionCannotBeRestored()
 {
     Desk desk;
     desk.history.saw({SampleCluster::node(1), ConfPlace::Committed, day.addSecs(99),

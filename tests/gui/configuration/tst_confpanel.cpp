@@ -46,7 +46,8 @@ struct Desk {
     ConfEditor &editor() { return panel().editor(); }
     bool judged()
     {
-        return QTest::qWaitFor([this] { return panel().isOpen() && panel().isJudged(); }, 10'000);
+        return QTest::qWaitFor([this] { return panel().isOpen() && panel().isValidated(); },
+                               10'000);
     }
     // Selects text and types over it, as a user would.
     void type(const QString &from, const QString &to)
@@ -92,33 +93,33 @@ class TstConfPanel : public QObject
 {
     Q_OBJECT
 private slots:
-    void theFileIsReadWhenItIsLookedAt();
-    void findingsAppearAsOneTypes();
-    void nothingMovesTheTextAsOneTypes();
-    void aFindingLeadsToItsLineAndIsPutRight();
-    void theVersionIsRaisedAboveAllThatIsKnown();
+    void theFileIsReadWhenThePanelIsShown();
+    void findingsAppearWhileTyping();
+    void theTextDoesNotShiftWhileTyping();
+    void aFindingLeadsToItsLineAndIsFixed();
+    void theVersionIsRaisedAboveAllKnownOnes();
     void thePendingVersionCounts();
-    void aFileThatPmxcfsKeepsIsJudgedWithoutAPause();
-    void takingTheRaisedVersionBackIsNotFoughtWith();
+    void aFileThatFitsPmxcfsIsCheckedWithoutDelay();
+    void undoingTheVersionRaiseIsRespected();
     void theVersionIsSetByHand();
-    void passwordsAreCoveredUntilTheyAreShown();
-    void noCoveredPasswordIsCopied();
-    void activatingAsksWithThePlanOfThisText();
-    void whatARecipeShowedIsNotShownAgain();
+    void passwordsAreMaskedUntilRevealed();
+    void noMaskedPasswordIsCopied();
+    void activatingOpensThePlanForTheText();
+    void recipeChangesAreNotReviewedTwice();
     void theReasonOfAFindingIsNeverCut();
-    void somebodyElsesChangeStops();
-    void ourOwnActivationIsNoForeignChange();
-    void theNewerFileOfAnUnchangedTextIsShown();
+    void aConcurrentChangeBlocksActivation();
+    void ownActivationIsNotAConcurrentChange();
+    void anUneditedTextFollowsTheNewerFile();
     void aBrokenFileIsOpenedAndKeptByteForByte();
-    void aFileWithAZeroByteIsReadOnlyUntilItIsMended();
+    void aFileWithAZeroByteIsReadOnlyUntilFixed();
     void aRecordingIsReadOnly();
     void recipesOfOneDraftAreOneVersion();
-    void whatThePictureTellsIsFoundWithoutAKey();
+    void aNewSnapshotUpdatesTheFindings();
     void withoutQuorumTheRescueIsOffered();
     void aGuestsMenuOpensItsRecipe();
 };
 
-void TstConfPanel::theFileIsReadWhenItIsLookedAt()
+void TstConfPanel::theFileIsReadWhenThePanelIsShown()
 {
     Gui::Theme theme;
     ConfSample::Source source;
@@ -133,7 +134,7 @@ void TstConfPanel::theFileIsReadWhenItIsLookedAt()
     QVERIFY(!window.configuration()->isChanged());
 }
 
-void TstConfPanel::findingsAppearAsOneTypes()
+void TstConfPanel::findingsAppearWhileTyping()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -150,7 +151,7 @@ void TstConfPanel::findingsAppearAsOneTypes()
     QCOMPARE(desk.panel().text(), ConfSample::fenced(12));
 }
 
-void TstConfPanel::nothingMovesTheTextAsOneTypes()
+void TstConfPanel::theTextDoesNotShiftWhileTyping()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -162,7 +163,7 @@ void TstConfPanel::nothingMovesTheTextAsOneTypes()
     QCOMPARE(shows.count, 0);
 }
 
-void TstConfPanel::aFindingLeadsToItsLineAndIsPutRight()
+void TstConfPanel::aFindingLeadsToItsLineAndIsFixed()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -195,7 +196,7 @@ void TstConfPanel::aFindingLeadsToItsLineAndIsPutRight()
     QVERIFY(fix->isHidden());
 }
 
-void TstConfPanel::theVersionIsRaisedAboveAllThatIsKnown()
+void TstConfPanel::theVersionIsRaisedAboveAllKnownOnes()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -223,7 +224,7 @@ void TstConfPanel::thePendingVersionCounts()
     QTRY_VERIFY(panel.editor().text().contains(u"config_version=\"21\""_s));
 }
 
-void TstConfPanel::aFileThatPmxcfsKeepsIsJudgedWithoutAPause()
+void TstConfPanel::aFileThatFitsPmxcfsIsCheckedWithoutDelay()
 {
     Desk desk(ConfSample::fenced(12) + QByteArray("<!-- a line -->\n").repeated(6 * 1024));
     QVERIFY(desk.judged());
@@ -239,7 +240,7 @@ void TstConfPanel::aFileThatPmxcfsKeepsIsJudgedWithoutAPause()
     QVERIFY(asked);
 }
 
-void TstConfPanel::takingTheRaisedVersionBackIsNotFoughtWith()
+void TstConfPanel::undoingTheVersionRaiseIsRespected()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -261,7 +262,7 @@ void TstConfPanel::theVersionIsSetByHand()
     QCOMPARE(desk.panel().verdict().version, std::optional<quint32>(40));
 }
 
-void TstConfPanel::passwordsAreCoveredUntilTheyAreShown()
+void TstConfPanel::passwordsAreMaskedUntilRevealed()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -278,7 +279,7 @@ void TstConfPanel::passwordsAreCoveredUntilTheyAreShown()
     QVERIFY(desk.editor().isCovered(desk.editor().text().indexOf(u"public9"_s)));
 }
 
-void TstConfPanel::noCoveredPasswordIsCopied()
+void TstConfPanel::noMaskedPasswordIsCopied()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -297,7 +298,7 @@ void TstConfPanel::noCoveredPasswordIsCopied()
     QCOMPARE(QGuiApplication::clipboard()->text(), u"***"_s);
 }
 
-void TstConfPanel::activatingAsksWithThePlanOfThisText()
+void TstConfPanel::activatingOpensThePlanForTheText()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -325,7 +326,7 @@ void TstConfPanel::activatingAsksWithThePlanOfThisText()
         QVERIFY(!step.info.preview.contains(u"s3cret"_s));
 }
 
-void TstConfPanel::whatARecipeShowedIsNotShownAgain()
+void TstConfPanel::recipeChangesAreNotReviewedTwice()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -363,7 +364,7 @@ void TstConfPanel::theReasonOfAFindingIsNeverCut()
     }
 }
 
-void TstConfPanel::somebodyElsesChangeStops()
+void TstConfPanel::aConcurrentChangeBlocksActivation()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -385,7 +386,7 @@ void TstConfPanel::somebodyElsesChangeStops()
     QTRY_VERIFY(desk.editor().text().contains(u"config_version=\"14\""_s));
 }
 
-void TstConfPanel::ourOwnActivationIsNoForeignChange()
+void TstConfPanel::ownActivationIsNotAConcurrentChange()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -403,7 +404,7 @@ void TstConfPanel::ourOwnActivationIsNoForeignChange()
     QVERIFY(desk.editor().isUndoAvailable());
 }
 
-void TstConfPanel::theNewerFileOfAnUnchangedTextIsShown()
+void TstConfPanel::anUneditedTextFollowsTheNewerFile()
 {
     Desk desk;
     QVERIFY(desk.judged());
@@ -420,7 +421,7 @@ void TstConfPanel::aBrokenFileIsOpenedAndKeptByteForByte()
     QVERIFY(desk.finds(u"C01"_s));
 }
 
-void TstConfPanel::aFileWithAZeroByteIsReadOnlyUntilItIsMended()
+void TstConfPanel::aFileWithAZeroByteIsReadOnlyUntilFixed()
 {
     Desk desk(ConfSample::fenced(12) + QByteArray("\0x", 2));
     QVERIFY(desk.judged());
@@ -457,7 +458,7 @@ void TstConfPanel::recipesOfOneDraftAreOneVersion()
     QCOMPARE(desk.panel().verdict().version, std::optional<quint32>(13));
 }
 
-void TstConfPanel::whatThePictureTellsIsFoundWithoutAKey()
+void TstConfPanel::aNewSnapshotUpdatesTheFindings()
 {
     Desk desk;
     std::optional<QByteArray> other;

@@ -24,10 +24,10 @@ class TstConfTyping : public QObject
 {
     Q_OBJECT
 private slots:
-    void marksAndRowsAreThoseOfAFreshLook();
-    void whatMovesInItsLineLeavesTheRowsAlone();
+    void marksAndRowsMatchAFreshValidation();
+    void aShiftWithinALineChangesNoRow();
     void aLargeTextHasTheSameFindings();
-    void latestTextIsJudgedOfManyAtOnce();
+    void onlyTheLatestQueuedTextIsValidated();
 
 private:
     static ConfQuestion question(const QByteArray &text, quint64 change);
@@ -57,11 +57,11 @@ QByteArray TstConfTyping::shown(ConfEditor &editor, ConfFindings &findings)
     return all;
 }
 
-void TstConfTyping::marksAndRowsAreThoseOfAFreshLook()
+void TstConfTyping::marksAndRowsMatchAFreshValidation()
 {
     const Gui::Theme theme;
     ConfEditor typed(theme);
-    ConfFindings told(theme);
+    ConfFindings typedFindings(theme);
     typed.begin(QString::fromUtf8(ConfSample::fenced(12)));
     QRandomGenerator chance(7);
     const QStringList pieces{u"\n"_s,         u"x"_s,     u"é"_s, u"passwd=\"geheim\" "_s,
@@ -79,34 +79,35 @@ void TstConfTyping::marksAndRowsAreThoseOfAFreshLook()
         const QList<TextRange> secrets = secretRanges(typed.text());
         typed.setSecrets(secrets);
         typed.showFindings(verdict.lint.findings);
-        told.show(verdict.lint.findings);
+        typedFindings.show(verdict.lint.findings);
         ConfEditor fresh(theme);
         ConfFindings anew(theme);
         fresh.begin(typed.text());
         fresh.setSecrets(secrets);
         fresh.showFindings(verdict.lint.findings);
         anew.show(verdict.lint.findings);
-        QVERIFY2(shown(typed, told) == shown(fresh, anew), qPrintable(typed.text()));
+        QVERIFY2(shown(typed, typedFindings) == shown(fresh, anew), qPrintable(typed.text()));
     }
 }
 
 // A change to one row would cause a layout of all rows.
-void TstConfTyping::whatMovesInItsLineLeavesTheRowsAlone()
+void TstConfTyping::aShiftWithinALineChangesNoRow()
 {
     const Gui::Theme theme;
-    ConfFindings told(theme);
+    ConfFindings typedFindings(theme);
     const QByteArray text = ConfSample::fenced(12);
-    told.show(verdictOn(question(text, 1)).lint.findings);
-    const QSignalSpy changed(told.list().model(), &QAbstractItemModel::dataChanged);
+    typedFindings.show(verdictOn(question(text, 1)).lint.findings);
+    const QSignalSpy changed(typedFindings.list().model(), &QAbstractItemModel::dataChanged);
     const QList<Finding> moved
         = verdictOn(question(QByteArray(text).replace("<fencedevice ", " <fencedevice "), 2))
               .lint.findings;
-    QVERIFY(moved != told.findings());
-    told.show(moved);
+    QVERIFY(moved != typedFindings.findings());
+    typedFindings.show(moved);
     QCOMPARE(changed.size(), 0);
-    QVERIFY(moved == told.findings()); // the positions for a click are updated
-    told.show(verdictOn(question(QByteArray(text).replace("<fencedevices", "\n<fencedevices"), 3))
-                  .lint.findings);
+    QVERIFY(moved == typedFindings.findings()); // the positions for a click are updated
+    typedFindings.show(
+        verdictOn(question(QByteArray(text).replace("<fencedevices", "\n<fencedevices"), 3))
+            .lint.findings);
     QVERIFY(changed.size() > 0);
 }
 
@@ -124,7 +125,7 @@ void TstConfTyping::aLargeTextHasTheSameFindings()
     }
 }
 
-void TstConfTyping::latestTextIsJudgedOfManyAtOnce()
+void TstConfTyping::onlyTheLatestQueuedTextIsValidated()
 {
     ConfCheck check;
     QList<quint64> judged;

@@ -61,7 +61,8 @@ struct Desk {
     ConfPanel &panel() { return *window.configuration(); }
     bool judged()
     {
-        return QTest::qWaitFor([this] { return panel().isOpen() && panel().isJudged(); }, 10'000);
+        return QTest::qWaitFor([this] { return panel().isOpen() && panel().isValidated(); },
+                               10'000);
     }
     // Opens a recipe's dialog and enters `answer` in its first field.
     ConfRecipeDialog *asked(ConfRecipeId recipe, const QString &answer)
@@ -91,9 +92,9 @@ class TstCorosyncPanel : public QObject
 private slots:
     void theMenuHasItsOwnRecipes();
     void aRecipeGoesIntoTheDraft();
-    void whatProxmoxVeDoesItselfIsSaid();
+    void aRecipeLeftToProxmoxVeIsRefused();
     void aFieldChangesItsLineOnly();
-    void whatTheFileHasOfItsOwnIsAFieldToo();
+    void otherKeysInTheFileGetAFieldToo();
 };
 
 void TstCorosyncPanel::theMenuHasItsOwnRecipes()
@@ -133,7 +134,7 @@ void TstCorosyncPanel::aRecipeGoesIntoTheDraft()
     QCOMPARE(desk.panel().text(), file);
 }
 
-void TstCorosyncPanel::whatProxmoxVeDoesItselfIsSaid()
+void TstCorosyncPanel::aRecipeLeftToProxmoxVeIsRefused()
 {
     Desk desk(u"proxmoxve"_s);
     QVERIFY(desk.judged());
@@ -158,7 +159,7 @@ void TstCorosyncPanel::aFieldChangesItsLineOnly()
     QCOMPARE(desk.panel().form().field(u"totem"_s, {}, u"transport"_s)->text(), QString());
 }
 
-void TstCorosyncPanel::whatTheFileHasOfItsOwnIsAFieldToo()
+void TstCorosyncPanel::otherKeysInTheFileGetAFieldToo()
 {
     Desk desk(u"pacemaker"_s);
     QVERIFY(desk.judged());

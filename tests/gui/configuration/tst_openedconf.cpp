@@ -14,11 +14,11 @@ class TstOpenedConf : public QObject
 {
     Q_OBJECT
 private slots:
-    void theTextIsThereBeforeTheFilesAreRead();
-    void ofFilesOpenedOneAfterTheOtherTheLastCount();
+    void theTextIsAvailableBeforeTheFilesAreRead();
+    void theLastOpenedFilesWin();
 };
 
-void TstOpenedConf::theTextIsThereBeforeTheFilesAreRead()
+void TstOpenedConf::theTextIsAvailableBeforeTheFilesAreRead()
 {
     ConfSample::Source source;
     OpenedConf conf(source, nullptr);
@@ -33,7 +33,7 @@ void TstOpenedConf::theTextIsThereBeforeTheFilesAreRead()
     QCOMPARE(conf.highestKnown(), quint32(20));
 }
 
-void TstOpenedConf::ofFilesOpenedOneAfterTheOtherTheLastCount()
+void TstOpenedConf::theLastOpenedFilesWin()
 {
     ConfSample::Source source;
     OpenedConf conf(source, nullptr);

@@ -32,7 +32,7 @@ class TstHelpMenu : public QObject
 {
     Q_OBJECT
 private slots:
-    void everyWorkComesWithTheTextOfItsLicence()
+    void everyComponentHasItsLicenceText()
     {
         for (const Work &work : works()) {
             QVERIFY2(!work.texts.isEmpty(), qPrintable(work.name));
@@ -108,7 +108,7 @@ private slots:
         QCOMPARE(file.readAll(), lines[1] + '\n');
     }
 
-    void aLogThatCannotBeSavedIsSaid()
+    void aFailureToSaveTheLogIsReported()
     {
         const QTemporaryDir folder;
         const Theme theme;
@@ -121,7 +121,7 @@ private slots:
         }));
     }
 
-    void theTrayTellsTheWorstVerdict()
+    void theTrayShowsTheWorstVerdict()
     {
         const Theme theme;
         OpenClusters clusters;
@@ -136,11 +136,11 @@ private slots:
         QVERIFY(good != Tone::Bad);
         QCOMPARE(tray.words().count(u'\n'), 1);
         QVERIFY(tray.words().contains(u"split: "_s + toneWord(Tone::Bad)));
-        QVERIFY(trayPicture(theme.colors(), Tone::Bad).pixmap(64).toImage()
-                != trayPicture(theme.colors(), Tone::Neutral).pixmap(64).toImage());
+        QVERIFY(trayIconWithTone(theme.colors(), Tone::Bad).pixmap(64).toImage()
+                != trayIconWithTone(theme.colors(), Tone::Neutral).pixmap(64).toImage());
     }
 
-    void noTrayIsShownUnlessItIsWanted()
+    void noTrayIconIsShownUnlessEnabled()
     {
         const Theme theme;
         const OpenClusters clusters;

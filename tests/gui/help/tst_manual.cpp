@@ -42,7 +42,7 @@ class TstManual : public QObject
 private slots:
     void cleanup() { QLocale::setDefault(QLocale::c()); }
 
-    void everyChapterStandsInBothLanguagesWithTheSameParts()
+    void everyChapterHasTheSamePartsInBothLanguages()
     {
         for (const QString &chapter : Manual::chapters()) {
             for (const QString &language : languages)
@@ -71,7 +71,7 @@ private slots:
         QVERIFY(links > 4);
     }
 
-    void everyPictureIsThereInItsLanguage()
+    void everyImageExistsInItsLanguage()
     {
         static const QRegularExpression picture(QStringLiteral("!\\[([^\\]]+)\\]\\(([^)]+)\\)"));
         for (const QString &language : languages) {
@@ -87,7 +87,7 @@ private slots:
         }
     }
 
-    void everyPanelIsPictured()
+    void everyPanelHasAScreenshot()
     {
         for (const QString &panel : MainWindow::panelIds()) {
             const QString chapter = Manual::chapterOf(panel);
@@ -108,7 +108,7 @@ private slots:
     }
 
     // An ordinary space before French punctuation would allow a line break there.
-    void frenchSignsFollowANoBreakSpace()
+    void frenchPunctuationFollowsANoBreakSpace()
     {
         static const QRegularExpression bare(QStringLiteral(" [:;!?»]|« |\\w'\\w"));
         static const QRegularExpression code(QStringLiteral("```.*?```|`[^`]*`|^\\| ---.*$"),
@@ -143,7 +143,7 @@ private slots:
         QVERIFY(page->toPlainText().contains(QStringLiteral("État attendu")));
     }
 
-    void aSearchKeepsTheChaptersThatHoldEveryWord()
+    void aSearchListsChaptersContainingEveryWord()
     {
         Manual manual;
         manual.findChild<QLineEdit *>()->setText(QStringLiteral("FENCE_ACK_MANUAL"));
@@ -155,7 +155,7 @@ private slots:
         QCOMPARE(manual.chapter(), QStringLiteral("journal"));
     }
 
-    void aSearchNeedsNoAccentsAndOpensWhatItFound()
+    void aSearchIgnoresAccentsAndOpensTheMatch()
     {
         QLocale::setDefault(QLocale(QLocale::French));
         Manual manual;
@@ -182,7 +182,7 @@ private slots:
         QCOMPARE(manual.chapter(), QStringLiteral("replication"));
     }
 
-    void aSearchIsWalkedThroughByItsKeys()
+    void searchResultsAreNavigatedByKeyboard()
     {
         Manual manual;
         auto *field = manual.findChild<QLineEdit *>();

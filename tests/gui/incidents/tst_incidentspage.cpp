@@ -150,7 +150,7 @@ private slots:
         QVERIFY(!evidence.isVisible());
     }
 
-    void theSearchLooksIntoEvidenceAndNotes()
+    void theSearchCoversEvidenceAndNotes()
     {
         Desk desk;
         desk.addMonth();

@@ -13,7 +13,7 @@ class TstInspector : public QObject
 {
     Q_OBJECT
 private slots:
-    void aLinkSaysHowItDid();
+    void aLinkShowsItsStatistics();
 };
 
 namespace
@@ -28,7 +28,7 @@ QString valueOf(const InspectorFacts &facts, const QString &name)
 }
 } // namespace
 
-void TstInspector::aLinkSaysHowItDid()
+void TstInspector::aLinkShowsItsStatistics()
 {
     using std::chrono::microseconds;
     Core::ClusterSnapshot snapshot = SampleCluster::healthy();

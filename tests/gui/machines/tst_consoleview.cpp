@@ -65,7 +65,7 @@ struct Shown {
 
 // Writes a fake viewer that records its arguments and the file that they name. The product starts
 // it detached.
-void writeViewer(const QString &path, const QString &told)
+void writeViewer(const QString &path, const QString &viewerRecord)
 {
     QFile file(path);
     if (!file.open(QIODevice::WriteOnly))
@@ -73,7 +73,8 @@ void writeViewer(const QString &path, const QString &told)
     file.write(
         "#!/bin/sh\n{ printf '%s\\n' \"$@\"; for f; do [ -f \"$f\" ] && { stat -c %a \"$f\"; "
         "cat \"$f\"; }; done; } >'"
-        + told.toUtf8() + ".new'; mv '" + told.toUtf8() + ".new' '" + told.toUtf8() + "'\n");
+        + viewerRecord.toUtf8() + ".new'; mv '" + viewerRecord.toUtf8() + ".new' '"
+        + viewerRecord.toUtf8() + "'\n");
     file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
 }
 
@@ -83,9 +84,9 @@ void logIn(QTcpSocket &viewer)
     viewer.write("RFB 003.008\n\x02" + QByteArray(16, 'r'));
 }
 
-QByteArray waitedFor(const QString &told)
+QByteArray waitedFor(const QString &viewerRecord)
 {
-    QFile file(told);
+    QFile file(viewerRecord);
     if (!QTest::qWaitFor([&] { return file.exists(); }, deadline)
         || !file.open(QIODevice::ReadOnly))
         return {};
@@ -98,22 +99,22 @@ class TstConsoleView : public QObject
 {
     Q_OBJECT
 private slots:
-    void withoutAViewerTheAddressAndThePasswordAreThere();
+    void withoutAViewerAddressAndPasswordAreShown();
     void thePasswordIsShownUntilTheViewerSendsIt();
-    void theEndIsSaid();
-    void theViewerLeavingClosesIt();
+    void theEndOfTheSessionIsShown();
+    void aViewerDisconnectClosesTheConsole();
     void closingItEndsTheProcess();
     void virtViewerGetsAFileOfItsOwn();
     void vncviewerGetsAPasswordFile();
     void thePasswordFileStaysUntilTheViewerHasUsedIt();
-    void aBrokenViewerIsSaid();
-    void theFirstKnownViewerIsTaken();
+    void aBrokenViewerIsReported();
+    void theFirstKnownViewerIsUsed();
     void titlesCannotWriteIntoTheFile();
-    void aRunningGuestOffersIt();
+    void aRunningGuestOffersItsConsole();
     void aStoppedGuestSaysWhyNot();
 };
 
-void TstConsoleView::withoutAViewerTheAddressAndThePasswordAreThere()
+void TstConsoleView::withoutAViewerAddressAndPasswordAreShown()
 {
     Shown shown;
     shown.view->start(std::nullopt);
@@ -144,7 +145,7 @@ void TstConsoleView::thePasswordIsShownUntilTheViewerSendsIt()
     QVERIFY(QTest::qWaitFor([&] { return password->text().isEmpty(); }, deadline));
 }
 
-void TstConsoleView::theEndIsSaid()
+void TstConsoleView::theEndOfTheSessionIsShown()
 {
     Shown shown;
     shown.view->start(std::nullopt);
@@ -158,7 +159,7 @@ void TstConsoleView::theEndIsSaid()
     QVERIFY(shown.view->isOver());
 }
 
-void TstConsoleView::theViewerLeavingClosesIt()
+void TstConsoleView::aViewerDisconnectClosesTheConsole()
 {
     Shown shown;
     QTcpSocket viewer;
@@ -222,9 +223,9 @@ void TstConsoleView::thePasswordFileStaysUntilTheViewerHasUsedIt()
     writeViewer(folder.filePath(u"vncviewer"_s), folder.filePath(u"told"_s));
     Shown shown;
     shown.view->start(ViewerProgram{folder.filePath(u"vncviewer"_s), ViewerKind::PasswordFile});
-    const QByteArray told = waitedFor(folder.filePath(u"told"_s));
-    QVERIFY(!told.contains(shown.password.toLatin1()));
-    const QString file = QString::fromUtf8(told.split('\n').value(1));
+    const QByteArray viewerRecord = waitedFor(folder.filePath(u"told"_s));
+    QVERIFY(!viewerRecord.contains(shown.password.toLatin1()));
+    const QString file = QString::fromUtf8(viewerRecord.split('\n').value(1));
     QVERIFY(QFileInfo::exists(file));
     QTcpSocket viewer;
     viewer.connectToHost(u"127.0.0.1"_s, shown.port);
@@ -234,7 +235,7 @@ void TstConsoleView::thePasswordFileStaysUntilTheViewerHasUsedIt()
     QVERIFY(QTest::qWaitFor([&] { return !QFileInfo::exists(file); }, deadline));
 }
 
-void TstConsoleView::aBrokenViewerIsSaid()
+void TstConsoleView::aBrokenViewerIsReported()
 {
     Shown shown;
     shown.view->start(ViewerProgram{u"/no/such/viewer"_s, ViewerKind::ConnectionFile});
@@ -242,7 +243,7 @@ void TstConsoleView::aBrokenViewerIsSaid()
     QVERIFY(!shown.view->isOver()); // another viewer may still connect
 }
 
-void TstConsoleView::theFirstKnownViewerIsTaken()
+void TstConsoleView::theFirstKnownViewerIsUsed()
 {
 #ifdef Q_OS_WIN
     QSKIP("the viewers of this test are shell scripts");
@@ -262,7 +263,7 @@ void TstConsoleView::titlesCannotWriteIntoTheFile()
     QVERIFY(!text.contains("\nhost=evil"));
 }
 
-void TstConsoleView::aRunningGuestOffersIt()
+void TstConsoleView::aRunningGuestOffersItsConsole()
 {
     FakeTools::Hand hand;
     Gui::Theme theme;

@@ -59,12 +59,12 @@ class TstLogView : public QObject
 private slots:
     void linesAppearAsTheyAreWritten();
     void pausedLinesComeLater();
-    void onlyLinesWithTheWords();
-    void theWordsAreFoundAroundTheEnd();
+    void theFilterShowsOnlyMatchingLines();
+    void theSearchWrapsAround();
     void anotherLogEndsTheFirst();
     void closingEndsTheProcess();
-    void theEndIsSaidAndFollowedAgain();
-    void copyAndSaveTakeWhatIsShown();
+    void anEndedLogIsReportedAndCanBeResumed();
+    void copyAndSaveUseTheShownLines();
     void memoryIsBounded();
 };
 
@@ -91,7 +91,7 @@ void TstLogView::pausedLinesComeLater()
     QCOMPARE(viewed.view.shownText(), u"one\ntwo"_s);
 }
 
-void TstLogView::onlyLinesWithTheWords()
+void TstLogView::theFilterShowsOnlyMatchingLines()
 {
     Viewed viewed;
     viewed.hand.say("fenced one\nrgmanager two\n");
@@ -105,7 +105,7 @@ void TstLogView::onlyLinesWithTheWords()
     QCOMPARE(viewed.view.shownText(), u"fenced one\nrgmanager two\ncorosync three\nfenced four"_s);
 }
 
-void TstLogView::theWordsAreFoundAroundTheEnd()
+void TstLogView::theSearchWrapsAround()
 {
     Viewed viewed;
     viewed.hand.say("a x\nb y\nc x\n");
@@ -149,7 +149,7 @@ void TstLogView::closingEndsTheProcess()
     QVERIFY(QTest::qWaitFor([&] { return hand.open() == 0; }));
 }
 
-void TstLogView::theEndIsSaidAndFollowedAgain()
+void TstLogView::anEndedLogIsReportedAndCanBeResumed()
 {
     Viewed viewed;
     QVERIFY(!viewed.button(u"Follow again"_s)->isVisible());
@@ -162,7 +162,7 @@ void TstLogView::theEndIsSaidAndFollowedAgain()
     QVERIFY(!viewed.button(u"Follow again"_s)->isVisible());
 }
 
-void TstLogView::copyAndSaveTakeWhatIsShown()
+void TstLogView::copyAndSaveUseTheShownLines()
 {
     Viewed viewed;
     viewed.hand.say("one\ntwo é\n");

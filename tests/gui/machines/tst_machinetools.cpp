@@ -103,21 +103,21 @@ class TstMachineTools : public QObject
     Q_OBJECT
 private slots:
     void everyMachineOffersItsLogs();
-    void aGuestOffersThoseOfItsNode();
+    void aGuestOffersTheLogsOfItsNode();
     void aRecordingSaysWhyNot();
-    void aClosedClusterTakesItsViewsAlong();
+    void closingAClusterClosesItsViews();
     void aBmcShowsItsSensorsTheWorstFirst();
-    void aSilentBmcIsSaid();
-    void theBundleIsAskedForOrSaysWhyNot();
+    void anUnreachableBmcIsReported();
+    void theBundleIsRequestedOrShowsWhyNot();
     void pagesOpenInTheBrowser();
     void theSshCommandLineIsCopied();
     void theSerialConsoleIsReachedFromTheOtherNode();
-    void withoutAWayTheSerialConsoleSaysWhy();
+    void anUnavailableSerialConsoleShowsWhy();
     void theSerialConsoleUsesTheBmcOfTheProfile();
-    void anObserverGetsNoShellAndNoKeyboard();
-    void aTerminalGetsEveryWordAsItIs_data();
-    void aTerminalGetsEveryWordAsItIs();
-    void withoutATerminalOrSshThatIsSaid();
+    void aReadOnlyUserGetsNoShellOrConsole();
+    void aTerminalGetsEveryArgumentUnchanged_data();
+    void aTerminalGetsEveryArgumentUnchanged();
+    void aMissingTerminalOrSshIsReported();
 
 public slots:
     void openPage(const QUrl &url) { m_pages << url; }
@@ -148,7 +148,7 @@ void TstMachineTools::everyMachineOffersItsLogs()
     QVERIFY(server.join(u'|').contains(u"System log"_s));
 }
 
-void TstMachineTools::aGuestOffersThoseOfItsNode()
+void TstMachineTools::aGuestOffersTheLogsOfItsNode()
 {
     FakeTools::Hand hand;
     Desk desk(&hand);
@@ -168,7 +168,7 @@ void TstMachineTools::aRecordingSaysWhyNot()
     QVERIFY(offered.first()->toolTip().contains(u"recording"_s));
 }
 
-void TstMachineTools::aClosedClusterTakesItsViewsAlong()
+void TstMachineTools::closingAClusterClosesItsViews()
 {
     FakeTools::Hand hand;
     Desk desk(&hand);
@@ -224,7 +224,7 @@ void TstMachineTools::aBmcShowsItsSensorsTheWorstFirst()
     QVERIFY(lines[4].endsWith(u"CPU\tabove the upper critical threshold"_s));
 }
 
-void TstMachineTools::aSilentBmcIsSaid()
+void TstMachineTools::anUnreachableBmcIsReported()
 {
     FakeTools::Hand hand;
     Gui::Theme theme;
@@ -239,7 +239,7 @@ void TstMachineTools::aSilentBmcIsSaid()
     QVERIFY(QTest::qWaitFor([&] { return says(u"no BMC here"_s); }));
 }
 
-void TstMachineTools::theBundleIsAskedForOrSaysWhyNot()
+void TstMachineTools::theBundleIsRequestedOrShowsWhyNot()
 {
     FakeTools::Hand hand;
     Desk desk(&hand);
@@ -316,7 +316,7 @@ void TstMachineTools::theSerialConsoleUsesTheBmcOfTheProfile()
     QCOMPARE(serial->text(), u"Serial console (BMC 192.0.2.12)"_s);
 }
 
-void TstMachineTools::anObserverGetsNoShellAndNoKeyboard()
+void TstMachineTools::aReadOnlyUserGetsNoShellOrConsole()
 {
     FakeTools::Hand hand;
     RoleSource actions;
@@ -337,7 +337,7 @@ void TstMachineTools::anObserverGetsNoShellAndNoKeyboard()
         QVERIFY2(desk.offer(subject, begin)->isEnabled(), qPrintable(begin));
 }
 
-void TstMachineTools::withoutAWayTheSerialConsoleSaysWhy()
+void TstMachineTools::anUnavailableSerialConsoleShowsWhy()
 {
     FakeTools::Hand hand;
     Desk unknown(&hand);
@@ -357,7 +357,7 @@ void TstMachineTools::withoutAWayTheSerialConsoleSaysWhy()
     QVERIFY(!unknown.offer(machineSubject(SampleCluster::quorumServer().name), u"Serial"_s));
 }
 
-void TstMachineTools::aTerminalGetsEveryWordAsItIs_data()
+void TstMachineTools::aTerminalGetsEveryArgumentUnchanged_data()
 {
     QTest::addColumn<QString>("terminal");
     for (const char *name :
@@ -366,27 +366,27 @@ void TstMachineTools::aTerminalGetsEveryWordAsItIs_data()
 }
 
 // The fake terminal runs its command like a real one, and the fake ssh records its arguments.
-void TstMachineTools::aTerminalGetsEveryWordAsItIs()
+void TstMachineTools::aTerminalGetsEveryArgumentUnchanged()
 {
 #ifdef Q_OS_WIN
     QSKIP("the programs of this test are shell scripts");
 #endif
     QFETCH(QString, terminal);
     const QTemporaryDir folder;
-    const QString told = folder.filePath(u"told"_s);
+    const QString argumentsFile = folder.filePath(u"told"_s);
     writeProgram(folder.filePath(terminal), "shift; exec \"$@\"");
     writeProgram(folder.filePath(u"ssh"_s),
-                 "printf '%s\\n' \"$@\" >'" + told.toUtf8() + ".new'; mv '" + told.toUtf8()
-                     + ".new' '" + told.toUtf8() + "'");
+                 "printf '%s\\n' \"$@\" >'" + argumentsFile.toUtf8() + ".new'; mv '"
+                     + argumentsFile.toUtf8() + ".new' '" + argumentsFile.toUtf8() + "'");
     const QStringList words{u"-o"_s, uR"(IdentityFile="/a b/$(reboot)'s")"_s, u"node1"_s};
     QVERIFY(openTerminal(words, {folder.path()}));
-    QVERIFY(QTest::qWaitFor([&] { return QFile::exists(told); }, 20'000));
-    QFile file(told);
+    QVERIFY(QTest::qWaitFor([&] { return QFile::exists(argumentsFile); }, 20'000));
+    QFile file(argumentsFile);
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(QString::fromUtf8(file.readAll()), words.join(u'\n') + u'\n');
 }
 
-void TstMachineTools::withoutATerminalOrSshThatIsSaid()
+void TstMachineTools::aMissingTerminalOrSshIsReported()
 {
     const QTemporaryDir folder;
     const auto noSsh = openTerminal({u"node1"_s}, {folder.path()});

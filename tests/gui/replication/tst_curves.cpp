@@ -96,7 +96,7 @@ class TstCurves : public QObject
 {
     Q_OBJECT
 private slots:
-    void subjectsStandAsAPersonCounts()
+    void subjectsAreInNaturalOrder()
     {
         QList<SeriesKey> known;
         for (const QString &name : {u"r10"_s, u"r2"_s, u"r1"_s})
@@ -107,7 +107,7 @@ private slots:
         QCOMPARE(subjectsOf(CurveGroup::Interfaces, known), QStringList({u"eth0"_s}));
     }
 
-    void overlaidResourcesShowTheLeadingQuantityAlone()
+    void overlaidResourcesShowOnlyTheMainQuantity()
     {
         const QList<SeriesKey> known{key(1, u"r1"_s, Quantity::DiskWritten),
                                      key(1, u"r1"_s, Quantity::DiskRead),
@@ -204,7 +204,7 @@ private slots:
         QCOMPARE(markClusters(plot).size(), 15);
     }
 
-    void theAxisHasRoundAmounts_data()
+    void theAxisHasRoundValues_data()
     {
         QTest::addColumn<double>("raw");
         QTest::addColumn<double>("step");
@@ -215,7 +215,7 @@ private slots:
         QTest::newRow("no range at all") << 0.0 << 1.0;
     }
 
-    void theAxisHasRoundAmounts()
+    void theAxisHasRoundValues()
     {
         QFETCH(double, raw);
         QFETCH(double, step);
@@ -233,7 +233,7 @@ private slots:
                             "1970-01-01T00:00:01Z,2,3\r\n"));
     }
 
-    void aNameIsNoFormulaInATable()
+    void anExportedNameIsNeverAFormula()
     {
         const QByteArray text
             = curvesAsCsv({plotted({point(0, 1)}, u"=1+1"_s)}, CurveUnit::Bytes, {0, 10}, 1);
@@ -249,7 +249,7 @@ private slots:
                             "1970-01-01T00:10:00Z,5,4,6\r\n"));
     }
 
-    void thePanelDrawsWhatTheHistoryKnows()
+    void thePanelPlotsTheHistory()
     {
         Shown shown;
         QVERIFY(shown.ready);
@@ -258,7 +258,7 @@ private slots:
         QVERIFY(shown.panel.plot().span().length() == 60);
     }
 
-    void theLegendTellsTheValueUnderTheCrosshairAndNoneInAGap()
+    void theLegendShowsTheCrosshairValueExceptInAGap()
     {
         Shown shown;
         QVERIFY(shown.ready);
@@ -268,7 +268,7 @@ private slots:
         QCOMPARE(shown.panel.legend().entries()[0].value, QString());
     }
 
-    void whoPansIntoThePastStaysThere()
+    void aViewPannedIntoThePastStaysThere()
     {
         Shown shown;
         QVERIFY(shown.ready);
@@ -295,7 +295,7 @@ private slots:
         QCOMPARE(std::lround(shown.panel.plot().span().length()), std::lround(CurvePlot::longest));
     }
 
-    void aCurveThatWasPutAwayStaysAway()
+    void aHiddenCurveStaysHidden()
     {
         Shown shown;
         QVERIFY(shown.ready);
@@ -333,7 +333,7 @@ private slots:
         QVERIFY(!shown.panel.plot().legend->visible());
     }
 
-    void aPlaceThatCannotBeWrittenIsSaid()
+    void anUnwritableExportPathIsReported()
     {
         Shown shown;
         const auto written = exportCurves(shown.panel.plot(), {}, u"/nowhere/at/all.csv"_s);
@@ -352,20 +352,20 @@ private slots:
         QVERIFY(panel.plot().curves().isEmpty());
     }
 
-    void theSizeOfAHistoryIsThatOfItsCluster()
+    void theHistorySizeIsPerCluster()
     {
         const SampleCluster::Source other(SampleCluster::healthy());
         Shown shown;
         QVERIFY(shown.ready);
-        const auto isTold = [&shown] {
+        const auto showsHistorySize = [&shown] {
             const auto labels = shown.panel.findChildren<QLabel *>();
             return std::any_of(labels.cbegin(), labels.cend(), [](const QLabel *label) {
                 return label->text().startsWith(u"History"_s);
             });
         };
-        QTRY_VERIFY_WITH_TIMEOUT(isTold(), patience);
+        QTRY_VERIFY_WITH_TIMEOUT(showsHistorySize(), patience);
         shown.panel.setSource(&other, nullptr); // a source without a history
-        QVERIFY(!isTold());
+        QVERIFY(!showsHistorySize());
     }
 };
 

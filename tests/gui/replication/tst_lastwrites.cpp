@@ -49,9 +49,9 @@ QString textOf(const QWidget &widget)
 }
 
 // Compares to within ten seconds, the resolution of a day's history.
-bool isNear(const QDateTime &told, const QDateTime &when)
+bool isNear(const QDateTime &reportedValue, const QDateTime &when)
 {
-    return told.isValid() && std::abs(told.secsTo(when)) <= 10;
+    return reportedValue.isValid() && std::abs(reportedValue.secsTo(when)) <= 10;
 }
 } // namespace
 
@@ -60,12 +60,12 @@ class TstLastWrites : public QObject
 {
     Q_OBJECT
 private slots:
-    void theHistoryTellsTheLastWriteOfEachSide();
-    void anotherLastWriteIsTold();
-    void theTimeOfTheSplitIsByOurClock();
+    void theHistoryGivesTheLastWriteOfEachSide();
+    void aLaterWriteUpdatesTheAssistant();
+    void theSplitTimeUsesTheLocalClock();
 };
 
-void TstLastWrites::theHistoryTellsTheLastWriteOfEachSide()
+void TstLastWrites::theHistoryGivesTheLastWriteOfEachSide()
 {
     Written source;
     source.write(1, 75);
@@ -82,7 +82,7 @@ void TstLastWrites::theHistoryTellsTheLastWriteOfEachSide()
     QTRY_VERIFY2(textOf(dialog).contains(shown), qPrintable(textOf(dialog)));
 }
 
-void TstLastWrites::anotherLastWriteIsTold()
+void TstLastWrites::aLaterWriteUpdatesTheAssistant()
 {
     Written source;
     source.write(1, 75);
@@ -96,7 +96,7 @@ void TstLastWrites::anotherLastWriteIsTold()
     QVERIFY(isNear(dialog.splits().first().sides[1].lastWrite, source.now().addSecs(-50)));
 }
 
-void TstLastWrites::theTimeOfTheSplitIsByOurClock()
+void TstLastWrites::theSplitTimeUsesTheLocalClock()
 {
     class Skewed : public SampleCluster::Source
     {
@@ -113,8 +113,8 @@ void TstLastWrites::theTimeOfTheSplitIsByOurClock()
     const Apart apart = splitBrains(*ahead.snapshot()).first().apart;
     QCOMPARE(apart.sinceBy, SampleCluster::node(1));
     const QString ours = JournalText::when(apart.since.addSecs(-90 * 60));
-    const QString told = SplitBrainWords::since(apart, ahead);
-    QVERIFY2(told.contains(ours), qPrintable(told));
+    const QString reportedValue = SplitBrainWords::since(apart, ahead);
+    QVERIFY2(reportedValue.contains(ours), qPrintable(reportedValue));
 }
 
 BINOME_TEST(TstLastWrites)

@@ -47,7 +47,7 @@ class TstReplicationOffers : public QObject
 private slots:
     void theBannerOpensTheAssistant();
     void theWindowOpensThePlanOfTheRepair();
-    void withoutSplitTheAssistantIsOffWithItsReason();
+    void withoutASplitTheAssistantIsDisabledWithAReason();
     void theVerbsOfAResourceAreOfferedOrSayWhyNot();
     void inARecordingNoVerbIsOffered();
 };
@@ -97,7 +97,7 @@ void TstReplicationOffers::theWindowOpensThePlanOfTheRepair()
     QVERIFY(assistant->isVisible());
 }
 
-void TstReplicationOffers::withoutSplitTheAssistantIsOffWithItsReason()
+void TstReplicationOffers::withoutASplitTheAssistantIsDisabledWithAReason()
 {
     Gui::Theme theme;
     SampleCluster::Source facts(SampleCluster::healthy());

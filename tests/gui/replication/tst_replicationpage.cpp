@@ -152,14 +152,14 @@ private slots:
         QVERIFY(untouched.plot().projection());
     }
 
-    void aFinishedResyncStaysInSight_data()
+    void aFinishedResyncStaysVisible_data()
     {
         QTest::addColumn<int>("group");
         QTest::newRow("amount left") << int(CurveGroup::OutOfSync);
         QTest::newRow("another metric") << int(CurveGroup::Disk);
     }
 
-    void aFinishedResyncStaysInSight()
+    void aFinishedResyncStaysVisible()
     {
         QFETCH(int, group);
         Page page(SampleCluster::resyncing());

@@ -99,7 +99,7 @@ class TstReplicationPanel : public QObject
 {
     Q_OBJECT
 private slots:
-    void bothSidesOfAResourceStandInOneRow()
+    void bothSidesOfAResourceShareOneRow()
     {
         DrbdModel model;
         feed(model, SampleCluster::splitBrain());
@@ -113,7 +113,7 @@ private slots:
                  u"Primary, UpToDate\nWFConnection · 2.0 GiB out of sync"_s);
     }
 
-    void aSplitBrainIsDivergedAndNobodyIsBehind()
+    void aSplitBrainIsDivergedWithNoSideBehind()
     {
         DrbdModel model;
         feed(model, SampleCluster::splitBrain());
@@ -124,7 +124,7 @@ private slots:
         QCOMPARE(tone(model, 0, DrbdModel::State), Tone::Bad);
     }
 
-    void aChangeOfOneSideIsBehind()
+    void writesOnOneSideLeaveTheOtherBehind()
     {
         Core::ClusterSnapshot snapshot = SampleCluster::splitBrain();
         SampleCluster::drbd(snapshot, 1, 1).counters.outOfSync = Core::Bytes{0};
@@ -135,7 +135,7 @@ private slots:
         QVERIFY2(state.contains(u"node1 is 2.0 GiB behind"_s), qPrintable(state));
     }
 
-    void whatASilentNodeSaidLastIsNotFresh()
+    void dataOfAnUnreachableNodeIsStale()
     {
         DrbdModel model;
         feed(model, SampleCluster::silentNode2());
@@ -146,7 +146,7 @@ private slots:
         QCOMPARE(tone(model, 0, DrbdModel::State), Tone::Unknown);
     }
 
-    void aFactThatCouldNotBeReadAgainSaysWhy()
+    void aFailedRefreshShowsItsReason()
     {
         Core::ClusterSnapshot snapshot = SampleCluster::healthy();
         snapshot.machines[node(2)].drbd.error
@@ -231,7 +231,7 @@ private slots:
         QCOMPARE(resyncsOf(viewOf(source.snapshot()), source, first).first().start, source.now());
     }
 
-    void anEndThatMovedSaysSo()
+    void aChangedEndEstimateIsShown()
     {
         ForecastSource source(SampleCluster::resyncing());
         source.run = running();
@@ -266,14 +266,14 @@ private slots:
         QCOMPARE(other.result, u"none in the kernel log"_s);
     }
 
-    void withoutAKernelLogTheLastRunsAreNotKnown()
+    void withoutAKernelLogTheLastRunsAreUnknown()
     {
         DrbdModel model;
         feed(model, SampleCluster::healthy());
         QCOMPARE(text(model, 0, DrbdModel::Verified), u"Unknown"_s);
     }
 
-    void theConfigurationIsToldInWordsWithItsPlace()
+    void theConfigurationIsExplainedWithItsSource()
     {
         const Core::ClusterSnapshot snapshot = configured(u"net/allow-two-primaries"_s, QString());
         PolicyModel policies;

@@ -77,7 +77,7 @@ JournalEntry repairThatStopped()
 {
     JournalEntry half;
     half.cluster = u"our two nodes"_s; // the profile's name, not that of cluster.conf
-    half.wish = wishJson(Verb{VerbKind::Repair, SampleCluster::node(2), {}, 0, r1, {}});
+    half.wish = requestToJson(Verb{VerbKind::Repair, SampleCluster::node(2), {}, 0, r1, {}});
     half.outcome = Outcome{OutcomeKind::Failed, 1, {}};
     half.steps = {{{}, u"drbdadm secondary r1"_s, false}};
     half.lines = {{JournalEvent::StepBegan, {}, 0, {}, {}, {}}};
@@ -89,27 +89,27 @@ class TstSplitBrain : public QObject
 {
     Q_OBJECT
 private slots:
-    void theEvidenceIsShownAndWhatIsNoSplitBrainIsNamed();
+    void theEvidenceIsShownAndOtherFaultsAreNamed();
     void commandOutputIsFoldedAndStaysOpenOnceUnfolded();
     void theRecommendationNamesTheKeptSideFirst();
-    void bothSidesStandBesideEachOther();
-    void nothingIsChosenForThePerson();
-    void theChoiceBecomesTheWish();
-    void aChoiceSurvivesNewsAndPages();
-    void nothingIsReplacedUnderTheHandWhileFiguresGrow();
+    void bothSidesAreShownSideBySide();
+    void noSideIsPreselected();
+    void theChoiceBecomesTheRequest();
+    void aChoiceSurvivesUpdatesAndPageChanges();
+    void widgetsAreNotRecreatedWhileCountersGrow();
     void withoutAFolderThereIsNoRepair();
     void theFolderOfATrainingNodeIsFilledIn();
     void eachChoiceStatesItsOwnConsequence();
     void theShorterOutageIsMarked();
-    void aTickThatIsTakenAwayIsALossByName();
+    void anUntickedVolumeIsNamedAsLost();
     void aRepairThatStoppedHalfWayIsFinished();
-    void aRepairIsSeenWhereAnotherListLay();
+    void aRepairIsFoundInAListAtTheSameAddress();
     void onlyAProvenSplitOffersAChoice();
-    void aRepairedResourceIsSaid();
+    void aRepairedResourceIsReported();
     void anotherLanguageTranslatesEveryPage();
 };
 
-void TstSplitBrain::theEvidenceIsShownAndWhatIsNoSplitBrainIsNamed()
+void TstSplitBrain::theEvidenceIsShownAndOtherFaultsAreNamed()
 {
     Open open;
     const QString text = open.allText();
@@ -137,7 +137,7 @@ void TstSplitBrain::theRecommendationNamesTheKeptSideFirst()
         SplitBrainWords::proposal(split).startsWith(u"Recommended: Keep node1, discard node2"_s));
 }
 
-void TstSplitBrain::bothSidesStandBesideEachOther()
+void TstSplitBrain::bothSidesAreShownSideBySide()
 {
     Open open;
     open.button(u"next"_s)->click();
@@ -151,7 +151,7 @@ void TstSplitBrain::bothSidesStandBesideEachOther()
     QVERIFY(left < right);
 }
 
-void TstSplitBrain::nothingIsChosenForThePerson()
+void TstSplitBrain::noSideIsPreselected()
 {
     Open open;
     open.button(u"next"_s)->click();
@@ -161,7 +161,7 @@ void TstSplitBrain::nothingIsChosenForThePerson()
     QVERIFY(!open.button(u"next"_s)->toolTip().isEmpty());
 }
 
-void TstSplitBrain::theChoiceBecomesTheWish()
+void TstSplitBrain::theChoiceBecomesTheRequest()
 {
     Open open;
     open.button(u"next"_s)->click();
@@ -176,7 +176,7 @@ void TstSplitBrain::theChoiceBecomesTheWish()
     QCOMPARE(request.victim, SampleCluster::node(2));
 }
 
-void TstSplitBrain::aChoiceSurvivesNewsAndPages()
+void TstSplitBrain::aChoiceSurvivesUpdatesAndPageChanges()
 {
     Open open;
     open.button(u"next"_s)->click();
@@ -193,7 +193,7 @@ void TstSplitBrain::aChoiceSurvivesNewsAndPages()
 
 // Guests write constantly, and a button that is recreated between press and release misses the
 // click.
-void TstSplitBrain::nothingIsReplacedUnderTheHandWhileFiguresGrow()
+void TstSplitBrain::widgetsAreNotRecreatedWhileCountersGrow()
 {
     Open open;
     const auto grow = [&open](qint64 mebibytes) {
@@ -281,7 +281,7 @@ void TstSplitBrain::theShorterOutageIsMarked()
     QVERIFY(open.radio(u"discard/r1/node1"_s)->accessibleDescription().startsWith(u"Overwrites"));
 }
 
-void TstSplitBrain::aTickThatIsTakenAwayIsALossByName()
+void TstSplitBrain::anUntickedVolumeIsNamedAsLost()
 {
     Open open(splitVolumes());
     open.button(u"next"_s)->click();
@@ -325,7 +325,7 @@ void TstSplitBrain::aRepairThatStoppedHalfWayIsFinished()
 }
 
 // Two successive reads of the audit log may have the same memory address.
-void TstSplitBrain::aRepairIsSeenWhereAnotherListLay()
+void TstSplitBrain::aRepairIsFoundInAListAtTheSameAddress()
 {
     const JournalEntry half = repairThatStopped();
     ClusterSnapshot now = SampleCluster::healthy();
@@ -346,7 +346,7 @@ void TstSplitBrain::onlyAProvenSplitOffersAChoice()
     QTRY_VERIFY(open.allText().contains(u"Discarding one copy does not fix this problem."_s));
 }
 
-void TstSplitBrain::aRepairedResourceIsSaid()
+void TstSplitBrain::aRepairedResourceIsReported()
 {
     Open open;
     open.button(u"next"_s)->click();

@@ -32,10 +32,10 @@ private slots:
     void clusterDialogAsksThenShowsThenSaves();
     void twoBareServersMakeANewCluster();
     void theClusterDialogStaysWithinItsScreen();
-    void everyMachineIsReadAtOnce();
-    void whatCannotBeKeptIsSaidInTheClusterDialog();
-    void anotherClusterOfTheSameNameIsAQuestion();
-    void aKnownClusterIsChangedAsAWhole();
+    void everyMachineFieldIsReadable();
+    void theClusterDialogReportsInvalidInput();
+    void aDuplicateClusterNameAsksFirst();
+    void editingAClusterKeepsItsHiddenFields();
     void discoveryErrorKeepsWhatWasTyped();
 };
 
@@ -169,7 +169,7 @@ void TstClusterDialog::theClusterDialogStaysWithinItsScreen()
     QVERIFY(dialog.geometry().top() >= room.top() && dialog.geometry().bottom() <= room.bottom());
 }
 
-void TstClusterDialog::everyMachineIsReadAtOnce()
+void TstClusterDialog::everyMachineFieldIsReadable()
 {
     ClusterProfile known = proposal();
     known.machines << known.machines.last();
@@ -192,7 +192,7 @@ void TstClusterDialog::everyMachineIsReadAtOnce()
     }
 }
 
-void TstClusterDialog::whatCannotBeKeptIsSaidInTheClusterDialog()
+void TstClusterDialog::theClusterDialogReportsInvalidInput()
 {
     ClusterDialog dialog;
     dialog.open();
@@ -219,7 +219,7 @@ void TstClusterDialog::whatCannotBeKeptIsSaidInTheClusterDialog()
     }
 }
 
-void TstClusterDialog::anotherClusterOfTheSameNameIsAQuestion()
+void TstClusterDialog::aDuplicateClusterNameAsksFirst()
 {
     const ClusterProfile known = proposal();
     const QString file = profilePath(known.name);
@@ -241,7 +241,7 @@ void TstClusterDialog::anotherClusterOfTheSameNameIsAQuestion()
     QTRY_COMPARE(saved.size(), 1);
 }
 
-void TstClusterDialog::aKnownClusterIsChangedAsAWhole()
+void TstClusterDialog::editingAClusterKeepsItsHiddenFields()
 {
     ClusterProfile known = proposal();
     known.role = UserRole::Operator;

@@ -19,14 +19,14 @@ class TstPrompts : public QObject
     Q_OBJECT
 private slots:
     void hostKeyIsRefusedByEnterAndByClosing();
-    void hostKeyPromptLooksAtRefusing();
+    void hostKeyPromptDefaultsToRefusing();
     void certificateIsShownAsBrowsersShowIt();
     void hostKeyIsTrustedByItsButtonOnly();
     void bothFingerprintsAreShown();
-    void serverWordsAreNeverMarkup();
-    void whatTheServerSaysIsShown();
+    void serverTextIsNeverMarkup();
+    void theServersMessageIsShown();
     void secretIsGivenOnceAndWiped();
-    void givingUpIsAnAnswerToo();
+    void cancellingAlsoSendsAnAnswer();
 };
 
 static HostKeyQuestion hostKey()
@@ -79,7 +79,7 @@ void TstPrompts::certificateIsShownAsBrowsersShowIt()
     QVERIFY(!text.contains(u"ssh-keygen"));
 }
 
-void TstPrompts::hostKeyPromptLooksAtRefusing()
+void TstPrompts::hostKeyPromptDefaultsToRefusing()
 {
     HostKeyPrompt prompt(hostKey());
     prompt.open();
@@ -114,7 +114,7 @@ void TstPrompts::bothFingerprintsAreShown()
     QVERIFY2(shown.contains(QLatin1String("0a:1b")), qPrintable(shown));
 }
 
-void TstPrompts::whatTheServerSaysIsShown()
+void TstPrompts::theServersMessageIsShown()
 {
     SecretQuestion question = secret();
     question.kind = SecretKind::KeyboardInteractive;
@@ -129,7 +129,7 @@ void TstPrompts::whatTheServerSaysIsShown()
     QVERIFY(!prompt.findChild<QCheckBox *>()->isVisible()); // a one-time code is not saved
 }
 
-void TstPrompts::serverWordsAreNeverMarkup()
+void TstPrompts::serverTextIsNeverMarkup()
 {
     SecretQuestion question = secret();
     question.kind = SecretKind::KeyboardInteractive;
@@ -163,7 +163,7 @@ void TstPrompts::secretIsGivenOnceAndWiped()
     QVERIFY(edit->text().isEmpty());
 }
 
-void TstPrompts::givingUpIsAnAnswerToo()
+void TstPrompts::cancellingAlsoSendsAnAnswer()
 {
     SecretPrompt prompt(secret());
     int times = 0;

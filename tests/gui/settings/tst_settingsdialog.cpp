@@ -28,19 +28,19 @@ class TstSettingsDialog : public QObject
 {
     Q_OBJECT
 private slots:
-    void showsWhatIsSet();
+    void showsTheCurrentSettings();
     void aChangeTakesEffectAtOnce();
-    void halfANameIsNoFont();
+    void aPartialFontNameIsIgnored();
     void switchingTheLanguageKeepsTheChoices();
-    void nobodyIsAskedWithoutAnAddress();
-    void anAddressThatCannotBeAskedIsSaid();
+    void theUpdateCheckNeedsAnAddress();
+    void anInvalidUpdateAddressIsReported();
 
 private:
     QTemporaryDir m_folder;
     QString file(const char *name) const { return m_folder.filePath(QString::fromLatin1(name)); }
 };
 
-void TstSettingsDialog::showsWhatIsSet()
+void TstSettingsDialog::showsTheCurrentSettings()
 {
     Settings settings(file("shown.json"));
     settings.set<SettingKey::Theme>(Core::Theme::Dark);
@@ -58,7 +58,7 @@ void TstSettingsDialog::aChangeTakesEffectAtOnce()
     QCOMPARE(settings.value<SettingKey::Language>(), Language::French);
 }
 
-void TstSettingsDialog::halfANameIsNoFont()
+void TstSettingsDialog::aPartialFontNameIsIgnored()
 {
     Settings settings(file("font.json"));
     SettingsDialog dialog(settings);
@@ -80,7 +80,7 @@ void TstSettingsDialog::switchingTheLanguageKeepsTheChoices()
     QCOMPARE(dialog.findChildren<QComboBox *>().at(1)->currentIndex(), int(Core::Theme::Light));
 }
 
-void TstSettingsDialog::nobodyIsAskedWithoutAnAddress()
+void TstSettingsDialog::theUpdateCheckNeedsAnAddress()
 {
     Settings settings(file("address.json"));
     settings.set<SettingKey::UpdateAddress>(QStringLiteral(""));
@@ -101,7 +101,7 @@ void TstSettingsDialog::nobodyIsAskedWithoutAnAddress()
              QStringLiteral("https://example.org/notice.json"));
 }
 
-void TstSettingsDialog::anAddressThatCannotBeAskedIsSaid()
+void TstSettingsDialog::anInvalidUpdateAddressIsReported()
 {
     Settings settings(file("unsafe.json"));
     SettingsDialog dialog(settings);

@@ -50,7 +50,7 @@ class TstUpdateCheck : public QObject
 {
     Q_OBJECT
 private slots:
-    void aNoticeIsBrought()
+    void aNoticeIsFetched()
     {
         NoticeServer server;
         server.answerWith(sample);
@@ -62,7 +62,7 @@ private slots:
         QVERIFY(!asked.check.isAsking());
     }
 
-    void nothingIsSentButTheQuestion()
+    void onlyTheBareRequestIsSent()
     {
         NoticeServer server;
         server.answerWith(sample, "200 OK\r\nSet-Cookie: id=1234");
@@ -82,7 +82,7 @@ private slots:
         QVERIFY(said.contains("\r\naccept-language: *\r\n"));
     }
 
-    void everyFailureIsSaid_data()
+    void everyFailedRequestIsReported_data()
     {
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<QString>("sentence");
@@ -118,7 +118,7 @@ private slots:
             u"127.0.0.1 is unreachable. Check the network connection."_s);
     }
 
-    void everyFailureIsSaid()
+    void everyFailedRequestIsReported()
     {
         QFETCH(QByteArray, answer);
         QFETCH(QString, sentence);
@@ -138,7 +138,7 @@ private slots:
         QVERIFY2(*asked.last, qPrintable(asked.sentence()));
     }
 
-    void nobodyThereIsSaid()
+    void aClosedPortIsReported()
     {
         NoticeServer server;
         const QString address = server.address();
@@ -156,7 +156,7 @@ private slots:
         QVERIFY(!server.requests.join().contains("notice.json"));
     }
 
-    void silenceEnds()
+    void aSilentServerTimesOut()
     {
         NoticeServer server;
         Asked asked(server.address(), 50ms);
@@ -166,7 +166,7 @@ private slots:
         QCOMPARE(asked.answers, 2);
     }
 
-    void oneQuestionAtATime()
+    void onlyOneRequestRunsAtATime()
     {
         NoticeServer server;
         server.answerWith(sample);
@@ -179,7 +179,7 @@ private slots:
         QCOMPARE(server.requests.size(), 1);
     }
 
-    void closedWhileItAsks()
+    void canBeDestroyedDuringARequest()
     {
         NoticeServer server;
         auto check = std::make_unique<UpdateCheck>();

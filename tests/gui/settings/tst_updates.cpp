@@ -71,7 +71,7 @@ private slots:
     }
     void cleanupTestCase() { QCoreApplication::setApplicationVersion(m_version); }
 
-    void offUntilSomebodyWantsIt()
+    void theCheckIsOffByDefault()
     {
         const QTemporaryDir folder;
         const Core::Settings settings(folder.filePath(u"none.json"_s));
@@ -79,7 +79,7 @@ private slots:
     }
 
     // Runs the whole application. Setting an address does not enable the check.
-    void theProgramAsksNobodyByItself()
+    void theProgramSendsNoRequestByDefault()
     {
         NoticeServer server;
         server.answerWith(noticeOf("9.0"));
@@ -102,45 +102,45 @@ private slots:
         QTRY_COMPARE(server.requests.size(), 1);
     }
 
-    void notWantedIsNotAsked()
+    void aDisabledCheckSendsNoRequest()
     {
         Desk desk(false);
-        desk.watch.lookAtStart();
+        desk.watch.checkAtStartup();
         QVERIFY(!desk.watch.check().isAsking());
         QCOMPARE(desk.settings.value<SettingKey::UpdateAsked>(), QString());
     }
 
-    void anAddressThatIsNotSafeIsNotAsked()
+    void anUnsafeAddressIsNotContacted()
     {
         Desk desk;
         desk.settings.set<SettingKey::UpdateAddress>(u"http://example.org/"_s);
-        desk.watch.lookAtStart();
+        desk.watch.checkAtStartup();
         QVERIFY(!desk.watch.check().isAsking());
     }
 
     void onceADayAtMost()
     {
         Desk desk;
-        desk.watch.lookAtStart();
+        desk.watch.checkAtStartup();
         QTRY_VERIFY(desk.isAnswered());
-        desk.watch.lookAtStart();
+        desk.watch.checkAtStartup();
         QVERIFY(!desk.watch.check().isAsking());
         const auto yesterday = QDateTime::currentDateTimeUtc().addDays(-1);
         desk.settings.set<SettingKey::UpdateAsked>(yesterday.toString(Qt::ISODate));
-        desk.watch.lookAtStart();
+        desk.watch.checkAtStartup();
         QVERIFY(desk.watch.check().isAsking());
     }
 
     // Otherwise every start would send a request.
-    void aDayThatCannotBeNotedIsNotBegun()
+    void noCheckRunsIfItsDateCannotBeSaved()
     {
         Desk desk;
         QVERIFY(QDir().mkdir(desk.folder.filePath(u"settings.json"_s)));
-        desk.watch.lookAtStart();
+        desk.watch.checkAtStartup();
         QVERIFY(!desk.watch.check().isAsking());
     }
 
-    void atStartOnlyANewerVersionIsTold_data()
+    void atStartOnlyANewerVersionIsReported_data()
     {
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<bool>("told");
@@ -150,7 +150,7 @@ private slots:
         QTest::newRow("failed") << QByteArray("<html>") << false;
     }
 
-    void atStartOnlyANewerVersionIsTold()
+    void atStartOnlyANewerVersionIsReported()
     {
         QFETCH(QByteArray, answer);
         QFETCH(bool, told);
@@ -158,7 +158,7 @@ private slots:
         if (answer.startsWith('<'))
             QTest::ignoreMessage(QtWarningMsg,
                                  QRegularExpression(u"newer version not looked up"_s));
-        desk.watch.lookAtStart();
+        desk.watch.checkAtStartup();
         QTRY_VERIFY(desk.isAnswered());
         QCOMPARE(desk.dialog() != nullptr, told);
         if (told) {
@@ -167,7 +167,7 @@ private slots:
         }
     }
 
-    void theMenuTellsEveryOutcome_data()
+    void theMenuReportsEveryOutcome_data()
     {
         QTest::addColumn<QByteArray>("answer");
         QTest::addColumn<QString>("headline");
@@ -177,7 +177,7 @@ private slots:
         QTest::newRow("failed") << QByteArray("<html>") << u"The update check failed."_s;
     }
 
-    void theMenuTellsEveryOutcome()
+    void theMenuReportsEveryOutcome()
     {
         QFETCH(QByteArray, answer);
         QFETCH(QString, headline);
@@ -208,7 +208,7 @@ private slots:
         QVERIFY(!desk.action()->isEnabled());
     }
 
-    void thePageIsOpenedByAClickAlone()
+    void thePageOpensOnlyOnAClick()
     {
         const Browser browser;
         const Theme theme;
@@ -224,7 +224,7 @@ private slots:
         QCOMPARE(browser.opened, QList<QUrl>{dialog.page()});
     }
 
-    void nothingOfAServerIsMarkup()
+    void noticeTextIsNeverMarkup()
     {
         const Theme theme;
         UpdateDialog dialog(theme);

@@ -84,7 +84,7 @@ class TstUpdateTls : public QObject
 {
     Q_OBJECT
 private slots:
-    void aCertificateThatNobodySignedIsRefused()
+    void anUntrustedCertificateIsRefused()
     {
         NoticeServer server(tlsServer());
         server.answerWith(sample);
@@ -93,7 +93,7 @@ private slots:
         QVERIFY(server.requests.isEmpty());
     }
 
-    void aTrustedServerIsAsked()
+    void aTrustedServerIsQueried()
     {
         const Trusted trusted;
         NoticeServer server(tlsServer());
@@ -102,7 +102,7 @@ private slots:
         QCOMPARE(server.requests.size(), 1);
     }
 
-    void httpsLeadsToHttps()
+    void aRedirectToHttpsIsFollowed()
     {
         const Trusted trusted;
         NoticeServer last(tlsServer());
@@ -114,7 +114,7 @@ private slots:
         QCOMPARE(last.requests.size(), 1);
     }
 
-    void httpsNeverLeadsToHttp()
+    void aRedirectToHttpIsRefused()
     {
         const Trusted trusted;
         NoticeServer last;
@@ -126,7 +126,7 @@ private slots:
         QVERIFY(!last.isCalled());
     }
 
-    void aRingOfRedirectionsEnds()
+    void aRedirectLoopIsStopped()
     {
         const Trusted trusted;
         NoticeServer server(tlsServer());

@@ -82,7 +82,7 @@ class TstReplaceOffers : public QObject
 {
     Q_OBJECT
 private slots:
-    void onlyWhatHasFailedOffersItsReplacement()
+    void onlyFailedHardwareOffersReplacement()
     {
         const Subject server = machineSubject(SampleCluster::quorumServer().name);
         ReplaceDesk desk(withFailedHardware());

@@ -164,7 +164,7 @@ private slots:
         QCOMPARE(stageTone(status), Tone::Warning);
     }
 
-    void onlyALostStageIsRed()
+    void onlyARegressedStageIsRed()
     {
         SetupDesk desk("fenced");
         QCOMPARE(failingStages(desk.checks), 0);
@@ -173,7 +173,7 @@ private slots:
         QCOMPARE(failingStages(desk.checks), 1);
     }
 
-    void commandsAreFoldedUntilTheyAreWanted()
+    void commandsAreFoldedUntilExpanded()
     {
         SetupDesk desk("bare");
         QVERIFY(!desk.part<QPlainTextEdit>("nextSteps").toPlainText().contains(u"apt-get"));

@@ -68,7 +68,7 @@ class TstModels : public QObject
     Q_OBJECT
 private slots:
     // An internal probe name would send an administrator looking for a file that does not exist.
-    void whatIsQuotedIsNamedByItsCommandOrFile()
+    void evidenceIsNamedByItsCommandOrFile()
     {
         for (const auto &provider : Core::allProviders()) {
             for (const auto kind : {Core::MachineKind::Node, Core::MachineKind::QuorumServer}) {
@@ -82,7 +82,7 @@ private slots:
         }
     }
 
-    void everyModelKeepsTheContractThroughAnEvilNight_data()
+    void everyModelKeepsTheContractThroughFailures_data()
     {
         QTest::addColumn<Make>("model");
         QTest::newRow("nodes") << Make(make<NodeModel>);
@@ -92,7 +92,7 @@ private slots:
         QTest::newRow("power") << Make(make<PowerModel>);
     }
 
-    void everyModelKeepsTheContractThroughAnEvilNight()
+    void everyModelKeepsTheContractThroughFailures()
     {
         QFETCH(Make, model);
         const std::shared_ptr<RowModel> made = model();
@@ -106,7 +106,7 @@ private slots:
     }
 
     // This gives the problem's menu the actions that fix it.
-    void aProblemStandsForTheNodeThatItIsAbout()
+    void aProblemsSubjectIsItsNode()
     {
         Core::PveHaStatus manager;
         manager.nodes = {{SampleCluster::node(2), Core::PveNodeState::Maintenance}};
@@ -155,7 +155,7 @@ private slots:
                  0);
     }
 
-    void countersSignalNoRow_data() { everyModelKeepsTheContractThroughAnEvilNight_data(); }
+    void countersSignalNoRow_data() { everyModelKeepsTheContractThroughFailures_data(); }
 
     void countersSignalNoRow()
     {
@@ -183,7 +183,7 @@ private slots:
         QCOMPARE(seen.inserted.size() + seen.removed.size(), 0);
     }
 
-    void aGuestThatGoesTakesOnlyItsRow()
+    void aRemovedGuestRemovesOnlyItsRow()
     {
         GuestModel model;
         feed(model, SampleCluster::healthy());
@@ -201,14 +201,14 @@ private slots:
         QCOMPARE(model.rowOf(guestSubject(102)), -1);
     }
 
-    void aSilentNodeIsUnknownAndNotBad()
+    void anUnreachableNodeIsUnknownAndNotBad()
     {
         NodeModel model;
         feed(model, SampleCluster::silentNode2());
         QCOMPARE(Tone(model.index(1, 1).data(ToneRole).toInt()), Tone::Unknown);
     }
 
-    void aSilentNodeShowsNoOldVotesOrUptime()
+    void anUnreachableNodeShowsNoOldVotesOrUptime()
     {
         NodeModel model;
         feed(model, SampleCluster::silentNode2());
@@ -217,7 +217,7 @@ private slots:
         QVERIFY(!model.index(1, NodeModel::Votes).data().toString().contains(u'/'));
     }
 
-    void aBmcTellsHowFastItAnswered()
+    void aBmcShowsItsResponseTime()
     {
         Core::ClusterSnapshot snapshot = SampleCluster::healthy();
         auto &silent = snapshot.machines[SampleCluster::node(2)].bmc[Core::Workstation()];
@@ -237,7 +237,7 @@ private slots:
         QVERIFY2(read.contains(toneWord(Tone::Ok)), qPrintable(read));
     }
 
-    void aLaneGoesWhenItsResourceGetsItsName()
+    void aLaneIsDroppedOnceItsResourceIsNamed()
     {
         Core::ClusterSnapshot unnamed = SampleCluster::healthy();
         for (const int id : {1, 2})
@@ -257,7 +257,7 @@ private slots:
         QCOMPARE(titles, expected);
     }
 
-    void eventsStandNewestFirstAndOldOnesFallOff()
+    void eventsAreNewestFirstAndOldOnesAreDropped()
     {
         EventLog log;
         Core::Event event;

@@ -82,16 +82,16 @@ class TstClusterPast : public QObject
 {
     Q_OBJECT
 private slots:
-    void theNightIsThereInTheMorning();
-    void betweenTwoConsolesNobodyLooked();
+    void theHistorySurvivesARestart();
+    void theTimeBetweenSessionsIsAGap();
     void aHandoverLeavesNoGap();
-    void aCrashEndsWhatWasSeenLast();
+    void aCrashEndsTheLastRecordedState();
     void notesOfALaterReleaseAreLeftOut();
-    void whatNobodySawWasDownAfterAll();
-    void theNightsFailoverIsAwayFromHome();
+    void anOutageAmendsAnUnknownPeriod();
+    void aMissedFailoverShowsTheGuestAsDisplaced();
 };
 
-void TstClusterPast::theNightIsThereInTheMorning()
+void TstClusterPast::theHistorySurvivesARestart()
 {
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"history.db"_s);
@@ -111,7 +111,7 @@ void TstClusterPast::theNightIsThereInTheMorning()
     QVERIFY(morning.returned);
     const QList<TimedEvent> &events = morning.cluster().log.events();
     QCOMPARE(events.size(), night.size());
-    QCOMPARE(morning.cluster().log.sinceOpened(), 0);
+    QCOMPARE(morning.cluster().log.countThisSession(), 0);
     for (qsizetype i = 0; i < night.size(); ++i) {
         QCOMPARE(events[i].at, night[i].at);
         QCOMPARE(events[i].event.text, night[i].event.text);
@@ -126,7 +126,7 @@ void TstClusterPast::theNightIsThereInTheMorning()
     QCOMPARE(tones.first(4), expected);
 }
 
-void TstClusterPast::betweenTwoConsolesNobodyLooked()
+void TstClusterPast::theTimeBetweenSessionsIsAGap()
 {
     const Core::Past past{
         {opened(1000), turned(1000, u"ok"_s), opened(900'000), turned(900'000, u"ok"_s)},
@@ -148,7 +148,7 @@ void TstClusterPast::aHandoverLeavesNoGap()
 }
 
 // The monitored period is saved once a minute, and a state change immediately.
-void TstClusterPast::aCrashEndsWhatWasSeenLast()
+void TstClusterPast::aCrashEndsTheLastRecordedState()
 {
     const Core::Past past{{opened(1000), turned(1000, u"ok"_s), turned(90'000, u"bad"_s)},
                           {{2, 60}}};
@@ -167,17 +167,17 @@ void TstClusterPast::notesOfALaterReleaseAreLeftOut()
     QVERIFY(back.events.isEmpty());
 }
 
-void TstClusterPast::whatNobodySawWasDownAfterAll()
+void TstClusterPast::anOutageAmendsAnUnknownPeriod()
 {
     const QDateTime lost = SampleCluster::now();
     const Subject guest = guestSubject(100);
     StateHistory lanes;
-    lanes.bringBack({{guest,
-                      u"100"_s,
-                      {{lost.addSecs(-600), Tone::Unknown},
-                       {lost.addSecs(-300), Tone::Ok},
-                       {lost.addSecs(10), Tone::Unknown},
-                       {lost.addSecs(176), Tone::Ok}}}});
+    lanes.restoreStored({{guest,
+                          u"100"_s,
+                          {{lost.addSecs(-600), Tone::Unknown},
+                           {lost.addSecs(-300), Tone::Ok},
+                           {lost.addSecs(10), Tone::Unknown},
+                           {lost.addSecs(176), Tone::Ok}}}});
     lanes.amend({{u"100"_s, lost, lost.addSecs(176)}});
     QList<Tone> tones;
     for (const Span &span : lanes.lanes().first().spans)
@@ -186,7 +186,7 @@ void TstClusterPast::whatNobodySawWasDownAfterAll()
     QCOMPARE(tones, expected);
 }
 
-void TstClusterPast::theNightsFailoverIsAwayFromHome()
+void TstClusterPast::aMissedFailoverShowsTheGuestAsDisplaced()
 {
     const QTemporaryDir folder;
     const QString file = folder.filePath(u"history.db"_s);
@@ -200,9 +200,9 @@ void TstClusterPast::theNightsFailoverIsAwayFromHome()
     const Console morning(file, moved);
     QVERIFY(morning.returned);
     const ClusterView &view = morning.cluster().view;
-    QVERIFY(awayOf(view, *guestOf(view, 100)));
-    QCOMPARE(awayOf(view, *guestOf(view, 100))->node, SampleCluster::node(1));
-    QVERIFY(!awayOf(view, *guestOf(view, 101)));
+    QVERIFY(homeIfAway(view, *guestOf(view, 100)));
+    QCOMPARE(homeIfAway(view, *guestOf(view, 100))->node, SampleCluster::node(1));
+    QVERIFY(!homeIfAway(view, *guestOf(view, 101)));
 }
 
 BINOME_TEST(TstClusterPast)

@@ -122,7 +122,7 @@ private slots:
         QVERIFY(!control.now.playing);
     }
 
-    void aClickOnTheSliderGoesThere()
+    void aClickOnTheSliderSeeks()
     {
         Theme theme;
         Control control;
@@ -159,7 +159,7 @@ private slots:
         QVERIFY2(said(bar).contains(u"cut short"_s), qPrintable(said(bar)));
     }
 
-    void nothingCanBeDoneToARecordingAndItIsSaid()
+    void aRecordingIsReadOnlyAndShowsWhy()
     {
         Theme theme;
         Control control;
@@ -197,7 +197,7 @@ private slots:
         QCOMPARE(recording.source()->snapshot()->machines.size(), 1);
     }
 
-    void aTruncatedFileShowsWhatIsThere()
+    void aTruncatedFileShowsItsIntactPart()
     {
         const QTemporaryDir folder;
         const QByteArray whole = recorded(100);
@@ -209,7 +209,7 @@ private slots:
         QVERIFY(recording.state().duration < 99s);
     }
 
-    void aFileThatIsNoRecordingIsRefusedWithASentence()
+    void aNonRecordingIsRefusedWithAMessage()
     {
         const QTemporaryDir folder;
         OpenRecording recording(file(folder, "not a recording at all"));

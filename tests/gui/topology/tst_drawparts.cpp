@@ -40,10 +40,10 @@ struct Desk {
         window.show();
         static_cast<void>(QTest::qWaitForWindowExposed(&window)); // also waits for the layout
         window.actions().action(ActionId::WhatIf)->trigger();
-        QObject::connect(&whatIf(), &WhatIf::partsDrawn, &window, [this](const auto &told) {
+        QObject::connect(&whatIf(), &WhatIf::partsDrawn, &window, [this](const auto &drawnParts) {
             Core::ClusterSnapshot next = *source.snapshot();
             for (Core::Machine &machine : next.machines)
-                machine.on = told.value(machine.name);
+                machine.on = drawnParts.value(machine.name);
             source.publish(next);
         });
     }
@@ -124,7 +124,7 @@ private slots:
     }
 
     // The resulting failures make the cards taller, and attached machines make a part wider.
-    void noPartGivesWayToWhatWasDropped()
+    void aDropMovesNoPart()
     {
         const Theme theme;
         TopologyScene scene(theme);
@@ -146,7 +146,7 @@ private slots:
         QCOMPARE(scene.partItem(supplyB)->pos().x(), place.x());
     }
 
-    void itIsDraggedOffAgainAndThatIsUndone()
+    void draggingANodeOffASupplyCanBeUndone()
     {
         Desk desk;
         desk.choose(u"Add a power supply"_s)->trigger();
@@ -166,7 +166,7 @@ private slots:
         QVERIFY(!desk.whatIf().parts().undoAction().isEnabled());
     }
 
-    void theKeyboardDoesAllOfIt()
+    void partsCanBeEditedByKeyboard()
     {
         Desk desk;
         desk.choose(u"Add a switch"_s)->trigger();

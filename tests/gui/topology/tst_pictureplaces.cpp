@@ -41,13 +41,13 @@ class TstPicturePlaces : public QObject
 {
     Q_OBJECT
 private slots:
-    void aMenuOnACardLetsGoOfIt();
+    void aContextMenuReleasesTheCard();
     void aLayoutMayChangeUnderAHeldCard();
-    void whatIsDraggedStaysThere();
+    void aDraggedCardKeepsItsPosition();
 };
 
 // The menu consumes the mouse release, so the card never receives it.
-void TstPicturePlaces::aMenuOnACardLetsGoOfIt()
+void TstPicturePlaces::aContextMenuReleasesTheCard()
 {
     PlacesDesk desk;
     QTest::mousePress(desk.ground(), Qt::RightButton, {}, desk.headOf(1));
@@ -76,7 +76,7 @@ void TstPicturePlaces::aLayoutMayChangeUnderAHeldCard()
     QCOMPARE(desk.node(2)->pos(), before);
 }
 
-void TstPicturePlaces::whatIsDraggedStaysThere()
+void TstPicturePlaces::aDraggedCardKeepsItsPosition()
 {
     PlacesDesk desk;
     const QPointF before = desk.node(1)->pos();

@@ -57,7 +57,7 @@ class TstTopologyLayout : public QObject
 {
     Q_OBJECT
 private slots:
-    void everythingFitsTheRoom_data()
+    void everythingFitsTheViewport_data()
     {
         QTest::addColumn<QSizeF>("room");
         QTest::newRow("smallest window") << QSizeF(520, 300);
@@ -66,7 +66,7 @@ private slots:
         QTest::newRow("desktop") << desktop;
     }
 
-    void everythingFitsTheRoom()
+    void everythingFitsTheViewport()
     {
         QFETCH(QSizeF, room);
         for (const auto &snapshot : {SampleCluster::healthy(), SampleCluster::disagreeing(),
@@ -86,7 +86,7 @@ private slots:
         }
     }
 
-    void labelsAreWholeBesideTheSheet()
+    void labelsAreNotClippedBesideTheSheet()
     {
         const Theme theme;
         for (const auto &snapshot :
@@ -209,7 +209,7 @@ private slots:
         QCOMPARE(after.links[network].line.p2(), before.links[network].line.p2() + by);
     }
 
-    void anOffsetFromALargerWindowStaysInTheRoom()
+    void anOffsetFromALargerWindowStaysInView()
     {
         const Topology topology(SampleCluster::healthy());
         const auto layout

@@ -88,7 +88,7 @@ class TstExercises : public QObject
 {
     Q_OBJECT
 private slots:
-    void theLabsAnswerIsRead()
+    void theLabStatusIsParsed()
     {
         LabText lab;
         lab.cut = "lan:node1";
@@ -104,7 +104,7 @@ private slots:
         QVERIFY(isWhole(LabText().truth()));
     }
 
-    void whatIsNoAnswerOfALabIsAnError_data()
+    void invalidLabOutputIsAnError_data()
     {
         QTest::addColumn<QByteArray>("said");
         QTest::newRow("nothing") << QByteArray();
@@ -113,7 +113,7 @@ private slots:
         QTest::newRow("another version") << LabText().json().replace("Version\":1", "Version\":9");
     }
 
-    void whatIsNoAnswerOfALabIsAnError()
+    void invalidLabOutputIsAnError()
     {
         QFETCH(QByteArray, said);
         QCOMPARE(labTruth(said).error().kind, Core::ErrorKind::ParseFailed);
@@ -130,7 +130,7 @@ private slots:
         }
     }
 
-    void aWholeClusterBeforeTheIncidentIsNoRepair()
+    void healthBeforeTheIncidentIsNotARepair()
     {
         Desk desk("replication");
         desk.start();
@@ -139,7 +139,7 @@ private slots:
         QVERIFY(desk.panel.underway());
     }
 
-    void aCableAloneDoesNotJoinTheCopies()
+    void reconnectingTheCableDoesNotEndASplit()
     {
         Desk desk("replication");
         desk.start();
@@ -168,7 +168,7 @@ private slots:
         QVERIFY(!desk.panel.underway());
     }
 
-    void whatWasSeenOnceCountsAtTheEnd()
+    void aGoalReachedOnceStaysDone()
     {
         const Exercise &exercise = exercises()[indexOf("plug")];
         LabText lab;
@@ -181,7 +181,7 @@ private slots:
         QCOMPARE(judged(exercise, {}, {LabText().truth(), view}).done.first(), false);
     }
 
-    void aWrongAnswerIsNoSolution()
+    void aWrongAnswerDoesNotSolveIt()
     {
         Desk desk("quorum");
         desk.start();
@@ -211,7 +211,7 @@ private slots:
         QVERIFY(!hint->isEnabled());
     }
 
-    void anIncidentNeedsAWholeCluster()
+    void anIncidentNeedsAHealthyCluster()
     {
         Desk desk("eth0");
         LabText lab;
@@ -227,7 +227,7 @@ private slots:
         QCOMPARE(steps.first().event, cut);
     }
 
-    void aCommandOfANodeIsALineForTheWorkstation()
+    void aNodeCommandBecomesAWorkstationCommand()
     {
         const Hint hint{"", "node2", "drbdadm secondary r1"};
         QCOMPARE(commandLine(hint, LabText().truth()),

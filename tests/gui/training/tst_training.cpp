@@ -55,7 +55,7 @@ private slots:
     }
 
     // Replays the output of a real pair and evaluates it as if it were live.
-    void theRecordedPairTellsItsEvening()
+    void theRealRecordingShowsItsEvents()
     {
         QFile file(Training::recordingOf(Training::pacemaker));
         QVERIFY2(file.open(QIODevice::ReadOnly), qPrintable(file.errorString()));
@@ -91,14 +91,14 @@ private slots:
         QList<Core::IncidentRecord> outages = monitor.incidents().records();
         outages.removeIf([](const auto &record) { return !Core::deservesSummary(record); });
         QCOMPARE(outages.size(), 1);
-        const QString told = Core::logText(Core::summaryOf(outages.first()));
-        QVERIFY2(told.contains(u"Downtime: vm-101 for"_s), qPrintable(told));
+        const QString outageSummary = Core::logText(Core::summaryOf(outages.first()));
+        QVERIFY2(outageSummary.contains(u"Downtime: vm-101 for"_s), qPrintable(outageSummary));
         const Core::ClusterSnapshot last = *replay.store().current();
         QCOMPARE(last.machines.value(n2).contact.state, Core::ContactState::Connected);
         QCOMPARE(Core::healthOf(last).service.state, Core::VerdictState::Ok);
     }
 
-    void whoFindsTheClusterOfADeadProgramEndsIt()
+    void anOrphanedTrainingClusterIsTakenOver()
     {
         const QTemporaryDir folder;
         const QString profile = u"/lab/profile.json"_s;
@@ -114,16 +114,16 @@ private slots:
         QVERIFY(!TrainingOwner(folder.path()).takeOver(profile));
     }
 
-    void theDoorSaysWhatStandsBehindIt()
+    void theTrainingButtonDescribesWhatItOpens()
     {
         WelcomePage page;
         const auto *door = page.findChild<QPushButton *>();
         const QString live = captions(page).first();
-        page.setTrainingInstead(u"A recording plays."_s);
+        page.setTrainingFallback(u"A recording plays."_s);
         QVERIFY(door->isEnabled());
         QVERIFY(captions(page).contains(u"A recording plays."_s));
         QVERIFY(!captions(page).contains(live));
-        page.setTrainingInstead({});
+        page.setTrainingFallback({});
         QVERIFY(captions(page).contains(live));
     }
 

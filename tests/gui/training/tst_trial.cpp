@@ -29,14 +29,14 @@ private slots:
     void causesTheFailureAndRestoresTheCluster()
     {
         using Core::FailureKind;
-        Core::Prediction told;
-        told.failures = {{FailureKind::QuorumDisk, {}}, {FailureKind::Network, node(1)}};
-        told.guests = {{100, u"100 web"_s, Core::Fate::GoesOn, {}, {}, {}}};
+        Core::Prediction trialPrediction;
+        trialPrediction.failures = {{FailureKind::QuorumDisk, {}}, {FailureKind::Network, node(1)}};
+        trialPrediction.guests = {{100, u"100 web"_s, Core::Fate::GoesOn, {}, {}, {}}};
         Trial trial;
         QVERIFY(!trial.isKnown());
         QSignalSpy wanted(&trial, &Trial::stepsWanted);
         const QDateTime at = QDateTime::currentDateTimeUtc();
-        trial.begin(told, healthy(), at);
+        trial.begin(trialPrediction, healthy(), at);
         QCOMPARE(eventsOf(wanted, 0), (QStringList{u"power-cut quorum"_s, u"cut lan:node1"_s}));
         trial.follow(healthy(), at.addSecs(5));
         QVERIFY(trial.isUnderWay());

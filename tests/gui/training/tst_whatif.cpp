@@ -36,7 +36,7 @@ const NodeName node1(u"node1"_s);
 const NodeName node2(u"node2"_s);
 const Failure node1Hangs{FailureKind::Hang, node1};
 
-Core::ClusterSnapshot withoutThirdVote()
+Core::ClusterSnapshot withoutQuorumServerVote()
 {
     Core::ClusterSnapshot next = Sample::proven();
     Sample::loseThirdVote(next);
@@ -88,7 +88,7 @@ class TstWhatIf : public QObject
 {
     Q_OBJECT
 private slots:
-    void aClickOnANodeShowsWhatBecomesOfItsGuests()
+    void aClickOnANodePredictsItsGuestOutcomes()
     {
         Desk desk;
         QVERIFY(desk.window.topology().isWhatIf());
@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(desk.guestsOn(node1), u"100, 101"_s);
     }
 
-    void theFirstStepIsSaidOnce()
+    void theFirstStepIsShownOnce()
     {
         Desk desk;
         const QString beside = desk.whatIf().facts().note;
@@ -114,7 +114,7 @@ private slots:
             QVERIFY2(label->text() != beside, qPrintable(beside));
     }
 
-    void theTimeBarStepsThroughWhatIsForetold()
+    void theTimeBarStepsThroughThePrediction()
     {
         Desk desk;
         desk.whatIf().toggle(node1Hangs);
@@ -131,7 +131,7 @@ private slots:
         QCOMPARE(desk.guestsOn(node1), QString());
     }
 
-    void whatIsPointedAtFails()
+    void aClickedComponentFails()
     {
         Desk desk;
         TopologyScene &scene = desk.whatIf().scene();
@@ -156,7 +156,7 @@ private slots:
                  (Failure{FailureKind::Network, node1}));
     }
 
-    void aLostNodeIsTestedByAPlanAndTheLastTestStandsBeside()
+    void aNodeLossOffersADrillAndShowsTheLastOne()
     {
         Desk desk;
         auto *button = desk.whatIf().findChild<QPushButton *>(u"test"_s);
@@ -167,7 +167,7 @@ private slots:
         verb.node = node1;
         Core::JournalEntry entry;
         entry.cluster = u"pve-ha"_s;
-        entry.wish = Core::wishJson(verb);
+        entry.wish = Core::requestToJson(verb);
         Core::JournalLine line;
         line.event = Core::JournalEvent::Progress;
         line.message = Core::message("not as predicted, %1", {u"100"_s});
@@ -195,7 +195,7 @@ private slots:
         QVERIFY(!button->isVisible());
     }
 
-    void onTheTrainingClusterItCanBeTried()
+    void theTrainingClusterCanCauseTheFailure()
     {
         Desk desk;
         auto *button = desk.whatIf().findChild<QPushButton *>(u"try"_s);
@@ -252,7 +252,7 @@ private slots:
         desk.openFailoverPage();
         QVERIFY(!drill->isVisible()); // one at a time
         desk.source.pass(std::chrono::hours(1));
-        desk.source.publish(withoutThirdVote());
+        desk.source.publish(withoutQuorumServerVote());
         QTRY_VERIFY(drill->isVisible());
         page.matrix().selectRow(page.matrix().model()->rowCount() - 1);
         QVERIFY(page.findChild<QLabel *>(u"lastDrill"_s)->text().startsWith(u"Last drill"_s));
@@ -262,7 +262,7 @@ private slots:
     {
         Desk desk;
         desk.whatIf().toggle(node1Hangs);
-        desk.source.publish(withoutThirdVote());
+        desk.source.publish(withoutQuorumServerVote());
         QCOMPARE(desk.card(node2).word, u"no quorum"_s);
         QCOMPARE(desk.guestsOn(node2), u"102 · stays down"_s);
     }
@@ -284,7 +284,7 @@ private slots:
         QVERIFY(!desk.window.topology().view().isVisible());
     }
 
-    void theKeyboardReachesAll()
+    void everyFailureIsReachableByKeyboard()
     {
         Desk desk;
         auto *fails = desk.whatIf().findChild<QToolButton *>(u"failures"_s);
@@ -302,19 +302,19 @@ private slots:
     }
 
     // The cluster is otherwise healthy, so the user has no reason to open the window.
-    void theLossOfTheThirdVerdictIsSeenFromOutside()
+    void theTrayShowsALossOfFailover()
     {
         Desk desk;
         const TrayIcon tray(desk.theme, desk.window.clusters());
         QCOMPARE(tray.tone(), Tone::Ok);
-        desk.source.publish(withoutThirdVote());
+        desk.source.publish(withoutQuorumServerVote());
         QCOMPARE(tray.tone(), Tone::Warning);
         QVERIFY2(tray.words().contains(
                      u"No failover if node1 fails: 100, 101 and 102 would stay down"_s),
                  qPrintable(tray.words()));
     }
 
-    void anotherClusterEndsIt()
+    void switchingClustersEndsTheSimulation()
     {
         Desk desk;
         SampleCluster::Source other(SampleCluster::healthy());

@@ -54,7 +54,7 @@ class TstPictureOfActions : public QObject
 {
     Q_OBJECT
 private slots:
-    void aGuestOnItsWayStandsWhereItRuns()
+    void aMigratingGuestIsShownWhereItRuns()
     {
         const ChipFacts chip = cardOf(1, moving100()).chips.first();
         QCOMPARE(chip.id, 100);
@@ -71,7 +71,7 @@ private slots:
         Core::ClusterSnapshot s = Core::applied(
             SampleCluster::silentNode2(),
             Core::Patch{
-                node2, Core::Workstation(), {Core::OrderFact{Core::PowerOrder{true, at, true}}}});
+                node2, Core::Workstation(), {Core::OrderFact{Core::PowerRequest{true, at, true}}}});
         CardFacts card = cardOf(2, s);
         QCOMPARE(card.word, u"Powered off"_s);
         QCOMPARE(card.tone, Tone::Warning);
@@ -81,7 +81,7 @@ private slots:
         QCOMPARE(card.word, u"Booting"_s);
     }
 
-    void anIncidentStandsAboveTheVerdictsWithWhatHelps()
+    void anIncidentIsShownAboveTheVerdictsWithItsFix()
     {
         const Theme theme;
         HealthBanner banner(theme);
@@ -120,7 +120,7 @@ private slots:
         QVERIFY(remedy->isVisible());
     }
 
-    void noWordOfAVerdictIsCut()
+    void noVerdictTextIsClipped()
     {
         const Theme theme;
         QWidget desk; // as wide as a window of 1280 px leaves it

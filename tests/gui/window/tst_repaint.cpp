@@ -110,7 +110,7 @@ private slots:
         QVERIFY(cell->toolTip().contains(u'2'));
     }
 
-    void aStateThatChangesPaintsThePicture()
+    void aStateChangeRepaintsTheTopology()
     {
         Desk desk(SampleCluster::healthy());
         Paints paints;

@@ -43,7 +43,7 @@ class TstWindow : public QObject
 {
     Q_OBJECT
 private slots:
-    void thePictureHasAnItemForEachMachineAndLink()
+    void theTopologyHasAnItemForEachMachineAndLink()
     {
         Desk desk(SampleCluster::healthy());
         const TopologyScene &scene = desk.window.topology().scene();
@@ -52,7 +52,7 @@ private slots:
         QCOMPARE(scene.linkItems().size(), 6); // the two paths to the BMCs are one link
     }
 
-    void aSilentNodeSaysSinceWhenAndKeepsWhatItSaidLast()
+    void anUnreachableNodeShowsSinceWhenAndItsLastState()
     {
         Desk desk(SampleCluster::healthy());
         desk.source.publish(SampleCluster::silentNode2());
@@ -74,7 +74,7 @@ private slots:
         QVERIFY(facts.views.last().startsWith(QStringLiteral("node1 ")));
     }
 
-    void theEndsOfAPipeThatDisagreeKeepTheirOwnWords()
+    void linkEndsThatDisagreeKeepTheirOwnLabels()
     {
         Desk desk(SampleCluster::splitBrain());
         for (const LinkFacts &link : desk.window.topology().scene().links()) {
@@ -146,7 +146,7 @@ private slots:
                  qPrintable(facts.source));
     }
 
-    void aValueTooLongForOneLineHasTwo()
+    void aLongValueWrapsOntoTwoLines()
     {
         Desk desk(SampleCluster::resyncing());
         desk.window.selection().select(resourceSubject(Core::ResourceName(QStringLiteral("r1"))));
@@ -174,7 +174,7 @@ private slots:
         QVERIFY(facts.quoted.contains(QStringLiteral("cs:")));
     }
 
-    void theThirdVerdictIsUnknownAndSaysSo()
+    void anUnknownFailoverVerdictIsShown()
     {
         Desk desk(SampleCluster::healthy());
         desk.window.selection().select({SubjectKind::Verdict, QStringLiteral("nextFailure")});
@@ -185,7 +185,7 @@ private slots:
         QCOMPARE(facts.facts.first().tone, Tone::Unknown);
     }
 
-    void whatCannotRunSaysWhy()
+    void aDisabledActionShowsWhy()
     {
         Desk desk(SampleCluster::healthy());
         const QAction *reconnect = desk.window.actions().action(ActionId::Reconnect);
@@ -200,7 +200,7 @@ private slots:
         QCOMPARE(asked.size(), 1);
     }
 
-    void withoutAClusterTheWelcomePageStandsThere()
+    void withoutAClusterTheWelcomePageIsShown()
     {
         Desk desk(SampleCluster::healthy());
         desk.window.removeCluster(cluster);
@@ -209,7 +209,7 @@ private slots:
         QVERIFY(!desk.window.topology().isVisible());
     }
 
-    void aLanguageChangeReachesEveryWord()
+    void aLanguageChangeTranslatesEveryText()
     {
         Desk desk(SampleCluster::silentNode2());
         QTranslator french;
@@ -224,7 +224,7 @@ private slots:
         QApplication::removeTranslator(&french);
     }
 
-    void thePictureIsExported_data()
+    void theTopologyIsExported_data()
     {
         QTest::addColumn<QString>("ending");
         QTest::addColumn<QByteArray>("magic");
@@ -234,7 +234,7 @@ private slots:
         QTest::newRow("pdf") << QStringLiteral("pdf") << QByteArray("%PDF");
     }
 
-    void thePictureIsExported()
+    void theTopologyIsExported()
     {
         QFETCH(QString, ending);
         QFETCH(QByteArray, magic);
@@ -249,7 +249,7 @@ private slots:
         QVERIFY(file.readAll().startsWith(magic));
     }
 
-    void wordsOfADrawingStayText()
+    void svgExportKeepsLabelsAsText()
     {
         if (!whyNoSvg().isEmpty())
             QSKIP(qPrintable(whyNoSvg()));
@@ -268,7 +268,7 @@ private slots:
         QVERIFY(scene.isCaching()); // on screen, cards are painted as before
     }
 
-    void aPictureThatCannotBeWrittenSaysSo()
+    void aFailedTopologyExportIsReported()
     {
         Desk desk(SampleCluster::healthy());
         const QTemporaryDir folder;
@@ -278,15 +278,16 @@ private slots:
         QCOMPARE(written.error().kind, Core::ErrorKind::Storage);
     }
 
-    void aLinkTellsTheAddressesOfBothEnds()
+    void aLinkShowsTheAddressesOfBothEnds()
     {
         Desk desk(SampleCluster::healthy());
-        QMap<Core::LinkKind, QString> told;
+        QMap<Core::LinkKind, QString> addressesByKind;
         for (const LinkFacts &link : desk.window.topology().scene().links())
-            told[link.kind] = link.addresses;
-        QCOMPARE(told[Core::LinkKind::ClusterNetwork],
+            addressesByKind[link.kind] = link.addresses;
+        QCOMPARE(addressesByKind[Core::LinkKind::ClusterNetwork],
                  QStringLiteral("192.168.1.11 – 192.168.1.12"));
-        QCOMPARE(told[Core::LinkKind::Replication], QStringLiteral("10.0.0.1 – 10.0.0.2"));
+        QCOMPARE(addressesByKind[Core::LinkKind::Replication],
+                 QStringLiteral("10.0.0.1 – 10.0.0.2"));
     }
 
     void exercisesBelongToTheTrainingCluster()
@@ -305,7 +306,7 @@ private slots:
         QCOMPARE(desk.window.currentPanel(), MainWindow::panelIds().first());
     }
 
-    void aReasonStandsWholeOnTheCard()
+    void aReasonIsShownInFullOnTheCard()
     {
         Desk desk(SampleCluster::unreachable());
         const CardFacts &facts = desk.node(2)->facts();
@@ -316,7 +317,7 @@ private slots:
         QVERIFY(wanted.height() <= room.height());
     }
 
-    void anotherThemePaintsAtOnce()
+    void aThemeChangeRepaintsAtOnce()
     {
         Desk desk(SampleCluster::healthy());
         desk.theme.choose(ThemeChoice::Light);

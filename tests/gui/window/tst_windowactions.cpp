@@ -14,11 +14,11 @@ class TstWindowActions : public QObject
 {
     Q_OBJECT
 private slots:
-    void noteIsToldWhileTheActionCanBeUsed();
-    void theKeysOfABlockedActionSayWhy();
+    void aNoteIsShownWhileTheActionIsEnabled();
+    void theShortcutOfABlockedActionShowsWhy();
 };
 
-void TstWindowActions::noteIsToldWhileTheActionCanBeUsed()
+void TstWindowActions::aNoteIsShownWhileTheActionIsEnabled()
 {
     const QString note = QStringLiteral("A recording plays.");
     const QString reason = QStringLiteral("No cluster is open.");
@@ -38,7 +38,7 @@ void TstWindowActions::noteIsToldWhileTheActionCanBeUsed()
     QCOMPARE(open->toolTip(), QStringLiteral("Open the training cluster"));
 }
 
-void TstWindowActions::theKeysOfABlockedActionSayWhy()
+void TstWindowActions::theShortcutOfABlockedActionShowsWhy()
 {
     QWidget window;
     WindowActions actions(&window);

@@ -34,12 +34,12 @@ std::string lineFor(const std::string &prompt)
 
 // qm supervises a worker that does the work. A termination signal or a broken pipe on standard
 // output ends the worker instead of qm. Source: RPCEnvironment.pm of PVE 3, fork_worker.
-class Watching
+class WorkerMonitor
 {
 public:
-    Watching(const Place &place, bool inBlocks) : m_place(place), m_output(inBlocks) { }
+    WorkerMonitor(const Place &place, bool inBlocks) : m_place(place), m_output(inBlocks) { }
 
-    void watchOver()
+    void trapSignals()
     {
         ::signal(SIGPIPE, SIG_IGN);
         for (const int signal : {SIGTERM, SIGINT, SIGQUIT})
@@ -83,10 +83,10 @@ int call(const Place &place, const std::string &program, const std::vector<std::
 {
     std::vector<std::string> request{"run", place.machine, program};
     request.insert(request.end(), words.begin(), words.end());
-    Watching watching(place, printsInBlocks(program));
+    WorkerMonitor watching(place, printsInBlocks(program));
     std::optional<Reply> reply = ask(place.folder, request);
     if (program == "qm" && reply && !reply->job.empty() && reply->prompt.empty())
-        watching.watchOver();
+        watching.trapSignals();
     while (reply && !reply->job.empty()) {
         watching.take(*reply);
         std::string line;

@@ -47,7 +47,7 @@ bool portFree(const Endpoint &endpoint, int type)
     return boundPort(endpoint, type) != 0;
 }
 
-void deafen(int socket)
+void dropAllPackets(int socket)
 {
     sock_filter dropAll{};
     dropAll.code = BPF_RET | BPF_K;
@@ -58,7 +58,7 @@ void deafen(int socket)
     ::setsockopt(socket, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program);
 }
 
-void undeafen(int socket)
+void acceptPacketsAgain(int socket)
 {
     const int unused = 0;
     ::setsockopt(socket, SOL_SOCKET, SO_DETACH_FILTER, &unused, sizeof unused);

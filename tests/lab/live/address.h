@@ -23,8 +23,8 @@ int freePort(const std::string &address, int type);
 bool portFree(const Endpoint &endpoint, int type);
 // Makes the kernel drop every packet for the socket without a reply, including connection attempts
 // and TCP acknowledgements.
-void deafen(int socket);
-void undeafen(int socket);
+void dropAllPackets(int socket);
+void acceptPacketsAgain(int socket);
 // Makes close() send a TCP reset.
 void resetOnClose(int socket);
 

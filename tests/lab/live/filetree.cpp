@@ -36,7 +36,7 @@ bool makeFolders(const std::string &path, bool forFile)
     return !error;
 }
 
-bool writeWhole(const std::string &path, const std::string &content, unsigned mode)
+bool writeAtomically(const std::string &path, const std::string &content, unsigned mode)
 {
     const std::string beside = path + ".new~";
     Fd file(::open(beside.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode));
@@ -67,7 +67,8 @@ bool FileTree::grow(const std::string &path, const std::string &before, const st
 bool FileTree::write(const std::string &path, const std::string &content)
 {
     const std::string whole = m_root + "/" + path;
-    return writeWhole(whole, content) || (makeFolders(whole, true) && writeWhole(whole, content));
+    return writeAtomically(whole, content)
+        || (makeFolders(whole, true) && writeAtomically(whole, content));
 }
 
 void FileTree::remove(const std::string &path)

@@ -37,6 +37,6 @@ private:
 void removeTree(const std::string &path);
 bool makeFolders(const std::string &path, bool forFile);
 // Writes the file atomically.
-bool writeWhole(const std::string &path, const std::string &content, unsigned mode = 0600);
+bool writeAtomically(const std::string &path, const std::string &content, unsigned mode = 0600);
 
 } // namespace Lab

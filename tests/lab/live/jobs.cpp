@@ -14,7 +14,7 @@ constexpr auto patience = std::chrono::seconds(10); // the caller polls twenty t
 
 Reply Jobs::begin(const Answer &answer)
 {
-    forgetTheDead();
+    dropExpiredJobs();
     return part(std::to_string(++m_serial), answer);
 }
 
@@ -47,7 +47,7 @@ Reply Jobs::part(const std::string &name, const Answer &answer)
 }
 
 // A job that is waiting at a prompt never expires.
-void Jobs::forgetTheDead()
+void Jobs::dropExpiredJobs()
 {
     const auto limit = Clock::now() - patience;
     for (auto it = m_jobs.begin(); it != m_jobs.end();) {

@@ -31,7 +31,7 @@ private:
         Clock::time_point asked;
     };
     Reply part(const std::string &name, const Answer &answer);
-    void forgetTheDead();
+    void dropExpiredJobs();
 
     std::map<std::string, Job> m_jobs;
     int m_serial = 0;

@@ -130,7 +130,7 @@ std::string nodeCommand()
 }
 
 // The supervisor holds the lock until it exits.
-bool someoneRuns(const std::string &folder)
+bool isLabRunning(const std::string &folder)
 {
     const Fd file(::open((folder + "/running").c_str(), O_RDWR | O_CLOEXEC));
     return file && ::flock(file.get(), LOCK_EX | LOCK_NB) != 0;
@@ -201,7 +201,7 @@ void detach(int ready)
 
 int up(const Line &line)
 {
-    if (someoneRuns(line.folder))
+    if (isLabRunning(line.folder))
         return fail("a laboratory already runs in " + line.folder);
     if (foreign(line.folder))
         return fail(line.folder + " holds files that are not a laboratory's");
@@ -226,7 +226,7 @@ int up(const Line &line)
     for (ssize_t n = 0;
          (n = ::read(reader.get(), bytes, sizeof bytes)) > 0 || (n < 0 && errno == EINTR);)
         message.append(bytes, n > 0 ? static_cast<std::size_t>(n) : 0);
-    if (!message.empty() || !someoneRuns(line.folder))
+    if (!message.empty() || !isLabRunning(line.folder))
         return fail(message.empty() ? "the supervisor ended at once" : message);
     report(line);
     return 0;
@@ -234,7 +234,7 @@ int up(const Line &line)
 
 int down(const Line &line)
 {
-    if (!someoneRuns(line.folder)) {
+    if (!isLabRunning(line.folder)) {
         if (foreign(line.folder))
             return fail(line.folder + " is not a laboratory");
         sweep(line.folder);

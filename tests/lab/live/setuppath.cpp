@@ -38,7 +38,7 @@ bool makeDataDisk(const std::string &root)
 {
     const std::string path = root + "/dev/sdb";
     std::error_code error;
-    if (!makeFolders(path, true) || !writeWhole(path, {}))
+    if (!makeFolders(path, true) || !writeAtomically(path, {}))
         return false;
     std::filesystem::resize_file(path, dataDiskKiB << 10, error);
     return !error;

@@ -154,7 +154,7 @@ bool Site::chooseGuestPorts()
 bool Site::rewriteBmc(const Bmc &access, int node) const
 {
     const BmcSite &bmc = m_bmcs.at(node);
-    return writeWhole(bmc.folder + "/lan.conf", ipmiConfig(bmc, access));
+    return writeAtomically(bmc.folder + "/lan.conf", ipmiConfig(bmc, access));
 }
 
 std::optional<std::string> Site::prepare(const std::string &commandProgram)
@@ -238,7 +238,7 @@ std::optional<std::string> Site::makeMachine(MachineSite &machine)
 {
     const std::string key = readLine(machine.folder + "/host_ed25519.pub");
     machine.hostKey = key.substr(0, key.rfind(' '));
-    if (!writeWhole(machine.folder + "/sshd_config", sshdConfig(m_folder, machine))
+    if (!writeAtomically(machine.folder + "/sshd_config", sshdConfig(m_folder, machine))
         || (m_bare && machine.kind == "node" && !makeDataDisk(machine.root)))
         return failure("cannot write " + machine.folder);
     return std::nullopt;
@@ -251,10 +251,10 @@ std::optional<std::string> Site::makeBmc(const BmcSite &bmc)
     Bmc access;
     access.password = m_passwords.at(bmc.node);
     const std::string chassis = bmc.folder + "/chassis";
-    if (!writeWhole(chassis, chassisScript(m_folder, bmc.node), 0700)
-        || !writeWhole(bmc.folder + "/lan.conf", ipmiConfig(bmc, access))
-        || !writeWhole(bmc.folder + "/inlet", "22\n")
-        || !writeWhole(bmc.folder + "/sim.emu", ipmiCommands(bmc.node)))
+    if (!writeAtomically(chassis, chassisScript(m_folder, bmc.node), 0700)
+        || !writeAtomically(bmc.folder + "/lan.conf", ipmiConfig(bmc, access))
+        || !writeAtomically(bmc.folder + "/inlet", "22\n")
+        || !writeAtomically(bmc.folder + "/sim.emu", ipmiCommands(bmc.node)))
         return failure("cannot write " + bmc.folder);
     return std::nullopt;
 }
@@ -265,8 +265,8 @@ std::optional<std::string> Site::writeProfile()
     for (const auto &[name, machine] : m_machines)
         hosts += "[" + machine.published.address + "]:" + std::to_string(machine.published.port)
             + " " + machine.hostKey + "\n";
-    if (!writeWhole(m_folder + "/known_hosts", hosts)
-        || !writeWhole(m_folder + "/profile.json", profileJson(*this, m_bare)))
+    if (!writeAtomically(m_folder + "/known_hosts", hosts)
+        || !writeAtomically(m_folder + "/profile.json", profileJson(*this, m_bare)))
         return failure("cannot write in " + m_folder);
     return std::nullopt;
 }

@@ -111,7 +111,7 @@ private:
     std::map<int, RedfishBmc> m_redfish;
     std::map<int, std::unique_ptr<GuestResponder>> m_responders;
     Time m_filesWritten{-1000};
-    bool m_sshdPunishes = false; // sshd supports penalties, which must be disabled
+    bool m_sshdHasPenalties = false; // sshd supports penalties, which must be disabled
     bool m_ended = false;
 };
 

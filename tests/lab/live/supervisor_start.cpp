@@ -141,7 +141,7 @@ std::map<std::string, std::string> Supervisor::marks(const std::string &machine)
 pid_t Supervisor::startSshd(const MachineSite &site)
 {
     Spawn server{{findProgram("sshd"), "-D", "-e", "-f", site.folder + "/sshd_config"}};
-    if (m_sshdPunishes)
+    if (m_sshdHasPenalties)
         server.argv.insert(server.argv.end(), {"-o", noPenalties});
     server.folder = "/";
     server.environment = marks(site.name);
@@ -173,7 +173,7 @@ std::optional<std::string> Supervisor::startServers()
     const std::string config = m_machines.begin()->second.site.folder + "/sshd_config";
     Spawn check{{findProgram("sshd"), "-t", "-o", noPenalties, "-f", config}};
     check.logFile = m_site.folder() + "/sshd-check.log";
-    m_sshdPunishes = runToEnd(check).exit == 0;
+    m_sshdHasPenalties = runToEnd(check).exit == 0;
     for (auto &[name, machine] : m_machines) {
         machine.sshd = startSshd(machine.site);
         machine.boots = 1;

@@ -64,9 +64,9 @@ void TcpRelay::setPassage(Passage passage)
     if (!m_listener)
         listen();
     if (passage == Passage::Silent) {
-        deafen(m_listener.get());
+        dropAllPackets(m_listener.get());
         for (const Item &item : m_items)
-            deafen(item->client.get());
+            dropAllPackets(item->client.get());
     } else if (before == Passage::Silent) {
         leaveSilence();
     }
@@ -82,9 +82,9 @@ void TcpRelay::setPassage(Passage passage)
 
 void TcpRelay::leaveSilence()
 {
-    undeafen(m_listener.get());
+    acceptPacketsAgain(m_listener.get());
     for (const Item &item : m_items)
-        undeafen(item->client.get());
+        acceptPacketsAgain(item->client.get());
 }
 
 void TcpRelay::accept()

@@ -145,17 +145,17 @@ public:
         std::string text = headOf(m_root);
         for (const XmlElement &child : m_root.children) {
             if (text.empty() && !whole(child))
-                text = told(child, "Extra element " + child.name + " in interleave");
+                text = validityError(child, "Extra element " + child.name + " in interleave");
         }
         if (text.empty() && !m_root.child("clusternodes"))
-            text = told(m_root, "Expecting an element clusternodes, got nothing");
+            text = validityError(m_root, "Expecting an element clusternodes, got nothing");
         if (!text.empty())
-            text += told(m_root, "Element cluster failed to validate content");
+            text += validityError(m_root, "Element cluster failed to validate content");
         return text;
     }
 
 private:
-    static std::string told(const XmlElement &one, const std::string &what)
+    static std::string validityError(const XmlElement &one, const std::string &what)
     {
         return ":" + std::to_string(one.line) + ": element " + one.name
             + ": Relax-NG validity error : " + what + "\n";
@@ -163,17 +163,18 @@ private:
     std::string headOf(const XmlElement &root) const
     {
         if (root.name != "cluster")
-            return told(root, "Expecting element cluster, got " + root.name);
+            return validityError(root, "Expecting element cluster, got " + root.name);
         for (const std::string &key : rules().at("cluster").required) {
             if (!root.attribute(key))
-                return told(root, "Element cluster failed to validate attributes");
+                return validityError(root, "Element cluster failed to validate attributes");
         }
         for (const auto &[key, value] : root.attributes) {
             if (!rules().at("cluster").attributes.count(key))
-                return told(root, "Invalid attribute " + key + " for element cluster");
+                return validityError(root, "Invalid attribute " + key + " for element cluster");
         }
-        return valuesAreGood(root) ? ""
-                                   : told(root, "Element cluster failed to validate attributes");
+        return valuesAreGood(root)
+            ? ""
+            : validityError(root, "Element cluster failed to validate attributes");
     }
     bool whole(const XmlElement &one) const
     {

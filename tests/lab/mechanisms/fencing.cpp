@@ -103,9 +103,9 @@ void Fencing::powerStatus(int observer, int victim, std::function<void(int)> don
 void Fencing::external(int observer, int victim)
 {
     for (Node &node : m_world.nodes) {
-        const bool told
+        const bool isNotified
             = node.id == observer || m_world.node(observer).fence.members.count(node.id);
-        if (told && node.fence.joined) {
+        if (isNotified && node.fence.joined) {
             node.fence.external[victim] = m_queue.now();
             say(node,
                 "receive_external from " + std::to_string(observer) + " victim nodeid "

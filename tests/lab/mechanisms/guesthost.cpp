@@ -169,8 +169,8 @@ void GuestHost::stop(int vmid, int node)
 
 void GuestHost::putAway(int vmid, int node)
 {
-    if (onPutAway && !holdsVolume(*m_world.guest(vmid), node))
-        onPutAway(vmid, node);
+    if (onGuestCleanup && !holdsVolume(*m_world.guest(vmid), node))
+        onGuestCleanup(vmid, node);
 }
 
 // Presses the power button. Only a running system reacts, and its shutdown takes time.

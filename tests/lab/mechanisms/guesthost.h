@@ -28,7 +28,7 @@ public:
     // Releases the guest's resources, as qemu-server does after it stops a guest. A guest that
     // exits by itself does not release them.
     void putAway(int vmid, int node);
-    std::function<void(int vmid, int node)> onPutAway;
+    std::function<void(int vmid, int node)> onGuestCleanup;
     void stopAll(int node);
     void shutDown(int vmid, int node); // a request, which only a running guest handles
     // Requests a shutdown and forces a stop after `limit`, like rgmanager's agent or a node

@@ -98,17 +98,17 @@ void Machines::powerOn(int id)
 void Machines::stopServices(int id, const Step &then)
 {
     m_daemons.groups.stop(id);
-    whenSo([this](int node) { return !m_world.node(node).rgmanager; }, id,
-           [this, then](int node) {
-               for (const Guest &guest : m_world.guests)
-                   m_daemons.guests.endWithin(guest.vmid, node, guestsLimit);
-               whenSo([this](int at) { return isEmpty(at); }, node,
-                      [this, then](int at) {
-                          leaveOrderly(at);
-                          m_daemons.replication.bringDown(at);
-                          later(at, orderlyHalt, then);
-                      });
-           });
+    runWhenTrue([this](int node) { return !m_world.node(node).rgmanager; }, id,
+                [this, then](int node) {
+                    for (const Guest &guest : m_world.guests)
+                        m_daemons.guests.endWithin(guest.vmid, node, guestsLimit);
+                    runWhenTrue([this](int at) { return isEmpty(at); }, node,
+                                [this, then](int at) {
+                                    leaveOrderly(at);
+                                    m_daemons.replication.bringDown(at);
+                                    later(at, orderlyHalt, then);
+                                });
+                });
 }
 
 bool Machines::isEmpty(int id) const
@@ -118,12 +118,12 @@ bool Machines::isEmpty(int id) const
 }
 
 // Runs `then` when the condition holds, immediately if it already does.
-void Machines::whenSo(const std::function<bool(int)> &so, int id, const Step &then)
+void Machines::runWhenTrue(const std::function<bool(int)> &so, int id, const Step &then)
 {
     if (so(id))
         then(id);
     else
-        later(id, waitStep, [this, so, then](int node) { whenSo(so, node, then); });
+        later(id, waitStep, [this, so, then](int node) { runWhenTrue(so, node, then); });
 }
 
 void Machines::shutDown(int id)
@@ -255,8 +255,8 @@ void Machines::startCluster(int id)
 void Machines::stopCluster(int id)
 {
     m_daemons.groups.stop(id);
-    whenSo([this](int node) { return !m_world.node(node).rgmanager; }, id,
-           [this](int node) { leaveOrderly(node); });
+    runWhenTrue([this](int node) { return !m_world.node(node).rgmanager; }, id,
+                [this](int node) { leaveOrderly(node); });
 }
 
 void Machines::leaveOrderly(int id)

@@ -63,7 +63,7 @@ private:
     void stopServices(int node, const Step &then);
     void leaveOrderly(int node);
     bool isEmpty(int node) const;
-    void whenSo(const std::function<bool(int)> &so, int node, const Step &then);
+    void runWhenTrue(const std::function<bool(int)> &so, int node, const Step &then);
     void comeUp(int node);
     void awaitPeer(int node);
     void startOnboot(int node, int triesLeft);

@@ -52,14 +52,14 @@ Migrations::Migrations(World &world, EventQueue &queue, GuestHost &guests)
 
 void Migrations::say(int vmid, const std::string &text)
 {
-    sayPlain(vmid, stamp(m_world.wallOn(record(vmid).source, m_queue.now())) + text);
+    logUnstamped(vmid, stamp(m_world.wallOn(record(vmid).source, m_queue.now())) + text);
 }
 
-void Migrations::sayPlain(int vmid, const std::string &line)
+void Migrations::logUnstamped(int vmid, const std::string &line)
 {
     Migration &task = record(vmid);
     task.log.push_back(line);
-    taskSays(m_world, task.source, task.task, line);
+    appendTaskLog(m_world, task.source, task.task, line);
 }
 
 // Measured by the wall clock, as qm does.
@@ -164,7 +164,7 @@ void Migrations::startRemote(int vmid)
     const std::string why = m_guests.startRefusal(*m_world.guest(vmid), task.target);
     if (!why.empty() || !canReach(vmid)) {
         if (!why.empty())
-            sayPlain(vmid, why);
+            logUnstamped(vmid, why);
         fail(vmid,
              "online migrate failure - command '/usr/bin/ssh -o 'BatchMode=yes' root@"
                  + m_world.node(task.target).address + " qm start " + std::to_string(vmid)

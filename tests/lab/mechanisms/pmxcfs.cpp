@@ -104,10 +104,11 @@ Pmxcfs::Reload Pmxcfs::reload(int id)
         return Reload::NotNewer;
     for (Node &member : m_world.nodes) {
         const auto own = readClusterConf(localConf(m_world, member), m_world.settings);
-        const bool told = node.view.members.count(member.id) && member.running() && member.cman;
-        if (told && own && own->configVersion == read->configVersion)
+        const bool isNotified
+            = node.view.members.count(member.id) && member.running() && member.cman;
+        if (isNotified && own && own->configVersion == read->configVersion)
             adopt(member, *own);
-        else if (told)
+        else if (isNotified)
             note(m_world, m_queue.now(),
                  member.name + ": cman: Can't get updated config version "
                      + std::to_string(read->configVersion));

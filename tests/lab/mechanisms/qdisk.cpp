@@ -89,7 +89,7 @@ void QuorumDisk::reviewNode(Node &node)
     }
     if (alarm.isSet())
         return;
-    alarm.setAfter(wanted ? untilBrought(node) : untilLapsed(node),
+    alarm.setAfter(wanted ? untilVotesCount(node) : untilLapsed(node),
                    [this, &node, wanted] { setMember(node, wanted); });
 }
 
@@ -112,7 +112,7 @@ void QuorumDisk::reviewVotes(Node &node)
     });
 }
 
-Time QuorumDisk::untilBrought(const Node &node)
+Time QuorumDisk::untilVotesCount(const Node &node)
 {
     const Time interval = node.qdiskConf.qdiskInterval;
     return interval * node.qdiskConf.qdiskTkoUp + m_world.chance.below(interval);

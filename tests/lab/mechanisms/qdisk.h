@@ -40,7 +40,7 @@ private:
     int votesDue(const Node &node) const;
     int firstWritable() const;
     void reviewNode(Node &node);
-    Time untilBrought(const Node &node);
+    Time untilVotesCount(const Node &node);
     Time untilLapsed(const Node &node);
     void setMember(Node &node, bool member);
     void reviewVotes(Node &node);

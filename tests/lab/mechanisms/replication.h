@@ -167,13 +167,13 @@ private:
 
     void lose(Resource &resource, int node, Connection how);
     void noteLoss(const Resource &resource, int node);
-    void tellPeer(Resource &resource, int node);
+    void notifyPeerOfLeave(Resource &resource, int node);
     void lostContact(Resource &resource, int node, Disk before);
     void stepDown(Resource &resource, int node);
     void startFencing(Resource &resource, int node);
     void fencePeer(Resource &resource, int node);
     void powerFencePeer(int node);
-    int askPeerToBeOutdated(Resource &resource, int node);
+    int runOutdateHandler(Resource &resource, int node);
 
     void meet(Resource &resource);
     void nextPhase(Resource &resource);

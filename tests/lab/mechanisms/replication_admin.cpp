@@ -33,7 +33,7 @@ Replication::Refusal Replication::primaryRefusal(Resource &resource, int node)
         error = StateError::TwoPrimaries;
     const bool unsure = error == StateError::NoUpToDateDisk && wanted.disk == Disk::Consistent;
     if (error == StateError::PrimaryNop || (unsure && !connected(wanted.connection))) {
-        const int status = askPeerToBeOutdated(resource, node);
+        const int status = runOutdateHandler(resource, node);
         m_log.helper(resource, node, "fence-peer", status);
         if (status == 3 || status == 4 || (status == 5 && wanted.disk == Disk::UpToDate)) {
             resource.side(node).peerDisk = status == 3 ? Disk::Inconsistent : Disk::Outdated;

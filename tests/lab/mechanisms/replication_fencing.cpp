@@ -42,7 +42,7 @@ void Replication::fencePeer(Resource &resource, int node)
         return;
     if (side.running.fencePeer == "stonith")
         return powerFencePeer(node);
-    const int status = askPeerToBeOutdated(resource, node);
+    const int status = runOutdateHandler(resource, node);
     m_log.helper(resource, node, "fence-peer", status);
     if (status == 0) {
         m_log.line(resource, node, "fence-peer helper broken, returned 0");
@@ -82,7 +82,7 @@ void Replication::powerFencePeer(int node)
 
 // Returns the handler's exit status for the kernel: 0 no handler, 3 the peer is already
 // inconsistent, 4 it is now outdated, 5 it is unreachable, 6 it refuses because it is Primary.
-int Replication::askPeerToBeOutdated(Resource &resource, int node)
+int Replication::runOutdateHandler(Resource &resource, int node)
 {
     DrbdSide &peer = resource.side(World::peerOf(node));
     if (resource.side(node).running.fencePeer.empty())

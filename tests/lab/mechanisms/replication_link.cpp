@@ -96,7 +96,7 @@ void Replication::noteLoss(const Resource &resource, int node)
 }
 
 // A side that disconnects cleanly notifies its peer.
-void Replication::tellPeer(Resource &resource, int node)
+void Replication::notifyPeerOfLeave(Resource &resource, int node)
 {
     const int peer = World::peerOf(node);
     lose(resource, peer, Connection::TearDown);
@@ -163,9 +163,9 @@ Replication::Refusal Replication::disconnect(Resource &resource, int node)
         return std::nullopt;
     if (side.connection == Connection::WFReportParams)
         return refusalText(StateError::InTransientState);
-    const bool told = linked(resource);
+    const bool peerNotified = linked(resource);
     // With a fencing policy, the Primary's peer becomes Outdated, whichever side disconnects.
-    const bool outdates = side.running.disk.fencing != "dont-care" && told;
+    const bool outdates = side.running.disk.fencing != "dont-care" && peerNotified;
     const bool primary = side.role == Role::Primary;
     if (outdates && primary)
         resource.side(peer).disk = Disk::Outdated;
@@ -176,8 +176,8 @@ Replication::Refusal Replication::disconnect(Resource &resource, int node)
         side.peerDisk = Disk::Outdated;
     stepDown(resource, node); // the command is synchronous
     noteLoss(resource, node);
-    if (told)
-        tellPeer(resource, node);
+    if (peerNotified)
+        notifyPeerOfLeave(resource, node);
     return std::nullopt;
 }
 

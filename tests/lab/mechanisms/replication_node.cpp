@@ -37,7 +37,7 @@ Replication::Refusal Replication::takeDown(Resource &resource, int node)
     if (heldOpen(resource, node))
         return refuse(resource, node, StateError::DeviceInUse);
     if (linked(resource))
-        tellPeer(resource, node);
+        notifyPeerOfLeave(resource, node);
     if (side.disk >= Disk::Inconsistent)
         side.metaDisk = side.disk;
     side.role = Role::Secondary;
@@ -85,7 +85,7 @@ void Replication::bringDown(int id)
 {
     for (Resource &resource : m_world.resources) {
         if (linked(resource))
-            tellPeer(resource, id);
+            notifyPeerOfLeave(resource, id);
         setRole(resource, id, Role::Secondary);
     }
     forget(id);

@@ -36,7 +36,7 @@ Simulation::Simulation(World world, FencePort &port)
             m_world.node(node).view.configVersion = m_world.node(node).conf.configVersion;
     };
     // Source: qemu-server stable-3, QemuServer.pm, vm_stop_cleanup.
-    m_guests.onPutAway = [this](int vmid, int node) {
+    m_guests.onGuestCleanup = [this](int vmid, int node) {
         for (const GuestDisk &disk : m_world.guest(vmid)->disks)
             m_replication.activate(*m_world.resource(disk.resource), node, disk.volume, false);
     };

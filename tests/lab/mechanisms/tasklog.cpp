@@ -104,7 +104,7 @@ std::string beginTask(World &world, int id, Time now, const std::string &type, i
     return name;
 }
 
-void taskSays(World &world, int id, const std::string &task, const std::string &line)
+void appendTaskLog(World &world, int id, const std::string &task, const std::string &line)
 {
     Node &node = world.node(id);
     if (taskNamed(node, task) && node.running() && !node.rootFull)
@@ -117,7 +117,7 @@ void endTask(World &world, int id, Time now, const std::string &name, const std:
     NodeTask *task = taskNamed(node, name);
     if (!task)
         return;
-    taskSays(world, id, name, status == "OK" ? "TASK OK" : "TASK ERROR: " + status);
+    appendTaskLog(world, id, name, status == "OK" ? "TASK OK" : "TASK ERROR: " + status);
     task->ended = now;
     task->status = status;
     if (!node.rootFull)

@@ -14,7 +14,7 @@ namespace Lab
 
 // Starts a task and returns its UPID.
 std::string beginTask(World &world, int node, Time now, const std::string &type, int vmid);
-void taskSays(World &world, int node, const std::string &task, const std::string &line);
+void appendTaskLog(World &world, int node, const std::string &task, const std::string &line);
 // `status` is "OK" or the error message.
 void endTask(World &world, int node, Time now, const std::string &task, const std::string &status);
 // Writes only the syslog line for the end of a shutdown by HA or by the init script.

@@ -33,7 +33,7 @@ struct View {
 };
 
 // A migrating service is already owned by the target. Source: rgmanager, rg_state.c, svc_migrate.
-Service asTold(Service service, const World &world)
+Service asReportedService(Service service, const World &world)
 {
     const auto task = world.migrations.find(service.vmid);
     if (service.state == ServiceState::Migrating && task != world.migrations.end()) {
@@ -63,7 +63,7 @@ View viewOf(const Call &call)
             {world.settings.qdiskDevice, 0, self.view.qdiskMember, false, false, !call.has("-f")});
     for (const Service &service : world.services) {
         if (view.hasServices)
-            view.services.push_back(asTold(service, world));
+            view.services.push_back(asReportedService(service, world));
     }
     return view;
 }

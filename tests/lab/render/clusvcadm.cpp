@@ -81,11 +81,12 @@ bool busy(const Service &service)
 // There is no timeout: a start may take minutes, and blocks for as long as fencing is pending.
 Answer whenSettled(const Request &request, std::function<int(const Service &)> codeOf)
 {
-    return goOnWhen([request] { return !request.service() || !busy(*request.service()); },
-                    [request, codeOf] {
-                        const Service *service = request.service();
-                        return ended(request, service ? codeOf(*service) : GroupError::noService);
-                    });
+    return continueWhen([request] { return !request.service() || !busy(*request.service()); },
+                        [request, codeOf] {
+                            const Service *service = request.service();
+                            return ended(request,
+                                         service ? codeOf(*service) : GroupError::noService);
+                        });
 }
 
 int startedCode(const Service &service)
@@ -97,11 +98,11 @@ int startedCode(const Service &service)
 Answer enable(const Request &request)
 {
     if (request.service()->state == ServiceState::Stopping)
-        return goOnWhen([request] { return !request.service() || !busy(*request.service()); },
-                        [request] {
-                            return request.service() ? enable(request)
-                                                     : ended(request, GroupError::noService);
-                        });
+        return continueWhen([request] { return !request.service() || !busy(*request.service()); },
+                            [request] {
+                                return request.service() ? enable(request)
+                                                         : ended(request, GroupError::noService);
+                            });
     const Service &service = *request.service();
     ResourceGroups &groups = request.call.simulation.groups();
     if (const auto refusal = groups.mayStartOn(request.vmid, request.target))

@@ -222,7 +222,7 @@ Answer waitForCluster(const Call &call)
     const Time end = call.now() + Time{seconds * 1000};
     const auto there
         = [call, quorum] { return call.self().cman && (!quorum || call.self().view.quorate); };
-    return goOnWhen(
+    return continueWhen(
         [call, there, seconds, end] { return there() || (seconds > 0 && call.now() >= end); },
         [there] {
             return there() ? Answer{} : Answer{2, {}, "cman_tool: Timed-out waiting for cluster\n"};

@@ -89,7 +89,7 @@ Answer runCommand(Simulation &simulation, const std::string &machine,
     if (slow == Time{0})
         return it->second.run(call);
     // A slow disk delays loading the program.
-    return goOnWhen(
+    return continueWhen(
         [&simulation, end = call.now() + slow] { return simulation.queue().now() >= end; },
         [call, run = it->second.run] { return run(call); });
 }

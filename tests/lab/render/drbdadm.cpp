@@ -225,7 +225,7 @@ std::vector<std::string> plainWords(const std::vector<std::string> &words)
 
 // Returns a drbdsetup option that drbdadm 8.3 rejects. 8.3 requires it after "--" and before the
 // verb; 8.4 also accepts it after the verb. Source: drbdadm_main.c, 8.3.
-std::string strangeOption(const Call &call)
+std::string misplacedOption(const Call &call)
 {
     for (const std::string &word : call.arguments) {
         if (word == "--")
@@ -239,7 +239,7 @@ std::string strangeOption(const Call &call)
 // The checks that run before the verb is parsed.
 std::optional<Answer> refused(const Call &call)
 {
-    const std::string strange = call.self().drbd84 ? std::string() : strangeOption(call);
+    const std::string strange = call.self().drbd84 ? std::string() : misplacedOption(call);
     if (!strange.empty())
         return Answer{
             20, {}, "drbdadm: unrecognized option '" + strange + "'\ntry 'drbdadm help'\n"};

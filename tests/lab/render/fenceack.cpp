@@ -22,7 +22,7 @@ Answer ackUsage()
 // Waits indefinitely for the override pipe, which fenced opens only while it is fencing a node.
 Answer waitForPipe(const Call &call, const std::string &victim)
 {
-    return goOnWhen(
+    return continueWhen(
         [call, victim] { return call.simulation.fencing().override(call.node, victim); },
         [call] {
             call.simulation.settle();

@@ -53,7 +53,7 @@ Answer ended(const std::string &victim, FenceOutcome outcome,
 // Waits for the result of the agents, which the driver sets.
 Answer awaited(const std::shared_ptr<std::optional<Answer>> &answer)
 {
-    return goOnWhen([answer] { return answer->has_value(); }, [answer] { return **answer; });
+    return continueWhen([answer] { return answer->has_value(); }, [answer] { return **answer; });
 }
 
 Answer fence(const Call &call, const std::string &name, int victim)

@@ -68,7 +68,7 @@ Answer awaitDomain(const Call &call, bool joining)
         return {};
     const Time end = call.now() + Time{seconds * 1000};
     const auto reached = [call, joining] { return call.self().fence.joined == joining; };
-    return goOnWhen(
+    return continueWhen(
         [call, reached, seconds, end] { return reached() || (seconds > 0 && call.now() >= end); },
         [reached, joining] {
             const std::string what = joining ? "join" : "leave";

@@ -147,8 +147,8 @@ Answer whileReading(const Call &call, Answer answer)
         if (lvmReadable(resource, call.node))
             call.simulation.replication().holdOpen(resource, call.node, end);
     }
-    return goOnWhen([call, end] { return call.now() >= end; },
-                    [answer = std::move(answer)] { return answer; });
+    return continueWhen([call, end] { return call.now() >= end; },
+                        [answer = std::move(answer)] { return answer; });
 }
 
 } // namespace Lab

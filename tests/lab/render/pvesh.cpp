@@ -170,7 +170,8 @@ Answer answerOf(const Call &call)
 Answer pvesh(const Call &call)
 {
     const Time end = call.now() + apiTime;
-    return goOnWhen([call, end] { return call.now() >= end; }, [call] { return answerOf(call); });
+    return continueWhen([call, end] { return call.now() >= end; },
+                        [call] { return answerOf(call); });
 }
 
 } // namespace Lab

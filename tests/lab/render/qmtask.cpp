@@ -24,7 +24,7 @@ Answer logged(const Call &call, const std::string &task, const Ended &ended, Ans
             line += c;
             continue;
         }
-        taskSays(call.simulation.changeWorld(), call.node, task, line);
+        appendTaskLog(call.simulation.changeWorld(), call.node, task, line);
         line.clear();
     }
     if (part.next) {

@@ -25,17 +25,17 @@ Answer qmDied(const std::string &why)
 Answer after(Simulation &simulation, Time delay, const Answer &last)
 {
     const Time end = simulation.queue().now() + delay;
-    return goOnWhen([&simulation, end] { return simulation.queue().now() >= end; },
-                    [last] { return last; });
+    return continueWhen([&simulation, end] { return simulation.queue().now() >= end; },
+                        [last] { return last; });
 }
 
 // Wraps a subcommand: prints `before` first, and reports a failure of the subcommand as qm does.
-Answer byProxy(const std::string &before, const std::string &command, Answer inner)
+Answer wrapSubcommand(const std::string &before, const std::string &command, Answer inner)
 {
     inner.out = before + inner.out;
     if (inner.next) {
         inner.next = [command, next = inner.next](const std::string &line) {
-            return byProxy({}, command, next(line));
+            return wrapSubcommand({}, command, next(line));
         };
     } else if (inner.exit != 0) {
         inner.err
@@ -52,7 +52,7 @@ Answer throughCluster(const Call &call, const std::string &title,
     std::string line;
     for (const std::string &word : argv)
         line += (line.empty() ? "" : " ") + word;
-    return byProxy(title + "\n", line, runCommand(call.simulation, call.self().name, argv));
+    return wrapSubcommand(title + "\n", line, runCommand(call.simulation, call.self().name, argv));
 }
 
 bool managed(const Call &call, const Guest &guest)
@@ -142,18 +142,19 @@ Answer shutDownHere(const Call &call, const Guest &guest)
     const Time end = call.now() + Time{1000 * (seconds.empty() ? 60 : std::atoi(seconds.c_str()))};
     const auto gone
         = [call, vmid = guest.vmid] { return !runsOn(*call.world().guest(vmid), call.node); };
-    return goOnWhen([call, end, gone] { return gone() || call.now() >= end; },
-                    [call, gone, forced, vmid = guest.vmid] {
-                        if (gone()) {
-                            call.simulation.guests().putAway(vmid, call.node);
-                            return Answer{};
-                        }
-                        if (!forced)
-                            return qmDied("VM quit/powerdown failed - got timeout");
-                        apply(call, "guest-stop", *call.world().guest(vmid));
-                        return after(call.simulation, stopTakes,
-                                     {0, "VM still running - terminating now with SIGTERM\n", {}});
-                    });
+    return continueWhen([call, end, gone] { return gone() || call.now() >= end; },
+                        [call, gone, forced, vmid = guest.vmid] {
+                            if (gone()) {
+                                call.simulation.guests().putAway(vmid, call.node);
+                                return Answer{};
+                            }
+                            if (!forced)
+                                return qmDied("VM quit/powerdown failed - got timeout");
+                            apply(call, "guest-stop", *call.world().guest(vmid));
+                            return after(
+                                call.simulation, stopTakes,
+                                {0, "VM still running - terminating now with SIGTERM\n", {}});
+                        });
 }
 
 Answer shutdown(const Call &call, const Guest &guest)
@@ -205,7 +206,7 @@ std::string humanStatus(GuestState state)
 }
 
 // The few QEMU monitor commands that are used to troubleshoot a migration.
-std::string monitorSays(const Call &call, int vmid, const std::string &line)
+std::string monitorOutput(const Call &call, int vmid, const std::string &line)
 {
     if (line == "migrate_cancel") {
         call.simulation.migrations().cancelCopy(vmid);
@@ -217,7 +218,7 @@ std::string monitorSays(const Call &call, int vmid, const std::string &line)
 }
 
 // Reads lines until the end of input or "quit". Source: PVE/CLI of qemu-server 3, qm monitor.
-Answer converse(const Call &call, int vmid, const std::string &said)
+Answer runMonitorLoop(const Call &call, int vmid, const std::string &said)
 {
     Answer answer{0, said, {}};
     answer.prompt = "qm> ";
@@ -225,17 +226,18 @@ Answer converse(const Call &call, int vmid, const std::string &said)
         if (line.empty() || line == "quit" || line == "q")
             return Answer{};
         if (!runsOn(*call.world().guest(vmid), call.node))
-            return converse(call, vmid, "ERROR: VM " + std::to_string(vmid) + " not running\n");
-        return converse(call, vmid, monitorSays(call, vmid, line));
+            return runMonitorLoop(call, vmid,
+                                  "ERROR: VM " + std::to_string(vmid) + " not running\n");
+        return runMonitorLoop(call, vmid, monitorOutput(call, vmid, line));
     };
     return answer;
 }
 
 Answer humanMonitor(const Call &call, const Guest &guest)
 {
-    return converse(call, guest.vmid,
-                    "Entering Qemu Monitor for VM " + std::to_string(guest.vmid)
-                        + " - type 'help' for help\n");
+    return runMonitorLoop(call, guest.vmid,
+                          "Entering Qemu Monitor for VM " + std::to_string(guest.vmid)
+                              + " - type 'help' for help\n");
 }
 
 Answer unlock(const Call &call, const Guest &guest)

@@ -19,7 +19,8 @@ const std::string bad = "[FAILED]\r\n";
 Answer wait(const Call &call, Time delay, std::function<Answer()> then, std::string said = {})
 {
     const Time end = call.now() + delay;
-    return goOnWhen([call, end] { return call.now() >= end; }, std::move(then), std::move(said));
+    return continueWhen([call, end] { return call.now() >= end; }, std::move(then),
+                        std::move(said));
 }
 
 std::string step(const char *what)
@@ -38,8 +39,8 @@ Answer await(const Call &call, const std::function<bool()> &so, Time limit,
              const std::function<Answer(bool)> &then, std::string said = {})
 {
     const Time end = call.now() + limit;
-    return goOnWhen([call, so, end] { return so() || call.now() >= end; },
-                    [so, then] { return then(so()); }, std::move(said));
+    return continueWhen([call, so, end] { return so() || call.now() >= end; },
+                        [so, then] { return then(so()); }, std::move(said));
 }
 
 Answer joinDomain(const Call &call)
@@ -236,11 +237,11 @@ Answer stopGroups(const Call &call)
         return {0, said + good, {}};
     call.simulation.groups().stop(call.node);
     call.simulation.settle();
-    return goOnWhen([call] { return !call.self().rgmanager; },
-                    [call] { return wait(call, Time{2000}, [] {
-                                 return Answer{0, good, {}};
-                             }); },
-                    said);
+    return continueWhen([call] { return !call.self().rgmanager; },
+                        [call] {
+                            return wait(call, Time{2000}, [] { return Answer{0, good, {}}; });
+                        },
+                        said);
 }
 
 // The daemon and the parent that watches it.

@@ -88,10 +88,10 @@ Answer startMember(const Call &call, const std::string &said)
     call.simulation.machines().startCman(call.node);
     call.simulation.machines().startFenced(call.node);
     call.simulation.settle();
-    return goOnWhen([call] { return call.self().view.quorate; },
-                    [said] {
-                        return Answer{0, said, {}};
-                    });
+    return continueWhen([call] { return call.self().view.quorate; },
+                        [said] {
+                            return Answer{0, said, {}};
+                        });
 }
 
 bool fileHas(const Call &call, const Node &node, const std::string &path, const std::string &line)

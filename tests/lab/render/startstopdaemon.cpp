@@ -33,7 +33,7 @@ Answer startStopDaemon(const Call &call)
     call.simulation.guests().stop(guest->vmid, call.node);
     call.simulation.settle();
     const Time end = call.now() + exitTakes;
-    return goOnWhen([call, end] { return call.now() >= end; }, [] { return Answer{}; });
+    return continueWhen([call, end] { return call.now() >= end; }, [] { return Answer{}; });
 }
 
 } // namespace Lab

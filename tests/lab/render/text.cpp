@@ -37,11 +37,11 @@ std::string timeText(const char *format, std::time_t time)
 
 } // namespace
 
-Answer goOnWhen(std::function<bool()> so, std::function<Answer()> then, std::string said)
+Answer continueWhen(std::function<bool()> so, std::function<Answer()> then, std::string said)
 {
     Answer answer{0, std::move(said), {}};
     answer.next = [so = std::move(so), then = std::move(then)](const std::string &) {
-        return so() ? then() : goOnWhen(so, then);
+        return so() ? then() : continueWhen(so, then);
     };
     return answer;
 }

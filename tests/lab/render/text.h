@@ -24,7 +24,7 @@ struct Answer {
 };
 
 // Returns an answer that prints `said` now and continues with `then` once the condition holds.
-Answer goOnWhen(std::function<bool()> so, std::function<Answer()> then, std::string said = {});
+Answer continueWhen(std::function<bool()> so, std::function<Answer()> then, std::string said = {});
 
 // Formats like printf.
 [[gnu::format(printf, 1, 2)]] std::string printed(const char *format, ...);

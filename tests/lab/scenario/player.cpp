@@ -166,7 +166,7 @@ void Player::lookAtPing(const std::string &guest, bool answers, Time present)
 }
 
 // "outage 100 70..120" (seconds, the longest one), "outage 100 none".
-bool Player::outageAsWanted(const std::vector<std::string> &words)
+bool Player::outageMatches(const std::vector<std::string> &words)
 {
     if (words.size() != 3)
         return false;
@@ -189,7 +189,7 @@ bool Player::holdsAtEnd(const std::string &condition)
 {
     const std::vector<std::string> words = wordsOf(condition);
     if (!words.empty() && words.front() == "outage")
-        return outageAsWanted(words);
+        return outageMatches(words);
     return holds(m_performance.end, condition);
 }
 

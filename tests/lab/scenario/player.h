@@ -43,7 +43,7 @@ private:
     void lookAtPing(const std::string &guest, bool answers, Time now);
     void finish(const Script &script);
     bool holdsAtEnd(const std::string &condition);
-    bool outageAsWanted(const std::vector<std::string> &words);
+    bool outageMatches(const std::vector<std::string> &words);
     Time now() { return m_stage.now() - m_origin; }
     void line(Time when, const std::string &text);
     void fail(const Step &step, const std::string &why);

@@ -98,24 +98,24 @@ class TstGuestConsole : public QObject
     Q_OBJECT
 private slots:
     void passwordsAreRandomAndFitVnc();
-    void desIsTheStandards();
-    void vncFilesAreThoseOfVncpasswd();
+    void desMatchesTheStandard();
+    void vncFilesMatchVncpasswd();
     void theRestOfTheInputReachesQm_data();
     void theRestOfTheInputReachesQm();
     void bytesPassBothWays();
-    void onlyOneViewerIsTaken();
-    void noViewerInTimeEndsIt();
-    void closingTheViewerEndsTheNode();
-    void closingItEndsBoth();
-    void theNodesEndIsSaidOnce();
-    void aLostLinkIsSaid();
+    void onlyOneViewerIsAccepted();
+    void viewerTimeoutEndsTheConsole();
+    void closingTheViewerClosesTheNodeStream();
+    void closingTheConsoleClosesBothEnds();
+    void remoteExitIsReportedOnce();
+    void aLostLinkIsReported();
     void aSlowViewerMakesTheNodeWait();
     void aSlowNodeMakesTheViewerWait();
-    void deletingItEndsBoth();
+    void deletingTheConsoleClosesBothEnds();
     void thePasswordIsForgottenAtTheEnd();
     void noPasswordIsInAnError();
-    void aServerThatWantsACertificateIsSaid();
-    void whatCannotBeSaysWhyLater();
+    void aRequiredCertificateIsReported();
+    void aSetupErrorIsReportedAsynchronously();
 };
 
 void TstGuestConsole::passwordsAreRandomAndFitVnc()
@@ -132,7 +132,7 @@ void TstGuestConsole::passwordsAreRandomAndFitVnc()
 }
 
 // Known answers: FIPS 46's worked example, and one of NIST SP 500-20.
-void TstGuestConsole::desIsTheStandards()
+void TstGuestConsole::desMatchesTheStandard()
 {
     const auto hex = [](const char *digits) { return QByteArray::fromHex(digits); };
     QCOMPARE(desEncrypted(hex("133457799bbcdff1"), hex("0123456789abcdef")),
@@ -141,7 +141,7 @@ void TstGuestConsole::desIsTheStandards()
              hex("95f8a5e5dd31d900"));
 }
 
-void TstGuestConsole::vncFilesAreThoseOfVncpasswd()
+void TstGuestConsole::vncFilesMatchVncpasswd()
 {
     QCOMPARE(vncPasswordFile("password").toHex(), QByteArray("dbd83cfd727a1458"));
     QCOMPARE(vncPasswordFile("passwordandmore"), vncPasswordFile("password"));
@@ -206,7 +206,7 @@ void TstGuestConsole::bytesPassBothWays()
     QVERIFY(c.ends.isEmpty());
 }
 
-void TstGuestConsole::onlyOneViewerIsTaken()
+void TstGuestConsole::onlyOneViewerIsAccepted()
 {
     Console c;
     const quint16 port = c.console->port();
@@ -219,7 +219,7 @@ void TstGuestConsole::onlyOneViewerIsTaken()
     QCOMPARE(c.viewer.state(), QAbstractSocket::ConnectedState);
 }
 
-void TstGuestConsole::noViewerInTimeEndsIt()
+void TstGuestConsole::viewerTimeoutEndsTheConsole()
 {
     Console c(1ms);
     QVERIFY(c.over());
@@ -229,7 +229,7 @@ void TstGuestConsole::noViewerInTimeEndsIt()
     QVERIFY(c.viewerGone());
 }
 
-void TstGuestConsole::closingTheViewerEndsTheNode()
+void TstGuestConsole::closingTheViewerClosesTheNodeStream()
 {
     Console c;
     QVERIFY(c.connected());
@@ -239,7 +239,7 @@ void TstGuestConsole::closingTheViewerEndsTheNode()
     QVERIFY(QTest::qWaitFor([&] { return c.node.isNull(); }, deadline));
 }
 
-void TstGuestConsole::closingItEndsBoth()
+void TstGuestConsole::closingTheConsoleClosesBothEnds()
 {
     Console c;
     QVERIFY(c.connected());
@@ -251,7 +251,7 @@ void TstGuestConsole::closingItEndsBoth()
     QVERIFY(!c.ends.first());
 }
 
-void TstGuestConsole::theNodesEndIsSaidOnce()
+void TstGuestConsole::remoteExitIsReportedOnce()
 {
     Console c;
     QVERIFY(c.connected());
@@ -264,7 +264,7 @@ void TstGuestConsole::theNodesEndIsSaidOnce()
     QCOMPARE(c.ends.size(), 1);
 }
 
-void TstGuestConsole::aLostLinkIsSaid()
+void TstGuestConsole::aLostLinkIsReported()
 {
     Console c;
     QVERIFY(c.connected());
@@ -311,7 +311,7 @@ void TstGuestConsole::aSlowNodeMakesTheViewerWait()
         [&] { return c.node->heard.size() == flood.size() + c.password.size() + 1; }, deadline));
 }
 
-void TstGuestConsole::deletingItEndsBoth()
+void TstGuestConsole::deletingTheConsoleClosesBothEnds()
 {
     Console c;
     QVERIFY(c.connected());
@@ -338,7 +338,7 @@ void TstGuestConsole::noPasswordIsInAnError()
     QVERIFY(c.ends.first()->detail.contains(u"failed"_s));
 }
 
-void TstGuestConsole::aServerThatWantsACertificateIsSaid()
+void TstGuestConsole::aRequiredCertificateIsReported()
 {
     Console c;
     QVERIFY(c.connected());
@@ -348,7 +348,7 @@ void TstGuestConsole::aServerThatWantsACertificateIsSaid()
     QVERIFY(QTest::qWaitFor([&] { return c.node.isNull(); }, deadline));
 }
 
-void TstGuestConsole::whatCannotBeSaysWhyLater()
+void TstGuestConsole::aSetupErrorIsReportedAsynchronously()
 {
     GuestConsole console(Error{ErrorKind::Unreachable, message("no such machine"), {}},
                          GuestConsole::Place{100, NodeName(u"node9"_s)});

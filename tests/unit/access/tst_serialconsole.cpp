@@ -100,17 +100,17 @@ class TstSerialConsole : public QObject
 {
     Q_OBJECT
 private slots:
-    void bmcsThatSpeakIpmiAreKnown();
-    void anotherNodeAsksIt();
-    void everyShellGivesTheSameWords_data();
-    void everyShellGivesTheSameWords();
-    void aHeldConsoleIsFreedBySayingHow();
-    void whatIsNoAddressIsRefused_data();
-    void whatIsNoAddressIsRefused();
-    void sshRunsItInATerminalAndLeavesTheTilde();
+    void ipmiBmcsAreRecognized();
+    void thePeerNodeConnectsToTheBmc();
+    void everyShellPassesTheSameArguments_data();
+    void everyShellPassesTheSameArguments();
+    void aBusyConsoleShowsHowToFreeIt();
+    void anInvalidBmcAddressIsRefused_data();
+    void anInvalidBmcAddressIsRefused();
+    void sshUsesATerminalAndPassesTheTilde();
 };
 
-void TstSerialConsole::bmcsThatSpeakIpmiAreKnown()
+void TstSerialConsole::ipmiBmcsAreRecognized()
 {
     ClusterSnapshot snapshot = twoNodes();
     QCOMPARE(ipmiBmcs(NodeName(u"node2"_s), snapshot), QList<FenceDevice>{bmc()});
@@ -125,25 +125,25 @@ void TstSerialConsole::bmcsThatSpeakIpmiAreKnown()
     QVERIFY(ipmiBmcs(NodeName(u"node2"_s), ClusterSnapshot()).isEmpty());
 }
 
-void TstSerialConsole::anotherNodeAsksIt()
+void TstSerialConsole::thePeerNodeConnectsToTheBmc()
 {
     ClusterSnapshot snapshot = twoNodes();
     const NodeName node2(u"node2"_s);
-    QCOMPARE(serialAsker(node2, snapshot).value_or(node2), NodeName(u"node1"_s));
+    QCOMPARE(serialRelayNode(node2, snapshot).value_or(node2), NodeName(u"node1"_s));
     Machine server;
     server.name = NodeName(u"a-server"_s);
     server.kind = MachineKind::QuorumServer;
     server.contact.state = ContactState::Connected;
     snapshot.machines.insert(server.name, server);
-    QCOMPARE(serialAsker(node2, snapshot).value_or(node2), NodeName(u"node1"_s));
+    QCOMPARE(serialRelayNode(node2, snapshot).value_or(node2), NodeName(u"node1"_s));
     snapshot.machines[NodeName(u"node1"_s)].contact.state = ContactState::Lost;
-    QCOMPARE(serialAsker(node2, snapshot).error().kind, ErrorKind::Unreachable);
-    QVERIFY(logText(serialAsker(node2, snapshot).error().what).contains(u"node1"_s));
+    QCOMPARE(serialRelayNode(node2, snapshot).error().kind, ErrorKind::Unreachable);
+    QVERIFY(logText(serialRelayNode(node2, snapshot).error().what).contains(u"node1"_s));
     snapshot.machines.remove(NodeName(u"node1"_s));
-    QCOMPARE(serialAsker(node2, snapshot).error().kind, ErrorKind::Refused);
+    QCOMPARE(serialRelayNode(node2, snapshot).error().kind, ErrorKind::Refused);
 }
 
-void TstSerialConsole::everyShellGivesTheSameWords_data()
+void TstSerialConsole::everyShellPassesTheSameArguments_data()
 {
     QTest::addColumn<QString>("shell");
     QTest::addColumn<QString>("user");
@@ -154,7 +154,7 @@ void TstSerialConsole::everyShellGivesTheSameWords_data()
     }
 }
 
-void TstSerialConsole::everyShellGivesTheSameWords()
+void TstSerialConsole::everyShellPassesTheSameArguments()
 {
     QFETCH(QString, shell);
     QFETCH(QString, user);
@@ -164,29 +164,29 @@ void TstSerialConsole::everyShellGivesTheSameWords()
     device.port = 9001;
     device.privilege = u"operator"_s;
     device.cipher = 17;
-    const Ran told = ran(*serialConsoleLine(device, hints), shell, 0);
-    QCOMPARE(told.words,
+    const Ran consoleRun = ran(*serialConsoleLine(device, hints), shell, 0);
+    QCOMPARE(consoleRun.words,
              (QStringList{u"-I"_s, u"lanplus"_s, u"-H"_s, u"10.10.6.2"_s, u"-p"_s, u"9001"_s,
                           u"-U"_s, user, u"-L"_s, u"OPERATOR"_s, u"-C"_s, u"17"_s, u"-a"_s,
                           u"sol"_s, u"activate"_s}));
-    QCOMPARE(told.exit, 0);
-    QCOMPARE(told.shown, hints.before + u'\n');
+    QCOMPARE(consoleRun.exit, 0);
+    QCOMPARE(consoleRun.shown, hints.before + u'\n');
 }
 
-void TstSerialConsole::aHeldConsoleIsFreedBySayingHow()
+void TstSerialConsole::aBusyConsoleShowsHowToFreeIt()
 {
     if (!canRun(u"sh"_s))
         QSKIP("no shell is here");
-    const Ran told = ran(*serialConsoleLine(bmc(u"it's me"_s), hints), u"sh"_s, 1);
-    QCOMPARE(told.exit, 1);
+    const Ran consoleRun = ran(*serialConsoleLine(bmc(u"it's me"_s), hints), u"sh"_s, 1);
+    QCOMPARE(consoleRun.exit, 1);
     QCOMPARE(
-        told.shown.split(u'\n'),
+        consoleRun.shown.split(u'\n'),
         (QStringList{hints.before, hints.failed,
                      uR"(ipmitool -I lanplus -H 10.10.6.2 -U 'it'\''s me' -a sol deactivate)"_s,
                      hints.wait, QString()}));
 }
 
-void TstSerialConsole::whatIsNoAddressIsRefused_data()
+void TstSerialConsole::anInvalidBmcAddressIsRefused_data()
 {
     QTest::addColumn<QString>("address");
     QTest::addColumn<QString>("user");
@@ -199,7 +199,7 @@ void TstSerialConsole::whatIsNoAddressIsRefused_data()
     QTest::newRow("NUL in user") << u"bmc2"_s << QString(QChar(0));
 }
 
-void TstSerialConsole::whatIsNoAddressIsRefused()
+void TstSerialConsole::anInvalidBmcAddressIsRefused()
 {
     QFETCH(QString, address);
     QFETCH(QString, user);
@@ -210,7 +210,7 @@ void TstSerialConsole::whatIsNoAddressIsRefused()
     QCOMPARE(line.error().kind, ErrorKind::Refused);
 }
 
-void TstSerialConsole::sshRunsItInATerminalAndLeavesTheTilde()
+void TstSerialConsole::sshUsesATerminalAndPassesTheTilde()
 {
     SshEndpoint to;
     to.host = u"10.10.4.1"_s;

@@ -19,13 +19,13 @@ class TstVncTrouble : public QObject
 {
     Q_OBJECT
 private slots:
-    void greetingsAreJudged_data();
-    void greetingsAreJudged();
-    void troubleIsNamed_data();
-    void troubleIsNamed();
+    void greetingsAreClassified_data();
+    void greetingsAreClassified();
+    void failureCauseIsReported_data();
+    void failureCauseIsReported();
 };
 
-void TstVncTrouble::greetingsAreJudged_data()
+void TstVncTrouble::greetingsAreClassified_data()
 {
     using enum RfbGreeting::Security;
     QTest::addColumn<QByteArray>("bytes");
@@ -45,7 +45,7 @@ void TstVncTrouble::greetingsAreJudged_data()
     QTest::newRow("long") << greeting + QByteArray(100'000, '\xff') << int(Other);
 }
 
-void TstVncTrouble::greetingsAreJudged()
+void TstVncTrouble::greetingsAreClassified()
 {
     QFETCH(QByteArray, bytes);
     QFETCH(int, judged);
@@ -61,7 +61,7 @@ void TstVncTrouble::greetingsAreJudged()
     QCOMPARE(said, judged < 0 ? QList<int>() : QList<int>{judged});
 }
 
-void TstVncTrouble::troubleIsNamed_data()
+void TstVncTrouble::failureCauseIsReported_data()
 {
     QTest::addColumn<int>("exit");
     QTest::addColumn<QByteArray>("complaint");
@@ -85,12 +85,12 @@ void TstVncTrouble::troubleIsNamed_data()
     row("killed", -1, "", "ended with an error");
 }
 
-void TstVncTrouble::troubleIsNamed()
+void TstVncTrouble::failureCauseIsReported()
 {
     QFETCH(int, exit);
     QFETCH(QByteArray, complaint);
     QFETCH(QString, words);
-    const Error error = vncTrouble(exit, complaint, 100, NodeName(u"node1"_s));
+    const Error error = vncProxyError(exit, complaint, 100, NodeName(u"node1"_s));
     QVERIFY2(logText(error.what).contains(words), qPrintable(logText(error.what)));
     QVERIFY(!error.detail.contains(u'\n'));
 }

@@ -27,7 +27,7 @@ SshEndpoint endpoint()
 }
 
 // The settings that OpenSSH derives from the arguments. Empty if it is missing or rejects them.
-QHash<QString, QString> understood(const QStringList &arguments)
+QHash<QString, QString> opensshSettings(const QStringList &arguments)
 {
     QProcess ssh;
     ssh.start(u"ssh"_s, QStringList{u"-F"_s, u"none"_s, u"-G"_s} + arguments);
@@ -62,18 +62,18 @@ class TstWaysIn : public QObject
 {
     Q_OBJECT
 private slots:
-    void sshIsGivenWhatTheProgramUses();
-    void opensshUnderstandsIt();
-    void aJumpHostTakesItsOwnKeyAlong();
+    void sshGetsTheProgramsSettings();
+    void opensshAcceptsTheArguments();
+    void aJumpHostUsesItsOwnKey();
     void oldAlgorithmsOnlyWhereAllowed();
-    void whatIsNoPlainWordIsRefused_data();
-    void whatIsNoPlainWordIsRefused();
-    void pagesAreMadeFromPlainHosts();
-    void theBmcOfTheProfileHasAPage();
-    void hostileHostsHaveNoPage();
+    void unsafeSshArgumentsAreRefused_data();
+    void unsafeSshArgumentsAreRefused();
+    void urlsAreBuiltFromPlainHosts();
+    void theProfileBmcHasAUrl();
+    void hostileHostsHaveNoUrl();
 };
 
-void TstWaysIn::sshIsGivenWhatTheProgramUses()
+void TstWaysIn::sshGetsTheProgramsSettings()
 {
     const auto words = sshArguments(endpoint(), u"/state/known hosts"_s);
     QVERIFY(words);
@@ -88,13 +88,13 @@ void TstWaysIn::sshIsGivenWhatTheProgramUses()
     QVERIFY(!words->join(u' ').contains(u"StrictHostKeyChecking"_s));
 }
 
-void TstWaysIn::opensshUnderstandsIt()
+void TstWaysIn::opensshAcceptsTheArguments()
 {
     if (QStandardPaths::findExecutable(u"ssh"_s).isEmpty())
         QSKIP("no ssh on this machine");
     SshEndpoint to = endpoint();
     to.legacyAlgorithms = true;
-    const auto values = understood(*sshArguments(to, u"/state/known hosts"_s));
+    const auto values = opensshSettings(*sshArguments(to, u"/state/known hosts"_s));
     QCOMPARE(values.value(u"port"_s), u"2222"_s);
     QCOMPARE(values.value(u"user"_s), u"admin"_s);
     QCOMPARE(values.value(u"hostname"_s), u"10.10.4.1"_s);
@@ -104,7 +104,7 @@ void TstWaysIn::opensshUnderstandsIt()
 }
 
 // The command for the jump host passes through the user's shell and must arrive unchanged.
-void TstWaysIn::aJumpHostTakesItsOwnKeyAlong()
+void TstWaysIn::aJumpHostUsesItsOwnKey()
 {
     SshEndpoint to = endpoint();
     SshEndpoint gate = endpoint();
@@ -137,7 +137,7 @@ void TstWaysIn::oldAlgorithmsOnlyWhereAllowed()
     QVERIFY(sshArguments(to, u"/kh"_s)->contains(u"HostKeyAlgorithms=+ssh-rsa"_s));
 }
 
-void TstWaysIn::whatIsNoPlainWordIsRefused_data()
+void TstWaysIn::unsafeSshArgumentsAreRefused_data()
 {
     QTest::addColumn<QString>("host");
     QTest::addColumn<QString>("user");
@@ -158,7 +158,7 @@ void TstWaysIn::whatIsNoPlainWordIsRefused_data()
     QTest::newRow("line break in file") << h << u << u"/a\nProxyCommand reboot"_s;
 }
 
-void TstWaysIn::whatIsNoPlainWordIsRefused()
+void TstWaysIn::unsafeSshArgumentsAreRefused()
 {
     QFETCH(QString, host);
     QFETCH(QString, user);
@@ -172,7 +172,7 @@ void TstWaysIn::whatIsNoPlainWordIsRefused()
     QCOMPARE(words.error().kind, ErrorKind::Refused);
 }
 
-void TstWaysIn::pagesAreMadeFromPlainHosts()
+void TstWaysIn::urlsAreBuiltFromPlainHosts()
 {
     Machine machine;
     machine.name = NodeName(u"node1"_s);
@@ -192,7 +192,7 @@ void TstWaysIn::pagesAreMadeFromPlainHosts()
     QVERIFY(bmcPages(NodeName(u"node1"_s), ClusterSnapshot()).isEmpty());
 }
 
-void TstWaysIn::theBmcOfTheProfileHasAPage()
+void TstWaysIn::theProfileBmcHasAUrl()
 {
     const NodeName node(u"node1"_s);
     ClusterSnapshot snapshot;
@@ -200,7 +200,7 @@ void TstWaysIn::theBmcOfTheProfileHasAPage()
     QCOMPARE(bmcPages(node, snapshot), QList<QUrl>{QUrl(u"https://192.0.2.11/"_s)});
 }
 
-void TstWaysIn::hostileHostsHaveNoPage()
+void TstWaysIn::hostileHostsHaveNoUrl()
 {
     Machine machine;
     machine.name = NodeName(u"node1"_s);

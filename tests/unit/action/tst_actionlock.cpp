@@ -20,25 +20,25 @@ class TstActionLock : public QObject
 {
     Q_OBJECT
 private slots:
-    void leaseIsThereWhileItRunsAndGoneAfter();
-    void slowNodesLeaseCanBeWaitedForAfterTheOutcome();
+    void leaseIsHeldOnlyDuringTheAction();
+    void slowLeaseReleaseCanBeAwaited();
     void leaseOfItsOwnLastActionIsTakenOver();
     void otherWorkstationIsRefusedWithTheOwner();
     void otherWorkstationsLeaseOnOneNodeIsEnough();
     void expiredLeaseIsTakenOver();
     void leaseFromBeforeARebootIsTakenOver();
     void damagedLeaseIsTakenOver();
-    void leaseOfTwoConsolesAtOnceIsGivenToOneAtMost();
-    void unreachableNodeIsPassedOverAndNoted();
-    void refreshMovesTheEnd();
-    void refreshAfterTheEndBringsNothingBack();
+    void atMostOneOfTwoConsolesGetsTheLease();
+    void unreachableNodeIsSkippedAndNoted();
+    void refreshExtendsTheLease();
+    void lateRefreshDoesNotRecreateTheLease();
     void otherProgramIsRefused();
     void deadProgramsLockIsTakenOver();
-    void onlookerChangesNothing();
+    void readOnlyUserChangesNothing();
     void overrideNeedsAnAdministrator();
 };
 
-void TstActionLock::leaseIsThereWhileItRunsAndGoneAfter()
+void TstActionLock::leaseIsHeldOnlyDuringTheAction()
 {
     Nodes nodes;
     Console console(nodes, u"ann"_s);
@@ -55,7 +55,7 @@ void TstActionLock::leaseIsThereWhileItRunsAndGoneAfter()
 }
 
 // A program that exited right at the outcome would leave the lease behind.
-void TstActionLock::slowNodesLeaseCanBeWaitedForAfterTheOutcome()
+void TstActionLock::slowLeaseReleaseCanBeAwaited()
 {
     Nodes nodes;
     Console console(nodes, u"ann"_s);
@@ -154,7 +154,7 @@ void TstActionLock::damagedLeaseIsTakenOver()
     }
 }
 
-void TstActionLock::leaseOfTwoConsolesAtOnceIsGivenToOneAtMost()
+void TstActionLock::atMostOneOfTwoConsolesGetsTheLease()
 {
     for (int round = 0; round < 5; ++round) {
         Nodes nodes;
@@ -173,7 +173,7 @@ void TstActionLock::leaseOfTwoConsolesAtOnceIsGivenToOneAtMost()
     }
 }
 
-void TstActionLock::unreachableNodeIsPassedOverAndNoted()
+void TstActionLock::unreachableNodeIsSkippedAndNoted()
 {
     Nodes nodes;
     nodes.reach.transport(node2)->close();
@@ -182,7 +182,7 @@ void TstActionLock::unreachableNodeIsPassedOverAndNoted()
     QCOMPARE(console.notes, QStringList({u"action.notLocked"_s}));
 }
 
-void TstActionLock::refreshMovesTheEnd()
+void TstActionLock::refreshExtendsTheLease()
 {
     Nodes nodes;
     ClusterLock lock({{}, {{node1, nodes.lease(node1)}}, u"ann@desk"_s});
@@ -207,7 +207,7 @@ void TstActionLock::refreshMovesTheEnd()
         patience));
 }
 
-void TstActionLock::refreshAfterTheEndBringsNothingBack()
+void TstActionLock::lateRefreshDoesNotRecreateTheLease()
 {
     Nodes nodes;
     ClusterLock lock({{}, {{node1, nodes.lease(node1)}}, u"ann@desk"_s});
@@ -255,7 +255,7 @@ void TstActionLock::deadProgramsLockIsTakenOver()
     QCOMPARE(console.done().kind, OutcomeKind::Done);
 }
 
-void TstActionLock::onlookerChangesNothing()
+void TstActionLock::readOnlyUserChangesNothing()
 {
     Nodes nodes;
     Console console(nodes, u"ann"_s);

@@ -18,22 +18,22 @@ class TstActionRunner : public QObject
     Q_OBJECT
 private slots:
     void everyStepIsExecutedAndVerified();
-    void theOutcomeSaysWhatIsSoNow();
-    void nothingComesBeforeRunReturns();
-    void planIsMadeAgainJustBefore();
+    void theOutcomeDescribesTheNewState();
+    void noSignalIsEmittedBeforeRunReturns();
+    void planIsRebuiltBeforeRunning();
     void changedPlanSendsNothing();
-    void anAnswerThatCameLateIsNoChange();
+    void aLateProbeIsNotAPlanChange();
     void blockedPlanSendsNothing();
-    void blockedPlanWithoutStepsIsSaidToBeBlocked();
+    void blockedPlanWithoutStepsIsReportedAsBlocked();
     void planWithoutVerificationIsRefused();
     void wrongNameIsRefused();
     void anOverrideWithoutAReasonIsRefused();
     void theReasonIsOptionalOtherwise();
     void secondRunIsRefusedWithTheTitleOfTheFirst();
     void nextRunMayFollow();
-    void failedCommandEndsIt();
-    void blockDevicesAreSparedMeanwhile();
-    void destroyedRunnerWaitsForNothing();
+    void failedCommandEndsTheRun();
+    void blockDevicesAreNotProbedDuringARun();
+    void destroyingTheRunnerDoesNotBlock();
 };
 
 void TstActionRunner::everyStepIsExecutedAndVerified()
@@ -63,7 +63,7 @@ void TstActionRunner::everyStepIsExecutedAndVerified()
     QVERIFY(!run->cancellable());
 }
 
-void TstActionRunner::theOutcomeSaysWhatIsSoNow()
+void TstActionRunner::theOutcomeDescribesTheNewState()
 {
     Rig rig;
     rig.reach.picture = [] { return Sample::whole(); };
@@ -80,7 +80,7 @@ void TstActionRunner::theOutcomeSaysWhatIsSoNow()
         u"guest 100 is running on node1 (HA service: started); migrated in 17 s, downtime 4 ms"_s);
 }
 
-void TstActionRunner::nothingComesBeforeRunReturns()
+void TstActionRunner::noSignalIsEmittedBeforeRunReturns()
 {
     Rig rig;
     const ActionRunPtr refused = rig.start({u"wrong"_s, {}});
@@ -93,7 +93,7 @@ void TstActionRunner::nothingComesBeforeRunReturns()
     QVERIFY(rig.over(run));
 }
 
-void TstActionRunner::planIsMadeAgainJustBefore()
+void TstActionRunner::planIsRebuiltBeforeRunning()
 {
     Rig rig;
     rig.plan.steps = {commanded(u"true"_s)};
@@ -121,7 +121,7 @@ void TstActionRunner::changedPlanSendsNothing()
     QCOMPARE(rig.reach.transport(node1)->started, 0);
 }
 
-void TstActionRunner::anAnswerThatCameLateIsNoChange()
+void TstActionRunner::aLateProbeIsNotAPlanChange()
 {
     Rig rig;
     rig.plan.steps = {commanded(u"true"_s)};
@@ -149,7 +149,7 @@ void TstActionRunner::blockedPlanSendsNothing()
     QCOMPARE(rig.reach.transport(node1)->started, 0);
 }
 
-void TstActionRunner::blockedPlanWithoutStepsIsSaidToBeBlocked()
+void TstActionRunner::blockedPlanWithoutStepsIsReportedAsBlocked()
 {
     Rig rig;
     Finding blocker;
@@ -239,7 +239,7 @@ void TstActionRunner::nextRunMayFollow()
     QCOMPARE(second->outcome()->kind, OutcomeKind::Done);
 }
 
-void TstActionRunner::failedCommandEndsIt()
+void TstActionRunner::failedCommandEndsTheRun()
 {
     Rig rig;
     bool went = false;
@@ -255,7 +255,7 @@ void TstActionRunner::failedCommandEndsIt()
     QCOMPARE(rig.ended, QList<int>());
 }
 
-void TstActionRunner::blockDevicesAreSparedMeanwhile()
+void TstActionRunner::blockDevicesAreNotProbedDuringARun()
 {
     Rig rig;
     rig.plan.steps = {commanded(u"true"_s)};
@@ -264,7 +264,7 @@ void TstActionRunner::blockDevicesAreSparedMeanwhile()
     QCOMPARE(rig.reach.spared, QList<QList<NodeName>>({{node1}, {}}));
 }
 
-void TstActionRunner::destroyedRunnerWaitsForNothing()
+void TstActionRunner::destroyingTheRunnerDoesNotBlock()
 {
     auto rig = std::make_unique<Rig>();
     rig->plan.steps = {pointOfNoReturn(

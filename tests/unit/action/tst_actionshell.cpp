@@ -18,11 +18,11 @@ class TstActionShell : public QObject
     Q_OBJECT
 private slots:
     void powerGoesThroughTheBmc();
-    void wordsReachTheShellUnchanged();
-    void absoluteProgramsStandBelowTheRoot();
+    void argumentsReachTheShellUnchanged();
+    void absolutePathsResolveBelowTheRoot();
     void secretsStayOutOfTheOutput();
-    void outputIsToldWhileTheCommandRuns();
-    void progressIsTold();
+    void outputIsReportedWhileTheCommandRuns();
+    void stepProgressIsReported();
 };
 
 void TstActionShell::powerGoesThroughTheBmc()
@@ -43,7 +43,7 @@ void TstActionShell::powerGoesThroughTheBmc()
     QCOMPARE(*rig.reach.bmcStates[node1]->power, PowerState::On);
 }
 
-void TstActionShell::wordsReachTheShellUnchanged()
+void TstActionShell::argumentsReachTheShellUnchanged()
 {
     Rig rig;
     const QStringList words{u"it's"_s, u"two words"_s, u"$(touch /nowhere/x)"_s,
@@ -63,7 +63,7 @@ void TstActionShell::wordsReachTheShellUnchanged()
     QCOMPARE(QString::fromUtf8(out), u'<' + words.join(u"><"_s) + u'>');
 }
 
-void TstActionShell::absoluteProgramsStandBelowTheRoot()
+void TstActionShell::absolutePathsResolveBelowTheRoot()
 {
     QTemporaryDir folder;
     const QString root = folder.filePath(u"the root"_s);
@@ -101,7 +101,7 @@ void TstActionShell::secretsStayOutOfTheOutput()
     QVERIFY(!rig.lines.join(u' ').contains(u"geheim"_s));
 }
 
-void TstActionShell::outputIsToldWhileTheCommandRuns()
+void TstActionShell::outputIsReportedWhileTheCommandRuns()
 {
     Rig rig;
     QTemporaryDir folder;
@@ -122,7 +122,7 @@ void TstActionShell::outputIsToldWhileTheCommandRuns()
     QVERIFY(rig.lines.first().startsWith(u"node1# sh -c"_s));
 }
 
-void TstActionShell::progressIsTold()
+void TstActionShell::stepProgressIsReported()
 {
     Rig rig;
     rig.plan.steps = {step(u"x"_s, [](Shell &sh) {
@@ -130,11 +130,12 @@ void TstActionShell::progressIsTold()
         return Expected<void>();
     })};
     const ActionRunPtr run = rig.start();
-    QList<double> told;
-    QObject::connect(run.get(), &ActionRun::progressed, &rig.runner,
-                     [&](int, const StepProgress &now) { told << now.fraction.value_or(-1); });
+    QList<double> reportedShares;
+    QObject::connect(
+        run.get(), &ActionRun::progressed, &rig.runner,
+        [&](int, const StepProgress &now) { reportedShares << now.fraction.value_or(-1); });
     QVERIFY(rig.over(run));
-    QCOMPARE(told, QList<double>({0.5}));
+    QCOMPARE(reportedShares, QList<double>({0.5}));
 }
 
 BINOME_TEST(TstActionShell)

@@ -17,15 +17,15 @@ class TstActionStory : public QObject
 {
     Q_OBJECT
 private slots:
-    void storyIsInTheJournal();
-    void refusedActionIsNoIntention();
-    void unwritableJournalSendsNothing();
+    void everyEventIsInTheAuditLog();
+    void refusedActionIsNotLogged();
+    void unwritableAuditLogSendsNothing();
     void cancelledActionIsConcluded();
-    void programThatEndsLeavesItOpenAndTheNextStartFindsIt();
+    void interruptedActionIsFoundAtTheNextStart();
     void runningActionOfAnotherProgramIsNotConcluded();
 };
 
-void TstActionStory::storyIsInTheJournal()
+void TstActionStory::everyEventIsInTheAuditLog()
 {
     Nodes nodes;
     nodes.reach.transport(node2)->close();
@@ -65,7 +65,7 @@ void TstActionStory::storyIsInTheJournal()
     QVERIFY(!printed.contains(u"geheim"_s));
 }
 
-void TstActionStory::refusedActionIsNoIntention()
+void TstActionStory::refusedActionIsNotLogged()
 {
     Nodes nodes;
     nodes.setLease(node2, nodes.heldUntil(Nodes::uptime() + 50));
@@ -74,7 +74,7 @@ void TstActionStory::refusedActionIsNoIntention()
     QVERIFY(waited(journal.entries())->isEmpty());
 }
 
-void TstActionStory::unwritableJournalSendsNothing()
+void TstActionStory::unwritableAuditLogSendsNothing()
 {
     Nodes nodes;
     QFile file(nodes.folder.filePath(u"no"_s));
@@ -107,7 +107,7 @@ void TstActionStory::cancelledActionIsConcluded()
     QVERIFY(nodes.gone(node1)); // released even though the action was stopped
 }
 
-void TstActionStory::programThatEndsLeavesItOpenAndTheNextStartFindsIt()
+void TstActionStory::interruptedActionIsFoundAtTheNextStart()
 {
     Nodes nodes;
     Journal journal(nodes.folder.filePath(u"journal.db"_s));

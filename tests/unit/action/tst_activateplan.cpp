@@ -82,7 +82,7 @@ public:
     {
         sent << on.text() + u' ' + command.program + u' ' + command.arguments.value(0);
         const bool away = lost == command.program || sent.size() == lostCall;
-        if (away && !lostBehind)
+        if (away && !losesOnlyReply)
             return failure(ErrorKind::Unreachable, message("lost"));
         CommandOutput output;
         output.exitCode = 0;
@@ -100,9 +100,9 @@ public:
             return failure(ErrorKind::Unreachable, message("lost"));
         return output;
     }
-    Expected<PowerState> power(const BmcWay &) override { return PowerState::Unknown; }
-    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
-    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    Expected<PowerState> power(const BmcRoute &) override { return PowerState::Unknown; }
+    Expected<void> setPower(const BmcRoute &, PowerState) override { return {}; }
+    Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
     SnapshotPtr freshSnapshot() override { return std::make_shared<ClusterSnapshot>(); }
     bool sleepFor(std::chrono::milliseconds) override { return ++slept < 5; }
     void tell(const StepProgress &) override { }
@@ -113,7 +113,7 @@ public:
     CommandOutput validation{0, {}, {}, {}};
     QString lost; // the program whose call is lost in transit
     int lostCall = 0; // also lose this call, counted from 1
-    bool lostBehind = false; // lose only the reply; the command runs
+    bool losesOnlyReply = false; // lose only the reply; the command runs
     bool obeys = true; // false: pvesh says OK and nothing changes
     QStringList sent;
     int slept = 0;
@@ -166,7 +166,7 @@ std::pair<int, std::optional<Error>> runSteps(const ActionPlan &plan, Shell &she
     return {int(plan.steps.size()), std::nullopt};
 }
 // Like the runner: a command sent without a reply is verified, never repeated.
-std::pair<int, std::optional<Error>> runLooking(const ActionPlan &plan, Shell &shell)
+std::pair<int, std::optional<Error>> runAndVerifyLostReplies(const ActionPlan &plan, Shell &shell)
 {
     for (int i = 0; i < int(plan.steps.size()); ++i) {
         const Step &step = plan.steps[size_t(i)];
@@ -195,18 +195,18 @@ private slots:
     void higherVersionPasses();
     void blocks_data();
     void blocks();
-    void nodeThatIsAwayIsNamed();
-    void votesThatCountAtOnceKeepTheQuorum_data();
-    void votesThatCountAtOnceKeepTheQuorum();
+    void absentNodeIsNamed();
+    void immediateVoteChangesMustKeepQuorum_data();
+    void immediateVoteChangesMustKeepQuorum();
     void noSecretIsShown();
-    void everyStepIsDoneAndSeen();
+    void everyStepRunsAndIsVerified();
     void changeOfTheCommittedFileStopsBeforeWriting();
     void ownPendingFileIsNoObstacle();
     void aNeededRestartIsInThePlanAndItsTitle();
-    void refusedFileIsTakenBackAndTheReasonTold();
-    void okWithTheOldVersionRunningIsToldWithTheRemedy();
-    void lostAnswerOfTheActivationIsLookedUp();
-    void linkLostAtEachStepIsFoundOutAgain();
+    void refusedFileIsRolledBackWithTheReason();
+    void oldVersionStillRunningIsReportedWithAFix();
+    void activationIsVerifiedAfterALostReply();
+    void linkLossAtAnyStepIsRecoverable();
 };
 
 void TstActivatePlan::higherVersionPasses()
@@ -245,7 +245,7 @@ void TstActivatePlan::blocks()
     QVERIFY2(has(plan, id), qPrintable(plan.findings.first().id));
 }
 
-void TstActivatePlan::nodeThatIsAwayIsNamed()
+void TstActivatePlan::absentNodeIsNamed()
 {
     ClusterSnapshot snapshot = cluster(5);
     snapshot.machines[node2].quorum = {};
@@ -259,7 +259,7 @@ void TstActivatePlan::nodeThatIsAwayIsNamed()
     QVERIFY(has(alone, u"conf.quorum"_s));
 }
 
-void TstActivatePlan::votesThatCountAtOnceKeepTheQuorum_data()
+void TstActivatePlan::immediateVoteChangesMustKeepQuorum_data()
 {
     QTest::addColumn<QByteArray>("cman");
     QTest::addColumn<int>("there"); // nodes
@@ -271,7 +271,7 @@ void TstActivatePlan::votesThatCountAtOnceKeepTheQuorum_data()
     QTest::newRow("more than there are") << QByteArray("<cman expected_votes='5'/>") << 2 << true;
 }
 
-void TstActivatePlan::votesThatCountAtOnceKeepTheQuorum()
+void TstActivatePlan::immediateVoteChangesMustKeepQuorum()
 {
     QFETCH(QByteArray, cman);
     QFETCH(int, there);
@@ -298,7 +298,7 @@ void TstActivatePlan::noSecretIsShown()
     }
 }
 
-void TstActivatePlan::everyStepIsDoneAndSeen()
+void TstActivatePlan::everyStepRunsAndIsVerified()
 {
     FileShell shell = shellOf(5);
     const auto [step, error] = runSteps(planActivation(wish(5, conf(6)), cluster(5)), shell);
@@ -338,7 +338,7 @@ void TstActivatePlan::aNeededRestartIsInThePlanAndItsTitle()
     QVERIFY(logText(plan.title).endsWith(u"(needs a restart of cman on all nodes)"));
 }
 
-void TstActivatePlan::refusedFileIsTakenBackAndTheReasonTold()
+void TstActivatePlan::refusedFileIsRolledBackWithTheReason()
 {
     FileShell shell = shellOf(5);
     shell.validation = {1, "tempfile:3: element rm: Relax-NG validity error\n", {}, {}};
@@ -350,7 +350,7 @@ void TstActivatePlan::refusedFileIsTakenBackAndTheReasonTold()
     QCOMPARE(shell.committed, conf(5));
 }
 
-void TstActivatePlan::okWithTheOldVersionRunningIsToldWithTheRemedy()
+void TstActivatePlan::oldVersionStillRunningIsReportedWithAFix()
 {
     FileShell shell = shellOf(5);
     const ActionPlan plan = planActivation(wish(5, conf(6)), cluster(5));
@@ -364,7 +364,7 @@ void TstActivatePlan::okWithTheOldVersionRunningIsToldWithTheRemedy()
     QVERIFY(rendered(seen.error().what).contains(u"cman_tool version -r"_s));
 }
 
-void TstActivatePlan::lostAnswerOfTheActivationIsLookedUp()
+void TstActivatePlan::activationIsVerifiedAfterALostReply()
 {
     FileShell shell = shellOf(5);
     shell.lost = u"pvesh"_s;
@@ -379,7 +379,7 @@ void TstActivatePlan::lostAnswerOfTheActivationIsLookedUp()
 
 // Loses each call of the activation once, as request or as reply. The action succeeds only if the
 // new file is installed and running everywhere, and a retry always completes.
-void TstActivatePlan::linkLostAtEachStepIsFoundOutAgain()
+void TstActivatePlan::linkLossAtAnyStepIsRecoverable()
 {
     const ActionPlan plan = planActivation(wish(5, conf(6)), cluster(5));
     FileShell counted = shellOf(5);
@@ -388,8 +388,8 @@ void TstActivatePlan::linkLostAtEachStepIsFoundOutAgain()
         for (int call = 1; call <= counted.sent.size(); ++call) {
             FileShell shell = shellOf(5);
             shell.lostCall = call;
-            shell.lostBehind = behind;
-            const auto [step, error] = runLooking(plan, shell);
+            shell.losesOnlyReply = behind;
+            const auto [step, error] = runAndVerifyLostReplies(plan, shell);
             const QByteArray place = counted.sent[call - 1].toUtf8();
             QVERIFY2(error || isWhole(shell), place.constData());
             QVERIFY2(shell.committed == conf(5) || isWhole(shell),

@@ -22,7 +22,7 @@ Step recalledStep(const QString &file)
         const Expected<void> done = doneBy(
             sh.follow(node1, shell(u"while ! test -e \"$1\"; do sleep 0.01; done"_s, {file}),
                       [&](const QByteArray &) {
-                          if (recalled || !sh.recallAsked())
+                          if (recalled || !sh.isAbortRequested())
                               return;
                           recalled = true;
                           static_cast<void>(sh.run(node1, shell(u": >\"$1\""_s, {file})));
@@ -46,10 +46,10 @@ private slots:
     void cancelReportsWhatEarlierStepsLeave();
     void cancelWhileVerifying();
     void cancelAfterThePointOfNoReturnHasNoEffect();
-    void aStepIsCalledBackBeyondThePointOfNoReturn();
-    void aRecallIsOfTheStepThatRunsAlone();
-    void aLinkClosedUnderARecallIsNoRecall();
-    void emptyingStopsBetweenTwoGuests();
+    void aStepCanBeRecalledAfterThePointOfNoReturn();
+    void aRecallAppliesOnlyToTheRunningStep();
+    void aClosedLinkDoesNotConfirmARecall();
+    void drainStopsBetweenTwoGuests();
 };
 
 void TstCancelledAction::cancelWhilePlanning()
@@ -142,7 +142,7 @@ void TstCancelledAction::cancelAfterThePointOfNoReturnHasNoEffect()
     QCOMPARE(run->outcome()->kind, OutcomeKind::Done);
 }
 
-void TstCancelledAction::aStepIsCalledBackBeyondThePointOfNoReturn()
+void TstCancelledAction::aStepCanBeRecalledAfterThePointOfNoReturn()
 {
     Rig rig;
     QTemporaryDir folder;
@@ -165,7 +165,7 @@ void TstCancelledAction::aStepIsCalledBackBeyondThePointOfNoReturn()
     QCOMPARE(rig.begun, QList<int>{0}); // no later step starts
 }
 
-void TstCancelledAction::aRecallIsOfTheStepThatRunsAlone()
+void TstCancelledAction::aRecallAppliesOnlyToTheRunningStep()
 {
     Rig rig;
     QTemporaryDir folder;
@@ -184,7 +184,7 @@ void TstCancelledAction::aRecallIsOfTheStepThatRunsAlone()
 
 // The session of an unresponsive machine is closed and reopened. That ends the command locally, but
 // does not prove that it was cancelled on the node.
-void TstCancelledAction::aLinkClosedUnderARecallIsNoRecall()
+void TstCancelledAction::aClosedLinkDoesNotConfirmARecall()
 {
     Rig rig;
     Step moving = pointOfNoReturn(step(
@@ -203,7 +203,7 @@ void TstCancelledAction::aLinkClosedUnderARecallIsNoRecall()
 }
 
 // The running migration completes, and the next guest is not moved.
-void TstCancelledAction::emptyingStopsBetweenTwoGuests()
+void TstCancelledAction::drainStopsBetweenTwoGuests()
 {
     Rig rig;
     QTemporaryDir folder;
@@ -218,7 +218,7 @@ void TstCancelledAction::emptyingStopsBetweenTwoGuests()
                })),
            pointOfNoReturn(commanded(u"true"_s)), pointOfNoReturn(commanded(u"true"_s))};
     for (size_t i = 1; i < rig.plan.steps.size(); ++i)
-        rig.plan.steps[i].info.mayBeLeftOut = true;
+        rig.plan.steps[i].info.isSkippable = true;
     const ActionRunPtr run = rig.start();
     QVERIFY(QTest::qWaitFor([&] { return run->step() == 1; }, patience));
     QVERIFY(run->cancellable());

@@ -69,14 +69,14 @@ class TstContainerMove : public QObject
 {
     Q_OBJECT
 private slots:
-    void itIsDownMeanwhileAndThePlanSaysSo();
-    void theHaManagerMovesItTheSameWay();
-    void disksOfItsNodeMakeTheOutageLong();
-    void aStorageThatIsNotThereKeepsIt();
-    void itHasNoResetButton();
+    void thePlanAnnouncesTheContainerOutage();
+    void anHaContainerMovesTheSameWay();
+    void localDisksLengthenTheOutage();
+    void aMissingStorageBlocksTheMove();
+    void aContainerCannotBeReset();
 };
 
-void TstContainerMove::itIsDownMeanwhileAndThePlanSaysSo()
+void TstContainerMove::thePlanAnnouncesTheContainerOutage()
 {
     const ActionPlan plan = planned(VerbKind::Migrate, with105(shared));
     QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
@@ -90,7 +90,7 @@ void TstContainerMove::itIsDownMeanwhileAndThePlanSaysSo()
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
 }
 
-void TstContainerMove::theHaManagerMovesItTheSameWay()
+void TstContainerMove::anHaContainerMovesTheSameWay()
 {
     const ActionPlan plan = planned(VerbKind::Migrate, with105(shared, true));
     QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
@@ -98,7 +98,7 @@ void TstContainerMove::theHaManagerMovesItTheSameWay()
     QCOMPARE(plan.impact().harm, Harm::Outage);
 }
 
-void TstContainerMove::disksOfItsNodeMakeTheOutageLong()
+void TstContainerMove::localDisksLengthenTheOutage()
 {
     const ActionPlan plan
         = planned(VerbKind::Migrate,
@@ -110,7 +110,7 @@ void TstContainerMove::disksOfItsNodeMakeTheOutageLong()
     QVERIFY(logText(copied->text).endsWith(u"local-zfs"_s));
 }
 
-void TstContainerMove::aStorageThatIsNotThereKeepsIt()
+void TstContainerMove::aMissingStorageBlocksTheMove()
 {
     const ActionPlan plan
         = planned(VerbKind::Migrate,
@@ -120,7 +120,7 @@ void TstContainerMove::aStorageThatIsNotThereKeepsIt()
     QVERIFY2(found(plan, "migrate.storage"), PvePair::told(plan).constData());
 }
 
-void TstContainerMove::itHasNoResetButton()
+void TstContainerMove::aContainerCannotBeReset()
 {
     const ActionPlan plan = planned(VerbKind::ResetGuest, with105(shared));
     QVERIFY2(found(plan, "guest.container"), PvePair::told(plan).constData());

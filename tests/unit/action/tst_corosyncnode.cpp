@@ -43,16 +43,16 @@ class TstCorosyncNode : public QObject
 {
     Q_OBJECT
 private slots:
-    void withoutABmcNothingIsSwitched();
+    void powerActionsRequireABmc();
     void aHangingNodeIsFencedByItsBmc();
     void aNodeThatRejoinsQuicklyMayKeepItsGuests();
-    void whatAnswersIsNotSwitchedOff();
-    void whatHangsIsNotSwitchedOn();
-    void aRestartNamesTheGuestsThatAreDownMeanwhile();
-    void quorumAloneNeedsTheOtherOneOff();
+    void aReachableNodeIsNotPoweredOff();
+    void aHungNodeIsNotPoweredOn();
+    void aRebootNamesTheGuestsThatGoDown();
+    void forcingQuorumRequiresThePeerOff();
 };
 
-void TstCorosyncNode::withoutABmcNothingIsSwitched()
+void TstCorosyncNode::powerActionsRequireABmc()
 {
     PvePair pair;
     pair.dead = pve2;
@@ -91,7 +91,7 @@ void TstCorosyncNode::aNodeThatRejoinsQuicklyMayKeepItsGuests()
     EXPLAINED(!PvePair::told(off).contains("guests.kept"), PvePair::told(off));
 }
 
-void TstCorosyncNode::whatAnswersIsNotSwitchedOff()
+void TstCorosyncNode::aReachableNodeIsNotPoweredOff()
 {
     const ClusterSnapshot now = withBmc(PvePair(), pve2, PowerState::On);
     for (const VerbKind kind : {VerbKind::PowerOff, VerbKind::PowerCycle, VerbKind::PowerReset}) {
@@ -101,7 +101,7 @@ void TstCorosyncNode::whatAnswersIsNotSwitchedOff()
     }
 }
 
-void TstCorosyncNode::whatHangsIsNotSwitchedOn()
+void TstCorosyncNode::aHungNodeIsNotPoweredOn()
 {
     PvePair pair;
     pair.dead = pve2;
@@ -111,7 +111,7 @@ void TstCorosyncNode::whatHangsIsNotSwitchedOn()
 }
 
 // Proxmox VE freezes the guests: they restart with their node and do not fail over.
-void TstCorosyncNode::aRestartNamesTheGuestsThatAreDownMeanwhile()
+void TstCorosyncNode::aRebootNamesTheGuestsThatGoDown()
 {
     const ActionPlan plan = planned(VerbKind::RebootNode, pve2, PvePair().snapshot());
     EXPLAINED(!plan.blocked(), PvePair::told(plan));
@@ -121,7 +121,7 @@ void TstCorosyncNode::aRestartNamesTheGuestsThatAreDownMeanwhile()
     QCOMPARE(plan.steps.front().info.preview, u"shutdown -r now"_s);
 }
 
-void TstCorosyncNode::quorumAloneNeedsTheOtherOneOff()
+void TstCorosyncNode::forcingQuorumRequiresThePeerOff()
 {
     PvePair pair;
     pair.dead = pve2;

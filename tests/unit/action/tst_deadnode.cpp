@@ -84,7 +84,7 @@ private slots:
     void bannerOffersNoPowerOnWithoutBmc()
     {
         ClusterSnapshot now = with102On(pve2);
-        now.machines[pve2].order = PowerOrder{.off = true, .at = PvePair::at(), .seen = true};
+        now.machines[pve2].order = PowerRequest{.off = true, .at = PvePair::at(), .seen = true};
         const Problem incident = urgentProblem(now, PvePair::at()).value_or(Problem());
         QCOMPARE(incident.kind, ProblemKind::SwitchedOff);
         QCOMPARE(incident.remedy, Remedy::None);
@@ -158,7 +158,7 @@ private slots:
         QCOMPARE(takeOver(replica, pair).confirmation.expected, u"102"_s);
     }
 
-    void withoutProofTheUserMustVouch()
+    void withoutProofTheUserMustConfirm()
     {
         const QString vouched = u"absolutely pve2"_s;
         QCOMPARE(takeOver(replica).confirmation.expected, vouched);

@@ -85,16 +85,16 @@ class TstDrbd9Plan : public QObject
 private slots:
     void thePeerIsNamed_data();
     void thePeerIsNamed();
-    void ofAPairOnlyTheSourceOfACopyIsNamed();
-    void whatSpeaksAgainstIt_data();
-    void whatSpeaksAgainstIt();
+    void withOnePeerOnlyInvalidateNamesIt();
+    void unsafeActionsAreBlocked_data();
+    void unsafeActionsAreBlocked();
     void aSplitBrainOfOneVolumeIsNotConnected();
-    void whatIsAdjustedForOneVolumeIsLookedAtWhole();
-    void whatPacemakerPromotesIsLeftToIt();
-    void aThirdCopyThatComesFirstIsRefused();
-    void aSplitBrainIsOneOfAllVolumes();
-    void aSecondaryIsSavedWholeAndFindsItsWitnessAgain();
-    void aThirdCopyForbidsTheRepair();
+    void adjustingOneVolumeChecksTheWholeResource();
+    void rolesManagedByPacemakerAreNotChanged();
+    void aThirdReplicaAsFirstPeerIsRefused();
+    void aSplitBrainCoversAllVolumes();
+    void aSecondaryIsSavedAndReconnectsItsDisklessPeer();
+    void aThirdReplicaBlocksTheRepair();
 };
 
 void TstDrbd9Plan::thePeerIsNamed_data()
@@ -132,7 +132,7 @@ void TstDrbd9Plan::thePeerIsNamed()
     QCOMPARE(Sample::previews(plan).value(0), command);
 }
 
-void TstDrbd9Plan::ofAPairOnlyTheSourceOfACopyIsNamed()
+void TstDrbd9Plan::withOnePeerOnlyInvalidateNamesIt()
 {
     ClusterSnapshot now = pair(u"healthy"_s);
     for (const NodeName &node : {n1, n2}) {
@@ -146,7 +146,7 @@ void TstDrbd9Plan::ofAPairOnlyTheSourceOfACopyIsNamed()
     QCOMPARE(command(VerbKind::Invalidate), u"drbdadm invalidate r1:n1"_s);
 }
 
-void TstDrbd9Plan::whatSpeaksAgainstIt_data()
+void TstDrbd9Plan::unsafeActionsAreBlocked_data()
 {
     QTest::addColumn<QString>("state");
     QTest::addColumn<Verb>("verb");
@@ -167,7 +167,7 @@ void TstDrbd9Plan::whatSpeaksAgainstIt_data()
         << u"healthy"_s << wish(VerbKind::Connect, n1) << QByteArray("drbd.nothing");
 }
 
-void TstDrbd9Plan::whatSpeaksAgainstIt()
+void TstDrbd9Plan::unsafeActionsAreBlocked()
 {
     QFETCH(QString, state);
     QFETCH(Verb, verb);
@@ -187,7 +187,7 @@ void TstDrbd9Plan::aSplitBrainOfOneVolumeIsNotConnected()
 }
 
 // Restoring the configured rate also adjusts the connection.
-void TstDrbd9Plan::whatIsAdjustedForOneVolumeIsLookedAtWhole()
+void TstDrbd9Plan::adjustingOneVolumeChecksTheWholeResource()
 {
     ClusterSnapshot now = pair(u"healthy"_s);
     for (const NodeName &node : {n1, n2}) {
@@ -199,7 +199,7 @@ void TstDrbd9Plan::whatIsAdjustedForOneVolumeIsLookedAtWhole()
              QStringList({u"drbdadm --dry-run adjust r1"_s, u"drbdadm adjust r1"_s}));
 }
 
-void TstDrbd9Plan::whatPacemakerPromotesIsLeftToIt()
+void TstDrbd9Plan::rolesManagedByPacemakerAreNotChanged()
 {
     ClusterSnapshot now = pair(u"healthy"_s);
     PacemakerResource agent;
@@ -214,7 +214,7 @@ void TstDrbd9Plan::whatPacemakerPromotesIsLeftToIt()
     QVERIFY(!planVerb(secondary, now).blocked());
 }
 
-void TstDrbd9Plan::aThirdCopyThatComesFirstIsRefused()
+void TstDrbd9Plan::aThirdReplicaAsFirstPeerIsRefused()
 {
     ClusterSnapshot now = pair(u"healthy"_s);
     for (DrbdResource &volume : now.machines[n1].drbd.value->resources)
@@ -223,7 +223,7 @@ void TstDrbd9Plan::aThirdCopyThatComesFirstIsRefused()
     QVERIFY(planVerb(wish(VerbKind::Verify, n2), now).blocked());
 }
 
-void TstDrbd9Plan::aSplitBrainIsOneOfAllVolumes()
+void TstDrbd9Plan::aSplitBrainCoversAllVolumes()
 {
     ClusterSnapshot now = split();
     now.machines[n2].drbd.value->resources[1].counters.outOfSync = fromKiB(1024);
@@ -234,7 +234,7 @@ void TstDrbd9Plan::aSplitBrainIsOneOfAllVolumes()
     QVERIFY(!all.first().proposed);
 }
 
-void TstDrbd9Plan::aSecondaryIsSavedWholeAndFindsItsWitnessAgain()
+void TstDrbd9Plan::aSecondaryIsSavedAndReconnectsItsDisklessPeer()
 {
     const RepairRequest saving{Sample::r1, n2, u"/var/saved"_s};
     ClusterSnapshot now = split();
@@ -253,7 +253,7 @@ void TstDrbd9Plan::aSecondaryIsSavedWholeAndFindsItsWitnessAgain()
 }
 
 // A peer that neither side can see may hold a replica.
-void TstDrbd9Plan::aThirdCopyForbidsTheRepair()
+void TstDrbd9Plan::aThirdReplicaBlocksTheRepair()
 {
     ClusterSnapshot now = split();
     for (DrbdResource &volume : now.machines[n1].drbd.value->resources)

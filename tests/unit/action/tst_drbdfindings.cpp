@@ -270,8 +270,8 @@ class TstDrbdFindings : public QObject
 private slots:
     void findings_data();
     void findings();
-    void whatIsNotKnownBlocks_data();
-    void whatIsNotKnownBlocks();
+    void unknownStateBlocks_data();
+    void unknownStateBlocks();
     void aSplitBrainIsNotConnected();
     void anotherVerbIsBlocked();
 };
@@ -295,7 +295,7 @@ void TstDrbdFindings::findings()
     QCOMPARE(plan.blocked(), one.severity == Severity::Blocker);
 }
 
-void TstDrbdFindings::whatIsNotKnownBlocks_data()
+void TstDrbdFindings::unknownStateBlocks_data()
 {
     QTest::addColumn<Verb>("wish");
     QTest::addColumn<int>("what");
@@ -307,7 +307,7 @@ void TstDrbdFindings::whatIsNotKnownBlocks_data()
     });
 }
 
-void TstDrbdFindings::whatIsNotKnownBlocks()
+void TstDrbdFindings::unknownStateBlocks()
 {
     QFETCH(Verb, wish);
     QFETCH(int, what);

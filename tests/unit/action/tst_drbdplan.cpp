@@ -73,19 +73,19 @@ private slots:
     void aDisconnectedPairConnects();
     void commandsFollowTheRelease_data();
     void commandsFollowTheRelease();
-    void whatCanBeLostAsksForTheName_data();
-    void whatCanBeLostAsksForTheName();
-    void wishesRun_data();
-    void wishesRun();
+    void possibleDataLossRequiresTypingTheName_data();
+    void possibleDataLossRequiresTypingTheName();
+    void requestsRunTheExpectedCommands_data();
+    void requestsRunTheExpectedCommands();
     void aCommandThatDoesNothingIsNotConfirmed();
     void aRefusalIsQuoted();
-    void heldOpenIsNamed();
+    void aDeviceHeldOpenIsReported();
     void theRolesAreReadAgainBeforeBlocksAreOverwritten();
-    void theVerificationTellsWhatItFound();
-    void drbd9CountsWhatItFound();
+    void verifyReportsItsResult();
+    void drbd9VerifyResultComesFromTheCounter();
     void adjustingRefusesToDisconnectTwoPrimaries();
-    void theRateIsForetold();
-    void mixedReleasesGetTheirOwnWords();
+    void theResyncRateIsPredicted();
+    void mixedReleasesGetTheirOwnSyntax();
 };
 
 void TstDrbdPlan::aDisconnectedPairConnects()
@@ -134,7 +134,7 @@ void TstDrbdPlan::commandsFollowTheRelease()
     QCOMPARE(previews(plan).count(command), 2);
 }
 
-void TstDrbdPlan::whatCanBeLostAsksForTheName_data()
+void TstDrbdPlan::possibleDataLossRequiresTypingTheName_data()
 {
     QTest::addColumn<Verb>("wish");
     QTest::addColumn<QString>("typed"); // empty: a click is enough
@@ -150,7 +150,7 @@ void TstDrbdPlan::whatCanBeLostAsksForTheName_data()
         QTest::newRow(name) << verb(kind) << QString();
 }
 
-void TstDrbdPlan::whatCanBeLostAsksForTheName()
+void TstDrbdPlan::possibleDataLossRequiresTypingTheName()
 {
     QFETCH(Verb, wish);
     QFETCH(QString, typed);
@@ -162,7 +162,7 @@ void TstDrbdPlan::whatCanBeLostAsksForTheName()
     QVERIFY(plan.impact().harm == Harm::None); // the impact on users comes first
 }
 
-void TstDrbdPlan::wishesRun_data()
+void TstDrbdPlan::requestsRunTheExpectedCommands_data()
 {
     QTest::addColumn<int>("row");
     QTest::addColumn<QString>("release");
@@ -174,7 +174,7 @@ void TstDrbdPlan::wishesRun_data()
     }
 }
 
-void TstDrbdPlan::wishesRun()
+void TstDrbdPlan::requestsRunTheExpectedCommands()
 {
     QFETCH(int, row);
     QFETCH(QString, release);
@@ -214,7 +214,7 @@ void TstDrbdPlan::aRefusalIsQuoted()
     QVERIFY(logText(run.error->what).contains(QStringLiteral("Need access to UpToDate data")));
 }
 
-void TstDrbdPlan::heldOpenIsNamed()
+void TstDrbdPlan::aDeviceHeldOpenIsReported()
 {
     ClusterSnapshot s = whole();
     stopGuests(s, 1);
@@ -246,7 +246,7 @@ void TstDrbdPlan::theRolesAreReadAgainBeforeBlocksAreOverwritten()
     QVERIFY(plan.steps[1].info.pointOfNoReturn);
 }
 
-void TstDrbdPlan::theVerificationTellsWhatItFound()
+void TstDrbdPlan::verifyReportsItsResult()
 {
     const ClusterSnapshot s = whole();
     const ActionPlan plan = planDrbd(verb(VerbKind::Verify), s);
@@ -275,7 +275,7 @@ void TstDrbdPlan::theVerificationTellsWhatItFound()
 }
 
 // The step does not wait for the kernel log, which is read only once a minute.
-void TstDrbdPlan::drbd9CountsWhatItFound()
+void TstDrbdPlan::drbd9VerifyResultComesFromTheCounter()
 {
     ClusterSnapshot s = whole();
     setRelease(s, QStringLiteral("9"));
@@ -305,7 +305,7 @@ void TstDrbdPlan::adjustingRefusesToDisconnectTwoPrimaries()
     QCOMPARE(shell.sent.size(), 1);
 }
 
-void TstDrbdPlan::theRateIsForetold()
+void TstDrbdPlan::theResyncRateIsPredicted()
 {
     ClusterSnapshot s = whole();
     SyncProgress sync;
@@ -327,7 +327,7 @@ void TstDrbdPlan::theRateIsForetold()
     }
 }
 
-void TstDrbdPlan::mixedReleasesGetTheirOwnWords()
+void TstDrbdPlan::mixedReleasesGetTheirOwnSyntax()
 {
     ClusterSnapshot s = whole();
     s.machines[node(2)].drbd.value->version = QStringLiteral("8.4.11-1");

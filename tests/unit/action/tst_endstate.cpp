@@ -81,9 +81,9 @@ public:
     {
         return CommandOutput();
     }
-    Expected<PowerState> power(const BmcWay &) override { return PowerState::Unknown; }
-    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
-    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    Expected<PowerState> power(const BmcRoute &) override { return PowerState::Unknown; }
+    Expected<void> setPower(const BmcRoute &, PowerState) override { return {}; }
+    Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
     SnapshotPtr freshSnapshot() override
     {
         return std::make_shared<const ClusterSnapshot>(m_states.size() > 1 ? m_states.takeFirst()

@@ -39,7 +39,7 @@ private slots:
         QVERIFY(!answers.longestSilence(100, start.addMSecs(1300)));
     }
 
-    void whoRefusesLives()
+    void aRefusedConnectionCountsAsAlive()
     {
         QTcpServer open;
         QTcpServer closed;
@@ -53,7 +53,7 @@ private slots:
         QVERIFY(!calls.heard().value(100));
     }
 
-    void aGuestIsFoundByItsCard()
+    void aGuestIsFoundByItsMacAddress()
     {
         const QMap<int, QString> found = parseGuestAddresses(
             "100.conf:net0: virtio=52:54:00:4B:0A:01,bridge=vmbr0\n"

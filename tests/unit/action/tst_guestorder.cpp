@@ -70,16 +70,16 @@ class TstGuestOrder : public QObject
 {
     Q_OBJECT
 private slots:
-    void aLostLinkEndsNothing_data();
-    void aLostLinkEndsNothing();
-    void whatItSaysAfterALostLinkCounts();
-    void whatQmRefusesIsSaid();
-    void aContainerOfOpenVzObeysPvectl();
-    void anOlderOrderDoesNotAnswerForTheNext();
-    void whatTheNodeForgotIsNotDone();
+    void theCommandSurvivesALostLink_data();
+    void theCommandSurvivesALostLink();
+    void theResultAfterALostLinkCounts();
+    void aRefusalByQmIsReported();
+    void anOpenVzContainerUsesPvectl();
+    void anOlderCommandsResultIsNotReused();
+    void aCommandLostInARebootIsNotDone();
 };
 
-void TstGuestOrder::aLostLinkEndsNothing_data()
+void TstGuestOrder::theCommandSurvivesALostLink_data()
 {
     QTest::addColumn<VerbKind>("kind");
     QTest::addColumn<QByteArray>("words");
@@ -90,7 +90,7 @@ void TstGuestOrder::aLostLinkEndsNothing_data()
 }
 
 // The worker would die when it prints a line that has no reader.
-void TstGuestOrder::aLostLinkEndsNothing()
+void TstGuestOrder::theCommandSurvivesALostLink()
 {
     QFETCH(const VerbKind, kind);
     QFETCH(const QByteArray, words);
@@ -105,7 +105,7 @@ void TstGuestOrder::aLostLinkEndsNothing()
     QVERIFY(node.has("done"));
 }
 
-void TstGuestOrder::whatItSaysAfterALostLinkCounts()
+void TstGuestOrder::theResultAfterALostLinkCounts()
 {
     FolderNode node(with103(true));
     node.put(u"qm"_s,
@@ -119,7 +119,7 @@ void TstGuestOrder::whatItSaysAfterALostLinkCounts()
     QVERIFY2(why(done).contains("got timeout"), why(done).constData());
 }
 
-void TstGuestOrder::whatQmRefusesIsSaid()
+void TstGuestOrder::aRefusalByQmIsReported()
 {
     FolderNode node(with103(false));
     node.put(u"qm"_s, "echo 'VM is locked (backup)' >&2; exit 255\n");
@@ -128,7 +128,7 @@ void TstGuestOrder::whatQmRefusesIsSaid()
     QCOMPARE(why(done), QByteArray("“qm start 103” failed on node2: VM is locked (backup)"));
 }
 
-void TstGuestOrder::aContainerOfOpenVzObeysPvectl()
+void TstGuestOrder::anOpenVzContainerUsesPvectl()
 {
     const auto preview = [](VerbKind kind, int vmid) {
         ClusterSnapshot s = with103(kind != VerbKind::StartGuest);
@@ -150,7 +150,7 @@ void TstGuestOrder::aContainerOfOpenVzObeysPvectl()
 }
 
 // A shutdown that the guest ignores is still pending when the user forces a stop.
-void TstGuestOrder::anOlderOrderDoesNotAnswerForTheNext()
+void TstGuestOrder::anOlderCommandsResultIsNotReused()
 {
     FolderNode node(with103(true));
     node.put(u"qm"_s,
@@ -175,7 +175,7 @@ void TstGuestOrder::anOlderOrderDoesNotAnswerForTheNext()
 }
 
 // The node rebooted meanwhile, so only the guest's state shows the result.
-void TstGuestOrder::whatTheNodeForgotIsNotDone()
+void TstGuestOrder::aCommandLostInARebootIsNotDone()
 {
     FolderNode node(with103(true));
     node.put(u"qm"_s, "rm -r \"$BINOME_ROOT/var/run\"\n");

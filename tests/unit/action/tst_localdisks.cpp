@@ -39,14 +39,14 @@ class TstLocalDisks : public QObject
 {
     Q_OBJECT
 private slots:
-    void theyAreCopiedAndThePlanSaysSo();
-    void theHaManagerCopiesThemToo();
-    void whatKeepsTheGuestHere_data();
-    void whatKeepsTheGuestHere();
-    void eachDiskTellsHowFarItIs();
+    void thePlanAnnouncesTheDiskCopy();
+    void theHaManagerCopiesLocalDisks();
+    void storageProblemsBlockTheMigration_data();
+    void storageProblemsBlockTheMigration();
+    void eachDiskReportsItsProgress();
 };
 
-void TstLocalDisks::theyAreCopiedAndThePlanSaysSo()
+void TstLocalDisks::thePlanAnnouncesTheDiskCopy()
 {
     const ActionPlan plan = migrating(disk);
     QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
@@ -56,7 +56,7 @@ void TstLocalDisks::theyAreCopiedAndThePlanSaysSo()
     QVERIFY(plan.watches(int(plan.steps.size()) - 1)); // other actions need not wait that long
 }
 
-void TstLocalDisks::theHaManagerCopiesThemToo()
+void TstLocalDisks::theHaManagerCopiesLocalDisks()
 {
     Verb verb;
     verb.kind = VerbKind::Migrate;
@@ -69,7 +69,7 @@ void TstLocalDisks::theHaManagerCopiesThemToo()
     QVERIFY2(!plan.blocked() && found(plan, u"migrate.copied"_s), PvePair::told(plan).constData());
 }
 
-void TstLocalDisks::whatKeepsTheGuestHere_data()
+void TstLocalDisks::storageProblemsBlockTheMigration_data()
 {
     QTest::addColumn<QByteArray>("more");
     QTest::addColumn<QString>("finding"); // empty: no finding
@@ -90,7 +90,7 @@ void TstLocalDisks::whatKeepsTheGuestHere_data()
         << u"migrate.storage"_s;
 }
 
-void TstLocalDisks::whatKeepsTheGuestHere()
+void TstLocalDisks::storageProblemsBlockTheMigration()
 {
     QFETCH(const QByteArray, more);
     QFETCH(const QString, finding);
@@ -100,7 +100,7 @@ void TstLocalDisks::whatKeepsTheGuestHere()
 }
 
 // Disks are copied before the memory, possibly for hours, with one log line per second.
-void TstLocalDisks::eachDiskTellsHowFarItIs()
+void TstLocalDisks::eachDiskReportsItsProgress()
 {
     using namespace std::chrono_literals;
     MigrationWatch watch;

@@ -211,7 +211,7 @@ private slots:
     void skipsTheRecoveryStepAndWarns()
     {
         PausedAction action;
-        action.ann.plan.steps.back().info.wayBack = true;
+        action.ann.plan.steps.back().info.isRecoveryStep = true;
         action.afterPause
             = [](Shell &) -> Expected<void> { return failure(ErrorKind::CommandFailed, {}); };
         QVERIFY(action.start());

@@ -17,16 +17,16 @@ class TstMigrateFindings : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatStandsInTheWay_data();
-    void whatStandsInTheWay();
-    void whatTheFilesTellIsSaidBefore_data();
-    void whatTheFilesTellIsSaidBefore();
-    void roomIsToldWithItsFigures();
-    void emptyingNeedsRoomForAll();
+    void obstaclesBlockTheMigration_data();
+    void obstaclesBlockTheMigration();
+    void configurationProblemsAreInThePlan_data();
+    void configurationProblemsAreInThePlan();
+    void freeMemoryIsReportedWithFigures();
+    void drainNeedsMemoryForAllGuests();
     void aSharedFolderIsNotLocal();
-    void whatOnlyTheNodesKnowIsAskedFirst_data();
-    void whatOnlyTheNodesKnowIsAskedFirst();
-    void oneThatCannotGoBlocksTheWhole();
+    void theNodesAreQueriedBeforeMigrating_data();
+    void theNodesAreQueriedBeforeMigrating();
+    void oneBlockedGuestBlocksTheDrain();
 };
 
 namespace
@@ -78,7 +78,7 @@ void addStorageObstacles()
 }
 } // namespace
 
-void TstMigrateFindings::whatStandsInTheWay_data()
+void TstMigrateFindings::obstaclesBlockTheMigration_data()
 {
     QTest::addColumn<Change>("change");
     QTest::addColumn<QString>("finding");
@@ -119,7 +119,7 @@ void TstMigrateFindings::whatStandsInTheWay_data()
     addStorageObstacles();
 }
 
-void TstMigrateFindings::whatStandsInTheWay()
+void TstMigrateFindings::obstaclesBlockTheMigration()
 {
     QFETCH(std::function<void(ClusterSnapshot &)>, change);
     QFETCH(QString, finding);
@@ -130,7 +130,7 @@ void TstMigrateFindings::whatStandsInTheWay()
     QVERIFY(plan.steps.empty());
 }
 
-void TstMigrateFindings::whatTheFilesTellIsSaidBefore_data()
+void TstMigrateFindings::configurationProblemsAreInThePlan_data()
 {
     QTest::addColumn<Change>("change");
     QTest::addColumn<Severity>("severity");
@@ -166,7 +166,7 @@ void TstMigrateFindings::whatTheFilesTellIsSaidBefore_data()
         });
 }
 
-void TstMigrateFindings::whatTheFilesTellIsSaidBefore()
+void TstMigrateFindings::configurationProblemsAreInThePlan()
 {
     QFETCH(std::function<void(ClusterSnapshot &)>, change);
     QFETCH(Severity, severity);
@@ -185,7 +185,7 @@ void TstMigrateFindings::whatTheFilesTellIsSaidBefore()
     }
 }
 
-void TstMigrateFindings::roomIsToldWithItsFigures()
+void TstMigrateFindings::freeMemoryIsReportedWithFigures()
 {
     ClusterSnapshot s = ::told();
     settings(s, 102).cpu = u"host"_s; // and both CPUs are identical
@@ -203,7 +203,7 @@ void TstMigrateFindings::roomIsToldWithItsFigures()
     QVERIFY(shell.sent.contains(u"node2# qm config 102"_s)); // still queried again
 }
 
-void TstMigrateFindings::emptyingNeedsRoomForAll()
+void TstMigrateFindings::drainNeedsMemoryForAllGuests()
 {
     ClusterSnapshot s = ::told();
     s.machines[node(2)].capacity.value->freeMemory = Bytes{1536LL << 20}; // enough for one of two
@@ -227,7 +227,7 @@ void TstMigrateFindings::aSharedFolderIsNotLocal()
     QCOMPARE(local.findings.first().evidence.first().firstLine, 7);
 }
 
-void TstMigrateFindings::whatOnlyTheNodesKnowIsAskedFirst_data()
+void TstMigrateFindings::theNodesAreQueriedBeforeMigrating_data()
 {
     QTest::addColumn<QByteArray>("config");
     QTest::addColumn<QByteArray>("capacity");
@@ -241,7 +241,7 @@ void TstMigrateFindings::whatOnlyTheNodesKnowIsAskedFirst_data()
                             << u"free memory"_s;
 }
 
-void TstMigrateFindings::whatOnlyTheNodesKnowIsAskedFirst()
+void TstMigrateFindings::theNodesAreQueriedBeforeMigrating()
 {
     QFETCH(QByteArray, config);
     QFETCH(QByteArray, capacity);
@@ -256,7 +256,7 @@ void TstMigrateFindings::whatOnlyTheNodesKnowIsAskedFirst()
         QVERIFY2(!line.contains(u"clusvcadm"_s), qPrintable(line));
 }
 
-void TstMigrateFindings::oneThatCannotGoBlocksTheWhole()
+void TstMigrateFindings::oneBlockedGuestBlocksTheDrain()
 {
     Verb verb;
     verb.kind = VerbKind::EmptyNode;

@@ -28,22 +28,22 @@ class TstMigratePlan : public QObject
 {
     Q_OBJECT
 private slots:
-    void rgmanagerMovesWhatItRuns();
-    void qmMovesTheOthers();
-    void theLogIsFollowedAndSummedUp();
-    void calledBackItStaysWhereItWas();
-    void calledBackTooLateItIsSaid();
-    void calledBackAndNotSeenIsNotConfirmed();
-    void rgmanagerIsNotCalledBack();
+    void rgmanagerMigratesHaGuests();
+    void qmMigratesGuestsOutsideHa();
+    void theLogIsFollowedAndSummarized();
+    void aCancelledMigrationLeavesTheGuestInPlace();
+    void aLateCancelIsReported();
+    void anUnverifiedCancelIsNotConfirmed();
+    void anRgmanagerMigrationCannotBeCancelled();
     void refusalOfRgmanagerIsExplained();
     void aGuestSeenElsewhereIsNotMigrated();
     void problemsAfterTheMoveAreNoFailure();
-    void aNodeIsEmptiedGuestByGuest();
-    void dirtyRateIsSaidWhenItDoesNotConverge();
-    void progressHasRateAndRest();
+    void aNodeIsDrainedGuestByGuest();
+    void dirtyRateIsShownWithoutConvergence();
+    void progressHasRateAndRemainder();
 };
 
-void TstMigratePlan::rgmanagerMovesWhatItRuns()
+void TstMigratePlan::rgmanagerMigratesHaGuests()
 {
     const ActionPlan plan = planMigrate(migrating(100), ready());
     QVERIFY2(!plan.blocked(), words(plan).constData());
@@ -63,7 +63,7 @@ void TstMigratePlan::rgmanagerMovesWhatItRuns()
     QVERIFY(shell.picture.machines[node(2)].running.value->ids.contains(100));
 }
 
-void TstMigratePlan::qmMovesTheOthers()
+void TstMigratePlan::qmMigratesGuestsOutsideHa()
 {
     const ActionPlan plan = planMigrate(migrating(102, 1), mixed());
     QVERIFY2(!plan.blocked(), words(plan).constData());
@@ -74,7 +74,7 @@ void TstMigratePlan::qmMovesTheOthers()
     QVERIFY(shell.sent.constLast().startsWith(u"node2# qm migrate"_s));
 }
 
-void TstMigratePlan::theLogIsFollowedAndSummedUp()
+void TstMigratePlan::theLogIsFollowedAndSummarized()
 {
     FakeShell shell(mixed());
     shell.migrationLog = taskLog;
@@ -85,7 +85,7 @@ void TstMigratePlan::theLogIsFollowedAndSummedUp()
     QCOMPARE(shell.told.last().fraction, std::optional(1.0));
 }
 
-void TstMigratePlan::calledBackItStaysWhereItWas()
+void TstMigratePlan::aCancelledMigrationLeavesTheGuestInPlace()
 {
     const ActionPlan plan = planMigrate(migrating(102, 1), ::told());
     QVERIFY(has(plan, Severity::Note, "migrate.recall"));
@@ -106,7 +106,7 @@ void TstMigratePlan::calledBackItStaysWhereItWas()
     QCOMPARE(shell.sent.count(u"node2# qm monitor 102"_s), 1);
 }
 
-void TstMigratePlan::calledBackTooLateItIsSaid()
+void TstMigratePlan::aLateCancelIsReported()
 {
     FakeShell shell(::told());
     shell.recalled = true;
@@ -116,7 +116,7 @@ void TstMigratePlan::calledBackTooLateItIsSaid()
              qPrintable(logText(shell.told.last().text)));
 }
 
-void TstMigratePlan::calledBackAndNotSeenIsNotConfirmed()
+void TstMigratePlan::anUnverifiedCancelIsNotConfirmed()
 {
     FakeShell shell(::told());
     shell.recalled = true;
@@ -134,14 +134,15 @@ void TstMigratePlan::calledBackAndNotSeenIsNotConfirmed()
              qPrintable(logText(run.error->what)));
 }
 
-void TstMigratePlan::rgmanagerIsNotCalledBack()
+void TstMigratePlan::anRgmanagerMigrationCannotBeCancelled()
 {
     FakeShell shell(ready());
     shell.recalled = true;
     shell.migrationLog = taskLog;
     const ActionPlan plan = planMigrate(migrating(100), ready());
     QVERIFY(plan.steps.back().info.recall.isEmpty());
-    QVERIFY(logText(plan.steps.back().info.noRecall).contains(u"does not support cancellation"_s));
+    QVERIFY(logText(plan.steps.back().info.whyNotAbortable)
+                .contains(u"does not support cancellation"_s));
     QVERIFY(runPlan(plan, shell).done());
     QVERIFY(!shell.sent.join(u'\n').contains(u"qm monitor"_s));
 }
@@ -191,7 +192,7 @@ void TstMigratePlan::problemsAfterTheMoveAreNoFailure()
     QVERIFY(runPlan(plan, shell).done());
 }
 
-void TstMigratePlan::aNodeIsEmptiedGuestByGuest()
+void TstMigratePlan::aNodeIsDrainedGuestByGuest()
 {
     Verb verb;
     verb.kind = VerbKind::EmptyNode;
@@ -207,7 +208,7 @@ void TstMigratePlan::aNodeIsEmptiedGuestByGuest()
     QVERIFY(shell.picture.machines[node(1)].running.value->ids.isEmpty());
 }
 
-void TstMigratePlan::dirtyRateIsSaidWhenItDoesNotConverge()
+void TstMigratePlan::dirtyRateIsShownWithoutConvergence()
 {
     MigrationWatch watch;
     std::optional<StepProgress> last;
@@ -224,7 +225,7 @@ void TstMigratePlan::dirtyRateIsSaidWhenItDoesNotConverge()
     QVERIFY(logText(last->text).contains(u"47.7 MiB/s"_s)); // 100 MB in 2 s, both dirtied and sent
 }
 
-void TstMigratePlan::progressHasRateAndRest()
+void TstMigratePlan::progressHasRateAndRemainder()
 {
     MigrationWatch watch;
     const auto report = [](qint64 sent, qint64 left) {

@@ -71,9 +71,9 @@ esac
                              process.readAllStandardError(),
                              {}};
     }
-    Expected<PowerState> power(const BmcWay &) override { return PowerState::On; }
-    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
-    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    Expected<PowerState> power(const BmcRoute &) override { return PowerState::On; }
+    Expected<void> setPower(const BmcRoute &, PowerState) override { return {}; }
+    Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
     SnapshotPtr freshSnapshot() override { return std::make_shared<const ClusterSnapshot>(); }
     bool sleepFor(std::chrono::milliseconds) override { return false; }
     void tell(const StepProgress &) override { }
@@ -95,7 +95,7 @@ class TstNetworkTimer : public QObject
 {
     Q_OBJECT
 private slots:
-    void onlyPortsThatLeadOutAreTakenDownAndComeBack()
+    void onlyUplinkPortsGoDownAndAreRestored()
     {
         Node node;
         node.makeBridge({u"eth0"_s, u"tap100i0"_s});
@@ -117,7 +117,7 @@ private slots:
         QCOMPARE(late.error().kind, ErrorKind::Refused);
     }
 
-    void theRoutesOfALinkComeBackWithIt()
+    void routesAreRestoredWithTheirLink()
     {
         Node node;
         node.write(u"sys/class/net/vmbr0/device"_s, {}); // a NIC, despite its name
@@ -128,7 +128,7 @@ private slots:
             node.told().contains(u"route replace default via 10.1.1.254 dev vmbr0"_s), 30'000);
     }
 
-    void whatWouldNotBeThatCutIsRefused_data()
+    void anUnsuitableNetworkIsRefused_data()
     {
         QTest::addColumn<QString>("file");
         QTest::addColumn<QByteArray>("text");
@@ -141,7 +141,7 @@ private slots:
             << u"proc/net/if_inet6"_s
             << QByteArray("20010db8000000000000000000000001 02 40 00 80    vmbr0\n");
     }
-    void whatWouldNotBeThatCutIsRefused()
+    void anUnsuitableNetworkIsRefused()
     {
         QFETCH(const QString, file);
         QFETCH(const QByteArray, text);

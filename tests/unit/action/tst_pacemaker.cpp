@@ -65,27 +65,27 @@ class TstPacemaker : public QObject
 private slots:
     void everyVerbIsPlannedOrRefused();
     void resourcesAreGuestsWithTheirNames();
-    void aNodeThatCannotBeFencedIsSaid();
+    void aNodeThatCannotBeFencedIsReported();
     void aBannedGuestStaysDown();
-    void whatBansAGuestCanBeTakenAway();
-    void aPacemakerThatDoesNotRunIsNoEmptyCluster();
-    void whatRanOnASilentNodeIsNotSaidToRun();
-    void aMoveTakesItsRuleAway();
-    void whatIsLeftAloneCanBeManagedAgain();
-    void theFailureOfABlockedGuestIsForgotten();
-    void theWholeClusterIsLeftAloneAndWatchedAgain();
+    void aBanCanBeRemoved();
+    void aStoppedPacemakerIsNotAnEmptyCluster();
+    void guestsOfAnUnreachableNodeAreNotShownRunning();
+    void aMoveRemovesItsConstraint();
+    void anUnmanagedResourceCanBeManagedAgain();
+    void aBlockedGuestCanBeCleanedUp();
+    void clusterMaintenanceModeIsSetAndCleared();
     void eachMaintenanceOfANodeCanBeEnded();
     void aNodeWhosePacemakerIsStoppedCanJoin();
-    void aFenceNeedsAWorkingFencing();
-    void whatWaitsForAFenceIsTold();
-    void aNodeWithoutQuorumIsExcusedAfterAFenceAlone();
-    void onlyWhoIsSeenOffIsConfirmed();
+    void aFenceRequiresWorkingFencing();
+    void aPendingFenceIsReported();
+    void anInquorateNodeIsToleratedOnlyAfterAFence();
+    void confirmingAFenceRequiresTheNodeOff();
 };
 
 void TstPacemaker::resourcesAreGuestsWithTheirNames()
 {
     const ClusterSnapshot now = pair(u"2.1/healthy"_s);
-    const std::optional<GuestView> guest = guestNumber(guest100, now);
+    const std::optional<GuestView> guest = guestWithId(guest100, now);
     QVERIFY(guest);
     QCOMPARE(guestName(*guest), u"vm-100"_s);
     QCOMPARE(guest->hosts, QList<NodeName>{n1});
@@ -95,7 +95,7 @@ void TstPacemaker::resourcesAreGuestsWithTheirNames()
     QVERIFY(!urgentProblem(now, QDateTime::currentDateTimeUtc()));
 }
 
-void TstPacemaker::aNodeThatCannotBeFencedIsSaid()
+void TstPacemaker::aNodeThatCannotBeFencedIsReported()
 {
     QCOMPARE(fencingIn(u"2.1/healthy"_s), VerdictState::Ok);
     QCOMPARE(fencingIn(u"2.1/fencing_path_broken"_s), VerdictState::Warning);
@@ -106,7 +106,7 @@ void TstPacemaker::aNodeThatCannotBeFencedIsSaid()
 void TstPacemaker::aBannedGuestStaysDown()
 {
     const ClusterSnapshot now = pair(u"2.1/guest_banned"_s);
-    const std::optional<GuestView> guest = guestNumber(guest100, now);
+    const std::optional<GuestView> guest = guestWithId(guest100, now);
     QVERIFY(guest);
     QCOMPARE(kindOf(now).recovery(*guest, n1, now).fate, Fate::StaysDown);
     const Health health = healthOf(now);
@@ -114,7 +114,7 @@ void TstPacemaker::aBannedGuestStaysDown()
                         [](const Finding &one) { return one.id == u"pacemaker.ban"; }));
 }
 
-void TstPacemaker::whatBansAGuestCanBeTakenAway()
+void TstPacemaker::aBanCanBeRemoved()
 {
     Verb verb;
     verb.kind = VerbKind::ClearBans;
@@ -127,7 +127,7 @@ void TstPacemaker::whatBansAGuestCanBeTakenAway()
         QCOMPARE(finding.guest, finding.id == u"pacemaker.ban" ? guest100 : 0);
 }
 
-void TstPacemaker::aPacemakerThatDoesNotRunIsNoEmptyCluster()
+void TstPacemaker::aStoppedPacemakerIsNotAnEmptyCluster()
 {
     const ClusterSnapshot now = pair(u"2.1/not_running"_s);
     QVERIFY(now.machines[n1].ha.error && !now.machines[n1].ha.value);
@@ -135,16 +135,16 @@ void TstPacemaker::aPacemakerThatDoesNotRunIsNoEmptyCluster()
 }
 
 // Pacemaker keeps reporting "Started n1" until it has detected the failure and fenced n1.
-void TstPacemaker::whatRanOnASilentNodeIsNotSaidToRun()
+void TstPacemaker::guestsOfAnUnreachableNodeAreNotShownRunning()
 {
     ClusterSnapshot now = pair(u"2.1/healthy"_s);
     now.machines[n1].contact.state = ContactState::Silent;
-    const std::optional<GuestView> guest = guestNumber(guest100, now);
+    const std::optional<GuestView> guest = guestWithId(guest100, now);
     QVERIFY(guest && guest->hosts.isEmpty());
     QVERIFY(healthOf(now).service.state != VerdictState::Ok);
 }
 
-void TstPacemaker::whatIsLeftAloneCanBeManagedAgain()
+void TstPacemaker::anUnmanagedResourceCanBeManagedAgain()
 {
     ClusterSnapshot picture = pair(u"2.1/healthy"_s);
     Verb verb;
@@ -163,7 +163,7 @@ void TstPacemaker::whatIsLeftAloneCanBeManagedAgain()
 }
 
 // Pacemaker also reports a blocked resource as unmanaged.
-void TstPacemaker::theFailureOfABlockedGuestIsForgotten()
+void TstPacemaker::aBlockedGuestCanBeCleanedUp()
 {
     const ClusterSnapshot now = pair(u"3.0/guest_blocked"_s);
     const QList<Finding> findings = healthOf(now).findings;
@@ -180,7 +180,7 @@ void TstPacemaker::theFailureOfABlockedGuestIsForgotten()
     QVERIFY(planVerb(verb, now).blocked());
 }
 
-void TstPacemaker::theWholeClusterIsLeftAloneAndWatchedAgain()
+void TstPacemaker::clusterMaintenanceModeIsSetAndCleared()
 {
     const ClusterSnapshot armed = pair(u"2.1/healthy"_s);
     const ClusterSnapshot disarmed = pair(u"2.1/cluster_maintenance"_s);
@@ -234,7 +234,7 @@ void TstPacemaker::aNodeWhosePacemakerIsStoppedCanJoin()
     QVERIFY(planVerb(verb, picture).blocked());
 }
 
-void TstPacemaker::aMoveTakesItsRuleAway()
+void TstPacemaker::aMoveRemovesItsConstraint()
 {
     Verb verb;
     verb.kind = VerbKind::Migrate;
@@ -246,7 +246,7 @@ void TstPacemaker::aMoveTakesItsRuleAway()
     QVERIFY(plan.steps[1].info.preview.contains(u"--clear"_s));
 }
 
-void TstPacemaker::whatWaitsForAFenceIsTold()
+void TstPacemaker::aPendingFenceIsReported()
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const auto lost = [&](const QString &state) {
@@ -270,7 +270,7 @@ void TstPacemaker::whatWaitsForAFenceIsTold()
 }
 
 // A fenced node is just rebooting. Without fencing it is isolated, possibly for a long time.
-void TstPacemaker::aNodeWithoutQuorumIsExcusedAfterAFenceAlone()
+void TstPacemaker::anInquorateNodeIsToleratedOnlyAfterAFence()
 {
     const auto service = [](const QString &state) {
         ClusterSnapshot picture = pair(state);
@@ -285,7 +285,7 @@ void TstPacemaker::aNodeWithoutQuorumIsExcusedAfterAFenceAlone()
 }
 
 // Confirming that a live node is off would make its guests run twice.
-void TstPacemaker::onlyWhoIsSeenOffIsConfirmed()
+void TstPacemaker::confirmingAFenceRequiresTheNodeOff()
 {
     Verb verb;
     verb.kind = VerbKind::AckFence;
@@ -310,7 +310,7 @@ void TstPacemaker::onlyWhoIsSeenOffIsConfirmed()
     QCOMPARE(plan.steps[1].info.preview, u"stonith_admin --confirm n2"_s);
 }
 
-void TstPacemaker::aFenceNeedsAWorkingFencing()
+void TstPacemaker::aFenceRequiresWorkingFencing()
 {
     Verb verb;
     verb.kind = VerbKind::Fence;

@@ -51,9 +51,9 @@ public:
         sent << command.arguments.join(u' ');
         return CommandOutput{.exitCode = 0};
     }
-    Expected<PowerState> power(const BmcWay &) override { return PowerState::Unknown; }
-    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
-    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    Expected<PowerState> power(const BmcRoute &) override { return PowerState::Unknown; }
+    Expected<void> setPower(const BmcRoute &, PowerState) override { return {}; }
+    Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
     SnapshotPtr freshSnapshot() override { return m_state; }
     bool sleepFor(std::chrono::milliseconds time) override
     {
@@ -212,7 +212,7 @@ private slots:
         const Expected<void> result = plan.steps.at(0).execute(cluster);
         QVERIFY(!result && result.error().kind == ErrorKind::CommandFailed);
         QVERIFY(cluster.waited < std::chrono::seconds(10));
-        QVERIFY(plan.steps.at(1).info.wayBack && plan.steps.at(1).execute(cluster));
+        QVERIFY(plan.steps.at(1).info.isRecoveryStep && plan.steps.at(1).execute(cluster));
         QCOMPARE(cluster.sent.last(), u"--resource nfs --clear --node n2"_s);
     }
 

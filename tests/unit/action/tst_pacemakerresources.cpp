@@ -29,7 +29,7 @@ PacemakerStatus sample()
 }
 
 // Both nodes report the given status.
-ClusterSnapshot clusterOf(const PacemakerStatus &told)
+ClusterSnapshot clusterOf(const PacemakerStatus &reportedStatus)
 {
     ClusterSnapshot picture;
     QList<Patch> patches;
@@ -49,7 +49,7 @@ ClusterSnapshot clusterOf(const PacemakerStatus &told)
     }
     ClusterSnapshot now = recognised(applied(picture, patches));
     for (Machine &member : now.machines)
-        member.pacemaker.value = told;
+        member.pacemaker.value = reportedStatus;
     return now;
 }
 
@@ -69,20 +69,20 @@ class TstPacemakerResources : public QObject
 {
     Q_OBJECT
 private slots:
-    void onlyWhatRunsOnOneMemberIsAGuest();
-    void noneOfThemIsTakenForDown();
-    void aFailedCopyIsTold();
-    void aBanOfTheGroupKeepsItsMembersAway();
-    void aBanOfTheGroupIsTakenAwayByItsName();
-    void whatAMoveLeftIsToldAndTakenAway();
-    void aQuorumServerDecidesNothingAboutTheKind();
+    void onlySingleInstanceResourcesAreGuests();
+    void complexResourcesAreNotReportedAsDown();
+    void aFailedCloneInstanceIsReported();
+    void aGroupBanAppliesToItsMembers();
+    void aGroupBanIsRemovedByGroupName();
+    void aLeftoverMoveConstraintIsReportedAndRemoved();
+    void aQuorumServerDoesNotDecideTheClusterType();
     void corosyncWithoutAManagerIsNoProxmoxVe3();
-    void aNameThatTheConsoleHasNotIsNoOutage();
-    void eachReleaseTellsWhenItFenced_data();
-    void eachReleaseTellsWhenItFenced();
+    void anUnknownOwnerNameIsNotAnOutage();
+    void fenceTimeIsReadForEachRelease_data();
+    void fenceTimeIsReadForEachRelease();
 };
 
-void TstPacemakerResources::onlyWhatRunsOnOneMemberIsAGuest()
+void TstPacemakerResources::onlySingleInstanceResourcesAreGuests()
 {
     QStringList guests;
     for (const GuestView &guest : guestsOf(clusterOf(sample())))
@@ -92,7 +92,7 @@ void TstPacemakerResources::onlyWhatRunsOnOneMemberIsAGuest()
              (QStringList{u"address oboe"_s, u"attic oboe"_s, u"shop bassoon"_s, u"site oboe"_s}));
 }
 
-void TstPacemakerResources::noneOfThemIsTakenForDown()
+void TstPacemakerResources::complexResourcesAreNotReportedAsDown()
 {
     const ClusterSnapshot now = clusterOf(sample());
     QCOMPARE(logText(healthOf(now).service.headline), u"dlm has failed on bassoon"_s);
@@ -100,7 +100,7 @@ void TstPacemakerResources::noneOfThemIsTakenForDown()
     QCOMPARE(now.machines[oboe].members.value->size(), 2);
 }
 
-void TstPacemakerResources::aFailedCopyIsTold()
+void TstPacemakerResources::aFailedCloneInstanceIsReported()
 {
     const QList<Finding> findings = healthOf(clusterOf(sample())).findings;
     QVERIFY(std::any_of(findings.cbegin(), findings.cend(), [](const Finding &one) {
@@ -108,7 +108,7 @@ void TstPacemakerResources::aFailedCopyIsTold()
     }));
 }
 
-void TstPacemakerResources::aBanOfTheGroupKeepsItsMembersAway()
+void TstPacemakerResources::aGroupBanAppliesToItsMembers()
 {
     const ClusterSnapshot now = clusterOf(sample());
     const auto fateOf = [&now](const QString &name, const NodeName &to) {
@@ -119,19 +119,19 @@ void TstPacemakerResources::aBanOfTheGroupKeepsItsMembersAway()
     QCOMPARE(fateOf(u"site"_s, oboe), Fate::Unknown);
 }
 
-void TstPacemakerResources::aBanOfTheGroupIsTakenAwayByItsName()
+void TstPacemakerResources::aGroupBanIsRemovedByGroupName()
 {
-    PacemakerStatus told = sample();
-    told.bans.first().id = u"cli-ban-web-on-bassoon"_s;
+    PacemakerStatus reportedStatus = sample();
+    reportedStatus.bans.first().id = u"cli-ban-web-on-bassoon"_s;
     Verb verb;
     verb.kind = VerbKind::ClearBans;
     verb.vmid = numberOfName(u"site"_s);
-    QCOMPARE(planVerb(verb, clusterOf(told)).steps.front().info.preview,
+    QCOMPARE(planVerb(verb, clusterOf(reportedStatus)).steps.front().info.preview,
              u"crm_resource --resource web --clear"_s);
     QVERIFY(planVerb(verb, clusterOf(sample())).blocked()); // banned by a manual constraint
 }
 
-void TstPacemakerResources::whatAMoveLeftIsToldAndTakenAway()
+void TstPacemakerResources::aLeftoverMoveConstraintIsReportedAndRemoved()
 {
     ClusterSnapshot now = clusterOf(sample());
     now.machines[oboe].pacemakerPins.value = PacemakerPins{{u"site"_s, bassoon}};
@@ -151,7 +151,7 @@ void TstPacemakerResources::whatAMoveLeftIsToldAndTakenAway()
 }
 
 // The quorum server may itself be a Proxmox VE node.
-void TstPacemakerResources::aQuorumServerDecidesNothingAboutTheKind()
+void TstPacemakerResources::aQuorumServerDoesNotDecideTheClusterType()
 {
     ClusterSnapshot now = clusterOf(sample());
     Machine server;
@@ -171,7 +171,7 @@ void TstPacemakerResources::corosyncWithoutAManagerIsNoProxmoxVe3()
     QCOMPARE(stackOf(now).words().membership, u"corosync"_s);
 }
 
-void TstPacemakerResources::aNameThatTheConsoleHasNotIsNoOutage()
+void TstPacemakerResources::anUnknownOwnerNameIsNotAnOutage()
 {
     PacemakerStatus healthy = sample();
     healthy.resources.removeIf([](const PacemakerResource &one) { return one.failed; });
@@ -186,7 +186,7 @@ void TstPacemakerResources::aNameThatTheConsoleHasNotIsNoOutage()
 }
 
 // Without the time, a new fence could not be distinguished from the previous one.
-void TstPacemakerResources::eachReleaseTellsWhenItFenced_data()
+void TstPacemakerResources::fenceTimeIsReadForEachRelease_data()
 {
     QTest::addColumn<QString>("completed");
     QTest::newRow("1.1") << u"Sun Dec  6 12:57:35 2026"_s;
@@ -194,18 +194,18 @@ void TstPacemakerResources::eachReleaseTellsWhenItFenced_data()
     QTest::newRow("3.0") << u"2026-12-06 12:57:35.797287 +01:00"_s;
 }
 
-void TstPacemakerResources::eachReleaseTellsWhenItFenced()
+void TstPacemakerResources::fenceTimeIsReadForEachRelease()
 {
     QFETCH(QString, completed);
     const QString text
         = u"<crm_mon version=\"1\"><fence_history><fence_event target=\"oboe\" action=\"reboot\" "
           "state=\"success\" delegate=\"bassoon\" completed=\"%1\"/></fence_history></crm_mon>"_s
               .arg(completed);
-    const Expected<PacemakerStatus> told = parseCrmMon(text.toUtf8());
-    QVERIFY(told && told->fencing.size() == 1);
-    QCOMPARE(told->fencing[0].proof, FenceProof::Device);
-    QVERIFY(told->fencing[0].completed);
-    QCOMPARE(told->fencing[0].completed->date().day(), 6);
+    const Expected<PacemakerStatus> reportedStatus = parseCrmMon(text.toUtf8());
+    QVERIFY(reportedStatus && reportedStatus->fencing.size() == 1);
+    QCOMPARE(reportedStatus->fencing[0].proof, FenceProof::Device);
+    QVERIFY(reportedStatus->fencing[0].completed);
+    QCOMPARE(reportedStatus->fencing[0].completed->date().day(), 6);
 }
 
 BINOME_TEST(TstPacemakerResources)

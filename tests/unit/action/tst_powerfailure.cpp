@@ -30,8 +30,8 @@ public:
         pair.dead = on;
         return CommandOutput{.exitCode = 0};
     }
-    Expected<PowerState> power(const BmcWay &) override { return bmc.value_or(PowerState::On); }
-    Expected<void> setPower(const BmcWay &, PowerState wanted) override
+    Expected<PowerState> power(const BmcRoute &) override { return bmc.value_or(PowerState::On); }
+    Expected<void> setPower(const BmcRoute &, PowerState wanted) override
     {
         bmc = wanted;
         return {};

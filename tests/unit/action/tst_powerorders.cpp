@@ -36,16 +36,16 @@ ClusterSnapshot ordered(VerbKind kind, bool seen)
     return s;
 }
 
-OrderedState stateOfNode2(const ClusterSnapshot &s)
+CommandedState stateOfNode2(const ClusterSnapshot &s)
 {
-    return orderedState(s.machines[node(2)], s);
+    return commandedState(s.machines[node(2)], s);
 }
 
 JournalEntry journaled(VerbKind kind, int minutes, OutcomeKind outcome)
 {
     JournalEntry entry;
     entry.cluster = QStringLiteral("pve-ha");
-    entry.wish = wishJson(powerVerb(kind));
+    entry.wish = requestToJson(powerVerb(kind));
     entry.endedAt = evening.addSecs(minutes * 60);
     entry.outcome = Outcome{outcome, 0, {}};
     return entry;
@@ -56,10 +56,10 @@ class TstPowerOrders : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatWasSwitchedOffOnPurposeIsNotRed()
+    void aDeliberatePowerOffIsNotRed()
     {
         const ClusterSnapshot s = bmcSays(ordered(VerbKind::ShutDownNode, true), PowerState::Off);
-        QCOMPARE(stateOfNode2(s), OrderedState::Off);
+        QCOMPARE(stateOfNode2(s), CommandedState::Off);
         QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Warning);
         for (const Link &link : s.links) {
             if (link.kind == LinkKind::ClusterNetwork)
@@ -67,11 +67,11 @@ private slots:
         }
     }
 
-    void itsBmcOutranksTheJournal()
+    void theBmcOutranksTheAuditLog()
     {
         const ClusterSnapshot off = ordered(VerbKind::PowerOff, true);
-        QCOMPARE(stateOfNode2(off), OrderedState::Off); // no BMC reading
-        QCOMPARE(stateOfNode2(bmcSays(off, PowerState::On)), OrderedState::None);
+        QCOMPARE(stateOfNode2(off), CommandedState::Off); // no BMC reading
+        QCOMPARE(stateOfNode2(bmcSays(off, PowerState::On)), CommandedState::None);
     }
 
     void aPowerOnDiscardsThePeersEarlierReading()
@@ -87,33 +87,33 @@ private slots:
     }
 
     // A node polls its peer's BMC only every five minutes.
-    void whatWasSeenOutranksWhatItsBmcSaidBefore()
+    void aVerifiedCommandOutranksAnOlderBmcReading()
     {
         ClusterSnapshot s = bmcSays(healthy(), PowerState::On);
         s = applied(s, powerOrders(powerVerb(VerbKind::PowerOff), {}, evening, true));
         silence(s, 2);
-        QCOMPARE(stateOfNode2(s), OrderedState::Off);
+        QCOMPARE(stateOfNode2(s), CommandedState::Off);
     }
 
-    void itGoesDownAndBoots()
+    void aRebootingNodeGoesDownThenBoots()
     {
-        QCOMPARE(stateOfNode2(ordered(VerbKind::ShutDownNode, false)), OrderedState::GoingDown);
+        QCOMPARE(stateOfNode2(ordered(VerbKind::ShutDownNode, false)), CommandedState::GoingDown);
         const ClusterSnapshot on = bmcSays(ordered(VerbKind::PowerOn, false), PowerState::On);
-        QCOMPARE(stateOfNode2(on), OrderedState::Booting);
+        QCOMPARE(stateOfNode2(on), CommandedState::Booting);
         QCOMPARE(stateOf(on.machines[node(2)], on), VerdictState::Unknown);
     }
 
-    void aMachineThatIsBackForgetsIt()
+    void aReturningMachineClearsThePowerCommand()
     {
         ClusterSnapshot s = ordered(VerbKind::PowerOff, true);
         Contact contact;
         contact.state = ContactState::Connected;
         s = applied(s, Patch{node(2), Workstation{}, {ContactFact{contact}}});
         silence(s, 2); // a crash weeks later
-        QCOMPARE(stateOfNode2(s), OrderedState::None);
+        QCOMPARE(stateOfNode2(s), CommandedState::None);
         s = applied(healthy(), powerOrders(powerVerb(VerbKind::PowerCycle), {}, evening, true));
         silence(s, 2);
-        QCOMPARE(stateOfNode2(s), OrderedState::None);
+        QCOMPARE(stateOfNode2(s), CommandedState::None);
     }
 
     void aClusterMemberIsNotCalledPoweredOffByAnOldCommand()
@@ -127,7 +127,7 @@ private slots:
         QCOMPARE(countAfter(3600), 0);
     }
 
-    void guestsThatFellWithItAreNoAlarm()
+    void guestsOfAPoweredOffNodeRaiseNoAlarm()
     {
         ClusterSnapshot s = ordered(VerbKind::ShutDownNode, true);
         s.machines[node(2)].running.value->ids = {103};
@@ -140,7 +140,7 @@ private slots:
         QCOMPARE(healthOf(s).service.state, VerdictState::Warning);
     }
 
-    void theJournalTellsTheLastOneThatWasSeen()
+    void theAuditLogGivesTheLastVerifiedCommand()
     {
         const auto last = [](const QList<JournalEntry> &newestFirst) {
             const QList<Patch> patches = powerOrders(newestFirst, QStringLiteral("pve-ha"));
@@ -148,7 +148,7 @@ private slots:
                                        : std::nullopt;
         };
         const JournalEntry off = journaled(VerbKind::PowerOff, 5, OutcomeKind::Done);
-        const PowerOrder wanted{true, off.endedAt, true};
+        const PowerRequest wanted{true, off.endedAt, true};
         QCOMPARE(last({journaled(VerbKind::PowerOn, 9, OutcomeKind::Refused), off,
                        journaled(VerbKind::PowerOn, 1, OutcomeKind::Done)}),
                  std::optional(wanted));

@@ -51,15 +51,15 @@ class TstPreflightStep : public QObject
 {
     Q_OBJECT
 private slots:
-    void itComesBeforeTheMove();
-    void whatSpeaksAgainstItEndsThePlan_data();
-    void whatSpeaksAgainstItEndsThePlan();
-    void whatGoesAlongIsTold();
-    void whoCannotAnswerLeavesItOpen_data();
-    void whoCannotAnswerLeavesItOpen();
+    void preflightPrecedesTheMigration();
+    void aFailedPreflightAbortsThePlan_data();
+    void aFailedPreflightAbortsThePlan();
+    void localDisksAndDependentGuestsAreReported();
+    void anUnavailablePreflightDoesNotBlock_data();
+    void anUnavailablePreflightDoesNotBlock();
 };
 
-void TstPreflightStep::itComesBeforeTheMove()
+void TstPreflightStep::preflightPrecedesTheMigration()
 {
     const auto previews = [](const ActionPlan &plan) {
         QStringList all;
@@ -80,7 +80,7 @@ void TstPreflightStep::itComesBeforeTheMove()
     QVERIFY(!plain.steps[1].info.pointOfNoReturn);
 }
 
-void TstPreflightStep::whatSpeaksAgainstItEndsThePlan_data()
+void TstPreflightStep::aFailedPreflightAbortsThePlan_data()
 {
     QTest::addColumn<CommandOutput>("answer");
     QTest::addColumn<QString>("reason");
@@ -106,7 +106,7 @@ void TstPreflightStep::whatSpeaksAgainstItEndsThePlan_data()
                             << u"VM is locked (backup)"_s;
 }
 
-void TstPreflightStep::whatSpeaksAgainstItEndsThePlan()
+void TstPreflightStep::aFailedPreflightAbortsThePlan()
 {
     QFETCH(const CommandOutput, answer);
     QFETCH(const QString, reason);
@@ -118,7 +118,7 @@ void TstPreflightStep::whatSpeaksAgainstItEndsThePlan()
     QVERIFY2(words.endsWith(u" to pve2: "_s + reason), qPrintable(words));
 }
 
-void TstPreflightStep::whatGoesAlongIsTold()
+void TstPreflightStep::localDisksAndDependentGuestsAreReported()
 {
     const Answered asked(json(R"("allowed_nodes":["pve2"],"not_allowed_nodes":{"pve2":{}},
 "local_disks":[{"volid":"local-zfs:vm-100-disk-0","size":8589934592}],
@@ -131,7 +131,7 @@ void TstPreflightStep::whatGoesAlongIsTold()
     QVERIFY(!plain.error && plain.told.isEmpty());
 }
 
-void TstPreflightStep::whoCannotAnswerLeavesItOpen_data()
+void TstPreflightStep::anUnavailablePreflightDoesNotBlock_data()
 {
     QTest::addColumn<CommandOutput>("answer");
     QTest::addColumn<QString>("why");
@@ -144,7 +144,7 @@ void TstPreflightStep::whoCannotAnswerLeavesItOpen_data()
     row("other words", 0, "200 OK\n", "");
 }
 
-void TstPreflightStep::whoCannotAnswerLeavesItOpen()
+void TstPreflightStep::anUnavailablePreflightDoesNotBlock()
 {
     QFETCH(const CommandOutput, answer);
     QFETCH(const QString, why);

@@ -22,19 +22,19 @@ class TstProxmoxVe : public QObject
 private slots:
     void everyVerbIsPlannedOrRefused();
     void aHealthyPairIsGreen();
-    void anUnreachableThirdVoteIsSeenBeforeTheNextReboot();
+    void anUnreachableQdeviceIsDetectedEarly();
     void theQuorumServerSaysWhyThereIsNoVote();
-    void aNodeWithoutTheThirdVoteMayNotBeLeftAlone();
-    void withoutQuorumTheManagersFileIsHistory();
-    void aDeadNodeIsWaitedForByTime();
-    void guestsOnLocalDisksComeBackWithTheirLastCopy();
-    void whatHoldsAGuestToItsNodeKeepsItDown_data();
-    void whatHoldsAGuestToItsNodeKeepsItDown();
+    void aNodeWithoutQdeviceMayNotBeLeftAlone();
+    void withoutQuorumTheManagerStatusIsStale();
+    void aDeadNodeIsAwaitedUntilItSelfFences();
+    void guestsOnLocalDisksRestartFromTheirReplica();
+    void aPinnedGuestStaysDown_data();
+    void aPinnedGuestStaysDown();
     void withASecondLinkACutCableMovesNothing();
-    void modesThatSomebodyForgotAreTold();
-    void onlyWhatThisKindOfClusterHasIsPlanned();
+    void forgottenModesAreReported();
+    void onlySupportedActionsArePlanned();
     void aGuestIsMovedByTheHaManager();
-    void maintenanceSaysWhoMayNotFail();
+    void maintenanceNamesTheNodeThatMustStayUp();
     void aGuestIsPutUnderHaAndTakenOut();
     void haIsDisarmedForWorkOnTheNetwork();
 };
@@ -50,13 +50,13 @@ void TstProxmoxVe::aHealthyPairIsGreen()
     QCOMPARE(stateOf(now.machines[witness], now), VerdictState::Ok);
     for (const Link &link : now.links)
         QCOMPARE(stateOf(link, now), VerdictState::Ok);
-    QCOMPARE(guestNumber(100, now)->hosts, QList<NodeName>{pve1});
-    QVERIFY(guestNumber(100, now)->highlyAvailable);
+    QCOMPARE(guestWithId(100, now)->hosts, QList<NodeName>{pve1});
+    QVERIFY(guestWithId(100, now)->highlyAvailable);
     QVERIFY(!urgentProblem(now, PvePair::at()));
 }
 
 // `ha-manager status` and `pvecm status` report no problem in this state.
-void TstProxmoxVe::anUnreachableThirdVoteIsSeenBeforeTheNextReboot()
+void TstProxmoxVe::anUnreachableQdeviceIsDetectedEarly()
 {
     PvePair pair;
     pair.thirdVote = "A,NV,NMW";
@@ -88,7 +88,7 @@ void TstProxmoxVe::theQuorumServerSaysWhyThereIsNoVote()
     QCOMPARE(why(pair), u"corosync-qnetd is not responding on quorum"_s);
 }
 
-void TstProxmoxVe::aNodeWithoutTheThirdVoteMayNotBeLeftAlone()
+void TstProxmoxVe::aNodeWithoutQdeviceMayNotBeLeftAlone()
 {
     PvePair pair;
     pair.registered[1] = false; // corosync-qdevice is stopped on pve2
@@ -103,7 +103,7 @@ void TstProxmoxVe::aNodeWithoutTheThirdVoteMayNotBeLeftAlone()
 }
 
 // After a reset pve1 runs nothing, and ha-manager prints "service vm:100 (pve1, started)".
-void TstProxmoxVe::withoutQuorumTheManagersFileIsHistory()
+void TstProxmoxVe::withoutQuorumTheManagerStatusIsStale()
 {
     PvePair pair;
     pair.dead = pve2;
@@ -111,7 +111,7 @@ void TstProxmoxVe::withoutQuorumTheManagersFileIsHistory()
     pair.haIsOld = true;
     pair.running[0].clear();
     const ClusterSnapshot now = pair.snapshot();
-    const std::optional<GuestView> guest = guestNumber(100, now);
+    const std::optional<GuestView> guest = guestWithId(100, now);
     QVERIFY(guest && !guest->service && guest->hosts.isEmpty());
     const std::optional<Problem> incident = urgentProblem(now, PvePair::at());
     QVERIFY(incident && incident->kind == ProblemKind::QuorumLost);
@@ -124,7 +124,7 @@ void TstProxmoxVe::withoutQuorumTheManagersFileIsHistory()
     QVERIFY(later && !logText(later->nextStep).contains(u"self-fence"_s));
 }
 
-void TstProxmoxVe::aDeadNodeIsWaitedForByTime()
+void TstProxmoxVe::aDeadNodeIsAwaitedUntilItSelfFences()
 {
     PvePair pair;
     pair.dead = pve2;
@@ -138,7 +138,7 @@ void TstProxmoxVe::aDeadNodeIsWaitedForByTime()
     QVERIFY(!incident->nextStep.isEmpty());
 }
 
-void TstProxmoxVe::guestsOnLocalDisksComeBackWithTheirLastCopy()
+void TstProxmoxVe::guestsOnLocalDisksRestartFromTheirReplica()
 {
     PvePair pair;
     pair.storage = "storage.cfg:zfspool: local-zfs\n"
@@ -161,7 +161,7 @@ void TstProxmoxVe::guestsOnLocalDisksComeBackWithTheirLastCopy()
 }
 
 // Such a guest stays in the state "recovery" until its node is back.
-void TstProxmoxVe::whatHoldsAGuestToItsNodeKeepsItDown_data()
+void TstProxmoxVe::aPinnedGuestStaysDown_data()
 {
     QTest::addColumn<QByteArray>("rules");
     QTest::addColumn<bool>("down");
@@ -186,7 +186,7 @@ void TstProxmoxVe::whatHoldsAGuestToItsNodeKeepsItDown_data()
         "resource-affinity: together\n\taffinity positive\n\tresources vm:100,vm:101\n", false);
 }
 
-void TstProxmoxVe::whatHoldsAGuestToItsNodeKeepsItDown()
+void TstProxmoxVe::aPinnedGuestStaysDown()
 {
     QFETCH(QByteArray, rules);
     QFETCH(bool, down);
@@ -221,7 +221,7 @@ void TstProxmoxVe::withASecondLinkACutCableMovesNothing()
     }
 }
 
-void TstProxmoxVe::modesThatSomebodyForgotAreTold()
+void TstProxmoxVe::forgottenModesAreReported()
 {
     PvePair pair;
     pair.nodeStates = {"online", "maintenance"};
@@ -231,7 +231,7 @@ void TstProxmoxVe::modesThatSomebodyForgotAreTold()
     QVERIFY(PvePair::found(healthOf(pair.snapshot()), u"pve.disarmed"_s));
 }
 
-void TstProxmoxVe::onlyWhatThisKindOfClusterHasIsPlanned()
+void TstProxmoxVe::onlySupportedActionsArePlanned()
 {
     const ClusterSnapshot now = PvePair().snapshot();
     for (const VerbKind kind :
@@ -262,7 +262,7 @@ void TstProxmoxVe::aGuestIsMovedByTheHaManager()
     QVERIFY(planVerb(verb, pair.snapshot()).blocked());
 }
 
-void TstProxmoxVe::maintenanceSaysWhoMayNotFail()
+void TstProxmoxVe::maintenanceNamesTheNodeThatMustStayUp()
 {
     Verb verb;
     verb.kind = VerbKind::Maintenance;

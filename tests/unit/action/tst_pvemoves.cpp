@@ -125,7 +125,7 @@ private slots:
             QCOMPARE(blockersOf(guestPlanOf(kind, 102, now)), u"guest.template"_s);
     }
 
-    void emptyingMovesEveryKindOfGuestAfterAllChecks()
+    void drainMovesEveryKindOfGuestAfterAllChecks()
     {
         const ActionPlan plan = nodePlanOf(VerbKind::EmptyNode, pve1, snapshotOf(mixedPair()));
         const QStringList moves{u"ha-manager migrate vm:100 pve2"_s,
@@ -138,7 +138,7 @@ private slots:
         QCOMPARE(plan.confirmation.expected, u"pve1"_s);
     }
 
-    void emptyingIsBlockedAsAWhole()
+    void drainIsBlockedAsAWhole()
     {
         const auto blockersWith = [](const QByteArray &setting) {
             PvePair pair = mixedPair("100\n102\n", setting);
@@ -150,7 +150,7 @@ private slots:
         QCOMPARE(blockersWith("hostpci0: 01:00.0"), u"migrate.devices"_s);
     }
 
-    void emptyingMovesAnAffinityGroupOnce()
+    void drainMovesAnAffinityGroupOnce()
     {
         PvePair pair = mixedPair("100\n102\n");
         pair.services = PvePair::service("vm:100", "pve1", "started") + ','

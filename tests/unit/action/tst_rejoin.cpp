@@ -22,20 +22,20 @@ class TstRejoin : public QObject
     Q_OBJECT
 private slots:
     void everyVerbIsPlannedOrRefused();
-    void waitsUntilTheCopiesAreConnected();
-    void aSideThatStandsAloneIsAnError();
-    void copiesThatNeverConnectAreNamed();
-    void aWishSurvivesTheJournal();
-    void whatAGuestBecameIsLookedUp();
-    void whatAFenceBecameIsLookedUp();
-    void whatAnOverrideBecameIsLookedUp();
-    void aStartOfRgmanagerWithoutServicesIsToldAsProven();
-    void whatChangesSeveralThingsIsToldOfAll();
-    void bothCopiesAreLookedUp();
-    void theRunningVersionIsLookedUp();
-    void aFreezeIsLookedUp();
-    void nothingIsClaimedOfASilentNode();
-    void everyVerbHasItsLook();
+    void waitsUntilTheReplicasAreConnected();
+    void aStandAloneSideIsAnError();
+    void replicasThatNeverConnectAreNamed();
+    void aRequestRoundTripsThroughTheAuditLog();
+    void aftermathReportsTheGuestState();
+    void aftermathReportsTheFenceResult();
+    void aftermathReportsTheOverrideResult();
+    void rgmanagerStartWithoutServicesIsReportedVerified();
+    void aftermathCoversEveryChangeOfAnAction();
+    void aftermathReportsBothReplicas();
+    void aftermathReportsTheRunningVersion();
+    void aftermathReportsAFreeze();
+    void nothingIsClaimedAboutAnUnreachableNode();
+    void everyVerbHasAnAftermath();
 };
 
 namespace
@@ -57,7 +57,7 @@ Verb migrating(int vmid)
 }
 } // namespace
 
-void TstRejoin::waitsUntilTheCopiesAreConnected()
+void TstRejoin::waitsUntilTheReplicasAreConnected()
 {
     FakeShell shell(apart(DrbdConnection::WFConnection));
     shell.beforeLook = [](FakeShell &to) {
@@ -69,7 +69,7 @@ void TstRejoin::waitsUntilTheCopiesAreConnected()
     QCOMPARE(shell.looks, 3);
 }
 
-void TstRejoin::aSideThatStandsAloneIsAnError()
+void TstRejoin::aStandAloneSideIsAnError()
 {
     FakeShell shell(apart(DrbdConnection::StandAlone));
     const Expected<void> seen = copiesStep(node(2), node(1)).verify(shell);
@@ -78,7 +78,7 @@ void TstRejoin::aSideThatStandsAloneIsAnError()
     QCOMPARE(shell.looks, 1);
 }
 
-void TstRejoin::copiesThatNeverConnectAreNamed()
+void TstRejoin::replicasThatNeverConnectAreNamed()
 {
     FakeShell shell(apart(DrbdConnection::WFConnection));
     shell.patience = 3;
@@ -87,14 +87,15 @@ void TstRejoin::copiesThatNeverConnectAreNamed()
     QVERIFY(logText(seen.error().what).contains(u"r1"_s));
 }
 
-void TstRejoin::aWishSurvivesTheJournal()
+void TstRejoin::aRequestRoundTripsThroughTheAuditLog()
 {
-    QCOMPARE(wishFrom(wishJson(migrating(100))), std::optional(migrating(100)));
-    QCOMPARE(wishFrom(wishJson(verb(VerbKind::Connect))), std::optional(verb(VerbKind::Connect)));
-    QVERIFY(!wishFrom({{u"verb"_s, u"abolish"_s}}));
+    QCOMPARE(requestFromJson(requestToJson(migrating(100))), std::optional(migrating(100)));
+    QCOMPARE(requestFromJson(requestToJson(verb(VerbKind::Connect))),
+             std::optional(verb(VerbKind::Connect)));
+    QVERIFY(!requestFromJson({{u"verb"_s, u"abolish"_s}}));
 }
 
-void TstRejoin::whatAGuestBecameIsLookedUp()
+void TstRejoin::aftermathReportsTheGuestState()
 {
     QCOMPARE(logText(aftermath(migrating(100), whole())),
              u"guest 100 is running on node1 (HA service: started)"_s);
@@ -104,7 +105,7 @@ void TstRejoin::whatAGuestBecameIsLookedUp()
              u"guest 100 is not running on any node (HA service: started)"_s);
 }
 
-void TstRejoin::whatAFenceBecameIsLookedUp()
+void TstRejoin::aftermathReportsTheFenceResult()
 {
     Verb fence;
     fence.kind = VerbKind::Fence;
@@ -117,7 +118,7 @@ void TstRejoin::whatAFenceBecameIsLookedUp()
 }
 
 // In this case clustat lists neither services nor rgmanager, so the init script was queried.
-void TstRejoin::aStartOfRgmanagerWithoutServicesIsToldAsProven()
+void TstRejoin::rgmanagerStartWithoutServicesIsReportedVerified()
 {
     ClusterSnapshot s = whole();
     for (Machine &machine : s.machines) {
@@ -138,12 +139,12 @@ void TstRejoin::aStartOfRgmanagerWithoutServicesIsToldAsProven()
     QVERIFY(!logText(resultOf(verb, s)).contains(u"rgmanager"_s));
 }
 
-void TstRejoin::whatAnOverrideBecameIsLookedUp()
+void TstRejoin::aftermathReportsTheOverrideResult()
 {
     Verb verb;
     verb.kind = VerbKind::AckFence;
     verb.node = node(2);
-    QCOMPARE(wishFrom(wishJson(verb)), std::optional(verb));
+    QCOMPARE(requestFromJson(requestToJson(verb)), std::optional(verb));
     QVERIFY(logText(aftermath(verb, whole())).contains(u"no fencing is pending on node1"_s));
     ClusterSnapshot s = whole();
     s.machines[node(1)].fenceDomain.value->victimNow = 2;
@@ -151,7 +152,7 @@ void TstRejoin::whatAnOverrideBecameIsLookedUp()
     silence(s, 1);
     QVERIFY(logText(aftermath(verb, s)).startsWith(u"no node reports"_s));
     verb.kind = VerbKind::LowerVotes;
-    QCOMPARE(wishFrom(wishJson(verb)), std::optional(verb));
+    QCOMPARE(requestFromJson(requestToJson(verb)), std::optional(verb));
     s = whole();
     QVERIFY(logText(aftermath(verb, s)).contains(u"node2 has quorum"_s));
     s.machines[node(2)].quorum.value->quorate = false;
@@ -160,56 +161,61 @@ void TstRejoin::whatAnOverrideBecameIsLookedUp()
     QVERIFY(logText(aftermath(verb, s)).contains(u"does not report"_s));
 }
 
-void TstRejoin::whatChangesSeveralThingsIsToldOfAll()
+void TstRejoin::aftermathCoversEveryChangeOfAnAction()
 {
     Verb verb;
     verb.kind = VerbKind::Maintenance;
     verb.node = node(2);
-    QString told = logText(aftermath(verb, whole()));
-    QVERIFY2(told.contains(u"node2 has been a member since"_s) && told.contains(u"on node2"_s),
-             qPrintable(told));
+    QString aftermathText = logText(aftermath(verb, whole()));
+    QVERIFY2(aftermathText.contains(u"node2 has been a member since"_s)
+                 && aftermathText.contains(u"on node2"_s),
+             qPrintable(aftermathText));
     verb.kind = VerbKind::EndMaintenance;
-    told = logText(aftermath(verb, whole()));
-    QVERIFY2(told.contains(u"node2 has been a member since"_s) && told.contains(u"rgmanager"_s),
-             qPrintable(told));
+    aftermathText = logText(aftermath(verb, whole()));
+    QVERIFY2(aftermathText.contains(u"node2 has been a member since"_s)
+                 && aftermathText.contains(u"rgmanager"_s),
+             qPrintable(aftermathText));
     verb.kind = VerbKind::StopBoth;
-    told = logText(aftermath(verb, whole()));
-    QVERIFY2(told.contains(u"the BMC of node1"_s) && told.contains(u"the BMC of node2"_s),
-             qPrintable(told));
+    aftermathText = logText(aftermath(verb, whole()));
+    QVERIFY2(aftermathText.contains(u"the BMC of node1"_s)
+                 && aftermathText.contains(u"the BMC of node2"_s),
+             qPrintable(aftermathText));
 }
 
-void TstRejoin::bothCopiesAreLookedUp()
+void TstRejoin::aftermathReportsBothReplicas()
 {
     ClusterSnapshot s = whole();
     setRoles(s, 1, Role::Primary, Role::Secondary);
     part(s, 1, DrbdConnection::StandAlone, DrbdConnection::WFConnection);
-    const QString told = logText(aftermath(verb(VerbKind::Disconnect), s));
-    QVERIFY2(told.contains(u"r1 on node1 is StandAlone, Primary, UpToDate"_s), qPrintable(told));
-    QVERIFY2(told.contains(u"r1 on node2 is WFConnection, Secondary"_s), qPrintable(told));
+    const QString aftermathText = logText(aftermath(verb(VerbKind::Disconnect), s));
+    QVERIFY2(aftermathText.contains(u"r1 on node1 is StandAlone, Primary, UpToDate"_s),
+             qPrintable(aftermathText));
+    QVERIFY2(aftermathText.contains(u"r1 on node2 is WFConnection, Secondary"_s),
+             qPrintable(aftermathText));
     silence(s, 2);
     QVERIFY(logText(aftermath(verb(VerbKind::Disconnect), s))
                 .contains(u"the state of r1 on node2 is unknown"_s));
 }
 
-void TstRejoin::theRunningVersionIsLookedUp()
+void TstRejoin::aftermathReportsTheRunningVersion()
 {
     ClusterSnapshot s = whole();
     s.machines[node(1)].quorum.value->configVersion = 12;
     silence(s, 2);
-    const QString told = logText(aftermath(verb(VerbKind::ActivateConfig), s));
-    QVERIFY2(told.contains(u"node1 runs version 12"_s), qPrintable(told));
-    QVERIFY2(told.contains(u"node2 does not report"_s), qPrintable(told));
+    const QString aftermathText = logText(aftermath(verb(VerbKind::ActivateConfig), s));
+    QVERIFY2(aftermathText.contains(u"node1 runs version 12"_s), qPrintable(aftermathText));
+    QVERIFY2(aftermathText.contains(u"node2 does not report"_s), qPrintable(aftermathText));
 }
 
-void TstRejoin::aFreezeIsLookedUp()
+void TstRejoin::aftermathReportsAFreeze()
 {
     Verb freeze = migrating(100);
     freeze.kind = VerbKind::FreezeService;
-    const QString told = logText(aftermath(freeze, whole()));
-    QVERIFY2(told.contains(u"guest 100 is not frozen"_s), qPrintable(told));
+    const QString aftermathText = logText(aftermath(freeze, whole()));
+    QVERIFY2(aftermathText.contains(u"guest 100 is not frozen"_s), qPrintable(aftermathText));
 }
 
-void TstRejoin::nothingIsClaimedOfASilentNode()
+void TstRejoin::nothingIsClaimedAboutAnUnreachableNode()
 {
     ClusterSnapshot s = whole();
     silence(s, 1);
@@ -217,11 +223,11 @@ void TstRejoin::nothingIsClaimedOfASilentNode()
                 .startsWith(u"the location of guest 100 is unknown"_s));
 }
 
-void TstRejoin::everyVerbHasItsLook()
+void TstRejoin::everyVerbHasAnAftermath()
 {
     for (int kind = 0; kind <= int(lastVerb); ++kind) {
-        const QString told = logText(aftermath(verb(VerbKind(kind)), whole()));
-        QVERIFY2(!told.isEmpty() && !told.startsWith(u"Check the result"_s),
+        const QString aftermathText = logText(aftermath(verb(VerbKind(kind)), whole()));
+        QVERIFY2(!aftermathText.isEmpty() && !aftermathText.startsWith(u"Check the result"_s),
                  qPrintable(QString::number(kind)));
     }
 }

@@ -37,7 +37,7 @@ QStringList pathsOf(const SplitSide &side)
     return paths;
 }
 
-QList<Case> notKnownEnough()
+QList<Case> missingFactCases()
 {
     const auto blocker = Severity::Blocker;
     return {
@@ -94,7 +94,7 @@ QList<Case> notKnownEnough()
     };
 }
 
-QList<Case> knownAndUnwise()
+QList<Case> unsafeRepairCases()
 {
     const auto blocker = Severity::Blocker;
     const auto warning = Severity::Warning;
@@ -162,26 +162,26 @@ class TstSplitBrain : public QObject
     Q_OBJECT
 private slots:
     void eachResourceHasItsOwnVictim();
-    void theLossIsToldPerSide();
-    void guestsOfBothSidesLeaveTheChoiceToAPerson();
+    void theLossIsReportedPerSide();
+    void guestsOnBothSidesLeaveTheChoiceToTheUser();
     void theVictimIsProposed_data();
     void theVictimIsProposed();
-    void whatIsNotKnownProposesNobody_data();
-    void whatIsNotKnownProposesNobody();
+    void noVictimIsProposedWithoutFacts_data();
+    void noVictimIsProposedWithoutFacts();
     void findings_data();
     void findings();
-    void whoeverStoppedTheGuestItsWritesAreSaved();
+    void writesOfAStoppedGuestAreSaved();
     void aSecondaryIsReadBeforeItIsOverwritten();
-    void whereNobodyCanReadASideIsMadePrimaryFirst();
-    void whatWroteNothingNeedsNoCopy();
+    void withTwoSecondariesOneIsPromotedFirst();
+    void aSideWithoutWritesNeedsNoCopy();
     void anUnknownVictimIsBlocked();
     void aResourceThatIsConnectedIsNotRepaired();
-    void theNameAndAReasonAreAskedFor();
-    void approvalStandsWhileGuestsWrite();
-    void aSmallLossIsNotToldAsALargeOne();
+    void theNameAndAReasonAreRequired();
+    void approvalStaysValidWhileGuestsWrite();
+    void aSmallLossIsNotOverstated();
     void theCopyThatIsKeptIsNamed();
-    void whoIsDownMeanwhileIsSaidFirst();
-    void theHistoryTellsTheLastWrites();
+    void theGuestOutageIsStatedFirst();
+    void theHistoryGivesTheLastWrites();
     void aClockThatIsYearsOffDoesNotHideTheLastWrites();
 };
 
@@ -195,7 +195,7 @@ void TstSplitBrain::eachResourceHasItsOwnVictim()
     QCOMPARE(all[1].proposed, std::optional(node(1)));
 }
 
-void TstSplitBrain::theLossIsToldPerSide()
+void TstSplitBrain::theLossIsReportedPerSide()
 {
     const SplitBrain brain = *splitBrainOf(bothWrote(), r1);
     QCOMPARE(brain.sides[0].lost, std::optional(Bytes{40 * mib}));
@@ -209,7 +209,7 @@ void TstSplitBrain::theLossIsToldPerSide()
     QCOMPARE(brain.sides[0].seqno.value(QStringLiteral("r1vg")), 7u);
 }
 
-void TstSplitBrain::guestsOfBothSidesLeaveTheChoiceToAPerson()
+void TstSplitBrain::guestsOnBothSidesLeaveTheChoiceToTheUser()
 {
     const SplitBrain brain = *splitBrainOf(bothWrote(), r1);
     QVERIFY(!brain.proposed);
@@ -248,7 +248,7 @@ void TstSplitBrain::theVictimIsProposed()
     QVERIFY(!brain.why.isEmpty());
 }
 
-void TstSplitBrain::whatIsNotKnownProposesNobody_data()
+void TstSplitBrain::noVictimIsProposedWithoutFacts_data()
 {
     QTest::addColumn<int>("what");
     int row = 0;
@@ -258,7 +258,7 @@ void TstSplitBrain::whatIsNotKnownProposesNobody_data()
         QTest::newRow(name) << row++;
 }
 
-void TstSplitBrain::whatIsNotKnownProposesNobody()
+void TstSplitBrain::noVictimIsProposedWithoutFacts()
 {
     QFETCH(int, what);
     ClusterSnapshot s = split();
@@ -297,7 +297,7 @@ void TstSplitBrain::whatIsNotKnownProposesNobody()
 void TstSplitBrain::findings_data()
 {
     QTest::addColumn<int>("row");
-    const QList<Case> all = notKnownEnough() + knownAndUnwise();
+    const QList<Case> all = missingFactCases() + unsafeRepairCases();
     for (int i = 0; i < all.size(); ++i)
         QTest::newRow(all[i].name) << i;
 }
@@ -305,7 +305,7 @@ void TstSplitBrain::findings_data()
 void TstSplitBrain::findings()
 {
     QFETCH(int, row);
-    const Case one = (notKnownEnough() + knownAndUnwise())[row];
+    const Case one = (missingFactCases() + unsafeRepairCases())[row];
     ClusterSnapshot s = bothWrote();
     one.change(s);
     const ActionPlan plan = planRepair(one.wish, s);
@@ -314,7 +314,7 @@ void TstSplitBrain::findings()
 }
 
 // The user or a failed repair stopped it. No guest runs there now, but 3 MiB exist only there.
-void TstSplitBrain::whoeverStoppedTheGuestItsWritesAreSaved()
+void TstSplitBrain::writesOfAStoppedGuestAreSaved()
 {
     ClusterSnapshot s = bothWrote();
     stopGuests(s, 2);
@@ -347,7 +347,7 @@ void TstSplitBrain::aSecondaryIsReadBeforeItIsOverwritten()
 }
 
 // The state after two interrupted repairs, one for each side.
-void TstSplitBrain::whereNobodyCanReadASideIsMadePrimaryFirst()
+void TstSplitBrain::withTwoSecondariesOneIsPromotedFirst()
 {
     ClusterSnapshot s = bothWrote();
     for (const int id : {1, 2}) {
@@ -363,7 +363,7 @@ void TstSplitBrain::whereNobodyCanReadASideIsMadePrimaryFirst()
     QVERIFY(steps.filter(QStringLiteral("--discard-my-data")).isEmpty());
 }
 
-void TstSplitBrain::whatWroteNothingNeedsNoCopy()
+void TstSplitBrain::aSideWithoutWritesNeedsNoCopy()
 {
     const ActionPlan plan = planRepair(discarding(2), split());
     QVERIFY2(!plan.blocked(), words(plan).constData());
@@ -383,7 +383,7 @@ void TstSplitBrain::aResourceThatIsConnectedIsNotRepaired()
     QVERIFY(splitBrains(whole()).isEmpty());
 }
 
-void TstSplitBrain::theNameAndAReasonAreAskedFor()
+void TstSplitBrain::theNameAndAReasonAreRequired()
 {
     const Confirmation asked = planRepair(discarding(2), split()).confirmation;
     QCOMPARE(asked.kind, ConfirmationKind::TypeName);
@@ -391,7 +391,7 @@ void TstSplitBrain::theNameAndAReasonAreAskedFor()
     QVERIFY(asked.reason);
 }
 
-void TstSplitBrain::approvalStandsWhileGuestsWrite()
+void TstSplitBrain::approvalStaysValidWhileGuestsWrite()
 {
     ClusterSnapshot later = bothWrote();
     wrote(later, 1, 60 * mib, 4 * mib);
@@ -401,7 +401,7 @@ void TstSplitBrain::approvalStandsWhileGuestsWrite()
     QVERIFY(!planRepair(saving(2), later).sameAs(shown));
 }
 
-void TstSplitBrain::aSmallLossIsNotToldAsALargeOne()
+void TstSplitBrain::aSmallLossIsNotOverstated()
 {
     ClusterSnapshot s = bothWrote();
     for (const auto &[exact, told] : {std::pair(mib * 11 / 10, 2), {3 * mib, 4}, {9 * mib, 16}}) {
@@ -422,7 +422,7 @@ void TstSplitBrain::theCopyThatIsKeptIsNamed()
              QStringLiteral("Repair r1: keep node1, discard node2"));
 }
 
-void TstSplitBrain::whoIsDownMeanwhileIsSaidFirst()
+void TstSplitBrain::theGuestOutageIsStatedFirst()
 {
     const ActionPlan both = planRepair(saving(2), bothWrote());
     QCOMPARE(rendered(both.impact().text),
@@ -431,7 +431,7 @@ void TstSplitBrain::whoIsDownMeanwhileIsSaidFirst()
     QCOMPARE(idle.impact().harm, Harm::None);
 }
 
-void TstSplitBrain::theHistoryTellsTheLastWrites()
+void TstSplitBrain::theHistoryGivesTheLastWrites()
 {
     SplitBrain brain = *splitBrainOf(split(), r1);
     const QDateTime now = QDateTime::fromSecsSinceEpoch(1'772'400'000, Qt::UTC);

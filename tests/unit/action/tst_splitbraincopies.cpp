@@ -58,7 +58,7 @@ private slots:
         QVERIFY(m_shell->hasSent("of=/elsewhere/") && !m_shell->hasSent("of=/var/saved"));
     }
 
-    void aRepeatedRestoreNeedsNoMoreRoom()
+    void aRepeatedRestoreNeedsNoMoreSpace()
     {
         interruptTheWrite();
         m_shell->folderRow = "/dev/sda3 ext4 99 99 0 100% /\n";

@@ -42,7 +42,7 @@ const QStringList legacyCommands{u"clusvcadm -d pvevm:101"_s,
 // The step that starts with `failing` begins and does not end. Empty: all steps end.
 JournalEntry entryOf(const Verb &verb, const QStringList &commands, const QString &failing)
 {
-    JournalEntry entry{.cluster = cluster, .wish = wishJson(verb)};
+    JournalEntry entry{.cluster = cluster, .wish = requestToJson(verb)};
     entry.outcome = Outcome{failing.isEmpty() ? OutcomeKind::Done : OutcomeKind::Failed, -1, {}};
     for (const QString &command : commands)
         entry.steps << JournalStep{.preview = command};
@@ -182,7 +182,7 @@ private slots:
         QCOMPARE(pastOf({start, repair}), pastOf({repair}));
     }
 
-    void aSuccessfulStartEndsThePromise()
+    void aSuccessfulStartClearsThePendingRestart()
     {
         const JournalEntry start = entryOf({.kind = VerbKind::EnableService}, {enable101}, {});
         const SplitBrainPast past = pastOf({start, repairUntil(u"cat"_s)});

@@ -61,25 +61,25 @@ class TstSplitBrainRun : public QObject
 {
     Q_OBJECT
 private slots:
-    void theOrderIsThatOfTheTrade();
+    void stepsFollowTheStandardProcedure();
     void aSideThatWaitsReconnectsByItself();
-    void eachReleaseHasItsWords();
-    void rgmanagersWordIsUnderstood();
+    void eachReleaseGetsItsOwnSyntax();
+    void rgmanagerOutputIsInterpreted();
     void aGuestOutsideHaIsShutDown();
-    void aGuestThatRunsTwiceGoesOnWhereItIsKept_data();
-    void aGuestThatRunsTwiceGoesOnWhereItIsKept();
-    void theOnlyProcessOfAGuestIsNotTakenForTheSecond();
+    void aDuplicateGuestKeepsRunningOnTheKeptSide_data();
+    void aDuplicateGuestKeepsRunningOnTheKeptSide();
+    void aSingleProcessIsNotMistakenForADuplicate();
     void aGuestOfTheOtherNodeStartsThereAgain();
     void aStrayOnlyProcessIsAlsoDisabled();
-    void aGuestThatRunsOnTheKeptSideIsNotStartedBesideIt();
-    void aVolumeIsCopiedPieceByPiece();
+    void aGuestOnTheKeptSideIsNotStartedTwice();
+    void aVolumeIsCopiedInChunks();
     void aRepairSavesTheVictimAndKeepsTheOtherSide();
     void whatToSaveIsDecidedAfterTheGuestsStop();
     void anInterruptedRepairIsFinishedFromTheRecord_data();
     void anInterruptedRepairIsFinishedFromTheRecord();
 };
 
-void TstSplitBrainRun::theOrderIsThatOfTheTrade()
+void TstSplitBrainRun::stepsFollowTheStandardProcedure()
 {
     const ActionPlan plan = planRepair(discarding(2), split());
     QVERIFY2(!plan.blocked(), words(plan).constData());
@@ -113,7 +113,7 @@ void TstSplitBrainRun::aSideThatWaitsReconnectsByItself()
     QVERIFY(!shell.hasSent("node1# drbdadm connect"));
 }
 
-void TstSplitBrainRun::eachReleaseHasItsWords()
+void TstSplitBrainRun::eachReleaseGetsItsOwnSyntax()
 {
     ClusterSnapshot s = split();
     s.machines[node(2)].drbd.value->version = QStringLiteral("8.4.11-1");
@@ -128,7 +128,7 @@ void TstSplitBrainRun::eachReleaseHasItsWords()
              1);
 }
 
-void TstSplitBrainRun::rgmanagersWordIsUnderstood()
+void TstSplitBrainRun::rgmanagerOutputIsInterpreted()
 {
     const QString disable = QStringLiteral("clusvcadm -d pvevm:101");
     const ActionPlan plan = planRepair(saving(2), bothWrote());
@@ -142,7 +142,8 @@ void TstSplitBrainRun::rgmanagersWordIsUnderstood()
         if (obeyed || line != disable)
             return;
         obeyed = true;
-        static_cast<void>(to.run(node(2), clusvcadm().command(ServiceOrder::Disable, 101, {}, {})));
+        static_cast<void>(
+            to.run(node(2), clusvcadm().command(ServiceCommand::Disable, 101, {}, {})));
         to.answers[line].exitCode = 237;
     };
     const FakeRun run = runPlan(plan, shell);
@@ -165,7 +166,7 @@ void TstSplitBrainRun::aGuestOutsideHaIsShutDown()
 
 // qm finds no configuration for it on the other node, and rgmanager would stop the instance that it
 // knows, which is the good one.
-void TstSplitBrainRun::aGuestThatRunsTwiceGoesOnWhereItIsKept_data()
+void TstSplitBrainRun::aDuplicateGuestKeepsRunningOnTheKeptSide_data()
 {
     QTest::addColumn<bool>("managed");
     QTest::addColumn<int>("home");
@@ -180,7 +181,7 @@ void TstSplitBrainRun::aGuestThatRunsTwiceGoesOnWhereItIsKept_data()
         << false << 2 << QStringList{QStringLiteral("qm shutdown 101 -timeout 120 -forceStop 1")};
 }
 
-void TstSplitBrainRun::aGuestThatRunsTwiceGoesOnWhereItIsKept()
+void TstSplitBrainRun::aDuplicateGuestKeepsRunningOnTheKeptSide()
 {
     QFETCH(bool, managed);
     QFETCH(int, home);
@@ -211,7 +212,7 @@ void TstSplitBrainRun::aGuestThatRunsTwiceGoesOnWhereItIsKept()
     QVERIFY(!shell.picture.machines[node(2)].running.value->ids.contains(101));
 }
 
-void TstSplitBrainRun::theOnlyProcessOfAGuestIsNotTakenForTheSecond()
+void TstSplitBrainRun::aSingleProcessIsNotMistakenForADuplicate()
 {
     ClusterSnapshot s = bothWrote();
     s.machines[node(1)].running.value->ids << 101;
@@ -246,7 +247,7 @@ void TstSplitBrainRun::aStrayOnlyProcessIsAlsoDisabled()
     QVERIFY(shell.hasSent("clusvcadm -d pvevm:101"));
 }
 
-void TstSplitBrainRun::aGuestThatRunsOnTheKeptSideIsNotStartedBesideIt()
+void TstSplitBrainRun::aGuestOnTheKeptSideIsNotStartedTwice()
 {
     ClusterSnapshot s = bothWrote();
     takeOutOfHa(s, 101, 2);
@@ -265,7 +266,7 @@ void TstSplitBrainRun::aGuestThatRunsOnTheKeptSideIsNotStartedBesideIt()
     }));
 }
 
-void TstSplitBrainRun::aVolumeIsCopiedPieceByPiece()
+void TstSplitBrainRun::aVolumeIsCopiedInChunks()
 {
     RepairShell shell(bothWrote());
     const FakeRun run = runPlan(planRepair(saving(2), bothWrote()), shell);

@@ -30,19 +30,19 @@ class TstSplitBrainStops : public QObject
 {
     Q_OBJECT
 private slots:
-    void cancelledBeforeAnythingIsThrownAway_data();
-    void cancelledBeforeAnythingIsThrownAway();
-    void aLinkCutAtAnyStepStopsThere_data();
-    void aLinkCutAtAnyStepStopsThere();
-    void changedRolesStopIt_data();
-    void changedRolesStopIt();
-    void aSecondSplitBrainIsTold();
-    void aSilentSideIsNotTakenForGood();
-    void aMissingAnswerIsAskedForAgain();
-    void guestsThatAreNotToldOnceAreAskedForAgain();
-    void aNewVolumeStopsIt();
-    void aCopyOfAnEarlierRepairStopsIt();
-    void aShortCopyStopsIt();
+    void cancelBeforeTheDiscardLosesNothing_data();
+    void cancelBeforeTheDiscardLosesNothing();
+    void aLostLinkAtAnyStepIsSafe_data();
+    void aLostLinkAtAnyStepIsSafe();
+    void changedRolesAbortTheRepair_data();
+    void changedRolesAbortTheRepair();
+    void aSecondSplitBrainIsReported();
+    void anUnreachableSideIsNotAssumedHealthy();
+    void aMissedPollIsRetried();
+    void aFailedGuestProbeIsRetried();
+    void aNewVolumeAbortsTheRepair();
+    void aCopyFromAnEarlierRepairAbortsTheRepair();
+    void aTruncatedCopyAbortsTheRepair();
     void noSecondPrimaryWithoutTheLink();
     void aKeptSideThatStoppedWaitingIsConnected();
     void aResyncInTheWrongDirectionIsDisconnected();
@@ -50,7 +50,7 @@ private slots:
     void aChangedChecksumLeavesALastingWarning();
 };
 
-void TstSplitBrainStops::cancelledBeforeAnythingIsThrownAway_data()
+void TstSplitBrainStops::cancelBeforeTheDiscardLosesNothing_data()
 {
     QTest::addColumn<int>("at");
     const int steps = stepsBefore(planRepair(saving(2), bothWrote()));
@@ -58,7 +58,7 @@ void TstSplitBrainStops::cancelledBeforeAnythingIsThrownAway_data()
         QTest::addRow("step %d", i) << i;
 }
 
-void TstSplitBrainStops::cancelledBeforeAnythingIsThrownAway()
+void TstSplitBrainStops::cancelBeforeTheDiscardLosesNothing()
 {
     QFETCH(int, at);
     RepairShell shell(bothWrote());
@@ -70,7 +70,7 @@ void TstSplitBrainStops::cancelledBeforeAnythingIsThrownAway()
              std::optional(Bytes{3 * mib}));
 }
 
-void TstSplitBrainStops::aLinkCutAtAnyStepStopsThere_data()
+void TstSplitBrainStops::aLostLinkAtAnyStepIsSafe_data()
 {
     QTest::addColumn<int>("victim"); // whose link is cut
     QTest::addColumn<int>("at");
@@ -83,7 +83,7 @@ void TstSplitBrainStops::aLinkCutAtAnyStepStopsThere_data()
 
 // At any step, the repair either stops or continues. It never reports success unless the last step
 // was verified, and it loses no data before the discard step.
-void TstSplitBrainStops::aLinkCutAtAnyStepStopsThere()
+void TstSplitBrainStops::aLostLinkAtAnyStepIsSafe()
 {
     QFETCH(int, victim);
     QFETCH(int, at);
@@ -102,7 +102,7 @@ void TstSplitBrainStops::aLinkCutAtAnyStepStopsThere()
         QVERIFY(!shell.sent.contains(discard));
 }
 
-void TstSplitBrainStops::changedRolesStopIt_data()
+void TstSplitBrainStops::changedRolesAbortTheRepair_data()
 {
     QTest::addColumn<int>("what");
     int row = 0;
@@ -112,7 +112,7 @@ void TstSplitBrainStops::changedRolesStopIt_data()
         QTest::newRow(name) << row++;
 }
 
-void TstSplitBrainStops::changedRolesStopIt()
+void TstSplitBrainStops::changedRolesAbortTheRepair()
 {
     QFETCH(int, what);
     const ActionPlan plan = planRepair(discarding(2), split());
@@ -142,7 +142,7 @@ void TstSplitBrainStops::changedRolesStopIt()
     QVERIFY(!shell.sent.contains(discard));
 }
 
-void TstSplitBrainStops::aSecondSplitBrainIsTold()
+void TstSplitBrainStops::aSecondSplitBrainIsReported()
 {
     const ActionPlan plan = planRepair(discarding(2), split());
     RepairShell shell(split());
@@ -161,7 +161,7 @@ void TstSplitBrainStops::aSecondSplitBrainIsTold()
     QVERIFY(!shell.sent.contains(QStringLiteral("node2# drbdadm primary r1")));
 }
 
-void TstSplitBrainStops::aSilentSideIsNotTakenForGood()
+void TstSplitBrainStops::anUnreachableSideIsNotAssumedHealthy()
 {
     RepairShell shell(split());
     shell.beforeLook = [](FakeShell &to) {
@@ -174,7 +174,7 @@ void TstSplitBrainStops::aSilentSideIsNotTakenForGood()
 }
 
 // A busy node occasionally misses a poll. That proves nothing, and a retry is harmless.
-void TstSplitBrainStops::aMissingAnswerIsAskedForAgain()
+void TstSplitBrainStops::aMissedPollIsRetried()
 {
     RepairShell shell(split());
     shell.patience = 1000;
@@ -189,7 +189,7 @@ void TstSplitBrainStops::aMissingAnswerIsAskedForAgain()
 }
 
 // A probe that timed out on a slow node does not mean that a guest is running.
-void TstSplitBrainStops::guestsThatAreNotToldOnceAreAskedForAgain()
+void TstSplitBrainStops::aFailedGuestProbeIsRetried()
 {
     RepairShell shell(split());
     const auto told = shell.picture.machines[node(2)].running;
@@ -203,7 +203,7 @@ void TstSplitBrainStops::guestsThatAreNotToldOnceAreAskedForAgain()
     QVERIFY2(run.done(), why(run).constData());
 }
 
-void TstSplitBrainStops::aNewVolumeStopsIt()
+void TstSplitBrainStops::aNewVolumeAbortsTheRepair()
 {
     RepairShell shell(split());
     *shell.picture.machines[node(2)].logicalVolumes.value
@@ -213,7 +213,7 @@ void TstSplitBrainStops::aNewVolumeStopsIt()
     QVERIFY2(why(run).contains("vm-109-disk-1"), why(run).constData());
 }
 
-void TstSplitBrainStops::aCopyOfAnEarlierRepairStopsIt()
+void TstSplitBrainStops::aCopyFromAnEarlierRepairAbortsTheRepair()
 {
     const QString file = QStringLiteral("/var/saved/r1-node2-r1vg-vm-101-disk-1.raw");
     RepairShell shell(bothWrote());
@@ -227,7 +227,7 @@ void TstSplitBrainStops::aCopyOfAnEarlierRepairStopsIt()
              QStringList{QStringLiteral("node2# ls -ldn /var/saved")});
 }
 
-void TstSplitBrainStops::aShortCopyStopsIt()
+void TstSplitBrainStops::aTruncatedCopyAbortsTheRepair()
 {
     RepairShell shell(bothWrote());
     shell.answers[QStringLiteral("stat -c %s -- /var/saved/r1-node2-r1vg-vm-101-disk-1.raw")]

@@ -74,7 +74,7 @@ ActionPlan enabled(const ClusterSnapshot &s, int vmid, int target)
     return planService(of(VerbKind::EnableService, vmid, target), s);
 }
 
-bool speaksOfCopies(const ActionPlan &plan)
+bool mentionsReplicas(const ActionPlan &plan)
 {
     return words(plan).contains(": copy.");
 }
@@ -84,35 +84,35 @@ class TstStaleStart : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatIsOneIsNoMatter();
-    void nothingStartsOnTheOlderCopy();
-    void itStartsWhereItWroteLast();
-    void whoseNodeIsLostIsAnAdministratorsToDecide();
-    void aNodeThatDiedWithItsCopyIsSaid();
-    void whatWasConnectedToTheEndIsNotOld();
-    void aCopyThatIsBeingMadeReadsFromTheOther();
-    void withoutAGoodCopyNothingStarts();
-    void stoppingRgmanagerIsAStartElsewhere_data();
-    void stoppingRgmanagerIsAStartElsewhere();
-    void startingRgmanagerWarnsOfWhatItFinds();
-    void fencingNamesWhomToDisable();
+    void connectedReplicasCauseNoFinding();
+    void nothingStartsOnTheOlderReplica();
+    void aGuestStartsWhereItWroteLast();
+    void aStaleStartAfterNodeLossNeedsAnAdministrator();
+    void aReplicaLostWithItsNodeIsReported();
+    void aReplicaConnectedUntilTheFailureIsNotStale();
+    void aSyncTargetReadsFromItsPeer();
+    void withoutAGoodReplicaNothingStarts();
+    void stoppingRgmanagerCountsAsAStartOnThePeer_data();
+    void stoppingRgmanagerCountsAsAStartOnThePeer();
+    void startingRgmanagerWarnsOfStaleReplicas();
+    void fencingNamesTheGuestsToDisable();
     void eachManagerKeepsAGuestOffInItsOwnWay_data();
     void eachManagerKeepsAGuestOffInItsOwnWay();
-    void whoIsOutsideHaStartsNowhere();
+    void aGuestOutsideHaIsNotRestarted();
     void theOutageIsEstimated();
 };
 
-void TstStaleStart::whatIsOneIsNoMatter()
+void TstStaleStart::connectedReplicasCauseNoFinding()
 {
     ClusterSnapshot s = ready();
     const ActionPlan relocate = planService(of(VerbKind::Relocate, 100), s);
-    QVERIFY2(!relocate.blocked() && !speaksOfCopies(relocate), words(relocate).constData());
+    QVERIFY2(!relocate.blocked() && !mentionsReplicas(relocate), words(relocate).constData());
     s = cut(); // 102 uses the other resource
     const ActionPlan other = planService(of(VerbKind::Relocate, 102), s);
-    QVERIFY2(!other.blocked() && !speaksOfCopies(other), words(other).constData());
+    QVERIFY2(!other.blocked() && !mentionsReplicas(other), words(other).constData());
 }
 
-void TstStaleStart::nothingStartsOnTheOlderCopy()
+void TstStaleStart::nothingStartsOnTheOlderReplica()
 {
     ClusterSnapshot s = cut();
     const ActionPlan relocate = planService(of(VerbKind::Relocate, 100), s);
@@ -125,20 +125,20 @@ void TstStaleStart::nothingStartsOnTheOlderCopy()
     QVERIFY(has(enabled(s, 100, 2), Severity::Blocker, "copy.older"));
 }
 
-void TstStaleStart::itStartsWhereItWroteLast()
+void TstStaleStart::aGuestStartsWhereItWroteLast()
 {
     ClusterSnapshot s = cut();
     disable(s, 100);
     const ActionPlan enable = enabled(s, 100, 1);
-    QVERIFY2(!enable.blocked() && !speaksOfCopies(enable), words(enable).constData());
+    QVERIFY2(!enable.blocked() && !mentionsReplicas(enable), words(enable).constData());
     QCOMPARE(enable.confirmation.kind, ConfirmationKind::OneClick);
     write(s, 2, 1); // both sides have written
-    QVERIFY(!speaksOfCopies(enabled(s, 100, 1)));
+    QVERIFY(!mentionsReplicas(enabled(s, 100, 1)));
     drbd(s, 1, 1).counters.outOfSync = Bytes{0}; // only the peer wrote: a start would diverge
     QVERIFY(has(enabled(s, 100, 1), Severity::Blocker, "copy.older"));
 }
 
-void TstStaleStart::whoseNodeIsLostIsAnAdministratorsToDecide()
+void TstStaleStart::aStaleStartAfterNodeLossNeedsAnAdministrator()
 {
     ClusterSnapshot s = cut();
     disable(s, 100);
@@ -152,7 +152,7 @@ void TstStaleStart::whoseNodeIsLostIsAnAdministratorsToDecide()
     QCOMPARE(enable.confirmation, (Confirmation{ConfirmationKind::TypeName, u"100"_s, true}));
 }
 
-void TstStaleStart::aNodeThatDiedWithItsCopyIsSaid()
+void TstStaleStart::aReplicaLostWithItsNodeIsReported()
 {
     ClusterSnapshot s = ready(); // connected until it died
     disable(s, 100);
@@ -167,7 +167,7 @@ void TstStaleStart::aNodeThatDiedWithItsCopyIsSaid()
 }
 
 // node1 lost power while replicating, as its last status and the time of both disconnections show.
-void TstStaleStart::whatWasConnectedToTheEndIsNotOld()
+void TstStaleStart::aReplicaConnectedUntilTheFailureIsNotStale()
 {
     const auto died = [](qint64 before) { // from our last contact to DRBD's disconnection
         ClusterSnapshot s = cut();
@@ -182,18 +182,18 @@ void TstStaleStart::whatWasConnectedToTheEndIsNotOld()
     Verb verb;
     verb.node = node(1);
     const ActionPlan fence = planFence(verb, died(8));
-    QVERIFY2(!speaksOfCopies(fence), words(fence).constData());
+    QVERIFY2(!mentionsReplicas(fence), words(fence).constData());
     QVERIFY(!has(fence, Severity::Note, "services.disable"));
     ClusterSnapshot s = died(8);
     disable(s, 100);
     s.machines[node(1)].bmc.insert(Workstation(), {BmcState{PowerState::Off}, std::nullopt, {}});
     const ActionPlan enable = enabled(s, 100, 2);
-    QVERIFY2(!enable.blocked() && !speaksOfCopies(enable), words(enable).constData());
+    QVERIFY2(!enable.blocked() && !mentionsReplicas(enable), words(enable).constData());
     // Contact was lost ten minutes before DRBD disconnected, so its writes meanwhile are unknown.
     QVERIFY(has(planFence(verb, died(600)), Severity::Warning, "copy.apart"));
 }
 
-void TstStaleStart::aCopyThatIsBeingMadeReadsFromTheOther()
+void TstStaleStart::aSyncTargetReadsFromItsPeer()
 {
     ClusterSnapshot s = ready();
     setDisks(s, 1, DiskState::UpToDate, DiskState::Inconsistent);
@@ -204,7 +204,7 @@ void TstStaleStart::aCopyThatIsBeingMadeReadsFromTheOther()
     QVERIFY(!relocate.blocked());
 }
 
-void TstStaleStart::withoutAGoodCopyNothingStarts()
+void TstStaleStart::withoutAGoodReplicaNothingStarts()
 {
     ClusterSnapshot s = cut();
     drbd(s, 2, 1).disk = DiskState::Outdated;
@@ -214,7 +214,7 @@ void TstStaleStart::withoutAGoodCopyNothingStarts()
     QVERIFY(has(planService(of(VerbKind::Relocate, 100), s), Severity::Blocker, "copy.none"));
 }
 
-void TstStaleStart::stoppingRgmanagerIsAStartElsewhere_data()
+void TstStaleStart::stoppingRgmanagerCountsAsAStartOnThePeer_data()
 {
     QTest::addColumn<int>("kind");
     QTest::newRow("rgmanager") << int(VerbKind::StopHa);
@@ -222,7 +222,7 @@ void TstStaleStart::stoppingRgmanagerIsAStartElsewhere_data()
     QTest::newRow("the node") << int(VerbKind::RebootNode);
 }
 
-void TstStaleStart::stoppingRgmanagerIsAStartElsewhere()
+void TstStaleStart::stoppingRgmanagerCountsAsAStartOnThePeer()
 {
     QFETCH(int, kind);
     Verb verb;
@@ -239,7 +239,7 @@ void TstStaleStart::stoppingRgmanagerIsAStartElsewhere()
     QVERIFY2(!after.blocked(), words(after).constData());
 }
 
-void TstStaleStart::startingRgmanagerWarnsOfWhatItFinds()
+void TstStaleStart::startingRgmanagerWarnsOfStaleReplicas()
 {
     ClusterSnapshot s = cut();
     disable(s, 100);
@@ -255,7 +255,7 @@ void TstStaleStart::startingRgmanagerWarnsOfWhatItFinds()
     QVERIFY(!start.blocked());
 }
 
-void TstStaleStart::fencingNamesWhomToDisable()
+void TstStaleStart::fencingNamesTheGuestsToDisable()
 {
     Verb verb;
     verb.node = node(1);
@@ -289,7 +289,7 @@ void TstStaleStart::eachManagerKeepsAGuestOffInItsOwnWay()
     QCOMPARE(words(fence).contains("clusvcadm"), how.startsWith("clusvcadm"));
 }
 
-void TstStaleStart::whoIsOutsideHaStartsNowhere()
+void TstStaleStart::aGuestOutsideHaIsNotRestarted()
 {
     ClusterSnapshot s = ready(); // 102, alone on node2 and on r2
     for (const int id : {1, 2})

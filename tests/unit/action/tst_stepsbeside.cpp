@@ -40,20 +40,20 @@ class TstStepsBeside : public QObject
 {
     Q_OBJECT
 private slots:
-    void theNextBeginsWhileTheRestOfOneRuns();
+    void theNextStepOverlapsTheRunningOne();
     void aStepThatDoesNotAllowItWaits();
-    void onlyOneIsAhead();
-    void aFailureCallsTheNextBack();
-    void aStopBetweenTwoWaitsForTheOneAhead();
+    void onlyOneStepRunsAhead();
+    void aFailureCancelsTheNextStep();
+    void aStopBetweenStepsWaitsForTheOverlappingStep();
 };
 
-void TstStepsBeside::theNextBeginsWhileTheRestOfOneRuns()
+void TstStepsBeside::theNextStepOverlapsTheRunningOne()
 {
     Rig rig;
     std::atomic<bool> second = false;
     rig.plan.steps = {step(u"first"_s,
                            [&](Shell &sh) -> Expected<void> {
-                               sh.letNextBegin();
+                               sh.allowNextStep();
                                if (!until(sh, second))
                                    return tooLate();
                                return doneBy(sh.run(node1, shell(u"echo rest"_s)));
@@ -82,7 +82,7 @@ void TstStepsBeside::aStepThatDoesNotAllowItWaits()
     rig.plan.steps = {step(
                           u"first"_s,
                           [&](Shell &sh) {
-                              sh.letNextBegin();
+                              sh.allowNextStep();
                               return doneBy(sh.run(node1, shell(u"true"_s)));
                           },
                           [&](Shell &) -> Expected<void> {
@@ -99,7 +99,7 @@ void TstStepsBeside::aStepThatDoesNotAllowItWaits()
     QVERIFY(first);
 }
 
-void TstStepsBeside::onlyOneIsAhead()
+void TstStepsBeside::onlyOneStepRunsAhead()
 {
     Rig rig;
     std::atomic<bool> second = false;
@@ -108,7 +108,7 @@ void TstStepsBeside::onlyOneIsAhead()
     rig.plan.steps = {step(
                           u"first"_s,
                           [&](Shell &sh) -> Expected<void> {
-                              sh.letNextBegin();
+                              sh.allowNextStep();
                               if (!until(sh, second))
                                   return tooLate();
                               return doneBy(sh.run(node1, shell(u"true"_s)));
@@ -119,7 +119,7 @@ void TstStepsBeside::onlyOneIsAhead()
                           }),
                       early(step(u"second"_s,
                                  [&](Shell &sh) -> Expected<void> {
-                                     sh.letNextBegin();
+                                     sh.allowNextStep();
                                      second = true;
                                      return {};
                                  })),
@@ -133,14 +133,14 @@ void TstStepsBeside::onlyOneIsAhead()
     QVERIFY(before);
 }
 
-void TstStepsBeside::aFailureCallsTheNextBack()
+void TstStepsBeside::aFailureCancelsTheNextStep()
 {
     Rig rig;
     std::atomic<bool> second = false;
     std::atomic<bool> third = false;
     Step recalled = early(step(u"second"_s, [&](Shell &sh) -> Expected<void> {
         second = true;
-        while (!sh.recallAsked()) {
+        while (!sh.isAbortRequested()) {
             if (!sh.sleepFor(5ms))
                 return tooLate();
         }
@@ -149,7 +149,7 @@ void TstStepsBeside::aFailureCallsTheNextBack()
     recalled.info.recall = u"come back"_s;
     rig.plan.steps = {pointOfNoReturn(step(u"first"_s,
                                            [&](Shell &sh) -> Expected<void> {
-                                               sh.letNextBegin();
+                                               sh.allowNextStep();
                                                if (!until(sh, second))
                                                    return tooLate();
                                                return failure(ErrorKind::CommandFailed,
@@ -172,17 +172,17 @@ void TstStepsBeside::aFailureCallsTheNextBack()
     QVERIFY(!third);
 }
 
-void TstStepsBeside::aStopBetweenTwoWaitsForTheOneAhead()
+void TstStepsBeside::aStopBetweenStepsWaitsForTheOverlappingStep()
 {
     Rig rig;
     std::atomic<bool> second = false;
     std::atomic<bool> stopped = false;
     const auto ahead = [&](Shell &sh) -> Expected<void> {
-        sh.letNextBegin();
+        sh.allowNextStep();
         return until(sh, stopped) ? Expected<void>() : tooLate();
     };
     Step last = early(step(u"third"_s, ok));
-    last.info.mayBeLeftOut = true;
+    last.info.isSkippable = true;
     rig.plan.steps = {pointOfNoReturn(step(u"first"_s, ok)),
                       early(step(u"second"_s,
                                  [&](Shell &sh) -> Expected<void> {

@@ -33,16 +33,16 @@ class TstStopWatching : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatWasSentIsNoLongerWatched();
+    void cancelAfterSendingStopsMonitoring();
     void theNextActionMayFollow();
     void nothingIsSentAfterwards();
-    void whatIsSentIsNotInterrupted();
-    void whatGoesOnAloneIsLeftToItself();
-    void beforeAnythingWasSentItIsACancel();
-    void anyOtherStepBeyondThePointOfNoReturnGoesOn();
+    void aRunningCommandIsNotInterrupted();
+    void aDetachedTaskKeepsRunning();
+    void stoppingBeforeAnyCommandIsACancel();
+    void otherStepsContinueAfterThePointOfNoReturn();
 };
 
-void TstStopWatching::whatWasSentIsNoLongerWatched()
+void TstStopWatching::cancelAfterSendingStopsMonitoring()
 {
     Rig rig;
     rig.plan.steps = {pointOfNoReturn(commanded(u"true"_s)), watching()};
@@ -84,7 +84,7 @@ void TstStopWatching::nothingIsSentAfterwards()
 }
 
 // For example a shutdown: the command completes, but the runner does not wait for the node.
-void TstStopWatching::whatIsSentIsNotInterrupted()
+void TstStopWatching::aRunningCommandIsNotInterrupted()
 {
     Rig rig;
     QTemporaryDir folder;
@@ -107,11 +107,11 @@ void TstStopWatching::whatIsSentIsNotInterrupted()
 }
 
 // Otherwise a disk copy of several hours would block all other actions on the cluster.
-void TstStopWatching::whatGoesOnAloneIsLeftToItself()
+void TstStopWatching::aDetachedTaskKeepsRunning()
 {
     Rig rig;
     Step copies = pointOfNoReturn(watching());
-    copies.info.goesOnAlone = true;
+    copies.info.runsUnattended = true;
     copies.execute = [](Shell &sh) {
         return doneBy(sh.run(node1,
                              shell(u"echo sent; i=0; while [ $i -lt 600 ]; do sleep 0.1; "
@@ -128,7 +128,7 @@ void TstStopWatching::whatGoesOnAloneIsLeftToItself()
     QVERIFY(!rig.lines.contains(u"ended"_s));
 }
 
-void TstStopWatching::beforeAnythingWasSentItIsACancel()
+void TstStopWatching::stoppingBeforeAnyCommandIsACancel()
 {
     Rig rig;
     rig.plan.steps = {watching(), pointOfNoReturn(commanded(u"true"_s))};
@@ -139,7 +139,7 @@ void TstStopWatching::beforeAnythingWasSentItIsACancel()
     QCOMPARE(run->outcome()->kind, OutcomeKind::Cancelled);
 }
 
-void TstStopWatching::anyOtherStepBeyondThePointOfNoReturnGoesOn()
+void TstStopWatching::otherStepsContinueAfterThePointOfNoReturn()
 {
     Rig rig;
     rig.plan.steps = {pointOfNoReturn(commanded(u"true"_s)), watching(false)};

@@ -77,7 +77,7 @@ void cut(ClusterSnapshot &now)
 Fate fateOf(int guest, const ClusterSnapshot &now)
 {
     const Takeover takeover(now, replicationOf(now));
-    const GuestView view = guestNumber(guest, now).value_or(GuestView());
+    const GuestView view = guestWithId(guest, now).value_or(GuestView());
     return kindOf(now).storage({view, nodesOf(now).last(), false, takeover, now}).fate;
 }
 } // namespace
@@ -97,14 +97,14 @@ private slots:
         QCOMPARE(fateOf(guest, now), Fate::StaysDown);
     }
 
-    void aDiskOfLinstorIsItsResource_data()
+    void aLinstorDiskMapsToItsResource_data()
     {
         QTest::addColumn<QByteArray>("volume");
         QTest::addColumn<QString>("resource");
         QTest::newRow("until release 7") << QByteArray("vm-100-disk-1") << u"vm-100-disk-1"_s;
         QTest::newRow("since") << QByteArray("pm-12cf742a_100") << u"pm-12cf742a"_s;
     }
-    void aDiskOfLinstorIsItsResource()
+    void aLinstorDiskMapsToItsResource()
     {
         QFETCH(QByteArray, volume);
         QFETCH(QString, resource);
@@ -132,7 +132,7 @@ private slots:
         QCOMPARE(fateWith(u"all"_s, 1), Fate::StaysDown);
     }
 
-    void whatLeavesANodeWhoseCopyIsAheadTakesAnAdministrator_data()
+    void leavingTheNewerReplicaNeedsAnAdministrator_data()
     {
         QTest::addColumn<Verb>("verb");
         const NodeName n1(u"n1"_s);
@@ -141,7 +141,7 @@ private slots:
         QTest::newRow("standby") << Verb{VerbKind::Maintenance, n1};
         QTest::newRow("Pacemaker stops") << Verb{VerbKind::LeaveCluster, n1};
     }
-    void whatLeavesANodeWhoseCopyIsAheadTakesAnAdministrator()
+    void leavingTheNewerReplicaNeedsAnAdministrator()
     {
         QFETCH(Verb, verb);
         ClusterSnapshot now = underPacemaker();
@@ -155,7 +155,7 @@ private slots:
         QVERIFY(plan.confirmation.kind == ConfirmationKind::TypeName && plan.confirmation.reason);
     }
 
-    void proxmoxVeMovesNoGuestOntoItsOldCopy()
+    void proxmoxVeMovesNoGuestOntoAStaleReplica()
     {
         ClusterSnapshot now = withLinstor("pm-12cf742a_100", u"pm-12cf742a"_s);
         const Verb verbs[]

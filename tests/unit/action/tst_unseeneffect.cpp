@@ -17,13 +17,13 @@ class TstUnseenEffect : public QObject
     Q_OBJECT
 private slots:
     void unverifiedStepIsNotConfirmed();
-    void theWayBackIsGoneWhateverFailed();
-    void lostLinkAfterItWasSentIsNotConfirmed();
-    void lostLinkIsForgivenWhenTheEffectIsSeen();
-    void nothingSentIsFailed();
-    void whatNeverLeftIsNotDone();
-    void stepOutOfTimeIsNotConfirmed();
-    void hungPictureIsNoEvidence();
+    void theRollbackStepRunsAfterAnyFailure();
+    void lostLinkAfterSendingIsNotConfirmed();
+    void lostLinkIsIgnoredIfTheEffectIsVerified();
+    void aStepThatSentNothingFails();
+    void anUnsentCommandIsNotDone();
+    void timedOutStepIsNotConfirmed();
+    void hungSnapshotIsNoEvidence();
 };
 
 void TstUnseenEffect::unverifiedStepIsNotConfirmed()
@@ -46,18 +46,18 @@ void TstUnseenEffect::unverifiedStepIsNotConfirmed()
     QCOMPARE(sent, 1);
 }
 
-void TstUnseenEffect::theWayBackIsGoneWhateverFailed()
+void TstUnseenEffect::theRollbackStepRunsAfterAnyFailure()
 {
     Rig rig;
-    int mended = 0;
+    int rollbackCount = 0;
     const auto unseen = [](Shell &) -> Expected<void> {
         return failure(ErrorKind::Timeout, message("not seen"));
     };
-    Step back = step(u"back"_s, [&mended](Shell &) {
-        ++mended;
+    Step back = step(u"back"_s, [&rollbackCount](Shell &) {
+        ++rollbackCount;
         return Expected<void>();
     });
-    back.info.wayBack = true;
+    back.info.isRecoveryStep = true;
     rig.plan.steps = {step(u"before"_s, unseen),
                       pointOfNoReturn(step(u"break"_s, ok)),
                       step(u"watch"_s, ok, unseen),
@@ -66,7 +66,7 @@ void TstUnseenEffect::theWayBackIsGoneWhateverFailed()
                       step(u"rest"_s, ok)};
     const ActionRunPtr early = rig.start();
     QVERIFY(rig.over(early));
-    QCOMPARE(mended, 0); // nothing was broken yet
+    QCOMPARE(rollbackCount, 0); // nothing was broken yet
     rig.plan.steps.front() = step(u"before"_s, ok);
     rig.begun.clear();
     const ActionRunPtr run = rig.start();
@@ -74,10 +74,10 @@ void TstUnseenEffect::theWayBackIsGoneWhateverFailed()
     QCOMPARE(run->outcome()->kind, OutcomeKind::NotConfirmed);
     QCOMPARE(run->outcome()->step, 2);
     QCOMPARE(rig.begun, QList<int>({0, 1, 2, 4}));
-    QCOMPARE(mended, 1);
+    QCOMPARE(rollbackCount, 1);
 }
 
-void TstUnseenEffect::lostLinkAfterItWasSentIsNotConfirmed()
+void TstUnseenEffect::lostLinkAfterSendingIsNotConfirmed()
 {
     for (const bool final : {false, true}) {
         Rig rig;
@@ -100,7 +100,7 @@ void TstUnseenEffect::lostLinkAfterItWasSentIsNotConfirmed()
     }
 }
 
-void TstUnseenEffect::lostLinkIsForgivenWhenTheEffectIsSeen()
+void TstUnseenEffect::lostLinkIsIgnoredIfTheEffectIsVerified()
 {
     Rig rig;
     int sent = 0;
@@ -116,7 +116,7 @@ void TstUnseenEffect::lostLinkIsForgivenWhenTheEffectIsSeen()
     QCOMPARE(sent, 1);
 }
 
-void TstUnseenEffect::nothingSentIsFailed()
+void TstUnseenEffect::aStepThatSentNothingFails()
 {
     Rig rig;
     rig.plan.steps = {pointOfNoReturn(commanded(u"true"_s))};
@@ -129,7 +129,7 @@ void TstUnseenEffect::nothingSentIsFailed()
 }
 
 // The expected state may have held before the step: a guest that should be reset is running anyway.
-void TstUnseenEffect::whatNeverLeftIsNotDone()
+void TstUnseenEffect::anUnsentCommandIsNotDone()
 {
     for (const int places : {0, 1}) {
         Rig rig;
@@ -146,7 +146,7 @@ void TstUnseenEffect::whatNeverLeftIsNotDone()
     }
 }
 
-void TstUnseenEffect::stepOutOfTimeIsNotConfirmed()
+void TstUnseenEffect::timedOutStepIsNotConfirmed()
 {
     Rig rig;
     const auto unseen = [](Shell &) -> Expected<void> {
@@ -162,7 +162,7 @@ void TstUnseenEffect::stepOutOfTimeIsNotConfirmed()
     QCOMPARE(run->outcome()->error->kind, ErrorKind::Timeout);
 }
 
-void TstUnseenEffect::hungPictureIsNoEvidence()
+void TstUnseenEffect::hungSnapshotIsNoEvidence()
 {
     Rig rig;
     rig.plan.steps = {step(

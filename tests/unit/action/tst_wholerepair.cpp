@@ -84,7 +84,7 @@ private slots:
         QVERIFY(pair.sent.contains(discard));
     }
 
-    void withoutAFolderOnlyWhatIsGivenUpByNameIsLost()
+    void withoutAFolderDiscardedVolumesMustBeNamed()
     {
         QVERIFY(has(planRepair(discarding(2), demoted()), Severity::Blocker, "splitbrain.save"));
         RepairRequest givenUp = discarding(2);
@@ -125,7 +125,7 @@ private slots:
     }
 
     // DRBD would discard both volumes, although the first one alone shows no loss.
-    void whatWasWrittenToAFurtherVolumeCounts()
+    void writesToAnotherVolumeCount()
     {
         ClusterSnapshot s = split();
         for (const int id : {1, 2}) {

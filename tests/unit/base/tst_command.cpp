@@ -13,16 +13,16 @@ class TstCommand : public QObject
 {
     Q_OBJECT
 private slots:
-    void shellGivesEveryWordBackUnchanged_data();
-    void shellGivesEveryWordBackUnchanged();
+    void shellPreservesEveryArgument_data();
+    void shellPreservesEveryArgument();
     void nulEndsAnArgument();
     void plainWordsStayReadable();
     void secretsLeaveNoTrace_data();
     void secretsLeaveNoTrace();
-    void whatWasXmlStaysXml();
+    void maskedXmlStaysWellFormed();
 };
 
-void TstCommand::shellGivesEveryWordBackUnchanged_data()
+void TstCommand::shellPreservesEveryArgument_data()
 {
     QTest::addColumn<QString>("word");
     QTest::newRow("plain") << QStringLiteral("node1");
@@ -38,7 +38,7 @@ void TstCommand::shellGivesEveryWordBackUnchanged_data()
     QTest::newRow("backslash") << QStringLiteral("a\\b\\");
 }
 
-void TstCommand::shellGivesEveryWordBackUnchanged()
+void TstCommand::shellPreservesEveryArgument()
 {
     QFETCH(QString, word);
     for (const char *shell : {"dash", "bash"}) {
@@ -84,7 +84,7 @@ void TstCommand::secretsLeaveNoTrace()
     QVERIFY(result.contains("***"));
 }
 
-void TstCommand::whatWasXmlStaysXml()
+void TstCommand::maskedXmlStaysWellFormed()
 {
     QCOMPARE(redacted("<f login='root' passwd=\"hunter2\" lanplus=\"1\"/>\n<g passwd='' a='b'/>"),
              QByteArray("<f login='root' passwd=\"***\" lanplus=\"1\"/>\n<g passwd='***' a='b'/>"));

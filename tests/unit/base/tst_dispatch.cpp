@@ -14,10 +14,10 @@ class TstDispatch : public QObject
 {
     Q_OBJECT
 private slots:
-    void whoClosesTheClusterWaitsForNoEnd();
+    void closingTheClusterEndsTheWait();
 };
 
-void TstDispatch::whoClosesTheClusterWaitsForNoEnd()
+void TstDispatch::closingTheClusterEndsTheWait()
 {
     Dispatch dispatch;
     QVERIFY(dispatch.leave(true));

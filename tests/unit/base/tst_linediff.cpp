@@ -102,15 +102,15 @@ class TstLinediff : public QObject
     Q_OBJECT
 private slots:
     void equalTextsHaveNoHunks();
-    void hunksSayWhereAndHowMany_data();
-    void hunksSayWhereAndHowMany();
+    void hunksHavePositionAndLength_data();
+    void hunksHavePositionAndLength();
     void changedWordsAreMarked_data();
     void changedWordsAreMarked();
-    void linesThatResembleShareARow();
+    void similarLinesShareARow();
     void anyTwoTextsPatchIntoEachOther_data();
     void anyTwoTextsPatchIntoEachOther();
-    void shortSequencesKeepAllTheyShare();
-    void longTextsOfUniqueLinesKeepAllTheyShare();
+    void shortSequencesKeepAllCommonLines();
+    void longTextsKeepAllCommonUniqueLines();
 };
 
 void TstLinediff::equalTextsHaveNoHunks()
@@ -119,7 +119,7 @@ void TstLinediff::equalTextsHaveNoHunks()
     QVERIFY(lineDiff(u"a\nb\n", u"a\nb\n").isEmpty());
 }
 
-void TstLinediff::hunksSayWhereAndHowMany_data()
+void TstLinediff::hunksHavePositionAndLength_data()
 {
     QTest::addColumn<QString>("before");
     QTest::addColumn<QString>("after");
@@ -138,7 +138,7 @@ void TstLinediff::hunksSayWhereAndHowMany_data()
     row("two places", "a\nb\nc\nd\n", "x\nb\nc\n", "0+1 0+1; 3+1 3+0");
 }
 
-void TstLinediff::hunksSayWhereAndHowMany()
+void TstLinediff::hunksHavePositionAndLength()
 {
     QFETCH(QString, before);
     QFETCH(QString, after);
@@ -186,7 +186,7 @@ void TstLinediff::changedWordsAreMarked()
              wanted);
 }
 
-void TstLinediff::linesThatResembleShareARow()
+void TstLinediff::similarLinesShareARow()
 {
     const QList<LineHunk> hunks
         = lineDiff(u"<node name=\"alpha\" id=\"1\"/>\n",
@@ -224,7 +224,7 @@ void TstLinediff::anyTwoTextsPatchIntoEachOther()
     }
 }
 
-void TstLinediff::shortSequencesKeepAllTheyShare()
+void TstLinediff::shortSequencesKeepAllCommonLines()
 {
     QRandomGenerator random(7);
     for (int round = 0; round < 200; ++round) {
@@ -237,7 +237,7 @@ void TstLinediff::shortSequencesKeepAllTheyShare()
     }
 }
 
-void TstLinediff::longTextsOfUniqueLinesKeepAllTheyShare()
+void TstLinediff::longTextsKeepAllCommonUniqueLines()
 {
     std::vector<int> a(3'000);
     for (size_t i = 0; i < a.size(); ++i)

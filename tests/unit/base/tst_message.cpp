@@ -14,7 +14,7 @@ class TstMessage : public QObject
     Q_OBJECT
 private slots:
     void argumentsAreNeverReplacedTwice();
-    void aMissingArgumentLeavesItsPlace();
+    void aMissingArgumentKeepsItsPlaceholder();
     void sizesAndRatesUseBinaryUnits_data();
     void sizesAndRatesUseBinaryUnits();
     void durationsStayShort_data();
@@ -22,7 +22,7 @@ private slots:
     void numbersFollowTheLocale();
     void theLogGetsAWholeSentence();
     void theLogIsNeverTranslated();
-    void equalityLooksAtTheText();
+    void equalityComparesTheText();
 };
 
 void TstMessage::argumentsAreNeverReplacedTwice()
@@ -31,7 +31,7 @@ void TstMessage::argumentsAreNeverReplacedTwice()
     QCOMPARE(rendered(hostile), QStringLiteral("%2 %1 on node1"));
 }
 
-void TstMessage::aMissingArgumentLeavesItsPlace()
+void TstMessage::aMissingArgumentKeepsItsPlaceholder()
 {
     QCOMPARE(rendered(message("%1 and %2", {QStringLiteral("a")})), QStringLiteral("a and %2"));
     QCOMPARE(rendered(message("100 %")), QStringLiteral("100 %"));
@@ -106,7 +106,7 @@ void TstMessage::theLogIsNeverTranslated()
     QCOMPARE(logText(text), QStringLiteral("2 disks failed: 2.0 KiB left after 300 ms"));
 }
 
-void TstMessage::equalityLooksAtTheText()
+void TstMessage::equalityComparesTheText()
 {
     const QByteArray sameText("same"); // another address, as in two translation units
     QVERIFY(message("same") == message(sameText.constData()));

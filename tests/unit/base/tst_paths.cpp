@@ -14,11 +14,11 @@ class TstPaths : public QObject
 {
     Q_OBJECT
 private slots:
-    void portableWhereItsFolderIs();
-    void allAreWhereTheVariableSays();
+    void portableModeIfItsFolderExists();
+    void allPathsFollowTheEnvironmentVariable();
 };
 
-void TstPaths::portableWhereItsFolderIs()
+void TstPaths::portableModeIfItsFolderExists()
 {
     const QTemporaryDir stick;
     const QString folder = stick.filePath(QStringLiteral("binome-data"));
@@ -27,7 +27,7 @@ void TstPaths::portableWhereItsFolderIs()
     QCOMPARE(portableFolder(stick.path()), folder);
 }
 
-void TstPaths::allAreWhereTheVariableSays()
+void TstPaths::allPathsFollowTheEnvironmentVariable()
 {
     const QTemporaryDir wanted;
     const QByteArray before = qgetenv("BINOME_DATA");

@@ -27,7 +27,7 @@ private slots:
         QCOMPARE(back, bytes);
     }
 
-    void aLineComesWithoutItsEnd()
+    void aLineIsReadWithoutItsEnding()
     {
         const File file(std::tmpfile());
         QVERIFY(file);

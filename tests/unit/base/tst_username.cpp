@@ -24,7 +24,7 @@ private slots:
         }
     }
 
-    void theSystemIsAskedWhereTheEnvironmentIsSilent()
+    void fallsBackToTheSystemWithoutEnvironment()
     {
         for (auto one = m_before.cbegin(); one != m_before.cend(); ++one)
             qunsetenv(one.key());

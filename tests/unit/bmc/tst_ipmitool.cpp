@@ -18,7 +18,7 @@ FenceLogin login(const QByteArray &password = secret)
             true,
             QStringLiteral("operator")};
 }
-Expected<PowerState> told(int exitCode, const QByteArray &out, const QByteArray &err)
+Expected<PowerState> parsedPowerStatus(int exitCode, const QByteArray &out, const QByteArray &err)
 {
     CommandOutput output;
     output.exitCode = exitCode;
@@ -33,7 +33,7 @@ class TstIpmitool : public QObject
 {
     Q_OBJECT
 private slots:
-    void thePasswordIsNoWordOfTheCommand()
+    void thePasswordIsNotOnTheCommandLine()
     {
         const QByteArray line = ipmitoolLine(login(), ipmitoolStatus);
         QVERIFY(!line.contains("p$w"));
@@ -53,16 +53,17 @@ private slots:
     {
         for (const char *words : {"no matching cipher suite", "invalid authentication algorithm"}) {
             const Error error
-                = told(1, {}, QByteArray("Error in open session response message : ") + words)
+                = parsedPowerStatus(1, {},
+                                    QByteArray("Error in open session response message : ") + words)
                       .error();
             QCOMPARE(error.kind, ErrorKind::Refused);
             QVERIFY(logText(error.what).contains(u"cipher suite"));
         }
     }
 
-    void anOrderNamesNoPasswordAndItsAnswerIsUnderstood()
+    void aPowerCommandHidesThePasswordAndIsParsed()
     {
-        const QByteArray line = ipmitoolLine(login(), ipmitoolWords(BmcOrder::Reset));
+        const QByteArray line = ipmitoolLine(login(), ipmitoolArguments(BmcOperation::Reset));
         QVERIFY(line.endsWith("-f /dev/stdin chassis power reset"));
         QVERIFY(!line.contains("p$w"));
         const auto answer = [](int exitCode, const QByteArray &err) {
@@ -88,7 +89,7 @@ private slots:
         QCOMPARE(answer(1, unseen).error().kind, ErrorKind::Timeout);
     }
 
-    void whatIpmitoolSaysIsToldApart_data()
+    void ipmitoolErrorsAreClassified_data()
     {
         QTest::addColumn<int>("exitCode");
         QTest::addColumn<QByteArray>("err");
@@ -113,12 +114,12 @@ private slots:
             << 127 << QByteArray("sh: ipmitool: not found") << ErrorKind::CommandFailed;
         QTest::newRow("garbage") << 0 << QByteArray("\xff\x00\x01", 3) << ErrorKind::Unreachable;
     }
-    void whatIpmitoolSaysIsToldApart()
+    void ipmitoolErrorsAreClassified()
     {
         QFETCH(const int, exitCode);
         QFETCH(const QByteArray, err);
         QFETCH(const ErrorKind, kind);
-        const auto power = told(exitCode, "noise\n", err + "\npassword " + secret);
+        const auto power = parsedPowerStatus(exitCode, "noise\n", err + "\npassword " + secret);
         QVERIFY(!power);
         QCOMPARE(power.error().kind, kind);
         QVERIFY(!power.error().detail.contains(QString::fromUtf8(secret)));
@@ -126,9 +127,10 @@ private slots:
 
     void aStateIsReadAmongOtherLines()
     {
-        QCOMPARE(told(0, "Discovered IPMB address 0x20\nChassis Power is on\n", "").value(),
-                 PowerState::On);
-        QCOMPARE(told(0, "Chassis Power is off\n", "").value(), PowerState::Off);
+        QCOMPARE(
+            parsedPowerStatus(0, "Discovered IPMB address 0x20\nChassis Power is on\n", "").value(),
+            PowerState::On);
+        QCOMPARE(parsedPowerStatus(0, "Chassis Power is off\n", "").value(), PowerState::Off);
     }
 };
 

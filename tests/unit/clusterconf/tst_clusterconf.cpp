@@ -17,15 +17,15 @@ private slots:
 
     void wholeConfiguration();
     void twoNodeWithoutDisk();
-    void whereAGuestMayRun();
-    void versionThatIsNoNumber_data();
-    void versionThatIsNoNumber();
+    void failoverDomainsAreRead();
+    void nonNumericVersion_data();
+    void nonNumericVersion();
     void defaultsOfMissingValues();
-    void deviceAttributesThatAllUsesAgreeUpon();
+    void deviceAttributesSharedByAllUses();
     void deviceAttributesThatDifferStayUnknown();
     void fenceDeviceOverridesItsUse();
     void lanplusIsReadAsByTheNewerAgent();
-    void secretsAreReadApart();
+    void secretsAreReadSeparately();
     void anotherRootIsAnError();
 };
 
@@ -86,7 +86,7 @@ void TstClusterconf::twoNodeWithoutDisk()
 }
 
 // As rgmanager reads them: restricted and exclusive by atoi(), exclusive also by "yes".
-void TstClusterconf::whereAGuestMayRun()
+void TstClusterconf::failoverDomainsAreRead()
 {
     const Expected<ClusterConfig> config = readClusterConfig(
         cluster("<rm><failoverdomains>"
@@ -101,7 +101,7 @@ void TstClusterconf::whereAGuestMayRun()
     QVERIFY(config->haGuests == guests);
 }
 
-void TstClusterconf::versionThatIsNoNumber_data()
+void TstClusterconf::nonNumericVersion_data()
 {
     QTest::addColumn<QByteArray>("version");
     QTest::addColumn<quint32>("wanted"); // 0: none
@@ -113,7 +113,7 @@ void TstClusterconf::versionThatIsNoNumber_data()
     QTest::newRow("as atoi reads it") << QByteArray(" 12b") << 12U;
 }
 
-void TstClusterconf::versionThatIsNoNumber()
+void TstClusterconf::nonNumericVersion()
 {
     QFETCH(QByteArray, version);
     QFETCH(quint32, wanted);
@@ -149,7 +149,7 @@ QByteArray fenced(const QByteArray &device, const QByteArray &use1, const QByteA
 }
 } // namespace
 
-void TstClusterconf::deviceAttributesThatAllUsesAgreeUpon()
+void TstClusterconf::deviceAttributesSharedByAllUses()
 {
     const Expected<ClusterConfig> config = readClusterConfig(
         fenced("", "ipaddr=\"b\" login=\"l\" delay=\"9\"", "ipaddr=\"b\" login=\"l\" delay=\"9\""));
@@ -185,7 +185,7 @@ void TstClusterconf::lanplusIsReadAsByTheNewerAgent()
     QVERIFY(!readClusterConfig(fenced("", "", ""))->fenceDevices.at(0).lanplus);
 }
 
-void TstClusterconf::secretsAreReadApart()
+void TstClusterconf::secretsAreReadSeparately()
 {
     const Expected<QList<FenceSecret>> secrets = fenceSecrets(whole);
     QVERIFY(secrets);

@@ -31,17 +31,17 @@ class TstConfCompletion : public QObject
 {
     Q_OBJECT
 private slots:
-    void elementsAreThoseOfTheParent();
-    void attributesThatStandThereAreLeftOut();
-    void valuesAreTheKnownOnesOrTheNamesOfTheText();
+    void elementsDependOnTheParent();
+    void existingAttributesAreOmitted();
+    void valuesComeFromVocabularyOrDocument();
     void nothingIsOfferedInTextAndComments();
-    void whatIsTypedIsReplaced();
-    void whatMattersHasItsMeaning();
-    void settingsOfCorosyncAreThoseOfTheSection();
-    void anyPlaceOfAnyTextIsSurvived();
+    void theTypedPrefixIsReplaced();
+    void importantNamesHaveADescription();
+    void corosyncSettingsDependOnTheSection();
+    void noTextOrPositionCrashes();
 };
 
-void TstConfCompletion::elementsAreThoseOfTheParent()
+void TstConfCompletion::elementsDependOnTheParent()
 {
     QVERIFY(words(at(u"<cluster name=\"a\">\n <|"_s)).contains(u"quorumd"_s));
     const QStringList inNode = words(at(u"<cluster><clusternodes><clusternode name='>'><|"_s));
@@ -51,7 +51,7 @@ void TstConfCompletion::elementsAreThoseOfTheParent()
     QVERIFY(words(at(u"<cluster><nonsense><|"_s)).isEmpty());
 }
 
-void TstConfCompletion::attributesThatStandThereAreLeftOut()
+void TstConfCompletion::existingAttributesAreOmitted()
 {
     const Completions found = at(u"<cluster><totem token=\"54000\" |/>"_s);
     QVERIFY(found.attributes);
@@ -59,7 +59,7 @@ void TstConfCompletion::attributesThatStandThereAreLeftOut()
     QVERIFY(!words(found).contains(u"token"_s));
 }
 
-void TstConfCompletion::valuesAreTheKnownOnesOrTheNamesOfTheText()
+void TstConfCompletion::valuesComeFromVocabularyOrDocument()
 {
     QVERIFY(words(at(u"<cluster><cman transport=\"|\"/>"_s)).contains(u"udpu"_s));
     QCOMPARE(words(at(u"<cluster><fencedevices><fencedevice agent=\"x\" name=\"ipmi1\"/>"
@@ -75,7 +75,7 @@ void TstConfCompletion::nothingIsOfferedInTextAndComments()
         QVERIFY2(text == u"<cluster |"_s || words(at(text)).isEmpty(), qPrintable(text));
 }
 
-void TstConfCompletion::whatIsTypedIsReplaced()
+void TstConfCompletion::theTypedPrefixIsReplaced()
 {
     const Completions found = at(u"<cluster><totem tok|"_s);
     QCOMPARE(found.from, u"<cluster><totem "_s.size());
@@ -83,19 +83,19 @@ void TstConfCompletion::whatIsTypedIsReplaced()
     QCOMPARE(at(u"<cluster><to|"_s).from, u"<cluster><"_s.size());
 }
 
-void TstConfCompletion::whatMattersHasItsMeaning()
+void TstConfCompletion::importantNamesHaveADescription()
 {
     for (const auto &[element, attribute] :
          {std::pair(u"cluster", u"config_version"), std::pair(u"totem", u"token"),
           std::pair(u"quorumd", u"label"), std::pair(u"fencedevice", u"passwd"),
           std::pair(u"pvevm", u"vmid"), std::pair(u"rm", u"")})
-        QVERIFY(!glossOf(element, attribute).isEmpty());
-    QVERIFY(glossOf(u"nonsense").isEmpty());
+        QVERIFY(!helpTextOf(element, attribute).isEmpty());
+    QVERIFY(helpTextOf(u"nonsense").isEmpty());
     for (const Completion &one : at(u"<cluster><totem |"_s).words)
         QVERIFY(one.word != u"token"_s || !one.gloss.isEmpty());
 }
 
-void TstConfCompletion::settingsOfCorosyncAreThoseOfTheSection()
+void TstConfCompletion::corosyncSettingsDependOnTheSection()
 {
     const Completions found = at(u"totem {\n  to|\n  token: 3000\n}\n"_s);
     QCOMPARE(found.from, u"totem {\n  "_s.size());
@@ -109,7 +109,7 @@ void TstConfCompletion::settingsOfCorosyncAreThoseOfTheSection()
     QVERIFY(words(at(u"totem {\n # |\n}\n"_s)).isEmpty());
 }
 
-void TstConfCompletion::anyPlaceOfAnyTextIsSurvived()
+void TstConfCompletion::noTextOrPositionCrashes()
 {
     const QString other = u"totem {\n token: 1\n}\n}\nquorum {\n device {\n net {\n x\n host:"_s;
     for (qsizetype caret = 0; caret <= other.size(); ++caret)

@@ -14,24 +14,24 @@ class TstConfDocument : public QObject
 {
     Q_OBJECT
 private slots:
-    void elementsKnowTheirPlaces();
-    void attributesKnowTheirPlaces();
-    void entitiesAreResolvedAndPlacesAreAsWritten();
+    void elementsHavePositions();
+    void attributesHavePositions();
+    void entitiesAreResolvedAndKeepSourcePositions();
     void bytesComeBackUnchanged_data();
     void bytesComeBackUnchanged();
     void spansCountFromOne();
     void childrenByNameInOrder();
-    void badTextNamesItsPlace_data();
-    void badTextNamesItsPlace();
-    void slipOfTheSelfClosedNodeIsNamed();
-    void everyCutIsAnError();
+    void badTextReportsItsPosition_data();
+    void badTextReportsItsPosition();
+    void aSelfClosedNodeMistakeIsNamed();
+    void everyTruncationIsAnError();
     void hostileTextIsRefused_data();
     void hostileTextIsRefused();
     void failureNeverShowsAPassword_data();
     void failureNeverShowsAPassword();
 };
 
-void TstConfDocument::elementsKnowTheirPlaces()
+void TstConfDocument::elementsHavePositions()
 {
     const Expected<Document> document = Document::fromBytes(whole);
     QVERIFY(document);
@@ -47,7 +47,7 @@ void TstConfDocument::elementsKnowTheirPlaces()
     QCOMPARE(document->elements().size(), 25);
 }
 
-void TstConfDocument::attributesKnowTheirPlaces()
+void TstConfDocument::attributesHavePositions()
 {
     const Expected<Document> document
         = Document::fromBytes("<a\n  x = '1'\ty=\"\"  xmlns:z=\"u\"/>");
@@ -62,7 +62,7 @@ void TstConfDocument::attributesKnowTheirPlaces()
     QCOMPARE(text(attributes[2].range), QStringLiteral("xmlns:z=\"u\""));
 }
 
-void TstConfDocument::entitiesAreResolvedAndPlacesAreAsWritten()
+void TstConfDocument::entitiesAreResolvedAndKeepSourcePositions()
 {
     const Expected<Document> document = Document::fromBytes("<a>&amp;<b x=\"1&lt;2 &#65;\"/></a>");
     QVERIFY(document);
@@ -111,7 +111,7 @@ void TstConfDocument::childrenByNameInOrder()
     QVERIFY(!document->find({u"b", u"c"}));
 }
 
-void TstConfDocument::badTextNamesItsPlace_data()
+void TstConfDocument::badTextReportsItsPosition_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("where");
@@ -141,7 +141,7 @@ void TstConfDocument::badTextNamesItsPlace_data()
         "entity declarations are not allowed");
 }
 
-void TstConfDocument::badTextNamesItsPlace()
+void TstConfDocument::badTextReportsItsPosition()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, where);
@@ -154,7 +154,7 @@ void TstConfDocument::badTextNamesItsPlace()
     QCOMPARE(placeText(document.error()), where);
 }
 
-void TstConfDocument::slipOfTheSelfClosedNodeIsNamed()
+void TstConfDocument::aSelfClosedNodeMistakeIsNamed()
 {
     const Expected<ClusterConfig> config
         = readClusterConfig("<cluster name=\"a\" config_version=\"2\">\n"
@@ -170,7 +170,7 @@ void TstConfDocument::slipOfTheSelfClosedNodeIsNamed()
     QVERIFY2(sentence.contains(QStringLiteral("line 3 already ends")), qPrintable(sentence));
 }
 
-void TstConfDocument::everyCutIsAnError()
+void TstConfDocument::everyTruncationIsAnError()
 {
     const qsizetype end = whole.lastIndexOf('>');
     for (qsizetype size = 0; size <= end; ++size)

@@ -74,7 +74,7 @@ QString randomValue(QRandomGenerator &random)
 }
 
 // The same document with different formatting.
-QByteArray dressed(int dress)
+QByteArray reformattedConf(int dress)
 {
     switch (dress) {
     case 1:
@@ -109,20 +109,23 @@ class TstConfedit : public QObject
     Q_OBJECT
 private slots:
     void valuesAreSetInTheirQuotes();
-    void newAttributesGoOnInTheStyleOfTheTag();
+    void newAttributesFollowTheTagStyle();
     void attributesAreRemovedWithTheirBlanks();
     void elementsTakeTheIndentationOfTheirSiblings();
     void firstChildrenOpenTheirParent();
-    void elementsInFrontOfAnother();
-    void textWithoutLinesStaysWithoutLines();
+    void elementsAreInsertedBeforeASibling();
+    void singleLineTextStaysOnOneLine();
     void elementsAreRemovedWithTheirLine();
     void versionIsRaisedAboveAllKnown();
-    void versionHasAnEnd();
-    void whatXmlCannotHoldIsRefused();
-    void randomValuesComeBackAndTheRestStays_data();
-    void randomValuesComeBackAndTheRestStays();
-    void randomElementsComeAndGo_data() { randomValuesComeBackAndTheRestStays_data(); }
-    void randomElementsComeAndGo();
+    void versionHasAnUpperLimit();
+    void invalidXmlCharactersAreRefused();
+    void randomValuesRoundTripWithoutOtherChanges_data();
+    void randomValuesRoundTripWithoutOtherChanges();
+    void randomElementsAreAddedAndRemoved_data()
+    {
+        randomValuesRoundTripWithoutOtherChanges_data();
+    }
+    void randomElementsAreAddedAndRemoved();
 };
 
 void TstConfedit::valuesAreSetInTheirQuotes()
@@ -138,7 +141,7 @@ void TstConfedit::valuesAreSetInTheirQuotes()
         replaced("\"54000\"", "\"2&lt;&quot;1&quot;\""));
 }
 
-void TstConfedit::newAttributesGoOnInTheStyleOfTheTag()
+void TstConfedit::newAttributesFollowTheTagStyle()
 {
     const Document document = read(whole);
     const QString name = QStringLiteral("x");
@@ -201,7 +204,7 @@ void TstConfedit::firstChildrenOpenTheirParent()
                       "        </method>\n"));
 }
 
-void TstConfedit::elementsInFrontOfAnother()
+void TstConfedit::elementsAreInsertedBeforeASibling()
 {
     const Document document = read(whole);
     const int totem = document.indexOf({u"totem"});
@@ -209,7 +212,7 @@ void TstConfedit::elementsInFrontOfAnother()
              replaced("<totem", "<pvevm vmid=\"100\"/>\n  <totem"));
 }
 
-void TstConfedit::textWithoutLinesStaysWithoutLines()
+void TstConfedit::singleLineTextStaysOnOneLine()
 {
     const Document document = read("<a><b/></a>");
     QCOMPARE(after(document, {insertElement(document, 0, guest)}),
@@ -241,14 +244,14 @@ void TstConfedit::versionIsRaisedAboveAllKnown()
     QCOMPARE(after(document, {*edit}), replaced("config_version=\"7\"", "config_version=\"12\""));
 }
 
-void TstConfedit::versionHasAnEnd()
+void TstConfedit::versionHasAnUpperLimit()
 {
     const Expected<TextEdit> edit = raisedVersion(read(whole), highestVersion);
     QVERIFY(!edit);
     QCOMPARE(edit.error().kind, ErrorKind::Refused);
 }
 
-void TstConfedit::whatXmlCannotHoldIsRefused()
+void TstConfedit::invalidXmlCharactersAreRefused()
 {
     const Document document = read(whole);
     const Expected<Document> result = edited(
@@ -257,7 +260,7 @@ void TstConfedit::whatXmlCannotHoldIsRefused()
     QCOMPARE(result.error().kind, ErrorKind::ParseFailed);
 }
 
-void TstConfedit::randomValuesComeBackAndTheRestStays_data()
+void TstConfedit::randomValuesRoundTripWithoutOtherChanges_data()
 {
     QTest::addColumn<int>("dress");
     QTest::newRow("plain") << 0;
@@ -267,10 +270,10 @@ void TstConfedit::randomValuesComeBackAndTheRestStays_data()
     QTest::newRow("tabs") << 4;
 }
 
-void TstConfedit::randomValuesComeBackAndTheRestStays()
+void TstConfedit::randomValuesRoundTripWithoutOtherChanges()
 {
     QFETCH(int, dress);
-    const QByteArray bytes = dressed(dress);
+    const QByteArray bytes = reformattedConf(dress);
     const Document document = read(bytes);
     QRandomGenerator random(20'260'114);
     static const QStringList names{QStringLiteral("name"), QStringLiteral("token"),
@@ -287,10 +290,10 @@ void TstConfedit::randomValuesComeBackAndTheRestStays()
     }
 }
 
-void TstConfedit::randomElementsComeAndGo()
+void TstConfedit::randomElementsAreAddedAndRemoved()
 {
     QFETCH(int, dress);
-    const QByteArray bytes = dressed(dress);
+    const QByteArray bytes = reformattedConf(dress);
     Document document = read(bytes);
     QRandomGenerator random(20'260'114);
     for (int round = 0; round < 200; ++round) {

@@ -19,11 +19,11 @@ class TstConfFiles : public QObject
     Q_OBJECT
 private slots:
     void theFilesArriveByteForByte();
-    void aFileThatIsNotThereIsNone();
+    void aMissingFileIsReportedAsAbsent();
     void aFileThatChangedMeanwhileIsStale();
-    void anotherAnswerIsNotUnderstood();
+    void unexpectedOutputIsAParseError();
     void everyByteOfAWrongEncodingIsKept();
-    void aCharacterThatTheFileDoesNotHaveIsFound();
+    void anUnencodableCharacterIsFound();
 
 private:
     Expected<ConfFiles> parsed(const QByteArray &answer)
@@ -54,7 +54,7 @@ void TstConfFiles::theFilesArriveByteForByte()
     QCOMPARE(files->local, std::optional(QByteArray("\0no end\xE9", 9)));
 }
 
-void TstConfFiles::aFileThatIsNotThereIsNone()
+void TstConfFiles::aMissingFileIsReportedAsAbsent()
 {
     const auto files = parsed("-\n-\n  4\n<b/>.\n");
     QVERIFY(files);
@@ -72,7 +72,7 @@ void TstConfFiles::aFileThatChangedMeanwhileIsStale()
     }
 }
 
-void TstConfFiles::anotherAnswerIsNotUnderstood()
+void TstConfFiles::unexpectedOutputIsAParseError()
 {
     for (const char *answer : {"", "sh: not found\n", "-1\n", "99999999999999999999\n"})
         QVERIFY(!parsed(answer));
@@ -86,7 +86,7 @@ void TstConfFiles::everyByteOfAWrongEncodingIsKept()
         QCOMPARE(ConfText::fromBytes(bytes).bytes(), bytes);
 }
 
-void TstConfFiles::aCharacterThatTheFileDoesNotHaveIsFound()
+void TstConfFiles::anUnencodableCharacterIsFound()
 {
     const ConfText latin = ConfText::fromBytes("<a>\n\xE9</a>");
     QVERIFY(latin.latin1);

@@ -58,11 +58,11 @@ private slots:
     void eachMistakeHasItsFinding();
     void severityFollowsTheRule_data();
     void severityFollowsTheRule();
-    void fixesPutItRight_data();
-    void fixesPutItRight();
-    void everyFindingHasItsPlaceAndSource_data() { eachMistakeHasItsFinding_data(); }
-    void everyFindingHasItsPlaceAndSource();
-    void reasonOfOneWayFitsTheDevice();
+    void fixesResolveTheirFindings_data();
+    void fixesResolveTheirFindings();
+    void everyFindingHasPositionAndSource_data() { eachMistakeHasItsFinding_data(); }
+    void everyFindingHasPositionAndSource();
+    void singleMethodReasonDependsOnTheDevice();
     void marginNamesTheNodeThatCounts();
 };
 
@@ -328,7 +328,7 @@ void TstConflint::severityFollowsTheRule()
     QCOMPARE(int(worst(lint(text))), severity);
 }
 
-void TstConflint::fixesPutItRight_data()
+void TstConflint::fixesResolveTheirFindings_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("id");
@@ -361,7 +361,7 @@ void TstConflint::fixesPutItRight_data()
     row("rm.vmid", with("</rm>", "<pvevm vmid=\"100\"/></rm>"));
 }
 
-void TstConflint::fixesPutItRight()
+void TstConflint::fixesResolveTheirFindings()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, id);
@@ -378,7 +378,7 @@ void TstConflint::fixesPutItRight()
     QVERIFY2(after.findings.isEmpty(), qPrintable(allWords(after)));
 }
 
-void TstConflint::everyFindingHasItsPlaceAndSource()
+void TstConflint::everyFindingHasPositionAndSource()
 {
     QFETCH(QByteArray, text);
     for (const Finding &one : lint(text).findings) {
@@ -388,7 +388,7 @@ void TstConflint::everyFindingHasItsPlaceAndSource()
     }
 }
 
-void TstConflint::reasonOfOneWayFitsTheDevice()
+void TstConflint::singleMethodReasonDependsOnTheDevice()
 {
     const QByteArray byBmc
         = without("<method name=\"pdu\"><device name=\"pdu\" port=\"2\"/></method>");

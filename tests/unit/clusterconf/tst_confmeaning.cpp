@@ -62,20 +62,20 @@ class TstConfmeaning : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatSaysTheSameIsNoChange();
-    void eachChangeInWords_data();
-    void eachChangeInWords();
+    void equivalentTextIsNoChange();
+    void eachChangeIsDescribed_data();
+    void eachChangeIsDescribed();
     void aQuorumDiskNeedsItsDaemon();
     void firstServicesNeedTheirManager();
-    void changesKnowTheirPlaces();
+    void changesHavePositions();
     void secretsAreNeverShown_data();
     void secretsAreNeverShown();
     void masksKeepLinesAndMoveMarks();
-    void whatIsASecret_data();
-    void whatIsASecret();
+    void secretsAreRecognized_data();
+    void secretsAreRecognized();
 };
 
-void TstConfmeaning::whatSaysTheSameIsNoChange()
+void TstConfmeaning::equivalentTextIsNoChange()
 {
     QVERIFY(changes(whole, whole).isEmpty());
     const QByteArray other
@@ -85,7 +85,7 @@ void TstConfmeaning::whatSaysTheSameIsNoChange()
     QVERIFY(changes(whole, other).isEmpty());
 }
 
-void TstConfmeaning::eachChangeInWords_data()
+void TstConfmeaning::eachChangeIsDescribed_data()
 {
     QTest::addColumn<QByteArray>("after");
     QTest::addColumn<QString>("wanted");
@@ -131,7 +131,7 @@ void TstConfmeaning::eachChangeInWords_data()
     row("live: guest 100 under HA removed", with("<pvevm vmid=\"100\"/>", ""));
 }
 
-void TstConfmeaning::eachChangeInWords()
+void TstConfmeaning::eachChangeIsDescribed()
 {
     QFETCH(QByteArray, after);
     QFETCH(QString, wanted);
@@ -151,7 +151,7 @@ void TstConfmeaning::firstServicesNeedTheirManager()
     QCOMPARE(wordsOf(changes(whole, without)), QStringLiteral("live: <rm> removed"));
 }
 
-void TstConfmeaning::changesKnowTheirPlaces()
+void TstConfmeaning::changesHavePositions()
 {
     const QList<ConfChange> found
         = changes(whole, with("<totem token=\"54000\"/>\n", "\n").replace("\"7\"", "\"8\""));
@@ -199,7 +199,7 @@ void TstConfmeaning::masksKeepLinesAndMoveMarks()
     QVERIFY(lines.shown(0, {22, 1}) == LinePart({19, 1})); // after it
 }
 
-void TstConfmeaning::whatIsASecret_data()
+void TstConfmeaning::secretsAreRecognized_data()
 {
     QTest::addColumn<QString>("text");
     QTest::addColumn<QString>("wanted");
@@ -218,7 +218,7 @@ void TstConfmeaning::whatIsASecret_data()
     row("<f passwd=\"\"/>", "<f passwd=\"\"/>");
 }
 
-void TstConfmeaning::whatIsASecret()
+void TstConfmeaning::secretsAreRecognized()
 {
     QFETCH(QString, text);
     QFETCH(QString, wanted);

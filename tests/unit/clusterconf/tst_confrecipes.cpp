@@ -78,16 +78,16 @@ class TstConfrecipes : public QObject
     Q_OBJECT
 private slots:
     void fencingMakesAPassingConfiguration();
-    void fencingLooksLikeTheRest();
-    void fencingIsRefusedWhereItIsThere();
+    void fencingFollowsTheFileStyle();
+    void fencingIsRefusedIfAlreadyConfigured();
     void quorumDiskMakesAPassingConfiguration();
-    void quorumDiskGoesInTheSafeOrder();
+    void quorumDiskStepsAreInSafeOrder();
     void quorumDiskRaisesAShortTokenOnly();
     void quorumDiskIsRefusedWhereItDoesNotFit();
-    void guestsComeUnderHaAndOut();
+    void guestsAreAddedToAndRemovedFromHa();
     void protectedNodeHasTheOnlyDelay();
     void secondMethodSwitchesAllOffBeforeOn();
-    void versionGoesAboveAllKnown();
+    void versionExceedsAllKnownVersions();
     void severalRecipesAreOneVersion();
     void noPasswordInAStep();
 };
@@ -99,7 +99,7 @@ void TstConfrecipes::fencingMakesAPassingConfiguration()
     QVERIFY(lint(fenced()).schemaValid);
 }
 
-void TstConfrecipes::fencingLooksLikeTheRest()
+void TstConfrecipes::fencingFollowsTheFileStyle()
 {
     const QByteArray text = fencedByBmc(read(fresh), bmcs.mid(0, 1))->text;
     const QByteArray wanted = QByteArray(fresh)
@@ -116,7 +116,7 @@ void TstConfrecipes::fencingLooksLikeTheRest()
     QCOMPARE(QString::fromUtf8(text), QString::fromUtf8(wanted));
 }
 
-void TstConfrecipes::fencingIsRefusedWhereItIsThere()
+void TstConfrecipes::fencingIsRefusedIfAlreadyConfigured()
 {
     QCOMPARE(kindOf(fencedByBmc(read(fenced()), bmcs)), ErrorKind::Refused);
     QCOMPARE(kindOf(fencedByBmc(read(fresh), {{NodeName(u"gamma"_s), {}, {}, {}}})),
@@ -137,7 +137,7 @@ void TstConfrecipes::quorumDiskMakesAPassingConfiguration()
     QCOMPARE(document.find({u"totem"})->value(u"token"), u"54000"_s);
 }
 
-void TstConfrecipes::quorumDiskGoesInTheSafeOrder()
+void TstConfrecipes::quorumDiskStepsAreInSafeOrder()
 {
     const auto inOrder = [](bool masterWins, const QStringList &words) {
         const QString steps
@@ -179,7 +179,7 @@ void TstConfrecipes::quorumDiskIsRefusedWhereItDoesNotFit()
     QCOMPARE(kindOf(withQuorumDisk(read(once), {u"l"_s})), ErrorKind::Refused);
 }
 
-void TstConfrecipes::guestsComeUnderHaAndOut()
+void TstConfrecipes::guestsAreAddedToAndRemovedFromHa()
 {
     const Expected<Recipe> in = withGuestUnderHa(read(fenced()), 100);
     QVERIFY(in);
@@ -226,7 +226,7 @@ void TstConfrecipes::secondMethodSwitchesAllOffBeforeOn()
     QVERIFY(recipe->text.indexOf("action=\"off\"") < recipe->text.indexOf("action=\"on\""));
 }
 
-void TstConfrecipes::versionGoesAboveAllKnown()
+void TstConfrecipes::versionExceedsAllKnownVersions()
 {
     QCOMPARE(read(fenced()).root().value(u"config_version"), u"5"_s);
     QCOMPARE(read(fencedByBmc(read(fresh), bmcs, 41)->text).root().value(u"config_version"),

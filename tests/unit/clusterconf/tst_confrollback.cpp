@@ -47,27 +47,27 @@ class TstConfrollback : public QObject
 {
     Q_OBJECT
 private slots:
-    void formerTextComesBackWithTheNextNumber();
-    void passwordsAreThoseOfNow();
+    void formerTextIsRestoredWithTheNextVersion();
+    void currentPasswordsAreUsed();
     void brokenFileStillGivesItsPasswords();
-    void tornPasswordIsNotTaken();
-    void missingPasswordsAreNamedAndNothingIsMade();
-    void givenPasswordIsWrittenAsXmlWants();
+    void truncatedPasswordIsNotUsed();
+    void missingPasswordsAreNamedAndBlockTheRollback();
+    void enteredPasswordIsXmlEscaped();
     void quotesOfTheSourceDoNotBreakTheText();
-    void passwordMayHaveStoodOnTheUse();
+    void passwordMayBeOnTheDeviceReference();
     void commentedDeviceIsNoObstacle();
-    void firstFileThatHasItCounts();
-    void brokenVersionIsNoWayBack();
-    void noNumberLeftIsRefused();
+    void firstFileWithThePasswordWins();
+    void brokenVersionCannotBeRestored();
+    void versionOverflowIsRefused();
     void latinFileStaysLatin();
-    void highestNumberPassesOverWhatNeverRan();
-    void pictureFeedsTheChecks();
+    void highestVersionSkipsFilesThatNeverRan();
+    void snapshotFeedsTheChecks();
     void nodesThatBootedApartAreNoGap_data();
     void nodesThatBootedApartAreNoGap();
     void jointimesOfOneNodeAreNoGap();
 };
 
-void TstConfrollback::formerTextComesBackWithTheNextNumber()
+void TstConfrollback::formerTextIsRestoredWithTheNextVersion()
 {
     const Expected<Rollback> made = back(former);
     QVERIFY(made);
@@ -76,7 +76,7 @@ void TstConfrollback::formerTextComesBackWithTheNextNumber()
     QVERIFY(made->missing.isEmpty());
 }
 
-void TstConfrollback::passwordsAreThoseOfNow()
+void TstConfrollback::currentPasswordsAreUsed()
 {
     const QByteArray now = QByteArray(former).replace("\"one\"", "\"new\"");
     QCOMPARE(back(now)->text, raised(now, 13));
@@ -89,7 +89,7 @@ void TstConfrollback::brokenFileStillGivesItsPasswords()
     QCOMPARE(back(broken)->text, raised(former, 13));
 }
 
-void TstConfrollback::tornPasswordIsNotTaken()
+void TstConfrollback::truncatedPasswordIsNotUsed()
 {
     const QByteArray torn = QByteArray(former).replace("passwd=\"one\"/>", "passwd=\"one/>");
     const Expected<Rollback> made = back(torn);
@@ -98,7 +98,7 @@ void TstConfrollback::tornPasswordIsNotTaken()
     QVERIFY(made->text.isEmpty());
 }
 
-void TstConfrollback::missingPasswordsAreNamedAndNothingIsMade()
+void TstConfrollback::missingPasswordsAreNamedAndBlockTheRollback()
 {
     const Expected<Rollback> made = back("<cluster/>");
     QVERIFY(made);
@@ -108,7 +108,7 @@ void TstConfrollback::missingPasswordsAreNamedAndNothingIsMade()
     QCOMPARE(rendered(placeText(made->missing[1])), u"passwd of bmc2"_s);
 }
 
-void TstConfrollback::givenPasswordIsWrittenAsXmlWants()
+void TstConfrollback::enteredPasswordIsXmlEscaped()
 {
     const QHash<SecretPlace, QString> given{
         {{u"fencedevice"_s, u"bmc1"_s, u"passwd"_s}, u"a<\"&'b"_s},
@@ -129,7 +129,7 @@ void TstConfrollback::quotesOfTheSourceDoNotBreakTheText()
     QCOMPARE(fenceSecrets(made->text)->at(0).password, u"o\"ne"_s);
 }
 
-void TstConfrollback::passwordMayHaveStoodOnTheUse()
+void TstConfrollback::passwordMayBeOnTheDeviceReference()
 {
     const QByteArray now
         = "<cluster><device name=\"bmc1\" passwd=\"x\"/><device passwd=\"y\" name=\"bmc2\"/>";
@@ -146,7 +146,7 @@ void TstConfrollback::commentedDeviceIsNoObstacle()
     QVERIFY(made->text.contains("name=\"strip\" agent=\"fence_apc\" passwd=\"***\""));
 }
 
-void TstConfrollback::firstFileThatHasItCounts()
+void TstConfrollback::firstFileWithThePasswordWins()
 {
     const QByteArray without = QByteArray(former).replace(" passwd=\"one\"", "");
     const QByteArray second
@@ -157,14 +157,14 @@ void TstConfrollback::firstFileThatHasItCounts()
     QVERIFY(made->text.contains("passwd='two'"));
 }
 
-void TstConfrollback::brokenVersionIsNoWayBack()
+void TstConfrollback::brokenVersionCannotBeRestored()
 {
     const Expected<Rollback> made = rolledBack("<cluster", {former}, 12);
     QVERIFY(!made);
     QCOMPARE(made.error().kind, ErrorKind::ParseFailed);
 }
 
-void TstConfrollback::noNumberLeftIsRefused()
+void TstConfrollback::versionOverflowIsRefused()
 {
     QCOMPARE(back(former, highestVersion).error().kind, ErrorKind::Refused);
 }
@@ -178,7 +178,7 @@ void TstConfrollback::latinFileStaysLatin()
     QCOMPARE(made->text, raised(latin, 13));
 }
 
-void TstConfrollback::highestNumberPassesOverWhatNeverRan()
+void TstConfrollback::highestVersionSkipsFilesThatNeverRan()
 {
     ConfVersion run;
     run.number = 7;
@@ -190,7 +190,7 @@ void TstConfrollback::highestNumberPassesOverWhatNeverRan()
     QCOMPARE(highestNumber({}), 0u);
 }
 
-void TstConfrollback::pictureFeedsTheChecks()
+void TstConfrollback::snapshotFeedsTheChecks()
 {
     ClusterSnapshot picture = recognised({});
     for (const int id : {1, 2}) {

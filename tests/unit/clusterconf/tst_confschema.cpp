@@ -35,13 +35,13 @@ class TstConfschema : public QObject
 private slots:
     void validTexts_data();
     void validTexts();
-    void invalidTextsSayWhereAndWhy_data();
-    void invalidTextsSayWhereAndWhy();
-    void namedDeviceThatIsNotThere();
+    void invalidTextsReportPositionAndReason_data();
+    void invalidTextsReportPositionAndReason();
+    void referenceToAMissingDevice();
     void nothingIsFetched();
     void manyThreadsAtOnce();
     void everyWordOfTheVocabularyIsValid();
-    void vocabularyKnowsWhatIsRequired();
+    void vocabularyMarksRequiredAttributes();
 };
 
 void TstConfschema::validTexts_data()
@@ -74,7 +74,7 @@ void TstConfschema::validTexts()
     QVERIFY(found.findings.isEmpty());
 }
 
-void TstConfschema::invalidTextsSayWhereAndWhy_data()
+void TstConfschema::invalidTextsReportPositionAndReason_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("wanted"); // line, column: message
@@ -105,7 +105,7 @@ void TstConfschema::invalidTextsSayWhereAndWhy_data()
     row("3, 7: “<cman>” cannot contain text", cluster("<cman>two_node</cman>"));
 }
 
-void TstConfschema::invalidTextsSayWhereAndWhy()
+void TstConfschema::invalidTextsReportPositionAndReason()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, wanted);
@@ -121,7 +121,7 @@ void TstConfschema::invalidTextsSayWhereAndWhy()
     QCOMPARE(found.findings.size(), 1);
 }
 
-void TstConfschema::namedDeviceThatIsNotThere()
+void TstConfschema::referenceToAMissingDevice()
 {
     const SchemaVerdict found
         = verdict("<cluster name=\"a\" config_version=\"1\"><clusternodes><clusternode name=\"n\" "
@@ -172,7 +172,7 @@ void TstConfschema::everyWordOfTheVocabularyIsValid()
     }
 }
 
-void TstConfschema::vocabularyKnowsWhatIsRequired()
+void TstConfschema::vocabularyMarksRequiredAttributes()
 {
     const Vocabulary &words = Vocabulary::ofClusterConf();
     const VocabularyElement *root = words.at({u"cluster"_s});

@@ -15,13 +15,13 @@ class TstConfWholes : public QObject
 {
     Q_OBJECT
 private slots:
-    void everythingHasItsPlace();
+    void positionsMatchTheText();
     void blanksInTagsChangeNothing();
 
 private:
     static QByteArray file(int nodes, int guests);
     static QByteArray mutated(QByteArray text, QRandomGenerator &chance);
-    static QStringList toldOf(const QList<ConfChange> &changes);
+    static QStringList changeTextsOf(const QList<ConfChange> &changes);
 };
 
 QByteArray TstConfWholes::file(int nodes, int guests)
@@ -103,16 +103,16 @@ QByteArray TstConfWholes::mutated(QByteArray text, QRandomGenerator &chance)
 }
 
 // Changes are ordered by position, which whitespace affects.
-QStringList TstConfWholes::toldOf(const QList<ConfChange> &changes)
+QStringList TstConfWholes::changeTextsOf(const QList<ConfChange> &changes)
 {
-    QStringList told;
+    QStringList changeTexts;
     for (const ConfChange &change : changes)
-        told << logText(change.text) + u' ' + QString::number(int(change.effect));
-    told.sort();
-    return told;
+        changeTexts << logText(change.text) + u' ' + QString::number(int(change.effect));
+    changeTexts.sort();
+    return changeTexts;
 }
 
-void TstConfWholes::everythingHasItsPlace()
+void TstConfWholes::positionsMatchTheText()
 {
     QRandomGenerator chance(5);
     int read = 0;
@@ -162,8 +162,8 @@ void TstConfWholes::blanksInTagsChangeNothing()
             blanks << TextEdit{element.startTag.end() - (element.empty ? 2 : 1), 0, u" "_s};
         const auto spread = edited(*after, blanks);
         QVERIFY(spread);
-        const QStringList changes = toldOf(changesOf(*before, *after));
-        QCOMPARE(changes, toldOf(changesOf(*before, *spread)));
+        const QStringList changes = changeTextsOf(changesOf(*before, *after));
+        QCOMPARE(changes, changeTextsOf(changesOf(*before, *spread)));
         compared += changes.isEmpty() ? 0 : 1;
     }
     QVERIFY(compared > 300);

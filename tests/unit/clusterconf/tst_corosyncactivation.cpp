@@ -52,9 +52,9 @@ public:
         result.out = output.value(on);
         return result;
     }
-    Expected<PowerState> power(const BmcWay &) override { return PowerState::Unknown; }
-    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
-    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    Expected<PowerState> power(const BmcRoute &) override { return PowerState::Unknown; }
+    Expected<void> setPower(const BmcRoute &, PowerState) override { return {}; }
+    Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
     SnapshotPtr freshSnapshot() override { return std::make_shared<ClusterSnapshot>(snapshot); }
     bool sleepFor(std::chrono::milliseconds time) override
     {
@@ -102,7 +102,7 @@ private slots:
                     .contains("conf.member.unreachable"));
     }
 
-    void anAbsentNodeIsToldHowToRejoin()
+    void anAbsentNodeGetsRejoinInstructions()
     {
         const QByteArray plan
             = PvePair::told(activationWith("qs", "qs2", PvePair{.dead = pve2}.snapshot()));
@@ -116,7 +116,7 @@ private slots:
         QVERIFY(PvePair::found(healthOf(now), u"corosync.missed"_s));
     }
 
-    void aHalfInstalledFileIsTakenBack()
+    void aHalfInstalledFileIsRolledBack()
     {
         ClusterSnapshot now = underPacemaker();
         for (const NodeName &node : {pve1, pve2})

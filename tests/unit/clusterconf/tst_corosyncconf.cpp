@@ -70,7 +70,7 @@ QString idsOf(const LintResult &result)
     return ids.join(u' ');
 }
 
-ActivationRequest wishFor(const QByteArray &text, const ClusterSnapshot &now)
+ActivationRequest activationRequestFor(const QByteArray &text, const ClusterSnapshot &now)
 {
     ActivationRequest wish;
     wish.text = text;
@@ -85,22 +85,22 @@ class TstCorosyncConf : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatCorosyncRefuses_data();
-    void whatCorosyncRefuses();
-    void whatIsWrong_data();
-    void whatIsWrong();
-    void oneClickPutsItRight_data();
-    void oneClickPutsItRight();
-    void whatAReloadDoesNotTake();
-    void theVersionIsRaisedInItsPlace();
-    void aKeptOneComesBackWithItsKey();
-    void changesAreToldBySetting();
-    void theRunningVersionIsToldBesideTheFile();
+    void syntaxErrorsMatchCorosync_data();
+    void syntaxErrorsMatchCorosync();
+    void mistakesAreFound_data();
+    void mistakesAreFound();
+    void oneClickFixesTheMistake_data();
+    void oneClickFixesTheMistake();
+    void changesThatCannotBeReloaded();
+    void theVersionIsRaisedInPlace();
+    void aStoredVersionIsRestoredWithItsKey();
+    void changesAreListedPerSetting();
+    void aDifferentRunningVersionIsReported();
     void activatedOnceForBothNodesOfProxmoxVe();
     void aNewQuorumServerMayNotCostTheQuorum();
 };
 
-void TstCorosyncConf::whatCorosyncRefuses_data()
+void TstCorosyncConf::syntaxErrorsMatchCorosync_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<int>("line"); // 0: accepted
@@ -121,7 +121,7 @@ void TstCorosyncConf::whatCorosyncRefuses_data()
     row("longer than its buffer", "totem {\n name: " + QByteArray(600, 'x') + "\n}\n", 2);
 }
 
-void TstCorosyncConf::whatCorosyncRefuses()
+void TstCorosyncConf::syntaxErrorsMatchCorosync()
 {
     QFETCH(QByteArray, text);
     QFETCH(int, line);
@@ -131,7 +131,7 @@ void TstCorosyncConf::whatCorosyncRefuses()
         QCOMPARE(conf.span(conf.fault()->at).line, line);
 }
 
-void TstCorosyncConf::whatIsWrong_data()
+void TstCorosyncConf::mistakesAreFound_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("ids");
@@ -163,14 +163,14 @@ void TstCorosyncConf::whatIsWrong_data()
     row("no third vote", whole.first(whole.indexOf("    device {")) + "}\n", "C35");
 }
 
-void TstCorosyncConf::whatIsWrong()
+void TstCorosyncConf::mistakesAreFound()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, ids);
     QCOMPARE(idsOf(lintCorosync(text)), ids);
 }
 
-void TstCorosyncConf::oneClickPutsItRight_data()
+void TstCorosyncConf::oneClickFixesTheMistake_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("title");
@@ -187,7 +187,7 @@ void TstCorosyncConf::oneClickPutsItRight_data()
     row(with("    provider: corosync_votequorum\n", ""), "set provider to corosync_votequorum");
 }
 
-void TstCorosyncConf::oneClickPutsItRight()
+void TstCorosyncConf::oneClickFixesTheMistake()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, title);
@@ -200,7 +200,7 @@ void TstCorosyncConf::oneClickPutsItRight()
     QCOMPARE(idsOf(lintCorosync(fixed)), QString());
 }
 
-void TstCorosyncConf::whatAReloadDoesNotTake()
+void TstCorosyncConf::changesThatCannotBeReloaded()
 {
     LintContext context;
     context.runningCorosync = whole;
@@ -217,7 +217,7 @@ void TstCorosyncConf::whatAReloadDoesNotTake()
              u"C38"_s);
 }
 
-void TstCorosyncConf::theVersionIsRaisedInItsPlace()
+void TstCorosyncConf::theVersionIsRaisedInPlace()
 {
     const auto raised = [](const QByteArray &text, quint32 known) {
         const QString letters = QString::fromUtf8(text);
@@ -230,7 +230,7 @@ void TstCorosyncConf::theVersionIsRaisedInItsPlace()
     QCOMPARE(raised("quorum {\n}\n", 0), QByteArray());
 }
 
-void TstCorosyncConf::aKeptOneComesBackWithItsKey()
+void TstCorosyncConf::aStoredVersionIsRestoredWithItsKey()
 {
     const QByteArray secret = with("    token: 3000", "    key: hunter2\n    token: 3000");
     const RedactedConf kept = redactedConf(secret);
@@ -248,7 +248,7 @@ void TstCorosyncConf::aKeptOneComesBackWithItsKey()
     QCOMPARE(typed->text, back->text);
 }
 
-void TstCorosyncConf::changesAreToldBySetting()
+void TstCorosyncConf::changesAreListedPerSetting()
 {
     const auto changes = changesBetween(
         whole,
@@ -268,7 +268,7 @@ void TstCorosyncConf::changesAreToldBySetting()
 }
 
 // `pvecm` and `crm_mon` do not show the difference. It would surface at the next restart.
-void TstCorosyncConf::theRunningVersionIsToldBesideTheFile()
+void TstCorosyncConf::aDifferentRunningVersionIsReported()
 {
     const auto versions = parseCorosyncVersions(
         "runtime.members.1.config_version (u64) = 2\n"
@@ -291,7 +291,7 @@ void TstCorosyncConf::activatedOnceForBothNodesOfProxmoxVe()
     const ClusterSnapshot now = PvePair().snapshot();
     const QByteArray next
         = with("config_version: 3", "config_version: 4").replace("token: 3000", "token: 5000");
-    const ActionPlan plan = planActivation(wishFor(next, now), now);
+    const ActionPlan plan = planActivation(activationRequestFor(next, now), now);
     QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
     QStringList previews;
     for (const Step &step : plan.steps)
@@ -303,8 +303,8 @@ void TstCorosyncConf::activatedOnceForBothNodesOfProxmoxVe()
                           u"corosync-cmapctl runtime.members"_s,
                           u"corosync-cmapctl runtime.members"_s, u"corosync-quorumtool -s"_s}));
     QVERIFY(PvePair::told(plan).contains("conf.watchdog"));
-    QVERIFY(planActivation(wishFor(whole, now), now).blocked()); // same version as now
-    ActivationRequest stale = wishFor(next, now);
+    QVERIFY(planActivation(activationRequestFor(whole, now), now).blocked()); // same version as now
+    ActivationRequest stale = activationRequestFor(next, now);
     stale.openedSha256 = "other";
     QVERIFY(planActivation(stale, now).blocked());
 }
@@ -316,14 +316,14 @@ void TstCorosyncConf::aNewQuorumServerMayNotCostTheQuorum()
     pair.dead = pve2;
     const ClusterSnapshot now = pair.snapshot();
     const QByteArray next = with("config_version: 3", "config_version: 4");
-    QVERIFY2(!planActivation(wishFor(next, now), now).blocked(),
-             PvePair::told(planActivation(wishFor(next, now), now)).constData());
-    const ActionPlan more
-        = planActivation(wishFor(QByteArray(next)
-                                     .replace("ffsplit", "lms")
-                                     .replace("nodeid: 2", "nodeid: 2\n quorum_votes: 3"),
-                                 now),
-                         now);
+    QVERIFY2(!planActivation(activationRequestFor(next, now), now).blocked(),
+             PvePair::told(planActivation(activationRequestFor(next, now), now)).constData());
+    const ActionPlan more = planActivation(
+        activationRequestFor(QByteArray(next)
+                                 .replace("ffsplit", "lms")
+                                 .replace("nodeid: 2", "nodeid: 2\n quorum_votes: 3"),
+                             now),
+        now);
     QVERIFY2(PvePair::told(more).contains("conf.votes.present"), PvePair::told(more).constData());
 }
 

@@ -126,21 +126,21 @@ class TstCorosyncRecipes : public QObject
 {
     Q_OBJECT
 private slots:
-    void aSecondLinkStandsBesideTheFirst();
-    void lineEndsAndLettersStay();
+    void aSecondLinkIsAddedAfterTheFirst();
+    void lineEndingsAndEncodingAreKept();
     void aLinkGetsItsNewAddressInTwoVersions();
-    void theQuorumServerTakesThePlaceOfTwoNode();
-    void andTwoNodeItsPlaceAgain();
+    void theQuorumServerReplacesTwoNode();
+    void removingTheQuorumServerRestoresTwoNode();
     void theNodeThatStaysIsNamedByNumber();
-    void aLongerTokenTakesTheConsensusAlong();
+    void aLongerTokenRaisesConsensus();
     void severalRecipesAreOneVersion();
-    void whatPvecmDoesIsLeftToIt();
-    void whatDoesNotFitIsRefused_data();
-    void whatDoesNotFitIsRefused();
-    void anErrorThatIsThereAlreadyStopsNobody();
+    void qdeviceChangesAreLeftToPvecm();
+    void inapplicableRecipesAreRefused_data();
+    void inapplicableRecipesAreRefused();
+    void anExistingErrorDoesNotBlockARecipe();
 };
 
-void TstCorosyncRecipes::aSecondLinkStandsBesideTheFirst()
+void TstCorosyncRecipes::aSecondLinkIsAddedAfterTheFirst()
 {
     const auto recipe = withSecondLink(ofProxmoxVe, addresses, proxmoxVe);
     QCOMPARE(
@@ -160,7 +160,7 @@ void TstCorosyncRecipes::aSecondLinkStandsBesideTheFirst()
                       {"totem {\n", "totem {\n\tconfig_version: 1\n"}}));
 }
 
-void TstCorosyncRecipes::lineEndsAndLettersStay()
+void TstCorosyncRecipes::lineEndingsAndEncodingAreKept()
 {
     QByteArray file = ofPacemaker;
     file.replace("\n", "\r\n").replace("cellar\r", "caf\xE9\r"); // ISO 8859-1
@@ -187,7 +187,7 @@ void TstCorosyncRecipes::aLinkGetsItsNewAddressInTwoVersions()
              u"the nodes have no other link: add one first"_s);
 }
 
-void TstCorosyncRecipes::theQuorumServerTakesThePlaceOfTwoNode()
+void TstCorosyncRecipes::theQuorumServerReplacesTwoNode()
 {
     const auto recipe = withQuorumServer(ofPacemaker, u"10.0.0.9"_s, pacemaker);
     QCOMPARE(textOf(recipe),
@@ -209,7 +209,7 @@ void TstCorosyncRecipes::theQuorumServerTakesThePlaceOfTwoNode()
     }));
 }
 
-void TstCorosyncRecipes::andTwoNodeItsPlaceAgain()
+void TstCorosyncRecipes::removingTheQuorumServerRestoresTwoNode()
 {
     // The daemon fails when its section goes, so it is stopped before the activation.
     const QList<Message> steps = withoutQuorumServer(withServer(), known(true)).value().steps;
@@ -236,7 +236,7 @@ void TstCorosyncRecipes::theNodeThatStaysIsNamedByNumber()
              textOf(recipe).constData());
 }
 
-void TstCorosyncRecipes::aLongerTokenTakesTheConsensusAlong()
+void TstCorosyncRecipes::aLongerTokenRaisesConsensus()
 {
     const auto recipe = withLongerToken(ofPacemaker, 10s, pacemaker);
     QCOMPARE(textOf(recipe),
@@ -254,7 +254,7 @@ void TstCorosyncRecipes::severalRecipesAreOneVersion()
     QVERIFY2(second.contains("config_version: 3\n"), second.constData());
 }
 
-void TstCorosyncRecipes::whatPvecmDoesIsLeftToIt()
+void TstCorosyncRecipes::qdeviceChangesAreLeftToPvecm()
 {
     QVERIFY(refusal(withQuorumServer(ofProxmoxVe, u"10.0.0.9"_s, proxmoxVe))
                 .contains(u"“pvecm qdevice setup 10.0.0.9”"_s));
@@ -264,7 +264,7 @@ void TstCorosyncRecipes::whatPvecmDoesIsLeftToIt()
                 .contains(u"“pvecm qdevice remove”"_s));
 }
 
-void TstCorosyncRecipes::whatDoesNotFitIsRefused_data()
+void TstCorosyncRecipes::inapplicableRecipesAreRefused_data()
 {
     QTest::addColumn<QString>("said");
     QTest::addColumn<QString>("reason");
@@ -304,7 +304,7 @@ void TstCorosyncRecipes::whatDoesNotFitIsRefused_data()
         "detected: they wait only one minute");
 }
 
-void TstCorosyncRecipes::whatDoesNotFitIsRefused()
+void TstCorosyncRecipes::inapplicableRecipesAreRefused()
 {
     QFETCH(QString, said);
     QFETCH(QString, reason);
@@ -312,7 +312,7 @@ void TstCorosyncRecipes::whatDoesNotFitIsRefused()
 }
 
 // The error is shown beside the text, and the next change may be meant to fix it.
-void TstCorosyncRecipes::anErrorThatIsThereAlreadyStopsNobody()
+void TstCorosyncRecipes::anExistingErrorDoesNotBlockARecipe()
 {
     const QByteArray wrong
         = changed(ofPacemaker, {{"two_node: 1", "two_node: 1\n\twait_for_all: 0"}});

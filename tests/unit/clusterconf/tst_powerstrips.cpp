@@ -12,7 +12,7 @@ class TstPowerStrips : public QObject
 {
     Q_OBJECT
 private slots:
-    void aNodeHangsOnTheStripsWhoseOutletsFenceIt()
+    void powerStripsAreDerivedFromFenceOutlets()
     {
         ClusterConfig config;
         for (const auto &[name, agent] :

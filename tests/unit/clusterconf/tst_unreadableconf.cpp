@@ -13,13 +13,13 @@ class TstUnreadableConf : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatWasCopiedAlongIsNamed_data();
-    void whatWasCopiedAlongIsNamed();
+    void pasteArtifactsAreNamed_data();
+    void pasteArtifactsAreNamed();
     void malformedTextIsOneFinding();
-    void hugeTextIsSaid();
+    void hugeTextIsReported();
 };
 
-void TstUnreadableConf::whatWasCopiedAlongIsNamed_data()
+void TstUnreadableConf::pasteArtifactsAreNamed_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<int>("line");
@@ -43,7 +43,7 @@ void TstUnreadableConf::whatWasCopiedAlongIsNamed_data()
     row("cut by a terminal", QByteArray(oneLine).insert(80, '\n'), 1, "column 80");
 }
 
-void TstUnreadableConf::whatWasCopiedAlongIsNamed()
+void TstUnreadableConf::pasteArtifactsAreNamed()
 {
     QFETCH(QByteArray, text);
     QFETCH(int, line);
@@ -65,7 +65,7 @@ void TstUnreadableConf::malformedTextIsOneFinding()
     QVERIFY(result.findings.first().span == wanted);
 }
 
-void TstUnreadableConf::hugeTextIsSaid()
+void TstUnreadableConf::hugeTextIsReported()
 {
     const QByteArray five
         = with("</cluster>", "<!--" + QByteArray(5 * 1024 * 1024, 'x') + "--></cluster>");

@@ -16,12 +16,12 @@ class TstBmcWatch : public QObject
     Q_OBJECT
 private slots:
     void init();
-    void itsLogStaysReadable();
-    void oneThatIsBackIsSeenSoon();
-    void troubleIsLookedAtOften();
+    void pollingDoesNotFloodTheBmcLog();
+    void aRecoveredBmcIsDetectedSoon();
+    void pollingIsFasterDuringTrouble();
 
 private:
-    int questionsWithin(std::chrono::seconds time);
+    int queriesWithin(std::chrono::seconds time);
 
     const NodeName m_node{QStringLiteral("node1")};
     FakeClock m_clock;
@@ -43,7 +43,7 @@ void TstBmcWatch::init()
     QTRY_COMPARE(m_answers.size(), 1);
 }
 
-int TstBmcWatch::questionsWithin(std::chrono::seconds time)
+int TstBmcWatch::queriesWithin(std::chrono::seconds time)
 {
     const int before = m_bmc->asked;
     for (auto passed = 0s; passed < time; ++passed) {
@@ -55,30 +55,30 @@ int TstBmcWatch::questionsWithin(std::chrono::seconds time)
 }
 
 // A BMC logs each login and drops its oldest entries, such as who powered a node off last week.
-void TstBmcWatch::itsLogStaysReadable()
+void TstBmcWatch::pollingDoesNotFloodTheBmcLog()
 {
-    QVERIFY(questionsWithin(24h) < 300);
+    QVERIFY(queriesWithin(24h) < 300);
     m_bmc->power = failure(ErrorKind::AuthRefused, message("wrong password"));
-    QVERIFY(questionsWithin(5min) > 0);
+    QVERIFY(queriesWithin(5min) > 0);
     QTRY_VERIFY(!m_answers.last());
     QCOMPARE(m_answers.last().error().kind, ErrorKind::AuthRefused);
-    QVERIFY(questionsWithin(1h) < 13);
+    QVERIFY(queriesWithin(1h) < 13);
 }
 
-void TstBmcWatch::oneThatIsBackIsSeenSoon()
+void TstBmcWatch::aRecoveredBmcIsDetectedSoon()
 {
     m_bmc->power = failure(ErrorKind::Unreachable, message("silent"));
-    QVERIFY(questionsWithin(5min) > 0);
+    QVERIFY(queriesWithin(5min) > 0);
     QTRY_VERIFY(!m_answers.last());
     m_bmc->power = PowerState::On;
-    QVERIFY(questionsWithin(61s) > 0);
+    QVERIFY(queriesWithin(61s) > 0);
 }
 
-void TstBmcWatch::troubleIsLookedAtOften()
+void TstBmcWatch::pollingIsFasterDuringTrouble()
 {
     m_watch->hurry(m_node);
-    QVERIFY(questionsWithin(30s) >= 14);
-    QVERIFY(questionsWithin(60s) <= 2);
+    QVERIFY(queriesWithin(30s) >= 14);
+    QVERIFY(queriesWithin(60s) <= 2);
 }
 
 BINOME_TEST(TstBmcWatch)

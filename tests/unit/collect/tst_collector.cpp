@@ -30,24 +30,24 @@ class TstCollector : public QObject
 private slots:
     void factsComeFromEveryChannel();
     void changedOutputIsPublishedAndUnchangedIsNot();
-    void shortPeriodsKeepStepAfterAnOddMoment();
-    void whatAppearsLaterIsAskedToo();
+    void shortPeriodsStayAlignedAfterAnExtraPoll();
+    void aProviderThatAppearsLaterIsProbed();
     void aShellThatStartsSlowlyIsWaitedFor();
-    void silentMachineIsNotSaidToBeDown();
+    void unresponsiveMachineIsNotReportedDown();
     void aStalledConsoleDoesNotBlameTheMachine();
-    void whatWasSilentForAWhileIsAskedAgain();
-    void whatAnswersSlowlyIsLeftAloneAsLong();
-    void lostMachineComesBackByItself();
+    void pollingResumesAfterAStall();
+    void aSlowReplyDelaysTheNextPollEqually();
+    void lostMachineReconnectsAutomatically();
     void refusedMachineIsNotTriedAgain();
-    void personIsWaitedFor();
-    void hungProbeIsOverdueAndTheOthersGoOn();
+    void aPendingUserPromptIsAwaited();
+    void hungProbeIsOverdueAndOthersContinue();
     void failingCommandKeepsTheLastValue();
     void largeOutputIsReadByAWorker();
-    void noChannelIsOpenedInQuietTimes();
-    void powerIsAskedOncePasswordsAreKnown();
-    void powerIsAskedAtOnceWhenANodeFallsSilent();
-    void closingWhileABmcIsAskedIsNoCrash();
-    void aChangedReplicationAsksTheLogSoon();
+    void noChannelIsOpenedWhileIdle();
+    void powerIsPolledOncePasswordsAreKnown();
+    void powerIsPolledAtOnceWhenANodeIsLost();
+    void closingDuringABmcQueryDoesNotCrash();
+    void aReplicationChangeTriggersALogProbe();
     void secretsStayOutOfTheEvidence();
     void timeoutOnTheFastChannelLetsOthersThrough();
 };
@@ -82,7 +82,7 @@ void TstCollector::changedOutputIsPublishedAndUnchangedIsNot()
 }
 
 // Otherwise each machine would reply at a different time, and each reply be published separately.
-void TstCollector::shortPeriodsKeepStepAfterAnOddMoment()
+void TstCollector::shortPeriodsStayAlignedAfterAnExtraPoll()
 {
     Rig rig;
     QVERIFY(rig.started());
@@ -96,7 +96,7 @@ void TstCollector::shortPeriodsKeepStepAfterAnOddMoment()
     }
 }
 
-void TstCollector::whatAppearsLaterIsAskedToo()
+void TstCollector::aProviderThatAppearsLaterIsProbed()
 {
     Rig rig({provider(u"fast"_s, ProbeChannel::Fast), provider(u"module"_s, ProbeChannel::Slow)});
     QVERIFY(rig.started());
@@ -118,7 +118,7 @@ void TstCollector::aShellThatStartsSlowlyIsWaitedFor()
     QCOMPARE(rig.uptime(), 1);
 }
 
-void TstCollector::silentMachineIsNotSaidToBeDown()
+void TstCollector::unresponsiveMachineIsNotReportedDown()
 {
     Rig rig;
     QVERIFY(rig.started());
@@ -154,7 +154,7 @@ void TstCollector::aStalledConsoleDoesNotBlameTheMachine()
 }
 
 // The channel is overdue, but its reply arrives, so polling does not wait for a new channel.
-void TstCollector::whatWasSilentForAWhileIsAskedAgain()
+void TstCollector::pollingResumesAfterAStall()
 {
     Rig rig;
     QVERIFY(rig.started());
@@ -169,7 +169,7 @@ void TstCollector::whatWasSilentForAWhileIsAskedAgain()
     QCOMPARE(fresh.result()->machines.value(node1).uptime.value->up, 7s);
 }
 
-void TstCollector::whatAnswersSlowlyIsLeftAloneAsLong()
+void TstCollector::aSlowReplyDelaysTheNextPollEqually()
 {
     Rig rig;
     QVERIFY(rig.started());
@@ -182,7 +182,7 @@ void TstCollector::whatAnswersSlowlyIsLeftAloneAsLong()
     QVERIFY(rig.within(2s, [&] { return rig.observed.size() > before + 1; }));
 }
 
-void TstCollector::lostMachineComesBackByItself()
+void TstCollector::lostMachineReconnectsAutomatically()
 {
     Rig rig;
     QVERIFY(rig.started());
@@ -209,7 +209,7 @@ void TstCollector::refusedMachineIsNotTriedAgain()
     QVERIFY(rig.within(5s, [&] { return rig.contact() == ContactState::Connected; }));
 }
 
-void TstCollector::personIsWaitedFor()
+void TstCollector::aPendingUserPromptIsAwaited()
 {
     Rig rig;
     rig.transport->holdOpening(true);
@@ -220,7 +220,7 @@ void TstCollector::personIsWaitedFor()
     QVERIFY(!rig.within(5s, [&] { return rig.transport->opened > 1; }));
 }
 
-void TstCollector::hungProbeIsOverdueAndTheOthersGoOn()
+void TstCollector::hungProbeIsOverdueAndOthersContinue()
 {
     auto hung = provider(u"hung"_s, ProbeChannel::Heavy, "f() { : >\"$1.begun\"; sleep 300; }; f");
     hung->timeout = 100s;
@@ -276,7 +276,7 @@ void TstCollector::largeOutputIsReadByAWorker()
     QVERIFY(rig.within(5s, [&] { return rig.uptime() == 6; }));
 }
 
-void TstCollector::noChannelIsOpenedInQuietTimes()
+void TstCollector::noChannelIsOpenedWhileIdle()
 {
     Rig rig({provider(u"fast"_s, ProbeChannel::Fast), provider(u"slow"_s, ProbeChannel::Slow)});
     rig.files.write(u"/slow"_s, "up 1\n");
@@ -288,7 +288,7 @@ void TstCollector::noChannelIsOpenedInQuietTimes()
     QVERIFY(started <= 4); // detection and three channels
 }
 
-void TstCollector::powerIsAskedOncePasswordsAreKnown()
+void TstCollector::powerIsPolledOncePasswordsAreKnown()
 {
     Rig rig(
         {provider(u"fast"_s, ProbeChannel::Fast), provider(u"clusterconf"_s, ProbeChannel::Slow)});
@@ -304,7 +304,7 @@ void TstCollector::powerIsAskedOncePasswordsAreKnown()
     QCOMPARE(logins.at(node1).password.view().toByteArray(), QByteArray("tr0ub4dor"));
 }
 
-void TstCollector::powerIsAskedAtOnceWhenANodeFallsSilent()
+void TstCollector::powerIsPolledAtOnceWhenANodeIsLost()
 {
     Rig rig({provider(u"clusterconf"_s, ProbeChannel::Fast)});
     rig.files.write(u"/clusterconf"_s, conf);
@@ -323,7 +323,7 @@ void TstCollector::powerIsAskedAtOnceWhenANodeFallsSilent()
     QVERIFY(rig.within(5s, [&] { return rig.bmc->asked >= soon + 2; }));
 }
 
-void TstCollector::closingWhileABmcIsAskedIsNoCrash()
+void TstCollector::closingDuringABmcQueryDoesNotCrash()
 {
     std::shared_ptr<FakeBmcState> bmc;
     {
@@ -339,7 +339,7 @@ void TstCollector::closingWhileABmcIsAskedIsNoCrash()
 }
 
 // The log is normally polled once a minute, which would delay the result of a verification.
-void TstCollector::aChangedReplicationAsksTheLogSoon()
+void TstCollector::aReplicationChangeTriggersALogProbe()
 {
     const auto state = [](const char *connection) {
         return QByteArray("version: 8.3.13 (api:88/proto:86-96)\n 1: cs:") + connection

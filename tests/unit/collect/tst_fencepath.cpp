@@ -153,7 +153,7 @@ private slots:
         QVERIFY(!bench.answers.at(1).power && !bench.answers.at(2).power);
     }
 
-    void silenceFromTheStartGetsItsLikelyCauses()
+    void aBmcThatNeverRespondedGetsLikelyCauses()
     {
         Bench bench;
         const NodeName first(QStringLiteral("node1"));
@@ -198,7 +198,7 @@ private slots:
         QVERIFY(!ipmitoolLine(login(password), ipmitoolStatus).contains(password));
     }
 
-    void theCipherSuiteIsThatOfClusterConf()
+    void theCipherSuiteComesFromClusterConf()
     {
         const auto lineOf = [](const QByteArray &conf) {
             return ipmitoolLine(fenceLogins(conf).begin()->second, ipmitoolStatus);
@@ -212,7 +212,7 @@ private slots:
     }
 
     // The agent of fence-agents 4.0 defaults to suite 0. The older agent is a binary.
-    void thePathIsAskedAsTheNodesAgentWould_data()
+    void thePathIsProbedLikeTheFenceAgent_data()
     {
         QTest::addColumn<QByteArray>("agent");
         QTest::addColumn<bool>("suiteZero");
@@ -223,7 +223,7 @@ private slots:
                                 << false;
         QTest::newRow("none") << QByteArray() << false;
     }
-    void thePathIsAskedAsTheNodesAgentWould()
+    void thePathIsProbedLikeTheFenceAgent()
     {
         QFETCH(const QByteArray, agent);
         QFETCH(const bool, suiteZero);
@@ -236,7 +236,7 @@ private slots:
         QVERIFY(bench.answers.first().power);
     }
 
-    void anOrderGoesByTheNodeNextToIt()
+    void aPowerCommandGoesThroughThePeer()
     {
         Bench bench;
         bench.watch.learn(conf("two"));
@@ -250,12 +250,12 @@ private slots:
         QVERIFY(QTest::qWaitFor([&] { return power.isFinished(); }));
         QCOMPARE(power.result().value(), PowerState::On);
         bench.first.close();
-        const auto lost = bmc->order(BmcOrder::Identify);
+        const auto lost = bmc->order(BmcOperation::Identify);
         QVERIFY(lost.isFinished());
         QCOMPARE(lost.result().error().kind, ErrorKind::Unreachable);
     }
 
-    void eachNodeAsksTheBmcOfTheOther()
+    void eachNodeProbesThePeerBmc()
     {
         Bench bench;
         bench.watch.learn(conf("two"));
@@ -273,7 +273,7 @@ private slots:
         QCOMPARE(inputs, (QList<QByteArray>{"one", "two"}));
     }
 
-    void whoCannotWaitHasThePathsTriedAtOnce()
+    void askAllProbesEveryPathImmediately()
     {
         Bench bench;
         QVERIFY(bench.watch.triedOnce()); // no paths yet
@@ -288,7 +288,7 @@ private slots:
         QVERIFY(bench.watch.triedOnce());
     }
 
-    void aPathThatCannotBeTriedKeepsNobodyWaiting()
+    void anUntestablePathIsNotAwaited()
     {
         Bench bench;
         bench.watch.learn(conf());
@@ -302,7 +302,7 @@ private slots:
         QVERIFY(bench.watch.triedOnce());
     }
 
-    void aPathIsAskedEveryFiveMinutesAndOneThatFailedSooner()
+    void pathsAreProbedEveryFiveMinutesOrSoonerOnFailure()
     {
         Bench bench;
         bench.watch.learn(conf());
@@ -327,7 +327,7 @@ private slots:
         QVERIFY(!bench.answered(3, 240s));
     }
 
-    void nodesAreAskedAgainByTheChannelThatIsThere()
+    void laterProbesReuseTheOpenChannel()
     {
         Bench bench;
         bench.watch.learn(conf("two"));
@@ -341,7 +341,7 @@ private slots:
         QCOMPARE(bench.second.started, 2);
     }
 
-    void aNodeWithoutAnAnswerDoesNotKeepTheOtherFromAsking()
+    void anUnresponsiveNodeDoesNotBlockThePeerProbe()
     {
         Bench bench;
         bench.watch.learn(conf());
@@ -356,7 +356,7 @@ private slots:
         QCOMPARE(bench.answers[1].power.value(), PowerState::On);
     }
 
-    void aNodeThatSomethingHappenedToIsAskedSoon()
+    void aNodeEventTriggersAnEarlyProbe()
     {
         Bench bench;
         bench.watch.learn(conf());
@@ -370,7 +370,7 @@ private slots:
         QVERIFY(!bench.answered(4, 120s));
     }
 
-    void nothingIsAskedWhilePausedOrUnreachable()
+    void nothingIsProbedWhilePausedOrUnreachable()
     {
         Bench bench;
         bench.watch.learn(conf());
@@ -383,7 +383,7 @@ private slots:
         QCOMPARE(bench.answers[0].asker.text(), QStringLiteral("node1"));
     }
 
-    void aLostWayToTheAskerSaysNothingOfTheBmc()
+    void losingTheProbingNodeIsNotABmcFailure()
     {
         Bench bench;
         bench.watch.learn(conf());
@@ -397,7 +397,7 @@ private slots:
         QVERIFY(!bench.answered(1, 30s));
     }
 
-    void anAnswerIsPlayedAgainAsItWasTold()
+    void aResultIsReplayedAsRecorded()
     {
         const NodeName one = Sample::node(1);
         const NodeName two = Sample::node(2);

@@ -74,21 +74,21 @@ class TstForecasts : public QObject
 {
     Q_OBJECT
 private slots:
-    void nothingIsToldOfWhatIsNotCopied()
+    void noForecastWithoutAResync()
     {
         Copying r;
         r.run(5, 0, DrbdConnection::Connected);
         QVERIFY(!r.forecasts.of(r1));
     }
 
-    void aSteadyResyncEndsWhenItsRateSays()
+    void aSteadyResyncEndFollowsFromItsRate()
     {
         Copying r;
         r.run(30, 10 * mebi);
-        const auto told = r.forecasts.of(r1);
-        QVERIFY(told);
-        QCOMPARE(told->forecast.state, ForecastState::Running);
-        QCOMPARE(told->forecast.remaining, std::optional(std::chrono::milliseconds(70s)));
+        const auto resyncForecast = r.forecasts.of(r1);
+        QVERIFY(resyncForecast);
+        QCOMPARE(resyncForecast->forecast.state, ForecastState::Running);
+        QCOMPARE(resyncForecast->forecast.remaining, std::optional(std::chrono::milliseconds(70s)));
     }
 
     void aResyncThatStopsIsStalledSinceItsLastByte()
@@ -97,10 +97,10 @@ private slots:
         r.run(20, 10 * mebi);
         const QDateTime last = r.clock.now();
         r.run(15, 0);
-        const auto told = r.forecasts.of(r1);
-        QVERIFY(told);
-        QCOMPARE(told->forecast.state, ForecastState::Stalled);
-        QCOMPARE(told->stalledSince, last);
+        const auto resyncForecast = r.forecasts.of(r1);
+        QVERIFY(resyncForecast);
+        QCOMPARE(resyncForecast->forecast.state, ForecastState::Stalled);
+        QCOMPARE(resyncForecast->stalledSince, last);
     }
 
     void aPausedResyncIsNotForgotten()
@@ -112,18 +112,19 @@ private slots:
         QCOMPARE(r.forecasts.of(r1)->forecast.left, Bytes{800 * mebi});
     }
 
-    void aResyncWhoseLinkBrokeWaitsForIt()
+    void aDisconnectedResyncWaitsForTheLink()
     {
         Copying r;
         r.run(20, 10 * mebi);
         r.run(3, 0, DrbdConnection::WFConnection);
-        const auto told = r.forecasts.of(r1);
-        QVERIFY(told);
-        QCOMPARE(told->forecast.state, ForecastState::Stalled);
-        QCOMPARE(logText(told->forecast.cause), QStringLiteral("the replication link is down"));
+        const auto resyncForecast = r.forecasts.of(r1);
+        QVERIFY(resyncForecast);
+        QCOMPARE(resyncForecast->forecast.state, ForecastState::Stalled);
+        QCOMPARE(logText(resyncForecast->forecast.cause),
+                 QStringLiteral("the replication link is down"));
     }
 
-    void whatEndedIsForgotten()
+    void aFinishedResyncIsDropped()
     {
         Copying r;
         r.run(20, 10 * mebi);
@@ -132,7 +133,7 @@ private slots:
         QVERIFY(!r.forecasts.of(r1));
     }
 
-    void aSilentNodeLeavesWhatItSaidLast()
+    void anUnreachableNodeKeepsItsLastForecast()
     {
         Copying r;
         r.run(20, 10 * mebi);
@@ -155,7 +156,7 @@ private slots:
         QVERIFY(!r.forecasts.of(r1)->forecast.notice.isEmpty());
     }
 
-    void aJumpOfTheClockForgetsEverything()
+    void aClockJumpResetsAllForecasts()
     {
         Copying r;
         r.run(20, 10 * mebi);

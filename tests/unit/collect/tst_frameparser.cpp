@@ -15,7 +15,7 @@ private slots:
     void parserRefuses_data();
     void parserRefuses();
     void parserTakesFramesByteByByte();
-    void endlessNoiseIsGivenUp();
+    void parserGivesUpOnEndlessNoise();
 };
 
 void TstFrameParser::parserRefuses_data()
@@ -67,7 +67,7 @@ void TstFrameParser::parserTakesFramesByteByByte()
     QCOMPARE(frames.at(5).kind, FrameKind::TooMuch);
 }
 
-void TstFrameParser::endlessNoiseIsGivenUp()
+void TstFrameParser::parserGivesUpOnEndlessNoise()
 {
     FrameParser parser("abc", {});
     bool refused = false;

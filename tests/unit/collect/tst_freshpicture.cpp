@@ -16,16 +16,16 @@ class TstFreshPicture : public QObject
 {
     Q_OBJECT
 private slots:
-    void refreshAsksTheHeavyOnesToo();
-    void freshPictureIsAskedAfterTheCall();
-    void freshPictureWaitsNotForTheHeavyOnes();
-    void freshPictureComesWithoutALostMachine();
-    void hungProbeEndsTheWaitForAFreshPicture();
-    void sparedMachineIsNotAskedForItsVolumes();
+    void refreshIncludesHeavyProbes();
+    void freshSnapshotIsPolledAfterTheCall();
+    void freshSnapshotDoesNotWaitForHeavyProbes();
+    void freshSnapshotDoesNotWaitForALostMachine();
+    void hungProbeEndsTheWaitForAFreshSnapshot();
+    void volumesOfASparedMachineAreNotProbed();
     void openVolumesAreWaitedFor();
 };
 
-void TstFreshPicture::refreshAsksTheHeavyOnesToo()
+void TstFreshPicture::refreshIncludesHeavyProbes()
 {
     auto rare = provider(u"heavy"_s, ProbeChannel::Heavy);
     rare->period = 600s;
@@ -38,7 +38,7 @@ void TstFreshPicture::refreshAsksTheHeavyOnesToo()
     QVERIFY(rig.within(10s, [&] { return rig.uptime() == 4; }));
 }
 
-void TstFreshPicture::freshPictureIsAskedAfterTheCall()
+void TstFreshPicture::freshSnapshotIsPolledAfterTheCall()
 {
     Rig rig;
     QVERIFY(rig.started());
@@ -52,7 +52,7 @@ void TstFreshPicture::freshPictureIsAskedAfterTheCall()
     QVERIFY(rig.within(5s, [&] { return again.isFinished(); }));
 }
 
-void TstFreshPicture::freshPictureWaitsNotForTheHeavyOnes()
+void TstFreshPicture::freshSnapshotDoesNotWaitForHeavyProbes()
 {
     Rig rig({provider(u"fast"_s, ProbeChannel::Fast), provider(u"heavy"_s, ProbeChannel::Heavy)});
     rig.files.write(u"/heavy"_s, "up 3\n");
@@ -63,7 +63,7 @@ void TstFreshPicture::freshPictureWaitsNotForTheHeavyOnes()
     QCOMPARE(rig.store.lastSeen(node1, ProbeId(u"heavy"_s))->at, before);
 }
 
-void TstFreshPicture::freshPictureComesWithoutALostMachine()
+void TstFreshPicture::freshSnapshotDoesNotWaitForALostMachine()
 {
     Rig rig;
     QVERIFY(rig.started());
@@ -76,7 +76,7 @@ void TstFreshPicture::freshPictureComesWithoutALostMachine()
     QVERIFY(!fresh.result()->machines.value(node1).uptime.known());
 }
 
-void TstFreshPicture::hungProbeEndsTheWaitForAFreshPicture()
+void TstFreshPicture::hungProbeEndsTheWaitForAFreshSnapshot()
 {
     Rig rig;
     QVERIFY(rig.started());
@@ -86,7 +86,7 @@ void TstFreshPicture::hungProbeEndsTheWaitForAFreshPicture()
     QVERIFY(!fresh.result()->machines.value(node1).uptime.known());
 }
 
-void TstFreshPicture::sparedMachineIsNotAskedForItsVolumes()
+void TstFreshPicture::volumesOfASparedMachineAreNotProbed()
 {
     const auto volumes = provider(u"volumes"_s, ProbeChannel::Heavy);
     volumes->opensDevices = true;

@@ -32,24 +32,24 @@ class TstHungProbes : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatMayHangIsEveryCommandThatMayBeHeld();
+    void everyBlockingCommandMayHang();
     void timeoutEndsAProbe_data() { shells(); }
     void timeoutEndsAProbe();
     void tooMuchOutputIsAnErrorOfThatProbeAlone_data() { shells(); }
     void tooMuchOutputIsAnErrorOfThatProbeAlone();
-    void whatAnsweredWellBeforeIsCutToo_data() { shells(); }
-    void whatAnsweredWellBeforeIsCutToo();
+    void outputLimitAppliesAfterAGoodRun_data() { shells(); }
+    void outputLimitAppliesAfterAGoodRun();
     void echoIsAnsweredWhileAProbeHangs();
     void endOfInputEndsScriptAndChildren();
-    void lateAnswerIsToldOnce();
-    void lostLinkAnswersWhatWasAsked();
-    void livingProbesAreFoundByTheirMarker();
-    void whatHangsAmongOthersIsFound();
+    void lateReplyIsReportedOnce();
+    void lostLinkFailsPendingProbes();
+    void runningProbesAreFoundByTheirMarker();
+    void theHungProbeOfABatchIsIdentified();
 };
 
 // Rule 26: such a probe must not be restarted while an instance may still be running. Reading a
 // /proc file cannot hang.
-void TstHungProbes::whatMayHangIsEveryCommandThatMayBeHeld()
+void TstHungProbes::everyBlockingCommandMayHang()
 {
     Probe own = probe("own", {});
     own.file = QStringLiteral("/proc/uptime");
@@ -102,7 +102,7 @@ void TstHungProbes::tooMuchOutputIsAnErrorOfThatProbeAlone()
 }
 
 // Endless output must not pile up in the node's memory until the timeout.
-void TstHungProbes::whatAnsweredWellBeforeIsCutToo()
+void TstHungProbes::outputLimitAppliesAfterAGoodRun()
 {
     QFETCH(ShellKind, shell);
     const QTemporaryDir place;
@@ -143,7 +143,7 @@ void TstHungProbes::endOfInputEndsScriptAndChildren()
     QTRY_VERIFY_WITH_TIMEOUT(childrenNamed(mark).isEmpty(), 10'000);
 }
 
-void TstHungProbes::lateAnswerIsToldOnce()
+void TstHungProbes::lateReplyIsReportedOnce()
 {
     Channel channel({probe("hangs", "sleep 300", 100s)});
     QVERIFY(channel.ready());
@@ -156,7 +156,7 @@ void TstHungProbes::lateAnswerIsToldOnce()
     QVERIFY(!channel.stream->idle());
 }
 
-void TstHungProbes::lostLinkAnswersWhatWasAsked()
+void TstHungProbes::lostLinkFailsPendingProbes()
 {
     Channel channel({probe("one", "sleep 300", 100s), probe("two", "echo x")});
     QVERIFY(channel.ready());
@@ -168,7 +168,7 @@ void TstHungProbes::lostLinkAnswersWhatWasAsked()
     QVERIFY(channel.stream->ended());
 }
 
-void TstHungProbes::livingProbesAreFoundByTheirMarker()
+void TstHungProbes::runningProbesAreFoundByTheirMarker()
 {
     const QByteArray marker = "binome:" + randomNonce() + ':';
     FakeTransport transport;
@@ -180,12 +180,13 @@ void TstHungProbes::livingProbesAreFoundByTheirMarker()
                                 marker, false};
     };
     ProbeStream hanging(channel({probe("lvm.vgs", "sleep 300", 200s)}), transport, clock);
-    ProbeStream asking(channel({probe("living", livingScript(marker))}), transport, clock);
+    ProbeStream asking(channel({probe("living", liveProbesScript(marker))}), transport, clock);
     QTRY_VERIFY_WITH_TIMEOUT(hanging.idle() && asking.idle(), 15'000);
     hanging.ask({0}, false);
     QStringList living;
-    connect(&asking, &ProbeStream::answered, this,
-            [&](int, const ProbeResult &result) { living = parseLiving(result.output, marker); });
+    connect(&asking, &ProbeStream::answered, this, [&](int, const ProbeResult &result) {
+        living = parseLiveProbes(result.output, marker);
+    });
     QVERIFY(QTest::qWaitFor(
         [&] {
             if (asking.idle())
@@ -196,7 +197,7 @@ void TstHungProbes::livingProbesAreFoundByTheirMarker()
 }
 
 // The probe is killed but does not exit, like a process in state D.
-void TstHungProbes::whatHangsAmongOthersIsFound()
+void TstHungProbes::theHungProbeOfABatchIsIdentified()
 {
     const QByteArray marker = "binome:t:";
     const QTemporaryDir folder;
@@ -226,10 +227,10 @@ void TstHungProbes::whatHangsAmongOthersIsFound()
     const QString left = QString::fromLatin1(file.readAll().trimmed());
     QProcess living;
     living.start(QStringLiteral("sh"),
-                 {QStringLiteral("-c"), QString::fromLatin1(livingScript(marker))});
+                 {QStringLiteral("-c"), QString::fromLatin1(liveProbesScript(marker))});
     QVERIFY(living.waitForFinished());
     QCOMPARE(QProcess::execute(QStringLiteral("kill"), {left}), 0);
-    const QStringList ids = parseLiving(living.readAll(), marker);
+    const QStringList ids = parseLiveProbes(living.readAll(), marker);
     QVERIFY(ids.contains(QStringLiteral("stays")));
     QVERIFY(!ids.contains(QStringLiteral("before")) && !ids.contains(QStringLiteral("behind")));
 }

@@ -89,18 +89,18 @@ class TstMachineProbes : public QObject
     Q_OBJECT
 private slots:
     void loginWithoutRootGoesThroughSudo();
-    void sudoThatWantsAPasswordIsSaid();
+    void sudoPasswordPromptIsReported();
     void probeThatMayBeAliveIsNotStartedAgain();
-    void whatWasAskedBesideTheHungOneGoesOn();
-    void whatWasReplacedSaysNothingOfItsSuccessor();
+    void probesBatchedWithAHungOneContinue();
+    void aReplacedChannelDoesNotAffectItsSuccessor();
     void firstHeavyProbesRunSideBySide();
-    void channelsOfTheFirstRoundEndWithIt();
-    void whatTakesLongHoldsUpNothingElse();
-    void whatIsNotThereIsNotAsked();
-    void whatMovedIsAskedAtOnce_data();
-    void whatMovedIsAskedAtOnce();
-    void whatFollowsIsAskedAtOnce_data();
-    void whatFollowsIsAskedAtOnce();
+    void extraChannelsCloseAfterTheFirstRound();
+    void aSlowProbeDoesNotDelayOthers();
+    void absentProvidersAreNotProbed();
+    void aChangedTraceTriggersAnImmediatePoll_data();
+    void aChangedTraceTriggersAnImmediatePoll();
+    void aFollowerProbeRunsImmediately_data();
+    void aFollowerProbeRunsImmediately();
     void aFollowerRunsDespiteUnchangedTraces();
     void clockOffsetFromSecondsAndFractions_data();
     void clockOffsetFromSecondsAndFractions();
@@ -117,7 +117,7 @@ void TstMachineProbes::loginWithoutRootGoesThroughSudo()
     QVERIFY(asked.results.first().output.startsWith("by sudo\n"));
 }
 
-void TstMachineProbes::sudoThatWantsAPasswordIsSaid()
+void TstMachineProbes::sudoPasswordPromptIsReported()
 {
     Asked asked(std::make_shared<FakeProvider>(u"fast"_s, ProbeChannel::Fast), true);
     installSudo(asked.files, "echo 'sudo: a password is required' >&2\nexit 1\n");
@@ -154,7 +154,7 @@ void TstMachineProbes::probeThatMayBeAliveIsNotStartedAgain()
 }
 
 // Their replies may be queued behind the hung probe. Only the machine knows which one hangs.
-void TstMachineProbes::whatWasAskedBesideTheHungOneGoesOn()
+void TstMachineProbes::probesBatchedWithAHungOneContinue()
 {
     const auto quick = std::make_shared<FakeProvider>(u"quick"_s, ProbeChannel::Fast);
     const auto hangs = std::make_shared<FakeProvider>(
@@ -182,7 +182,7 @@ void TstMachineProbes::whatWasAskedBesideTheHungOneGoesOn()
 }
 
 // After a link stalls for a minute, the old channel ends after the new one has started.
-void TstMachineProbes::whatWasReplacedSaysNothingOfItsSuccessor()
+void TstMachineProbes::aReplacedChannelDoesNotAffectItsSuccessor()
 {
     Asked asked(std::make_shared<FakeProvider>(u"fast"_s, ProbeChannel::Fast));
     asked.connectTo();
@@ -198,7 +198,7 @@ void TstMachineProbes::whatWasReplacedSaysNothingOfItsSuccessor()
 
     asked.results.clear();
     asked.late = 0;
-    asked.probes.askAnew();
+    asked.probes.pollAgain();
     QVERIFY(asked.within(20'000, [&] { return !asked.probes.renewing(); }));
     QCOMPARE(asked.late, 0);
     QVERIFY(!asked.results.isEmpty());
@@ -237,7 +237,7 @@ void TstMachineProbes::firstHeavyProbesRunSideBySide()
     qunsetenv("MEETING");
 }
 
-void TstMachineProbes::channelsOfTheFirstRoundEndWithIt()
+void TstMachineProbes::extraChannelsCloseAfterTheFirstRound()
 {
     Providers providers;
     for (int i = 0; i < 8; ++i)
@@ -260,7 +260,7 @@ void TstMachineProbes::channelsOfTheFirstRoundEndWithIt()
     QCOMPARE(asked.transport.started, started);
 }
 
-void TstMachineProbes::whatTakesLongHoldsUpNothingElse()
+void TstMachineProbes::aSlowProbeDoesNotDelayOthers()
 {
     const auto quick = std::make_shared<FakeProvider>(u"quick"_s, ProbeChannel::Slow);
     const auto late = std::make_shared<FakeProvider>(u"late"_s, ProbeChannel::Slow,
@@ -293,7 +293,7 @@ void TstMachineProbes::whatTakesLongHoldsUpNothingElse()
     qunsetenv("HUNG");
 }
 
-void TstMachineProbes::whatIsNotThereIsNotAsked()
+void TstMachineProbes::absentProvidersAreNotProbed()
 {
     Asked asked(Providers{std::make_shared<FakeProvider>(u"there"_s, ProbeChannel::Fast),
                           std::make_shared<FakeProvider>(u"absent"_s, ProbeChannel::Fast)});
@@ -308,7 +308,7 @@ void TstMachineProbes::whatIsNotThereIsNotAsked()
 namespace
 {
 // A provider whose probe watches a log or follows another probe.
-class Attentive final : public FakeProvider
+class TracingProvider final : public FakeProvider
 {
 public:
     using FakeProvider::FakeProvider;
@@ -325,7 +325,7 @@ public:
 };
 } // namespace
 
-void TstMachineProbes::whatMovedIsAskedAtOnce_data()
+void TstMachineProbes::aChangedTraceTriggersAnImmediatePoll_data()
 {
     QTest::addColumn<QByteArray>("script");
     QTest::newRow("asked often") << QByteArray();
@@ -334,15 +334,16 @@ void TstMachineProbes::whatMovedIsAskedAtOnce_data()
 }
 
 // No timer checks for due probes here: the machine reports the change.
-void TstMachineProbes::whatMovedIsAskedAtOnce()
+void TstMachineProbes::aChangedTraceTriggersAnImmediatePoll()
 {
     QFETCH(QByteArray, script);
-    const auto told = std::make_shared<Attentive>(u"told"_s, ProbeChannel::Fast, script);
+    const auto watchingProvider
+        = std::make_shared<TracingProvider>(u"told"_s, ProbeChannel::Fast, script);
     if (!script.isEmpty()) {
-        told->period = 1h;
-        told->stands = 0s;
+        watchingProvider->period = 1h;
+        watchingProvider->stands = 0s;
     }
-    Asked asked(told);
+    Asked asked(watchingProvider);
     asked.files.write(u"/log"_s, "one\n");
     asked.connectTo();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.answeredOnce(); }));
@@ -352,17 +353,17 @@ void TstMachineProbes::whatMovedIsAskedAtOnce()
     QTRY_COMPARE_WITH_TIMEOUT(asked.results.last().output, QByteArray("up 2\n"), 60'000);
 }
 
-void TstMachineProbes::whatFollowsIsAskedAtOnce_data()
+void TstMachineProbes::aFollowerProbeRunsImmediately_data()
 {
     QTest::addColumn<ProbeChannel>("channel");
     QTest::newRow("same channel") << ProbeChannel::Fast;
     QTest::newRow("another channel") << ProbeChannel::Heavy;
 }
 
-void TstMachineProbes::whatFollowsIsAskedAtOnce()
+void TstMachineProbes::aFollowerProbeRunsImmediately()
 {
     QFETCH(const ProbeChannel, channel);
-    const auto follower = std::make_shared<Attentive>(u"follower"_s, channel);
+    const auto follower = std::make_shared<TracingProvider>(u"follower"_s, channel);
     follower->follows = ProbeId(u"first"_s);
     follower->period = 1h;
     Asked asked(
@@ -389,7 +390,7 @@ void TstMachineProbes::whatFollowsIsAskedAtOnce()
 
 void TstMachineProbes::aFollowerRunsDespiteUnchangedTraces()
 {
-    const auto follower = std::make_shared<Attentive>(u"follower"_s, ProbeChannel::Slow);
+    const auto follower = std::make_shared<TracingProvider>(u"follower"_s, ProbeChannel::Slow);
     follower->follows = ProbeId(u"first"_s);
     follower->period = 250ms;
     follower->stands = 1h;

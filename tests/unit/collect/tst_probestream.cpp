@@ -21,22 +21,22 @@ private slots:
     void everyShellAnswersInFrames();
     void unchangedOutputIsNotSentAgain_data() { shells(); }
     void unchangedOutputIsNotSentAgain();
-    void whatIsNoNewsWaitsForTheNextAnswer();
+    void anUnchangedReplyIsSentWithTheNextOne();
     void statusAndErrorsAreKeptApart_data() { shells(); }
     void statusAndErrorsAreKeptApart();
     void bytesOfOutputSurvive_data() { shells(); }
     void bytesOfOutputSurvive();
-    void fullDiskStopsNoAnswer_data() { shells(); }
-    void fullDiskStopsNoAnswer();
+    void fullDiskDoesNotBlockReplies_data() { shells(); }
+    void fullDiskDoesNotBlockReplies();
     void onlyThePerlReaderPromisesAnEcho_data() { shells(); }
     void onlyThePerlReaderPromisesAnEcho();
     void echoDoesNotWaitForTheProbe();
     void anUnansweredPingIsNotRepeated();
     void bannerBeforeTheHelloIsSkipped();
     void garbageBreaksTheChannel();
-    void machineWithoutPerlAndTimeoutIsNotAsked();
-    void lookAroundFindsWhatIsThere_data() { shells(); }
-    void lookAroundFindsWhatIsThere();
+    void machineWithoutPerlAndTimeoutIsNotProbed();
+    void detectionFindsInstalledProviders_data() { shells(); }
+    void detectionFindsInstalledProviders();
 };
 
 void TstProbeStream::everyShellAnswersInFrames()
@@ -108,7 +108,7 @@ void TstProbeStream::unchangedOutputIsNotSentAgain()
 }
 
 // The second command signals that it is running, and exits when the test allows it.
-void TstProbeStream::whatIsNoNewsWaitsForTheNextAnswer()
+void TstProbeStream::anUnchangedReplyIsSentWithTheNextOne()
 {
     const QTemporaryDir folder;
     const QString goes = folder.filePath(QStringLiteral("goes"));
@@ -161,7 +161,7 @@ void TstProbeStream::bytesOfOutputSurvive()
 }
 
 // The output exceeds a pipe buffer, so a shell that spools it to a file would fail here.
-void TstProbeStream::fullDiskStopsNoAnswer()
+void TstProbeStream::fullDiskDoesNotBlockReplies()
 {
     QFETCH(ShellKind, shell);
     const QTemporaryDir folder;
@@ -199,7 +199,7 @@ void TstProbeStream::garbageBreaksTheChannel()
     QTRY_VERIFY_WITH_TIMEOUT(channel.stream->ended(), 10'000);
 }
 
-void TstProbeStream::machineWithoutPerlAndTimeoutIsNotAsked()
+void TstProbeStream::machineWithoutPerlAndTimeoutIsNotProbed()
 {
     QTemporaryDir folder;
     QFile broken(folder.filePath(QStringLiteral("timeout")));
@@ -225,7 +225,7 @@ void TstProbeStream::machineWithoutPerlAndTimeoutIsNotAsked()
     QVERIFY(!stream.idle());
 }
 
-void TstProbeStream::lookAroundFindsWhatIsThere()
+void TstProbeStream::detectionFindsInstalledProviders()
 {
     QFETCH(ShellKind, shell);
     QTemporaryDir root;
@@ -234,7 +234,7 @@ void TstProbeStream::lookAroundFindsWhatIsThere()
     transport.setBanner("Welcome\n");
     transport.open();
     QTRY_COMPARE(transport.state(), TransportState::Ready);
-    const QByteArray script = lookScript(
+    const QByteArray script = discoveryScript(
         {QStringLiteral("cat"), QStringLiteral("no-such; command")},
         {QStringLiteral("/etc/pve it's"), QStringLiteral("/etc/none")}, root.path(), "abc");
     auto stream = transport.start(shellCommand(script, false));
@@ -243,12 +243,12 @@ void TstProbeStream::lookAroundFindsWhatIsThere()
     connect(stream.get(), &Stream::data, this, [&](const QByteArray &bytes) { output += bytes; });
     connect(stream.get(), &Stream::closed, this, [&] { done = true; });
     QTRY_VERIFY_WITH_TIMEOUT(done, 15'000);
-    const Expected<MachineFacts> facts = parseLook(output, "abc");
+    const Expected<MachineFacts> facts = parseDiscovery(output, "abc");
     QVERIFY(facts);
     QCOMPARE(facts->commands, QStringList{QStringLiteral("cat")});
     QCOMPARE(facts->paths, QStringList{QStringLiteral("/etc/pve it's")});
     QVERIFY(facts->uid >= 0);
-    QVERIFY(!parseLook(output.left(output.size() - 5), "abc"));
+    QVERIFY(!parseDiscovery(output.left(output.size() - 5), "abc"));
 }
 
 BINOME_TEST(TstProbeStream)

@@ -22,23 +22,23 @@ class TstProbeTraces : public QObject
 {
     Q_OBJECT
 private slots:
-    void aFileIsAnsweredAsACommandIs_data() { shells(); }
-    void aFileIsAnsweredAsACommandIs();
-    void answerStandsWhileItsTracesDo();
-    void tracesAreOfFoldersAndProcesses();
-    void whatIsWrittenOverIsToldToo();
-    void ofTheKernelsLogDrbdIsHeard();
-    void aLogThatNeverRestsIsToldOfSeldom();
-    void whatTookThePlaceOfAFileIsToldToo();
+    void aFileProbeRepliesLikeACommand_data() { shells(); }
+    void aFileProbeRepliesLikeACommand();
+    void outputIsCachedWhileTracesAreUnchanged();
+    void tracesCoverFoldersAndProcesses();
+    void anInPlaceWriteIsReported();
+    void drbdKernelMessagesAreReported();
+    void aBusyLogIsRateLimited();
+    void aReplacedFileIsStillWatched();
     void aFloodOfChangesHidesNone();
-    void whatWasAskedOftenIsSoonToldAgain();
-    void whoRestedTellsAtOnce();
-    void whatMovesNextIsToldToo();
-    void whoWatchesNothingTakesNothing();
-    void aQuestionIsOneProcess();
+    void changesAreReportedAfterManyForcedPolls();
+    void changesAreReportedAtOnceAfterAPause();
+    void aSecondChangedFileIsReported();
+    void noInotifyInstanceWithoutTraces();
+    void aProbeIsOneProcess();
 };
 
-void TstProbeTraces::aFileIsAnsweredAsACommandIs()
+void TstProbeTraces::aFileProbeRepliesLikeACommand()
 {
     QFETCH(ShellKind, shell);
     const QTemporaryDir folder;
@@ -59,7 +59,7 @@ void TstProbeTraces::aFileIsAnsweredAsACommandIs()
     QVERIFY(channel.results.at(2).error);
 }
 
-void TstProbeTraces::answerStandsWhileItsTracesDo()
+void TstProbeTraces::outputIsCachedWhileTracesAreUnchanged()
 {
     const QTemporaryDir folder;
     const auto at = [&](const char *name) { return folder.filePath(QString::fromLatin1(name)); };
@@ -105,7 +105,7 @@ void TstProbeTraces::answerStandsWhileItsTracesDo()
     QVERIFY(!becomesCached(700)); // longer than the reader waits for a trace to settle
 }
 
-void TstProbeTraces::tracesAreOfFoldersAndProcesses()
+void TstProbeTraces::tracesCoverFoldersAndProcesses()
 {
     const QTemporaryDir root;
     const auto at = [&](const char *name) { return root.filePath(QString::fromLatin1(name)); };
@@ -133,7 +133,7 @@ void TstProbeTraces::tracesAreOfFoldersAndProcesses()
 namespace
 {
 // Without kernel notifications, files are polled and the kernel log is not read.
-bool kernelTells()
+bool hasKernelNotifications()
 {
     const QString machine = QSysInfo::buildCpuArchitecture();
     return machine == u"x86_64"_s || machine == u"i386"_s || machine == u"arm64"_s;
@@ -155,9 +155,9 @@ std::unique_ptr<Channel> watching(const QString &file)
 } // namespace
 
 // As with a journal or a database, neither the size nor the mtime in seconds shows the write.
-void TstProbeTraces::whatIsWrittenOverIsToldToo()
+void TstProbeTraces::anInPlaceWriteIsReported()
 {
-    if (!kernelTells())
+    if (!hasKernelNotifications())
         QSKIP("the reader does not know this processor's kernel");
     QTemporaryFile file;
     QVERIFY(file.open() && file.write("one") == 3 && file.flush());
@@ -170,9 +170,9 @@ void TstProbeTraces::whatIsWrittenOverIsToldToo()
     QTRY_COMPARE(channel->moves, 1);
 }
 
-void TstProbeTraces::ofTheKernelsLogDrbdIsHeard()
+void TstProbeTraces::drbdKernelMessagesAreReported()
 {
-    if (!kernelTells())
+    if (!hasKernelNotifications())
         QSKIP("the reader does not know this processor's kernel");
     const QTemporaryDir folder;
     const QString name = folder.filePath(u"kmsg"_s);
@@ -187,7 +187,7 @@ void TstProbeTraces::ofTheKernelsLogDrbdIsHeard()
     QTRY_COMPARE(channel->moves, 1);
 }
 
-void TstProbeTraces::aLogThatNeverRestsIsToldOfSeldom()
+void TstProbeTraces::aBusyLogIsRateLimited()
 {
     QTemporaryFile log;
     QVERIFY(log.open() && log.write("x") == 1 && log.flush());
@@ -208,7 +208,7 @@ void TstProbeTraces::aLogThatNeverRestsIsToldOfSeldom()
 }
 
 // The new file may have the old file's inode, because file systems reuse inode numbers.
-void TstProbeTraces::whatTookThePlaceOfAFileIsToldToo()
+void TstProbeTraces::aReplacedFileIsStillWatched()
 {
     const QTemporaryDir folder;
     const QString name = folder.filePath(u"log"_s);
@@ -265,7 +265,7 @@ void TstProbeTraces::aFloodOfChangesHidesNone()
 }
 
 // As during an action, when every probe runs regardless of its traces.
-void TstProbeTraces::whatWasAskedOftenIsSoonToldAgain()
+void TstProbeTraces::changesAreReportedAfterManyForcedPolls()
 {
     QTemporaryFile log;
     QVERIFY(log.open() && log.write("x") == 1 && log.flush());
@@ -280,9 +280,9 @@ void TstProbeTraces::whatWasAskedOftenIsSoonToldAgain()
 }
 
 // Earlier forced polls cause no delay, even if cached probes were requested since.
-void TstProbeTraces::whoRestedTellsAtOnce()
+void TstProbeTraces::changesAreReportedAtOnceAfterAPause()
 {
-    if (!kernelTells())
+    if (!hasKernelNotifications())
         QSKIP("the reader does not know this processor's kernel");
     QTemporaryFile log;
     QVERIFY(log.open() && log.write("x") == 1 && log.flush());
@@ -305,7 +305,7 @@ void TstProbeTraces::whoRestedTellsAtOnce()
 }
 
 // After a change in one log is reported, the console may postpone that probe.
-void TstProbeTraces::whatMovesNextIsToldToo()
+void TstProbeTraces::aSecondChangedFileIsReported()
 {
     QTemporaryFile first;
     QTemporaryFile second;
@@ -325,9 +325,9 @@ void TstProbeTraces::whatMovesNextIsToldToo()
 }
 
 // inotify instances are limited, and other programs on the node need them.
-void TstProbeTraces::whoWatchesNothingTakesNothing()
+void TstProbeTraces::noInotifyInstanceWithoutTraces()
 {
-    if (!kernelTells())
+    if (!hasKernelNotifications())
         QSKIP("the reader does not know this processor's kernel");
     QList<Probe> probes{probe("watchers", "ls -l /proc/$PPID/fd | grep -c inotify; exit 0")};
     for (const QByteArray &watchers : QByteArrayList{"0\n", "1\n"}) {
@@ -341,7 +341,7 @@ void TstProbeTraces::whoWatchesNothingTakesNothing()
 }
 
 // No guard process or shell is started in between, to keep the load on the node low.
-void TstProbeTraces::aQuestionIsOneProcess()
+void TstProbeTraces::aProbeIsOneProcess()
 {
     Channel channel({probe("one", "echo $PPID"), probe("two", "exec printenv 'BINOME'"),
                      probe("none", "exec no-such-command"), probe("three", "echo $PPID")});

@@ -203,7 +203,7 @@ void TstReader::withoutPerlPollingIsSlower()
     const int idle = machine.pollsDuring(12s);
     QVERIFY2(idle >= 3 && idle <= 5, qPrintable(QString::number(idle)));
     QCOMPARE(machine.providers, QStringList({u"fast"_s, u"shell-reader"_s}));
-    machine.probes.askReally(true);
+    machine.probes.setIgnoreTraces(true);
     QVERIFY(machine.pollsDuring(6s) >= 7);
 }
 

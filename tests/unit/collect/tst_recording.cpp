@@ -102,21 +102,21 @@ class TstRecording : public QObject
 {
     Q_OBJECT
 private slots:
-    void everythingComesBack();
+    void everyRecordRoundTrips();
     void secretsAreNotWritten();
-    void unchangedAnswersCostLittle();
-    void cutAnywhereTheWholeBlocksAreRead();
+    void unchangedOutputTakesLittleSpace();
+    void completeBlocksOfATruncatedFileAreRead();
     void damagedBlockEndsTheReading();
-    void whatIsNoRecordingIsRefused_data();
-    void whatIsNoRecordingIsRefused();
+    void otherFileFormatsAreRefused_data();
+    void otherFileFormatsAreRefused();
     void hostileSizesTakeNoMemory_data();
     void hostileSizesTakeNoMemory();
     void fullDiskEndsTheRecording();
-    void recorderRotatesAndForgetsTheOldest();
-    void recorderTellsAboutAFolderThatCannotBe();
+    void recorderRotatesAndDeletesTheOldest();
+    void recorderReportsAnUnusableFolder();
 };
 
-void TstRecording::everythingComesBack()
+void TstRecording::everyRecordRoundTrips()
 {
     const auto read = readBytes(recorded(night()));
     QVERIFY(read);
@@ -137,7 +137,7 @@ void TstRecording::secretsAreNotWritten()
     QVERIFY(std::get<ProbeResult>(read->records.at(1).what).output.contains("***"));
 }
 
-void TstRecording::unchangedAnswersCostLittle()
+void TstRecording::unchangedOutputTakesLittleSpace()
 {
     QByteArray noise;
     for (int i = 0; i < 4000; ++i)
@@ -151,7 +151,7 @@ void TstRecording::unchangedAnswersCostLittle()
              noise);
 }
 
-void TstRecording::cutAnywhereTheWholeBlocksAreRead()
+void TstRecording::completeBlocksOfATruncatedFileAreRead()
 {
     const QByteArray whole = recorded(night());
     qsizetype before = 0;
@@ -182,7 +182,7 @@ void TstRecording::damagedBlockEndsTheReading()
     QVERIFY(read->records.size() < night().size());
 }
 
-void TstRecording::whatIsNoRecordingIsRefused_data()
+void TstRecording::otherFileFormatsAreRefused_data()
 {
     QTest::addColumn<QByteArray>("bytes");
     QTest::newRow("empty") << QByteArray();
@@ -193,7 +193,7 @@ void TstRecording::whatIsNoRecordingIsRefused_data()
     QTest::newRow("zeroes") << QByteArray(4096, '\0');
 }
 
-void TstRecording::whatIsNoRecordingIsRefused()
+void TstRecording::otherFileFormatsAreRefused()
 {
     QFETCH(QByteArray, bytes);
     const auto read = readBytes(bytes);
@@ -246,7 +246,7 @@ void TstRecording::fullDiskEndsTheRecording()
     }
 }
 
-void TstRecording::recorderRotatesAndForgetsTheOldest()
+void TstRecording::recorderRotatesAndDeletesTheOldest()
 {
     QTemporaryDir folder;
     FakeClock clock;
@@ -281,7 +281,7 @@ void TstRecording::recorderRotatesAndForgetsTheOldest()
     QVERIFY(total < 1024 * 1024); // of 2.5 MiB; a file is counted when its blocks are written
 }
 
-void TstRecording::recorderTellsAboutAFolderThatCannotBe()
+void TstRecording::recorderReportsAnUnusableFolder()
 {
     FakeClock clock;
     QTemporaryDir folder;

@@ -106,7 +106,7 @@ class TstReplay : public QObject
 {
     Q_OBJECT
 private slots:
-    void nothingIsKnownBefore()
+    void nothingIsKnownBeforePlayback()
     {
         Replay replay(minute());
         QCOMPARE(replay.store().current()->clusterName, QStringLiteral("pair"));
@@ -114,7 +114,7 @@ private slots:
         QCOMPARE(replay.duration(), Milliseconds(59'500));
     }
 
-    void timeBringsFacts()
+    void factsAppearAsPlaybackAdvances()
     {
         Replay replay(minute());
         replay.advance(10s);
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(published.size() >= 10);
     }
 
-    void aLateAnswerIsLateAgain()
+    void anOverdueProbeIsReplayedAsOverdue()
     {
         Replay replay(minute());
         replay.advance(20s);
@@ -147,13 +147,13 @@ private slots:
         QVERIFY(replay.store().current()->machines[alpha].drbd.known());
     }
 
-    void aSeekIsAsIfItHadPlayed_data()
+    void seekingEqualsPlaying_data()
     {
         QTest::addColumn<int>("ms");
         for (const int ms : {0, 50, 100, 4999, 5000, 20'000, 20'400, 59'500})
             QTest::addRow("%d ms", ms) << ms;
     }
-    void aSeekIsAsIfItHadPlayed()
+    void seekingEqualsPlaying()
     {
         QFETCH(int, ms);
         Replay played(minute());
@@ -168,7 +168,7 @@ private slots:
         QVERIFY(*sought.store().current() == *played.store().current());
     }
 
-    void positionsAreKeptWithin()
+    void positionsAreClamped()
     {
         Replay replay(minute());
         replay.seek(-5s);
@@ -179,7 +179,7 @@ private slots:
         QCOMPARE(replay.position(), replay.duration());
     }
 
-    void speedsAreKeptWithin()
+    void speedsAreClamped()
     {
         Replay replay(minute());
         replay.setSpeed(1e9);
@@ -190,7 +190,7 @@ private slots:
         QCOMPARE(replay.speed(), Replay::slowest);
     }
 
-    void itPlaysToItsEnd()
+    void playbackReachesTheEnd()
     {
         Replay replay(minute());
         QSignalSpy playing(&replay, &Replay::playingChanged);
@@ -204,7 +204,7 @@ private slots:
         QVERIFY(replay.position() < replay.duration());
     }
 
-    void anEmptyRecordingIsNoTrouble()
+    void anEmptyRecordingIsHandled()
     {
         auto recording = std::make_shared<Recording>();
         recording->header.started = started;
@@ -215,7 +215,7 @@ private slots:
         QCOMPARE(replay.position(), Milliseconds(0));
     }
 
-    void aFileIsOpenedWithItsCurves()
+    void aFileOpensWithItsGraphs()
     {
         const QTemporaryDir folder;
         const QString name = folder.filePath(QStringLiteral("a.binrec"));
@@ -251,13 +251,13 @@ private slots:
         QCOMPARE(monitor.view().snapshot, session.replay()->store().current());
     }
 
-    void whatIsNoRecordingIsRefused_data()
+    void otherFileFormatsAreRefused_data()
     {
         QTest::addColumn<QByteArray>("content");
         QTest::newRow("not there") << QByteArray();
         QTest::newRow("something else") << QByteArray("a photo of a cat");
     }
-    void whatIsNoRecordingIsRefused()
+    void otherFileFormatsAreRefused()
     {
         QFETCH(QByteArray, content);
         const QTemporaryDir folder;
@@ -275,7 +275,7 @@ private slots:
         QVERIFY(!session.replay());
     }
 
-    void aSessionMayEndWhileItsCurvesAreMade()
+    void aSessionMayEndWhileGraphsAreBuilt()
     {
         const QTemporaryDir folder;
         const QString name = folder.filePath(QStringLiteral("a.binrec"));
@@ -286,7 +286,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(opened.size(), 1, 30'000);
     }
 
-    void aRecordThatIsYearsLaterIsNoHang()
+    void aGapOfYearsDoesNotHang()
     {
         auto recording = std::make_shared<Recording>(*minute());
         recording->records << answer(std::chrono::hours(24 * 3650), "drbd", procDrbd(1, 1));
@@ -297,7 +297,7 @@ private slots:
     }
 
     // bench_replay does the same with 24 h.
-    void aLongFileShowsTheWholeOfItsCurves()
+    void aLongFileHasCompleteGraphs()
     {
         constexpr qint64 length = 5400; // seconds
         const QTemporaryDir folder;
@@ -331,7 +331,7 @@ private slots:
         }
     }
 
-    void curvesOfTheWholeRecording()
+    void graphsCoverTheWholeRecording()
     {
         const QTemporaryDir folder;
         History history(folder.filePath(QStringLiteral("history.db")));

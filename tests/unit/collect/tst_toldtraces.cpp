@@ -20,14 +20,14 @@ class TstToldTraces : public QObject
 {
     Q_OBJECT
 private slots:
-    void theEndOfAProcessIsTold();
-    void aLinkThatChangesIsTold();
-    void whereNothingGoesUntoldAnAnswerStandsLonger();
-    void aLogOfAnotherTimeGivesWay();
+    void aProcessExitIsReported();
+    void aLinkChangeIsReported();
+    void completeTracesExtendTheCacheLifetime();
+    void anOutdatedLogYieldsToTheCurrentOne();
 };
 
 // The process leaves its PID file behind, as if it had been killed.
-void TstToldTraces::theEndOfAProcessIsTold()
+void TstToldTraces::aProcessExitIsReported()
 {
     const QTemporaryDir root;
     const auto at = [&](const char *name) { return root.filePath(QString::fromLatin1(name)); };
@@ -50,7 +50,7 @@ void TstToldTraces::theEndOfAProcessIsTold()
 }
 
 // Runs in its own network namespace, where the second probe changes a link.
-void TstToldTraces::aLinkThatChangesIsTold()
+void TstToldTraces::aLinkChangeIsReported()
 {
     QList<Probe> probes{probe("net", "echo"), probe("change", "exec ip link set lo up")};
     probes[0].traces = {{u"/sys/class/net"_s}, 0s, {}};
@@ -74,7 +74,7 @@ void TstToldTraces::aLinkThatChangesIsTold()
     QVERIFY(machine.waitForFinished());
 }
 
-void TstToldTraces::whereNothingGoesUntoldAnAnswerStandsLonger()
+void TstToldTraces::completeTracesExtendTheCacheLifetime()
 {
     QTemporaryFile log(QDir::tempPath() + u"/journal"_s);
     QVERIFY(log.open() && log.write("x") == 1 && log.flush());
@@ -95,7 +95,7 @@ void TstToldTraces::whereNothingGoesUntoldAnAnswerStandsLonger()
 }
 
 // As when a daemon was reconfigured to log elsewhere and its old log still exists.
-void TstToldTraces::aLogOfAnotherTimeGivesWay()
+void TstToldTraces::anOutdatedLogYieldsToTheCurrentOne()
 {
     QTemporaryFile old;
     QTemporaryFile log;

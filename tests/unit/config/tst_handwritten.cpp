@@ -121,7 +121,7 @@ private slots:
     {
         const QTemporaryDir folder;
         const QString path = folder.filePath(u"duo.json"_s);
-        QVERIFY(writeWhole(backupOf(path), sample.toUtf8()));
+        QVERIFY(writeAtomically(backupOf(path), sample.toUtf8()));
         QByteArrayList files{edited(u"\"alder\""_s, u"\"alder\" \"jumpHost\": \"gate\""_s),
                              edited(u": 1,"_s, u": 1, \"jumpHost\": \"gate\","_s)};
         for (const QString &key :
@@ -129,7 +129,7 @@ private slots:
                  .split(u' '))
             files << edited(u"\"alder\""_s, u"\"alder\", \"%1\": \"gate\""_s.arg(key));
         for (const QByteArray &file : std::as_const(files)) {
-            QVERIFY(writeWhole(path, file));
+            QVERIFY(writeAtomically(path, file));
             QVERIFY2(!loadProfile(path), file.constData());
         }
     }
@@ -140,7 +140,7 @@ private slots:
         const QString path = folder.filePath(u"passwords"_s);
         const ClusterProfile profile = profileFromJson(sample.toUtf8()).value();
         const auto read = [&](const QByteArray &content) {
-            const auto passwords = writeWhole(path, content).and_then([&] {
+            const auto passwords = writeAtomically(path, content).and_then([&] {
                 return readNodePasswords(path, profile);
             });
             return passwords ? passwords->values().join(u'|') : u"refused"_s;

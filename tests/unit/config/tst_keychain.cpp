@@ -36,7 +36,7 @@ class TstKeychain : public QObject
 private slots:
     void initTestCase();
     void cleanupTestCase();
-    void theSystemRemembersAndForgets();
+    void systemKeychainStoresAndRemovesSecrets();
 
 private:
     QTemporaryDir m_folder;
@@ -80,7 +80,7 @@ void TstKeychain::cleanupTestCase()
     qunsetenv("DBUS_SESSION_BUS_ADDRESS");
 }
 
-void TstKeychain::theSystemRemembersAndForgets()
+void TstKeychain::systemKeychainStoresAndRemovesSecrets()
 {
     KeychainStore store;
     const SecretKey ours{QUuid::createUuid().toString(), QStringLiteral("nœud 1"),

@@ -36,14 +36,14 @@ class TstOneInstance : public QObject
 private slots:
     void init() { m_home = std::make_unique<QTemporaryDir>(); }
 
-    void theFirstStartIsTheWindow()
+    void theFirstInstanceOwnsTheWindow()
     {
         const Start first(clusters());
         QCOMPARE(first.alone.size(), 1);
         QCOMPARE(first.handedOver.size(), 0);
     }
 
-    void aLaterStartTellsTheFirstWhatToOpen()
+    void aLaterInstanceForwardsItsRequest()
     {
         const Start first(clusters());
         Start second(clusters(), QStringLiteral("Grappe « Nord »"));
@@ -53,7 +53,7 @@ private slots:
         QCOMPARE(first.asked.first().first().toString(), QStringLiteral("Grappe « Nord »"));
     }
 
-    void everyLaterStartIsHeard()
+    void everyLaterInstanceIsReceived()
     {
         const Start first(clusters());
         for (int i = 1; i <= 3; ++i) {
@@ -63,7 +63,7 @@ private slots:
         }
     }
 
-    void thePlaceIsFreeOnceTheFirstEnded()
+    void theLockIsFreeAfterTheFirstInstanceExits()
     {
         {
             const Start first(clusters());
@@ -83,7 +83,7 @@ private slots:
         QCOMPARE(first.asked.size(), 0);
     }
 
-    void aHolderThatDoesNotAnswerIsNotWaitedForForever()
+    void anUnresponsiveInstanceTimesOut()
     {
         QLockFile held(clusters() + QStringLiteral("/../window.lock"));
         held.setStaleLockTime(0);
@@ -94,7 +94,7 @@ private slots:
     }
 
     // As on a medium that cannot be written, where no lock can lie; also for root.
-    void aFolderThatCannotBeWrittenStopsNobody()
+    void anUnwritableFolderDoesNotPreventStartup()
     {
         QFile file(m_home->filePath(QStringLiteral("file")));
         QVERIFY(file.open(QIODevice::WriteOnly));

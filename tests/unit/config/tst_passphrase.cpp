@@ -12,32 +12,32 @@ class TstPassphrase : public QObject
 {
     Q_OBJECT
 private slots:
-    void onlyTheSameWordOpens();
-    void aSealOfAnotherProgramIsRead();
-    void noSealOpensForNobody_data();
-    void noSealOpensForNobody();
+    void onlyTheSamePassphraseMatches();
+    void aHashFromAnotherProgramIsAccepted();
+    void anInvalidHashMatchesNothing_data();
+    void anInvalidHashMatchesNothing();
 };
 
-void TstPassphrase::onlyTheSameWordOpens()
+void TstPassphrase::onlyTheSamePassphraseMatches()
 {
     const QString word = u"trois chênes, été"_s;
-    const QString seal = sealedPassphrase(word);
-    QVERIFY(opensSeal(seal, word));
-    QVERIFY(!opensSeal(seal, u"trois chenes, ete"_s));
-    QVERIFY(!opensSeal(seal, QString()));
+    const QString seal = hashedPassphrase(word);
+    QVERIFY(matchesPassphraseHash(seal, word));
+    QVERIFY(!matchesPassphraseHash(seal, u"trois chenes, ete"_s));
+    QVERIFY(!matchesPassphraseHash(seal, QString()));
     QVERIFY(!seal.contains(word));
-    QVERIFY(seal != sealedPassphrase(word)); // a salt of its own
+    QVERIFY(seal != hashedPassphrase(word)); // a salt of its own
 }
 
 // By Python: hashlib.pbkdf2_hmac("sha512", b"oak", b"salt", 2, 32)
-void TstPassphrase::aSealOfAnotherProgramIsRead()
+void TstPassphrase::aHashFromAnotherProgramIsAccepted()
 {
     const QString seal = u"pbkdf2-sha512$2$c2FsdA==$b+rmVD6UccM/prjO5793wK3kHrVXTYbh/80wEg/npvY="_s;
-    QVERIFY(opensSeal(seal, u"oak"_s));
-    QVERIFY(!opensSeal(seal, u"elm"_s));
+    QVERIFY(matchesPassphraseHash(seal, u"oak"_s));
+    QVERIFY(!matchesPassphraseHash(seal, u"elm"_s));
 }
 
-void TstPassphrase::noSealOpensForNobody_data()
+void TstPassphrase::anInvalidHashMatchesNothing_data()
 {
     QTest::addColumn<QString>("seal");
     QTest::newRow("empty") << QString();
@@ -48,11 +48,11 @@ void TstPassphrase::noSealOpensForNobody_data()
     QTest::newRow("cut short") << u"pbkdf2-sha512$2$c2FsdA=="_s;
 }
 
-void TstPassphrase::noSealOpensForNobody()
+void TstPassphrase::anInvalidHashMatchesNothing()
 {
     QFETCH(QString, seal);
-    QVERIFY(!opensSeal(seal, u"oak"_s));
-    QVERIFY(!opensSeal(seal, QString()));
+    QVERIFY(!matchesPassphraseHash(seal, u"oak"_s));
+    QVERIFY(!matchesPassphraseHash(seal, QString()));
 }
 
 BINOME_TEST(TstPassphrase)

@@ -21,8 +21,8 @@ private slots:
     void namesTheWrongKey_data();
     void namesTheWrongKey();
     void namesTheMachineThatIsWrong();
-    void acceptsEveryWayToJump_data();
-    void acceptsEveryWayToJump();
+    void acceptsEveryJumpHostForm_data();
+    void acceptsEveryJumpHostForm();
     void survivesGarbage();
 };
 
@@ -167,7 +167,7 @@ void TstProfile::namesTheMachineThatIsWrong()
     QCOMPARE(fault->key, QStringLiteral("name"));
 }
 
-void TstProfile::acceptsEveryWayToJump_data()
+void TstProfile::acceptsEveryJumpHostForm_data()
 {
     QTest::addColumn<QString>("jump");
     for (const char *jump : {"node1", "gate.example.org", "me@gate", "me@gate:2222", "10.0.0.1:22",
@@ -175,7 +175,7 @@ void TstProfile::acceptsEveryWayToJump_data()
         QTest::newRow(jump) << QString::fromLatin1(jump);
 }
 
-void TstProfile::acceptsEveryWayToJump()
+void TstProfile::acceptsEveryJumpHostForm()
 {
     QFETCH(QString, jump);
     const auto read = profileFromJson(withMachineKey(QStringLiteral("jumpHost"), jump));

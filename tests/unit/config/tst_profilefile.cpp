@@ -35,15 +35,15 @@ private slots:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
     void savesAndLoads();
     void keepsThePreviousAsBackup();
-    void readsTheBackupOfAFileCutAnywhere();
+    void readsTheBackupOfATruncatedFile();
     void damagedFileDoesNotReplaceTheBackup();
-    void removesAllThatWasKept();
-    void saysWhatIsWrongWithoutBackup();
-    void aMissingFileIsStorage();
-    void doesNotSaveWhatItWouldNotRead();
+    void removesAllStoredFiles();
+    void reportsTheErrorWithoutABackup();
+    void aMissingProfileIsAStorageError();
+    void doesNotSaveAnInvalidProfile();
     void doesNotWriteOverANewerFormat();
     void fullDiskLeavesTheFileAsItWas();
-    void unwritableFolderIsStorage();
+    void unwritableProfileFolderIsAStorageError();
     void aLeftoverOfAnInterruptedWriteIsNoProfile();
     void findsTheFilesOfAnyName_data();
     void findsTheFilesOfAnyName();
@@ -76,7 +76,7 @@ void TstProfileFile::keepsThePreviousAsBackup()
     QCOMPARE(content(backup()), first);
 }
 
-void TstProfileFile::readsTheBackupOfAFileCutAnywhere()
+void TstProfileFile::readsTheBackupOfATruncatedFile()
 {
     const QByteArray whole = toJson(full());
     QVERIFY(put(backup(), whole));
@@ -102,7 +102,7 @@ void TstProfileFile::damagedFileDoesNotReplaceTheBackup()
     QCOMPARE(loadProfile(path())->profile, changed);
 }
 
-void TstProfileFile::removesAllThatWasKept()
+void TstProfileFile::removesAllStoredFiles()
 {
     QVERIFY(put(path(), "{"));
     QVERIFY(saveProfile(full(), path()));
@@ -114,7 +114,7 @@ void TstProfileFile::removesAllThatWasKept()
     QVERIFY(QDir(m_folder->path()).entryList(QDir::Files).isEmpty());
 }
 
-void TstProfileFile::saysWhatIsWrongWithoutBackup()
+void TstProfileFile::reportsTheErrorWithoutABackup()
 {
     QVERIFY(put(path(), withMachineKey(QStringLiteral("port"), 0)));
     QVERIFY(put(backup(), "{"));
@@ -123,14 +123,14 @@ void TstProfileFile::saysWhatIsWrongWithoutBackup()
     QCOMPARE(loaded.error().what.args, QList<Argument>{QStringLiteral("machines[1].port")});
 }
 
-void TstProfileFile::aMissingFileIsStorage()
+void TstProfileFile::aMissingProfileIsAStorageError()
 {
     const auto loaded = loadProfile(path());
     QVERIFY(!loaded);
     QCOMPARE(loaded.error().kind, ErrorKind::Storage);
 }
 
-void TstProfileFile::doesNotSaveWhatItWouldNotRead()
+void TstProfileFile::doesNotSaveAnInvalidProfile()
 {
     ClusterProfile twice = full();
     twice.machines.append(machine("node1"));
@@ -169,7 +169,7 @@ void TstProfileFile::fullDiskLeavesTheFileAsItWas()
     QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files).size(), 1); // nothing left lying about
 }
 
-void TstProfileFile::unwritableFolderIsStorage()
+void TstProfileFile::unwritableProfileFolderIsAStorageError()
 {
     QVERIFY(put(m_folder->filePath(QStringLiteral("file")), "x"));
     const auto saved = saveProfile(full(), m_folder->filePath(QStringLiteral("file/cluster.json")));

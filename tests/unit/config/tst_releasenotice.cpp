@@ -21,7 +21,7 @@ private slots:
         QCOMPARE(notice->page, QUrl(u"https://example.org/new?a=1"_s));
     }
 
-    void whatIsNoNoticeIsSaid_data()
+    void anInvalidNoticeIsReported_data()
     {
         QTest::addColumn<QByteArray>("document");
         QTest::addColumn<QString>("sentence");
@@ -40,7 +40,7 @@ private slots:
                                   << u"“version” must be a single-line string."_s;
     }
 
-    void whatIsNoNoticeIsSaid()
+    void anInvalidNoticeIsReported()
     {
         QFETCH(QByteArray, document);
         QFETCH(QString, sentence);
@@ -50,7 +50,7 @@ private slots:
         QCOMPARE(rendered(notice.error().what, QLocale::c()), sentence);
     }
 
-    void aVersionIsNumbersAlone_data()
+    void aVersionMustBeNumeric_data()
     {
         QTest::addColumn<QString>("version");
         for (const char *version :
@@ -59,14 +59,14 @@ private slots:
             QTest::newRow(version) << QString::fromUtf8(version);
     }
 
-    void aVersionIsNumbersAlone()
+    void aVersionMustBeNumeric()
     {
         QFETCH(QString, version);
         QVERIFY(!readReleaseNotice(
             u"{\"version\":\"%1\",\"page\":\"https://example.org\"}"_s.arg(version).toUtf8()));
     }
 
-    void aPageIsHttpsAlone_data()
+    void aPageMustUseHttps_data()
     {
         QTest::addColumn<QString>("page");
         for (const char *page :
@@ -77,7 +77,7 @@ private slots:
         QTest::newRow("endless") << u"https://example.org/"_s + QString(3000, u'a');
     }
 
-    void aPageIsHttpsAlone()
+    void aPageMustUseHttps()
     {
         QFETCH(QString, page);
         QVERIFY(
@@ -93,7 +93,7 @@ private slots:
         QVERIFY(!isNewer(QVersionNumber(0, 9), u"1.0.0"_s));
     }
 
-    void onlyASafeAddressIsAsked_data()
+    void onlyASafeUrlIsRequested_data()
     {
         QTest::addColumn<QString>("address");
         QTest::addColumn<QString>("sentence");
@@ -113,7 +113,7 @@ private slots:
                                << u"The address must not contain a login."_s;
     }
 
-    void onlyASafeAddressIsAsked()
+    void onlyASafeUrlIsRequested()
     {
         QFETCH(QString, address);
         QFETCH(QString, sentence);

@@ -56,7 +56,7 @@ class TstSecrets : public QObject
 private slots:
     void keysOfDifferentThingsDiffer();
     void remembersAndForgets();
-    void withoutAKeychainEveryCallSaysSo();
+    void withoutAKeychainEveryCallFails();
     void withoutASessionBusNothingHangsAndNoFileIsWritten();
 };
 
@@ -82,7 +82,7 @@ void TstSecrets::remembersAndForgets()
     QCOMPARE(settled(store.read(key)).value(), std::nullopt);
 }
 
-void TstSecrets::withoutAKeychainEveryCallSaysSo()
+void TstSecrets::withoutAKeychainEveryCallFails()
 {
     MemorySecrets memory;
     memory.missing = true;

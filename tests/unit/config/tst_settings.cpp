@@ -19,24 +19,24 @@ class TstSettings : public QObject
     Q_OBJECT
 private slots:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
-    void rowsStandInTheOrderOfTheirKeys();
-    void everyDefaultIsPossible();
+    void rowsAreInKeyOrder();
+    void everyDefaultIsValid();
     void defaultsWithoutFile();
     void remembersEveryType();
     void keepsProfilesApart();
     void forgetsAProfile();
-    void tellsAChangeOnce();
+    void signalsAChangeOnce();
     void clampsNumbers_data();
     void clampsNumbers();
-    void impossibleValuesReadAsDefaults_data();
-    void impossibleValuesReadAsDefaults();
-    void keepsWhatItDoesNotKnow();
-    void whatAnotherWorkstationChangedStays();
-    void fileThatWentAwayIsWrittenWhole();
-    void savesBySelf();
-    void readsTheBackupOfAFileCutAnywhere();
+    void invalidValuesReadAsDefaults_data();
+    void invalidValuesReadAsDefaults();
+    void keepsUnknownSettings();
+    void keepsChangesFromAnotherWorkstation();
+    void deletedFileIsRewrittenInFull();
+    void savesAutomatically();
+    void readsTheBackupOfATruncatedFile();
     void startsFromDefaultsWhenAllIsDamaged();
-    void fullDiskIsToldAndLosesNothing();
+    void fullDiskIsReportedAndLosesNothing();
 
 private:
     QString path() const { return m_folder->filePath(QStringLiteral("settings.json")); }
@@ -57,7 +57,7 @@ private:
     std::unique_ptr<QTemporaryDir> m_folder;
 };
 
-void TstSettings::rowsStandInTheOrderOfTheirKeys()
+void TstSettings::rowsAreInKeyOrder()
 {
     QSet<QByteArray> names;
     for (qsizetype i = 0; i < settingRows().size(); ++i) {
@@ -68,7 +68,7 @@ void TstSettings::rowsStandInTheOrderOfTheirKeys()
     QCOMPARE(settingRows().size(), qsizetype(Key::WindowState) + 1);
 }
 
-void TstSettings::everyDefaultIsPossible()
+void TstSettings::everyDefaultIsValid()
 {
     for (const SettingRow &row : settingRows()) {
         if (!row.words.isEmpty())
@@ -132,7 +132,7 @@ void TstSettings::forgetsAProfile()
     QCOMPARE(again.value<Key::WindowState>(QStringLiteral("b")), QByteArray("two"));
 }
 
-void TstSettings::tellsAChangeOnce()
+void TstSettings::signalsAChangeOnce()
 {
     Settings settings(path());
     QSignalSpy changed(&settings, &Settings::changed);
@@ -164,7 +164,7 @@ void TstSettings::clampsNumbers()
     QCOMPARE(settings.value<Key::EvidenceFontSize>(), 32);
 }
 
-void TstSettings::impossibleValuesReadAsDefaults_data()
+void TstSettings::invalidValuesReadAsDefaults_data()
 {
     QTest::addColumn<QByteArray>("json");
     QTest::newRow("unknown word") << QByteArray(R"({"language": "tlh", "evidenceFontSize": 10})");
@@ -173,7 +173,7 @@ void TstSettings::impossibleValuesReadAsDefaults_data()
     QTest::newRow("profiles no object") << QByteArray(R"({"profiles": [1, 2]})");
 }
 
-void TstSettings::impossibleValuesReadAsDefaults()
+void TstSettings::invalidValuesReadAsDefaults()
 {
     QFETCH(QByteArray, json);
     QVERIFY(put(json));
@@ -183,7 +183,7 @@ void TstSettings::impossibleValuesReadAsDefaults()
     QVERIFY(settings.value<Key::WindowState>(QStringLiteral("lab")).isEmpty());
 }
 
-void TstSettings::keepsWhatItDoesNotKnow()
+void TstSettings::keepsUnknownSettings()
 {
     QVERIFY(put(R"({"future": {"a": [1]}, "profiles": {"lab": {"zoom": 2}}})"));
     {
@@ -197,7 +197,7 @@ void TstSettings::keepsWhatItDoesNotKnow()
     QCOMPARE(profiles[QStringLiteral("lab")].toObject()[QStringLiteral("zoom")].toInt(), 2);
 }
 
-void TstSettings::whatAnotherWorkstationChangedStays()
+void TstSettings::keepsChangesFromAnotherWorkstation()
 {
     QVERIFY(put(R"({"theme": "dark", "profiles": {"gone": {"windowState": "eA=="}}})"));
     Settings here(path());
@@ -217,7 +217,7 @@ void TstSettings::whatAnotherWorkstationChangedStays()
     QVERIFY(!content().contains("gone"));
 }
 
-void TstSettings::fileThatWentAwayIsWrittenWhole()
+void TstSettings::deletedFileIsRewrittenInFull()
 {
     QVERIFY(put(R"({"theme": "dark"})"));
     Settings settings(path());
@@ -227,14 +227,14 @@ void TstSettings::fileThatWentAwayIsWrittenWhole()
     QCOMPARE(Settings(path()).value<Key::Theme>(), Theme::Dark);
 }
 
-void TstSettings::savesBySelf()
+void TstSettings::savesAutomatically()
 {
     Settings settings(path());
     settings.set<Key::Theme>(Theme::Light);
     QTRY_VERIFY_WITH_TIMEOUT(content().contains("light"), 20'000);
 }
 
-void TstSettings::readsTheBackupOfAFileCutAnywhere()
+void TstSettings::readsTheBackupOfATruncatedFile()
 {
     const QByteArray whole = R"({"theme": "dark", "profiles": {"lab": {"windowState": "eA=="}}})";
     QVERIFY(put(whole, QStringLiteral(".bak")));
@@ -260,7 +260,7 @@ void TstSettings::startsFromDefaultsWhenAllIsDamaged()
     QCOMPARE(Settings(path()).value<Key::Theme>(), Theme::Dark);
 }
 
-void TstSettings::fullDiskIsToldAndLosesNothing()
+void TstSettings::fullDiskIsReportedAndLosesNothing()
 {
     if (!FullDisk::possible)
         QSKIP("no way to fill a disk here");

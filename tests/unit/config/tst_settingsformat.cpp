@@ -30,7 +30,7 @@ private slots:
         QVERIFY(!settings.trouble());
     }
 
-    void anOlderFileIsPutAsideBeforeItIsWrittenOver()
+    void anOlderFileIsBackedUpBeforeOverwriting()
     {
         const QByteArray older = "{\"theme\": \"dark\", \"evidenceFontSize\": 20}\n";
         QVERIFY(put(older));
@@ -64,7 +64,7 @@ private slots:
         QVERIFY(!QFile::exists(path() + QStringLiteral(".bak")));
     }
 
-    void aDamagedFileIsToldAndKept()
+    void aDamagedFileIsReportedAndKept()
     {
         const QByteArray cut = "{\"theme\": \"da";
         QVERIFY(put(cut));
@@ -80,7 +80,7 @@ private slots:
         QCOMPARE(Settings(path()).value<Key::EvidenceFontSize>(), 30);
     }
 
-    void whatIsDamagedBesideANewerOneIsNotWrittenEither()
+    void aDamagedFileWithANewerBackupIsNotOverwritten()
     {
         const QByteArray newer = "{\"formatVersion\": 7}\n";
         QVERIFY(put("{"));
@@ -92,7 +92,7 @@ private slots:
         QCOMPARE(content(QStringLiteral(".bak")), newer);
     }
 
-    void somethingThatCannotBeReadIsNotWrittenOver()
+    void anUnreadableFileIsNotOverwritten()
     {
         QVERIFY(QDir().mkpath(path())); // a folder in its place: unreadable for root, too
         Settings settings(path());

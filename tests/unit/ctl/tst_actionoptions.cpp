@@ -19,7 +19,7 @@ class TstActionOptions : public QObject
 {
     Q_OBJECT
 private slots:
-    void yesStandsForANameThatIsTyped();
+    void yesReplacesATypedName();
     void aBlankReasonIsRefused();
     void yesAloneStopsNoService();
     void yesOverridesNoInterlock();
@@ -58,7 +58,7 @@ QJsonObject object(const QByteArray &document)
 }
 } // namespace
 
-void TstActionOptions::yesStandsForANameThatIsTyped()
+void TstActionOptions::yesReplacesATypedName()
 {
     ActionPlan plan = acknowledging();
     plan.needs = UserRole::Operator;

@@ -47,20 +47,20 @@ class TstBinomectlConf : public QObject
     Q_OBJECT
 private slots:
     void lintOfAGoodFileSucceeds();
-    void lintOfABadFileIsOne();
-    void lintOfAMalformedFileSaysItsPlace();
+    void lintOfABadFileExitsWithOne();
+    void lintOfAMalformedFileReportsThePosition();
     void lintAgainstTheRunningFile();
     void lintForAReleaseAndAStack();
     void aRefusalNamesTheExpectedInput();
-    void lintSpeaksFrench();
+    void lintOutputIsTranslated();
     void diffByLineAndByMeaning();
     void diffAsText();
     void diffNeverShowsAPassword();
     void diffOfAMalformedFileIsByLineOnly();
-    void historySpeaksOfEveryKindOfCluster();
-    void wrongUsageIsSixtyFour_data();
-    void wrongUsageIsSixtyFour();
-    void badInputIsSixtyFive();
+    void historyCoversEveryClusterType();
+    void wrongUsageExitsWith64_data();
+    void wrongUsageExitsWith64();
+    void badInputExitsWith65();
 
 private:
     Outcome run(const QStringList &arguments, const QByteArray &input = {},
@@ -109,7 +109,7 @@ void TstBinomectlConf::lintOfAGoodFileSucceeds()
     QVERIFY(!outcome.output.contains("hunter2"));
 }
 
-void TstBinomectlConf::lintOfABadFileIsOne()
+void TstBinomectlConf::lintOfABadFileExitsWithOne()
 {
     const Outcome outcome
         = run({u"lint"_s, u"--json"_s, u"-"_s},
@@ -123,7 +123,7 @@ void TstBinomectlConf::lintOfABadFileIsOne()
     QCOMPARE(first[u"fix"_s].toString(), u"set votes to 1"_s);
 }
 
-void TstBinomectlConf::lintOfAMalformedFileSaysItsPlace()
+void TstBinomectlConf::lintOfAMalformedFileReportsThePosition()
 {
     const QString file = fileWith(u"bad"_s, "<cluster>\n  <cman x=1/>\n</cluster>\n");
     const Outcome outcome = run({u"lint"_s, file});
@@ -163,7 +163,7 @@ void TstBinomectlConf::aRefusalNamesTheExpectedInput()
                 .errors.contains("16"));
 }
 
-void TstBinomectlConf::lintSpeaksFrench()
+void TstBinomectlConf::lintOutputIsTranslated()
 {
     const Outcome outcome = run({u"lint"_s, u"-"_s}, conf, u"fr"_s);
     QCOMPARE(outcome.code, 0);
@@ -230,7 +230,7 @@ void TstBinomectlConf::diffOfAMalformedFileIsByLineOnly()
     QVERIFY(outcome.errors.contains("line "));
 }
 
-void TstBinomectlConf::historySpeaksOfEveryKindOfCluster()
+void TstBinomectlConf::historyCoversEveryClusterType()
 {
     {
         Core::ConfHistory history(m_folder.filePath(u"state/configurations/pair.db"_s));
@@ -247,7 +247,7 @@ void TstBinomectlConf::historySpeaksOfEveryKindOfCluster()
              outcome.output.constData());
 }
 
-void TstBinomectlConf::wrongUsageIsSixtyFour_data()
+void TstBinomectlConf::wrongUsageExitsWith64_data()
 {
     QTest::addColumn<QStringList>("arguments");
     QTest::newRow("lint of nothing") << QStringList{u"lint"_s};
@@ -260,7 +260,7 @@ void TstBinomectlConf::wrongUsageIsSixtyFour_data()
         << QStringList{u"conf"_s, u"diff"_s, u"/nowhere/a"_s, u"/nowhere/b"_s};
 }
 
-void TstBinomectlConf::wrongUsageIsSixtyFour()
+void TstBinomectlConf::wrongUsageExitsWith64()
 {
     QFETCH(QStringList, arguments);
     const Outcome outcome = run(arguments);
@@ -269,7 +269,7 @@ void TstBinomectlConf::wrongUsageIsSixtyFour()
     QVERIFY(outcome.errors.contains("--help"));
 }
 
-void TstBinomectlConf::badInputIsSixtyFive()
+void TstBinomectlConf::badInputExitsWith65()
 {
     const QString running = fileWith(u"running"_s, "no XML");
     QCOMPARE(run({u"lint"_s, u"-"_s, u"--against"_s, running}, conf).code, 65);

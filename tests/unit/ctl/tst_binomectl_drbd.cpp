@@ -23,11 +23,11 @@ class TstBinomectlDrbd : public QObject
 {
     Q_OBJECT
 private slots:
-    void eachSideTellsWhatWouldBeLost();
-    void whatIsNotKnownIsNull();
-    void peopleReadWhatIsCopied();
-    void wrongWords_data();
-    void wrongWords();
+    void eachSideReportsItsPossibleLoss();
+    void unknownSideValuesAreNull();
+    void textOutputListsTheSavedVolumes();
+    void invalidArgumentsAreRejected_data();
+    void invalidArgumentsAreRejected();
     void invalidRepairOptionsAreExplained_data();
     void invalidRepairOptionsAreExplained();
 };
@@ -43,7 +43,7 @@ QJsonObject sideOfR1(const ClusterSnapshot &snapshot, int side)
 }
 } // namespace
 
-void TstBinomectlDrbd::eachSideTellsWhatWouldBeLost()
+void TstBinomectlDrbd::eachSideReportsItsPossibleLoss()
 {
     const QJsonObject second = sideOfR1(Sample::bothWrote(), 1);
     QCOMPARE(second[u"node"_s].toString(), Sample::node(2).text());
@@ -55,21 +55,21 @@ void TstBinomectlDrbd::eachSideTellsWhatWouldBeLost()
     QCOMPARE(volumes.at(1)[u"mustSave"_s].toBool(), true);
 }
 
-void TstBinomectlDrbd::whatIsNotKnownIsNull()
+void TstBinomectlDrbd::unknownSideValuesAreNull()
 {
     ClusterSnapshot snapshot = Sample::bothWrote();
     snapshot.machines[Sample::node(2)].running.value.reset();
     QVERIFY(sideOfR1(snapshot, 1)[u"guests"_s].isNull());
 }
 
-void TstBinomectlDrbd::peopleReadWhatIsCopied()
+void TstBinomectlDrbd::textOutputListsTheSavedVolumes()
 {
     const QString text = Ctl::sidesText(splitBrains(Sample::bothWrote()));
     QVERIFY2(text.contains(u"saved first: r1vg/vm-101-disk-1"_s), qPrintable(text));
     QVERIFY(Ctl::sidesText({}).contains(u"No resource"_s));
 }
 
-void TstBinomectlDrbd::wrongWords_data()
+void TstBinomectlDrbd::invalidArgumentsAreRejected_data()
 {
     QTest::addColumn<QStringList>("words");
     QTest::newRow("drbd: no node") << QStringList{u"drbd"_s, u"pair"_s, u"connect"_s, u"r1"_s};
@@ -85,7 +85,7 @@ void TstBinomectlDrbd::wrongWords_data()
         u"split-brain"_s, u"pair"_s, u"r1"_s, u"--discard"_s, u"node2"_s, u"--folder"_s};
 }
 
-void TstBinomectlDrbd::wrongWords()
+void TstBinomectlDrbd::invalidArgumentsAreRejected()
 {
     QFETCH(const QStringList, words);
     const Ctl::Subcommand command = Ctl::subcommandNamed(words.first()).value_or(Ctl::Subcommand());

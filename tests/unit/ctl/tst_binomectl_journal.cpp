@@ -21,17 +21,17 @@ class TstBinomectlJournal : public QObject
     Q_OBJECT
 private slots:
     void init();
-    void whatWasDoneToThisClusterIsListed();
-    void aChangedLineIsOne();
-    void whoOnlyLooksConcludesNothing();
+    void actionsOnThisClusterAreListed();
+    void aTamperedLineExitsWithOne();
+    void statusLeavesUnfinishedEntriesOpen();
 
 private:
-    struct Told {
+    struct JournalCommandResult {
         int code = -1;
         QByteArray output;
         QJsonObject json() const { return QJsonDocument::fromJson(output).object(); }
     };
-    Told run(const QStringList &arguments) const;
+    JournalCommandResult run(const QStringList &arguments) const;
     QString path() const { return m_home->filePath(u"binome/state/journal.db"_s); }
     qint64 intend(const QString &cluster) const; // never concluded
 
@@ -50,7 +50,8 @@ void TstBinomectlJournal::init()
     QVERIFY(saveProfile({u"pair"_s, {node}, false}, m_profile));
 }
 
-TstBinomectlJournal::Told TstBinomectlJournal::run(const QStringList &arguments) const
+TstBinomectlJournal::JournalCommandResult
+TstBinomectlJournal::run(const QStringList &arguments) const
 {
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
@@ -59,8 +60,8 @@ TstBinomectlJournal::Told TstBinomectlJournal::run(const QStringList &arguments)
     process.start(Testing::program("binomectl"), QStringList{u"--lang=en"_s} + arguments);
     process.closeWriteChannel();
     return process.waitForFinished(60'000)
-        ? Told{process.exitCode(), process.readAllStandardOutput()}
-        : Told();
+        ? JournalCommandResult{process.exitCode(), process.readAllStandardOutput()}
+        : JournalCommandResult();
 }
 
 qint64 TstBinomectlJournal::intend(const QString &cluster) const
@@ -78,7 +79,7 @@ qint64 TstBinomectlJournal::intend(const QString &cluster) const
     return id.result().value_or(0);
 }
 
-void TstBinomectlJournal::whatWasDoneToThisClusterIsListed()
+void TstBinomectlJournal::actionsOnThisClusterAreListed()
 {
     const qint64 id = intend(u"pair"_s);
     QVERIFY(id > 0 && intend(u"another"_s) > 0);
@@ -86,7 +87,7 @@ void TstBinomectlJournal::whatWasDoneToThisClusterIsListed()
         Journal journal(path());
         journal.conclude(id, {OutcomeKind::Done, 2, {}}, QDateTime::currentDateTimeUtc());
     }
-    const Told told = run({u"journal"_s, m_profile, u"--json"_s});
+    const JournalCommandResult told = run({u"journal"_s, m_profile, u"--json"_s});
     QCOMPARE(told.code, 0);
     const QJsonObject json = told.json();
     QCOMPARE(json[u"check"_s][u"whole"_s].toBool(), true);
@@ -94,11 +95,11 @@ void TstBinomectlJournal::whatWasDoneToThisClusterIsListed()
     const QJsonObject entry = json[u"entries"_s].toArray().first().toObject();
     QCOMPARE(entry[u"title"_s].toString(), u"Fence node2"_s);
     QCOMPARE(entry[u"outcome"_s][u"result"_s].toString(), u"done"_s);
-    const Told text = run({u"journal"_s, m_profile});
+    const JournalCommandResult text = run({u"journal"_s, m_profile});
     QVERIFY2(text.output.contains("ann@desk  Fence node2: it hangs"), text.output.constData());
 }
 
-void TstBinomectlJournal::aChangedLineIsOne()
+void TstBinomectlJournal::aTamperedLineExitsWithOne()
 {
     QVERIFY(intend(u"pair"_s) > 0);
     {
@@ -110,13 +111,13 @@ void TstBinomectlJournal::aChangedLineIsOne()
         QVERIFY(query.exec(u"UPDATE line SET body = replace(body, 'ann', 'bob')"_s));
     }
     QSqlDatabase::removeDatabase(u"tamperer"_s);
-    const Told told = run({u"journal"_s, m_profile, u"--json"_s});
+    const JournalCommandResult told = run({u"journal"_s, m_profile, u"--json"_s});
     QCOMPARE(told.code, 1);
     QCOMPARE(told.json()[u"check"_s][u"firstBad"_s].toInt(), 1);
 }
 
 // The notice of it is for the person who opens the window.
-void TstBinomectlJournal::whoOnlyLooksConcludesNothing()
+void TstBinomectlJournal::statusLeavesUnfinishedEntriesOpen()
 {
     QVERIFY(intend(u"pair"_s) > 0);
     QCOMPARE(run({u"status"_s, m_profile}).code, 69);

@@ -34,14 +34,14 @@ private slots:
     void readsStandardInput();
     void readsAFile();
     void unknownFactsAreNull();
-    void keysAreThoseOfTheManual();
+    void keysMatchTheManual();
     void badInputSaysFileLineColumnAndExpectation();
-    void wrongUsageIsSixtyFour_data();
-    void wrongUsageIsSixtyFour();
+    void wrongUsageExitsWith64_data();
+    void wrongUsageExitsWith64();
     void helpAndVersionSucceed_data();
     void helpAndVersionSucceed();
-    void languageOptionStandsAnywhere();
-    void speaksTheLanguageAskedFor();
+    void languageOptionWorksInAnyPosition();
+    void usesTheRequestedLanguage();
     void endlessInputIsRefused();
 
 private:
@@ -111,7 +111,7 @@ void TstBinomectlParse::unknownFactsAreNull()
     }
 }
 
-void TstBinomectlParse::keysAreThoseOfTheManual()
+void TstBinomectlParse::keysMatchTheManual()
 {
     const Outcome outcome = run({QStringLiteral("parse"), QStringLiteral("proc-drbd")}, drbd);
     const QJsonArray devices
@@ -134,7 +134,7 @@ void TstBinomectlParse::badInputSaysFileLineColumnAndExpectation()
     QVERIFY2(outcome.errors.contains("noise"), outcome.errors.constData());
 }
 
-void TstBinomectlParse::wrongUsageIsSixtyFour_data()
+void TstBinomectlParse::wrongUsageExitsWith64_data()
 {
     QTest::addColumn<QStringList>("arguments");
     const QString parse = QStringLiteral("parse");
@@ -152,7 +152,7 @@ void TstBinomectlParse::wrongUsageIsSixtyFour_data()
     QTest::newRow("no language") << QStringList{parse, format, QStringLiteral("--lang")};
 }
 
-void TstBinomectlParse::wrongUsageIsSixtyFour()
+void TstBinomectlParse::wrongUsageExitsWith64()
 {
     QFETCH(QStringList, arguments);
     const Outcome outcome = run(arguments, drbd);
@@ -181,7 +181,7 @@ void TstBinomectlParse::helpAndVersionSucceed()
     QCOMPARE(outcome.errors, QByteArray());
 }
 
-void TstBinomectlParse::languageOptionStandsAnywhere()
+void TstBinomectlParse::languageOptionWorksInAnyPosition()
 {
     const QStringList words{QStringLiteral("parse"), QStringLiteral("proc-drbd")};
     QCOMPARE(run(QStringList{QStringLiteral("--lang=en")} + words, drbd).code, 0);
@@ -189,7 +189,7 @@ void TstBinomectlParse::languageOptionStandsAnywhere()
              0);
 }
 
-void TstBinomectlParse::speaksTheLanguageAskedFor()
+void TstBinomectlParse::usesTheRequestedLanguage()
 {
     const QStringList words{QStringLiteral("parse"), QStringLiteral("proc-drbd")};
     const Outcome french = run(words + QStringList{QStringLiteral("--lang=fr")}, "version: x");

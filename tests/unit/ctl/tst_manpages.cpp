@@ -64,7 +64,7 @@ private slots:
             QVERIFY2(found.hasMatch(), qPrintable(path));
             const QString generated = generatedSections(page.value(), found.captured(1) == u"h");
             if (qEnvironmentVariableIsSet("BINOME_MAN_UPDATE"))
-                QVERIFY(writeWhole(
+                QVERIFY(writeAtomically(
                     path,
                     text.replace(found.capturedStart(2), found.capturedLength(2), generated)
                         .toUtf8()));

@@ -20,8 +20,8 @@ class TstStatusOutput : public QObject
     Q_OBJECT
 private slots:
     void init();
-    void aForgottenModeSaysSinceWhen();
-    void aLinkSaysHowOftenItWasLost();
+    void aForgottenModeShowsItsStartTime();
+    void aLinkShowsItsLossCount();
 
 private:
     QJsonObject document() const
@@ -52,19 +52,19 @@ void TstStatusOutput::init()
     m_store->reset(u"duo"_s, snapshot.machines.values());
 }
 
-void TstStatusOutput::aForgottenModeSaysSinceWhen()
+void TstStatusOutput::aForgottenModeShowsItsStartTime()
 {
-    QStringList told;
+    QStringList sinceTimestamps;
     for (const QJsonValue finding : document()[u"findings"_s].toArray()) {
         if (finding[u"id"_s] == u"pve.disarmed"_s)
-            told << finding[u"since"_s].toString();
+            sinceTimestamps << finding[u"since"_s].toString();
     }
-    QCOMPARE(told, QStringList{u"1970-01-01T01:23:20Z"_s});
+    QCOMPARE(sinceTimestamps, QStringList{u"1970-01-01T01:23:20Z"_s});
     QVERIFY(
         Ctl::statusText(*m_store, PvePair::at()).contains(u"until it is armed again (since "_s));
 }
 
-void TstStatusOutput::aLinkSaysHowOftenItWasLost()
+void TstStatusOutput::aLinkShowsItsLossCount()
 {
     const QJsonArray links = document()[u"machines"_s][0][u"linkStats"_s][u"value"_s].toArray();
     const QJsonObject expected{{u"nodeId"_s, 2},

@@ -95,9 +95,9 @@ std::optional<Expected<BmcReport>> readFrom(Bmc &bmc)
     QList<Expected<BmcReport>> done;
     QObject::connect(&reader, &BmcReader::done, &reader,
                      [&](const Expected<BmcReport> &report) { done << report; });
-    QSignalSpy told(&reader, &BmcReader::done);
+    QSignalSpy doneSignals(&reader, &BmcReader::done);
     reader.start();
-    if ((done.isEmpty() && !told.wait(60'000)) || done.size() != 1)
+    if ((done.isEmpty() && !doneSignals.wait(60'000)) || done.size() != 1)
         return std::nullopt;
     return done.first();
 }
@@ -110,10 +110,10 @@ class TstBmcReader : public QObject
 private slots:
     void everythingIsReadInOrder();
     void partsAreSmall();
-    void aLostReservationIsTakenAgain();
-    void circlesComeToAnEnd();
+    void aLostReservationIsRenewed();
+    void circularRecordListsTerminate();
     void endlessLogsAreBounded();
-    void aBmcThatFallsSilentLeavesWhatItSaid();
+    void partialResultsSurviveABmcTimeout();
     void aBmcWithoutRecordsHasALog();
 };
 
@@ -143,7 +143,7 @@ void TstBmcReader::partsAreSmall()
     QVERIFY(bmc.largest <= 16);
 }
 
-void TstBmcReader::aLostReservationIsTakenAgain()
+void TstBmcReader::aLostReservationIsRenewed()
 {
     Bmc bmc;
     bmc.lost = 3;
@@ -156,7 +156,7 @@ void TstBmcReader::aLostReservationIsTakenAgain()
     QCOMPARE((*report)->events.size(), 2);
 }
 
-void TstBmcReader::circlesComeToAnEnd()
+void TstBmcReader::circularRecordListsTerminate()
 {
     Bmc bmc;
     bmc.circle = true;
@@ -181,7 +181,7 @@ void TstBmcReader::endlessLogsAreBounded()
     QCOMPARE((*readFrom(records))->sensors.size(), 512);
 }
 
-void TstBmcReader::aBmcThatFallsSilentLeavesWhatItSaid()
+void TstBmcReader::partialResultsSurviveABmcTimeout()
 {
     Bmc bmc;
     bmc.silentFrom = 1;

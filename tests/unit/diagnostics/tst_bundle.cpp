@@ -86,12 +86,12 @@ private slots:
     void everyPartIsThere();
     void noSecretOccursAnywhere();
     void hostileNamesBecomeHarmlessOnes();
-    void aJournalThatCannotBeReadIsSaid();
-    void theArchiveHoldsWhatWentIn_data();
-    void theArchiveHoldsWhatWentIn();
-    void checksumsAreThoseOfTheStandard();
-    void itIsWrittenWholeOrNotAtAll();
-    void theProgramsOwnWordsAreKept();
+    void anUnreadableAuditLogIsReported();
+    void theArchiveRoundTrips_data();
+    void theArchiveRoundTrips();
+    void checksumsMatchTheStandard();
+    void theBundleIsWrittenAtomically();
+    void theProgramLogIsKept();
 };
 
 void TstBundle::everyPartIsThere()
@@ -141,7 +141,7 @@ void TstBundle::hostileNamesBecomeHarmlessOnes()
     }
 }
 
-void TstBundle::aJournalThatCannotBeReadIsSaid()
+void TstBundle::anUnreadableAuditLogIsReported()
 {
     Bundle bundle = sample();
     bundle.journal = failure(ErrorKind::Storage, message("%1", {u"the disk is gone"_s}));
@@ -151,7 +151,7 @@ void TstBundle::aJournalThatCannotBeReadIsSaid()
     }
 }
 
-void TstBundle::theArchiveHoldsWhatWentIn_data()
+void TstBundle::theArchiveRoundTrips_data()
 {
     QTest::addColumn<QList<QByteArray>>("contents");
     QTest::newRow("nothing") << QList<QByteArray>{};
@@ -164,7 +164,7 @@ void TstBundle::theArchiveHoldsWhatWentIn_data()
 }
 
 // Reads the archive through its central directory, as ZIP readers do.
-void TstBundle::theArchiveHoldsWhatWentIn()
+void TstBundle::theArchiveRoundTrips()
 {
     QFETCH(QList<QByteArray>, contents);
     QList<ArchiveFile> files;
@@ -194,13 +194,13 @@ void TstBundle::theArchiveHoldsWhatWentIn()
     QCOMPARE(entry, end);
 }
 
-void TstBundle::checksumsAreThoseOfTheStandard()
+void TstBundle::checksumsMatchTheStandard()
 {
     QCOMPARE(crc32("123456789"), 0xcbf43926U);
     QCOMPARE(crc32(""), 0U);
 }
 
-void TstBundle::itIsWrittenWholeOrNotAtAll()
+void TstBundle::theBundleIsWrittenAtomically()
 {
     const QTemporaryDir folder;
     QVERIFY(writeBundle(sample(), folder.filePath(u"b.zip"_s)));
@@ -212,7 +212,7 @@ void TstBundle::itIsWrittenWholeOrNotAtAll()
     QCOMPARE(nowhere.error().kind, ErrorKind::Storage);
 }
 
-void TstBundle::theProgramsOwnWordsAreKept()
+void TstBundle::theProgramLogIsKept()
 {
     keepProgramLog();
     qCWarning(lcStore) << "a word of the test, passwd=geheim";

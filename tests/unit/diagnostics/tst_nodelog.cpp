@@ -69,17 +69,17 @@ private slots:
     void newLinesOfEveryClusterLogArrive();
     void corosyncAndPacemakerFilesAreFollowed();
     void aRotatedLogIsFollowed();
-    void messagesStandForSyslog();
-    void whatIsMissingIsSaid();
+    void messagesFileReplacesSyslog();
+    void aMissingLogIsReported();
     void theEndOfTheInputEndsTheProcess_data();
     void theEndOfTheInputEndsTheProcess();
-    void aLostLinkIsToldOnce();
-    void linesAreFoundHoweverTheBytesAreCut();
-    void garbageNeitherMovesTheCursorNorHides();
-    void aLongLineIsCutAndSaysSo();
-    void secretsAreTakenOut();
-    void aSecretAtTheCutIsTakenOut();
-    void aFloodIsBoundedAndSaid();
+    void aLostLinkIsReportedOnce();
+    void linesAreFoundAcrossChunkBoundaries();
+    void garbageCannotMoveTheCursorOrHideText();
+    void aLongLineIsTruncatedAndMarked();
+    void secretsAreMaskedInLogLines();
+    void aSecretAtTheTruncationIsMasked();
+    void aFloodIsLimitedAndReported();
     void anyBytesGiveCleanLines();
     void fileNamesAreHarmless();
 };
@@ -133,7 +133,7 @@ void TstNodeLog::aRotatedLogIsFollowed()
     QVERIFY(machine.ended.isEmpty());
 }
 
-void TstNodeLog::messagesStandForSyslog()
+void TstNodeLog::messagesFileReplacesSyslog()
 {
     LoggingMachine machine(ShellKind::Dash);
     machine.write(u"/var/log/messages"_s, "hello\n");
@@ -141,7 +141,7 @@ void TstNodeLog::messagesStandForSyslog()
     QVERIFY(machine.shows(u"hello"_s));
 }
 
-void TstNodeLog::whatIsMissingIsSaid()
+void TstNodeLog::aMissingLogIsReported()
 {
     LoggingMachine machine(ShellKind::Dash);
     QVERIFY(QDir().mkpath(machine.root() + u"/var/log/cluster"_s));
@@ -178,7 +178,7 @@ void TstNodeLog::theEndOfTheInputEndsTheProcess()
     QVERIFY(*closed);
 }
 
-void TstNodeLog::aLostLinkIsToldOnce()
+void TstNodeLog::aLostLinkIsReportedOnce()
 {
     LoggingMachine machine(ShellKind::Dash);
     machine.write(u"/var/log/syslog"_s, "a\n");
@@ -193,7 +193,7 @@ void TstNodeLog::aLostLinkIsToldOnce()
     QVERIFY(QTest::qWaitFor([&] { return machine.ended.size() == 2; }, patience));
 }
 
-void TstNodeLog::linesAreFoundHoweverTheBytesAreCut()
+void TstNodeLog::linesAreFoundAcrossChunkBoundaries()
 {
     const QByteArray text = "==> ./a.log <==\nfirst \xc3\xa9\r\n\nsecond\n==> ./b.log <==\nthird";
     const QStringList wanted{u"first é"_s, u"second"_s, u"third"_s};
@@ -206,7 +206,7 @@ void TstNodeLog::linesAreFoundHoweverTheBytesAreCut()
     }
 }
 
-void TstNodeLog::garbageNeitherMovesTheCursorNorHides()
+void TstNodeLog::garbageCannotMoveTheCursorOrHideText()
 {
     LogLines lines;
     const QByteArray bytes("a\x1b[2Jb\tc\x00"
@@ -220,7 +220,7 @@ void TstNodeLog::garbageNeitherMovesTheCursorNorHides()
     QVERIFY(!got.first().contains(QChar(0x202e)));
 }
 
-void TstNodeLog::aLongLineIsCutAndSaysSo()
+void TstNodeLog::aLongLineIsTruncatedAndMarked()
 {
     LogLines lines;
     QStringList got;
@@ -232,7 +232,7 @@ void TstNodeLog::aLongLineIsCutAndSaysSo()
     QCOMPARE(got.last(), u"next"_s);
 }
 
-void TstNodeLog::secretsAreTakenOut()
+void TstNodeLog::secretsAreMaskedInLogLines()
 {
     const QByteArray conf = R"(<cluster><fencedevice passwd="s&amp;cret1" login="root"/>)"
                             R"(<!-- <fencedevice passwd="old one"/> --></cluster>)";
@@ -242,14 +242,14 @@ void TstNodeLog::secretsAreTakenOut()
     QCOMPARE(lines.taken("xs&amp;cret1x\n"), QStringList{u"x***x"_s});
 }
 
-void TstNodeLog::aSecretAtTheCutIsTakenOut()
+void TstNodeLog::aSecretAtTheTruncationIsMasked()
 {
     LogLines lines{Redactor({"verysecret"})};
     const QStringList got = lines.taken(QByteArray(4090, 'x') + "verysecret\n");
     QCOMPARE(got, QStringList{QString(4090, u'x') + u"***"_s});
 }
 
-void TstNodeLog::aFloodIsBoundedAndSaid()
+void TstNodeLog::aFloodIsLimitedAndReported()
 {
     FakeTransport transport;
     transport.open();

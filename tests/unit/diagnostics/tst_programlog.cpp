@@ -16,11 +16,11 @@ class TstProgramLog : public QObject
 {
     Q_OBJECT
 private slots:
-    void fatalMessageReachesWhoReportsCrashes();
+    void fatalMessageReachesTheCrashReporter();
 };
 
 // The crashing program is a second instance of this test.
-void TstProgramLog::fatalMessageReachesWhoReportsCrashes()
+void TstProgramLog::fatalMessageReachesTheCrashReporter()
 {
     constexpr int reported = 42;
     const char *const dying = "BINOME_TEST_DYING";

@@ -19,14 +19,14 @@ private slots:
     void aReadingBecomesANumber_data();
     void aReadingBecomesANumber();
     void aFullRecordIsRead();
-    void thresholdsTellTheHealth_data();
-    void thresholdsTellTheHealth();
-    void aSupplyTellsItsStates();
-    void namesAreReadInEveryWriting();
+    void thresholdsDetermineTheHealth_data();
+    void thresholdsDetermineTheHealth();
+    void powerSupplyStatesAreDecoded();
+    void namesAreReadInEveryEncoding();
     void recordsOfOtherKindsAreNoSensors();
-    void aCutRecordIsAnError();
+    void aTruncatedRecordIsAnError();
     void anEntryOfTheLogIsRead();
-    void entriesOfTheMaker();
+    void oemEntriesAreRead();
     void anyBytesAreReadOrRefused();
 };
 
@@ -71,14 +71,14 @@ void TstSensorRecord::aFullRecordIsRead()
     QCOMPARE(sensor.name, u"12V"_s);
     QCOMPARE(sensor.number, quint8(3));
     QCOMPARE(sensorUnitText(sensor), u"V"_s);
-    QCOMPARE(rendered(sensorTypeWord(sensor.type)), u"voltage"_s);
+    QCOMPARE(rendered(sensorTypeText(sensor.type)), u"voltage"_s);
     const auto reading = sensorReading(sensor, QByteArray("\xc8\xc0\0", 3));
     QVERIFY(reading);
     QVERIFY(qAbs(reading->value.value_or(0) - 12) < 1e-9);
     QCOMPARE(reading->health, SensorHealth::Ok);
 }
 
-void TstSensorRecord::thresholdsTellTheHealth_data()
+void TstSensorRecord::thresholdsDetermineTheHealth_data()
 {
     QTest::addColumn<int>("flags");
     QTest::addColumn<int>("state");
@@ -93,7 +93,7 @@ void TstSensorRecord::thresholdsTellTheHealth_data()
     QTest::newRow("not scanned") << 0x80 << 0x00 << SensorHealth::Unknown;
 }
 
-void TstSensorRecord::thresholdsTellTheHealth()
+void TstSensorRecord::thresholdsDetermineTheHealth()
 {
     QFETCH(int, flags);
     QFETCH(int, state);
@@ -108,7 +108,7 @@ void TstSensorRecord::thresholdsTellTheHealth()
     QCOMPARE(reading->value.has_value(), health != SensorHealth::Unknown);
 }
 
-void TstSensorRecord::aSupplyTellsItsStates()
+void TstSensorRecord::powerSupplyStatesAreDecoded()
 {
     const SensorRecord sensor = **sensorRecord(supplyRecord());
     QVERIFY(!sensor.formula);
@@ -124,7 +124,7 @@ void TstSensorRecord::aSupplyTellsItsStates()
     QCOMPARE(healthOfStates(sensor, 0), SensorHealth::Unknown); // absent is not bad
 }
 
-void TstSensorRecord::namesAreReadInEveryWriting()
+void TstSensorRecord::namesAreReadInEveryEncoding()
 {
     QCOMPARE(sensorName(QByteArray("\xc4"
                                    "Fan1",
@@ -155,7 +155,7 @@ void TstSensorRecord::recordsOfOtherKindsAreNoSensors()
     }
 }
 
-void TstSensorRecord::aCutRecordIsAnError()
+void TstSensorRecord::aTruncatedRecordIsAnError()
 {
     for (const QByteArray &whole : {fullRecord(), supplyRecord()}) {
         for (qsizetype size = 0; size < whole.size(); ++size) {
@@ -179,22 +179,22 @@ void TstSensorRecord::anEntryOfTheLogIsRead()
     QCOMPARE(read->id, quint16(0x1234));
     QCOMPARE(*read->at, qint64(0x52000000));
     QVERIFY(!read->sinceStart);
-    QCOMPARE(rendered(selMeaning(*read)), u"input lost"_s);
+    QCOMPARE(rendered(selDescription(*read)), u"input lost"_s);
     bytes[12] = char(0xef); // deasserted
-    QCOMPARE(rendered(selMeaning(*selRecord(bytes))), u"cleared: input lost"_s);
+    QCOMPARE(rendered(selDescription(*selRecord(bytes))), u"cleared: input lost"_s);
     bytes[12] = 0x01;
     bytes[13] = 0x59; // followed by reading and threshold
-    QCOMPARE(rendered(selMeaning(*selRecord(bytes))), u"above the upper critical threshold"_s);
+    QCOMPARE(rendered(selDescription(*selRecord(bytes))), u"above the upper critical threshold"_s);
     bytes.replace(3, 4, QByteArray(4, '\xff'));
     QVERIFY(!selRecord(bytes)->at);
     bytes.replace(3, 4, QByteArray("\x10\0\0\0", 4));
     QVERIFY(selRecord(bytes)->sinceStart);
     bytes[10] = 0x2a;
     bytes[12] = 0x6f;
-    QVERIFY(rendered(selMeaning(*selRecord(bytes))).contains(u"59 00 00"_s));
+    QVERIFY(rendered(selDescription(*selRecord(bytes))).contains(u"59 00 00"_s));
 }
 
-void TstSensorRecord::entriesOfTheMaker()
+void TstSensorRecord::oemEntriesAreRead()
 {
     QByteArray bytes = entry(1, 0);
     bytes[2] = char(0xc1);
@@ -206,7 +206,7 @@ void TstSensorRecord::entriesOfTheMaker()
     const auto untimed = selRecord(bytes);
     QVERIFY(!untimed->at);
     QCOMPARE(untimed->data.size(), 13);
-    QVERIFY(rendered(selMeaning(*untimed)).contains(u"OEM-specific"_s));
+    QVERIFY(rendered(selDescription(*untimed)).contains(u"OEM-specific"_s));
 }
 
 void TstSensorRecord::anyBytesAreReadOrRefused()
@@ -230,7 +230,7 @@ void TstSensorRecord::anyBytesAreReadOrRefused()
             QVERIFY(std::isfinite(*reading->value));
         stateWords(**record, reading ? reading->states : quint16(0));
         if (const auto event = selRecord(bytes.left(16)))
-            QVERIFY(!rendered(selMeaning(*event)).isEmpty());
+            QVERIFY(!rendered(selDescription(*event)).isEmpty());
     }
 }
 

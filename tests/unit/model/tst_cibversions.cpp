@@ -15,10 +15,10 @@ class TstCibVersions : public QObject
     Q_OBJECT
 private slots:
     void aSettingThatIsOffDoesNotCount();
-    void whatCannotBeReadIsRefused();
-    void itBeganWithTheFirstVersionThatGoesOnHavingIt();
-    void itMayHaveBegunBeforeTheFirstVersion();
-    void aNodeThatWasAwayDoesNotChangeIt();
+    void unparsableOutputIsRefused();
+    void aSettingDatesFromItsLastUnbrokenRun();
+    void aSettingMayPredateTheFirstVersion();
+    void anAbsentNodeDoesNotChangeTheStartTime();
 };
 
 namespace
@@ -47,27 +47,27 @@ cib-3.raw:          <nvpair id="nodes-1-standby" name="standby" value="on"/>
     QCOMPARE(versions->set, expected);
 }
 
-void TstCibVersions::whatCannotBeReadIsRefused()
+void TstCibVersions::unparsableOutputIsRefused()
 {
     QVERIFY(parseCibVersions("")->set.isEmpty());
     QVERIFY(!parseCibVersions("stat: invalid option\n"));
     QVERIFY(!parseCibVersions("at noon cib.xml\n"));
 }
 
-void TstCibVersions::itBeganWithTheFirstVersionThatGoesOnHavingIt()
+void TstCibVersions::aSettingDatesFromItsLastUnbrokenRun()
 {
     const CibVersions versions{{{100, {standby}}, {200, {}}, {300, {standby}}, {400, {standby}}}};
     QCOMPARE(setSince(standby, versions), at(300));
     QCOMPARE(setSince(u"nodes-1-standby"_s, versions), std::optional<Since>());
 }
 
-void TstCibVersions::itMayHaveBegunBeforeTheFirstVersion()
+void TstCibVersions::aSettingMayPredateTheFirstVersion()
 {
     const CibVersions versions{{{100, {standby}}, {200, {standby}}}};
     QCOMPARE(setSince(standby, versions), at(100, true));
 }
 
-void TstCibVersions::aNodeThatWasAwayDoesNotChangeIt()
+void TstCibVersions::anAbsentNodeDoesNotChangeTheStartTime()
 {
     const CibVersions stayed{{{100, {}}, {300, {standby}}}};
     const CibVersions away{{{50, {standby}}, {900, {standby}}}};

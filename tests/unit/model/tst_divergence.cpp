@@ -58,7 +58,7 @@ public:
     }
     Apart apart() const
     {
-        const QList<Apart> all = apartResources(snapshot);
+        const QList<Apart> all = disconnectedResources(snapshot);
         return all.size() == 1 ? all.first() : Apart();
     }
 
@@ -91,10 +91,10 @@ class TstDivergence : public QObject
 {
     Q_OBJECT
 private slots:
-    void connectedSidesAreNotApart()
+    void connectedSidesHaveNotDiverged()
     {
         const Parted parted(DrbdConnection::Connected, DrbdConnection::SyncSource);
-        QVERIFY(apartResources(parted.snapshot).isEmpty());
+        QVERIFY(disconnectedResources(parted.snapshot).isEmpty());
     }
 
     void theKernelProvesASplitBrain_data()
@@ -113,14 +113,14 @@ private slots:
         QFETCH(QByteArray, line);
         Parted parted(alone, waits);
         const Apart apart = parted.log(one, lost + stamped(150, line)).apart();
-        QCOMPARE(apart.kind, ApartKind::SplitBrain);
+        QCOMPARE(apart.kind, DisconnectCause::SplitBrain);
         QCOMPARE(apart.by, one);
         QCOMPARE(apart.evidence.first().probe.text(), QStringLiteral("drbd-log"));
         QCOMPARE(apart.evidence.first().firstLine, 3);
         QCOMPARE(apart.since, QDateTime::fromSecsSinceEpoch(1'772'400'000 - 4900, Qt::UTC));
     }
 
-    void eachSideCountsItsOwn()
+    void eachSideCountsItsOwnWrites()
     {
         Parted parted(alone, alone);
         const Apart apart = parted.log(one, lost + splitBrain).apart();
@@ -128,7 +128,7 @@ private slots:
         QCOMPARE(apart.sides[two].changed, std::optional(Bytes{2'097'152}));
     }
 
-    void theHandshakeCountsForASideThatIsSilent()
+    void theHandshakeCoversAnUnreachableSide()
     {
         Parted parted(alone, alone);
         parted.side(two).counters.outOfSync.reset();
@@ -136,25 +136,25 @@ private slots:
         QCOMPARE(apart.sides[two].changed, std::optional(Bytes{1024 * 4096}));
     }
 
-    void aSideThatDoesNotAnswerIsLeftOut()
+    void anUnreachableSideIsOmitted()
     {
         Parted parted(alone, alone);
         parted.snapshot.machines[two].contact.state = ContactState::Lost;
         const Apart apart = parted.log(one, splitBrain).apart();
-        QCOMPARE(apart.kind, ApartKind::SplitBrain);
+        QCOMPARE(apart.kind, DisconnectCause::SplitBrain);
         QCOMPARE(apart.sides.keys(), QList<NodeName>{one});
     }
 
     void standAloneProvesNothing()
     {
         const Apart apart = Parted(alone, alone).apart();
-        QCOMPARE(apart.kind, ApartKind::Unknown);
+        QCOMPARE(apart.kind, DisconnectCause::Unknown);
     }
 
-    void bothWaitingIsTheNetwork()
+    void bothWaitingMeansANetworkFault()
     {
         const Apart apart = Parted(waits, waits).apart();
-        QCOMPARE(apart.kind, ApartKind::NetworkDown);
+        QCOMPARE(apart.kind, DisconnectCause::NetworkDown);
     }
 
     void anAdministratorsDisconnectIsNamed()
@@ -162,7 +162,7 @@ private slots:
         Parted parted(waits, alone);
         const Apart apart
             = parted.log(two, stamped(80, "drbd r1: conn( Connected -> Disconnecting )")).apart();
-        QCOMPARE(apart.kind, ApartKind::Disconnected);
+        QCOMPARE(apart.kind, DisconnectCause::Disconnected);
         QCOMPARE(apart.by, two);
         QCOMPARE(apart.since, QDateTime::fromSecsSinceEpoch(1'772'400'000 - 4920, Qt::UTC));
     }
@@ -173,9 +173,9 @@ private slots:
         QTest::addColumn<int>("kind");
         QTest::newRow("secret") << QByteArray(
             "drbd r1: Authentication of peer failed, trying again.")
-                                << int(ApartKind::SecretMismatch);
+                                << int(DisconnectCause::SecretMismatch);
         QTest::newRow("unrelated") << QByteArray("block drbd3: Unrelated data, aborting!")
-                                   << int(ApartKind::UnrelatedData);
+                                   << int(DisconnectCause::UnrelatedData);
     }
     void otherRefusalsAreNamed()
     {
@@ -185,7 +185,7 @@ private slots:
         QTEST(int(apart.kind), "kind");
     }
 
-    void whatWasRepairedIsNoEvidence_data()
+    void aRepairedSplitBrainIsNoEvidence_data()
     {
         QTest::addColumn<QByteArray>("line");
         QTest::newRow("connected")
@@ -194,19 +194,19 @@ private slots:
         QTest::newRow("solved") << QByteArray("block drbd3: Split-Brain detected, manually solved. "
                                               "Sync from peer node");
     }
-    void whatWasRepairedIsNoEvidence()
+    void aRepairedSplitBrainIsNoEvidence()
     {
         QFETCH(QByteArray, line);
         Parted parted(alone, waits);
         const Apart apart = parted.log(one, splitBrain + stamped(200, line)).apart();
-        QCOMPARE(apart.kind, ApartKind::Unknown);
+        QCOMPARE(apart.kind, DisconnectCause::Unknown);
     }
 
     void anotherResourceIsNoEvidence()
     {
         Parted parted(alone, waits);
         const QByteArray line = "block drbd4: Split-Brain detected, dropping connection!";
-        QCOMPARE(parted.log(one, stamped(150, line)).apart().kind, ApartKind::Unknown);
+        QCOMPARE(parted.log(one, stamped(150, line)).apart().kind, DisconnectCause::Unknown);
     }
 
     void aMinorMayDifferBetweenTheNodes()
@@ -216,7 +216,7 @@ private slots:
         const Apart apart
             = parted.log(two, stamped(150, "block drbd4: Unrelated data, aborting!")).apart();
         QCOMPARE(apart.resource, ResourceName(QStringLiteral("r1")));
-        QCOMPARE(apart.kind, ApartKind::UnrelatedData);
+        QCOMPARE(apart.kind, DisconnectCause::UnrelatedData);
         QCOMPARE(apart.sides.keys(), (QList<NodeName>{one, two}));
         QCOMPARE(apart.sides[one].minor, 3);
         QCOMPARE(apart.sides[two].minor, 4);
@@ -250,7 +250,7 @@ private slots:
         Parted parted(alone, alone);
         parted.generation(one, {0xA1, 0xB0, 0xC0, 0xD0}).generation(two, {0xE1, 0xB1, 0xC0, 0xD0});
         const Apart apart = parted.apart();
-        QCOMPARE(apart.kind, ApartKind::SplitBrain);
+        QCOMPARE(apart.kind, DisconnectCause::SplitBrain);
         QCOMPARE(apart.kinship, Kinship::Diverged);
     }
 
@@ -259,7 +259,7 @@ private slots:
         Parted parted(waits, alone);
         parted.log(two, stamped(80, "drbd r1: conn( Connected -> Disconnecting )"));
         parted.generation(one, {0xA1, 0xB0, 0, 0}).generation(two, {0xE1, 0xB0, 0, 0});
-        QCOMPARE(parted.apart().kind, ApartKind::SplitBrain);
+        QCOMPARE(parted.apart().kind, DisconnectCause::SplitBrain);
     }
 
     void generationsAreCompared_data()
@@ -286,7 +286,7 @@ private slots:
     {
         QFETCH(DrbdGeneration, a);
         QFETCH(DrbdGeneration, b);
-        QTEST(int(kinshipOf(a, b)), "kinship");
+        QTEST(int(generationRelation(a, b)), "kinship");
     }
 };
 

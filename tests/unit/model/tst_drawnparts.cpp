@@ -23,18 +23,18 @@ class TstDrawnParts : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatIsToldIsDrawn()
+    void configuredPartsAreDrawn()
     {
         ClusterSnapshot s = proven();
         s.machines[node(2)].on.supplies = {u"A"_s};
         s.machines[node(2)].on.bmcSwitches = {u"SW 1"_s};
         const DrawnParts drawn(s);
         QCOMPARE(drawn.parts(), (QList{supplyA, switch1}));
-        QCOMPARE(drawn.hangersOf(supplyA), (QList{Hanger{node(2), false}}));
-        QCOMPARE(drawn.hangersOf(switch1), (QList{Hanger{node(2), true}}));
+        QCOMPARE(drawn.consumersOf(supplyA), (QList{Hanger{node(2), false}}));
+        QCOMPARE(drawn.consumersOf(switch1), (QList{Hanger{node(2), true}}));
     }
 
-    void aBmcGoesWithItsNodeUntilItHasAPlaceOfItsOwn()
+    void aBmcFollowsItsNodeUntilAssignedSeparately()
     {
         DrawnParts drawn(proven());
         drawn.hang(first, supplyA);
@@ -42,22 +42,22 @@ private slots:
         drawn.hang(bmcOfFirst, supplyB);
         QVERIFY(!drawn.carries(supplyA, bmcOfFirst));
         QCOMPARE(drawn.told()[node(1)].bmcSupplies, QStringList{u"B"_s});
-        drawn.takeOff(bmcOfFirst, supplyB);
+        drawn.detachFromPart(bmcOfFirst, supplyB);
         QVERIFY(drawn.carries(supplyA, bmcOfFirst));
     }
 
-    void aMachineMayHangOnTwo()
+    void aMachineMayHaveTwoSupplies()
     {
         DrawnParts drawn(proven());
         drawn.hang(first, supplyA);
-        QVERIFY(drawn.isOnlyOneOf(supplyA));
+        QVERIFY(drawn.isSinglePointOfFailure(supplyA));
         drawn.hang(first, supplyB);
         drawn.hang(first, supplyB);
         QCOMPARE(drawn.told()[node(1)].supplies, (QStringList{u"A"_s, u"B"_s}));
-        QVERIFY(!drawn.isOnlyOneOf(supplyA));
+        QVERIFY(!drawn.isSinglePointOfFailure(supplyA));
     }
 
-    void aNameIsTakenOnlyWhenItCanBeKept()
+    void invalidPartNamesAreRejected()
     {
         DrawnParts drawn(proven());
         drawn.hang(first, supplyA);
@@ -74,7 +74,7 @@ private slots:
         QCOMPARE(drawn.told()[node(1)].supplies, (QStringList{u"UPS 1"_s, u"AA"_s}));
     }
 
-    void whatWasRemovedCarriesNobody()
+    void removingAPartDetachesItsMachines()
     {
         DrawnParts drawn(proven());
         drawn.hang(first, supplyA);
@@ -82,22 +82,22 @@ private slots:
         drawn.remove(supplyA);
         drawn.remove(supplyB);
         QVERIFY(drawn.parts().isEmpty());
-        QCOMPARE(drawn.told()[node(1)], HangsOn());
+        QCOMPARE(drawn.told()[node(1)], PartConnections());
     }
 
-    void anEmptyOneStaysWhileItIsDrawn()
+    void anUnusedPartStaysWhileDrawn()
     {
         DrawnParts drawn(proven());
         drawn.add(supplyA);
         QCOMPARE(DrawnParts(proven(), drawn).parts(), QList{supplyA});
     }
 
-    void aMachineThatIsGoneHangsOnNothing()
+    void aRemovedMachineDependsOnNothing()
     {
         DrawnParts drawn(proven());
         const DrawnParts before = drawn;
         drawn.hang({NodeName(u"node9"_s), false}, supplyA);
-        drawn.takeOff({NodeName(u"node9"_s), false}, supplyA);
+        drawn.detachFromPart({NodeName(u"node9"_s), false}, supplyA);
         QVERIFY(drawn == before);
     }
 };

@@ -124,7 +124,7 @@ private slots:
         QVERIFY(drbdFindings(recognised(snapshot)).isEmpty());
     }
 
-    void nodesThatDifferAreTold()
+    void differingNodesAreReported()
     {
         QCOMPARE(ids(resource(calm), resource(calm + "net { max-buffers 8000; }")),
                  QStringList{QStringLiteral("drbd.differs")});
@@ -132,7 +132,7 @@ private slots:
         QCOMPARE(ids(resource(calm), "\n\n" + resource(calm)), QStringList());
     }
 
-    void guestsOnOneNodeMakeASingleResourceRight()
+    void aSingleResourceIsFineWithGuestsOnOneNode()
     {
         const QByteArray text = resource(calm + fenced + "net { allow-two-primaries; }");
         ClusterSnapshot snapshot = cluster(text, text);
@@ -140,7 +140,7 @@ private slots:
         QVERIFY(drbdFindings(snapshot).isEmpty());
     }
 
-    void aSilentMachineProvesNothing()
+    void anUnreachableMachineProvesNothing()
     {
         ClusterSnapshot snapshot = cluster(resource(""), resource(""));
         for (Machine &machine : snapshot.machines)
@@ -148,7 +148,7 @@ private slots:
         QVERIFY(drbdFindings(snapshot).isEmpty());
     }
 
-    void policiesAreInWords()
+    void policiesAreDescribed()
     {
         const QStringList all = words("protocol C; net { after-sb-0pri discard-zero-changes; } "
                                       "syncer { rate 30M; } disk { on-io-error explode; }");
@@ -162,7 +162,7 @@ private slots:
         QVERIFY(all.contains(QStringLiteral("on I/O error: explode")));
     }
 
-    void defaultsAreInWordsToo()
+    void defaultPoliciesAreDescribed()
     {
         QVERIFY(words("").contains(
             QStringLiteral("split brain, two Primaries: the nodes stay disconnected")));

@@ -16,15 +16,15 @@ const QDateTime lostAt = QDateTime::fromSecsSinceEpoch(1'400'000'000, Qt::UTC); 
 
 Prediction prediction(Fate fate, const std::optional<TimeRange> &after)
 {
-    Prediction told;
-    told.failures = {{FailureKind::PowerLoss, node(1)}};
-    told.guests = {{100, QStringLiteral("100"), fate, {}, {}, {}}};
+    Prediction predictedResult;
+    predictedResult.failures = {{FailureKind::PowerLoss, node(1)}};
+    predictedResult.guests = {{100, QStringLiteral("100"), fate, {}, {}, {}}};
     Consequence line;
     line.turn = Turn::Guests;
     line.guests = {100};
     line.after = after;
-    told.timeline = {line};
-    return told;
+    predictedResult.timeline = {line};
+    return predictedResult;
 }
 
 ClusterSnapshot lost()
@@ -45,9 +45,9 @@ ClusterSnapshot recovered()
 }
 
 // The guest of node1 returns after `seconds`, or never.
-Drill run(const Prediction &told, int seconds, bool comesBack)
+Drill run(const Prediction &predictedResult, int seconds, bool comesBack)
 {
-    Drill drill(told, healthy(), lostAt);
+    Drill drill(predictedResult, healthy(), lostAt);
     drill.record(lost(), lostAt.addSecs(10));
     drill.record(comesBack ? recovered() : lost(), lostAt.addSecs(seconds));
     drill.record(comesBack ? recovered() : lost(), drill.ends());
@@ -59,7 +59,7 @@ class TstDrill : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatCameIsHeldAgainstWhatWasForetold_data()
+    void theResultIsComparedWithThePrediction_data()
     {
         QTest::addColumn<Fate>("fate");
         QTest::addColumn<int>("most"); // seconds; 0: no time was predicted
@@ -74,7 +74,7 @@ private slots:
         QTest::newRow("helped") << Fate::StaysDown << 0 << true << VerdictState::Warning;
         QTest::newRow("unprotected") << Fate::Unprotected << 0 << true << VerdictState::Ok;
     }
-    void whatCameIsHeldAgainstWhatWasForetold()
+    void theResultIsComparedWithThePrediction()
     {
         QFETCH(Fate, fate);
         QFETCH(int, most);
@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(isAsPredicted(stored("no guest was down")), std::nullopt);
     }
 
-    void whatIsHeardFromOutsideOutranksTheCluster()
+    void externalProbesOutrankTheClusterState()
     {
         const std::chrono::seconds end(90);
         Drill drill = run(prediction(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
@@ -127,7 +127,7 @@ private slots:
     }
 
     // "2 min" would be within "70 s to 2 min".
-    void whatTookTooLongIsSeenInTheFigures()
+    void anOverrunIsVisibleInTheFigures()
     {
         const TimeRange wanted{std::chrono::seconds(70), std::chrono::seconds(120)};
         QCOMPARE(logText(resultOf(run(prediction(Fate::Restarts, wanted), 145, true))),
@@ -135,7 +135,7 @@ private slots:
                                 "s (predicted: 70 s to 120 s)"));
     }
 
-    void nothingIsDecidedBeforeItIsOver()
+    void noResultBeforeTheDrillEnds()
     {
         const std::chrono::seconds end(90);
         Drill drill(prediction(Fate::Restarts, TimeRange{end, end}), healthy(), lostAt);
@@ -145,7 +145,7 @@ private slots:
         QCOMPARE(drill.guests().first().expected, std::optional(TimeRange{end, end}));
     }
 
-    void aNodeThatOnlyWeDoNotReachTakesNoGuestDown()
+    void aNodeUnreachableOnlyFromHereIsNoOutage()
     {
         Drill drill(prediction(Fate::GoesOn, {}), healthy(), lostAt);
         ClusterSnapshot unseen = healthy();

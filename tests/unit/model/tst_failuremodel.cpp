@@ -48,10 +48,10 @@ Prediction prediction(const ClusterSnapshot &s, const QList<Failure> &failures)
     return FailureModel(s, copies).predict(failures);
 }
 
-QMap<int, Fate> fates(const Prediction &told)
+QMap<int, Fate> fates(const Prediction &predictedResult)
 {
     QMap<int, Fate> fates;
-    for (const GuestFate &guest : told.guests)
+    for (const GuestFate &guest : predictedResult.guests)
         fates.insert(guest.id, guest.fate);
     return fates;
 }
@@ -66,7 +66,7 @@ class TstFailureModel : public QObject
 {
     Q_OBJECT
 private slots:
-    void aProvenClusterSaysYesWithTheAgeOfItsOldestProof()
+    void aReadyClusterShowsTheAgeOfItsOldestProof()
     {
         const AgeOf age = [](const EvidenceRef &ref) {
             return std::optional<std::chrono::milliseconds>(powerProbeOf(ref.probe) ? 4min : 1s);
@@ -137,7 +137,7 @@ private slots:
         QVERIFY2(reason(s).contains(missing), qPrintable(reason(s)));
     }
 
-    void withoutTheThirdVoteTheNextFailureStopsAll()
+    void withoutTheQuorumServerAFailureStopsAllGuests()
     {
         ClusterSnapshot s = proven();
         loseThirdVote(s);
@@ -146,7 +146,7 @@ private slots:
         QCOMPARE(reason(s), u"node2 loses quorum (votes left: 1, needed: 2)"_s);
     }
 
-    void aSilentQuorumServerIsNoProvenVote()
+    void anUnreachableQuorumServerIsNoProvenVote()
     {
         ClusterSnapshot s = proven();
         s.machines[NodeName(u"quorum"_s)].contact.state = ContactState::Silent;
@@ -173,7 +173,7 @@ private slots:
                  u"Unsafe failover if node1 fails: 100 and 101 would restart with outdated data"_s);
     }
 
-    void dataOnOneNodeAloneAreNoYesWhileNoGuestRunsOnThem()
+    void unreplicatedDataIsNotReadyEvenWithoutGuests()
     {
         ClusterSnapshot idle = proven();
         for (const int id : {1, 2}) {
@@ -198,7 +198,7 @@ private slots:
         QCOMPARE(verdictOf(apart).state, VerdictState::Warning);
     }
 
-    void aGuestOutsideHaIsNamedAndSpoilsNothing()
+    void aGuestOutsideHaIsNamedButKeepsTheVerdict()
     {
         ClusterSnapshot s = proven();
         s.machines[node(2)].running.value->ids << 103;
@@ -208,7 +208,7 @@ private slots:
         QCOMPARE(verdictOf(s).state, VerdictState::Ok);
     }
 
-    void whatHoldsAGuestToItsNodeKeepsItDown_data()
+    void aPinnedGuestStaysDown_data()
     {
         QTest::addColumn<std::function<void(ClusterSnapshot &)>>("change");
         QTest::addColumn<QString>("why");
@@ -254,7 +254,7 @@ private slots:
             },
             u"node2 has no bridge vmbr1"_s);
     }
-    void whatHoldsAGuestToItsNodeKeepsItDown()
+    void aPinnedGuestStaysDown()
     {
         QFETCH(const std::function<void(ClusterSnapshot &)>, change);
         QFETCH(const QString, why);
@@ -272,42 +272,42 @@ private slots:
         QCOMPARE(reason(s), u"node2 has 1.0 GiB of free memory; 2.0 GiB required"_s);
     }
 
-    void aFailoverIsToldStepByStep()
+    void aFailoverIsDescribedStepByStep()
     {
-        const Prediction told = prediction(proven(), {node1Hangs});
-        QCOMPARE(told.state, VerdictState::Ok);
+        const Prediction predictedResult = prediction(proven(), {node1Hangs});
+        QCOMPARE(predictedResult.state, VerdictState::Ok);
         QCOMPARE(
-            fates(told),
+            fates(predictedResult),
             (QMap<int, Fate>{{100, Fate::Restarts}, {101, Fate::Restarts}, {102, Fate::GoesOn}}));
-        QCOMPARE(told.timeline.first().after, (TimeRange{43'200ms, 56s}));
-        QCOMPARE(told.timeline.last().after, (TimeRange{59'200ms, 120s}));
-        for (const Consequence &line : told.timeline) {
+        QCOMPARE(predictedResult.timeline.first().after, (TimeRange{43'200ms, 56s}));
+        QCOMPARE(predictedResult.timeline.last().after, (TimeRange{59'200ms, 120s}));
+        for (const Consequence &line : predictedResult.timeline) {
             QVERIFY(!line.rule.isEmpty());
             QVERIFY(!line.evidence.isEmpty());
         }
     }
 
-    void aNodeThatTakesItsBmcAlongIsFencedByNobody()
+    void aNodeThatFailsWithItsBmcCannotBeFenced()
     {
-        const Prediction told = prediction(proven(), {node1Dark, bmc1Dies});
-        QCOMPARE(told.state, VerdictState::Warning);
-        QCOMPARE(fates(told)[100], Fate::StaysDown);
-        QCOMPARE(fates(told)[102], Fate::GoesOn);
+        const Prediction predictedResult = prediction(proven(), {node1Dark, bmc1Dies});
+        QCOMPARE(predictedResult.state, VerdictState::Warning);
+        QCOMPARE(fates(predictedResult)[100], Fate::StaysDown);
+        QCOMPARE(fates(predictedResult)[102], Fate::GoesOn);
         QCOMPARE(prediction(proven(), {bmc1Dies}).state, VerdictState::Ok);
     }
 
     void aNodeWithoutItsNetworkIsFenced()
     {
-        const Prediction told = prediction(proven(), {node1CutOff});
-        QCOMPARE(told.state, VerdictState::Ok);
-        QCOMPARE(fates(told), fates(prediction(proven(), {node1Hangs})));
+        const Prediction predictedResult = prediction(proven(), {node1CutOff});
+        QCOMPARE(predictedResult.state, VerdictState::Ok);
+        QCOMPARE(fates(predictedResult), fates(prediction(proven(), {node1Hangs})));
     }
 
     void withoutTheirSwitchBothNodesStopTheirHaGuests()
     {
-        const Prediction told = prediction(proven(), {node1CutOff, node2CutOff});
-        QCOMPARE(told.state, VerdictState::Warning);
-        QCOMPARE(fates(told),
+        const Prediction predictedResult = prediction(proven(), {node1CutOff, node2CutOff});
+        QCOMPARE(predictedResult.state, VerdictState::Warning);
+        QCOMPARE(fates(predictedResult),
                  (QMap<int, Fate>{
                      {100, Fate::StaysDown}, {101, Fate::StaysDown}, {102, Fate::StaysDown}}));
     }
@@ -319,9 +319,9 @@ private slots:
         loseThirdVote(s);
         for (const int id : {1, 2})
             s.machines[node(id)].quorum.value->quorum = 1;
-        const Prediction told = prediction(s, {node1CutOff});
-        QCOMPARE(told.state, VerdictState::Warning);
-        QCOMPARE(fates(told)[100], Fate::Unknown);
+        const Prediction predictedResult = prediction(s, {node1CutOff});
+        QCOMPARE(predictedResult.state, VerdictState::Warning);
+        QCOMPARE(fates(predictedResult)[100], Fate::Unknown);
         QCOMPARE(prediction(s, {node1Hangs}).state, VerdictState::Ok);
     }
 
@@ -347,24 +347,25 @@ private slots:
         guests.removeIf([&](const HaGuest &one) { return one.vmid == guest.vmid; });
         guests << guest;
         s = applied(s, QList<Patch>());
-        const Prediction told = prediction(s, {node1Hangs});
-        QCOMPARE(fates(told)[100], why.isEmpty() ? Fate::Restarts : Fate::StaysDown);
-        QVERIFY2(why.isEmpty() || rendered(told.guests.first().why, QLocale::c()).startsWith(why),
-                 qPrintable(rendered(told.guests.first().why, QLocale::c())));
+        const Prediction predictedResult = prediction(s, {node1Hangs});
+        QCOMPARE(fates(predictedResult)[100], why.isEmpty() ? Fate::Restarts : Fate::StaysDown);
+        QVERIFY2(why.isEmpty()
+                     || rendered(predictedResult.guests.first().why, QLocale::c()).startsWith(why),
+                 qPrintable(rendered(predictedResult.guests.first().why, QLocale::c())));
     }
 
-    void pairsAreToldThatHurtThoughEachAloneIsSurvived()
+    void harmfulPairsOfSurvivableFailuresAreReported()
     {
-        QStringList told;
+        QStringList predictedResult;
         const auto pairsOf = [](const ClusterSnapshot &now) {
             const QList<ReplicationView> copies = replicationOf(now);
-            return hurtingPairs(failuresOf(now, copies), now, copies);
+            return harmfulFailurePairs(failuresOf(now, copies), now, copies);
         };
         for (const Prediction &pair : pairsOf(proven()))
-            told << rendered(orderOf(pair.failures), QLocale::c()) + u": "_s
+            predictedResult << rendered(orderOf(pair.failures), QLocale::c()) + u": "_s
                     + rendered(outcomeOf(pair), QLocale::c());
         QCOMPARE(
-            told,
+            predictedResult,
             QStringList({
                 u"first the replication link, then node1: 100 and 101 would restart with outdated data"_s,
                 u"first the replication link, then node2: 102 would restart with outdated data"_s,
@@ -378,7 +379,7 @@ private slots:
         QVERIFY(pairsOf(s).isEmpty());
     }
 
-    void theQuorumDiskMayGoAndThenNothingElse()
+    void quorumDiskLossLeavesNoRedundancy()
     {
         QCOMPARE(prediction(proven(), {diskLost}).state, VerdictState::Ok);
         const Prediction both = prediction(proven(), {diskLost, node1Hangs});
@@ -396,7 +397,7 @@ private slots:
         QCOMPARE(prediction(s, {linkCut}).state, VerdictState::Warning);
     }
 
-    void whatFailedAlreadyIsNoNextFailure()
+    void anExistingFailureIsNotPredictedAgain()
     {
         ClusterSnapshot s = proven();
         silence(s, 2);
@@ -406,7 +407,7 @@ private slots:
         QCOMPARE(reason(s), u"node2 is already down, so no node can take over"_s);
     }
 
-    void onlyTwoNodesAreForetold()
+    void onlyTwoNodeClustersArePredicted()
     {
         ClusterSnapshot s = proven();
         s.machines.insert(node(3), machine(3));

@@ -145,17 +145,17 @@ class TstForecast : public QObject
 private slots:
     void constantRateIsWithinFivePercent_data();
     void constantRateIsWithinFivePercent();
-    void lateAnswersSpoilNoConstantRate();
-    void theTruthIsInTheRange_data();
-    void theTruthIsInTheRange();
+    void lateSamplesDoNotDistortAConstantRate();
+    void theActualEndIsInTheRange_data();
+    void theActualEndIsInTheRange();
     void aSteadyRateHasARangeToo();
     void nothingIsNegative();
-    void moreToCopyIsTold();
-    void aLaterEndIsTold();
-    void asItWasIsNotTold();
-    void aStallHasItsBeginning();
-    void aStallKeepsItsBeginningAllNight();
-    void afterAStallTheEndIsSoonRightAgain();
+    void aGrowingBacklogIsReported();
+    void aLaterEndIsReported();
+    void anUnchangedForecastHasNoNotice();
+    void aStallHasAStartTime();
+    void aLongStallKeepsItsStartTime();
+    void theForecastRecoversSoonAfterAStall();
     void aShortPauseIsNoStall();
     void aPausedRunHasNoEnd();
     void stallsHaveTheirCause_data();
@@ -163,7 +163,7 @@ private slots:
     void slownessHasItsCause();
     void nothingLeftIsDone();
     void oneSampleIsNotEnough();
-    void anotherRateIsShownBefore();
+    void copyTimeIsEstimatedForAGivenRate();
 };
 
 void TstForecast::constantRateIsWithinFivePercent_data()
@@ -189,7 +189,7 @@ void TstForecast::constantRateIsWithinFivePercent()
 }
 
 // At 10 s, one second of delay can be an error of a tenth, so the whole run is judged.
-void TstForecast::lateAnswersSpoilNoConstantRate()
+void TstForecast::lateSamplesDoNotDistortAConstantRate()
 {
     for (quint32 seed = 1; seed <= 5; ++seed) {
         const auto rate = [](double) { return 300 * MiB; };
@@ -198,7 +198,7 @@ void TstForecast::lateAnswersSpoilNoConstantRate()
     }
 }
 
-void TstForecast::theTruthIsInTheRange_data()
+void TstForecast::theActualEndIsInTheRange_data()
 {
     QTest::addColumn<QList<SyncSample>>("run");
     QTest::addColumn<int>("right"); // minimum % of the forecasts
@@ -220,7 +220,7 @@ void TstForecast::theTruthIsInTheRange_data()
     QTest::newRow("a real resync, paused") << recorded(RecordedRuns::resync) << 60 << 8.5;
 }
 
-void TstForecast::theTruthIsInTheRange()
+void TstForecast::theActualEndIsInTheRange()
 {
     QFETCH(QList<SyncSample>, run);
     QFETCH(int, right);
@@ -259,7 +259,7 @@ void TstForecast::nothingIsNegative()
     }
 }
 
-void TstForecast::moreToCopyIsTold()
+void TstForecast::aGrowingBacklogIsReported()
 {
     QList<SyncSample> samples = series(
         100 * MiB, [](double) { return MiB; }, 1, 30);
@@ -270,7 +270,7 @@ void TstForecast::moreToCopyIsTold()
              QStringLiteral("5.0 KiB more to sync because of new writes"));
 }
 
-void TstForecast::aLaterEndIsTold()
+void TstForecast::aLaterEndIsReported()
 {
     const auto rate = [](double at) { return (at < 60 ? 40 : 4) * MiB; };
     const QList<SyncSample> samples = series(9000 * MiB, rate, 1, 90);
@@ -281,14 +281,14 @@ void TstForecast::aLaterEndIsTold()
         qPrintable(logText(now.notice)));
 }
 
-void TstForecast::asItWasIsNotTold()
+void TstForecast::anUnchangedForecastHasNoNotice()
 {
     const QList<SyncSample> samples = series(
         9000 * MiB, [](double) { return 40 * MiB; }, 1, 90);
     QVERIFY(forecast(samples.first(60), syncing()).notice.isEmpty());
 }
 
-void TstForecast::aStallHasItsBeginning()
+void TstForecast::aStallHasAStartTime()
 {
     const auto rate = [](double at) { return at < 30 ? MiB : 0; };
     QList<SyncSample> samples = series(900 * MiB, rate, 1, 50);
@@ -300,7 +300,7 @@ void TstForecast::aStallHasItsBeginning()
 }
 
 // The stall lasts longer than samples are kept.
-void TstForecast::aStallKeepsItsBeginningAllNight()
+void TstForecast::aLongStallKeepsItsStartTime()
 {
     QList<SyncSample> samples;
     for (int second = 0; second < 4 * 3600; ++second)
@@ -312,7 +312,7 @@ void TstForecast::aStallKeepsItsBeginningAllNight()
     QVERIFY(samples.size() < 1300);
 }
 
-void TstForecast::afterAStallTheEndIsSoonRightAgain()
+void TstForecast::theForecastRecoversSoonAfterAStall()
 {
     QList<SyncSample> samples;
     int left = 10'000;
@@ -411,7 +411,7 @@ void TstForecast::oneSampleIsNotEnough()
     QCOMPARE(forecast({{5s, Bytes{10}}}, syncing()).state, ForecastState::Unknown);
 }
 
-void TstForecast::anotherRateIsShownBefore()
+void TstForecast::copyTimeIsEstimatedForAGivenRate()
 {
     const Bytes left{qint64(1000 * MiB)};
     QCOMPARE(timeToCopy(left, Rate{20 * MiB}), std::optional<std::chrono::milliseconds>(50s));

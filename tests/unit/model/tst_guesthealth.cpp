@@ -42,24 +42,24 @@ class TstGuestHealth : public QObject
 private slots:
     void stoppedHaGuestIsBad();
     void disabledHaGuestNeedsNotRun();
-    void guestOfASilentOwnerIsUnknown();
-    void guestOutsideHaOnASilentNodeIsNoGreen();
-    void guestOutsideHaFellWithItsNode();
-    void guestUnderHaIsNotKnownUntilItsNodeIsFenced();
-    void severalGuestsOfASilentNodeAreAllNamed();
+    void guestOfAnUnreachableOwnerIsUnknown();
+    void nonHaGuestOnAnUnreachableNodeIsNotGreen();
+    void nonHaGuestIsDownWithItsNode();
+    void haGuestIsUnknownUntilItsNodeIsFenced();
+    void allGuestsOfAnUnreachableNodeAreNamed();
     void severalStoppedGuestsAreAllNamed();
     void stoppedGuestThatStartsAtBootIsBad();
-    void stoppedGuestOutsideHaIsSomebodysWish();
-    void bootSettingCountsFromNodesThatAnswerOnly();
+    void stoppedNonHaGuestIsIntentional();
+    void bootSettingCountsOnlyFromReachableNodes();
     void guestOnBothNodesOutranksEverything();
     void migratingGuestMayHaveTwoProcesses();
-    void guestThatStandsStillIsBad_data();
-    void guestThatStandsStillIsBad();
-    void severalThatStandStillAreAllNamed();
-    void guestPausedByWishIsNoTrouble();
+    void stalledGuestIsBad_data();
+    void stalledGuestIsBad();
+    void allStalledGuestsAreNamed();
+    void guestPausedOnRequestIsHealthy();
     void stateOfAProcessThatEndedDoesNotCount();
-    void whatNobodyLooksIntoIsNotHealthy();
-    void aContainerThatNobodyListsIsNotDown();
+    void unknownQemuStateIsNotHealthy();
+    void anUnlistedContainerIsNotDown();
     void frozenGuestIsAWarning();
 };
 
@@ -84,7 +84,7 @@ void TstGuestHealth::disabledHaGuestNeedsNotRun()
 }
 
 // `qm list` shows only virtual machines.
-void TstGuestHealth::aContainerThatNobodyListsIsNotDown()
+void TstGuestHealth::anUnlistedContainerIsNotDown()
 {
     ClusterSnapshot s = healthy();
     for (const int id : {1, 2})
@@ -101,7 +101,7 @@ void TstGuestHealth::aContainerThatNobodyListsIsNotDown()
     QCOMPARE(healthOf(s).service.state, VerdictState::Ok);
 }
 
-void TstGuestHealth::guestOfASilentOwnerIsUnknown()
+void TstGuestHealth::guestOfAnUnreachableOwnerIsUnknown()
 {
     ClusterSnapshot s = healthy();
     silence(s, 2); // clustat on node1 still says started on node2 until fencing ends
@@ -110,7 +110,7 @@ void TstGuestHealth::guestOfASilentOwnerIsUnknown()
     QVERIFY(rendered(verdict.reason).contains(QStringLiteral("its node node2 is unreachable")));
 }
 
-void TstGuestHealth::guestOutsideHaOnASilentNodeIsNoGreen()
+void TstGuestHealth::nonHaGuestOnAnUnreachableNodeIsNotGreen()
 {
     ClusterSnapshot s = healthy();
     for (const int id : {1, 2}) { // everything under HA has moved to node1
@@ -124,7 +124,7 @@ void TstGuestHealth::guestOutsideHaOnASilentNodeIsNoGreen()
     QVERIFY(rendered(verdict.headline).contains(QStringLiteral("103")));
 }
 
-void TstGuestHealth::guestOutsideHaFellWithItsNode()
+void TstGuestHealth::nonHaGuestIsDownWithItsNode()
 {
     ClusterSnapshot s = healthy();
     for (const int id : {1, 2}) { // everything under HA has moved to node1
@@ -142,14 +142,14 @@ void TstGuestHealth::guestOutsideHaFellWithItsNode()
     QCOMPARE(healthOf(withNode2Off(s)).service.state, VerdictState::Ok);
 }
 
-void TstGuestHealth::guestUnderHaIsNotKnownUntilItsNodeIsFenced()
+void TstGuestHealth::haGuestIsUnknownUntilItsNodeIsFenced()
 {
     const Verdict verdict = healthOf(withNode2Off(healthy())).service;
     QCOMPARE(verdict.state, VerdictState::Unknown);
     QVERIFY(rendered(verdict.reason).contains(QStringLiteral("its node node2 is unreachable")));
 }
 
-void TstGuestHealth::severalGuestsOfASilentNodeAreAllNamed()
+void TstGuestHealth::allGuestsOfAnUnreachableNodeAreNamed()
 {
     ClusterSnapshot s = healthy();
     for (const int id : {1, 2})
@@ -180,14 +180,14 @@ void TstGuestHealth::stoppedGuestThatStartsAtBootIsBad()
     QVERIFY(rendered(verdict.headline).contains(QStringLiteral("103")));
 }
 
-void TstGuestHealth::stoppedGuestOutsideHaIsSomebodysWish()
+void TstGuestHealth::stoppedNonHaGuestIsIntentional()
 {
     ClusterSnapshot s = withStopped103();
     s.machines[node(1)].bootGuests = told(node(1), "boot-guests", BootGuests{{}});
     QCOMPARE(healthOf(s).service.state, VerdictState::Ok);
 }
 
-void TstGuestHealth::bootSettingCountsFromNodesThatAnswerOnly()
+void TstGuestHealth::bootSettingCountsOnlyFromReachableNodes()
 {
     ClusterSnapshot s = withStopped103();
     s.machines[node(2)].bootGuests = told(node(2), "boot-guests", BootGuests{{103}});
@@ -215,14 +215,14 @@ void TstGuestHealth::migratingGuestMayHaveTwoProcesses()
     QCOMPARE(healthOf(s).service.state, VerdictState::Ok);
 }
 
-void TstGuestHealth::guestThatStandsStillIsBad_data()
+void TstGuestHealth::stalledGuestIsBad_data()
 {
     QTest::addColumn<GuestState>("state");
     QTest::newRow("io-error") << GuestState::IoError;
     QTest::newRow("paused") << GuestState::Paused;
 }
 
-void TstGuestHealth::guestThatStandsStillIsBad()
+void TstGuestHealth::stalledGuestIsBad()
 {
     QFETCH(GuestState, state);
     const Verdict verdict
@@ -233,7 +233,7 @@ void TstGuestHealth::guestThatStandsStillIsBad()
     QCOMPARE(verdict.evidence.value(0), line);
 }
 
-void TstGuestHealth::severalThatStandStillAreAllNamed()
+void TstGuestHealth::allStalledGuestsAreNamed()
 {
     const Verdict verdict
         = healthOf(withQemu({{100, GuestState::IoError, 1}, {101, GuestState::IoError, 2}}))
@@ -242,7 +242,7 @@ void TstGuestHealth::severalThatStandStillAreAllNamed()
     QCOMPARE(rendered(verdict.reason), QStringLiteral("100, 101"));
 }
 
-void TstGuestHealth::guestPausedByWishIsNoTrouble()
+void TstGuestHealth::guestPausedOnRequestIsHealthy()
 {
     ClusterSnapshot s = withQemu({{103, GuestState::Paused, 1}});
     s.machines[node(1)].running.value->ids << 103;
@@ -261,7 +261,7 @@ void TstGuestHealth::stateOfAProcessThatEndedDoesNotCount()
     QCOMPARE(healthOf(s).service.state, VerdictState::Ok);
 }
 
-void TstGuestHealth::whatNobodyLooksIntoIsNotHealthy()
+void TstGuestHealth::unknownQemuStateIsNotHealthy()
 {
     ClusterSnapshot s = withQemu({{100, GuestState::Running, 1}, {101, GuestState::IoError, 2}});
     Observed<QemuStates> &states = s.machines[node(1)].qemuStates;

@@ -26,7 +26,7 @@ class TstGuestHomes : public QObject
 {
     Q_OBJECT
 private slots:
-    void aGuestLivesWhereItWasSeenFirst()
+    void homeIsTheNodeWhereAGuestWasFirstSeen()
     {
         GuestHomes homes;
         homes.record(webOn(1), start);
@@ -38,7 +38,7 @@ private slots:
         QVERIFY(!homes.all()[100].isAway());
     }
 
-    void whoStaysAWeekLivesThere()
+    void homeChangesAfterAWeekElsewhere()
     {
         GuestHomes homes;
         homes.record(webOn(1), start);
@@ -51,18 +51,18 @@ private slots:
     }
 
     // A failover during the night is reported in the morning, when the program starts.
-    void anEarlierConsoleKnowsBetter()
+    void aStoredHomeTakesPrecedence()
     {
         GuestHomes homes;
         homes.record(webOn(2), start);
-        homes.bringBack({{100, {node(1), node(1), start.addDays(-90)}}});
+        homes.restoreStored({{100, {node(1), node(1), start.addDays(-90)}}});
         const GuestHome away{node(1), node(2), start};
         QCOMPARE(homes.all()[100], away);
         QCOMPARE(homes.takeChanges().value(100), away);
         QVERIFY(homes.takeChanges().isEmpty());
     }
 
-    void aMoveUnderWayIsNoNewPlace()
+    void aRunningMigrationIsNotANewLocation()
     {
         GuestHomes homes;
         homes.record(webOn(1), start);

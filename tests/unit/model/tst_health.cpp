@@ -14,12 +14,12 @@ class TstHealth : public QObject
     Q_OBJECT
 private slots:
     void healthyClusterIsGreenWithEvidence();
-    void nextFailureIsNotPretended();
-    void nobodyAnsweringIsUnknownNotDown();
+    void failoverIsUnknownWithoutProof();
+    void anUnreachableClusterIsUnknownNotDown();
     void lostQuorumIsBad();
     void differingConfigurationIsAFinding();
-    void lampsTellUnknownFromDown();
-    void bmcSeenOffMakesTheLampBad();
+    void indicatorsDistinguishUnknownFromDown();
+    void poweredOffNodeMakesTheIndicatorBad();
     void iscsiIsJudgedByTheVote();
     void closedBmcNetworkIsNotRed();
 };
@@ -34,12 +34,12 @@ void TstHealth::healthyClusterIsGreenWithEvidence()
     QVERIFY(!health.data.evidence.isEmpty());
 }
 
-void TstHealth::nextFailureIsNotPretended()
+void TstHealth::failoverIsUnknownWithoutProof()
 {
     QCOMPARE(healthOf(healthy()).nextFailure.state, VerdictState::Unknown);
 }
 
-void TstHealth::nobodyAnsweringIsUnknownNotDown()
+void TstHealth::anUnreachableClusterIsUnknownNotDown()
 {
     ClusterSnapshot s = healthy();
     silence(s, 1);
@@ -69,7 +69,7 @@ void TstHealth::differingConfigurationIsAFinding()
     QCOMPARE(findings.first().id, QStringLiteral("C15"));
 }
 
-void TstHealth::lampsTellUnknownFromDown()
+void TstHealth::indicatorsDistinguishUnknownFromDown()
 {
     ClusterSnapshot s = healthy();
     QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Ok);
@@ -77,7 +77,7 @@ void TstHealth::lampsTellUnknownFromDown()
     QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Unknown);
 }
 
-void TstHealth::bmcSeenOffMakesTheLampBad()
+void TstHealth::poweredOffNodeMakesTheIndicatorBad()
 {
     ClusterSnapshot s = healthy();
     silence(s, 2);

@@ -59,9 +59,9 @@ class TstIncident : public QObject
 {
     Q_OBJECT
 private slots:
-    void aHealthyClusterHasNone() { QVERIFY(!urgentProblem(healthy(), cutAt)); }
+    void aHealthyClusterHasNoIncident() { QVERIFY(!urgentProblem(healthy(), cutAt)); }
 
-    void aMigrationIsNone()
+    void aMigrationIsNoIncident()
     {
         ClusterSnapshot s = healthy();
         for (const int id : {1, 2}) {
@@ -72,7 +72,7 @@ private slots:
         QVERIFY(!urgentProblem(applied(s, QList<Patch>()), cutAt));
     }
 
-    void withoutItsBmcNobodyCanFenceIt()
+    void aNodeWithoutItsBmcCannotBeFenced()
     {
         const auto one = urgentProblem(withBmc(withVictim(), std::nullopt), cutAt.addSecs(70));
         QVERIFY(one);
@@ -87,7 +87,7 @@ private slots:
         QCOMPARE(one->node, node(1));
     }
 
-    void aBmcThatAnswersLetsFencingEnd()
+    void aReachableBmcLetsFencingFinish()
     {
         const ClusterSnapshot s = withBmc(withVictim(), PowerState::On);
         const auto one = urgentProblem(s, cutAt.addSecs(60));
@@ -101,7 +101,7 @@ private slots:
                  ProblemKind::FencingFails); // for too long
     }
 
-    void beforeTheTokenRunsOutTheClusterDoesNotKnow()
+    void aFailureIsUndetectedBeforeTheTokenTimeout()
     {
         ClusterSnapshot s = healthy();
         silence(s, 1);
@@ -119,7 +119,7 @@ private slots:
         QVERIFY(!urgentProblem(s, cutAt.addSecs(5))); // waiting for the user, not for the node
     }
 
-    void quorumThatIsLostIsTold()
+    void lostQuorumIsReported()
     {
         ClusterSnapshot s = healthy();
         QuorumState &quorum = *s.machines[node(2)].quorum.value;
@@ -175,24 +175,24 @@ private slots:
         QVERIFY(inEnglish(urgentProblem(s, cutAt)->summary).startsWith(u"Split brain on r1:"));
     }
 
-    void whatWasSwitchedOffFromHereIsNoAccident()
+    void aRequestedPowerOffIsNotAFailure()
     {
         ClusterSnapshot s = healthy();
         s.machines[node(2)].members.value->first().state = MemberState::NotInCluster;
         silence(s, 1);
-        s.machines[node(1)].order = PowerOrder{true, cutAt, true};
+        s.machines[node(1)].order = PowerRequest{true, cutAt, true};
         s.machines[node(1)].bmc[Observer(Workstation())].value = BmcState{PowerState::Off};
         const auto one = urgentProblem(s, cutAt.addSecs(600));
         QVERIFY(one);
         QCOMPARE(one->kind, ProblemKind::SwitchedOff);
         QCOMPARE(one->state, VerdictState::Warning);
         QCOMPARE(one->remedy, Remedy::PowerOn);
-        s.machines[node(1)].order = PowerOrder{false, cutAt, false}; // it boots
+        s.machines[node(1)].order = PowerRequest{false, cutAt, false}; // it boots
         s.machines[node(1)].bmc[Observer(Workstation())].value = BmcState{PowerState::On};
         QVERIFY(!urgentProblem(s, cutAt.addSecs(60)));
     }
 
-    void afterItsFencingTheGuestsStart()
+    void guestsStartAfterFencing()
     {
         ClusterSnapshot s = withVictim();
         *s.machines[node(2)].fenceDomain.value = {1, 0, 0, 2, FenceWait::None, {2}};
@@ -208,7 +208,7 @@ private slots:
         QCOMPARE(urgentProblem(s, cutAt.addSecs(100))->kind, ProblemKind::NodeLost);
     }
 
-    void aGuestThatRgmanagerGaveUpIsTold()
+    void aFailedRgmanagerServiceIsReported()
     {
         ClusterSnapshot s = healthy();
         s.machines[node(1)].running.value->ids = {100};

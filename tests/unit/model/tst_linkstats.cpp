@@ -13,12 +13,12 @@ class TstLinkStats : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatCorosyncCountedIsRead();
-    void whatIsNoCountIsRefused();
-    void aLinkThatComesAndGoesIsTold();
-    void itIsForgottenAnHourAfterTheLastLoss();
-    void whatDoesNotComeAndGoIsNotTold_data();
-    void whatDoesNotComeAndGoIsNotTold();
+    void corosyncCountersAreRead();
+    void invalidCountersAreRefused();
+    void aFlappingLinkIsReported();
+    void flappingClearsAnHourAfterTheLastLoss();
+    void aStableLinkIsNotReported_data();
+    void aStableLinkIsNotReported();
 };
 
 namespace
@@ -46,21 +46,21 @@ ClusterSnapshot after(const QByteArrayList &answers)
     return snapshot;
 }
 
-QStringList toldOf(const ClusterSnapshot &snapshot)
+QStringList linkFindingsOf(const ClusterSnapshot &snapshot)
 {
-    QStringList told;
+    QStringList linkFindingTexts;
     for (const Finding &finding : kindOf(snapshot).findings(snapshot)) {
         if (finding.id == u"corosync.flapping")
-            told << rendered(finding.text, QLocale::c()) + u" <- "_s
+            linkFindingTexts << rendered(finding.text, QLocale::c()) + u" <- "_s
                     + finding.evidence.value(0).probe.text();
     }
-    return told;
+    return linkFindingTexts;
 }
 } // namespace
 
 // Output of corosync 3.1.7 on node 1, whose second link was disconnected. That counts as one loss,
 // whatever the down count says.
-void TstLinkStats::whatCorosyncCountedIsRead()
+void TstLinkStats::corosyncCountersAreRead()
 {
     const auto stats = parseLinkStats(R"(stats.knet.node1.link0.connected (u8) = 1
 stats.knet.node1.link0.down_count (u32) = 0
@@ -88,31 +88,31 @@ stats.knet.node2.link1.up_count (u32) = 1
     QVERIFY(parseLinkStats("")->links.isEmpty()); // corosync 2 transports
 }
 
-void TstLinkStats::whatIsNoCountIsRefused()
+void TstLinkStats::invalidCountersAreRefused()
 {
     QVERIFY(!parseLinkStats("invalid option -- 'm'\n"));
     QVERIFY(!parseLinkStats("stats.knet.node2.link1.up_count (u32) = often\n"));
 }
 
-void TstLinkStats::aLinkThatComesAndGoesIsTold()
+void TstLinkStats::aFlappingLinkIsReported()
 {
     const ClusterSnapshot snapshot
         = after({link(0, 1) + link(1, 4), link(0, 1) + link(1, 5), link(0, 1) + link(1, 7)});
-    QCOMPARE(toldOf(snapshot),
+    QCOMPARE(linkFindingsOf(snapshot),
              QStringList{
                  u"Cluster link 1 is flapping: down 3 times in 20 min <- corosync-link-stats"_s});
 }
 
-void TstLinkStats::itIsForgottenAnHourAfterTheLastLoss()
+void TstLinkStats::flappingClearsAnHourAfterTheLastLoss()
 {
     QByteArrayList answers{link(1, 1), link(1, 4)};
     for (int i = 0; i < 6; ++i)
         answers << link(1, 4);
-    QCOMPARE(toldOf(after(answers)).size(), 1);
-    QCOMPARE(toldOf(after(answers << link(1, 4))).size(), 0);
+    QCOMPARE(linkFindingsOf(after(answers)).size(), 1);
+    QCOMPARE(linkFindingsOf(after(answers << link(1, 4))).size(), 0);
 }
 
-void TstLinkStats::whatDoesNotComeAndGoIsNotTold_data()
+void TstLinkStats::aStableLinkIsNotReported_data()
 {
     QTest::addColumn<QByteArrayList>("answers");
     QTest::newRow("lost before anybody looked") << QByteArrayList{link(1, 40), link(1, 40)};
@@ -123,10 +123,10 @@ void TstLinkStats::whatDoesNotComeAndGoIsNotTold_data()
     QTest::newRow("cut, which is told as that") << QByteArrayList{link(1, 1), link(1, 4, false)};
 }
 
-void TstLinkStats::whatDoesNotComeAndGoIsNotTold()
+void TstLinkStats::aStableLinkIsNotReported()
 {
     QFETCH(QByteArrayList, answers);
-    QCOMPARE(toldOf(after(answers)), QStringList());
+    QCOMPARE(linkFindingsOf(after(answers)), QStringList());
 }
 
 BINOME_TEST(TstLinkStats)

@@ -14,7 +14,7 @@ using namespace Sample;
 namespace
 {
 // The fact left by a tool that ran to completion and reported a failure.
-template <typename T> Observed<T> saysNo(int id, const char *probe)
+template <typename T> Observed<T> failedToolFact(int id, const char *probe)
 {
     Observed<T> fact = told(node(id), probe, T());
     fact.value.reset();
@@ -61,7 +61,7 @@ private slots:
         QCOMPARE(stateOfIscsi(s, 1), VerdictState::Unknown);
     }
 
-    void aNodeWithoutTheDiskIsTold()
+    void aNodeWithoutTheDiskIsReported()
     {
         ClusterSnapshot s = underMasterWins(2);
         s.machines[node(1)].quorum.value->quorumDeviceVotes.reset();
@@ -91,7 +91,7 @@ private slots:
     void aNodeOutsideTheFenceDomainIsAmber()
     {
         ClusterSnapshot s = healthy();
-        s.machines[node(2)].fenceDomain = saysNo<FenceDomain>(2, "fence-domain");
+        s.machines[node(2)].fenceDomain = failedToolFact<FenceDomain>(2, "fence-domain");
         QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Warning);
         const Health health = healthOf(s);
         QCOMPARE(health.nextFailure.state, VerdictState::Warning);
@@ -105,7 +105,7 @@ private slots:
     void aFenceToolThatWasLateProvesNothing()
     {
         ClusterSnapshot s = healthy();
-        s.machines[node(2)].fenceDomain = saysNo<FenceDomain>(2, "fence-domain");
+        s.machines[node(2)].fenceDomain = failedToolFact<FenceDomain>(2, "fence-domain");
         s.machines[node(2)].fenceDomain.error->kind = ErrorKind::Timeout;
         QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Ok);
     }
@@ -113,7 +113,7 @@ private slots:
     void aNodeOutsideTheClusterIsAmber()
     {
         ClusterSnapshot s = healthy();
-        s.machines[node(2)].quorum = saysNo<QuorumState>(2, "cman-status");
+        s.machines[node(2)].quorum = failedToolFact<QuorumState>(2, "cman-status");
         QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Warning);
         QVERIFY(rendered(healthOf(s).nextFailure.reason)
                     .startsWith(QStringLiteral("node2 is not in the cluster")));

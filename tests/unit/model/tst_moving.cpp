@@ -100,7 +100,7 @@ class TstMoving : public QObject
 {
     Q_OBJECT
 private slots:
-    void aMigrationIsNoTroubleFromBeginToEnd()
+    void aMigrationRaisesNoAlarmAtAnyStage()
     {
         MoveAnswers a;
         a.service(1, isMigrating, 2).service(2, isMigrating, 2);
@@ -117,7 +117,7 @@ private slots:
         QCOMPARE(a.alarms(), 0);
     }
 
-    void theProcessMayBeSeenBeforeRgmanagerSpeaks()
+    void theProcessMayAppearBeforeRgmanagerReports()
     {
         MoveAnswers a;
         a.processes(2, {100, 102}).service(1, isMigrating, 2).service(2, isMigrating, 2);
@@ -126,7 +126,7 @@ private slots:
         QCOMPARE(a.alarms(), 0);
     }
 
-    void theLockOfItsFileTellsOutsideHa()
+    void theLockIndicatesAMigrationOutsideHa()
     {
         MoveAnswers a;
         a.processes(1, {100, 101, 103}).lock(1, 103, {});
@@ -139,7 +139,7 @@ private slots:
     }
 
     // This worst case is reported as soon as every node has been polled again.
-    void aGuestThatRunsTwiceIsTold()
+    void aGuestThatRunsTwiceIsReported()
     {
         MoveAnswers a;
         a.processes(2, {100, 102});
@@ -236,7 +236,7 @@ private slots:
         QCOMPARE(a.alarms(), 0);
     }
 
-    void itsProgressIsThatOfTheActionHere()
+    void progressComesFromTheLocalAction()
     {
         ClusterSnapshot s = healthy();
         s.machines[node(1)].ha.value->services[0].state = isMigrating;

@@ -20,7 +20,7 @@ private slots:
         QCOMPARE(said(*s.configuration, s), QString());
     }
 
-    void aFileIsToldByWhatWouldEndOtherwise_data()
+    void changedFailoverOutcomesAreReported_data()
     {
         QTest::addColumn<std::function<void(ClusterConfig &)>>("change");
         QTest::addColumn<QString>("told");
@@ -40,7 +40,7 @@ private slots:
             "guest taken out of HA", [](ClusterConfig &next) { next.haGuests.removeFirst(); },
             u"warning Failover with this file (node1 hangs): 101 would restart. Currently: 100 and 101 would restart"_s);
     }
-    void aFileIsToldByWhatWouldEndOtherwise()
+    void changedFailoverOutcomesAreReported()
     {
         QFETCH(const std::function<void(ClusterConfig &)>, change);
         QFETCH(const QString, told);
@@ -51,7 +51,7 @@ private slots:
         QVERIFY2(all.contains(told), qPrintable(all));
     }
 
-    void whatGetsBetterIsANote()
+    void anImprovementIsANote()
     {
         ClusterSnapshot s = proven();
         const ClusterConfig next = *s.configuration;

@@ -14,7 +14,7 @@ class TstOutlook : public QObject
 {
     Q_OBJECT
 private slots:
-    void theLossOfTheOutlookIsAnEventAndItsReturnToo()
+    void losingAndRegainingFailoverAreEvents()
     {
         Outlook outlook;
         QVERIFY(!outlook.record(ClusterSnapshot()));

@@ -280,7 +280,7 @@ void TstPveFailover::watchdogFollowsTheLrm()
     for (const bool armed : {true, false}) {
         pair.lrm[0] = PvePair::lrmStatus(armed ? "active" : "wait_for_agent_lock");
         const ClusterSnapshot now = pair.snapshot();
-        QCOMPARE(kindOf(now).stopsWithoutQuorum(*guestNumber(100, now), now), armed);
+        QCOMPARE(kindOf(now).stopsWithoutQuorum(*guestWithId(100, now), now), armed);
         QCOMPARE(logText(urgentProblem(now, PvePair::at())->nextStep).contains(u"self-fence"),
                  armed);
     }

@@ -68,9 +68,9 @@ private slots:
         const QList<GuestView> guests = guestsOf(snapshot);
         QCOMPARE(guests.size(), 3);
         for (const GuestView &guest : guests)
-            QVERIFY(guestNumber(guest.id, snapshot) == guest);
-        QVERIFY(!guestNumber(900, snapshot));
-        QVERIFY(!guestNumber(12345, snapshot));
+            QVERIFY(guestWithId(guest.id, snapshot) == guest);
+        QVERIFY(!guestWithId(900, snapshot));
+        QVERIFY(!guestWithId(12345, snapshot));
     }
 
     void taskStates_data()

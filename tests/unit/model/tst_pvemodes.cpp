@@ -13,14 +13,14 @@ class TstPveModes : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatTheManagerWroteIsRead();
-    void itBeganWithItsLastTurn_data();
-    void itBeganWithItsLastTurn();
-    void aFindingSaysItWhenAllNodesWereAsked();
+    void managerJournalLinesAreRead();
+    void aModeDatesFromItsLastChange_data();
+    void aModeDatesFromItsLastChange();
+    void theStartTimeRequiresAllNodeJournals();
 };
 
 // As pve-ha-manager 5.2 writes them.
-void TstPveModes::whatTheManagerWroteIsRead()
+void TstPveModes::managerJournalLinesAreRead()
 {
     const auto turns = parsePveModes(
         R"(1797810482.439110 pve1 pve-ha-crm[160]: node 'pve2': state changed from 'online' => 'maintenance'
@@ -38,7 +38,7 @@ void TstPveModes::whatTheManagerWroteIsRead()
     QVERIFY(!parsePveModes("Failed to open the journal\n"));
 }
 
-void TstPveModes::itBeganWithItsLastTurn_data()
+void TstPveModes::aModeDatesFromItsLastChange_data()
 {
     QTest::addColumn<QList<qint64>>("turns"); // on, off, on ...
     QTest::addColumn<qint64>("since"); // 0: unknown
@@ -49,7 +49,7 @@ void TstPveModes::itBeganWithItsLastTurn_data()
     QTest::newRow("it ended") << QList<qint64>{1000, 2000} << qint64(0);
 }
 
-void TstPveModes::itBeganWithItsLastTurn()
+void TstPveModes::aModeDatesFromItsLastChange()
 {
     QFETCH(QList<qint64>, turns);
     QFETCH(qint64, since);
@@ -57,11 +57,11 @@ void TstPveModes::itBeganWithItsLastTurn()
     for (qsizetype i = 0; i < turns.size(); ++i)
         all.list.prepend({turns[i], pve2, i % 2 == 0}); // in any order
     all.list << PveModeTurn{9500, pve1, true};
-    const std::optional<Since> told = modeSince(pve2, all);
-    QCOMPARE(told ? told->at.toSecsSinceEpoch() : 0, since);
+    const std::optional<Since> modeStart = modeSince(pve2, all);
+    QCOMPARE(modeStart ? modeStart->at.toSecsSinceEpoch() : 0, since);
 }
 
-void TstPveModes::aFindingSaysItWhenAllNodesWereAsked()
+void TstPveModes::theStartTimeRequiresAllNodeJournals()
 {
     PvePair pair;
     pair.disarmed = true;

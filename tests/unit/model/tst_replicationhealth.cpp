@@ -89,7 +89,7 @@ private slots:
     }
 
     // The discarded side is demoted before its repair. That does not make it merely behind.
-    void aSideThatWasPrimaryWhenTheyPartedHasDiverged_data()
+    void aSidePrimaryAtDisconnectionHasDiverged_data()
     {
         QTest::addColumn<QByteArray>("line");
         for (const char *prefix : {"block drbd1: ", "drbd r1: ", "d-con r1: "}) {
@@ -97,7 +97,7 @@ private slots:
                     + "peer( Primary -> Unknown ) conn( Connected -> NetworkFailure )";
         }
     }
-    void aSideThatWasPrimaryWhenTheyPartedHasDiverged()
+    void aSidePrimaryAtDisconnectionHasDiverged()
     {
         QFETCH(const QByteArray, line);
         ClusterSnapshot s = partedAt(1, {Role::Primary, DiskState::UpToDate, 12 * oneMebi},
@@ -127,7 +127,7 @@ private slots:
         QVERIFY(headline(s).contains(QStringLiteral("node2 is Primary, but its copy is")));
     }
 
-    void aVerificationTellsWhatItFoundAtOnce()
+    void verifyDifferencesAreReportedAtOnce()
     {
         ClusterSnapshot s = healthy();
         SyncProgress run;
@@ -144,7 +144,7 @@ private slots:
         QCOMPARE(headline(s), QStringLiteral("r1: verifying, 256 KiB out of sync so far"));
     }
 
-    void eachDivergedResourceIsTold()
+    void eachDivergedResourceIsReported()
     {
         const Half half{Role::Primary, DiskState::UpToDate, oneMebi};
         const Health health = healthOf(partedAt(2, half, half, partedAt(1, half, half)));
@@ -188,7 +188,7 @@ private slots:
                  QStringLiteral("r2: diverged: 1.0 MiB changed on node1, 2.0 KiB on node2"));
     }
 
-    void dualPrimaryApartIsBadEvenWithoutWrites()
+    void disconnectedDualPrimaryIsBadWithoutWrites()
     {
         ClusterSnapshot s = healthy();
         part(s, DrbdConnection::WFConnection, 0, 4096);
@@ -197,7 +197,7 @@ private slots:
         QVERIFY(!rendered(verdict.headline).contains(QStringLiteral("behind")));
     }
 
-    void provenSplitBrainStaysBadWhenTheOtherSideIsSilent()
+    void provenSplitBrainStaysBadWithAnUnreachablePeer()
     {
         ClusterSnapshot s = healthy();
         part(s, DrbdConnection::StandAlone, 4096, 8192);
@@ -224,7 +224,7 @@ private slots:
                  QStringLiteral("r2: not replicating, node2 is unreachable"));
     }
 
-    void whatAVerificationFoundWasNotWrittenSince()
+    void verifyDifferencesAreNotCountedAsWrites()
     {
         ClusterSnapshot s = healthy();
         part(s, DrbdConnection::WFConnection, 4096, 4096);
@@ -233,7 +233,7 @@ private slots:
                  QStringLiteral("r2: node2 is unreachable and at least 4.0 KiB behind"));
     }
 
-    void anUnfinishedCopyIsBehindWhoeverAnswers_data()
+    void anUnfinishedResyncIsBehindFromEitherSide_data()
     {
         QTest::addColumn<int>("silent");
         QTest::newRow("the source answers") << 2;
@@ -241,7 +241,7 @@ private slots:
     }
 
     // The link failed during a resync, so the reachable side's out-of-sync count is not new writes.
-    void anUnfinishedCopyIsBehindWhoeverAnswers()
+    void anUnfinishedResyncIsBehindFromEitherSide()
     {
         QFETCH(const int, silent);
         ClusterSnapshot s = healthy();
@@ -253,7 +253,7 @@ private slots:
                  QStringLiteral("r2: node2 is 8.0 KiB behind, not replicating"));
     }
 
-    void secondaryApartIsBehind()
+    void disconnectedSecondaryIsBehind()
     {
         ClusterSnapshot s = healthy();
         part(s, DrbdConnection::WFConnection, 4096, 0);
@@ -287,7 +287,7 @@ private slots:
         QCOMPARE(healthOf(s).data.state, VerdictState::Bad);
     }
 
-    void sidesThatDisagreeAreTold()
+    void sidesThatDisagreeAreReported()
     {
         ClusterSnapshot s = healthy();
         drbd(s, 1, 1).peers[0].connection = DrbdConnection::WFConnection;
@@ -296,7 +296,7 @@ private slots:
         QVERIFY(rendered(verdict.headline).contains(QStringLiteral("conflicting states")));
     }
 
-    void halfSeenReplicationIsUnknown()
+    void replicationSeenFromOneSideIsUnknown()
     {
         ClusterSnapshot s = healthy();
         silence(s, 2); // DRBD says Connected for 3 to 11 s after a cut

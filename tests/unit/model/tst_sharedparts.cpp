@@ -32,13 +32,13 @@ class TstSharedParts : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatNobodyNamedIsNotLookedAt()
+    void noSharedPartsUnlessConfigured()
     {
         const ClusterSnapshot s = proven();
         QVERIFY(sharedParts(s, kindOf(s)).isEmpty());
     }
 
-    void aNodeWithTwoSuppliesOutlivesEither()
+    void aNodeWithTwoSuppliesSurvivesLosingEither()
     {
         const ClusterSnapshot s = fedBy({u"A"_s, u"B"_s}, {u"B"_s});
         const QList<SharedPart> parts = sharedParts(s, kindOf(s));
@@ -59,7 +59,7 @@ private slots:
                  (QList<Failure>{{FailureKind::Bmc, node(1)}}));
     }
 
-    void whatDoesNotAnswerStaysUnknown()
+    void anUnreachableMachineStaysUnknown()
     {
         ClusterSnapshot s = fedBy({u"A"_s}, {u"A"_s});
         for (Machine &machine : s.machines)
@@ -67,7 +67,7 @@ private slots:
         QCOMPARE(healthOf(s).nextFailure.state, VerdictState::Unknown);
     }
 
-    void bothNodesOnOneSupplyAreNotSurvived()
+    void aSupplySharedByBothNodesIsFatal()
     {
         const Health health = healthOf(fedBy({u"UPS A"_s}, {u"UPS A"_s}));
         const Prediction *loss = lossOf(health, u"UPS A"_s);
@@ -77,7 +77,7 @@ private slots:
         QVERIFY(health.nextFailure.state != VerdictState::Ok);
     }
 
-    void aSwitchTakesTheNetworkOfAllThatHangOnIt()
+    void aFailedSwitchDisconnectsAllItsMachines()
     {
         ClusterSnapshot s = proven();
         for (Machine &machine : s.machines)

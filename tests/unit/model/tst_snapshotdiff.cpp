@@ -15,12 +15,12 @@ class TstSnapshotDiff : public QObject
 private slots:
     void sameSnapshotGivesNoEvent();
     void countersGiveNoEvent();
-    void silenceIsOneEventOfLostSight();
+    void lostContactIsOneEvent();
     void replicationLossNamesResourceAndStates();
-    void guestMoveIsToldOnce();
-    void guestThatStandsStillIsNotSaidToRun();
+    void guestMoveIsReportedOnce();
+    void stalledGuestIsNotReportedAsRunning();
     void quorumLossAndReturn();
-    void memberLossIsToldByItsObserver();
+    void memberLossIsReportedByItsObserver();
     void fencingNamesTheVictim();
     void anErrorKeepsTheLastValueBesideIt();
     void resourcesGetTheirNamesFromTheMinors();
@@ -40,7 +40,7 @@ void TstSnapshotDiff::countersGiveNoEvent()
     QVERIFY(diff(healthy(), after).isEmpty());
 }
 
-void TstSnapshotDiff::silenceIsOneEventOfLostSight()
+void TstSnapshotDiff::lostContactIsOneEvent()
 {
     ClusterSnapshot after = healthy();
     silence(after, 2);
@@ -61,7 +61,7 @@ void TstSnapshotDiff::replicationLossNamesResourceAndStates()
     QVERIFY(rendered(events.first().text).contains(QStringLiteral("StandAlone")));
 }
 
-void TstSnapshotDiff::guestMoveIsToldOnce()
+void TstSnapshotDiff::guestMoveIsReportedOnce()
 {
     ClusterSnapshot after = healthy();
     after.machines[node(1)].running.value->ids = {101};
@@ -71,7 +71,7 @@ void TstSnapshotDiff::guestMoveIsToldOnce()
     QCOMPARE(rendered(events.first().text), QStringLiteral("guest 100 is running on node2"));
 }
 
-void TstSnapshotDiff::guestThatStandsStillIsNotSaidToRun()
+void TstSnapshotDiff::stalledGuestIsNotReportedAsRunning()
 {
     ClusterSnapshot after = healthy();
     after.machines[node(1)].qemuStates
@@ -94,7 +94,7 @@ void TstSnapshotDiff::quorumLossAndReturn()
     QCOMPARE(diff(lost, healthy()).value(0).severity, VerdictState::Ok);
 }
 
-void TstSnapshotDiff::memberLossIsToldByItsObserver()
+void TstSnapshotDiff::memberLossIsReportedByItsObserver()
 {
     ClusterSnapshot after = healthy();
     (*after.machines[node(1)].members.value)[1].state = MemberState::Dead;

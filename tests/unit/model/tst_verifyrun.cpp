@@ -32,7 +32,7 @@ QString wordsOf(const QByteArray &lines)
 {
     ClusterSnapshot s = Sample::healthy();
     s.machines[Sample::node(1)].drbdLog = Sample::told(Sample::node(1), "drbd-log", logOf(lines));
-    return logText(verifyWords(verifyHistory(s, ResourceName(QStringLiteral("r1")), 3)));
+    return logText(verifySummary(verifyHistory(s, ResourceName(QStringLiteral("r1")), 3)));
 }
 } // namespace
 
@@ -40,7 +40,7 @@ class TstVerifyRun : public QObject
 {
     Q_OBJECT
 private slots:
-    void aRunIsReadOffTheLog()
+    void aRunIsReadFromTheLog()
     {
         const QList<VerifyRun> runs = runsOf(first);
         QCOMPARE(runs.size(), 1);
@@ -57,7 +57,7 @@ private slots:
                     .first()
                     .complete);
     }
-    void whatWasAbortedOrCutIsNotComplete_data()
+    void anAbortedOrInterruptedRunIsIncomplete_data()
     {
         QTest::addColumn<QByteArray>("end");
         QTest::newRow("runs") << QByteArray("Out of sync: start=8, size=8 (sectors)");
@@ -65,7 +65,7 @@ private slots:
         QTest::newRow("link lost")
             << QByteArray("peer( Secondary -> Unknown ) conn( VerifyS -> NetworkFailure )");
     }
-    void whatWasAbortedOrCutIsNotComplete()
+    void anAbortedOrInterruptedRunIsIncomplete()
     {
         QFETCH(QByteArray, end);
         const QList<VerifyRun> runs = runsOf("Starting Online Verify from sector 0\n" + end);
@@ -107,7 +107,7 @@ private slots:
         const BlockRanges again = common({{0, 8}, {100, 50}}, {{120, 60}});
         QCOMPARE(again, (BlockRanges{{120, 30}}));
     }
-    void theWordsSayWhatItMeans()
+    void theSummaryExplainsTheResult()
     {
         const QByteArray clean = "Starting Online Verify from sector 0\nOnline verify done (x)\n";
         QByteArray other = first;

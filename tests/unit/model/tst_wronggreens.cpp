@@ -37,13 +37,13 @@ class TstWronggreens : public QObject
 {
     Q_OBJECT
 private slots:
-    void isToldInWords_data();
-    void isToldInWords();
-    void staysSilentWhenAllIsWell_data();
-    void staysSilentWhenAllIsWell();
+    void hiddenFaultIsReported_data();
+    void hiddenFaultIsReported();
+    void healthyStateHasNoFinding_data();
+    void healthyStateHasNoFinding();
 };
 
-void TstWronggreens::isToldInWords_data()
+void TstWronggreens::hiddenFaultIsReported_data()
 {
     QTest::addColumn<QString>("file");
     QTest::addColumn<QString>("sentence");
@@ -77,17 +77,17 @@ void TstWronggreens::isToldInWords_data()
         "Fencing of n2 was confirmed manually, not by a fence device");
 }
 
-void TstWronggreens::isToldInWords()
+void TstWronggreens::hiddenFaultIsReported()
 {
     QFETCH(QString, file);
     QFETCH(QString, sentence);
-    QStringList told;
+    QStringList renderedFindingTexts;
     for (const Finding &finding : findingsIn(file))
-        told << rendered(finding.text, QLocale::c());
-    QVERIFY2(told.contains(sentence), qPrintable(told.join(u'\n')));
+        renderedFindingTexts << rendered(finding.text, QLocale::c());
+    QVERIFY2(renderedFindingTexts.contains(sentence), qPrintable(renderedFindingTexts.join(u'\n')));
 }
 
-void TstWronggreens::staysSilentWhenAllIsWell_data()
+void TstWronggreens::healthyStateHasNoFinding_data()
 {
     QTest::addColumn<QString>("file");
     for (const char *file : {"corosync-quorum/3.1/healthy", "corosync-quorum/3.1/two_node",
@@ -96,7 +96,7 @@ void TstWronggreens::staysSilentWhenAllIsWell_data()
         QTest::newRow(file) << QString::fromLatin1(file);
 }
 
-void TstWronggreens::staysSilentWhenAllIsWell()
+void TstWronggreens::healthyStateHasNoFinding()
 {
     QFETCH(QString, file);
     QCOMPARE(findingsIn(file).size(), 0);

@@ -238,7 +238,7 @@ private slots:
         }
     }
 
-    void losingSightEndsNoIncident()
+    void losingContactEndsNoIncident()
     {
         TrackedCluster cluster;
         cluster.show(withoutServerVote(), 20);
@@ -323,7 +323,8 @@ private slots:
                                   .title = message("Fence node1"),
                                   .steps = {{message("Fence"), u"fence_node node1"_s}},
                                   .reason = u"test"_s,
-                                  .wish = wishJson({.kind = VerbKind::Fence, .node = node(1)})};
+                                  .wish
+                                  = requestToJson({.kind = VerbKind::Fence, .node = node(1)})};
         const qint64 id = journal.intend(action).result().value();
         journal.add(id, {.event = JournalEvent::StepBegan, .at = at(actionAt), .step = 0});
         QVERIFY(journal.conclude(id, {.kind = OutcomeKind::Done}, at(19)).result());

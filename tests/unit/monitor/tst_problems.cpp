@@ -249,7 +249,7 @@ private slots:
     {
         const auto done = [](VerbKind kind, int second) {
             JournalEntry action{.at = Sample::at(second),
-                                .wish = wishJson({.kind = kind, .node = Sample::node(1)})};
+                                .wish = requestToJson({.kind = kind, .node = Sample::node(1)})};
             action.outcome = Outcome{.kind = OutcomeKind::Done};
             action.endedAt = Sample::at(second + 5);
             return action;
@@ -265,11 +265,12 @@ private slots:
     void aClusterStopExplainsNothingAfterTheRecovery()
     {
         JournalEntry stop{.at = Sample::at(0),
-                          .wish = wishJson({.kind = VerbKind::StopBoth, .node = Sample::node(1)})};
+                          .wish
+                          = requestToJson({.kind = VerbKind::StopBoth, .node = Sample::node(1)})};
         stop.outcome = Outcome{.kind = OutcomeKind::Done};
         stop.endedAt = Sample::at(20);
         const auto explainsIfHealthyAt = [&stop](const QDateTime &time) {
-            return isClusterStopRequested(withoutSpentRestarts({stop}, time), Sample::at(60));
+            return isClusterStopRequested(withoutFinishedRestarts({stop}, time), Sample::at(60));
         };
         QVERIFY(explainsIfHealthyAt({}));
         QVERIFY(explainsIfHealthyAt(Sample::at(1)));

@@ -76,19 +76,19 @@ private slots:
     void withoutServiceTableServicesAreUnknown();
     void missingStateIsRefused();
     void inquorateTable();
-    void badTableNamesItsPlace_data();
-    void badTableNamesItsPlace();
+    void badTableReportsItsPosition_data();
+    void badTableReportsItsPosition();
     void xmlGivesTheMembers();
     void xmlGivesTheServices();
-    void newStateNumberFallsBackToItsWord();
+    void unknownStateNumberFallsBackToItsName();
     void xmlWithoutGroupsLeavesServicesUnknown();
     void inquorateXmlBreaksALineInTheTag();
-    void remarkInFrontIsSkipped_data();
-    void remarkInFrontIsSkipped();
+    void leadingRemarkIsSkipped_data();
+    void leadingRemarkIsSkipped();
     void unescapedNamesLoseNothing_data();
     void unescapedNamesLoseNothing();
     void invalidUtf8LosesNothing();
-    void cutXmlIsAnError();
+    void truncatedXmlIsAnError();
     void badXmlNamesItsLine();
     void hugeTagIsRefusedQuickly();
 };
@@ -184,7 +184,7 @@ void TstClustat::inquorateTable()
     QVERIFY(!status->quorate);
 }
 
-void TstClustat::badTableNamesItsPlace_data()
+void TstClustat::badTableReportsItsPosition_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("line");
@@ -198,7 +198,7 @@ void TstClustat::badTableNamesItsPlace_data()
         << QByteArray(table).replace("(none)                         disabled", "") << "15";
 }
 
-void TstClustat::badTableNamesItsPlace()
+void TstClustat::badTableReportsItsPosition()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, line);
@@ -238,7 +238,7 @@ void TstClustat::xmlGivesTheServices()
     QVERIFY(status->services == wanted);
 }
 
-void TstClustat::newStateNumberFallsBackToItsWord()
+void TstClustat::unknownStateNumberFallsBackToItsName()
 {
     const Expected<HaStatus> status
         = parseClustat(xmlText(groups(group("pvevm:100", "212", "0", "hautbois", "basson", "0"))));
@@ -261,7 +261,7 @@ void TstClustat::inquorateXmlBreaksALineInTheTag()
     QCOMPARE(status->nodes.size(), 2);
 }
 
-void TstClustat::remarkInFrontIsSkipped_data()
+void TstClustat::leadingRemarkIsSkipped_data()
 {
     QTest::addColumn<QByteArray>("remark");
     QTest::newRow("services") << QByteArray(
@@ -270,7 +270,7 @@ void TstClustat::remarkInFrontIsSkipped_data()
         "Member states unavailable: Operation requires quorum\n");
 }
 
-void TstClustat::remarkInFrontIsSkipped()
+void TstClustat::leadingRemarkIsSkipped()
 {
     QFETCH(const QByteArray, remark);
     const QByteArray xml = xmlText("").replace("quorate=\"1\" group", "quorate=\"0\"\n group");
@@ -315,7 +315,7 @@ void TstClustat::invalidUtf8LosesNothing()
     QCOMPARE(status->services.size(), 1);
 }
 
-void TstClustat::cutXmlIsAnError()
+void TstClustat::truncatedXmlIsAnError()
 {
     const QByteArray whole = xmlText(
         groups(group("pvevm:100", "112", "0", "hautbois", "basson", "1770091560")), "a&b");

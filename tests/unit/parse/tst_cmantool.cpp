@@ -54,17 +54,17 @@ private slots:
     void statusGivesEveryValue();
     void activityBlockedIsInquorate();
     void absentVotesStayUnknown();
-    void remarksBehindValuesAreIgnored();
-    void anotherAnswerUnderARulerIsIgnored();
+    void remarksAfterValuesAreIgnored();
+    void outputAfterASeparatorIsIgnored();
     void unknownMembershipIsUnknown();
-    void badStatusNamesItsPlace_data();
-    void badStatusNamesItsPlace();
-    void cutStatusIsAnError();
+    void badStatusReportsItsPosition_data();
+    void badStatusReportsItsPosition();
+    void truncatedStatusIsAnError();
     void nodesGiveEveryRow();
     void nodesOfManyDigitsKeepTheirColumns();
     void addressLinesAndNotesAreSkipped();
-    void badNodesNameTheirPlace_data();
-    void badNodesNameTheirPlace();
+    void badNodesReportTheirPosition_data();
+    void badNodesReportTheirPosition();
     void versionIsTheSecondNumber();
     void versionWithoutConfigIsAnError();
 };
@@ -109,7 +109,7 @@ void TstCmantool::absentVotesStayUnknown()
     QCOMPARE(state->nodeVotes, std::nullopt);
 }
 
-void TstCmantool::remarksBehindValuesAreIgnored()
+void TstCmantool::remarksAfterValuesAreIgnored()
 {
     const Expected<QuorumState> state
         = parseCmanStatus(with("Total votes: 3", "Total votes: 3   # all of them")
@@ -119,7 +119,7 @@ void TstCmantool::remarksBehindValuesAreIgnored()
     QCOMPARE(state->clusterName, QStringLiteral("alpine"));
 }
 
-void TstCmantool::anotherAnswerUnderARulerIsIgnored()
+void TstCmantool::outputAfterASeparatorIsIgnored()
 {
     QVERIFY(parseCmanStatus(statusText() + "---Nodes---\n1 M what hautbois\n"));
 }
@@ -131,7 +131,7 @@ void TstCmantool::unknownMembershipIsUnknown()
     QCOMPARE(state->membership, MemberState::Unknown);
 }
 
-void TstCmantool::badStatusNamesItsPlace_data()
+void TstCmantool::badStatusReportsItsPosition_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("where");
@@ -145,7 +145,7 @@ void TstCmantool::badStatusNamesItsPlace_data()
     QTest::newRow("nothing at all") << QByteArray() << "0, 1";
 }
 
-void TstCmantool::badStatusNamesItsPlace()
+void TstCmantool::badStatusReportsItsPosition()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, where);
@@ -155,7 +155,7 @@ void TstCmantool::badStatusNamesItsPlace()
     QCOMPARE(place(state.error()), where);
 }
 
-void TstCmantool::cutStatusIsAnError()
+void TstCmantool::truncatedStatusIsAnError()
 {
     const QByteArray whole = statusText();
     const qsizetype lastNeeded = whole.indexOf("Node ID: 1") + 10;
@@ -204,7 +204,7 @@ void TstCmantool::addressLinesAndNotesAreSkipped()
     QCOMPARE(members->size(), 2);
 }
 
-void TstCmantool::badNodesNameTheirPlace_data()
+void TstCmantool::badNodesReportTheirPosition_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("where");
@@ -223,7 +223,7 @@ void TstCmantool::badNodesNameTheirPlace_data()
                                          << "2, 38";
 }
 
-void TstCmantool::badNodesNameTheirPlace()
+void TstCmantool::badNodesReportTheirPosition()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, where);

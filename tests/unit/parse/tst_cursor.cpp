@@ -15,11 +15,11 @@ private slots:
     void lastLineNeedsNoEnding();
     void numbersAreWholeWords_data();
     void numbersAreWholeWords();
-    void cursorPassesOnlyWhatStandsThere();
-    void keyAndValueAreCutApart();
+    void cursorSkipsOnlyMatchingText();
+    void keyAndValueAreSplit();
     void failureNamesLineColumnAndExpectation();
     void excerptIsShortAndPrintable();
-    void excerptShowsThePlace();
+    void excerptShowsThePosition();
     void excerptHidesSecrets_data();
     void excerptHidesSecrets();
 };
@@ -65,7 +65,7 @@ void TstCursor::numbersAreWholeWords()
     QCOMPARE(number<int>(word).value_or(-1), value);
 }
 
-void TstCursor::cursorPassesOnlyWhatStandsThere()
+void TstCursor::cursorSkipsOnlyMatchingText()
 {
     Cursor cursor("  cs:Up 12K", 7);
     QVERIFY(!cursor.skip("cs:"));
@@ -83,7 +83,7 @@ void TstCursor::cursorPassesOnlyWhatStandsThere()
     QCOMPARE(cursor.lineNumber(), 7);
 }
 
-void TstCursor::keyAndValueAreCutApart()
+void TstCursor::keyAndValueAreSplit()
 {
     const auto pair = keyValue("  Node votes :  1 ");
     QVERIFY(pair);
@@ -113,7 +113,7 @@ void TstCursor::excerptIsShortAndPrintable()
     QVERIFY(excerpt({}, 99).isEmpty());
 }
 
-void TstCursor::excerptShowsThePlace()
+void TstCursor::excerptShowsThePosition()
 {
     const QByteArray line = QByteArray(5'000, 'a') + " wrong here " + QByteArray(5'000, 'b');
     QVERIFY(excerpt(line, 5'002).contains(QStringLiteral("wrong here")));

@@ -11,7 +11,7 @@ class TstDrbdLog : public QObject
 {
     Q_OBJECT
 private slots:
-    void aClockThatCannotBeIsRefused_data()
+    void anInvalidClockIsRefused_data()
     {
         QTest::addColumn<QByteArray>("line");
         for (const char *uptime : {"1e308", "nan", "inf", "-1", ""})
@@ -19,7 +19,7 @@ private slots:
         for (const char *epoch : {"-1", "9223372036854775807", "nan"})
             QTest::addRow("epoch %s", epoch) << QByteArray("now ") + epoch + " +0000 5000.00";
     }
-    void aClockThatCannotBeIsRefused()
+    void anInvalidClockIsRefused()
     {
         QFETCH(const QByteArray, line);
         const auto log = parseDrbdLog(
@@ -28,13 +28,13 @@ private slots:
         QCOMPARE(log.error().kind, ErrorKind::ParseFailed);
     }
 
-    void aStampThatCannotBeIsNoTime_data()
+    void anInvalidTimestampGivesNoTime_data()
     {
         QTest::addColumn<QByteArray>("stamp");
         for (const char *stamp : {"nan", "inf", "-1", "1e308", "616.886 s", ""})
             QTest::addRow("%s", stamp) << QByteArray(stamp);
     }
-    void aStampThatCannotBeIsNoTime()
+    void anInvalidTimestampGivesNoTime()
     {
         QFETCH(const QByteArray, stamp);
         const auto log

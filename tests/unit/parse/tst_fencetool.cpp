@@ -39,7 +39,7 @@ private slots:
     void victimOfAFencing();
     void emptyDomainHasNoMembers();
     void unknownWaitIsUnknown();
-    void cutOutputIsAnError();
+    void truncatedOutputIsAnError();
     void garbageIsAnError_data();
     void garbageIsAnError();
 };
@@ -76,7 +76,7 @@ void TstFencetool::unknownWaitIsUnknown()
     QCOMPARE(domain->wait, FenceWait::Unknown);
 }
 
-void TstFencetool::cutOutputIsAnError()
+void TstFencetool::truncatedOutputIsAnError()
 {
     const qsizetype lastNeeded = idle.indexOf("members ") + 7;
     for (qsizetype size = 0; size < lastNeeded; ++size)

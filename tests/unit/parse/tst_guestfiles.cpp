@@ -16,7 +16,7 @@ private slots:
     void settingsStopAtTheFirstSnapshot();
     void devicesThatHoldAGuestOnItsNode();
     void volumesOfSnapshotsAndUnusedOnesAreKept();
-    void capacityPrefersWhatTheKernelTells();
+    void capacityPrefersTheKernelValue();
 };
 
 void TstGuestFiles::settingsStopAtTheFirstSnapshot()
@@ -60,7 +60,7 @@ void TstGuestFiles::volumesOfSnapshotsAndUnusedOnesAreKept()
                                 .skipsReplication = true}}));
 }
 
-void TstGuestFiles::capacityPrefersWhatTheKernelTells()
+void TstGuestFiles::capacityPrefersTheKernelValue()
 {
     const auto old = parseCapacity("MemTotal: 4096 kB\nMemFree: 1024 kB\nBuffers: 8 kB\n"
                                    "Cached: 16 kB\n\nmodel name\t: Some  CPU @ 2.00GHz\n");

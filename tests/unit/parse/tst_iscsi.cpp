@@ -45,10 +45,10 @@ class TstIscsi : public QObject
 private slots:
     void sessionsOfBothReleases();
     void noSessionIsAnEmptyList();
-    void badSessionNamesItsPlace_data();
-    void badSessionNamesItsPlace();
+    void badSessionReportsItsPosition_data();
+    void badSessionReportsItsPosition();
     void targetGivesEverything();
-    void targetsStayApart();
+    void targetsAreKeptSeparate();
     void connectionBlocksAreNoTargets();
     void otherTextIsAnError_data();
     void otherTextIsAnError();
@@ -75,7 +75,7 @@ void TstIscsi::noSessionIsAnEmptyList()
     QVERIFY(parseIscsiSessions("iscsiadm: No active sessions.\n")->isEmpty());
 }
 
-void TstIscsi::badSessionNamesItsPlace_data()
+void TstIscsi::badSessionReportsItsPosition_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("column");
@@ -88,7 +88,7 @@ void TstIscsi::badSessionNamesItsPlace_data()
     QTest::newRow("a sentence") << QByteArray("iscsiadm: cannot connect") << "9";
 }
 
-void TstIscsi::badSessionNamesItsPlace()
+void TstIscsi::badSessionReportsItsPosition()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, column);
@@ -110,7 +110,7 @@ void TstIscsi::targetGivesEverything()
     QVERIFY(*targets == wanted);
 }
 
-void TstIscsi::targetsStayApart()
+void TstIscsi::targetsAreKeptSeparate()
 {
     const Expected<IscsiTargets> targets
         = parseTgtTargets(oneTarget

@@ -13,9 +13,9 @@ class TstLvm : public QObject
 private slots:
     void groupsGiveEveryField();
     void volumesGiveEveryField();
-    void nothingPrintedIsNoGroup();
-    void badRowNamesItsPlace_data();
-    void badRowNamesItsPlace();
+    void emptyOutputMeansNoGroups();
+    void badRowReportsItsPosition_data();
+    void badRowReportsItsPosition();
 };
 
 void TstLvm::groupsGiveEveryField()
@@ -46,13 +46,13 @@ void TstLvm::volumesGiveEveryField()
     QVERIFY(*volumes == wanted);
 }
 
-void TstLvm::nothingPrintedIsNoGroup()
+void TstLvm::emptyOutputMeansNoGroups()
 {
     QVERIFY(parseVgs("")->isEmpty());
     QVERIFY(parsePvs("\n")->isEmpty());
 }
 
-void TstLvm::badRowNamesItsPlace_data()
+void TstLvm::badRowReportsItsPosition_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("column");
@@ -63,7 +63,7 @@ void TstLvm::badRowNamesItsPlace_data()
     QTest::newRow("another report") << QByteArray("  VG #PV #LV\n") << "13";
 }
 
-void TstLvm::badRowNamesItsPlace()
+void TstLvm::badRowReportsItsPosition()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, column);

@@ -16,8 +16,8 @@ class TstMovePreflight : public QObject
 private slots:
     void eachReleaseIsRead_data();
     void eachReleaseIsRead();
-    void whatIsNoAnswerIsRefused_data();
-    void whatIsNoAnswerIsRefused();
+    void invalidPreflightOutputIsRefused_data();
+    void invalidPreflightOutputIsRefused();
 };
 
 void TstMovePreflight::eachReleaseIsRead_data()
@@ -93,7 +93,7 @@ void TstMovePreflight::eachReleaseIsRead()
     QVERIFY(read->obstacles == told.obstacles);
 }
 
-void TstMovePreflight::whatIsNoAnswerIsRefused_data()
+void TstMovePreflight::invalidPreflightOutputIsRefused_data()
 {
     QTest::addColumn<QByteArray>("answer");
     QTest::newRow("nothing") << QByteArray();
@@ -102,7 +102,7 @@ void TstMovePreflight::whatIsNoAnswerIsRefused_data()
     QTest::newRow("something else") << QByteArray(R"({"data":null})");
 }
 
-void TstMovePreflight::whatIsNoAnswerIsRefused()
+void TstMovePreflight::invalidPreflightOutputIsRefused()
 {
     QFETCH(const QByteArray, answer);
     const Expected<MovePreflight> read = parseMovePreflight(answer);

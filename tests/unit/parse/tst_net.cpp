@@ -13,7 +13,7 @@ class TstNet : public QObject
     Q_OBJECT
 private slots:
     void interfacesWithTheirAddresses();
-    void whatTheKernelRefusesStaysUnknown();
+    void unreadableAttributesStayUnknown();
     void noInterfaceIsAnEmptyList();
     void otherTextIsAnError_data();
     void otherTextIsAnError();
@@ -45,7 +45,7 @@ void TstNet::interfacesWithTheirAddresses()
     QVERIFY(*interfaces == wanted);
 }
 
-void TstNet::whatTheKernelRefusesStaysUnknown()
+void TstNet::unreadableAttributesStayUnknown()
 {
     const Expected<NetInterfaces> interfaces = parseNet("if a - - 0 0\n"
                                                         "if b - -1 0 0\n"

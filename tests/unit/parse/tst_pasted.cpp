@@ -23,7 +23,8 @@ const PastedFormat names{.name = wholeLine};
 const PastedFormat logs{.kind = PastedKind::Log, .commands = "show log"};
 const PastedFormat settings{.kind = PastedKind::Configuration, .commands = "a.conf"};
 
-QByteArray mended(const QByteArray &text, const PastedFormat &format, Joins joins = Joins::Any)
+QByteArray cleanedPaste(const QByteArray &text, const PastedFormat &format,
+                        Joins joins = Joins::Any)
 {
     const Expected<PastedText> pasted = pastedText(text, format, joins);
     return pasted ? pasted->text.toByteArray() : rendered(pasted.error().what).toUtf8();
@@ -36,24 +37,24 @@ class TstPasted : public QObject
 {
     Q_OBJECT
 private slots:
-    void promptsAreKnown_data();
-    void promptsAreKnown();
-    void whatIsNoPrompt_data();
-    void whatIsNoPrompt();
-    void onlyTheWantedAnswerStays();
+    void promptsAreRecognized_data();
+    void promptsAreRecognized();
+    void otherLinesAreNotPrompts_data();
+    void otherLinesAreNotPrompts();
+    void onlyTheExpectedOutputIsKept();
     void linesKeepTheirNumbers();
     void cleanTextIsNotCopied();
-    void twoAnswersAreRefused();
-    void secondNameIsOfAnotherMachine();
+    void twoOutputsAreRefused();
+    void aDuplicateNameMeansAnotherMachine();
     void logsMayFollowEachOther();
-    void marksGoAndWordsStay_data();
-    void marksGoAndWordsStay();
+    void markupIsRemovedAndTextIsKept_data();
+    void markupIsRemovedAndTextIsKept();
     void configurationsKeepTheirMarks();
-    void cutLinesAreJoined();
+    void wrappedLinesAreJoined();
     void linesAreJoinedLater();
 };
 
-void TstPasted::promptsAreKnown_data()
+void TstPasted::promptsAreRecognized_data()
 {
     QTest::addColumn<QByteArray>("line");
     QTest::addColumn<QByteArray>("command");
@@ -83,7 +84,7 @@ void TstPasted::promptsAreKnown_data()
     row("Connection to n1 closed.", "exit");
 }
 
-void TstPasted::promptsAreKnown()
+void TstPasted::promptsAreRecognized()
 {
     QFETCH(QByteArray, line);
     QFETCH(QByteArray, command);
@@ -92,7 +93,7 @@ void TstPasted::promptsAreKnown()
     QCOMPARE(found->toByteArray(), command);
 }
 
-void TstPasted::whatIsNoPrompt_data()
+void TstPasted::otherLinesAreNotPrompts_data()
 {
     QTest::addColumn<QByteArray>("line");
     for (const char *line :
@@ -104,25 +105,25 @@ void TstPasted::whatIsNoPrompt_data()
         QTest::newRow(line) << QByteArray(line);
 }
 
-void TstPasted::whatIsNoPrompt()
+void TstPasted::otherLinesAreNotPrompts()
 {
     QFETCH(QByteArray, line);
     QVERIFY(!commandOfPrompt(line, true));
-    QCOMPARE(promptBehind(line), line.size());
+    QCOMPARE(trailingPromptStart(line), line.size());
 }
 
-void TstPasted::onlyTheWantedAnswerStays()
+void TstPasted::onlyTheExpectedOutputIsKept()
 {
-    QCOMPARE(mended("row 1\njo@n1:~$ date\nMonday\n", rows), QByteArray("row 1\n\n\n"));
-    QCOMPARE(mended("Welcome\njo@n1:~$ show rows\nrow 1\njo@n1:~$ date\nMonday\n", rows),
+    QCOMPARE(cleanedPaste("row 1\njo@n1:~$ date\nMonday\n", rows), QByteArray("row 1\n\n\n"));
+    QCOMPARE(cleanedPaste("Welcome\njo@n1:~$ show rows\nrow 1\njo@n1:~$ date\nMonday\n", rows),
              QByteArray("\n\nrow 1\n\n\n"));
-    QCOMPARE(mended("row 1root@n1:~# ", rows), QByteArray("row 1"));
+    QCOMPARE(cleanedPaste("row 1root@n1:~# ", rows), QByteArray("row 1"));
 }
 
 void TstPasted::linesKeepTheirNumbers()
 {
     const QByteArray text = "jo@n1:~$ show rows\n> row 1\n> row 2\n";
-    QCOMPARE(mended(text, rows), QByteArray("\nrow 1\nrow 2\n"));
+    QCOMPARE(cleanedPaste(text, rows), QByteArray("\nrow 1\nrow 2\n"));
 }
 
 void TstPasted::cleanTextIsNotCopied()
@@ -133,29 +134,29 @@ void TstPasted::cleanTextIsNotCopied()
     QCOMPARE(pasted->text.data(), text.constData());
 }
 
-void TstPasted::twoAnswersAreRefused()
+void TstPasted::twoOutputsAreRefused()
 {
     const QByteArray text = "jo@n1:~$ show rows\nrow 1\njo@n2:~$ show rows\nrow 2\n";
-    QCOMPARE(mended(text, rows),
+    QCOMPARE(cleanedPaste(text, rows),
              QByteArray("line 4, column 1: expected the end of the input (the output of a second "
                         "command starts here)"));
 }
 
-void TstPasted::secondNameIsOfAnotherMachine()
+void TstPasted::aDuplicateNameMeansAnotherMachine()
 {
-    QCOMPARE(mended("pve\nreeds\n", names), QByteArray("pve\nreeds\n"));
+    QCOMPARE(cleanedPaste("pve\nreeds\n", names), QByteArray("pve\nreeds\n"));
     QCOMPARE(
-        mended("pve\nreeds\n\npve\n", names),
+        cleanedPaste("pve\nreeds\n\npve\n", names),
         QByteArray("line 4, column 1: expected output from a single machine (duplicate “pve”)"));
 }
 
 void TstPasted::logsMayFollowEachOther()
 {
-    QCOMPARE(mended("jo@n1:~$ show log\na\njo@n2:~$ show log\nb\n", logs),
+    QCOMPARE(cleanedPaste("jo@n1:~$ show log\na\njo@n2:~$ show log\nb\n", logs),
              QByteArray("\na\n\nb\n"));
 }
 
-void TstPasted::marksGoAndWordsStay_data()
+void TstPasted::markupIsRemovedAndTextIsKept_data()
 {
     QTest::addColumn<QByteArray>("line");
     QTest::addColumn<QByteArray>("plain");
@@ -186,11 +187,11 @@ void TstPasted::marksGoAndWordsStay_data()
         "row b\xC3\xBCro");
 }
 
-void TstPasted::marksGoAndWordsStay()
+void TstPasted::markupIsRemovedAndTextIsKept()
 {
     QFETCH(QByteArray, line);
     QFETCH(QByteArray, plain);
-    QCOMPARE(mended(line + '\n', rows), plain + '\n');
+    QCOMPARE(cleanedPaste(line + '\n', rows), plain + '\n');
 }
 
 // A comment in a configuration may start with any of these marks, and the real program would reject
@@ -199,17 +200,18 @@ void TstPasted::configurationsKeepTheirMarks()
 {
     const QByteArray text = "# cat is a comment here\n**a**\xC2\xA0"
                             "b;\n";
-    QCOMPARE(mended("jo@n1:~$ cat /etc/a.conf\n" + text, settings), '\n' + text);
+    QCOMPARE(cleanedPaste("jo@n1:~$ cat /etc/a.conf\n" + text, settings), '\n' + text);
 }
 
-void TstPasted::cutLinesAreJoined()
+void TstPasted::wrappedLinesAreJoined()
 {
     const QByteArray full = "row " + QByteArray(76, 'a');
-    QCOMPARE(mended(full + "bc\n", rows), full + "bc\n");
-    QCOMPARE(mended(full + "\nbc\nrow 2\n", rows), full + "bc\n\nrow 2\n");
+    QCOMPARE(cleanedPaste(full + "bc\n", rows), full + "bc\n");
+    QCOMPARE(cleanedPaste(full + "\nbc\nrow 2\n", rows), full + "bc\n\nrow 2\n");
     const QByteArray wide = "row " + QByteArray(128, 'a');
-    QCOMPARE(mended(wide + "\nbc\nrow 2\n", rows), wide + "bc\n\nrow 2\n");
-    QCOMPARE(mended("row 1 was sent by\nmail\n", rows), QByteArray("row 1 was sent by mail\n\n"));
+    QCOMPARE(cleanedPaste(wide + "\nbc\nrow 2\n", rows), wide + "bc\n\nrow 2\n");
+    QCOMPARE(cleanedPaste("row 1 was sent by\nmail\n", rows),
+             QByteArray("row 1 was sent by mail\n\n"));
 }
 
 // This also works for a text that was rewritten twice: extracted from a page, then stripped of

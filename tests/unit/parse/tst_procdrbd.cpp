@@ -13,7 +13,7 @@ class TstProcDrbd : public QObject
 private slots:
     void eachDeviceNamesItsOwnLines()
     {
-        const auto told = parseProcDrbd(
+        const auto parsedProcDrbd = parseProcDrbd(
             "version: 8.3.13 (api:88/proto:86-96)\n"
             "GIT-hash: 83ca112086600faacab2f157bc5a9324f7bd7f77 build by root@node1\n"
             " 0: cs:SyncSource ro:Primary/Primary ds:UpToDate/Inconsistent C r-----\n"
@@ -23,19 +23,19 @@ private slots:
             "\n"
             " 1: cs:Connected ro:Primary/Primary ds:UpToDate/UpToDate C r-----\n"
             "    ns:0 nr:0 dw:0 dr:0 al:0 bm:0 lo:0 pe:0 ua:0 ap:0 ep:1 wo:f oos:0\n");
-        QVERIFY(told);
-        QCOMPARE(told->devices.size(), 2);
-        QCOMPARE(told->devices[0].lines, (LineRange{3, 6}));
-        QCOMPARE(told->devices[1].lines, (LineRange{8, 9}));
+        QVERIFY(parsedProcDrbd);
+        QCOMPARE(parsedProcDrbd->devices.size(), 2);
+        QCOMPARE(parsedProcDrbd->devices[0].lines, (LineRange{3, 6}));
+        QCOMPARE(parsedProcDrbd->devices[1].lines, (LineRange{8, 9}));
     }
 
-    void aDeviceCutShortEndsWithTheText()
+    void aTruncatedDeviceEndsWithTheText()
     {
-        const auto told = parseProcDrbd("version: 8.3.13 (api:88/proto:86-96)\n"
-                                        " 3: cs:Unconfigured\n");
-        QVERIFY(told);
-        QCOMPARE(told->devices.size(), 1);
-        QCOMPARE(told->devices[0].lines, (LineRange{2, 2}));
+        const auto parsedProcDrbd = parseProcDrbd("version: 8.3.13 (api:88/proto:86-96)\n"
+                                                  " 3: cs:Unconfigured\n");
+        QVERIFY(parsedProcDrbd);
+        QCOMPARE(parsedProcDrbd->devices.size(), 1);
+        QCOMPARE(parsedProcDrbd->devices[0].lines, (LineRange{2, 2}));
     }
 };
 

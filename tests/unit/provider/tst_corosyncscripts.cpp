@@ -12,22 +12,22 @@ class TstCorosyncScripts : public QObject
 {
     Q_OBJECT
 private slots:
-    void pacemakerOfEachReleaseAnswers_data() { addShells(); }
-    void pacemakerOfEachReleaseAnswers();
-    void aPacemakerThatDoesNotRunIsAnAnswer_data() { addShells(); }
-    void aPacemakerThatDoesNotRunIsAnAnswer();
-    void corosyncOfEachReleaseAnswers_data() { addShells(); }
-    void corosyncOfEachReleaseAnswers();
-    void ofPacemakersFileNothingButTheRulesIsTaken_data() { addShells(); }
-    void ofPacemakersFileNothingButTheRulesIsTaken();
-    void theVersionsOfPacemakersFileTellWhatWasSet_data() { addShells(); }
-    void theVersionsOfPacemakersFileTellWhatWasSet();
-    void theJournalIsAskedWhileThereIsAMode_data() { addShells(); }
-    void theJournalIsAskedWhileThereIsAMode();
+    void eachPacemakerReleaseIsProbed_data() { addShells(); }
+    void eachPacemakerReleaseIsProbed();
+    void aStoppedPacemakerIsAValidResult_data() { addShells(); }
+    void aStoppedPacemakerIsAValidResult();
+    void eachCorosyncReleaseIsProbed_data() { addShells(); }
+    void eachCorosyncReleaseIsProbed();
+    void onlyConstraintsAreReadFromTheCib_data() { addShells(); }
+    void onlyConstraintsAreReadFromTheCib();
+    void cibVersionsShowTheSettings_data() { addShells(); }
+    void cibVersionsShowTheSettings();
+    void theJournalIsReadOnlyWhileAModeIsSet_data() { addShells(); }
+    void theJournalIsReadOnlyWhileAModeIsSet();
     void managerStatusIsReadInBlocks_data() { addShells(); }
     void managerStatusIsReadInBlocks();
-    void theRulesOfTheHaManagerStandBehindItsState_data() { addShells(); }
-    void theRulesOfTheHaManagerStandBehindItsState();
+    void haRulesFollowTheManagerStatus_data() { addShells(); }
+    void haRulesFollowTheManagerStatus();
     void haProbeReadsDaemonsAndShutdownPolicy_data() { addShells(); }
     void haProbeReadsDaemonsAndShutdownPolicy();
     void replicationProbesReadClockScheduleAndVolumes_data() { addShells(); }
@@ -37,66 +37,68 @@ private slots:
 namespace
 {
 template <typename T>
-std::optional<T> told(const Box &box, const QString &probe, const QString &shell)
+std::optional<T> probedFact(const Box &box, const QString &probe, const QString &shell)
 {
     const Run run = box.run(probe, shell);
     return valueOf<T>(probeOf(probe)->read(answer(probe, run.output, run.exitCode, run.errors)));
 }
 } // namespace
 
-void TstCorosyncScripts::pacemakerOfEachReleaseAnswers()
+void TstCorosyncScripts::eachPacemakerReleaseIsProbed()
 {
     QFETCH(QString, shell);
     const Box box;
     box.command(u"crm_mon"_s, R"([ "$*" = "--output-as=xml -1" ] || exit 64
 echo '<pacemaker-result><nodes><node name="new"/></nodes><status code="0"/></pacemaker-result>')");
-    QCOMPARE(told<PacemakerStatus>(box, u"crm-mon"_s, shell)->nodes[0].name.text(), u"new"_s);
+    QCOMPARE(probedFact<PacemakerStatus>(box, u"crm-mon"_s, shell)->nodes[0].name.text(), u"new"_s);
     box.command(u"crm_mon"_s, R"(if [ "$*" = --as-xml ]
 then echo '<crm_mon version="1.1.24"><nodes><node name="old"/></nodes></crm_mon>'
 else echo 'crm_mon - Provides a summary'; fi)");
-    QCOMPARE(told<PacemakerStatus>(box, u"crm-mon"_s, shell)->nodes[0].name.text(), u"old"_s);
+    QCOMPARE(probedFact<PacemakerStatus>(box, u"crm-mon"_s, shell)->nodes[0].name.text(), u"old"_s);
 }
 
-void TstCorosyncScripts::aPacemakerThatDoesNotRunIsAnAnswer()
+void TstCorosyncScripts::aStoppedPacemakerIsAValidResult()
 {
     QFETCH(QString, shell);
     const Box box;
     box.command(u"crm_mon"_s,
                 R"(echo '<pacemaker-result><status code="102" message="Not connected"/>'
 echo '</pacemaker-result>'; exit 102)");
-    QCOMPARE(told<PacemakerStatus>(box, u"crm-mon"_s, shell)->answer.code, 102);
+    QCOMPARE(probedFact<PacemakerStatus>(box, u"crm-mon"_s, shell)->answer.code, 102);
     box.command(u"crm_mon"_s, "echo 'no permission' >&2; exit 4");
     QCOMPARE(box.run(u"crm-mon"_s, shell).exitCode, 4);
 }
 
-void TstCorosyncScripts::corosyncOfEachReleaseAnswers()
+void TstCorosyncScripts::eachCorosyncReleaseIsProbed()
 {
     QFETCH(QString, shell);
     const Box box;
     box.command(u"corosync-cfgtool"_s, R"([ "$1" = -s ] || exit 0
 printf 'Printing ring status.\nLocal node ID 1\nRING ID 0\n\tid\t= 192.0.2.1\n'
 printf '\tstatus\t= ring 0 active with no faults\n')");
-    QCOMPARE(told<CorosyncLinks>(box, u"corosync-links"_s, shell)->peers.size(), 1);
+    QCOMPARE(probedFact<CorosyncLinks>(box, u"corosync-links"_s, shell)->peers.size(), 1);
     box.command(u"corosync-cfgtool"_s, R"([ "$1" = -n ] || exit 64
 printf 'Local node ID 1, transport knet\nnodeid: 2 reachable\n')");
-    QCOMPARE(told<CorosyncLinks>(box, u"corosync-links"_s, shell)->transport, u"knet"_s);
+    QCOMPARE(probedFact<CorosyncLinks>(box, u"corosync-links"_s, shell)->transport, u"knet"_s);
     box.command(u"corosync-cmapctl"_s, R"([ "$1" = runtime.totem.pg.mrp.srp.members ] || exit 0
 echo "$1.2.config_version (u64) = 7")");
-    QCOMPARE(told<CorosyncVersions>(box, u"corosync-versions"_s, shell)->running.value(2), 7U);
+    QCOMPARE(probedFact<CorosyncVersions>(box, u"corosync-versions"_s, shell)->running.value(2),
+             7U);
     box.command(u"corosync-cmapctl"_s, "exit 1"); // corosync 2 has no -m
-    QVERIFY(!told<CorosyncLinkStats>(box, u"corosync-link-stats"_s, shell));
+    QVERIFY(!probedFact<CorosyncLinkStats>(box, u"corosync-link-stats"_s, shell));
     box.command(u"corosync-cmapctl"_s, R"([ "$*" = "-m stats stats.knet.node" ] || exit 1
 echo 'stats.knet.node2.link0.up_count (u32) = 7')");
-    QCOMPARE(told<CorosyncLinkStats>(box, u"corosync-link-stats"_s, shell)->links[0].lost, 7U);
+    QCOMPARE(probedFact<CorosyncLinkStats>(box, u"corosync-link-stats"_s, shell)->links[0].lost,
+             7U);
     box.command(u"corosync-cfgtool"_s, "exit 1");
     QCOMPARE(box.run(u"corosync-links"_s, shell).exitCode, 1);
 }
 
-void TstCorosyncScripts::ofPacemakersFileNothingButTheRulesIsTaken()
+void TstCorosyncScripts::onlyConstraintsAreReadFromTheCib()
 {
     QFETCH(QString, shell);
     const Box box;
-    QVERIFY(told<PacemakerPins>(box, u"pacemaker-pins"_s, shell)->isEmpty());
+    QVERIFY(probedFact<PacemakerPins>(box, u"pacemaker-pins"_s, shell)->isEmpty());
     box.write(u"/var/lib/pacemaker/cib/cib.xml"_s, R"(<cib>
   <nvpair id="bmc-password" name="password" value="hunter2"/>
       <rsc_location id="web-home" rsc="web" score="100" node="n1"/>
@@ -107,18 +109,18 @@ void TstCorosyncScripts::ofPacemakersFileNothingButTheRulesIsTaken()
 </cib>
 )");
     QVERIFY(!box.run(u"pacemaker-pins"_s, shell).output.contains("hunter2"));
-    const PacemakerPins pins = *told<PacemakerPins>(box, u"pacemaker-pins"_s, shell);
+    const PacemakerPins pins = *probedFact<PacemakerPins>(box, u"pacemaker-pins"_s, shell);
     QCOMPARE(pins, (PacemakerPins{{u"web"_s, NodeName(u"n2"_s)}, {u"db"_s, {}}}));
 }
 
-void TstCorosyncScripts::theVersionsOfPacemakersFileTellWhatWasSet()
+void TstCorosyncScripts::cibVersionsShowTheSettings()
 {
     QFETCH(QString, shell);
     const Box box;
     const QString probe = u"pacemaker-versions"_s;
-    QVERIFY(told<CibVersions>(box, probe, shell)->set.isEmpty());
+    QVERIFY(probedFact<CibVersions>(box, probe, shell)->set.isEmpty());
     box.write(u"/var/lib/pacemaker/cib/cib.xml"_s, "<cib>\n</cib>\n");
-    QVERIFY(told<CibVersions>(box, probe, shell)->set.isEmpty());
+    QVERIFY(probedFact<CibVersions>(box, probe, shell)->set.isEmpty());
     const QByteArray set = R"(<cib>
   <nvpair id="bmc-password" name="password" value="hunter2"/>
   <nvpair id="nodes-2-standby" name="standby" value="on"/>
@@ -127,11 +129,11 @@ void TstCorosyncScripts::theVersionsOfPacemakersFileTellWhatWasSet()
     box.write(u"/var/lib/pacemaker/cib/cib.xml"_s, set);
     box.write(u"/var/lib/pacemaker/cib/cib-7.raw"_s, set);
     QVERIFY(!box.run(probe, shell).output.contains("hunter2"));
-    const CibVersions versions = *told<CibVersions>(box, probe, shell);
+    const CibVersions versions = *probedFact<CibVersions>(box, probe, shell);
     QVERIFY(setSince(u"nodes-2-standby"_s, versions).has_value());
 }
 
-void TstCorosyncScripts::theJournalIsAskedWhileThereIsAMode()
+void TstCorosyncScripts::theJournalIsReadOnlyWhileAModeIsSet()
 {
     QFETCH(QString, shell);
     const Box box;
@@ -140,13 +142,13 @@ void TstCorosyncScripts::theJournalIsAskedWhileThereIsAMode()
     box.command(u"journalctl"_s,
                 "echo \"5.1 a pve-ha-crm[1]: node 'b': state changed from 'online' => "
                 "'maintenance'\"");
-    QVERIFY(told<PveModeTurns>(box, probe, shell)->list.isEmpty());
+    QVERIFY(probedFact<PveModeTurns>(box, probe, shell)->list.isEmpty());
     box.write(status, R"({"node_status":{"a":"online","b":"online"}})");
-    QVERIFY(told<PveModeTurns>(box, probe, shell)->list.isEmpty());
+    QVERIFY(probedFact<PveModeTurns>(box, probe, shell)->list.isEmpty());
     box.write(status, R"({"node_status":{"a":"online","b":"maintenance"}})");
-    QCOMPARE(told<PveModeTurns>(box, probe, shell)->list.size(), 1);
+    QCOMPARE(probedFact<PveModeTurns>(box, probe, shell)->list.size(), 1);
     box.command(u"journalctl"_s, "exit 1"); // it begins later
-    QVERIFY(told<PveModeTurns>(box, probe, shell)->list.isEmpty());
+    QVERIFY(probedFact<PveModeTurns>(box, probe, shell)->list.isEmpty());
 }
 
 // Each read is a round trip to pmxcfs. The kernel adds a child's reads to its parent's count.
@@ -163,7 +165,7 @@ void TstCorosyncScripts::managerStatusIsReadInBlocks()
     QVERIFY2(reads > 0 && reads < 200, QByteArray::number(reads).constData());
 }
 
-void TstCorosyncScripts::theRulesOfTheHaManagerStandBehindItsState()
+void TstCorosyncScripts::haRulesFollowTheManagerStatus()
 {
     QFETCH(QString, shell);
     const Box box;
@@ -173,7 +175,7 @@ void TstCorosyncScripts::theRulesOfTheHaManagerStandBehindItsState()
     box.write(u"/etc/pve/.members"_s, "{}\n");
     box.write(u"/etc/pve/ha/resources.cfg"_s, "vm: 100\n\tgroup here\n\tstate started\n");
     box.write(u"/etc/pve/ha/groups.cfg"_s, "group: here\n\tnodes pve1\n\trestricted 1");
-    const std::optional<PveHaStatus> status = told<PveHaStatus>(box, u"pve-ha"_s, shell);
+    const std::optional<PveHaStatus> status = probedFact<PveHaStatus>(box, u"pve-ha"_s, shell);
     QVERIFY(status && status->old);
     QCOMPARE(status->rules.size(), 1);
     QCOMPARE(status->rules[0].services, QList<ServiceName>{ServiceName(u"vm:100"_s)});
@@ -187,13 +189,13 @@ void TstCorosyncScripts::haProbeReadsDaemonsAndShutdownPolicy()
     const QString probe = u"pve-ha"_s;
     QVERIFY(box.run(probe, shell).exitCode != 0); // pmxcfs is not mounted
     box.write(u"/etc/pve/.members"_s, "{\n\"cluster\": { \"nodes\": 2, \"quorate\": 1 },\n}\n");
-    QVERIFY(told<PveHaStatus>(box, probe, shell)->idle); // no guest was ever under HA
+    QVERIFY(probedFact<PveHaStatus>(box, probe, shell)->idle); // no guest was ever under HA
     box.write(u"/etc/pve/nodes/pve1/lrm_status"_s,
               R"({"timestamp":1000,"mode":"restart","state":"wait_for_agent_lock"})");
     box.write(u"/etc/pve/datacenter.cfg"_s,
               "http_proxy: http://me:hunter2@proxy\nha: shutdown_policy=migrate\n");
     QVERIFY(!box.run(probe, shell).output.contains("hunter2"));
-    const std::optional<PveHaStatus> status = told<PveHaStatus>(box, probe, shell);
+    const std::optional<PveHaStatus> status = probedFact<PveHaStatus>(box, probe, shell);
     QVERIFY(status && status->stoppedUnits.isEmpty()); // systemd keeps no links here
     QCOMPARE(status->shutdownPolicy, PveShutdownPolicy::Migrate);
     QCOMPARE(status->lrms.size(), 1);
@@ -202,9 +204,10 @@ void TstCorosyncScripts::haProbeReadsDaemonsAndShutdownPolicy()
     QVERIFY(QDir().mkpath(units));
     for (const QString &unit : {u"pve-cluster"_s, u"pve-ha-lrm"_s, u"watchdog-mux"_s})
         QVERIFY(QFile::link(u"0123"_s, units + u"invocation:"_s + unit + u".service"_s));
-    QCOMPARE(told<PveHaStatus>(box, probe, shell)->stoppedUnits, QStringList{u"pve-ha-crm"_s});
+    QCOMPARE(probedFact<PveHaStatus>(box, probe, shell)->stoppedUnits,
+             QStringList{u"pve-ha-crm"_s});
     box.write(u"/etc/pve/binome-stopped-guests"_s, "vm:100\nct:200\n");
-    QCOMPARE(told<PveHaStatus>(box, probe, shell)->awaitingClusterStart,
+    QCOMPARE(probedFact<PveHaStatus>(box, probe, shell)->awaitingClusterStart,
              (QList{ServiceName(u"vm:100"_s), ServiceName(u"ct:200"_s)}));
 }
 
@@ -212,11 +215,11 @@ void TstCorosyncScripts::replicationProbesReadClockScheduleAndVolumes()
 {
     QFETCH(QString, shell);
     const Box box;
-    QVERIFY(told<PveCopies>(box, u"pve-copies"_s, shell)->isEmpty());
+    QVERIFY(probedFact<PveCopies>(box, u"pve-copies"_s, shell)->isEmpty());
     box.write(u"/var/lib/pve-manager/pve-replication-state.json"_s,
               R"({"100":{"local/pve2":{"last_sync":1000,"error":"a\nb"}}})");
     box.command(u"date"_s, "echo 'now 5000 -0330'");
-    const PveCopy copy = told<PveCopies>(box, u"pve-copies"_s, shell)->value(0);
+    const PveCopy copy = probedFact<PveCopies>(box, u"pve-copies"_s, shell)->value(0);
     QCOMPARE(copy.error, u"a\nb"_s);
     if (shell != u"busybox") // which may prefer its own date
         QCOMPARE(copy.readAt.toString(Qt::ISODate), u"1969-12-31T21:53:20-03:30"_s);
@@ -225,7 +228,8 @@ void TstCorosyncScripts::replicationProbesReadClockScheduleAndVolumes()
               "local: 101-0\n\ttarget pve2\n\tremove_job full\n");
     box.write(u"/etc/pve/nodes/pve1/qemu-server/100.conf"_s,
               "efidisk0: tank:vm-100-disk-0\ntpmstate0: tank:vm-100-disk-1\n");
-    const std::optional<GuestStorage> files = told<GuestStorage>(box, u"guest-storage"_s, shell);
+    const std::optional<GuestStorage> files
+        = probedFact<GuestStorage>(box, u"guest-storage"_s, shell);
     QCOMPARE(files->disks.size(), 2);
     QCOMPARE(files->copies.size(), 1);
     QCOMPARE(files->copies[0].schedule, u"mon..fri 22:30"_s);

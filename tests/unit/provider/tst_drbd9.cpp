@@ -56,9 +56,9 @@ private slots:
     void aResyncHasItsProgress();
     void aRunHasItsSpeedAndItsCounters();
     void aPauseHasItsFlag();
-    void theEmptyFileOfTheModuleHidesNothing();
-    void onlyWhatCountsIsAskedEachTime_data();
-    void onlyWhatCountsIsAskedEachTime();
+    void anEmptyProcDrbdHidesNothing();
+    void onlyRunningSyncsBypassTheCache_data();
+    void onlyRunningSyncsBypassTheCache();
 };
 
 void TstDrbd9::eachVolumeIsAResourceWithItsPeers()
@@ -116,7 +116,7 @@ void TstDrbd9::aPauseHasItsFlag()
     QCOMPARE(sides[1].flags, u"r-----"_s);
 }
 
-void TstDrbd9::theEmptyFileOfTheModuleHidesNothing()
+void TstDrbd9::anEmptyProcDrbdHidesNothing()
 {
     const QByteArray status = stateOfN1(u"split_brain"_s);
     ClusterSnapshot now = pairOf(status);
@@ -126,7 +126,7 @@ void TstDrbd9::theEmptyFileOfTheModuleHidesNothing()
     QCOMPARE(now.machines[one].drbd.value->resources.size(), 2);
 }
 
-void TstDrbd9::onlyWhatCountsIsAskedEachTime_data()
+void TstDrbd9::onlyRunningSyncsBypassTheCache_data()
 {
     QTest::addColumn<bool>("counts");
     QTest::newRow("healthy") << false;
@@ -137,7 +137,7 @@ void TstDrbd9::onlyWhatCountsIsAskedEachTime_data()
     QTest::newRow("split_brain") << true;
 }
 
-void TstDrbd9::onlyWhatCountsIsAskedEachTime()
+void TstDrbd9::onlyRunningSyncsBypassTheCache()
 {
     QFETCH(bool, counts);
     const QList<Probe> probes = provider("drbd9")->probes({machine, MachineKind::Node, {}});

@@ -13,19 +13,20 @@ class TstHaTool : public QObject
     Q_OBJECT
 private slots:
     // The audit log stores only the command.
-    void anOrderIsKnownAgainByItsCommand()
+    void aRequestIsRecognizedFromItsCommand()
     {
-        for (const ServiceOrder order :
-             {ServiceOrder::Enable, ServiceOrder::Disable, ServiceOrder::Relocate,
-              ServiceOrder::Migrate, ServiceOrder::Restart, ServiceOrder::Freeze,
-              ServiceOrder::Thaw}) {
+        for (const ServiceCommand order :
+             {ServiceCommand::Enable, ServiceCommand::Disable, ServiceCommand::Relocate,
+              ServiceCommand::Migrate, ServiceCommand::Restart, ServiceCommand::Freeze,
+              ServiceCommand::Thaw}) {
             const Command command
                 = clusvcadm().command(order, 100, NodeName(u"node2"_s), std::chrono::seconds(1));
-            QCOMPARE(clusvcadm().orderIn(QStringList{command.program} + command.arguments), order);
+            QCOMPARE(clusvcadm().serviceCommandIn(QStringList{command.program} + command.arguments),
+                     order);
         }
     }
 
-    void otherCommandsAreNoOrder_data()
+    void otherCommandsAreNotRequests_data()
     {
         QTest::addColumn<QStringList>("words");
         QTest::newRow("nothing") << QStringList();
@@ -33,10 +34,10 @@ private slots:
         QTest::newRow("a question") << QStringList{u"clusvcadm"_s, u"-v"_s};
         QTest::newRow("no option") << QStringList{u"clusvcadm"_s};
     }
-    void otherCommandsAreNoOrder()
+    void otherCommandsAreNotRequests()
     {
         QFETCH(QStringList, words);
-        QVERIFY(!clusvcadm().orderIn(words));
+        QVERIFY(!clusvcadm().serviceCommandIn(words));
     }
 };
 

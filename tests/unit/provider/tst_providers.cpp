@@ -21,7 +21,7 @@ struct Look {
     Seen operator()(const OrderFact &) const { return {}; }
     Seen operator()(const MoveFact &) const { return {}; }
     Seen operator()(const ProvidersFact &) const { return {}; }
-    Seen operator()(const HangsOn &) const { return {}; }
+    Seen operator()(const PartConnections &) const { return {}; }
     Seen operator()(const AcceptedRisksFact &) const { return {}; }
     Seen operator()(const BmcFact &) const { return {}; }
     template <typename T> Seen operator()(const Observed<T> &fact) const
@@ -45,19 +45,19 @@ private slots:
     void idsAndProbesAreUnique();
     void nodeOfProxmox3HasEverything();
     void machineOfAnotherStackHasOnlyItsOwn();
-    void quorumServerIsAskedNothingOfANode();
-    void scriptsAreOfTheRightChannel();
+    void quorumServerGetsNoNodeProbes();
+    void scriptsUseTheRightChannel();
     void guestNamesAreReadAgainWhenAGuestMoves();
 
-    void goodAnswersBecomeFacts_data();
-    void goodAnswersBecomeFacts();
-    void garbledAnswersBecomeErrors_data();
-    void garbledAnswersBecomeErrors();
+    void validOutputBecomesFacts_data();
+    void validOutputBecomesFacts();
+    void garbledOutputBecomesAnError_data();
+    void garbledOutputBecomesAnError();
     void failuresKeepTheirMeaning_data();
     void failuresKeepTheirMeaning();
     void downDaemonsAreNamed_data();
     void downDaemonsAreNamed();
-    void noAnswerIsThatError();
+    void aMissingReplyKeepsItsError();
     void noSessionIsNoError();
     void secretsOfStderrAreMasked();
     void secretsOfTheConfigurationStayOut();
@@ -121,7 +121,7 @@ void TstProviders::machineOfAnotherStackHasOnlyItsOwn()
     QCOMPARE(found({}), QStringList());
 }
 
-void TstProviders::quorumServerIsAskedNothingOfANode()
+void TstProviders::quorumServerGetsNoNodeProbes()
 {
     QStringList probes;
     for (const std::shared_ptr<const Provider> &each : allProviders()) {
@@ -144,7 +144,7 @@ void TstProviders::guestNamesAreReadAgainWhenAGuestMoves()
     QCOMPARE(leaders, QStringList{QStringLiteral("vmlist")});
 }
 
-void TstProviders::scriptsAreOfTheRightChannel()
+void TstProviders::scriptsUseTheRightChannel()
 {
     QStringList slowOnFast;
     for (const std::shared_ptr<const Provider> &each : allProviders()) {
@@ -213,12 +213,12 @@ void addGoodAnswers()
 }
 } // namespace
 
-void TstProviders::goodAnswersBecomeFacts_data()
+void TstProviders::validOutputBecomesFacts_data()
 {
     addGoodAnswers();
 }
 
-void TstProviders::goodAnswersBecomeFacts()
+void TstProviders::validOutputBecomesFacts()
 {
     QFETCH(QString, probe);
     QFETCH(QByteArray, output);
@@ -232,12 +232,12 @@ void TstProviders::goodAnswersBecomeFacts()
     QCOMPARE(fact.evidence.probe.text(), probe);
 }
 
-void TstProviders::garbledAnswersBecomeErrors_data()
+void TstProviders::garbledOutputBecomesAnError_data()
 {
     addGoodAnswers();
 }
 
-void TstProviders::garbledAnswersBecomeErrors()
+void TstProviders::garbledOutputBecomesAnError()
 {
     QFETCH(QString, probe);
     const Seen fact = seen(answer(probe,
@@ -332,7 +332,7 @@ void TstProviders::downDaemonsAreNamed()
     QVERIFY(!fact.value);
 }
 
-void TstProviders::noAnswerIsThatError()
+void TstProviders::aMissingReplyKeepsItsError()
 {
     ProbeResult result = answer(QStringLiteral("iscsi-sessions"), {}, 21);
     result.error = Error{ErrorKind::Timeout, message("no answer"), QStringLiteral("channel")};

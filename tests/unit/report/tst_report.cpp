@@ -85,7 +85,7 @@ private slots:
         }
     }
 
-    void whatIsUnknownIsNotReportedAsGood()
+    void unknownStateIsNotReportedAsGood()
     {
         const QString report = markdownOf(
             IncidentSample::brief(u"u-1"_s, IncidentType::ClusterUnreachable, {}, night));

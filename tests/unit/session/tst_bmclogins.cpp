@@ -30,7 +30,7 @@ const QByteArray conf = R"(<cluster name="pair" config_version="7">
 </cluster>
 )";
 
-ClusterSnapshot allDark()
+ClusterSnapshot allNodesDown()
 {
     ClusterSnapshot snapshot = Sample::healthy();
     for (const int id : {1, 2})
@@ -63,11 +63,11 @@ struct Console {
     }
 
     // Starts the console while no node is reachable.
-    bool startInTheDark()
+    bool startWithNodesDown()
     {
         logins.recall(history);
         const bool settled = QTest::qWaitFor([this] { return logins.settled(); });
-        logins.follow(allDark());
+        logins.follow(allNodesDown());
         return settled;
     }
 
@@ -87,18 +87,18 @@ class TstBmclogins : public QObject
     Q_OBJECT
 private slots:
     void init();
-    void consoleThatStartsInTheDarkReachesTheBmcs();
-    void passwordIsInTheKeychainAlone();
-    void withoutAKeychainAPersonIsAskedOnce();
+    void bmcsAreReachedWhenAllNodesAreDownAtStartup();
+    void passwordIsStoredOnlyInTheKeychain();
+    void withoutAKeychainTheUserIsAskedOnce();
     void refusedPasswordIsAskedForAgain();
-    void whoHasNoneIsNotAskedAgain();
-    void nobodyIsAskedWhileANodeAnswers();
-    void whatTheProfileHasIsAskedForAtOnce();
+    void aDismissedPromptIsNotRepeated();
+    void noPromptWhileANodeIsReachable();
+    void aProfileBmcPromptsImmediately();
     void forgottenClusterLeavesNoPassword();
 
 private:
     // Simulates an earlier console run while the cluster was up.
-    void sawTheCluster();
+    void simulateEarlierSession();
 
     std::unique_ptr<QTemporaryDir> m_folder;
     std::unique_ptr<MemorySecrets> m_secrets;
@@ -111,7 +111,7 @@ void TstBmclogins::init()
     m_secrets = std::make_unique<MemorySecrets>();
 }
 
-void TstBmclogins::sawTheCluster()
+void TstBmclogins::simulateEarlierSession()
 {
     Console before(m_folder->path(), *m_secrets);
     before.watch.learn(conf);
@@ -120,19 +120,19 @@ void TstBmclogins::sawTheCluster()
         .waitForFinished();
 }
 
-void TstBmclogins::consoleThatStartsInTheDarkReachesTheBmcs()
+void TstBmclogins::bmcsAreReachedWhenAllNodesAreDownAtStartup()
 {
-    sawTheCluster();
+    simulateEarlierSession();
     Console console(m_folder->path(), *m_secrets);
-    QVERIFY(console.startInTheDark());
+    QVERIFY(console.startWithNodesDown());
     QCOMPARE(console.reached, m_both);
     QVERIFY(console.watch.bmc(Sample::node(1)) && console.watch.bmc(Sample::node(2)));
     QVERIFY(console.asked.isEmpty());
 }
 
-void TstBmclogins::passwordIsInTheKeychainAlone()
+void TstBmclogins::passwordIsStoredOnlyInTheKeychain()
 {
-    sawTheCluster();
+    simulateEarlierSession();
     QCOMPARE(m_secrets->texts(), QStringList({u"hunter2"_s, u"hunter2"_s}));
     for (const QFileInfo &file : QDir(m_folder->path()).entryInfoList(QDir::Files)) {
         QFile kept(file.filePath());
@@ -141,13 +141,13 @@ void TstBmclogins::passwordIsInTheKeychainAlone()
     }
 }
 
-void TstBmclogins::withoutAKeychainAPersonIsAskedOnce()
+void TstBmclogins::withoutAKeychainTheUserIsAskedOnce()
 {
     m_secrets->missing = true;
-    sawTheCluster();
+    simulateEarlierSession();
     m_secrets->missing = false; // the keychain is now available
     Console console(m_folder->path(), *m_secrets);
-    QVERIFY(console.startInTheDark());
+    QVERIFY(console.startWithNodesDown());
     QVERIFY(console.reached.isEmpty());
     QCOMPARE(console.asked.size(), 1);
     const SecretQuestion question = console.asked.first();
@@ -156,19 +156,19 @@ void TstBmclogins::withoutAKeychainAPersonIsAskedOnce()
     console.prompts.answerSecret(question.id, u"hunter2"_s, true);
     QCOMPARE(console.reached, m_both); // the same login
     QTRY_COMPARE(m_secrets->texts().size(), 2);
-    console.logins.follow(allDark());
+    console.logins.follow(allNodesDown());
     QCOMPARE(console.asked.size(), 1);
 }
 
 void TstBmclogins::refusedPasswordIsAskedForAgain()
 {
-    sawTheCluster();
+    simulateEarlierSession();
     m_secrets->write(bmcKey(u"pair"_s, Sample::node(1)), u"old"_s);
     Console console(m_folder->path(), *m_secrets);
-    QVERIFY(console.startInTheDark());
+    QVERIFY(console.startWithNodesDown());
     const auto askedTimes = [&console](int times) {
         return QTest::qWaitFor([&console, times] {
-            console.logins.follow(allDark());
+            console.logins.follow(allNodesDown());
             return console.asked.size() == times;
         });
     };
@@ -180,35 +180,35 @@ void TstBmclogins::refusedPasswordIsAskedForAgain()
     QVERIFY(!m_secrets->texts().contains(u"wrong"_s));
 }
 
-void TstBmclogins::whoHasNoneIsNotAskedAgain()
+void TstBmclogins::aDismissedPromptIsNotRepeated()
 {
     m_secrets->missing = true;
-    sawTheCluster();
+    simulateEarlierSession();
     Console console(m_folder->path(), *m_secrets);
-    QVERIFY(console.startInTheDark());
+    QVERIFY(console.startWithNodesDown());
     console.prompts.answerSecret(console.asked.first().id, std::nullopt, false);
-    console.logins.follow(allDark());
+    console.logins.follow(allNodesDown());
     QCOMPARE(console.asked.size(), 1);
 }
 
-void TstBmclogins::nobodyIsAskedWhileANodeAnswers()
+void TstBmclogins::noPromptWhileANodeIsReachable()
 {
     m_secrets->missing = true;
-    sawTheCluster();
+    simulateEarlierSession();
     Console console(m_folder->path(), *m_secrets);
     console.logins.recall(console.history);
     QVERIFY(QTest::qWaitFor([&console] { return console.logins.settled(); }));
-    ClusterSnapshot half = allDark();
+    ClusterSnapshot half = allNodesDown();
     half.machines[Sample::node(2)].contact.state = ContactState::Connected;
     console.logins.follow(half);
     QVERIFY(console.asked.isEmpty());
     console.watch.learn(conf); // a node reported it
-    console.logins.follow(allDark());
+    console.logins.follow(allNodesDown());
     QVERIFY(console.asked.isEmpty());
 }
 
 // If no cluster file names a BMC, no node can ever supply its password.
-void TstBmclogins::whatTheProfileHasIsAskedForAtOnce()
+void TstBmclogins::aProfileBmcPromptsImmediately()
 {
     ProfileMachine machine;
     machine.name = Sample::node(2);
@@ -238,7 +238,7 @@ void TstBmclogins::whatTheProfileHasIsAskedForAtOnce()
 
 void TstBmclogins::forgottenClusterLeavesNoPassword()
 {
-    sawTheCluster();
+    simulateEarlierSession();
     ClusterProfile profile;
     profile.name = u"pair"_s;
     for (const int id : {1, 2}) {

@@ -15,18 +15,18 @@ class TstDiscovery : public QObject
     Q_OBJECT
 private slots:
     void init() { m_tools.clear(); }
-    void oneNodeTellsTheWholeCluster();
+    void oneNodeRevealsTheWholeCluster();
     void theTrainingClusterIsFoundByAddress();
-    void passwordsAreInNothingThatIsProposed();
+    void theProposalContainsNoPassword();
     void aMachineWithoutAClusterIsProposedAlone();
-    void brokenClusterConfSaysWhere();
-    void anAnswerCutShortIsNoCluster();
+    void brokenClusterConfReportsThePosition();
+    void truncatedOutputIsNotACluster();
     void nodesWithoutAddressKeepTheirName();
-    void aClusterOfTodayIsFoundByCorosyncConf();
-    void nodesWithoutANameAreCalledAsByPacemaker();
+    void aCorosyncClusterIsFoundByItsConfiguration();
+    void unnamedNodesGetPacemakersNames();
     void bmcsComeFromTheFenceDevices();
-    void aNodeKnowsItselfByItsHostName_data();
-    void aNodeKnowsItselfByItsHostName();
+    void aNodeIsIdentifiedByItsHostName_data();
+    void aNodeIsIdentifiedByItsHostName();
 
 private:
     CommandOutput answer(const QByteArray &conf, const QByteArray &members,
@@ -98,7 +98,7 @@ CommandOutput TstDiscovery::answer(const QByteArray &confText, const QByteArray 
     return {shell.exitCode(), shell.readAllStandardOutput(), shell.readAllStandardError(), {}};
 }
 
-void TstDiscovery::oneNodeTellsTheWholeCluster()
+void TstDiscovery::oneNodeRevealsTheWholeCluster()
 {
     m_tools = {{"uname", "alpha"}, {"iscsiadm", "tcp: [1] 192.0.2.9:3260,1 iqn.q"}};
     const Expected<NodeKnowledge> knowledge = readDiscovery(answer(conf, members));
@@ -124,7 +124,7 @@ void TstDiscovery::theTrainingClusterIsFoundByAddress()
     QCOMPARE(found.profile.machines[1].rootPrefix, QDir::tempPath() + QStringLiteral("/beta"));
 }
 
-void TstDiscovery::passwordsAreInNothingThatIsProposed()
+void TstDiscovery::theProposalContainsNoPassword()
 {
     const Expected<NodeKnowledge> knowledge = readDiscovery(answer(conf, members));
     QVERIFY(knowledge.has_value());
@@ -148,7 +148,7 @@ void TstDiscovery::aMachineWithoutAClusterIsProposedAlone()
     }
 }
 
-void TstDiscovery::brokenClusterConfSaysWhere()
+void TstDiscovery::brokenClusterConfReportsThePosition()
 {
     const Expected<NodeKnowledge> knowledge
         = readDiscovery(answer("<cluster name=\"x\">\n<clusternodes>\n</cluster>\n", members));
@@ -156,7 +156,7 @@ void TstDiscovery::brokenClusterConfSaysWhere()
     QCOMPARE(knowledge.error().kind, ErrorKind::ParseFailed);
 }
 
-void TstDiscovery::anAnswerCutShortIsNoCluster()
+void TstDiscovery::truncatedOutputIsNotACluster()
 {
     CommandOutput output = answer(conf, members);
     for (const qsizetype size : {qsizetype(0), qsizetype(40), output.out.size() - 20}) {
@@ -175,7 +175,7 @@ void TstDiscovery::nodesWithoutAddressKeepTheirName()
 }
 
 // Proxmox VE 4 and later, and Pacemaker: neither has a cluster.conf.
-void TstDiscovery::aClusterOfTodayIsFoundByCorosyncConf()
+void TstDiscovery::aCorosyncClusterIsFoundByItsConfiguration()
 {
     const QByteArray text
         = "totem {\n cluster_name: duo\n config_version: 3\n}\nnodelist {\n node {\n  name: "
@@ -204,7 +204,7 @@ void TstDiscovery::aClusterOfTodayIsFoundByCorosyncConf()
 }
 
 // As SUSE's crmsh wrote corosync.conf until version 4.
-void TstDiscovery::nodesWithoutANameAreCalledAsByPacemaker()
+void TstDiscovery::unnamedNodesGetPacemakersNames()
 {
     const QByteArray text = "totem {\n cluster_name: duo\n}\nnodelist {\n node {\n  ring0_addr: "
                             "192.0.2.1\n  nodeid: 1\n }\n node {\n  ring0_addr: 192.0.2.2\n  "
@@ -242,7 +242,7 @@ void TstDiscovery::bmcsComeFromTheFenceDevices()
     QCOMPARE(profile.machines.at(1).bmc, QStringLiteral("redfish://op@192.0.2.22"));
 }
 
-void TstDiscovery::aNodeKnowsItselfByItsHostName_data()
+void TstDiscovery::aNodeIsIdentifiedByItsHostName_data()
 {
     QTest::addColumn<QByteArray>("hostName");
     QTest::addColumn<QString>("self");
@@ -254,7 +254,7 @@ void TstDiscovery::aNodeKnowsItselfByItsHostName_data()
     QTest::newRow("another machine") << QByteArray("gamma") << QString();
 }
 
-void TstDiscovery::aNodeKnowsItselfByItsHostName()
+void TstDiscovery::aNodeIsIdentifiedByItsHostName()
 {
     QFETCH(QByteArray, hostName);
     QFETCH(QString, self);

@@ -50,7 +50,7 @@ private slots:
         QVERIFY(endpoint.legacyAlgorithms);
     }
 
-    void aWrittenJumpHostIsUsed_data()
+    void anExplicitJumpHostIsUsed_data()
     {
         QTest::addColumn<QString>("written");
         QTest::addColumn<QString>("reached");
@@ -62,7 +62,7 @@ private slots:
     }
 
     // This also applies to the first machine of a new cluster, which has no profile yet.
-    void aWrittenJumpHostIsUsed()
+    void anExplicitJumpHostIsUsed()
     {
         QFETCH(QString, written);
         QFETCH(QString, reached);
@@ -73,7 +73,7 @@ private slots:
                      QStringList({u"root@node1.example.org:22"_s, reached}));
     }
 
-    void machinesOfTheProfileAreJumpedFromByName()
+    void profileMachinesAreJumpHostsByName()
     {
         const QList<ProfileMachine> machines{machine(u"node1"_s, u"node2"_s),
                                              machine(u"node2"_s, u"quorum"_s),
@@ -83,7 +83,7 @@ private slots:
                               u"root@quorum.example.org:22"_s, u"me@gate:22"_s}));
     }
 
-    void aCircleEndsWhereItWouldBeginAgain()
+    void aJumpHostCycleIsBroken()
     {
         const QList<ProfileMachine> machines{machine(u"node1"_s, u"node2"_s),
                                              machine(u"node2"_s, u"node1"_s)};

@@ -13,22 +13,24 @@ class TstProfileParts : public QObject
 {
     Q_OBJECT
 private slots:
-    void namesAreReadAsAPersonTypesThem()
+    void typedPartNamesAreParsed()
     {
         ProfileMachine machine = Sample::machine("node1");
         machine.supply = u" UPS  A ,, UPS B, UPS A"_s;
-        QCOMPARE(partsOf(machine), (HangsOn{{u"UPS A"_s, u"UPS B"_s}, {}, {}, {}}));
+        QCOMPARE(partsOf(machine), (PartConnections{{u"UPS A"_s, u"UPS B"_s}, {}, {}, {}}));
     }
 
-    void whatIsToldComesBack()
+    void partsRoundTripThroughTheProfile()
     {
         ClusterProfile profile = Sample::full();
-        const HangsOn told{{u"A"_s, u"B"_s}, {u"SW 1"_s}, {u"B"_s}, {u"SW 2"_s}};
+        const PartConnections configuredParts{{u"A"_s, u"B"_s}, {u"SW 1"_s}, {u"B"_s}, {u"SW 2"_s}};
         const ClusterProfile before = profile;
-        setParts(profile, {{profile.machines[0].name, told}, {NodeName(u"gone"_s), told}});
+        setParts(
+            profile,
+            {{profile.machines[0].name, configuredParts}, {NodeName(u"gone"_s), configuredParts}});
         const auto readBack = profileFromJson(toJson(profile));
         QVERIFY(readBack);
-        QCOMPARE(partsOf(readBack->machines[0]), told);
+        QCOMPARE(partsOf(readBack->machines[0]), configuredParts);
         QCOMPARE(readBack->machines.mid(1), before.machines.mid(1));
     }
 };

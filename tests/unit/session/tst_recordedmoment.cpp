@@ -77,7 +77,7 @@ class TstRecordedMoment : public QObject
 {
     Q_OBJECT
 private slots:
-    void allOfItIsSeenAtOnce()
+    void theWholeSnapshotShowsWithoutPlayback()
     {
         Seen seen;
         seen.answer(alpha, u"drbd"_s, drbd);
@@ -94,7 +94,7 @@ private slots:
                  std::optional<std::chrono::milliseconds>(40s));
     }
 
-    void whatIsLateIsLateThere()
+    void overdueProbesStayOverdue()
     {
         Seen seen;
         seen.answer(alpha, u"drbd"_s, drbd);
@@ -105,7 +105,7 @@ private slots:
         QVERIFY(!shown.drbd.known());
     }
 
-    void noSecretIsInIt()
+    void theRecordingContainsNoSecret()
     {
         const QString word = QString::fromUtf8(secret);
         Seen seen;
@@ -129,7 +129,7 @@ private slots:
 
     // The checksum of a whole file would allow guessing its password. A difference between two
     // checksums must still show, because it is a finding.
-    void checksumsTellOnlyWhatIsAlike()
+    void checksumsRevealOnlyEquality()
     {
         Seen seen;
         seen.answer(alpha, u"clusterconf-sum"_s, sum + "  /etc/pve/cluster.conf\n");

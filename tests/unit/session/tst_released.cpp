@@ -40,7 +40,7 @@ class TstReleased : public QObject
     QTemporaryDir m_folder;
 
 private slots:
-    void aProfile()
+    void releasedProfileOpens()
     {
         const ClusterProfile profile = loadProfile(copyOf(u"profile.json"_s)).value().profile;
         QCOMPARE(profile.name, u"lab"_s);
@@ -59,14 +59,14 @@ private slots:
         QCOMPARE(settings.value<SettingKey::WindowState>(u"lab"_s), "docks");
     }
 
-    void aJournal()
+    void releasedAuditLogOpens()
     {
         Journal journal(copyOf(u"journal.db"_s));
         const QList<JournalEntry> entries = journal.entries().result().value();
         QCOMPARE(entries.size(), 2);
         QCOMPARE(entries.first().reason, u"a later number"_s);
         QCOMPARE(entries.last().outcome.value().kind, OutcomeKind::Done);
-        QCOMPARE(wishFrom(entries.last().wish).value().kind, VerbKind::Migrate);
+        QCOMPARE(requestFromJson(entries.last().wish).value().kind, VerbKind::Migrate);
         QCOMPARE(logText(entries.last().title), u"Migrate 100 intranet to node2"_s);
         QVERIFY(journal.intend(entries.last()).result());
         QCOMPARE(journal.check().result().value().firstBad, std::nullopt);
@@ -97,7 +97,7 @@ private slots:
         }
     }
 
-    void versionsOfTheConfiguration()
+    void releasedConfigurationHistoryOpens()
     {
         ConfHistory history(copyOf(u"configurations.db"_s));
         const ConfVersions versions = history.versions().result().value();
@@ -106,7 +106,7 @@ private slots:
         QVERIFY(history.text(versions.last().id).result().value().contains("config_version=\"5\""));
     }
 
-    void curves()
+    void releasedGraphsOpen()
     {
         HistoryFile history(copyOf(u"history.db"_s));
         QVERIFY(history.open(HistoryFile::Access::Write) && !history.wasDamaged());
@@ -122,7 +122,7 @@ private slots:
         QVERIFY(past && past->notes.isEmpty());
     }
 
-    void aRecording()
+    void releasedRecordingOpens()
     {
         QFile file(copyOf(u"lab.binrec"_s));
         QVERIFY(file.open(QIODevice::ReadOnly));

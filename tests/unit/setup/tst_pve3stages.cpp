@@ -262,7 +262,7 @@ private slots:
         QVERIFY(withoutServer.contains(u"--logout") && !withoutServer.contains(u"tgt-admin"));
     }
 
-    void theRunbookHasTheWholeArticle()
+    void theRunbookCoversTheWholeSetup()
     {
         const QString runbook = setupRunbook({spec()});
         for (const char *part : {"drbd8-utils", "iface cross inet static", "pvecm create bare",

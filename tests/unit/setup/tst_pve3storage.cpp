@@ -31,7 +31,7 @@ private slots:
         QCOMPARE(planOf("storage", state).confirmation.expected, u"S-n1 S-n2"_s);
     }
 
-    void drbdFencesUnlessTheArticleIsChosen()
+    void drbdFencesUnlessFencingIsDisabled()
     {
         SetupState state = fenced();
         QCOMPARE(commandsOf("storage", state).count(u"fencing resource-and-stonith;"), 2);

@@ -152,7 +152,7 @@ private slots:
         QCOMPARE(nodes.read(pve1, "/etc/pve/corosync.conf.binome"), "");
     }
 
-    void aJoinThatFailsWithStatusZeroIsReportedInPvecmsWords()
+    void aJoinThatFailsWithStatusZeroQuotesPvecm()
     {
         FolderNodes nodes;
         nodes.tool("journalctl", "echo copy corosync auth key; echo cannot rsync data");

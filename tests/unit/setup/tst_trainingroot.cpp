@@ -23,9 +23,9 @@ public:
         commands << command;
         return CommandOutput{.exitCode = 0};
     }
-    Expected<PowerState> power(const BmcWay &) override { return PowerState::On; }
-    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
-    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    Expected<PowerState> power(const BmcRoute &) override { return PowerState::On; }
+    Expected<void> setPower(const BmcRoute &, PowerState) override { return {}; }
+    Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
     SnapshotPtr freshSnapshot() override { return std::make_shared<const ClusterSnapshot>(); }
     bool sleepFor(std::chrono::milliseconds) override { return false; }
     void tell(const StepProgress &) override { }

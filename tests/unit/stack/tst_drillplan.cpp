@@ -94,7 +94,7 @@ class TstDrillPlan : public QObject
 {
     Q_OBJECT
 private slots:
-    void itIsAnAdministratorsWithANameAndAReason()
+    void aDrillRequiresAdministratorNameAndReason()
     {
         const ActionPlan plan = planDrill(verb(), proven());
         QCOMPARE(blockersOf(plan), QStringList());
@@ -103,7 +103,7 @@ private slots:
         QCOMPARE(plan.touches, QList<NodeName>({node(1), node(2)}));
         QCOMPARE(plan.noReturn(), 1);
         QVERIFY(!plan.steps[2].info.mayStopWatching); // before the power-on
-        QVERIFY(plan.steps[3].info.wayBack);
+        QVERIFY(plan.steps[3].info.isRecoveryStep);
     }
 
     void theOutageIncludesTheDelaysOfTheLostNode()
@@ -164,7 +164,7 @@ private slots:
         QVERIFY(plan.steps.empty());
     }
 
-    void whatItsFencingSwitchedOnGetsNoOtherOrder()
+    void aNodeRebootedByFencingIsNotPoweredOnAgain()
     {
         const Drilled drilled([](FakeShell &shell) { loseNode(shell, true); });
         QVERIFY2(drilled.run.done(), qPrintable(drilled.lastWord()));
@@ -172,7 +172,7 @@ private slots:
         QVERIFY2(drilled.lastWord().contains(u"100"_s), qPrintable(drilled.lastWord()));
     }
 
-    void whatStaysOffIsSwitchedOnAgain()
+    void aNodeThatStaysOffIsPoweredOn()
     {
         const Drilled drilled([](FakeShell &shell) { loseNode(shell, false); });
         QVERIFY2(drilled.run.done(), qPrintable(drilled.lastWord()));
@@ -180,7 +180,7 @@ private slots:
                  QStringList({u"node1 off through node2"_s, u"node1 on through node2"_s}));
     }
 
-    void whatChangedInTheLastMomentCutsNothing()
+    void aLastMinuteChangeAbortsTheDrill()
     {
         Drilled drilled(
             [](FakeShell &shell) { drbd(shell.picture, 2, 1).disk = DiskState::Failed; });
@@ -194,7 +194,7 @@ private slots:
         QCOMPARE(drilled.shell.ordered, QStringList());
     }
 
-    void theTestOfJustThatIsFound()
+    void failuresMapToTheirDrill()
     {
         QCOMPARE(drillOf({{FailureKind::Hang, node(1)}}), std::optional(verb()));
         QCOMPARE(drillOf({{FailureKind::Network, node(1)}}), std::optional(networkVerb()));
@@ -202,7 +202,7 @@ private slots:
         QVERIFY(!drillOf({{FailureKind::Hang, node(1)}, {FailureKind::QuorumDisk, {}}}));
     }
 
-    void aNetworkThatIsNotKnownIsNotCut()
+    void anUnknownNetworkIsNotDisconnected()
     {
         QVERIFY(blockersOf(planDrill(networkVerb(), proven())).contains(u"drill.network"_s));
         ClusterSnapshot s = wired();
@@ -211,13 +211,13 @@ private slots:
         QCOMPARE(blockersOf(planDrill(networkVerb(), s)), QStringList(u"drill.network"_s));
     }
 
-    void theNetworkIsCutOnlyWhileSomethingBringsItBack_data()
+    void disconnectingRequiresARestoreTimer_data()
     {
         QTest::addColumn<bool>("runs");
         QTest::newRow("it runs") << true;
         QTest::newRow("it ended meanwhile") << false;
     }
-    void theNetworkIsCutOnlyWhileSomethingBringsItBack()
+    void disconnectingRequiresARestoreTimer()
     {
         QFETCH(const bool, runs);
         FakeShell shell(wired());
@@ -244,7 +244,7 @@ private slots:
         QVERIFY(shell.sent.indexOf(u"node1# "_s + timer) < shell.sent.indexOf(u"node1# "_s + cut));
     }
 
-    void aFailoverThatDoesNotComeIsSaid()
+    void aMissingFailoverIsReported()
     {
         const Drilled drilled([](FakeShell &shell) {
             loseNode(shell, false);

@@ -19,17 +19,17 @@ class TstFencePlan : public QObject
     Q_OBJECT
 private slots:
     void fencesFromTheNodeThatStays();
-    void offDeviceIsPredictedAndSeenOff();
+    void powerOffFencingIsPredictedAndVerified();
     void theActionThatReachesTheAgentCounts_data();
     void theActionThatReachesTheAgentCounts();
-    void withoutQuorumAfterwardsItIsBlocked();
-    void theDisksVoteGoesOverWithItsMaster();
+    void fenceThatLosesQuorumIsBlocked();
+    void theDiskVoteFollowsTheMaster();
     void voteOfTheQuorumDiskCounts();
-    void neverWhileAnotherIsFenced();
-    void theVictimOfAFailingFenceIsSwitchedOffByItsBmc();
-    void nobodyToTellIsBlocked();
-    void onlyCopyIsBlockedUnlessItHangs();
-    void sidesApartAreWarnedAbout();
+    void blockedWhileAnotherNodeIsFenced();
+    void victimOfAFailingFenceCanBePoweredOff();
+    void unknownVotesBlockTheFence();
+    void onlyReplicaIsFencedOnlyIfItHangs();
+    void disconnectedReplicasCauseAWarning();
     void noDeviceIsBlocked();
     void unknownNodeIsBlocked();
 };
@@ -45,7 +45,7 @@ void TstFencePlan::fencesFromTheNodeThatStays()
     QVERIFY(has(plan, u"fence.reboots"_s, Severity::Note));
 }
 
-void TstFencePlan::offDeviceIsPredictedAndSeenOff()
+void TstFencePlan::powerOffFencingIsPredictedAndVerified()
 {
     ClusterSnapshot snapshot = healthy();
     snapshot.machines[node1].configuration.value = configuration(u"off"_s);
@@ -88,7 +88,7 @@ void TstFencePlan::theActionThatReachesTheAgentCounts()
     QCOMPARE(afterFence(node2, snapshot), after);
 }
 
-void TstFencePlan::withoutQuorumAfterwardsItIsBlocked()
+void TstFencePlan::fenceThatLosesQuorumIsBlocked()
 {
     ClusterSnapshot snapshot = healthy();
     snapshot.machines[node1].quorum.value->totalVotes = 2; // the quorum disk is gone
@@ -107,7 +107,7 @@ void TstFencePlan::voteOfTheQuorumDiskCounts()
 }
 
 // With master_wins, the other node reports 0 disk votes while the master is alive.
-void TstFencePlan::theDisksVoteGoesOverWithItsMaster()
+void TstFencePlan::theDiskVoteFollowsTheMaster()
 {
     ClusterSnapshot snapshot = healthy();
     Machine &stays = snapshot.machines[node1];
@@ -120,7 +120,7 @@ void TstFencePlan::theDisksVoteGoesOverWithItsMaster()
     QVERIFY(has(planFence(verb(VerbKind::Fence), snapshot), u"votes.lost"_s));
 }
 
-void TstFencePlan::neverWhileAnotherIsFenced()
+void TstFencePlan::blockedWhileAnotherNodeIsFenced()
 {
     ClusterSnapshot snapshot = healthy();
     snapshot.machines[node1].fenceDomain.value->victimNow = 2;
@@ -130,7 +130,7 @@ void TstFencePlan::neverWhileAnotherIsFenced()
         has(planFence(verb(VerbKind::Fence), snapshot), u"fencing.unknown"_s, Severity::Warning));
 }
 
-void TstFencePlan::theVictimOfAFailingFenceIsSwitchedOffByItsBmc()
+void TstFencePlan::victimOfAFailingFenceCanBePoweredOff()
 {
     ClusterSnapshot snapshot = healthy();
     snapshot.machines[node2].contact.state = ContactState::Lost;
@@ -151,7 +151,7 @@ void TstFencePlan::theVictimOfAFailingFenceIsSwitchedOffByItsBmc()
     QVERIFY(has(planPower(verb(VerbKind::PowerOff), snapshot), u"fencing.now"_s));
 }
 
-void TstFencePlan::nobodyToTellIsBlocked()
+void TstFencePlan::unknownVotesBlockTheFence()
 {
     ClusterSnapshot snapshot = healthy();
     snapshot.machines[node1].quorum = {};
@@ -161,7 +161,7 @@ void TstFencePlan::nobodyToTellIsBlocked()
     QVERIFY(has(planFence(verb(VerbKind::Fence), snapshot), u"votes.unknown"_s));
 }
 
-void TstFencePlan::onlyCopyIsBlockedUnlessItHangs()
+void TstFencePlan::onlyReplicaIsFencedOnlyIfItHangs()
 {
     ClusterSnapshot snapshot = healthy();
     part(snapshot, DiskState::Inconsistent, DiskState::UpToDate, DrbdConnection::SyncTarget);
@@ -175,7 +175,7 @@ void TstFencePlan::onlyCopyIsBlockedUnlessItHangs()
     QVERIFY(has(planFence(verb(VerbKind::Fence), snapshot), u"copy.only"_s));
 }
 
-void TstFencePlan::sidesApartAreWarnedAbout()
+void TstFencePlan::disconnectedReplicasCauseAWarning()
 {
     ClusterSnapshot snapshot = healthy();
     part(snapshot, DiskState::UpToDate, DiskState::UpToDate, DrbdConnection::StandAlone);

@@ -95,7 +95,7 @@ private slots:
         static int attempts;
         const PlanOfVerb failing = [](const Verb &, const ClusterSnapshot &) {
             ActionPlan plan;
-            plan.steps.push_back(lookStep({}, [](Shell &) -> Expected<void> {
+            plan.steps.push_back(readOnlyStep({}, [](Shell &) -> Expected<void> {
                 ++attempts;
                 return failure(ErrorKind::CommandFailed, message("failed"), output);
             }));

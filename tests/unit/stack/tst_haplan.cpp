@@ -82,28 +82,28 @@ class TstHaPlan : public QObject
     Q_OBJECT
 private slots:
     void aPlainGuestIsStoppedAndStarted();
-    void whatRgmanagerRunsIsNotStoppedBehindItsBack();
-    void aResetIsAllowedUnderHaAndAsksWhy();
+    void anHaGuestIsNotStoppedOutsideRgmanager();
+    void aResetUnderHaRequiresAReason();
     void aServiceIsDisabledAndEnabled();
     void relocatingNamesTheOutage();
-    void freezingIsSeenAndUndone();
-    void failedIsProvenDisabledAndEnabled();
-    void failedWithAProcessLeftIsBlocked();
-    void whatRgmanagerGaveUpMayBeEndedByHand();
-    void failedWithASilentNodeIsBlocked();
+    void freezeAndUnfreezeAreVerified();
+    void failedServiceIsCheckedDisabledAndEnabled();
+    void recoveryIsBlockedByALeftoverProcess();
+    void aFailedServiceMayBeStoppedManually();
+    void recoveryIsBlockedByAnUnreachableNode();
     void aProcessThatAppearsStopsTheRecovery();
-    void besideANodeThatIsOffGuestsStopAndStart();
-    void whoIsOnAfterAllKeepsTheGuestStopped();
-    void aSilentNodeMayStillRunIt();
-    void aServiceOfASilentNodeIsNotStopped();
+    void guestsStopAndStartWhileThePeerIsOff();
+    void aPeerFoundPoweredOnPreventsTheStart();
+    void anUnreachableNodeMayStillRunTheGuest();
+    void aServiceOnAnUnreachableNodeIsNotStopped();
     void refusals_data();
     void refusals();
-    void whatUsersNoticeComesFirst_data();
-    void whatUsersNoticeComesFirst();
+    void theImpactOnUsersComesFirst_data();
+    void theImpactOnUsersComesFirst();
     void refusalOfRgmanagerIsExplained();
-    void disabledWithAProcessLeftIsNoRefusal();
-    void whatRanBeforeProvesNothing_data();
-    void whatRanBeforeProvesNothing();
+    void aLeftoverProcessAfterDisableIsNotARefusal();
+    void anUnchangedGuestDoesNotVerifyTheStep_data();
+    void anUnchangedGuestDoesNotVerifyTheStep();
 };
 
 void TstHaPlan::aPlainGuestIsStoppedAndStarted()
@@ -121,7 +121,7 @@ void TstHaPlan::aPlainGuestIsStoppedAndStarted()
     QVERIFY(runs(shell, 103, 2));
 }
 
-void TstHaPlan::whatRgmanagerRunsIsNotStoppedBehindItsBack()
+void TstHaPlan::anHaGuestIsNotStoppedOutsideRgmanager()
 {
     for (const VerbKind kind :
          {VerbKind::StartGuest, VerbKind::ShutdownGuest, VerbKind::StopGuest}) {
@@ -131,7 +131,7 @@ void TstHaPlan::whatRgmanagerRunsIsNotStoppedBehindItsBack()
     }
 }
 
-void TstHaPlan::aResetIsAllowedUnderHaAndAsksWhy()
+void TstHaPlan::aResetUnderHaRequiresAReason()
 {
     const ActionPlan plan = planGuest(of(VerbKind::ResetGuest, 100), ready());
     QVERIFY2(!plan.blocked(), words(plan).constData());
@@ -166,7 +166,7 @@ void TstHaPlan::relocatingNamesTheOutage()
     QVERIFY(runs(shell, 100, 2));
 }
 
-void TstHaPlan::freezingIsSeenAndUndone()
+void TstHaPlan::freezeAndUnfreezeAreVerified()
 {
     FakeShell shell(ready());
     const ActionPlan freeze = planService(of(VerbKind::FreezeService, 101), shell.picture);
@@ -178,7 +178,7 @@ void TstHaPlan::freezingIsSeenAndUndone()
     QVERIFY(!planService(of(VerbKind::DisableService, 101), shell.picture).blocked());
 }
 
-void TstHaPlan::failedIsProvenDisabledAndEnabled()
+void TstHaPlan::failedServiceIsCheckedDisabledAndEnabled()
 {
     FakeShell shell(failed100());
     const ActionPlan plan = planService(of(VerbKind::RecoverService, 100), shell.picture);
@@ -189,7 +189,7 @@ void TstHaPlan::failedIsProvenDisabledAndEnabled()
     QVERIFY(runs(shell, 100, 1));
 }
 
-void TstHaPlan::failedWithAProcessLeftIsBlocked()
+void TstHaPlan::recoveryIsBlockedByALeftoverProcess()
 {
     ClusterSnapshot s = failed100();
     s.machines[node(2)].running.value->ids << 100;
@@ -198,7 +198,7 @@ void TstHaPlan::failedWithAProcessLeftIsBlocked()
     QVERIFY(plan.steps.empty());
 }
 
-void TstHaPlan::whatRgmanagerGaveUpMayBeEndedByHand()
+void TstHaPlan::aFailedServiceMayBeStoppedManually()
 {
     ClusterSnapshot s = failed100();
     s.machines[node(1)].running.value->ids << 100;
@@ -210,7 +210,7 @@ void TstHaPlan::whatRgmanagerGaveUpMayBeEndedByHand()
     QVERIFY(planGuest(of(VerbKind::StartGuest, 100), failed100()).blocked());
 }
 
-void TstHaPlan::failedWithASilentNodeIsBlocked()
+void TstHaPlan::recoveryIsBlockedByAnUnreachableNode()
 {
     ClusterSnapshot s = failed100();
     silence(s, 2);
@@ -228,7 +228,7 @@ void TstHaPlan::aProcessThatAppearsStopsTheRecovery()
     QVERIFY(shell.sent.isEmpty());
 }
 
-void TstHaPlan::besideANodeThatIsOffGuestsStopAndStart()
+void TstHaPlan::guestsStopAndStartWhileThePeerIsOff()
 {
     FakeShell shell(node1Off());
     shell.powers[node(1)] = PowerState::Off;
@@ -250,7 +250,7 @@ void TstHaPlan::besideANodeThatIsOffGuestsStopAndStart()
     QVERIFY(runs(shell, 102, 2));
 }
 
-void TstHaPlan::whoIsOnAfterAllKeepsTheGuestStopped()
+void TstHaPlan::aPeerFoundPoweredOnPreventsTheStart()
 {
     ClusterSnapshot s = node1Off();
     s.machines[node(2)].running.value->ids.removeAll(103);
@@ -260,7 +260,7 @@ void TstHaPlan::whoIsOnAfterAllKeepsTheGuestStopped()
     QVERIFY(shell.sent.isEmpty());
 }
 
-void TstHaPlan::aSilentNodeMayStillRunIt()
+void TstHaPlan::anUnreachableNodeMayStillRunTheGuest()
 {
     ClusterSnapshot s = node1Off();
     BmcState on;
@@ -279,7 +279,7 @@ void TstHaPlan::aSilentNodeMayStillRunIt()
 }
 
 // rgmanager on node1 would accept the command, but the result could not be verified.
-void TstHaPlan::aServiceOfASilentNodeIsNotStopped()
+void TstHaPlan::aServiceOnAnUnreachableNodeIsNotStopped()
 {
     ClusterSnapshot s = ready();
     setService(s, 100, ServiceState::Started, 2);
@@ -318,7 +318,7 @@ void TstHaPlan::refusals()
     QVERIFY(plan.steps.empty());
 }
 
-void TstHaPlan::whatUsersNoticeComesFirst_data()
+void TstHaPlan::theImpactOnUsersComesFirst_data()
 {
     QTest::addColumn<VerbKind>("kind");
     QTest::addColumn<int>("vmid");
@@ -332,7 +332,7 @@ void TstHaPlan::whatUsersNoticeComesFirst_data()
 }
 
 // A point of no return is marked only where something is stopped.
-void TstHaPlan::whatUsersNoticeComesFirst()
+void TstHaPlan::theImpactOnUsersComesFirst()
 {
     QFETCH(const VerbKind, kind);
     QFETCH(const int, vmid);
@@ -360,7 +360,7 @@ void TstHaPlan::refusalOfRgmanagerIsExplained()
     QVERIFY(logText(run.error->what).contains(u"frozen"_s));
 }
 
-void TstHaPlan::disabledWithAProcessLeftIsNoRefusal()
+void TstHaPlan::aLeftoverProcessAfterDisableIsNotARefusal()
 {
     FakeShell shell(failed100());
     shell.beforeCommand = [](FakeShell &to, const QString &line) {
@@ -375,14 +375,14 @@ void TstHaPlan::disabledWithAProcessLeftIsNoRefusal()
     QVERIFY(logText(shell.told.last().text).contains(u"a process may remain"_s));
 }
 
-void TstHaPlan::whatRanBeforeProvesNothing_data()
+void TstHaPlan::anUnchangedGuestDoesNotVerifyTheStep_data()
 {
     QTest::addColumn<VerbKind>("kind");
     QTest::newRow("reset") << VerbKind::ResetGuest;
     QTest::newRow("restart") << VerbKind::RestartService;
 }
 
-void TstHaPlan::whatRanBeforeProvesNothing()
+void TstHaPlan::anUnchangedGuestDoesNotVerifyTheStep()
 {
     QFETCH(const VerbKind, kind);
     FakeShell shell(ready());

@@ -98,28 +98,28 @@ class TstLastNode : public QObject
 {
     Q_OBJECT
 private slots:
-    void withoutQuorumAPersonCutsWhatHangs_data();
-    void withoutQuorumAPersonCutsWhatHangs();
-    void beyondThatCutTheOtherGetsQuorumAlone();
-    void theLastOneThatHangsIsResetButNotSwitchedOff();
+    void withoutQuorumAHungNodeCanBePoweredOff_data();
+    void withoutQuorumAHungNodeCanBePoweredOff();
+    void quorumCanBeForcedAfterThePowerOff();
+    void aHungLastNodeIsResetButNotPoweredOff();
     void neverBothNodes_data();
     void neverBothNodes();
     void theLastNodeIsShutDown();
     void theLastNodeIsRebooted();
-    void withoutAWordOfItsBmcAPersonVouches();
-    void whatKeepsTheLastNodeUp_data();
-    void whatKeepsTheLastNodeUp();
+    void withoutABmcReadingTheUserMustConfirm();
+    void unsafeShutdownOfTheLastNodeIsBlocked_data();
+    void unsafeShutdownOfTheLastNodeIsBlocked();
     void maintenanceEndsWithoutTheOtherNode();
-    void withoutQuorumNothingIsBroughtBack();
+    void withoutQuorumMaintenanceCannotEnd();
     void stoppingBothContinuesWithTheLastNode();
-    void stoppingBothSaysWhoStartsAgain();
+    void stoppingBothNamesTheGuestsThatRestart();
     void bothStartWithoutAService();
-    void bothJoinAFenceDomainThatNoneEntersByItself();
-    void startingOneOfTwoDownPointsToBoth();
-    void fencingWhoIsOutIsWarnedAbout();
+    void bothNodesJoinTheFenceDomainExplicitly();
+    void startingOneOfTwoDownNodesSuggestsBoth();
+    void fencingANonMemberCausesAWarning();
 };
 
-void TstLastNode::withoutQuorumAPersonCutsWhatHangs_data()
+void TstLastNode::withoutQuorumAHungNodeCanBePoweredOff_data()
 {
     QTest::addColumn<VerbKind>("kind");
     QTest::newRow("reset") << VerbKind::PowerReset;
@@ -128,7 +128,7 @@ void TstLastNode::withoutQuorumAPersonCutsWhatHangs_data()
     QTest::newRow("button") << VerbKind::PowerSoft;
 }
 
-void TstLastNode::withoutQuorumAPersonCutsWhatHangs()
+void TstLastNode::withoutQuorumAHungNodeCanBePoweredOff()
 {
     QFETCH(const VerbKind, kind);
     const ActionPlan plan = power(kind, hanging());
@@ -143,7 +143,7 @@ void TstLastNode::withoutQuorumAPersonCutsWhatHangs()
     QVERIFY(isAdministrators(power(kind, s), u"node2"_s));
 }
 
-void TstLastNode::beyondThatCutTheOtherGetsQuorumAlone()
+void TstLastNode::quorumCanBeForcedAfterThePowerOff()
 {
     ClusterSnapshot s = hanging();
     const Verb wish = verb(VerbKind::LowerVotes, 1);
@@ -156,7 +156,7 @@ void TstLastNode::beyondThatCutTheOtherGetsQuorumAlone()
     QVERIFY2(!plan.blocked(), words(plan).constData());
 }
 
-void TstLastNode::theLastOneThatHangsIsResetButNotSwitchedOff()
+void TstLastNode::aHungLastNodeIsResetButNotPoweredOff()
 {
     ClusterSnapshot s = ready();
     lose(s, 1, PowerState::Off);
@@ -223,7 +223,7 @@ void TstLastNode::theLastNodeIsRebooted()
     QVERIFY(runPlan(plan, shell).done());
 }
 
-void TstLastNode::withoutAWordOfItsBmcAPersonVouches()
+void TstLastNode::withoutABmcReadingTheUserMustConfirm()
 {
     ClusterSnapshot s = alone(); // its BMC died with it
     s.machines[node(2)].bmc.clear();
@@ -234,7 +234,7 @@ void TstLastNode::withoutAWordOfItsBmcAPersonVouches()
     QVERIFY(has(planNode(verb(VerbKind::ShutDownNode, 1), s), Severity::Blocker, "node.alone"));
 }
 
-void TstLastNode::whatKeepsTheLastNodeUp_data()
+void TstLastNode::unsafeShutdownOfTheLastNodeIsBlocked_data()
 {
     QTest::addColumn<Change>("change");
     QTest::addColumn<QString>("finding");
@@ -251,7 +251,7 @@ void TstLastNode::whatKeepsTheLastNodeUp_data()
         [](ClusterSnapshot &s) { s.machines[node(1)].fenceDomain.value->victimNow = 2; });
 }
 
-void TstLastNode::whatKeepsTheLastNodeUp()
+void TstLastNode::unsafeShutdownOfTheLastNodeIsBlocked()
 {
     QFETCH(const std::function<void(ClusterSnapshot &)>, change);
     QFETCH(const QString, finding);
@@ -284,7 +284,7 @@ void TstLastNode::maintenanceEndsWithoutTheOtherNode()
              QStringList({u"service cman start"_s, u"fence_tool join -w 60"_s}));
 }
 
-void TstLastNode::withoutQuorumNothingIsBroughtBack()
+void TstLastNode::withoutQuorumMaintenanceCannotEnd()
 {
     ClusterSnapshot s = hanging(); // cman runs, but needs quorum first
     printPowerStatus(s, 2, PowerState::Off);
@@ -305,7 +305,7 @@ void TstLastNode::stoppingBothContinuesWithTheLastNode()
     }
 }
 
-void TstLastNode::stoppingBothSaysWhoStartsAgain()
+void TstLastNode::stoppingBothNamesTheGuestsThatRestart()
 {
     const Verb wish = verb(VerbKind::StopBoth, 2);
     ClusterSnapshot s = ready();
@@ -339,7 +339,7 @@ void TstLastNode::bothStartWithoutAService()
     QCOMPARE(shell.sent, QStringList()); // FENCE_JOIN is "yes"
 }
 
-void TstLastNode::bothJoinAFenceDomainThatNoneEntersByItself()
+void TstLastNode::bothNodesJoinTheFenceDomainExplicitly()
 {
     ClusterSnapshot s = ready();
     for (const int id : {1, 2}) {
@@ -354,7 +354,7 @@ void TstLastNode::bothJoinAFenceDomainThatNoneEntersByItself()
              QStringList({u"node1# fence_tool join -w 60"_s, u"node2# fence_tool join -w 60"_s}));
 }
 
-void TstLastNode::startingOneOfTwoDownPointsToBoth()
+void TstLastNode::startingOneOfTwoDownNodesSuggestsBoth()
 {
     ClusterSnapshot s = alone();
     const ActionPlan second = power(VerbKind::PowerOn, s);
@@ -368,7 +368,7 @@ void TstLastNode::startingOneOfTwoDownPointsToBoth()
     QVERIFY(!has(power(VerbKind::PowerOn, s), Severity::Warning, "power.alone"));
 }
 
-void TstLastNode::fencingWhoIsOutIsWarnedAbout()
+void TstLastNode::fencingANonMemberCausesAWarning()
 {
     ClusterSnapshot s = ready();
     ConfiguredNode victim;

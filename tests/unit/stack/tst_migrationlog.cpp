@@ -39,7 +39,7 @@ Expected<void> moved(FolderNode &node, bool byRgmanager)
         .execute(node);
 }
 
-QString lastTold(const FolderNode &node)
+QString lastProgressText(const FolderNode &node)
 {
     return node.told.isEmpty() ? QString() : logText(node.told.last().text);
 }
@@ -56,14 +56,14 @@ class TstMigrationLog : public QObject
 {
     Q_OBJECT
 private slots:
-    void whatIsWrittenWhileTheLinesAreCountedIsRead();
-    void itIsFollowedWhileItRuns();
-    void aLostLinkEndsNothing();
-    void whatQmRefusesIsSaid();
-    void aTaskThatTheNodeForgotIsNotDone();
+    void linesWrittenDuringTheCountAreRead();
+    void theLogIsFollowedDuringTheMigration();
+    void theCommandSurvivesALostLink();
+    void aRefusalByQmIsReported();
+    void aTaskLostInARebootIsNotDone();
 };
 
-void TstMigrationLog::whatIsWrittenWhileTheLinesAreCountedIsRead()
+void TstMigrationLog::linesWrittenDuringTheCountAreRead()
 {
     FolderNode node;
     node.put(u"clusvcadm"_s,
@@ -75,11 +75,11 @@ void TstMigrationLog::whatIsWrittenWhileTheLinesAreCountedIsRead()
 rm "$BINOME_ROOT/moved"
 )" + logged(lastLines));
     MOVED(moved(node, true));
-    QVERIFY2(lastTold(node).contains(u"54 ms"_s), qPrintable(lastTold(node)));
+    QVERIFY2(lastProgressText(node).contains(u"54 ms"_s), qPrintable(lastProgressText(node)));
 }
 
 // qm on Proxmox VE 3 buffers its output, so nothing appears before it exits.
-void TstMigrationLog::itIsFollowedWhileItRuns()
+void TstMigrationLog::theLogIsFollowedDuringTheMigration()
 {
     FolderNode node;
     node.put(u"qm"_s,
@@ -94,10 +94,10 @@ void TstMigrationLog::itIsFollowedWhileItRuns()
     };
     MOVED(moved(node, false));
     QVERIFY(node.has("seen-while-running"));
-    QVERIFY2(lastTold(node).contains(u"54 ms"_s), qPrintable(lastTold(node)));
+    QVERIFY2(lastProgressText(node).contains(u"54 ms"_s), qPrintable(lastProgressText(node)));
 }
 
-void TstMigrationLog::aLostLinkEndsNothing()
+void TstMigrationLog::theCommandSurvivesALostLink()
 {
     FolderNode node;
     node.put(u"qm"_s,
@@ -115,10 +115,10 @@ void TstMigrationLog::aLostLinkEndsNothing()
     };
     MOVED(moved(node, false));
     QVERIFY(lost);
-    QVERIFY2(lastTold(node).contains(u"54 ms"_s), qPrintable(lastTold(node)));
+    QVERIFY2(lastProgressText(node).contains(u"54 ms"_s), qPrintable(lastProgressText(node)));
 }
 
-void TstMigrationLog::whatQmRefusesIsSaid()
+void TstMigrationLog::aRefusalByQmIsReported()
 {
     FolderNode node;
     node.put(u"qm"_s, "echo 'no such cluster node' >&2; exit 255\n");
@@ -129,7 +129,7 @@ void TstMigrationLog::whatQmRefusesIsSaid()
 }
 
 // The node rebooted meanwhile, so only the guest's state shows where it is.
-void TstMigrationLog::aTaskThatTheNodeForgotIsNotDone()
+void TstMigrationLog::aTaskLostInARebootIsNotDone()
 {
     FolderNode node;
     node.put(u"qm"_s, logged(firstLines) + "rm -r \"$BINOME_ROOT/var/run\"\n");

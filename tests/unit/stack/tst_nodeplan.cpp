@@ -102,33 +102,33 @@ class TstNodePlan : public QObject
 {
     Q_OBJECT
 private slots:
-    void maintenanceEmptiesThenLeavesInOrder();
+    void maintenanceDrainsThenLeavesInOrder();
     void maintenanceEndsInTheReverseOrder();
-    void halfOfAReturnCanBeEnded();
-    void whatStandsInTheWay_data();
-    void whatStandsInTheWay();
-    void whatCannotBeMovedBlocks();
-    void theInterlockIsAskedAgainRightBeforeLeaving();
-    void oneMissedAnswerDoesNotEndAMaintenance();
-    void aGuestThatCameMeanwhileKeepsRgmanager();
-    void stoppingRgmanagerSaysWhatMoves();
+    void aPartlyEndedMaintenanceCanBeFinished();
+    void obstaclesBlockTheMigration_data();
+    void obstaclesBlockTheMigration();
+    void anUnmovableGuestBlocks();
+    void theInterlockIsRecheckedBeforeLeaving();
+    void oneMissedPollDoesNotAbortMaintenance();
+    void aNewlyArrivedGuestKeepsRgmanagerRunning();
+    void stoppingRgmanagerNamesTheMovedGuests();
     void stoppingTheLastRgmanagerSaysThatNothingStarts();
     void leavingAndJoining();
-    void startingRgmanagerSaysWhatItEnds();
-    void shutDownIsSeenOff();
+    void startingRgmanagerWarnsOfStoppedGuests();
+    void shutdownIsVerifiedByPowerState();
     void shutDownThatDoesNothingIsNotConfirmed();
-    void rebootIsSeenToBeginAnew();
-    void theOnlyCopyIsNotShutDown();
+    void rebootIsVerifiedByANewBoot();
+    void theOnlyReplicaIsNotShutDown();
     void aNodeThatLeftIsOnlyShutDown();
-    void outsideTheFenceDomainTheNodeItselfTells();
-    void withoutServicesTheInitScriptTells();
+    void outsideTheFenceDomainTheNodeIsQueried();
+    void withoutServicesTheInitScriptIsQueried();
     void withoutAnRmNothingIsStarted();
-    void whatNobodyTellsOfIsNotStopped();
-    void anInitScriptSaysItsReasonLast();
+    void anUnresponsiveRgmanagerIsNotStopped();
+    void anInitScriptErrorIsInItsLastLine();
     void aGuestMayComeBackWithItsNode();
 };
 
-void TstNodePlan::maintenanceEmptiesThenLeavesInOrder()
+void TstNodePlan::maintenanceDrainsThenLeavesInOrder()
 {
     const ActionPlan maintenance = plan(VerbKind::Maintenance, ready());
     QVERIFY2(!maintenance.blocked(), words(maintenance).constData());
@@ -139,7 +139,7 @@ void TstNodePlan::maintenanceEmptiesThenLeavesInOrder()
     for (const Step &step : maintenance.steps) {
         const bool moving = step.info.preview.contains(u"clusvcadm -M"_s)
             || step.info.preview.contains(u"qm migrate"_s);
-        QCOMPARE(step.info.mayBeLeftOut, moving);
+        QCOMPARE(step.info.isSkippable, moving);
         moves += moving ? 1 : 0;
     }
     QVERIFY(moves > 0);
@@ -168,7 +168,7 @@ void TstNodePlan::maintenanceEndsInTheReverseOrder()
     QVERIFY(has(plan(VerbKind::EndMaintenance, shell.picture), Severity::Blocker, "node.member"));
 }
 
-void TstNodePlan::halfOfAReturnCanBeEnded()
+void TstNodePlan::aPartlyEndedMaintenanceCanBeFinished()
 {
     ClusterSnapshot s = ready(); // only a cluster member
     s.machines[node(1)].fenceDomain.value->members = {1};
@@ -179,7 +179,7 @@ void TstNodePlan::halfOfAReturnCanBeEnded()
              QStringList({u"fence_tool join -w 60"_s, u"service rgmanager start"_s}));
 }
 
-void TstNodePlan::whatStandsInTheWay_data()
+void TstNodePlan::obstaclesBlockTheMigration_data()
 {
     QTest::addColumn<Change>("change");
     QTest::addColumn<QString>("finding");
@@ -201,7 +201,7 @@ void TstNodePlan::whatStandsInTheWay_data()
     });
 }
 
-void TstNodePlan::whatStandsInTheWay()
+void TstNodePlan::obstaclesBlockTheMigration()
 {
     QFETCH(const std::function<void(ClusterSnapshot &)>, change);
     QFETCH(const QString, finding);
@@ -215,7 +215,7 @@ void TstNodePlan::whatStandsInTheWay()
     }
 }
 
-void TstNodePlan::whatCannotBeMovedBlocks()
+void TstNodePlan::anUnmovableGuestBlocks()
 {
     ClusterSnapshot s = ready(); // rgmanager is starting a guest there, with no process yet
     stopGuests(s, 2);
@@ -228,7 +228,7 @@ void TstNodePlan::whatCannotBeMovedBlocks()
     QVERIFY(plan(VerbKind::Maintenance, s).blocked());
 }
 
-void TstNodePlan::theInterlockIsAskedAgainRightBeforeLeaving()
+void TstNodePlan::theInterlockIsRecheckedBeforeLeaving()
 {
     FakeShell shell(ready());
     shell.beforeCommand = [](FakeShell &sh, const QString &line) {
@@ -242,7 +242,7 @@ void TstNodePlan::theInterlockIsAskedAgainRightBeforeLeaving()
     QVERIFY(!told(shell).contains(u"node2# service cman stop"_s));
 }
 
-void TstNodePlan::oneMissedAnswerDoesNotEndAMaintenance()
+void TstNodePlan::oneMissedPollDoesNotAbortMaintenance()
 {
     FakeShell shell(ready());
     shell.patience = 500;
@@ -265,7 +265,7 @@ void TstNodePlan::oneMissedAnswerDoesNotEndAMaintenance()
     QVERIFY(told(shell).filter(u"service cman stop"_s).size() == 1);
 }
 
-void TstNodePlan::aGuestThatCameMeanwhileKeepsRgmanager()
+void TstNodePlan::aNewlyArrivedGuestKeepsRgmanagerRunning()
 {
     FakeShell shell(ready());
     shell.beforeLook = [](FakeShell &sh) {
@@ -279,7 +279,7 @@ void TstNodePlan::aGuestThatCameMeanwhileKeepsRgmanager()
     QVERIFY(!told(shell).contains(u"node2# service rgmanager stop"_s));
 }
 
-void TstNodePlan::stoppingRgmanagerSaysWhatMoves()
+void TstNodePlan::stoppingRgmanagerNamesTheMovedGuests()
 {
     const ActionPlan stopping = plan(VerbKind::StopHa, ready());
     QVERIFY2(has(stopping, Severity::Warning, "services.move"), words(stopping).constData());
@@ -314,7 +314,7 @@ void TstNodePlan::leavingAndJoining()
     QVERIFY(has(plan(VerbKind::JoinCluster, shell.picture), Severity::Blocker, "node.member"));
 }
 
-void TstNodePlan::startingRgmanagerSaysWhatItEnds()
+void TstNodePlan::startingRgmanagerWarnsOfStoppedGuests()
 {
     ClusterSnapshot s = ready();
     for (const int by : {1, 2})
@@ -324,7 +324,7 @@ void TstNodePlan::startingRgmanagerSaysWhatItEnds()
     QVERIFY2(has(starting, Severity::Warning, "services.ended"), words(starting).constData());
 }
 
-void TstNodePlan::shutDownIsSeenOff()
+void TstNodePlan::shutdownIsVerifiedByPowerState()
 {
     const ActionPlan down = plan(VerbKind::ShutDownNode, ready());
     QVERIFY2(!down.blocked(), words(down).constData());
@@ -348,7 +348,7 @@ void TstNodePlan::shutDownThatDoesNothingIsNotConfirmed()
     QCOMPARE(run.error->kind, ErrorKind::Stale);
 }
 
-void TstNodePlan::rebootIsSeenToBeginAnew()
+void TstNodePlan::rebootIsVerifiedByANewBoot()
 {
     FakeShell shell(ready());
     const FakeRun run = runPlan(plan(VerbKind::RebootNode, ready()), shell);
@@ -361,7 +361,7 @@ void TstNodePlan::rebootIsSeenToBeginAnew()
     QCOMPARE(stays.error->kind, ErrorKind::Stale);
 }
 
-void TstNodePlan::theOnlyCopyIsNotShutDown()
+void TstNodePlan::theOnlyReplicaIsNotShutDown()
 {
     ClusterSnapshot s = ready();
     setDisks(s, 1, DiskState::Inconsistent, DiskState::UpToDate);
@@ -377,7 +377,7 @@ void TstNodePlan::aNodeThatLeftIsOnlyShutDown()
              QStringList({u"shutdown -h now"_s}));
 }
 
-void TstNodePlan::outsideTheFenceDomainTheNodeItselfTells()
+void TstNodePlan::outsideTheFenceDomainTheNodeIsQueried()
 {
     for (const VerbKind kind : {VerbKind::Maintenance, VerbKind::LeaveCluster,
                                 VerbKind::ShutDownNode, VerbKind::RebootNode}) {
@@ -399,7 +399,7 @@ void TstNodePlan::outsideTheFenceDomainTheNodeItselfTells()
     QVERIFY(runPlan(plan(VerbKind::JoinCluster, outside()), deaf).error);
 }
 
-void TstNodePlan::withoutServicesTheInitScriptTells()
+void TstNodePlan::withoutServicesTheInitScriptIsQueried()
 {
     FakeShell shell(withoutServices());
     const auto act = [&shell](VerbKind kind) {
@@ -433,7 +433,7 @@ void TstNodePlan::withoutAnRmNothingIsStarted()
     QVERIFY(has(plan(VerbKind::EndMaintenance, s), Severity::Blocker, "node.member"));
 }
 
-void TstNodePlan::whatNobodyTellsOfIsNotStopped()
+void TstNodePlan::anUnresponsiveRgmanagerIsNotStopped()
 {
     ClusterSnapshot s = ready(); // rgmanager hangs, with a guest
     for (const int id : {1, 2}) {
@@ -445,7 +445,7 @@ void TstNodePlan::whatNobodyTellsOfIsNotStopped()
     QVERIFY(!told(shell).contains(u"node2# service rgmanager stop"_s));
 }
 
-void TstNodePlan::anInitScriptSaysItsReasonLast()
+void TstNodePlan::anInitScriptErrorIsInItsLastLine()
 {
     FakeShell shell(ready());
     QVERIFY(runPlan(plan(VerbKind::LeaveCluster, ready()), shell).done());

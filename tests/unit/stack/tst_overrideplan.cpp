@@ -59,7 +59,7 @@ ActionPlan lower(const ClusterSnapshot &s)
 // The workstation reads "off", and the peer gets `peerReading`.
 struct TwoPathShell : FakeShell {
     using FakeShell::FakeShell;
-    Expected<PowerState> power(const BmcWay &way) override
+    Expected<PowerState> power(const BmcRoute &way) override
     {
         return way.through.isEmpty() ? PowerState::Off : peerReading;
     }
@@ -71,23 +71,23 @@ class TstOverridePlan : public QObject
 {
     Q_OBJECT
 private slots:
-    void aDeadBmcNeedsTheWordOfAnAdministrator();
+    void aDeadBmcNeedsAdministratorConfirmation();
     void aBmcThatSaysOffIsReadTwiceFirst();
-    void whatSpeaksAgainstTheAcknowledgement_data();
-    void whatSpeaksAgainstTheAcknowledgement();
-    void anOldWordOfADeadNodeProvesNothing();
+    void unsafeAcknowledgementsAreBlocked_data();
+    void unsafeAcknowledgementsAreBlocked();
+    void aStaleReadingOfADeadNodeProvesNothing();
     void anOldReadingOfThePeerIsRepeated();
     void theRepeatedReadingDecides();
-    void staleCopiesAreSaid();
-    void fencedThatDoesNotListenIsAFailure();
-    void aNodeThatIsOnAfterAllEndsIt();
-    void acknowledgedIsSeenByTheDomain();
-    void oneHasQuorumAlone();
-    void whatSpeaksAgainstLoweringTheVotes_data();
-    void whatSpeaksAgainstLoweringTheVotes();
+    void staleReplicasAreReported();
+    void anUnresponsiveFencedIsAFailure();
+    void aNodeFoundPoweredOnAbortsTheOverride();
+    void acknowledgementIsVerifiedInTheFenceDomain();
+    void loweringVotesGivesOneNodeQuorum();
+    void unsafeVoteLoweringIsBlocked_data();
+    void unsafeVoteLoweringIsBlocked();
 };
 
-void TstOverridePlan::aDeadBmcNeedsTheWordOfAnAdministrator()
+void TstOverridePlan::aDeadBmcNeedsAdministratorConfirmation()
 {
     const ActionPlan plan = ack(fencing());
     QVERIFY2(!plan.blocked(), words(plan).constData());
@@ -115,7 +115,7 @@ void TstOverridePlan::aBmcThatSaysOffIsReadTwiceFirst()
     QVERIFY(!plan.steps.front().info.pointOfNoReturn);
 }
 
-void TstOverridePlan::whatSpeaksAgainstTheAcknowledgement_data()
+void TstOverridePlan::unsafeAcknowledgementsAreBlocked_data()
 {
     QTest::addColumn<Change>("change");
     QTest::addColumn<QString>("finding");
@@ -141,7 +141,7 @@ void TstOverridePlan::whatSpeaksAgainstTheAcknowledgement_data()
         [](ClusterSnapshot &s) { s.machines[node(2)].contact.state = ContactState::Connected; });
 }
 
-void TstOverridePlan::whatSpeaksAgainstTheAcknowledgement()
+void TstOverridePlan::unsafeAcknowledgementsAreBlocked()
 {
     QFETCH(std::function<void(ClusterSnapshot &)>, change);
     QFETCH(QString, finding);
@@ -153,7 +153,7 @@ void TstOverridePlan::whatSpeaksAgainstTheAcknowledgement()
     QCOMPARE(plan.needs, UserRole::Administrator);
 }
 
-void TstOverridePlan::anOldWordOfADeadNodeProvesNothing()
+void TstOverridePlan::aStaleReadingOfADeadNodeProvesNothing()
 {
     ClusterSnapshot s = fencing();
     printPowerStatus(s, PowerState::Off, node(2));
@@ -203,7 +203,7 @@ void TstOverridePlan::theRepeatedReadingDecides()
     QVERIFY(!passes(error(ErrorKind::Unreachable), {node(1)}));
 }
 
-void TstOverridePlan::staleCopiesAreSaid()
+void TstOverridePlan::staleReplicasAreReported()
 {
     QVERIFY(has(ack(fencing()), Severity::Warning, "copy.apart"));
     ClusterSnapshot s = fencing();
@@ -211,7 +211,7 @@ void TstOverridePlan::staleCopiesAreSaid()
     QVERIFY(has(ack(s), Severity::Error, "copy.only"));
 }
 
-void TstOverridePlan::fencedThatDoesNotListenIsAFailure()
+void TstOverridePlan::anUnresponsiveFencedIsAFailure()
 {
     FakeShell shell(fencing());
     CommandOutput late;
@@ -223,7 +223,7 @@ void TstOverridePlan::fencedThatDoesNotListenIsAFailure()
              qPrintable(logText(run.error->what)));
 }
 
-void TstOverridePlan::aNodeThatIsOnAfterAllEndsIt()
+void TstOverridePlan::aNodeFoundPoweredOnAbortsTheOverride()
 {
     ClusterSnapshot s = fencing();
     printPowerStatus(s, PowerState::Off);
@@ -234,7 +234,7 @@ void TstOverridePlan::aNodeThatIsOnAfterAllEndsIt()
     QVERIFY(shell.sent.isEmpty());
 }
 
-void TstOverridePlan::acknowledgedIsSeenByTheDomain()
+void TstOverridePlan::acknowledgementIsVerifiedInTheFenceDomain()
 {
     ClusterSnapshot s = fencing();
     printPowerStatus(s, PowerState::Off);
@@ -249,7 +249,7 @@ void TstOverridePlan::acknowledgedIsSeenByTheDomain()
     QVERIFY(shell.sent.contains(u"node1# timeout 120 fence_ack_manual node2"_s));
 }
 
-void TstOverridePlan::oneHasQuorumAlone()
+void TstOverridePlan::loweringVotesGivesOneNodeQuorum()
 {
     const ActionPlan plan = lower(alone());
     QVERIFY2(!plan.blocked(), words(plan).constData());
@@ -268,7 +268,7 @@ void TstOverridePlan::oneHasQuorumAlone()
     QCOMPARE(previews(lower(silentBmc)), QStringList{u"pvecm expected 1"_s});
 }
 
-void TstOverridePlan::whatSpeaksAgainstLoweringTheVotes_data()
+void TstOverridePlan::unsafeVoteLoweringIsBlocked_data()
 {
     QTest::addColumn<Change>("change");
     QTest::addColumn<QString>("finding");
@@ -290,7 +290,7 @@ void TstOverridePlan::whatSpeaksAgainstLoweringTheVotes_data()
         [](ClusterSnapshot &s) { s.machines[node(2)].contact.state = ContactState::Connected; });
 }
 
-void TstOverridePlan::whatSpeaksAgainstLoweringTheVotes()
+void TstOverridePlan::unsafeVoteLoweringIsBlocked()
 {
     QFETCH(std::function<void(ClusterSnapshot &)>, change);
     QFETCH(QString, finding);

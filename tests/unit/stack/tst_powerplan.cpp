@@ -16,19 +16,19 @@ class TstPowerPlan : public QObject
 {
     Q_OBJECT
 private slots:
-    void memberIsNeverSwitchedOff();
-    void nodeThatLeftIsSwitchedOff();
-    void nodeThatAnswersIsNotSwitchedOn();
-    void switchingOnIsOneClick();
+    void memberIsNeverPoweredOff();
+    void nodeThatLeftIsPoweredOff();
+    void reachableNodeIsNotPoweredOn();
+    void powerOnIsOneClick();
     void powerOnEndsIfTheNodeJoinedBeforeThePlan();
     void resetIsForANodeThatHangs();
     void resetIsVerifiedByTheBootThatFollows();
-    void aLampIsNeverConfirmed();
-    void theButtonIsSeenToSwitchItOff();
-    void ordersGoThroughTheOtherNodeWhereTheyMust();
+    void identifyCannotBeVerified();
+    void powerButtonIsVerifiedByPowerState();
+    void commandsGoThroughThePeerIfNecessary();
 };
 
-void TstPowerPlan::memberIsNeverSwitchedOff()
+void TstPowerPlan::memberIsNeverPoweredOff()
 {
     QVERIFY(has(planPower(verb(VerbKind::PowerOff), healthy()), u"power.member"_s));
     ClusterSnapshot snapshot = healthy();
@@ -36,7 +36,7 @@ void TstPowerPlan::memberIsNeverSwitchedOff()
     QVERIFY(has(planPower(verb(VerbKind::PowerOff), snapshot), u"power.member"_s));
 }
 
-void TstPowerPlan::nodeThatLeftIsSwitchedOff()
+void TstPowerPlan::nodeThatLeftIsPoweredOff()
 {
     ClusterSnapshot snapshot = healthy();
     (*snapshot.machines[node1].members.value)[1].state = MemberState::NotInCluster;
@@ -47,12 +47,12 @@ void TstPowerPlan::nodeThatLeftIsSwitchedOff()
     QVERIFY(plan.steps.front().info.pointOfNoReturn);
 }
 
-void TstPowerPlan::nodeThatAnswersIsNotSwitchedOn()
+void TstPowerPlan::reachableNodeIsNotPoweredOn()
 {
     QVERIFY(has(planPower(verb(VerbKind::PowerOn), healthy()), u"power.on"_s));
 }
 
-void TstPowerPlan::switchingOnIsOneClick()
+void TstPowerPlan::powerOnIsOneClick()
 {
     ClusterSnapshot snapshot = healthy();
     snapshot.machines[node2].contact.state = ContactState::Lost;
@@ -121,7 +121,7 @@ void TstPowerPlan::resetIsVerifiedByTheBootThatFollows()
     QCOMPARE(run.step, 1);
 }
 
-void TstPowerPlan::aLampIsNeverConfirmed()
+void TstPowerPlan::identifyCannotBeVerified()
 {
     const ActionPlan plan = planPower(verb(VerbKind::Identify), healthy());
     QVERIFY(!plan.blocked());
@@ -133,7 +133,7 @@ void TstPowerPlan::aLampIsNeverConfirmed()
     QCOMPARE(run.error->kind, ErrorKind::Stale);
 }
 
-void TstPowerPlan::theButtonIsSeenToSwitchItOff()
+void TstPowerPlan::powerButtonIsVerifiedByPowerState()
 {
     ClusterSnapshot snapshot = healthy();
     for (Machine &machine : snapshot.machines)
@@ -149,7 +149,7 @@ void TstPowerPlan::theButtonIsSeenToSwitchItOff()
     QVERIFY(runPlan(plan, deaf).error);
 }
 
-void TstPowerPlan::ordersGoThroughTheOtherNodeWhereTheyMust()
+void TstPowerPlan::commandsGoThroughThePeerIfNecessary()
 {
     const auto lampOn = [](const ClusterSnapshot &snapshot) {
         FakeShell shell(snapshot);

@@ -37,7 +37,7 @@ private slots:
                 u"pve1# pvesr create-local-job 102-0 pve2 --schedule '*/5' --comment binome-protect"_s,
                 u"pve1# pvesr schedule-now 102-0"_s, u"ha-manager add vm:103 --state started"_s,
                 u"ha-manager add vm:102 --state started"_s, u"binomectl risk"_s}));
-        QCOMPARE(wishFrom(wishJson(verb)), verb);
+        QCOMPARE(requestFromJson(requestToJson(verb)), verb);
         QCOMPARE(commandFor(verb, now), u"binomectl ha CLUSTER protect 103 101 102"_s);
     }
 

@@ -103,9 +103,9 @@ public:
         output.exitCode = answer(on, command, output) ? 0 : 1;
         return output;
     }
-    Expected<PowerState> power(const BmcWay &) override { return peer; }
-    Expected<void> setPower(const BmcWay &, PowerState) override { return {}; }
-    Expected<void> order(const BmcWay &, BmcOrder) override { return {}; }
+    Expected<PowerState> power(const BmcRoute &) override { return peer; }
+    Expected<void> setPower(const BmcRoute &, PowerState) override { return {}; }
+    Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
     SnapshotPtr freshSnapshot() override
     {
         auto now = std::make_shared<ClusterSnapshot>(survivor());
@@ -209,20 +209,20 @@ class TstRescueplan : public QObject
     Q_OBJECT
 private slots:
     void activationWithoutQuorumIsRefusedAndARescueOffered();
-    void quorumSomewhereForbidsIt();
-    void peerThatIsNotProvenOffForbidsIt_data();
-    void peerThatIsNotProvenOffForbidsIt();
+    void aQuorateNodeBlocksTheRescue();
+    void peerNotProvenOffBlocksTheRescue_data();
+    void peerNotProvenOffBlocksTheRescue();
     void brokenFileIsNotRestored();
     void votesAreLoweredAndTheFileActivated();
     void votesOfTheNewFileAreLoweredAgain();
     void peerThatCameBackOnStopsBeforeTheVotes();
-    void votesThatDoNotChangeStopIt();
+    void unchangedVotesAbortTheRescue();
     void runningCmanForbidsLocalMode();
     void localModeRestoresAndStartsEveryNode();
     void fileThatTheNodeRefusesChangesNothing();
-    void unreachedNodeIsNamed();
+    void unreachableNodeIsNamedInTheRescue();
     void aFailureNeverLeavesLocalMode();
-    void nameOfTheProfileIsNotTheClusters();
+    void profileNameIsNotUsedAsClusterName();
 };
 
 void TstRescueplan::activationWithoutQuorumIsRefusedAndARescueOffered()
@@ -247,7 +247,7 @@ void TstRescueplan::activationWithoutQuorumIsRefusedAndARescueOffered()
     QVERIFY(!configurationIn([](const ClusterSnapshot &) { return ActionPlan(); }));
 }
 
-void TstRescueplan::quorumSomewhereForbidsIt()
+void TstRescueplan::aQuorateNodeBlocksTheRescue()
 {
     ClusterSnapshot picture = survivor();
     picture.machines[node1].quorum.value->quorate = true;
@@ -258,7 +258,7 @@ void TstRescueplan::quorumSomewhereForbidsIt()
     QVERIFY(plan.steps.empty());
 }
 
-void TstRescueplan::peerThatIsNotProvenOffForbidsIt_data()
+void TstRescueplan::peerNotProvenOffBlocksTheRescue_data()
 {
     QTest::addColumn<int>("power");
     QTest::addColumn<bool>("error");
@@ -269,7 +269,7 @@ void TstRescueplan::peerThatIsNotProvenOffForbidsIt_data()
     QTest::newRow("off, yet it answers") << int(PowerState::Off) << false << true;
 }
 
-void TstRescueplan::peerThatIsNotProvenOffForbidsIt()
+void TstRescueplan::peerNotProvenOffBlocksTheRescue()
 {
     QFETCH(int, power);
     QFETCH(bool, error);
@@ -339,7 +339,7 @@ void TstRescueplan::peerThatCameBackOnStopsBeforeTheVotes()
     QCOMPARE(shell.sent, QStringList());
 }
 
-void TstRescueplan::votesThatDoNotChangeStopIt()
+void TstRescueplan::unchangedVotesAbortTheRescue()
 {
     RescueShell shell;
     shell.votesObey = false;
@@ -402,7 +402,7 @@ void TstRescueplan::aFailureNeverLeavesLocalMode()
     }
 }
 
-void TstRescueplan::unreachedNodeIsNamed()
+void TstRescueplan::unreachableNodeIsNamedInTheRescue()
 {
     ClusterSnapshot picture = stopped();
     picture.machines[node2].contact.state = ContactState::Lost;
@@ -415,7 +415,7 @@ void TstRescueplan::unreachedNodeIsNamed()
 }
 
 // While the committed file is broken, no node reports the cluster name.
-void TstRescueplan::nameOfTheProfileIsNotTheClusters()
+void TstRescueplan::profileNameIsNotUsedAsClusterName()
 {
     ClusterSnapshot picture = stopped();
     picture.clusterName = u"my cluster"_s;

@@ -27,7 +27,7 @@ QByteArray confOf(int version, const QByteArray &password = "hunter2")
         + password + "\"/>\n </fencedevices>\n <clusternodes/>\n</cluster>\n";
 }
 
-ConfSight sight(const NodeName &node, ConfPlace place, int seconds, const QByteArray &bytes)
+ConfObservation sight(const NodeName &node, ConfPlace place, int seconds, const QByteArray &bytes)
 {
     return {node, place, day.addSecs(seconds), redactedConf(bytes)};
 }
@@ -55,27 +55,27 @@ class TstConfhistory : public QObject
     Q_OBJECT
 private slots:
     void init();
-    void textIsKeptWithoutItsSecrets();
-    void brokenTextHidesWhatLooksLikeASecret();
-    void whatIsNoTextIsNotKept();
+    void textIsStoredWithoutItsSecrets();
+    void possibleSecretsInBrokenTextAreMasked();
+    void binaryContentIsNotStored();
     void versionIsReadFromABrokenText();
     void sameTextOnBothNodesIsOneVersion();
-    void staysEndWhereSomethingElseIsSeen();
-    void olderTextThatComesBackStaysTwice();
-    void removedPendingFileEndsItsStay();
-    void authorIsToldOnceItWasSeen();
+    void aPeriodEndsWhenAnotherVersionIsSeen();
+    void aRestoredTextHasTwoPeriods();
+    void removingThePendingFileEndsItsPeriod();
+    void authorIsListedOnceTheVersionIsSeen();
     void nothingNewChangesNothing();
-    void answersAreThereAfterAnotherStart();
-    void fileIsNobodyElses();
-    void oldestVersionsGoFirst();
-    void whatLiesOnANodeIsKeptBeyondTheLimit();
-    void damagedFileIsPutAside();
-    void fullDiskIsSaidAndEndsWithIt();
+    void versionsSurviveARestart();
+    void historyFileIsPrivate();
+    void oldestVersionsArePrunedFirst();
+    void versionsStillOnANodeAreNeverPruned();
+    void damagedFileIsMovedAside();
+    void fullDiskIsReportedAndRecoverable();
     void newerReleaseIsRefused();
     void noSecretIsInTheFile();
     void versionsAreNamedByNumberAndPlace();
-    void feedKeepsWhatTheNodesHold();
-    void feedForgetsNoPasswordOfASilentNode();
+    void feedStoresTheNodesFiles();
+    void feedKeepsPasswordsOfAnUnreachableNode();
     void feedSeesThatTheCopiesDiffer();
 
 private:
@@ -88,7 +88,7 @@ void TstConfhistory::init()
     m_folder = std::make_unique<QTemporaryDir>();
 }
 
-void TstConfhistory::textIsKeptWithoutItsSecrets()
+void TstConfhistory::textIsStoredWithoutItsSecrets()
 {
     const RedactedConf kept = redactedConf(confOf(7));
     QVERIFY(kept.wellFormed);
@@ -102,7 +102,7 @@ void TstConfhistory::textIsKeptWithoutItsSecrets()
     QVERIFY(redactedConf(latin).text.contains("<!-- \xe9 -->"));
 }
 
-void TstConfhistory::brokenTextHidesWhatLooksLikeASecret()
+void TstConfhistory::possibleSecretsInBrokenTextAreMasked()
 {
     for (const QByteArray &written :
          {QByteArray("passwd \"hunter2\""), QByteArray("passwd=hunter2"),
@@ -116,7 +116,7 @@ void TstConfhistory::brokenTextHidesWhatLooksLikeASecret()
     }
 }
 
-void TstConfhistory::whatIsNoTextIsNotKept()
+void TstConfhistory::binaryContentIsNotStored()
 {
     QByteArray wide; // UTF-16: masking cannot find a password in it
     for (const char c : confOf(7))
@@ -146,14 +146,14 @@ void TstConfhistory::sameTextOnBothNodesIsOneVersion()
     QCOMPARE(versions[0].number, std::optional<quint32>(7));
     QCOMPARE(versions[0].firstSeen(), day);
     QCOMPARE(versions[0].stays.size(), 3);
-    QCOMPARE(versions[0].stays[2], (ConfStay{beta, ConfPlace::Local, day.addSecs(2), {}}));
+    QCOMPARE(versions[0].stays[2], (ConfPeriod{beta, ConfPlace::Local, day.addSecs(2), {}}));
     QVERIFY(versions[0].isAt(ConfPlace::Local));
     QVERIFY(!versions[0].isAt(ConfPlace::Pending));
     QCOMPARE(*waited(history.text(versions[0].id)), confOf(7, "***"));
     QCOMPARE(waited(history.text(99)).error().kind, ErrorKind::Storage);
 }
 
-void TstConfhistory::staysEndWhereSomethingElseIsSeen()
+void TstConfhistory::aPeriodEndsWhenAnotherVersionIsSeen()
 {
     ConfHistory history(path());
     history.saw(sight(alpha, ConfPlace::Committed, 0, confOf(7)));
@@ -167,7 +167,7 @@ void TstConfhistory::staysEndWhereSomethingElseIsSeen()
     QVERIFY(!versions[1].stays[1].until); // beta has not loaded it
 }
 
-void TstConfhistory::olderTextThatComesBackStaysTwice()
+void TstConfhistory::aRestoredTextHasTwoPeriods()
 {
     ConfHistory history(path());
     for (const int version : {7, 8, 7})
@@ -179,7 +179,7 @@ void TstConfhistory::olderTextThatComesBackStaysTwice()
     QVERIFY(!versions[0].isAt(ConfPlace::Local));
 }
 
-void TstConfhistory::removedPendingFileEndsItsStay()
+void TstConfhistory::removingThePendingFileEndsItsPeriod()
 {
     ConfHistory history(path());
     history.saw({alpha, ConfPlace::Pending, day, {}}); // there never was one
@@ -190,7 +190,7 @@ void TstConfhistory::removedPendingFileEndsItsStay()
     QCOMPARE(versions[0].stays[0].until, std::optional(day.addSecs(9)));
 }
 
-void TstConfhistory::authorIsToldOnceItWasSeen()
+void TstConfhistory::authorIsListedOnceTheVersionIsSeen()
 {
     ConfHistory history(path());
     const ConfAuthor ann{u"ann"_s, u"desk"_s, u"“why”\nnot"_s, day};
@@ -212,7 +212,7 @@ void TstConfhistory::nothingNewChangesNothing()
     QTRY_COMPARE(changes.size(), 1);
 }
 
-void TstConfhistory::answersAreThereAfterAnotherStart()
+void TstConfhistory::versionsSurviveARestart()
 {
     {
         ConfHistory history(path());
@@ -222,7 +222,7 @@ void TstConfhistory::answersAreThereAfterAnotherStart()
     QCOMPARE(waited(history.versions())->size(), 1);
 }
 
-void TstConfhistory::fileIsNobodyElses()
+void TstConfhistory::historyFileIsPrivate()
 {
 #ifdef Q_OS_WIN
     QSKIP("permissions are kept by the profile's folder there");
@@ -233,7 +233,7 @@ void TstConfhistory::fileIsNobodyElses()
     QCOMPARE(QFileInfo(path()).permissions() & (QFile::ReadGroup | QFile::ReadOther), 0);
 }
 
-void TstConfhistory::oldestVersionsGoFirst()
+void TstConfhistory::oldestVersionsArePrunedFirst()
 {
     ConfHistory history(path(), {3, 1'000'000, 1'000});
     for (int version = 1; version <= 9; ++version)
@@ -244,7 +244,7 @@ void TstConfhistory::oldestVersionsGoFirst()
     QCOMPARE(versions.last().id, 7); // ids are not reused
 }
 
-void TstConfhistory::whatLiesOnANodeIsKeptBeyondTheLimit()
+void TstConfhistory::versionsStillOnANodeAreNeverPruned()
 {
     ConfHistory history(path(), {1, 1, 2});
     history.saw(sight(beta, ConfPlace::Local, 0, confOf(1)));
@@ -256,7 +256,7 @@ void TstConfhistory::whatLiesOnANodeIsKeptBeyondTheLimit()
     QCOMPARE(versions[1].number, std::optional<quint32>(1));
 }
 
-void TstConfhistory::damagedFileIsPutAside()
+void TstConfhistory::damagedFileIsMovedAside()
 {
     QVERIFY(QDir(m_folder->path()).mkpath(u"conf"_s));
     QFile file(path());
@@ -270,7 +270,7 @@ void TstConfhistory::damagedFileIsPutAside()
     QCOMPARE(QFileInfo(aside[0][0].toString()).size(), 8'192);
 }
 
-void TstConfhistory::fullDiskIsSaidAndEndsWithIt()
+void TstConfhistory::fullDiskIsReportedAndRecoverable()
 {
     if (!FullDisk::possible)
         QSKIP("this system cannot limit the size of a file");
@@ -339,7 +339,7 @@ void TstConfhistory::versionsAreNamedByNumberAndPlace()
         QCOMPARE(versionNamed(versions, wrong).error().kind, ErrorKind::Refused);
 }
 
-void TstConfhistory::feedKeepsWhatTheNodesHold()
+void TstConfhistory::feedStoresTheNodesFiles()
 {
     ConfHistory history(path());
     ConfFeed feed(history);
@@ -361,7 +361,7 @@ void TstConfhistory::feedKeepsWhatTheNodesHold()
     QVERIFY(!versions[0].wellFormed);
 }
 
-void TstConfhistory::feedForgetsNoPasswordOfASilentNode()
+void TstConfhistory::feedKeepsPasswordsOfAnUnreachableNode()
 {
     ConfHistory history(path());
     ConfFeed feed(history);

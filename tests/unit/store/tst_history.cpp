@@ -60,28 +60,28 @@ class TstHistory : public QObject
 {
     Q_OBJECT
 private slots:
-    void aChunkComesBackAsItWas();
-    void whatIsNoChunkIsNone();
+    void aChunkRoundTrips();
+    void anInvalidChunkIsRejected();
     void theTierFitsTheRange_data();
     void theTierFitsTheRange();
-    void theNewestSecondIsThereAtOnce();
+    void theNewestSampleIsAvailableAtOnce();
     void gapsStayGaps();
     void extremesAreKept();
-    void thereAreNeverMorePointsThanAsked();
+    void pointCountIsLimited();
     void aRestartLosesNothing();
     void aClockSetBackLosesNothing();
-    void whatIsNoNumberIsAGap();
+    void aNonNumberIsAGap();
     void seriesAreListed();
-    void nothingIsAnsweredBeforeOpen();
-    void aDamagedFileIsPutAside_data();
-    void aDamagedFileIsPutAside();
+    void noQueryIsServedBeforeOpen();
+    void aDamagedHistoryIsMovedAside_data();
+    void aDamagedHistoryIsMovedAside();
     void aNewerFileStays();
-    void aSecondConsoleGoesWithout();
-    void aFullDiskIsToldOnce();
+    void aSecondConsoleRunsWithoutHistory();
+    void aFullDiskIsReportedOnce();
     void theFileIsBounded();
     void theFileShrinksAfterABusyWeek();
 };
-void TstHistory::aChunkComesBackAsItWas()
+void TstHistory::aChunkRoundTrips()
 {
     for (int tier = 0; tier < int(historyTiers.size()); ++tier) {
         const qint64 start = HistoryChunk::startOf(tier, noon);
@@ -102,7 +102,7 @@ void TstHistory::aChunkComesBackAsItWas()
     }
 }
 
-void TstHistory::whatIsNoChunkIsNone()
+void TstHistory::anInvalidChunkIsRejected()
 {
     const HistoryChunk chunk(1, HistoryChunk::startOf(1, noon));
     QVERIFY(!HistoryChunk::decoded(0, chunk.start(), chunk.encoded())); // of another tier
@@ -134,7 +134,7 @@ void TstHistory::theTierFitsTheRange()
     QTEST(choice.merged, "merged");
 }
 
-void TstHistory::theNewestSecondIsThereAtOnce()
+void TstHistory::theNewestSampleIsAvailableAtOnce()
 {
     const Folder folder;
     History history(folder.file());
@@ -175,7 +175,7 @@ void TstHistory::extremesAreKept()
     QCOMPARE(highest, 999.0F);
 }
 
-void TstHistory::thereAreNeverMorePointsThanAsked()
+void TstHistory::pointCountIsLimited()
 {
     const Folder folder;
     History history(folder.file());
@@ -218,7 +218,7 @@ void TstHistory::aClockSetBackLosesNothing()
     QCOMPARE(points(history, noon, noon + 2020, 3000).size(), 30);
 }
 
-void TstHistory::whatIsNoNumberIsAGap()
+void TstHistory::aNonNumberIsAGap()
 {
     const Folder folder;
     History history(folder.file());
@@ -243,7 +243,7 @@ void TstHistory::seriesAreListed()
     QCOMPARE(answered(history.series()).value_or(QList<SeriesKey>()), both);
 }
 
-void TstHistory::nothingIsAnsweredBeforeOpen()
+void TstHistory::noQueryIsServedBeforeOpen()
 {
     const Folder folder;
     History history(folder.file());
@@ -252,14 +252,14 @@ void TstHistory::nothingIsAnsweredBeforeOpen()
     QCOMPARE(answered(history.bytes()).error().kind, ErrorKind::Storage);
 }
 
-void TstHistory::aDamagedFileIsPutAside_data()
+void TstHistory::aDamagedHistoryIsMovedAside_data()
 {
     QTest::addColumn<int>("at"); // first damaged byte
     QTest::newRow("no database at all") << 0;
     QTest::newRow("a damaged page") << 4096;
 }
 
-void TstHistory::aDamagedFileIsPutAside()
+void TstHistory::aDamagedHistoryIsMovedAside()
 {
     QFETCH(int, at);
     const Folder folder;
@@ -299,7 +299,7 @@ void TstHistory::aNewerFileStays()
     QVERIFY(!QFile::exists(folder.file() + QStringLiteral(".bad")));
 }
 
-void TstHistory::aSecondConsoleGoesWithout()
+void TstHistory::aSecondConsoleRunsWithoutHistory()
 {
     const Folder folder;
     History first(folder.file());
@@ -314,7 +314,7 @@ void TstHistory::aSecondConsoleGoesWithout()
     QCOMPARE(points(first, noon, noon + 3).size(), 3);
 }
 
-void TstHistory::aFullDiskIsToldOnce()
+void TstHistory::aFullDiskIsReportedOnce()
 {
     if (!FullDisk::possible)
         QSKIP("no such limit on this system");

@@ -34,8 +34,8 @@ class TstHistoryPast : public QObject
 {
     Q_OBJECT
 private slots:
-    void notesComeBackAfterARestart();
-    void whatWasWatchedIsKnown();
+    void notesSurviveARestart();
+    void monitoredPeriodsAreKnown();
     void aMonthIsKept();
     void nothingIsKeptBeforeOpen();
 
@@ -47,7 +47,7 @@ private:
     }
 };
 
-void TstHistoryPast::notesComeBackAfterARestart()
+void TstHistoryPast::notesSurviveARestart()
 {
     const QList<PastNote> notes{noteAt(evening, u"b"_s), noteAt(evening, u"a"_s),
                                 noteAt(evening + 1, u"c"_s)};
@@ -62,7 +62,7 @@ void TstHistoryPast::notesComeBackAfterARestart()
     QCOMPARE(pastAnswer(history.past(evening + 1))->notes, notes.last(1));
 }
 
-void TstHistoryPast::whatWasWatchedIsKnown()
+void TstHistoryPast::monitoredPeriodsAreKnown()
 {
     {
         History history(file());
@@ -83,8 +83,7 @@ void TstHistoryPast::aMonthIsKept()
     QVERIFY(pastAnswer(history.keep({noteAt(evening, u"old"_s),
                                      noteAt(evening, PastNote::lasting), // a guest's home node
                                      noteAt(evening + 86'400, u"new"_s)})));
-    QVERIFY(
-        pastAnswer(history.add(evening + 31 * 86'400 + 1, oneValue()))); // triggers pruning
+    QVERIFY(pastAnswer(history.add(evening + 31 * 86'400 + 1, oneValue()))); // triggers pruning
     for (const qint64 from : {qint64(0), evening + 1}) {
         const auto past = pastAnswer(history.past(from));
         QCOMPARE(past->notes.size(), 2);

@@ -62,7 +62,7 @@ class TstHistorySampler : public QObject
 {
     Q_OBJECT
 private slots:
-    void amountsAreThereAtOnce()
+    void gaugesAreSampledAtOnce()
     {
         Watched watched;
         watched.resource().counters.outOfSync = Bytes{4096};
@@ -74,7 +74,7 @@ private slots:
         QCOMPARE(values.first().key.node, node);
     }
 
-    void countersNeedTwoAnswers()
+    void countersNeedTwoSamples()
     {
         Watched watched;
         watched.resource().counters.ns = 1000;
@@ -103,7 +103,7 @@ private slots:
         QCOMPARE(value(watched.after(1000), Quantity::DiskWritten), std::optional(100.0 * 1024));
     }
 
-    void aRateIsHeldUntilTheNextAnswer()
+    void aRateIsHeldUntilTheNextPoll()
     {
         Watched watched;
         watched.resource().counters.ns = 0;
@@ -114,7 +114,7 @@ private slots:
         QCOMPARE(value(watched.after(1000), Quantity::NetworkSent), std::optional(10.0 * 1024));
     }
 
-    void anOldAnswerIsAGap()
+    void aStaleValueIsAGap()
     {
         Watched watched;
         watched.after(0);
@@ -131,7 +131,7 @@ private slots:
         QCOMPARE(value(watched.after(60'000), Quantity::NetworkSent), std::nullopt);
     }
 
-    void aSilentMachineIsAGap()
+    void anUnreachableMachineIsAGap()
     {
         Watched watched;
         watched.machine().contact.state = ContactState::Silent;
@@ -145,7 +145,7 @@ private slots:
         QVERIFY(watched.after(0).isEmpty());
     }
 
-    void ratesOfAResyncAreThere()
+    void resyncRatesAreSampled()
     {
         Watched watched;
         SyncProgress progress;
@@ -173,7 +173,7 @@ private slots:
 
     // drbdadm replies after /proc/drbd. Without the wait, each start would add a "drbd1" series
     // beside r1's.
-    void aNameThatIsNotToldYetIsWaitedFor()
+    void samplingWaitsForTheResourceName()
     {
         Watched watched;
         watched.resource().name = ResourceName();
@@ -183,7 +183,7 @@ private slots:
         QCOMPARE(watched.after(1000).first().key.subject, QStringLiteral("drbd1"));
     }
 
-    void anInterfaceHasACurveAtThePaceAtWhichItIsAsked()
+    void anInterfaceGraphFollowsItsPollInterval()
     {
         const int period = int(probeOf(ProbeId(QStringLiteral("net")))->period.count());
         Watched watched;

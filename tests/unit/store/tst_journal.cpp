@@ -84,29 +84,29 @@ class TstJournal : public QObject
     Q_OBJECT
 private slots:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
-    void messagesComeBackAsTheyWere();
-    void everyErrorKindComesBack();
+    void messagesRoundTrip();
+    void everyErrorKindRoundTrips();
     void entryIsReadBackWhole();
     void newestEntryComesFirst();
-    void unfinishedAreThoseOfTheCluster();
-    void droppedWriterLeavesItUnfinished();
+    void unfinishedEntriesAreFilteredByCluster();
+    void droppedWriterLeavesTheEntryUnfinished();
     void twoProgramsShareOneChain();
-    void anIntentionOutwaitsALongReader();
-    void untouchedJournalIsWhole();
-    void aLineOutlivesALossOfPower();
-    void fileIsNobodyElses();
+    void aNewEntryWaitsForALongReader();
+    void untouchedAuditLogIsIntact();
+    void aLineSurvivesAPowerLoss();
+    void historyFileIsPrivate();
     void fileRefusesChanges();
     void changedLineIsFound();
     void deletedLineIsFound();
-    void cutTailIsFound();
-    void recomputedHashIsFoundByTheNext();
-    void damagedFileIsPutAside();
+    void truncatedTailIsDetected();
+    void recomputedHashIsDetectedByTheNextLine();
+    void damagedFileIsMovedAside();
     void lineOfAnActionNeverGoesToAnother();
-    void asideIsNeverOverwritten();
+    void aFileMovedAsideIsNeverOverwritten();
     void readOnlyFolderIsAnError();
     void fullDiskIsAnErrorAndLaterWritesWork();
     void newerReleaseIsLeftAlone();
-    void everyCallIsAnsweredWhenItGoes();
+    void pendingCallsFinishOnDestruction();
 
 private:
     QString path() const { return m_folder->filePath(u"journal.db"_s); }
@@ -125,7 +125,7 @@ void TstJournal::fill(int actions) const
     }
 }
 
-void TstJournal::messagesComeBackAsTheyWere()
+void TstJournal::messagesRoundTrip()
 {
     const Message nested = message("%1 and %2",
                                    {MessageList{message("one", {qint64(1) << 60}), message("two")},
@@ -136,7 +136,7 @@ void TstJournal::messagesComeBackAsTheyWere()
     QCOMPARE(messageFrom({}), Message());
 }
 
-void TstJournal::everyErrorKindComesBack()
+void TstJournal::everyErrorKindRoundTrips()
 {
     for (int kind = 0; kind <= int(ErrorKind::Internal); ++kind) {
         const Error error{ErrorKind(kind), message("why %1", {u"x"_s}), u"raw"_s};
@@ -183,7 +183,7 @@ void TstJournal::newestEntryComesFirst()
     QCOMPARE(entries->at(1).cluster, u"b"_s);
 }
 
-void TstJournal::unfinishedAreThoseOfTheCluster()
+void TstJournal::unfinishedEntriesAreFilteredByCluster()
 {
     Journal journal(path());
     const auto open = waited(journal.intend(intention(u"a"_s)));
@@ -199,7 +199,7 @@ void TstJournal::unfinishedAreThoseOfTheCluster()
     QVERIFY(waited(journal.entries())->at(2).foundAtStart);
 }
 
-void TstJournal::droppedWriterLeavesItUnfinished()
+void TstJournal::droppedWriterLeavesTheEntryUnfinished()
 {
     {
         Journal journal(path());
@@ -228,7 +228,7 @@ void TstJournal::twoProgramsShareOneChain()
     QVERIFY(!check->firstBad);
 }
 
-void TstJournal::anIntentionOutwaitsALongReader()
+void TstJournal::aNewEntryWaitsForALongReader()
 {
     fill(1);
     Journal journal(path(), nullptr, {60s, 0ms});
@@ -246,7 +246,7 @@ void TstJournal::anIntentionOutwaitsALongReader()
     QVERIFY(!waited(journal.add(*id, happened(JournalEvent::StepBegan))));
 }
 
-void TstJournal::untouchedJournalIsWhole()
+void TstJournal::untouchedAuditLogIsIntact()
 {
     Journal empty(path());
     QVERIFY(!waited(empty.check())->firstBad);
@@ -258,7 +258,7 @@ void TstJournal::untouchedJournalIsWhole()
 }
 
 // Only EXTRA syncs the folder after the rollback journal is deleted (sqlite.org, pragma.html).
-void TstJournal::aLineOutlivesALossOfPower()
+void TstJournal::aLineSurvivesAPowerLoss()
 {
     constexpr int extra = 3;
     JournalFile file(path());
@@ -276,7 +276,7 @@ void TstJournal::aLineOutlivesALossOfPower()
     QCOMPARE(found, 1);
 }
 
-void TstJournal::fileIsNobodyElses()
+void TstJournal::historyFileIsPrivate()
 {
 #ifdef Q_OS_WIN
     QSKIP("permissions are kept by the profile's folder there");
@@ -317,7 +317,7 @@ void TstJournal::deletedLineIsFound()
     QVERIFY(logText(check->what).contains(u"missing"_s));
 }
 
-void TstJournal::cutTailIsFound()
+void TstJournal::truncatedTailIsDetected()
 {
     fill(2);
     QVERIFY(Tamperer(path()).around(u"DELETE FROM line WHERE id>=5"_s));
@@ -328,7 +328,7 @@ void TstJournal::cutTailIsFound()
     QCOMPARE(check->firstBad, std::optional<qint64>(5));
 }
 
-void TstJournal::recomputedHashIsFoundByTheNext()
+void TstJournal::recomputedHashIsDetectedByTheNextLine()
 {
     fill(1);
     QVERIFY(Tamperer(path()).around(
@@ -337,7 +337,7 @@ void TstJournal::recomputedHashIsFoundByTheNext()
     QCOMPARE(waited(journal.check())->firstBad, std::optional<qint64>(1));
 }
 
-void TstJournal::damagedFileIsPutAside()
+void TstJournal::damagedFileIsMovedAside()
 {
     QFile file(path());
     QVERIFY(file.open(QIODevice::WriteOnly));
@@ -377,7 +377,7 @@ void TstJournal::lineOfAnActionNeverGoesToAnother()
     QVERIFY(!entries->first().outcome);
 }
 
-void TstJournal::asideIsNeverOverwritten()
+void TstJournal::aFileMovedAsideIsNeverOverwritten()
 {
     for (int i = 0; i < 3; ++i) {
         QFile file(path());
@@ -435,7 +435,7 @@ void TstJournal::newerReleaseIsLeftAlone()
     QVERIFY(QDir(m_folder->path()).entryList({u"*.bad-*"_s}).isEmpty());
 }
 
-void TstJournal::everyCallIsAnsweredWhenItGoes()
+void TstJournal::pendingCallsFinishOnDestruction()
 {
     QList<QFuture<Expected<qint64>>> ids;
     {

@@ -50,7 +50,7 @@ private slots:
         QCOMPARE(withOnlyKeys(agentAnswerOf({"one", "two"}), {"two"}), agentAnswerOf({"two"}));
         QCOMPARE(withOnlyKeys(agentAnswerOf({"one"}), {}), agentAnswerOf({}));
     }
-    void whatIsNoListStays_data()
+    void otherRepliesAreUnchanged_data()
     {
         QTest::addColumn<QByteArray>("answer");
         QTest::newRow("nothing") << QByteArray();
@@ -62,7 +62,7 @@ private slots:
         QTest::newRow("two lengths beyond it")
             << agentAnswerOf({}) + QByteArray("\0\0\0\0\xff\xff\xff\xff", 8);
     }
-    void whatIsNoListStays()
+    void otherRepliesAreUnchanged()
     {
         QFETCH(const QByteArray, answer);
         QCOMPARE(withKeysFirst(answer, {"two"}), answer);

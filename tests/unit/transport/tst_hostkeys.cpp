@@ -54,13 +54,13 @@ private slots:
     void brokenLineIsAStorageError_data();
     void brokenLineIsAStorageError();
     void brokenLineIsNamed();
-    void fingerprintIsWhatOpenSshPrints();
-    void recordedTypesAreThoseOfTheHost();
+    void fingerprintMatchesOpenSsh();
+    void recordedTypesBelongToTheHost();
     void keysOnRecordAreGivenForTheMessage();
     void appendedKeyIsKnown();
     void newFileIsPrivate();
-    void fullDiskIsToldAndLosesNoKey();
-    void appendKeepsWhatWasThere();
+    void fullDiskIsReportedAndLosesNoKey();
+    void appendKeepsExistingLines();
     void missingFileIsEmpty();
     void unreadableFileIsAStorageError();
     void unwritableFolderIsAStorageError();
@@ -149,7 +149,7 @@ void TstHostKeys::brokenLineIsNamed()
     QCOMPARE(check.error().position.value().line, 3);
 }
 
-void TstHostKeys::fingerprintIsWhatOpenSshPrints()
+void TstHostKeys::fingerprintMatchesOpenSsh()
 {
     // A key generated with ssh-keygen, and its fingerprint from ssh-keygen -lf.
     const HostKey known{QByteArray::fromBase64(
@@ -158,7 +158,7 @@ void TstHostKeys::fingerprintIsWhatOpenSshPrints()
     QCOMPARE(known.sha256(), QStringLiteral("SHA256:oT5T/UIp98DYotD72rvzVp5vu5Tf8Jb3BVMIfQD2bO4"));
 }
 
-void TstHostKeys::recordedTypesAreThoseOfTheHost()
+void TstHostKeys::recordedTypesBelongToTheHost()
 {
     const QByteArray file = line("node1", rsa) + line("node2", ed1) + line("node1", ed2)
         + "@revoked " + line("node1", key("ecdsa-sha2-nistp256", 'd'));
@@ -186,7 +186,7 @@ void TstHostKeys::appendedKeyIsKnown()
 }
 
 // A truncated file would make every host unknown, and a changed key would go unnoticed.
-void TstHostKeys::fullDiskIsToldAndLosesNoKey()
+void TstHostKeys::fullDiskIsReportedAndLosesNoKey()
 {
     if (!FullDisk::possible)
         QSKIP("no way to fill a disk here");
@@ -221,7 +221,7 @@ void TstHostKeys::newFileIsPrivate()
              QFile::Permissions());
 }
 
-void TstHostKeys::appendKeepsWhatWasThere()
+void TstHostKeys::appendKeepsExistingLines()
 {
     const QTemporaryDir folder;
     const QString path = folder.filePath(QStringLiteral("known_hosts"));

@@ -13,7 +13,7 @@ class TstLoginRefusal : public QObject
 {
     Q_OBJECT
 private slots:
-    void theNextStepIsSaid_data()
+    void theErrorNamesTheNextStep_data()
     {
         QTest::addColumn<QStringList>("tried");
         QTest::addColumn<OldSignatures>("signatures");
@@ -34,7 +34,7 @@ private slots:
         QTest::newRow("too many") << QStringList{u"agent"_s} << NotNeeded
                                   << u"Too many authentication failures"_s << u"offered first"_s;
     }
-    void theNextStepIsSaid()
+    void theErrorNamesTheNextStep()
     {
         QFETCH(const QStringList, tried);
         QFETCH(const OldSignatures, signatures);

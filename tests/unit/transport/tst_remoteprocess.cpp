@@ -13,20 +13,20 @@ class TstRemoteProcess : public QObject
 {
     Q_OBJECT
 private slots:
-    void announcementIsTakenOutOfTheOutput_data();
-    void announcementIsTakenOutOfTheOutput();
-    void numberIsFoundHoweverTheOutputIsCut();
-    void outputBehindTheAnnouncementPassesAtOnce();
-    void numberThatIsNoneIsNotTaken();
-    void muchOutputWithoutAnnouncementPasses();
+    void pidLineIsRemovedFromTheOutput_data();
+    void pidLineIsRemovedFromTheOutput();
+    void pidIsFoundAcrossChunkBoundaries();
+    void outputAfterThePidLinePassesAtOnce();
+    void invalidPidIsRejected();
+    void longOutputWithoutAPidLinePasses();
     void shellBecomesTheCommand_data() { loginShells(); }
     void shellBecomesTheCommand();
     void everyLoginShellPassesTheSameBytes_data() { loginShells(); }
     void everyLoginShellPassesTheSameBytes();
     void everyLoginShellEndsAProcess_data() { loginShells(); }
     void everyLoginShellEndsAProcess();
-    void whatRunsBySudoIsEndedBySudo();
-    void theEndIsLookedAt();
+    void aSudoProcessIsKilledWithSudo();
+    void processExitIsVerified();
 
 private:
     static void loginShells();
@@ -53,7 +53,7 @@ int TstRemoteProcess::ended(qint64 pid, bool sudo, const QString &folder)
     return shell.waitForFinished() ? shell.exitCode() : -1;
 }
 
-void TstRemoteProcess::announcementIsTakenOutOfTheOutput_data()
+void TstRemoteProcess::pidLineIsRemovedFromTheOutput_data()
 {
     QTest::addColumn<QByteArray>("output");
     QTest::addColumn<QByteArray>("expected");
@@ -66,7 +66,7 @@ void TstRemoteProcess::announcementIsTakenOutOfTheOutput_data()
     QTest::newRow("cut short") << QByteArray("binome-process 4") << QByteArray("binome-process 4");
 }
 
-void TstRemoteProcess::announcementIsTakenOutOfTheOutput()
+void TstRemoteProcess::pidLineIsRemovedFromTheOutput()
 {
     QFETCH(QByteArray, output);
     QFETCH(QByteArray, expected);
@@ -76,7 +76,7 @@ void TstRemoteProcess::announcementIsTakenOutOfTheOutput()
     QCOMPARE(own, expected);
 }
 
-void TstRemoteProcess::numberIsFoundHoweverTheOutputIsCut()
+void TstRemoteProcess::pidIsFoundAcrossChunkBoundaries()
 {
     RemoteProcess process;
     QByteArray own;
@@ -86,7 +86,7 @@ void TstRemoteProcess::numberIsFoundHoweverTheOutputIsCut()
     QCOMPARE(own, QByteArray("abc"));
 }
 
-void TstRemoteProcess::outputBehindTheAnnouncementPassesAtOnce()
+void TstRemoteProcess::outputAfterThePidLinePassesAtOnce()
 {
     RemoteProcess process;
     process.taken("binome-process 42\n");
@@ -94,7 +94,7 @@ void TstRemoteProcess::outputBehindTheAnnouncementPassesAtOnce()
 }
 
 // 0 and 1 would be our own process group and init, which must never be killed.
-void TstRemoteProcess::numberThatIsNoneIsNotTaken()
+void TstRemoteProcess::invalidPidIsRejected()
 {
     for (const char *number : {"0", "1", "-5", "x", "", "99999999999999999999"}) {
         RemoteProcess process;
@@ -103,7 +103,7 @@ void TstRemoteProcess::numberThatIsNoneIsNotTaken()
     }
 }
 
-void TstRemoteProcess::muchOutputWithoutAnnouncementPasses()
+void TstRemoteProcess::longOutputWithoutAPidLinePasses()
 {
     RemoteProcess process;
     const QByteArray much(100'000, 'x');
@@ -115,7 +115,7 @@ void TstRemoteProcess::shellBecomesTheCommand()
     const Command command{QStringLiteral("sh"), {QStringLiteral("-c"), QStringLiteral("echo $$")}};
     QFETCH(const QString, loginShell);
     QProcess shell;
-    shell.start(loginShell, {QStringLiteral("-c"), QString::fromUtf8(announcedLine(command))});
+    shell.start(loginShell, {QStringLiteral("-c"), QString::fromUtf8(lineWithPidHeader(command))});
     QVERIFY(shell.waitForStarted());
     const qint64 started = shell.processId();
     QVERIFY(shell.waitForFinished());
@@ -138,7 +138,7 @@ void TstRemoteProcess::everyLoginShellPassesTheSameBytes()
     const Command command
         = scriptCommand(QStringLiteral("printf '%s|' \"$@\"\ncat\nexit 7"), words);
     QProcess shell;
-    shell.start(loginShell, {QStringLiteral("-c"), QString::fromUtf8(announcedLine(command))});
+    shell.start(loginShell, {QStringLiteral("-c"), QString::fromUtf8(lineWithPidHeader(command))});
     shell.write("input");
     shell.closeWriteChannel();
     QVERIFY(shell.waitForFinished());
@@ -162,7 +162,7 @@ void TstRemoteProcess::everyLoginShellEndsAProcess()
 }
 
 // kill(2) requires the sender to be the target's user or root.
-void TstRemoteProcess::whatRunsBySudoIsEndedBySudo()
+void TstRemoteProcess::aSudoProcessIsKilledWithSudo()
 {
     QTemporaryDir folder;
     QFile sudo(folder.filePath(QStringLiteral("sudo")));
@@ -180,7 +180,7 @@ void TstRemoteProcess::whatRunsBySudoIsEndedBySudo()
     }
 }
 
-void TstRemoteProcess::theEndIsLookedAt()
+void TstRemoteProcess::processExitIsVerified()
 {
     QProcess stubborn;
     stubborn.start(QStringLiteral("sh"),

@@ -15,7 +15,7 @@ class TstSshSocket : public QObject
 private slots:
     void socketLeftOpenIsClosed();
     void anotherSocketOfThatNumberStaysOpen();
-    void noSocketStandsForNothing();
+    void anInvalidSocketIsIgnored();
 };
 
 void TstSshSocket::socketLeftOpenIsClosed()
@@ -40,7 +40,7 @@ void TstSshSocket::anotherSocketOfThatNumberStaysOpen()
     QCOMPARE(identityOf(ours.fd()), identity);
 }
 
-void TstSshSocket::noSocketStandsForNothing()
+void TstSshSocket::anInvalidSocketIsIgnored()
 {
     QCOMPARE(identityOf(noSocket), quint64(0));
     closeLeftOpen(noSocket, 0);
