@@ -488,6 +488,7 @@
     </message>
     <message>
         <source>Line %1 is not valid JSON.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>La ligne %1 n’est pas du JSON valide.</translation>
     </message>
     <message>
@@ -533,6 +534,7 @@
     </message>
     <message>
         <source>Reads FILE, or standard input when FILE is missing or -, and prints it as one JSON document.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Lit FILE, ou l’entrée standard si FILE est omis ou vaut -, et affiche son contenu sous forme de document JSON.</translation>
     </message>
     <message>
@@ -541,6 +543,7 @@
     </message>
     <message>
         <source>FORMAT is one of: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Valeurs possibles de FORMAT&#xa0;: %1</translation>
     </message>
     <message>
@@ -4065,10 +4068,6 @@
         <translation>afficher et réparer un split-brain, restaurer les copies de secours</translation>
     </message>
     <message>
-        <source>With CLUSTER alone, lists split brains, unfinished repairs and saved copies; exit status 1 means that a resource is disconnected. --discard saves the volumes of NODE to FOLDER on that node, overwrites them from the other node, and verifies that the other node did not change. --save adds volumes and --give-up excludes them (GROUP/VOLUME, separated by commas). A guest whose data was saved stays stopped until --restore restores its copy or --drop abandons it; NAME is a guest ID or a volume. --force proceeds even if the operation is not recommended. --finish resumes an interrupted repair. --acknowledge clears the warning about writes that DRBD discarded. --leave-copies is the default.</source>
-        <translation>Avec CLUSTER seul, liste les split-brains, les réparations inachevées et les copies de secours&#xa0;; le code de sortie 1 signale une ressource déconnectée. --discard sauvegarde les volumes de NODE dans FOLDER sur ce nœud, les écrase depuis l’autre nœud et vérifie que celui-ci n’a pas changé. --save ajoute des volumes et --give-up en exclut (GROUP/VOLUME, séparés par des virgules). Une VM dont les données ont été sauvegardées reste arrêtée jusqu’à ce que --restore restaure sa copie ou que --drop l’abandonne&#xa0;; NAME est un numéro de VM ou un volume. --force passe outre lorsque l’opération est déconseillée. --finish reprend une réparation interrompue. --acknowledge acquitte l’alerte sur les écritures abandonnées par DRBD. --leave-copies est le comportement par défaut.</translation>
-    </message>
-    <message>
         <source>%1: copy saved from %2 on %3</source>
         <translation>%1&#xa0;: copie sauvegardée depuis %2 le %3</translation>
     </message>
@@ -4277,10 +4276,6 @@
     <message>
         <source>accept or reopen a design risk</source>
         <translation>accepter ou rouvrir un risque de conception</translation>
-    </message>
-    <message>
-        <source>An accepted risk stays listed, but the Failover verdict no longer counts it. The status command shows the ID of each risk. Only the profile is changed.</source>
-        <translation>Un risque accepté reste affiché, mais le verdict Bascule n’en tient plus compte. La commande status donne l’ID de chaque risque. Seul le profil est modifié.</translation>
     </message>
     <message>
         <source>expected a CLUSTER, accept or reopen, and an ID</source>
@@ -5705,10 +5700,12 @@
     </message>
     <message>
         <source>“%1” must be an integer in the allowed range.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>«&#xa0;%1&#xa0;» doit être un entier dans la plage autorisée.</translation>
     </message>
     <message>
         <source>“%1” has a value that this release does not support.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>«&#xa0;%1&#xa0;» a une valeur non prise en charge par cette version.</translation>
     </message>
     <message>
@@ -5797,6 +5794,7 @@
     </message>
     <message>
         <source>CLUSTER is the name of a saved cluster or the path of its profile. --watch keeps running and prints one JSON line per change. Exit status: 0 if healthy, 1 otherwise.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>CLUSTER est le nom d’un cluster enregistré ou le chemin de son profil. --watch surveille en continu et écrit une ligne JSON par changement. Code de sortie&#xa0;: 0 si le cluster est sain, 1 sinon.</translation>
     </message>
     <message>
@@ -6872,6 +6870,7 @@
     </message>
     <message>
         <source>Reports each problem in a cluster.conf with its location and cause. RUNNING is the active file: the new version number must be higher, and each change is listed with when it takes effect. Exit status 1 means that an error was found.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Signale chaque problème d’un cluster.conf, avec son emplacement et sa cause. RUNNING est le fichier en service&#xa0;: le nouveau numéro de version doit être supérieur, et chaque changement est listé avec le moment où il prend effet. Le code de sortie 1 signale une erreur.</translation>
     </message>
     <message>
@@ -8143,6 +8142,7 @@
     </message>
     <message>
         <source>Polls the cluster once and writes FILE, a ZIP archive with the snapshot, the last output of every probe, cluster.conf, the timeline, the audit log and versions. Passwords are removed; names and addresses are included.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Interroge le cluster une fois et écrit FILE, une archive ZIP contenant l’instantané, la dernière sortie de chaque sonde, cluster.conf, la chronologie, le journal d’audit et les versions. Les mots de passe sont retirés&#xa0;; les noms et les adresses sont conservés.</translation>
     </message>
     <message>
@@ -8708,18 +8708,22 @@
     </message>
     <message>
         <source>The remaining node fences NODE. The command then checks that NODE leaves the cluster and either rejoins or stays off. --acknowledge confirms to the cluster that NODE is down (fence_ack_manual). Use it only when fencing is failing and you have verified that NODE is powered off.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Le nœud restant effectue le fencing de NODE. La commande vérifie ensuite que NODE quitte le cluster, puis le réintègre ou reste éteint. --acknowledge confirme au cluster que NODE est hors service (fence_ack_manual). N’utilisez cette option que si le fencing échoue, et après avoir vérifié que NODE est éteint.</translation>
     </message>
     <message>
         <source>status queries the BMC directly from this computer and with ipmitool from every other node, and shows each result. Commands are sent from this computer, or with ipmitool from the other node if that fails; the power state is read twice. A cluster member is never powered off. reset is for a hung node, soft presses the power button, and identify turns on the identification LED.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>status interroge la carte IPMI directement depuis ce poste et avec ipmitool depuis chaque autre nœud, puis affiche chaque résultat. Les commandes sont envoyées depuis ce poste ou, en cas d’échec, depuis l’autre nœud avec ipmitool&#xa0;; l’état d’alimentation est lu deux fois. Un membre du cluster n’est jamais éteint. reset est destiné à un nœud figé, soft simule un appui sur le bouton d’alimentation et identify allume le voyant d’identification.</translation>
     </message>
     <message>
         <source>Migrates guests live, with rgmanager if it manages the guest and with qm otherwise. --empty migrates all guests running on NODE.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Migre les VM à chaud, avec rgmanager s’il gère la VM, sinon avec qm. --empty migre toutes les VM en marche sur NODE.</translation>
     </message>
     <message>
         <source>Lists actions, newest first, with user, reason and result. The integrity of every audit log line is verified. Exit status 1 means that a line was modified or is missing.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Liste les actions, de la plus récente à la plus ancienne, avec l’utilisateur, le motif et le résultat. L’intégrité de chaque ligne du journal d’audit est vérifiée. Le code de sortie 1 signale une ligne modifiée ou manquante.</translation>
     </message>
     <message>
@@ -9312,6 +9316,7 @@
     </message>
     <message>
         <source>ACTION is connect, disconnect, pause-sync, resume-sync, verify, repair (after a verify, copy the out-of-sync blocks to NODE), invalidate (discard the copy on NODE and resync it in full), primary, secondary, attach, detach, adjust or rate. rate sets the resync rate to KIB per second until the next adjust; without KIB, it restores the configured rate.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>ACTION vaut connect, disconnect, pause-sync, resume-sync, verify, repair (après un verify, copier vers NODE les blocs désynchronisés), invalidate (abandonner la copie de NODE et la resynchroniser entièrement), primary, secondary, attach, detach, adjust ou rate. rate fixe le débit de resynchronisation à KIB par seconde jusqu’au prochain adjust&#xa0;; sans KIB, il rétablit le débit configuré.</translation>
     </message>
     <message>
@@ -9772,6 +9777,7 @@
     </message>
     <message>
         <source>%1: the BMC password is not in the keychain; enter it in the graphical interface</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1&#xa0;: le mot de passe de la carte IPMI n’est pas dans le trousseau&#xa0;; saisissez-le dans l’interface graphique</translation>
     </message>
     <message>
@@ -10698,6 +10704,7 @@
     </message>
     <message>
         <source>diff compares two files, or two configuration versions of a cluster, line by line and semantically; passwords are masked. FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, local, pending, one of these on a given node (node2:local), or a file. history lists all recorded versions; --offline skips polling the cluster. activate writes FILE next to cluster.conf, validates it on the node, activates it and verifies it on every member. rollback does the same with an earlier version, using the next version number and the nodes&apos; current passwords. rescue restores FILE when no node has quorum.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>diff compare deux fichiers, ou deux versions de la configuration d’un cluster, ligne par ligne et sur le plan sémantique&#xa0;; les mots de passe sont masqués. FROM et TO désignent une version (12, ou @5 pour l’entrée 5 de l’historique), committed, local, pending, l’un d’eux sur un nœud donné (node2:local), ou un fichier. history liste toutes les versions enregistrées&#xa0;; --offline n’interroge pas le cluster. activate écrit FILE à côté de cluster.conf, le valide sur le nœud, l’active et le vérifie sur chaque membre. rollback fait de même avec une version antérieure, sous le numéro suivant et avec les mots de passe actuels des nœuds. rescue restaure FILE quand aucun nœud n’a le quorum.</translation>
     </message>
     <message>
@@ -10864,16 +10871,8 @@
         <translation>ajouter un cluster ou deux nouveaux serveurs</translation>
     </message>
     <message>
-        <source>ADDRESS is [user@]host[:port]. With one address, discovers the cluster of that node. With two, saves two servers for the setup command. --host-key accepts an unknown host key that has this SHA256 fingerprint. ROLE is observer (the default), operator or administrator.</source>
-        <translation>ADDRESS s’écrit [utilisateur@]hôte[:port]. Avec une seule adresse, la commande détecte le cluster de ce nœud. Avec deux adresses, elle enregistre deux serveurs pour la commande setup. --host-key accepte une clé d’hôte inconnue qui a cette empreinte SHA256. ROLE vaut observer (par défaut), operator ou administrator.</translation>
-    </message>
-    <message>
         <source>accept host keys by fingerprint</source>
         <translation>accepter des clés d’hôte par leur empreinte</translation>
-    </message>
-    <message>
-        <source>Connects to each machine and saves its unknown host key if it has one of these SHA256 fingerprints. A changed host key is never accepted.</source>
-        <translation>Se connecte à chaque machine et enregistre sa clé d’hôte inconnue si elle a l’une de ces empreintes SHA256. Une clé d’hôte modifiée n’est jamais acceptée.</translation>
     </message>
     <message>
         <source>%1: unknown host key %2; compare it with the machine&apos;s own, then pass it to binomectl trust or to --host-key</source>
@@ -10881,6 +10880,7 @@
     </message>
     <message>
         <source>%1 must contain one or two passwords, one per line</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>%1 doit contenir un ou deux mots de passe, un par ligne</translation>
     </message>
     <message>
@@ -11378,6 +11378,7 @@
     </message>
     <message>
         <source>“%1” is not a known setting.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>«&#xa0;%1&#xa0;» n’est pas un paramètre connu.</translation>
     </message>
     <message>
@@ -11452,6 +11453,7 @@
     </message>
     <message>
         <source>Setup requires root. Log in as root, or enable sudo.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>L’installation nécessite les droits root. Connectez-vous en tant que root ou activez sudo.</translation>
     </message>
     <message>
@@ -11553,6 +11555,7 @@
     </message>
     <message>
         <source>“%1” is not one of the possible values.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>«&#xa0;%1&#xa0;» ne fait pas partie des valeurs possibles.</translation>
     </message>
     <message>
@@ -12103,10 +12106,6 @@
     <message>
         <source>set up a cluster, or check its setup</source>
         <translation>installer un cluster ou contrôler son installation</translation>
-    </message>
-    <message>
-        <source>check lists each STAGE and changes nothing; exit status 1 means that a stage is not done. plan shows the next plan. apply runs every remaining plan, including the fence tests and the failover drill, which reboot nodes; with --json it runs only the next one. FILE contains one password, or one line for each node. --quorum-server adds [user@]host[:port] to the profile. runbook prints all commands as Markdown. export prints a profile from which another cluster can be built.</source>
-        <translation>check affiche chaque phase (STAGE) sans rien modifier&#xa0;; le code de retour 1 signifie qu’une phase n’est pas terminée. plan affiche le prochain plan. apply exécute tous les plans restants, y compris les tests de fencing et le test de bascule, qui redémarrent des nœuds&#xa0;; avec --json, il n’exécute que le prochain. FILE contient un mot de passe, ou une ligne par nœud. --quorum-server ajoute [utilisateur@]hôte[:port] au profil. runbook affiche toutes les commandes en Markdown. export affiche un profil qui permet d’installer un autre cluster.</translation>
     </message>
     <message>
         <source>Enter the PDU and the outlet of %1.</source>
@@ -14822,6 +14821,7 @@
     </message>
     <message>
         <source>invalid option: %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>option non valide&#xa0;: %1</translation>
     </message>
     <message>
@@ -14845,16 +14845,8 @@
         <translation>contrôler un cluster pour Nagios, Icinga ou Checkmk</translation>
     </message>
     <message>
-        <source>Exit status: 0 OK, 1 warning, 2 critical, 3 unknown. ITEM is service, data, failover or machines. --checkmk prints one local check per item and exits with 0.</source>
-        <translation>Code de sortie&#xa0;: 0 OK, 1 avertissement, 2 critique, 3 inconnu. ITEM vaut service, data, failover ou machines. --checkmk affiche un contrôle local par élément et renvoie 0.</translation>
-    </message>
-    <message>
         <source>monitor clusters, send alerts and export metrics</source>
         <translation>surveiller des clusters, envoyer des alertes et exposer des métriques</translation>
-    </message>
-    <message>
-        <source>Monitors the clusters listed in FILE until it is stopped, and never changes them. Linux only; see binomectl-watch(1). --validate checks FILE. --test sends a test message to every target, or to TARGET.</source>
-        <translation>Surveille en continu les clusters listés dans FILE, sans jamais les modifier. Sous Linux uniquement&#xa0;; voir binomectl-watch(1). --validate vérifie FILE. --test envoie un message de test à chaque destination, ou à TARGET.</translation>
     </message>
     <message>
         <source>%1: test sent</source>
@@ -14986,6 +14978,7 @@
     </message>
     <message>
         <source>Unknown key.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Clé inconnue.</translation>
     </message>
     <message>
@@ -15255,10 +15248,6 @@
     <message>
         <source>list, annotate and export incidents</source>
         <translation>lister, annoter et exporter les incidents</translation>
-    </message>
-    <message>
-        <source>list also reads the watcher and the nodes&apos; logs, unless --offline is given. ID is an ID from the list, or latest. export writes a report in the format that the suffix of FILE names. watcher sets the machine that runs binomectl watch, through which consoles share incidents, notes and acknowledgements.</source>
-        <translation>list consulte aussi le service de surveillance et les journaux des nœuds, sauf avec --offline. ID est un identifiant de la liste, ou latest. export écrit un rapport au format indiqué par l’extension de FILE. watcher désigne la machine qui exécute binomectl watch, par laquelle les consoles partagent les incidents, les notes et les acquittements.</translation>
     </message>
     <message>
         <source>the note is empty</source>
@@ -15577,16 +15566,8 @@
         <translation>lister les pools ZFS et les tâches de réplication</translation>
     </message>
     <message>
-        <source>For Proxmox VE 4 to 9. Also lists the guests that are not replicated, and the age of each guest&apos;s data after the last failover. Exit status 1 means that a job or its pool needs attention.</source>
-        <translation>Pour Proxmox VE 4 à 9. Liste aussi les VM sans réplica, et l’âge des données de chaque VM après la dernière bascule. Le code de sortie 1 signale un problème sur une tâche ou sur son pool.</translation>
-    </message>
-    <message>
         <source>run the replication job of a guest now</source>
         <translation>exécuter maintenant la tâche de réplication d’une VM</translation>
-    </message>
-    <message>
-        <source>For Proxmox VE 4 to 9. Waits for a replication in progress, requests a new one and checks that the replica is newer.</source>
-        <translation>Pour Proxmox VE 4 à 9. Attend la fin d’une éventuelle réplication en cours, en demande une nouvelle et vérifie que le réplica est plus récent.</translation>
     </message>
     <message>
         <source>Replica from</source>
@@ -15890,16 +15871,8 @@
         <translation>lister les VM Proxmox VE, leurs échecs et leurs sauvegardes</translation>
     </message>
     <message>
-        <source>Lists VMs, containers and templates with the age of the last backup, and the reason for each failed start, stop or migration. Requires Proxmox VE 4 to 9.</source>
-        <translation>Liste les VM, les conteneurs et les modèles avec l’âge de leur dernière sauvegarde, ainsi que la cause de chaque échec de démarrage, d’arrêt ou de migration. Nécessite Proxmox VE 4 à 9.</translation>
-    </message>
-    <message>
         <source>list Proxmox VE tasks and read their logs</source>
         <translation>lister les tâches Proxmox VE et lire leurs journaux</translation>
-    </message>
-    <message>
-        <source>Lists the recent tasks of both nodes, wherever they were started. log prints the log of one task. Requires Proxmox VE 4 to 9. For the HA state and rules, use: binomectl ha CLUSTER status</source>
-        <translation>Liste les tâches récentes des deux nœuds, quelle que soit leur origine. log affiche le journal d’une tâche. Nécessite Proxmox VE 4 à 9. Pour l’état et les règles de la HA&#xa0;: binomectl ha CLUSTER status</translation>
     </message>
     <message>
         <source>template</source>
@@ -16730,10 +16703,6 @@
         <translation>arrêter le cluster avant l’épuisement de l’onduleur</translation>
     </message>
     <message>
-        <source>Stops the guests and both nodes in order, NODE first. If that is blocked or fails, the nodes are shut down directly. After two thirds of SECONDS, each node shuts itself down, even if it has lost contact with this computer. Exit status 0 means that the ordered stop completed.</source>
-        <translation>Arrête les VM puis les deux nœuds dans l’ordre, en commençant par NODE. Si cet arrêt est bloqué ou échoue, les nœuds sont arrêtés directement. Aux deux tiers de SECONDS, chaque nœud s’arrête de lui-même, même s’il a perdu le contact avec cet ordinateur. Le code de sortie 0 indique que l’arrêt ordonné a abouti.</translation>
-    </message>
-    <message>
         <source>The ordered stop did not complete. Shutting down the nodes directly</source>
         <translation>L’arrêt ordonné n’a pas abouti. Arrêt direct des nœuds</translation>
     </message>
@@ -16971,6 +16940,7 @@
     </message>
     <message>
         <source>The BMC %1 rejected the command because the session had expired. Run the action again.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Le BMC %1 a refusé la commande, car la session avait expiré. Relancez l’action.</translation>
     </message>
     <message>
@@ -17040,10 +17010,6 @@
     <message>
         <source>configure a BMC, or show its sensors and events</source>
         <translation>configurer un BMC, ou afficher ses capteurs et ses événements</translation>
-    </message>
-    <message>
-        <source>import takes the missing BMC addresses from Pacemaker&apos;s fence devices. ADDRESS is login@host[:port], whose protocol is detected, or redfish://login@host[:port]. trust pins the SHA-256 fingerprint of a Redfish BMC&apos;s certificate, and replaces an earlier one. show prints the server&apos;s identity, sensors and event log.</source>
-        <translation>import reprend les adresses de BMC manquantes dans les équipements de fencing de Pacemaker. ADDRESS s’écrit compte@hôte[:port], avec détection du protocole, ou redfish://compte@hôte[:port]. trust enregistre l’empreinte SHA-256 du certificat d’un BMC Redfish, à la place de la précédente. show affiche l’identité du serveur, ses capteurs et son journal d’événements.</translation>
     </message>
     <message>
         <source>%1: unknown BMC certificate %2; compare it with the BMC&apos;s own, then run: binomectl bmc CLUSTER %1 trust %3</source>
@@ -17383,10 +17349,6 @@
     <message>
         <source>This action leaves a service stopped, so --yes is not enough. Add --confirm &quot;%1&quot;</source>
         <translation>Cette action laisse un service à l’arrêt&#xa0;: --yes ne suffit pas. Ajoutez --confirm &quot;%1&quot;</translation>
-    </message>
-    <message>
-        <source>--plan prints the plan without running it. --yes skips the prompts. --confirm supplies the confirmation text, which is required in addition to --yes when a plan overrides a cluster safeguard or leaves another service stopped. --json prints one JSON document.</source>
-        <translation>--plan affiche le plan sans l’exécuter. --yes supprime les questions. --confirm fournit le texte de confirmation, exigé en plus de --yes lorsqu’un plan passe outre une protection du cluster ou laisse un autre service à l’arrêt. --json affiche un seul document JSON.</translation>
     </message>
     <message>
         <source>The disk of drbd%1 has %2-byte sectors on %3 and %4-byte sectors on %5, so a small write will fail on %3. Detach the disk there, and replace it with one that has %4-byte sectors.</source>
@@ -17764,10 +17726,6 @@
         <translation>lister les problèmes, les accepter ou les rouvrir</translation>
     </message>
     <message>
-        <source>Polls the cluster once and lists every problem, worst first. Exit status 1 means that one needs attention. accept stops the alerts for a problem until it gets worse, or for a TIME such as 90m, 12h or 7d.</source>
-        <translation>Interroge le cluster une fois et liste tous les problèmes, par gravité décroissante. Le code de sortie 1 signifie que l’un d’eux demande une intervention. accept suspend les alertes d’un problème jusqu’à son aggravation, ou pour une durée TIME telle que 90m, 12h ou 7d.</translation>
-    </message>
-    <message>
         <source>Next step</source>
         <translation>Étape suivante</translation>
     </message>
@@ -17849,6 +17807,7 @@
     </message>
     <message>
         <source>accept requires --reason; --reason and --for only apply to accept</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>accept exige --reason&#xa0;; --reason et --for ne s’appliquent qu’à accept</translation>
     </message>
     <message>
@@ -18605,10 +18564,6 @@
         <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). Sous Proxmox VE 4 à 9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster, test-quorum-loss (sans NODE) déconnecte brièvement le serveur de quorum, refresh-packages télécharge les listes de paquets, update-both met à jour les nœuds l’un après l’autre (NODE en premier) ou reprend une mise à jour, et abandon-update abandonne une mise à jour inachevée.</translation>
     </message>
     <message>
-        <source>For an HA service, ACTION is enable, disable, relocate, restart, freeze, thaw or recover (from the failed state). For a guest not under HA, ACTION is start, shutdown, stop, reset or take-over (from a failed Proxmox VE node). On Proxmox VE 4 to 9, add puts a guest under HA and remove takes it out; protect replicates the guests VMID... and puts them under HA, and unprotect undoes that. On Pacemaker, clear removes the constraints that ban it from a node.</source>
-        <translation>Pour un service HA, ACTION vaut enable, disable, relocate, restart, freeze, thaw ou recover (depuis l’état failed). Pour une VM hors HA, ACTION vaut start, shutdown, stop, reset ou take-over (reprise depuis un nœud Proxmox VE en panne). Sous Proxmox VE 4 à 9, add met une VM sous HA et remove l’en retire&#xa0;; protect réplique les VM VMID... et les met sous HA, et unprotect annule cela. Sous Pacemaker, clear supprime les contraintes qui l’excluent d’un nœud.</translation>
-    </message>
-    <message>
         <source>Resolved (began %1, end unknown): %2</source>
         <translation>Résolu (début&#xa0;: %1, fin inconnue)&#xa0;: %2</translation>
     </message>
@@ -18869,10 +18824,6 @@
         <translation>une fois le cluster stabilisé</translation>
     </message>
     <message>
-        <source>ACTION is maintenance (evacuate NODE, then leave the cluster), end-maintenance, leave, join, restart-services (after a change), stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE stops first), cold-start (NODE, which stopped last, is powered on first), quorum-alone (pvecm expected 1 on NODE, with the other nodes off), quorum-restore (undo quorum-alone), test-power-loss (power NODE off to test failover, then on again) or test-network-loss (the same with its network). test-quorum-loss (without NODE) briefly disconnects the quorum server. On Proxmox VE 4–9 and Pacemaker, disarm-ha and arm-ha apply to the whole cluster, refresh-packages downloads the package lists, update-both upgrades each node in turn (NODE first) or resumes an update, and abandon-update forgets an unfinished one.</source>
-        <translation>ACTION vaut maintenance (évacuer NODE, puis quitter le cluster), end-maintenance, leave, join, restart-services (après une modification), stop-rgmanager, start-rgmanager, reboot, shutdown, stop-both (NODE s’arrête en premier), cold-start (NODE, arrêté en dernier, est allumé en premier), quorum-alone (pvecm expected 1 sur NODE, les autres nœuds étant éteints), quorum-restore (annuler quorum-alone), test-power-loss (éteindre NODE pour tester la bascule, puis le rallumer) ou test-network-loss (de même avec son réseau). test-quorum-loss (sans NODE) déconnecte brièvement le serveur de quorum. Sous Proxmox VE 4–9 et Pacemaker, disarm-ha et arm-ha s’appliquent à tout le cluster, refresh-packages télécharge les listes de paquets, update-both met à jour chaque nœud à son tour (NODE en premier) ou reprend une mise à jour, et abandon-update abandonne une mise à jour inachevée.</translation>
-    </message>
-    <message>
         <source>The length of the outage is unknown.</source>
         <translation>La durée de la coupure est inconnue.</translation>
     </message>
@@ -19091,6 +19042,830 @@
     <message>
         <source>%1 uses a token timeout of %2, but corosync.conf has %3. To load the file, run “corosync-cfgtool -R”</source>
         <translation>%1 utilise un délai de token de %2, alors que corosync.conf indique %3. Pour charger le fichier, lancez «&#xa0;corosync-cfgtool -R&#xa0;»</translation>
+    </message>
+    <message>
+        <source>The power cycle is incomplete, and the server may be off. Check its power state, then power it on. %1</source>
+        <translation>Le cycle d’alimentation est incomplet et le serveur est peut-être éteint. Vérifiez son état, puis rallumez-le. %1</translation>
+    </message>
+    <message>
+        <source>The BMC %1 accepted the power-off command, but still reports power on.</source>
+        <translation>Le BMC %1 a accepté la commande d’extinction, mais indique toujours que le serveur est allumé.</translation>
+    </message>
+    <message>
+        <source>The BMC %1 redirects to another host or to a web page. Check the address, and that Redfish is enabled.</source>
+        <translation>Le BMC %1 redirige vers un autre hôte ou vers une page web. Vérifiez l’adresse, et que Redfish est activé.</translation>
+    </message>
+    <message>
+        <source>%1 must contain one password, or one line for each node.</source>
+        <translation>%1 doit contenir un seul mot de passe, ou une ligne par nœud.</translation>
+    </message>
+    <message>
+        <source>%1 has a line of more than %2 characters.</source>
+        <translation>%1 contient une ligne de plus de %2 caractères.</translation>
+    </message>
+    <message>
+        <source>Unknown key “%1”. Write “jumpHost” in each machine that needs one, or remove this key to connect directly.</source>
+        <translation>Clé inconnue «&#xa0;%1&#xa0;». Écrivez «&#xa0;jumpHost&#xa0;» dans chaque machine concernée, ou supprimez cette clé pour vous connecter directement.</translation>
+    </message>
+    <message>
+        <source>A profile can have at most %1 machines.</source>
+        <translation>Un profil ne peut pas contenir plus de %1 machines.</translation>
+    </message>
+    <message>
+        <source>“%1” is missing. Add it with the value 1.</source>
+        <translation>«&#xa0;%1&#xa0;» est absent. Ajoutez cette clé avec la valeur 1.</translation>
+    </message>
+    <message>
+        <source>This number or escape sequence is not valid.</source>
+        <translation>Ce nombre ou cette séquence d’échappement n’est pas valide.</translation>
+    </message>
+    <message>
+        <source>Line %1, column %2: %3</source>
+        <translation>Ligne %1, colonne %2&#xa0;: %3</translation>
+    </message>
+    <message>
+        <source>Unknown key “%1”. The allowed keys are: %2.</source>
+        <translation>Clé inconnue «&#xa0;%1&#xa0;». Les clés admises sont&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>Unknown key “%1”. Did you mean “%2”?</source>
+        <translation>Clé inconnue «&#xa0;%1&#xa0;». Vouliez-vous écrire «&#xa0;%2&#xa0;»&#xa0;?</translation>
+    </message>
+    <message>
+        <source>“%1” must be an integer from %2 to %3, without quotes.</source>
+        <translation>«&#xa0;%1&#xa0;» doit être un entier de %2 à %3, sans guillemets.</translation>
+    </message>
+    <message>
+        <source>“%1” must be one of: %2.</source>
+        <translation>«&#xa0;%1&#xa0;» doit valoir l’une de ces valeurs&#xa0;: %2.</translation>
+    </message>
+    <message>
+        <source>The closing quote of this text is missing.</source>
+        <translation>Il manque le guillemet fermant de ce texte.</translation>
+    </message>
+    <message>
+        <source>The file ends too early. A closing bracket or brace is missing.</source>
+        <translation>Le fichier se termine trop tôt. Il manque un crochet fermant ou une accolade fermante.</translation>
+    </message>
+    <message>
+        <source>Text must be in straight double quotes (&quot;).</source>
+        <translation>Un texte s’écrit entre guillemets droits (&quot;).</translation>
+    </message>
+    <message>
+        <source>Replace this no-break space with an ordinary space.</source>
+        <translation>Remplacez cette espace insécable par une espace ordinaire.</translation>
+    </message>
+    <message>
+        <source>A comment must start with // or /*.</source>
+        <translation>Un commentaire doit commencer par // ou /*.</translation>
+    </message>
+    <message>
+        <source>This comment does not end with */.</source>
+        <translation>Ce commentaire ne se termine pas par */.</translation>
+    </message>
+    <message>
+        <source>The file must contain one JSON object, in braces.</source>
+        <translation>Le fichier doit contenir un seul objet JSON, entre accolades.</translation>
+    </message>
+    <message>
+        <source>There is text after the closing brace.</source>
+        <translation>Du texte suit l’accolade fermante.</translation>
+    </message>
+    <message>
+        <source>Objects and lists are nested more than %1 deep.</source>
+        <translation>Les objets et les listes sont imbriqués sur plus de %1 niveaux.</translation>
+    </message>
+    <message>
+        <source>A comma or “%1” is missing before this.</source>
+        <translation>Il manque une virgule ou «&#xa0;%1&#xa0;» avant cet élément.</translation>
+    </message>
+    <message>
+        <source>A key in double quotes is expected here.</source>
+        <translation>Une clé entre guillemets droits est attendue ici.</translation>
+    </message>
+    <message>
+        <source>“%1” appears twice. Only the last value is used.</source>
+        <translation>«&#xa0;%1&#xa0;» apparaît deux fois. Seule la dernière valeur est utilisée.</translation>
+    </message>
+    <message>
+        <source>A colon is missing after the key.</source>
+        <translation>Il manque un deux-points après la clé.</translation>
+    </message>
+    <message>
+        <source>This backslash is dropped. Write it twice, or use / in a path.</source>
+        <translation>Cette barre oblique inverse est ignorée. Doublez-la, ou utilisez / dans un chemin.</translation>
+    </message>
+    <message>
+        <source>This text is neither UTF-8 nor UTF-16. Save the file as UTF-8.</source>
+        <translation>Ce texte n’est ni en UTF-8 ni en UTF-16. Enregistrez le fichier en UTF-8.</translation>
+    </message>
+    <message>
+        <source>A value is expected here: text in double quotes, a number, true, false, a list or an object.</source>
+        <translation>Une valeur est attendue ici&#xa0;: un texte entre guillemets droits, un nombre, true, false, une liste ou un objet.</translation>
+    </message>
+    <message>
+        <source>%1 is neither UTF-8 nor UTF-16. Save it as UTF-8.</source>
+        <translation>%1 n’est ni en UTF-8 ni en UTF-16. Enregistrez-le en UTF-8.</translation>
+    </message>
+    <message>
+        <source>%1 contains a control character.</source>
+        <translation>%1 contient un caractère de contrôle.</translation>
+    </message>
+    <message>
+        <source>Print the plan without running it.</source>
+        <translation>Affiche le plan sans l’exécuter.</translation>
+    </message>
+    <message>
+        <source>Do not prompt.</source>
+        <translation>Ne pose aucune question.</translation>
+    </message>
+    <message>
+        <source>Give the confirmation text. Required with --yes if the plan overrides a safeguard or leaves another service stopped.</source>
+        <translation>Fournit le texte de confirmation. Requis avec --yes si le plan outrepasse une protection ou laisse un autre service arrêté.</translation>
+    </message>
+    <message>
+        <source>Record this reason.</source>
+        <translation>Enregistre ce motif.</translation>
+    </message>
+    <message>
+        <source>Options:</source>
+        <translation>Options&#xa0;:</translation>
+    </message>
+    <message>
+        <source>%1 is one of: %2</source>
+        <translation>Valeurs de %1&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Example:</source>
+        <translation>Exemple&#xa0;:</translation>
+    </message>
+    <message>
+        <source>See %1(1) for details.</source>
+        <translation>Voir %1(1) pour les détails.</translation>
+    </message>
+    <message>
+        <source>CLUSTER is the name of a saved cluster or the path of its profile.</source>
+        <translation>CLUSTER est le nom d’un cluster enregistré ou le chemin de son profil.</translation>
+    </message>
+    <message>
+        <source>%1 takes no value</source>
+        <translation>%1 ne prend pas de valeur</translation>
+    </message>
+    <message>
+        <source>%1 can be given only once</source>
+        <translation>%1 ne peut figurer qu’une fois</translation>
+    </message>
+    <message>
+        <source>%1 does not apply to this action</source>
+        <translation>%1 ne s’applique pas à cette action</translation>
+    </message>
+    <message>
+        <source>%1; did you mean %2?</source>
+        <translation>%1&#xa0;; vouliez-vous écrire %2&#xa0;?</translation>
+    </message>
+    <message>
+        <source>Log in with this private key.</source>
+        <translation>Se connecte avec cette clé privée.</translation>
+    </message>
+    <message>
+        <source>observer (the default), operator or administrator.</source>
+        <translation>observer (par défaut), operator ou administrator.</translation>
+    </message>
+    <message>
+        <source>Discover and save the cluster of that node.</source>
+        <translation>Découvre et enregistre le cluster de ce nœud.</translation>
+    </message>
+    <message>
+        <source>Save two new servers for the setup command.</source>
+        <translation>Enregistre deux serveurs neufs pour la commande setup.</translation>
+    </message>
+    <message>
+        <source>ADDRESS is [user@]host[:port]. The host may be an alias from ~/.ssh/config.</source>
+        <translation>ADDRESS s’écrit [user@]host[:port]. L’hôte peut être un alias de ~/.ssh/config.</translation>
+    </message>
+    <message>
+        <source>Save the unknown host key of each machine that has one of these SHA256 fingerprints. A changed host key is never accepted.</source>
+        <translation>Enregistre la clé d’hôte inconnue de chaque machine qui a l’une de ces empreintes SHA256. Une clé d’hôte modifiée n’est jamais acceptée.</translation>
+    </message>
+    <message>
+        <source>Take the missing BMC addresses from Pacemaker&apos;s fence devices.</source>
+        <translation>Reprend les adresses de BMC manquantes dans les équipements de fencing de Pacemaker.</translation>
+    </message>
+    <message>
+        <source>Print the server&apos;s identity, sensors and event log.</source>
+        <translation>Affiche l’identité du serveur, ses capteurs et son journal d’événements.</translation>
+    </message>
+    <message>
+        <source>Save login@host[:port], whose protocol is detected, or redfish://login@host[:port].</source>
+        <translation>Enregistre login@host[:port], dont le protocole est détecté, ou redfish://login@host[:port].</translation>
+    </message>
+    <message>
+        <source>Pin the SHA-256 fingerprint of a Redfish BMC&apos;s certificate, and replace an earlier one.</source>
+        <translation>Épingle l’empreinte SHA-256 du certificat d’un BMC Redfish, à la place de la précédente.</translation>
+    </message>
+    <message>
+        <source>Poll the cluster once and write a ZIP archive with the snapshot, the output of every probe, the configuration, the timeline, the audit log and the versions.</source>
+        <translation>Interroge le cluster une fois et écrit une archive ZIP avec son état, la sortie de chaque sonde, la configuration, la chronologie, le journal d’audit et les versions.</translation>
+    </message>
+    <message>
+        <source>Passwords are removed. Names and addresses are included.</source>
+        <translation>Les mots de passe sont retirés. Les noms et les adresses sont conservés.</translation>
+    </message>
+    <message>
+        <source>Print one local check per item, and exit with 0.</source>
+        <translation>Affiche un contrôle local par élément, et renvoie 0.</translation>
+    </message>
+    <message>
+        <source>Check only service, data, failover or machines.</source>
+        <translation>Ne contrôle que service, data, failover ou machines.</translation>
+    </message>
+    <message>
+        <source>Wait this long for the cluster (1 to 600).</source>
+        <translation>Délai d’attente du cluster (1 à 600).</translation>
+    </message>
+    <message>
+        <source>Poll the cluster once. Exit status: 0 OK, 1 warning, 2 critical, 3 unknown.</source>
+        <translation>Interroge le cluster une fois. Code de retour&#xa0;: 0 OK, 1 avertissement, 2 critique, 3 inconnu.</translation>
+    </message>
+    <message>
+        <source>Compare two files by line and by meaning. Passwords are masked.</source>
+        <translation>Compare deux fichiers ligne à ligne et par leur sens. Les mots de passe sont masqués.</translation>
+    </message>
+    <message>
+        <source>Compare two versions of the configuration.</source>
+        <translation>Compare deux versions de la configuration.</translation>
+    </message>
+    <message>
+        <source>List the recorded versions.</source>
+        <translation>Liste les versions enregistrées.</translation>
+    </message>
+    <message>
+        <source>Validate FILE on a node, activate it, and verify it on every member.</source>
+        <translation>Valide FILE sur un nœud, l’active et le vérifie sur chaque membre.</translation>
+    </message>
+    <message>
+        <source>Activate an earlier version, with the next version number and the nodes&apos; current passwords.</source>
+        <translation>Active une version antérieure, avec le numéro de version suivant et les mots de passe actuels des nœuds.</translation>
+    </message>
+    <message>
+        <source>Restore FILE when no node has quorum.</source>
+        <translation>Restaure FILE quand aucun nœud n’a le quorum.</translation>
+    </message>
+    <message>
+        <source>FROM and TO can be a version (12, or @5 for entry 5 in the history), committed, local, pending, one of these on a given node (node2:local), or a file.</source>
+        <translation>FROM et TO peuvent être une version (12, ou @5 pour l’entrée 5 de l’historique), committed, local, pending, l’un d’eux sur un nœud donné (node2:local), ou un fichier.</translation>
+    </message>
+    <message>
+        <source>List VMs, containers and templates, with the age of the last backup and the reason for each failed start, stop or migration.</source>
+        <translation>Liste les VM, les conteneurs et les modèles, avec l’âge de la dernière sauvegarde et la cause de chaque échec de démarrage, d’arrêt ou de migration.</translation>
+    </message>
+    <message>
+        <source>Requires Proxmox VE 4 to 9.</source>
+        <translation>Nécessite Proxmox VE 4 à 9.</translation>
+    </message>
+    <message>
+        <source>Export in this format, whatever the suffix.</source>
+        <translation>Exporte dans ce format, quelle que soit l’extension.</translation>
+    </message>
+    <message>
+        <source>The watcher&apos;s data folder, unless it is the systemd service.</source>
+        <translation>Dossier de données du service de surveillance, hors systemd.</translation>
+    </message>
+    <message>
+        <source>Read the watcher and the nodes&apos; logs, and list the incidents.</source>
+        <translation>Lit le service de surveillance et les journaux des nœuds, puis liste les incidents.</translation>
+    </message>
+    <message>
+        <source>Print one incident with its timeline.</source>
+        <translation>Affiche un incident et sa chronologie.</translation>
+    </message>
+    <message>
+        <source>Add a note.</source>
+        <translation>Ajoute une note.</translation>
+    </message>
+    <message>
+        <source>Acknowledge the incident.</source>
+        <translation>Acquitte l’incident.</translation>
+    </message>
+    <message>
+        <source>Write a report in the format that the suffix of FILE names.</source>
+        <translation>Écrit un rapport au format indiqué par l’extension de FILE.</translation>
+    </message>
+    <message>
+        <source>Share incidents with other consoles through the machine that runs binomectl watch. The word none ends that.</source>
+        <translation>Partage les incidents avec d’autres consoles par la machine qui exécute binomectl watch. Le mot none met fin au partage.</translation>
+    </message>
+    <message>
+        <source>ID is an ID from the list, or latest.</source>
+        <translation>ID est un identifiant de la liste, ou latest.</translation>
+    </message>
+    <message>
+        <source>List the actions, newest first, with user, reason and result.</source>
+        <translation>Liste les actions, de la plus récente à la plus ancienne, avec l’utilisateur, le motif et le résultat.</translation>
+    </message>
+    <message>
+        <source>Every line of the audit log is verified. Exit status 1 means that a line was modified or is missing.</source>
+        <translation>Chaque ligne du journal d’audit est vérifiée. Le code de retour 1 signale une ligne modifiée ou manquante.</translation>
+    </message>
+    <message>
+        <source>Compare with the active file: require a higher version, and say when each change takes effect.</source>
+        <translation>Compare au fichier actif&#xa0;: exige une version supérieure, et indique quand chaque modification prend effet.</translation>
+    </message>
+    <message>
+        <source>Check for this corosync release, such as 2.4.</source>
+        <translation>Vérifie pour cette version de corosync, par exemple 2.4.</translation>
+    </message>
+    <message>
+        <source>Add the checks for this cluster type.</source>
+        <translation>Ajoute les vérifications de ce type de cluster.</translation>
+    </message>
+    <message>
+        <source>Report each problem with its location and cause. Exit status 1 means that an error was found.</source>
+        <translation>Signale chaque problème avec son emplacement et sa cause. Le code de retour 1 signale une erreur.</translation>
+    </message>
+    <message>
+        <source>Read FILE, or standard input if FILE is missing or -, and print it as one JSON document.</source>
+        <translation>Lit FILE, ou l’entrée standard si FILE est absent ou vaut -, et l’affiche en un document JSON.</translation>
+    </message>
+    <message>
+        <source>The time left on the battery (60 to 14400).</source>
+        <translation>Autonomie restante de la batterie (60 à 14400).</translation>
+    </message>
+    <message>
+        <source>Stop this node first.</source>
+        <translation>Arrête ce nœud en premier.</translation>
+    </message>
+    <message>
+        <source>Stop the guests and both nodes in order. If that is blocked or fails, shut the nodes down directly.</source>
+        <translation>Arrête dans l’ordre les VM et les deux nœuds. En cas de blocage ou d’échec, éteint directement les nœuds.</translation>
+    </message>
+    <message>
+        <source>After two thirds of SECONDS, each node shuts itself down, even if it has lost contact with this computer. Exit status 0 means that the ordered stop completed.</source>
+        <translation>Aux deux tiers de SECONDS, chaque nœud s’éteint de lui-même, même s’il a perdu le contact avec ce poste. Le code de retour 0 indique que l’arrêt ordonné a abouti.</translation>
+    </message>
+    <message>
+        <source>End the acceptance after 90m, 12h, 7d...</source>
+        <translation>Met fin à l’acceptation après 90m, 12h, 7d…</translation>
+    </message>
+    <message>
+        <source>accept requires --reason</source>
+        <translation>accept nécessite --reason</translation>
+    </message>
+    <message>
+        <source>Poll the cluster once and list every problem, worst first. Exit status 1 means that one needs attention.</source>
+        <translation>Interroge le cluster une fois et liste tous les problèmes, du plus grave au moins grave. Le code de retour 1 signale un problème à traiter.</translation>
+    </message>
+    <message>
+        <source>Stop the alerts for a problem until it gets worse.</source>
+        <translation>Suspend les alertes d’un problème tant qu’il ne s’aggrave pas.</translation>
+    </message>
+    <message>
+        <source>End an acceptance.</source>
+        <translation>Met fin à une acceptation.</translation>
+    </message>
+    <message>
+        <source>List the pools, the jobs, the guests that are not replicated, and the age of each guest&apos;s data after the last failover.</source>
+        <translation>Liste les pools, les tâches de réplication, les VM non répliquées, et l’âge des données de chaque VM après la dernière bascule.</translation>
+    </message>
+    <message>
+        <source>Requires Proxmox VE 4 to 9. Exit status 1 means that a job or its pool needs attention.</source>
+        <translation>Nécessite Proxmox VE 4 à 9. Le code de retour 1 signale une tâche ou un pool à examiner.</translation>
+    </message>
+    <message>
+        <source>Keep the risk listed, but leave it out of the Failover verdict.</source>
+        <translation>Garde le risque dans la liste, mais l’exclut du verdict Bascule.</translation>
+    </message>
+    <message>
+        <source>Count the risk again.</source>
+        <translation>Prend de nouveau le risque en compte.</translation>
+    </message>
+    <message>
+        <source>The status command shows the ID of each risk. Only the profile is changed.</source>
+        <translation>La commande status affiche l’identifiant de chaque risque. Seul le profil est modifié.</translation>
+    </message>
+    <message>
+        <source>Read the PDU password, or one line per node.</source>
+        <translation>Lit le mot de passe des PDU, ou une ligne par nœud.</translation>
+    </message>
+    <message>
+        <source>Add [user@]host[:port] to the profile.</source>
+        <translation>Ajoute [user@]host[:port] au profil.</translation>
+    </message>
+    <message>
+        <source>The new disk for the stage replace-disk.</source>
+        <translation>Le nouveau disque, pour l’étape replace-disk.</translation>
+    </message>
+    <message>
+        <source>Report each stage and change nothing. Exit status 1 means that a stage is not done.</source>
+        <translation>Affiche l’état de chaque étape sans rien modifier. Le code de retour 1 signale une étape non terminée.</translation>
+    </message>
+    <message>
+        <source>Print the next plan.</source>
+        <translation>Affiche le prochain plan.</translation>
+    </message>
+    <message>
+        <source>Run every remaining plan, including the fence tests and the failover drill, which reboot nodes. With --json, run only the next one.</source>
+        <translation>Exécute tous les plans restants, y compris les tests de fencing et le test de bascule, qui redémarrent des nœuds. Avec --json, n’exécute que le prochain.</translation>
+    </message>
+    <message>
+        <source>Revert one stage.</source>
+        <translation>Annule une étape.</translation>
+    </message>
+    <message>
+        <source>Print all commands as Markdown.</source>
+        <translation>Affiche toutes les commandes en Markdown.</translation>
+    </message>
+    <message>
+        <source>Print a profile from which another cluster can be built.</source>
+        <translation>Affiche un profil permettant de construire un autre cluster.</translation>
+    </message>
+    <message>
+        <source>Check the setup file without connecting.</source>
+        <translation>Vérifie le fichier d’installation sans se connecter.</translation>
+    </message>
+    <message>
+        <source>The node whose data is overwritten.</source>
+        <translation>Le nœud dont les données sont écrasées.</translation>
+    </message>
+    <message>
+        <source>The folder for saved copies, on that node.</source>
+        <translation>Le dossier des copies de sauvegarde, sur ce nœud.</translation>
+    </message>
+    <message>
+        <source>Save these volumes too.</source>
+        <translation>Sauvegarde aussi ces volumes.</translation>
+    </message>
+    <message>
+        <source>Do not save these volumes.</source>
+        <translation>Ne sauvegarde pas ces volumes.</translation>
+    </message>
+    <message>
+        <source>Keep the saved copies. This is the default.</source>
+        <translation>Conserve les copies de sauvegarde (par défaut).</translation>
+    </message>
+    <message>
+        <source>Resume an interrupted repair.</source>
+        <translation>Reprend une réparation interrompue.</translation>
+    </message>
+    <message>
+        <source>Clear the warning about writes that DRBD discarded.</source>
+        <translation>Efface l’avertissement sur les écritures abandonnées par DRBD.</translation>
+    </message>
+    <message>
+        <source>Restore a saved copy.</source>
+        <translation>Restaure une copie de sauvegarde.</translation>
+    </message>
+    <message>
+        <source>Abandon a saved copy.</source>
+        <translation>Abandonne une copie de sauvegarde.</translation>
+    </message>
+    <message>
+        <source>The node that has the saved copy.</source>
+        <translation>Le nœud qui détient la copie de sauvegarde.</translation>
+    </message>
+    <message>
+        <source>Restore or drop even if it is not recommended.</source>
+        <translation>Restaure ou abandonne, même si c’est déconseillé.</translation>
+    </message>
+    <message>
+        <source>List split brains, unfinished repairs and saved copies. Exit status 1 means that a resource is disconnected.</source>
+        <translation>Liste les split-brains, les réparations inachevées et les copies de sauvegarde. Le code de retour 1 signale une ressource déconnectée.</translation>
+    </message>
+    <message>
+        <source>Save the volumes of NODE, overwrite them from the other node, and verify that the other node did not change.</source>
+        <translation>Sauvegarde les volumes de NODE, les écrase depuis l’autre nœud, et vérifie que celui-ci n’a pas changé.</translation>
+    </message>
+    <message>
+        <source>A guest whose data was saved stays stopped until its copy is restored or dropped. NAME is a guest ID or a volume. VOLUMES are GROUP/VOLUME, separated by commas.</source>
+        <translation>Une VM dont les données ont été sauvegardées reste arrêtée jusqu’à la restauration ou l’abandon de sa copie. NAME est un identifiant de VM ou un volume. VOLUMES est une liste de GROUP/VOLUME séparés par des virgules.</translation>
+    </message>
+    <message>
+        <source>Keep running, and print one JSON line per change.</source>
+        <translation>Reste actif, et affiche une ligne JSON par changement.</translation>
+    </message>
+    <message>
+        <source>Show the verdicts, machines and guests. Exit status: 0 if healthy, 1 otherwise.</source>
+        <translation>Affiche les verdicts, les machines et les VM. Code de retour&#xa0;: 0 si tout va bien, 1 sinon.</translation>
+    </message>
+    <message>
+        <source>List only the failed tasks.</source>
+        <translation>Ne liste que les tâches en échec.</translation>
+    </message>
+    <message>
+        <source>List only the tasks of this guest.</source>
+        <translation>Ne liste que les tâches de cette VM.</translation>
+    </message>
+    <message>
+        <source>List the recent tasks of both nodes, wherever they were started.</source>
+        <translation>Liste les tâches récentes des deux nœuds, quelle que soit leur origine.</translation>
+    </message>
+    <message>
+        <source>Print the log of one task.</source>
+        <translation>Affiche le journal d’une tâche.</translation>
+    </message>
+    <message>
+        <source>Move the guests off NODE and take it out of service.</source>
+        <translation>Évacue les VM de NODE et le met hors service.</translation>
+    </message>
+    <message>
+        <source>Return NODE to service.</source>
+        <translation>Remet NODE en service.</translation>
+    </message>
+    <message>
+        <source>Stop the cluster services on NODE.</source>
+        <translation>Arrête les services du cluster sur NODE.</translation>
+    </message>
+    <message>
+        <source>Start the cluster services on NODE.</source>
+        <translation>Démarre les services du cluster sur NODE.</translation>
+    </message>
+    <message>
+        <source>Restart the cluster services to apply a configuration change.</source>
+        <translation>Redémarre les services du cluster pour appliquer une modification de la configuration.</translation>
+    </message>
+    <message>
+        <source>Stop or start only rgmanager (Proxmox VE 3).</source>
+        <translation>Arrête ou démarre uniquement rgmanager (Proxmox VE 3).</translation>
+    </message>
+    <message>
+        <source>Reboot or shut down NODE cleanly.</source>
+        <translation>Redémarre ou arrête proprement NODE.</translation>
+    </message>
+    <message>
+        <source>Stop the guests and both nodes, NODE first.</source>
+        <translation>Arrête les VM et les deux nœuds, NODE en premier.</translation>
+    </message>
+    <message>
+        <source>Power on both nodes. NODE, which stopped last, is first.</source>
+        <translation>Allume les deux nœuds, en commençant par NODE, le dernier arrêté.</translation>
+    </message>
+    <message>
+        <source>Set the expected votes to 1 on NODE. The other node must be off.</source>
+        <translation>Fixe à 1 les votes attendus sur NODE. L’autre nœud doit être éteint.</translation>
+    </message>
+    <message>
+        <source>Undo quorum-alone.</source>
+        <translation>Annule quorum-alone.</translation>
+    </message>
+    <message>
+        <source>Suspend or resume HA for the whole cluster.</source>
+        <translation>Suspend ou réactive la HA pour tout le cluster.</translation>
+    </message>
+    <message>
+        <source>Download the package lists on both nodes.</source>
+        <translation>Télécharge les listes de paquets sur les deux nœuds.</translation>
+    </message>
+    <message>
+        <source>Upgrade each node in turn, NODE first, or resume an update.</source>
+        <translation>Met à jour les nœuds l’un après l’autre, NODE en premier, ou reprend une mise à jour.</translation>
+    </message>
+    <message>
+        <source>Forget an unfinished update.</source>
+        <translation>Abandonne une mise à jour inachevée.</translation>
+    </message>
+    <message>
+        <source>Test failover: cut the power of NODE, then bring it back.</source>
+        <translation>Teste la bascule&#xa0;: coupe l’alimentation de NODE, puis le remet en service.</translation>
+    </message>
+    <message>
+        <source>Test failover: cut the network of NODE, then bring it back.</source>
+        <translation>Teste la bascule&#xa0;: coupe le réseau de NODE, puis le remet en service.</translation>
+    </message>
+    <message>
+        <source>Disconnect the quorum server briefly.</source>
+        <translation>Déconnecte brièvement le serveur de quorum.</translation>
+    </message>
+    <message>
+        <source>Show the HA state and rules (Proxmox VE 4 to 9).</source>
+        <translation>Affiche l’état et les règles de la HA (Proxmox VE 4 à 9).</translation>
+    </message>
+    <message>
+        <source>Start an HA guest.</source>
+        <translation>Démarre une VM en HA.</translation>
+    </message>
+    <message>
+        <source>Stop an HA guest and keep it stopped.</source>
+        <translation>Arrête une VM en HA et la maintient arrêtée.</translation>
+    </message>
+    <message>
+        <source>Stop an HA guest and start it on the other node.</source>
+        <translation>Arrête une VM en HA et la démarre sur l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>Restart an HA guest on the same node (Proxmox VE 3).</source>
+        <translation>Redémarre une VM en HA sur le même nœud (Proxmox VE 3).</translation>
+    </message>
+    <message>
+        <source>Suspend or resume the monitoring and recovery of a guest.</source>
+        <translation>Suspend ou reprend la surveillance et la relance d’une VM.</translation>
+    </message>
+    <message>
+        <source>Reset a failed HA service.</source>
+        <translation>Réinitialise un service HA en échec.</translation>
+    </message>
+    <message>
+        <source>Remove the constraints left by earlier moves (Pacemaker).</source>
+        <translation>Supprime les contraintes laissées par des déplacements antérieurs (Pacemaker).</translation>
+    </message>
+    <message>
+        <source>Start or cleanly shut down a guest that is not under HA.</source>
+        <translation>Démarre ou arrête proprement une VM hors HA.</translation>
+    </message>
+    <message>
+        <source>Force a guest off, or reset it.</source>
+        <translation>Force l’arrêt d’une VM, ou la réinitialise.</translation>
+    </message>
+    <message>
+        <source>Start a guest of a failed node on the other one (Proxmox VE 4 to 9).</source>
+        <translation>Démarre sur l’autre nœud une VM d’un nœud en panne (Proxmox VE 4 à 9).</translation>
+    </message>
+    <message>
+        <source>Put a guest under HA, or take it out (Proxmox VE 4 to 9).</source>
+        <translation>Place une VM en HA, ou l’en retire (Proxmox VE 4 à 9).</translation>
+    </message>
+    <message>
+        <source>Replicate guests and put them under HA, or undo that (Proxmox VE 4 to 9).</source>
+        <translation>Réplique des VM et les place en HA, ou annule cette protection (Proxmox VE 4 à 9).</translation>
+    </message>
+    <message>
+        <source>Connect to the peer, or disconnect from it.</source>
+        <translation>Établit ou coupe la connexion avec l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>Pause or resume a resync.</source>
+        <translation>Suspend ou reprend une resynchronisation.</translation>
+    </message>
+    <message>
+        <source>Compare both copies online.</source>
+        <translation>Compare les deux copies à chaud.</translation>
+    </message>
+    <message>
+        <source>After a verify, copy the out-of-sync blocks to NODE.</source>
+        <translation>Après un verify, copie vers NODE les blocs désynchronisés.</translation>
+    </message>
+    <message>
+        <source>Discard the copy on NODE and resync it in full.</source>
+        <translation>Abandonne la copie de NODE et la resynchronise entièrement.</translation>
+    </message>
+    <message>
+        <source>Change the role of NODE.</source>
+        <translation>Change le rôle de NODE.</translation>
+    </message>
+    <message>
+        <source>Attach or detach the backing disk.</source>
+        <translation>Attache ou détache le disque sous-jacent.</translation>
+    </message>
+    <message>
+        <source>Apply the configuration file.</source>
+        <translation>Applique le fichier de configuration.</translation>
+    </message>
+    <message>
+        <source>Set the resync rate in KiB/s until the next adjust. Without KIB, restore the configured rate.</source>
+        <translation>Fixe le débit de resynchronisation en Kio/s jusqu’au prochain adjust. Sans KIB, rétablit le débit configuré.</translation>
+    </message>
+    <message>
+        <source>Fence NODE from the other node, and check that it leaves the cluster and either rejoins or stays off.</source>
+        <translation>Déclenche le fencing de NODE depuis l’autre nœud, puis vérifie qu’il quitte le cluster et qu’il le rejoint ou reste éteint.</translation>
+    </message>
+    <message>
+        <source>Use this only when fencing keeps failing and you have verified that NODE is powered off.</source>
+        <translation>À n’utiliser que si le fencing échoue en boucle et après avoir vérifié que NODE est éteint.</translation>
+    </message>
+    <message>
+        <source>Query the BMC from this computer and from the other node, and show each result.</source>
+        <translation>Interroge le BMC depuis ce poste et depuis l’autre nœud, et affiche chaque résultat.</translation>
+    </message>
+    <message>
+        <source>Power on, power off, or power off and on again.</source>
+        <translation>Allume, éteint, ou éteint puis rallume.</translation>
+    </message>
+    <message>
+        <source>Reset a hung node.</source>
+        <translation>Réinitialise un nœud bloqué.</translation>
+    </message>
+    <message>
+        <source>Press the power button.</source>
+        <translation>Appuie sur le bouton d’alimentation.</translation>
+    </message>
+    <message>
+        <source>Turn on the identification LED.</source>
+        <translation>Allume le voyant d’identification.</translation>
+    </message>
+    <message>
+        <source>Commands are sent from this computer, or from the other node if that fails. A cluster member is never powered off.</source>
+        <translation>Les commandes partent de ce poste, ou de l’autre nœud en cas d’échec. Un membre du cluster n’est jamais éteint.</translation>
+    </message>
+    <message>
+        <source>The available actions depend on the cluster type.</source>
+        <translation>Les actions disponibles dépendent du type de cluster.</translation>
+    </message>
+    <message>
+        <source>Migrate a guest to NODE, or to the other node.</source>
+        <translation>Migre une VM vers NODE, ou vers l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>Migrate all guests that run on NODE.</source>
+        <translation>Migre toutes les VM en service sur NODE.</translation>
+    </message>
+    <message>
+        <source>On Pacemaker, VMID is the name of a resource.</source>
+        <translation>Sous Pacemaker, VMID est le nom d’une ressource.</translation>
+    </message>
+    <message>
+        <source>Wait for a replication in progress, request a new one, and check that the replica is newer.</source>
+        <translation>Attend la fin d’une réplication en cours, en demande une nouvelle, et vérifie que la réplique est plus récente.</translation>
+    </message>
+    <message>
+        <source>Confirm to the cluster that NODE is down.</source>
+        <translation>Confirme au cluster que NODE est arrêté.</translation>
+    </message>
+    <message>
+        <source>Monitor the clusters listed in FILE until stopped. They are never changed.</source>
+        <translation>Surveille les clusters listés dans FILE jusqu’à son arrêt, sans jamais les modifier.</translation>
+    </message>
+    <message>
+        <source>Check FILE and the profiles that it names.</source>
+        <translation>Vérifie FILE et les profils qu’il cite.</translation>
+    </message>
+    <message>
+        <source>Send a test message to every target, or to TARGET.</source>
+        <translation>Envoie un message de test à toutes les destinations, ou à TARGET.</translation>
+    </message>
+    <message>
+        <source>Requires Linux.</source>
+        <translation>Nécessite Linux.</translation>
+    </message>
+    <message>
+        <source>%1: the BMC password is missing or was refused; pass --bmc-password-file, or save it in the graphical interface</source>
+        <translation>%1&#xa0;: le mot de passe du BMC est absent ou a été refusé&#xa0;; passez --bmc-password-file, ou enregistrez-le dans l’interface graphique</translation>
+    </message>
+    <message>
+        <source>Profile</source>
+        <translation>Profil</translation>
+    </message>
+    <message>
+        <source>Show this help.</source>
+        <translation>Affiche cette aide.</translation>
+    </message>
+    <message>
+        <source>Override the language of the locale.</source>
+        <translation>Remplace la langue du système.</translation>
+    </message>
+    <message>
+        <source>Read the BMC password, or one line per node.</source>
+        <translation>Lit le mot de passe des BMC, ou une ligne par nœud.</translation>
+    </message>
+    <message>
+        <source>Print one JSON document.</source>
+        <translation>Affiche un document JSON.</translation>
+    </message>
+    <message>
+        <source>Use only what is stored on this computer.</source>
+        <translation>N’utilise que les données enregistrées sur ce poste.</translation>
+    </message>
+    <message>
+        <source>Accept an unknown host key (SHA256:...).</source>
+        <translation>Accepte une clé d’hôte inconnue (SHA256:...).</translation>
+    </message>
+    <message>
+        <source>Only check the file, and fail on a warning.</source>
+        <translation>Vérifie seulement le fichier, et échoue sur un avertissement.</translation>
+    </message>
+    <message>
+        <source>critical: %1</source>
+        <translation>critique&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>warning: %1</source>
+        <translation>avertissement&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Setup requires root. Log in as root, or enable sudo for this machine in Binôme (“elevation”: “sudo” in the profile).</source>
+        <translation>L’installation nécessite root. Connectez-vous en root, ou activez sudo pour cette machine dans Binôme (clé «&#xa0;elevation&#xa0;» à «&#xa0;sudo&#xa0;» dans le profil).</translation>
+    </message>
+    <message>
+        <source>The host key of %1 cannot be checked, because the RevokedHostKeys file %2 is missing or damaged</source>
+        <translation>La clé d’hôte de %1 ne peut pas être vérifiée, car le fichier RevokedHostKeys %2 est absent ou endommagé</translation>
+    </message>
+    <message>
+        <source>%1 offers only SSH algorithms that are too new for Binôme&apos;s SSH library. Add curve25519-sha256 to KexAlgorithms in its sshd_config</source>
+        <translation>%1 ne propose que des algorithmes SSH trop récents pour la bibliothèque SSH de Binôme. Ajoutez curve25519-sha256 à KexAlgorithms dans son sshd_config</translation>
+    </message>
+    <message>
+        <source>The login failed. %1 is a FIDO key, which Binôme can use only through an SSH agent. Load it with ssh-add; if it is loaded, check that the server accepts it</source>
+        <translation>La connexion a échoué. %1 est une clé FIDO, que Binôme ne peut utiliser que par un agent SSH. Chargez-la avec ssh-add&#xa0;; si c’est déjà fait, vérifiez que le serveur l’accepte</translation>
+    </message>
+    <message>
+        <source>Target %1 did not deliver “%2” to everyone: %3.</source>
+        <translation>La destination %1 n’a pas remis «&#xa0;%2&#xa0;» à tous les destinataires&#xa0;: %3.</translation>
+    </message>
+    <message>
+        <source>the server refused the mail for %1</source>
+        <translation>le serveur a refusé le message pour %1</translation>
+    </message>
+    <message>
+        <source>the server replied: %1</source>
+        <translation>le serveur a répondu&#xa0;: %1</translation>
     </message>
 </context>
 <context>
