@@ -24,17 +24,17 @@ bool isVersion(const QByteArray &bytes)
 
 std::optional<RfbGreeting::Security> RfbGreeting::take(const QByteArray &bytes)
 {
-    if (m_told)
+    if (m_isReported)
         return {};
     m_said += bytes.left(enough - m_said.size());
-    const auto security = judged();
-    m_told = security.has_value();
+    const auto security = graded();
+    m_isReported = security.has_value();
     return security;
 }
 
 // With version 3.3 (before 2000), the server sends a four-byte number instead of the list. Its
 // first byte is zero, like that of an empty list.
-std::optional<RfbGreeting::Security> RfbGreeting::judged() const
+std::optional<RfbGreeting::Security> RfbGreeting::graded() const
 {
     using enum Security;
     if (!isVersion(m_said))

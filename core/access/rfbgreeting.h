@@ -23,9 +23,9 @@ public:
     std::optional<Security> take(const QByteArray &bytes);
 
 private:
-    std::optional<Security> judged() const;
+    std::optional<Security> graded() const;
 
     QByteArray m_said;
-    bool m_told = false;
+    bool m_isReported = false;
 };
 } // namespace Core

@@ -16,7 +16,8 @@ class Dispatch
 {
 public:
     // The sender calls this just before sending, possibly more than once. False: the command was
-    // withdrawn and must not be sent. `reportsExit`: whether told() is called if it is ended early.
+    // withdrawn and must not be sent. `reportsExit`: whether noteReply() is called if it is ended
+    // early.
     bool leave(bool reportsExit = false)
     {
         const std::lock_guard lock(m_mutex);
@@ -40,26 +41,26 @@ public:
     }
 
     // Reports whether the process exited after it was asked to terminate.
-    void told(bool ended)
+    void noteReply(bool ended)
     {
         const std::lock_guard lock(m_mutex);
         m_ended = ended;
-        m_told.notify_all();
+        m_replyCondition.notify_all();
     }
-    // Blocks until told() is called. None: no report is expected, or none arrived in time.
+    // Blocks until noteReply() is called. None: no report is expected, or none arrived in time.
     std::optional<bool> awaitEnd(std::chrono::steady_clock::time_point until,
                                  const std::stop_token &stop = {})
     {
         std::unique_lock lock(m_mutex);
         if (m_state == State::Left && m_reportsExit)
-            m_told.wait_until(lock, stop, until, [this] { return m_ended.has_value(); });
+            m_replyCondition.wait_until(lock, stop, until, [this] { return m_ended.has_value(); });
         return m_ended;
     }
 
 private:
     enum class State : unsigned char { Here, Left, WithdrawnUnsent };
     mutable std::mutex m_mutex;
-    std::condition_variable_any m_told;
+    std::condition_variable_any m_replyCondition;
     State m_state = State::Here;
     bool m_reportsExit = false;
     std::optional<bool> m_ended;

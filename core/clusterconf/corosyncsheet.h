@@ -27,8 +27,8 @@ public:
     const QString transport = transportOf(conf, release);
     QList<Finding> findings;
 
-    void tell(const char *id, Severity severity, TextRange at, const char *source, Message text,
-              Message reason = {})
+    void addIssue(const char *id, Severity severity, TextRange at, const char *source, Message text,
+                  Message reason = {})
     {
         findings << Finding{
             QString::fromLatin1(id),     severity, std::move(text),  {}, conf.span(at),
@@ -36,13 +36,13 @@ public:
     }
     void refuse(const char *id, TextRange at, Message text)
     {
-        tell(id, Severity::Blocker, at, corosyncManual, std::move(text),
-             Message::tr("corosync %1 does not start with this file", {majorVersion()}));
+        addIssue(id, Severity::Blocker, at, corosyncManual, std::move(text),
+                 Message::tr("corosync %1 does not start with this file", {majorVersion()}));
     }
     void stopsQdevice(const char *id, TextRange at, Message text)
     {
-        tell(id, Severity::Error, at, "corosync-qdevice(8)", std::move(text),
-             Message::tr("corosync-qdevice does not start"));
+        addIssue(id, Severity::Error, at, "corosync-qdevice(8)", std::move(text),
+                 Message::tr("corosync-qdevice does not start"));
     }
     bool isCorosync2() const { return release == CorosyncRelease::V2; }
     QString majorVersion() const { return QString::number(isCorosync2() ? 2 : 3); }

@@ -24,10 +24,11 @@ void checkConfigVersion(CorosyncSheet &sheet)
     const bool isRequired = sheet.context.byProxmoxVe && sheet.isWhole();
     if (sheet.context.knownVersions.isEmpty() || (version ? *version > highest : !isRequired))
         return;
-    sheet.tell("C36", Severity::Error, sheet.place(u"totem.config_version"), corosyncManual,
-               Message::tr("config_version must be greater than %1", {qint64(highest)}),
-               Message::tr("otherwise a node that was offline keeps its own file, and the newer "
-                           "version cannot be identified"));
+    sheet.addIssue(
+        "C36", Severity::Error, sheet.place(u"totem.config_version"), corosyncManual,
+        Message::tr("config_version must be greater than %1", {qint64(highest)}),
+        Message::tr("otherwise a node that was offline keeps its own file, and the newer "
+                    "version cannot be identified"));
     if (highest < highestVersion)
         sheet.fixBy(u"totem.config_version"_s, QString::number(highest + 1));
 }
@@ -45,10 +46,11 @@ void checkLinkIsKept(CorosyncSheet &sheet, const CorosyncText &running)
                });
     });
     if (!isKept)
-        sheet.tell("C37", Severity::Error, sheet.head(u"nodelist"), corosyncManual,
-                   Message::tr("this file removes all active links"),
-                   Message::tr("the nodes can lose contact: add the new link first, and remove the "
-                               "old one once the new one is connected"));
+        sheet.addIssue(
+            "C37", Severity::Error, sheet.head(u"nodelist"), corosyncManual,
+            Message::tr("this file removes all active links"),
+            Message::tr("the nodes can lose contact: add the new link first, and remove the "
+                        "old one once the new one is connected"));
 }
 
 void reportChange(CorosyncSheet &sheet, const CorosyncChange &change)
@@ -57,19 +59,21 @@ void reportChange(CorosyncSheet &sheet, const CorosyncChange &change)
         = change.after ? change.after->whole : sheet.head(change.path.section(u'.', 0, 0));
     const char *const id = change.path.startsWith(u"nodelist.") ? "C37" : "C38";
     if (change.applies == Applies::ReloadFails)
-        sheet.tell("C37", Severity::Error, at, corosyncManual,
-                   Message::tr("%1 of %2 cannot be changed on a running link",
-                               {change.key(), change.subject}),
-                   Message::tr("corosync rejects the reload: remove the link in one version, and "
-                               "add it again in the next"));
+        sheet.addIssue(
+            "C37", Severity::Error, at, corosyncManual,
+            Message::tr("%1 of %2 cannot be changed on a running link",
+                        {change.key(), change.subject}),
+            Message::tr("corosync rejects the reload: remove the link in one version, and "
+                        "add it again in the next"));
     else if (change.applies == Applies::OnClusterRestart)
-        sheet.tell(id, Severity::Error, at, corosyncManual,
-                   Message::tr("%1 of %2 cannot be changed while corosync %3 is running",
-                               {change.key(), change.subject, sheet.majorVersion()}),
-                   Message::tr("the first node that restarts could not rejoin: stop the cluster on "
-                               "all nodes, then replace the file on each"));
+        sheet.addIssue(
+            id, Severity::Error, at, corosyncManual,
+            Message::tr("%1 of %2 cannot be changed while corosync %3 is running",
+                        {change.key(), change.subject, sheet.majorVersion()}),
+            Message::tr("the first node that restarts could not rejoin: stop the cluster on "
+                        "all nodes, then replace the file on each"));
     else if (change.applies == Applies::OnRestart)
-        sheet.tell(
+        sheet.addIssue(
             "C38", Severity::Warning, at, corosyncManual,
             Message::tr("%1 takes effect only after a restart of corosync", {change.key()}),
             Message::tr(
@@ -89,14 +93,15 @@ void checkReload(CorosyncSheet &sheet, const CorosyncText &running)
         return;
     const TextRange device = sheet.head(u"quorum.device");
     if (running.has(u"quorum.device"))
-        sheet.tell("C38", Severity::Warning, device, "corosync-qdevice(8)",
-                   Message::tr("%1 takes effect only after a restart of corosync-qdevice",
-                               {qdeviceKeys.join(u", "_s)}),
-                   Message::tr("stop it on all nodes, then start it on all nodes"));
+        sheet.addIssue("C38", Severity::Warning, device, "corosync-qdevice(8)",
+                       Message::tr("%1 takes effect only after a restart of corosync-qdevice",
+                                   {qdeviceKeys.join(u", "_s)}),
+                       Message::tr("stop it on all nodes, then start it on all nodes"));
     else
-        sheet.tell("C38", Severity::Warning, device, "corosync-qdevice(8)",
-                   Message::tr("the quorum device votes only once corosync-qdevice is started on "
-                               "each node"));
+        sheet.addIssue(
+            "C38", Severity::Warning, device, "corosync-qdevice(8)",
+            Message::tr("the quorum device votes only once corosync-qdevice is started on "
+                        "each node"));
 }
 
 QList<Finding> findingsFor(CorosyncRelease release, const CorosyncText &conf,

@@ -71,7 +71,7 @@ void checkTiming(CorosyncSheet &sheet)
     const qint64 coefficient = sheet.number(u"totem.token_coefficient").value_or(650);
     checkShortestTimes(sheet, token + (coefficient * std::max<qint64>(0, sheet.nodes.size() - 2)));
     if (token < shortToken) {
-        sheet.tell(
+        sheet.addIssue(
             "C32", Severity::Warning, sheet.place(u"totem.token"), corosyncManual,
             Message::tr("the token timeout (%1 ms) is very short", {token}),
             Message::tr("a brief switch outage or a busy node is then treated as a node failure"));
@@ -80,7 +80,7 @@ void checkTiming(CorosyncSheet &sheet)
     const qint64 least = (token * 12 + 9) / 10;
     const qint64 consensus = totemTime(sheet, u"consensus"_s, least);
     if (consensus < least) {
-        sheet.tell(
+        sheet.addIssue(
             "C32", Severity::Error, sheet.place(u"totem.consensus"), corosyncManual,
             Message::tr("consensus must be at least 1.2 times the token timeout: %1 ms", {least}),
             Message::tr("the nodes would time out before reaching consensus"));
@@ -172,9 +172,9 @@ void checkDuplicates(CorosyncSheet &sheet)
     QSet<QString> seen;
     const auto add = [&](const QString &kind, const QString &value, TextRange at) {
         if (seen.contains(kind + u' ' + value))
-            sheet.tell("C33", Severity::Blocker, at, corosyncManual,
-                       Message::tr("“%1” is used twice", {value}),
-                       Message::tr("node names, node IDs and link addresses must be unique"));
+            sheet.addIssue("C33", Severity::Blocker, at, corosyncManual,
+                           Message::tr("“%1” is used twice", {value}),
+                           Message::tr("node names, node IDs and link addresses must be unique"));
         seen.insert(kind + u' ' + value);
     };
     for (const NodelistEntry &node : sheet.nodes) {

@@ -13,9 +13,10 @@ namespace
 {
 void stopsVotequorum(CorosyncSheet &sheet, const char *id, TextRange at, Message text)
 {
-    sheet.tell(id, Severity::Error, at, votequorumManual, std::move(text),
-               Message::tr("if corosync is running, it disables the quorum device and then fails "
-                           "at its next start"));
+    sheet.addIssue(
+        id, Severity::Error, at, votequorumManual, std::move(text),
+        Message::tr("if corosync is running, it disables the quorum device and then fails "
+                    "at its next start"));
 }
 
 void checkDeviceVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
@@ -63,25 +64,26 @@ void checkQuorumServer(CorosyncSheet &sheet)
         sheet.stopsQdevice("C34", device,
                            Message::tr("the net section of the quorum device has no host"));
     else if (addressKind(host) == AddressKind::Invalid)
-        sheet.tell("C34", Severity::Error, hostLine, "corosync-qdevice(8)",
-                   Message::tr("“%1” is not an IP address or a host name", {host}),
-                   Message::tr("the nodes cannot connect to the quorum server"));
+        sheet.addIssue("C34", Severity::Error, hostLine, "corosync-qdevice(8)",
+                       Message::tr("“%1” is not an IP address or a host name", {host}),
+                       Message::tr("the nodes cannot connect to the quorum server"));
     if (conf.has(u"totem") && conf.value(u"totem.cluster_name").isEmpty())
         sheet.stopsQdevice("C34", device, Message::tr("a quorum device requires cluster_name"));
     for (const NodelistEntry &node : sheet.nodes) {
         const bool isItsAddress = std::ranges::any_of(
             node.links, [&](const CorosyncSetting *link) { return link->value == host; });
         if (!host.isEmpty() && (isItsAddress || node.name.compare(host, Qt::CaseInsensitive) == 0))
-            sheet.tell("C34", Severity::Warning, hostLine, "corosync-qdevice(8)",
-                       Message::tr("the quorum server runs on node %1", {node.label()}),
-                       Message::tr("if that node fails, both votes are lost: use a third machine"));
+            sheet.addIssue(
+                "C34", Severity::Warning, hostLine, "corosync-qdevice(8)",
+                Message::tr("the quorum server runs on node %1", {node.label()}),
+                Message::tr("if that node fails, both votes are lost: use a third machine"));
     }
     const quint32 tieBreaker = conf.value(u"quorum.device.net.tie_breaker").toUInt();
     if (tieBreaker > 0
         && std::ranges::count(sheet.nodes, tieBreaker, &NodelistEntry::effectiveId) == 0)
-        sheet.tell("C34", Severity::Warning, sheet.place(u"quorum.device.net.tie_breaker"),
-                   "corosync-qdevice(8)",
-                   Message::tr("no node has the ID %1", {QString::number(tieBreaker)}));
+        sheet.addIssue("C34", Severity::Warning, sheet.place(u"quorum.device.net.tie_breaker"),
+                       "corosync-qdevice(8)",
+                       Message::tr("no node has the ID %1", {QString::number(tieBreaker)}));
 }
 
 void checkDevice(CorosyncSheet &sheet, const ConfiguredVotes &votes)
@@ -105,14 +107,14 @@ void checkTwoNode(CorosyncSheet &sheet)
     const CorosyncText &conf = sheet.conf;
     const TextRange line = sheet.place(u"quorum.two_node");
     if (const std::optional<Severity> severity = sheet.severityOnProxmoxVe()) {
-        sheet.tell("C18", *severity, line, votequorumManual,
-                   Message::tr("two_node is incompatible with Proxmox VE HA"),
-                   Message::tr("Proxmox VE only: nodes self-fence when they lose quorum, which "
-                               "never happens with two_node"));
+        sheet.addIssue("C18", *severity, line, votequorumManual,
+                       Message::tr("two_node is incompatible with Proxmox VE HA"),
+                       Message::tr("Proxmox VE only: nodes self-fence when they lose quorum, which "
+                                   "never happens with two_node"));
         sheet.fixBy(u"quorum.two_node"_s, u"0"_s);
     }
     if (conf.find(u"quorum.wait_for_all") && !conf.isOn(u"quorum.wait_for_all")) {
-        sheet.tell(
+        sheet.addIssue(
             "C19", Severity::Error, sheet.place(u"quorum.wait_for_all"), votequorumManual,
             Message::tr("wait_for_all is disabled while two_node is set"),
             Message::tr(
@@ -120,12 +122,13 @@ void checkTwoNode(CorosyncSheet &sheet)
         sheet.fixBy(u"quorum.wait_for_all"_s, u"1"_s);
     }
     if (conf.isOn(u"quorum.auto_tie_breaker")) {
-        sheet.tell("C17", Severity::Warning, line, votequorumManual,
-                   Message::tr("corosync ignores two_node when auto_tie_breaker is set"));
+        sheet.addIssue("C17", Severity::Warning, line, votequorumManual,
+                       Message::tr("corosync ignores two_node when auto_tie_breaker is set"));
     } else if (sheet.nodes.size() > 2) {
-        sheet.tell("C35", Severity::Error, line, votequorumManual,
-                   Message::tr("two_node is set with more than two nodes"),
-                   Message::tr("two partitions of the cluster can have quorum at the same time"));
+        sheet.addIssue(
+            "C35", Severity::Error, line, votequorumManual,
+            Message::tr("two_node is set with more than two nodes"),
+            Message::tr("two partitions of the cluster can have quorum at the same time"));
         sheet.fixBy(u"quorum.two_node"_s, u"0"_s);
     }
 }
@@ -147,27 +150,28 @@ void checkExpectedVotes(CorosyncSheet &sheet, const ConfiguredVotes &votes)
     // A partition that starts alone knows only expected_votes, not the votes of the others.
     if (votes.expected > 0 && 2 * ((votes.expected / 2) + 1) <= total
         && !(hasDevice && votes.expected - votes.device < 2)) {
-        sheet.tell("C35", Severity::Error, line, votequorumManual,
-                   Message::tr("expected_votes is %1, but the cluster has %2 votes",
-                               {votes.expected, total}),
-                   Message::tr("two partitions of the cluster can have quorum at the same time"));
+        sheet.addIssue(
+            "C35", Severity::Error, line, votequorumManual,
+            Message::tr("expected_votes is %1, but the cluster has %2 votes",
+                        {votes.expected, total}),
+            Message::tr("two partitions of the cluster can have quorum at the same time"));
         sheet.fixBy(u"quorum.expected_votes"_s, QString::number(total));
     } else if (neededAtStart > total) {
-        sheet.tell("C35", Severity::Error, line, votequorumManual,
-                   Message::tr("quorum requires %1 votes, but the cluster has %2: check "
-                               "expected_votes and quorum_votes",
-                               {neededAtStart, total}),
-                   Message::tr("the cluster has no quorum after its next start"));
+        sheet.addIssue("C35", Severity::Error, line, votequorumManual,
+                       Message::tr("quorum requires %1 votes, but the cluster has %2: check "
+                                   "expected_votes and quorum_votes",
+                                   {neededAtStart, total}),
+                       Message::tr("the cluster has no quorum after its next start"));
     } else if (sheet.nodes.size() == 2 && !hasDevice && !conf.isOn(u"quorum.two_node")) {
-        sheet.tell(
+        sheet.addIssue(
             "C35", Severity::Warning, sheet.head(u"quorum"), votequorumManual,
             Message::tr("two nodes without a quorum server"),
             Message::tr(
                 "if one node fails, the other loses quorum and also stops: add a quorum server"));
     } else if (votes.expected > total) {
-        sheet.tell("C35", Severity::Warning, line, votequorumManual,
-                   Message::tr("expected_votes is %1, but the cluster has %2 votes",
-                               {votes.expected, total}));
+        sheet.addIssue("C35", Severity::Warning, line, votequorumManual,
+                       Message::tr("expected_votes is %1, but the cluster has %2 votes",
+                                   {votes.expected, total}));
     }
 }
 
@@ -175,7 +179,7 @@ void checkVotequorum(CorosyncSheet &sheet, const ConfiguredVotes &votes)
 {
     const CorosyncText &conf = sheet.conf;
     if (conf.value(u"quorum.provider").isEmpty()) {
-        sheet.tell(
+        sheet.addIssue(
             "C35", Severity::Error, sheet.head(u"quorum"), votequorumManual,
             Message::tr("the quorum section does not set provider: corosync_votequorum"),
             Message::tr("votes are not counted, so both nodes keep running after a network split"));

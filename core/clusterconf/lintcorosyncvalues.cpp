@@ -180,9 +180,9 @@ void checkProxmoxVeGrammar(CorosyncSheet &sheet, Severity severity)
     static const QRegularExpression opening(uR"(^\S+\s+\{$)"_s);
     const CorosyncText &conf = sheet.conf;
     const auto report = [&](TextRange at, Message text) {
-        sheet.tell("C39", severity, at, "pvecm(1)", std::move(text),
-                   Message::tr("if this file is for Proxmox VE, pvecm and the web interface "
-                               "cannot read it"));
+        sheet.addIssue("C39", severity, at, "pvecm(1)", std::move(text),
+                       Message::tr("if this file is for Proxmox VE, pvecm and the web interface "
+                                   "cannot read it"));
     };
     const auto fits = [&](const QRegularExpression &form, TextRange at) {
         return form.match(conf.text().sliced(at.start, at.size)).hasMatch();

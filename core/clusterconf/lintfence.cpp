@@ -18,9 +18,9 @@ void checkUse(LintSheet &sheet, int use)
 {
     const QString name = sheet.nameOf(use);
     if (!name.isEmpty() && sheet.deviceNamed(name) < 0)
-        sheet.tell("C04", Severity::Blocker, sheet.place(use, u"name"), "fenced(8)",
-                   Message::tr("fence device “%1” is not defined", {name}),
-                   Message::tr("the method fails, and the configuration does not validate"));
+        sheet.addIssue("C04", Severity::Blocker, sheet.place(use, u"name"), "fenced(8)",
+                       Message::tr("fence device “%1” is not defined", {name}),
+                       Message::tr("the method fails, and the configuration does not validate"));
 }
 
 // A method without devices counts as none: it has nothing that could succeed.
@@ -35,16 +35,16 @@ void checkConfNode(LintSheet &sheet, int node)
                      return sheet.deviceOf(use) >= 0;
                  });
         if (uses.isEmpty())
-            sheet.tell("C04", Severity::Error, sheet.place(method), "fenced(8)",
-                       Message::tr("the method “%1” has no device", {sheet.nameOf(method)}),
-                       Message::tr("the method always fails"));
+            sheet.addIssue("C04", Severity::Error, sheet.place(method), "fenced(8)",
+                           Message::tr("the method “%1” has no device", {sheet.nameOf(method)}),
+                           Message::tr("the method always fails"));
     }
     if (!usable)
-        sheet.tell("C04", Severity::Blocker, sheet.place(node), "fenced(8)",
-                   Message::tr("%1 cannot be fenced: no method uses a defined device",
-                               {sheet.nameOf(node)}),
-                   Message::tr("if this node fails, fenced retries indefinitely, and no guest "
-                               "fails over until you run fence_ack_manual"));
+        sheet.addIssue("C04", Severity::Blocker, sheet.place(node), "fenced(8)",
+                       Message::tr("%1 cannot be fenced: no method uses a defined device",
+                                   {sheet.nameOf(node)}),
+                       Message::tr("if this node fails, fenced retries indefinitely, and no guest "
+                                   "fails over until you run fence_ack_manual"));
 }
 
 void addDomains(const LintSheet &sheet, int method, QStringList &domains)
@@ -77,11 +77,11 @@ void checkSecondMethod(LintSheet &sheet, int node)
     for (const int method : sheet.methodsOf(node))
         addDomains(sheet, method, domains);
     if (domains.size() == 1)
-        sheet.tell("C05", Severity::Warning, sheet.place(sheet.methodsOf(node).first()),
-                   "fenced(8)",
-                   Message::tr("%1 has no fallback fence method: it depends on %2",
-                               {sheet.nameOf(node), domains.first()}),
-                   singleMethodRisk(domains.first()));
+        sheet.addIssue("C05", Severity::Warning, sheet.place(sheet.methodsOf(node).first()),
+                       "fenced(8)",
+                       Message::tr("%1 has no fallback fence method: it depends on %2",
+                                   {sheet.nameOf(node), domains.first()}),
+                       singleMethodRisk(domains.first()));
 }
 
 // The schema on the nodes accepts any name; fenced fails only when it has to fence.
@@ -89,9 +89,10 @@ void checkAgentName(LintSheet &sheet, int device)
 {
     const QString agent = sheet.at(device).value(u"agent");
     if (!agent.isEmpty() && !isPackagedAgent(agent))
-        sheet.tell("fence.agent", Severity::Note, sheet.place(device, u"agent"), "fence-agents 4.0",
-                   Message::tr("fence agent “%1” is not provided by any package", {agent}),
-                   Message::tr("it must be installed in /usr/sbin on each node, or fencing fails"));
+        sheet.addIssue(
+            "fence.agent", Severity::Note, sheet.place(device, u"agent"), "fence-agents 4.0",
+            Message::tr("fence agent “%1” is not provided by any package", {agent}),
+            Message::tr("it must be installed in /usr/sbin on each node, or fencing fails"));
 }
 
 void checkAgents(LintSheet &sheet)
@@ -99,7 +100,7 @@ void checkAgents(LintSheet &sheet)
     for (const int device : sheet.devices) {
         checkAgentName(sheet, device);
         if (sheet.at(device).value(u"agent") == u"fence_manual")
-            sheet.tell(
+            sheet.addIssue(
                 "C06", Severity::Error, sheet.place(device, u"agent"), "fence_ack_manual(8)",
                 Message::tr("fence_manual does not fence the node"),
                 Message::tr("it waits for manual confirmation, and was removed in cluster 3"));
@@ -108,11 +109,12 @@ void checkAgents(LintSheet &sheet)
         const ConfElement &element = sheet.at(i);
         const bool device = element.name == u"device" || element.name == u"fencedevice";
         if (device && element.value(u"method") == u"cycle")
-            sheet.tell("C06", Severity::Error, sheet.place(i, u"method"), "fence_ipmilan(8)",
-                       Message::tr("method “cycle” may report success before the node is off"),
-                       Message::tr("guests can start on the other node while the fenced node is "
-                                   "still writing; “onoff” verifies that the node is off"),
-                       sheet.setting(i, u"method"_s, u"onoff"_s));
+            sheet.addIssue(
+                "C06", Severity::Error, sheet.place(i, u"method"), "fence_ipmilan(8)",
+                Message::tr("method “cycle” may report success before the node is off"),
+                Message::tr("guests can start on the other node while the fenced node is "
+                            "still writing; “onoff” verifies that the node is off"),
+                sheet.setting(i, u"method"_s, u"onoff"_s));
     }
 }
 
@@ -156,14 +158,14 @@ void checkRace(LintSheet &sheet)
     const QString first = sheet.nameOf(sheet.nodes[0]);
     const QString second = sheet.nameOf(sheet.nodes[1]);
     if (delays[0] == delays[1])
-        sheet.tell("C07", Severity::Warning, sheet.place(firstUse(sheet, sheet.nodes[0])),
-                   "fenced(8)",
-                   Message::tr("%1 and %2 have the same fence delay, or none", {first, second}),
-                   Message::tr("if only the cluster network fails, the nodes may power each other "
-                               "off at the same time (fence race)"),
-                   fenceDelayFix(sheet, sheet.nodes[oneHolds ? only : 0]));
+        sheet.addIssue(
+            "C07", Severity::Warning, sheet.place(firstUse(sheet, sheet.nodes[0])), "fenced(8)",
+            Message::tr("%1 and %2 have the same fence delay, or none", {first, second}),
+            Message::tr("if only the cluster network fails, the nodes may power each other "
+                        "off at the same time (fence race)"),
+            fenceDelayFix(sheet, sheet.nodes[oneHolds ? only : 0]));
     else if (oneHolds && delays[only] < delays[1 - only])
-        sheet.tell(
+        sheet.addIssue(
             "C07", Severity::Warning, sheet.place(firstUse(sheet, sheet.nodes[1 - only])),
             "fenced(8)",
             Message::tr("the delay protects %1, but the guests run on %2",
@@ -189,12 +191,12 @@ void checkSharedBmc(LintSheet &sheet)
                 if (known == users.constEnd())
                     users.insert(address, node);
                 if (!address.isEmpty() && other != node)
-                    sheet.tell("fence.same", Severity::Error, sheet.place(use, u"name"),
-                               "fence_ipmilan(8)",
-                               Message::tr("%1 and %2 are fenced by the same BMC %3",
-                                           {sheet.nameOf(other), sheet.nameOf(node), address}),
-                               Message::tr("a BMC controls a single server, so the wrong node "
-                                           "could be powered off"));
+                    sheet.addIssue("fence.same", Severity::Error, sheet.place(use, u"name"),
+                                   "fence_ipmilan(8)",
+                                   Message::tr("%1 and %2 are fenced by the same BMC %3",
+                                               {sheet.nameOf(other), sheet.nameOf(node), address}),
+                                   Message::tr("a BMC controls a single server, so the wrong node "
+                                               "could be powered off"));
             }
         }
     }
@@ -204,8 +206,9 @@ void checkConfUnused(LintSheet &sheet)
 {
     for (const int device : sheet.devices) {
         if (sheet.usesOfDevice(device).isEmpty())
-            sheet.tell("fence.unused", Severity::Note, sheet.place(device), "fenced(8)",
-                       Message::tr("no node uses the fence device “%1”", {sheet.nameOf(device)}));
+            sheet.addIssue(
+                "fence.unused", Severity::Note, sheet.place(device), "fenced(8)",
+                Message::tr("no node uses the fence device “%1”", {sheet.nameOf(device)}));
     }
 }
 
@@ -227,7 +230,7 @@ void checkCipher(LintSheet &sheet, int device)
 {
     const ConfElement &element = sheet.at(device);
     if (!deviceAttributeOf(sheet, device, u"cipher"))
-        sheet.tell(
+        sheet.addIssue(
             "fence.cipher", Severity::Warning, sheet.place(device), "fence_ipmilan(8)",
             Message::tr(
                 "“%1” has no cipher setting: since Proxmox VE 3.3, its agent defaults to suite 0",
@@ -258,7 +261,7 @@ void checkLanplus(LintSheet &sheet)
         }
         if (agent != u"fence_ipmilan")
             continue;
-        sheet.tell(
+        sheet.addIssue(
             "fence.lanplus", Severity::Warning, sheet.place(device), "fence_ipmilan(8)",
             said ? Message::tr("“%1” has lanplus=\"%2\", which is treated as disabled since "
                                "Proxmox VE 3.3 and as enabled in earlier versions",

@@ -26,12 +26,13 @@ void checkMethodNames(LintSheet &sheet, int node)
     for (const int method : sheet.methodsOf(node)) {
         const QString name = sheet.nameOf(method);
         if (seen.contains(name))
-            sheet.tell("fence.method", Severity::Error, sheet.place(method, u"name"),
-                       "fence/libfence/agent.c",
-                       Message::tr("%1 has two methods called “%2”", {sheet.nameOf(node), name}),
-                       Message::tr("fenced looks up methods by name, so the second would use the "
-                                   "devices of the first"),
-                       sheet.setting(method, u"name"_s, freeMethodName(sheet.document, node)));
+            sheet.addIssue(
+                "fence.method", Severity::Error, sheet.place(method, u"name"),
+                "fence/libfence/agent.c",
+                Message::tr("%1 has two methods called “%2”", {sheet.nameOf(node), name}),
+                Message::tr("fenced looks up methods by name, so the second would use the "
+                            "devices of the first"),
+                sheet.setting(method, u"name"_s, freeMethodName(sheet.document, node)));
         seen.insert(name);
     }
 }
@@ -40,16 +41,17 @@ void checkCounts(LintSheet &sheet, int node)
 {
     const QList<int> methods = sheet.methodsOf(node);
     if (methods.size() > mostMethods)
-        sheet.tell(
+        sheet.addIssue(
             "fence.count", Severity::Error, sheet.place(methods.at(mostMethods)),
             "fence/libfence/agent.c",
             Message::tr("fenced uses only the first %1 methods", {QString::number(mostMethods)}));
     for (const int method : methods) {
         if (sheet.usesOf(method).size() > mostDevices)
-            sheet.tell("fence.count", Severity::Error,
-                       sheet.place(sheet.usesOf(method).at(mostDevices)), "fence/libfence/agent.c",
-                       Message::tr("fenced uses only the first %1 devices of a method",
-                                   {QString::number(mostDevices)}));
+            sheet.addIssue("fence.count", Severity::Error,
+                           sheet.place(sheet.usesOf(method).at(mostDevices)),
+                           "fence/libfence/agent.c",
+                           Message::tr("fenced uses only the first %1 devices of a method",
+                                       {QString::number(mostDevices)}));
     }
 }
 
@@ -74,17 +76,18 @@ void checkSupplies(LintSheet &sheet, int method)
         if (isOutlet(sheet, use) && (action.isEmpty() || action == u"reboot"))
             rebooting << use;
         if (action == u"on" && !off && isOutlet(sheet, use))
-            sheet.tell(
+            sheet.addIssue(
                 "fence.on", Severity::Error, sheet.place(use, u"action"), "fenced(8)",
                 Message::tr("this method has an “on” action without a preceding “off” action"),
                 Message::tr("the method would report success without powering off the node"));
         off = off || action == u"off";
     }
     if (rebooting.size() > 1)
-        sheet.tell("fence.supplies", Severity::Error, sheet.place(rebooting.first()), "fenced(8)",
-                   Message::tr("the two power supplies are cycled one after the other"),
-                   Message::tr("the server stays powered; use a single method that turns all "
-                               "outlets off, then back on"));
+        sheet.addIssue("fence.supplies", Severity::Error, sheet.place(rebooting.first()),
+                       "fenced(8)",
+                       Message::tr("the two power supplies are cycled one after the other"),
+                       Message::tr("the server stays powered; use a single method that turns all "
+                                   "outlets off, then back on"));
 }
 
 // Reports a method whose devices, of any agent, only power on.
@@ -95,9 +98,10 @@ void checkPowerOnOnly(LintSheet &sheet, int method)
         return actionOf(sheet, use) == u"on" && !isOutlet(sheet, use);
     });
     if (onlyOn)
-        sheet.tell("fence.on", Severity::Error, sheet.place(uses.first(), u"action"), "fenced(8)",
-                   Message::tr("this method has only an “on” action"),
-                   Message::tr("the method would report success without powering off the node"));
+        sheet.addIssue(
+            "fence.on", Severity::Error, sheet.place(uses.first(), u"action"), "fenced(8)",
+            Message::tr("this method has only an “on” action"),
+            Message::tr("the method would report success without powering off the node"));
 }
 
 // Reports conflicting values: the agent reads those of <fencedevice> last.
@@ -109,7 +113,7 @@ void checkOverrides(LintSheet &sheet, int use)
     for (const ConfAttribute &attribute : sheet.at(use).attributes) {
         const ConfAttribute *other = sheet.at(device).attribute(attribute.name);
         if (attribute.name != u"name" && other && other->value != attribute.value)
-            sheet.tell(
+            sheet.addIssue(
                 "fence.override", Severity::Warning, attribute.range, "fence/libfence/agent.c",
                 Message::tr("“%1” has no effect here: the fence device overrides it",
                             {attribute.name}),
@@ -132,7 +136,7 @@ void checkArguments(LintSheet &sheet, int node, int use)
         }
     }
     if (bytes > mostArguments)
-        sheet.tell(
+        sheet.addIssue(
             "fence.arguments", Severity::Error, sheet.place(use), "fence/libfence/agent.c",
             Message::tr("the arguments of this device are longer than %1", {Bytes{mostArguments}}),
             Message::tr("fenced refuses to run the agent"));
@@ -160,30 +164,32 @@ void checkFenceDaemon(LintSheet &sheet)
     using namespace std::chrono_literals;
     const int daemon = sheet.document.indexOf({u"fence_daemon"});
     if (daemon >= 0 && sheet.isOn(daemon, u"clean_start"))
-        sheet.tell("C14", Severity::Error, sheet.place(daemon, u"clean_start"), "fenced(8)",
-                   Message::tr("clean_start skips fencing of nodes that are missing at startup"),
-                   Message::tr("a missing node may still be running its guests, so two instances "
-                               "would write to the same disks"),
-                   sheet.removing(daemon, u"clean_start"_s));
+        sheet.addIssue(
+            "C14", Severity::Error, sheet.place(daemon, u"clean_start"), "fenced(8)",
+            Message::tr("clean_start skips fencing of nodes that are missing at startup"),
+            Message::tr("a missing node may still be running its guests, so two instances "
+                        "would write to the same disks"),
+            sheet.removing(daemon, u"clean_start"_s));
     if (daemon >= 0 && sheet.isOn(daemon, u"post_fail_delay"))
-        sheet.tell("C14", Severity::Warning, sheet.place(daemon, u"post_fail_delay"), "fenced(8)",
-                   Message::tr("post_fail_delay adds %1 s to every failover",
-                               {sheet.at(daemon).value(u"post_fail_delay")}),
-                   {}, sheet.removing(daemon, u"post_fail_delay"_s));
+        sheet.addIssue("C14", Severity::Warning, sheet.place(daemon, u"post_fail_delay"),
+                       "fenced(8)",
+                       Message::tr("post_fail_delay adds %1 s to every failover",
+                                   {sheet.at(daemon).value(u"post_fail_delay")}),
+                       {}, sheet.removing(daemon, u"post_fail_delay"_s));
     const std::chrono::seconds gap = sheet.context.bootGap.value_or(20s); // typical for two servers
     const int delay = daemon < 0 ? 6 : sheet.number(daemon, u"post_join_delay").value_or(6);
     if (sheet.nodes.size() < 2 || delay < 0 || std::chrono::seconds(delay) >= gap)
         return;
-    sheet.tell("C14", Severity::Warning, sheet.place(std::max(daemon, 0), u"post_join_delay"),
-               "fenced(8)",
-               Message::tr("at startup, a node waits %1 s for its peer before fencing it",
-                           {QString::number(delay)}),
-               sheet.context.bootGap
-                   ? Message::tr("the second node joined %1 s after the first",
-                                 {QString::number(gap.count())})
-                   : Message::tr("boot times often differ by more than this delay, so the node "
-                                 "that boots first fences the other"),
-               sheet.setting(u"fence_daemon"_s, u"post_join_delay"_s,
-                             QString::number(std::max<qint64>(30, gap.count()))));
+    sheet.addIssue("C14", Severity::Warning, sheet.place(std::max(daemon, 0), u"post_join_delay"),
+                   "fenced(8)",
+                   Message::tr("at startup, a node waits %1 s for its peer before fencing it",
+                               {QString::number(delay)}),
+                   sheet.context.bootGap
+                       ? Message::tr("the second node joined %1 s after the first",
+                                     {QString::number(gap.count())})
+                       : Message::tr("boot times often differ by more than this delay, so the node "
+                                     "that boots first fences the other"),
+                   sheet.setting(u"fence_daemon"_s, u"post_join_delay"_s,
+                                 QString::number(std::max<qint64>(30, gap.count()))));
 }
 } // namespace Core

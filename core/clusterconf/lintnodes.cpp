@@ -16,13 +16,13 @@ void checkConfNames(LintSheet &sheet)
         const QString name = sheet.nameOf(node);
         const TextRange place = sheet.place(node, u"name");
         if (const auto first = seen.constFind(name); first != seen.constEnd())
-            sheet.tell("conf.node.name", Severity::Error, place, "cman(5)",
-                       Message::tr("duplicate node name %1 (also in line %2)",
-                                   {name, QString::number(sheet.document.span(*first).line)}),
-                       Message::tr("it is undefined which entry the daemons use"));
+            sheet.addIssue("conf.node.name", Severity::Error, place, "cman(5)",
+                           Message::tr("duplicate node name %1 (also in line %2)",
+                                       {name, QString::number(sheet.document.span(*first).line)}),
+                           Message::tr("it is undefined which entry the daemons use"));
         seen.insert(name, place);
         if (name.startsWith(u"127.") || name == u"::1" || name.startsWith(u"localhost"))
-            sheet.tell(
+            sheet.addIssue(
                 "conf.node.loopback", Severity::Error, place, "cman-preconfig.c",
                 Message::tr("%1 is a loopback name or address", {name}),
                 Message::tr("cman does not start if the node name resolves to a loopback address"));
@@ -38,16 +38,16 @@ void checkIds(LintSheet &sheet)
         if (!id)
             continue;
         if (seen.contains(*id))
-            sheet.tell("conf.node.id", Severity::Error, sheet.place(node, u"nodeid"), "cman(5)",
-                       Message::tr("%1 and %2 both have nodeid %3",
-                                   {sheet.nameOf(seen.value(*id)), sheet.nameOf(node),
-                                    QString::number(*id)}),
-                       Message::tr("the second node to join is rejected"));
+            sheet.addIssue("conf.node.id", Severity::Error, sheet.place(node, u"nodeid"), "cman(5)",
+                           Message::tr("%1 and %2 both have nodeid %3",
+                                       {sheet.nameOf(seen.value(*id)), sheet.nameOf(node),
+                                        QString::number(*id)}),
+                           Message::tr("the second node to join is rejected"));
         seen.insert(*id, node);
     }
     const bool gap = !seen.isEmpty() && seen.lastKey() - seen.firstKey() >= seen.size();
     if (gap)
-        sheet.tell(
+        sheet.addIssue(
             "conf.node.gap", Severity::Note, sheet.place(seen.last(), u"nodeid"), "cman(5)",
             message(QT_TRANSLATE_N_NOOP(
                         "Core", "node IDs are not consecutive: the highest is %1 for %n node(s)"),
@@ -55,10 +55,10 @@ void checkIds(LintSheet &sheet)
             Message::tr("this is allowed"));
     constexpr int highestOnDisk = 16;
     if (!sheet.all({u"quorumd"}).isEmpty() && !seen.isEmpty() && seen.lastKey() > highestOnDisk)
-        sheet.tell("conf.node.disk", Severity::Error, sheet.place(seen.last(), u"nodeid"),
-                   "qdisk(5)",
-                   Message::tr("nodeid %1 exceeds the quorum disk limit of %2",
-                               {QString::number(seen.lastKey()), QString::number(highestOnDisk)}));
+        sheet.addIssue(
+            "conf.node.disk", Severity::Error, sheet.place(seen.last(), u"nodeid"), "qdisk(5)",
+            Message::tr("nodeid %1 exceeds the quorum disk limit of %2",
+                        {QString::number(seen.lastKey()), QString::number(highestOnDisk)}));
 }
 
 // --- the cluster network ---
@@ -67,17 +67,18 @@ void checkConfTotem(LintSheet &sheet)
 {
     for (const int totem : sheet.all({u"totem"})) {
         if (sheet.at(totem).attribute(u"transport"))
-            sheet.tell("conf.transport", Severity::Error, sheet.place(totem, u"transport"),
-                       "cman-preconfig.c", Message::tr("transport is not allowed in <totem>"),
-                       Message::tr("cman will not start; this attribute belongs in <cman>"),
-                       sheet.removing(totem, QStringLiteral("transport")));
+            sheet.addIssue("conf.transport", Severity::Error, sheet.place(totem, u"transport"),
+                           "cman-preconfig.c", Message::tr("transport is not allowed in <totem>"),
+                           Message::tr("cman will not start; this attribute belongs in <cman>"),
+                           sheet.removing(totem, QStringLiteral("transport")));
         const ConfAttribute *token = sheet.at(totem).attribute(u"token");
         if (token && leadingNumber(token->value).value_or(0) <= 0)
-            sheet.tell("conf.token", Severity::Error, token->range, "cman(5)",
-                       Message::tr("the token “%1” is not a time in milliseconds", {token->value}));
+            sheet.addIssue(
+                "conf.token", Severity::Error, token->range, "cman(5)",
+                Message::tr("the token “%1” is not a time in milliseconds", {token->value}));
         if (sheet.document.children(totem, u"interface").size() > 2)
-            sheet.tell("conf.rings", Severity::Error, sheet.place(totem), "cman-preconfig.c",
-                       Message::tr("corosync supports at most two rings"), cmanWillNotStart());
+            sheet.addIssue("conf.rings", Severity::Error, sheet.place(totem), "cman-preconfig.c",
+                           Message::tr("corosync supports at most two rings"), cmanWillNotStart());
     }
 }
 
@@ -88,10 +89,10 @@ void checkBroadcast(LintSheet &sheet)
         return;
     const QString transport = sheet.at(cman).value(u"transport");
     if (!transport.isEmpty() && transport != u"udpb")
-        sheet.tell("conf.broadcast", Severity::Error, sheet.place(cman, u"broadcast"),
-                   "cman-preconfig.c",
-                   Message::tr("broadcast cannot be used with the %1 transport", {transport}),
-                   cmanWillNotStart(), sheet.removing(cman, QStringLiteral("broadcast")));
+        sheet.addIssue("conf.broadcast", Severity::Error, sheet.place(cman, u"broadcast"),
+                       "cman-preconfig.c",
+                       Message::tr("broadcast cannot be used with the %1 transport", {transport}),
+                       cmanWillNotStart(), sheet.removing(cman, QStringLiteral("broadcast")));
 }
 
 void checkTimeToLive(LintSheet &sheet)
@@ -103,9 +104,9 @@ void checkTimeToLive(LintSheet &sheet)
         const ConfAttribute *ttl = sheet.at(place).attribute(u"ttl");
         const int value = ttl ? leadingNumber(ttl->value).value_or(-1) : 0;
         if (value < 0 || value > 255)
-            sheet.tell("conf.ttl", Severity::Error, ttl->range, "cman-preconfig.c",
-                       Message::tr("ttl must be from 0 to 255, not %1", {ttl->value}),
-                       cmanWillNotStart());
+            sheet.addIssue("conf.ttl", Severity::Error, ttl->range, "cman-preconfig.c",
+                           Message::tr("ttl must be from 0 to 255, not %1", {ttl->value}),
+                           cmanWillNotStart());
     }
 }
 
@@ -115,11 +116,11 @@ void checkBonds(LintSheet &sheet)
     for (const HeartbeatBond &bond : sheet.context.bonds) {
         if (bond.mode == u"active-backup")
             continue;
-        sheet.tell("C25", Severity::Warning, sheet.place(0), "pvecm(1)",
-                   Message::tr("the cluster network on %2 uses %1 in mode %3",
-                               {bond.interface, bond.node.text(), bond.mode}),
-                   Message::tr("a NIC that drops packets while its link is up can cause "
-                               "inconsistent membership; active-backup avoids this"));
+        sheet.addIssue("C25", Severity::Warning, sheet.place(0), "pvecm(1)",
+                       Message::tr("the cluster network on %2 uses %1 in mode %3",
+                                   {bond.interface, bond.node.text(), bond.mode}),
+                       Message::tr("a NIC that drops packets while its link is up can cause "
+                                   "inconsistent membership; active-backup avoids this"));
     }
 }
 } // namespace
@@ -129,9 +130,10 @@ void checkConfNodes(LintSheet &sheet)
     checkConfNames(sheet);
     checkIds(sheet);
     if (sheet.nodes.isEmpty() && !sheet.all({u"clusternodes"}).isEmpty())
-        sheet.tell("conf.nodes", Severity::Error, sheet.place(sheet.all({u"clusternodes"}).first()),
-                   "cman-preconfig.c", Message::tr("the cluster has no nodes"),
-                   Message::tr("cman cannot start without at least one node entry"));
+        sheet.addIssue("conf.nodes", Severity::Error,
+                       sheet.place(sheet.all({u"clusternodes"}).first()), "cman-preconfig.c",
+                       Message::tr("the cluster has no nodes"),
+                       Message::tr("cman cannot start without at least one node entry"));
 }
 
 void checkConfNetwork(LintSheet &sheet)

@@ -17,21 +17,21 @@ void checkPlace(LintSheet &sheet, int disk)
     const QString label = sheet.at(disk).value(u"label");
     const QString device = sheet.at(disk).value(u"device");
     if (label.isEmpty() && device.isEmpty())
-        sheet.tell("qdisk.place", Severity::Error, sheet.place(disk), "qdisk(5)",
-                   Message::tr("the quorum disk has neither label nor device"),
-                   qdiskdWillNotStart());
+        sheet.addIssue("qdisk.place", Severity::Error, sheet.place(disk), "qdisk(5)",
+                       Message::tr("the quorum disk has neither label nor device"),
+                       qdiskdWillNotStart());
     if (!label.isEmpty() && !device.isEmpty())
-        sheet.tell("C13", Severity::Warning, sheet.place(disk, u"device"), "qdisk(5)",
-                   Message::tr("both label and device are set; only label is used"), {},
-                   sheet.removing(disk, u"device"_s));
+        sheet.addIssue("C13", Severity::Warning, sheet.place(disk, u"device"), "qdisk(5)",
+                       Message::tr("both label and device are set; only label is used"), {},
+                       sheet.removing(disk, u"device"_s));
     if (label.isEmpty() && device.startsWith(u"/dev/sd"))
-        sheet.tell("qdisk.device", Severity::Warning, sheet.place(disk, u"device"),
-                   "qdisk(5), mkqdisk(8)",
-                   Message::tr("%1 may refer to another disk after a reboot; use a label instead",
-                               {device}));
+        sheet.addIssue(
+            "qdisk.device", Severity::Warning, sheet.place(disk, u"device"), "qdisk(5), mkqdisk(8)",
+            Message::tr("%1 may refer to another disk after a reboot; use a label instead",
+                        {device}));
     for (const QString &name : {device, sheet.context.quorumDevice}) {
         if (name.startsWith(u"/dev/drbd"))
-            sheet.tell(
+            sheet.addIssue(
                 "C26", Severity::Blocker, sheet.place(disk, u"device"), "qdisk(5)",
                 Message::tr("the quorum disk is on %1, a replicated device", {name}),
                 Message::tr(
@@ -42,7 +42,7 @@ void checkPlace(LintSheet &sheet, int disk)
 void checkSwitches(LintSheet &sheet, int disk)
 {
     if (sheet.at(disk).attribute(u"status_file"))
-        sheet.tell(
+        sheet.addIssue(
             "C13", Severity::Warning, sheet.place(disk, u"status_file"), "qdisk(5)",
             Message::tr("status_file is intended for debugging"),
             Message::tr("qdiskd writes it at every interval, so a full or slow disk delays qdiskd"),
@@ -51,13 +51,15 @@ void checkSwitches(LintSheet &sheet, int disk)
         return sheet.at(disk).attribute(name) && !sheet.isOn(disk, name);
     };
     if (off(u"reboot"))
-        sheet.tell("C13", Severity::Note, sheet.place(disk, u"reboot"), "qdisk(5)",
-                   Message::tr("reboot is off: a node whose score is too low keeps running without "
-                               "quorum instead of rebooting"));
+        sheet.addIssue(
+            "C13", Severity::Note, sheet.place(disk, u"reboot"), "qdisk(5)",
+            Message::tr("reboot is off: a node whose score is too low keeps running without "
+                        "quorum instead of rebooting"));
     if (off(u"allow_kill"))
-        sheet.tell("C13", Severity::Note, sheet.place(disk, u"allow_kill"), "qdisk(5)",
-                   Message::tr("allow_kill is off: a node that stops writing to the disk is not "
-                               "evicted while it remains a totem member"));
+        sheet.addIssue(
+            "C13", Severity::Note, sheet.place(disk, u"allow_kill"), "qdisk(5)",
+            Message::tr("allow_kill is off: a node that stops writing to the disk is not "
+                        "evicted while it remains a totem member"));
 }
 
 // Without "votes", qdiskd enables master_wins for two nodes of one vote each, whatever is set.
@@ -66,19 +68,20 @@ void checkMasterWins(LintSheet &sheet, int disk)
     const bool heuristics = !sheet.document.children(disk, u"heuristic").isEmpty();
     const bool on = sheet.isOn(disk, u"master_wins");
     if (on && (heuristics || sheet.nodes.size() > 2))
-        sheet.tell("C11", Severity::Error, sheet.place(disk, u"master_wins"), "qdisk(5)",
-                   heuristics ? Message::tr("master_wins cannot be used with heuristics")
-                              : Message::tr("master_wins requires exactly two nodes"),
-                   Message::tr("qdiskd disables it, so a network split may cause a fence race"),
-                   sheet.removing(disk, u"master_wins"_s));
+        sheet.addIssue("C11", Severity::Error, sheet.place(disk, u"master_wins"), "qdisk(5)",
+                       heuristics ? Message::tr("master_wins cannot be used with heuristics")
+                                  : Message::tr("master_wins requires exactly two nodes"),
+                       Message::tr("qdiskd disables it, so a network split may cause a fence race"),
+                       sheet.removing(disk, u"master_wins"_s));
     const bool automatic = !sheet.at(disk).attribute(u"votes");
     if (!on && !heuristics && !automatic && sheet.nodes.size() == 2)
-        sheet.tell("C11", Severity::Warning, sheet.place(disk, u"votes"), "qdisk(5)",
-                   Message::tr("no heuristic and no master_wins: both nodes keep the disk's vote "
-                               "after a network split"),
-                   Message::tr("both keep quorum and fence each other; with master_wins, only the "
-                               "qdiskd master keeps quorum"),
-                   sheet.setting(disk, u"master_wins"_s, u"1"_s));
+        sheet.addIssue(
+            "C11", Severity::Warning, sheet.place(disk, u"votes"), "qdisk(5)",
+            Message::tr("no heuristic and no master_wins: both nodes keep the disk's vote "
+                        "after a network split"),
+            Message::tr("both keep quorum and fence each other; with master_wins, only the "
+                        "qdiskd master keeps quorum"),
+            sheet.setting(disk, u"master_wins"_s, u"1"_s));
 }
 
 bool pingsWithoutLimit(const QString &program)
@@ -94,20 +97,20 @@ bool pingsWithoutLimit(const QString &program)
 void checkHeuristic(LintSheet &sheet, int heuristic)
 {
     if (pingsWithoutLimit(sheet.at(heuristic).value(u"program")))
-        sheet.tell(
+        sheet.addIssue(
             "C12", Severity::Warning, sheet.place(heuristic, u"program"), "qdisk(5)",
             Message::tr("this ping has no timeout"),
             Message::tr("without -w 1, it waits longer than the interval if there is no reply"));
     const int tko = sheet.number(heuristic, u"tko").value_or(0);
     if (sheet.at(heuristic).attribute(u"tko") && tko <= 1)
-        sheet.tell("C12", Severity::Warning, sheet.place(heuristic, u"tko"), "qdisk(5)",
-                   Message::tr("a single lost ping makes this heuristic fail"), {},
-                   sheet.setting(heuristic, u"tko"_s, u"3"_s));
+        sheet.addIssue("C12", Severity::Warning, sheet.place(heuristic, u"tko"), "qdisk(5)",
+                       Message::tr("a single lost ping makes this heuristic fail"), {},
+                       sheet.setting(heuristic, u"tko"_s, u"3"_s));
     const std::optional<QuorumTiming> timing = quorumTiming(sheet.document);
     const qint64 own = qint64(sheet.number(heuristic, u"interval").value_or(2)) * std::max(tko, 1);
     const qint64 limit = timing->interval.count() / 1'000 * (timing->tko - 1);
     if (tko > 0 && own > limit)
-        sheet.tell(
+        sheet.addIssue(
             "qdisk.heuristic", Severity::Warning, sheet.place(heuristic), "qdisk(5)",
             Message::tr("this heuristic times out after %1 s, later than the quorum disk (%2 s)",
                         {QString::number(own), QString::number(limit)}),
@@ -125,37 +128,39 @@ void checkHeuristics(LintSheet &sheet, int disk)
         scores += std::clamp(sheet.number(heuristic, u"score").value_or(1), 0, 1'000'000);
     }
     if (heuristics.size() > mostHeuristics)
-        sheet.tell("qdisk.heuristics", Severity::Error, sheet.place(heuristics.at(mostHeuristics)),
-                   "qdisk(5)",
-                   Message::tr("qdiskd supports at most %1 heuristics",
-                               {QString::number(mostHeuristics)}));
+        sheet.addIssue("qdisk.heuristics", Severity::Error,
+                       sheet.place(heuristics.at(mostHeuristics)), "qdisk(5)",
+                       Message::tr("qdiskd supports at most %1 heuristics",
+                                   {QString::number(mostHeuristics)}));
     const std::optional<int> least = sheet.number(disk, u"min_score");
     if (least && !heuristics.isEmpty() && *least > scores)
-        sheet.tell("qdisk.score", Severity::Error, sheet.place(disk, u"min_score"), "qdisk(5)",
-                   Message::tr("min_score %1 cannot be reached: the heuristic scores total %2",
-                               {QString::number(*least), QString::number(scores)}),
-                   Message::tr("no node would ever get the quorum disk's vote"));
+        sheet.addIssue("qdisk.score", Severity::Error, sheet.place(disk, u"min_score"), "qdisk(5)",
+                       Message::tr("min_score %1 cannot be reached: the heuristic scores total %2",
+                                   {QString::number(*least), QString::number(scores)}),
+                       Message::tr("no node would ever get the quorum disk's vote"));
 }
 
 void checkCount(LintSheet &sheet, int disk)
 {
     constexpr qsizetype mostNodes = 16;
     if (sheet.nodes.size() > mostNodes)
-        sheet.tell(
+        sheet.addIssue(
             "qdisk.nodes", Severity::Error, sheet.place(disk), "qdisk(5)",
             Message::tr("a quorum disk supports at most %1 nodes", {QString::number(mostNodes)}));
     const bool unequal = std::any_of(sheet.nodes.begin(), sheet.nodes.end(),
                                      [&](int node) { return sheet.votesOf(node) != 1; });
     if (!sheet.at(disk).attribute(u"votes") && unequal)
-        sheet.tell("qdisk.votes", Severity::Error, sheet.place(disk), "qdisk(5)",
-                   Message::tr("the votes of the quorum disk must be set explicitly, because not "
-                               "all nodes have 1 vote"),
-                   qdiskdWillNotStart());
+        sheet.addIssue(
+            "qdisk.votes", Severity::Error, sheet.place(disk), "qdisk(5)",
+            Message::tr("the votes of the quorum disk must be set explicitly, because not "
+                        "all nodes have 1 vote"),
+            qdiskdWillNotStart());
     const QString name = sheet.at(disk).value(u"label");
     constexpr qsizetype longestLabel = 127;
     if (name.toUtf8().size() > longestLabel)
-        sheet.tell("qdisk.label", Severity::Error, sheet.place(disk, u"label"), "mkqdisk(8)",
-                   Message::tr("a label is limited to %1 bytes", {QString::number(longestLabel)}));
+        sheet.addIssue(
+            "qdisk.label", Severity::Error, sheet.place(disk, u"label"), "mkqdisk(8)",
+            Message::tr("a label is limited to %1 bytes", {QString::number(longestLabel)}));
 }
 
 // --- timing ---
@@ -183,7 +188,7 @@ TextRange tokenPlace(const LintSheet &sheet)
 void checkConfToken(LintSheet &sheet, const QuorumTiming &timing)
 {
     if (timing.token < 10s) {
-        sheet.tell(
+        sheet.addIssue(
             "C10", Severity::Blocker, tokenPlace(sheet), "qdisk/main.c",
             Message::tr(
                 "the token timeout of %1 ms is too short for a quorum disk, which requires %2 ms",
@@ -192,7 +197,7 @@ void checkConfToken(LintSheet &sheet, const QuorumTiming &timing)
         return;
     }
     if (timing.refused())
-        sheet.tell(
+        sheet.addIssue(
             "C10", Severity::Blocker, tokenPlace(sheet), "qdisk/main.c",
             Message::tr("the token timeout of %1 ms must exceed the %2 ms that the quorum disk "
                         "requires: interval %3 s × (tko %4 + master_wait %5 + upgrade_wait %6)",
@@ -202,7 +207,7 @@ void checkConfToken(LintSheet &sheet, const QuorumTiming &timing)
                          QString::number(timing.upgradeWait)}),
             qdiskdWillNotStart(), tokenFix(sheet, timing));
     else if (timing.token < timing.leastToken())
-        sheet.tell(
+        sheet.addIssue(
             "C10", Severity::Warning, tokenPlace(sheet), "qdisk/main.c",
             Message::tr("the token timeout (%1 ms) leaves a margin of less than one interval over "
                         "the %2 ms that the quorum disk requires",
@@ -210,7 +215,7 @@ void checkConfToken(LintSheet &sheet, const QuorumTiming &timing)
             Message::tr("qdiskd starts, but recommends %1 ms", {milliseconds(timing.leastToken())}),
             tokenFix(sheet, timing));
     else if (timing.tight())
-        sheet.tell(
+        sheet.addIssue(
             "C10", Severity::Warning, tokenPlace(sheet), "Red Hat, qdisk(5)",
             Message::tr("the token timeout of %1 ms does not exceed twice interval × tko (%2 ms)",
                         {milliseconds(timing.token), milliseconds(timing.carefulToken())}),
@@ -229,7 +234,7 @@ void checkPoll(LintSheet &sheet, int disk, const QuorumTiming &timing)
     const Fix fix
         = sheet.setting(u"cman"_s, u"quorum_dev_poll"_s, milliseconds(poll.advised), disk);
     if (poll.configured > poll.longest)
-        sheet.tell(
+        sheet.addIssue(
             "qdisk.poll", Severity::Warning, place, "cman/daemon/commands.c",
             Message::tr(
                 "quorum_dev_poll (%1 ms, by default the token timeout) should be at most %2 ms",
@@ -238,7 +243,7 @@ void checkPoll(LintSheet &sheet, int disk, const QuorumTiming &timing)
                 "an isolated node can keep the disk's vote long enough to fence the healthy node"),
             fix);
     else if (poll.configured <= timing.elected() && poll.configured < poll.advised)
-        sheet.tell(
+        sheet.addIssue(
             "qdisk.poll", Severity::Warning, place, "qdisk/main.c",
             Message::tr("quorum_dev_poll (%1 ms) should exceed the %2 ms that qdiskd takes to "
                         "elect a master",
@@ -255,15 +260,16 @@ void checkNumbers(LintSheet &sheet, int disk, const QuorumTiming &timing)
         const ConfAttribute *attribute = sheet.at(disk).attribute(name);
         const int least = name == u"tko" ? 1 : 0;
         if (attribute && leadingNumber(attribute->value).value_or(-1) < least)
-            sheet.tell("qdisk.number", Severity::Error, attribute->range, "qdisk/main.c",
-                       Message::tr("“%1” must be a whole number, not “%2”",
-                                   {attribute->name, attribute->value}),
-                       least > 0 ? Message::tr(
-                           "qdiskd reads it as 0 and immediately declares every node dead")
-                                 : Message::tr("qdiskd reads it as 0 or as the minimum allowed"));
+            sheet.addIssue(
+                "qdisk.number", Severity::Error, attribute->range, "qdisk/main.c",
+                Message::tr("“%1” must be a whole number, not “%2”",
+                            {attribute->name, attribute->value}),
+                least > 0
+                    ? Message::tr("qdiskd reads it as 0 and immediately declares every node dead")
+                    : Message::tr("qdiskd reads it as 0 or as the minimum allowed"));
     }
     if (timing.tko > 0 && timing.tko < 4)
-        sheet.tell(
+        sheet.addIssue(
             "qdisk.tko", Severity::Warning, sheet.place(disk, u"tko"), "qdisk(5)",
             Message::tr("a node is declared dead after %1 missed intervals: qdiskd warns below 4",
                         {QString::number(timing.tko)}),

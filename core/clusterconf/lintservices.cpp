@@ -21,15 +21,15 @@ void checkSection(LintSheet &sheet)
 {
     const QList<int> sections = sheet.all({u"rm"});
     if (sections.isEmpty())
-        sheet.tell("rm.missing", Severity::Note, sheet.place(0), "rgmanager init script",
-                   Message::tr("the <rm> section is missing: rgmanager does not start, and no "
-                               "guest is highly available"));
+        sheet.addIssue("rm.missing", Severity::Note, sheet.place(0), "rgmanager init script",
+                       Message::tr("the <rm> section is missing: rgmanager does not start, and no "
+                                   "guest is highly available"));
     for (const int rm : sections) {
         if (sheet.isOn(rm, u"disabled"))
-            sheet.tell("rm.disabled", Severity::Warning, sheet.place(rm, u"disabled"),
-                       "rgmanager(8)",
-                       Message::tr("rgmanager is disabled: no service is started or moved"), {},
-                       sheet.removing(rm, QStringLiteral("disabled")));
+            sheet.addIssue("rm.disabled", Severity::Warning, sheet.place(rm, u"disabled"),
+                           "rgmanager(8)",
+                           Message::tr("rgmanager is disabled: no service is started or moved"), {},
+                           sheet.removing(rm, QStringLiteral("disabled")));
     }
 }
 
@@ -42,10 +42,10 @@ void checkConfGuests(LintSheet &sheet)
             continue;
         const auto first = seen.constFind(vmid->value);
         if (leadingNumber(vmid->value).value_or(0) <= 0)
-            sheet.tell("rm.vmid", Severity::Error, vmid->range, "pvevm",
-                       Message::tr("“%1” is not a valid guest ID", {vmid->value}));
+            sheet.addIssue("rm.vmid", Severity::Error, vmid->range, "pvevm",
+                           Message::tr("“%1” is not a valid guest ID", {vmid->value}));
         else if (first != seen.constEnd())
-            sheet.tell(
+            sheet.addIssue(
                 "rm.vmid", Severity::Error, vmid->range, "rgmanager(8)",
                 Message::tr("guest %1 has two HA entries, the first in line %2",
                             {vmid->value, QString::number(sheet.document.span(*first).line)}),
@@ -64,10 +64,10 @@ void checkDomains(LintSheet &sheet)
         for (const int service : sheet.all({u"rm", kind})) {
             const QString domain = sheet.at(service).value(u"domain");
             if (!domain.isEmpty() && !domains.contains(domain))
-                sheet.tell("rm.domain", Severity::Error, sheet.place(service, u"domain"),
-                           "rgmanager(8)",
-                           Message::tr("failover domain “%1” is not defined", {domain}),
-                           Message::tr("the service can run on any node, with no preference"));
+                sheet.addIssue("rm.domain", Severity::Error, sheet.place(service, u"domain"),
+                               "rgmanager(8)",
+                               Message::tr("failover domain “%1” is not defined", {domain}),
+                               Message::tr("the service can run on any node, with no preference"));
         }
     }
 }
@@ -76,16 +76,16 @@ void checkDomainNode(LintSheet &sheet, int domain, int node, const QSet<QString>
 {
     const QString name = sheet.nameOf(node);
     if (!nodes.contains(name))
-        sheet.tell("rm.domainnode", Severity::Error, sheet.place(node, u"name"), "rgmanager(8)",
-                   Message::tr("failover domain “%1” lists %2, which is not a cluster node",
-                               {sheet.nameOf(domain), name}));
+        sheet.addIssue("rm.domainnode", Severity::Error, sheet.place(node, u"name"), "rgmanager(8)",
+                       Message::tr("failover domain “%1” lists %2, which is not a cluster node",
+                                   {sheet.nameOf(domain), name}));
     const ConfAttribute *priority = sheet.at(node).attribute(u"priority");
     const int value = priority ? leadingNumber(priority->value).value_or(0) : 1;
     if (sheet.isOn(domain, u"ordered") && (value < 1 || value > 100))
-        sheet.tell("rm.priority", Severity::Warning, priority->range, "rgmanager(8)",
-                   Message::tr("priority “%1” is treated as 0: the valid range is 1 to 100",
-                               {priority->value}),
-                   Message::tr("the effective node order differs from the configured order"));
+        sheet.addIssue("rm.priority", Severity::Warning, priority->range, "rgmanager(8)",
+                       Message::tr("priority “%1” is treated as 0: the valid range is 1 to 100",
+                                   {priority->value}),
+                       Message::tr("the effective node order differs from the configured order"));
 }
 
 void checkFailoverDomains(LintSheet &sheet)
@@ -95,8 +95,9 @@ void checkFailoverDomains(LintSheet &sheet)
     for (const int domain : sheet.all({u"rm", u"failoverdomains", u"failoverdomain"})) {
         const QString name = sheet.nameOf(domain);
         if (seen.contains(name))
-            sheet.tell("rm.domainname", Severity::Error, sheet.place(domain, u"name"),
-                       "rgmanager(8)", Message::tr("duplicate failover domain name “%1”", {name}));
+            sheet.addIssue("rm.domainname", Severity::Error, sheet.place(domain, u"name"),
+                           "rgmanager(8)",
+                           Message::tr("duplicate failover domain name “%1”", {name}));
         seen.insert(name);
         for (const int node : sheet.document.children(domain, u"failoverdomainnode"))
             checkDomainNode(sheet, domain, node, nodes);
@@ -111,9 +112,9 @@ void checkServiceNames(LintSheet &sheet)
             const QString name = sheet.nameOf(service);
             const QString whole = kind.toString() + u':' + name;
             if (!name.isEmpty() && seen.contains(whole))
-                sheet.tell("rm.service", Severity::Error, sheet.place(service, u"name"),
-                           "rgmanager(8)", Message::tr("duplicate service name %1", {whole}),
-                           Message::tr("rgmanager ignores one of the two"));
+                sheet.addIssue("rm.service", Severity::Error, sheet.place(service, u"name"),
+                               "rgmanager(8)", Message::tr("duplicate service name %1", {whole}),
+                               Message::tr("rgmanager ignores one of the two"));
             seen.insert(whole);
         }
     }

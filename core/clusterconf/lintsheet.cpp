@@ -51,8 +51,8 @@ int LintSheet::deviceOf(int use) const
     return deviceNamed(nameOf(use));
 }
 
-void LintSheet::tell(const char *id, Severity severity, TextRange place, const char *source,
-                     Message text, Message reason, std::optional<Fix> fix)
+void LintSheet::addIssue(const char *id, Severity severity, TextRange place, const char *source,
+                         Message text, Message reason, std::optional<Fix> fix)
 {
     findings << Finding{
         QString::fromLatin1(id),     severity,       std::move(text),  {}, document.span(place),

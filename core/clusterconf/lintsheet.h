@@ -41,8 +41,8 @@ public:
     int votesOf(int node) const { return number(node, u"votes").value_or(1); }
 
     // `source` is the reference that the rule is based on.
-    void tell(const char *id, Severity severity, TextRange place, const char *source, Message text,
-              Message reason = {}, std::optional<Fix> fix = {});
+    void addIssue(const char *id, Severity severity, TextRange place, const char *source,
+                  Message text, Message reason = {}, std::optional<Fix> fix = {});
 
     // A fix that sets one attribute. A missing section is created in front of `before`.
     Fix setting(int element, const QString &name, const QString &value) const;

@@ -105,8 +105,8 @@ StartupRules::Setting StartupRules::firstSet(std::initializer_list<Setting> sett
 
 void StartupRules::refuse(Setting setting, Message problem)
 {
-    m_sheet.tell("conf.startup", Severity::Error, m_sheet.place(setting.element, setting.name),
-                 "corosync 1.4", std::move(problem), cmanWillNotStart());
+    m_sheet.addIssue("conf.startup", Severity::Error, m_sheet.place(setting.element, setting.name),
+                     "corosync 1.4", std::move(problem), cmanWillNotStart());
 }
 
 void StartupRules::refuseRange(Setting setting, int least, int most)
@@ -245,10 +245,10 @@ void StartupRules::checkCmanNumbers()
         bool isNumber = false;
         const qint64 number = text(setting).toLongLong(&isNumber);
         if (setting.element >= 0 && (!isNumber || number < 0))
-            m_sheet.tell("conf.startup", Severity::Error, m_sheet.place(m_cman, name),
-                         "cluster.rng",
-                         Message::tr("“%1” must be a whole number, not “%2”",
-                                     {name.toString(), text(setting)}));
+            m_sheet.addIssue("conf.startup", Severity::Error, m_sheet.place(m_cman, name),
+                             "cluster.rng",
+                             Message::tr("“%1” must be a whole number, not “%2”",
+                                         {name.toString(), text(setting)}));
     }
 }
 
@@ -270,13 +270,14 @@ void StartupRules::checkLogger(int logger)
 void StartupRules::checkFile(const StartupFile &file)
 {
     if (!file.path.startsWith(u'/') || file.path.endsWith(u'/'))
-        return m_sheet.tell("conf.startup", Severity::Error, file.place, "corosync 1.4",
-                            Message::tr("“%1” is not the absolute path of a file", {file.path}));
+        return m_sheet.addIssue(
+            "conf.startup", Severity::Error, file.place, "corosync 1.4",
+            Message::tr("“%1” is not the absolute path of a file", {file.path}));
     const QString required = file.use == StartupFile::Use::Key
         ? file.path
         : file.path.left(file.path.lastIndexOf(u'/') + 1);
     if (required != u"/var/log/" && required != u"/var/log/cluster/")
-        m_sheet.tell(
+        m_sheet.addIssue(
             "conf.path", Severity::Warning, file.place, "corosync 1.4",
             Message::tr("%1 must exist on every node", {required}),
             Message::tr("cman does not start without it; activation checks the reachable nodes"));

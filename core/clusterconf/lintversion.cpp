@@ -31,14 +31,14 @@ std::optional<Fix> raised(const LintSheet &sheet, quint32 above)
 void reportNoNumber(LintSheet &sheet, const QString &value)
 {
     const bool tooLarge = isPlainVersion(value) && !leadingNumber(value);
-    sheet.tell("C02", Severity::Blocker, sheet.place(0, version), "pmxcfs dcdb.c, cman",
-               tooLarge
-                   ? Message::tr("config_version %1 exceeds the maximum of %2",
-                                 {value, QString::number(highestVersion)})
-                   : Message::tr("config_version must be a positive integer, not “%1”", {value}),
-               Message::tr("cman and pmxcfs store it in 32 bits; an invalid value is read as 0 and "
-                           "the file is silently ignored"),
-               tooLarge ? std::nullopt : raised(sheet, sheet.context.highestKnown()));
+    sheet.addIssue(
+        "C02", Severity::Blocker, sheet.place(0, version), "pmxcfs dcdb.c, cman",
+        tooLarge ? Message::tr("config_version %1 exceeds the maximum of %2",
+                               {value, QString::number(highestVersion)})
+                 : Message::tr("config_version must be a positive integer, not “%1”", {value}),
+        Message::tr("cman and pmxcfs store it in 32 bits; an invalid value is read as 0 and "
+                    "the file is silently ignored"),
+        tooLarge ? std::nullopt : raised(sheet, sheet.context.highestKnown()));
 }
 
 void checkNumber(LintSheet &sheet)
@@ -52,17 +52,18 @@ void checkNumber(LintSheet &sheet)
         return;
     }
     if (!isPlainVersion(attribute->value))
-        sheet.tell("C02", Severity::Warning, attribute->range, "cman",
-                   Message::tr("config_version “%1” is read as %2",
-                               {attribute->value, QString::number(*number)}),
-                   {}, sheet.setting(0, attribute->name, QString::number(*number)));
+        sheet.addIssue("C02", Severity::Warning, attribute->range, "cman",
+                       Message::tr("config_version “%1” is read as %2",
+                                   {attribute->value, QString::number(*number)}),
+                       {}, sheet.setting(0, attribute->name, QString::number(*number)));
     const quint32 known = sheet.context.highestKnown();
     if (quint32(*number) <= known)
-        sheet.tell("C02", Severity::Blocker, attribute->range, "cman_tool(8)",
-                   Message::tr("config_version %1 must be above %2",
-                               {QString::number(*number), QString::number(known)}),
-                   Message::tr("cman keeps the old version, even though the activation reports OK"),
-                   raised(sheet, known));
+        sheet.addIssue(
+            "C02", Severity::Blocker, attribute->range, "cman_tool(8)",
+            Message::tr("config_version %1 must be above %2",
+                        {QString::number(*number), QString::number(known)}),
+            Message::tr("cman keeps the old version, even though the activation reports OK"),
+            raised(sheet, known));
 }
 
 void checkConfName(LintSheet &sheet)
@@ -70,22 +71,22 @@ void checkConfName(LintSheet &sheet)
     constexpr qsizetype longest = 15;
     const QString name = sheet.document.root().value(u"name");
     if (name.toUtf8().size() > longest)
-        sheet.tell("C03", Severity::Error, sheet.place(0, u"name"), "cman(5)",
-                   Message::tr("the cluster name “%1” is longer than %2 characters",
-                               {name, QString::number(longest)}),
-                   cmanWillNotStart());
+        sheet.addIssue("C03", Severity::Error, sheet.place(0, u"name"), "cman(5)",
+                       Message::tr("the cluster name “%1” is longer than %2 characters",
+                                   {name, QString::number(longest)}),
+                       cmanWillNotStart());
     else if (sheet.document.root().attribute(u"name") && name.isEmpty())
-        sheet.tell("C03", Severity::Error, sheet.place(0, u"name"), "cman(5)",
-                   Message::tr("the cluster has no name"), cmanWillNotStart());
+        sheet.addIssue("C03", Severity::Error, sheet.place(0, u"name"), "cman(5)",
+                       Message::tr("the cluster has no name"), cmanWillNotStart());
 }
 
 void checkOtherNode(LintSheet &sheet)
 {
     if (sheet.context.otherFile && *sheet.context.otherFile != sheet.document.bytes())
-        sheet.tell("C15", Severity::Error, sheet.place(0), "pmxcfs",
-                   Message::tr("the file differs on the other node"),
-                   Message::tr("cman reads the local copy on each node, so the configurations "
-                               "would differ after the next start"));
+        sheet.addIssue("C15", Severity::Error, sheet.place(0), "pmxcfs",
+                       Message::tr("the file differs on the other node"),
+                       Message::tr("cman reads the local copy on each node, so the configurations "
+                                   "would differ after the next start"));
 }
 } // namespace
 
@@ -102,9 +103,9 @@ void checkEffects(LintSheet &sheet)
     if (!sheet.context.running)
         return;
     for (const ConfChange &change : changesOf(*sheet.context.running, sheet.document)) {
-        sheet.tell("C16", Severity::Note, sheet.place(0),
-                   "qdisk(5), RHEL 6 Cluster Administration 9.4", change.text,
-                   effectText(change.effect));
+        sheet.addIssue("C16", Severity::Note, sheet.place(0),
+                       "qdisk(5), RHEL 6 Cluster Administration 9.4", change.text,
+                       effectText(change.effect));
         sheet.findings.last().span = change.after.value_or(*sheet.findings.last().span);
     }
 }

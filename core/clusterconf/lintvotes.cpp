@@ -79,12 +79,12 @@ void checkEachVote(LintSheet &sheet)
     for (const int node : sheet.nodes) {
         const int votes = sheet.votesOf(node);
         if (votes > mostVotes || votes < 0)
-            sheet.tell("conf.votes", Severity::Error, sheet.place(node, u"votes"),
-                       "cman-preconfig.c",
-                       Message::tr("%2 has %1 votes, but cman accepts only 0 to %3",
-                                   {QString::number(votes), sheet.nameOf(node),
-                                    QString::number(mostVotes)}),
-                       cmanWillNotStart());
+            sheet.addIssue("conf.votes", Severity::Error, sheet.place(node, u"votes"),
+                           "cman-preconfig.c",
+                           Message::tr("%2 has %1 votes, but cman accepts only 0 to %3",
+                                       {QString::number(votes), sheet.nameOf(node),
+                                        QString::number(mostVotes)}),
+                           cmanWillNotStart());
     }
 }
 
@@ -98,7 +98,7 @@ void checkTwoNodeCount(LintSheet &sheet, const Votes &votes)
 {
     const TextRange place = sheet.place(votes.cman, u"two_node");
     if (sheet.nodes.size() != 2)
-        sheet.tell(
+        sheet.addIssue(
             "C08", Severity::Error, place, "cman(5)",
             message(
                 QT_TRANSLATE_N_NOOP(
@@ -107,10 +107,10 @@ void checkTwoNodeCount(LintSheet &sheet, const Votes &votes)
             cmanWillNotStart(), sheet.removing(votes.cman, u"two_node"_s));
     for (const int node : sheet.nodes) {
         if (sheet.votesOf(node) != 1)
-            sheet.tell("C08", Severity::Error, sheet.place(node, u"votes"), "cman(5)",
-                       Message::tr("two_node requires 1 vote per node, but %1 has %2",
-                                   {sheet.nameOf(node), QString::number(sheet.votesOf(node))}),
-                       cmanWillNotStart(), sheet.setting(node, u"votes"_s, u"1"_s));
+            sheet.addIssue("C08", Severity::Error, sheet.place(node, u"votes"), "cman(5)",
+                           Message::tr("two_node requires 1 vote per node, but %1 has %2",
+                                       {sheet.nameOf(node), QString::number(sheet.votesOf(node))}),
+                           cmanWillNotStart(), sheet.setting(node, u"votes"_s, u"1"_s));
     }
 }
 
@@ -119,20 +119,22 @@ void checkConfTwoNode(LintSheet &sheet, const Votes &votes)
     if (!votes.ballot.twoNode)
         return;
     if (votes.disk >= 0) {
-        sheet.tell("C08", Severity::Error, sheet.place(votes.cman, u"two_node"), "qdisk(5)",
-                   Message::tr("two_node cannot be used with a quorum disk"),
-                   Message::tr("with two_node, one vote is enough, so the disk has no effect and "
-                               "both nodes keep running after a network split"),
-                   sheet.removing(votes.cman, u"two_node"_s));
+        sheet.addIssue(
+            "C08", Severity::Error, sheet.place(votes.cman, u"two_node"), "qdisk(5)",
+            Message::tr("two_node cannot be used with a quorum disk"),
+            Message::tr("with two_node, one vote is enough, so the disk has no effect and "
+                        "both nodes keep running after a network split"),
+            sheet.removing(votes.cman, u"two_node"_s));
         return;
     }
     checkTwoNodeCount(sheet, votes);
     if (sheet.nodes.size() == 2 && votes.ballot.expected != 1)
-        sheet.tell("C08", Severity::Warning, sheet.place(votes.cman, u"expected_votes"), "cman(5)",
-                   Message::tr("with two_node expected_votes should be 1"),
-                   Message::tr(
-                       "cman(5) requires it, although cman grants quorum with one vote regardless"),
-                   expectedFix(sheet, 1));
+        sheet.addIssue(
+            "C08", Severity::Warning, sheet.place(votes.cman, u"expected_votes"), "cman(5)",
+            Message::tr("with two_node expected_votes should be 1"),
+            Message::tr(
+                "cman(5) requires it, although cman grants quorum with one vote regardless"),
+            expectedFix(sheet, 1));
 }
 
 // expected_votes must be the total, so that the two halves of a partition cannot both be quorate.
@@ -140,7 +142,7 @@ void checkExpected(LintSheet &sheet, const Votes &votes)
 {
     if (votes.disk < 0 && !votes.ballot.twoNode && votes.ballot.expected
         && *votes.ballot.expected != votes.ballot.ofNodes() && !sheet.nodes.isEmpty())
-        sheet.tell(
+        sheet.addIssue(
             "conf.expected", Severity::Warning, sheet.place(votes.cman, u"expected_votes"),
             "cman(5)",
             Message::tr(
@@ -161,7 +163,7 @@ void checkExpectedWithDisk(LintSheet &sheet, const Votes &votes)
     right.expected = right.total();
     const bool same = votes.ballot.quorum(0) == right.quorum(0);
     const int element = votes.cman >= 0 ? votes.cman : votes.disk;
-    sheet.tell(
+    sheet.addIssue(
         "C09", missing || same ? Severity::Warning : Severity::Error,
         sheet.place(element, u"expected_votes"), "qdisk(5)",
         Message::tr("with this quorum disk, expected_votes must be %1: %2 for the nodes and %3 for "
@@ -181,17 +183,18 @@ void checkDiskVotes(LintSheet &sheet, const Votes &votes)
         return;
     const std::optional<int> ofDisk = sheet.number(votes.disk, u"votes");
     if (ofDisk && *ofDisk != 1)
-        sheet.tell("C09", Severity::Error, sheet.place(votes.disk, u"votes"), "qdisk(5)",
-                   Message::tr("with two nodes, the quorum disk must have 1 vote, not %1",
-                               {QString::number(*ofDisk)}),
-                   *ofDisk > 1 ? Message::tr(
-                       "one node could have quorum with neither its peer nor the disk, or losing "
-                       "the disk could leave both nodes without quorum")
-                               : Message::tr("without a vote, the disk has no effect"),
-                   sheet.setting(votes.disk, u"votes"_s, u"1"_s));
+        sheet.addIssue(
+            "C09", Severity::Error, sheet.place(votes.disk, u"votes"), "qdisk(5)",
+            Message::tr("with two nodes, the quorum disk must have 1 vote, not %1",
+                        {QString::number(*ofDisk)}),
+            *ofDisk > 1 ? Message::tr(
+                "one node could have quorum with neither its peer nor the disk, or losing "
+                "the disk could leave both nodes without quorum")
+                        : Message::tr("without a vote, the disk has no effect"),
+            sheet.setting(votes.disk, u"votes"_s, u"1"_s));
     for (const int node : sheet.nodes) {
         if (sheet.votesOf(node) != 1)
-            sheet.tell(
+            sheet.addIssue(
                 "C09", Severity::Error, sheet.place(node, u"votes"), "qdisk(5)",
                 Message::tr(
                     "with a quorum disk, each of the two nodes must have 1 vote, but %1 has %2",
@@ -219,9 +222,9 @@ void checkMargin(LintSheet &sheet, const Votes &votes)
                        weak.name})
         : Message::tr(
             "two nodes without two_node or a quorum disk: if either fails, the other stops");
-    sheet.tell("conf.margin", Severity::Warning,
-               votes.cman >= 0 ? sheet.place(votes.cman) : sheet.place(0), "cman(5)", what,
-               Message::tr("rgmanager stops all services when quorum is lost"));
+    sheet.addIssue("conf.margin", Severity::Warning,
+                   votes.cman >= 0 ? sheet.place(votes.cman) : sheet.place(0), "cman(5)", what,
+                   Message::tr("rgmanager stops all services when quorum is lost"));
 }
 } // namespace
 

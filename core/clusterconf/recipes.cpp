@@ -140,13 +140,13 @@ void checkDiskPreconditions(Draft &draft)
 }
 
 // Inserts <quorumd> after <cman>, its conventional position.
-void addDisk(Draft &draft, const QuorumDiskRequest &wish)
+void addDisk(Draft &draft, const QuorumDiskRequest &userReq)
 {
     Attributes attributes{{u"votes"_s, u"1"_s},
                           {u"interval"_s, u"1"_s},
                           {u"tko"_s, u"10"_s},
-                          {u"label"_s, wish.label}};
-    if (wish.masterWins)
+                          {u"label"_s, userReq.label}};
+    if (userReq.masterWins)
         attributes.append({u"master_wins"_s, u"1"_s});
     const QList<int> &sections = draft.document().root().children;
     const qsizetype cman = sections.indexOf(draft.indexOf({u"cman"}));
@@ -205,27 +205,27 @@ QList<Message> restartsMasterLast()
 }
 
 // Rule 3: never use "cman reload", and never continue before the disk's vote is visible.
-QList<Message> diskActivationSteps(const Draft &draft, const QuorumDiskRequest &wish)
+QList<Message> diskActivationSteps(const Draft &draft, const QuorumDiskRequest &userReq)
 {
     QList<Message> steps{
-        Message::tr("check with mkqdisk -L that both nodes show the label %1", {wish.label}),
+        Message::tr("check with mkqdisk -L that both nodes show the label %1", {userReq.label}),
         Message::tr("disable the HA guests (clusvcadm -d), which stops them"),
         Message::tr("check in clustat that both nodes are online: after activation, 2 of 3 votes "
                     "are required and the disk does not vote yet"),
         activation()};
-    steps += wish.masterWins ? restartsMasterLast() : rollingRestartSteps(draft);
+    steps += userReq.masterWins ? restartsMasterLast() : rollingRestartSteps(draft);
     steps << Message::tr(
         "check that clustat lists the quorum disk, then enable the guests again (clusvcadm -e)");
     return steps;
 }
 } // namespace
 
-Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskRequest &wish,
+Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskRequest &userReq,
                                 quint32 highestKnown)
 {
     Draft draft(document);
     checkDiskPreconditions(draft);
-    if (wish.label.trimmed().isEmpty())
+    if (userReq.label.trimmed().isEmpty())
         draft.refuse(Message::tr("the quorum disk requires a label"));
     if (draft.failed())
         return draft.finished(highestKnown, {});
@@ -237,11 +237,11 @@ Expected<Recipe> withQuorumDisk(const Document &document, const QuorumDiskReques
             votes && votes->value != u"1"_s)
             draft.set(node, "votes", u"1"_s);
     }
-    addDisk(draft, wish);
-    raiseToken(draft, wish.token);
+    addDisk(draft, userReq);
+    raiseToken(draft, userReq.token);
     draft.set(draft.indexOf({u"cman"}), "quorum_dev_poll",
               QString::number(voteTimeoutOf(draft.document()).advised.count()));
-    return draft.finished(highestKnown, diskActivationSteps(draft, wish));
+    return draft.finished(highestKnown, diskActivationSteps(draft, userReq));
 }
 
 Expected<Recipe> withGuestUnderHa(const Document &document, int vmid, quint32 highestKnown)

@@ -78,7 +78,7 @@ struct BmcWatch::Watched {
     bool everAnswered = false;
     bool refused = false; // the last query's password was rejected
     bool unsent = false; // a repeat query is due
-    bool anew = false; // no reply since the repeat was requested
+    bool afresh = false; // no reply since the repeat was requested
 };
 
 BmcWatch::BmcWatch(BmcFactory factory, const Clock &clock, QObject *parent)
@@ -140,7 +140,7 @@ void BmcWatch::ask(const NodeName &node, Watched &watched)
                  now.asking = false;
                  now.answered = true;
                  now.silent = !power.has_value();
-                 now.anew = now.unsent;
+                 now.afresh = now.unsent;
                  const auto ended = m_clock.elapsed();
                  now.refused = !power && power.error().kind == ErrorKind::AuthRefused;
                  if (now.refused)
@@ -169,14 +169,14 @@ void BmcWatch::askAll()
 void BmcWatch::pollAgain()
 {
     for (const auto &[node, watched] : m_bmcs)
-        watched->unsent = watched->anew = true;
+        watched->unsent = watched->afresh = true;
     askAll();
 }
 
 bool BmcWatch::renewing() const
 {
     return std::any_of(m_bmcs.cbegin(), m_bmcs.cend(), [](const auto &entry) {
-        return entry.second->anew && !entry.second->silent;
+        return entry.second->afresh && !entry.second->silent;
     });
 }
 

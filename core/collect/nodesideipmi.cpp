@@ -110,8 +110,8 @@ QFuture<Expected<T>> NodeSideIpmi::ranOnce(const QStringList &words, std::stop_t
             if (output)
                 return read(*output, login);
             const bool ordered = std::is_void_v<T> && !dispatch->tryWithdraw();
-            const bool unseen = ordered && output.error().kind != ErrorKind::Cancelled;
-            return tl::unexpected(unseen ? outcomeUnknown(login.address) : output.error());
+            const bool notSeen = ordered && output.error().kind != ErrorKind::Cancelled;
+            return tl::unexpected(notSeen ? outcomeUnknown(login.address) : output.error());
         });
 }
 

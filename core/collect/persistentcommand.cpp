@@ -46,11 +46,11 @@ void PersistentCommand::take(QByteArray &kept, const QByteArray &bytes)
 {
     kept = (kept + bytes).right(outputCap);
     if (m_asked)
-        tell();
+        inform();
 }
 
 // stdout and stderr share a channel, but arrive in any order.
-void PersistentCommand::tell()
+void PersistentCommand::inform()
 {
     const qsizetype out = m_output.out.lastIndexOf('\n' + m_mark + ' ');
     const qsizetype err = m_output.err.lastIndexOf('\n' + m_mark + '\n');

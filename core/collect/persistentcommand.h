@@ -24,7 +24,7 @@ public:
 
 private:
     void take(QByteArray &kept, const QByteArray &bytes);
-    void tell();
+    void inform();
     void end(const Expected<int> &status);
 
     const Answered m_answered;

@@ -85,7 +85,7 @@ SettingsContent readSettings(const QString &path)
     return content;
 }
 
-Expected<void> putAside(SettingsContent &content)
+Expected<void> quarantined(SettingsContent &content)
 {
     if (content.kept.isEmpty())
         return {};

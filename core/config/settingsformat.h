@@ -23,7 +23,8 @@ struct SettingsContent {
     QString keptAs;
 };
 SettingsContent readSettings(const QString &path); // a missing file counts as empty
-Expected<void> putAside(SettingsContent &content); // writes that backup once; may fail with Storage
+Expected<void>
+quarantined(SettingsContent &content); // writes that backup once; may fail with Storage
 bool isSettings(const QByteArray &content); // whether it is valid enough to become the .bak
 QByteArray settingsJson(QJsonObject values); // adds the format version
 } // namespace Core

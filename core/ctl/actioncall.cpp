@@ -131,7 +131,7 @@ private:
         if (m_options.plan && m_options.json)
             writeTo(stdout, planDocument(m_name, m_plan, m_endState));
         else
-            tell(planText(m_plan, m_endState));
+            inform(planText(m_plan, m_endState));
         if (m_options.plan)
             return m_plan.blocked() ? NotAllowed : Done;
         return start(planner);
@@ -164,9 +164,9 @@ private:
     {
         m_run = run;
         connect(run.get(), &ActionRun::stepBegan, this, [this](int step) {
-            tell(QStringLiteral("%1. %2\n")
-                     .arg(step + 1)
-                     .arg(rendered(m_run->plan().steps[size_t(step)].info.title)));
+            inform(QStringLiteral("%1. %2\n")
+                       .arg(step + 1)
+                       .arg(rendered(m_run->plan().steps[size_t(step)].info.title)));
             if (m_interrupted)
                 stop();
         });
@@ -176,15 +176,15 @@ private:
                     const QString which = step == m_run->step()
                         ? QStringLiteral("   ")
                         : QStringLiteral("   %1. ").arg(step + 1);
-                    tell(which + rendered(progress.text) + u'\n');
+                    inform(which + rendered(progress.text) + u'\n');
                 });
         connect(run.get(), &ActionRun::noted, this, [this](const Finding &note) {
             m_notes << withClusterName(rendered(note.text), m_options.cluster);
-            tell(rendered(message(word(note.severity))) + QStringLiteral("  ") + m_notes.last()
-                 + u'\n');
+            inform(rendered(message(word(note.severity))) + QStringLiteral("  ") + m_notes.last()
+                   + u'\n');
         });
         connect(run.get(), &ActionRun::changed, this, [this](const ActionPlan &now) {
-            tell(planText(now, predictEndState(now, *snapshot())));
+            inform(planText(now, predictEndState(now, *snapshot())));
         });
         connect(run.get(), &ActionRun::finished, this, &ActionCall::end);
         // A command that runs several plans may be between two of them.
@@ -215,16 +215,16 @@ private:
     {
         // Beyond the point of no return the error says it.
         if (outcome.kind != OutcomeKind::Cancelled || !outcome.error)
-            tell(outcomeText(outcome) + u'\n');
+            inform(outcomeText(outcome) + u'\n');
         if (!outcome.result.isEmpty())
-            tell(rendered(outcome.result) + u'\n');
+            inform(rendered(outcome.result) + u'\n');
         if (outcome.error) {
             complain(outcome.error->what);
             if (!outcome.error->detail.isEmpty())
                 writeTo(stderr, printable(outcome.error->detail.trimmed() + u'\n'));
         }
         if (m_options.epilogue)
-            tell(m_options.epilogue(*snapshot()));
+            inform(m_options.epilogue(*snapshot()));
         printOutcome(outcome);
         leave(m_interrupted ? Interrupted : exitCodeOf(outcome));
     }
@@ -254,7 +254,7 @@ private:
     }
 
     // For people: beside the document, when one is wanted.
-    void tell(const QString &text) const
+    void inform(const QString &text) const
     {
         writeTo(m_options.json ? stderr : stdout, printable(text));
     }

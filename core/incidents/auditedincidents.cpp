@@ -105,7 +105,7 @@ CopyFate fateOfCopy(const QString &owner, const QList<JournalEntry> &decisions)
         if (firstWith(writes, ownerOf, owner))
             return findingCalled(action, u"restore.recommended"_s) ? CopyFate::Restored
                                                                    : CopyFate::Replaced;
-        const std::optional<Verb> verb = requestFromJson(action.wish);
+        const std::optional<Verb> verb = requestFromJson(action.userReq);
         if (verb && verb->kind == VerbKind::DropCopy && QString::number(verb->vmid) == owner)
             return CopyFate::Dropped;
     }

@@ -87,9 +87,9 @@ void ClusterStop::followBoot(const ClusterView &view, const QDateTime &now)
         return;
     }
     const bool hasBooted = std::ranges::any_of(
-        reportsOfFact(snapshot, &Machine::uptime), [&](const Teller<Uptime> &node) {
+        reportsOfFact(snapshot, &Machine::uptime), [&](const NodeFact<Uptime> &node) {
             return node.machine.kind == MachineKind::Node
-                && node.told.up.count() < m_unreachableSince.secsTo(now);
+                && node.readout.up.count() < m_unreachableSince.secsTo(now);
         });
     m_bootDeadline
         = m_reachableSince.addSecs(hasBooted ? secondNodeJoinsWithin : uptimeIsReadWithin);

@@ -97,7 +97,7 @@ bool wasReversedBy(const QDateTime &time, const JournalEntry &action, const Verb
         if (later.at <= action.at || !later.outcome || later.outcome->kind != OutcomeKind::Done
             || time < later.endedAt.addSecs(-lastSignOfLifeLeads))
             return false;
-        const std::optional<Verb> reversal = requestFromJson(later.wish);
+        const std::optional<Verb> reversal = requestFromJson(later.userReq);
         return reversal && reversal->node == verb.node
             && isOneOf(reversal->kind, {VerbKind::EndMaintenance, VerbKind::JoinCluster});
     });
@@ -141,7 +141,7 @@ const JournalEntry *plannedBy(const QList<JournalEntry> &actions,
     return firstOf(actions, [&](const JournalEntry &action) {
         if (!wasActiveAt(action, since))
             return false;
-        const std::optional<Verb> verb = requestFromJson(action.wish);
+        const std::optional<Verb> verb = requestFromJson(action.userReq);
         if (!verb)
             return isExpectedWithoutVerb(condition);
         const bool isNodeLoss = condition.type == IncidentType::NodeFailure;
@@ -163,7 +163,7 @@ QList<JournalEntry> withoutFinishedRestarts(QList<JournalEntry> actions, const Q
         if (!action.outcome || action.outcome->kind != OutcomeKind::Done
             || action.endedAt.secsTo(healthyAt) <= lastSignOfLifeLeads)
             return false;
-        const std::optional<Verb> verb = requestFromJson(action.wish);
+        const std::optional<Verb> verb = requestFromJson(action.userReq);
         return verb
             && isOneOf(verb->kind, {StopBoth, ColdStart, RebootNode, UpdateNodes, RestartDaemons});
     });
@@ -174,7 +174,7 @@ bool isClusterStopRequested(const QList<JournalEntry> &actions, const QDateTime 
 {
     return std::ranges::any_of(actions, [&time](const JournalEntry &action) {
         const std::optional<Verb> verb
-            = wasActiveAt(action, time) ? requestFromJson(action.wish) : std::nullopt;
+            = wasActiveAt(action, time) ? requestFromJson(action.userReq) : std::nullopt;
         return verb && isOneOf(verb->kind, {VerbKind::StopBoth, VerbKind::ColdStart});
     });
 }
@@ -182,7 +182,7 @@ bool isClusterStopRequested(const QList<JournalEntry> &actions, const QDateTime 
 bool isNodeOverdue(const JournalEntry &action, const QDateTime &now)
 {
     using enum VerbKind;
-    const std::optional<Verb> verb = requestFromJson(action.wish);
+    const std::optional<Verb> verb = requestFromJson(action.userReq);
     const bool restartsNode = verb
         && isOneOf(verb->kind,
                    {RestartDaemons, RebootNode, PowerCycle, PowerReset, DrillPowerLoss,
@@ -229,7 +229,7 @@ QList<TimelineEntry> timelineOf(const JournalEntry &action)
 
 QString drillWordOf(const JournalEntry &action)
 {
-    const std::optional<Verb> verb = requestFromJson(action.wish);
+    const std::optional<Verb> verb = requestFromJson(action.userReq);
     return verb && isDrill(verb->kind) ? QString::fromLatin1(entryOf(verb->kind).word) : QString();
 }
 } // namespace Core

@@ -59,7 +59,7 @@ IncidentCondition quorumServerCondition(const ClusterSnapshot &snapshot)
             = Message::tr("The quorum server %1 is down or disconnected", {silent.text()});
         condition.cause.detail = CauseDetail::Specific;
     }
-    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum))
+    for (const NodeFact<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum))
         condition.cause.evidence << CauseEvidence{
             Message::tr("%1 has no vote from the quorum server", {node.machine.name.text()}),
             node.evidence, u"votes"_s};

@@ -13,11 +13,11 @@ namespace
 {
 bool hasLeftCluster(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    return std::ranges::any_of(reportsOfFact(snapshot, &Machine::members),
-                               [&node](const Teller<Members> &list) {
-                                   const Member *member = firstWith(list.told, &Member::name, node);
-                                   return member && member->state != MemberState::Member;
-                               });
+    return std::ranges::any_of(
+        reportsOfFact(snapshot, &Machine::members), [&node](const NodeFact<Members> &list) {
+            const Member *member = firstWith(list.readout, &Member::name, node);
+            return member && member->state != MemberState::Member;
+        });
 }
 } // namespace
 

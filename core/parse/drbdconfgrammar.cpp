@@ -89,7 +89,7 @@ template <typename Table> QString namesIn(Place place, const Table &table)
     return names.join(QStringLiteral(", "));
 }
 
-Slip semicolonBefore(Words words, qsizetype at)
+SyntaxIssue semicolonBefore(Words words, qsizetype at)
 {
     return {at, Message::tr("a semicolon before “%1”", {words.value(at)})};
 }
@@ -191,7 +191,7 @@ bool isAllowedIn(Place place, const Statement &statement)
 
 // --- values ---
 
-std::optional<Slip> addressErrorOf(Words words, qsizetype from)
+std::optional<SyntaxIssue> addressErrorOf(Words words, qsizetype from)
 {
     static const QRegularExpression address(
         QStringLiteral(R"(^(\d{1,3}(\.\d{1,3}){3}|\[[0-9A-Fa-f:.]+(%[\w.-]+)?\]):(\d{1,5})$)"));
@@ -203,11 +203,11 @@ std::optional<Slip> addressErrorOf(Words words, qsizetype from)
     const int port = match.captured(4).toInt();
     if (match.hasMatch() && !tooLarge && port > 0 && port <= 65535)
         return std::nullopt;
-    return Slip{at,
-                Message::tr("an address and its port, like %1", {QStringLiteral("10.0.0.1:7788")})};
+    return SyntaxIssue{
+        at, Message::tr("an address and its port, like %1", {QStringLiteral("10.0.0.1:7788")})};
 }
 
-std::optional<Slip> deviceErrorOf(Words words)
+std::optional<SyntaxIssue> deviceErrorOf(Words words)
 {
     const QString device = words.value(1);
     const bool minorAlone = device == QStringLiteral("minor");
@@ -221,11 +221,11 @@ std::optional<Slip> deviceErrorOf(Words words)
     if (minorAlone ? hasMinorNumber
                    : name.startsWith(QStringLiteral("drbd")) && (hasMinorNumber || numbered))
         return std::nullopt;
-    return Slip{
+    return SyntaxIssue{
         1, Message::tr("a DRBD device with its number, like %1", {QStringLiteral("/dev/drbd0")})};
 }
 
-std::optional<Slip> valueErrorOf(Words words)
+std::optional<SyntaxIssue> valueErrorOf(Words words)
 {
     const QString &word = words.first();
     if (word == QStringLiteral("device"))
@@ -237,29 +237,29 @@ std::optional<Slip> valueErrorOf(Words words)
     static const QStringList protocols{QStringLiteral("A"), QStringLiteral("B"),
                                        QStringLiteral("C")};
     if (word == QStringLiteral("protocol") && !protocols.contains(words.value(1).toUpper()))
-        return Slip{1, Message::tr("the protocol A, B or C")};
+        return SyntaxIssue{1, Message::tr("the protocol A, B or C")};
     return std::nullopt;
 }
 
-std::optional<Slip> optionErrorOf(Place place, Words words)
+std::optional<SyntaxIssue> optionErrorOf(Place place, Words words)
 {
     const std::optional<OptionKind> kind = optionIn(place, words.first());
     if (!kind)
-        return Slip{0, Message::tr("an option of the section “%1”", {sectionName(place)})};
+        return SyntaxIssue{0, Message::tr("an option of the section “%1”", {sectionName(place)})};
     if (*kind == OptionKind::List)
         return std::nullopt;
     const bool yes = words.value(1, QStringLiteral("yes")) == QStringLiteral("yes");
     if (*kind == OptionKind::Flag && !yes && words[1] != QStringLiteral("no"))
-        return Slip{1, Message::tr("“yes”, “no” or a semicolon")};
+        return SyntaxIssue{1, Message::tr("“yes”, “no” or a semicolon")};
     if (words.size() > 2)
         return semicolonBefore(words, 2);
     if (*kind == OptionKind::Value && words.size() < 2)
-        return Slip{1, Message::tr("a value for “%1”", {words.first()})};
+        return SyntaxIssue{1, Message::tr("a value for “%1”", {words.first()})};
     return valueErrorOf(words);
 }
 } // namespace
 
-Place opened(Place around, const QStringList &words, std::optional<Slip> &slip)
+Place opened(Place around, const QStringList &words, std::optional<SyntaxIssue> &slip)
 {
     if (around == Place::Skipped)
         return Place::Skipped;
@@ -285,15 +285,16 @@ Place opened(Place around, const QStringList &words, std::optional<Slip> &slip)
     else if (length < words.size())
         slip = semicolonBefore(words, length);
     else if (opening)
-        slip = Slip{opening->most + 1, Message::tr("an opening brace")};
+        slip = SyntaxIssue{opening->most + 1, Message::tr("an opening brace")};
     else if (namesIn(around, openings).isEmpty())
-        slip = Slip{0, Message::tr("no section here")};
+        slip = SyntaxIssue{0, Message::tr("no section here")};
     else
-        slip = Slip{0, Message::tr("one of these sections: %1", {namesIn(around, openings)})};
+        slip
+            = SyntaxIssue{0, Message::tr("one of these sections: %1", {namesIn(around, openings)})};
     return Place::Skipped;
 }
 
-std::optional<Slip> statementErrorOf(Place place, const QStringList &words)
+std::optional<SyntaxIssue> statementErrorOf(Place place, const QStringList &words)
 {
     if (place == Place::Skipped)
         return std::nullopt;
@@ -302,14 +303,15 @@ std::optional<Slip> statementErrorOf(Place place, const QStringList &words)
     const Statement *statement = rowOf(place, words.first(), statements);
     if (!statement) {
         if (openingOf(place, words.first()))
-            return Slip{1, Message::tr("an opening brace")};
-        return Slip{0, Message::tr("one of these options: %1", {namesIn(place, statements)})};
+            return SyntaxIssue{1, Message::tr("an opening brace")};
+        return SyntaxIssue{0,
+                           Message::tr("one of these options: %1", {namesIn(place, statements)})};
     }
     const qsizetype length = statement->length(words);
     if (words.size() > length)
         return semicolonBefore(words, length);
     if (words.size() < length)
-        return Slip{words.size(), Message::tr("a value for “%1”", {words.first()})};
+        return SyntaxIssue{words.size(), Message::tr("a value for “%1”", {words.first()})};
     return valueErrorOf(words);
 }
 } // namespace Core::DrbdConfGrammar

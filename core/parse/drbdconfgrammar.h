@@ -38,13 +38,13 @@ constexpr bool holdsOptions(Place place)
 }
 
 // A syntax error: the index of the word (the word count means the end) and what was expected there.
-struct Slip {
+struct SyntaxIssue {
     qsizetype word = 0;
     Message expected;
 };
 
 // The section that these words open, given without the brace. Sets `slip` if drbdadm rejects them.
-Place opened(Place around, const QStringList &words, std::optional<Slip> &slip);
+Place opened(Place around, const QStringList &words, std::optional<SyntaxIssue> &slip);
 // Checks a statement, given as its words without the semicolon.
-std::optional<Slip> statementErrorOf(Place place, const QStringList &words);
+std::optional<SyntaxIssue> statementErrorOf(Place place, const QStringList &words);
 } // namespace Core::DrbdConfGrammar

@@ -113,7 +113,7 @@ void DrbdConfReader::set(const DrbdConfFile &file, const Tokens &tokens, const T
     if (++m_statements > maximumRows)
         throw tokens.failure(token,
                              Message::tr("at most %1 options and sections", {qint64(maximumRows)}));
-    const std::optional<Slip> slip = DrbdConfGrammar::statementErrorOf(place(), m_words);
+    const std::optional<SyntaxIssue> slip = DrbdConfGrammar::statementErrorOf(place(), m_words);
     if (slip && m_frames.isEmpty() && slip->word == 0)
         throw tokens.failure(m_places.first(),
                              Message::tr("global, common, resource NAME or include"));
@@ -219,7 +219,7 @@ void DrbdConfReader::open(const Tokens &tokens, const Token &token)
     if (m_frames.isEmpty()) {
         openAtTop(tokens);
     } else {
-        std::optional<Slip> slip;
+        std::optional<SyntaxIssue> slip;
         const Place inner = DrbdConfGrammar::opened(place(), m_words, slip);
         if (slip)
             throw refuse(tokens, token, *slip);
@@ -233,7 +233,7 @@ void DrbdConfReader::open(const Tokens &tokens, const Token &token)
 }
 
 tl::unexpected<Error> DrbdConfReader::refuse(const Tokens &tokens, const Token &end,
-                                             const Slip &slip) const
+                                             const SyntaxIssue &slip) const
 {
     return tokens.failure(slip.word < m_places.size() ? m_places[slip.word] : end, slip.expected);
 }

@@ -43,7 +43,7 @@ private:
     using Tokens = DrbdConfTokens;
     using Token = DrbdConfTokens::Token;
     using Place = DrbdConfGrammar::Place;
-    using Slip = DrbdConfGrammar::Slip;
+    using SyntaxIssue = DrbdConfGrammar::SyntaxIssue;
 
     void readFile(DrbdConfFile &file);
     void take(const DrbdConfFile &file, const Tokens &tokens, const Token &token);
@@ -52,7 +52,8 @@ private:
     void openAtTop(const Tokens &tokens);
     DrbdConfFrame inside(const Tokens &tokens);
     DrbdConfFrame hostFrame();
-    tl::unexpected<Error> refuse(const Tokens &tokens, const Token &end, const Slip &slip) const;
+    tl::unexpected<Error> refuse(const Tokens &tokens, const Token &end,
+                                 const SyntaxIssue &slip) const;
     void close(const Tokens &tokens, const Token &token);
     void set(const DrbdConfFile &file, const Tokens &tokens, const Token &token);
     void setOption(const DrbdConfFile &file);

@@ -336,25 +336,26 @@ Expected<PastedText> pastedText(QByteArrayView bytes, const PastedFormat &format
         pasted.own = std::move(text);
         pasted.text = pasted.own;
     }
-    const auto mender = std::make_shared<PasteCleaner>(pasted.own, pasted.text, format);
-    if (!mender->split())
+    const auto cleaner = std::make_shared<PasteCleaner>(pasted.own, pasted.text, format);
+    if (!cleaner->split())
         return pasted;
-    mender->clean();
-    if (const Expected<void> one = mender->choose().and_then([&] { return mender->checkNames(); });
+    cleaner->clean();
+    if (const Expected<void> one
+        = cleaner->choose().and_then([&] { return cleaner->checkNames(); });
         !one)
         return tl::unexpected<Error>(one.error());
-    mender->dropAbove();
-    mender->dedent();
-    pasted.mender = mender;
+    cleaner->dropAbove();
+    cleaner->dedent();
+    pasted.cleaner = cleaner;
     joinLines(pasted, joins);
     return pasted;
 }
 
 void joinLines(PastedText &pasted, Joins joins)
 {
-    pasted.joined = pasted.mender && pasted.mender->join(joins);
-    if (pasted.mender && pasted.mender->isChanged()) {
-        pasted.own = pasted.mender->text();
+    pasted.joined = pasted.cleaner && pasted.cleaner->join(joins);
+    if (pasted.cleaner && pasted.cleaner->isChanged()) {
+        pasted.own = pasted.cleaner->text();
         pasted.text = pasted.own;
     }
 }

@@ -44,7 +44,7 @@ struct PastedText {
     QByteArray own; // holds the text if it differs from the caller's
     QByteArrayView text;
     bool joined = false; // wrapped lines were rejoined
-    std::shared_ptr<PasteCleaner> mender; // holds the lines; null: not pasted text
+    std::shared_ptr<PasteCleaner> cleaner; // holds the lines; null: not pasted text
 };
 enum class Joins : quint8 {
     None,

@@ -56,7 +56,7 @@ public:
     // Declares that the rest of this step does not conflict with the next, which may start if
     // StepInfo::mayBeginEarly allows it. This step is still completed and verified.
     virtual void allowNextStep() { }
-    virtual void tell(const StepProgress &progress) = 0; // shown and logged, at 1 Hz
+    virtual void inform(const StepProgress &progress) = 0; // shown and logged, at 1 Hz
 };
 
 // Where the cluster must end up if a step fails. Every step of a plan with several steps has one.

@@ -45,11 +45,11 @@ QList<Fact> factsBy(const ProbeResult &result, const std::optional<Error> &failu
     return {observedBy(result, failure, parse)};
 }
 // A fact derived from another one, with the same error and evidence.
-template <typename T, typename Make> auto derived(const Observed<T> &told, Make make)
+template <typename T, typename Make> auto derived(const Observed<T> &readout, Make make)
 {
-    Observed<std::invoke_result_t<Make, const T &>> fact{{}, told.error, told.evidence};
-    if (told.value)
-        fact.value = make(*told.value);
+    Observed<std::invoke_result_t<Make, const T &>> fact{{}, readout.error, readout.evidence};
+    if (readout.value)
+        fact.value = make(*readout.value);
     return fact;
 }
 } // namespace Core

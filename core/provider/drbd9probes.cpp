@@ -31,8 +31,8 @@ Expected<DrbdStatus> readStatus(QByteArrayView text)
 // No facts if the module is missing or is another release; /proc/drbd already shows that.
 QList<Fact> statusFacts(const ProbeResult &result, const std::optional<Error> &failure)
 {
-    const bool tells = result.error || !result.output.trimmed().isEmpty();
-    return tells ? factsBy<readStatus>(result, failure) : QList<Fact>();
+    const bool hasOutcome = result.error || !result.output.trimmed().isEmpty();
+    return hasOutcome ? factsBy<readStatus>(result, failure) : QList<Fact>();
 }
 } // namespace
 

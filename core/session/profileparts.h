@@ -10,5 +10,5 @@ namespace Core
 // Parses the comma-separated power supplies and switches in a machine's profile.
 PartConnections partsOf(const ProfileMachine &machine);
 // Ignores machines that are not in the profile, and leaves unlisted machines unchanged.
-void setParts(ClusterProfile &profile, const QMap<NodeName, PartConnections> &told);
+void setParts(ClusterProfile &profile, const QMap<NodeName, PartConnections> &partsByMachine);
 } // namespace Core

@@ -111,7 +111,7 @@ Step authorizeWatcherStep(const SetupState &state, const NodeName &machine)
                                         .match(QString::fromLatin1(output.out))
                                         .captured();
                 if (key.isEmpty())
-                    return unseen(Message::tr("%1 returned no public key", {create.on.text()}));
+                    return notMet(Message::tr("%1 returned no public key", {create.on.text()}));
                 return executed(shell, machine, authorize(key + u" binome-watch"_s));
             });
     };

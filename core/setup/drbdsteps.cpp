@@ -60,15 +60,15 @@ Expected<void> followSync(Shell &shell, const NodeName &node, const QString &res
             if (lines.value(1) == u"UpToDate/UpToDate")
                 return {};
             if (lines.value(0) == u"StandAlone" || lines.value(1).contains(u"Diskless"))
-                return unseen(Message::tr("The resync of %1 has stopped: %2, %3.",
+                return notMet(Message::tr("The resync of %1 has stopped: %2, %3.",
                                           {resource, lines.value(0), lines.value(1)}));
             const double percent = lines.value(2).section(u':', 1).toDouble();
-            shell.tell({Message::tr("%1 % synchronized", {qint64(percent)}), percent / 100});
+            shell.inform({Message::tr("%1 % synchronized", {qint64(percent)}), percent / 100});
             if (percent > 50)
                 pause = std::min(pause, 10s);
         }
         if (!shell.sleepFor(pause))
-            return unseen(Message::tr("%1 is not in sync yet.", {resource}));
+            return notMet(Message::tr("%1 is not in sync yet.", {resource}));
     }
 }
 } // namespace

@@ -52,7 +52,7 @@ Step verifiedByHostCheck(Step step, const NodeName &node, QStringList HostSettin
         const QStringList &remaining = (*host).*faults;
         if (remaining.isEmpty())
             return {};
-        return unseen(Message::tr("The change has no effect on %1 for %2. Check whether another "
+        return notMet(Message::tr("The change has no effect on %1 for %2. Check whether another "
                                   "configuration file overrides it.",
                                   {node.text(), remaining.join(u", ")}));
     };

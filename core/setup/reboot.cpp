@@ -86,12 +86,12 @@ Step recheckStagesStep(const SetupState &before, const NodeName &rebooted)
                 = firstLapsedStage(done, surveyedAgain(shell, spec));
             if (!lapsed)
                 return {};
-            shell.tell(
+            shell.inform(
                 {Message::tr("%1: %2", {MessageList{lapsed->title}, MessageList{lapsed->reason}}),
                  {}});
             failed += lapsed->isWaiting ? 0 : 1;
             if (failed == recheckAttempts || !shell.sleepFor(recheckPause))
-                return unseen(Message::tr(
+                return notMet(Message::tr(
                     "The stage “%1” no longer passes after the reboot of %2: %3",
                     {MessageList{lapsed->title}, rebooted.text(), MessageList{lapsed->reason}}));
         }

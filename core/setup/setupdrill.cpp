@@ -30,7 +30,7 @@ void planMeasuredDrill(const NodeName &victim, const StageRequest &request,
         = [record, measured = plan.measuredOutage](Shell &shell) -> Expected<void> {
         const std::optional<std::chrono::seconds> outage = measured();
         if (!outage)
-            return unseen(Message::tr("The failover was not measured. Run the drill again."));
+            return notMet(Message::tr("The failover was not measured. Run the drill again."));
         return record(QString::number(outage->count())).execute(shell);
     };
 }

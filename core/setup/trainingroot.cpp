@@ -49,7 +49,7 @@ public:
     bool sleepFor(std::chrono::milliseconds time) override { return m_shell.sleepFor(time); }
     bool isAbortRequested() const override { return m_shell.isAbortRequested(); }
     void allowNextStep() override { m_shell.allowNextStep(); }
-    void tell(const StepProgress &progress) override { m_shell.tell(progress); }
+    void inform(const StepProgress &progress) override { m_shell.inform(progress); }
 
 private:
     Expected<CommandOutput> unrooted(const NodeName &on,

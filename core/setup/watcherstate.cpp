@@ -30,11 +30,11 @@ Expected<void> checkWatching(const WatcherState &state, const QString &cluster,
 {
     const QString lastLine = state.log.trimmed().section(u'\n', -1);
     if (!state.isRunning)
-        return unseen(Message::tr("The watcher is not running. Its last log line: %1", {lastLine}));
+        return notMet(Message::tr("The watcher is not running. Its last log line: %1", {lastLine}));
     const std::optional<QStringList> unreachable = state.unreachableMachinesOf(cluster);
     for (const NodeName &node : nodes) {
         if (!unreachable || unreachable->contains(node.text()))
-            return unseen(Message::tr(
+            return notMet(Message::tr(
                 "The watcher has not reported a connection to %1. Its last log line: %2",
                 {node.text(), lastLine}));
     }
@@ -144,7 +144,7 @@ Expected<void> awaitWatcher(Shell &shell, const NodeName &machine, const QString
                             const QList<NodeName> &nodes)
 {
     constexpr int attempts = 20;
-    Expected<void> seen = unseen(Message::tr("Not checked"));
+    Expected<void> seen = notMet(Message::tr("Not checked"));
     for (int attempt = 0; !seen && attempt < attempts && shell.sleepFor(3s); ++attempt)
         seen = shell.run(machine, watcherCommand({u"status"_s}))
                    .and_then(parseWatcherState)

@@ -40,7 +40,7 @@ public:
     // a command and a verification.
     virtual PlanOfVerb planOf(VerbKind verb) const = 0;
     // Plans the activation of a new configuration file.
-    virtual ActionPlan planActivation(const ActivationRequest &wish,
+    virtual ActionPlan planActivation(const ActivationRequest &userReq,
                                       const ClusterSnapshot &snapshot) const = 0;
     // The planner to use when a lack of quorum prevents activation; null if it does not, or if
     // there is no alternative.

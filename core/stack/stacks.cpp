@@ -86,9 +86,9 @@ bool hasVerb(VerbKind kind, const ClusterSnapshot &snapshot)
     return stackOf(snapshot).planOf(kind);
 }
 
-ActionPlan planActivation(const ActivationRequest &wish, const ClusterSnapshot &snapshot)
+ActionPlan planActivation(const ActivationRequest &userReq, const ClusterSnapshot &snapshot)
 {
-    return stackOf(snapshot).planActivation(wish, snapshot);
+    return stackOf(snapshot).planActivation(userReq, snapshot);
 }
 
 namespace
@@ -101,16 +101,18 @@ struct ConfigurationPlanner {
 };
 } // namespace
 
-Planner activationOf(const ActivationRequest &wish)
+Planner activationOf(const ActivationRequest &userReq)
 {
-    return ConfigurationPlanner{
-        wish.text, [wish](const ClusterSnapshot &now) { return planActivation(wish, now); }};
+    return ConfigurationPlanner{userReq.text, [userReq](const ClusterSnapshot &now) {
+                                    return planActivation(userReq, now);
+                                }};
 }
 
-std::optional<Planner> rescueOf(const ActivationRequest &wish, const ClusterSnapshot &snapshot)
+std::optional<Planner> rescueOf(const ActivationRequest &userReq, const ClusterSnapshot &snapshot)
 {
-    const Planner rescue = stackOf(snapshot).rescue(wish, snapshot);
-    return rescue ? std::optional<Planner>(ConfigurationPlanner{wish.text, rescue}) : std::nullopt;
+    const Planner rescue = stackOf(snapshot).rescue(userReq, snapshot);
+    return rescue ? std::optional<Planner>(ConfigurationPlanner{userReq.text, rescue})
+                  : std::nullopt;
 }
 
 const QByteArray *configurationIn(const Planner &planner)

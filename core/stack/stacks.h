@@ -23,10 +23,10 @@ ActionPlan planVerb(const Verb &verb, const ClusterSnapshot &snapshot);
 // Whether the snapshot's stack supports the action. Unsupported actions are not offered.
 bool hasVerb(VerbKind kind, const ClusterSnapshot &snapshot);
 
-ActionPlan planActivation(const ActivationRequest &wish, const ClusterSnapshot &snapshot);
-Planner activationOf(const ActivationRequest &wish);
+ActionPlan planActivation(const ActivationRequest &userReq, const ClusterSnapshot &snapshot);
+Planner activationOf(const ActivationRequest &userReq);
 // None: a node has quorum, no node is reachable, or this stack gives quorum to one node instead.
-std::optional<Planner> rescueOf(const ActivationRequest &wish, const ClusterSnapshot &snapshot);
+std::optional<Planner> rescueOf(const ActivationRequest &userReq, const ClusterSnapshot &snapshot);
 // The file that one of these planners writes; null for any other action.
 const QByteArray *configurationIn(const Planner &planner);
 } // namespace Core

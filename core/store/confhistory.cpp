@@ -23,12 +23,12 @@ Expected<void> ConfHistory::open()
     const Expected<void> done = m_file.open();
     if (const QString aside = m_file.damagedFilePath(); !aside.isEmpty()) {
         qCWarning(lcStore) << "put aside:" << aside;
-        emit putAside(aside);
+        emit quarantined(aside);
     }
     return done;
 }
 
-Expected<void> ConfHistory::told(const Expected<void> &done)
+Expected<void> ConfHistory::reportIfFailed(const Expected<void> &done)
 {
     if (!done && !m_failed) {
         qCWarning(lcStore) << logText(done.error().what) << done.error().detail;
@@ -43,19 +43,21 @@ Expected<void> ConfHistory::told(const Expected<void> &done)
 QFuture<Expected<void>> ConfHistory::saw(const ConfObservation &sight)
 {
     return m_thread.run([this, sight] {
-        return told(open().and_then([&] { return m_file.saw(sight); }).map([this](bool news) {
-            if (news)
-                emit changed();
-        }));
+        return reportIfFailed(
+            open().and_then([&] { return m_file.saw(sight); }).map([this](bool news) {
+                if (news)
+                    emit changed();
+            }));
     });
 }
 
 QFuture<Expected<void>> ConfHistory::wrote(const RedactedConf &file, const ConfAuthor &author)
 {
     return m_thread.run([this, file, author] {
-        return told(open().and_then([&] { return m_file.wrote(file, author); }).map([this] {
-            emit changed();
-        }));
+        return reportIfFailed(
+            open().and_then([&] { return m_file.wrote(file, author); }).map([this] {
+                emit changed();
+            }));
     });
 }
 

@@ -31,12 +31,12 @@ public:
 
 signals:
     void changed(); // something new was stored
-    void putAside(const QString &file); // a damaged file was replaced by a new one
+    void quarantined(const QString &file); // a damaged file was replaced by a new one
     void failed(const Core::Error &error); // a write failed; not repeated until one succeeds
 
 private:
     Expected<void> open();
-    Expected<void> told(const Expected<void> &done);
+    Expected<void> reportIfFailed(const Expected<void> &done);
 
     // Used only by the worker thread.
     ConfHistoryFile m_file;

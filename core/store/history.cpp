@@ -91,7 +91,7 @@ Expected<void> History::opened()
         m_unusable = done ? std::nullopt : std::optional(done.error());
     }
     if (m_written.wasDamaged())
-        emit putAside(m_path + QStringLiteral(".bad"));
+        emit quarantined(m_path + QStringLiteral(".bad"));
     return done;
 }
 
@@ -112,7 +112,7 @@ void History::watch(qint64 at)
 {
     if (m_watched.to == 0 || std::abs(at - m_watched.to) > longestSilence) {
         if (m_watched.to > 0)
-            static_cast<void>(told(m_written.keep(m_watched)));
+            static_cast<void>(reportIfFailed(m_written.keep(m_watched)));
         m_watched.from = at;
     }
     m_watched.to = at;
@@ -132,7 +132,7 @@ Expected<void> History::writeDue(qint64 at)
     if (std::abs(at - m_prunedAt) >= pruneEvery) {
         m_prunedAt = at;
         const auto all = [&] { return m_written.prune(at, m_limits); };
-        if (const Expected<void> one = told(m_written.prunePast(at).and_then(all)); !one)
+        if (const Expected<void> one = reportIfFailed(m_written.prunePast(at).and_then(all)); !one)
             done = one;
     }
     return done;
@@ -141,9 +141,10 @@ Expected<void> History::writeDue(qint64 at)
 Expected<void> History::write(int tier)
 {
     const HistoryChunks chunks = m_tail.take(tier);
-    Expected<void> done = chunks.isEmpty() ? Expected<void>() : told(m_written.write(chunks));
+    Expected<void> done
+        = chunks.isEmpty() ? Expected<void>() : reportIfFailed(m_written.write(chunks));
     if (done && tier == 0 && m_watched.to > 0)
-        done = told(m_written.keep(m_watched));
+        done = reportIfFailed(m_written.keep(m_watched));
     m_tail.dropFull(); // even if unwritten, to bound memory use
     return done;
 }
@@ -160,7 +161,7 @@ Expected<void> History::writeAll()
     return done;
 }
 
-Expected<void> History::told(const Expected<void> &done)
+Expected<void> History::reportIfFailed(const Expected<void> &done)
 {
     if (!done && !m_failing) {
         qCWarning(lcStore) << logText(done.error().what);
@@ -231,8 +232,9 @@ QFuture<Expected<void>> History::flush()
 
 QFuture<Expected<void>> History::keep(const QList<PastNote> &notes)
 {
-    return m_writing.run(
-        [this, notes] { return usable().and_then([&] { return told(m_written.keep(notes)); }); });
+    return m_writing.run([this, notes] {
+        return usable().and_then([&] { return reportIfFailed(m_written.keep(notes)); });
+    });
 }
 
 QFuture<Expected<qint64>> History::bytes()

@@ -42,7 +42,7 @@ public:
 
 signals:
     void failed(const Core::Error &error); // a write failed; not repeated until one succeeds
-    void putAside(const QString &file); // a damaged file was replaced by a new one
+    void quarantined(const QString &file); // a damaged file was replaced by a new one
 
 private:
     Expected<void> usable() const;
@@ -52,7 +52,7 @@ private:
     Expected<void> writeDue(qint64 at);
     Expected<void> write(int tier);
     Expected<void> writeAll();
-    Expected<void> told(const Expected<void> &done);
+    Expected<void> reportIfFailed(const Expected<void> &done);
     Expected<void> readable();
     Expected<HistoryAnswer> answerTo(const HistoryQuery &query);
 

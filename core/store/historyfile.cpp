@@ -50,7 +50,7 @@ Expected<void> HistoryFile::connectTo(Access access)
     });
 }
 
-void HistoryFile::putAside()
+void HistoryFile::setAside()
 {
     close();
     const QString aside = m_sqlite.path() + QStringLiteral(".bad");
@@ -68,7 +68,7 @@ Expected<void> HistoryFile::open(Access access)
         QDir().mkpath(QFileInfo(m_sqlite.path()).path());
     Expected<void> done = connectTo(access);
     if (!done && access == Access::Write && Sqlite::isDamage(done.error())) {
-        putAside();
+        setAside();
         done = connectTo(access);
     }
     if (!done)

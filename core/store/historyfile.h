@@ -48,7 +48,7 @@ public:
 
 private:
     Expected<void> connectTo(Access access);
-    void putAside();
+    void setAside();
     Expected<qint64> idOf(const SeriesKey &key, Access access); // 0: it was never written
     Expected<QList<PastNote>> notes(const QString &where); // oldest first
     Expected<void> releaseFreePages(); // returns free pages to the file system

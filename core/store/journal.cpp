@@ -32,7 +32,7 @@ Expected<void> Journal::opened()
         m_gone += std::exchange(m_given, {});
         m_reader = {};
         m_read = 0;
-        emit putAside(aside);
+        emit quarantined(aside);
     }
     return done;
 }

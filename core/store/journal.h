@@ -47,7 +47,7 @@ public:
 
 signals:
     void written(qint64 id); // a line was added to this entry
-    void putAside(const QString &file); // a damaged file was replaced by a new one
+    void quarantined(const QString &file); // a damaged file was replaced by a new one
 
 private:
     Expected<void> opened();

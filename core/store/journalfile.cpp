@@ -85,7 +85,7 @@ Expected<void> JournalFile::read(const Taker &take, qint64 after)
 Expected<JournalCheck> JournalFile::check()
 {
     JournalCheck found;
-    const auto tell = [&found](const char *what) {
+    const auto inform = [&found](const char *what) {
         found.firstBad = found.lines + 1;
         found.what = message(what, {found.lines + 1});
     };
@@ -98,9 +98,9 @@ Expected<JournalCheck> JournalFile::check()
                 return;
             before = chained(before, row.value(1).toByteArray());
             if (row.value(0).toLongLong() != found.lines + 1)
-                tell(missing);
+                inform(missing);
             else if (before != row.value(2).toByteArray())
-                tell(QT_TRANSLATE_NOOP("Core", "Line %1 of the audit log was modified"));
+                inform(QT_TRANSLATE_NOOP("Core", "Line %1 of the audit log was modified"));
             else
                 ++found.lines;
         });
@@ -109,7 +109,7 @@ Expected<JournalCheck> JournalFile::check()
     if (!read || !given)
         return tl::unexpected(read ? given.error() : read.error());
     if (!found.firstBad && *given != found.lines)
-        tell(missing);
+        inform(missing);
     return found;
 }
 } // namespace Core

@@ -54,7 +54,7 @@ Expected<void> Sqlite::openOrRecreate(const QString &options,
     const auto tried = [&] { return open(options).and_then(prepare); };
     Expected<void> done = tried();
     if (!done && isDamage(done.error()))
-        done = putAside().and_then([&](const QString &aside) {
+        done = setAside().and_then([&](const QString &aside) {
             m_aside = aside;
             return tried();
         });
@@ -134,7 +134,7 @@ bool Sqlite::isDamage(const Error &error)
     return code == corrupt || code == noDatabase;
 }
 
-Expected<QString> Sqlite::putAside()
+Expected<QString> Sqlite::setAside()
 {
     close();
     const QString stamp

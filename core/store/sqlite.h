@@ -62,7 +62,7 @@ public:
 private:
     // Closes the file and renames it to an unused name, PATH.bad-DATE, so that nothing is
     // overwritten. Returns the new name.
-    Expected<QString> putAside();
+    Expected<QString> setAside();
     tl::unexpected<Error> failed(const QSqlError &error) const;
 
     const QString m_path;

@@ -291,7 +291,7 @@ void SshJobs::killRemoteProcess(const Job &left)
             qCWarning(lcSsh, "%s: process %lld was told to end and still runs there",
                       qUtf8Printable(m_endpoint.machine.text()), pid);
         if (dispatch)
-            dispatch->told(*exitCode == 0);
+            dispatch->noteReply(*exitCode == 0);
     };
     made.channel = std::make_unique<SshChannel>(
         m_session, execRequests(id, killLine(pid, left.sudo), std::chrono::seconds(10)),

@@ -177,7 +177,7 @@ void SshSession::hear(SshWorker *worker)
             current([this] { connectWithoutAgent(); }));
     connect(worker, &SshWorker::ready, this, current([this] { setState(Ready); }));
     connect(worker, &SshWorker::failed, this, current([this](const Error &error) { fail(error); }));
-    connect(worker, &SshWorker::told, this,
+    connect(worker, &SshWorker::newsPosted, this,
             current([this](const QList<SshNews> &news, bool grew) { take(news, grew); }));
     connect(
         worker, &SshWorker::ended, this, current([this](quint64 id, const Expected<int> &exitCode) {
@@ -197,7 +197,7 @@ void SshSession::hear(SshWorker *worker)
 void SshSession::take(const QList<SshNews> &news, bool grew)
 {
     const QPointer<SshSession> self(this);
-    m_traffic->told = false;
+    m_traffic->newsPosted = false;
     const qint64 untaken = m_traffic->untaken.fetch_sub(sizeOf(news));
     if (untaken > SshTraffic::maxBacklogBytes && m_traffic->untaken <= SshTraffic::maxBacklogBytes)
         QMetaObject::invokeMethod(m_worker, &SshWorker::pump);

@@ -128,7 +128,7 @@ void SshWorker::pumpSoon()
 
 void SshWorker::end(quint64 id, const Expected<int> &exitCode)
 {
-    tell();
+    inform();
     emit ended(id, exitCode);
 }
 
@@ -172,7 +172,7 @@ void SshWorker::pump()
         polled = ssh_event_dopoll(m_event, 0);
     } while (polled != SSH_ERROR && m_jobs->advance());
     m_jobs->deliver();
-    tell();
+    inform();
     m_pumping = false;
     if (polled != SSH_ERROR && !isGone())
         m_jobs->reap(); // its writes may find the connection closed
@@ -197,18 +197,18 @@ void SshWorker::applyBackpressure()
         m_jobs->pause(much);
 }
 
-void SshWorker::tell()
+void SshWorker::inform()
 {
     const auto received = static_cast<qint64>(m_bytes.in_bytes);
     const bool grew = m_traffic->received.exchange(received) != received;
     m_traffic->sent = static_cast<qint64>(m_bytes.out_bytes);
     if (grew)
         m_silent.restart();
-    if (!m_jobs->hasNews() && (!grew || m_traffic->told.exchange(true)))
+    if (!m_jobs->hasNews() && (!grew || m_traffic->newsPosted.exchange(true)))
         return;
     const QList<SshNews> news = m_jobs->takeNews();
     m_traffic->untaken += sizeOf(news);
-    emit told(news, grew);
+    emit newsPosted(news, grew);
 }
 
 // Sends a request that every server answers, if only to decline it. libssh waits for one reply at a

@@ -21,7 +21,8 @@ class SshProxy;
 struct SshTraffic {
     std::atomic<qint64> received{0};
     std::atomic<qint64> sent{0};
-    std::atomic<bool> told{false}; // a signal that only reports growth of `received` is queued
+    std::atomic<bool> newsPosted{
+        false}; // a signal that only reports growth of `received` is queued
     std::atomic<qint64> untaken{0}; // bytes of output queued for the owner
     static constexpr qint64 maxBacklogBytes = 8 * 1024 * 1024; // above this, reading is paused
 };
@@ -61,7 +62,7 @@ signals:
     void ready();
     void failed(const Core::Error &error); // connecting failed or the link is lost; the last signal
     // Batched, because each signal wakes the other thread. `grew`: bytes were received.
-    void told(const QList<Core::SshNews> &news, bool grew);
+    void newsPosted(const QList<Core::SshNews> &news, bool grew);
     void ended(quint64 id, const Core::Expected<int> &exitCode);
     void tunnelled(quint64 id, std::shared_ptr<Core::OwnedSocket> socket);
 
@@ -77,7 +78,7 @@ private:
     void lose(const Error &error);
 
     bool isGone() const;
-    void tell();
+    void inform();
     void applyBackpressure();
     void keepAlive();
 

@@ -150,8 +150,8 @@ void addReplication(const ClusterSamples &samples, const ClusterSnapshot &snapsh
 
 void addReplicas(const ClusterSamples &samples, const ClusterSnapshot &snapshot)
 {
-    for (const Teller<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
-        for (const GuestCopy &job : node.told.copies) {
+    for (const NodeFact<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
+        for (const GuestCopy &job : node.readout.copies) {
             if (const auto age = judgeReplication(job, snapshot).age)
                 samples.set(replicaAge,
                             {{"guest", QString::number(job.guest)}, {"target", job.target.text()}},

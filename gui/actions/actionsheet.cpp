@@ -85,7 +85,7 @@ QLayout *ActionSheet::buildButtons()
         connect(button, &QAbstractButton::clicked, this, clicked);
         return button;
     };
-    QToolButton *copy = named(worded(linkButton(), [] { return tr("Copy"); }), "copy", [this] {
+    QToolButton *copy = named(withText(linkButton(), [] { return tr("Copy"); }), "copy", [this] {
         QGuiApplication::clipboard()->setText(m_record ? ActionText::asText(*m_record, m_facts)
                                                        : ActionText::asText(m_plan, m_facts));
     });
@@ -323,7 +323,7 @@ void ActionSheet::refreshEnded()
     lines << m_aftermath.outages;
     if (!m_aftermath.stopped.isEmpty())
         lines << tr("Still stopped after this action: %1.").arg(m_aftermath.stopped.join(u", "));
-    m_notice->show(ActionText::judged(outcome).tone, ActionText::headline(outcome, m_plan),
+    m_notice->show(ActionText::graded(outcome).tone, ActionText::headline(outcome, m_plan),
                    lines.join(u'\n').trimmed());
     m_again->setText(tr("Plan again"));
     m_again->setVisible(outcome.kind != Core::OutcomeKind::Done);

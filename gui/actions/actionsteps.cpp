@@ -67,7 +67,7 @@ void StepRow::mark(const QString &word)
 
 void StepRow::show(const StepRecord &record, std::chrono::milliseconds elapsed)
 {
-    const ActionText::Judged state = ActionText::judged(record.state);
+    const ActionText::Judged state = ActionText::graded(record.state);
     m_sign->setPixmap(
         record.state == StepState::Running
             ? tintedIcon(QStringLiteral(":/icons/play.svg"), m_theme.colors().link)

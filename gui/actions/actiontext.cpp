@@ -239,7 +239,7 @@ QString word(Core::Severity severity)
     return Core::rendered(Core::message(Core::word(severity)));
 }
 
-Judged judged(StepState state)
+Judged graded(StepState state)
 {
     switch (state) {
     case StepState::Waiting:
@@ -270,7 +270,7 @@ QString duration(StepState state, std::chrono::milliseconds elapsed, std::chrono
         .arg(Text::tr("%1 s").arg(elapsed.count() / 1000), Core::durationText(limit));
 }
 
-Judged judged(const Core::Outcome &outcome)
+Judged graded(const Core::Outcome &outcome)
 {
     const bool asPredicted = Core::isAsPredicted(outcome.result).value_or(true);
     switch (outcome.kind) {

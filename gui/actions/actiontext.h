@@ -34,8 +34,8 @@ struct Judged {
     QString word;
     Tone tone = Tone::Unknown;
 };
-Judged judged(StepState state);
-Judged judged(const Core::Outcome &outcome); // a drill that missed its prediction is a warning
+Judged graded(StepState state);
+Judged graded(const Core::Outcome &outcome); // a drill that missed its prediction is a warning
 
 // "12 s (timeout 30 s)" while it runs, "12 s" afterwards
 QString duration(StepState state, std::chrono::milliseconds elapsed, std::chrono::seconds limit);

@@ -55,7 +55,7 @@ void JournalPanel::setJournal(Core::Journal *journal)
         if (!m_reading.isActive())
             m_reading.start();
     });
-    connect(journal, &Core::Journal::putAside, this, [this](const QString &file) {
+    connect(journal, &Core::Journal::quarantined, this, [this](const QString &file) {
         say(tr("The audit log was damaged. It was moved to %1 and a new log was started.")
                 .arg(file));
     });

@@ -81,7 +81,7 @@ QString ending(const Core::JournalEntry &entry)
 using ActionText::Judged; // lupdate takes a qualifier for the translation context
 Judged outcome(const Core::JournalEntry &entry)
 {
-    return entry.outcome ? ActionText::judged(*entry.outcome)
+    return entry.outcome ? ActionText::graded(*entry.outcome)
                          : ActionText::Judged{Text::tr("no outcome"), Tone::Unknown};
 }
 

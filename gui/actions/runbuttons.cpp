@@ -45,7 +45,7 @@ RunButtons::RunButtons()
         return made;
     };
     m_recall
-        = worded(button("recall", &ActionRecord::recall), [] { return tr("Cancel migration"); });
+        = withText(button("recall", &ActionRecord::recall), [] { return tr("Cancel migration"); });
     m_stop = button("stop", &ActionRecord::cancel);
     setLayout(inRow({m_recall, m_stop, space}));
 }

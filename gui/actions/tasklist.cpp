@@ -40,7 +40,7 @@ Task taskOf(const Core::JournalEntry &entry)
     const bool endedByItself = entry.endedAt.isValid() && !entry.foundAtStart;
     Task task{.cluster = entry.cluster,
               .title = entry.title,
-              .verb = Core::requestFromJson(entry.wish),
+              .verb = Core::requestFromJson(entry.userReq),
               .at = endedByItself ? entry.endedAt : entry.at,
               .outcome = entry.outcome,
               .auditId = entry.id};
@@ -98,7 +98,7 @@ void TaskList::takeEnd(const ActionRecord &record)
 void TaskList::setAuditLog(const QString &cluster, Core::Journal &log)
 {
     m_logs.insert(cluster, &log);
-    connect(&log, &Core::Journal::putAside, this, [this] {
+    connect(&log, &Core::Journal::quarantined, this, [this] {
         for (Task &task : m_tasks)
             task.auditId = 0; // the new log reuses the numbers
     });

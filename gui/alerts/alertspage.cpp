@@ -21,7 +21,7 @@ using namespace Qt::StringLiterals;
 
 AlertsPage::AlertsPage(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_state(new ActionNotice(theme)),
-      m_log(worded(new QPushButton, [] { return tr("Show its log"); })), m_setUp(new QPushButton),
+      m_log(withText(new QPushButton, [] { return tr("Show its log"); })), m_setUp(new QPushButton),
       m_targets(new TargetModel(this)), m_sent(new SentAlertModel(this)),
       m_targetTable(new TablePage(theme, *m_targets, m_selection)),
       m_sentTable(new TablePage(theme, *m_sent, m_selection))
@@ -30,7 +30,7 @@ AlertsPage::AlertsPage(const Theme &theme, QWidget *parent)
     m_state->addButton(m_setUp);
     m_targetTable->setCompact(5);
     m_sentTable->table().setFillingColumn(SentAlertModel::Alert);
-    QLabel *sentTitle = worded(textLabel({}, "title"), [] { return tr("Sent and waiting"); });
+    QLabel *sentTitle = withText(textLabel({}, "title"), [] { return tr("Sent and waiting"); });
     setLayout(inColumn({m_state,
                         panelCard(inColumn({buildTargetButtons(), m_targetTable})),
                         {panelCard(inColumn({sentTitle, {m_sentTable, 1}})), 1}},
@@ -55,7 +55,7 @@ QLayout *AlertsPage::buildTargetButtons()
 {
     const auto rowButton = [this](const QString &name, const std::function<QString()> &text,
                                   const std::function<void(const Core::AlertTarget &)> &run) {
-        auto *button = worded(new QPushButton, text);
+        auto *button = withText(new QPushButton, text);
         button->setObjectName(name);
         connect(button, &QPushButton::clicked, this, [this, run] {
             if (const std::optional<Core::AlertTarget> target = selectedTarget())
@@ -77,11 +77,11 @@ QLayout *AlertsPage::buildTargetButtons()
         [this](const Core::AlertTarget &target) {
             emit planRequested(Core::targetChangePlanner(machine(), {.before = target}));
         });
-    m_add = worded(new QPushButton, [] { return tr("Add a target…"); });
+    m_add = withText(new QPushButton, [] { return tr("Add a target…"); });
     m_add->setObjectName(u"addTarget"_s);
     m_add->setProperty("role", u"primary"_s);
     connect(m_add, &QPushButton::clicked, this, [this] { editTarget({}); });
-    QLabel *title = worded(textLabel({}, "title"), [] { return tr("Where alerts go"); });
+    QLabel *title = withText(textLabel({}, "title"), [] { return tr("Where alerts go"); });
     title->setWordWrap(false);
     return inRow({new WrappingRow(inRow({title}), inRow({test, edit, remove, m_add}))});
 }

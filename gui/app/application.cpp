@@ -208,7 +208,7 @@ void Application::connectTraining()
     connect(&exercises, &ExercisePanel::startRequested, &m_lab, &LabControl::run);
     connect(&m_window.trial(), &Trial::stepsWanted, &m_lab, &LabControl::run);
     connect(&exercises, &ExercisePanel::watchWanted, &m_lab, &LabControl::watch);
-    connect(&m_lab, &LabControl::told, &exercises, &ExercisePanel::take);
+    connect(&m_lab, &LabControl::truthRead, &exercises, &ExercisePanel::take);
     connect(&m_lab, &LabControl::refused, &exercises, &ExercisePanel::say);
 
     // Faults have their own control, because run() would drop the pending steps of an exercise.
@@ -218,7 +218,7 @@ void Application::connectTraining()
     connect(&faults, &TrainingFaults::statusRequested, faultControl, &LabControl::ask);
     connect(faultControl, &LabControl::refused, &faults, &TrainingFaults::failed);
     for (const LabControl *control : {&m_lab, faultControl})
-        connect(control, &LabControl::told, &faults, &TrainingFaults::setStatus);
+        connect(control, &LabControl::truthRead, &faults, &TrainingFaults::setStatus);
 }
 
 // ---- the unattended tour

@@ -15,7 +15,7 @@ namespace Gui
 {
 namespace
 {
-const QString untold = QStringLiteral(".new.txt");
+const QString newSuffix = QStringLiteral(".new.txt");
 constexpr qsizetype mostKept = 10;
 
 QDir crashFolder()
@@ -42,7 +42,7 @@ void keepCrashReports()
     const QString name = QStringLiteral("crash-%1-%2")
                              .arg(start.toString(QStringLiteral("yyyyMMddTHHmmss")))
                              .arg(QCoreApplication::applicationPid());
-    const QFileInfo file(crashFolder().filePath(name + untold));
+    const QFileInfo file(crashFolder().filePath(name + newSuffix));
     trapCrashes(file.filesystemAbsoluteFilePath(), heading(start).toStdString());
 }
 
@@ -50,8 +50,8 @@ QStringList takeUnreportedCrashes()
 {
     QDir folder = crashFolder();
     QStringList taken;
-    for (const QString &name : folder.entryList({u'*' + untold}, QDir::Files, QDir::Name)) {
-        const QString now = name.chopped(untold.size()) + QStringLiteral(".txt");
+    for (const QString &name : folder.entryList({u'*' + newSuffix}, QDir::Files, QDir::Name)) {
+        const QString now = name.chopped(newSuffix.size()) + QStringLiteral(".txt");
         const bool renamed = folder.rename(name, now);
         taken << folder.filePath(renamed ? now : name);
     }

@@ -43,7 +43,7 @@ void putHex(unsigned long long value)
     put({digits, sizeof digits});
 }
 
-void tell(std::string_view cause, const EXCEPTION_RECORD *record = nullptr)
+void inform(std::string_view cause, const EXCEPTION_RECORD *record = nullptr)
 {
     if (crashReported.test_and_set())
         return;
@@ -68,18 +68,18 @@ void tell(std::string_view cause, const EXCEPTION_RECORD *record = nullptr)
 
 LONG WINAPI onFault(EXCEPTION_POINTERS *fault)
 {
-    tell("exception", fault->ExceptionRecord);
+    inform("exception", fault->ExceptionRecord);
     return EXCEPTION_CONTINUE_SEARCH;
 }
 
 void onAbort(int)
 {
-    tell("the program gave up (abort)");
+    inform("the program gave up (abort)");
 }
 
 [[noreturn]] void onTerminate()
 {
-    tell("an exception that nobody caught");
+    inform("an exception that nobody caught");
     std::abort();
 }
 } // namespace

@@ -72,9 +72,9 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
     open.source->setFirstPollDone([session = open.session.get()] {
         return session->settled() && session->fencePathsTried();
     });
-    const auto tell = [this](const Core::Error &error) { m_notices.say(error); };
-    connect(open.session.get(), &Core::Session::notRecorded, this, tell);
-    connect(open.session.get(), &Core::Session::historyFailed, this, tell);
+    const auto inform = [this](const Core::Error &error) { m_notices.say(error); };
+    connect(open.session.get(), &Core::Session::notRecorded, this, inform);
+    connect(open.session.get(), &Core::Session::historyFailed, this, inform);
     TaskList &tasks = m_window.actionCenter().tasks();
     tasks.setAuditLog(profile.name, open.session->journal());
     for (const auto found : {&Core::ActionRunner::unfinishedFound, &Core::ActionRunner::lookedUp})

@@ -53,7 +53,7 @@ private:
     void chooseRole(const QString &cluster, Core::UserRole role);
     // Store the accepted risks, or the power supplies and switches, of the current cluster.
     void takeAcceptedRisks(const QStringList &ids);
-    void takeParts(const QMap<Core::NodeName, Core::PartConnections> &told);
+    void takeParts(const QMap<Core::NodeName, Core::PartConnections> &partsByNode);
     void changeProfile(const OpenSession &open,
                        const std::function<void(Core::ClusterProfile &)> &change);
     void enforceLock(); // in the engine of every open cluster

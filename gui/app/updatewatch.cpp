@@ -16,7 +16,7 @@ using Core::SettingKey;
 UpdateWatch::UpdateWatch(Core::Settings &settings, MainWindow &window)
     : m_settings(settings), m_window(window)
 {
-    connect(&m_check, &UpdateCheck::answered, this, &UpdateWatch::tell);
+    connect(&m_check, &UpdateCheck::answered, this, &UpdateWatch::inform);
     m_window.actions().on(ActionId::NewerVersion, *this, &UpdateWatch::checkManually);
     connect(&m_settings, &Core::Settings::changed, this, [this](SettingKey key) {
         if (key == SettingKey::UpdateAddress)
@@ -71,7 +71,7 @@ void UpdateWatch::checkManually()
     m_check.ask(*known);
 }
 
-void UpdateWatch::tell(const Core::Expected<Core::ReleaseNotice> &outcome)
+void UpdateWatch::inform(const Core::Expected<Core::ReleaseNotice> &outcome)
 {
     if (!outcome)
         qCWarning(Core::lcGui).noquote()

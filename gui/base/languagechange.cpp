@@ -39,7 +39,7 @@ void whenLanguageChanges(QWidget *widget, std::function<void()> translate)
 
 QLabel *labelFor(QWidget *field, const std::function<QString()> &text)
 {
-    QLabel *label = worded(new QLabel, text);
+    QLabel *label = withText(new QLabel, text);
     label->setBuddy(field);
     whenLanguageChanges(field, [=] { field->setAccessibleName(text().remove(u'&')); });
     return label;

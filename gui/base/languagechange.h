@@ -15,7 +15,7 @@ namespace Gui
 void whenLanguageChanges(QWidget *widget, std::function<void()> translate);
 
 // Sets the text of a label or button, and updates it after each language change.
-template <typename Widget> Widget *worded(Widget *widget, std::function<QString()> text)
+template <typename Widget> Widget *withText(Widget *widget, std::function<QString()> text)
 {
     whenLanguageChanges(widget, [widget, text = std::move(text)] { widget->setText(text()); });
     return widget;

@@ -18,15 +18,15 @@ ConfActivation::ConfActivation(const Theme &theme, const OpenedConf &conf, QWidg
 Core::Planner ConfActivation::planner() const
 {
     const Core::ConfFiles &files = m_conf.files();
-    Core::ActivationRequest wish;
-    wish.text = m_conf.text();
-    wish.openedSha256 = Core::sha256Of(files.opened());
-    wish.running = files.local.value_or(files.opened());
+    Core::ActivationRequest userReq;
+    userReq.text = m_conf.text();
+    userReq.openedSha256 = Core::sha256Of(files.opened());
+    userReq.running = files.local.value_or(files.opened());
     if (files.pending && !files.pending->isEmpty())
-        wish.pendingSha256 = Core::sha256Of(*files.pending);
+        userReq.pendingSha256 = Core::sha256Of(*files.pending);
     if (const Core::ConfReader *reader = m_conf.source().confReader())
-        wish.rootPrefixes = reader->rootPrefixes;
-    return Core::activationOf(wish);
+        userReq.rootPrefixes = reader->rootPrefixes;
+    return Core::activationOf(userReq);
 }
 
 std::optional<Core::Planner> ConfActivation::rescuePlanner() const

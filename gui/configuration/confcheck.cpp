@@ -83,7 +83,7 @@ void ConfCheck::start(const ConfQuestion &question)
         m_busy = false;
         if (const std::optional<ConfQuestion> next = std::exchange(m_next, std::nullopt))
             start(*next);
-        emit judged(verdict);
+        emit graded(verdict);
     });
 }
 } // namespace Gui

@@ -43,7 +43,7 @@ public:
     bool busy() const { return m_busy; }
 
 signals:
-    void judged(const Gui::ConfVerdict &verdict);
+    void graded(const Gui::ConfVerdict &verdict);
 
 private:
     void start(const ConfQuestion &question);

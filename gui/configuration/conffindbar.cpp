@@ -18,13 +18,14 @@ namespace Gui
 {
 ConfFindBar::ConfFindBar(ConfEditor &editor, QWidget *parent)
     : QWidget(parent), m_editor(editor), m_words(new QLineEdit(this)), m_other(new QLineEdit(this)),
-      m_case(worded(new QCheckBox(this), [] { return tr("Match case"); })), m_said(new QLabel(this))
+      m_case(withText(new QCheckBox(this), [] { return tr("Match case"); })),
+      m_said(new QLabel(this))
 {
     m_words->setObjectName(u"findWords"_s);
     m_other->setObjectName(u"replaceWords"_s);
     m_said->setProperty("role", u"muted"_s);
     const auto link = [this](const std::function<QString()> &text, auto slot) {
-        QToolButton *button = worded(linkButton(this, Qt::StrongFocus), text);
+        QToolButton *button = withText(linkButton(this, Qt::StrongFocus), text);
         connect(button, &QToolButton::clicked, this, slot);
         return button;
     };
@@ -51,7 +52,7 @@ void ConfFindBar::open()
     const QString selected = m_editor.selectedText();
     if (!selected.isEmpty() && !selected.contains(u'\n') && !m_editor.selectionIsCovered())
         m_words->setText(selected);
-    tell({});
+    inform({});
     show();
     m_words->setFocus();
     m_words->selectAll();
@@ -70,7 +71,7 @@ bool ConfFindBar::find(bool forward)
     }
     const bool found = m_editor.findFirst(m_words->text(), false, m_case->isChecked(), false, true,
                                           forward, line, column);
-    tell(found ? QString() : tr("not found"));
+    inform(found ? QString() : tr("not found"));
     return found;
 }
 
@@ -100,11 +101,11 @@ int ConfFindBar::replaceAll()
     if (m_editor.isReadOnly())
         edits.clear();
     m_editor.apply(edits);
-    tell(tr("%n replaced", nullptr, int(edits.size())));
+    inform(tr("%n replaced", nullptr, int(edits.size())));
     return int(edits.size());
 }
 
-void ConfFindBar::tell(const QString &sentence)
+void ConfFindBar::inform(const QString &sentence)
 {
     m_said->setText(sentence);
     m_said->setVisible(!sentence.isEmpty());

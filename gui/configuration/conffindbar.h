@@ -28,7 +28,7 @@ protected:
 
 private:
     bool isFound() const; // the selection matches the search text
-    void tell(const QString &sentence);
+    void inform(const QString &sentence);
     void leave();
 
     ConfEditor &m_editor;

@@ -15,8 +15,8 @@ ConfNotice::ConfNotice(const Theme &theme, const OpenedConf &conf, ConfActivatio
                        QWidget *parent)
     : QWidget(parent), m_conf(conf), m_activation(activation),
       m_notice(new ActionNotice(theme, this)),
-      m_takeTheirs(worded(new QPushButton(this), [] { return tr("Load cluster version"); })),
-      m_rescue(worded(new QPushButton(this), [] { return tr("Rescue…"); }))
+      m_takeTheirs(withText(new QPushButton(this), [] { return tr("Load cluster version"); })),
+      m_rescue(withText(new QPushButton(this), [] { return tr("Rescue…"); }))
 {
     setLayout(inRow({{m_notice, 1}, m_takeTheirs, m_rescue}));
     connect(m_rescue, &QPushButton::clicked, &activation, &ConfActivation::rescue);

@@ -49,12 +49,12 @@ QLayout *ConfPanel::buildHead()
 {
     const auto link
         = [this](const std::function<QString()> &text, const std::function<QString()> &hint) {
-              QToolButton *button = worded(linkButton(this, Qt::StrongFocus), text);
+              QToolButton *button = withText(linkButton(this, Qt::StrongFocus), text);
               whenLanguageChanges(button, [button, hint] { button->setToolTip(hint()); });
               return button;
           };
     m_switcher = new Switcher(2, this);
-    auto *label = worded(new QLabel(this), [] { return tr("Version"); });
+    auto *label = withText(new QLabel(this), [] { return tr("Version"); });
     m_version = new QSpinBox(this);
     m_version->setRange(1, int(Core::highestVersion));
     m_version->setKeyboardTracking(false);
@@ -77,8 +77,8 @@ QLayout *ConfPanel::buildHead()
             return tr("Passwords are masked on screen and in the clipboard until you show them");
         });
     m_secrets->setCheckable(true);
-    m_reload = worded(linkButton(this, Qt::StrongFocus), [] { return tr("Reload"); });
-    m_activate = worded(new QPushButton(this), [] { return tr("Activate…"); });
+    m_reload = withText(linkButton(this, Qt::StrongFocus), [] { return tr("Reload"); });
+    m_activate = withText(new QPushButton(this), [] { return tr("Activate…"); });
     // The status is a sentence, so it gets its own line.
     auto *controls = new WrappingRow(inRow({m_switcher, label, m_version}),
                                      inRow({find, m_recipes, m_secrets, m_reload, m_activate}));
@@ -122,7 +122,7 @@ void ConfPanel::connectParts()
             [this](const ConfForm::Change &change) { apply(change(m_conf->file())); });
     m_asking.setSingleShot(true);
     connect(&m_asking, &QTimer::timeout, this, &ConfPanel::ask);
-    connect(&m_check, &ConfCheck::judged, this, &ConfPanel::takeVerdict);
+    connect(&m_check, &ConfCheck::graded, this, &ConfPanel::takeVerdict);
     const Core::ConfReader *reader = m_conf->source().confReader();
     if (reader && reader->history) // the other node's file may differ
         connect(reader->history, &Core::ConfHistory::changed, this, &ConfPanel::revalidateDraft);
@@ -227,7 +227,7 @@ void ConfPanel::takeVerdict(const ConfVerdict &verdict)
     update();
     if (isValidated()) {
         openWantedRecipe();
-        emit judged();
+        emit graded();
     }
 }
 

@@ -70,7 +70,7 @@ public:
 signals:
     void activationWanted(const Core::Planner &planner);
     void textChanged();
-    void judged(); // verdict() is now up to date
+    void graded(); // verdict() is now up to date
     void fileRead(); // files() has changed
     void theirsFound();
 

@@ -102,7 +102,8 @@ AboutDialog::AboutDialog(QWidget *parent)
     m_text->setObjectName(u"evidence"_s);
     m_use->setObjectName(u"muted"_s);
     auto *buttons = new QDialogButtonBox(this);
-    worded(buttons->addButton(QString(), QDialogButtonBox::RejectRole), [] { return tr("Close"); });
+    withText(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
+             [] { return tr("Close"); });
     setLayout(inColumn({inRow({icon, {m_words, 1}}, 16),
                         {inRow({m_list, {inColumn({m_use, {m_text, 1}}), 1}}, 16), 1},
                         buttons},

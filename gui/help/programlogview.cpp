@@ -31,14 +31,14 @@ bool isWarningOrWorse(const QByteArray &line)
 
 ProgramLogView::ProgramLogView(const Theme &theme, Lines lines, QWidget *parent)
     : QDialog(parent), m_lines(std::move(lines)), m_words(new QLineEdit),
-      m_troubles(worded(new QCheckBox, [] { return tr("Only warnings and errors"); })),
+      m_troubles(withText(new QCheckBox, [] { return tr("Only warnings and errors"); })),
       m_text(quotedText(theme)), m_said(textLabel())
 {
     resize(960, 560);
     QHBoxLayout *row = inRow({{m_words, 1}, m_troubles});
     setLayout(inColumn({row, {m_text, 1}, m_said}, 8, {16, 16, 16, 16}));
     const auto add = [this, row](auto does, const std::function<QString()> &text) {
-        QToolButton *button = worded(linkButton(nullptr, Qt::StrongFocus), text);
+        QToolButton *button = withText(linkButton(nullptr, Qt::StrongFocus), text);
         connect(button, &QToolButton::clicked, this, does);
         row->addWidget(button);
         return button;

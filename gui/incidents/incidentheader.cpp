@@ -45,9 +45,9 @@ private:
 IncidentHeader::IncidentHeader(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_title(textLabel({}, "title")), m_status(new StatusPill(theme, this)),
       m_caption(textLabel({}, "muted")),
-      m_acknowledge(worded(new QPushButton, [] { return tr("Acknowledge"); })),
-      m_replay(worded(new QPushButton, [] { return tr("Replay"); })),
-      m_export(worded(new QPushButton, [] { return tr("Export report…"); }))
+      m_acknowledge(withText(new QPushButton, [] { return tr("Acknowledge"); })),
+      m_replay(withText(new QPushButton, [] { return tr("Replay"); })),
+      m_export(withText(new QPushButton, [] { return tr("Export report…"); }))
 {
     m_title->setObjectName(QStringLiteral("incidentTitle"));
     m_title->setMinimumWidth(1); // a long word must not widen the page

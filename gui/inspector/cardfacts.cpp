@@ -150,7 +150,7 @@ QStringList quorumViews(const Core::ClusterSnapshot &snapshot)
     QStringList texts;
     QStringList lines;
     for (const auto &node : Core::reportsOfFact(snapshot, &Core::Machine::quorum)) {
-        texts << quorumText(node.told);
+        texts << quorumText(node.readout);
         lines << CardText::tr("%1: %2").arg(node.machine.name.text(), texts.last());
     }
     texts.removeDuplicates();

@@ -217,10 +217,10 @@ void Inspector::fillTable()
                 item = new QTableWidgetItem;
                 m_table->setItem(row, column, item);
             }
-            const bool judged = column == 0 && fact.tone.has_value();
-            item->setData(SignRole, judged);
+            const bool graded = column == 0 && fact.tone.has_value();
+            item->setData(SignRole, graded);
             item->setData(ToneRole, int(fact.tone.value_or(Tone::Neutral)));
-            item->setData(MutedRole, column == 0 && !judged);
+            item->setData(MutedRole, column == 0 && !graded);
             // A full-width row must not affect the width of the name column.
             item->setData(Qt::SizeHintRole, wide ? QVariant(QSize(0, rowHeight)) : QVariant());
             if (item->text() == texts[column])

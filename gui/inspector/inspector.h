@@ -63,7 +63,7 @@ public:
 signals:
     void titleChanged(const QString &title);
     void menuWanted(QMenu &menu); // about to open; fill it with the subject's actions
-    void refused(const QString &wish, const QString &whyNot);
+    void refused(const QString &userReq, const QString &whyNot);
 
 private:
     void press(int button);

@@ -31,12 +31,12 @@ QString disconnectReason(const Core::ReplicationView &resource, const ClusterVie
     return {};
 }
 
-Run run(bool told, const QDateTime &at)
+Run run(bool logWasRead, const QDateTime &at)
 {
     if (at.isValid())
         return {Words::moment(at), {}, true};
-    return told ? Run{Text::tr("unknown"), Text::tr("none in the kernel log")}
-                : Run{Text::tr("unknown"), Text::tr("kernel log not read")};
+    return logWasRead ? Run{Text::tr("unknown"), Text::tr("none in the kernel log")}
+                      : Run{Text::tr("unknown"), Text::tr("kernel log not read")};
 }
 } // namespace
 
@@ -89,13 +89,13 @@ QString remark(const Core::ReplicationView &resource, const ClusterView &view,
 Run lastResync(const Core::ReplicationView &resource, const ClusterView &view)
 {
     const Core::DrbdRuns runs = Core::lastRuns(resource, *view.snapshot);
-    return run(runs.told, runs.resync);
+    return run(runs.logWasRead, runs.resync);
 }
 
 Run lastVerify(const Core::ReplicationView &resource, const ClusterView &view)
 {
     const Core::DrbdRuns runs = Core::lastRuns(resource, *view.snapshot);
-    Run verify = run(runs.told, runs.verify);
+    Run verify = run(runs.logWasRead, runs.verify);
     if (runs.verify.isValid())
         verify.result = runs.differing.value > 0
             ? Text::tr("%1 out of sync").arg(Core::sizeText(runs.differing))

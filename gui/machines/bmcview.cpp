@@ -21,7 +21,7 @@ namespace Gui
 {
 namespace
 {
-std::pair<QString, Tone> judged(Core::SensorHealth health)
+std::pair<QString, Tone> graded(Core::SensorHealth health)
 {
     switch (health) {
     case Core::SensorHealth::Unknown:
@@ -131,11 +131,11 @@ void BmcView::read()
     m_reader = m_machineTools.bmcReader(m_node);
     connect(m_reader.get(), &Core::BmcReader::progressed, this, [this](int sensors, int events) {
         m_progress = tr("Sensors read: %1, events read: %2").arg(sensors).arg(events);
-        tell();
+        refreshText();
     });
     connect(m_reader.get(), &Core::BmcReader::done, this, &BmcView::take);
     m_reader->start();
-    tell();
+    refreshText();
 }
 
 void BmcView::take(const Core::Expected<Core::BmcReport> &report)
@@ -155,7 +155,7 @@ void BmcView::fill()
     m_identity->setHidden(m_report.identity.isEmpty());
     fillSensors();
     fillEvents();
-    tell();
+    refreshText();
 }
 
 void BmcView::fillSensors()
@@ -163,7 +163,7 @@ void BmcView::fillSensors()
     m_sensors->setRowCount(int(m_report.sensors.size()));
     for (int row = 0; row < m_sensors->rowCount(); ++row) {
         const Core::SensorLine &line = m_report.sensors[row];
-        const auto [word, tone] = judged(line.reading.health);
+        const auto [word, tone] = graded(line.reading.health);
         setRow(*m_sensors, row,
                {line.sensor.name, Core::rendered(Core::sensorTypeText(line.sensor.type)),
                 valueText(line), word});
@@ -181,7 +181,7 @@ void BmcView::fillEvents()
     }
 }
 
-void BmcView::tell()
+void BmcView::refreshText()
 {
     QString said = m_progress;
     if (said.isEmpty() && m_error)

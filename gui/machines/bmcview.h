@@ -35,7 +35,7 @@ private:
     void fill();
     void fillSensors();
     void fillEvents();
-    void tell();
+    void refreshText();
 
     const Theme &m_theme;
     Core::MachineTools &m_machineTools;

@@ -48,10 +48,10 @@ ConsoleView::ConsoleView(std::unique_ptr<Core::GuestConsole> console, QWidget *p
         m_password->setEchoMode(on ? QLineEdit::Normal : QLineEdit::Password);
     });
     connect(m_close, &QToolButton::clicked, this, &QDialog::close);
-    connect(m_console.get(), &Core::GuestConsole::opened, this, &ConsoleView::tell);
+    connect(m_console.get(), &Core::GuestConsole::opened, this, &ConsoleView::refreshText);
     connect(m_console.get(), &Core::GuestConsole::passwordSent, this, [this] {
         forgetFile();
-        tell();
+        refreshText();
     });
     connect(m_console.get(), &Core::GuestConsole::ended, this, &ConsoleView::ended);
     whenLanguageChanges(this, [this] { retranslate(); });
@@ -93,14 +93,14 @@ void ConsoleView::start(const std::optional<ViewerProgram> &viewer)
         else
             m_trouble = file.error();
     }
-    tell();
+    refreshText();
 }
 
 void ConsoleView::ended(const std::optional<Core::Error> &why)
 {
     forgetFile();
     m_trouble = why;
-    tell();
+    refreshText();
     if (!why)
         close(); // the viewer closed it, so there is no error to show
 }
@@ -127,10 +127,10 @@ void ConsoleView::retranslate()
     m_close->setText(tr("Close the console"));
     m_hint->setText(tr("The console accepts one connection. The viewer must send the password "
                        "within 30 seconds."));
-    tell();
+    refreshText();
 }
 
-void ConsoleView::tell()
+void ConsoleView::refreshText()
 {
     using State = Core::GuestConsole::State;
     const State state = m_console->state();

@@ -31,7 +31,7 @@ public:
 private:
     void build();
     void retranslate();
-    void tell();
+    void refreshText();
     void ended(const std::optional<Core::Error> &why);
     void forgetFile();
 

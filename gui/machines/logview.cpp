@@ -77,7 +77,7 @@ void LogView::connectParts()
         m_notFound = false;
         if (m_only->isChecked())
             refill();
-        tell();
+        refreshText();
     });
     connect(m_only, &QCheckBox::toggled, this, &LogView::refill);
     connect(m_pause, &QToolButton::toggled, this, [this](bool paused) {
@@ -106,7 +106,7 @@ void LogView::retranslate()
     m_save->setText(tr("Save…"));
     m_again->setText(tr("Follow again"));
     m_text->setAccessibleName(windowTitle());
-    tell();
+    refreshText();
 }
 
 void LogView::follow(Core::NodeLog log)
@@ -123,11 +123,11 @@ void LogView::follow(Core::NodeLog log)
     connect(m_follower.get(), &Core::LogFollower::arrived, this, &LogView::take);
     connect(m_follower.get(), &Core::LogFollower::leftOut, this, [this](qint64 bytes) {
         m_leftOut += bytes;
-        tell();
+        refreshText();
     });
     connect(m_follower.get(), &Core::LogFollower::ended, this, [this](const Core::Error &why) {
         m_ended = why;
-        tell();
+        refreshText();
     });
     retranslate();
 }
@@ -137,7 +137,7 @@ void LogView::take(const QStringList &lines)
     m_buffer.add(lines);
     if (!m_pause->isChecked())
         showLines(lines);
-    tell();
+    refreshText();
 }
 
 // Does not scroll to the end if the user has scrolled up.
@@ -159,7 +159,7 @@ void LogView::refill()
     const QStringList lines = m_buffer.lines(m_only->isChecked() ? m_words->text() : QString());
     m_text->setPlainText(lines.join(u'\n'));
     m_text->verticalScrollBar()->setValue(m_text->verticalScrollBar()->maximum());
-    tell();
+    refreshText();
 }
 
 void LogView::findNext()
@@ -173,7 +173,7 @@ void LogView::findNext()
         if (m_notFound)
             m_text->setTextCursor(before);
     }
-    tell();
+    refreshText();
 }
 
 QString LogView::shownText() const
@@ -206,7 +206,7 @@ void LogView::save(const QString &file)
     m_notSaved.reset();
     if (const auto written = Core::writeAtomically(file, shownText().toUtf8() + '\n'); !written)
         m_notSaved = written.error();
-    tell();
+    refreshText();
 }
 
 QString LogView::state() const
@@ -223,7 +223,7 @@ QString LogView::state() const
     return tr("New lines appear as they are written. Passwords are removed.");
 }
 
-void LogView::tell()
+void LogView::refreshText()
 {
     QStringList said{state(), tr("%n line(s)", nullptr, int(m_buffer.size()))};
     if (m_buffer.forgotten() > 0)

@@ -45,7 +45,7 @@ private:
     void findNext();
     void copy();
     void chooseFile();
-    void tell();
+    void refreshText();
     QString state() const;
 
     Core::MachineTools &m_machineTools;

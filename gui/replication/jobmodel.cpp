@@ -27,7 +27,7 @@ Row jobRow(const Core::JobStatus &status, const ClusterView &view, const QDateTi
 {
     const Core::GuestCopy &job = status.job;
     const Core::GuestView *guest = guestOf(view, job.guest);
-    const Core::ReplicaState state = status.judged.state;
+    const Core::ReplicaState state = status.graded.state;
     return {QString::number(job.guest) + u'/' + job.target.text(),
             guestSubject(job.guest),
             {{.text = Core::longGuestName(job.guest, guest ? guest->name : Core::VmName()),

@@ -47,7 +47,7 @@ void LastWrites::take(Core::SplitBrain split, const Core::Expected<Core::History
         m_news = true;
     }
     if (--m_open == 0 && std::exchange(m_news, false))
-        emit told();
+        emit sidesRead();
 }
 
 void LastWrites::put(QList<Core::SplitBrain> &splits) const

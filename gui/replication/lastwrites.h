@@ -20,7 +20,7 @@ public:
     void put(QList<Core::SplitBrain> &splits) const; // copies the known times into the sides
 
 signals:
-    void told(); // a known time has changed
+    void sidesRead(); // a known time has changed
 
 private:
     void take(Core::SplitBrain split, const Core::Expected<Core::HistoryAnswer> &answer);

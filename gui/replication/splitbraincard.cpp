@@ -66,7 +66,7 @@ SplitBrainCard::SplitBrainCard(const Theme &theme, const Core::SplitBrain &split
         update();
         emit picked();
     });
-    tell();
+    refreshText();
     update();
 }
 
@@ -104,8 +104,8 @@ QLayout *SplitBrainCard::foldedComparison()
         about->setWordWrap(false);
         grid->addWidget(about, row, 0, Qt::AlignTop);
         for (int i = 0; i < int(m_split.sides.size()); ++i) {
-            m_told << textLabel();
-            grid->addWidget(m_told.last(), row, i + 1, Qt::AlignTop);
+            m_cellLabels << textLabel();
+            grid->addWidget(m_cellLabels.last(), row, i + 1, Qt::AlignTop);
         }
     }
     table->setLayout(inColumn({grid, m_reason}));
@@ -122,14 +122,14 @@ QLayout *SplitBrainCard::foldedComparison()
     return inColumn({{fold, 0, Qt::AlignLeft}, table});
 }
 
-void SplitBrainCard::tell()
+void SplitBrainCard::refreshText()
 {
     const bool split = m_split.apart.kind == Core::DisconnectCause::SplitBrain;
     m_reason->setText(split ? SplitBrainWords::proposal(m_split)
                             : Core::rendered(m_split.apart.reason));
     if (!split)
         return;
-    auto cellLabel = m_told.cbegin();
+    auto cellLabel = m_cellLabels.cbegin();
     for (const Line &line : comparison(m_split)) {
         for (const Core::SplitSide &side : std::as_const(m_split.sides))
             (*cellLabel++)->setText(line.word(side));
@@ -150,7 +150,7 @@ bool SplitBrainCard::updateFigures(const Core::SplitBrain &split)
                        m_split.sides.cend(), sameNode))
         return false;
     m_split = split;
-    tell();
+    refreshText();
     update();
     return true;
 }
@@ -179,7 +179,7 @@ void SplitBrainCard::update()
 {
     const Core::SplitSide *side = chosenSide();
     if (m_saving)
-        m_saving->tell(side);
+        m_saving->refreshText(side);
     if (side)
         emit chosen();
 }

@@ -44,7 +44,7 @@ signals:
 private:
     QLayout *choices();
     QLayout *foldedComparison();
-    void tell();
+    void refreshText();
     void update();
     const Core::SplitSide *chosenSide() const;
 
@@ -52,7 +52,7 @@ private:
     Core::SplitBrain m_split;
     QButtonGroup *m_choice;
     QLabel *m_reason;
-    QList<QLabel *> m_told; // the comparison's cells, by row and then by side
+    QList<QLabel *> m_cellLabels; // the comparison's cells, by row and then by side
     QList<SplitBrainChoice *> m_choices; // in the order of the sides that they keep
     SplitBrainSaving *m_saving = nullptr;
 };

@@ -41,8 +41,9 @@ QVBoxLayout *addCard(QVBoxLayout &box, std::initializer_list<Placed> parts)
 SplitBrainDialog::SplitBrainDialog(const Theme &theme, const ClusterSource &source, QWidget *parent)
     : QDialog(parent), m_theme(theme), m_source(source), m_lastWrites(source),
       m_title(textLabel({}, "title")), m_intro(textLabel({}, "muted")), m_pages(new QStackedWidget),
-      m_missing(textLabel({}, "muted")), m_back(worded(new QPushButton, [] { return tr("Back"); })),
-      m_next(new QPushButton), m_close(worded(new QPushButton, [] { return tr("Close"); }))
+      m_missing(textLabel({}, "muted")),
+      m_back(withText(new QPushButton, [] { return tr("Back"); })), m_next(new QPushButton),
+      m_close(withText(new QPushButton, [] { return tr("Close"); }))
 {
     setModal(false);
     m_back->setObjectName(QStringLiteral("back"));
@@ -62,10 +63,10 @@ SplitBrainDialog::SplitBrainDialog(const Theme &theme, const ClusterSource &sour
     connect(m_next, &QPushButton::clicked, this, [this] { showPage(Page(page() + 1)); });
     connect(m_close, &QPushButton::clicked, this, &QDialog::close);
     connect(&source, &ClusterSource::changed, this, &SplitBrainDialog::take);
-    connect(&m_lastWrites, &LastWrites::told, this, &SplitBrainDialog::take);
+    connect(&m_lastWrites, &LastWrites::sidesRead, this, &SplitBrainDialog::take);
     connect(&theme, &Theme::changed, this, &SplitBrainDialog::refill);
     resize(860, 640);
-    m_splits = told();
+    m_splits = sidesRead();
     m_followUp = followUp();
     whenLanguageChanges(this, [this] { refill(); });
 }
@@ -89,7 +90,7 @@ void SplitBrainDialog::showPage(Page page)
     refill();
 }
 
-QList<Core::SplitBrain> SplitBrainDialog::told()
+QList<Core::SplitBrain> SplitBrainDialog::sidesRead()
 {
     QList<Core::SplitBrain> now = Core::splitBrains(*m_source.snapshot());
     m_lastWrites.ask(now);
@@ -107,7 +108,7 @@ RepairFollowUp::Items SplitBrainDialog::followUp() const
 // rebuilt only when the set of diverged sides changes.
 void SplitBrainDialog::take()
 {
-    const QList<Core::SplitBrain> before = std::exchange(m_splits, told());
+    const QList<Core::SplitBrain> before = std::exchange(m_splits, sidesRead());
     const RepairFollowUp::Items items = std::exchange(m_followUp, followUp());
     reportProgress();
     if (m_followUp != items && page() != Choice)

@@ -44,7 +44,7 @@ signals:
     void planWanted(const Core::Planner &planner);
 
 private:
-    QList<Core::SplitBrain> told(); // from the current snapshot
+    QList<Core::SplitBrain> sidesRead(); // from the current snapshot
     RepairFollowUp::Items followUp() const;
     void take();
     bool showChoices();

@@ -15,8 +15,9 @@ namespace
 {
 Core::ResourceName repairedBy(const Core::JournalEntry &entry)
 {
-    const std::optional<Core::Verb> wish = Core::requestFromJson(entry.wish);
-    return wish && wish->kind == Core::VerbKind::Repair ? wish->resource : Core::ResourceName();
+    const std::optional<Core::Verb> userReq = Core::requestFromJson(entry.userReq);
+    return userReq && userReq->kind == Core::VerbKind::Repair ? userReq->resource
+                                                              : Core::ResourceName();
 }
 } // namespace
 

@@ -41,7 +41,7 @@ QList<SplitBrainSaving::Offer> SplitBrainSaving::offersOf(const Core::SplitSide 
 }
 
 // Keeps the check boxes as they are while the figures change.
-void SplitBrainSaving::tell(const Core::SplitSide *victim)
+void SplitBrainSaving::refreshText(const Core::SplitSide *victim)
 {
     setVisible(victim != nullptr);
     if (!victim)

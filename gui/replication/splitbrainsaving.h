@@ -21,7 +21,7 @@ class SplitBrainSaving : public QWidget
 public:
     explicit SplitBrainSaving(const Core::ResourceName &resource, QWidget *parent = nullptr);
     // Null means that no side is chosen yet, and hides the widget.
-    void tell(const Core::SplitSide *victim);
+    void refreshText(const Core::SplitSide *victim);
     void setRootPrefixes(const QHash<Core::NodeName, QString> &roots) { m_rootPrefixes = roots; }
     void take(const Core::RepairRequest &request); // restores an earlier choice
     void put(Core::RepairRequest &request) const;

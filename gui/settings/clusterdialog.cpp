@@ -66,8 +66,8 @@ ClusterDialog::ClusterDialog(QWidget *parent)
     m_title->setFont(bold);
     for (QWidget *page : QList<QWidget *>{m_form, m_waiting, reviewPage()}) // in Page order
         m_pages->addWidget(page);
-    m_back = worded(new QPushButton, [] { return tr("Back"); });
-    auto *cancel = worded(new QPushButton, [] { return tr("Cancel"); });
+    m_back = withText(new QPushButton, [] { return tr("Back"); });
+    auto *cancel = withText(new QPushButton, [] { return tr("Cancel"); });
     setLayout(
         inColumn({m_title, m_intro, {m_pages, 1}, m_error, inRow({m_back, space, cancel, m_next})},
                  12, {24, 24, 24, 16}));
@@ -81,7 +81,7 @@ ClusterDialog::ClusterDialog(QWidget *parent)
             m_bareServers.clear();
         showPage(First);
     });
-    connect(m_next, &QPushButton::clicked, this, &ClusterDialog::goOn);
+    connect(m_next, &QPushButton::clicked, this, &ClusterDialog::goToNextPage);
     connect(cancel, &QPushButton::clicked, this, &ClusterDialog::reject);
     connect(m_form, &MachineForm::changed, this, &ClusterDialog::updateButtons);
     resize(680, 520);
@@ -202,7 +202,7 @@ void ClusterDialog::showPage(Page page)
     retranslate();
 }
 
-void ClusterDialog::goOn()
+void ClusterDialog::goToNextPage()
 {
     if (m_pages->currentIndex() == First) {
         m_lastError.reset();

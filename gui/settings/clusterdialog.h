@@ -52,7 +52,7 @@ private:
     void showPage(Page page);
     void showProfile(const Core::ClusterProfile &profile);
     void grow(); // to fit the table
-    void goOn();
+    void goToNextPage();
     void finish();
     void askToReplace();
     QString fault() const; // the validation error for the input; empty if it is valid

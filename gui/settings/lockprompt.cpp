@@ -49,7 +49,7 @@ LockPrompt::LockPrompt(Purpose purpose, QWidget *parent) : QDialog(parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(24, 24, 24, 16);
     layout->setSpacing(12);
-    worded(wrapped(layout), [choose] {
+    withText(wrapped(layout), [choose] {
         return choose ? tr("Choose a passphrase. While Binôme is locked, all clusters are "
                            "read-only. Running actions continue.")
                       : tr("Enter the passphrase that was set when Binôme was first locked.");
@@ -59,16 +59,16 @@ LockPrompt::LockPrompt(Purpose purpose, QWidget *parent) : QDialog(parent)
         m_second = passwordField(layout, QStringLiteral("again"),
                                  [] { return tr("Repeat passphrase"); });
     else
-        layout->addWidget(m_forget = worded(new QCheckBox, [] {
+        layout->addWidget(m_forget = withText(new QCheckBox, [] {
                               return tr("Set a new passphrase at the next lock");
                           }));
     m_trouble = wrapped(layout);
     m_buttons = new QDialogButtonBox(QDialogButtonBox::Ok | QDialogButtonBox::Cancel);
     layout->addWidget(m_buttons);
-    worded(m_buttons->button(QDialogButtonBox::Ok), [choose] {
+    withText(m_buttons->button(QDialogButtonBox::Ok), [choose] {
         return choose ? tr("Lock") : tr("Unlock");
     })->setDefault(true);
-    worded(m_buttons->button(QDialogButtonBox::Cancel), [] { return tr("Cancel"); });
+    withText(m_buttons->button(QDialogButtonBox::Cancel), [] { return tr("Cancel"); });
     connect(m_buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     connect(m_buttons, &QDialogButtonBox::accepted, this, [this] {
         m_buttons->setEnabled(false); // until the passphrase is checked

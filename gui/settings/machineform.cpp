@@ -30,8 +30,8 @@ MachineForm::MachineForm(QWidget *parent)
     form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
     m_port->setRange(1, 65535);
     m_port->setValue(22);
-    auto *browse = worded(new QPushButton, [] { return tr("Browse…"); });
-    auto *note = worded(new QLabel, [] {
+    auto *browse = withText(new QPushButton, [] { return tr("Browse…"); });
+    auto *note = withText(new QLabel, [] {
         return tr("Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older key "
                   "exchanges.");
     });

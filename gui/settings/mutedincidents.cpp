@@ -70,7 +70,7 @@ NotificationChoices::NotificationChoices(Core::Settings &settings, QWidget *pare
     grid->setContentsMargins({});
     grid->setVerticalSpacing(4);
     for (const NotifiedKind &kind : notifiedKinds) {
-        auto *box = worded(new QCheckBox, [kind] { return tr(kind.name); });
+        auto *box = withText(new QCheckBox, [kind] { return tr(kind.name); });
         box->setObjectName(Core::incidentTypeCode(kind.type));
         box->setChecked(!isMuted(settings, kind.type));
         grid->addWidget(box, grid->count() / columns, grid->count() % columns);

@@ -142,17 +142,17 @@ HostKeyPrompt::HostKeyPrompt(const Core::HostKeyQuestion &question, QWidget *par
     : QDialog(parent), m_question(question)
 {
     QVBoxLayout *layout = dialogLayout(this);
-    worded(titleLabel(layout), [question] { return trustWordsOf(question).title; });
-    worded(wrappedLabel(layout), [question] { return trustWordsOf(question).introduction; });
+    withText(titleLabel(layout), [question] { return trustWordsOf(question).title; });
+    withText(wrappedLabel(layout), [question] { return trustWordsOf(question).introduction; });
     QLabel *fingerprint = evidenceLabel(layout);
     fingerprint->setText(fingerprintsOf(question));
-    worded(wrappedLabel(layout), [question] { return trustWordsOf(question).advice; });
+    withText(wrappedLabel(layout), [question] { return trustWordsOf(question).advice; });
     QDialogButtonBox *buttons = buttonsIn(layout, this);
-    worded(buttons->addButton(QString(), QDialogButtonBox::AcceptRole), [] {
+    withText(buttons->addButton(QString(), QDialogButtonBox::AcceptRole), [] {
         return tr("Trust and connect");
     })->setAutoDefault(false);
-    QPushButton *refuse = worded(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
-                                 [] { return tr("Do not connect"); });
+    QPushButton *refuse = withText(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
+                                   [] { return tr("Do not connect"); });
     refuse->setDefault(true);
     refuse->setFocus();
     connect(this, &QDialog::finished, this,
@@ -168,10 +168,10 @@ SecretPrompt::SecretPrompt(const Core::SecretQuestion &question, QWidget *parent
 {
     const QString machine = question.machine.text();
     QVBoxLayout *layout = dialogLayout(this);
-    worded(titleLabel(layout), [question] { return wordsOf(question).title; });
-    worded(wrappedLabel(layout), [question] { return wordsOf(question).text; });
+    withText(titleLabel(layout), [question] { return wordsOf(question).title; });
+    withText(wrappedLabel(layout), [question] { return wordsOf(question).text; });
     if (!question.said.isEmpty()) { // the server's own prompt
-        worded(wrappedLabel(layout), [machine] { return tr("Message from %1:").arg(machine); });
+        withText(wrappedLabel(layout), [machine] { return tr("Message from %1:").arg(machine); });
         evidenceLabel(layout)->setText(question.said);
     }
     auto *secret = new QLineEdit;
@@ -179,18 +179,18 @@ SecretPrompt::SecretPrompt(const Core::SecretQuestion &question, QWidget *parent
     secret->setInputMethodHints(Qt::ImhSensitiveData | Qt::ImhNoPredictiveText);
     layout->addWidget(secret);
     if (question.attempt > 1)
-        worded(wrappedLabel(layout), [] {
+        withText(wrappedLabel(layout), [] {
             return tr("Authentication failed. Try again.");
         })->setObjectName(QStringLiteral("errorText"));
-    auto *remember = worded(new QCheckBox, [] { return tr("Save in the system keychain"); });
+    auto *remember = withText(new QCheckBox, [] { return tr("Save in the system keychain"); });
     layout->addWidget(remember);
     remember->setHidden(question.forOnce);
     QDialogButtonBox *buttons = buttonsIn(layout, this);
-    worded(buttons->addButton(QString(), QDialogButtonBox::AcceptRole), [] {
+    withText(buttons->addButton(QString(), QDialogButtonBox::AcceptRole), [] {
         return tr("Log in");
     })->setDefault(true);
-    worded(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
-           [] { return tr("Cancel"); });
+    withText(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
+             [] { return tr("Cancel"); });
     connect(this, &QDialog::finished, this, [=, this, id = question.id](int result) {
         const auto given = result == Accepted ? std::optional(secret->text()) : std::nullopt;
         emit answered(id, given, !remember->isHidden() && remember->isChecked());

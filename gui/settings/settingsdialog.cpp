@@ -62,7 +62,8 @@ SettingsDialog::SettingsDialog(Core::Settings &settings, QWidget *parent)
     addUpdates();
     QLabel *whole = noteBelow();
     auto *buttons = new QDialogButtonBox;
-    worded(buttons->addButton(QString(), QDialogButtonBox::RejectRole), [] { return tr("Close"); });
+    withText(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
+             [] { return tr("Close"); });
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     setLayout(inColumn({m_form, m_addressNote, whole, buttons}, 16, {24, 24, 24, 16}));
     setMinimumWidth(600);
@@ -97,7 +98,7 @@ void SettingsDialog::addChoice(const std::function<QString()> &label,
 
 template <SettingKey key> QCheckBox *SettingsDialog::addSwitch(const std::function<QString()> &text)
 {
-    auto *box = worded(new QCheckBox, text);
+    auto *box = withText(new QCheckBox, text);
     m_form->addRow(QString(), box);
     box->setChecked(m_settings.value<key>());
     connect(box, &QCheckBox::toggled, this, [this](bool on) { m_settings.set<key>(on); });

@@ -19,10 +19,10 @@ UpdateDialog::UpdateDialog(const Theme &theme, QWidget *parent)
 {
     m_page->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     auto *buttons = new QDialogButtonBox(this);
-    m_open = worded(buttons->addButton(QString(), QDialogButtonBox::ActionRole),
-                    [] { return tr("&Open the page"); });
-    QPushButton *close = worded(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
-                                [] { return tr("Close"); });
+    m_open = withText(buttons->addButton(QString(), QDialogButtonBox::ActionRole),
+                      [] { return tr("&Open the page"); });
+    QPushButton *close = withText(buttons->addButton(QString(), QDialogButtonBox::RejectRole),
+                                  [] { return tr("Close"); });
     m_open->setAutoDefault(false); // an accidental key press must not open a browser
     setLayout(inColumn({m_notice, m_page, space, buttons}, 16, {24, 24, 24, 16}));
     close->setDefault(true);

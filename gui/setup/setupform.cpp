@@ -178,7 +178,7 @@ void SetupForm::addPasswordRow()
         m_passwordRow << field;
         m_grid->addWidget(field, row, int(m_passwordRow.size()));
     }
-    m_passwordRow << worded(new QLabel, label);
+    m_passwordRow << withText(new QLabel, label);
     m_grid->addWidget(m_passwordRow.last(), row, 0);
 }
 
@@ -206,7 +206,7 @@ void SetupForm::addWatcherField()
 
 void SetupForm::addBrowseButton(QLineEdit *field, const QString &pattern)
 {
-    auto *button = worded(new QPushButton, [] { return tr("Browse…"); });
+    auto *button = withText(new QPushButton, [] { return tr("Browse…"); });
     connect(button, &QPushButton::clicked, field, [this, field, pattern] {
         auto *dialog = new QFileDialog(this, field->accessibleName(), field->text(), pattern);
         dialog->setAttribute(Qt::WA_DeleteOnClose);
@@ -243,7 +243,7 @@ QList<QLineEdit *> SetupForm::addNodeRow(const QString &key, const Label &label)
         fields << field;
         m_grid->addWidget(field, row, int(fields.size()));
     }
-    m_grid->addWidget(worded(new QLabel, label), row, 0);
+    m_grid->addWidget(withText(new QLabel, label), row, 0);
     return fields;
 }
 

@@ -86,7 +86,7 @@ QWidget *SetupPage::buildDetails()
     m_steps = quotedText(m_theme);
     m_steps->setObjectName(u"nextSteps"_s);
     m_steps->setMinimumHeight(120);
-    m_commands = worded(linkButton(), [] { return tr("Show or hide the commands"); });
+    m_commands = withText(linkButton(), [] { return tr("Show or hide the commands"); });
     m_commands->setObjectName(u"showCommands"_s);
     m_commands->setCheckable(true);
     connect(m_commands, &QToolButton::toggled, this, &SetupPage::refresh);
@@ -104,24 +104,24 @@ QWidget *SetupPage::buildDetails()
 
 QLayout *SetupPage::buildButtons()
 {
-    QToolButton *runbook = worded(linkButton(), [] { return tr("Save as a runbook…"); });
+    QToolButton *runbook = withText(linkButton(), [] { return tr("Save as a runbook…"); });
     connect(runbook, &QToolButton::clicked, this, [this] {
         saveFile(tr("Save the runbook"), m_checks->profile().name + u"-setup.md"_s,
                  u"Markdown (*.md)"_s,
                  Core::setupRunbook(m_checks->state().value_or(Core::SetupState{*m_checks->spec()}))
                      .toUtf8());
     });
-    QToolButton *file = worded(linkButton(), [] { return tr("Export the setup file…"); });
+    QToolButton *file = withText(linkButton(), [] { return tr("Export the setup file…"); });
     connect(file, &QToolButton::clicked, this, [this] {
         saveFile(tr("Export the setup file"), m_checks->profile().name + u"-setup.json"_s,
                  u"JSON (*.json)"_s, Core::toJson(Core::exportedSetup(m_checks->profile())));
     });
     m_exports = {runbook, file};
-    m_undo = worded(new QPushButton, [] { return tr("Undo…"); });
+    m_undo = withText(new QPushButton, [] { return tr("Undo…"); });
     m_undo->setObjectName(u"undoStage"_s);
     connect(m_undo, &QPushButton::clicked, this,
             [this] { requestPlan(Core::StageDirection::Undo); });
-    m_check = worded(new QPushButton, [] { return tr("Check again"); });
+    m_check = withText(new QPushButton, [] { return tr("Check again"); });
     m_check->setObjectName(u"checkStages"_s);
     connect(m_check, &QPushButton::clicked, this, [this] { m_checks->check(); });
     m_primary = new QPushButton;

@@ -27,7 +27,7 @@ HaPage::HaPage(const Theme &theme, Selection &selection, QWidget *parent)
     summary->setContentsMargins(8, 4, 8, 0);
     summary->setHorizontalSpacing(16);
     const auto addRow = [summary](QLabel *value, const std::function<QString()> &name) {
-        QLabel *label = worded(textLabel({}, "muted"), name);
+        QLabel *label = withText(textLabel({}, "muted"), name);
         label->setWordWrap(false);
         summary->addRow(label, value);
     };

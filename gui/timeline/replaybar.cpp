@@ -103,7 +103,7 @@ ReplayBar::ReplayBar(const Theme &theme, QWidget *parent)
     m_title->setProperty("role", QStringLiteral("title"));
     m_note->setProperty("role", QStringLiteral("muted"));
     m_note->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    QToolButton *close = worded(linkButton(this), [] { return tr("Close the replay"); });
+    QToolButton *close = withText(linkButton(this), [] { return tr("Close the replay"); });
     connect(close, &QToolButton::clicked, this, &ReplayBar::closeRequested);
     m_play->setCheckable(true);
     m_play->setMinimumWidth(88);

@@ -125,13 +125,13 @@ void FactTree::set(QStandardItem *first, QStandardItem *second, const Line &line
         if (item->data(role) != value)
             item->setData(value, role);
     };
-    const bool judged = line.tone != Tone::Neutral;
+    const bool graded = line.tone != Tone::Neutral;
     put(first, line.text, Qt::DisplayRole);
     put(first, int(line.tone), ToneRole);
-    put(first, judged, SignRole);
+    put(first, graded, SignRole);
     put(first, int(line.subject.kind), SubjectKindRole);
     put(first, line.subject.id, SubjectIdRole);
-    put(first, judged ? QStringLiteral("%1, %2").arg(line.text, toneWord(line.tone)) : line.text,
+    put(first, graded ? QStringLiteral("%1, %2").arg(line.text, toneWord(line.tone)) : line.text,
         Qt::AccessibleTextRole);
     put(second, line.state, Qt::DisplayRole);
 }

@@ -44,7 +44,7 @@ QList<QRectF> PartItem::chips() const
 {
     QList<QRectF> all;
     QPointF next(padding, 6 + rowHeight + 2);
-    for (const HangerFacts &one : m_facts.hangers) {
+    for (const PartUserFacts &one : m_facts.hangers) {
         const QSizeF size(width(TextSize::Small, false, one.text) + 16, rowHeight - 4);
         if (next.x() > padding && next.x() + size.width() > padding + inside)
             next = {padding, next.y() + rowHeight};
@@ -54,7 +54,7 @@ QList<QRectF> PartItem::chips() const
     return all;
 }
 
-std::optional<Core::Hanger> PartItem::hangerAt(const QPointF &position) const
+std::optional<Core::PartUser> PartItem::hangerAt(const QPointF &position) const
 {
     const QList<QRectF> all = chips();
     for (qsizetype i = 0; i < all.size(); ++i) {

@@ -9,17 +9,17 @@
 
 namespace Gui
 {
-struct HangerFacts {
-    Core::Hanger hanger;
+struct PartUserFacts {
+    Core::PartUser hanger;
     QString text; // "node1"
-    friend bool operator==(const HangerFacts &, const HangerFacts &) = default;
+    friend bool operator==(const PartUserFacts &, const PartUserFacts &) = default;
 };
 // A power supply or a switch. One without a name is the placeholder for adding a part.
 struct PartFacts {
     Core::Part part;
     Tone tone = Tone::Neutral;
     QString note; // the effect of its failure
-    QList<HangerFacts> hangers;
+    QList<PartUserFacts> hangers;
     friend bool operator==(const PartFacts &, const PartFacts &) = default;
 };
 
@@ -32,7 +32,7 @@ public:
 
     const PartFacts &facts() const { return m_facts; }
     QSizeF size() const { return m_size; }
-    std::optional<Core::Hanger> hangerAt(const QPointF &position) const;
+    std::optional<Core::PartUser> hangerAt(const QPointF &position) const;
     void setAwaiting(bool awaiting); // highlights it as the drop target
 
     QRectF boundingRect() const override;

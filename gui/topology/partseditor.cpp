@@ -15,7 +15,7 @@ namespace Gui
 using Core::Part;
 using Core::PartKind;
 
-QString attachedDeviceName(const Core::Hanger &hanger)
+QString attachedDeviceName(const Core::PartUser &hanger)
 {
     return hanger.bmc ? PartsEditor::tr("BMC of %1").arg(hanger.machine.text())
                       : hanger.machine.text();
@@ -52,16 +52,16 @@ void PartsEditor::show(const Core::ClusterSnapshot &snapshot)
     m_hangers.clear();
     const bool bmcs = Core::kindOf(snapshot).fencesByBmc();
     for (const Core::Machine &machine : snapshot.machines) {
-        m_hangers << Core::Hanger{machine.name, false};
+        m_hangers << Core::PartUser{machine.name, false};
         if (bmcs && machine.kind == Core::MachineKind::Node)
-            m_hangers << Core::Hanger{machine.name, true};
+            m_hangers << Core::PartUser{machine.name, true};
     }
 }
 
 // Mentions the BMC if it would be lost with its node.
-QString PartsEditor::nameOn(const Part &part, const Core::Hanger &hanger) const
+QString PartsEditor::nameOn(const Part &part, const Core::PartUser &hanger) const
 {
-    const Core::Hanger bmc{hanger.machine, true};
+    const Core::PartUser bmc{hanger.machine, true};
     const bool together = !hanger.bmc && m_hangers.contains(bmc) && m_drawn.carries(part, bmc)
         && !m_drawn.consumersOf(part).contains(bmc);
     return together ? tr("%1 and its BMC").arg(attachedDeviceName(hanger))
@@ -93,7 +93,7 @@ void PartsEditor::fill(QMenu &menu)
 
 void PartsEditor::fill(QMenu &menu, const Part &part)
 {
-    fillHangers(menu, part);
+    fillPartUsers(menu, part);
     menu.addSeparator();
     menu.addAction(tr("Rename…"), this, [this, part] { askName(part); });
     menu.addAction(tr("Remove"), this, [this, part] {
@@ -103,10 +103,10 @@ void PartsEditor::fill(QMenu &menu, const Part &part)
     });
 }
 
-void PartsEditor::fillHangers(QMenu &menu, const Part &part)
+void PartsEditor::fillPartUsers(QMenu &menu, const Part &part)
 {
-    const QList<Core::Hanger> listed = m_drawn.consumersOf(part);
-    for (const Core::Hanger &hanger : std::as_const(m_hangers)) {
+    const QList<Core::PartUser> listed = m_drawn.consumersOf(part);
+    for (const Core::PartUser &hanger : std::as_const(m_hangers)) {
         QAction *action = menu.addAction(attachedDeviceName(hanger));
         const bool on = m_drawn.carries(part, hanger);
         action->setCheckable(true);
@@ -171,13 +171,13 @@ void PartsEditor::askName(const Part &part)
         button->setIcon({}); // as everywhere in the window
 }
 
-void PartsEditor::drop(const Core::Hanger &dragged, const std::optional<Part> &from,
+void PartsEditor::drop(const Core::PartUser &dragged, const std::optional<Part> &from,
                        const std::optional<Part> &to)
 {
     if (from == to)
         return;
     // A BMC is a separate device only on clusters that fence through it.
-    const Core::Hanger hanger{dragged.machine, dragged.bmc && m_hangers.contains(dragged)};
+    const Core::PartUser hanger{dragged.machine, dragged.bmc && m_hangers.contains(dragged)};
     Core::DrawnParts next = m_drawn;
     if (to)
         next.hang(hanger, *to);

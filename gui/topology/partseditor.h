@@ -12,7 +12,7 @@ class QWidget;
 
 namespace Gui
 {
-QString attachedDeviceName(const Core::Hanger &hanger); // "node1", "BMC of node1"
+QString attachedDeviceName(const Core::PartUser &hanger); // "node1", "BMC of node1"
 QString menuText(QString words); // escapes & in the name of a part
 
 // Edits the power supplies and switches that machines share, through menus and drag and drop.
@@ -26,12 +26,13 @@ public:
     void begin(); // clears the undo history
     void show(const Core::ClusterSnapshot &snapshot);
     const Core::DrawnParts &drawn() const { return m_drawn; }
-    QString nameOn(const Core::Part &part, const Core::Hanger &hanger) const; // "node1 and its BMC"
+    QString nameOn(const Core::Part &part,
+                   const Core::PartUser &hanger) const; // "node1 and its BMC"
     QAction &undoAction() { return *m_undo; }
     void fill(QMenu &menu); // all available edits
     void fill(QMenu &menu, const Core::Part &part); // the edits for this part
     // Moves a device between parts. No `from`: it was dragged from its card. No `to`: detaches it.
-    void drop(const Core::Hanger &dragged, const std::optional<Core::Part> &from,
+    void drop(const Core::PartUser &dragged, const std::optional<Core::Part> &from,
               const std::optional<Core::Part> &to);
     void retranslate();
 
@@ -42,7 +43,7 @@ signals:
 private:
     void add(Core::PartKind kind);
     void askName(const Core::Part &part);
-    void fillHangers(QMenu &menu, const Core::Part &part);
+    void fillPartUsers(QMenu &menu, const Core::Part &part);
     void takeStrips(); // the power strips named in the configuration
     void take(const Core::DrawnParts &next, const Core::Part &touched);
     void undo();
@@ -52,6 +53,6 @@ private:
     Core::DrawnParts m_drawn;
     QList<std::pair<Core::DrawnParts, Core::Part>> m_before; // undo stack, with the edited part
     QMap<Core::NodeName, QStringList> m_strips;
-    QList<Core::Hanger> m_hangers; // all devices that can be attached to a part
+    QList<Core::PartUser> m_hangers; // all devices that can be attached to a part
 };
 } // namespace Gui

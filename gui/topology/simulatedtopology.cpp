@@ -169,7 +169,7 @@ private:
                 if (card.chips[i].id != guest.id)
                     continue;
                 chip = card.chips[i];
-                tell(chip, guest.fate);
+                inform(chip, guest.fate);
                 if (guest.to.isEmpty())
                     card.chips[i] = chip;
                 else
@@ -181,7 +181,7 @@ private:
             card->chips << chip;
     }
 
-    static void tell(ChipFacts &chip, Fate fate)
+    static void inform(ChipFacts &chip, Fate fate)
     {
         switch (fate) {
         case Fate::GoesOn:

@@ -22,7 +22,7 @@ signals:
     void partPointedAt(const Core::Part &part); // no name: a request to add a part
     void partMenuWanted(const Core::Part &part); // at the pointer
     // No `from`: the device was dragged from its card. No `to`: it was dropped outside any part.
-    void dropped(const Core::Hanger &hanger, const std::optional<Core::Part> &from,
+    void dropped(const Core::PartUser &hanger, const std::optional<Core::Part> &from,
                  const std::optional<Core::Part> &to);
 
 protected:
@@ -35,7 +35,7 @@ protected:
 
 private:
     struct Grab {
-        Core::Hanger hanger;
+        Core::PartUser hanger;
         std::optional<Core::Part> from;
         QPoint at;
     };

@@ -106,7 +106,7 @@ void WhatIf::buildRows()
     m_time->setTickInterval(1);
     m_time->setPageStep(1);
     m_time->setMaximumWidth(200);
-    QLabel *title = worded(textLabel({}, "title"), [] { return tr("Simulation"); });
+    QLabel *title = withText(textLabel({}, "title"), [] { return tr("Simulation"); });
     QLayout *head = inRow({{title, 1}, m_failures, m_try, m_test, m_end}, 8, {16, 8, 8, 4});
     QLayout *foot = inRow({m_back, {m_time, 1}, m_forth, {m_line, 3}}, -1, {8, 4, 16, 6});
     setLayout(inColumn({head, {m_view, 1}, foot}, 0));
@@ -186,13 +186,13 @@ void WhatIf::takeParts(const Core::Part &touched)
     if (!m_seen.snapshot)
         return;
     Core::ClusterSnapshot next = *m_seen.snapshot;
-    const QMap<Core::NodeName, Core::PartConnections> told = m_parts->drawn().told();
+    const QMap<Core::NodeName, Core::PartConnections> partMap = m_parts->drawn().partMap();
     for (Core::Machine &machine : next.machines)
-        machine.on = told.value(machine.name, machine.on);
+        machine.on = partMap.value(machine.name, machine.on);
     m_seen.snapshot = std::make_shared<const Core::ClusterSnapshot>(std::move(next));
     predictPartLosses();
     simulate(lossOf(touched));
-    emit partsDrawn(told);
+    emit partsDrawn(partMap);
 }
 
 PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Prediction &loss) const
@@ -200,8 +200,8 @@ PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Prediction &loss) 
     PartFacts facts;
     facts.part = part;
     const Core::DrawnParts &drawn = m_parts->drawn();
-    for (const Core::Hanger &hanger : drawn.consumersOf(part))
-        facts.hangers << HangerFacts{hanger, m_parts->nameOn(part, hanger)};
+    for (const Core::PartUser &hanger : drawn.consumersOf(part))
+        facts.hangers << PartUserFacts{hanger, m_parts->nameOn(part, hanger)};
     if (facts.hangers.isEmpty()) {
         facts.note = tr("Drag connected devices here");
     } else if (!loss.failures.isEmpty()) {
@@ -255,7 +255,7 @@ void WhatIf::setStep(int step)
 
 void WhatIf::refresh()
 {
-    const QSignalBlocker told(m_time);
+    const QSignalBlocker partMap(m_time);
     const int last = int(m_prediction.timeline.size());
     m_time->setRange(0, last);
     m_time->setValue(m_step);

@@ -47,7 +47,7 @@ signals:
     void drillRequested(const QList<Core::Failure> &failures);
     void touched(); // the user changed the failures or the step
     // The supplies and switches of each machine, to be stored. The next snapshot contains them.
-    void partsDrawn(const QMap<Core::NodeName, Core::PartConnections> &told);
+    void partsDrawn(const QMap<Core::NodeName, Core::PartConnections> &partMap);
     void endWanted();
 
 private:

@@ -104,13 +104,13 @@ void Tour::startOnPages(const QStringList &pages)
     m_plainNames = true;
     m_size = sizes[0];
     // The Failover verdict is the last to be known.
-    const auto judged = [this] {
+    const auto graded = [this] {
         const OpenCluster *cluster = m_window.clusters().current();
         return !cluster || cluster->view.health.nextFailure.state != Core::VerdictState::Unknown;
     };
     for (const QString &page : pages)
         addWindow(
-            page, [this, page] { m_window.showPanel(page); }, judged);
+            page, [this, page] { m_window.showPanel(page); }, graded);
     next();
 }
 

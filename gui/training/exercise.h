@@ -57,5 +57,5 @@ struct Progress {
     bool solved() const { return !done.isEmpty() && !done.contains(false); }
     friend bool operator==(const Progress &, const Progress &) = default;
 };
-Progress judged(const Exercise &exercise, const Progress &before, const Situation &situation);
+Progress graded(const Exercise &exercise, const Progress &before, const Situation &situation);
 } // namespace Gui

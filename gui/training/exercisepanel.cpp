@@ -122,7 +122,7 @@ void ExercisePanel::judge()
         return;
     Run &current = m_runs[m_current];
     const Progress now
-        = judged(exercises()[m_current], current.progress, {*m_truth, m_view, current.answer});
+        = graded(exercises()[m_current], current.progress, {*m_truth, m_view, current.answer});
     if (now == current.progress)
         return;
     // Checks that pass before the incident is detected do not prove a repair.

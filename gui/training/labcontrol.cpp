@@ -58,7 +58,7 @@ void LabControl::answered(int exitCode, QProcess::ExitStatus status)
         return;
     }
     if (const auto truth = labTruth(m_question.readAllStandardOutput()))
-        emit told(*truth);
+        emit truthRead(*truth);
     else
         emit refused(Core::rendered(truth.error().what));
 }

@@ -21,7 +21,7 @@ public:
     void run(const QList<LabStep> &steps); // replaces the pending steps
 
 signals:
-    void told(const Gui::LabTruth &truth);
+    void truthRead(const Gui::LabTruth &truth);
     void refused(const QString &sentence); // an event or a query failed; nothing further is run
 
 private:

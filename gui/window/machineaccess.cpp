@@ -246,7 +246,7 @@ void MachineAccess::close(const QString &cluster)
     m_views.remove(cluster);
 }
 
-void MachineAccess::tell(const QString &title, const Core::Error &error)
+void MachineAccess::inform(const QString &title, const Core::Error &error)
 {
     openBox(QMessageBox::Warning, title, Core::rendered(error.what), error.detail, &m_window);
 }
@@ -302,7 +302,7 @@ void MachineAccess::showContainerConsole(int container, const Core::NodeName &ho
         return openTerminal(arguments);
     });
     if (!opened)
-        tell(tr("Console"), opened.error());
+        inform(tr("Console"), opened.error());
 }
 
 void MachineAccess::showSerialConsole(const Core::NodeName &asker, const Core::FenceDevice &bmc)
@@ -314,7 +314,7 @@ void MachineAccess::showSerialConsole(const Core::NodeName &asker, const Core::F
               .and_then([&](const QString &line) { return tools()->terminal(asker, line); })
               .and_then([](const QStringList &arguments) { return openTerminal(arguments); });
     if (!opened)
-        tell(tr("Serial console"), opened.error());
+        inform(tr("Serial console"), opened.error());
 }
 
 void MachineAccess::showTerminal(const Core::NodeName &machine)
@@ -324,7 +324,7 @@ void MachineAccess::showTerminal(const Core::NodeName &machine)
     const auto opened = tools()->terminal(machine).and_then(
         [](const QStringList &arguments) { return openTerminal(arguments); });
     if (!opened)
-        tell(tr("Terminal"), opened.error());
+        inform(tr("Terminal"), opened.error());
 }
 
 void MachineAccess::copyTerminalLine(const Core::NodeName &machine)
@@ -335,7 +335,7 @@ void MachineAccess::copyTerminalLine(const Core::NodeName &machine)
     if (arguments)
         QGuiApplication::clipboard()->setText(terminalLine(*arguments));
     else
-        tell(tr("Terminal"), arguments.error());
+        inform(tr("Terminal"), arguments.error());
 }
 
 void MachineAccess::saveBundle()
@@ -352,7 +352,7 @@ void MachineAccess::saveBundleTo(const QString &file)
         return;
     Core::whenDone(tools()->saveBundle(file), this, [this, file](const Core::Expected<void> &done) {
         if (!done)
-            return tell(tr("Diagnostic bundle"), done.error());
+            return inform(tr("Diagnostic bundle"), done.error());
         openBox(QMessageBox::Information, tr("Diagnostic bundle"), tr("Saved in %1.").arg(file),
                 tr("Passwords were removed. The bundle contains host names and addresses: review "
                    "it before you share it."),

@@ -51,7 +51,7 @@ private:
     void showTerminal(const Core::NodeName &machine);
     void copyTerminalLine(const Core::NodeName &machine);
     void saveBundleTo(const QString &file);
-    void tell(const QString &title, const Core::Error &error);
+    void inform(const QString &title, const Core::Error &error);
 
     const Theme &m_theme;
     const OpenClusters &m_clusters;

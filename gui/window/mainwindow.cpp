@@ -113,7 +113,7 @@ void MainWindow::connectParts()
     connect(m_machines, &MachineAccess::taskRequested, m_page, &ClusterPage::showTask);
     connect(m_sidebar, &Sidebar::clusterChosen, this, &MainWindow::setCurrentCluster);
     connect(m_sidebar, &Sidebar::panelChosen, this, &MainWindow::showPanel);
-    connect(m_actions, &WindowActions::refused, m_whyNotice, &WhyNotice::tell);
+    connect(m_actions, &WindowActions::refused, m_whyNotice, &WhyNotice::inform);
     connect(m_welcome, &WelcomePage::addClusterRequested, m_actions->action(ActionId::AddCluster),
             &QAction::trigger);
     connect(m_welcome, &WelcomePage::trainingRequested, m_actions->action(ActionId::OpenTraining),
@@ -155,7 +155,7 @@ void MainWindow::connectSelected()
             [this](QMenu &menu) { m_menus->fill(menu, m_selection.subject()); });
     connect(m_selected, &QMenu::aboutToShow, this,
             [this] { m_menus->fill(*m_selected, m_selection.subject()); });
-    connect(&inspector(), &Inspector::refused, m_whyNotice, &WhyNotice::tell);
+    connect(&inspector(), &Inspector::refused, m_whyNotice, &WhyNotice::inform);
     connect(m_menus, &ActionMenus::recipeWanted, this, [this](int guest, bool underHa) {
         showPanel(QStringLiteral("configuration"));
         configurations().askRecipe(guest, underHa);
@@ -164,7 +164,7 @@ void MainWindow::connectSelected()
             [this](const Subject &subject) { showPanel(Panel::of(subject)); });
     connect(&topology().scene(), &TopologyScene::guestDropped, m_menus, &ActionMenus::moveGuest);
     connect(&topology().scene(), &TopologyScene::buttonClicked, m_menus, &ActionMenus::clickButton);
-    connect(m_menus, &ActionMenus::refused, m_whyNotice, &WhyNotice::tell);
+    connect(m_menus, &ActionMenus::refused, m_whyNotice, &WhyNotice::inform);
     connect(&m_menus->faults(), &TrainingFaults::changed, this, &MainWindow::refreshSelected);
     connect(&topology(), &TopologyPanel::whatIfChanged, this, &MainWindow::refreshSelected);
 }

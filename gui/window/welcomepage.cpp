@@ -40,12 +40,12 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
     outer->addStretch();
     outer->addLayout(column);
     outer->addStretch();
-    auto *subtitle = worded(new QLabel, [] {
+    auto *subtitle = withText(new QLabel, [] {
         return tr("Is the service up? Is the data in sync? Would failover work?");
     });
     subtitle->setObjectName(QStringLiteral("muted"));
     column->addStretch(1);
-    column->addWidget(worded(heading(2.0), [] { return tr("Welcome to Binôme"); }));
+    column->addWidget(withText(heading(2.0), [] { return tr("Welcome to Binôme"); }));
     column->addWidget(subtitle);
     column->addSpacing(16);
     auto *doors = new QHBoxLayout;
@@ -131,9 +131,9 @@ void WelcomePage::retranslate()
                           "and shows the result before connecting to the other machines."));
     m_knownTitle->setText(tr("Known clusters"));
     m_known->setAccessibleName(m_knownTitle->text());
-    const QStringList wishes{tr("Open"), tr("Edit…"), tr("Remove…")};
-    for (qsizetype i = 0; i < wishes.size(); ++i)
-        m_knownActions[i]->setText(wishes[i]);
+    const QStringList buttonTexts{tr("Open"), tr("Edit…"), tr("Remove…")};
+    for (qsizetype i = 0; i < buttonTexts.size(); ++i)
+        m_knownActions[i]->setText(buttonTexts[i]);
 }
 
 void WelcomePage::changeEvent(QEvent *event)

@@ -25,7 +25,7 @@ WhyNotice::WhyNotice(const Theme &theme, QWidget &window)
     connect(&m_read, &QTimer::timeout, this, &QWidget::hide);
 }
 
-void WhyNotice::tell(const QString &refusedAction, const QString &reason)
+void WhyNotice::inform(const QString &refusedAction, const QString &reason)
 {
     show(Tone::Warning, refusedAction, reason);
     const QSize room = parentWidget()->size();

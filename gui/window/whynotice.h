@@ -15,7 +15,7 @@ class WhyNotice : public ActionNotice
     Q_OBJECT
 public:
     WhyNotice(const Theme &theme, QWidget &window);
-    void tell(const QString &wish, const QString &reason);
+    void inform(const QString &refusedAction, const QString &reason);
 
 protected:
     void mousePressEvent(QMouseEvent *) override { hide(); }

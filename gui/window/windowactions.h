@@ -88,7 +88,7 @@ public:
 
 signals:
     // The shortcut of a disabled action was pressed. Qt itself gives no feedback in that case.
-    void refused(const QString &wish, const QString &whyNot);
+    void refused(const QString &userReq, const QString &whyNot);
 
 private:
     void addRefusalShortcut(ActionId id, QWidget &window);

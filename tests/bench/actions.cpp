@@ -155,7 +155,7 @@ Expected<void> nothing(Shell &)
     return {};
 }
 
-void tell(const char *what, QList<double> times, double allowed)
+void printOut(const char *what, QList<double> times, double allowed)
 {
     std::sort(times.begin(), times.end());
     if (times.isEmpty())
@@ -185,8 +185,8 @@ void measureFirstByte(Console &console, int rounds)
         first << console.reach.first - begun;
         own << left - begun;
     }
-    tell("confirmation to the first byte (lease on the nodes)", first, 50);
-    tell("confirmation to the action's own command", own, 0);
+    printOut("confirmation to the first byte (lease on the nodes)", first, 50);
+    printOut("confirmation to the action's own command", own, 0);
 }
 
 void measureSecondReading(Console &console, int rounds)
@@ -208,7 +208,7 @@ void measureSecondReading(Console &console, int rounds)
             return;
         times << now() - seen;
     }
-    tell("second reading that says off to confirmed", times, 1000);
+    printOut("second reading that says off to confirmed", times, 1000);
 }
 
 Planner emptying(const NodeName &node)
@@ -216,7 +216,7 @@ Planner emptying(const NodeName &node)
     Verb verb;
     verb.kind = VerbKind::EmptyNode;
     verb.node = node;
-    return [verb](const ClusterSnapshot &picture) { return planEmptyNode(verb, picture); };
+    return [verb](const ClusterSnapshot &snap) { return planEmptyNode(verb, snap); };
 }
 
 bool everyGuestOn(Console &console, const NodeName &node)

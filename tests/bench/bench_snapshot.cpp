@@ -73,7 +73,7 @@ void merge(benchmark::State &state)
 }
 BENCHMARK(merge)->Name("snapshot/merge 1000 resources")->Unit(benchmark::kMillisecond);
 
-void tellChanges(benchmark::State &state)
+void reportChanges(benchmark::State &state)
 {
     const ClusterSnapshot before = healthy();
     const ClusterSnapshot after
@@ -83,5 +83,5 @@ void tellChanges(benchmark::State &state)
             state.SkipWithError("no change told");
     }
 }
-BENCHMARK(tellChanges)->Name("snapshot/diff 1000 resources")->Unit(benchmark::kMillisecond);
+BENCHMARK(reportChanges)->Name("snapshot/diff 1000 resources")->Unit(benchmark::kMillisecond);
 } // namespace

@@ -40,7 +40,7 @@ bool within(std::chrono::milliseconds time, const std::function<bool()> &so)
     return so();
 }
 
-void tell(const char *since, QList<qint64> times)
+void printOut(const char *since, QList<qint64> times)
 {
     std::sort(times.begin(), times.end());
     const qint64 most = times.at((times.size() - 1) * 95 / 100);
@@ -100,7 +100,7 @@ int main(int argc, char **argv)
     }
     if (begun.isEmpty())
         return 1;
-    tell("began", begun);
-    tell("ended", ended);
+    printOut("began", begun);
+    printOut("ended", ended);
     return 0;
 }

@@ -217,10 +217,10 @@ bool compareWithSlowestProbe(const ClusterProfile &profile, const char *what)
     Slowest slowest;
     for (int round = 0; round < rounds; ++round) {
         Console console(profile);
-        const std::optional<Milliseconds> picture = timeToFirstSnapshot(console);
-        if (!picture)
+        const std::optional<Milliseconds> snap = timeToFirstSnapshot(console);
+        if (!snap)
             return false;
-        pictures << *picture;
+        pictures << *snap;
         if (round == rounds - 1)
             slowest = slowestAlone(console, profile);
     }

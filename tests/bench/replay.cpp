@@ -42,7 +42,7 @@ struct Watch {
     QElapsedTimer wall;
     double cpu = cpuSeconds();
     Watch() { wall.start(); }
-    void tell(const char *what) const
+    void printOut(const char *what) const
     {
         std::printf("%-36s %7.2f s, %7.2f s of CPU, memory so far %5.0f MiB\n", what,
                     double(wall.elapsed()) / 1000, cpuSeconds() - cpu, memoryMiB());
@@ -88,24 +88,24 @@ int main(int argc, char **argv)
         if (!file.open(QIODevice::WriteOnly)
             || !writeSimulatedRecording(file, std::chrono::seconds(seconds)))
             return 1;
-        watch.tell("written");
+        watch.printOut("written");
         std::printf("  %.1f h in %.1f MiB\n", hours, double(file.size()) / (1 << 20));
     }
     ReplaySession session(name);
     const Watch watch;
     QObject::connect(&session, &ReplaySession::failed, &app, [] { QCoreApplication::exit(1); });
-    QObject::connect(&session, &ReplaySession::opened, &app, [&] { watch.tell("opened"); });
+    QObject::connect(&session, &ReplaySession::opened, &app, [&] { watch.printOut("opened"); });
     QObject::connect(&session, &ReplaySession::curvesFailed, &app,
                      [] { QCoreApplication::exit(2); });
     QObject::connect(&session, &ReplaySession::curvesReady, &app, [&] {
-        watch.tell("its curves are there");
+        watch.printOut("its curves are there");
         for (const Quantity quantity :
              {Quantity::OutOfSync, Quantity::ResyncRate, Quantity::DiskWritten})
             printSeriesCoverage(*session.history(),
                                 {simulatedNode(1), QStringLiteral("drbd1"), quantity}, seconds);
         const Watch seeking;
         session.replay()->seek(session.replay()->duration() / 2);
-        seeking.tell("a seek to its middle");
+        seeking.printOut("a seek to its middle");
         QCoreApplication::exit(0);
     });
     session.open();

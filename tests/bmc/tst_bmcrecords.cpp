@@ -15,7 +15,7 @@ class TstBmcRecords : public QObject
     Q_OBJECT
 private slots:
     void sensorsAndLogAreReadOverOneSession();
-    void aWrongPasswordIsTold();
+    void aWrongPasswordIsReported();
 };
 
 namespace
@@ -27,7 +27,7 @@ Expected<BmcReport> reportOf(Bmc &bmc)
     });
     std::optional<Expected<BmcReport>> report;
     QObject::connect(&reader, &BmcReader::done, &reader,
-                     [&](const Expected<BmcReport> &told) { report = told; });
+                     [&](const Expected<BmcReport> &readout) { report = readout; });
     reader.start();
     if (!QTest::qWaitFor([&] { return report.has_value(); }, 60'000))
         return failure(ErrorKind::Internal, message("no report in a minute"));
@@ -70,7 +70,7 @@ void TstBmcRecords::sensorsAndLogAreReadOverOneSession()
     QCOMPARE(sim.sessions(), 1);
 }
 
-void TstBmcRecords::aWrongPasswordIsTold()
+void TstBmcRecords::aWrongPasswordIsReported()
 {
     IpmiSim sim;
     QVERIFY(sim.start());

@@ -32,11 +32,11 @@ private slots:
     void cyclesAndResets();
     void aBmcThatCannotReachThePowerSaysSo();
     void refusesToBeAskedForNothing();
-    void tellsAWrongPassword();
+    void reportsAWrongPassword();
     void tellsAnUnknownUserWhenReading();
     void tellsAnUnknownUserWhenSwitching();
-    void tellsAPrivilegeTooLow_data();
-    void tellsAPrivilegeTooLow();
+    void reportsInsufficientPrivilege_data();
+    void reportsInsufficientPrivilege();
     void tellsWhatASessionWasRefusedFor_data();
     void tellsWhatASessionWasRefusedFor();
     void refusesALoginLongerThanTheProtocol();
@@ -134,7 +134,7 @@ void TstIpmiClient::refusesToBeAskedForNothing()
     QCOMPARE(answer.error().kind, ErrorKind::Internal);
 }
 
-void TstIpmiClient::tellsAWrongPassword()
+void TstIpmiClient::reportsAWrongPassword()
 {
     IpmiClient bmc(m_loop, m_sim.address(oper), Password("wrong"));
     const auto state = settled(bmc.power());
@@ -159,14 +159,14 @@ void TstIpmiClient::tellsAnUnknownUserWhenSwitching()
     QCOMPARE(answer.error().what.source, "The BMC %1 does not recognize this user.");
 }
 
-void TstIpmiClient::tellsAPrivilegeTooLow_data()
+void TstIpmiClient::reportsInsufficientPrivilege_data()
 {
     QTest::addColumn<StrictBmc::Refuses>("refuses");
     QTest::newRow("of the user") << StrictBmc::Refuses::Operator;
     QTest::newRow("of the channel") << StrictBmc::Refuses::OperatorOnChannel;
 }
 
-void TstIpmiClient::tellsAPrivilegeTooLow()
+void TstIpmiClient::reportsInsufficientPrivilege()
 {
     QFETCH(StrictBmc::Refuses, refuses);
     const StrictBmc strict(refuses, m_sim.address(reader));

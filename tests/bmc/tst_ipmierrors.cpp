@@ -21,8 +21,8 @@ class TstIpmiErrors : public QObject
 {
     Q_OBJECT
 private slots:
-    void sessionErrorsAreToldApart_data();
-    void sessionErrorsAreToldApart();
+    void sessionErrorsAreDistinguished_data();
+    void sessionErrorsAreDistinguished();
     void completionCodesAreToldApart_data();
     void completionCodesAreToldApart();
     void namesTheBmc_data();
@@ -30,7 +30,7 @@ private slots:
     void aPasswordIsOverwritten();
 };
 
-void TstIpmiErrors::sessionErrorsAreToldApart_data()
+void TstIpmiErrors::sessionErrorsAreDistinguished_data()
 {
     QTest::addColumn<int>("error");
     QTest::addColumn<QString>("complaint");
@@ -65,7 +65,7 @@ void TstIpmiErrors::sessionErrorsAreToldApart_data()
     row("anything else", ENOMEM, "", ErrorKind::CommandFailed, "returned an error");
 }
 
-void TstIpmiErrors::sessionErrorsAreToldApart()
+void TstIpmiErrors::sessionErrorsAreDistinguished()
 {
     QFETCH(int, error);
     QFETCH(QString, complaint);

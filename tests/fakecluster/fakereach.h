@@ -53,13 +53,13 @@ public:
             m_held.push_back(std::move(promise));
             return future;
         }
-        promise.addResult(std::make_shared<const Core::ClusterSnapshot>(picture()));
+        promise.addResult(std::make_shared<const Core::ClusterSnapshot>(snap()));
         promise.finish();
         return future;
     }
     Core::SnapshotPtr latest() const override
     {
-        return std::make_shared<const Core::ClusterSnapshot>(picture());
+        return std::make_shared<const Core::ClusterSnapshot>(snap());
     }
     void spare(const QList<Core::NodeName> &machines) override { spared << machines; }
 
@@ -67,12 +67,12 @@ public:
     {
         holdFresh = false;
         for (auto &promise : std::exchange(m_held, {})) {
-            promise.addResult(std::make_shared<const Core::ClusterSnapshot>(picture()));
+            promise.addResult(std::make_shared<const Core::ClusterSnapshot>(snap()));
             promise.finish();
         }
     }
 
-    std::function<Core::ClusterSnapshot()> picture = [] { return Core::ClusterSnapshot(); };
+    std::function<Core::ClusterSnapshot()> snap = [] { return Core::ClusterSnapshot(); };
     QHash<Core::NodeName, QString> roots;
     std::map<Core::NodeName, std::shared_ptr<FakeBmcState>> bmcStates;
     QList<QList<Core::NodeName>> spared;

@@ -66,7 +66,7 @@ bool cmanRuns(const Machine &machine)
 
 void FakeShell::setGroups(const NodeName &on, bool running)
 {
-    for (Machine &machine : picture.machines) {
+    for (Machine &machine : snap.machines) {
         if (ClustatNode *node = listed(machine, on))
             node->haManager = running;
         if (machine.name == on && machine.ha.value)
@@ -78,46 +78,46 @@ void FakeShell::setGroups(const NodeName &on, bool running)
 void FakeShell::stopGroups(const NodeName &on)
 {
     setGroups(on, false);
-    const NodeName other = peerOf(picture, on);
-    for (Machine &machine : picture.machines) {
+    const NodeName other = peerOf(snap, on);
+    for (Machine &machine : snap.machines) {
         for (qsizetype i = 0; machine.ha.value && i < machine.ha.value->services.size(); ++i) {
             HaService &service = machine.ha.value->services[i];
             if (service.owner != on)
                 continue;
             service.owner = other;
             const int id = service.guest;
-            picture.machines[on].running.value->ids.removeAll(id);
-            if (!picture.machines[other].running.value->ids.contains(id))
-                picture.machines[other].running.value->ids << id;
+            snap.machines[on].running.value->ids.removeAll(id);
+            if (!snap.machines[other].running.value->ids.contains(id))
+                snap.machines[other].running.value->ids << id;
         }
     }
 }
 
 void FakeShell::leave(const NodeName &on)
 {
-    for (Machine &machine : picture.machines) {
+    for (Machine &machine : snap.machines) {
         setMember(machine, on, false);
         setInDomain(machine, on, false);
     }
-    Machine &own = picture.machines[on];
+    Machine &own = snap.machines[on];
     own.quorum.error = own.members.error = own.fenceDomain.error = own.ha.error = notRunning();
 }
 
 void FakeShell::join(const NodeName &on)
 {
-    Machine &own = picture.machines[on];
+    Machine &own = snap.machines[on];
     own.quorum.error.reset();
     own.members.error.reset();
     own.fenceDomain.error.reset();
     own.ha.error.reset();
-    for (Machine &machine : picture.machines)
+    for (Machine &machine : snap.machines)
         setMember(machine, on, true);
 }
 
 CommandOutput FakeShell::init(const NodeName &on, const QStringList &words)
 {
     const bool groups = words[0] == QStringLiteral("rgmanager");
-    Machine &own = picture.machines[on];
+    Machine &own = snap.machines[on];
     if (words[1] == QStringLiteral("status")) {
         const bool runs = groups ? own.ha.value && own.ha.value->managerAnswers : cmanRuns(own);
         return ended(runs ? 0 : 3);
@@ -139,9 +139,9 @@ CommandOutput FakeShell::init(const NodeName &on, const QStringList &words)
 CommandOutput FakeShell::fenceTool(const NodeName &on, const QString &verb)
 {
     const bool joins = verb == QStringLiteral("join");
-    for (Machine &machine : picture.machines)
+    for (Machine &machine : snap.machines)
         setInDomain(machine, on, joins);
-    picture.machines[on].fenceDomain.error = joins ? std::nullopt : std::optional(notRunning());
+    snap.machines[on].fenceDomain.error = joins ? std::nullopt : std::optional(notRunning());
     return ended(0);
 }
 
@@ -149,7 +149,7 @@ void FakeShell::shutDown(const NodeName &on, bool reboots)
 {
     stopGroups(on);
     leave(on);
-    Machine &own = picture.machines[on];
+    Machine &own = snap.machines[on];
     own.running.value->ids.clear();
     if (!reboots) {
         own.contact.state = ContactState::Lost;
@@ -178,8 +178,8 @@ Expected<void> FakeShell::setPower(const BmcRoute &of, PowerState wanted)
     powers[of.of] = off ? PowerState::Off : PowerState::On;
     if (off)
         return {};
-    picture.machines[of.of].contact.state = ContactState::Connected;
-    picture.machines[of.of].uptime.value = Uptime{std::chrono::seconds(5)};
+    snap.machines[of.of].contact.state = ContactState::Connected;
+    snap.machines[of.of].uptime.value = Uptime{std::chrono::seconds(5)};
     join(of.of);
     setGroups(of.of, true);
     return {};
@@ -194,8 +194,8 @@ Expected<void> FakeShell::order(const BmcRoute &of, BmcOperation order)
     ordered << of.of.text() + words[int(order)] + by;
     if (obeys && order == BmcOperation::Reset) {
         leave(of.of);
-        picture.machines[of.of].contact.state = ContactState::Connected;
-        picture.machines[of.of].uptime.value = Uptime{std::chrono::seconds(5)};
+        snap.machines[of.of].contact.state = ContactState::Connected;
+        snap.machines[of.of].uptime.value = Uptime{std::chrono::seconds(5)};
         join(of.of);
     } else if (obeys && order == BmcOperation::SoftOff) {
         shutDown(of.of, false);

@@ -80,7 +80,7 @@ CommandOutput said(int exitCode, const QByteArray &words)
 
 DrbdResource &FakeShell::side(const NodeName &node, const QString &resource)
 {
-    for (DrbdResource &one : picture.machines[node].drbd.value->resources) {
+    for (DrbdResource &one : snap.machines[node].drbd.value->resources) {
         if (one.name.text() == resource)
             return one;
     }
@@ -93,7 +93,7 @@ SnapshotPtr FakeShell::freshSnapshot()
     if (beforeLook)
         beforeLook(*this);
     copyOn();
-    ClusterSnapshot seen = picture;
+    ClusterSnapshot seen = snap;
     for (const NodeName &node : std::as_const(cut))
         seen.machines[node].contact.state = ContactState::Silent;
     if (seen.configuration && seen.configuration->haGuests.isEmpty())
@@ -130,7 +130,7 @@ Expected<CommandOutput> FakeShell::run(const NodeName &on, const Command &asked)
         const QString file
             = command.arguments.value(command.arguments.indexOf(QStringLiteral("--pidfile")) + 1);
         const int id = file.section(u'/', -1).section(u'.', 0, 0).toInt();
-        return said(picture.machines[on].running.value->ids.removeAll(id) > 0 ? 0 : 1, {});
+        return said(snap.machines[on].running.value->ids.removeAll(id) > 0 ? 0 : 1, {});
     }
     if (command.program == QStringLiteral("qm") && command.arguments[0] == QStringLiteral("config"))
         return said(0, configs.value(command.arguments[1].toInt(), "memory: 1024\n"));
@@ -160,7 +160,7 @@ CommandOutput FakeShell::obey(const NodeName &on, const QString &verb, const QSt
                               bool discard)
 {
     DrbdResource &own = side(on, resource);
-    const NodeName peerName = peerOf(picture, on);
+    const NodeName peerName = peerOf(snap, on);
     DrbdResource &peer = side(peerName, resource);
     if (verb == QStringLiteral("disconnect")) {
         set(own, DrbdConnection::StandAlone);
@@ -173,7 +173,7 @@ CommandOutput FakeShell::obey(const NodeName &on, const QString &verb, const QSt
         mirror(own, peer);
     } else if (verb == QStringLiteral("secondary")) {
         for (const LogicalVolume &volume :
-             picture.machines[on].logicalVolumes.value.value_or(LogicalVolumes())) {
+             snap.machines[on].logicalVolumes.value.value_or(LogicalVolumes())) {
             if (isActive(volume) && volume.group == resource + QStringLiteral("vg"))
                 return said(11, "State change failed: (-12) Device is held open by someone\n");
         }
@@ -198,7 +198,7 @@ CommandOutput FakeShell::obey(const NodeName &on, const QString &verb, const QSt
 
 void FakeShell::connectAgain(const NodeName &on, const QString &resource, bool discard)
 {
-    const NodeName peerName = peerOf(picture, on);
+    const NodeName peerName = peerOf(snap, on);
     DrbdResource &own = side(on, resource);
     DrbdResource &peer = side(peerName, resource);
     if (discard)
@@ -222,7 +222,7 @@ void FakeShell::copyOn()
 {
     for (const QString &resource : m_targets.keys()) {
         DrbdResource &target = side(m_targets[resource], resource);
-        DrbdResource &source = side(peerOf(picture, m_targets[resource]), resource);
+        DrbdResource &source = side(peerOf(snap, m_targets[resource]), resource);
         if (peerOn(target).connection == DrbdConnection::Connected) {
             target.disk = DiskState::Inconsistent;
             peerOn(target).connection = DrbdConnection::SyncTarget;
@@ -248,7 +248,7 @@ void FakeShell::copyOn()
 
 CommandOutput FakeShell::volumes(const NodeName &on, const Command &command)
 {
-    Machine &machine = picture.machines[on];
+    Machine &machine = snap.machines[on];
     LogicalVolumes all = machine.logicalVolumes.value.value_or(LogicalVolumes());
     if (command.program == QStringLiteral("dd")) {
         const QString from = command.arguments.first().mid(3); // after "if="
@@ -305,11 +305,11 @@ CommandOutput FakeShell::migrate(const Command &command)
     const bool cluster = command.program == QStringLiteral("clusvcadm");
     const int id = command.arguments.value(1).section(u':', -1).toInt();
     const NodeName target(command.arguments.value(cluster ? 3 : 2));
-    for (Machine &machine : picture.machines) {
+    for (Machine &machine : snap.machines) {
         if (HaService *const one = cluster ? service(machine, id) : nullptr)
             one->owner = target;
     }
-    for (Machine &machine : picture.machines) {
+    for (Machine &machine : snap.machines) {
         if (!machine.running.value)
             continue;
         machine.running.value->ids.removeAll(id);
@@ -353,7 +353,7 @@ void FakeShell::guest(const NodeName &on, const Command &command)
     const bool starts = verb == QStringLiteral("-e") || verb == QStringLiteral("-r")
         || verb == QStringLiteral("start");
     const NodeName where = cluster && starts ? NodeName(words.last()) : on;
-    for (Machine &machine : picture.machines) {
+    for (Machine &machine : snap.machines) {
         HaService *const one = cluster ? service(machine, id) : nullptr;
         if (freezes && one)
             one->frozen = verb == QStringLiteral("-Z");

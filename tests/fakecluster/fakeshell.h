@@ -10,11 +10,11 @@
 namespace Testing
 {
 // The machines as a step sees them, with no thread and no real time. DRBD, LVM, rgmanager and qm
-// commands change `picture` as the real ones would, and each poll advances a resync.
+// commands change `snap` as the real ones would, and each poll advances a resync.
 class FakeShell : public Core::Shell
 {
 public:
-    explicit FakeShell(Core::ClusterSnapshot start) : picture(std::move(start)) { }
+    explicit FakeShell(Core::ClusterSnapshot start) : snap(std::move(start)) { }
 
     Core::Expected<Core::CommandOutput> run(const Core::NodeName &on,
                                             const Core::Command &asked) override;
@@ -24,11 +24,11 @@ public:
     Core::SnapshotPtr freshSnapshot() override;
     bool sleepFor(std::chrono::milliseconds) override { return !stopped && ++m_slept < patience; }
     bool isAbortRequested() const override { return recalled; }
-    void tell(const Core::StepProgress &progress) override { told << progress; }
+    void inform(const Core::StepProgress &progress) override { readout << progress; }
 
-    Core::ClusterSnapshot picture = Core::recognised({}); // the current snapshot
+    Core::ClusterSnapshot snap = Core::recognised({}); // the current snapshot
     QStringList sent; // "node2# drbdadm secondary r1"
-    QList<Core::StepProgress> told;
+    QList<Core::StepProgress> readout;
     QMap<QString, Core::CommandOutput> answers; // canned outputs; these commands are not simulated
     QList<Core::NodeName> cut; // disconnected nodes, which never reply
     std::function<void(FakeShell &)> beforeLook; // called before each poll

@@ -256,7 +256,7 @@ void FakeStream::pass()
     if (m_stalled || m_ended)
         return;
     if (!m_out.isEmpty()) {
-        m_owed.told(m_out);
+        m_owed.noteSent(m_out);
         emit data(std::exchange(m_out, {}));
     }
     if (m_status)

@@ -13,7 +13,7 @@ void OwedAnswers::asked(const QByteArray &line)
     m_owed += int(line.simplified().count(' ')) + 1;
 }
 
-void OwedAnswers::told(const QByteArray &bytes)
+void OwedAnswers::noteSent(const QByteArray &bytes)
 {
     m_rest += bytes;
     while (!m_rest.isEmpty()) {

@@ -13,7 +13,7 @@ class OwedAnswers
 {
 public:
     void asked(const QByteArray &line);
-    void told(const QByteArray &bytes);
+    void noteSent(const QByteArray &bytes);
     bool any() const { return m_owed > 0; }
 
 private:

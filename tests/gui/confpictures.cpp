@@ -41,12 +41,12 @@ void paintWindow(Gui::Theme &theme, const QSize &size, const QDir &folder, const
     window.show();
     window.showPanel(QStringLiteral("configuration"));
     Gui::ConfPanel &panel = *window.configuration();
-    const auto judged = [&] { return panel.isOpen() && panel.isValidated(); };
-    if (!QTest::qWaitFor(judged))
+    const auto graded = [&] { return panel.isOpen() && panel.isValidated(); };
+    if (!QTest::qWaitFor(graded))
         return;
     panel.setText(edited());
     QTest::qWait(50);
-    if (!QTest::qWaitFor(judged))
+    if (!QTest::qWaitFor(graded))
         return;
     const QString name = QStringLiteral("conf-%1-%2-") + ending;
     paint(window, folder, name.arg(QStringLiteral("text")).arg(size.width()));
@@ -63,14 +63,14 @@ void paintWindow(Gui::Theme &theme, const QSize &size, const QDir &folder, const
                   name.arg(QStringLiteral("recipe%1").arg(int(recipe))).arg(size.width()));
     }
     panel.setText(ConfSample::fenced(12));
-    if (!QTest::qWaitFor(judged))
+    if (!QTest::qWaitFor(graded))
         return;
     if (QDialog *dialog = panel.openRecipe(Gui::ConfRecipeId::QuorumDisk)) {
         dialog->findChild<QLineEdit *>()->setText(QStringLiteral("pve_quorum"));
         paint(*dialog, folder, name.arg(QStringLiteral("disk")).arg(size.width()));
     }
     panel.setText(edited());
-    if (!QTest::qWaitFor(judged))
+    if (!QTest::qWaitFor(graded))
         return;
     source.loseQuorum();
     paint(window, folder, name.arg(QStringLiteral("rescue")).arg(size.width()));

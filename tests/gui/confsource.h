@@ -62,12 +62,12 @@ public:
             const QByteArray sum
                 = QCryptographicHash::hash(file, QCryptographicHash::Sha256).toHex();
             machine.configFile
-                = SampleCluster::told(machine.name, "clusterconf-sum", Core::ConfigFile{sum});
+                = SampleCluster::readout(machine.name, "clusterconf-sum", Core::ConfigFile{sum});
             machine.quorum.value->configVersion = int(version);
             Core::ClusterConfig config;
             config.name = QStringLiteral("pve-ha");
             config.version = version;
-            machine.configuration = SampleCluster::told(machine.name, "clusterconf", config);
+            machine.configuration = SampleCluster::readout(machine.name, "clusterconf", config);
         }
         ++now.revision;
         publish(now);

@@ -206,9 +206,9 @@ public:
             for (const int id : {1, 2}) {
                 Core::Machine &node = snapshot.machines[SampleCluster::node(id)];
                 const quint64 used = id == 1 ? 13 : 5;
-                node.uptime = SampleCluster::told(node.name, "uptime",
-                                                  Core::Uptime{std::chrono::seconds(m_uptime)});
-                node.capacity = SampleCluster::told(
+                node.uptime = SampleCluster::readout(node.name, "uptime",
+                                                     Core::Uptime{std::chrono::seconds(m_uptime)});
+                node.capacity = SampleCluster::readout(
                     node.name, "capacity",
                     Core::Capacity{.freeMemory = Core::fromKiB((32 - used) * gibibyte),
                                    .usedMemory = Core::fromKiB(used * gibibyte)});

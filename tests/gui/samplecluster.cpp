@@ -77,13 +77,13 @@ void takeGuests(Machine &m, int id)
     RunningGuests running;
     for (const Vm &guest : mine)
         running.ids << guest.id;
-    m.vms = told(m.name, "qm-list", mine);
-    m.running = told(m.name, "running-guests", running);
-    m.placements = told(m.name, "vmlist",
-                        VmPlacements{{100, node(1), false},
-                                     {101, node(1), false},
-                                     {102, node(1), false},
-                                     {103, node(2), false}});
+    m.vms = readout(m.name, "qm-list", mine);
+    m.running = readout(m.name, "running-guests", running);
+    m.placements = readout(m.name, "vmlist",
+                           VmPlacements{{100, node(1), false},
+                                        {101, node(1), false},
+                                        {102, node(1), false},
+                                        {103, node(2), false}});
 }
 
 void setConnection(ClusterSnapshot &s, int minor, DrbdConnection state)
@@ -125,30 +125,31 @@ Machine machine(int id)
     m.name = node(id);
     m.address = QStringLiteral("192.168.1.%1").arg(10 + id);
     m.contact.state = ContactState::Connected;
-    m.quorum = told(m.name, "cman-status", quorum(id));
-    m.members = told(m.name, "cman-nodes",
-                     Members{{node(1), 1, MemberState::Member, 4, {}},
-                             {node(2), 2, MemberState::Member, 8, {}}});
+    m.quorum = readout(m.name, "cman-status", quorum(id));
+    m.members = readout(m.name, "cman-nodes",
+                        Members{{node(1), 1, MemberState::Member, 4, {}},
+                                {node(2), 2, MemberState::Member, 8, {}}});
     HaStatus ha;
     ha.quorate = ha.managerAnswers = true;
     ha.services = {service(100, 1), service(101, 1)};
-    m.ha = told(m.name, "clustat", ha);
-    m.fenceDomain = told(m.name, "fence-domain", FenceDomain{2, 0, 0, 1, FenceWait::None, {1, 2}});
-    m.drbd
-        = told(m.name, "drbd",
-               DrbdStatus{QStringLiteral("8.3.13"), false, {resource("r1", 1), resource("r2", 2)}});
+    m.ha = readout(m.name, "clustat", ha);
+    m.fenceDomain
+        = readout(m.name, "fence-domain", FenceDomain{2, 0, 0, 1, FenceWait::None, {1, 2}});
+    m.drbd = readout(
+        m.name, "drbd",
+        DrbdStatus{QStringLiteral("8.3.13"), false, {resource("r1", 1), resource("r2", 2)}});
     m.drbd.value->resources[0].lines = {4, 7}; // as Source::evidence() quotes them
     m.drbd.value->resources[1].lines = {8, 9};
-    m.drbdNames = told(
+    m.drbdNames = readout(
         m.name, "drbd-names",
         DrbdNames{{ResourceName(QStringLiteral("r1")), 1, QStringLiteral("10.0.0.%1").arg(id)},
                   {ResourceName(QStringLiteral("r2")), 2, QStringLiteral("10.0.0.%1").arg(id)}});
-    m.interfaces = told(m.name, "net", interfaces(id));
-    m.uptime = told(m.name, "uptime", Uptime{std::chrono::hours(id == 1 ? 61 * 24 : 22 * 24)});
+    m.interfaces = readout(m.name, "net", interfaces(id));
+    m.uptime = readout(m.name, "uptime", Uptime{std::chrono::hours(id == 1 ? 61 * 24 : 22 * 24)});
     m.iscsiSessions
-        = told(m.name, "iscsi-sessions",
-               IscsiSessions{{QStringLiteral("tcp"), 1, QStringLiteral("192.168.1.20:3260"), 1,
-                              QStringLiteral("iqn.2013-10.lan:quorum")}});
+        = readout(m.name, "iscsi-sessions",
+                  IscsiSessions{{QStringLiteral("tcp"), 1, QStringLiteral("192.168.1.20:3260"), 1,
+                                 QStringLiteral("iqn.2013-10.lan:quorum")}});
     m.bmc.insert(Workstation(),
                  {BmcState{PowerState::On}, {}, {m.name, ProbeId(QStringLiteral("bmc.power"))}});
     takeGuests(m, id);
@@ -162,7 +163,7 @@ Machine quorumServer()
     server.kind = MachineKind::QuorumServer;
     server.address = QStringLiteral("192.168.1.20");
     server.contact.state = ContactState::Connected;
-    server.uptime = told(server.name, "uptime", Uptime{std::chrono::hours(300 * 24)});
+    server.uptime = readout(server.name, "uptime", Uptime{std::chrono::hours(300 * 24)});
     return server;
 }
 
@@ -174,7 +175,7 @@ ClusterSnapshot healthy()
     for (const int id : {1, 2})
         s.machines.insert(node(id), machine(id));
     s.machines.insert(quorumServer().name, quorumServer());
-    s.machines[node(1)].configuration = told(node(1), "cluster-conf", configuration());
+    s.machines[node(1)].configuration = readout(node(1), "cluster-conf", configuration());
     return derived(std::move(s));
 }
 
@@ -281,14 +282,14 @@ ClusterSnapshot provenSplit()
     setConnection(s, 2, DrbdConnection::StandAlone);
     drbd(s, 1, 2).peers.first().connection = DrbdConnection::WFConnection;
     s.machines[node(1)].drbdLog
-        = told(node(1), "drbd-log",
-               log("[  4600.000000] block drbd1: peer( Primary -> Unknown ) "
-                   "conn( Connected -> NetworkFailure )\n"
-                   "[  4700.000000] block drbd1: Split-Brain detected but unresolved, "
-                   "dropping connection!\n"));
+        = readout(node(1), "drbd-log",
+                  log("[  4600.000000] block drbd1: peer( Primary -> Unknown ) "
+                      "conn( Connected -> NetworkFailure )\n"
+                      "[  4700.000000] block drbd1: Split-Brain detected but unresolved, "
+                      "dropping connection!\n"));
     s.machines[node(2)].drbdLog
-        = told(node(2), "drbd-log",
-               log("[  4800.000000] block drbd2: conn( Connected -> Disconnecting )\n"));
+        = readout(node(2), "drbd-log",
+                  log("[  4800.000000] block drbd2: conn( Connected -> Disconnecting )\n"));
     return derived(std::move(s));
 }
 
@@ -304,7 +305,7 @@ ClusterSnapshot disagreeing()
     return derived(std::move(s));
 }
 
-ClusterSnapshot untold()
+ClusterSnapshot unpolled()
 {
     ClusterSnapshot s = recognised({});
     s.clusterName = QStringLiteral("pve-ha");

@@ -25,7 +25,7 @@ inline QDateTime now()
     return QDateTime(QDate(2013, 10, 22), QTime(2, 58), Qt::UTC);
 }
 
-template <typename T> Observed<T> told(const NodeName &by, const char *probe, T value)
+template <typename T> Observed<T> readout(const NodeName &by, const char *probe, T value)
 {
     return {std::move(value), std::nullopt, {by, ProbeId(QString::fromLatin1(probe)), 0, 0}};
 }
@@ -40,7 +40,7 @@ ClusterSnapshot splitBrain(); // r1 StandAlone on both sides, both wrote
 // r1 is split, as node1's kernel log proves; r2 was disconnected manually on node2.
 ClusterSnapshot provenSplit();
 ClusterSnapshot disagreeing(); // each node counts the other as lost; node2 without quorum
-ClusterSnapshot untold(); // a profile just opened: nothing known yet
+ClusterSnapshot unpolled(); // a profile just opened: nothing known yet
 ClusterSnapshot counted(ClusterSnapshot snapshot); // a moment later: only counters changed
 ClusterSnapshot unreachable(); // node2 was never reached
 ClusterSnapshot named(ClusterSnapshot snapshot, const QString &name);

@@ -173,15 +173,15 @@ void VirtualProbes::pollKernelLog()
     const Lab::Node &node = m_world.node(m_node);
     if (std::exchange(m_bootsSeen, node.boots) != node.boots)
         m_kernelLinesSeen = 0;
-    const auto unseen = std::min<std::ptrdiff_t>(node.kernelLines - m_kernelLinesSeen,
-                                                 std::ssize(node.kernelRing));
-    if (unseen == 0)
+    const auto notSeen = std::min<std::ptrdiff_t>(node.kernelLines - m_kernelLinesSeen,
+                                                  std::ssize(node.kernelRing));
+    if (notSeen == 0)
         return;
     m_kernelLinesSeen = node.kernelLines;
     std::string text
         = "now " + std::to_string(m_world.wallOn(m_node, node.upSince)) + " +0000 0.00\n";
     const int linesBefore = m_drbdLinesSeen;
-    for (auto line = node.kernelRing.end() - unseen; line != node.kernelRing.end(); ++line) {
+    for (auto line = node.kernelRing.end() - notSeen; line != node.kernelRing.end(); ++line) {
         text += *line + '\n';
         ++m_drbdLinesSeen;
     }

@@ -35,7 +35,7 @@ inline QByteArray why(const Core::Outcome &outcome)
     return text;
 }
 
-inline QByteArray told(const Core::ActionPlan &plan)
+inline QByteArray readout(const Core::ActionPlan &plan)
 {
     QStringList lines;
     for (const Core::Finding &finding : plan.findings)
@@ -52,7 +52,7 @@ constexpr int mostConfirmations = 2;
 inline void reportChangedPlan(const Core::ActionPlan &shown, const Core::ActionPlan &now)
 {
     qInfo("PLAN CHANGED: %s\nfrom\n%s\nto\n%s", qUtf8Printable(logText(shown.title)),
-          told(shown).constData(), told(now).constData());
+          readout(shown).constData(), readout(now).constData());
 }
 
 // A product session on a lab with real sshd and ipmi_sim, at ten times real speed. The destructor

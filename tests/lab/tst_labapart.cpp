@@ -210,7 +210,7 @@ void TstLabApart::anUnreachableSideIsNeverOverwritten()
     QVERIFY(!brain->proposed);
     for (const NodeName &victim : {node1, node2}) {
         const ActionPlan plan = planRepair({r1, victim, {}, {}}, *lab.snapshot());
-        QVERIFY2(plan.blocked(), told(plan).constData());
+        QVERIFY2(plan.blocked(), readout(plan).constData());
         const Outcome refused = outcomeOf(lab.begun(SplitLab::repair({r1, victim, {}, {}})));
         QVERIFY2(refused.kind == OutcomeKind::Refused, why(refused).constData());
     }
@@ -236,8 +236,8 @@ void TstLabApart::sidesThatDisagreeAreNotRepaired()
     QVERIFY(!brain->proposed);
     for (const NodeName &victim : {node1, node2}) {
         const ActionPlan plan = planRepair({r1, victim, {}, {}}, *lab.snapshot());
-        QVERIFY2(plan.blocked(), told(plan).constData());
-        QVERIFY2(told(plan).contains("Connected"), told(plan).constData());
+        QVERIFY2(plan.blocked(), readout(plan).constData());
+        QVERIFY2(readout(plan).contains("Connected"), readout(plan).constData());
     }
 }
 
@@ -305,10 +305,10 @@ void TstLabApart::minorsWithoutNamesAreNotTouched()
     }));
     QVERIFY(!splitBrainOf(*lab.snapshot(), r1));
     for (const QString &name : {u"r1"_s, u"drbd1"_s}) {
-        const RepairRequest wish{ResourceName(name), node2, {}, {}};
-        const ActionPlan plan = planRepair(wish, *lab.snapshot());
-        QVERIFY2(plan.blocked(), told(plan).constData());
-        QCOMPARE(outcomeOf(lab.begun(SplitLab::repair(wish))).kind, OutcomeKind::Refused);
+        const RepairRequest userReq{ResourceName(name), node2, {}, {}};
+        const ActionPlan plan = planRepair(userReq, *lab.snapshot());
+        QVERIFY2(plan.blocked(), readout(plan).constData());
+        QCOMPARE(outcomeOf(lab.begun(SplitLab::repair(userReq))).kind, OutcomeKind::Refused);
     }
     QCOMPARE(lab.marks(r1, node2), lost);
     QVERIFY(lab.event(u"drbd-conf-mend node1"_s) && lab.event(u"drbd-conf-mend node2"_s));

@@ -91,7 +91,7 @@ void TstLabEachAction::cancelledAtOnce(OpenLab &lab, const ActionCase &actionCas
 {
     const Planner planner = plannerOf(actionCase);
     QVERIFY2(OpenLab::within([&] { return !planner(*lab.snapshot()).blocked(); }),
-             told(planner(*lab.snapshot())).constData());
+             readout(planner(*lab.snapshot())).constData());
     const ActionRunPtr run = lab.begun(planner);
     run->cancel();
     const Outcome outcome = outcomeOf(run);
@@ -238,11 +238,11 @@ void TstLabEachAction::clusterActionsHandleFaults()
 void TstLabEachAction::bmcLostMeanwhile(OpenLab &lab, const ActionCase &actionCase)
 {
     const ActionRunPtr run = lab.underWay(plannerOf(actionCase));
-    bool unseen = false;
+    bool notSeen = false;
     connect(run.get(), &ActionRun::noted, run.get(),
-            [&](const Finding &note) { unseen = unseen || note.id == u"action.unseen"_s; });
+            [&](const Finding &note) { notSeen = notSeen || note.id == u"action.unseen"_s; });
     QVERIFY2(lab.lab({u"cut"_s, actionCase.link}), lab.said().constData());
-    QVERIFY(OpenLab::within([&] { return unseen || run->outcome(); }));
+    QVERIFY(OpenLab::within([&] { return notSeen || run->outcome(); }));
     QVERIFY2(lab.lab({u"heal"_s, actionCase.link}), lab.said().constData());
     if (shows(lab, actionCase.before)) { // the expected state will never come
         QVERIFY(OpenLab::within([&] { return run->cancellable() || run->outcome(); }));

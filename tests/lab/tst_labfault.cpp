@@ -125,11 +125,11 @@ void TstLabFault::twoConsolesAtOnce()
                            u"--yes"_s, u"--lang"_s,
                            u"en"_s};
     const CtlRun beside = ctl(lamp);
-    QVERIFY2(beside.exit == 77, beside.told().constData());
+    QVERIFY2(beside.exit == 77, beside.readout().constData());
     QVERIFY2(beside.err.contains("Another Binôme instance is running an action on this cluster"),
              beside.err.constData());
     const CtlRun elsewhere = ctl(lamp, lab.folder() + u"/elsewhere"_s);
-    QVERIFY2(elsewhere.exit == 77, elsewhere.told().constData());
+    QVERIFY2(elsewhere.exit == 77, elsewhere.readout().constData());
     QVERIFY2(elsewhere.err.contains("has been running an action on this cluster since"),
              elsewhere.err.constData());
 }

@@ -45,7 +45,7 @@ void TstLabMigrate::plainGuestMigratesByQmUnlessLocked()
     QVERIFY2(lab.started(), lab.said().constData());
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s, u"backup"_s}));
     const CtlRun locked = act(lab, {u"migrate"_s, u"103"_s});
-    QVERIFY2(locked.exit == 77, locked.told().constData()); // blocked by the plan's checks
+    QVERIFY2(locked.exit == 77, locked.readout().constData()); // blocked by the plan's checks
     QVERIFY2(locked.out.contains("is locked (backup)"), locked.out.constData());
     QVERIFY2(locked.out.contains("qm unlock 103"), locked.out.constData());
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s}));
@@ -53,7 +53,7 @@ void TstLabMigrate::plainGuestMigratesByQmUnlessLocked()
     ENDED(run, 0);
     QVERIFY2(run.out.contains("qm migrate 103 node1 --online"), run.out.constData());
     const CtlRun again = act(lab, {u"migrate"_s, u"103"_s, u"node1"_s});
-    QVERIFY2(again.exit == 77, again.told().constData());
+    QVERIFY2(again.exit == 77, again.readout().constData());
 }
 
 void TstLabMigrate::aNodeIsEmptied()
@@ -68,7 +68,7 @@ void TstLabMigrate::aNodeIsEmptied()
             && lab.machine(u"node1"_s).running.value->ids.isEmpty();
     }));
     const CtlRun nothing = act(lab, {u"migrate"_s, u"--empty"_s, u"node1"_s});
-    QVERIFY2(nothing.exit == 77, nothing.told().constData());
+    QVERIFY2(nothing.exit == 77, nothing.readout().constData());
 }
 
 void TstLabMigrate::aServiceIsRelocatedFrozenAndRecovered()
@@ -78,13 +78,13 @@ void TstLabMigrate::aServiceIsRelocatedFrozenAndRecovered()
     ENDED(act(lab, {u"ha"_s, u"relocate"_s, u"100"_s, u"node2"_s}), 0);
     ENDED(act(lab, {u"ha"_s, u"freeze"_s, u"100"_s}), 0);
     const CtlRun frozen = act(lab, {u"migrate"_s, u"100"_s});
-    QVERIFY2(frozen.exit == 77, frozen.told().constData());
+    QVERIFY2(frozen.exit == 77, frozen.readout().constData());
     ENDED(act(lab, {u"ha"_s, u"thaw"_s, u"100"_s}), 0);
     QVERIFY(lab.lab({u"do"_s, u"service-stop-fails"_s, u"100"_s}));
     const CtlRun stuck = act(lab, {u"ha"_s, u"disable"_s, u"100"_s});
-    QVERIFY2(stuck.exit == 1, stuck.told().constData());
+    QVERIFY2(stuck.exit == 1, stuck.readout().constData());
     const CtlRun runs = act(lab, {u"ha"_s, u"recover"_s, u"100"_s}); // its process still runs
-    QVERIFY2(runs.exit == 77, runs.told().constData());
+    QVERIFY2(runs.exit == 77, runs.readout().constData());
     ENDED(act(lab, {u"ha"_s, u"stop"_s, u"100"_s}), 0);
     ENDED(act(lab, {u"ha"_s, u"recover"_s, u"100"_s}), 0);
 }
@@ -100,7 +100,7 @@ void TstLabMigrate::aPlainGuestIsStoppedAndStarted()
     ENDED(act(lab, {u"ha"_s, u"enable"_s, u"100"_s}), 0);
     ENDED(act(lab, {u"ha"_s, u"restart"_s, u"100"_s}), 0);
     const CtlRun managed = act(lab, {u"ha"_s, u"stop"_s, u"100"_s});
-    QVERIFY2(managed.exit == 77, managed.told().constData());
+    QVERIFY2(managed.exit == 77, managed.readout().constData());
 }
 
 BINOME_TEST(TstLabMigrate)

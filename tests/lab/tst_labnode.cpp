@@ -82,17 +82,17 @@ void TstLabNode::theWholeClusterDownAndUp()
     // A new console knows the BMCs from the last cluster.conf that it saw. Their passwords come
     // from a keychain, which a test lacks, or from a prompt, which a script cannot answer.
     const CtlRun blind = act(lab, {u"node"_s, u"cold-start"_s, u"node2"_s});
-    QVERIFY2(blind.exit == 77, blind.told().constData());
-    QVERIFY2(blind.err.contains("the BMC password is missing"), blind.told().constData());
+    QVERIFY2(blind.exit == 77, blind.readout().constData());
+    QVERIFY2(blind.err.contains("the BMC password is missing"), blind.readout().constData());
     lab.close();
     QVERIFY(lab.open());
-    const auto tellPasswords = [&] {
+    const auto givePasswords = [&] {
         connect(&lab.session(), &Session::secretAsked, this, [&](const SecretQuestion &asked) {
             const QByteArrayView password = logins.at(asked.machine).password.view();
             lab.session().answerSecret(asked.id, QString::fromUtf8(password), false);
         });
     };
-    tellPasswords();
+    givePasswords();
     Verb verb;
     verb.kind = VerbKind::ColdStart;
     verb.node = NodeName(u"node2"_s);
@@ -102,7 +102,7 @@ void TstLabNode::theWholeClusterDownAndUp()
     QVERIFY(!run->outcome());
     lab.close(); // the program ends while the nodes boot
     QVERIFY(lab.open());
-    tellPasswords();
+    givePasswords();
     const std::optional<JournalEntry> entry = lookedUp(lab);
     QVERIFY(entry);
     QCOMPARE(entry->outcome->kind, OutcomeKind::Unknown);
@@ -141,11 +141,11 @@ void TstLabNode::refusals()
     QVERIFY2(lab.up(), lab.said().constData());
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s, u"backup"_s}));
     const CtlRun locked = act(lab, {u"node"_s, u"maintenance"_s, u"node2"_s}); // 103 is there
-    QVERIFY2(locked.exit == 77, locked.told().constData());
+    QVERIFY2(locked.exit == 77, locked.readout().constData());
     QVERIFY2(locked.out.contains("is locked (backup)"), locked.out.constData());
     QVERIFY(lab.lab({u"do"_s, u"guest-lock"_s, u"103"_s}));
     const CtlRun reset = act(lab, {u"power"_s, u"node2"_s, u"reset"_s});
-    QVERIFY2(reset.exit == 77, reset.told().constData());
+    QVERIFY2(reset.exit == 77, reset.readout().constData());
     QVERIFY2(reset.out.contains("Restart it cleanly instead"), reset.out.constData());
     QVERIFY(lab.settled()); // before the fault: it waits for silent machines
     QVERIFY2(lab.lab({u"do"_s, u"power-cut"_s, u"quorum"_s}), lab.said().constData());
@@ -160,7 +160,7 @@ void TstLabNode::refusals()
         verb.kind = kind;
         verb.node = NodeName(u"node2"_s);
         const Planner planner = [verb](const ClusterSnapshot &now) { return planNode(verb, now); };
-        const QByteArray plan = told(planner(*lab.snapshot()));
+        const QByteArray plan = readout(planner(*lab.snapshot()));
         QVERIFY2(plan.contains("would lose quorum"), plan.constData());
         const Outcome outcome = outcomeOf(lab.begun(planner));
         QVERIFY2(outcome.kind == OutcomeKind::Refused, why(outcome).constData());
@@ -181,7 +181,7 @@ void TstLabNode::theBmcIsReachedThroughTheOtherNode()
     file.write(profile);
     file.close();
     const CtlRun lamp = act(lab, {u"power"_s, u"node2"_s, u"identify"_s});
-    QVERIFY2(lamp.exit == 1, lamp.told().constData()); // accepted but unverifiable
+    QVERIFY2(lamp.exit == 1, lamp.readout().constData()); // accepted but unverifiable
     QVERIFY2(lamp.err.contains("The BMC accepted the command"), lamp.err.constData());
     const CtlRun down = act(lab, {u"node"_s, u"shutdown"_s, u"node2"_s});
     ENDED(down, 0);

@@ -21,11 +21,11 @@ namespace
 
 Verb verb(VerbKind kind, const NodeName &node)
 {
-    Verb wish;
-    wish.kind = kind;
-    wish.node = node;
-    wish.resource = r1;
-    return wish;
+    Verb userReq;
+    userReq.kind = kind;
+    userReq.node = node;
+    userReq.resource = r1;
+    return userReq;
 }
 } // namespace
 
@@ -42,9 +42,9 @@ private slots:
     void aVerificationFindsBlocksThatARepairCopies();
 
 private:
-    static Planner drbd(const Verb &wish)
+    static Planner drbd(const Verb &userReq)
     {
-        return [wish](const ClusterSnapshot &now) { return planDrbd(wish, now); };
+        return [userReq](const ClusterSnapshot &now) { return planDrbd(userReq, now); };
     }
 };
 
@@ -66,12 +66,12 @@ void TstLabSplitBrain::eachResourceIsRepairedFromItsOwnSide()
         return planRepair({.resource = r1, .victim = node2, .folder = folder}, *lab.snapshot());
     };
     QVERIFY(!savingTo(lab.copyFolder()).blocked());
-    QVERIFY(told(savingTo(lab.folder() + u"/nodes/node2/root"_s)).contains("Not enough space"));
+    QVERIFY(readout(savingTo(lab.folder() + u"/nodes/node2/root"_s)).contains("Not enough space"));
     const QJsonArray kept1 = lab.marks(r1, node1);
     const QJsonArray kept2 = lab.marks(r2, node2);
     QVERIFY(!kept1.isEmpty() && lab.marks(r1, node2) != kept1);
     const ActionPlan plan = planRepair(losing(r1, node2), *lab.snapshot());
-    QVERIFY2(!plan.blocked(), told(plan).constData());
+    QVERIFY2(!plan.blocked(), readout(plan).constData());
     DONE(lab.done(SplitLab::repair(losing(r1, node2))));
     DONE(lab.done(SplitLab::repair(losing(r2, node1))));
     QVERIFY2(lab.whole(r1) && lab.whole(r2), lab.said().constData());

@@ -48,25 +48,26 @@ inline GuestStorage guestStorage()
 inline void addStorage(ClusterSnapshot &s, int id)
 {
     Machine &machine = s.machines[node(id)];
-    machine.drbdConfig = told(machine.name, "drbd-config",
-                              DrbdConfig{{}, {}, {resourceConfig("r1"), resourceConfig("r2")}});
-    machine.guestStorage = told(machine.name, "guest-storage", guestStorage());
+    machine.drbdConfig = readout(machine.name, "drbd-config",
+                                 DrbdConfig{{}, {}, {resourceConfig("r1"), resourceConfig("r2")}});
+    machine.guestStorage = readout(machine.name, "guest-storage", guestStorage());
     const Bytes size{100LL << 30};
-    machine.volumeGroups
-        = told(machine.name, "vgs",
-               VolumeGroups{
-                   {QStringLiteral("r1vg"), size, Bytes{1LL << 30}, QStringLiteral("wz--n-"), 7},
-                   {QStringLiteral("r2vg"), size, Bytes{1LL << 30}, QStringLiteral("wz--n-"), 7}});
+    machine.volumeGroups = readout(
+        machine.name, "vgs",
+        VolumeGroups{
+            {QStringLiteral("r1vg"), size, Bytes{1LL << 30}, QStringLiteral("wz--n-"), 7},
+            {QStringLiteral("r2vg"), size, Bytes{1LL << 30}, QStringLiteral("wz--n-"), 7}});
     machine.physicalVolumes
-        = told(machine.name, "pvs",
-               PhysicalVolumes{{QStringLiteral("/dev/drbd1"), QStringLiteral("r1vg"), size,
-                                Bytes{0}, QStringLiteral("a--")},
-                               {QStringLiteral("/dev/drbd2"), QStringLiteral("r2vg"), size,
-                                Bytes{0}, QStringLiteral("a--")}});
-    machine.logicalVolumes = told(machine.name, "lvs",
-                                  LogicalVolumes{logicalVolume("vm-100-disk-1", "r1vg", id == 1),
-                                                 logicalVolume("vm-101-disk-1", "r1vg", id == 1),
-                                                 logicalVolume("vm-102-disk-1", "r2vg", id == 2)});
+        = readout(machine.name, "pvs",
+                  PhysicalVolumes{{QStringLiteral("/dev/drbd1"), QStringLiteral("r1vg"), size,
+                                   Bytes{0}, QStringLiteral("a--")},
+                                  {QStringLiteral("/dev/drbd2"), QStringLiteral("r2vg"), size,
+                                   Bytes{0}, QStringLiteral("a--")}});
+    machine.logicalVolumes
+        = readout(machine.name, "lvs",
+                  LogicalVolumes{logicalVolume("vm-100-disk-1", "r1vg", id == 1),
+                                 logicalVolume("vm-101-disk-1", "r1vg", id == 1),
+                                 logicalVolume("vm-102-disk-1", "r2vg", id == 2)});
     for (DrbdResource &resource : machine.drbd.value->resources)
         resource.flags = QStringLiteral("r-----");
 }
@@ -134,11 +135,11 @@ inline void secondarySides(ClusterSnapshot &s)
 
 inline Verb verb(VerbKind kind, int id = 1, const char *resource = "r1")
 {
-    Verb wish;
-    wish.kind = kind;
-    wish.node = node(id);
-    wish.resource = ResourceName(QString::fromLatin1(resource));
-    return wish;
+    Verb userReq;
+    userReq.kind = kind;
+    userReq.node = node(id);
+    userReq.resource = ResourceName(QString::fromLatin1(resource));
+    return userReq;
 }
 
 inline bool has(const ActionPlan &plan, Severity severity, const char *id)

@@ -57,7 +57,7 @@ struct PvePair {
 
     Core::ClusterSnapshot snapshot() const
     {
-        Core::ClusterSnapshot picture;
+        Core::ClusterSnapshot snap;
         for (const Core::NodeName &name : {pve1, pve2, witness}) {
             Core::Machine one;
             one.name = name;
@@ -65,7 +65,7 @@ struct PvePair {
             one.contact.state
                 = name == dead ? Core::ContactState::Silent : Core::ContactState::Connected;
             one.contact.since = at();
-            picture.machines.insert(name, one);
+            snap.machines.insert(name, one);
         }
         QList<Core::Patch> patches;
         for (int node = 0; node < 2; ++node) {
@@ -80,7 +80,7 @@ struct PvePair {
         Core::ProbeResult server = answer(QStringLiteral("qnetd"), qnetd, qnetdExit);
         server.machine = witness;
         patches << probeOf(QStringLiteral("qnetd"))->read(server);
-        return Core::recognised(Core::applied(picture, patches));
+        return Core::recognised(Core::applied(snap, patches));
     }
 
     static bool found(const Core::Health &health, const QString &id)
@@ -88,7 +88,7 @@ struct PvePair {
         return std::any_of(health.findings.cbegin(), health.findings.cend(),
                            [&id](const Core::Finding &one) { return one.id == id; });
     }
-    static QByteArray told(const Core::ActionPlan &plan)
+    static QByteArray readout(const Core::ActionPlan &plan)
     {
         QStringList lines;
         for (const Core::Finding &finding : plan.findings)

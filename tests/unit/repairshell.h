@@ -54,7 +54,7 @@ inline void setPolicy(ClusterSnapshot &s, const char *noPrimary, const char *one
 inline void logTask(ClusterSnapshot &s, int id, const GuestTask &task)
 {
     Observed<GuestTasks> &tasks = s.machines[node(id)].guestTasks;
-    tasks = told(node(id), "guest-tasks", tasks.value.value_or(GuestTasks()) << task);
+    tasks = readout(node(id), "guest-tasks", tasks.value.value_or(GuestTasks()) << task);
 }
 
 // Adds data, files, UUIDs and repair records to FakeShell. A label stands for the contents of a
@@ -76,7 +76,7 @@ public:
             || answers.contains(QString::fromUtf8(shownLine(asked))))
             return output;
         if (discards)
-            overwrite(reverses ? peerOf(picture, on) : on);
+            overwrite(reverses ? peerOf(snap, on) : on);
         apply(on, asked);
         if (const QByteArray printed = outputOf(on, asked); !printed.isEmpty())
             output->out = printed;
@@ -93,7 +93,7 @@ public:
     }
     Testing::FakeRun repair(const RepairRequest &request = saving(2))
     {
-        return perform(planRepair(request, picture));
+        return perform(planRepair(request, snap));
     }
     // Runs `event` before each command that contains `text`.
     void before(const QString &text, const std::function<void()> &event)
@@ -115,9 +115,7 @@ public:
     bool hasSent(const char *text) const { return !sent.filter(QLatin1String(text)).isEmpty(); }
     bool runs(int id, int guest) const
     {
-        return picture.machines[node(id)]
-            .running.value.value_or(RunningGuests())
-            .ids.contains(guest);
+        return snap.machines[node(id)].running.value.value_or(RunningGuests()).ids.contains(guest);
     }
 
     bool reverses = false; // DRBD's policy overrides --discard-my-data
@@ -132,17 +130,17 @@ private:
         Command plain = connect;
         plain.arguments.removeAll(u"--discard-my-data");
         side(on, r1.text()).disk = DiskState::UpToDate;
-        return FakeShell::run(peerOf(picture, on), connect).and_then([&](const CommandOutput &) {
+        return FakeShell::run(peerOf(snap, on), connect).and_then([&](const CommandOutput &) {
             return FakeShell::run(on, plain);
         });
     }
 
     void overwrite(const NodeName &target)
     {
-        const NodeName source = peerOf(picture, target);
+        const NodeName source = peerOf(snap, target);
         uuids[target] = uuids[source];
         for (const LogicalVolume &volume :
-             picture.machines[source].logicalVolumes.value.value_or(LogicalVolumes())) {
+             snap.machines[source].logicalVolumes.value.value_or(LogicalVolumes())) {
             const QString device = QStringLiteral("/dev/") + pathOf(volume);
             write(target, device, read(source, device));
         }
@@ -150,16 +148,16 @@ private:
 
     void store(const NodeName &on, const RepairRecord &record)
     {
-        RepairRecords all = picture.machines[on].repairRecords.value.value_or(RepairRecords());
+        RepairRecords all = snap.machines[on].repairRecords.value.value_or(RepairRecords());
         all.removeIf([&record](const RepairRecord &one) {
             return one.resource == record.resource && one.number == record.number;
         });
-        picture.machines[on].repairRecords = Sample::told(on, "repair-records", all << record);
+        snap.machines[on].repairRecords = Sample::readout(on, "repair-records", all << record);
     }
 
     void changeVolume(const NodeName &on, const QStringList &words)
     {
-        for (LogicalVolume &volume : *picture.machines[on].logicalVolumes.value) {
+        for (LogicalVolume &volume : *snap.machines[on].logicalVolumes.value) {
             if (pathOf(volume) != words.last())
                 continue;
             if (words.first() == u"-an")
@@ -187,7 +185,7 @@ private:
         const QString to = words.at(input + 1).mid(3);
         write(on, to, read(on, words.at(input).mid(3)));
         if (to.startsWith(u"/dev/"))
-            write(peerOf(picture, on), to, read(on, to));
+            write(peerOf(snap, on), to, read(on, to));
     }
 
     QByteArray outputOf(const NodeName &on, const Command &command) const

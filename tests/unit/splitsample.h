@@ -23,7 +23,7 @@ inline void logSplitBrain(ClusterSnapshot &s, int minor)
     line.minor = minor;
     DrbdLog log = s.machines[node(1)].drbdLog.value.value_or(DrbdLog());
     log.entries << line;
-    s.machines[node(1)].drbdLog = told(node(1), "drbd-log", log);
+    s.machines[node(1)].drbdLog = readout(node(1), "drbd-log", log);
 }
 inline void wrote(ClusterSnapshot &s, int minor, qint64 first, qint64 second)
 {

@@ -43,7 +43,7 @@ public:
     QString carryOut(const Core::ActionPlan &approved)
     {
         if (approved.blocked())
-            return QString::fromUtf8(PvePair::told(approved));
+            return QString::fromUtf8(PvePair::readout(approved));
         for (const Core::Step &step : approved.steps) {
             const auto done = step.execute(*this).and_then([&] { return step.verify(*this); });
             if (!done)
@@ -81,7 +81,7 @@ public:
         afterSleep();
         return true;
     }
-    void tell(const Core::StepProgress &) override { }
+    void inform(const Core::StepProgress &) override { }
 
 private:
     Core::ClusterSnapshot snapshot() const

@@ -80,7 +80,7 @@ public:
             if (sheet.asking())
                 reportChangedPlan(shown, sheet.plan());
         }
-        m_why = told(sheet);
+        m_why = readout(sheet);
         return done(sheet);
     }
     // Closes the sheet. Returns false if it stayed open.
@@ -128,7 +128,7 @@ public:
         return record && record->outcome() && record->outcome()->kind == Core::OutcomeKind::Done;
     }
     // The action's outcome, with the last lines of command output.
-    static QString told(const Gui::ActionSheet &sheet)
+    static QString readout(const Gui::ActionSheet &sheet)
     {
         const Gui::ActionRecord *record = sheet.record();
         if (!record || !record->outcome())

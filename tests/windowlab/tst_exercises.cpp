@@ -89,7 +89,7 @@ bool TstExercises::solves(const Exercise &exercise)
 {
     const ClusterView view = viewOf(m_lab->snapshot());
     return truthIs([&](const LabTruth &truth) {
-        m_progress = judged(exercise, m_progress, {truth, view, exercise.right});
+        m_progress = graded(exercise, m_progress, {truth, view, exercise.right});
         return m_progress.solved();
     });
 }

@@ -49,7 +49,7 @@ public:
     QString takeLongestStall()
     {
         const std::lock_guard lock(m_mutex);
-        return std::exchange(m_told, {});
+        return std::exchange(m_readout, {});
     }
     Milliseconds longest() const { return Milliseconds(m_longest.load()); }
 
@@ -69,8 +69,8 @@ private:
     Spent now() const
     {
         QFile file(QStringLiteral("/proc/self/task/%1/schedstat").arg(m_window));
-        const QByteArray told = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-        const QList<QByteArray> fields = told.split(' ');
+        const QByteArray readout = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+        const QList<QByteArray> fields = readout.split(' ');
         return {std::chrono::steady_clock::now(), fields.value(0).toLongLong(),
                 fields.value(1).toLongLong()};
     }
@@ -107,8 +107,9 @@ private:
     {
         m_longest = std::max<qint64>(m_longest, lasted.count());
         const std::lock_guard lock(m_mutex);
-        if (!m_ends && !where.isEmpty() && m_told.isEmpty())
-            m_told = QStringLiteral("no event taken for %1 ms, at\n").arg(lasted.count()) + where;
+        if (!m_ends && !where.isEmpty() && m_readout.isEmpty())
+            m_readout
+                = QStringLiteral("no event taken for %1 ms, at\n").arg(lasted.count()) + where;
     }
     QString currentLocationText()
     {
@@ -134,7 +135,7 @@ private:
     std::mutex m_mutex;
     std::condition_variable m_wake;
     bool m_ends = false;
-    QString m_told;
+    QString m_readout;
     std::thread m_thread;
 };
 } // namespace Testing

@@ -33,7 +33,7 @@ Expected<void> isThere(Shell &on, const NodeName &node, const QString &path,
     const Expected<QByteArray> sum = fileChecksumOn(on, node, path);
     if (!sum)
         return tl::unexpected(sum.error());
-    return *sum == wanted ? Expected<void>() : unseen(otherwise);
+    return *sum == wanted ? Expected<void>() : notMet(otherwise);
 }
 
 Expected<void> awaited(Shell &on, const std::function<Expected<void>()> &look)

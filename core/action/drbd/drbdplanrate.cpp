@@ -88,7 +88,7 @@ Rate asRate(const std::optional<Bytes> &bytes)
 }
 
 // Reports the expected effect of the rate before it is applied.
-void reportForecast(DrbdDraft &draft, Rate wished)
+void reportForecast(DrbdDraft &draft, Rate desiredRate)
 {
     const DrbdSide &side = draft.pair.own;
     const DrbdPeer peer = side.state->peers.isEmpty() ? DrbdPeer() : side.state->peers.first();
@@ -99,18 +99,18 @@ void reportForecast(DrbdDraft &draft, Rate wished)
     const Bytes left = peer.sync->left;
     const Rate now = asRate(peer.sync->speed);
     const Rate seen{std::max(now.bytesPerSecond, asRate(peer.sync->average).bytesPerSecond)};
-    const auto then = timeToCopy(left, wished);
+    const auto then = timeToCopy(left, desiredRate);
     const auto still = timeToCopy(left, now);
     if (!then)
         return;
     if (still)
         draft.note("drbd.forecast",
                    Message::tr("At %1, the remaining %2 will take %3 instead of %4",
-                               {wished, left, *then, *still}));
+                               {desiredRate, left, *then, *still}));
     else
         draft.note("drbd.forecast",
-                   Message::tr("At %1, the remaining %2 will take %3", {wished, left, *then}));
-    if (wished.bytesPerSecond > seen.bytesPerSecond && seen.bytesPerSecond > 0)
+                   Message::tr("At %1, the remaining %2 will take %3", {desiredRate, left, *then}));
+    if (desiredRate.bytesPerSecond > seen.bytesPerSecond && seen.bytesPerSecond > 0)
         draft.note(
             "drbd.hope",
             Message::tr(
@@ -147,9 +147,9 @@ void planOn(DrbdDraft &draft, const DrbdSide &side, bool risky)
 
 void planSetRate(DrbdDraft &draft)
 {
-    const double wished = draft.verb.rate.bytesPerSecond;
-    if (wished < 0 || !std::isfinite(wished) || wished > fastest
-        || (wished > 0 && wished < slowest))
+    const double desiredRate = draft.verb.rate.bytesPerSecond;
+    if (desiredRate < 0 || !std::isfinite(desiredRate) || desiredRate > fastest
+        || (desiredRate > 0 && desiredRate < slowest))
         return draft.block(
             "drbd.rate",
             Message::tr("The rate must be between %1 and %2", {Rate{slowest}, Rate{fastest}}));

@@ -74,7 +74,7 @@ bool peerIsNewer(const DrbdDraft &draft)
         if (!draft.has(apart.volume) || apart.sides.size() != 2)
             continue;
         const bool first = apart.sides.firstKey() == draft.node();
-        if (apart.kinship == (first ? Kinship::SecondIsNewer : Kinship::FirstIsNewer))
+        if (apart.kinship == (first ? Ancestry::SecondIsNewer : Ancestry::FirstIsNewer))
             return true;
     }
     return false;

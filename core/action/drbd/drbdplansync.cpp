@@ -117,7 +117,7 @@ Expected<void> awaitResult(Shell &shell, const ResourceName &resource, int minor
     for (auto waited = 0s; waited < logComesWithin; waited += 1s) {
         const VerifyHistory found = verifyHistory(*shell.freshSnapshot(), resource, minor);
         if (found.last && (!before.isValid() || before < found.last->ended)) {
-            shell.tell({verifySummary(found), 1.0});
+            shell.inform({verifySummary(found), 1.0});
             return {};
         }
         if (!shell.sleepFor(1s))
@@ -133,11 +133,11 @@ Expected<void> reportDifference(Shell &shell, const ClusterSnapshot &seen, const
 {
     const std::optional<Bytes> differs = outOfSync(volumesOf(seen, node, resource));
     if (!differs)
-        return untold(
+        return undetermined(
             Message::tr("the amount of out-of-sync data on %1 is unknown", {resource.text()}));
-    shell.tell({differs->value > 0 ? Message::tr("the copies differ by %1", {*differs})
-                                   : Message::tr("no differing blocks"),
-                1.0});
+    shell.inform({differs->value > 0 ? Message::tr("the copies differ by %1", {*differs})
+                                     : Message::tr("no differing blocks"),
+                  1.0});
     return {};
 }
 
@@ -150,10 +150,10 @@ Expected<SnapshotPtr> followVerify(Shell &shell, const NodeName &node, const Res
         if (now == DrbdConnection::Connected)
             return seen;
         if (side && now != DrbdConnection::VerifyS && now != DrbdConnection::VerifyT)
-            return unseen(Message::tr("The verification of %1 was interrupted: %2",
+            return notMet(Message::tr("The verification of %1 was interrupted: %2",
                                       {resource.text(), word(now)}));
         if (side && side->peers.first().sync)
-            shell.tell(progressOf(*side->peers.first().sync));
+            shell.inform(progressOf(*side->peers.first().sync));
         if (!shell.sleepFor(1s))
             return failure(ErrorKind::Timeout, Message::tr("The verification is not finished"));
     }

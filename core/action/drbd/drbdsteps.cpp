@@ -14,7 +14,8 @@ constexpr auto resyncTakes = 72h; // at most; the user may stop watching earlier
 
 tl::unexpected<Error> stateUnknownError(const NodeName &node, const ResourceName &resource)
 {
-    return untold(Message::tr("the state of %1 on %2 is unknown", {resource.text(), node.text()}));
+    return undetermined(
+        Message::tr("the state of %1 on %2 is unknown", {resource.text(), node.text()}));
 }
 
 struct Sides {
@@ -42,13 +43,13 @@ void reportSync(Shell &shell, const Sides &sides)
 {
     const SyncProgress *sync = syncOf(sides.a) ? syncOf(sides.a) : syncOf(sides.b);
     if (sync)
-        return shell.tell(progressOf(*sync));
+        return shell.inform(progressOf(*sync));
     if (sides.a && sides.b)
-        shell.tell(
+        shell.inform(
             {message("%1 / %2", {word(connectionOf(*sides.a)), word(connectionOf(*sides.b))}),
              std::nullopt});
     else
-        shell.tell(
+        shell.inform(
             {Message::tr("A node is unreachable. The resync continues unmonitored"), std::nullopt});
 }
 
@@ -67,11 +68,11 @@ Expected<void> followSync(Shell &shell, const ResourceName &resource, const Node
             return safe;
         const Sides sides{sideOf(*now, a, resource), sideOf(*now, b, resource)};
         if (dropped(sides.a) || dropped(sides.b))
-            return unseen(Message::tr("%1 dropped the connection of %2 again, after a new split "
+            return notMet(Message::tr("%1 dropped the connection of %2 again, after a new split "
                                       "brain or a manual disconnect",
                                       {dropped(sides.a) ? a.text() : b.text(), resource.text()}));
         if (sides.a && sides.b && whole(*sides.a) && whole(*sides.b)) {
-            shell.tell({Message::tr("Both copies are in sync"), 1.0});
+            shell.inform({Message::tr("Both copies are in sync"), 1.0});
             return {};
         }
         reportSync(shell, sides);
@@ -119,7 +120,7 @@ Condition sees(const NodeName &node, const ResourceName &resource, const Message
             return stateUnknownError(node, resource);
         const auto other = std::find_if_not(volumes.cbegin(), volumes.cend(), is);
         if (other != volumes.cend())
-            return unseen(Message::tr("%1 on %2 is %3, %4, %5; expected: %6",
+            return notMet(Message::tr("%1 on %2 is %3, %4, %5; expected: %6",
                                       {resource.text(), node.text(), word(connectionOf(*other)),
                                        word(other->role), word(other->disk), MessageList{wanted}}));
         return {};

@@ -38,7 +38,7 @@ JournalEntry entryOf(const ActionPlan &plan)
     entry.touches = plan.touches;
     entry.findings = plan.findings;
     if (plan.verb)
-        entry.wish = requestToJson(*plan.verb);
+        entry.userReq = requestToJson(*plan.verb);
     for (const Step &step : plan.steps) {
         const SafeState &safe = step.info.safeState;
         entry.steps << JournalStep{.title = step.info.title,

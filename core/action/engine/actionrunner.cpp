@@ -181,7 +181,7 @@ void ActionRunner::lookUp(const ClusterSnapshot &snapshot)
 {
     QList<JournalEntry> entries = std::exchange(m_unfinished, {});
     for (JournalEntry &entry : entries) {
-        const std::optional<Verb> verb = requestFromJson(entry.wish);
+        const std::optional<Verb> verb = requestFromJson(entry.userReq);
         JournalLine line;
         line.event = JournalEvent::Note;
         line.at = m_setup.clock->now();

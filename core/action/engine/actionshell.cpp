@@ -40,12 +40,12 @@ public:
     {
         m_rest += bytes;
         for (qsizetype end = m_rest.indexOf('\n'); end >= 0; end = m_rest.indexOf('\n')) {
-            tell(m_rest.left(end));
+            inform(m_rest.left(end));
             m_rest.remove(0, end + 1);
         }
     }
-    void end() { tell(std::exchange(m_rest, {})); }
-    void tell(const QByteArray &line)
+    void end() { inform(std::exchange(m_rest, {})); }
+    void inform(const QByteArray &line)
     {
         if (m_take && !line.isEmpty())
             m_take(QString::fromUtf8(redacted(line)));
@@ -117,8 +117,8 @@ Command elevated(const Command &command, const MachineContext &context, bool sud
     return whole;
 }
 
-ActionShell::ActionShell(QObject &main, ActionReach &reach, std::stop_token stop, Told told)
-    : m_main(main), m_reach(reach), m_stop(std::move(stop)), m_told(std::move(told))
+ActionShell::ActionShell(QObject &main, ActionReach &reach, std::stop_token stop, Callouts callout)
+    : m_main(main), m_reach(reach), m_stop(std::move(stop)), m_callouts(std::move(callout))
 {
 }
 
@@ -146,7 +146,7 @@ void ActionShell::note(bool left, bool answered)
 
 Expected<void> ActionShell::maySend() const
 {
-    return m_told.maySend ? m_told.maySend() : Expected<void>();
+    return m_callouts.maySend ? m_callouts.maySend() : Expected<void>();
 }
 
 // ask(stop) runs in the main thread and returns the future, or an error.
@@ -195,7 +195,7 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
     bounded.timeout = std::max(1ms, std::min(command.timeout, left));
     bounded.claim = Claim::Acting;
     bounded.dispatch = dispatch;
-    const auto lines = std::make_shared<PrintedLines>(m_told.printed);
+    const auto lines = std::make_shared<PrintedLines>(m_callouts.printed);
     const auto letters = heard ? std::make_shared<OutputMailbox>() : nullptr;
     using Answer = Expected<QFuture<Expected<CommandOutput>>>;
     Expected<CommandOutput> result = asked<CommandOutput>(
@@ -203,7 +203,7 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
             Transport *transport = reach->transport(on);
             if (!transport || transport->state() != TransportState::Ready)
                 return notConnectedError(on);
-            lines->tell(on.text().toUtf8() + "# " + shownLine(bounded));
+            lines->inform(on.text().toUtf8() + "# " + shownLine(bounded));
             return transport->run(elevated(bounded, reach->context(on), reach->sudo(on)), stop,
                                   [lines, letters](const QByteArray &bytes) {
                                       lines->add(bytes);
@@ -222,9 +222,9 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
         reportRunningCommand(on, *dispatch, result.error());
     QMetaObject::invokeMethod(
         &m_main, [lines] { lines->end(); }, Qt::QueuedConnection);
-    if (m_told.ran)
-        m_told.ran({on, QString::fromUtf8(redacted(shownLine(command))),
-                    result.map([](auto &&out) { return cleaned(out); })});
+    if (m_callouts.ran)
+        m_callouts.ran({on, QString::fromUtf8(redacted(shownLine(command))),
+                        result.map([](auto &&out) { return cleaned(out); })});
     return result;
 }
 
@@ -232,7 +232,7 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
 void ActionShell::reportRunningCommand(const NodeName &on, Dispatch &dispatch, Error &error)
 {
     const bool givenUp = error.kind == ErrorKind::Timeout || error.kind == ErrorKind::Cancelled;
-    if (givenUp && dispatch.awaitEnd(steady_clock::now() + endsWithin, m_told.closed) == false)
+    if (givenUp && dispatch.awaitEnd(steady_clock::now() + endsWithin, m_callouts.closed) == false)
         error.what = Message::tr(
             "The command is still running on %1 despite a request to terminate", {on.text()});
 }
@@ -250,7 +250,7 @@ Expected<PowerState> ActionShell::power(const BmcRoute &of)
 }
 
 // The callable (bmc, stop) sends the request, in the main thread.
-template <typename Tell> Expected<void> ActionShell::told(const BmcRoute &of, Tell tell)
+template <typename SendFn> Expected<void> ActionShell::callout(const BmcRoute &of, SendFn inform)
 {
     if (Expected<void> allowed = maySend(); !allowed) {
         note(false, false);
@@ -259,12 +259,12 @@ template <typename Tell> Expected<void> ActionShell::told(const BmcRoute &of, Te
     using Answer = Expected<QFuture<Expected<void>>>;
     const auto dispatch = std::make_shared<Dispatch>();
     Expected<void> answer
-        = asked<void>([reach = &m_reach, of, tell, dispatch](const auto &stop) -> Answer {
+        = asked<void>([reach = &m_reach, of, inform, dispatch](const auto &stop) -> Answer {
               Bmc *bmc = reach->bmc(of);
               if (!bmc)
                   return tl::unexpected(noBmcRouteError(of));
               dispatch->leave();
-              return tell(*bmc, stop);
+              return inform(*bmc, stop);
           });
     const auto endedAs = [&](ErrorKind kind) { return !answer && answer.error().kind == kind; };
     note(!dispatch->tryWithdraw() && !endedAs(ErrorKind::Unreachable),
@@ -274,25 +274,25 @@ template <typename Tell> Expected<void> ActionShell::told(const BmcRoute &of, Te
 
 Expected<void> ActionShell::setPower(const BmcRoute &of, PowerState wanted)
 {
-    return told(of, [wanted](Bmc &bmc, const auto &stop) { return bmc.setPower(wanted, stop); });
+    return callout(of, [wanted](Bmc &bmc, const auto &stop) { return bmc.setPower(wanted, stop); });
 }
 
 Expected<void> ActionShell::order(const BmcRoute &of, BmcOperation order)
 {
-    return told(of, [order](Bmc &bmc, const auto &stop) { return bmc.order(order, stop); });
+    return callout(of, [order](Bmc &bmc, const auto &stop) { return bmc.order(order, stop); });
 }
 
 SnapshotPtr ActionShell::freshSnapshot()
 {
-    return picture([](ActionReach &reach) { return reach.fresh(); });
+    return snap([](ActionReach &reach) { return reach.fresh(); });
 }
 
 SnapshotPtr ActionShell::latestSnapshot()
 {
-    return picture([](ActionReach &reach) { return QtFuture::makeReadyFuture(reach.latest()); });
+    return snap([](ActionReach &reach) { return QtFuture::makeReadyFuture(reach.latest()); });
 }
 
-SnapshotPtr ActionShell::picture(QFuture<SnapshotPtr> (*ask)(ActionReach &))
+SnapshotPtr ActionShell::snap(QFuture<SnapshotPtr> (*ask)(ActionReach &))
 {
     const auto awaited = std::make_shared<Awaited<SnapshotPtr>>();
     QMetaObject::invokeMethod(
@@ -323,13 +323,13 @@ bool ActionShell::sleepFor(milliseconds time)
 
 void ActionShell::allowNextStep()
 {
-    if (m_told.allowNextStep)
-        m_told.allowNextStep();
+    if (m_callouts.allowNextStep)
+        m_callouts.allowNextStep();
 }
 
-void ActionShell::tell(const StepProgress &progress)
+void ActionShell::inform(const StepProgress &progress)
 {
-    if (m_told.progressed)
-        m_told.progressed(progress);
+    if (m_callouts.progressed)
+        m_callouts.progressed(progress);
 }
 } // namespace Core

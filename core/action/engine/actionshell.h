@@ -24,7 +24,7 @@ struct CommandTrace {
 class ActionShell final : public Shell
 {
 public:
-    struct Told {
+    struct Callouts {
         std::function<void(const CommandTrace &)> ran; // on the action's thread
         std::function<void(const StepProgress &)> progressed; // on the action's thread
         // Receives each line, redacted. Called in the main thread, possibly after the shell is
@@ -38,7 +38,7 @@ public:
         std::function<Expected<void>()> maySend = {};
     };
     // `main` is an object in the main thread that outlives the shell.
-    ActionShell(QObject &main, ActionReach &reach, std::stop_token stop, Told told);
+    ActionShell(QObject &main, ActionReach &reach, std::stop_token stop, Callouts callout);
 
     // Starts execute() or verify(). `allowed` limits all requests until the next call.
     void begin(std::chrono::milliseconds allowed);
@@ -63,26 +63,26 @@ public:
     bool sleepFor(std::chrono::milliseconds time) override; // false also at the deadline
     bool isAbortRequested() const override
     {
-        return m_told.isAbortRequested && m_told.isAbortRequested();
+        return m_callouts.isAbortRequested && m_callouts.isAbortRequested();
     }
     void allowNextStep() override;
-    void tell(const StepProgress &progress) override;
+    void inform(const StepProgress &progress) override;
 
 private:
     // `meanwhile` is called periodically during the wait; it may be empty.
     template <typename T, typename Ask>
     Expected<T> asked(Ask ask, const std::function<void()> &meanwhile = {});
-    template <typename Tell> Expected<void> told(const BmcRoute &of, Tell tell);
+    template <typename SendFn> Expected<void> callout(const BmcRoute &of, SendFn inform);
     Expected<void> maySend() const;
     void note(bool left, bool answered);
     void reportRunningCommand(const NodeName &on, Dispatch &dispatch, Error &error);
-    SnapshotPtr picture(QFuture<SnapshotPtr> (*ask)(ActionReach &));
+    SnapshotPtr snap(QFuture<SnapshotPtr> (*ask)(ActionReach &));
     Error giveUp();
 
     QObject &m_main;
     ActionReach &m_reach;
     const std::stop_token m_stop;
-    const Told m_told;
+    const Callouts m_callouts;
     std::chrono::steady_clock::time_point m_deadline;
     bool m_sent = false;
     bool m_lastLeft = false;

@@ -72,7 +72,7 @@ bool ActionWork::recalled(int step)
 {
     if (!m_gate->recalled(step))
         return false;
-    if (m_recallTold.exchange(step) != step)
+    if (m_recallReported.exchange(step) != step)
         note({.id = QStringLiteral("action.recall"),
               .text = Message::tr("Cancellation of this step was requested")});
     return true;

@@ -58,7 +58,7 @@ private:
     ActionReach &m_reach;
     const std::shared_ptr<Cancellation> m_gate;
     const QPointer<ActionRun> m_link; // for output that arrives after its step ended
-    std::atomic<int> m_recallTold = -1;
+    std::atomic<int> m_recallReported = -1;
     std::mutex m_summaryMutex;
     Message m_summary; // reported by the last completed step
     SnapshotPtr m_plannedOn;

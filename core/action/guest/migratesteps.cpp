@@ -52,10 +52,10 @@ Condition seesUnlocked(const Move &move)
     return [move](const ClusterSnapshot &now) -> Expected<void> {
         const GuestSettings *guest = settingsOf(move, now);
         if (!guest)
-            return unseen(Message::tr("cannot determine whether %1 is locked", {move.name}));
+            return notMet(Message::tr("cannot determine whether %1 is locked", {move.name}));
         if (guest->lock.isEmpty())
             return {};
-        return unseen(Message::tr("%1 is locked: %2", {move.name, guest->lock}));
+        return notMet(Message::tr("%1 is locked: %2", {move.name, guest->lock}));
     };
 }
 
@@ -93,7 +93,7 @@ Expected<void> locateAfterFailure(Shell &shell, const Move &move, const CommandO
 
 void reportTooLate(Shell &shell, const Move &move)
 {
-    shell.tell(
+    shell.inform(
         {Message::tr(
              "Too late to cancel: the migration of %1 had completed, and %1 is running on %2",
              {move.name, move.target.text()}),
@@ -134,7 +134,7 @@ Expected<void> migrate(Shell &shell, const Move &move)
                         QStringLiteral("qmigrate")};
     const auto hear = [&](const QByteArray &bytes) {
         if (const std::optional<StepProgress> progress = watch.take(bytes, now()))
-            shell.tell(*progress);
+            shell.inform(*progress);
         if (watch.arrived())
             shell.allowNextStep(); // the link is free during the cleanup
         // There is nothing to cancel until QEMU starts copying.
@@ -156,7 +156,7 @@ Expected<void> migrate(Shell &shell, const Move &move)
         return locateAfterFailure(shell, move, *output, log);
     const auto summary = log ? migrationSummary(*log) : std::nullopt;
     if (summary)
-        shell.tell(*summary);
+        shell.inform(*summary);
     if (recalled)
         reportTooLate(shell, move);
     return {};

@@ -48,14 +48,14 @@ std::optional<StepProgress> MigrationWatch::take(const QByteArray &bytes, Time n
     m_points << Point{migration->progress.last(), now};
     if (m_points.size() > kept)
         m_points.removeFirst();
-    return told(m_points.last());
+    return progressAt(m_points.last());
 }
 
 // "drive-scsi0: transferred 1.0 GiB of 8.0 GiB (12.50%) in 10s" comes once a second per disk,
 // possibly for hours. The last such line is shown verbatim, and none is stored.
 std::optional<StepProgress> MigrationWatch::takeDisks(qsizetype from)
 {
-    std::optional<StepProgress> told;
+    std::optional<StepProgress> progressAt;
     qsizetype start = from > 0 ? m_log.lastIndexOf('\n', from - 1) + 1 : 0;
     for (qsizetype end = m_log.indexOf('\n', start); end >= 0; end = m_log.indexOf('\n', start)) {
         const QByteArray line = m_log.sliced(start, end - start);
@@ -63,11 +63,11 @@ std::optional<StepProgress> MigrationWatch::takeDisks(qsizetype from)
             start = end + 1;
             continue;
         }
-        told = StepProgress{message("%1", {QString::fromUtf8(line)}), std::nullopt};
+        progressAt = StepProgress{message("%1", {QString::fromUtf8(line)}), std::nullopt};
         m_log.remove(start, end + 1 - start);
         ++m_diskLines;
     }
-    return told;
+    return progressAt;
 }
 
 bool MigrationWatch::copying(Time now) const
@@ -111,7 +111,7 @@ double MigrationWatch::dirtiedPerSecond(const Point &now) const
     return std::max(0.0, ratePerSecond(now) + grown);
 }
 
-StepProgress MigrationWatch::told(const Point &now) const
+StepProgress MigrationWatch::progressAt(const Point &now) const
 {
     const Bytes left = leftOf(now.progress);
     StepProgress progress;

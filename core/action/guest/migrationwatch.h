@@ -32,7 +32,7 @@ private:
         Time at{0};
     };
     std::optional<StepProgress> takeDisks(qsizetype from);
-    StepProgress told(const Point &now) const;
+    StepProgress progressAt(const Point &now) const;
     bool converges() const;
     double ratePerSecond(const Point &now) const; // bytes sent; 0: not known yet
     double dirtiedPerSecond(const Point &now) const;

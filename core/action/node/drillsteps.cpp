@@ -30,7 +30,7 @@ constexpr auto guestBoots = 2min; // longest wait for a guest to respond
 
 // State shared by the steps.
 struct Test : DrillRequest {
-    explicit Test(const DrillRequest &wish) : DrillRequest(wish) { }
+    explicit Test(const DrillRequest &userReq) : DrillRequest(userReq) { }
     bool isOfNetwork() const { return verb.kind == VerbKind::DrillNetworkLoss; }
     MeasuredOutages heard() const { return calls ? calls->heard() : MeasuredOutages(); }
     PlannedChanges confirmed;
@@ -162,13 +162,13 @@ Step cutStep(const TestPtr &test)
 Expected<void> hasTakenOver(const Test &test, const ClusterSnapshot &now)
 {
     if (!answers(machineOf(now, test.survivor)))
-        return unseen(Message::tr("%1 does not report its guests", {test.survivor.text()}));
+        return notMet(Message::tr("%1 does not report its guests", {test.survivor.text()}));
     if (const Expected<void> fenced = test.method.isFenced(now); !fenced)
         return fenced;
     for (const GuestFate &guest : test.drill->prediction().guests) {
         if (guest.to == test.survivor
             && !guestWithId(guest.id, now).value_or(GuestView()).hosts.contains(test.survivor))
-            return unseen(Message::tr("Guest %1 is not running on %2 yet",
+            return notMet(Message::tr("Guest %1 is not running on %2 yet",
                                       {guest.name, test.survivor.text()}));
     }
     return {};
@@ -194,7 +194,7 @@ Expected<void> followFailover(Shell &shell, Test &test)
         test.drill->record(*now, at);
         const Expected<void> seen = hasTakenOver(test, *now);
         if (!seen && !(seen.error().what == waitsFor)) // once each; it is logged
-            shell.tell({waitsFor = seen.error().what, {}});
+            shell.inform({waitsFor = seen.error().what, {}});
         if (seen && !tookOver.isValid())
             tookOver = at;
         // Pacemaker gives a slow fence agent a minute by default.
@@ -202,7 +202,7 @@ Expected<void> followFailover(Shell &shell, Test &test)
             = test.drill->ends().addSecs(kindOf(*now).hasFenceDomain() ? 0 : 60);
         if (at >= deadline && kindOf(*now).fencesByBmc()
             && kindOf(*now).awaitsFencing(test.verb.node, test.survivor, *now))
-            return unseen(Message::tr("%1 did not fence %2 within the predicted time, so the "
+            return notMet(Message::tr("%1 did not fence %2 within the predicted time, so the "
                                       "guests of %2 have not been recovered",
                                       {test.survivor.text(), test.verb.node.text()}));
         const bool answers = !isSilent(test) || tookOver.addDuration(guestBoots) < at;
@@ -213,7 +213,7 @@ Expected<void> followFailover(Shell &shell, Test &test)
 
 void reportResult(Shell &shell, const Test &test)
 {
-    shell.tell({resultOf(*test.drill), 1.0});
+    shell.inform({resultOf(*test.drill), 1.0});
 }
 
 Step failoverStep(const TestPtr &test, std::chrono::milliseconds fencingTakes)

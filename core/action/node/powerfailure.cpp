@@ -111,7 +111,7 @@ public:
         const Expected<void> sent
             = executed(shell, m_node, shutdownTimer(0s, secondsUntil(m_deadline.off)))
                   .or_else([&](const Error &error) -> Expected<void> {
-                      shell.tell({error.what, {}});
+                      shell.inform({error.what, {}});
                       if (error.kind != ErrorKind::CommandFailed)
                           return tl::unexpected(error);
                       m_fenceKeepsItOff = false;
@@ -130,22 +130,22 @@ public:
             if (power == PowerState::Off)
                 return {};
             if (power && isLastCheck) {
-                shell.tell({Message::tr("Power off %1", name), {}});
+                shell.inform({Message::tr("Power off %1", name), {}});
                 return shell.setPower(m_node, PowerState::Off).and_then([&] {
                     return readTwice(shell, m_node, PowerState::Off);
                 });
             }
             if (power)
-                return unseen(Message::tr("%1 has not gone down yet", name));
+                return notMet(Message::tr("%1 has not gone down yet", name));
         }
         if (answers(machine))
-            return unseen(Message::tr("%1 has not gone down yet", name));
+            return notMet(Message::tr("%1 has not gone down yet", name));
         if (m_phase != Phase::Down)
-            return unseen(
+            return notMet(
                 Message::tr("%1 is unreachable, and no BMC confirms that it is off", name));
         if (m_fenceKeepsItOff || isLastCheck)
             return {};
-        return unseen(
+        return notMet(
             Message::tr("Watching %1 until the deadline, in case a fence restarts it", name));
     }
 
@@ -173,7 +173,7 @@ Expected<void> keepNodesOff(Shell &shell, std::vector<NodeShutdown> &nodes, QDea
                 allOff = std::move(off);
         }
         if (!allOff && !(allOff.error().what == reported))
-            shell.tell({reported = allOff.error().what, {}});
+            shell.inform({reported = allOff.error().what, {}});
         if (isLastCheck || (allOff && wereOff) || !shell.sleepFor(1s))
             return allOff;
         wereOff = allOff.has_value();

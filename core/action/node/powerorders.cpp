@@ -32,7 +32,7 @@ QList<Patch> powerOrders(const QList<JournalEntry> &entries, const QString &clus
     QList<Patch> patches;
     QSet<NodeName> known;
     for (const JournalEntry &entry : entries) {
-        const std::optional<Verb> verb = requestFromJson(entry.wish);
+        const std::optional<Verb> verb = requestFromJson(entry.userReq);
         if (entry.cluster != cluster || !verb || !entry.outcome
             || entry.outcome->kind != OutcomeKind::Done)
             continue;

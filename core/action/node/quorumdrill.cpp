@@ -28,13 +28,13 @@ Condition seesQuorumServerVote(bool given)
         for (const NodeName &node : nodesOf(now)) {
             const QuorumState *quorum = freshFact(now, node, &Machine::quorum);
             if (!quorum)
-                return unseen(Message::tr("%1 does not report its votes", {node.text()}));
+                return notMet(Message::tr("%1 does not report its votes", {node.text()}));
             // With master_wins, only one node reports the vote of a disk that both reach.
             const bool hasVote = quorum->quorumDeviceVotes.value_or(0) > 0
                 || (now.configuration && now.configuration->quorumDisk
                     && countsQuorumDisk(machineOf(now, node), now) == true);
             if (hasVote != given)
-                return unseen(
+                return notMet(
                     given
                         ? Message::tr("%1 has no vote from a quorum server", {node.text()})
                         : Message::tr("%1 still has the vote of the quorum server", {node.text()}));
@@ -61,7 +61,7 @@ Expected<void> watchWithoutVote(Shell &shell, Drill &drill)
         drill.record(*now, SystemClock().now());
         for (const NodeName &node : nodesOf(*now)) {
             if (!isSoundNode(node, *now))
-                return unseen(
+                return notMet(
                     Message::tr("%1 is not a member of a quorate cluster", {node.text()}));
         }
         const Expected<void> lost = seesQuorumServerVote(false)(*now);
@@ -108,7 +108,7 @@ Step quorumResultStep(const SharedDrill &drill)
                       .preview = u"binomectl status"_s},
                      [drill](Shell &shell) {
                          drill->value().record(*shell.freshSnapshot(), SystemClock().now());
-                         shell.tell({resultOf(drill->value()), 1.0});
+                         shell.inform({resultOf(drill->value()), 1.0});
                          return Expected<void>();
                      });
 }

@@ -57,18 +57,18 @@ Expected<void> follow(Shell &shell, const NodeName &stayed)
     for (SnapshotPtr now = shell.freshSnapshot();; now = shell.latestSnapshot()) {
         const Copies copies = copiesOn(stayed, *now);
         if (copies.alone)
-            return unseen(copies.apart);
+            return notMet(copies.apart);
         if (copies.apart.isEmpty() && !copies.differ)
             return {};
         if (copies.apart.isEmpty() && !since)
             since = Clock::now();
         if (copies.sync)
-            shell.tell(progressOf(*copies.sync));
+            shell.inform(progressOf(*copies.sync));
         if (copies.apart.isEmpty() && copies.sync && Clock::now() - *since > followed)
             return {};
         if (!shell.sleepFor(500ms))
             return !copies.apart.isEmpty()
-                ? unseen(copies.apart)
+                ? notMet(copies.apart)
                 : failure(ErrorKind::Timeout, Message::tr("The copies are not in sync yet"));
     }
 }

@@ -13,9 +13,9 @@ Condition seesNoGuest(const QList<NodeName> &nodes)
         for (const NodeName &node : nodes) {
             const RunningGuests *running = freshFact(now, node, &Machine::running);
             if (!running)
-                return unseen(Message::tr("%1 does not report its guests", {node.text()}));
+                return notMet(Message::tr("%1 does not report its guests", {node.text()}));
             if (!running->ids.isEmpty())
-                return unseen(Message::tr("Guest %1 is still running on %2",
+                return notMet(Message::tr("Guest %1 is still running on %2",
                                           {qint64(running->ids.constFirst()), node.text()}));
         }
         return {};

@@ -114,12 +114,12 @@ Condition seesInService(const NodeName &node)
 {
     return both(seesQuorateMember(node), [node](const ClusterSnapshot &now) -> Expected<void> {
         if (kindOf(now).isInMaintenance(node, now))
-            return unseen(
+            return notMet(
                 Message::tr("%1 is still in standby or in maintenance mode", {node.text()}));
         // Only some managers list the nodes on which they run.
         if (!hasHaManager(node, now).value_or(kindOf(now).haManager(node, now).state
                                               == VerdictState::Ok))
-            return unseen(managerNotRunningText(node, now));
+            return notMet(managerNotRunningText(node, now));
         return {};
     });
 }

@@ -32,7 +32,7 @@ Step sameGroupsStep(const Repair &repair)
             return tl::unexpected(there.error());
         if (*here == *there)
             return {};
-        return unseen(Message::tr("The volume groups on %1 and %2 differ",
+        return notMet(Message::tr("The volume groups on %1 and %2 differ",
                                   {repair.victimNode().text(), repair.keptNode().text()}));
     };
     return watchStep({.title = Message::tr("Compare the volume groups on both nodes"),
@@ -92,7 +92,7 @@ Expected<void> waitingGuestsAreVisible(const Repair &repair, const ClusterSnapsh
     for (const StoppedGuest &guest : repair.waiting) {
         if (!firstWith(versions, &SavedVersion::owner, CopyOwner{.guest = guest.id})
             && !isRunningAnywhere(guest.id, now))
-            return unseen(Message::tr(
+            return notMet(Message::tr(
                 "Guest %1 has no saved copy to restore. Finish the repair to restart the guest.",
                 {QString::number(guest.id)}));
     }

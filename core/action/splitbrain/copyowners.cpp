@@ -187,7 +187,7 @@ Expected<void> unsavedVolumesAreUnused(const Repair &repair, const ClusterSnapsh
             continue;
         for (const int guest : volume.guests) {
             if (writeOriginOf(guest, repair.split, snapshot) != WriteOrigin::KeptSide)
-                return unseen(writtenMeanwhile(repair));
+                return notMet(writtenMeanwhile(repair));
         }
     }
     return {};

@@ -85,10 +85,10 @@ Expected<void> guardDirection(Shell &shell, const Repair &repair, const ClusterS
     static_cast<void>(storeRecord(shell, repair.nodes(), *repair.record));
     const QList<Argument> words{repair.resource().text(), repair.keptNode().text()};
     if (!keptStopped && !victimStopped)
-        return unseen(Message::tr("DRBD is overwriting %1 on %2, the node to keep, and the "
+        return notMet(Message::tr("DRBD is overwriting %1 on %2, the node to keep, and the "
                                   "disconnect failed. Disconnect the resource manually now.",
                                   words));
-    return unseen(Message::tr("DRBD began to overwrite %1 on %2, the node to keep, and was "
+    return notMet(Message::tr("DRBD began to overwrite %1 on %2, the node to keep, and was "
                               "disconnected. Check the data on %2 before you reconnect.",
                               words));
 }
@@ -108,7 +108,7 @@ Expected<void> victimIsFrozen(const ClusterSnapshot &now, const Repair &repair)
     if (repair.record->stage < RepairStage::Discarding
         && writtenTo(volumesOf(now, repair.victimNode(), repair.resource()))
             != repair.record->writtenKiB)
-        return unseen(writtenMeanwhile(repair));
+        return notMet(writtenMeanwhile(repair));
     return {};
 }
 
@@ -155,7 +155,7 @@ Expected<void> isSameSplit(Shell &shell, const Repair &repair)
     return currentGenerations(shell, repair.victimNode(), repair.resource())
         .and_then([&repair](const QList<quint64> &now) -> Expected<void> {
             if (now != repair.record->generations)
-                return unseen(writtenMeanwhile(repair));
+                return notMet(writtenMeanwhile(repair));
             return {};
         });
 }
@@ -227,7 +227,7 @@ Expected<void> checkRunningPolicy(Shell &shell, const Repair &repair)
     const QString option = optionAgainstKept(repair, policy, *shell.freshSnapshot());
     if (option.isEmpty())
         return {};
-    return unseen(Message::tr("The active option “%1” could make DRBD overwrite %2. Nothing was "
+    return notMet(Message::tr("The active option “%1” could make DRBD overwrite %2. Nothing was "
                               "discarded. Finish the repair to use a full resync instead.",
                               {option, repair.keptNode().text()}));
 }
@@ -246,7 +246,7 @@ Expected<void> awaitHandshake(Shell &shell, const Repair &repair)
             break;
     }
     static_cast<void>(shell.run(repair.victimNode(), disconnectCommand(repair.pair.own, repair)));
-    return unseen(Message::tr("Resource %1 failed to connect. Check the replication link and the "
+    return notMet(Message::tr("Resource %1 failed to connect. Check the replication link and the "
                               "kernel log, then finish the repair.",
                               {repair.resource().text()}));
 }

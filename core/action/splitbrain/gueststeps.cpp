@@ -20,14 +20,14 @@ Expected<void> guestIs(const ClusterSnapshot &now, const SplitGuest &guest, cons
 {
     const RunningGuests *running = freshFact(now, on, &Machine::running);
     if (!running)
-        return untold(Message::tr("the guests running on %1 are unknown", {on.text()}));
+        return undetermined(Message::tr("the guests running on %1 are unknown", {on.text()}));
     bool so = running->ids.contains(guest.id) == runs;
     const HaStatus *ha = guest.highlyAvailable && !runs ? haView(now) : nullptr;
     for (const HaService &service : ha ? ha->services : QList<HaService>())
         so = so && (service.guest != guest.id || service.state == ServiceState::Disabled);
     if (so)
         return {};
-    return unseen(runs ? Message::tr("Guest %1 is not running on %2 yet",
+    return notMet(runs ? Message::tr("Guest %1 is not running on %2 yet",
                                      {QString::number(guest.id), on.text()})
                        : Message::tr("Guest %1 has not stopped on %2 yet",
                                      {QString::number(guest.id), on.text()}));
@@ -42,7 +42,7 @@ Condition seesOtherInstance(const SplitGuest &guest, const NodeName &on)
             if (node != on && (runs || runs.error().kind == ErrorKind::Unreachable))
                 return runs;
         }
-        return unseen(Message::tr("Guest %1 is now running on %2 only. Plan the repair again.",
+        return notMet(Message::tr("Guest %1 is now running on %2 only. Plan the repair again.",
                                   {QString::number(guest.id), on.text()}));
     };
 }

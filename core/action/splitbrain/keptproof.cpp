@@ -54,7 +54,7 @@ Expected<KeptState> keptState(Shell &shell, const Repair &repair)
     const auto read = [&](const ClusterSnapshot &now) -> Expected<void> {
         state.volumes = volumesOf(now, repair.keptNode(), repair.resource());
         if (state.volumes.isEmpty())
-            return untold(Message::tr("%1 is unreachable", {repair.keptNode().text()}));
+            return undetermined(Message::tr("%1 is unreachable", {repair.keptNode().text()}));
         state.primary = state.volumes.first().role == Role::Primary;
         state.writtenKiB = writtenTo(state.volumes);
         return {};
@@ -135,9 +135,9 @@ Expected<void> checksumDisksBefore(Shell &shell, const Repair &repair)
     if (!state)
         return tl::unexpected(state.error());
     if (state->writtenKiB != first->writtenKiB) {
-        shell.tell({Message::tr("Writes to %1 are in progress on %2, so no checksum is computed",
-                                {repair.resource().text(), repair.keptNode().text()}),
-                    std::nullopt});
+        shell.inform({Message::tr("Writes to %1 are in progress on %2, so no checksum is computed",
+                                  {repair.resource().text(), repair.keptNode().text()}),
+                      std::nullopt});
         return {};
     }
     return diskChecksums(shell, repair, *state).map([&](const Checksums &sums) {
@@ -209,7 +209,7 @@ Expected<void> reportChange(Shell &shell, const Repair &repair, Message what)
     for (SavedCopy &copy : record.copies)
         copy.origin = WriteOrigin::Unknown;
     static_cast<void>(storeRecord(shell, repair.nodes(), record));
-    return unseen(std::move(what));
+    return notMet(std::move(what));
 }
 
 Expected<void> proveKept(Shell &shell, const Repair &repair)
@@ -237,13 +237,13 @@ Expected<void> proveKept(Shell &shell, const Repair &repair)
                                             {sum.key(), repair.keptNode().text()}));
     }
     record.keptChecksums = *after;
-    shell.tell({after->isEmpty()
-                    ? Message::tr("%2 was the source of the resync of %1. The data is in use, so "
-                                  "no checksums were compared.",
-                                  words)
-                    : Message::tr("%1 was the source of the resync. Checksums unchanged: %2",
-                                  {repair.keptNode().text(), after->keys().join(u", "_s)}),
-                1.0});
+    shell.inform({after->isEmpty()
+                      ? Message::tr("%2 was the source of the resync of %1. The data is in use, so "
+                                    "no checksums were compared.",
+                                    words)
+                      : Message::tr("%1 was the source of the resync. Checksums unchanged: %2",
+                                    {repair.keptNode().text(), after->keys().join(u", "_s)}),
+                  1.0});
     return {};
 }
 

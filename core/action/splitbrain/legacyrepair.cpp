@@ -142,15 +142,17 @@ private:
 
 void PastReader::take(const JournalEntry &entry)
 {
-    const std::optional<Verb> wish = requestFromJson(entry.wish);
-    const bool repair = wish && wish->kind == VerbKind::Repair && wish->resource == m_resource;
+    const std::optional<Verb> userReq = requestFromJson(entry.userReq);
+    const bool repair
+        = userReq && userReq->kind == VerbKind::Repair && userReq->resource == m_resource;
     if (!entry.steps.isEmpty() && entry.steps.first().effect.kind != EffectKind::Unknown)
         return takeTyped(entry);
     if (repair) {
-        m_past.victim = wish->node;
+        m_past.victim = userReq->node;
         m_past.at = entry.at;
     }
-    const QList<LoggedStep> steps = loggedSteps(entry, wish ? wish->node : NodeName(), m_tool);
+    const QList<LoggedStep> steps
+        = loggedSteps(entry, userReq ? userReq->node : NodeName(), m_tool);
     for (qsizetype i = 0; i < steps.size(); ++i) {
         if (!steps[i].began)
             continue;
@@ -166,8 +168,8 @@ void PastReader::take(const JournalEntry &entry)
 // The first record that a repair stores takes over everything that was left.
 void PastReader::takeTyped(const JournalEntry &entry)
 {
-    const std::optional<Verb> wish = requestFromJson(entry.wish);
-    if (!wish || wish->kind != VerbKind::Repair)
+    const std::optional<Verb> userReq = requestFromJson(entry.userReq);
+    if (!userReq || userReq->kind != VerbKind::Repair)
         return;
     for (const JournalLine &line : entry.lines) {
         const StepEffect effect = entry.steps.value(line.step).effect;

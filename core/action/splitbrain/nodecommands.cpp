@@ -106,8 +106,8 @@ Expected<void> runCopy(Shell &shell, const CopyJob &job,
 {
     const Bytes size = job.from.size;
     for (qint64 done = 0; done < size.value; done += pieceBytes) {
-        shell.tell({Message::tr("Copied %1 of %2", {Bytes{done}, size}),
-                    double(done) / double(size.value)});
+        shell.inform({Message::tr("Copied %1 of %2", {Bytes{done}, size}),
+                      double(done) / double(size.value)});
         Expected<void> copied
             = executed(shell, job.from.node, pieceCommand(job, done / pieceBytes));
         if (copied && afterPiece)
@@ -129,7 +129,7 @@ Expected<void> verifyCopySize(Shell &shell, const CopyJob &job)
     return fileSize(shell, job.from.node, job.to).and_then([&job](Bytes size) -> Expected<void> {
         if (size == job.from.size)
             return {};
-        return unseen(Message::tr("The copy %1 on %2 is incomplete: %3 instead of %4",
+        return notMet(Message::tr("The copy %1 on %2 is incomplete: %3 instead of %4",
                                   {job.to, job.from.node.text(), size, job.from.size}));
     });
 }
@@ -148,9 +148,9 @@ Command checksumCommand(const DataSource &source)
 Expected<QString> checksumOf(Shell &shell, const DataSource &source)
 {
     static const QRegularExpression digest(uR"(\A[0-9a-f]{64}\b)"_s);
-    shell.tell({Message::tr("Computing the checksum of %1 (%2) on %3",
-                            {source.path, source.size, source.node.text()}),
-                std::nullopt});
+    shell.inform({Message::tr("Computing the checksum of %1 (%2) on %3",
+                              {source.path, source.size, source.node.text()}),
+                  std::nullopt});
     const Command command = checksumCommand(source);
     const Expected<CommandOutput> output = ran(shell, source.node, command);
     if (!output)

@@ -41,7 +41,7 @@ Expected<void> showsRecord(const ClusterSnapshot &now, const NodeName &node,
                 && one.revision == record.revision;
         }))
         return {};
-    return unseen(Message::tr("The repair record on %1 is not up to date yet", {node.text()}));
+    return notMet(Message::tr("The repair record on %1 is not up to date yet", {node.text()}));
 }
 } // namespace
 

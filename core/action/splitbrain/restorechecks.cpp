@@ -25,21 +25,21 @@ Expected<void> guestIsIdle(const Restore &restore, const ClusterSnapshot &now)
 {
     for (const NodeName &node : restore.decision.nodes) {
         if (restore.guest() > 0 && !freshFact(now, node, &Machine::running))
-            return untold(Message::tr("the guests running on %1 are unknown", {node.text()}));
+            return undetermined(Message::tr("the guests running on %1 are unknown", {node.text()}));
     }
     if (isRunningAnywhere(restore.guest(), now)
         || hasStartedSince(restore.lastStarts, restore.guest(), now))
-        return unseen(Message::tr("Guest %1 was started during the restore. Stop it, then plan the "
+        return notMet(Message::tr("Guest %1 was started during the restore. Stop it, then plan the "
                                   "restore again.",
                                   {restore.version.owner.text()}));
     if (restore.guest() <= 0)
         return {};
     const std::optional<QStringList> disks = configuredDisksOf(restore.guest(), now);
     if (!disks)
-        return untold(
+        return undetermined(
             Message::tr("The disks of guest %1 are unknown", {restore.version.owner.text()}));
     if (*disks != restore.disks)
-        return unseen(Message::tr(
+        return notMet(Message::tr(
             "The disks of guest %1 were changed during the restore. Plan the restore again.",
             {restore.version.owner.text()}));
     return {};
@@ -55,11 +55,11 @@ Expected<LogicalVolumes> listClosedVolumes(Shell &shell, const Restore &restore,
     for (const SavedVolume &saved : restore.version.volumes()) {
         const LogicalVolume *volume = firstWith(*volumes, pathOf, saved.path);
         if (volume && isOpen(*volume))
-            return unseen(
+            return notMet(
                 Message::tr("%1 is in use on %2. Unmount it or stop the processes that use it.",
                             {saved.path, node.text()}));
         if (volume && !isPlain(*volume))
-            return unseen(Message::tr("%1 now has a snapshot or is a thin volume, which a restore "
+            return notMet(Message::tr("%1 now has a snapshot or is a thin volume, which a restore "
                                       "could overflow. Remove the snapshot or restore it by hand.",
                                       {saved.path}));
     }
@@ -105,7 +105,7 @@ Expected<void> awaitInSync(Shell &shell, const Restore &restore, const ResourceN
         const bool mayAnswer
             = seen.error().kind == ErrorKind::Unreachable && ++unanswered < pollsWithoutAnswer;
         if ((!resyncs && !mayAnswer) || !shell.sleepFor(std::chrono::seconds(1)))
-            return unseen(Message::tr(
+            return notMet(Message::tr(
                 "The restored data is not confirmed on %1: %2. The saved copy stays listed. "
                 "Reconnect or repair %3, then run the restore again.",
                 {restore.peer.text(), MessageList{seen.error().what}, resource.text()}));
@@ -126,7 +126,7 @@ Expected<void> compareOnPeer(Shell &shell, const Restore &restore, const Restore
         if (!checksum)
             return tl::unexpected(checksum.error());
         if (*checksum != found.checksums.value(saved.path))
-            return unseen(Message::tr("%1 on %2 differs from its saved copy after the restore",
+            return notMet(Message::tr("%1 on %2 differs from its saved copy after the restore",
                                       {saved.path, restore.peer.text()}));
     }
     return {};

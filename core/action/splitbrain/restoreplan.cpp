@@ -79,9 +79,9 @@ void checkUnused(ActionPlan &plan, const Restore &restore, const ClusterSnapshot
               Message::tr("HA could start guest %1 during the restore. Disable it first.", {id}));
     if (guest) // the list of volumes may still show it running; the first step checks again
         return;
-    for (const Teller<LogicalVolumes> &node : reportsOfFact(snapshot, &Machine::logicalVolumes)) {
+    for (const NodeFact<LogicalVolumes> &node : reportsOfFact(snapshot, &Machine::logicalVolumes)) {
         for (const SavedVolume &saved : restore.version.volumes()) {
-            const LogicalVolume *volume = firstWith(node.told, pathOf, saved.path);
+            const LogicalVolume *volume = firstWith(node.readout, pathOf, saved.path);
             if (volume && isOpen(*volume))
                 block(
                     plan, "restore.open",
@@ -239,7 +239,7 @@ Step missingReplicaStep(const Restore &restore)
         {.title = Message::tr("Report that %1 lacks the restored data", {restore.peer.text()}),
          .safeState = {Message::tr("the saved copy stays listed until you drop it")}},
         [nodes](Shell &) -> Expected<void> {
-            return unseen(Message::tr("The data is restored on %1 only. Repair %2, wait for the "
+            return notMet(Message::tr("The data is restored on %1 only. Repair %2, wait for the "
                                       "resync, then drop the saved copy",
                                       nodes));
         });

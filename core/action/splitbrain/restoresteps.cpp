@@ -67,7 +67,7 @@ Expected<void> reportNewerData(Shell &shell, const Restore &restore, const Saved
         copy.restoring = partly;
     });
     static_cast<void>(recordMixed(shell, restore, saved, false));
-    return unseen(Message::tr("%1 has been written to since the repair, or removed, so the saved "
+    return notMet(Message::tr("%1 has been written to since the repair, or removed, so the saved "
                               "copy may not be the newest data. The volume was not overwritten.",
                               {saved.path}));
 }
@@ -130,7 +130,7 @@ Step saveReplacedStep(const Restore &restore, const SavedVolume &saved, const QS
     const auto job = std::make_shared<std::optional<CopyJob>>();
     const auto save = [=](Shell &shell) -> Expected<void> {
         if (!needsSaving(shell, restore, saved, *found)) {
-            shell.tell({Message::tr("Skipped: the volume has no unsaved data"), std::nullopt});
+            shell.inform({Message::tr("Skipped: the volume has no unsaved data"), std::nullopt});
             return {};
         }
         CopyJob &copy = job->emplace(planned);
@@ -203,7 +203,7 @@ Step resizeStep(const Restore &restore, const SavedVolume &saved,
             const LogicalVolume *volume = firstWith(found->current, pathOf, saved.path);
             if (volume && volume->size >= saved.size)
                 return {};
-            return unseen(Message::tr("%1 is smaller than its saved copy", {saved.path}));
+            return notMet(Message::tr("%1 is smaller than its saved copy", {saved.path}));
         });
     };
     return {.info
@@ -255,7 +255,7 @@ Step writeStep(const Restore &restore, const SavedVolume &saved, const SharedRes
                 .and_then([&](const QString &checksum) -> Expected<void> {
                     if (checksum == found->checksums.value(saved.path))
                         return {};
-                    return unseen(Message::tr("%1 differs from its saved copy after the restore",
+                    return notMet(Message::tr("%1 differs from its saved copy after the restore",
                                               {saved.path}));
                 });
         });

@@ -49,7 +49,7 @@ Step deactivateGroupStep(const NodeName &node, const QString &group)
         return listVolumes(shell, node, {group})
             .and_then([&node](const LogicalVolumes &volumes) -> Expected<void> {
                 if (const LogicalVolume *active = firstOf(volumes, isActive))
-                    return unseen(
+                    return notMet(
                         Message::tr("%1 is still active on %2", {pathOf(*active), node.text()}));
                 return {};
             });

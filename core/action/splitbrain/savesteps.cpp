@@ -68,12 +68,12 @@ Expected<void> matchesPlan(const Repair &repair, const LogicalVolume &volume)
     const QList<Argument> words{path, repair.victimNode().text()};
     const SplitVolume *saved = firstWith(repair.saved, &SplitVolume::path, path);
     if (saved && (saved->size != volume.size || !isPlain(volume)))
-        return unseen(Message::tr(
+        return notMet(Message::tr(
             "%1 on %2 has changed since the plan was made. Plan the repair again.", words));
     const QList<SplitVolume> planned
         = repair.victim.volumes.value_or(repair.kept.volumes.value_or(QList<SplitVolume>()));
     if (!firstWith(planned, &SplitVolume::path, path) && !repair.record->givenUp.contains(path))
-        return unseen(Message::tr(
+        return notMet(Message::tr(
             "%1 on %2 is not in the plan and would be lost. Plan the repair again.", words));
     return {};
 }
@@ -91,7 +91,7 @@ Step checkVolumesStep(const Repair &repair, VolumeUse use)
             if (Expected<void> same = matchesPlan(repair, volume); !same)
                 return same;
             if (use == VolumeUse::MustBeClosed && isOpen(volume))
-                return unseen(
+                return notMet(
                     Message::tr("%1 is in use on %2. Unmount it or stop the processes that use it.",
                                 {pathOf(volume), repair.victimNode().text()}));
         }
@@ -148,11 +148,11 @@ Step noteCounterStep(const Repair &repair, const SharedProgress &progress)
         const QList<DrbdResource> volumes = volumesOf(now, repair.victimNode(), repair.resource());
         repair.record->writtenKiB = volumes.isEmpty() ? std::nullopt : writtenTo(volumes);
         if (!repair.record->writtenKiB)
-            return untold(Message::tr("%1 does not report DRBD's write counter",
-                                      {repair.victimNode().text()}));
+            return undetermined(Message::tr("%1 does not report DRBD's write counter",
+                                            {repair.victimNode().text()}));
         progress->victimHasWritten = outOfSync(volumes) != Bytes();
         if (progress->victimHasWritten && repair.victimWroteNothing())
-            return unseen(writtenMeanwhile(repair));
+            return notMet(writtenMeanwhile(repair));
         return unsavedVolumesAreUnused(repair, now);
     };
     return readOnlyStep(
@@ -197,7 +197,7 @@ Step recordCopiesStep(const Repair &repair, const SharedProgress &progress)
         return confirmCondition(shell, [&](const ClusterSnapshot &now) -> Expected<void> {
             for (const NodeName &node : repair.nodes()) {
                 if (!answers(machineOf(now, node)))
-                    return untold(Message::tr("%1 is unreachable", {node.text()}));
+                    return undetermined(Message::tr("%1 is unreachable", {node.text()}));
             }
             repair.record->copies = copiesByOwner(repair, progress->copies, now);
             repair.record->savedAt = QDateTime::currentDateTimeUtc();
@@ -216,7 +216,7 @@ Step onlyIfWritten(Step step, const NodeName &victim, const SharedProgress &prog
     step.execute = [progress, victim, execute = step.execute](Shell &shell) -> Expected<void> {
         if (progress->victimHasWritten)
             return execute(shell);
-        shell.tell(
+        shell.inform(
             {Message::tr("No data has been written on %1 since the split brain", {victim.text()}),
              std::nullopt});
         return {};

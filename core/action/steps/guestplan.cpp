@@ -109,7 +109,7 @@ Condition haManagerReports(const std::function<bool(const ClusterSnapshot &)> &i
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         if (isSo(now))
             return {};
-        return unseen(
+        return notMet(
             Message::tr("%1 does not report the change yet", {kindOf(now).words().haManager}));
     };
 }
@@ -119,9 +119,9 @@ void checkNode(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &sn
     const Machine machine = snapshot.machines.value(node);
     if (isSoundNode(node, snapshot))
         return checkFencing(plan, machine);
-    const std::optional<Error> &untold = machine.quorum.error;
+    const std::optional<Error> &undetermined = machine.quorum.error;
     const bool quorumReported
-        = answers(machine) && (!untold || untold->kind == ErrorKind::CommandFailed);
+        = answers(machine) && (!undetermined || undetermined->kind == ErrorKind::CommandFailed);
     block(plan, "node.unsound",
           quorumReported ? Message::tr("%1 is not a member of a quorate cluster", {node.text()})
                          : Message::tr("%1 is unreachable, so its state is unknown", {node.text()}),
@@ -164,12 +164,12 @@ Condition seesGuestOn(int vmid, const QList<NodeName> &nodes)
         const std::optional<GuestView> guest = guestWithId(vmid, now);
         const QString name = shortGuestName(vmid, guest ? guest->name : VmName());
         if (!guest || !isLocationKnown(*guest, now))
-            return unseen(Message::tr("the location of guest %1 is unknown", {name}));
+            return notMet(Message::tr("the location of guest %1 is unknown", {name}));
         if (guest->hosts == nodes)
             return {};
         if (guest->hosts.isEmpty())
-            return unseen(Message::tr("guest %1 is not running on any node", {name}));
-        return unseen(Message::tr("guest %1 is running on %2",
+            return notMet(Message::tr("guest %1 is not running on any node", {name}));
+        return notMet(Message::tr("guest %1 is running on %2",
                                   {name, listOf(guest->hosts, &NodeName::text)}));
     };
 }
@@ -182,10 +182,10 @@ Condition seesGuestAssignedTo(int vmid, const NodeName &node)
             = placements ? firstWith(*placements, &VmPlacement::id, vmid) : nullptr;
         const QString name = QString::number(vmid);
         if (!placement)
-            return unseen(Message::tr("the location of guest %1 is unknown", {name}));
+            return notMet(Message::tr("the location of guest %1 is unknown", {name}));
         if (placement->node == node)
             return {};
-        return unseen(
+        return notMet(
             Message::tr("the configuration of guest %1 is on %2", {name, placement->node.text()}));
     };
 }
@@ -195,12 +195,12 @@ Condition seesService(int vmid, ServiceState state, const NodeName &owner)
     return [=](const ClusterSnapshot &now) -> Expected<void> {
         const std::optional<GuestView> guest = guestWithId(vmid, now);
         if (!guest || !guest->service)
-            return unseen(Message::tr("the state of %1 is unknown",
+            return notMet(Message::tr("the state of %1 is unknown",
                                       {guest ? guestName(*guest) : kindOf(now).serviceName(vmid)}));
         const HaService &service = *guest->service;
         if (service.state == state && (owner.isEmpty() || service.owner == owner))
             return {};
-        return unseen(Message::tr("%1 is %2 on %3",
+        return notMet(Message::tr("%1 is %2 on %3",
                                   {service.name.text(), word(service),
                                    service.owner ? service.owner->text() : QStringLiteral("-")}));
     };

@@ -33,7 +33,7 @@ bool hasRejoined(const Member &now, const Member &before)
 
 tl::unexpected<Error> notTold(const NodeName &observer, const NodeName &node)
 {
-    return unseen(
+    return notMet(
         Message::tr("%1 does not report whether %2 is a member", {observer.text(), node.text()}));
 }
 
@@ -53,7 +53,7 @@ Condition seesGone(const NodeName &observer, const Member &before)
             return notTold(observer, before.name);
         if (member->state != MemberState::Member || hasRejoined(*member, before))
             return {};
-        return unseen(
+        return notMet(
             Message::tr("%2 still lists %1 as a member", {before.name.text(), observer.text()}));
     };
 }
@@ -66,7 +66,7 @@ Condition seesBack(const NodeName &observer, const Member &before)
             return notTold(observer, before.name);
         if (hasRejoined(*member, before))
             return {};
-        return unseen(Message::tr("%2 does not list %1 as a member yet",
+        return notMet(Message::tr("%2 does not list %1 as a member yet",
                                   {before.name.text(), observer.text()}));
     };
 }
@@ -89,14 +89,14 @@ Condition seesInDomain(const NodeName &observer, const NodeName &node, bool in)
         const FenceDomain *domain = outside ? nullptr : freshFact(machine, machine.fenceDomain);
         const int id = idOf(now, observer, node);
         if (!outside && (!domain || (in && id == 0)))
-            return unseen(
+            return notMet(
                 Message::tr("%1 does not report its fence domain", {machine.name.text()}));
         if (domain && (domain->victimCount > 0 || domain->victimNow != 0))
-            return unseen(
+            return notMet(
                 Message::tr("%1 is waiting for a node to be fenced", {machine.name.text()}));
         if ((domain && domain->members.contains(id)) == in)
             return {};
-        return unseen(in ? Message::tr("%1 is not in the fence domain of %2 yet",
+        return notMet(in ? Message::tr("%1 is not in the fence domain of %2 yet",
                                        {node.text(), observer.text()})
                          : Message::tr("%1 is still in the fence domain of %2",
                                        {node.text(), observer.text()}));

@@ -31,10 +31,10 @@ Command taskCommand(const NodeTask &task, const QString &key, int lines, const Q
 
 bool linkComesBack(Shell &shell, const NodeTask &task)
 {
-    shell.tell({Message::tr("Connection to %1 lost. The command continues on the node, and "
-                            "monitoring resumes when %1 is reachable",
-                            {task.on.text()}),
-                {}});
+    shell.inform({Message::tr("Connection to %1 lost. The command continues on the node, and "
+                              "monitoring resumes when %1 is reachable",
+                              {task.on.text()}),
+                  {}});
     for (auto waited = 0s; waited < linkPatience && shell.sleepFor(linkLooks);
          waited += linkLooks) {
         const SnapshotPtr now = shell.latestSnapshot();
@@ -62,7 +62,7 @@ Expected<CommandOutput> runNodeTask(Shell &shell, const NodeTask &task, const Sh
            && linkComesBack(shell, task))
         output = follow(linesHeard ? linesHeard() : 0, {});
     if (output && output->exitCode == forgotten)
-        return untold(Message::tr(
+        return undetermined(Message::tr(
             "%1 has no record of “%2”. The command was never started, or %1 has rebooted since",
             {task.on.text(), previewOf(task.order)}));
     return output;

@@ -23,7 +23,7 @@ QString powerQueryPreview(const BmcRoute &way)
 
 Expected<void> notReportedOff(const BmcRoute &way)
 {
-    return unseen(Message::tr("The BMC does not report %1 as powered off. Nothing was changed",
+    return notMet(Message::tr("The BMC does not report %1 as powered off. Nothing was changed",
                               {way.of.text()}));
 }
 

@@ -98,10 +98,10 @@ Expected<void> readTwice(Shell &shell, const BmcRoute &way, PowerState wanted)
             return {};
         if (seen == 0 && commandText != powerWaitText(state)) { // once each; it is logged
             commandText = powerWaitText(state);
-            shell.tell({message(commandText, {way.of.text()}), {}});
+            shell.inform({message(commandText, {way.of.text()}), {}});
         }
         if (!shell.sleepFor(between))
-            return state ? unseen(Message::tr(
+            return state ? notMet(Message::tr(
                        "%1 did not reach the requested power state according to its BMC",
                        {way.of.text()}))
                          : tl::unexpected(state.error());
@@ -169,7 +169,7 @@ Step orderStep(const BmcRoute &way, BmcOperation order)
         if (order != BmcOperation::Identify)
             return {};
         // No command reports whether the LED is lit.
-        return unseen(Message::tr(
+        return notMet(Message::tr(
             "The BMC accepted the command. The LED can only be checked on the machine itself"));
     };
     return {std::move(info), [way, order](Shell &shell) { return shell.order(way, order); },

@@ -35,7 +35,7 @@ Step orderStep(Message title, const NodeName &on, const HaTool &tool, const Comm
                            Message::tr("Refused on %1: %2", {on.text(), MessageList{answer.words}}),
                            QString::fromUtf8(output->out + output->err));
         if (!answer.words.isEmpty())
-            shell.tell({answer.words, {}});
+            shell.inform({answer.words, {}});
         return {};
     };
     return step;

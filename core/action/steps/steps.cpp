@@ -114,12 +114,12 @@ QString previewOf(const Command &command)
     return QString::fromUtf8(shownLine(command));
 }
 
-tl::unexpected<Error> unseen(Message what)
+tl::unexpected<Error> notMet(Message what)
 {
     return failure(ErrorKind::Stale, std::move(what));
 }
 
-tl::unexpected<Error> untold(Message what)
+tl::unexpected<Error> undetermined(Message what)
 {
     return failure(ErrorKind::Unreachable, std::move(what));
 }
@@ -132,7 +132,7 @@ tl::unexpected<Error> refused(Message what, const QString &detail)
 Condition seesThat(std::function<bool(const ClusterSnapshot &)> isSo, Message otherwise)
 {
     return [isSo = std::move(isSo), otherwise = std::move(otherwise)](const ClusterSnapshot &now) {
-        return isSo(now) ? Expected<void>() : unseen(otherwise);
+        return isSo(now) ? Expected<void>() : notMet(otherwise);
     };
 }
 
@@ -152,7 +152,7 @@ Expected<void> awaitCondition(Shell &shell, const Condition &condition)
         const SnapshotPtr now = shell.freshSnapshot();
         const Expected<void> seen = condition(*now);
         if (!seen && !(seen.error().what == waitsFor)) // once each; it is logged
-            shell.tell({waitsFor = seen.error().what, {}});
+            shell.inform({waitsFor = seen.error().what, {}});
         if (seen || !shell.sleepFor(pauseAfter(std::chrono::steady_clock::now() - begun)))
             return seen;
     }
@@ -262,7 +262,7 @@ Step provenByAnswer(Step step)
     };
     step.verify = [lost, see = step.verify](Shell &shell) -> Expected<void> {
         if (*lost)
-            return unseen(Message::tr("the result cannot be confirmed, because the cluster was "
+            return notMet(Message::tr("the result cannot be confirmed, because the cluster was "
                                       "already in the expected state"));
         return see(shell);
     };

@@ -43,9 +43,9 @@ QString numbersOf(const QList<int> &ids); // "100, 101"
 
 // A condition on a fresh snapshot. The error describes the state found instead.
 using Condition = std::function<Expected<void>(const ClusterSnapshot &)>;
-tl::unexpected<Error> unseen(Message what); // the error of an unmet condition
+tl::unexpected<Error> notMet(Message what); // the error of an unmet condition
 // The error of a condition whose facts are missing, which proves nothing either way.
-tl::unexpected<Error> untold(Message what);
+tl::unexpected<Error> undetermined(Message what);
 // A refusal, after which nothing is sent.
 tl::unexpected<Error> refused(Message what, const QString &detail = {});
 Condition seesThat(std::function<bool(const ClusterSnapshot &)> isSo, Message otherwise);

@@ -17,7 +17,7 @@ Expected<void> awaitTest(Shell &shell, const StateTest &test,
         if (output && output->exitCode == 0)
             return {};
         if (std::chrono::steady_clock::now() >= end || !shell.sleepFor(pause))
-            return unseen(test.otherwise);
+            return notMet(test.otherwise);
     }
 }
 } // namespace

@@ -140,11 +140,11 @@ Message replicaOfGuest(const Verb &verb, const ClusterSnapshot &snapshot)
     for (const GuestCopy &job : replicationJobsOf(snapshot)) {
         if (job.guest != verb.vmid || (!verb.target.isEmpty() && job.target != verb.target))
             continue;
-        const ReplicationJob judged = judgeReplication(job, snapshot);
-        if (judged.state != ReplicaState::Current || !judged.age)
-            return Message::tr("%1: %2", {guest, MessageList{judged.detail}});
+        const ReplicationJob graded = judgeReplication(job, snapshot);
+        if (graded.state != ReplicaState::Current || !graded.age)
+            return Message::tr("%1: %2", {guest, MessageList{graded.detail}});
         return Message::tr("the replica of guest %1 on %2 is %3 old",
-                           {guest, job.target.text(), *judged.age});
+                           {guest, job.target.text(), *graded.age});
     }
     return Message::tr("no node reports a replication job for guest %1", {guest});
 }

@@ -208,7 +208,7 @@ QList<GuestView> EndStatePredictor::guestsAfter(const EndState &end) const
         const ServiceState stopped
             = change.disabled ? ServiceState::Disabled : ServiceState::Stopped;
         guest.service->state = runs ? ServiceState::Started : stopped;
-        guest.service->told.clear();
+        guest.service->readout.clear();
         guest.stopRequested = guest.stopRequested && !runs;
     }
     return guests;
@@ -273,7 +273,7 @@ ClusterSnapshot EndStatePredictor::withMemoryMoved(const EndState &end) const
         if (!guest.change || files.empty())
             continue;
         const qint64 memory
-            = files.front().told.settings.value(guest.id).memory.value_or(Bytes()).value;
+            = files.front().readout.settings.value(guest.id).memory.value_or(Bytes()).value;
         add(guest.before.value(0), memory);
         add(guest.on, -memory);
     }

@@ -195,13 +195,13 @@ Expected<void> awaitEndState(Shell &shell, const EndState &expected)
         if (difference.text.isEmpty())
             return {};
         if (!(difference.text == previous))
-            shell.tell(
+            shell.inform(
                 {Message::tr("Waiting for the predicted state: %1", {MessageList{difference.text}}),
                  {}});
         previous = difference.text;
         settledPolls = difference.pending ? 0 : settledPolls + 1;
         if (settledPolls >= pollsUntilSettled || !shell.sleepFor(pollInterval))
-            return unseen(
+            return notMet(
                 Message::tr("All steps ran, but the cluster is not in the predicted state: %1",
                             {MessageList{difference.text}}));
     }

@@ -32,21 +32,21 @@ QByteArray committedIn(const ClusterSnapshot &snapshot)
     return {};
 }
 
-ActivationRequest wishFor(const ClusterProfile &profile)
+ActivationRequest activationFor(const ClusterProfile &profile)
 {
-    ActivationRequest wish;
+    ActivationRequest userReq;
     for (const ProfileMachine &machine : profile.machines)
-        wish.rootPrefixes.insert(machine.name, machine.rootPrefix);
-    return wish;
+        userReq.rootPrefixes.insert(machine.name, machine.rootPrefix);
+    return userReq;
 }
 
 // The first picture is what the change began from.
-MakePlanner activating(ActivationRequest wish)
+MakePlanner activating(ActivationRequest userReq)
 {
-    return [wish](Session &session) mutable -> std::variant<Planner, int> {
-        wish.openedSha256 = committedIn(*session.store().current());
-        wish.running = session.conf().texts().value(0);
-        return activationOf(wish);
+    return [userReq](Session &session) mutable -> std::variant<Planner, int> {
+        userReq.openedSha256 = committedIn(*session.store().current());
+        userReq.running = session.conf().texts().value(0);
+        return activationOf(userReq);
     };
 }
 
@@ -85,19 +85,19 @@ struct ConfCall {
 
 MakePlanner activation(const ConfCall &call)
 {
-    ActivationRequest wish = wishFor(call.profile);
-    wish.text = call.text;
-    return activating(wish);
+    ActivationRequest userReq = activationFor(call.profile);
+    userReq.text = call.text;
+    return activating(userReq);
 }
 
 MakePlanner rollback(const ConfCall &call)
 {
-    return [wish = wishFor(call.profile), name = call.second](Session &session) mutable {
+    return [userReq = activationFor(call.profile), name = call.second](Session &session) mutable {
         const std::variant<QByteArray, int> text = restored(session, name);
         if (const int *code = std::get_if<int>(&text))
             return std::variant<Planner, int>(*code);
-        wish.text = std::get<QByteArray>(text);
-        return activating(wish)(session);
+        userReq.text = std::get<QByteArray>(text);
+        return activating(userReq)(session);
     };
 }
 
@@ -106,7 +106,7 @@ MakePlanner rescue(const ConfCall &call)
     return [call](Session &session) -> std::variant<Planner, int> {
         const ClusterSnapshot &now = *session.store().current();
         const std::optional<Planner> planner = rescueOf(
-            {.text = call.text, .rootPrefixes = wishFor(call.profile).rootPrefixes}, now);
+            {.text = call.text, .rootPrefixes = activationFor(call.profile).rootPrefixes}, now);
         if (!planner)
             return ended(
                 NotAllowed,

@@ -133,7 +133,7 @@ void sayText(const ConfVersions &versions)
 
 // --- the command ---
 
-int tell(const QString &cluster, bool json, const Expected<ConfVersions> &versions)
+int printOut(const QString &cluster, bool json, const Expected<ConfVersions> &versions)
 {
     if (!versions)
         return ended(NotWell, versions.error().what);
@@ -154,12 +154,13 @@ int historyOfConf(const CommandLine &line)
         return *wrong;
     const ClusterProfile &known = std::get<ClusterProfile>(profile);
     if (offline)
-        return tell(known.name, json, ConfHistory(confHistoryPath(known.name)).versions().result());
+        return printOut(known.name, json,
+                        ConfHistory(confHistoryPath(known.name)).versions().result());
     // The cluster is looked at first, so that what lies there now is in the list.
     OneCluster cluster(known);
     QObject::connect(&cluster, &OneCluster::ready, &cluster, [&] {
         // Behind everything that was seen: the calls are answered in their order.
-        int code = tell(known.name, json, cluster.session().confHistory().versions().result());
+        int code = printOut(known.name, json, cluster.session().confHistory().versions().result());
         if (code == Done && cluster.session().conf().texts().isEmpty()) {
             complain(Message::tr(
                 "no node returned its configuration; showing previously recorded versions"));

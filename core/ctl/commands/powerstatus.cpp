@@ -20,7 +20,7 @@ using namespace Core;
 
 struct PowerView {
     BmcRoute way;
-    std::optional<Expected<PowerState>> told;
+    std::optional<Expected<PowerState>> readout;
     QDateTime at; // UTC
 };
 
@@ -37,40 +37,41 @@ public:
 private:
     void ask()
     {
-        const SnapshotPtr picture = m_cluster.session().store().current();
-        if (picture->machines.value(m_node).kind != MachineKind::Node
-            || !picture->machines.contains(m_node))
+        const SnapshotPtr snap = m_cluster.session().store().current();
+        if (snap->machines.value(m_node).kind != MachineKind::Node
+            || !snap->machines.contains(m_node))
             return QCoreApplication::exit(wrongUsage(
                 Message::tr("%1 is not a node of this cluster", {m_node.text()}), "power"));
         m_views << PowerView{m_node, {}, {}};
-        for (const Machine &machine : picture->machines) {
+        for (const Machine &machine : snap->machines) {
             if (machine.kind == MachineKind::Node && machine.name != m_node)
                 m_views << PowerView{{m_node, machine.name}, {}, {}};
         }
         for (qsizetype i = 0; i < m_views.size(); ++i)
             whenDone(m_cluster.session().power(m_views[i].way), this,
-                     [this, i](const Expected<PowerState> &told) { take(i, told); });
+                     [this, i](const Expected<PowerState> &readout) { take(i, readout); });
     }
 
-    void take(qsizetype view, const Expected<PowerState> &told)
+    void take(qsizetype view, const Expected<PowerState> &readout)
     {
-        m_views[view].told = told;
+        m_views[view].readout = readout;
         m_views[view].at = QDateTime::currentDateTimeUtc();
         if (std::any_of(m_views.cbegin(), m_views.cend(),
-                        [](const PowerView &one) { return !one.told; }))
+                        [](const PowerView &one) { return !one.readout; }))
             return;
-        m_json ? writeTo(stdout, document()) : tell();
+        m_json ? writeTo(stdout, document()) : printOut();
         QCoreApplication::exit(exitCode());
     }
 
-    void tell() const
+    void printOut() const
     {
         for (const PowerView &view : m_views) {
             const QString by = view.way.through.isEmpty() ? rendered(Message::tr("this computer"))
                                                           : view.way.through.text();
             say(QStringLiteral("%1: %2\n")
                     .arg(by,
-                         *view.told ? powerText(**view.told) : rendered(view.told->error().what)));
+                         *view.readout ? powerText(**view.readout)
+                                       : rendered(view.readout->error().what)));
         }
     }
 
@@ -80,10 +81,11 @@ private:
         json.object({{"format", "power"},
                      {"node", m_node},
                      {"power", listOf(m_views, [](JsonWriter &to, const PowerView &view) {
-                          const Expected<PowerState> &told = *view.told;
+                          const Expected<PowerState> &readout = *view.readout;
                           const auto value
-                              = told ? orNull(scriptWord(powerWords, *told)) : std::nullopt;
-                          const auto error = told ? std::nullopt : std::optional(told.error());
+                              = readout ? orNull(scriptWord(powerWords, *readout)) : std::nullopt;
+                          const auto error
+                              = readout ? std::nullopt : std::optional(readout.error());
                           to.object({{"value", value},
                                      {"observer",
                                       observerWord(view.way.through.isEmpty()
@@ -100,14 +102,14 @@ private:
         std::optional<PowerState> first;
         bool refused = false;
         for (const PowerView &view : m_views) {
-            const Expected<PowerState> &told = *view.told;
-            if (!told)
-                refused = refused || told.error().kind == ErrorKind::AuthRefused
-                    || told.error().kind == ErrorKind::Refused;
-            else if (*told == PowerState::Unknown || (first && *first != *told))
+            const Expected<PowerState> &readout = *view.readout;
+            if (!readout)
+                refused = refused || readout.error().kind == ErrorKind::AuthRefused
+                    || readout.error().kind == ErrorKind::Refused;
+            else if (*readout == PowerState::Unknown || (first && *first != *readout))
                 return NotWell;
             else
-                first = *told;
+                first = *readout;
         }
         return first ? Done : refused ? NotAllowed : CannotReach;
     }

@@ -80,7 +80,7 @@ private:
     void begin()
     {
         m_complete = true;
-        tell();
+        printOut();
         if (!m_watch)
             QCoreApplication::exit(exitCodeOf(*m_cluster.session().store().current()));
     }
@@ -88,14 +88,14 @@ private:
     void printChange(const ClusterSnapshot &snapshot, const QList<Event> &events)
     {
         const Health health = healthOf(snapshot);
-        if (!events.isEmpty() || !(health == m_told))
-            tell();
+        if (!events.isEmpty() || !(health == m_lastPrinted))
+            printOut();
     }
 
-    void tell()
+    void printOut()
     {
         SnapshotStore &store = m_cluster.session().store();
-        m_told = healthOf(*store.current());
+        m_lastPrinted = healthOf(*store.current());
         if (!m_json && !m_watch) {
             say(statusText(store, QDateTime::currentDateTimeUtc()));
             return;
@@ -110,7 +110,7 @@ private:
     const bool m_json;
     const bool m_watch;
     OneCluster m_cluster;
-    Health m_told;
+    Health m_lastPrinted;
     bool m_complete = false;
 };
 

@@ -81,7 +81,7 @@ QString jobsSection(const ClusterSnapshot &snapshot, const QDateTime &now)
         const auto duration = status.duration();
         const Message next = status.nextRunAt(now);
         rows << QStringList{replicatedGuestName(status.job.guest, guests),
-                            rendered(replicaStateName(status.judged.state)),
+                            rendered(replicaStateName(status.graded.state)),
                             status.job.target.text(),
                             status.job.schedule,
                             age ? durationText(*age) : u"-"_s,
@@ -135,7 +135,7 @@ void writeJobStatus(JsonWriter &json, const JobStatus &status, const QDateTime &
                  {"source", orNull(status.source)},
                  {"target", status.job.target},
                  {"schedule", status.job.schedule},
-                 {"state", word(status.judged.state)},
+                 {"state", word(status.graded.state)},
                  {"running", run ? std::optional(run->running) : std::nullopt},
                  {"replicaAt", status.replicaAt.value_or(QDateTime()).toUTC()},
                  {"ageSeconds", wholeSeconds(status.ageAt(now))},

@@ -91,9 +91,9 @@ void writeMachine(JsonWriter &json, const Machine &machine, const SnapshotStore 
                        writeFact(to, view.key(), *view, store, writePower);
                    })}});
     // What a tool of the machine said: a member a fact.
-    const auto fact = [&](const char *key, const auto &told, const auto &how) {
+    const auto fact = [&](const char *key, const auto &readout, const auto &how) {
         json.key(key);
-        writeFact(json, Observer(machine.name), told, store, how);
+        writeFact(json, Observer(machine.name), readout, store, how);
     };
     // The same keys inside as `binomectl parse` gives for the tool's output.
     const auto asParsed = [](JsonWriter &to, const auto &value) {
@@ -120,9 +120,10 @@ void writeMachine(JsonWriter &json, const Machine &machine, const SnapshotStore 
     fact("physicalVolumes", machine.physicalVolumes, asParsed);
     fact("iscsiSessions", machine.iscsiSessions, asParsed);
     fact("iscsiTargets", machine.iscsiTargets, asParsed);
-    fact("linkStats", machine.corosyncLinkStats, [](JsonWriter &to, const CorosyncLinkStats &told) {
-        to.array(told.links, writeLinkStats);
-    });
+    fact("linkStats", machine.corosyncLinkStats,
+         [](JsonWriter &to, const CorosyncLinkStats &readout) {
+             to.array(readout.links, writeLinkStats);
+         });
     json.endObject();
 }
 } // namespace Ctl

@@ -54,9 +54,9 @@ QString powerOf(const Machine &machine)
     if (machine.kind == MachineKind::QuorumServer)
         return {};
     for (const Observed<BmcState> &view : machine.bmc) {
-        const PowerState told = view.known() ? view.value->power : PowerState::Unknown;
-        if (told == PowerState::On || told == PowerState::Off)
-            return powerText(told);
+        const PowerState readout = view.known() ? view.value->power : PowerState::Unknown;
+        if (readout == PowerState::On || readout == PowerState::Off)
+            return powerText(readout);
     }
     return powerText(PowerState::Unknown);
 }

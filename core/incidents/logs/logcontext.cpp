@@ -31,8 +31,8 @@ void addGuestsTo(LogContext &context, const ClusterSnapshot &snapshot)
         guest->isReplicationFailing
             = judgeReplication(job, snapshot).state == ReplicaState::Failing;
     }
-    for (const Teller<ZfsReplicas> &node : reportsOfFact(snapshot, &Machine::zfsReplicas)) {
-        for (const ZfsReplica &replica : node.told) {
+    for (const NodeFact<ZfsReplicas> &node : reportsOfFact(snapshot, &Machine::zfsReplicas)) {
+        for (const ZfsReplica &replica : node.readout) {
             const auto guest = context.guests.find(QString::number(replica.guest));
             if (guest != context.guests.end())
                 guest->replicas.insert(node.machine.name, replica.takenAt);
@@ -49,8 +49,8 @@ void addReplicationTo(LogContext &context, const ClusterSnapshot &snapshot)
             context.drbdResources.insert(QStringLiteral("drbd%1").arg(named.minor),
                                          named.name.text());
     }
-    for (const Teller<DrbdStatus> &node : reportsOfFact(snapshot, &Machine::drbd)) {
-        for (const DrbdResource &resource : node.told.resources) {
+    for (const NodeFact<DrbdStatus> &node : reportsOfFact(snapshot, &Machine::drbd)) {
+        for (const DrbdResource &resource : node.readout.resources) {
             if (isConnected(connectionOf(resource)))
                 context.connectedResources << nameOf(resource).text();
         }
@@ -73,9 +73,9 @@ LogContext logContextOf(const ClusterSnapshot &snapshot, const QDateTime &now)
         context.token = configuration->totemToken.value_or(context.token);
         context.hasQuorumServer = configuration->quorumDisk || configuration->quorumServer;
     }
-    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
-        context.nodesTogether |= node.told.memberCount > 1;
-        context.quorumServerVotes |= node.told.quorumDeviceVotes.value_or(0) > 0;
+    for (const NodeFact<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
+        context.nodesTogether |= node.readout.memberCount > 1;
+        context.quorumServerVotes |= node.readout.quorumDeviceVotes.value_or(0) > 0;
     }
     addGuestsTo(context, snapshot);
     addReplicationTo(context, snapshot);

@@ -76,8 +76,8 @@ NodeName firstHost(const QList<NodeName> &hosts, const ClusterSnapshot &snapshot
 QMap<int, QList<NodeName>> hostsOfEach(const ClusterSnapshot &snapshot)
 {
     QMap<int, QList<NodeName>> hosts;
-    for (const Teller<RunningGuests> &node : reportsOfFact(snapshot, &Machine::running)) {
-        for (const int guest : node.told.ids)
+    for (const NodeFact<RunningGuests> &node : reportsOfFact(snapshot, &Machine::running)) {
+        for (const int guest : node.readout.ids)
             hosts[guest] << node.machine.name;
     }
     return hosts;
@@ -105,10 +105,11 @@ bool isMigrationReported(int guest, const ClusterSnapshot &snapshot)
 {
     if (const HaService *service = serviceOf(guest, snapshot))
         return service->state == ServiceState::Migrating;
-    return std::ranges::any_of(
-        reportsOfFact(snapshot, &Machine::guestStorage), [guest](const Teller<GuestStorage> &node) {
-            return node.told.settings.value(guest).lock == QStringLiteral("migrate");
-        });
+    return std::ranges::any_of(reportsOfFact(snapshot, &Machine::guestStorage),
+                               [guest](const NodeFact<GuestStorage> &node) {
+                                   return node.readout.settings.value(guest).lock
+                                       == QStringLiteral("migrate");
+                               });
 }
 
 DoubledGuests doubledGuests(const ClusterSnapshot &snapshot, const QList<Patch> &patches)

@@ -112,7 +112,7 @@ using Drbd9Status = QList<Drbd9Resource>;
 
 // Converts to the DRBD 8 form that all replication views use: one entry per volume, with the peers
 // that hold a replica first. Volumes that this node uses as a diskless client are omitted.
-DrbdStatus drbdStatusOf(const Drbd9Status &told);
+DrbdStatus drbdStatusOf(const Drbd9Status &drbd9State);
 
 constexpr auto drbd9Connection = stateFromName<Drbd9Connection>;
 constexpr auto drbd9Replication = stateFromName<Drbd9Replication>;

@@ -49,21 +49,21 @@ std::optional<Bytes> amountOf(const DrbdLogEntry &entry)
                       : std::nullopt;
 }
 
-Kinship generationRelation(const DrbdGeneration &first, const DrbdGeneration &second)
+Ancestry generationRelation(const DrbdGeneration &first, const DrbdGeneration &second)
 {
     const std::array<quint64, 4> a = identities(first);
     const std::array<quint64, 4> b = identities(second);
     if (isUnused(a[current]) || isUnused(b[current]))
-        return Kinship::Unknown;
+        return Ancestry::Unknown;
     if (a[current] == b[current])
-        return Kinship::Same;
+        return Ancestry::Same;
     if (descendsFrom(a, b[current]))
-        return Kinship::FirstIsNewer;
+        return Ancestry::FirstIsNewer;
     if (descendsFrom(b, a[current]))
-        return Kinship::SecondIsNewer;
+        return Ancestry::SecondIsNewer;
     const bool common = std::any_of(a.begin() + bitmap, a.end(), [&b](quint64 id) {
         return !isUnused(id) && descendsFrom(b, id);
     });
-    return common ? Kinship::Diverged : Kinship::Unrelated;
+    return common ? Ancestry::Diverged : Ancestry::Unrelated;
 }
 } // namespace Core

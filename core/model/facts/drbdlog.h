@@ -77,7 +77,7 @@ struct DrbdGenerations {
 };
 
 // How the data of two sides are related, by DRBD's own comparison (drbd_uuid_compare, 8.3.13).
-enum class Kinship : quint8 {
+enum class Ancestry : quint8 {
     Unknown, // one side has never been used
     Same,
     FirstIsNewer, // the second holds an earlier generation of the first
@@ -85,5 +85,5 @@ enum class Kinship : quint8 {
     Diverged, // both changed since a common generation: split brain
     Unrelated, // no common generation
 };
-Kinship generationRelation(const DrbdGeneration &first, const DrbdGeneration &second);
+Ancestry generationRelation(const DrbdGeneration &first, const DrbdGeneration &second);
 } // namespace Core

@@ -9,9 +9,9 @@ namespace Core
 namespace
 {
 // A node reports only the state of its own HA manager, so without one it lists no services.
-int reliabilityOf(const HaStatus &told)
+int reliabilityOf(const HaStatus &readout)
 {
-    return (told.quorate ? 2 : 0) + (told.managerAnswers ? 1 : 0);
+    return (readout.quorate ? 2 : 0) + (readout.managerAnswers ? 1 : 0);
 }
 } // namespace
 
@@ -25,10 +25,10 @@ const Machine &machineOf(const ClusterSnapshot &snapshot, const NodeName &name)
 const HaStatus *haView(const ClusterSnapshot &snapshot, EvidenceRef *evidence)
 {
     const HaStatus *best = nullptr;
-    for (const Teller<HaStatus> &one : reportsOfFact(snapshot, &Machine::ha)) {
-        if (best && reliabilityOf(*best) >= reliabilityOf(one.told))
+    for (const NodeFact<HaStatus> &one : reportsOfFact(snapshot, &Machine::ha)) {
+        if (best && reliabilityOf(*best) >= reliabilityOf(one.readout))
             continue;
-        best = &one.told;
+        best = &one.readout;
         if (evidence)
             *evidence = one.evidence;
     }

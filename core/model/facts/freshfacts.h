@@ -35,18 +35,18 @@ const T *freshFact(const ClusterSnapshot &snapshot, const NodeName &of, Observed
 }
 
 // A machine that reports a fresh fact. reportsOfFact() returns them in name order.
-template <typename T> struct Teller {
+template <typename T> struct NodeFact {
     const Machine &machine;
-    const T &told;
+    const T &readout;
     const EvidenceRef &evidence;
 };
 template <typename T>
-std::vector<Teller<T>> reportsOfFact(const ClusterSnapshot &snapshot, Observed<T> Machine::*fact)
+std::vector<NodeFact<T>> reportsOfFact(const ClusterSnapshot &snapshot, Observed<T> Machine::*fact)
 {
-    std::vector<Teller<T>> all;
+    std::vector<NodeFact<T>> all;
     for (const Machine &machine : snapshot.machines) {
-        if (const T *told = freshFact(machine, machine.*fact))
-            all.push_back({machine, *told, (machine.*fact).evidence});
+        if (const T *readout = freshFact(machine, machine.*fact))
+            all.push_back({machine, *readout, (machine.*fact).evidence});
     }
     return all;
 }

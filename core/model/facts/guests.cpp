@@ -139,19 +139,19 @@ void takeState(GuestView &guest, const Machine &machine)
     EvidenceRef evidence
         = machine.running.known() ? machine.running.evidence : machine.vms.evidence;
     const Vm *vm = vmOn(machine, guest.id);
-    GuestState told = vm ? vm->state : GuestState::Unknown;
+    GuestState readout = vm ? vm->state : GuestState::Unknown;
     const QemuStates states = machine.qemuStates.value.value_or(QemuStates());
     const QemuState *qemu
         = answers(machine) ? firstWith(states, &QemuState::id, guest.id) : nullptr;
     if (qemu)
-        told = qemu->state;
-    if (qemu && isHalted(told))
+        readout = qemu->state;
+    if (qemu && isHalted(readout))
         evidence = {machine.name, machine.qemuStates.evidence.probe, qemu->line, qemu->line};
     guest.evidence << evidence;
     if (!isHalted(guest.state))
-        guest.state = isHalted(told)   ? told
-            : isStatusBlocked(machine) ? GuestState::Unknown
-                                       : GuestState::Running;
+        guest.state = isHalted(readout) ? readout
+            : isStatusBlocked(machine)  ? GuestState::Unknown
+                                        : GuestState::Running;
 }
 
 void takeProcesses(GuestView &guest, const ClusterSnapshot &snapshot)
@@ -220,11 +220,11 @@ void classifyPacemakerResource(GuestView &guest, const ClusterSnapshot &snapshot
     bool partitioned = true;
     bool activeOnBoth = true;
     bool leftAlone = true;
-    for (const Teller<PacemakerStatus> &node : reportsOfFact(snapshot, &Machine::pacemaker)) {
+    for (const NodeFact<PacemakerStatus> &node : reportsOfFact(snapshot, &Machine::pacemaker)) {
         const PacemakerResource *resource
-            = firstWith(node.told.resources, &PacemakerResource::id, guest.name.text());
-        const PacemakerNode *peer
-            = firstWith(node.told.nodes, &PacemakerNode::name, peerOf(snapshot, node.machine.name));
+            = firstWith(node.readout.resources, &PacemakerResource::id, guest.name.text());
+        const PacemakerNode *peer = firstWith(node.readout.nodes, &PacemakerNode::name,
+                                              peerOf(snapshot, node.machine.name));
         if (!resource || !peer) // the Data verdict covers a promoted role
             return;
         reporters << node.machine.name;
@@ -258,8 +258,8 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
     }
     if (snapshot.configuration && firstWith(snapshot.configuration->haGuests, &HaGuest::vmid, id))
         guest.highlyAvailable = true;
-    for (const Teller<BootGuests> &node : reportsOfFact(snapshot, &Machine::bootGuests))
-        guest.startsAtBoot = guest.startsAtBoot || node.told.ids.contains(id);
+    for (const NodeFact<BootGuests> &node : reportsOfFact(snapshot, &Machine::bootGuests))
+        guest.startsAtBoot = guest.startsAtBoot || node.readout.ids.contains(id);
     return guest;
 }
 

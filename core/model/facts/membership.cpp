@@ -28,8 +28,9 @@ std::optional<bool> countsQuorumDisk(const Machine &node, const ClusterSnapshot 
     if (!own || *own > 0 || node.corosync.value) // a QDevice has no master
         return own.value_or(0) > 0;
     const bool another = std::ranges::any_of(
-        reportsOfFact(snapshot, &Machine::quorum),
-        [](const Teller<QuorumState> &one) { return one.told.quorumDeviceVotes.value_or(0) > 0; });
+        reportsOfFact(snapshot, &Machine::quorum), [](const NodeFact<QuorumState> &one) {
+            return one.readout.quorumDeviceVotes.value_or(0) > 0;
+        });
     return another ? std::optional(true) : std::nullopt;
 }
 
@@ -68,9 +69,10 @@ bool isWithoutHaManager(const Machine &node, const ClusterSnapshot &snapshot)
 bool isDeniedByPeer(const Machine &node, const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(
-        reportsOfFact(snapshot, &Machine::members), [&node](const Teller<Members> &other) {
-            const Member *told = firstWith(other.told, &Member::name, node.name);
-            return other.machine.name != node.name && told && told->state != MemberState::Member;
+        reportsOfFact(snapshot, &Machine::members), [&node](const NodeFact<Members> &other) {
+            const Member *readout = firstWith(other.readout, &Member::name, node.name);
+            return other.machine.name != node.name && readout
+                && readout->state != MemberState::Member;
         });
 }
 
@@ -96,11 +98,11 @@ bool isAnyQuorate(const ClusterSnapshot &snapshot)
 
 bool isListedAsMember(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    return std::ranges::any_of(reportsOfFact(snapshot, &Machine::members),
-                               [&node](const Teller<Members> &list) {
-                                   const Member *member = firstWith(list.told, &Member::name, node);
-                                   return member && member->state == MemberState::Member;
-                               });
+    return std::ranges::any_of(
+        reportsOfFact(snapshot, &Machine::members), [&node](const NodeFact<Members> &list) {
+            const Member *member = firstWith(list.readout, &Member::name, node);
+            return member && member->state == MemberState::Member;
+        });
 }
 
 bool isFencingPending(const ClusterSnapshot &snapshot)
@@ -126,8 +128,8 @@ bool haveAllNodesJoined(const ClusterSnapshot &snapshot)
 {
     const qsizetype nodes = nodesOf(snapshot).size();
     return std::ranges::any_of(reportsOfFact(snapshot, &Machine::quorum),
-                               [nodes](const Teller<QuorumState> &node) {
-                                   return node.told.quorate && node.told.memberCount >= nodes;
+                               [nodes](const NodeFact<QuorumState> &node) {
+                                   return node.readout.quorate && node.readout.memberCount >= nodes;
                                });
 }
 
@@ -156,7 +158,7 @@ bool areNodesSeparated(const ClusterSnapshot &snapshot)
 qsizetype nodesWithServerVote(const ClusterSnapshot &snapshot, bool counted)
 {
     return std::ranges::count_if(reportsOfFact(snapshot, &Machine::quorum),
-                                 [&](const Teller<QuorumState> &node) {
+                                 [&](const NodeFact<QuorumState> &node) {
                                      return countsQuorumDisk(node.machine, snapshot) == counted;
                                  });
 }

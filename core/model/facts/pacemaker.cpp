@@ -114,19 +114,19 @@ bool isBanned(const PacemakerResource &resource, const NodeName &node, const Pac
         && (promotable || !ban.promotedOnly);
 }
 
-HaStatus haStatusOf(const PacemakerStatus &told)
+HaStatus haStatusOf(const PacemakerStatus &readout)
 {
     HaStatus status;
-    status.quorate = told.quorate.value_or(false);
+    status.quorate = readout.quorate.value_or(false);
     status.managerAnswers = true;
-    status.disarmed = told.options.maintenance.value_or(false);
-    for (const PacemakerResource &resource : guestResources(told)) {
+    status.disarmed = readout.options.maintenance.value_or(false);
+    for (const PacemakerResource &resource : guestResources(readout)) {
         HaService service;
         service.name = ServiceName(resource.id);
         service.guest = numberOfName(resource.id);
         service.state = sharedState(resource);
         // A failed resource keeps its last role. crm_mon's text output says FAILED instead.
-        service.told = resource.failed ? QStringLiteral("FAILED") : word(resource.role);
+        service.readout = resource.failed ? QStringLiteral("FAILED") : word(resource.role);
         if (!resource.nodes.isEmpty())
             service.owner = resource.nodes.first();
         service.frozen = !resource.managed;

@@ -43,24 +43,24 @@ int guestIdOfService(const ServiceName &name) // "vm:100", "ct:101"
 }
 } // namespace
 
-HaStatus haStatusOf(const PveHaStatus &told)
+HaStatus haStatusOf(const PveHaStatus &readout)
 {
     HaStatus status;
-    status.quorate = !told.old;
-    status.managerAnswers = !told.old;
-    for (const PveHaResource &resource : told.resources) {
+    status.quorate = !readout.old;
+    status.managerAnswers = !readout.old;
+    for (const PveHaResource &resource : readout.resources) {
         if (!resource.ignored)
             status.requests.append({guestIdOfService(resource.name), resource.stopped});
     }
-    if (told.old)
+    if (readout.old)
         return status;
-    status.disarmed = told.disarmed;
-    for (const PveHaService &one : told.services) {
+    status.disarmed = readout.disarmed;
+    for (const PveHaService &one : readout.services) {
         HaService service;
         service.name = one.name;
         service.guest = guestIdOfService(one.name);
         service.state = sharedState(one.state);
-        service.told = word(one.state);
+        service.readout = word(one.state);
         service.owner = one.target.isEmpty() ? one.node : one.target;
         service.frozen = one.state == PveServiceState::Freeze;
         status.services << service;

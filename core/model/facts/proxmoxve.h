@@ -161,7 +161,7 @@ struct PveCopy {
 using PveCopies = QList<PveCopy>;
 
 // Converts to the status type shared by all stacks. A stale status yields no services.
-HaStatus haStatusOf(const PveHaStatus &told);
+HaStatus haStatusOf(const PveHaStatus &readout);
 
 constexpr auto pveNodeState = stateFromName<PveNodeState>;
 PveServiceState pveServiceState(QStringView word);

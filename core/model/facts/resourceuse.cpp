@@ -55,18 +55,19 @@ void takeGroups(ResourceUse &use, const ClusterSnapshot &snapshot, const Resourc
                 int anyMinor)
 {
     const DrbdResource wanted = volumeOf(snapshot, resource, anyMinor);
-    for (const Teller<PhysicalVolumes> &node : reportsOfFact(snapshot, &Machine::physicalVolumes)) {
+    for (const NodeFact<PhysicalVolumes> &node :
+         reportsOfFact(snapshot, &Machine::physicalVolumes)) {
         const int minor = minorOn(node.machine, wanted, anyMinor);
-        bool told = canRead(node.machine, minor);
-        for (const PhysicalVolume &volume : node.told) {
+        bool readout = canRead(node.machine, minor);
+        for (const PhysicalVolume &volume : node.readout) {
             if (!isDevice(volume.device, resource, minor))
                 continue;
-            told = true;
+            readout = true;
             if (!volume.group.isEmpty() && !use.groups.contains(volume.group))
                 use.groups << volume.group;
         }
-        use.groupsKnown = use.groupsKnown || told;
-        if (told)
+        use.groupsKnown = use.groupsKnown || readout;
+        if (readout)
             use.evidence << node.evidence;
     }
     use.groups.sort();
@@ -96,12 +97,13 @@ ResourceUse useOf(const ClusterSnapshot &snapshot, const ResourceName &resource,
 {
     ResourceUse use;
     takeGroups(use, snapshot, resource, minor);
-    const std::vector<Teller<GuestStorage>> files = reportsOfFact(snapshot, &Machine::guestStorage);
+    const std::vector<NodeFact<GuestStorage>> files
+        = reportsOfFact(snapshot, &Machine::guestStorage);
     if (files.empty())
         return use;
     use.guestsKnown = use.groupsKnown;
     use.evidence << files.front().evidence;
-    takeDisks(use, files.front().told, resource, minor);
+    takeDisks(use, files.front().readout, resource, minor);
     return use;
 }
 

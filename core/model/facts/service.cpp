@@ -6,7 +6,7 @@ namespace Core
 {
 QString word(const HaService &service)
 {
-    return service.told.isEmpty() ? word(service.state) : service.told;
+    return service.readout.isEmpty() ? word(service.state) : service.readout;
 }
 
 ServiceState serviceState(QByteArrayView word)

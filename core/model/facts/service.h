@@ -42,7 +42,7 @@ struct HaService {
     bool partial = false;
     std::optional<QDateTime> since; // last transition, node's clock; not in clustat's text output
     int guest = 0; // 0: not a guest service
-    QString told = {}; // the manager's own state name, if it differs from that of `state`
+    QString readout = {}; // the manager's own state name, if it differs from that of `state`
     friend bool operator==(const HaService &, const HaService &) = default;
 };
 

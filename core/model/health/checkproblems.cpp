@@ -79,10 +79,10 @@ bool reportsFault(const FaultCheck &check, const Finding &result, const ClusterS
 // Two copies of the configuration that differ work until the next reboot, so nothing else shows it.
 void addConfigurationFinding(QList<Finding> &findings, const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<ConfigFile>> nodes = reportsOfFact(snapshot, &Machine::configFile);
-    for (const Teller<ConfigFile> &node : nodes) {
-        const Teller<ConfigFile> &first = nodes.front();
-        if (first.told.sha256 == node.told.sha256)
+    const std::vector<NodeFact<ConfigFile>> nodes = reportsOfFact(snapshot, &Machine::configFile);
+    for (const NodeFact<ConfigFile> &node : nodes) {
+        const NodeFact<ConfigFile> &first = nodes.front();
+        if (first.readout.sha256 == node.readout.sha256)
             continue;
         Finding differs = findingOf("C15", Severity::Error,
                                     QT_TRANSLATE_NOOP("Core", "%3 differs between %1 and %2"),

@@ -68,7 +68,7 @@ Problem lostQuorumServer(const ClusterSnapshot &snapshot)
         problem.node = server->name;
         problem.subject = server->name.text();
     }
-    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum))
+    for (const NodeFact<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum))
         problem.evidence << node.evidence;
     return problem;
 }
@@ -117,29 +117,30 @@ Problem maintenanceOf(const NodeName &node, const QList<Finding> &checks)
 Problems lostQuorumProblems(const ClusterSnapshot &snapshot, const QDateTime &now)
 {
     Problems problems;
-    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
-        if (node.told.quorate || isRejoining(node.machine, snapshot))
+    for (const NodeFact<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
+        if (node.readout.quorate || isRejoining(node.machine, snapshot))
             continue;
         const NodeName &name = node.machine.name;
         const NodeName peer = peerOf(snapshot, name);
         const bool peerOff = !peer.isEmpty() && isProvenOff(machineOf(snapshot, peer), snapshot);
         const Message &effect = kindOf(snapshot).words().withoutQuorum;
-        problems << Problem{.kind = ProblemKind::QuorumLost,
-                            .subject = name.text(),
-                            .verdict = VerdictKind::Service,
-                            .state = VerdictState::Bad,
-                            .title = Message::tr("Quorum lost on %1", {name.text()}),
-                            .consequence = effect,
-                            .evidence = {node.evidence},
-                            .summary = Message::tr("%1 has no quorum (%2 of %3 votes): %4",
-                                                   {name.text(), qint64(node.told.totalVotes),
-                                                    qint64(node.told.quorum), MessageList{effect}}),
-                            .nextStep = peerOff ? Message::tr(
-                                            "%1 is powered off. Power it on, or force quorum on %2",
-                                            {peer.text(), name.text()})
-                                                : afterQuorum(snapshot, now, name, peer),
-                            .remedy = peerOff ? Remedy::LowerVotes : Remedy::None,
-                            .node = name};
+        problems << Problem{
+            .kind = ProblemKind::QuorumLost,
+            .subject = name.text(),
+            .verdict = VerdictKind::Service,
+            .state = VerdictState::Bad,
+            .title = Message::tr("Quorum lost on %1", {name.text()}),
+            .consequence = effect,
+            .evidence = {node.evidence},
+            .summary = Message::tr("%1 has no quorum (%2 of %3 votes): %4",
+                                   {name.text(), qint64(node.readout.totalVotes),
+                                    qint64(node.readout.quorum), MessageList{effect}}),
+            .nextStep = peerOff
+                ? Message::tr("%1 is powered off. Power it on, or force quorum on %2",
+                              {peer.text(), name.text()})
+                : afterQuorum(snapshot, now, name, peer),
+            .remedy = peerOff ? Remedy::LowerVotes : Remedy::None,
+            .node = name};
     }
     return problems;
 }

@@ -34,51 +34,52 @@ QList<DrbdLogEntry> logOf(const Machine &machine, const DrbdResource &side)
     return entries;
 }
 
-const DrbdLogEntry *last(const SideReport &told, DrbdLogKind kind)
+const DrbdLogEntry *last(const SideReport &readout, DrbdLogKind kind)
 {
-    for (auto entry = told.log.crbegin(); entry != told.log.crend(); ++entry) {
+    for (auto entry = readout.log.crbegin(); entry != readout.log.crend(); ++entry) {
         if (entry->kind == kind)
             return &*entry;
     }
     return nullptr;
 }
 
-EvidenceRef lineOf(const SideReport &told, const DrbdLogEntry &entry)
+EvidenceRef lineOf(const SideReport &readout, const DrbdLogEntry &entry)
 {
-    EvidenceRef evidence = told.machine->drbdLog.evidence;
+    EvidenceRef evidence = readout.machine->drbdLog.evidence;
     evidence.firstLine = evidence.lastLine = entry.line;
     return evidence;
 }
 
 // Uses the side's own counter. If it has lost its bitmap, uses the amount logged at the handshake.
-std::optional<Bytes> changedOn(const SideReport &told, const QList<SideReport> &all)
+std::optional<Bytes> changedOn(const SideReport &readout, const QList<SideReport> &all)
 {
-    if (told.side.counters.outOfSync)
-        return told.side.counters.outOfSync;
-    for (const SideReport &one : QList<SideReport>{told} + all) {
-        const DrbdLogEntry *heard = last(
-            one, one.node == told.node ? DrbdLogKind::HandshakeSelf : DrbdLogKind::HandshakePeer);
+    if (readout.side.counters.outOfSync)
+        return readout.side.counters.outOfSync;
+    for (const SideReport &one : QList<SideReport>{readout} + all) {
+        const DrbdLogEntry *heard = last(one,
+                                         one.node == readout.node ? DrbdLogKind::HandshakeSelf
+                                                                  : DrbdLogKind::HandshakePeer);
         if (const auto changed = heard ? amountOf(*heard) : std::nullopt)
             return changed;
     }
     return std::nullopt;
 }
 
-const DrbdGeneration *generationOf(const SideReport &told)
+const DrbdGeneration *generationOf(const SideReport &readout)
 {
-    const DrbdGenerations *known = freshFact(*told.machine, told.machine->drbdGenerations);
+    const DrbdGenerations *known = freshFact(*readout.machine, readout.machine->drbdGenerations);
     return !known ? nullptr : firstOf(known->list, [&](const DrbdGeneration &one) {
-        return one.resource == told.side.name && one.volume == told.side.volume;
+        return one.resource == readout.side.name && one.volume == readout.side.volume;
     });
 }
 
-Kinship generationRelation(const QList<SideReport> &all)
+Ancestry generationRelation(const QList<SideReport> &all)
 {
     if (all.size() != 2)
-        return Kinship::Unknown;
+        return Ancestry::Unknown;
     const DrbdGeneration *a = generationOf(all[0]);
     const DrbdGeneration *b = generationOf(all[1]);
-    return a && b ? generationRelation(*a, *b) : Kinship::Unknown;
+    return a && b ? generationRelation(*a, *b) : Ancestry::Unknown;
 }
 
 struct Sign {
@@ -103,46 +104,46 @@ constexpr std::array signs{
 
 bool judgeByLog(Apart &apart, const QList<SideReport> &all, const Sign &sign)
 {
-    for (const SideReport &told : all) {
-        const DrbdLogEntry *entry = last(told, sign.line);
+    for (const SideReport &readout : all) {
+        const DrbdLogEntry *entry = last(readout, sign.line);
         if (!entry)
             continue;
         apart.kind = sign.kind;
-        apart.by = apart.evidence.isEmpty() ? told.node : NodeName();
-        apart.evidence << lineOf(told, *entry);
+        apart.by = apart.evidence.isEmpty() ? readout.node : NodeName();
+        apart.evidence << lineOf(readout, *entry);
         if (apart.reason.isEmpty())
-            apart.reason = message(sign.words, {told.node.text()});
+            apart.reason = message(sign.words, {readout.node.text()});
     }
     return !apart.evidence.isEmpty();
 }
 
 bool judgeByGenerations(Apart &apart, const QList<SideReport> &all)
 {
-    if (apart.kinship != Kinship::Diverged && apart.kinship != Kinship::Unrelated)
+    if (apart.kinship != Ancestry::Diverged && apart.kinship != Ancestry::Unrelated)
         return false;
-    const bool diverged = apart.kinship == Kinship::Diverged;
+    const bool diverged = apart.kinship == Ancestry::Diverged;
     apart.kind = diverged ? DisconnectCause::SplitBrain : DisconnectCause::UnrelatedData;
     apart.reason = message(
         diverged ? QT_TRANSLATE_NOOP(
             "Core", "split brain: both copies have changed since their last common data generation")
                  : QT_TRANSLATE_NOOP("Core", "the copies have no data generation in common"));
-    for (const SideReport &told : all)
-        apart.evidence << told.machine->drbdGenerations.evidence;
+    for (const SideReport &readout : all)
+        apart.evidence << readout.machine->drbdGenerations.evidence;
     return true;
 }
 
 bool judgeDisconnect(Apart &apart, const QList<SideReport> &all)
 {
-    for (const SideReport &told : all) {
-        const DrbdLogEntry *entry = last(told, DrbdLogKind::Disconnecting);
-        if (!entry || connectionOf(told.side) != DrbdConnection::StandAlone)
+    for (const SideReport &readout : all) {
+        const DrbdLogEntry *entry = last(readout, DrbdLogKind::Disconnecting);
+        if (!entry || connectionOf(readout.side) != DrbdConnection::StandAlone)
             continue;
         apart.kind = DisconnectCause::Disconnected;
-        apart.by = told.node;
+        apart.by = readout.node;
         apart.since = entry->at;
-        apart.sinceBy = told.node;
-        apart.reason = Message::tr("disconnected on %1 by an administrator", {told.node.text()});
-        apart.evidence << lineOf(told, *entry);
+        apart.sinceBy = readout.node;
+        apart.reason = Message::tr("disconnected on %1 by an administrator", {readout.node.text()});
+        apart.evidence << lineOf(readout, *entry);
         return true;
     }
     return false;
@@ -150,11 +151,11 @@ bool judgeDisconnect(Apart &apart, const QList<SideReport> &all)
 
 void judgeStates(Apart &apart, const QList<SideReport> &all)
 {
-    const bool alone = firstOf(all, [](const SideReport &told) {
-        return connectionOf(told.side) == DrbdConnection::StandAlone;
+    const bool alone = firstOf(all, [](const SideReport &readout) {
+        return connectionOf(readout.side) == DrbdConnection::StandAlone;
     });
-    for (const SideReport &told : all)
-        apart.evidence << evidenceOf(*told.machine, told.side);
+    for (const SideReport &readout : all)
+        apart.evidence << evidenceOf(*readout.machine, readout.side);
     apart.kind = alone ? DisconnectCause::Unknown : DisconnectCause::NetworkDown;
     apart.reason = message(
         alone ? QT_TRANSLATE_NOOP("Core",
@@ -165,43 +166,44 @@ void judgeStates(Apart &apart, const QList<SideReport> &all)
 
 void setSince(Apart &apart, const QList<SideReport> &all)
 {
-    for (const SideReport &told : all) {
-        const DrbdLogEntry *lost = last(told, DrbdLogKind::ConnectionLost);
+    for (const SideReport &readout : all) {
+        const DrbdLogEntry *lost = last(readout, DrbdLogKind::ConnectionLost);
         if (!lost || !lost->at.isValid() || (apart.since.isValid() && lost->at >= apart.since))
             continue;
         apart.since = lost->at;
-        apart.sinceBy = told.node;
+        apart.sinceBy = readout.node;
     }
 }
 
 // The peer's log records the role that this side had at the disconnection.
-bool wasPrimary(const SideReport &told, const QList<SideReport> &all)
+bool wasPrimary(const SideReport &readout, const QList<SideReport> &all)
 {
-    if (told.side.role == Role::Primary)
+    if (readout.side.role == Role::Primary)
         return true;
-    return std::ranges::any_of(all, [&told](const SideReport &other) {
-        return other.node != told.node && firstWith(other.log, &DrbdLogEntry::peer, Role::Primary);
+    return std::ranges::any_of(all, [&readout](const SideReport &other) {
+        return other.node != readout.node
+            && firstWith(other.log, &DrbdLogEntry::peer, Role::Primary);
     });
 }
 
 Apart apartOf(QList<SideReport> all)
 {
-    for (SideReport &told : all)
-        told.log = logOf(*told.machine, told.side);
+    for (SideReport &readout : all)
+        readout.log = logOf(*readout.machine, readout.side);
     Apart apart;
     const DrbdResource &any = all.first().side;
     apart.volume = nameOf(any);
     apart.resource = any.name.isEmpty() ? apart.volume : any.name;
     apart.minor = any.minor;
-    for (const SideReport &told : std::as_const(all))
-        apart.sides.insert(told.node,
-                           {told.side.minor, connectionOf(told.side), told.side.role,
-                            told.side.disk, wasPrimary(told, all), changedOn(told, all)});
+    for (const SideReport &readout : std::as_const(all))
+        apart.sides.insert(readout.node,
+                           {readout.side.minor, connectionOf(readout.side), readout.side.role,
+                            readout.side.disk, wasPrimary(readout, all), changedOn(readout, all)});
     apart.kinship = generationRelation(all);
-    const bool judged
+    const bool graded
         = std::ranges::any_of(signs, [&](const Sign &sign) { return judgeByLog(apart, all, sign); })
         || judgeByGenerations(apart, all) || judgeDisconnect(apart, all);
-    if (!judged)
+    if (!graded)
         judgeStates(apart, all);
     setSince(apart, all);
     return apart;
@@ -209,8 +211,8 @@ Apart apartOf(QList<SideReport> all)
 
 bool isApart(const QList<SideReport> &all)
 {
-    return std::ranges::any_of(all, [](const SideReport &told) {
-        const DrbdConnection connection = connectionOf(told.side);
+    return std::ranges::any_of(all, [](const SideReport &readout) {
+        const DrbdConnection connection = connectionOf(readout.side);
         return connection != DrbdConnection::Unknown && connection != DrbdConnection::Unconfigured
             && !isConnected(connection);
     });
@@ -220,8 +222,8 @@ bool isApart(const QList<SideReport> &all)
 QList<Apart> disconnectedResources(const ClusterSnapshot &snapshot)
 {
     QMap<ResourceName, QList<SideReport>> volumes;
-    for (const Teller<DrbdStatus> &node : reportsOfFact(snapshot, &Machine::drbd)) {
-        for (const DrbdResource &side : node.told.resources)
+    for (const NodeFact<DrbdStatus> &node : reportsOfFact(snapshot, &Machine::drbd)) {
+        for (const DrbdResource &side : node.readout.resources)
             volumes[nameOf(side)] << SideReport{node.machine.name, &node.machine, side, {}};
     }
     QList<Apart> found;

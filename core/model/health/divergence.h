@@ -38,7 +38,7 @@ struct Apart {
     QDateTime since; // last contact, by the clock of sinceBy, UTC; invalid: unknown
     NodeName sinceBy;
     Message reason; // one sentence
-    Kinship kinship = Kinship::Unknown; // with the sides in name order
+    Ancestry kinship = Ancestry::Unknown; // with the sides in name order
     QMap<NodeName, DisconnectedSide> sides; // reachable nodes only
     QList<EvidenceRef> evidence; // lines of the kernel log, generations, /proc/drbd
     friend bool operator==(const Apart &, const Apart &) = default;

@@ -23,13 +23,13 @@ DrawnParts::DrawnParts(const ClusterSnapshot &snapshot, const DrawnParts &before
     : m_added(before.m_added)
 {
     for (const Machine &machine : snapshot.machines)
-        m_told.insert(machine.name, machine.on);
+        m_partMap.insert(machine.name, machine.on);
 }
 
 QList<Part> DrawnParts::parts() const
 {
     QList<Part> all = m_added;
-    for (const PartConnections &on : m_told) {
+    for (const PartConnections &on : m_partMap) {
         for (const PartKind kind : {PartKind::Supply, PartKind::Switch}) {
             for (const QString &name : on.*namesOf(kind, false) + on.*namesOf(kind, true)) {
                 if (!all.contains(Part{kind, name}))
@@ -43,29 +43,29 @@ QList<Part> DrawnParts::parts() const
     return all;
 }
 
-QList<Hanger> DrawnParts::consumersOf(const Part &part) const
+QList<PartUser> DrawnParts::consumersOf(const Part &part) const
 {
-    QList<Hanger> hangers;
-    for (auto told = m_told.cbegin(); told != m_told.cend(); ++told) {
+    QList<PartUser> hangers;
+    for (auto partMap = m_partMap.cbegin(); partMap != m_partMap.cend(); ++partMap) {
         for (const bool bmc : {false, true}) {
-            if (((*told).*namesOf(part.kind, bmc)).contains(part.name))
-                hangers << Hanger{told.key(), bmc};
+            if (((*partMap).*namesOf(part.kind, bmc)).contains(part.name))
+                hangers << PartUser{partMap.key(), bmc};
         }
     }
     return hangers;
 }
 
-bool DrawnParts::carries(const Part &part, const Hanger &hanger) const
+bool DrawnParts::carries(const Part &part, const PartUser &hanger) const
 {
-    const PartConnections on = m_told.value(hanger.machine);
+    const PartConnections on = m_partMap.value(hanger.machine);
     const bool own = hanger.bmc && !(on.*namesOf(part.kind, true)).isEmpty();
     return (on.*namesOf(part.kind, own)).contains(part.name);
 }
 
 bool DrawnParts::isSinglePointOfFailure(const Part &part) const
 {
-    return std::ranges::any_of(consumersOf(part), [&](const Hanger &hanger) {
-        return (m_told.value(hanger.machine).*namesOf(part.kind, hanger.bmc)).size() == 1;
+    return std::ranges::any_of(consumersOf(part), [&](const PartUser &hanger) {
+        return (m_partMap.value(hanger.machine).*namesOf(part.kind, hanger.bmc)).size() == 1;
     });
 }
 
@@ -78,7 +78,7 @@ void DrawnParts::add(const Part &part)
 void DrawnParts::remove(const Part &part)
 {
     m_added.removeAll(part);
-    for (PartConnections &on : m_told) {
+    for (PartConnections &on : m_partMap) {
         for (const bool bmc : {false, true})
             (on.*namesOf(part.kind, bmc)).removeAll(part.name);
         join(on, part.kind);
@@ -99,27 +99,27 @@ Expected<void> DrawnParts::rename(const Part &part, const QString &name)
         return failure(ErrorKind::Refused,
                        Message::tr("The name “%1” is already in use.", {wanted}));
     std::ranges::replace(m_added, part, Part{part.kind, wanted});
-    for (PartConnections &on : m_told) {
+    for (PartConnections &on : m_partMap) {
         for (const bool bmc : {false, true})
             std::ranges::replace(on.*namesOf(part.kind, bmc), part.name, wanted);
     }
     return {};
 }
 
-void DrawnParts::hang(const Hanger &hanger, const Part &part)
+void DrawnParts::hang(const PartUser &hanger, const Part &part)
 {
-    const auto on = m_told.find(hanger.machine);
-    if (on == m_told.end() || carries(part, hanger))
+    const auto on = m_partMap.find(hanger.machine);
+    if (on == m_partMap.end() || carries(part, hanger))
         return;
     add(part); // so that the part remains after it is detached again
     ((*on).*namesOf(part.kind, hanger.bmc)) << part.name;
     join(*on, part.kind);
 }
 
-void DrawnParts::detachFromPart(const Hanger &hanger, const Part &part)
+void DrawnParts::detachFromPart(const PartUser &hanger, const Part &part)
 {
-    const auto on = m_told.find(hanger.machine);
-    if (on == m_told.end())
+    const auto on = m_partMap.find(hanger.machine);
+    if (on == m_partMap.end())
         return;
     if (!m_added.contains(part))
         m_added << part;

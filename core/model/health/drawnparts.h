@@ -8,10 +8,10 @@
 namespace Core
 {
 // Something that can be attached to a part: a machine, or only a node's BMC.
-struct Hanger {
+struct PartUser {
     NodeName machine;
     bool bmc = false;
-    friend bool operator==(const Hanger &, const Hanger &) = default;
+    friend bool operator==(const PartUser &, const PartUser &) = default;
 };
 
 // The power supplies and switches being edited by the user. A value type, so earlier states can be
@@ -25,23 +25,23 @@ public:
 
     QList<Part> parts() const; // supplies first, by name
     // A node's BMC is on the same part unless it is listed separately.
-    QList<Hanger> consumersOf(const Part &part) const;
-    bool carries(const Part &part, const Hanger &hanger) const;
+    QList<PartUser> consumersOf(const Part &part) const;
+    bool carries(const Part &part, const PartUser &hanger) const;
     // Whether a machine or BMC depends on this part and on no other of its kind.
     bool isSinglePointOfFailure(const Part &part) const;
-    const QMap<NodeName, PartConnections> &told() const { return m_told; } // to be saved
+    const QMap<NodeName, PartConnections> &partMap() const { return m_partMap; } // to be saved
 
     void add(const Part &part);
     void remove(const Part &part);
     // Fails with Refused if the name is empty, is used by another part, or cannot be stored.
     Expected<void> rename(const Part &part, const QString &name);
-    void hang(const Hanger &hanger, const Part &part); // keeps existing attachments
-    void detachFromPart(const Hanger &hanger, const Part &part);
+    void hang(const PartUser &hanger, const Part &part); // keeps existing attachments
+    void detachFromPart(const PartUser &hanger, const Part &part);
 
     friend bool operator==(const DrawnParts &, const DrawnParts &) = default;
 
 private:
-    QMap<NodeName, PartConnections> m_told;
+    QMap<NodeName, PartConnections> m_partMap;
     QList<Part> m_added;
 };
 } // namespace Core

@@ -80,10 +80,10 @@ bool guestsOnBothNodes(const ClusterSnapshot &snapshot)
     return hosts.size() > 1;
 }
 
-void judge(QList<Finding> &findings, const Teller<DrbdConfig> &node,
+void judge(QList<Finding> &findings, const NodeFact<DrbdConfig> &node,
            const ClusterSnapshot &snapshot)
 {
-    const QList<DrbdResourceConfig> &resources = node.told.resources;
+    const QList<DrbdResourceConfig> &resources = node.readout.resources;
     const bool isManaged
         = !kindOf(snapshot).whyDrbdRoleIsFixed(node.machine.name, snapshot).isEmpty();
     for (const DrbdResourceConfig &resource : resources)
@@ -106,11 +106,11 @@ QMap<QString, QString> values(const DrbdResourceConfig &resource)
     return all;
 }
 
-void judgeDifferences(QList<Finding> &findings, const Teller<DrbdConfig> &a,
-                      const Teller<DrbdConfig> &b)
+void judgeDifferences(QList<Finding> &findings, const NodeFact<DrbdConfig> &a,
+                      const NodeFact<DrbdConfig> &b)
 {
-    for (const DrbdResourceConfig &resource : a.told.resources) {
-        const DrbdResourceConfig *other = resourceNamed(b.told, resource.name);
+    for (const DrbdResourceConfig &resource : a.readout.resources) {
+        const DrbdResourceConfig *other = resourceNamed(b.readout, resource.name);
         if (other && resource.hosts == other->hosts && values(resource) == values(*other))
             continue;
         findings << finding("drbd.differs", Severity::Warning,
@@ -141,8 +141,8 @@ QList<Finding> merged(const QList<Finding> &findings)
 QList<Finding> drbdFindings(const ClusterSnapshot &snapshot)
 {
     QList<Finding> findings;
-    const std::vector<Teller<DrbdConfig>> nodes = reportsOfFact(snapshot, &Machine::drbdConfig);
-    for (const Teller<DrbdConfig> &node : nodes)
+    const std::vector<NodeFact<DrbdConfig>> nodes = reportsOfFact(snapshot, &Machine::drbdConfig);
+    for (const NodeFact<DrbdConfig> &node : nodes)
         judge(findings, node, snapshot);
     if (nodes.size() == 2 && peerOf(snapshot, nodes[0].machine.name) == nodes[1].machine.name)
         judgeDifferences(findings, nodes[0], nodes[1]);

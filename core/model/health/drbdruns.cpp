@@ -34,7 +34,7 @@ DrbdRuns lastRuns(const ReplicationView &resource, const ClusterSnapshot &snapsh
         DrbdRuns own;
         for (const DrbdLogEntry &entry : entriesAbout(side->name, side->minor, *log))
             take(own, entry);
-        runs.told = true;
+        runs.logWasRead = true;
         runs.resync = std::max(runs.resync, own.resync);
         if (own.verify > runs.verify) {
             runs.verify = own.verify;

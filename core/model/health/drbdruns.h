@@ -9,7 +9,7 @@ namespace Core
 // The last finished resync and verify of a resource, from the kernel logs of the reachable nodes.
 // Times are UTC by a node's clock, and invalid if the logs have no such run.
 struct DrbdRuns {
-    bool told = false; // at least one log was read
+    bool logWasRead = false; // at least one log was read
     QDateTime resync;
     QDateTime verify;
     Bytes differing; // what that verify found

@@ -218,8 +218,8 @@ Problems problemsOfEachGuest(const QList<GuestView> &guests, const ClusterSnapsh
     GuestGroup unwatched(QT_TRANSLATE_N_NOOP("Core", "%n guest(s) may be paused"));
     GuestGroup stopped(resources ? QT_TRANSLATE_N_NOOP("Core", "%n resource(s) not running")
                                  : QT_TRANSLATE_N_NOOP("Core", "%n guest(s) not running"));
-    GuestGroup unseen(resources ? QT_TRANSLATE_N_NOOP("Core", "State of %n resource(s) unknown")
-                                : QT_TRANSLATE_N_NOOP("Core", "State of %n guest(s) unknown"));
+    GuestGroup notSeen(resources ? QT_TRANSLATE_N_NOOP("Core", "State of %n resource(s) unknown")
+                                 : QT_TRANSLATE_N_NOOP("Core", "State of %n guest(s) unknown"));
     Problems doubled;
     Problems frozen;
     Problems doubtful;
@@ -233,7 +233,7 @@ Problems problemsOfEachGuest(const QList<GuestView> &guests, const ClusterSnapsh
         else if (isMissing(guest) && (guest.state == GuestState::Stopped || hasFailed(guest)))
             stopped.add(guest, stoppedGuest(guest, snapshot));
         else if (isMissing(guest))
-            unseen.add(guest, unseenGuest(guest, snapshot));
+            notSeen.add(guest, unseenGuest(guest, snapshot));
         else if (!guest.hosts.isEmpty() && guest.state == GuestState::Unknown)
             unwatched.add(guest, unwatchedGuest(guest));
         else if (guest.mayRunTwice)
@@ -242,7 +242,7 @@ Problems problemsOfEachGuest(const QList<GuestView> &guests, const ClusterSnapsh
                                    secondInstanceDoubt(guest, snapshot));
     }
     return doubled + halted.problems() + frozen + unwatched.problems()
-        + withFailureSummary(stopped.problems(), snapshot) + unseen.problems() + doubtful;
+        + withFailureSummary(stopped.problems(), snapshot) + notSeen.problems() + doubtful;
 }
 
 // Pacemaker reports the resources of all nodes.

@@ -110,8 +110,8 @@ QList<Finding> hostFindings(const HostsByNode &hosts)
 QList<Finding> hostFindings(const ClusterSnapshot &snapshot)
 {
     HostsByNode hosts;
-    for (const Teller<HostSettings> &node : reportsOfFact(snapshot, &Machine::hostSettings))
-        hosts.insert(node.machine.name, node.told);
+    for (const NodeFact<HostSettings> &node : reportsOfFact(snapshot, &Machine::hostSettings))
+        hosts.insert(node.machine.name, node.readout);
     QList<Finding> findings = hostFindings(hosts);
     for (Finding &finding : findings)
         finding.evidence << machineOf(snapshot, finding.about).hostSettings.evidence;

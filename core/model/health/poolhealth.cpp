@@ -125,10 +125,11 @@ void addPoolFaults(PoolStatus &status, const Machine &node)
 // The storages with a disk that a job replicates.
 QList<Storage> replicatedStorages(const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
+    const std::vector<NodeFact<GuestStorage>> nodes
+        = reportsOfFact(snapshot, &Machine::guestStorage);
     if (nodes.empty())
         return {};
-    const GuestStorage &files = nodes.front().told;
+    const GuestStorage &files = nodes.front().readout;
     QSet<int> guests;
     for (const GuestCopy &job : files.copies)
         guests << job.guest;

@@ -16,7 +16,7 @@ namespace
 QList<EvidenceRef> recordEvidence(const ClusterSnapshot &snapshot)
 {
     QList<EvidenceRef> evidence;
-    for (const Teller<RepairRecords> &node : reportsOfFact(snapshot, &Machine::repairRecords))
+    for (const NodeFact<RepairRecords> &node : reportsOfFact(snapshot, &Machine::repairRecords))
         evidence << node.evidence;
     return evidence;
 }

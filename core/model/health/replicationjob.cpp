@@ -40,50 +40,50 @@ std::optional<std::chrono::seconds> allowedAge(const QString &schedule, const Pv
     return interval + std::clamp<seconds>(interval, 15min, 2h) + 2 * copy.duration;
 }
 
-void judgeAge(ReplicationJob &judged, const GuestCopy &job, const PveCopy &copy)
+void judgeAge(ReplicationJob &graded, const GuestCopy &job, const PveCopy &copy)
 {
     const std::optional<std::chrono::seconds> allowed = allowedAge(job.schedule, copy);
-    if (!judged.age)
+    if (!graded.age)
         return;
     if (!allowed) {
-        judged.detail
+        graded.detail
             = Message::tr("the replication schedule “%1” cannot be evaluated", {job.schedule});
-    } else if (*judged.age > *allowed) {
-        judged.state = ReplicaState::Overdue;
-        judged.detail
-            = Message::tr("the replica is %1 old (schedule: %2)", {*judged.age, job.schedule});
+    } else if (*graded.age > *allowed) {
+        graded.state = ReplicaState::Overdue;
+        graded.detail
+            = Message::tr("the replica is %1 old (schedule: %2)", {*graded.age, job.schedule});
     } else {
-        judged.state = ReplicaState::Current;
-        judged.detail = {};
+        graded.state = ReplicaState::Current;
+        graded.detail = {};
     }
 }
 
-Message failureDetail(const ReplicationJob &judged, const PveCopy &copy)
+Message failureDetail(const ReplicationJob &graded, const PveCopy &copy)
 {
     const QString error = copy.reason();
     const Message failed = error.isEmpty() ? Message::tr("replication failed")
                                            : Message::tr("replication failed: %1", {error});
-    if (!judged.age)
+    if (!graded.age)
         return failed;
-    return Message::tr("the replica is %1 old; %2", {*judged.age, MessageList{failed}});
+    return Message::tr("the replica is %1 old; %2", {*graded.age, MessageList{failed}});
 }
 
-void judgeState(ReplicationJob &judged, const GuestCopy &job, const PveCopy &copy)
+void judgeState(ReplicationJob &graded, const GuestCopy &job, const PveCopy &copy)
 {
-    judged.hasReplica = copy.last.has_value();
+    graded.hasReplica = copy.last.has_value();
     if (copy.last && copy.readAt.isValid()) {
         const std::chrono::seconds age(std::max<qint64>(copy.last->secsTo(copy.readAt), 0));
-        judged.age = age < 2min ? age : std::chrono::floor<std::chrono::minutes>(age);
+        graded.age = age < 2min ? age : std::chrono::floor<std::chrono::minutes>(age);
     }
     if (copy.failures > 0) {
-        judged.state = ReplicaState::Failing;
-        judged.detail = failureDetail(judged, copy);
+        graded.state = ReplicaState::Failing;
+        graded.detail = failureDetail(graded, copy);
     } else if (!copy.last) {
-        judged.state = ReplicaState::FirstRun;
-        judged.detail = copy.running ? Message::tr("the first replication is still running")
+        graded.state = ReplicaState::FirstRun;
+        graded.detail = copy.running ? Message::tr("the first replication is still running")
                                      : Message::tr("the first replication has not completed");
     } else {
-        judgeAge(judged, job, copy);
+        judgeAge(graded, job, copy);
     }
 }
 
@@ -172,10 +172,11 @@ Verdict someReplicasBehind(QList<ReplicationJob> jobs)
 
 QList<GuestCopy> replicationJobsOf(const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
+    const std::vector<NodeFact<GuestStorage>> nodes
+        = reportsOfFact(snapshot, &Machine::guestStorage);
     if (nodes.empty())
         return {};
-    const GuestStorage &files = nodes.front().told;
+    const GuestStorage &files = nodes.front().readout;
     QList<GuestCopy> jobs = files.copies;
     jobs.removeIf([&files](const GuestCopy &job) { return !files.settings.contains(job.guest); });
     return jobs;
@@ -190,30 +191,30 @@ const GuestCopy *replicationTo(int guest, const NodeName &target, const GuestSto
 
 ReplicationJob judgeReplication(const GuestCopy &job, const ClusterSnapshot &snapshot)
 {
-    ReplicationJob judged{.guest = job.guest,
+    ReplicationJob graded{.guest = job.guest,
                           .detail = Message::tr("the time of the last replication to %1 is unknown",
                                                 {job.target.text()})};
-    for (const Teller<PveCopies> &node : reportsOfFact(snapshot, &Machine::pveCopies)) {
-        const PveCopy *copy = runTo(job.target, job.guest, node.told);
+    for (const NodeFact<PveCopies> &node : reportsOfFact(snapshot, &Machine::pveCopies)) {
+        const PveCopy *copy = runTo(job.target, job.guest, node.readout);
         if (!copy)
             continue;
-        judged.evidence << node.evidence;
-        judgeState(judged, job, *copy);
+        graded.evidence << node.evidence;
+        judgeState(graded, job, *copy);
         break;
     }
     if (job.disabled) {
-        judged.state = ReplicaState::Disabled;
-        judged.detail = judged.age
-            ? Message::tr("the replica is %1 old, and its job is disabled", {*judged.age})
+        graded.state = ReplicaState::Disabled;
+        graded.detail = graded.age
+            ? Message::tr("the replica is %1 old, and its job is disabled", {*graded.age})
             : Message::tr("its replication job is disabled");
     }
-    return judged;
+    return graded;
 }
 
 const PveCopy *lastRunOf(const GuestCopy &job, const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveCopies> &node : reportsOfFact(snapshot, &Machine::pveCopies)) {
-        if (const PveCopy *run = runTo(job.target, job.guest, node.told))
+    for (const NodeFact<PveCopies> &node : reportsOfFact(snapshot, &Machine::pveCopies)) {
+        if (const PveCopy *run = runTo(job.target, job.guest, node.readout))
             return run;
     }
     return nullptr;
@@ -252,10 +253,11 @@ SentReplicas replicasSentBy(const Machine &source)
 
 LocalDisks localDisksOf(int guest, const NodeName &target, const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
+    const std::vector<NodeFact<GuestStorage>> nodes
+        = reportsOfFact(snapshot, &Machine::guestStorage);
     if (nodes.empty())
         return {};
-    const GuestStorage &files = nodes.front().told;
+    const GuestStorage &files = nodes.front().readout;
     const GuestCopy *job = replicationTo(guest, target, files);
     const bool hasReplica = job && !job->disabled && judgeReplication(*job, snapshot).hasReplica;
     LocalDisks disks;
@@ -275,10 +277,11 @@ LocalDisks localDisksOf(int guest, const NodeName &target, const ClusterSnapshot
 
 QList<UnreplicatedGuest> unreplicatedGuestsOf(const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
+    const std::vector<NodeFact<GuestStorage>> nodes
+        = reportsOfFact(snapshot, &Machine::guestStorage);
     if (nodes.empty())
         return {};
-    const GuestStorage &files = nodes.front().told;
+    const GuestStorage &files = nodes.front().readout;
     QMap<int, UnreplicatedGuest> guests;
     for (const GuestDisk &disk : files.disks) {
         const Storage storage = storageOfDisk(disk, files);
@@ -341,9 +344,9 @@ Expected<void> replicationIsCurrent(const ClusterSnapshot &snapshot)
     }
     QList<ReplicationJob> behind;
     for (const GuestCopy &job : jobs) {
-        const ReplicationJob judged = judgeReplication(job, snapshot);
-        if (judged.state != ReplicaState::Current && judged.state != ReplicaState::Disabled)
-            behind << judged;
+        const ReplicationJob graded = judgeReplication(job, snapshot);
+        if (graded.state != ReplicaState::Current && graded.state != ReplicaState::Disabled)
+            behind << graded;
     }
     const Verdict verdict = withPoolHealth(behind.isEmpty() ? Verdict{.state = VerdictState::Ok}
                                                             : someReplicasBehind(behind),

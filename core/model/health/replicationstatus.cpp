@@ -35,7 +35,7 @@ JobStatus statusOfJob(const GuestCopy &job, const ClusterSnapshot &snapshot)
 {
     JobStatus status{.job = job,
                      .source = replicationSourceOf(job.guest, snapshot),
-                     .judged = judgeReplication(job, snapshot)};
+                     .graded = judgeReplication(job, snapshot)};
     if (const PveCopy *run = lastRunOf(job, snapshot)) {
         status.run = *run;
         status.replicaAt = run->last;
@@ -75,8 +75,8 @@ Message JobStatus::details() const
 {
     if (run && !run->error.isEmpty())
         return message("%1", {run->reason()});
-    return judged.state == ReplicaState::Unknown
-        ? Message::tr("unknown: %1", {MessageList{judged.detail}})
+    return graded.state == ReplicaState::Unknown
+        ? Message::tr("unknown: %1", {MessageList{graded.detail}})
         : Message();
 }
 
@@ -86,7 +86,7 @@ QList<JobStatus> jobStatusesOf(const ClusterSnapshot &snapshot)
     for (const GuestCopy &job : replicationJobsOf(snapshot))
         statuses << statusOfJob(job, snapshot);
     std::ranges::stable_sort(statuses, {}, [](const JobStatus &status) {
-        return std::pair(-int(status.judged.state), status.job.guest);
+        return std::pair(-int(status.graded.state), status.job.guest);
     });
     return statuses;
 }
@@ -112,8 +112,8 @@ Message replicaStateName(ReplicaState state)
 
 NodeName replicationSourceOf(int guest, const ClusterSnapshot &snapshot)
 {
-    for (const Teller<VmPlacements> &node : reportsOfFact(snapshot, &Machine::placements)) {
-        if (const VmPlacement *placement = firstWith(node.told, &VmPlacement::id, guest))
+    for (const NodeFact<VmPlacements> &node : reportsOfFact(snapshot, &Machine::placements)) {
+        if (const VmPlacement *placement = firstWith(node.readout, &VmPlacement::id, guest))
             return placement->node;
     }
     return {};

@@ -10,7 +10,7 @@ namespace Core
 struct JobStatus {
     GuestCopy job;
     NodeName source; // the guest's node; empty: unknown
-    ReplicationJob judged;
+    ReplicationJob graded;
     std::optional<PveCopy> run = {}; // none: the source does not report the job
     std::optional<QDateTime> replicaAt = {}; // also known while the source is offline
     std::optional<QDateTime> nextRun = {}; // in the past: waiting for the scheduler

@@ -31,7 +31,7 @@ VerdictState nodeState(const Machine &machine, const ClusterSnapshot &snapshot)
 VerdictState quorumServerState(const ClusterSnapshot &snapshot)
 {
     VerdictState state = VerdictState::Unknown;
-    for (const Teller<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
+    for (const NodeFact<QuorumState> &node : reportsOfFact(snapshot, &Machine::quorum)) {
         const std::optional<bool> counts = countsQuorumDisk(node.machine, snapshot);
         if (counts == false)
             return VerdictState::Warning;
@@ -58,17 +58,17 @@ VerdictState endsState(const Link &link, const ClusterSnapshot &snapshot)
 {
     bool up = false;
     bool down = false;
-    bool unseen = false;
+    bool notSeen = false;
     for (auto end = link.ends.cbegin(); end != link.ends.cend(); ++end) {
         const bool isEndKnown = isObserverReachable(end.key(), snapshot) && end->known()
             && end->value->up.has_value();
-        unseen = unseen || !isEndKnown;
+        notSeen = notSeen || !isEndKnown;
         up = up || (isEndKnown && *end->value->up);
         down = down || (isEndKnown && !*end->value->up);
     }
     if (down)
         return up ? VerdictState::Warning : VerdictState::Bad;
-    return up && !unseen ? VerdictState::Ok : VerdictState::Unknown;
+    return up && !notSeen ? VerdictState::Ok : VerdictState::Unknown;
 }
 } // namespace
 

@@ -43,11 +43,11 @@ bool isEnd(DrbdLogKind kind)
         || kind == DrbdLogKind::ConnectionLost;
 }
 
-VerifyHistory historyOf(const Teller<DrbdLog> &node, const ResourceName &resource, int minor)
+VerifyHistory historyOf(const NodeFact<DrbdLog> &node, const ResourceName &resource, int minor)
 {
     VerifyHistory history;
     history.evidence = node.evidence;
-    for (const VerifyRun &run : verifyRuns(node.told, resource, minor)) {
+    for (const VerifyRun &run : verifyRuns(node.readout, resource, minor)) {
         if (!run.complete)
             continue;
         history.before = history.last;
@@ -129,10 +129,10 @@ VerifyHistory verifyHistory(const ClusterSnapshot &snapshot, const ResourceName 
                             int minor)
 {
     VerifyHistory newest;
-    for (const Teller<DrbdLog> &node : reportsOfFact(snapshot, &Machine::drbdLog)) {
-        const VerifyHistory told = historyOf(node, resource, minor);
-        if (told.last && (!newest.last || newest.last->ended < told.last->ended))
-            newest = told;
+    for (const NodeFact<DrbdLog> &node : reportsOfFact(snapshot, &Machine::drbdLog)) {
+        const VerifyHistory readout = historyOf(node, resource, minor);
+        if (readout.last && (!newest.last || newest.last->ended < readout.last->ended))
+            newest = readout;
     }
     return newest;
 }

@@ -89,11 +89,11 @@ QList<DrillGuest> Drill::guests() const
 {
     QList<DrillGuest> guests;
     for (const GuestFate &fate : m_prediction.guests)
-        guests << judged(fate);
+        guests << graded(fate);
     return guests;
 }
 
-DrillGuest Drill::judged(const GuestFate &fate) const
+DrillGuest Drill::graded(const GuestFate &fate) const
 {
     DrillGuest guest{fate, {}, {}};
     for (const Consequence &line : m_prediction.timeline) {

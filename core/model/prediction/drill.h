@@ -37,7 +37,7 @@ public:
     VerdictState state() const; // over all guests
 
 private:
-    DrillGuest judged(const GuestFate &fate) const;
+    DrillGuest graded(const GuestFate &fate) const;
 
     Prediction m_prediction;
     QDateTime m_began;

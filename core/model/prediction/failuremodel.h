@@ -24,11 +24,11 @@ private:
     LostParts lossOf(const QList<Failure> &failures) const;
     // Updates the fate of one running guest.
     using Decide = std::function<void(const GuestView &guest, GuestFate &fate)>;
-    void decide(Prediction &told, const Decide &one) const;
-    void cutClusterLink(Prediction &told) const;
-    void loseUsersNetwork(Prediction &told, const QList<NodeName> &nodes) const;
-    void predictWithBothNodes(Prediction &told, const LostParts &loss) const;
-    void predictWithoutDisk(Prediction &told, bool apart) const;
+    void decide(Prediction &predictedResult, const Decide &one) const;
+    void cutClusterLink(Prediction &predictedResult) const;
+    void loseUsersNetwork(Prediction &predictedResult, const QList<NodeName> &nodes) const;
+    void predictWithBothNodes(Prediction &predictedResult, const LostParts &loss) const;
+    void predictWithoutDisk(Prediction &predictedResult, bool apart) const;
 
     const ClusterSnapshot &m_snapshot;
     const ClusterKind &m_kind;

@@ -66,9 +66,9 @@ void setRange(Forecast &forecast, const QList<SyncSample> &samples)
         slowest.bytesPerSecond = std::min(slowest.bytesPerSecond, rate.bytesPerSecond);
         fastest.bytesPerSecond = std::max(fastest.bytesPerSecond, rate.bytesPerSecond);
     }
-    const double unseen = double(expected.count()) / double((expected + seen).count());
+    const double notSeen = double(expected.count()) / double((expected + seen).count());
     const Milliseconds margin = std::max<Milliseconds>(
-        2s, Milliseconds(std::llround(double(expected.count()) * unseen / 2)));
+        2s, Milliseconds(std::llround(double(expected.count()) * notSeen / 2)));
     const Milliseconds soonest = timeToCopy(forecast.left, fastest).value_or(expected);
     forecast.earliest = std::max<Milliseconds>(0ms, std::min(soonest, expected - margin));
     if (const auto last = timeToCopy(forecast.left, slowest))

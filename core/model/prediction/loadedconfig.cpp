@@ -33,8 +33,8 @@ bool votesContradictMasterWins(const ClusterSnapshot &snapshot)
     if (!snapshot.configuration || !snapshot.configuration->quorumDisk
         || !hasMasterWins(*snapshot.configuration->quorumDisk))
         return false;
-    const auto hasVote = [](const Teller<QuorumState> &node) {
-        return node.told.quorumDeviceVotes.value_or(0) > 0;
+    const auto hasVote = [](const NodeFact<QuorumState> &node) {
+        return node.readout.quorumDeviceVotes.value_or(0) > 0;
     };
     return std::ranges::count_if(reportsOfFact(snapshot, &Machine::quorum), hasVote) > 1;
 }

@@ -22,7 +22,7 @@ struct LostParts {
 Consequence quorumAfter(const NodeName &observer, const LostParts &loss,
                         const ClusterSnapshot &snapshot);
 // Both nodes keep quorum, and nothing decides which one survives.
-void fenceEachOther(Prediction &told);
+void fenceEachOther(Prediction &predictedResult);
 Consequence wonFenceRace(const NodeName &winner);
 Consequence fenceLoop();
 
@@ -37,19 +37,21 @@ public:
     }
 
     // The prediction must have one fate for each guest, in the same order.
-    void loseNode(Prediction &told, const LostParts &loss) const;
+    void loseNode(Prediction &predictedResult, const LostParts &loss) const;
 
 private:
-    template <typename Decide> void decide(Prediction &told, const Decide &one) const
+    template <typename Decide> void decide(Prediction &predictedResult, const Decide &one) const
     {
         for (qsizetype i = 0; i < m_guests.size(); ++i)
-            one(m_guests[i], told.guests[i]);
+            one(m_guests[i], predictedResult.guests[i]);
     }
-    void loseQuorum(Prediction &told, const NodeName &lost, const NodeName &stays) const;
+    void loseQuorum(Prediction &predictedResult, const NodeName &lost, const NodeName &stays) const;
     SurvivorChecks checkSurvivor(const LostParts &loss, const NodeName &stays) const;
-    void withoutSurvivor(Prediction &told, const LostParts &loss, const Consequence &why) const;
-    void raceToFence(Prediction &told, const LostParts &loss) const;
-    void failOver(Prediction &told, const SurvivorChecks &checks, const NodeName &stays) const;
+    void withoutSurvivor(Prediction &predictedResult, const LostParts &loss,
+                         const Consequence &why) const;
+    void raceToFence(Prediction &predictedResult, const LostParts &loss) const;
+    void failOver(Prediction &predictedResult, const SurvivorChecks &checks,
+                  const NodeName &stays) const;
     Consequence survivor(const NodeName &lost, const NodeName &stays) const;
 
     const ClusterSnapshot &m_snapshot;

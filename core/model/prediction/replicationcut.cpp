@@ -47,10 +47,10 @@ bool isPrimaryOnBoth(const ReplicationView &copy)
 
 bool fencesOnCut(const ReplicationView &copy, const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<DrbdConfig>> nodes = reportsOfFact(snapshot, &Machine::drbdConfig);
+    const std::vector<NodeFact<DrbdConfig>> nodes = reportsOfFact(snapshot, &Machine::drbdConfig);
     const ResourceName name(copy.name.text().section(u'/', 0, 0)); // without the volume
-    const auto fences = [&name](const Teller<DrbdConfig> &node) {
-        const DrbdResourceConfig *resource = resourceNamed(node.told, name);
+    const auto fences = [&name](const NodeFact<DrbdConfig> &node) {
+        const DrbdResourceConfig *resource = resourceNamed(node.readout, name);
         return resource && fencesPeer(*resource);
     };
     return replicates(copy) && isPrimaryOnBoth(copy) && std::ranges::any_of(nodes, fences);
@@ -65,8 +65,8 @@ struct Copies {
         names << copy.name.text();
         evidence << copy.evidence;
     }
-    void tell(QList<Consequence> &lines, VerdictState state, const char *rule,
-              const char *words) const
+    void inform(QList<Consequence> &lines, VerdictState state, const char *rule,
+                const char *words) const
     {
         if (names.isEmpty())
             return;
@@ -107,20 +107,21 @@ QList<Consequence> afterCut(const QList<GuestView> &guests, const QList<Replicat
             diverging.add(copy);
     }
     QList<Consequence> lines;
-    contested.tell(lines, VerdictState::Warning, "rule 18",
-                   QT_TRANSLATE_NOOP("Core",
-                                     "split-brain risk: guests on both nodes write to %1, and only "
-                                     "one node's writes can be kept"));
+    contested.inform(
+        lines, VerdictState::Warning, "rule 18",
+        QT_TRANSLATE_NOOP("Core",
+                          "split-brain risk: guests on both nodes write to %1, and only "
+                          "one node's writes can be kept"));
     if (!diverging.names.isEmpty()) {
         Copies unplaced{writers.unplaced, diverging.evidence};
-        unplaced.tell(
+        unplaced.inform(
             lines, VerdictState::Unknown, "rule 18",
             QT_TRANSLATE_NOOP("Core", "the DRBD resources used by %1 could not be identified"));
     }
-    diverging.tell(lines, VerdictState::Warning, "rule 14", copiesDiverge);
-    behind.tell(lines, VerdictState::Ok, "rule 16",
-                QT_TRANSLATE_NOOP(
-                    "Core", "both nodes keep running, and %1 resyncs when the link is restored"));
+    diverging.inform(lines, VerdictState::Warning, "rule 14", copiesDiverge);
+    behind.inform(lines, VerdictState::Ok, "rule 16",
+                  QT_TRANSLATE_NOOP(
+                      "Core", "both nodes keep running, and %1 resyncs when the link is restored"));
     return lines;
 }
 
@@ -148,10 +149,11 @@ void cutReplicationLink(Prediction &prediction, const QList<GuestView> &guests,
     });
     if (fenced.names.isEmpty())
         return;
-    fenced.tell(prediction.timeline, VerdictState::Warning, "rule 14",
-                QT_TRANSLATE_NOOP("Core",
-                                  "DRBD suspends writes to %1 until one node has fenced the other; "
-                                  "the guests of the fenced node are interrupted"));
+    fenced.inform(
+        prediction.timeline, VerdictState::Warning, "rule 14",
+        QT_TRANSLATE_NOOP("Core",
+                          "DRBD suspends writes to %1 until one node has fenced the other; "
+                          "the guests of the fenced node are interrupted"));
     for (GuestFate &fate : prediction.guests)
         setFate(fate, Fate::Unknown, "rule 14",
                 QT_TRANSLATE_NOOP("Core", "the surviving node cannot be predicted"));

@@ -92,12 +92,13 @@ Takeover::Takeover(const ClusterSnapshot &snapshot, const QList<ReplicationView>
     }
     for (const Apart &apart : disconnectedResources(snapshot))
         m_apartSince.insert(apart.volume, apart.since);
-    for (const Teller<PhysicalVolumes> &one : reportsOfFact(snapshot, &Machine::physicalVolumes))
+    for (const NodeFact<PhysicalVolumes> &one : reportsOfFact(snapshot, &Machine::physicalVolumes))
         takeGroups(one);
-    const std::vector<Teller<GuestStorage>> files = reportsOfFact(snapshot, &Machine::guestStorage);
+    const std::vector<NodeFact<GuestStorage>> files
+        = reportsOfFact(snapshot, &Machine::guestStorage);
     if (files.empty())
         return;
-    m_files = &files.front().told;
+    m_files = &files.front().readout;
     m_filesSeen = files.front().evidence;
     for (const Storage &storage : m_files->storages)
         m_storages.insert(storage.id, storage);
@@ -106,7 +107,7 @@ Takeover::Takeover(const ClusterSnapshot &snapshot, const QList<ReplicationView>
 }
 
 // LVM reports nothing on a Secondary, so the report of one node is enough.
-void Takeover::takeGroups(const Teller<PhysicalVolumes> &by)
+void Takeover::takeGroups(const NodeFact<PhysicalVolumes> &by)
 {
     QHash<QString, qsizetype> devices = m_devices;
     for (qsizetype i = 0; i < m_copies.size(); ++i) {
@@ -114,7 +115,7 @@ void Takeover::takeGroups(const Teller<PhysicalVolumes> &by)
         if (side != m_copies[i].sides.cend() && side->minor != m_copies[i].minor)
             devices.insert(QStringLiteral("/dev/drbd%1").arg(side->minor), i);
     }
-    for (const PhysicalVolume &volume : by.told) {
+    for (const PhysicalVolume &volume : by.readout) {
         const qsizetype at = devices.value(volume.device, -1);
         if (volume.group.isEmpty() || (at < 0 && m_groups.contains(volume.group)))
             continue;

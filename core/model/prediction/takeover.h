@@ -30,7 +30,7 @@ public:
 
 private:
     const ReplicationView *below(const GuestDisk &disk) const; // null: not on a known resource
-    void takeGroups(const Teller<PhysicalVolumes> &by);
+    void takeGroups(const NodeFact<PhysicalVolumes> &by);
     void checkReplicaJob(GuestFate &fate, const NodeName &to) const;
     bool isCopied(int guest, const NodeName &to) const; // by storage replication
     void checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const NodeName &to,

@@ -15,5 +15,5 @@ void setFate(GuestFate &guest, Fate fate, const char *rule, const char *why,
 // Takes the outcome from a stack's answer, which does not name the guest.
 void adopt(GuestFate &guest, const GuestFate &answer);
 // One entry for each group of guests that share a fate and its reason.
-void appendGuestOutcomes(Prediction &told, const std::optional<TimeRange> &restarted);
+void appendGuestOutcomes(Prediction &predictedResult, const std::optional<TimeRange> &restarted);
 } // namespace Core

@@ -100,11 +100,11 @@ Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QStrin
             return cycled;
         return executed(shell, victim, visibleScript("systemctl start pacemaker"))
             .and_then([&] { return cycled; })
-            .and_then([&]() -> Expected<void> { return unseen(wrongOutlet); });
+            .and_then([&]() -> Expected<void> { return notMet(wrongOutlet); });
     };
     step.verify = [=](Shell &shell) -> Expected<void> {
         if (keptRunning(shell, victim, bootId))
-            return unseen(wrongOutlet);
+            return notMet(wrongOutlet);
         return {};
     };
     const NodeName peer = spec.peerOf(victim).name;

@@ -114,14 +114,14 @@ Step cycleOutletStep(const SetupSpec &spec, const NodeName &victim, const QStrin
     const auto execute = [=](Shell &shell) -> Expected<void> {
         Expected<void> cycled = executed(shell, peer, cycle);
         if (!cycled && executed(shell, victim, restore))
-            return unseen(Message::tr("%1 did not complete the power cycle, and the outlet is on "
+            return notMet(Message::tr("%1 did not complete the power cycle, and the outlet is on "
                                       "again. If %1 rebooted, swap the outlets. Then reboot %2.",
                                       {peer.text(), victim.text()}));
         return cycled;
     };
     const auto verify = [=](Shell &shell) -> Expected<void> {
         if (keptRunning(shell, victim, bootId))
-            return unseen(
+            return notMet(
                 Message::tr("%1 kept running: the outlet is wrong, or the server has a second "
                             "power supply. Reboot %1 so that it rejoins the cluster.",
                             {victim.text()}));

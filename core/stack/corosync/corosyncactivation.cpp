@@ -24,8 +24,8 @@ void findWriters(CorosyncDraft &draft)
         if (machine.kind != MachineKind::Node)
             continue;
         const QuorumState *quorum = freshFact(machine, machine.quorum);
-        const bool told = freshFact(machine, machine.configFile);
-        const bool writes = told && (!draft.shared || (quorum && quorum->quorate));
+        const bool readout = freshFact(machine, machine.configFile);
+        const bool writes = readout && (!draft.shared || (quorum && quorum->quorate));
         if (quorum)
             draft.members << machine.name;
         if (writes && (!draft.shared || draft.writers.isEmpty()))
@@ -60,7 +60,7 @@ QByteArray committedOn(const NodeName &node, const ClusterSnapshot &snapshot)
 void checkOpened(CorosyncDraft &draft)
 {
     const auto isOpened = [&](const NodeName &node) {
-        return committedOn(node, draft.snapshot) == draft.wish.openedSha256;
+        return committedOn(node, draft.snapshot) == draft.userReq.openedSha256;
     };
     if (draft.writers.isEmpty())
         return;
@@ -69,7 +69,7 @@ void checkOpened(CorosyncDraft &draft)
             "conf.changed",
             Message::tr("%2 on %1 has been modified by someone else since it was opened",
                         {draft.writers.first().text(), QString::fromLatin1(fileName)}));
-    if (draft.wish.openedSha256 == sha256Of(draft.wish.text))
+    if (draft.userReq.openedSha256 == sha256Of(draft.userReq.text))
         draft.block("conf.same", Message::tr("There is nothing to change"));
     for (const NodeName &node : std::as_const(draft.writers)) {
         if (!isOpened(node))
@@ -82,8 +82,8 @@ void checkOpened(CorosyncDraft &draft)
 
 void checkText(CorosyncDraft &draft)
 {
-    addLint(draft.plan, lintCorosync(draft.wish.text, draft.facts));
-    if (!draft.writers.isEmpty() && draft.wish.running.isEmpty())
+    addLint(draft.plan, lintCorosync(draft.userReq.text, draft.facts));
+    if (!draft.writers.isEmpty() && draft.userReq.running.isEmpty())
         draft.block("conf.running",
                     Message::tr("The running corosync.conf has not been read yet. Try again"));
     const QString name = draft.conf.value(u"totem.cluster_name");
@@ -111,8 +111,8 @@ const NodelistEntry *entryOf(const CorosyncDraft &draft, const CorosyncNode &mem
 void checkMembers(CorosyncDraft &draft)
 {
     for (const auto &observer : reportsOfFact(draft.snapshot, &Machine::corosync)) {
-        if (observer.told.nodes.size() > draft.partition.size())
-            draft.partition = observer.told.nodes;
+        if (observer.readout.nodes.size() > draft.partition.size())
+            draft.partition = observer.readout.nodes;
     }
     const bool idsAreKnown = std::ranges::count(draft.nodes, 0U, &NodelistEntry::effectiveId) == 0;
     for (const CorosyncNode &member : std::as_const(draft.partition)) {
@@ -150,10 +150,10 @@ void checkConnectedLinks(CorosyncDraft &draft)
         return !change.after && linkOfKey(change.key());
     });
     for (const auto &observer : reportsOfFact(draft.snapshot, &Machine::corosync)) {
-        const auto self = std::ranges::find(observer.told.nodes, true, &CorosyncNode::local);
+        const auto self = std::ranges::find(observer.readout.nodes, true, &CorosyncNode::local);
         const NodelistEntry *node
-            = self == observer.told.nodes.end() ? nullptr : entryOf(draft, *self);
-        if (!node || observer.told.nodes.size() < 2)
+            = self == observer.readout.nodes.end() ? nullptr : entryOf(draft, *self);
+        if (!node || observer.readout.nodes.size() < 2)
             continue;
         const QString name = observer.machine.name.text();
         const CorosyncLinks *links = freshFact(observer.machine, observer.machine.corosyncLinks);
@@ -211,7 +211,7 @@ void warnOfRunningQdevice(CorosyncDraft &draft)
 // If the expected votes are not set, corosync adds up all votes, including the quorum server's.
 void warnOfNextFailure(CorosyncDraft &draft)
 {
-    Expected<ClusterConfig> next = parseCorosyncConf(draft.wish.text);
+    Expected<ClusterConfig> next = parseCorosyncConf(draft.userReq.text);
     if (!next)
         return;
     if (!next->expectedVotes) {
@@ -258,12 +258,12 @@ Message activationTitle(const CorosyncDraft &draft)
 }
 } // namespace
 
-ActionPlan planCorosyncActivation(const ActivationRequest &wish, const ClusterSnapshot &snapshot)
+ActionPlan planCorosyncActivation(const ActivationRequest &userReq, const ClusterSnapshot &snapshot)
 {
     const Verb verb{VerbKind::ActivateConfig};
     LintContext facts = lintFacts(snapshot);
-    facts.runningCorosync = wish.running;
-    CorosyncDraft draft{{verb, snapshot, planFor(verb, snapshot)}, wish, facts};
+    facts.runningCorosync = userReq.running;
+    CorosyncDraft draft{{verb, snapshot, planFor(verb, snapshot)}, userReq, facts};
     draft.plan.confirmation.reason = true;
     draft.plan.title = activationTitle(draft);
     findWriters(draft);

@@ -136,7 +136,7 @@ Expected<void> holdsValues(Shell &shell, const NodeName &node, const QMap<QStrin
         bool isNumber = false;
         const QString asNumber = QString::number(wanted->toLongLong(&isNumber));
         if (held != *wanted && !(isNumber && held == asNumber))
-            return unseen(Message::tr("corosync on %1 has not loaded the change to %2. Check "
+            return notMet(Message::tr("corosync on %1 has not loaded the change to %2. Check "
                                       "“journalctl -u corosync” on that node",
                                       {node.text(), wanted.key()}));
     }
@@ -170,17 +170,17 @@ Expected<void> ExpectedMembership::seenBy(const NodeName &node, const ClusterSna
 {
     const CorosyncQuorum *quorum = freshFact(now, node, &Machine::corosync);
     if (!quorum)
-        return untold(Message::tr("corosync is not responding on %1", {node.text()}));
+        return undetermined(Message::tr("corosync is not responding on %1", {node.text()}));
     for (const CorosyncNode &member : members) {
         if (std::ranges::count(quorum->nodes, member.id, &CorosyncNode::id) == 0)
-            return unseen(Message::tr("The cluster is split: %1 no longer lists %2 as a member",
+            return notMet(Message::tr("The cluster is split: %1 no longer lists %2 as a member",
                                       {node.text(), member.name.text()}));
     }
     const qint64 total = quorum->votes ? quorum->votes->total : 0;
     if (total < votes)
-        return unseen(Message::tr("%1 counts %2 votes instead of %3", {node.text(), total, votes}));
+        return notMet(Message::tr("%1 counts %2 votes instead of %3", {node.text(), total, votes}));
     if (!quorum->quorate)
-        return unseen(Message::tr("%1 has no quorum", {node.text()}));
+        return notMet(Message::tr("%1 has no quorum", {node.text()}));
     return linksSeenBy(node, now);
 }
 
@@ -195,7 +195,7 @@ Expected<void> ExpectedMembership::linksSeenBy(const NodeName &node,
             });
         };
         if (!links || !std::ranges::all_of(links->peers, isConnected))
-            return unseen(Message::tr("The new link %1 is not connected on %2. Check its addresses "
+            return notMet(Message::tr("The new link %1 is not connected on %2. Check its addresses "
                                       "and its network",
                                       {qint64(added), node.text()}));
     }
@@ -246,18 +246,18 @@ Step nodeCheckStep(const CorosyncDraft &draft)
     const QString keyFile = keyFileOf(draft);
     const qint64 syncSeconds = syncSecondsOf(draft.conf);
     const bool raisesSync = syncSeconds > syncSecondsOf(draft.running);
-    const auto check = [=, nodes = draft.plan.touches, wish = draft.wish,
+    const auto check = [=, nodes = draft.plan.touches, userReq = draft.userReq,
                         context = draft.facts](Shell &shell) -> Expected<void> {
         QString firstKey;
         for (const NodeName &node : nodes) {
             const QString path
-                = keyFile.isEmpty() ? keyFile : wish.rootPrefixes.value(node) + keyFile;
+                = keyFile.isEmpty() ? keyFile : userReq.rootPrefixes.value(node) + keyFile;
             const Expected<CommandOutput> output
                 = ran(shell, node, shellCommand(nodeFactsScript, {path}));
             if (!output)
                 return tl::unexpected(output.error());
             const QString facts = QString::fromUtf8(output->out);
-            Expected<void> checked = checkForRelease(node, facts, wish.text, context);
+            Expected<void> checked = checkForRelease(node, facts, userReq.text, context);
             if (checked && raisesSync)
                 checked = checkSbd(node, facts, syncSeconds);
             if (!checked)

@@ -18,14 +18,14 @@ constexpr auto reloadTakes = 60s;
 
 QString pathOn(const CorosyncDraft &draft, const NodeName &node, const QString &path)
 {
-    return draft.wish.rootPrefixes.value(node) + path;
+    return draft.userReq.rootPrefixes.value(node) + path;
 }
 
 Step sameFileStep(const CorosyncDraft &draft, const NodeName &node)
 {
     const QString path = pathOn(draft, node, draft.files.committed);
     const std::optional<ConfigFile> &file = machineOf(draft.snapshot, node).configFile.value;
-    const QByteArrayList expected{file ? file->sha256 : QByteArray(), sha256Of(draft.wish.text)};
+    const QByteArrayList expected{file ? file->sha256 : QByteArray(), sha256Of(draft.userReq.text)};
     const StepInfo info{Message::tr("Check that the files on %1 are unchanged", {node.text()}),
                         QStringLiteral("sha256sum ") + path};
     return readOnlyStep(info, [=](Shell &on) -> Expected<void> {
@@ -34,7 +34,7 @@ Step sameFileStep(const CorosyncDraft &draft, const NodeName &node)
             return tl::unexpected(sum.error());
         if (expected.contains(*sum)) // or the new file, from an earlier attempt
             return {};
-        return unseen(Message::tr(
+        return notMet(Message::tr(
             "%1 on %2 has been modified by someone else since it was opened. Nothing was written",
             {path, node.text()}));
     });
@@ -55,7 +55,7 @@ exit $code)";
 Step testConfigStep(const CorosyncDraft &draft, const NodeName &node)
 {
     const QString path = pathOn(draft, node, draft.files.local) + QStringLiteral(".new");
-    Command command = shellCommand(tryScript, {path}, draft.wish.text);
+    Command command = shellCommand(tryScript, {path}, draft.userReq.text);
     command.shownAs = QStringLiteral("corosync -t -c ") + path;
     Step step
         = fileStep({.title = Message::tr("Test the new file with corosync on %1", {node.text()}),
@@ -63,7 +63,7 @@ Step testConfigStep(const CorosyncDraft &draft, const NodeName &node)
                         "The test file %1 may remain on %2. It is unused and can be deleted",
                         {path, node.text()})},
                    command,
-                   {node, path, sha256Of(draft.wish.text),
+                   {node, path, sha256Of(draft.userReq.text),
                     Message::tr("%1 on %2 does not match the data written", {path, node.text()})},
                    LookAt::Once);
     step.execute = [=](Shell &on) -> Expected<void> {
@@ -99,7 +99,7 @@ Step installConfigStep(const CorosyncDraft &draft, const NodeName &node)
     return fileStep({.title = Message::tr("Install the new file on %1", {node.text()}),
                      .timeout = reloadTakes,
                      .pointOfNoReturn = true},
-                    command, {node, path, sha256Of(draft.wish.text)}, LookAt::UntilSeen);
+                    command, {node, path, sha256Of(draft.userReq.text)}, LookAt::UntilSeen);
 }
 
 Expected<void> restoreFile(Shell &on, const LeftFile &previous, const QByteArray &installed)
@@ -128,7 +128,7 @@ Step restoringFiles(Step step, const CorosyncDraft &draft)
             {node, pathOn(draft, node, draft.files.local),
              machineOf(draft.snapshot, node).configFile.value.value_or(ConfigFile()).sha256,
              Message::tr("The previous corosync.conf was not restored on %1", {node.text()})});
-    step.recover = [previous, installed = sha256Of(draft.wish.text)](Shell &on) {
+    step.recover = [previous, installed = sha256Of(draft.userReq.text)](Shell &on) {
         Expected<void> result;
         for (const LeftFile &file : previous) {
             const Expected<void> restored = restoreFile(on, file, installed);
@@ -171,7 +171,7 @@ void addActivationSteps(CorosyncDraft &draft)
         draft.add(sameFileStep(draft, node));
         draft.add(testConfigStep(draft, node));
     }
-    draft.add(saveStartupCopySteps(draft.wish, draft.members, corosyncDaemons()));
+    draft.add(saveStartupCopySteps(draft.userReq, draft.members, corosyncDaemons()));
     fillSafeStates(draft.plan.steps, configurationUnchanged());
     for (const NodeName &node : std::as_const(draft.writers))
         draft.add(draft.shared ? installConfigStep(draft, node)

@@ -11,10 +11,10 @@
 namespace Core
 {
 struct CorosyncDraft : PlanDraft {
-    const ActivationRequest &wish;
+    const ActivationRequest &userReq;
     const LintContext facts;
-    const CorosyncText conf{QString::fromUtf8(wish.text)};
-    const CorosyncText running{QString::fromUtf8(wish.running)};
+    const CorosyncText conf{QString::fromUtf8(userReq.text)};
+    const CorosyncText running{QString::fromUtf8(userReq.running)};
     const QList<NodelistEntry> nodes = nodelistOf(conf);
     const QList<CorosyncChange> changes
         = corosyncChanges(running, conf, facts.corosyncRelease.value_or(CorosyncRelease::V31));

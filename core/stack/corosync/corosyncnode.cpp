@@ -21,7 +21,7 @@ struct CorosyncNodeDraft : NodeDraft {
     const ClusterKind &kind = kindOf(snapshot);
     ManagedGuestsPlanner managedGuests = nullptr; // null: the manager moves them
 
-    void tell(Severity severity, const char *id, const char *text, const char *rule = "")
+    void inform(Severity severity, const char *id, const char *text, const char *rule = "")
     {
         find(severity, id, message(text, {node().text(), stays.text()}), rule);
     }
@@ -36,10 +36,11 @@ void checkBmc(CorosyncNodeDraft &order)
 {
     if (hasBmc(order))
         return reportBmcPath(order.plan, order.way, order.snapshot);
-    order.tell(Severity::Blocker, "power.nobmc",
-               QT_TRANSLATE_NOOP("Core",
-                                 "No BMC is configured for %1. Enter its login and address in the "
-                                 "cluster's machine list"));
+    order.inform(
+        Severity::Blocker, "power.nobmc",
+        QT_TRANSLATE_NOOP("Core",
+                          "No BMC is configured for %1. Enter its login and address in the "
+                          "cluster's machine list"));
 }
 
 // With watchdog fencing, HA waits for the node's lock to expire, and the node may boot sooner.
@@ -80,7 +81,7 @@ void checkPowerCut(CorosyncNodeDraft &order)
     order.expect(NodeChange::Leaves);
     if (needsManualFencing(order.node(), order.snapshot)) {
         order.plan.needs = UserRole::Administrator;
-        order.tell(
+        order.inform(
             Severity::Error, "power.unfenced",
             QT_TRANSLATE_NOOP("Core",
                               "No other node has quorum, so the cluster cannot fence %1. This "
@@ -148,17 +149,18 @@ void planHardPowerAction(CorosyncNodeDraft &order)
 {
     checkBmc(order);
     if (order.answering() && order.isMember())
-        order.tell(Severity::Blocker, "power.answers",
-                   QT_TRANSLATE_NOOP("Core",
-                                     "%1 is a reachable cluster member. Restart it or shut it down "
-                                     "cleanly, or fence it"),
-                   "rule 6");
+        order.inform(
+            Severity::Blocker, "power.answers",
+            QT_TRANSLATE_NOOP("Core",
+                              "%1 is a reachable cluster member. Restart it or shut it down "
+                              "cleanly, or fence it"),
+            "rule 6");
     else if (order.isMember() && order.kind.fencesByBmc())
-        order.tell(Severity::Warning, "power.fenced",
-                   QT_TRANSLATE_NOOP("Core",
-                                     "%1 is still a member. %2 will treat it as failed and may "
-                                     "fence it, which can power it on again"),
-                   "rule 6");
+        order.inform(Severity::Warning, "power.fenced",
+                     QT_TRANSLATE_NOOP("Core",
+                                       "%1 is still a member. %2 will treat it as failed and may "
+                                       "fence it, which can power it on again"),
+                     "rule 6");
     checkPowerCut(order);
     order.add(order.verb.kind == VerbKind::PowerReset
                   ? orderStep(order.way, BmcOperation::Reset)
@@ -178,20 +180,21 @@ void planBmcPowerOn(CorosyncNodeDraft &order)
     order.askOneClick();
     checkBmc(order);
     if (order.answering())
-        order.tell(Severity::Blocker, "power.on",
-                   QT_TRANSLATE_NOOP("Core", "%1 is already up and reachable"));
+        order.inform(Severity::Blocker, "power.on",
+                     QT_TRANSLATE_NOOP("Core", "%1 is already up and reachable"));
     else if (powerProof(order.node(), order.snapshot) == PowerProof::On)
-        order.tell(
+        order.inform(
             Severity::Blocker, "power.on",
             QT_TRANSLATE_NOOP(
                 "Core", "The BMC reports that %1 is powered on. If the node is hung, reset it"));
     else if (order.stays.isEmpty())
-        order.tell(Severity::Warning, "power.alone",
-                   QT_TRANSLATE_NOOP("Core",
-                                     "No other node is known to have quorum. With the quorum "
-                                     "server's vote, %1 will gain quorum alone and start the "
-                                     "guests from its own copy of the data, which may be outdated"),
-                   "rules 4, 13");
+        order.inform(
+            Severity::Warning, "power.alone",
+            QT_TRANSLATE_NOOP("Core",
+                              "No other node is known to have quorum. With the quorum "
+                              "server's vote, %1 will gain quorum alone and start the "
+                              "guests from its own copy of the data, which may be outdated"),
+            "rules 4, 13");
     order.add(powerStep(order.way, PowerState::On));
     addJoin(order);
 }
@@ -209,12 +212,12 @@ void checkLeaving(CorosyncNodeDraft &order)
 {
     order.expect(NodeChange::Leaves);
     if (!order.answering())
-        order.tell(Severity::Blocker, "node.silent",
-                   QT_TRANSLATE_NOOP(
-                       "Core", "%1 is unreachable and can only be controlled through its BMC"));
+        order.inform(Severity::Blocker, "node.silent",
+                     QT_TRANSLATE_NOOP(
+                         "Core", "%1 is unreachable and can only be controlled through its BMC"));
     if (order.stays.isEmpty())
-        order.tell(Severity::Blocker, "node.alone",
-                   QT_TRANSLATE_NOOP("Core", "No other node with quorum would remain"), "rule 2");
+        order.inform(Severity::Blocker, "node.alone",
+                     QT_TRANSLATE_NOOP("Core", "No other node with quorum would remain"), "rule 2");
     else
         checkVotes(order.plan, order.node(), order.snapshot);
     checkCopies(order.plan, order.node(), order.snapshot, Severity::Blocker);
@@ -258,11 +261,11 @@ void addHalt(CorosyncNodeDraft &order)
         reportBmcPath(order.plan, order.way, order.snapshot);
         return order.add(haltStep(order.way));
     }
-    order.tell(Severity::Warning, "power.manual",
-               QT_TRANSLATE_NOOP("Core",
-                                 "%1 has no BMC, so you will have to power it on by hand. The "
-                                 "shutdown is complete when %1 has left the cluster and stopped "
-                                 "responding. Check that it is off before you unplug it"));
+    order.inform(Severity::Warning, "power.manual",
+                 QT_TRANSLATE_NOOP("Core",
+                                   "%1 has no BMC, so you will have to power it on by hand. The "
+                                   "shutdown is complete when %1 has left the cluster and stopped "
+                                   "responding. Check that it is off before you unplug it"));
     order.add(haltWithoutBmcStep(order.node(), order.stays));
 }
 

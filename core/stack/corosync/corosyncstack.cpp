@@ -129,10 +129,10 @@ QList<Finding> CorosyncStack::findings(const ClusterSnapshot &snapshot) const
     return findings;
 }
 
-ActionPlan CorosyncStack::planActivation(const ActivationRequest &wish,
+ActionPlan CorosyncStack::planActivation(const ActivationRequest &userReq,
                                          const ClusterSnapshot &snapshot) const
 {
-    return planCorosyncActivation(wish, snapshot);
+    return planCorosyncActivation(userReq, snapshot);
 }
 
 Expected<Peers> CorosyncStack::peersByConf(const QByteArray &conf)

@@ -64,7 +64,7 @@ Condition seesNoneLeftDown(const QList<int> &guests)
 {
     return [guests](const ClusterSnapshot &now) -> Expected<void> {
         if (const QList<GuestView> down = guestsLeftDown(guests, now); !down.isEmpty())
-            return unseen(Message::tr("Not running yet: %1", {namesOf(down)}));
+            return notMet(Message::tr("Not running yet: %1", {namesOf(down)}));
         return {};
     };
 }

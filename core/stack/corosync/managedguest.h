@@ -12,9 +12,9 @@ namespace Core
 struct ManagedGuest : GuestDraft {
     NodeName by; // runs the command; empty: no node reports a working manager
 
-    NodeName targetOr(const NodeName &wished) const
+    NodeName targetOr(const NodeName &desiredNode) const
     {
-        return wished.isEmpty() ? peerOf(snapshot, guest.hosts.value(0)) : wished;
+        return desiredNode.isEmpty() ? peerOf(snapshot, guest.hosts.value(0)) : desiredNode;
     }
     void blockState(const char *text)
     {

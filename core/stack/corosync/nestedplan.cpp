@@ -89,7 +89,7 @@ Expected<void> runNested(Shell &shell, const ActionPlan &plan)
     for (const Step &step : plan.steps) {
         if (failed && !step.info.isRecoveryStep)
             continue;
-        shell.tell({step.info.title, {}});
+        shell.inform({step.info.title, {}});
         if (const Expected<void> done = runNestedStep(shell, step); !done && !failed) {
             result = done;
             failed = &step;
@@ -99,7 +99,7 @@ Expected<void> runNested(Shell &shell, const ActionPlan &plan)
         && shell.sleepFor(0ms)) { // not if the user has stopped the action
         LimitedShell recovering(shell, failed->info.timeout);
         const Expected<void> safe = failed->recover(recovering);
-        shell.tell({safe ? failed->info.safeState.text : safe.error().what, {}});
+        shell.inform({safe ? failed->info.safeState.text : safe.error().what, {}});
     }
     return result;
 }

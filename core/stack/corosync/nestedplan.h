@@ -24,7 +24,7 @@ public:
     SnapshotPtr freshSnapshot() override { return m_shell.freshSnapshot(); }
     SnapshotPtr latestSnapshot() override { return m_shell.latestSnapshot(); }
     bool sleepFor(std::chrono::milliseconds time) override;
-    void tell(const StepProgress &progress) override { m_shell.tell(progress); }
+    void inform(const StepProgress &progress) override { m_shell.inform(progress); }
 
 private:
     Shell &m_shell;

@@ -95,15 +95,15 @@ Expected<void> rerunLateReplications(Shell &shell, const UpdateStack &stack,
     if (!stack.planOf(VerbKind::Replicate))
         return {};
     const SnapshotPtr now = shell.freshSnapshot();
-    for (const Teller<PveCopies> &source : reportsOfFact(*now, &Machine::pveCopies)) {
-        for (const PveCopy &job : source.told) {
+    for (const NodeFact<PveCopies> &source : reportsOfFact(*now, &Machine::pveCopies)) {
+        for (const PveCopy &job : source.readout) {
             if (job.failures == 0 || job.running || job.target != record.node)
                 continue;
             // The scheduler may run the job first; the wait below checks the result.
             const Expected<void> done = runUpdatePart(
                 shell, stack, {.kind = VerbKind::Replicate, .vmid = job.guest}, record);
             if (!done)
-                shell.tell({done.error().what, {}});
+                shell.inform({done.error().what, {}});
         }
     }
     return {};

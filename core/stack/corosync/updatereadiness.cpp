@@ -20,8 +20,8 @@ Expected<void> checkVerdictOk(const Message &name, const Verdict &verdict)
         return {};
     const Message text = Message::tr("%1: %2", {MessageList{name}, MessageList{verdict.headline}});
     if (verdict.reason.isEmpty())
-        return unseen(text);
-    return unseen(Message::tr("%1 (%2)", {MessageList{text}, MessageList{verdict.reason}}));
+        return notMet(text);
+    return notMet(Message::tr("%1 (%2)", {MessageList{text}, MessageList{verdict.reason}}));
 }
 
 Expected<void> checkQuorumAlone(const ClusterSnapshot &snapshot)
@@ -29,7 +29,7 @@ Expected<void> checkQuorumAlone(const ClusterSnapshot &snapshot)
     ActionPlan checks;
     for (const NodeName &node : nodesOf(snapshot))
         checkVotes(checks, node, snapshot);
-    return checks.blocked() ? unseen(checks.findings.first().text) : Expected<void>();
+    return checks.blocked() ? notMet(checks.findings.first().text) : Expected<void>();
 }
 
 Message nodeUpdateState(const UpdateStack &stack, const NodeName &node,
@@ -48,7 +48,7 @@ Expected<void> checkDataInSync(const ClusterSnapshot &snapshot)
 {
     for (const ReplicationView &view : replicationOf(snapshot)) {
         if (view.state != VerdictState::Ok || view.sync)
-            return unseen(Message::tr("%1: %2", {view.name.text(), MessageList{view.summary}}));
+            return notMet(Message::tr("%1: %2", {view.name.text(), MessageList{view.summary}}));
     }
     return replicationIsCurrent(snapshot);
 }
@@ -94,9 +94,9 @@ Expected<void> checkRedundant(const UpdateStack &stack, const ClusterSnapshot &s
 
 Expected<void> checkNoReplicationRunning(const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveCopies> &source : reportsOfFact(snapshot, &Machine::pveCopies)) {
-        if (const PveCopy *job = firstWith(source.told, &PveCopy::running, true))
-            return unseen(Message::tr("The replication of guest %1 is in progress",
+    for (const NodeFact<PveCopies> &source : reportsOfFact(snapshot, &Machine::pveCopies)) {
+        if (const PveCopy *job = firstWith(source.readout, &PveCopy::running, true))
+            return notMet(Message::tr("The replication of guest %1 is in progress",
                                       {QString::number(job->guest)}));
     }
     return {};
@@ -106,13 +106,13 @@ Expected<void> checkInService(const UpdateStack &stack, const NodeName &node,
                               const ClusterSnapshot &snapshot)
 {
     if (!answers(machineOf(snapshot, node)))
-        return unseen(Message::tr("%1 is unreachable", {node.text()}));
+        return notMet(Message::tr("%1 is unreachable", {node.text()}));
     if (!isSoundNode(node, snapshot))
-        return unseen(Message::tr("%1 is not a member of a quorate cluster", {node.text()}));
+        return notMet(Message::tr("%1 is not a member of a quorate cluster", {node.text()}));
     if (kindOf(snapshot).isInMaintenance(node, snapshot))
-        return unseen(Message::tr("%1 is in standby or maintenance", {node.text()}));
+        return notMet(Message::tr("%1 is in standby or maintenance", {node.text()}));
     if (!stack.runsManager(node, snapshot))
-        return unseen(Message::tr("%1 is not active on %2",
+        return notMet(Message::tr("%1 is not active on %2",
                                   {kindOf(snapshot).words().haManager, node.text()}));
     return {};
 }
@@ -121,9 +121,9 @@ Expected<void> checkDrained(const UpdateStack &stack, const NodeName &node,
                             const ClusterSnapshot &snapshot)
 {
     if (!answers(machineOf(snapshot, node)))
-        return unseen(Message::tr("%1 is unreachable", {node.text()}));
+        return notMet(Message::tr("%1 is unreachable", {node.text()}));
     if (const QList<GuestView> guests = guestsOn(node, snapshot); !guests.isEmpty())
-        return unseen(Message::tr("still running on %1: %2", {node.text(), namesOf(guests)}));
+        return notMet(Message::tr("still running on %1: %2", {node.text(), namesOf(guests)}));
     return stack.checkVacated(node, snapshot).and_then([&] {
         return checkInService(stack, peerOf(snapshot, node), snapshot);
     });

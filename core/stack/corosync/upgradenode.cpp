@@ -80,7 +80,7 @@ Expected<void> followUpgrade(Shell &shell, const NodeName &node)
     const Shell::Heard showProgress = [&shell](const QByteArray &bytes) {
         const QString package = firstMatchInLog(u"^Setting up (\\S+) "_s, QString::fromUtf8(bytes));
         if (!package.isEmpty())
-            shell.tell({Message::tr("Setting up %1", {package}), {}});
+            shell.inform({Message::tr("Setting up %1", {package}), {}});
     };
     const Expected<CommandOutput> output = runAcrossReconnects(
         shell, node, [&] { return shell.follow(node, followUpgradeCommand(), showProgress); });
@@ -112,7 +112,7 @@ Expected<void> checkFullyUpgraded(const NodeName &node, const PackageSurvey &sur
 
 Expected<void> awaitReboot(Shell &shell, const NodeName &node)
 {
-    shell.tell({Message::tr("Wait for %1 to boot and respond", {node.text()}), {}});
+    shell.inform({Message::tr("Wait for %1 to boot and respond", {node.text()}), {}});
     for (LimitedShell limited(shell, bootTakes); limited.sleepFor(2s);) {
         if (!answers(machineOf(*shell.latestSnapshot(), node)))
             continue;
@@ -120,7 +120,7 @@ Expected<void> awaitReboot(Shell &shell, const NodeName &node)
         if (pending && pending->exitCode == 1)
             return {};
     }
-    return untold(
+    return undetermined(
         Message::tr("%1 has not come back from its reboot. Check its console", {node.text()}));
 }
 
@@ -182,7 +182,7 @@ Expected<void> rebootIfNeeded(Shell &shell, const UpdateStack &stack, const Node
 {
     return surveyPackages(shell, node).and_then([&](const PackageSurvey &survey) -> Expected<void> {
         if (!survey.needsReboot()) {
-            shell.tell({Message::tr("%1 does not need a reboot", {node.text()}), {}});
+            shell.inform({Message::tr("%1 does not need a reboot", {node.text()}), {}});
             return {};
         }
         return checkFullyUpgraded(node, survey)

@@ -161,13 +161,13 @@ Expected<void> guestsAreRunning(const ClusterSnapshot &now)
         return kindOf(now).haManager(node, now).state == VerdictState::Ok;
     });
     if (!haWorks)
-        return unseen(kindOf(now).haManager(nodesOf(now).constFirst(), now).text);
+        return notMet(kindOf(now).haManager(nodesOf(now).constFirst(), now).text);
     QList<GuestView> waiting = guestsOf(now);
     waiting.removeIf(
         [](const GuestView &guest) { return !shouldRun(guest) || !guest.hosts.isEmpty(); });
     if (waiting.isEmpty())
         return {};
-    return unseen(Message::tr("Not running yet: %1", {namesOf(waiting)}));
+    return notMet(Message::tr("Not running yet: %1", {namesOf(waiting)}));
 }
 
 // The resources are unknown while both nodes are off, so this step looks them up when it runs.

@@ -119,7 +119,7 @@ Expected<void> awaitEndState(Shell &shell, const ExpectedState &expected)
             idlePolls = 0;
             previous = difference;
             if (!difference.isEmpty())
-                shell.tell({difference, {}});
+                shell.inform({difference, {}});
         }
         const NodeName node = pacemakerNode(*now);
         const PacemakerStatus *status = pacemakerOn(node, *now);
@@ -132,9 +132,9 @@ Expected<void> awaitEndState(Shell &shell, const ExpectedState &expected)
                 Message::tr("The Pacemaker transition ended in an unexpected state: %1",
                             {MessageList{withFailedActions(difference, *status, expected)}}));
         if (!shell.sleepFor(pollInterval))
-            return untold(difference.isEmpty()
-                              ? Message::tr("A Pacemaker transition is still in progress")
-                              : difference);
+            return undetermined(difference.isEmpty()
+                                    ? Message::tr("A Pacemaker transition is still in progress")
+                                    : difference);
     }
 }
 } // namespace Core

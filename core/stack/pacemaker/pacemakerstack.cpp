@@ -155,16 +155,16 @@ public:
 
 const PacemakerStatus *pacemakerOn(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const PacemakerStatus *told = freshFact(snapshot, node, &Machine::pacemaker);
-    return told && told->answer.code == 0 ? told : nullptr;
+    const PacemakerStatus *readout = freshFact(snapshot, node, &Machine::pacemaker);
+    return readout && readout->answer.code == 0 ? readout : nullptr;
 }
 
 PacemakerPins pinsIn(const ClusterSnapshot &snapshot, EvidenceRef *evidence)
 {
-    for (const Teller<PacemakerPins> &one : reportsOfFact(snapshot, &Machine::pacemakerPins)) {
+    for (const NodeFact<PacemakerPins> &one : reportsOfFact(snapshot, &Machine::pacemakerPins)) {
         if (evidence)
             *evidence = one.evidence;
-        return one.told;
+        return one.readout;
     }
     return {};
 }
@@ -206,17 +206,17 @@ std::optional<FailoverTimes> PacemakerStack::times(const NodeName &lost,
 bool PacemakerStack::stopsWithoutQuorum(const GuestView &guest,
                                         const ClusterSnapshot &snapshot) const
 {
-    const PacemakerStatus *told = pacemakerOn(guest.hosts.value(0), snapshot);
-    const QString policy = told ? told->options.withoutQuorum : QString();
+    const PacemakerStatus *readout = pacemakerOn(guest.hosts.value(0), snapshot);
+    const QString policy = readout ? readout->options.withoutQuorum : QString();
     return guest.service && policy != u"ignore" && policy != u"freeze";
 }
 
 bool PacemakerStack::awaitsFencing(const NodeName &victim, const NodeName &by,
                                    const ClusterSnapshot &snapshot) const
 {
-    const PacemakerStatus *told = pacemakerOn(by, snapshot);
+    const PacemakerStatus *readout = pacemakerOn(by, snapshot);
     const PacemakerNode *node
-        = told ? firstWith(told->nodes, &PacemakerNode::name, victim) : nullptr;
+        = readout ? firstWith(readout->nodes, &PacemakerNode::name, victim) : nullptr;
     return node && node->unclean;
 }
 
@@ -319,11 +319,12 @@ QList<Finding> PacemakerStack::findings(const ClusterSnapshot &snapshot) const
     CibVersions versions;
     for (const Machine &machine : snapshot.machines)
         versions = together(versions, machine.cibVersions.value.value_or(CibVersions()));
-    const Machine *told = firstOf(snapshot.machines, [&snapshot](const Machine &machine) {
+    const Machine *readout = firstOf(snapshot.machines, [&snapshot](const Machine &machine) {
         return pacemakerOn(machine.name, snapshot); // all nodes report the same
     });
-    if (told)
-        findings = pacemakerFindings(*told->pacemaker.value, told->pacemaker.evidence, versions);
+    if (readout)
+        findings
+            = pacemakerFindings(*readout->pacemaker.value, readout->pacemaker.evidence, versions);
     EvidenceRef evidence;
     const PacemakerPins pins = pinsIn(snapshot, &evidence);
     return findings + pinFindings(pins, evidence, versions) + CorosyncStack::findings(snapshot);
@@ -332,8 +333,9 @@ QList<Finding> PacemakerStack::findings(const ClusterSnapshot &snapshot) const
 bool PacemakerStack::isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const
 {
     for (const Machine &machine : snapshot.machines) {
-        const PacemakerStatus *told = pacemakerOn(machine.name, snapshot);
-        if (const auto *one = told ? firstWith(told->nodes, &PacemakerNode::name, node) : nullptr)
+        const PacemakerStatus *readout = pacemakerOn(machine.name, snapshot);
+        if (const auto *one
+            = readout ? firstWith(readout->nodes, &PacemakerNode::name, node) : nullptr)
             return (one->standby && !one->pending) || one->maintenance;
     }
     return false;
@@ -344,8 +346,8 @@ bool PacemakerStack::isInMaintenance(const NodeName &node, const ClusterSnapshot
 Message PacemakerStack::whyDrbdRoleIsFixed(const NodeName &node,
                                            const ClusterSnapshot &snapshot) const
 {
-    const PacemakerStatus *told = pacemakerOn(node, snapshot);
-    for (const PacemakerResource &one : told ? told->resources : QList<PacemakerResource>()) {
+    const PacemakerStatus *readout = pacemakerOn(node, snapshot);
+    for (const PacemakerResource &one : readout ? readout->resources : QList<PacemakerResource>()) {
         if (one.managed && one.agent.endsWith(QStringLiteral(":drbd")))
             return Message::tr("Pacemaker controls which node is Primary (%1). First move the "
                                "resources that depend on %1, or set it to unmanaged",

@@ -23,11 +23,11 @@ Expected<void> checkEmptyStandby(const NodeName &node, const ClusterSnapshot &sn
     const PacemakerStatus *status = pacemakerOn(pacemakerNode(snapshot), snapshot);
     const std::optional<PacemakerNode> member = pacemakerEntryOf(node, snapshot);
     if (!status || !member)
-        return unseen(Message::tr("No quorate node reports a Pacemaker status"));
+        return notMet(Message::tr("No quorate node reports a Pacemaker status"));
     if (!member->standby)
-        return unseen(Message::tr("%1 is not in standby", {node.text()}));
+        return notMet(Message::tr("%1 is not in standby", {node.text()}));
     if (const QStringList left = resourcesOn(node, *status); !left.isEmpty())
-        return unseen(Message::tr("still running on %1: %2", {node.text(), left.join(u", "_s)}));
+        return notMet(Message::tr("still running on %1: %2", {node.text(), left.join(u", "_s)}));
     return {};
 }
 

@@ -42,9 +42,9 @@ Expected<void> checkResourcesStopped(const ClusterSnapshot &now)
 {
     const PacemakerStatus *status = pacemakerOn(pacemakerNode(now), now);
     if (!status)
-        return untold(Message::tr("No quorate node reports a Pacemaker status"));
+        return undetermined(Message::tr("No quorate node reports a Pacemaker status"));
     if (const QStringList active = activeResources(*status, false); !active.isEmpty())
-        return unseen(Message::tr("Still running: %1", {active.join(u", "_s)}));
+        return notMet(Message::tr("Still running: %1", {active.join(u", "_s)}));
     return {};
 }
 

@@ -87,8 +87,8 @@ std::optional<GuestFailure> failureInJournal(int guest, const QDateTime &after,
                                              const ClusterSnapshot &snapshot)
 {
     std::optional<GuestFailure> last;
-    for (const Teller<PveHaMessages> &node : reportsOfFact(snapshot, &Machine::pveHaMessages)) {
-        for (const PveHaMessage &entry : node.told) {
+    for (const NodeFact<PveHaMessages> &node : reportsOfFact(snapshot, &Machine::pveHaMessages)) {
+        for (const PveHaMessage &entry : node.readout) {
             const bool outdated
                 = (after.isValid() && entry.at < after) || (last && entry.at < last->at);
             if (entry.guest != guest || outdated || entry.text.contains(u"needs manual"))

@@ -24,8 +24,8 @@ struct AwaitedLocks {
 // A lock without a running task is a leftover, which no wait would end.
 bool isBeingBackedUp(int guest, const ClusterSnapshot &snapshot)
 {
-    for (const Teller<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
-        if (node.told.settings.value(guest).lock == u"backup"
+    for (const NodeFact<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
+        if (node.readout.settings.value(guest).lock == u"backup"
             && isBackupRunningOn(node.machine.name, snapshot))
             return true;
     }
@@ -38,8 +38,8 @@ Message lockingTaskOf(int guest, const AwaitedLocks &locks, const ClusterSnapsho
     const QList<Argument> id{QString::number(guest)};
     if (isBeingBackedUp(guest, snapshot))
         return Message::tr("The backup of guest %1 is in progress", id);
-    for (const Teller<PveCopies> &source : reportsOfFact(snapshot, &Machine::pveCopies)) {
-        if (locks.ofReplication && firstOf(source.told, [guest](const PveCopy &job) {
+    for (const NodeFact<PveCopies> &source : reportsOfFact(snapshot, &Machine::pveCopies)) {
+        if (locks.ofReplication && firstOf(source.readout, [guest](const PveCopy &job) {
                 return job.guest == guest && job.running;
             }))
             return Message::tr("The replication of guest %1 is in progress", id);
@@ -70,7 +70,7 @@ Expected<void> awaitGuestLocks(Shell &shell, const AwaitedLocks &locks)
         for (Message task = lockingTaskOf(guest, locks, *now); !task.isEmpty();
              task = lockingTaskOf(guest, locks, *now)) {
             if (std::exchange(reported, task) != task)
-                shell.tell({task, {}});
+                shell.inform({task, {}});
             if (!limited.sleepFor(1s))
                 return refused(Message::tr("%1. Try again when it has ended", {MessageList{task}}));
             now = shell.latestSnapshot();
@@ -98,8 +98,8 @@ void repeatAfterGuestLocks(Step &step, const AwaitedLocks &locks)
 ClusterSnapshot withoutBackupLocks(const ClusterSnapshot &snapshot)
 {
     ClusterSnapshot unlocked = snapshot;
-    for (const Teller<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
-        for (const auto &[guest, settings] : node.told.settings.asKeyValueRange()) {
+    for (const NodeFact<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
+        for (const auto &[guest, settings] : node.readout.settings.asKeyValueRange()) {
             if (settings.lock == u"backup" && isBeingBackedUp(guest, snapshot))
                 unlocked.machines[node.machine.name]
                     .guestStorage.value->settings[guest]

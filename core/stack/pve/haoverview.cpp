@@ -89,9 +89,9 @@ HaOverview haOverviewOf(const ClusterSnapshot &snapshot)
 
     // The configuration stays readable while the manager's state is outdated.
     const PveHaStatus *configured = current;
-    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
+    for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         if (!configured)
-            configured = &node.told;
+            configured = &node.readout;
     }
     if (configured) {
         overview.shutdownPolicy = configured->shutdownPolicy;
@@ -106,7 +106,7 @@ bool isIgnoredByHa(int guest, const ClusterSnapshot &snapshot)
         return resource.ignored && resource.name.text().section(u':', 1).toInt() == guest;
     };
     const auto nodes = reportsOfFact(snapshot, &Machine::pveHa);
-    return !nodes.empty() && firstOf(nodes.front().told.resources, isItsEntry);
+    return !nodes.empty() && firstOf(nodes.front().readout.resources, isItsEntry);
 }
 
 Message textOf(HaManagerState state)

@@ -35,9 +35,9 @@ bool isContainerService(const ServiceName &service)
 
 const PveHaStatus *currentHaStatus(const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
-        if (!node.told.old)
-            return &node.told;
+    for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
+        if (!node.readout.old)
+            return &node.readout;
     }
     return nullptr;
 }

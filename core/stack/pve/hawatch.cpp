@@ -31,10 +31,10 @@ bool isMoving(const PveHaService &service)
 tl::unexpected<Error> serviceIsStill(const PveHaService &service)
 {
     if (isMoving(service))
-        return unseen(
+        return notMet(
             Message::tr("%1 is moving from %2 to %3",
                         {service.name.text(), service.node.text(), service.target.text()}));
-    return unseen(Message::tr("%1 is in state “%2” on %3",
+    return notMet(Message::tr("%1 is in state “%2” on %3",
                               {service.name.text(), word(service.state), service.node.text()}));
 }
 
@@ -46,22 +46,22 @@ Expected<void> checkServiceGoal(const HaServiceGoal &goal, const PveHaStatus &st
     if (goal.state == HaGoalState::Removed)
         return service ? serviceIsStill(*service) : Expected<void>();
     if (!service)
-        return unseen(Message::tr("%1 is not under HA", {name}));
+        return notMet(Message::tr("%1 is not under HA", {name}));
     const bool runs = goal.state == HaGoalState::Running;
     if (service->state != (runs ? PveServiceState::Started : PveServiceState::Stopped)
         || (!goal.node.isEmpty() && service->node != goal.node))
         return serviceIsStill(*service);
     const GuestView *guest = firstWith(guests, &GuestView::id, guestOfHaService(goal.service));
     if (!guest || !freshFact(now, service->node, &Machine::running))
-        return untold(Message::tr("the location of guest %1 is unknown", {name}));
+        return undetermined(Message::tr("the location of guest %1 is unknown", {name}));
     if (guest->hosts.isEmpty() && runs)
-        return unseen(Message::tr("guest %1 is not running on any node", {name}));
+        return notMet(Message::tr("guest %1 is not running on any node", {name}));
     if (guest->hosts != (runs ? QList<NodeName>{service->node} : QList<NodeName>()))
-        return unseen(Message::tr("guest %1 is running on %2",
+        return notMet(Message::tr("guest %1 is running on %2",
                                   {name, listOf(guest->hosts, &NodeName::text)}));
     // A start that fails has a process for a moment, too.
     if (runs && !goal.staysUp && !service->running)
-        return unseen(Message::tr("%1 is starting on %2", {name, service->node.text()}));
+        return notMet(Message::tr("%1 is starting on %2", {name, service->node.text()}));
     return {};
 }
 
@@ -141,7 +141,7 @@ Expected<void> HaWatch::check(const ClusterSnapshot &now) const
 {
     const PveHaStatus *status = currentHaStatus(now);
     if (!status)
-        return untold(Message::tr("the HA manager status is unknown"));
+        return undetermined(Message::tr("the HA manager status is unknown"));
     if (m_goal.cluster) {
         if (Expected<void> seen = m_goal.cluster(now); !seen)
             return seen;
@@ -224,7 +224,7 @@ std::optional<HaWatch::Failure> HaWatch::followTask(Shell &shell)
     if (!task || task->name == *m_earlierTask)
         return std::nullopt;
     if (task->lastLine != m_lastLogLine)
-        shell.tell({message("%1", {m_lastLogLine = task->lastLine}), {}});
+        shell.inform({message("%1", {m_lastLogLine = task->lastLine}), {}});
     if (task->error.isEmpty())
         return std::nullopt;
     const std::optional<GuestView> guest
@@ -290,7 +290,7 @@ Expected<void> HaWatch::await(Shell &shell)
         if (seen)
             return seen;
         if (!(seen.error().what == reported))
-            shell.tell({reported = seen.error().what, {}});
+            shell.inform({reported = seen.error().what, {}});
         std::optional<Failure> failure = failureIn(*now, seen.error());
         if (!failure)
             failure = followTask(shell);
@@ -299,12 +299,12 @@ Expected<void> HaWatch::await(Shell &shell)
             if (lock.isEmpty())
                 return explained(shell, *failure);
             if (!(lock == reportedLock))
-                shell.tell({reportedLock = lock, {}});
+                shell.inform({reportedLock = lock, {}});
         }
         const Message fault = daemonFault(*now);
         faultLasts = fault.isEmpty() ? 0ms : faultLasts + pause;
         if (faultLasts > m_goal.patience)
-            return unseen(Message::tr("HA cannot continue until the following problem is fixed: %1",
+            return notMet(Message::tr("HA cannot continue until the following problem is fixed: %1",
                                       {MessageList{fault}}));
         if (!shell.sleepFor(pause))
             return seen;

@@ -27,7 +27,7 @@ Expected<void> verifyReplica(Shell &shell, const GuestJob &job)
 {
     const auto state = replicationRunOf(job).read(shell);
     if (!state || !state->copy.last || state->copy.failures > 0)
-        return unseen(Message::tr("The replication has not finished yet."));
+        return notMet(Message::tr("The replication has not finished yet."));
     const NodeName &target = state->source == job.source ? job.target : job.source;
     const StateTest hasSnapshots{
         target, visibleScript(hasSnapshotsScript, QStringList{job.id} + job.volumes),

@@ -117,7 +117,7 @@ Expected<void> checkPreflight(Shell &shell, const MovePreflight &preflightResult
         return refusal(move, MessageList{joinedClauses(against)});
     if (const MessageList beside = notes(preflightResult, move, *shell.latestSnapshot());
         !beside.isEmpty())
-        shell.tell(
+        shell.inform(
             {Message::tr("Proxmox VE allows migrating %1 to %2: %3",
                          {move.name, move.target.text(), MessageList{joinedClauses(beside)}}),
              {}});
@@ -126,10 +126,11 @@ Expected<void> checkPreflight(Shell &shell, const MovePreflight &preflightResult
 
 Expected<void> reportUnchecked(Shell &shell, const Move &move, const Argument &why)
 {
-    shell.tell({Message::tr("%1 cannot check the migration preconditions of %2 (%3). Problems will "
-                            "only be detected during the migration",
-                            {move.source.text(), move.name, why}),
-                {}});
+    shell.inform(
+        {Message::tr("%1 cannot check the migration preconditions of %2 (%3). Problems will "
+                     "only be detected during the migration",
+                     {move.source.text(), move.name, why}),
+         {}});
     return {};
 }
 

@@ -52,13 +52,14 @@ ProtectDraft protectDraft(const Verb &verb, const ClusterSnapshot &snapshot, con
     draft.plan.changes.dataUnpredicted = true;
     for (const NodeName &node : nodesOf(snapshot))
         checkNode(draft.plan, node, snapshot);
-    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
+    const std::vector<NodeFact<GuestStorage>> nodes
+        = reportsOfFact(snapshot, &Machine::guestStorage);
     if (draft.plan.touches.size() != 2)
         draft.block("protect.pair", Message::tr("This action requires exactly two nodes"));
     else if (nodes.empty())
         draft.block("replicate.unknown", Message::tr("No node has reported the replication jobs"));
     else
-        draft.files = nodes.front().told;
+        draft.files = nodes.front().readout;
     return draft;
 }
 
@@ -200,9 +201,9 @@ Condition seesGuestsProtected(const QList<int> &guests)
                 : model.predict({{FailureKind::Hang, host}}).guests;
             const GuestFate *fate = firstWith(fates, &GuestFate::id, id);
             if (!fate)
-                return unseen(Message::tr("%1 is not running", {QString::number(id)}));
+                return notMet(Message::tr("%1 is not running", {QString::number(id)}));
             if (fate->fate != Fate::Restarts)
-                return unseen(Message::tr("The failover of %1 is not ready: %2",
+                return notMet(Message::tr("The failover of %1 is not ready: %2",
                                           {fate->name, MessageList{fate->why}}));
         }
         return {};

@@ -32,11 +32,11 @@ Condition seesManagerSettled(const QList<int> &guests)
                 ? firstWith(status->services, &PveHaService::name, guest.service->name)
                 : nullptr;
             if (!service)
-                return untold(Message::tr("the HA manager status is unknown"));
+                return undetermined(Message::tr("the HA manager status is unknown"));
             const bool runs = service->state == PveServiceState::Started && service->running;
             if (!runs && service->state != PveServiceState::Error
                 && service->state != PveServiceState::Stopped)
-                return unseen(Message::tr(
+                return notMet(Message::tr(
                     "%1 is in state “%2” on %3",
                     {service->name.text(), word(service->state), service->node.text()}));
         }
@@ -65,7 +65,7 @@ Expected<void> restartGuestOn(Shell &shell, const NodeName &node, const GuestVie
         if (const Expected<void> moved
             = runPveVerb(shell, {.kind = VerbKind::Migrate, .target = node, .vmid = guest.id});
             !moved)
-            shell.tell({moved.error().what, {}});
+            shell.inform({moved.error().what, {}});
     }
     return runPveVerb(
         shell,

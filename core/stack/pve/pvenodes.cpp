@@ -62,10 +62,10 @@ HaGoal maintenanceGoal(const NodeName &node, bool wanted)
     goal.cluster = [=](const ClusterSnapshot &now) -> Expected<void> {
         const std::optional<PveHaNode> state = haNodeOf(node, now);
         if (!state)
-            return untold(Message::tr("the state of %1 is unknown", {node.text()}));
+            return undetermined(Message::tr("the state of %1 is unknown", {node.text()}));
         if (wanted ? state->state == PveNodeState::Maintenance : !isInHaMaintenance(node, now))
             return {};
-        return unseen(Message::tr("%1 is %2", {node.text(), word(state->state)}));
+        return notMet(Message::tr("%1 is %2", {node.text(), word(state->state)}));
     };
     // The manager has noted the request, and pve-ha-lrm has yet to follow it.
     goal.isUnderWay = [=](const PveHaStatus &status) {

@@ -72,7 +72,7 @@ HaGoal armingGoalOf(ActionPlan &plan, bool arms, const ClusterSnapshot &snapshot
     goal.cluster = both(goal.cluster, [nodes = goal.workers](const ClusterSnapshot &now) {
         const PveHaStatus *status = currentHaStatus(now);
         const PveHaService *frozen = status ? firstFrozen(*status, nodes) : nullptr;
-        return frozen ? unseen(Message::tr("Guest %1 is frozen", {frozen->name.text()}))
+        return frozen ? notMet(Message::tr("Guest %1 is frozen", {frozen->name.text()}))
                       : Expected<void>();
     });
     return goal;

@@ -35,10 +35,10 @@ PveModeTurns modeChangesIn(const ClusterSnapshot &snapshot)
 {
     PveModeTurns turns;
     for (const NodeName &name : nodesOf(snapshot)) {
-        const auto &told = snapshot.machines.constFind(name)->pveModes.value;
-        if (!told)
+        const auto &readout = snapshot.machines.constFind(name)->pveModes.value;
+        if (!readout)
             return {};
-        turns.list << told->list;
+        turns.list << readout->list;
     }
     return turns;
 }
@@ -47,16 +47,16 @@ PveModeTurns modeChangesIn(const ClusterSnapshot &snapshot)
 QList<Finding> modesIn(const ClusterSnapshot &snapshot)
 {
     const PveModeTurns turns = modeChangesIn(snapshot);
-    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
+    for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         AnswerFindings findings{node.evidence};
-        if (!node.told.old && node.told.disarmed) {
+        if (!node.readout.old && node.readout.disarmed) {
             findings.add("pve.disarmed", Severity::Warning,
                          QT_TRANSLATE_NOOP("Core",
                                            "HA is disarmed. Guests are not monitored or recovered "
                                            "until it is armed again"));
             findings.all.last().since = modeSince({}, turns);
         }
-        for (const PveHaNode &one : node.told.old ? QList<PveHaNode>() : node.told.nodes) {
+        for (const PveHaNode &one : node.readout.old ? QList<PveHaNode>() : node.readout.nodes) {
             if (one.state != PveNodeState::Maintenance && !one.maintenanceAsked)
                 continue;
             Finding &finding = findings.add(
@@ -202,10 +202,10 @@ bool PveStack::stopsWithoutQuorum(const GuestView &guest, const ClusterSnapshot 
 std::optional<QDateTime> PveStack::resetsAt(const NodeName &node,
                                             const ClusterSnapshot &snapshot) const
 {
-    const PveHaStatus *told = freshFact(snapshot, node, &Machine::pveHa);
-    const bool armed = told && isWatchdogArmed(node, *told);
-    return armed && told->at.isValid() ? std::optional(told->at.addSecs(watchdogSeconds))
-                                       : std::nullopt;
+    const PveHaStatus *readout = freshFact(snapshot, node, &Machine::pveHa);
+    const bool armed = readout && isWatchdogArmed(node, *readout);
+    return armed && readout->at.isValid() ? std::optional(readout->at.addSecs(watchdogSeconds))
+                                          : std::nullopt;
 }
 
 Consequence PveStack::fencing(const NodeName &victim, bool, const NodeName &by,
@@ -214,11 +214,11 @@ Consequence PveStack::fencing(const NodeName &victim, bool, const NodeName &by,
     const auto line = [&](VerdictState state, const char *text, const QList<Argument> &words = {}) {
         return fencingResult(state, text, words, machineOf(snapshot, by).pveHa.evidence);
     };
-    const PveHaStatus *told = freshFact(snapshot, by, &Machine::pveHa);
-    if (!told || told->old)
+    const PveHaStatus *readout = freshFact(snapshot, by, &Machine::pveHa);
+    if (!readout || readout->old)
         return line(VerdictState::Unknown,
                     QT_TRANSLATE_NOOP("Core", "the HA manager has not reported its status"));
-    if (told->disarmed)
+    if (readout->disarmed)
         return line(VerdictState::Warning,
                     QT_TRANSLATE_NOOP("Core", "HA is disarmed: guests will not fail over"));
     return line(VerdictState::Ok,
@@ -232,8 +232,8 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
     const auto is = [&guest](Fate fate, const char *why, const QList<Argument> &words = {}) {
         return recoveryResult(fate, why, words, guest.evidence);
     };
-    const PveHaStatus *told = freshFact(snapshot, to, &Machine::pveHa);
-    if (!told || told->old) // unknown whether the guest is under HA
+    const PveHaStatus *readout = freshFact(snapshot, to, &Machine::pveHa);
+    if (!readout || readout->old) // unknown whether the guest is under HA
         return is(Fate::Unknown,
                   QT_TRANSLATE_NOOP("Core", "the HA manager has not reported its status"));
     if (!guest.service)
@@ -249,7 +249,7 @@ GuestFate PveStack::recovery(const GuestView &guest, const NodeName &to,
             Fate::Unknown,
             QT_TRANSLATE_NOOP("Core", "cannot predict whether %1 will recover a guest in state %2"),
             {words().haManager, word(*guest.service)});
-    if (const PveHaRule *rule = ruleAgainst(guest.service->name, to, *told))
+    if (const PveHaRule *rule = ruleAgainst(guest.service->name, to, *readout))
         return is(Fate::StaysDown, QT_TRANSLATE_NOOP("Core", "a rule bans it from %1: %2"),
                   {to.text(), rule->name});
     return is(Fate::Restarts, "");

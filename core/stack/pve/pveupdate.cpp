@@ -29,13 +29,13 @@ bool hasHaGuests(const ClusterSnapshot &snapshot)
 Expected<void> checkNoHaGuestLeft(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     if (!freshFact(snapshot, node, &Machine::running))
-        return unseen(Message::tr("The guests running on %1 are unknown", {node.text()}));
+        return notMet(Message::tr("The guests running on %1 are unknown", {node.text()}));
     if (hasHaGuests(snapshot) && !isInHaMaintenance(node, snapshot))
-        return unseen(Message::tr("%1 is not in maintenance", {node.text()}));
+        return notMet(Message::tr("%1 is not in maintenance", {node.text()}));
     QList<GuestView> left = guestsOn(node, snapshot);
     left.removeIf([](const GuestView &guest) { return !guest.highlyAvailable; });
     if (!left.isEmpty())
-        return unseen(Message::tr("still running on %1: %2", {node.text(), namesOf(left)}));
+        return notMet(Message::tr("still running on %1: %2", {node.text(), namesOf(left)}));
     return {};
 }
 
@@ -72,9 +72,10 @@ Message migrationObstacleOf(const GuestView &guest, const GuestStorage &files,
 QMap<int, Message> immovablePveGuests(const ClusterSnapshot &snapshot)
 {
     QMap<int, Message> guests;
-    for (const Teller<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
+    for (const NodeFact<GuestStorage> &node : reportsOfFact(snapshot, &Machine::guestStorage)) {
         for (const GuestView &guest : guestsOn(node.machine.name, snapshot)) {
-            if (const Message why = migrationObstacleOf(guest, node.told, snapshot); !why.isEmpty())
+            if (const Message why = migrationObstacleOf(guest, node.readout, snapshot);
+                !why.isEmpty())
                 guests.insert(guest.id, why);
         }
     }

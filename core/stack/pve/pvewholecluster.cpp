@@ -38,7 +38,7 @@ Condition seesOnlyHaGuestsOn(const NodeName &node)
         left.removeIf([](const GuestView &guest) { return guest.service.has_value(); });
         if (left.isEmpty())
             return {};
-        return unseen(Message::tr("Still running: %1", {namesOf(left)}));
+        return notMet(Message::tr("Still running: %1", {namesOf(left)}));
     };
 }
 

@@ -57,13 +57,13 @@ Step replicateStep(const GuestCopy &job, const NodeName &source)
     const auto run = std::make_shared<ReplicationRun>(job.guest, job.id, QList{source, job.target});
     const Condition seesNewerReplica
         = [run, guest = job.guest](const ClusterSnapshot &now) -> Expected<void> {
-        for (const Teller<PveCopies> &node : reportsOfFact(now, &Machine::pveCopies)) {
-            if (firstOf(node.told, [&](const PveCopy &copy) {
+        for (const NodeFact<PveCopies> &node : reportsOfFact(now, &Machine::pveCopies)) {
+            if (firstOf(node.readout, [&](const PveCopy &copy) {
                     return copy.guest == guest && run->hasSucceeded(copy);
                 }))
                 return {};
         }
-        return unseen(Message::tr("The replication has not finished yet."));
+        return notMet(Message::tr("The replication has not finished yet."));
     };
     return {{.title = Message::tr("Run the replication job %1", {job.id}),
              .preview = previewOf(run->command()),
@@ -97,8 +97,9 @@ void checkJobPools(PlanDraft &draft, int guest, const GuestStorage &files)
 
 ActionPlan planReplicate(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<GuestStorage>> nodes = reportsOfFact(snapshot, &Machine::guestStorage);
-    const GuestStorage files = nodes.empty() ? GuestStorage() : nodes.front().told;
+    const std::vector<NodeFact<GuestStorage>> nodes
+        = reportsOfFact(snapshot, &Machine::guestStorage);
+    const GuestStorage files = nodes.empty() ? GuestStorage() : nodes.front().readout;
     const QString name = longGuestName(verb.vmid, files.settings.value(verb.vmid).name);
     PlanDraft draft{verb, snapshot,
                     planFor(verb, snapshot, Message::tr("Replicate %1 now", {name}))};

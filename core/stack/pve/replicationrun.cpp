@@ -74,7 +74,7 @@ bool ReplicationRun::hasSucceeded(const PveCopy &copy) const
 void ReplicationRun::report(Shell &shell, const Message &progress)
 {
     if (std::exchange(m_progress, progress) != progress)
-        shell.tell({progress, {}});
+        shell.inform({progress, {}});
 }
 
 Expected<void> ReplicationRun::request(Shell &shell, const State &state)
@@ -116,10 +116,10 @@ Expected<void> ReplicationRun::execute(Shell &shell)
         }
     } while (silence < longestJobSilence && shell.sleepFor(jobPollInterval));
     if (silence < longestJobSilence)
-        return unseen(Message::tr("The replication has not finished yet."));
+        return notMet(Message::tr("The replication has not finished yet."));
     if (!now)
-        return untold(Message::tr("No node reports the replication job %1.", {m_job}));
-    return unseen(Message::tr("The scheduler on %1 has not started the job. Check that "
+        return undetermined(Message::tr("No node reports the replication job %1.", {m_job}));
+    return notMet(Message::tr("The scheduler on %1 has not started the job. Check that "
                               "pvescheduler (pvesr.timer before release 7.1) is running.",
                               {now->source.text()}));
 }

@@ -11,10 +11,11 @@ namespace Core
 {
 Problems unfinishedStopProblems(const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
+    for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         const auto count
-            = std::ranges::count_if(node.told.resources, [&node](const PveHaResource &resource) {
-                  return resource.stopped && node.told.awaitingClusterStart.contains(resource.name);
+            = std::ranges::count_if(node.readout.resources, [&node](const PveHaResource &resource) {
+                  return resource.stopped
+                      && node.readout.awaitingClusterStart.contains(resource.name);
               });
         if (count == 0)
             continue;
@@ -32,8 +33,8 @@ Problems unfinishedStopProblems(const ClusterSnapshot &snapshot)
 
 QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot)
 {
-    for (const Teller<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
-        if (!node.told.awaitingClusterStart.isEmpty())
+    for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
+        if (!node.readout.awaitingClusterStart.isEmpty())
             return {findingOf(
                 "pve.unfinishedStop", Severity::Warning,
                 QT_TRANSLATE_NOOP(

@@ -18,7 +18,7 @@ namespace Core
 namespace
 {
 struct ConfDraft : PlanDraft {
-    const ActivationRequest &wish;
+    const ActivationRequest &userReq;
     NodeName node = {}; // where it is written
     QList<NodeName> members = {}; // currently reachable
 };
@@ -53,12 +53,12 @@ void checkCommitted(ConfDraft &draft)
     if (draft.node.isEmpty())
         return;
     const Machine &machine = *draft.snapshot.machines.find(draft.node);
-    if (machine.configFile.value->sha256 != draft.wish.openedSha256)
+    if (machine.configFile.value->sha256 != draft.userReq.openedSha256)
         draft.block("conf.changed",
                     Message::tr("Someone else has modified cluster.conf on %1 since you opened it",
                                 {draft.node.text()}),
                     "formats 1.2");
-    else if (draft.wish.openedSha256 == sha256Of(draft.wish.text))
+    else if (draft.userReq.openedSha256 == sha256Of(draft.userReq.text))
         draft.block("conf.same", Message::tr("There is nothing to change"), "formats 1.2");
 }
 
@@ -99,7 +99,7 @@ void announceRestarts(ConfDraft &draft)
 {
     MessageList restarts;
     for (const ConfChange &change :
-         changesBetween(draft.wish.running, draft.wish.text).value_or(QList<ConfChange>())) {
+         changesBetween(draft.userReq.running, draft.userReq.text).value_or(QList<ConfChange>())) {
         if (change.effect == Effect::Live)
             continue;
         const Message restart = effectText(change.effect);
@@ -114,9 +114,11 @@ void announceRestarts(ConfDraft &draft)
 
 void addSteps(ConfDraft &draft, quint32 version)
 {
-    addPathCheck(draft.plan, draft.wish.text, draft.wish.rootPrefixes, draft.snapshot);
-    draft.add(activationSteps(
-        {.wish = draft.wish, .node = draft.node, .members = draft.members, .version = version}));
+    addPathCheck(draft.plan, draft.userReq.text, draft.userReq.rootPrefixes, draft.snapshot);
+    draft.add(activationSteps({.userReq = draft.userReq,
+                               .node = draft.node,
+                               .members = draft.members,
+                               .version = version}));
 }
 } // namespace
 
@@ -152,16 +154,16 @@ quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnap
     return read->version.value_or(0);
 }
 
-ActionPlan planClusterConf(const ActivationRequest &wish, const ClusterSnapshot &snapshot)
+ActionPlan planClusterConf(const ActivationRequest &userReq, const ClusterSnapshot &snapshot)
 {
     const Verb verb{VerbKind::ActivateConfig};
-    ConfDraft draft{{verb, snapshot, planFor(verb, snapshot)}, wish};
+    ConfDraft draft{{verb, snapshot, planFor(verb, snapshot)}, userReq};
     // An activation loses no data, but the next administrator will want to know its reason.
     draft.plan.confirmation.reason = true;
     chooseNode(draft);
     checkCommitted(draft);
-    const quint32 version = checkNewConf(draft.plan, wish.text, snapshot);
-    if (const Expected<ClusterConfig> next = readClusterConfig(wish.text)) {
+    const quint32 version = checkNewConf(draft.plan, userReq.text, snapshot);
+    if (const Expected<ClusterConfig> next = readClusterConfig(userReq.text)) {
         draft.plan.changes.configuration = *next;
         checkQuorumStays(draft, *next);
         for (Finding &finding : nextFailureUnder(*next, snapshot))

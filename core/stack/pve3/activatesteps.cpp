@@ -17,7 +17,7 @@ constexpr auto membersTake = 60s; // pmxcfs copies the file, cman announces the 
 
 ConfPaths filesOf(const ActivationTarget &target, const NodeName &node)
 {
-    return ConfPaths(target.wish.rootPrefixes.value(node));
+    return ConfPaths(target.userReq.rootPrefixes.value(node));
 }
 
 Step compareStep(const ActivationTarget &target)
@@ -33,15 +33,15 @@ Step compareStep(const ActivationTarget &target)
         = Message::tr("%1 on %2 contains someone else's pending change. Nothing was written",
                       {files.pending, target.node.text()});
     // A file left by our own cancelled attempt is harmless.
-    const QByteArrayList harmless{target.wish.pendingSha256, sha256Of(target.wish.text)};
-    const auto unchanged
-        = [=, node = target.node, opened = target.wish.openedSha256](Shell &on) -> Expected<void> {
+    const QByteArrayList harmless{target.userReq.pendingSha256, sha256Of(target.userReq.text)};
+    const auto unchanged = [=, node = target.node,
+                            opened = target.userReq.openedSha256](Shell &on) -> Expected<void> {
         if (const Expected<void> same = isThere(on, node, files.committed, opened, changed); !same)
             return same;
         const Expected<QByteArray> waiting = fileChecksumOn(on, node, files.pending);
         if (!waiting)
             return tl::unexpected(waiting.error());
-        return harmless.contains(*waiting) ? Expected<void>() : unseen(pending);
+        return harmless.contains(*waiting) ? Expected<void>() : notMet(pending);
     };
     return readOnlyStep(info, unchanged);
 }
@@ -56,8 +56,8 @@ Step writeStep(const ActivationTarget &target)
          = Message::tr("%1 may remain on %2 as a pending change. Activate it or delete it",
                        {files.pending, target.node.text()})},
         shellCommand("cat > \"$1\" && mv -f \"$1\" \"$2\"", {files.written, files.pending},
-                     target.wish.text),
-        {target.node, files.pending, sha256Of(target.wish.text),
+                     target.userReq.text),
+        {target.node, files.pending, sha256Of(target.userReq.text),
          Message::tr("%1 on %2 does not match the data written",
                      {files.pending, target.node.text()})},
         LookAt::Once);
@@ -66,7 +66,7 @@ Step writeStep(const ActivationTarget &target)
 Step validateStep(const ActivationTarget &target)
 {
     const ConfPaths files = filesOf(target, target.node);
-    const QByteArray sum = sha256Of(target.wish.text);
+    const QByteArray sum = sha256Of(target.userReq.text);
     Step step = fileStep(
         {.title
          = Message::tr("Validate the file on %1", {listOf(target.members, &NodeName::text)})},
@@ -76,7 +76,7 @@ Step validateStep(const ActivationTarget &target)
         LookAt::Once);
     // Each node looks up its own name and addresses in the file.
     step.execute = [=, node = target.node, members = target.members,
-                    roots = target.wish.rootPrefixes](Shell &on) -> Expected<void> {
+                    roots = target.userReq.rootPrefixes](Shell &on) -> Expected<void> {
         Expected<void> valid;
         for (const NodeName &member : members) {
             if (valid)
@@ -103,7 +103,7 @@ Step activateStep(const ActivationTarget &target)
         {.program = QStringLiteral("pvesh"),
          .arguments = {QStringLiteral("create"), QStringLiteral("/cluster/ha/changes")},
          .timeout = apiTakes},
-        {target.node, files.committed, sha256Of(target.wish.text)}, LookAt::UntilSeen);
+        {target.node, files.committed, sha256Of(target.userReq.text)}, LookAt::UntilSeen);
 }
 
 Step memberStep(const ActivationTarget &target, const NodeName &node)
@@ -112,7 +112,7 @@ Step memberStep(const ActivationTarget &target, const NodeName &node)
     const Message otherwise = Message::tr(
         "pmxcfs did not update %1 on %2. Check the syslog on that node", {path, node.text()});
     const auto look
-        = [=, version = int(target.version), sum = sha256Of(target.wish.text)](Shell &on) {
+        = [=, version = int(target.version), sum = sha256Of(target.userReq.text)](Shell &on) {
               return isThere(on, node, path, sum, otherwise).and_then([&] {
                   return checkRunsVersion(on, node, version);
               });
@@ -135,7 +135,7 @@ Step memberStep(const ActivationTarget &target, const NodeName &node)
 std::vector<Step> activationSteps(const ActivationTarget &target)
 {
     std::vector<Step> steps{compareStep(target), writeStep(target), validateStep(target)};
-    append(steps, saveStartupCopySteps(target.wish, target.members, cmanDaemons()));
+    append(steps, saveStartupCopySteps(target.userReq, target.members, cmanDaemons()));
     fillSafeStates(steps, configurationUnchanged());
     steps.push_back(activateStep(target));
     for (const NodeName &node : target.members)

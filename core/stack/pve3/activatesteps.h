@@ -8,7 +8,7 @@
 namespace Core
 {
 struct ActivationTarget {
-    const ActivationRequest &wish;
+    const ActivationRequest &userReq;
     NodeName node; // where it is written
     QList<NodeName> members; // currently reachable
     quint32 version = 0;

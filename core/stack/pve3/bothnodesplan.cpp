@@ -190,7 +190,7 @@ Condition seesServed(const NodeName &node)
     return [node](const ClusterSnapshot &now) -> Expected<void> {
         if (hasHaManager(node, now) == true || isWithoutServices(now))
             return {};
-        return unseen(managerNotRunningText(node, now));
+        return notMet(managerNotRunningText(node, now));
     };
 }
 

@@ -49,7 +49,7 @@ Expected<void> checkRunsVersion(Shell &on, const NodeName &node, int version)
         return tl::unexpected(running.error());
     if (*running == version)
         return {};
-    return unseen(Message::tr("%1 is still using configuration version %2. Check its syslog for "
+    return notMet(Message::tr("%1 is still using configuration version %2. Check its syslog for "
                               "the cause, then run “cman_tool version -r” on that node",
                               {node.text(), qint64(*running)}));
 }

@@ -52,9 +52,9 @@ void checkRestarts(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
 void warnOfCopies(ActionPlan &plan, const QList<GuestView> &guests, const NodeName &node,
                   const ClusterSnapshot &snapshot)
 {
-    ActionPlan judged;
-    checkStartsOn(judged, guests, node, snapshot);
-    for (Finding finding : std::as_const(judged.findings)) {
+    ActionPlan graded;
+    checkStartsOn(graded, guests, node, snapshot);
+    for (Finding finding : std::as_const(graded.findings)) {
         finding.severity = std::min(finding.severity, Severity::Warning);
         addFinding(plan, std::move(finding));
     }
@@ -125,10 +125,10 @@ void reportStarts(ActionPlan &plan, const NodeName &node, const ClusterSnapshot 
 {
     // If rgmanager runs nowhere, it has forgotten which services were disabled.
     const HaStatus *ha = haView(snapshot);
-    const bool anew = !ha || !ha->managerAnswers;
+    const bool afresh = !ha || !ha->managerAnswers;
     const QList<GuestView> starting = guestsThat(
         [&](const GuestView &guest) {
-            if (anew)
+            if (afresh)
                 return guest.highlyAvailable && startsByItself(guest.id, snapshot);
             return guest.service && guest.service->state == ServiceState::Stopped;
         },

@@ -12,7 +12,7 @@ namespace
 {
 QList<Finding> voteTimeoutFindings(const ClusterSnapshot &snapshot)
 {
-    const std::vector<Teller<ClusterConfig>> nodes
+    const std::vector<NodeFact<ClusterConfig>> nodes
         = reportsOfFact(snapshot, &Machine::configuration);
     if (nodes.empty() || !snapshot.configuration || !hasUnsafeVoteTimeout(*snapshot.configuration))
         return {};

@@ -183,14 +183,15 @@ public:
     QByteArrayList peerQueries() const override;
     Expected<Peers> peersIn(const QByteArrayList &answers) const override;
     PlanOfVerb planOf(VerbKind verb) const override { return planOnPve3(verb); }
-    ActionPlan planActivation(const ActivationRequest &wish,
+    ActionPlan planActivation(const ActivationRequest &userReq,
                               const ClusterSnapshot &snapshot) const override
     {
-        ActionPlan plan = planClusterConf(wish, snapshot);
-        guardNewHaGuests(plan, wish.text, snapshot);
+        ActionPlan plan = planClusterConf(userReq, snapshot);
+        guardNewHaGuests(plan, userReq.text, snapshot);
         return plan;
     }
-    Planner rescue(const ActivationRequest &wish, const ClusterSnapshot &snapshot) const override;
+    Planner rescue(const ActivationRequest &userReq,
+                   const ClusterSnapshot &snapshot) const override;
 };
 } // namespace
 
@@ -356,10 +357,10 @@ Expected<Peers> Pve3Stack::peersIn(const QByteArrayList &answers) const
     });
 }
 
-Planner Pve3Stack::rescue(const ActivationRequest &wish, const ClusterSnapshot &snapshot) const
+Planner Pve3Stack::rescue(const ActivationRequest &userReq, const ClusterSnapshot &snapshot) const
 {
     const std::optional<RescueWay> way = rescueFor(snapshot);
-    const RescueRequest rescue{rescueNode(snapshot), wish.text, wish.rootPrefixes};
+    const RescueRequest rescue{rescueNode(snapshot), userReq.text, userReq.rootPrefixes};
     if (!way)
         return {};
     return [way, rescue](const ClusterSnapshot &now) { return planRescue(*way, rescue, now); };

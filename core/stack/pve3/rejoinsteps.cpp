@@ -29,7 +29,8 @@ Condition runsNoHaGuest(const NodeName &node)
     return [node](const ClusterSnapshot &now) -> Expected<void> {
         const RunningGuests *running = freshFact(now, node, &Machine::running);
         if (!running || !now.configuration)
-            return untold(Message::tr("%1 has not reported its running guests", {node.text()}));
+            return undetermined(
+                Message::tr("%1 has not reported its running guests", {node.text()}));
         for (const HaGuest &guest : now.configuration->haGuests) {
             if (running->ids.contains(guest.vmid))
                 return refused(Message::tr("Restarting the cluster services on %1 would stop HA "
@@ -102,7 +103,7 @@ Expected<void> checkFullyJoined(Shell &shell, const NodeName &node)
         now = shell.freshSnapshot();
     }
     if (isHalfJoined(node, *now))
-        return unseen(halfJoinedAdvice(node, *now));
+        return notMet(halfJoinedAdvice(node, *now));
     return {};
 }
 } // namespace

@@ -45,15 +45,15 @@ void checkNoQuorum(ActionPlan &plan, const ClusterSnapshot &snapshot)
 
 void checkPeersOff(ActionPlan &plan, const RescueTarget &target, const ClusterSnapshot &snapshot)
 {
-    const QString node = target.wish.node.text();
-    if (!cmanOf(snapshot.machines.value(target.wish.node)))
+    const QString node = target.userReq.node.text();
+    if (!cmanOf(snapshot.machines.value(target.userReq.node)))
         block(plan, "rescue.cman",
               Message::tr("cman is not running on %1, so its expected votes cannot be lowered",
                           {node}),
               rule);
     for (const Machine &machine : snapshot.machines) {
         const bool off = powerProof(machine.name, snapshot) == PowerProof::Off;
-        if (!isNode(machine) || machine.name == target.wish.node || (off && !answers(machine)))
+        if (!isNode(machine) || machine.name == target.userReq.node || (off && !answers(machine)))
             continue;
         block(plan, "rescue.power",
               Message::tr("The BMC has not confirmed that %1 is off. If both nodes gain quorum "
@@ -63,7 +63,7 @@ void checkPeersOff(ActionPlan &plan, const RescueTarget &target, const ClusterSn
     }
     for (const NodeName &absent : target.off)
         warnOfMissedVersion(plan, absent);
-    reportRecovery(plan, target.wish.node, snapshot);
+    reportRecovery(plan, target.userReq.node, snapshot);
 }
 
 void checkLocalMode(ActionPlan &plan, const RescueTarget &target, const ClusterSnapshot &snapshot)
@@ -81,28 +81,28 @@ void checkLocalMode(ActionPlan &plan, const RescueTarget &target, const ClusterS
             warn(plan, "rescue.unreached",
                  Message::tr("%1 is unreachable. It must have the same /etc/cluster/cluster.conf "
                              "before cman starts on it. Without %1, %2 may not gain quorum",
-                             {machine.name.text(), target.wish.node.text()}),
+                             {machine.name.text(), target.userReq.node.text()}),
                  rule);
     }
     warn(plan, "rescue.pmxcfs",
          Message::tr("While pmxcfs is stopped, /etc/pve is unavailable on %1. Running guests are "
                      "not affected, but none can be started or moved",
-                     {target.wish.node.text()}),
+                     {target.userReq.node.text()}),
          rule);
 }
 
-RescueTarget targetOf(const RescueRequest &wish, const ClusterSnapshot &snapshot)
+RescueTarget targetOf(const RescueRequest &userReq, const ClusterSnapshot &snapshot)
 {
-    RescueTarget target{wish, {}, {}, {}, 0, false};
+    RescueTarget target{userReq, {}, {}, {}, 0, false};
     for (const Machine &machine : snapshot.machines) {
         if (!isNode(machine))
             continue;
-        if (machine.name == wish.node)
+        if (machine.name == userReq.node)
             target.reached.prepend(machine.name);
         else
             (answers(machine) ? target.reached : target.off) << machine.name;
     }
-    const Machine own = snapshot.machines.value(wish.node);
+    const Machine own = snapshot.machines.value(userReq.node);
     if (own.configFile.value)
         target.openedSha256 = own.configFile.value->sha256;
     return target;
@@ -131,34 +131,34 @@ std::optional<RescueWay> rescueFor(const ClusterSnapshot &snapshot)
     return cmanOf(snapshot.machines.value(node)) ? RescueWay::PeersOff : RescueWay::LocalMode;
 }
 
-ActionPlan planRescue(RescueWay way, const RescueRequest &wish, const ClusterSnapshot &snapshot)
+ActionPlan planRescue(RescueWay way, const RescueRequest &userReq, const ClusterSnapshot &snapshot)
 {
-    RescueTarget target = targetOf(wish, snapshot);
+    RescueTarget target = targetOf(userReq, snapshot);
     ActionPlan plan = planFor(Verb{VerbKind::ActivateConfig}, snapshot);
     plan.needs = UserRole::Administrator;
-    plan.confirmation = {ConfirmationKind::TypeName, wish.node.text(), true};
+    plan.confirmation = {ConfirmationKind::TypeName, userReq.node.text(), true};
     plan.changes.recovers = true;
-    if (!answers(snapshot.machines.value(wish.node)))
-        block(plan, "rescue.unreached", Message::tr("%1 is not responding", {wish.node.text()}),
+    if (!answers(snapshot.machines.value(userReq.node)))
+        block(plan, "rescue.unreached", Message::tr("%1 is not responding", {userReq.node.text()}),
               rule);
     checkNoQuorum(plan, snapshot);
     if (way == RescueWay::PeersOff)
         checkPeersOff(plan, target, snapshot);
     else
         checkLocalMode(plan, target, snapshot);
-    target.version = checkNewConf(plan, wish.text, snapshot);
-    if (const Expected<ClusterConfig> next = readClusterConfig(wish.text)) {
-        const auto then = quorumUnder(*next, snapshot.machines.value(wish.node));
+    target.version = checkNewConf(plan, userReq.text, snapshot);
+    if (const Expected<ClusterConfig> next = readClusterConfig(userReq.text)) {
+        const auto then = quorumUnder(*next, snapshot.machines.value(userReq.node));
         target.votesRise = then && !then->quorate;
     }
     plan.title = way == RescueWay::PeersOff
         ? Message::tr("Rescue: version %1 of cluster.conf on %2 only",
-                      {qint64(target.version), wish.node.text()})
+                      {qint64(target.version), userReq.node.text()})
         : Message::tr("Rescue: version %1 of cluster.conf in local mode", {qint64(target.version)});
     plan.touches = target.reached;
     if (plan.blocked())
         return plan;
-    addPathCheck(plan, wish.text, wish.rootPrefixes, snapshot);
+    addPathCheck(plan, userReq.text, userReq.rootPrefixes, snapshot);
     append(plan.steps, way == RescueWay::PeersOff ? peersOffSteps(target) : localModeSteps(target));
     return plan;
 }

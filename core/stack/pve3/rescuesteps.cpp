@@ -19,7 +19,7 @@ constexpr auto cmanStartTakes = 180s; // it waits for quorum and for the fence d
 
 ConfPaths filesOf(const RescueTarget &target, const NodeName &node)
 {
-    return ConfPaths(target.wish.rootPrefixes.value(node));
+    return ConfPaths(target.userReq.rootPrefixes.value(node));
 }
 
 Command service(const char *name, const char *verb)
@@ -32,14 +32,14 @@ Command service(const char *name, const char *verb)
 // Validates a copy next to cman's file, which works without pmxcfs. A failure changes nothing.
 Step validateStep(const RescueTarget &target)
 {
-    const NodeName node = target.wish.node;
+    const NodeName node = target.userReq.node;
     const QString path = filesOf(target, node).local + QStringLiteral(".binome");
-    const Command write = shellCommand("cat > \"$1\"", {path}, target.wish.text);
+    const Command write = shellCommand("cat > \"$1\"", {path}, target.userReq.text);
     Step step
         = fileStep({.title = Message::tr("Validate the new file on %1", {node.text()}),
                     .timeout = restoreTakes},
                    write,
-                   {node, path, sha256Of(target.wish.text),
+                   {node, path, sha256Of(target.userReq.text),
                     Message::tr("%1 on %2 does not match the data written", {path, node.text()})},
                    LookAt::Once);
     step.info.preview += QStringLiteral("; ") + previewOf(validation(path));
@@ -56,7 +56,7 @@ Step validateStep(const RescueTarget &target)
 
 Step stopFileSystemStep(const RescueTarget &target)
 {
-    const NodeName node = target.wish.node;
+    const NodeName node = target.userReq.node;
     return fileStep(
         {.title = Message::tr("Stop pmxcfs on %1 (blocked waiting for quorum)", {node.text()}),
          .timeout = restoreTakes,
@@ -71,7 +71,7 @@ Step stopFileSystemStep(const RescueTarget &target)
 
 Step localModeStep(const RescueTarget &target)
 {
-    const NodeName node = target.wish.node;
+    const NodeName node = target.userReq.node;
     Step step = commandStep(
         {.title
          = Message::tr("Start pmxcfs on %1 in local mode, writable without quorum", {node.text()}),
@@ -84,13 +84,13 @@ Step localModeStep(const RescueTarget &target)
 
 Step restoreStep(const RescueTarget &target)
 {
-    const NodeName node = target.wish.node;
+    const NodeName node = target.userReq.node;
     const ConfPaths files = filesOf(target, node);
     return fileStep({.title = Message::tr("Restore cluster.conf in /etc/pve on %1", {node.text()}),
                      .timeout = restoreTakes},
                     shellCommand("cat > \"$1\" && mv -f \"$1\" \"$2\"",
-                                 {files.written, files.committed}, target.wish.text),
-                    {node, files.committed, sha256Of(target.wish.text)}, LookAt::Once);
+                                 {files.written, files.committed}, target.userReq.text),
+                    {node, files.committed, sha256Of(target.userReq.text)}, LookAt::Once);
 }
 
 // The pmxcfs that was started by hand holds the mount point and the lock until it has exited.
@@ -105,7 +105,7 @@ Command normalModeCommand(const QString &committed)
 // In local mode, /etc/pve is writable without quorum, so a failure must not leave it there.
 Step returningToNormalMode(Step step, const RescueTarget &target)
 {
-    const NodeName node = target.wish.node;
+    const NodeName node = target.userReq.node;
     step.info.safeState = {Message::tr("pmxcfs runs in normal mode on %1", {node.text()}),
                            QStringLiteral("killall -w pmxcfs; service pve-cluster start")};
     step.recover = [node, path = filesOf(target, node).committed](Shell &on) {
@@ -118,12 +118,12 @@ Step returningToNormalMode(Step step, const RescueTarget &target)
 
 Step endLocalModeStep(const RescueTarget &target)
 {
-    const NodeName node = target.wish.node;
+    const NodeName node = target.userReq.node;
     const QString path = filesOf(target, node).committed;
     const Command command = normalModeCommand(path);
     return fileStep({.title = Message::tr("Start pmxcfs on %1 in normal mode", {node.text()}),
                      .timeout = restoreTakes},
-                    command, {node, path, sha256Of(target.wish.text)}, LookAt::UntilSeen);
+                    command, {node, path, sha256Of(target.userReq.text)}, LookAt::UntilSeen);
 }
 
 // Replaces the file that cman reads at startup, and keeps the old one as a backup.
@@ -133,13 +133,13 @@ Step copyStep(const RescueTarget &target, const NodeName &node)
     const Command command
         = shellCommand("[ ! -e \"$1\" ] || cp -p \"$1\" \"$1.before\"; umask 027; cat > \"$2\" && "
                        "mv -f \"$2\" \"$1\"",
-                       {path, path + QStringLiteral(".binome")}, target.wish.text);
+                       {path, path + QStringLiteral(".binome")}, target.userReq.text);
     return fileStep(
         {.title = Message::tr(
              "Install and verify the file for cman on %1 (all nodes must start with the same file)",
              {node.text()}),
          .timeout = restoreTakes},
-        command, {node, path, sha256Of(target.wish.text)}, LookAt::Once);
+        command, {node, path, sha256Of(target.userReq.text)}, LookAt::Once);
 }
 
 // A lone node gets no quorum, so the init script fails. Only the running version is checked.
@@ -162,20 +162,21 @@ std::vector<Step> peersOffSteps(const RescueTarget &target)
     for (const NodeName &node : target.off)
         steps.push_back(provenOffStep(node));
     fillSafeStates(steps, configurationUnchanged());
-    steps.push_back(lowerVotesStep(target.wish.node));
-    ActivationRequest wish;
-    wish.text = target.wish.text;
-    wish.openedSha256 = target.openedSha256;
-    wish.rootPrefixes = target.wish.rootPrefixes;
-    append(steps, activationSteps({wish, target.wish.node, {target.wish.node}, target.version}));
+    steps.push_back(lowerVotesStep(target.userReq.node));
+    ActivationRequest userReq;
+    userReq.text = target.userReq.text;
+    userReq.openedSha256 = target.openedSha256;
+    userReq.rootPrefixes = target.userReq.rootPrefixes;
+    append(steps,
+           activationSteps({userReq, target.userReq.node, {target.userReq.node}, target.version}));
     if (target.votesRise)
-        steps.push_back(lowerVotesStep(target.wish.node));
-    const QString node = target.wish.node.text();
+        steps.push_back(lowerVotesStep(target.userReq.node));
+    const QString node = target.userReq.node.text();
     fillSafeStates(
         steps,
         {.text = Message::tr("%1 has quorum on its own, and the other node stays off", {node}),
          .command = QStringLiteral("binomectl node CLUSTER quorum-alone ") + node,
-         .verb = Verb{.kind = VerbKind::LowerVotes, .node = target.wish.node}});
+         .verb = Verb{.kind = VerbKind::LowerVotes, .node = target.userReq.node}});
     return steps;
 }
 

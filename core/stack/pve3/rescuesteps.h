@@ -8,7 +8,7 @@
 namespace Core
 {
 struct RescueTarget {
-    RescueRequest wish;
+    RescueRequest userReq;
     QList<NodeName> reached; // reachable nodes, the requested one first
     QList<NodeName> off; // the others
     QByteArray openedSha256; // of /etc/pve/cluster.conf on the requested node

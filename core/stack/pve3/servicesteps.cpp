@@ -38,7 +38,7 @@ Expected<void> awaitScript(Shell &shell, const NodeName &node, const char *servi
         if (said && (said->exitCode == 0) == running)
             return {};
         if (!shell.sleepFor(1s))
-            return said ? unseen(running ? Message::tr("%1 is not active on %2",
+            return said ? notMet(running ? Message::tr("%1 is not active on %2",
                                                        {QString::fromLatin1(service), node.text()})
                                          : Message::tr("%1 is still running on %2",
                                                        {QString::fromLatin1(service), node.text()}))
@@ -104,7 +104,8 @@ Condition ownsNothing(const NodeName &node)
         const RunningGuests *running = freshFact(now, node, &Machine::running);
         const bool silent = ha && !ha->managerAnswers;
         if (!ha || (silent && !(running && now.configuration)))
-            return untold(Message::tr("the rgmanager services on %1 are unknown", {node.text()}));
+            return undetermined(
+                Message::tr("the rgmanager services on %1 are unknown", {node.text()}));
         QStringList left = servicesOwnedBy(node, now);
         for (const HaGuest &guest : silent ? now.configuration->haGuests : QList<HaGuest>()) {
             if (running->ids.contains(guest.vmid))
@@ -112,7 +113,7 @@ Condition ownsNothing(const NodeName &node)
         }
         if (left.isEmpty())
             return {};
-        return unseen(Message::tr("rgmanager still has services on %1: %2",
+        return notMet(Message::tr("rgmanager still has services on %1: %2",
                                   {node.text(), left.join(QStringLiteral(", "))}));
     };
 }
@@ -125,7 +126,7 @@ Condition seesRgmanager(const NodeName &node, bool running)
         // No status is reported after the last rgmanager stops, or if there is no service.
         if (checkOutcome == running || (!checkOutcome && (!running || isWithoutServices(now))))
             return {};
-        return unseen(running ? managerNotRunningText(node, now)
+        return notMet(running ? managerNotRunningText(node, now)
                               : Message::tr("rgmanager is still running on %1", {node.text()}));
     };
 }

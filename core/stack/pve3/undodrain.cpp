@@ -37,13 +37,13 @@ Expected<void> awaitHaGuests(Shell &shell, const QList<int> &ids)
         });
         idlePolls = starting ? 0 : idlePolls + 1;
         if (idlePolls == pollsWithoutStart || !shell.sleepFor(1s))
-            return unseen(Message::tr("No start was observed for %1", {namesOf(down)}));
+            return notMet(Message::tr("No start was observed for %1", {namesOf(down)}));
     }
 }
 
 Expected<void> runServiceStep(Shell &shell, const Step &step)
 {
-    shell.tell({step.info.title, {}});
+    shell.inform({step.info.title, {}});
     return checkStarts(shell, step.info)
         .and_then([&] { return step.execute(shell); })
         .and_then([&] { return step.verify(shell); });

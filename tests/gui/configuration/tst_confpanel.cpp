@@ -44,7 +44,7 @@ struct Desk {
     }
     ConfPanel &panel() { return *window.configuration(); }
     ConfEditor &editor() { return panel().editor(); }
-    bool judged()
+    bool graded()
     {
         return QTest::qWaitFor([this] { return panel().isOpen() && panel().isValidated(); },
                                10'000);
@@ -137,16 +137,16 @@ void TstConfPanel::theFileIsReadWhenThePanelIsShown()
 void TstConfPanel::findingsAppearWhileTyping()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(!desk.finds(u"C04"_s));
     desk.type(u"<device name=\"ipmi2\"/>"_s, u"<device name=\"ipmi3\"/>"_s);
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(desk.finds(u"C04"_s));
     QVERIFY(desk.editor().marksOn(desk.lineOf(u"ipmi3"_s)) != 0);
     desk.editor().undo();
     while (desk.panel().isChanged() && desk.editor().isUndoAvailable())
         desk.editor().undo();
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(!desk.finds(u"C04"_s));
     QCOMPARE(desk.panel().text(), ConfSample::fenced(12));
 }
@@ -154,21 +154,21 @@ void TstConfPanel::findingsAppearWhileTyping()
 void TstConfPanel::theTextDoesNotShiftWhileTyping()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     auto *notice = desk.panel().findChild<ConfNotice *>();
     QVERIFY(notice && !notice->isVisible());
     const Shows shows(*notice);
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s);
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QCOMPARE(shows.count, 0);
 }
 
 void TstConfPanel::aFindingLeadsToItsLineAndIsFixed()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.type(u"two_node=\"1\" expected_votes=\"1\""_s, u"two_node=\"1\" expected_votes=\"2\""_s);
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     ConfFindings &findings = desk.panel().findings();
     int row = -1;
     for (int i = 0; i < findings.findings().size(); ++i) {
@@ -187,7 +187,7 @@ void TstConfPanel::aFindingLeadsToItsLineAndIsFixed()
     const int changedLine = line;
     desk.editor().setCursorPosition(0, 0);
     fix->click();
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(!desk.finds(u"C08"_s));
     desk.editor().getCursorPosition(&line, &column);
     QCOMPARE(line, changedLine);
@@ -199,11 +199,11 @@ void TstConfPanel::aFindingLeadsToItsLineAndIsFixed()
 void TstConfPanel::theVersionIsRaisedAboveAllKnownOnes()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(desk.editor().text().contains(u"config_version=\"12\""_s));
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s);
     QTRY_VERIFY(desk.editor().text().contains(u"config_version=\"13\""_s));
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QCOMPARE(desk.panel().findChild<QSpinBox *>()->value(), 13);
     QVERIFY(desk.editor().text().contains(u"<!-- kept as it is -->"_s));
 }
@@ -227,7 +227,7 @@ void TstConfPanel::thePendingVersionCounts()
 void TstConfPanel::aFileThatFitsPmxcfsIsCheckedWithoutDelay()
 {
     Desk desk(ConfSample::fenced(12) + QByteArray("<!-- a line -->\n").repeated(6 * 1024));
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     bool asked = false; // set when validation starts
     desk.source.reader().differingCopy = [&asked](const NodeName &) {
         asked = true;
@@ -243,11 +243,11 @@ void TstConfPanel::aFileThatFitsPmxcfsIsCheckedWithoutDelay()
 void TstConfPanel::undoingTheVersionRaiseIsRespected()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s);
     QTRY_VERIFY(desk.editor().text().contains(u"config_version=\"13\""_s));
     desk.editor().undo();
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(desk.editor().text().contains(u"config_version=\"12\""_s));
     QVERIFY(desk.finds(u"C02"_s)); // the problem is reported
 }
@@ -255,9 +255,9 @@ void TstConfPanel::undoingTheVersionRaiseIsRespected()
 void TstConfPanel::theVersionIsSetByHand()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.panel().findChild<QSpinBox *>()->setValue(40);
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(desk.editor().text().contains(u"config_version=\"40\""_s));
     QCOMPARE(desk.panel().verdict().version, std::optional<quint32>(40));
 }
@@ -265,7 +265,7 @@ void TstConfPanel::theVersionIsSetByHand()
 void TstConfPanel::passwordsAreMaskedUntilRevealed()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     const qsizetype at = desk.editor().text().indexOf(u"s3cret"_s);
     QVERIFY(desk.editor().isCovered(at));
     QVERIFY(desk.editor().isCovered(at + 5));
@@ -275,14 +275,14 @@ void TstConfPanel::passwordsAreMaskedUntilRevealed()
     QVERIFY(!desk.editor().isCovered(at));
     desk.type(u"lanplus=\"1\""_s, u"lanplus=\"1\" community=\"public9\""_s);
     desk.editor().setSecretsShown(false);
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(desk.editor().isCovered(desk.editor().text().indexOf(u"public9"_s)));
 }
 
 void TstConfPanel::noMaskedPasswordIsCopied()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     const QString before = desk.editor().text();
     desk.editor().selectAll();
     desk.editor().copy();
@@ -301,11 +301,11 @@ void TstConfPanel::noMaskedPasswordIsCopied()
 void TstConfPanel::activatingOpensThePlanForTheText()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(!desk.panel().whyNotActivated().isEmpty()); // nothing was changed
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s);
     QTRY_VERIFY(desk.editor().text().contains(u"config_version=\"13\""_s));
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.panel().activate();
     auto *review = desk.panel().findChild<ConfReview *>();
     QVERIFY(review);
@@ -329,13 +329,13 @@ void TstConfPanel::activatingOpensThePlanForTheText()
 void TstConfPanel::recipeChangesAreNotReviewedTwice()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     auto *recipe
         = static_cast<ConfRecipeDialog *>(desk.panel().openRecipe(ConfRecipeId::GuestUnderHa, 104));
     QVERIFY(recipe);
     QVERIFY2(recipe->recipe().has_value(), qPrintable(recipe->refusal()));
     recipe->accept();
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.panel().activate();
     QVERIFY(!desk.panel().findChild<ConfReview *>());
     auto *dialog = desk.window.findChild<ActionSheet *>();
@@ -343,7 +343,7 @@ void TstConfPanel::recipeChangesAreNotReviewedTwice()
     QCOMPARE(dialog->focusWidget()->objectName(), u"confirm"_s);
     dialog->close();
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s); // a manual edit needs a new review
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.panel().activate();
     QVERIFY(desk.panel().findChild<ConfReview *>());
 }
@@ -351,7 +351,7 @@ void TstConfPanel::recipeChangesAreNotReviewedTwice()
 void TstConfPanel::theReasonOfAFindingIsNeverCut()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     for (QListWidget *list : desk.panel().findings().findChildren<QListWidget *>()) {
         for (int row = 0; row < list->count(); ++row) {
             list->setCurrentRow(row);
@@ -367,9 +367,9 @@ void TstConfPanel::theReasonOfAFindingIsNeverCut()
 void TstConfPanel::aConcurrentChangeBlocksActivation()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s);
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     const QByteArray mine = desk.panel().text();
     desk.source.hold(ConfSample::fenced(13).replace("admin", "root"), 13);
     QTRY_VERIFY(!desk.panel().whyNotActivated().isEmpty());
@@ -378,7 +378,7 @@ void TstConfPanel::aConcurrentChangeBlocksActivation()
     QCOMPARE(desk.panel().text(), mine); // the user's edits are kept
     QVERIFY(desk.panel().planner()(*desk.source.snapshot()).blocked());
     desk.panel().takeTheirs();
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QCOMPARE(desk.panel().text(), desk.source.committed);
     QVERIFY(!desk.panel().isChanged());
     desk.editor().undo();
@@ -389,10 +389,10 @@ void TstConfPanel::aConcurrentChangeBlocksActivation()
 void TstConfPanel::ownActivationIsNotAConcurrentChange()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s);
     QTRY_VERIFY(desk.editor().text().contains(u"config_version=\"13\""_s));
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     ClusterSnapshot running = *desk.source.snapshot(); // active before the file is reread
     running.machines[SampleCluster::node(1)].quorum.value->configVersion = 13;
     desk.source.publish(running);
@@ -407,7 +407,7 @@ void TstConfPanel::ownActivationIsNotAConcurrentChange()
 void TstConfPanel::anUneditedTextFollowsTheNewerFile()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.source.hold(ConfSample::fenced(13), 13);
     QTRY_COMPARE(desk.panel().text(), ConfSample::fenced(13));
 }
@@ -416,7 +416,7 @@ void TstConfPanel::aBrokenFileIsOpenedAndKeptByteForByte()
 {
     const QByteArray broken = QByteArray("\xEF\xBB\xBF<cluster name=\"x\">\r\n <cman \r\n caf\xE9");
     Desk desk(broken);
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QCOMPARE(desk.panel().text(), broken);
     QVERIFY(desk.finds(u"C01"_s));
 }
@@ -424,7 +424,7 @@ void TstConfPanel::aBrokenFileIsOpenedAndKeptByteForByte()
 void TstConfPanel::aFileWithAZeroByteIsReadOnlyUntilFixed()
 {
     Desk desk(ConfSample::fenced(12) + QByteArray("\0x", 2));
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(desk.editor().isReadOnly());
     QVERIFY(!desk.panel().isChanged()); // although the editor shows only part of it
     desk.source.hold(ConfSample::fenced(13), 13);
@@ -447,12 +447,12 @@ void TstConfPanel::recipesOfOneDraftAreOneVersion()
 {
     Desk desk;
     for (const int guest : {107, 108}) {
-        QVERIFY(desk.judged());
+        QVERIFY(desk.graded());
         QDialog *dialog = desk.panel().openRecipe(ConfRecipeId::GuestUnderHa, guest);
         QVERIFY(dialog);
         dialog->accept();
     }
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(desk.panel().text().contains("vmid=\"107\""));
     QVERIFY(desk.panel().text().contains("vmid=\"108\""));
     QCOMPARE(desk.panel().verdict().version, std::optional<quint32>(13));
@@ -463,7 +463,7 @@ void TstConfPanel::aNewSnapshotUpdatesTheFindings()
     Desk desk;
     std::optional<QByteArray> other;
     desk.source.reader().differingCopy = [&other](const NodeName &) { return other; };
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(!desk.finds(u"C15"_s));
     const auto move = [&desk] { // an unrelated snapshot change
         ClusterSnapshot now = *desk.source.snapshot();
@@ -482,10 +482,10 @@ void TstConfPanel::aNewSnapshotUpdatesTheFindings()
 void TstConfPanel::withoutQuorumTheRescueIsOffered()
 {
     Desk desk;
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s);
     QTRY_VERIFY(desk.editor().text().contains(u"config_version=\"13\""_s));
-    QVERIFY(desk.judged());
+    QVERIFY(desk.graded());
     QVERIFY(!desk.panel().whyNotRescued().isEmpty());
     desk.source.loseQuorum();
     QVERIFY(desk.panel().whyNotActivated().contains(u"quorum"_s));
@@ -516,13 +516,13 @@ void TstConfPanel::aGuestsMenuOpensItsRecipe()
     QMenu menu;
     emit desk.window.inspector().menuWanted(menu);
     const VerbKind kind = guest.highlyAvailable ? VerbKind::ReleaseGuest : VerbKind::ManageGuest;
-    QAction *wish = nullptr;
+    QAction *menuEntry = nullptr;
     for (QAction *action : menu.findChildren<QAction *>()) {
         if (action->text() == MenuEntries::name({.kind = kind}, view))
-            wish = action;
+            menuEntry = action;
     }
-    QVERIFY(wish && wish->isEnabled());
-    wish->trigger();
+    QVERIFY(menuEntry && menuEntry->isEnabled());
+    menuEntry->trigger();
     QCOMPARE(desk.window.currentPanel(), u"configuration"_s);
     QTRY_VERIFY(desk.panel().findChild<ConfRecipeDialog *>());
     auto *dialog = desk.panel().findChild<ConfRecipeDialog *>();

@@ -81,12 +81,12 @@ void TstConfTyping::marksAndRowsMatchAFreshValidation()
         typed.showFindings(verdict.lint.findings);
         typedFindings.show(verdict.lint.findings);
         ConfEditor fresh(theme);
-        ConfFindings anew(theme);
+        ConfFindings afresh(theme);
         fresh.begin(typed.text());
         fresh.setSecrets(secrets);
         fresh.showFindings(verdict.lint.findings);
-        anew.show(verdict.lint.findings);
-        QVERIFY2(shown(typed, typedFindings) == shown(fresh, anew), qPrintable(typed.text()));
+        afresh.show(verdict.lint.findings);
+        QVERIFY2(shown(typed, typedFindings) == shown(fresh, afresh), qPrintable(typed.text()));
     }
 }
 
@@ -128,14 +128,14 @@ void TstConfTyping::aLargeTextHasTheSameFindings()
 void TstConfTyping::onlyTheLatestQueuedTextIsValidated()
 {
     ConfCheck check;
-    QList<quint64> judged;
-    connect(&check, &ConfCheck::judged, this,
-            [&](const ConfVerdict &verdict) { judged << verdict.change; });
+    QList<quint64> graded;
+    connect(&check, &ConfCheck::graded, this,
+            [&](const ConfVerdict &verdict) { graded << verdict.change; });
     for (quint64 change = 1; change <= 20; ++change)
         check.ask(question(BenchText::conf(200, 200), change));
-    QTRY_VERIFY_WITH_TIMEOUT(!check.busy() && !judged.isEmpty(), 60'000);
-    QCOMPARE(judged.last(), quint64(20));
-    QCOMPARE(judged.size(), 2); // the first text, and the last queued one
+    QTRY_VERIFY_WITH_TIMEOUT(!check.busy() && !graded.isEmpty(), 60'000);
+    QCOMPARE(graded.last(), quint64(20));
+    QCOMPARE(graded.size(), 2); // the first text, and the last queued one
 }
 
 BINOME_TEST(TstConfTyping)

@@ -364,7 +364,7 @@ private slots:
 
     void saysWhyItIsEmpty()
     {
-        Desk desk(SampleCluster::untold());
+        Desk desk(SampleCluster::unpolled());
         QCOMPARE(desk.headings(Qt::Horizontal), QStringList{u"No running guest found"_s});
         desk.source.firstPoll = true;
         desk.update();

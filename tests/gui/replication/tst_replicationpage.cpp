@@ -76,7 +76,7 @@ Core::ClusterSnapshot withoutDrbd()
         Core::Machine &machine = snapshot.machines[node(id)];
         machine.drbd = {};
         machine.providers = {u"proxmoxve"_s};
-        machine.pveCopies = SampleCluster::told(node(id), "pvesr", Core::PveCopies());
+        machine.pveCopies = SampleCluster::readout(node(id), "pvesr", Core::PveCopies());
     }
     return snapshot;
 }
@@ -224,7 +224,7 @@ private slots:
     {
         Core::ClusterSnapshot snapshot = withoutDrbd();
         Core::Machine &machine = snapshot.machines[node(1)];
-        machine.guestStorage = SampleCluster::told(
+        machine.guestStorage = SampleCluster::readout(
             node(1), "guest-storage",
             Core::GuestStorage{.settings = {{100, {}}}, .copies = {{100, node(2)}}});
         machine.pveCopies.value->append({.guest = 100,
@@ -241,7 +241,7 @@ private slots:
 
     void noReplicationIsNotConfusedWithNoData()
     {
-        Page page(SampleCluster::untold());
+        Page page(SampleCluster::unpolled());
         QVERIFY(page.panel.jobs().emptyText().startsWith(u"No replication data"_s));
         page.publish(withoutDrbd());
         QVERIFY(page.panel.jobs().isVisible());

@@ -143,7 +143,7 @@ private slots:
     void atStartOnlyANewerVersionIsReported_data()
     {
         QTest::addColumn<QByteArray>("answer");
-        QTest::addColumn<bool>("told");
+        QTest::addColumn<bool>("readout");
         QTest::newRow("newer") << noticeOf("1.2.1") << true;
         QTest::newRow("the same") << noticeOf("1.2.0") << false;
         QTest::newRow("older") << noticeOf("1.1") << false;
@@ -153,15 +153,15 @@ private slots:
     void atStartOnlyANewerVersionIsReported()
     {
         QFETCH(QByteArray, answer);
-        QFETCH(bool, told);
+        QFETCH(bool, readout);
         Desk desk(true, answer);
         if (answer.startsWith('<'))
             QTest::ignoreMessage(QtWarningMsg,
                                  QRegularExpression(u"newer version not looked up"_s));
         desk.watch.checkAtStartup();
         QTRY_VERIFY(desk.isAnswered());
-        QCOMPARE(desk.dialog() != nullptr, told);
-        if (told) {
+        QCOMPARE(desk.dialog() != nullptr, readout);
+        if (readout) {
             QVERIFY(!desk.dialog()->isModal());
             QCOMPARE(desk.dialog()->notice().headline(), u"Version 1.2.1 is available."_s);
         }

@@ -99,9 +99,9 @@ private slots:
         const QAbstractItemModelTester tester(
             made.get(), QAbstractItemModelTester::FailureReportingMode::QtTest);
         for (const auto &snapshot :
-             {SampleCluster::untold(), SampleCluster::healthy(), SampleCluster::silentNode2(),
+             {SampleCluster::unpolled(), SampleCluster::healthy(), SampleCluster::silentNode2(),
               SampleCluster::fencedNode2(), SampleCluster::disagreeing(),
-              SampleCluster::splitBrain(), SampleCluster::resyncing(), SampleCluster::untold()})
+              SampleCluster::splitBrain(), SampleCluster::resyncing(), SampleCluster::unpolled()})
             feed(*made, snapshot);
     }
 
@@ -113,7 +113,7 @@ private slots:
         Core::ClusterSnapshot snapshot = SampleCluster::healthy();
         snapshot.kind = &Core::pveStack();
         snapshot.machines[SampleCluster::node(1)].pveHa
-            = SampleCluster::told(SampleCluster::node(1), "pve-ha", manager);
+            = SampleCluster::readout(SampleCluster::node(1), "pve-ha", manager);
         const Core::Problems problems = Core::healthOf(snapshot).problems;
         const Core::Problem *maintenance
             = Core::firstWith(problems, &Core::Problem::kind, Core::ProblemKind::NodeMaintenance);
@@ -131,11 +131,11 @@ private slots:
             = QStringList{QStringLiteral("cib-bootstrap-options-maintenance-mode")};
         Core::ClusterSnapshot snapshot = SampleCluster::healthy();
         snapshot.kind = &Core::pacemakerStack();
-        snapshot.machines[node].pacemaker = SampleCluster::told(node, "crm-mon", status);
+        snapshot.machines[node].pacemaker = SampleCluster::readout(node, "crm-mon", status);
         snapshot.machines[node].ha.value->disarmed = true;
         snapshot.machines[SampleCluster::node(2)].ha.value->disarmed = true;
         snapshot.machines[node].cibVersions
-            = SampleCluster::told(node, "pacemaker-versions", versions);
+            = SampleCluster::readout(node, "pacemaker-versions", versions);
         const Core::Problems problems = Core::healthOf(snapshot).problems;
         const Core::Problem *mode = Core::firstWith(problems, &Core::Problem::kind,
                                                     Core::ProblemKind::ClusterMaintenance);

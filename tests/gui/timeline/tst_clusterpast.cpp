@@ -107,7 +107,7 @@ void TstClusterPast::theHistorySurvivesARestart()
         night = console.cluster().log.events();
         QVERIFY(!night.isEmpty());
     }
-    Console morning(file, SampleCluster::untold());
+    Console morning(file, SampleCluster::unpolled());
     QVERIFY(morning.returned);
     const QList<TimedEvent> &events = morning.cluster().log.events();
     QCOMPARE(events.size(), night.size());

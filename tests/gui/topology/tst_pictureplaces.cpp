@@ -51,9 +51,9 @@ void TstPicturePlaces::aContextMenuReleasesTheCard()
 {
     PlacesDesk desk;
     QTest::mousePress(desk.ground(), Qt::RightButton, {}, desk.headOf(1));
-    QContextMenuEvent wish(QContextMenuEvent::Mouse, desk.headOf(1),
-                           desk.ground()->mapToGlobal(desk.headOf(1)));
-    QApplication::sendEvent(desk.ground(), &wish);
+    QContextMenuEvent menuEvent(QContextMenuEvent::Mouse, desk.headOf(1),
+                                desk.ground()->mapToGlobal(desk.headOf(1)));
+    QApplication::sendEvent(desk.ground(), &menuEvent);
     QWidget *menu = QApplication::activePopupWidget();
     QVERIFY(menu);
     menu->close();

@@ -24,7 +24,7 @@ class LoadedNode : public SampleCluster::Source
 public:
     LoadedNode() : Source(SampleCluster::healthy())
     {
-        machine.capacity = SampleCluster::told(
+        machine.capacity = SampleCluster::readout(
             machine.name, "capacity",
             Core::Capacity{Core::Bytes{19LL << 30}, {}, Core::Bytes{13LL << 30}});
     }

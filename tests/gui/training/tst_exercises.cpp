@@ -61,10 +61,10 @@ struct Desk {
     explicit Desk(const char *id)
     {
         panel.choose(indexOf(id));
-        tell({});
+        inform({});
         see(SampleCluster::healthy());
     }
-    void tell(const LabText &lab) { panel.take(lab.truth()); }
+    void inform(const LabText &lab) { panel.take(lab.truth()); }
     void see(const Core::ClusterSnapshot &snapshot)
     {
         const SampleCluster::Source source(snapshot);
@@ -134,8 +134,8 @@ private slots:
     {
         Desk desk("replication");
         desk.start();
-        desk.tell({});
-        desk.tell({});
+        desk.inform({});
+        desk.inform({});
         QVERIFY(desk.panel.underway());
     }
 
@@ -145,12 +145,12 @@ private slots:
         desk.start();
         LabText lab;
         lab.cut = "drbd";
-        desk.tell(lab);
+        desk.inform(lab);
         lab.cut.clear();
         lab.connection = "StandAlone";
-        desk.tell(lab);
+        desk.inform(lab);
         QVERIFY(desk.panel.underway());
-        desk.tell({});
+        desk.inform({});
         QVERIFY(!desk.panel.underway());
     }
 
@@ -160,9 +160,9 @@ private slots:
         desk.start();
         LabText lab;
         lab.cut = "drbd";
-        desk.tell(lab);
+        desk.inform(lab);
         desk.see(SampleCluster::splitBrain());
-        desk.tell({});
+        desk.inform({});
         QVERIFY(desk.panel.underway());
         desk.see(SampleCluster::healthy());
         QVERIFY(!desk.panel.underway());
@@ -175,10 +175,10 @@ private slots:
         lab.node1 = "off";
         const SampleCluster::Source source(SampleCluster::healthy());
         const ClusterView view = viewOf(source.snapshot());
-        const Progress dark = judged(exercise, {}, {lab.truth(), view});
+        const Progress dark = graded(exercise, {}, {lab.truth(), view});
         QCOMPARE(dark.done.first(), true);
-        QCOMPARE(judged(exercise, dark, {LabText().truth(), view}).done.first(), true);
-        QCOMPARE(judged(exercise, {}, {LabText().truth(), view}).done.first(), false);
+        QCOMPARE(graded(exercise, dark, {LabText().truth(), view}).done.first(), true);
+        QCOMPARE(graded(exercise, {}, {LabText().truth(), view}).done.first(), false);
     }
 
     void aWrongAnswerDoesNotSolveIt()
@@ -187,12 +187,12 @@ private slots:
         desk.start();
         LabText lab;
         lab.quorumDisk = false;
-        desk.tell(lab);
+        desk.inform(lab);
         const auto answer = [&desk](int index) {
             desk.panel.findChildren<QRadioButton *>().last(3)[index]->click();
         };
         answer(0);
-        desk.tell({});
+        desk.inform({});
         QVERIFY(desk.panel.underway());
         answer(exercises()[indexOf("quorum")].right);
         QVERIFY(!desk.panel.underway());
@@ -216,9 +216,9 @@ private slots:
         Desk desk("eth0");
         LabText lab;
         lab.connection = "StandAlone";
-        desk.tell(lab);
+        desk.inform(lab);
         QVERIFY(!desk.button(u"Start"_s)->isEnabled());
-        desk.tell({});
+        desk.inform({});
         QSignalSpy asked(&desk.panel, &ExercisePanel::startRequested);
         desk.start();
         QCOMPARE(asked.size(), 1);

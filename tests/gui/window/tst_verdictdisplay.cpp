@@ -37,12 +37,12 @@ private slots:
     void verdictsSayCheckingOnlyUntilTheFirstPoll()
     {
         Theme theme;
-        JustOpenedSource opened(SampleCluster::untold());
+        JustOpenedSource opened(SampleCluster::unpolled());
         MainWindow first(theme);
         first.addCluster(u"pair"_s, opened);
         QVERIFY(cellsSaying(u"Checking…"_s, first) >= 3);
 
-        SampleCluster::Source polled(SampleCluster::untold());
+        SampleCluster::Source polled(SampleCluster::unpolled());
         MainWindow second(theme);
         second.addCluster(u"pair"_s, polled);
         QCOMPARE(cellsSaying(u"Checking…"_s, second), 0);

@@ -18,7 +18,7 @@ Reply Jobs::begin(const Answer &answer)
     return part(std::to_string(++m_serial), answer);
 }
 
-Reply Jobs::goOn(const std::string &job, const std::string &line)
+Reply Jobs::resumeJob(const std::string &job, const std::string &line)
 {
     const auto it = m_jobs.find(job);
     if (it == m_jobs.end())

@@ -19,7 +19,7 @@ class Jobs
 public:
     Reply begin(const Answer &answer);
     // Returns the next part of the output, or exit status 126 for an unknown job.
-    Reply goOn(const std::string &job, const std::string &line);
+    Reply resumeJob(const std::string &job, const std::string &line);
     // Reports a termination signal or a broken pipe in the calling process. The job decides the
     // effect.
     void interrupt(const std::string &job, const std::string &why);

@@ -284,7 +284,7 @@ Reply Supervisor::handle(const Control::Words &words)
         return reply;
     }
     if (verb == "go-on" && rest.size() == 2)
-        return m_jobs.goOn(rest[0], rest[1]);
+        return m_jobs.resumeJob(rest[0], rest[1]);
     if (verb == "interrupt" && rest.size() == 2) {
         m_jobs.interrupt(rest[0], rest[1]);
         return {};

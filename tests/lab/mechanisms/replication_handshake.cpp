@@ -102,7 +102,7 @@ int Replication::solved(Resource &resource, const Comparison &found)
         m_log.helper(resource, node, "initial-split-brain");
     const bool forced = found.outcome == splitBrain;
     const int primaries = (a.role == Role::Primary) + (b.role == Role::Primary);
-    const auto tell = [&](int outcome, const std::string &how) {
+    const auto inform = [&](int outcome, const std::string &how) {
         note(m_world, m_queue.now(),
              "drbd " + resource.name + ": Split-Brain detected, " + how + " solved");
         for (const int node : {1, 2})
@@ -116,11 +116,11 @@ int Replication::solved(Resource &resource, const Comparison &found)
         const int loser = policy.outcome < 0 ? 1 : 2;
         const bool kept = policy.loserGivesUp && !gaveUpPrimary(resource, loser);
         if (policy.outcome != splitBrain && !kept)
-            return tell(policy.outcome, std::to_string(primaries) + " primaries, automatically")
+            return inform(policy.outcome, std::to_string(primaries) + " primaries, automatically")
                 * (forced ? 2 : 1);
     }
     if (a.discardMyData != b.discardMyData)
-        return tell(a.discardMyData ? -1 : 1, "manually");
+        return inform(a.discardMyData ? -1 : 1, "manually");
     return splitBrain;
 }
 

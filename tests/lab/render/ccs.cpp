@@ -42,7 +42,7 @@ std::optional<Answer> loadFailure(const Call &call, const std::string &path,
     return std::nullopt;
 }
 
-Answer judged(const Call &call, const std::string &text)
+Answer graded(const Call &call, const std::string &text)
 {
     const Verdict verdict = validateConf(text, "tempfile");
     const int running = std::atoi(valueOf(call.arguments, "-R").c_str());
@@ -90,7 +90,7 @@ Answer ccsConfigValidate(const Call &call)
         if (auto failure = loadFailure(call, path, *text))
             return *failure;
     }
-    Answer answer = judged(call, *text);
+    Answer answer = graded(call, *text);
     answer.out = verbose(call, "Creating temporary file: /tmp/tmp.ccs")
         + verbose(call, "Config interface set to: ")
         + verbose(call, "Configuration stored in temporary file") + verbose(call, "Validating..")

@@ -29,7 +29,7 @@ void TstVncTrouble::greetingsAreClassified_data()
 {
     using enum RfbGreeting::Security;
     QTest::addColumn<QByteArray>("bytes");
-    QTest::addColumn<int>("judged"); // -1: undecided
+    QTest::addColumn<int>("graded"); // -1: undecided
     QTest::newRow("nothing") << QByteArray() << -1;
     QTest::newRow("half a version") << greeting.left(5) << -1;
     QTest::newRow("no types yet") << greeting << -1;
@@ -48,17 +48,17 @@ void TstVncTrouble::greetingsAreClassified_data()
 void TstVncTrouble::greetingsAreClassified()
 {
     QFETCH(QByteArray, bytes);
-    QFETCH(int, judged);
+    QFETCH(int, graded);
     RfbGreeting whole;
     const auto atOnce = whole.take(bytes);
-    QCOMPARE(atOnce ? int(*atOnce) : -1, judged);
+    QCOMPARE(atOnce ? int(*atOnce) : -1, graded);
     RfbGreeting byByte; // same result in any chunking, reported once
     QList<int> said;
     for (const char byte : bytes) {
         if (const auto security = byByte.take(QByteArray(1, byte)))
             said << int(*security);
     }
-    QCOMPARE(said, judged < 0 ? QList<int>() : QList<int>{judged});
+    QCOMPARE(said, graded < 0 ? QList<int>() : QList<int>{graded});
 }
 
 void TstVncTrouble::failureCauseIsReported_data()

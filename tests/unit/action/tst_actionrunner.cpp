@@ -66,11 +66,11 @@ void TstActionRunner::everyStepIsExecutedAndVerified()
 void TstActionRunner::theOutcomeDescribesTheNewState()
 {
     Rig rig;
-    rig.reach.picture = [] { return Sample::whole(); };
+    rig.reach.snap = [] { return Sample::whole(); };
     rig.plan.verb = Verb{VerbKind::Migrate};
     rig.plan.verb->vmid = 100;
     rig.plan.steps = {step(u"move"_s, [](Shell &sh) {
-        sh.tell({message("migrated in 17 s, downtime 4 ms"), 1.0});
+        sh.inform({message("migrated in 17 s, downtime 4 ms"), 1.0});
         return doneBy(sh.run(node1, shell(u"true"_s)));
     })};
     const ActionRunPtr run = rig.start();

@@ -60,12 +60,12 @@ ClusterSnapshot cluster(int version)
     return snapshot;
 }
 
-ActivationRequest wish(int from, const QByteArray &text)
+ActivationRequest userReq(int from, const QByteArray &text)
 {
-    ActivationRequest wish;
-    wish.text = text;
-    wish.openedSha256 = sumOf(conf(from));
-    return wish;
+    ActivationRequest userReq;
+    userReq.text = text;
+    userReq.openedSha256 = sumOf(conf(from));
+    return userReq;
 }
 
 bool has(const ActionPlan &plan, const QString &id)
@@ -105,7 +105,7 @@ public:
     Expected<void> order(const BmcRoute &, BmcOperation) override { return {}; }
     SnapshotPtr freshSnapshot() override { return std::make_shared<ClusterSnapshot>(); }
     bool sleepFor(std::chrono::milliseconds) override { return ++slept < 5; }
-    void tell(const StepProgress &) override { }
+    void inform(const StepProgress &) override { }
 
     QByteArray committed, pending;
     QMap<NodeName, QByteArray> local;
@@ -211,7 +211,7 @@ private slots:
 
 void TstActivatePlan::higherVersionPasses()
 {
-    const ActionPlan plan = planActivation(wish(5, conf(6)), cluster(5));
+    const ActionPlan plan = planActivation(userReq(5, conf(6)), cluster(5));
     QVERIFY(!plan.blocked());
     QVERIFY(plan.impact().harm == Harm::None);
     QCOMPARE(plan.touches, QList<NodeName>({node1, node2}));
@@ -239,7 +239,7 @@ void TstActivatePlan::blocks()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, id);
-    const ActionPlan plan = planActivation(wish(5, text), cluster(5));
+    const ActionPlan plan = planActivation(userReq(5, text), cluster(5));
     QVERIFY(plan.blocked());
     QVERIFY(plan.steps.empty());
     QVERIFY2(has(plan, id), qPrintable(plan.findings.first().id));
@@ -249,12 +249,12 @@ void TstActivatePlan::absentNodeIsNamed()
 {
     ClusterSnapshot snapshot = cluster(5);
     snapshot.machines[node2].quorum = {};
-    const ActionPlan plan = planActivation(wish(5, conf(6)), snapshot);
+    const ActionPlan plan = planActivation(userReq(5, conf(6)), snapshot);
     QVERIFY(!plan.blocked());
     QVERIFY(has(plan, u"conf.member"_s));
     QCOMPARE(plan.touches, QList<NodeName>({node1}));
     snapshot.machines[node1].quorum.value->quorate = false;
-    const ActionPlan alone = planActivation(wish(5, conf(6)), snapshot);
+    const ActionPlan alone = planActivation(userReq(5, conf(6)), snapshot);
     QVERIFY(alone.blocked());
     QVERIFY(has(alone, u"conf.quorum"_s));
 }
@@ -283,14 +283,14 @@ void TstActivatePlan::immediateVoteChangesMustKeepQuorum()
         left.memberCount = left.totalVotes = 1;
     }
     const QByteArray text = conf(6).replace("<cman two_node='1' expected_votes='1'/>", cman);
-    const ActionPlan plan = planActivation(wish(5, text), snapshot);
+    const ActionPlan plan = planActivation(userReq(5, text), snapshot);
     QCOMPARE(has(plan, u"conf.votes.present"_s), blocked);
     QCOMPARE(plan.steps.empty(), blocked);
 }
 
 void TstActivatePlan::noSecretIsShown()
 {
-    const ActionPlan plan = planActivation(wish(5, conf(6)), cluster(5));
+    const ActionPlan plan = planActivation(userReq(5, conf(6)), cluster(5));
     QVERIFY(!plan.blocked());
     for (const Step &step : plan.steps) {
         QVERIFY(!step.info.preview.contains(u"s3cret"_s));
@@ -301,7 +301,7 @@ void TstActivatePlan::noSecretIsShown()
 void TstActivatePlan::everyStepRunsAndIsVerified()
 {
     FileShell shell = shellOf(5);
-    const auto [step, error] = runSteps(planActivation(wish(5, conf(6)), cluster(5)), shell);
+    const auto [step, error] = runSteps(planActivation(userReq(5, conf(6)), cluster(5)), shell);
     QVERIFY2(!error, error ? qPrintable(rendered(error->what)) : "");
     QCOMPARE(step, 6);
     QCOMPARE(shell.local.value(node2), conf(6));
@@ -311,7 +311,7 @@ void TstActivatePlan::changeOfTheCommittedFileStopsBeforeWriting()
 {
     FileShell shell = shellOf(5);
     shell.committed = conf(5, "pve", "<rm/>");
-    const auto [step, error] = runSteps(planActivation(wish(5, conf(6)), cluster(5)), shell);
+    const auto [step, error] = runSteps(planActivation(userReq(5, conf(6)), cluster(5)), shell);
     QCOMPARE(step, 0);
     QCOMPARE(error->kind, ErrorKind::Stale);
     QVERIFY(shell.pending.isEmpty());
@@ -321,13 +321,13 @@ void TstActivatePlan::ownPendingFileIsNoObstacle()
 {
     FileShell shell = shellOf(5);
     shell.pending = conf(6); // left by a cancelled attempt
-    const auto [step, error] = runSteps(planActivation(wish(5, conf(6)), cluster(5)), shell);
+    const auto [step, error] = runSteps(planActivation(userReq(5, conf(6)), cluster(5)), shell);
     QCOMPARE(step, 6);
 }
 
 void TstActivatePlan::aNeededRestartIsInThePlanAndItsTitle()
 {
-    ActivationRequest request = wish(5, conf(6));
+    ActivationRequest request = userReq(5, conf(6));
     request.running = conf(5);
     QVERIFY(!has(planActivation(request, cluster(5)), u"conf.restart"_s));
     request.text = conf(6, "pve", "<fence_daemon post_join_delay='30'/>");
@@ -342,7 +342,7 @@ void TstActivatePlan::refusedFileIsRolledBackWithTheReason()
 {
     FileShell shell = shellOf(5);
     shell.validation = {1, "tempfile:3: element rm: Relax-NG validity error\n", {}, {}};
-    const auto [step, error] = runSteps(planActivation(wish(5, conf(6)), cluster(5)), shell);
+    const auto [step, error] = runSteps(planActivation(userReq(5, conf(6)), cluster(5)), shell);
     QCOMPARE(step, 2);
     QCOMPARE(error->kind, ErrorKind::CommandFailed);
     QVERIFY(rendered(error->what).contains(u"element rm"_s));
@@ -353,7 +353,7 @@ void TstActivatePlan::refusedFileIsRolledBackWithTheReason()
 void TstActivatePlan::oldVersionStillRunningIsReportedWithAFix()
 {
     FileShell shell = shellOf(5);
-    const ActionPlan plan = planActivation(wish(5, conf(6)), cluster(5));
+    const ActionPlan plan = planActivation(userReq(5, conf(6)), cluster(5));
     for (size_t i = 0; i < 4; ++i) {
         QVERIFY(plan.steps[i].execute(shell));
         QVERIFY(plan.steps[i].verify(shell));
@@ -368,7 +368,7 @@ void TstActivatePlan::activationIsVerifiedAfterALostReply()
 {
     FileShell shell = shellOf(5);
     shell.lost = u"pvesh"_s;
-    const ActionPlan plan = planActivation(wish(5, conf(6)), cluster(5));
+    const ActionPlan plan = planActivation(userReq(5, conf(6)), cluster(5));
     const auto [step, error] = runSteps(plan, shell);
     QCOMPARE(step, 3);
     QCOMPARE(error->kind, ErrorKind::Unreachable);
@@ -381,7 +381,7 @@ void TstActivatePlan::activationIsVerifiedAfterALostReply()
 // new file is installed and running everywhere, and a retry always completes.
 void TstActivatePlan::linkLossAtAnyStepIsRecoverable()
 {
-    const ActionPlan plan = planActivation(wish(5, conf(6)), cluster(5));
+    const ActionPlan plan = planActivation(userReq(5, conf(6)), cluster(5));
     FileShell counted = shellOf(5);
     QVERIFY(!runSteps(plan, counted).second);
     for (const bool behind : {false, true}) {
@@ -397,8 +397,9 @@ void TstActivatePlan::linkLossAtAnyStepIsRecoverable()
             if (!error)
                 continue;
             QVERIFY2(!rendered(error->what).isEmpty(), place.constData());
-            const ActionPlan again
-                = shell.committed == conf(5) ? plan : planActivation(wish(5, conf(6)), cluster(6));
+            const ActionPlan again = shell.committed == conf(5)
+                ? plan
+                : planActivation(userReq(5, conf(6)), cluster(6));
             QVERIFY2(again.blocked() || !runSteps(again, shell).second, place.constData());
             QVERIFY2(isWhole(shell), place.constData());
         }

@@ -79,7 +79,7 @@ private slots:
 void TstContainerMove::thePlanAnnouncesTheContainerOutage()
 {
     const ActionPlan plan = planned(VerbKind::Migrate, with105(shared));
-    QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+    QVERIFY2(!plan.blocked(), PvePair::readout(plan).constData());
     QCOMPARE(previews(plan), QStringList({question, u"pct migrate 105 pve2 --restart"_s}));
     QCOMPARE(plan.impact().harm, Harm::Outage);
     QCOMPARE(plan.confirmation.kind, ConfirmationKind::TypeName);
@@ -93,7 +93,7 @@ void TstContainerMove::thePlanAnnouncesTheContainerOutage()
 void TstContainerMove::anHaContainerMovesTheSameWay()
 {
     const ActionPlan plan = planned(VerbKind::Migrate, with105(shared, true));
-    QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+    QVERIFY2(!plan.blocked(), PvePair::readout(plan).constData());
     QCOMPARE(previews(plan), QStringList({question, u"ha-manager relocate ct:105 pve2"_s}));
     QCOMPARE(plan.impact().harm, Harm::Outage);
 }
@@ -104,7 +104,7 @@ void TstContainerMove::localDisksLengthenTheOutage()
         = planned(VerbKind::Migrate,
                   with105("storage.cfg:zfspool: local-zfs\n"
                           "nodes/pve1/lxc/105.conf:rootfs: local-zfs:subvol-105-disk-0,size=8G\n"));
-    QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+    QVERIFY2(!plan.blocked(), PvePair::readout(plan).constData());
     const Finding *copied = found(plan, "migrate.copied");
     QVERIFY(copied && copied->severity == Severity::Warning);
     QVERIFY(logText(copied->text).endsWith(u"local-zfs"_s));
@@ -117,13 +117,13 @@ void TstContainerMove::aMissingStorageBlocksTheMove()
                   with105("storage.cfg:zfspool: fast\nstorage.cfg:\tnodes pve1\n"
                           "nodes/pve1/lxc/105.conf:rootfs: fast:subvol-105-disk-0,size=8G\n"));
     QVERIFY(plan.blocked() && plan.steps.empty());
-    QVERIFY2(found(plan, "migrate.storage"), PvePair::told(plan).constData());
+    QVERIFY2(found(plan, "migrate.storage"), PvePair::readout(plan).constData());
 }
 
 void TstContainerMove::aContainerCannotBeReset()
 {
     const ActionPlan plan = planned(VerbKind::ResetGuest, with105(shared));
-    QVERIFY2(found(plan, "guest.container"), PvePair::told(plan).constData());
+    QVERIFY2(found(plan, "guest.container"), PvePair::readout(plan).constData());
     QVERIFY(plan.steps.empty());
 }
 

@@ -58,7 +58,7 @@ void TstCorosyncNode::powerActionsRequireABmc()
     pair.dead = pve2;
     const ActionPlan plan = planned(VerbKind::Fence, pve2, pair.snapshot());
     QVERIFY(plan.blocked());
-    EXPLAINED(PvePair::told(plan).contains("power.nobmc"), PvePair::told(plan));
+    EXPLAINED(PvePair::readout(plan).contains("power.nobmc"), PvePair::readout(plan));
 }
 
 void TstCorosyncNode::aHangingNodeIsFencedByItsBmc()
@@ -66,12 +66,12 @@ void TstCorosyncNode::aHangingNodeIsFencedByItsBmc()
     PvePair pair;
     pair.dead = pve2;
     const ActionPlan plan = planned(VerbKind::Fence, pve2, withBmc(pair, pve2, PowerState::On));
-    EXPLAINED(!plan.blocked(), PvePair::told(plan));
+    EXPLAINED(!plan.blocked(), PvePair::readout(plan));
     QCOMPARE(previews(plan),
              QStringList({u"ipmi chassis power off"_s, u"ipmi chassis power on"_s,
                           u"corosync-quorumtool -l"_s}));
     QCOMPARE(plan.confirmation.expected, u"pve2"_s);
-    EXPLAINED(PvePair::told(plan).contains("guests.stop"), PvePair::told(plan));
+    EXPLAINED(PvePair::readout(plan).contains("guests.stop"), PvePair::readout(plan));
 }
 
 void TstCorosyncNode::aNodeThatRejoinsQuicklyMayKeepItsGuests()
@@ -83,12 +83,14 @@ void TstCorosyncNode::aNodeThatRejoinsQuicklyMayKeepItsGuests()
         const ActionPlan plan = planned(kind, pve2, now);
         QCOMPARE(plan.changes.guests.value(101).kind, GuestChangeKind::Restarts);
         QCOMPARE(plan.changes.guests.value(101).to, NodeName());
-        EXPLAINED(PvePair::told(plan).contains("restart on pve2 instead"), PvePair::told(plan));
-        EXPLAINED(PvePair::told(plan).contains("restart on either node"), PvePair::told(plan));
+        EXPLAINED(PvePair::readout(plan).contains("restart on pve2 instead"),
+                  PvePair::readout(plan));
+        EXPLAINED(PvePair::readout(plan).contains("restart on either node"),
+                  PvePair::readout(plan));
     }
     const ActionPlan off = planned(VerbKind::PowerOff, pve2, now);
     QCOMPARE(off.changes.guests.value(101).to, pve1);
-    EXPLAINED(!PvePair::told(off).contains("guests.kept"), PvePair::told(off));
+    EXPLAINED(!PvePair::readout(off).contains("guests.kept"), PvePair::readout(off));
 }
 
 void TstCorosyncNode::aReachableNodeIsNotPoweredOff()
@@ -96,7 +98,7 @@ void TstCorosyncNode::aReachableNodeIsNotPoweredOff()
     const ClusterSnapshot now = withBmc(PvePair(), pve2, PowerState::On);
     for (const VerbKind kind : {VerbKind::PowerOff, VerbKind::PowerCycle, VerbKind::PowerReset}) {
         const ActionPlan plan = planned(kind, pve2, now);
-        EXPLAINED(PvePair::told(plan).contains("power.answers"), PvePair::told(plan));
+        EXPLAINED(PvePair::readout(plan).contains("power.answers"), PvePair::readout(plan));
         QVERIFY(plan.blocked() && plan.steps.empty());
     }
 }
@@ -107,17 +109,17 @@ void TstCorosyncNode::aHungNodeIsNotPoweredOn()
     pair.dead = pve2;
     QVERIFY(planned(VerbKind::PowerOn, pve2, withBmc(pair, pve2, PowerState::On)).blocked());
     const ActionPlan plan = planned(VerbKind::PowerOn, pve2, withBmc(pair, pve2, PowerState::Off));
-    EXPLAINED(!plan.blocked(), PvePair::told(plan));
+    EXPLAINED(!plan.blocked(), PvePair::readout(plan));
 }
 
 // Proxmox VE freezes the guests: they restart with their node and do not fail over.
 void TstCorosyncNode::aRebootNamesTheGuestsThatGoDown()
 {
     const ActionPlan plan = planned(VerbKind::RebootNode, pve2, PvePair().snapshot());
-    EXPLAINED(!plan.blocked(), PvePair::told(plan));
-    EXPLAINED(PvePair::told(plan).contains("remain stopped until pve2 rejoins"),
-              PvePair::told(plan));
-    EXPLAINED(PvePair::told(plan).contains("rejoins: 101"), PvePair::told(plan));
+    EXPLAINED(!plan.blocked(), PvePair::readout(plan));
+    EXPLAINED(PvePair::readout(plan).contains("remain stopped until pve2 rejoins"),
+              PvePair::readout(plan));
+    EXPLAINED(PvePair::readout(plan).contains("rejoins: 101"), PvePair::readout(plan));
     QCOMPARE(plan.steps.front().info.preview, u"shutdown -r now"_s);
 }
 
@@ -130,7 +132,7 @@ void TstCorosyncNode::forcingQuorumRequiresThePeerOff()
     QVERIFY(planned(VerbKind::LowerVotes, pve1, withBmc(pair, pve2, PowerState::On)).blocked());
     const ActionPlan plan
         = planned(VerbKind::LowerVotes, pve1, withBmc(pair, pve2, PowerState::Off));
-    EXPLAINED(!plan.blocked(), PvePair::told(plan));
+    EXPLAINED(!plan.blocked(), PvePair::readout(plan));
     QCOMPARE(
         previews(plan),
         QStringList({u"ipmi chassis power status"_s, u"systemctl stop corosync-qdevice"_s,

@@ -93,10 +93,10 @@ private slots:
     void guestOfTheSurvivorStartsAndStops()
     {
         FakeShell shell(with102On(pve1));
-        const ActionPlan start = guestPlanOf(VerbKind::StartGuest, 102, shell.picture);
+        const ActionPlan start = guestPlanOf(VerbKind::StartGuest, 102, shell.snap);
         QCOMPARE(commandsOf(start), QStringList{u"qm start 102"_s});
         QVERIFY(runPlan(start, shell).done());
-        const ActionPlan stop = guestPlanOf(VerbKind::ShutdownGuest, 102, shell.picture);
+        const ActionPlan stop = guestPlanOf(VerbKind::ShutdownGuest, 102, shell.snap);
         QCOMPARE(findingTextOf(stop, "guest.unseen"), QString());
         QCOMPARE(commandsOf(stop), QStringList{u"qm shutdown 102"_s});
         QVERIFY(runPlan(stop, shell).done());
@@ -139,7 +139,7 @@ private slots:
         FakeShell shell(with102On(pve2));
         shell.beforeCommand = [](FakeShell &self, const QString &line) {
             if (line == moveFile)
-                self.picture = withGuest(self.picture, {102, pve1});
+                self.snap = withGuest(self.snap, {102, pve1});
         };
         QVERIFY(runPlan(plan, shell).done());
     }

@@ -14,7 +14,7 @@ namespace
 // A request, a change to the sample cluster, and the expected finding.
 struct Case {
     const char *name;
-    Verb wish;
+    Verb userReq;
     Change change;
     Severity severity;
     const char *finding;
@@ -194,11 +194,11 @@ QList<Case> cases()
              setRoles(s, 1, Role::Secondary, Role::Secondary);
              part(s, 1, waits, waits);
              s.machines[node(1)].drbdGenerations
-                 = told(node(1), "drbd-generations",
-                        DrbdGenerations{{DrbdGeneration{r1, 0, {0xA0, 0xB0, 0xC0, 0xD0}}}});
+                 = readout(node(1), "drbd-generations",
+                           DrbdGenerations{{DrbdGeneration{r1, 0, {0xA0, 0xB0, 0xC0, 0xD0}}}});
              s.machines[node(2)].drbdGenerations
-                 = told(node(2), "drbd-generations",
-                        DrbdGenerations{{DrbdGeneration{r1, 0, {0xB0, 0, 0xC0, 0xD0}}}});
+                 = readout(node(2), "drbd-generations",
+                           DrbdGenerations{{DrbdGeneration{r1, 0, {0xB0, 0, 0xC0, 0xD0}}}});
          },
          blocker, "drbd.stale"},
         // Secondary
@@ -290,26 +290,26 @@ void TstDrbdFindings::findings()
     const Case one = cases()[row];
     ClusterSnapshot s = whole();
     one.change(s);
-    const ActionPlan plan = planDrbd(one.wish, s);
+    const ActionPlan plan = planDrbd(one.userReq, s);
     QVERIFY2(has(plan, one.severity, one.finding), words(plan).constData());
     QCOMPARE(plan.blocked(), one.severity == Severity::Blocker);
 }
 
 void TstDrbdFindings::unknownStateBlocks_data()
 {
-    QTest::addColumn<Verb>("wish");
+    QTest::addColumn<Verb>("userReq");
     QTest::addColumn<int>("what");
-    everyVerb([](const char *name, const Verb &wish) {
+    everyVerb([](const char *name, const Verb &userReq) {
         const char *whats[]{"silent", "never asked", "no name",  "no release",
                             "DRBD 9", "no resource", "no state", "no machine"};
         for (int what = 0; what < 8; ++what)
-            QTest::addRow("%s, %s", name, whats[what]) << wish << what;
+            QTest::addRow("%s, %s", name, whats[what]) << userReq << what;
     });
 }
 
 void TstDrbdFindings::unknownStateBlocks()
 {
-    QFETCH(Verb, wish);
+    QFETCH(Verb, userReq);
     QFETCH(int, what);
     ClusterSnapshot s = whole();
     Machine &machine = s.machines[node(1)];
@@ -321,12 +321,12 @@ void TstDrbdFindings::unknownStateBlocks()
         [&](ClusterSnapshot &) {
             machine.drbd.value = DrbdStatus{QStringLiteral("9.0.14"), true, {}};
         },
-        [&](ClusterSnapshot &) { wish.resource = ResourceName(QStringLiteral("r7")); },
+        [&](ClusterSnapshot &) { userReq.resource = ResourceName(QStringLiteral("r7")); },
         [](ClusterSnapshot &c) { drbd(c, 1, 1).peers.clear(); },
-        [&](ClusterSnapshot &) { wish.node = NodeName(QStringLiteral("node7")); },
+        [&](ClusterSnapshot &) { userReq.node = NodeName(QStringLiteral("node7")); },
     };
     changes[what](s);
-    const ActionPlan plan = planDrbd(wish, s);
+    const ActionPlan plan = planDrbd(userReq, s);
     QVERIFY2(has(plan, Severity::Blocker, "drbd.unknown"), words(plan).constData());
     QVERIFY(plan.steps.empty());
 }
@@ -338,7 +338,7 @@ void TstDrbdFindings::aSplitBrainIsNotConnected()
     DrbdLogEntry line;
     line.kind = DrbdLogKind::SplitBrain;
     line.minor = 1;
-    s.machines[node(1)].drbdLog = told(node(1), "drbd-log", DrbdLog{{line}});
+    s.machines[node(1)].drbdLog = readout(node(1), "drbd-log", DrbdLog{{line}});
     const ActionPlan plan = planDrbd(verb(VerbKind::Connect), s);
     QVERIFY2(has(plan, Severity::Blocker, "drbd.splitbrain"), words(plan).constData());
     QCOMPARE(plan.findings.first().evidence.first().probe.text(), QStringLiteral("drbd-log"));

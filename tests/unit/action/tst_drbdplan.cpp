@@ -14,7 +14,7 @@ namespace
 {
 struct Run {
     const char *name;
-    Verb wish;
+    Verb userReq;
     Change change;
     const char *commands;
     const char *of9 = nullptr; // set if DRBD 9 uses another command
@@ -96,7 +96,7 @@ void TstDrbdPlan::aDisconnectedPairConnects()
     DrbdLogEntry line;
     line.kind = DrbdLogKind::Disconnecting;
     line.minor = 1;
-    s.machines[node(2)].drbdLog = told(node(2), "drbd-log", DrbdLog{{line}});
+    s.machines[node(2)].drbdLog = readout(node(2), "drbd-log", DrbdLog{{line}});
     const ActionPlan plan = planDrbd(verb(VerbKind::Connect, 2), s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     QVERIFY(has(plan, Severity::Note, "drbd.apart"));
@@ -108,12 +108,12 @@ void TstDrbdPlan::commandsFollowTheRelease_data()
     QTest::addColumn<QString>("release");
     QTest::addColumn<double>("rate"); // bytes per second
     QTest::addColumn<QString>("command");
-    const double wish = 60.0 * 1024 * 1024;
-    QTest::newRow("8.3") << "8.3.13" << wish << "drbdsetup /dev/drbd1 syncer -r 61440K";
-    QTest::newRow("8.4") << "8.4.11-1" << wish
+    const double userReq = 60.0 * 1024 * 1024;
+    QTest::newRow("8.3") << "8.3.13" << userReq << "drbdsetup /dev/drbd1 syncer -r 61440K";
+    QTest::newRow("8.4") << "8.4.11-1" << userReq
                          << "drbdadm disk-options '--c-plan-ahead=0' '--resync-rate=61440K' r1";
     QTest::newRow("9")
-        << "9" << wish
+        << "9" << userReq
         << "drbdadm peer-device-options '--c-plan-ahead=0' '--resync-rate=61440K' r1";
     QTest::newRow("9 back") << "9" << 0.0 << "drbdadm adjust r1";
     QTest::newRow("8.3 back") << "8.3.13" << 0.0 << "drbdadm syncer r1";
@@ -127,16 +127,16 @@ void TstDrbdPlan::commandsFollowTheRelease()
     QFETCH(QString, command);
     ClusterSnapshot s = whole();
     setRelease(s, release);
-    Verb wish = verb(VerbKind::SetRate);
-    wish.rate = Rate{rate};
-    const ActionPlan plan = planDrbd(wish, s);
+    Verb userReq = verb(VerbKind::SetRate);
+    userReq.rate = Rate{rate};
+    const ActionPlan plan = planDrbd(userReq, s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     QCOMPARE(previews(plan).count(command), 2);
 }
 
 void TstDrbdPlan::possibleDataLossRequiresTypingTheName_data()
 {
-    QTest::addColumn<Verb>("wish");
+    QTest::addColumn<Verb>("userReq");
     QTest::addColumn<QString>("typed"); // empty: a click is enough
     QTest::newRow("disconnect") << verb(VerbKind::Disconnect) << "r1";
     QTest::newRow("repair") << verb(VerbKind::Repair, 2) << "node2";
@@ -152,9 +152,9 @@ void TstDrbdPlan::possibleDataLossRequiresTypingTheName_data()
 
 void TstDrbdPlan::possibleDataLossRequiresTypingTheName()
 {
-    QFETCH(Verb, wish);
+    QFETCH(Verb, userReq);
     QFETCH(QString, typed);
-    const ActionPlan plan = planDrbd(wish, whole());
+    const ActionPlan plan = planDrbd(userReq, whole());
     const Confirmation asked = plan.confirmation;
     QCOMPARE(asked.expected, typed);
     QCOMPARE(asked.kind == ConfirmationKind::TypeName, !typed.isEmpty());
@@ -169,7 +169,7 @@ void TstDrbdPlan::requestsRunTheExpectedCommands_data()
     const QList<Run> all = runs();
     for (int i = 0; i < all.size(); ++i) {
         QTest::newRow(all[i].name) << i << "8.3.13";
-        if (all[i].wish.kind != VerbKind::Repair) // refused there
+        if (all[i].userReq.kind != VerbKind::Repair) // refused there
             QTest::addRow("%s on DRBD 9", all[i].name) << i << "9";
     }
 }
@@ -182,7 +182,7 @@ void TstDrbdPlan::requestsRunTheExpectedCommands()
     ClusterSnapshot s = whole();
     setRelease(s, release);
     one.change(s);
-    const ActionPlan plan = planDrbd(one.wish, s);
+    const ActionPlan plan = planDrbd(one.userReq, s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     FakeShell shell(s);
     const FakeRun run = runPlan(plan, shell);
@@ -266,12 +266,12 @@ void TstDrbdPlan::verifyReportsItsResult()
         found.sectors = 256;
         ended.kind = DrbdLogKind::VerifyDone;
         ended.at = QDateTime::fromSecsSinceEpoch(1'772'400'000, Qt::UTC);
-        to.picture.machines[node(1)].drbdLog
-            = told(node(1), "drbd-log", DrbdLog{{began, found, ended}});
+        to.snap.machines[node(1)].drbdLog
+            = readout(node(1), "drbd-log", DrbdLog{{began, found, ended}});
     };
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), qPrintable(run.error ? logText(run.error->what) : QString()));
-    QVERIFY(logText(shell.told.last().text).contains(QStringLiteral("128 KiB out of sync")));
+    QVERIFY(logText(shell.readout.last().text).contains(QStringLiteral("128 KiB out of sync")));
 }
 
 // The step does not wait for the kernel log, which is read only once a minute.
@@ -290,7 +290,7 @@ void TstDrbdPlan::drbd9VerifyResultComesFromTheCounter()
     QCOMPARE(plan.steps.back().info.preview, QStringLiteral("drbdsetup status r1"));
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), qPrintable(run.error ? logText(run.error->what) : QString()));
-    QCOMPARE(logText(shell.told.last().text), QStringLiteral("the copies differ by 128 KiB"));
+    QCOMPARE(logText(shell.readout.last().text), QStringLiteral("the copies differ by 128 KiB"));
 }
 
 void TstDrbdPlan::adjustingRefusesToDisconnectTwoPrimaries()
@@ -314,9 +314,9 @@ void TstDrbdPlan::theResyncRateIsPredicted()
     sync.speed = sync.average = Bytes{10 * 1'048'576};
     peerIn(s, 1, 1).connection = DrbdConnection::SyncSource;
     peerIn(s, 1, 1).sync = sync;
-    Verb wish = verb(VerbKind::SetRate);
-    wish.rate = Rate{60.0 * 1'048'576};
-    const ActionPlan plan = planDrbd(wish, s);
+    Verb userReq = verb(VerbKind::SetRate);
+    userReq.rate = Rate{60.0 * 1'048'576};
+    const ActionPlan plan = planDrbd(userReq, s);
     QVERIFY(has(plan, Severity::Note, "drbd.forecast"));
     QVERIFY(has(plan, Severity::Note, "drbd.hope"));
     for (const Finding &finding : plan.findings) {
@@ -331,9 +331,9 @@ void TstDrbdPlan::mixedReleasesGetTheirOwnSyntax()
 {
     ClusterSnapshot s = whole();
     s.machines[node(2)].drbd.value->version = QStringLiteral("8.4.11-1");
-    Verb wish = verb(VerbKind::SetRate);
-    wish.rate = Rate{60.0 * 1'048'576};
-    QCOMPARE(previews(planDrbd(wish, s)),
+    Verb userReq = verb(VerbKind::SetRate);
+    userReq.rate = Rate{60.0 * 1'048'576};
+    QCOMPARE(previews(planDrbd(userReq, s)),
              QStringList({QStringLiteral("drbdsetup /dev/drbd1 syncer -r 61440K"),
                           QStringLiteral("drbdadm disk-options '--c-plan-ahead=0' "
                                          "'--resync-rate=61440K' r1")}));

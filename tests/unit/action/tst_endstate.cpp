@@ -93,7 +93,7 @@ public:
     {
         return (waited += time) < endStateTakes;
     }
-    void tell(const StepProgress &) override { }
+    void inform(const StepProgress &) override { }
 
     std::chrono::milliseconds waited{0};
 
@@ -294,7 +294,7 @@ private slots:
     {
         ActionTests::Rig rig;
         std::atomic_bool sent = false;
-        rig.reach.picture = [&sent] {
+        rig.reach.snap = [&sent] {
             ClusterSnapshot s = protectedPair();
             if (sent)
                 place(s, 102, 0, ServiceState::Stopped);

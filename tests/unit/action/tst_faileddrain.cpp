@@ -56,7 +56,7 @@ public:
         return std::make_shared<const ClusterSnapshot>(
             applied(*UpdatedPair::freshSnapshot(), patches));
     }
-    void tell(const StepProgress &progress) override { log += logText(progress.text) + u'\n'; }
+    void inform(const StepProgress &progress) override { log += logText(progress.text) + u'\n'; }
 
     QString log;
 

@@ -117,7 +117,7 @@ private slots:
         working.obeys = false;
         working.beforeCommand = [](FakeShell &self, const QString &line) {
             if (line == startQdevice)
-                self.picture = PvePair().snapshot();
+                self.snap = PvePair().snapshot();
         };
         QVERIFY(runPlan(plan, working).done());
     }

@@ -49,13 +49,13 @@ struct LostLink {
             if (lost || !node.has("begun"))
                 return true;
             lost = true;
-            node.picture.machines[NodeName(u"node2"_s)].contact.state = ContactState::Lost;
+            node.snap.machines[NodeName(u"node2"_s)].contact.state = ContactState::Lost;
             return false;
         };
         node.beforeLook = [this, &node](FakeShell &to) {
             if (!lost || ++looks < 3)
                 return;
-            to.picture.machines[NodeName(u"node2"_s)].contact.state = ContactState::Connected;
+            to.snap.machines[NodeName(u"node2"_s)].contact.state = ContactState::Connected;
             node.touch("back");
         };
     }
@@ -158,7 +158,7 @@ void TstGuestOrder::anOlderCommandsResultIsNotReused()
                  + ": >\"$BINOME_ROOT/gave-up\"\nexit 255\nfi\n: >\"$BINOME_ROOT/cut\"\n"
                  + awaiting("seen") + ": >\"$BINOME_ROOT/done\"\n");
     node.linkHolds = [&node] { return !node.has("begun") || node.has("cut"); };
-    node.picture.machines[NodeName(u"node2"_s)].contact.state = ContactState::Lost;
+    node.snap.machines[NodeName(u"node2"_s)].contact.state = ContactState::Lost;
     node.patience = 3;
     const Expected<void> waits = ordered(node, VerbKind::ShutdownGuest);
     QVERIFY(!waits);

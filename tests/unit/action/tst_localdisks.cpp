@@ -49,8 +49,8 @@ private slots:
 void TstLocalDisks::thePlanAnnouncesTheDiskCopy()
 {
     const ActionPlan plan = migrating(disk);
-    QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
-    QVERIFY(PvePair::told(plan).contains("local-zfs:vm-102-disk-0"));
+    QVERIFY2(!plan.blocked(), PvePair::readout(plan).constData());
+    QVERIFY(PvePair::readout(plan).contains("local-zfs:vm-102-disk-0"));
     QCOMPARE(plan.steps.back().info.preview, u"qm migrate 102 pve2 --online --with-local-disks"_s);
     QVERIFY(plan.steps.back().info.timeout > std::chrono::hours(2));
     QVERIFY(plan.watches(int(plan.steps.size()) - 1)); // other actions need not wait that long
@@ -66,7 +66,8 @@ void TstLocalDisks::theHaManagerCopiesLocalDisks()
     pair.storage = "storage.cfg:zfspool: local-zfs\n"
                    "nodes/pve1/qemu-server/100.conf:scsi0: local-zfs:vm-100-disk-0,size=8G\n";
     const ActionPlan plan = planVerb(verb, pair.snapshot());
-    QVERIFY2(!plan.blocked() && found(plan, u"migrate.copied"_s), PvePair::told(plan).constData());
+    QVERIFY2(!plan.blocked() && found(plan, u"migrate.copied"_s),
+             PvePair::readout(plan).constData());
 }
 
 void TstLocalDisks::storageProblemsBlockTheMigration_data()
@@ -95,8 +96,8 @@ void TstLocalDisks::storageProblemsBlockTheMigration()
     QFETCH(const QByteArray, more);
     QFETCH(const QString, finding);
     const ActionPlan plan = migrating(disk + more);
-    QVERIFY2(plan.blocked() != finding.isEmpty(), PvePair::told(plan).constData());
-    QVERIFY2(finding.isEmpty() || found(plan, finding), PvePair::told(plan).constData());
+    QVERIFY2(plan.blocked() != finding.isEmpty(), PvePair::readout(plan).constData());
+    QVERIFY2(finding.isEmpty() || found(plan, finding), PvePair::readout(plan).constData());
 }
 
 // Disks are copied before the memory, possibly for hours, with one log line per second.
@@ -107,9 +108,9 @@ void TstLocalDisks::eachDiskReportsItsProgress()
     const QByteArray begun = "2026-01-02 02:15:00 starting migration of VM 102 to node 'pve2'\n";
     const QByteArray line = "drive-scsi0: transferred 1.0 GiB of 8.0 GiB (12.50%) in 10s";
     QVERIFY(!watch.take(begun + line.first(20), 0s));
-    const std::optional<StepProgress> told = watch.take(line.sliced(20) + '\n', 1s);
-    QVERIFY(told);
-    QCOMPARE(logText(told->text).toUtf8(), line);
+    const std::optional<StepProgress> readout = watch.take(line.sliced(20) + '\n', 1s);
+    QVERIFY(readout);
+    QCOMPARE(logText(readout->text).toUtf8(), line);
     QVERIFY(!watch.copying(1s)); // nothing to cancel yet
     QCOMPARE(watch.log(), begun);
     QCOMPARE(watch.resumed(), 2);

@@ -60,7 +60,7 @@ void TstMigratePlan::rgmanagerMigratesHaGuests()
     FakeShell shell(ready());
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    QVERIFY(shell.picture.machines[node(2)].running.value->ids.contains(100));
+    QVERIFY(shell.snap.machines[node(2)].running.value->ids.contains(100));
 }
 
 void TstMigratePlan::qmMigratesGuestsOutsideHa()
@@ -70,7 +70,7 @@ void TstMigratePlan::qmMigratesGuestsOutsideHa()
     QCOMPARE(plan.steps.back().info.preview, u"qm migrate 102 node1 --online"_s);
     FakeShell shell(mixed());
     QVERIFY(runPlan(plan, shell).done());
-    QVERIFY(shell.picture.machines[node(1)].running.value->ids.contains(102));
+    QVERIFY(shell.snap.machines[node(1)].running.value->ids.contains(102));
     QVERIFY(shell.sent.constLast().startsWith(u"node2# qm migrate"_s));
 }
 
@@ -79,18 +79,18 @@ void TstMigratePlan::theLogIsFollowedAndSummarized()
     FakeShell shell(mixed());
     shell.migrationLog = taskLog;
     QVERIFY(runPlan(planMigrate(migrating(102), mixed()), shell).done());
-    QCOMPARE(shell.told.size(), 2);
-    QVERIFY(logText(shell.told.first().text).contains(u"left"_s));
-    QVERIFY(logText(shell.told.last().text).contains(u"54 ms"_s));
-    QCOMPARE(shell.told.last().fraction, std::optional(1.0));
+    QCOMPARE(shell.readout.size(), 2);
+    QVERIFY(logText(shell.readout.first().text).contains(u"left"_s));
+    QVERIFY(logText(shell.readout.last().text).contains(u"54 ms"_s));
+    QCOMPARE(shell.readout.last().fraction, std::optional(1.0));
 }
 
 void TstMigratePlan::aCancelledMigrationLeavesTheGuestInPlace()
 {
-    const ActionPlan plan = planMigrate(migrating(102, 1), ::told());
+    const ActionPlan plan = planMigrate(migrating(102, 1), ::readout());
     QVERIFY(has(plan, Severity::Note, "migrate.recall"));
     QCOMPARE(plan.steps.back().info.recall, u"echo migrate_cancel | qm monitor 102"_s);
-    FakeShell shell(::told());
+    FakeShell shell(::readout());
     shell.recalled = true;
     shell.beforeCommand = [](FakeShell &to, const QString &line) {
         if (!line.contains(u"qm migrate"_s))
@@ -108,26 +108,26 @@ void TstMigratePlan::aCancelledMigrationLeavesTheGuestInPlace()
 
 void TstMigratePlan::aLateCancelIsReported()
 {
-    FakeShell shell(::told());
+    FakeShell shell(::readout());
     shell.recalled = true;
     shell.migrationLog = taskLog;
-    QVERIFY(runPlan(planMigrate(migrating(102, 1), ::told()), shell).done());
-    QVERIFY2(logText(shell.told.last().text).contains(u"Too late to cancel"_s),
-             qPrintable(logText(shell.told.last().text)));
+    QVERIFY(runPlan(planMigrate(migrating(102, 1), ::readout()), shell).done());
+    QVERIFY2(logText(shell.readout.last().text).contains(u"Too late to cancel"_s),
+             qPrintable(logText(shell.readout.last().text)));
 }
 
 void TstMigratePlan::anUnverifiedCancelIsNotConfirmed()
 {
-    FakeShell shell(::told());
+    FakeShell shell(::readout());
     shell.recalled = true;
     shell.patience = 3;
     shell.beforeCommand = [](FakeShell &to, const QString &line) {
         if (!line.contains(u"qm migrate"_s))
             return;
         to.answers[line] = CommandOutput{255, taskLog, {}, {}};
-        settings(to.picture, 102).lock = u"migrate"_s; // left by a qm that died
+        settings(to.snap, 102).lock = u"migrate"_s; // left by a qm that died
     };
-    const FakeRun run = runPlan(planMigrate(migrating(102, 1), ::told()), shell);
+    const FakeRun run = runPlan(planMigrate(migrating(102, 1), ::readout()), shell);
     QVERIFY(!run.done());
     QCOMPARE(run.error->kind, ErrorKind::Timeout);
     QVERIFY2(logText(run.error->what).contains(u"locked: migrate"_s),
@@ -186,8 +186,8 @@ void TstMigratePlan::problemsAfterTheMoveAreNoFailure()
         if (!line.contains(u"migrate"_s))
             return;
         to.answers[line] = problems;
-        to.picture.machines[node(2)].running.value->ids.removeAll(102);
-        to.picture.machines[node(1)].running.value->ids << 102;
+        to.snap.machines[node(2)].running.value->ids.removeAll(102);
+        to.snap.machines[node(1)].running.value->ids << 102;
     };
     QVERIFY(runPlan(plan, shell).done());
 }
@@ -205,7 +205,7 @@ void TstMigratePlan::aNodeIsDrainedGuestByGuest()
         QStringList({u"clusvcadm -M pvevm:100 -m node2"_s, u"clusvcadm -M pvevm:101 -m node2"_s}));
     FakeShell shell(ready());
     QVERIFY(runPlan(plan, shell).done());
-    QVERIFY(shell.picture.machines[node(1)].running.value->ids.isEmpty());
+    QVERIFY(shell.snap.machines[node(1)].running.value->ids.isEmpty());
 }
 
 void TstMigratePlan::dirtyRateIsShownWithoutConvergence()
@@ -238,11 +238,11 @@ void TstMigratePlan::progressHasRateAndRemainder()
     const QByteArray first = report(0, 1LL << 30);
     QVERIFY(!watch.take(first.left(40), std::chrono::seconds(0))); // cut in the middle of a line
     QVERIFY(watch.take(first.mid(40), std::chrono::seconds(0)));
-    const auto told = watch.take(report(512LL << 20, 512LL << 20), std::chrono::seconds(8));
-    QVERIFY(told);
-    QCOMPARE(told->fraction, std::optional(0.5));
-    QVERIFY2(logText(told->text).contains(u"64.0 MiB/s"_s), qPrintable(logText(told->text)));
-    QVERIFY(logText(told->text).contains(u"9.0 s"_s));
+    const auto readout = watch.take(report(512LL << 20, 512LL << 20), std::chrono::seconds(8));
+    QVERIFY(readout);
+    QCOMPARE(readout->fraction, std::optional(0.5));
+    QVERIFY2(logText(readout->text).contains(u"64.0 MiB/s"_s), qPrintable(logText(readout->text)));
+    QVERIFY(logText(readout->text).contains(u"9.0 s"_s));
 }
 
 BINOME_TEST(TstMigratePlan)

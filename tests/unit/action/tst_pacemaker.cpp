@@ -28,27 +28,28 @@ QByteArray goldenText(const QString &file)
 // Both nodes report the output captured from real nodes in that state.
 ClusterSnapshot pair(const QString &state)
 {
-    ClusterSnapshot picture;
+    ClusterSnapshot snap;
     QList<Patch> patches;
     for (const NodeName &name : {n1, n2}) {
         Machine machine;
         machine.name = name;
         machine.contact.state = ContactState::Connected;
-        picture.machines.insert(name, machine);
+        snap.machines.insert(name, machine);
         patches << Patch{name, Observer(name), {ProvidersFact{{u"corosync"_s, u"pacemaker"_s}}}};
-        const auto tell = [&](const QString &probe, const QByteArray &text) {
+        const auto inform = [&](const QString &probe, const QByteArray &text) {
             ProbeResult result = answer(probe, text);
             result.machine = name;
             patches << probeOf(probe)->read(result);
         };
-        tell(u"corosync-quorum"_s, goldenText(u"corosync-quorum/3.1/healthy.in"_s));
-        tell(u"corosync-conf"_s,
-             "totem {\n cluster_name: pair\n token: 3000\n}\nnodelist {\n node {\n  name: n1\n }\n "
-             "node {\n  name: n2\n }\n}\n");
-        tell(u"pacemaker-fencer"_s, PacemakerPair::captured(name.text() + u".fencer"_s));
-        tell(u"crm-mon"_s, goldenText(u"crm-mon/"_s + state + u".in"_s));
+        inform(u"corosync-quorum"_s, goldenText(u"corosync-quorum/3.1/healthy.in"_s));
+        inform(
+            u"corosync-conf"_s,
+            "totem {\n cluster_name: pair\n token: 3000\n}\nnodelist {\n node {\n  name: n1\n }\n "
+            "node {\n  name: n2\n }\n}\n");
+        inform(u"pacemaker-fencer"_s, PacemakerPair::captured(name.text() + u".fencer"_s));
+        inform(u"crm-mon"_s, goldenText(u"crm-mon/"_s + state + u".in"_s));
     }
-    return recognised(applied(picture, patches));
+    return recognised(applied(snap, patches));
 }
 
 VerdictState fencingIn(const QString &state)
@@ -146,20 +147,19 @@ void TstPacemaker::guestsOfAnUnreachableNodeAreNotShownRunning()
 
 void TstPacemaker::anUnmanagedResourceCanBeManagedAgain()
 {
-    ClusterSnapshot picture = pair(u"2.1/healthy"_s);
+    ClusterSnapshot snap = pair(u"2.1/healthy"_s);
     Verb verb;
     verb.vmid = guest100;
     verb.kind = VerbKind::ThawService;
-    QVERIFY(planVerb(verb, picture).blocked()); // already in that state
+    QVERIFY(planVerb(verb, snap).blocked()); // already in that state
     verb.kind = VerbKind::FreezeService;
-    QVERIFY(
-        planVerb(verb, picture).steps.front().info.preview.endsWith(u"--parameter-value false"_s));
-    for (Machine &node : picture.machines)
+    QVERIFY(planVerb(verb, snap).steps.front().info.preview.endsWith(u"--parameter-value false"_s));
+    for (Machine &node : snap.machines)
         for (PacemakerResource &resource : node.pacemaker.value->resources)
             resource.managed = false;
-    QVERIFY(planVerb(verb, picture).blocked());
+    QVERIFY(planVerb(verb, snap).blocked());
     verb.kind = VerbKind::ThawService;
-    QVERIFY(planVerb(verb, picture).steps.front().info.preview.contains(u"--delete-parameter"));
+    QVERIFY(planVerb(verb, snap).steps.front().info.preview.contains(u"--delete-parameter"));
 }
 
 // Pacemaker also reports a blocked resource as unmanaged.
@@ -226,12 +226,12 @@ void TstPacemaker::aNodeWhosePacemakerIsStoppedCanJoin()
     Verb verb;
     verb.node = n2;
     verb.kind = VerbKind::JoinCluster;
-    ClusterSnapshot picture = pair(u"2.1/healthy"_s);
-    QVERIFY(planVerb(verb, picture).blocked());
-    picture.machines[n2].pacemaker.value->answer.code = 102;
-    QVERIFY(!planVerb(verb, picture).blocked());
+    ClusterSnapshot snap = pair(u"2.1/healthy"_s);
+    QVERIFY(planVerb(verb, snap).blocked());
+    snap.machines[n2].pacemaker.value->answer.code = 102;
+    QVERIFY(!planVerb(verb, snap).blocked());
     verb.kind = VerbKind::LeaveCluster;
-    QVERIFY(planVerb(verb, picture).blocked());
+    QVERIFY(planVerb(verb, snap).blocked());
 }
 
 void TstPacemaker::aMoveRemovesItsConstraint()
@@ -250,11 +250,11 @@ void TstPacemaker::aPendingFenceIsReported()
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const auto lost = [&](const QString &state) {
-        ClusterSnapshot picture = pair(state);
-        picture.machines[n2].contact = {ContactState::Lost, now.addSecs(-9)};
-        for (PacemakerNode &node : picture.machines[n1].pacemaker.value->nodes)
+        ClusterSnapshot snap = pair(state);
+        snap.machines[n2].contact = {ContactState::Lost, now.addSecs(-9)};
+        for (PacemakerNode &node : snap.machines[n1].pacemaker.value->nodes)
             node.unclean = node.name == n2;
-        return urgentProblem(picture, now);
+        return urgentProblem(snap, now);
     };
     const auto fenced = lost(u"2.1/healthy"_s);
     QVERIFY(fenced);
@@ -273,12 +273,12 @@ void TstPacemaker::aPendingFenceIsReported()
 void TstPacemaker::anInquorateNodeIsToleratedOnlyAfterAFence()
 {
     const auto service = [](const QString &state) {
-        ClusterSnapshot picture = pair(state);
-        picture.machines[n2].quorum.value->quorate = false;
-        picture.machines[n2].quorum.value->totalVotes = 1;
-        for (Member &member : *picture.machines[n1].members.value)
+        ClusterSnapshot snap = pair(state);
+        snap.machines[n2].quorum.value->quorate = false;
+        snap.machines[n2].quorum.value->totalVotes = 1;
+        for (Member &member : *snap.machines[n1].members.value)
             member.state = member.name == n2 ? MemberState::Dead : member.state;
-        return healthOf(picture).service.state;
+        return healthOf(snap).service.state;
     };
     QVERIFY(service(u"2.1/healthy"_s) != VerdictState::Bad);
     QCOMPARE(service(u"2.1/fencing_path_broken"_s), VerdictState::Bad);
@@ -290,18 +290,18 @@ void TstPacemaker::confirmingAFenceRequiresTheNodeOff()
     Verb verb;
     verb.kind = VerbKind::AckFence;
     verb.node = n2;
-    ClusterSnapshot picture = pair(u"2.1/healthy"_s);
-    QVERIFY(planVerb(verb, picture).blocked()); // no fence is pending
-    picture.machines[n2].contact.state = ContactState::Lost;
-    for (PacemakerNode &node : picture.machines[n1].pacemaker.value->nodes)
+    ClusterSnapshot snap = pair(u"2.1/healthy"_s);
+    QVERIFY(planVerb(verb, snap).blocked()); // no fence is pending
+    snap.machines[n2].contact.state = ContactState::Lost;
+    for (PacemakerNode &node : snap.machines[n1].pacemaker.value->nodes)
         node.unclean = node.name == n2;
-    const auto withPower = [&picture](PowerState power) {
+    const auto withPower = [&snap](PowerState power) {
         Observed<BmcState> seen;
         seen.value = BmcState{power};
-        picture.machines[n2].bmc.insert(Observer(Workstation()), seen);
-        return picture;
+        snap.machines[n2].bmc.insert(Observer(Workstation()), seen);
+        return snap;
     };
-    QCOMPARE(planVerb(verb, picture).confirmation.expected,
+    QCOMPARE(planVerb(verb, snap).confirmation.expected,
              u"absolutely n2"_s); // confirmed by the user
     QVERIFY(planVerb(verb, withPower(PowerState::On)).blocked());
     const ActionPlan plan = planVerb(verb, withPower(PowerState::Off));

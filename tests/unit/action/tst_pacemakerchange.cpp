@@ -59,7 +59,7 @@ public:
     {
         return (waited += time) < std::chrono::minutes(1);
     }
-    void tell(const StepProgress &) override { }
+    void inform(const StepProgress &) override { }
 
     QByteArray controller = "S_IDLE";
     QStringList sent;

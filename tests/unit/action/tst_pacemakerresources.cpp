@@ -31,23 +31,23 @@ PacemakerStatus sample()
 // Both nodes report the given status.
 ClusterSnapshot clusterOf(const PacemakerStatus &reportedStatus)
 {
-    ClusterSnapshot picture;
+    ClusterSnapshot snap;
     QList<Patch> patches;
     for (const NodeName &name : {oboe, bassoon}) {
         Machine member;
         member.name = name;
         member.contact.state = ContactState::Connected;
-        picture.machines.insert(name, member);
+        snap.machines.insert(name, member);
         patches << Patch{name, Observer(name), {ProvidersFact{{u"corosync"_s, u"pacemaker"_s}}}};
-        const auto tell = [&](const QString &probe, const QByteArray &text) {
+        const auto inform = [&](const QString &probe, const QByteArray &text) {
             ProbeResult result = answer(probe, text);
             result.machine = name;
             patches << probeOf(probe)->read(result);
         };
-        tell(u"corosync-quorum"_s, goldenText(u"corosync-quorum/3.1/healthy.in"_s));
-        tell(u"crm-mon"_s, goldenText(u"crm-mon/2.1/containers.in"_s));
+        inform(u"corosync-quorum"_s, goldenText(u"corosync-quorum/3.1/healthy.in"_s));
+        inform(u"crm-mon"_s, goldenText(u"crm-mon/2.1/containers.in"_s));
     }
-    ClusterSnapshot now = recognised(applied(picture, patches));
+    ClusterSnapshot now = recognised(applied(snap, patches));
     for (Machine &member : now.machines)
         member.pacemaker.value = reportedStatus;
     return now;

@@ -45,7 +45,7 @@ JournalEntry journaled(VerbKind kind, int minutes, OutcomeKind outcome)
 {
     JournalEntry entry;
     entry.cluster = QStringLiteral("pve-ha");
-    entry.wish = requestToJson(powerVerb(kind));
+    entry.userReq = requestToJson(powerVerb(kind));
     entry.endedAt = evening.addSecs(minutes * 60);
     entry.outcome = Outcome{outcome, 0, {}};
     return entry;
@@ -136,7 +136,7 @@ private slots:
         s.machines[node(1)].running.value->ids = {100, 101, 102};
         s = bmcSays(s, PowerState::Off);
         QCOMPARE(healthOf(s).service.state, VerdictState::Ok);
-        s.machines[node(1)].bootGuests = told(node(1), "boot-guests", BootGuests{{103}});
+        s.machines[node(1)].bootGuests = readout(node(1), "boot-guests", BootGuests{{103}});
         QCOMPARE(healthOf(s).service.state, VerdictState::Warning);
     }
 

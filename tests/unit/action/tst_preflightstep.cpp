@@ -32,13 +32,13 @@ struct Answered {
         shell.answers[question] = output;
         const ActionPlan plan = migrating(100);
         const Expected<void> done = plan.steps.front().execute(shell);
-        for (const StepProgress &one : std::as_const(shell.told))
-            told += logText(one.text);
+        for (const StepProgress &one : std::as_const(shell.readout))
+            readout += logText(one.text);
         if (!done)
             error = done.error();
     }
     std::optional<Error> error;
-    QString told;
+    QString readout;
 };
 CommandOutput json(const QByteArray &members)
 {
@@ -73,7 +73,7 @@ void TstPreflightStep::preflightPrecedesTheMigration()
     pair.running[0] = "100\n102\n"; // outside of HA
     pair.storage += "nodes/pve1/qemu-server/102.conf:scsi0: shared:vm-102-disk-0,size=8G\n";
     const ActionPlan plain = migrating(102, pair);
-    QVERIFY2(!plain.blocked(), PvePair::told(plain).constData());
+    QVERIFY2(!plain.blocked(), PvePair::readout(plain).constData());
     QCOMPARE(previews(plain).mid(1),
              QStringList({QString(question).replace(u"100"_s, u"102"_s),
                           u"qm migrate 102 pve2 --online"_s}));
@@ -124,11 +124,12 @@ void TstPreflightStep::localDisksAndDependentGuestsAreReported()
 "local_disks":[{"volid":"local-zfs:vm-100-disk-0","size":8589934592}],
 "dependent-ha-resources":["vm:101"])"));
     QVERIFY2(!asked.error, asked.error ? qPrintable(logText(asked.error->what)) : "");
-    QVERIFY2(asked.told.contains(u"local-zfs:vm-100-disk-0 (8.0 GiB)"_s), qPrintable(asked.told));
-    QVERIFY2(asked.told.contains(u"HA will also migrate these guests: vm:101"_s),
-             qPrintable(asked.told));
+    QVERIFY2(asked.readout.contains(u"local-zfs:vm-100-disk-0 (8.0 GiB)"_s),
+             qPrintable(asked.readout));
+    QVERIFY2(asked.readout.contains(u"HA will also migrate these guests: vm:101"_s),
+             qPrintable(asked.readout));
     const Answered plain(json(R"("local_disks":[],"local_resources":[])"));
-    QVERIFY(!plain.error && plain.told.isEmpty());
+    QVERIFY(!plain.error && plain.readout.isEmpty());
 }
 
 void TstPreflightStep::anUnavailablePreflightDoesNotBlock_data()
@@ -150,7 +151,7 @@ void TstPreflightStep::anUnavailablePreflightDoesNotBlock()
     QFETCH(const QString, why);
     const Answered asked(answer);
     QVERIFY2(!asked.error, asked.error ? qPrintable(logText(asked.error->what)) : "");
-    QVERIFY2(asked.told.contains(why), qPrintable(asked.told));
+    QVERIFY2(asked.readout.contains(why), qPrintable(asked.readout));
 }
 
 BINOME_TEST(TstPreflightStep)

@@ -70,10 +70,10 @@ public:
             if (!m_rounds.isEmpty())
                 m_rounds.takeFirst()(m_pair);
             m_pair.managerTime += 10;
-            picture = m_pair.snapshot();
+            snap = m_pair.snapshot();
         };
     }
-    SnapshotPtr latestSnapshot() override { return std::make_shared<ClusterSnapshot>(picture); }
+    SnapshotPtr latestSnapshot() override { return std::make_shared<ClusterSnapshot>(snap); }
     Expected<CommandOutput> run(const NodeName &on, const Command &command) override
     {
         if (command.program == u"journalctl")
@@ -85,7 +85,7 @@ public:
     QByteArray outcomeOf(const ActionPlan &plan)
     {
         if (plan.blocked())
-            return "blocked: " + PvePair::told(plan);
+            return "blocked: " + PvePair::readout(plan);
         if (const Expected<void> sentOff = plan.steps.back().execute(*this); !sentOff)
             return "failed: " + logText(sentOff.error().what).toUtf8();
         const Expected<void> seen = plan.steps.back().verify(*this);
@@ -216,7 +216,7 @@ void TstPveHaPlans::maintenanceWaitsForALockedGuest()
              serviceIs("pve2", "started", confirmed, "pve2")});
         manager.journal = error;
         QCOMPARE(manager.outcomeOf(planOfPve1(VerbKind::Maintenance, pair)), "done");
-        VERIFY_HAS(logText(manager.told.last().text).toUtf8(), "vm:100 is locked by its");
+        VERIFY_HAS(logText(manager.readout.last().text).toUtf8(), "vm:100 is locked by its");
     }
 }
 
@@ -314,7 +314,7 @@ void TstPveHaPlans::failbackBlocksAMove()
     pair.haRules = rules;
     const ActionPlan plan = guestPlan(VerbKind::Migrate, 100, pair);
     QCOMPARE(plan.blocked(), blocked);
-    QCOMPARE(PvePair::told(plan).contains("service.failback"), blocked);
+    QCOMPARE(PvePair::readout(plan).contains("service.failback"), blocked);
 }
 
 void TstPveHaPlans::affinityMovesContainersAlong()
@@ -363,8 +363,9 @@ void TstPveHaPlans::stopAndRemovalNameTheirSideEffects()
 {
     PvePair pair;
     pair.haRules = "node-affinity: home\n\tnodes pve1\n\tresources vm:100\n";
-    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::DisableService, 100, pair)), "after 60 s");
-    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::ReleaseGuest, 100, pair)), "home will be deleted");
+    VERIFY_HAS(PvePair::readout(guestPlan(VerbKind::DisableService, 100, pair)), "after 60 s");
+    VERIFY_HAS(PvePair::readout(guestPlan(VerbKind::ReleaseGuest, 100, pair)),
+               "home will be deleted");
 }
 
 void TstPveHaPlans::replicatedDisksAreNotCalledSlow()
@@ -373,16 +374,16 @@ void TstPveHaPlans::replicatedDisksAreNotCalledSlow()
     pair.storage = "storage.cfg:zfspool: tank\n"
                    "replication.cfg:local: 101-0\nreplication.cfg:\ttarget pve1\n"
                    "nodes/pve2/qemu-server/101.conf:scsi0: tank:vm-101-disk-0,size=8G\n";
-    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::Migrate, 101, pair)), "can take a long time");
+    VERIFY_HAS(PvePair::readout(guestPlan(VerbKind::Migrate, 101, pair)), "can take a long time");
     pair.copies = R"({"101":{"local/pve1":{"last_sync":1797810000}}})";
     for (const char *services : {"", " "}) { // under HA, and outside it
         pair.services = services;
-        const QByteArray findings = PvePair::told(guestPlan(VerbKind::Migrate, 101, pair));
+        const QByteArray findings = PvePair::readout(guestPlan(VerbKind::Migrate, 101, pair));
         VERIFY_HAS(findings, "only the changes are sent");
         QVERIFY(!findings.contains("can take a long time"));
     }
     pair.services.clear();
-    VERIFY_HAS(PvePair::told(guestPlan(VerbKind::Relocate, 101, pair)), "only the changes");
+    VERIFY_HAS(PvePair::readout(guestPlan(VerbKind::Relocate, 101, pair)), "only the changes");
 }
 
 BINOME_TEST(TstPveHaPlans)

@@ -62,7 +62,7 @@ void TstRejoin::waitsUntilTheReplicasAreConnected()
     FakeShell shell(apart(DrbdConnection::WFConnection));
     shell.beforeLook = [](FakeShell &to) {
         if (to.looks == 3)
-            to.picture = whole();
+            to.snap = whole();
     };
     const Expected<void> seen = copiesStep(node(2), node(1)).verify(shell);
     QVERIFY2(seen, seen ? "" : qPrintable(logText(seen.error().what)));

@@ -37,15 +37,15 @@ public:
         if (m_polls >= reachablePolls)
             return failure(ErrorKind::Unreachable, message("connection lost"));
         const QByteArray state = m_states.value(m_polls++, m_states.last());
-        picture = ZfsPair::withOutput(picture, pve2, "pve-copies",
-                                      state + "\nnow " + QByteArray::number(ZfsPair::now())
-                                          + " +0000\n");
+        snap = ZfsPair::withOutput(snap, pve2, "pve-copies",
+                                   state + "\nnow " + QByteArray::number(ZfsPair::now())
+                                       + " +0000\n");
         return CommandOutput{.exitCode = 0, .out = state};
     }
 
     QString outcome()
     {
-        const FakeRun ended = runPlan(planVerb(replicate101, picture), *this);
+        const FakeRun ended = runPlan(planVerb(replicate101, snap), *this);
         return ended.error ? logText(ended.error->what) : u"done"_s;
     }
 
@@ -78,7 +78,7 @@ QByteArray failedJob(int failures)
 QByteArray checksOf(const ZfsPair &pair, const Verb &verb = replicate101)
 {
     const ActionPlan plan = planVerb(verb, pair.snapshot());
-    return (plan.blocked() ? "blocked " : "") + PvePair::told(plan);
+    return (plan.blocked() ? "blocked " : "") + PvePair::readout(plan);
 }
 } // namespace
 
@@ -89,12 +89,12 @@ private slots:
     void itIsDoneWhenTheReplicaIsNewer()
     {
         ScheduledJob job({idleJob(300), idleJob(300), runningJob(300), idleJob(20)});
-        const ActionPlan plan = planVerb(replicate101, job.picture);
+        const ActionPlan plan = planVerb(replicate101, job.snap);
         QCOMPARE(plan.confirmation.kind, ConfirmationKind::OneClick);
         QCOMPARE(plan.impact().harm, Harm::None);
         QCOMPARE(job.outcome(), u"done"_s);
         QCOMPARE(job.requests, QStringList{u"pve2 after 1 polls: schedule-now 101-0"_s});
-        QCOMPARE(logText(resultOf(replicate101, job.picture)),
+        QCOMPARE(logText(resultOf(replicate101, job.snap)),
                  u"the replica of guest 101 on pve1 is 20 s old"_s);
     }
 

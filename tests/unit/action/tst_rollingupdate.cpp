@@ -17,7 +17,7 @@ namespace
 {
 QString updateFindings(const ActionPlan &plan)
 {
-    return QString::fromUtf8(PvePair::told(plan));
+    return QString::fromUtf8(PvePair::readout(plan));
 }
 
 QString tableText(const ActionPlan &plan, const QString &id)

@@ -15,7 +15,7 @@ namespace
 {
 struct Case {
     const char *name;
-    RepairRequest wish;
+    RepairRequest userReq;
     Change change; // applied to bothWrote()
     Severity severity;
     const char *finding;
@@ -26,7 +26,7 @@ void setKind(ClusterSnapshot &s, DrbdLogKind kind)
     DrbdLogEntry line;
     line.kind = kind;
     line.minor = 1;
-    s.machines[node(1)].drbdLog = told(node(1), "drbd-log", DrbdLog{{line}});
+    s.machines[node(1)].drbdLog = readout(node(1), "drbd-log", DrbdLog{{line}});
 }
 
 QStringList pathsOf(const SplitSide &side)
@@ -308,7 +308,7 @@ void TstSplitBrain::findings()
     const Case one = (missingFactCases() + unsafeRepairCases())[row];
     ClusterSnapshot s = bothWrote();
     one.change(s);
-    const ActionPlan plan = planRepair(one.wish, s);
+    const ActionPlan plan = planRepair(one.userReq, s);
     QVERIFY2(has(plan, one.severity, one.finding), words(plan).constData());
     QCOMPARE(plan.blocked(), one.severity == Severity::Blocker);
 }
@@ -404,7 +404,8 @@ void TstSplitBrain::approvalStaysValidWhileGuestsWrite()
 void TstSplitBrain::aSmallLossIsNotOverstated()
 {
     ClusterSnapshot s = bothWrote();
-    for (const auto &[exact, told] : {std::pair(mib * 11 / 10, 2), {3 * mib, 4}, {9 * mib, 16}}) {
+    for (const auto &[exact, readout] :
+         {std::pair(mib * 11 / 10, 2), {3 * mib, 4}, {9 * mib, 16}}) {
         wrote(s, 1, 40 * mib, exact);
         const ActionPlan plan = planRepair(saving(2), s);
         const auto loss
@@ -412,7 +413,7 @@ void TstSplitBrain::aSmallLossIsNotOverstated()
                   return one.id == QStringLiteral("splitbrain.loss");
               });
         QVERIFY(loss != plan.findings.cend());
-        QCOMPARE(loss->text.args.first(), Argument(Bytes{told * mib}));
+        QCOMPARE(loss->text.args.first(), Argument(Bytes{readout * mib}));
     }
 }
 

@@ -137,12 +137,12 @@ private slots:
     void withoutTheTimeOfTheSplitTheAdviceNamesTheNode()
     {
         RepairShell shell;
-        stopGuests(shell.picture, 1);
-        logTask(shell.picture, 1, {.guest = 100, .endedAt = 1000, .isStart = true});
-        logTask(shell.picture, 2, {.guest = 101, .endedAt = 1000, .isStart = true});
+        stopGuests(shell.snap, 1);
+        logTask(shell.snap, 1, {.guest = 100, .endedAt = 1000, .isStart = true});
+        logTask(shell.snap, 2, {.guest = 101, .endedAt = 1000, .isStart = true});
         VERIFY_DONE(shell.repair());
         QMap<int, QString> advice;
-        for (const SavedVersion &version : savedVersions(shell.picture))
+        for (const SavedVersion &version : savedVersions(shell.snap))
             advice[version.owner.guest] = rendered(version.objection);
         QVERIFY(advice[101].startsWith(u"The time of the split brain is not in the kernel logs"));
         QVERIFY(advice[101].contains(u"node2 only, so the saved copy is probably newer"));
@@ -150,15 +150,15 @@ private slots:
     }
 
 private:
-    ClusterSnapshot &now() { return m_shell->picture; }
+    ClusterSnapshot &now() { return m_shell->snap; }
     Testing::FakeRun restore() { return m_shell->perform(planRestore(m_request, now())); }
 
     static ActionPlan repairOnto(const QString &device, qint64 freeGiB)
     {
         ClusterSnapshot s = bothWrote();
         s.machines[node(2)].fileSystems
-            = told(node(2), "file-systems",
-                   FileSystems{{device, u"ext4"_s, u"/var/saved"_s, Bytes{freeGiB << 30}}});
+            = readout(node(2), "file-systems",
+                      FileSystems{{device, u"ext4"_s, u"/var/saved"_s, Bytes{freeGiB << 30}}});
         return planRepair(saving(2), s);
     }
 

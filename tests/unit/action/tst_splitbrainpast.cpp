@@ -42,7 +42,7 @@ const QStringList legacyCommands{u"clusvcadm -d pvevm:101"_s,
 // The step that starts with `failing` begins and does not end. Empty: all steps end.
 JournalEntry entryOf(const Verb &verb, const QStringList &commands, const QString &failing)
 {
-    JournalEntry entry{.cluster = cluster, .wish = requestToJson(verb)};
+    JournalEntry entry{.cluster = cluster, .userReq = requestToJson(verb)};
     entry.outcome = Outcome{failing.isEmpty() ? OutcomeKind::Done : OutcomeKind::Failed, -1, {}};
     for (const QString &command : commands)
         entry.steps << JournalStep{.preview = command};
@@ -71,8 +71,8 @@ ClusterSnapshot resynced()
 {
     RepairShell shell(whole());
     static_cast<void>(shell.run(node(1), {u"clusvcadm"_s, {u"-d"_s, u"pvevm:101"_s}}));
-    setRoles(shell.picture, 1, Role::Primary, Role::Secondary);
-    return shell.picture;
+    setRoles(shell.snap, 1, Role::Primary, Role::Secondary);
+    return shell.snap;
 }
 
 JournalEntry readBack(const QByteArray &line)
@@ -140,14 +140,14 @@ private slots:
     {
         RepairShell shell;
         static_cast<void>(shell.run(node(2), {u"clusvcadm"_s, {u"-d"_s, u"pvevm:101"_s}}));
-        drbd(shell.picture, 2, 1).role = Role::Secondary;
+        drbd(shell.snap, 2, 1).role = Role::Secondary;
         RepairRequest request = saving(2);
         request.past = pastOf({repairUntil(u"drbdadm -- --discard"_s)});
         VERIFY_DONE(shell.repair(request));
         QVERIFY(!shell.hasSent("of=/var/saved/r1-node2-r1vg-vm-101-disk-1.raw"));
         QVERIFY(shell.hasSent("of=/var/saved/r1-node2-r1vg-vm-101-disk-1-2.raw"));
-        QCOMPARE(drbd(shell.picture, 2, 1).role, Role::Primary);
-        QVERIFY(waitsForSavedCopy(101, shell.picture));
+        QCOMPARE(drbd(shell.snap, 2, 1).role, Role::Primary);
+        QVERIFY(waitsForSavedCopy(101, shell.snap));
     }
 
     void finishingRecordsTheCopyForAnExplicitRestore()
@@ -156,12 +156,12 @@ private slots:
         shell.write(node(2), copy101, "saved");
         VERIFY_DONE(shell.repair({.resource = r1, .past = pastOf({repairUntil(u"cat"_s)})}));
         QVERIFY(!shell.hasSent("of=/dev/") && !shell.hasSent("--discard-my-data"));
-        QCOMPARE(drbd(shell.picture, 2, 1).role, Role::Primary);
-        QVERIFY(waitsForSavedCopy(101, shell.picture));
-        VERIFY_FINDING(planRestore({.owner = {.guest = 101}}, shell.picture), Blocker,
+        QCOMPARE(drbd(shell.snap, 2, 1).role, Role::Primary);
+        QVERIFY(waitsForSavedCopy(101, shell.snap));
+        VERIFY_FINDING(planRestore({.owner = {.guest = 101}}, shell.snap), Blocker,
                        "restore.notRecommended");
         VERIFY_DONE(
-            shell.perform(planRestore({.owner = {.guest = 101}, .force = true}, shell.picture)));
+            shell.perform(planRestore({.owner = {.guest = 101}, .force = true}, shell.snap)));
         QCOMPARE(shell.read(node(1), disk101), "saved");
         QVERIFY(shell.runs(2, 101));
     }
@@ -198,8 +198,8 @@ private slots:
                                     .text = u"$ "_s + writeBack};
         RepairShell shell(whole()); // guest 101 has been started by hand
         VERIFY_DONE(shell.repair({.resource = r1, .past = pastOf({repair})}));
-        QCOMPARE(savedVersions(shell.picture).size(), 1);
-        QCOMPARE(savedVersions(shell.picture).constFirst().state, CopyState::PartlyRestored);
+        QCOMPARE(savedVersions(shell.snap).size(), 1);
+        QCOMPARE(savedVersions(shell.snap).constFirst().state, CopyState::PartlyRestored);
     }
 
     void aCopyStaysOnTheNodeThatSavedIt()

@@ -33,7 +33,7 @@ constexpr auto automaticResolution = R"(now 1766304000 +0000 90.0
 
 ClusterSnapshot withLog(const QByteArray &log, ClusterSnapshot s = whole())
 {
-    s.machines[node(2)].drbdLog = told(node(2), "drbd-log", parseDrbdLog(log).value());
+    s.machines[node(2)].drbdLog = readout(node(2), "drbd-log", parseDrbdLog(log).value());
     return s;
 }
 
@@ -116,10 +116,10 @@ private slots:
         QFETCH(const bool, expected);
         for (const Role kept : {Role::Primary, Role::Secondary}) {
             RepairShell shell;
-            setPolicy(shell.picture, noPrimary.constData(), "discard-secondary");
-            wrote(shell.picture, 1, keptWrote ? mib : 0, 3 * mib);
-            drbd(shell.picture, 1, 1).role = kept;
-            const ActionPlan plan = planRepair(saving(2), shell.picture);
+            setPolicy(shell.snap, noPrimary.constData(), "discard-secondary");
+            wrote(shell.snap, 1, keptWrote ? mib : 0, 3 * mib);
+            drbd(shell.snap, 1, 1).role = kept;
+            const ActionPlan plan = planRepair(saving(2), shell.snap);
             QCOMPARE(has(plan, Severity::Warning, "splitbrain.policy"), expected);
             VERIFY_DONE(shell.perform(plan));
             QCOMPARE(shell.hasSent("node2# drbdadm invalidate r1"), expected);
@@ -138,7 +138,7 @@ private slots:
     {
         ClusterSnapshot s = bothWrote();
         s.machines[node(1)].splitPolicies
-            = told(node(1), "drbd-policies", SplitPolicies{{r1, u"discard-local"_s}});
+            = readout(node(1), "drbd-policies", SplitPolicies{{r1, u"discard-local"_s}});
         const ActionPlan plan = planRepair(saving(2), s);
         QVERIFY2(!plan.blocked() && invalidates(plan), words(plan).constData());
         QVERIFY(words(plan).contains("after-sb-0pri discard-node-node1"));
@@ -159,9 +159,9 @@ private slots:
         shell.runningOptions = "net {\n\tafter-sb-0pri   \tdiscard-least-changes;\n}\n";
         VERIFY_FAILS(shell.repair(), "after-sb-0pri discard-least-changes");
         QVERIFY(!shell.hasSent("--discard-my-data"));
-        shell.picture.machines[node(1)].splitPolicies
-            = told(node(1), "drbd-policies", SplitPolicies{{r1, u"discard-least-changes"_s}});
-        setPolicy(shell.picture, "discard-least-changes", "disconnect");
+        shell.snap.machines[node(1)].splitPolicies
+            = readout(node(1), "drbd-policies", SplitPolicies{{r1, u"discard-least-changes"_s}});
+        setPolicy(shell.snap, "discard-least-changes", "disconnect");
         VERIFY_DONE(shell.repair({.resource = r1}));
         QVERIFY(shell.hasSent("node2# drbdadm invalidate r1"));
     }
@@ -212,18 +212,18 @@ private slots:
         RepairShell shell;
         shell.uuids[node(2)] = "1764E3199369EC7B";
         VERIFY_DONE(shell.repair());
-        QVERIFY(autoDiscards(withLog(automaticResolution, shell.picture)).isEmpty());
+        QVERIFY(autoDiscards(withLog(automaticResolution, shell.snap)).isEmpty());
     }
 
     void anAutomaticDiscardIsAWarningUntilAcknowledged()
     {
         RepairShell shell(withLog(automaticResolution));
-        QCOMPARE(healthOf(shell.picture).data.state, VerdictState::Warning);
-        VERIFY_FINDING(planAcknowledgeLoss(r2, shell.picture), Blocker, "acknowledge.none");
-        VERIFY_DONE(shell.perform(planAcknowledgeLoss(r1, shell.picture)));
-        QCOMPARE(healthOf(shell.picture).data.state, VerdictState::Ok);
+        QCOMPARE(healthOf(shell.snap).data.state, VerdictState::Warning);
+        VERIFY_FINDING(planAcknowledgeLoss(r2, shell.snap), Blocker, "acknowledge.none");
+        VERIFY_DONE(shell.perform(planAcknowledgeLoss(r1, shell.snap)));
+        QCOMPARE(healthOf(shell.snap).data.state, VerdictState::Ok);
         const QByteArray next = QByteArray(automaticResolution).replace("1764E3", "2864E3");
-        QCOMPARE(autoDiscards(withLog(next, shell.picture)).size(), 1);
+        QCOMPARE(autoDiscards(withLog(next, shell.snap)).size(), 1);
     }
 };
 

@@ -206,8 +206,8 @@ private slots:
     void theLinkIsTestedBeforeAnythingChanges()
     {
         RepairShell shell;
-        shell.picture.machines[node(1)].drbdNames
-            = told(node(1), "drbd-names", DrbdNames{{r1, 1, u"127.0.0.2"_s}});
+        shell.snap.machines[node(1)].drbdNames
+            = readout(node(1), "drbd-names", DrbdNames{{r1, 1, u"127.0.0.2"_s}});
         shell.answers[u"ping -c 1 -W 3 127.0.0.2"_s].exitCode = 1;
         VERIFY_FAILS(shell.repair(), "replication link is down");
         QCOMPARE(shell.sent.size(), 2);
@@ -218,8 +218,8 @@ private slots:
     void aCachedArpEntryDoesNotProveTheLink()
     {
         RepairShell shell;
-        shell.picture.machines[node(1)].drbdNames
-            = told(node(1), "drbd-names", DrbdNames{{r1, 1, u"127.0.0.2"_s}});
+        shell.snap.machines[node(1)].drbdNames
+            = readout(node(1), "drbd-names", DrbdNames{{r1, 1, u"127.0.0.2"_s}});
         shell.answers[u"ping -c 1 -W 3 127.0.0.2"_s].exitCode = 1;
         const QString show = u"ip neigh show 127.0.0.2"_s;
         shell.answers[show] = {0, "127.0.0.2 dev eth1 REACHABLE\n", {}, {}};
@@ -256,15 +256,15 @@ private slots:
             = u"%1 %2 99 9 %3 10% /var\n"_s.arg(device, type, QString::number(freeKiB)).toUtf8();
         VERIFY_FAILS(shell.repair(), error);
         QVERIFY(shell.runs(2, 101));
-        shell.picture.machines[node(2)].fileSystems
-            = told(node(2), "file-systems",
-                   FileSystems{{u"/dev/sda1"_s, u"ext4"_s, u"/"_s, Bytes{1LL << 40}},
-                               {device, type, u"/var"_s, fromKiB(freeKiB)}});
-        const ActionPlan plan = planRepair(saving(2), shell.picture);
+        shell.snap.machines[node(2)].fileSystems
+            = readout(node(2), "file-systems",
+                      FileSystems{{u"/dev/sda1"_s, u"ext4"_s, u"/"_s, Bytes{1LL << 40}},
+                                  {device, type, u"/var"_s, fromKiB(freeKiB)}});
+        const ActionPlan plan = planRepair(saving(2), shell.snap);
         QVERIFY2(plan.blocked() && words(plan).contains(error), words(plan).constData());
         RepairRequest beside = saving(2);
         beside.folder = u"/various"_s;
-        QVERIFY(!planRepair(beside, shell.picture).blocked());
+        QVERIFY(!planRepair(beside, shell.snap).blocked());
     }
 };
 

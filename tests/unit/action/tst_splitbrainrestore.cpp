@@ -193,9 +193,9 @@ private slots:
         RepairShell shell(withTwoDisks());
         RepairRequest request = saving(2);
         request.giveUp = {u"r1vg/vm-101-disk-2"_s};
-        VERIFY_FINDING(planRepair(request, shell.picture), Warning, "splitbrain.partial");
+        VERIFY_FINDING(planRepair(request, shell.snap), Warning, "splitbrain.partial");
         VERIFY_DONE(shell.repair(request));
-        VERIFY_FINDING(planRestore(forced101, shell.picture), Blocker, "restore.impossible");
+        VERIFY_FINDING(planRestore(forced101, shell.snap), Blocker, "restore.impossible");
     }
 
     void aSmallerVolumeIsExtended()
@@ -216,9 +216,8 @@ private slots:
     {
         for (const int id : {1, 2}) {
             RepairShell shell(now());
-            shell.picture.machines[node(id)].logicalVolumes.value->last().attributes
-                = u"-wi-ao--"_s;
-            VERIFY_FAILS(shell.perform(planRestore(forced101, shell.picture)),
+            shell.snap.machines[node(id)].logicalVolumes.value->last().attributes = u"-wi-ao--"_s;
+            VERIFY_FAILS(shell.perform(planRestore(forced101, shell.snap)),
                          "is in use on " + node(id).text().toUtf8());
             QVERIFY(!shell.hasSent("of=/dev/"));
         }
@@ -313,7 +312,7 @@ private slots:
     }
 
 private:
-    ClusterSnapshot &now() { return m_shell->picture; }
+    ClusterSnapshot &now() { return m_shell->snap; }
     Testing::FakeRun restore() { return m_shell->perform(planRestore(guest101, now())); }
 
     std::unique_ptr<RepairShell> m_shell;

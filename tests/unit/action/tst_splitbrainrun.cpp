@@ -99,7 +99,7 @@ void TstSplitBrainRun::stepsFollowTheStandardProcedure()
         QCOMPARE(shell.side(node(id), name).role, Role::Primary);
         QCOMPARE(shell.side(node(id), name).peers.first().connection, DrbdConnection::Connected);
     }
-    QVERIFY(std::any_of(shell.told.cbegin(), shell.told.cend(), [](const StepProgress &one) {
+    QVERIFY(std::any_of(shell.readout.cbegin(), shell.readout.cend(), [](const StepProgress &one) {
         return one.fraction && *one.fraction > 0 && *one.fraction < 1;
     }));
 }
@@ -160,7 +160,7 @@ void TstSplitBrainRun::aGuestOutsideHaIsShutDown()
     RepairShell shell(s);
     VERIFY_DONE(shell.repair());
     QVERIFY(shell.hasSent("node2# qm shutdown 101 -timeout 120 -forceStop 1"));
-    VERIFY_DONE(shell.perform(planDrop({.owner = {.guest = 101}}, shell.picture)));
+    VERIFY_DONE(shell.perform(planDrop({.owner = {.guest = 101}}, shell.snap)));
     QVERIFY(shell.hasSent("node2# qm start 101"));
 }
 
@@ -196,20 +196,20 @@ void TstSplitBrainRun::aDuplicateGuestKeepsRunningOnTheKeptSide()
     RepairShell shell(s);
     // FakeShell ends both processes, but rgmanager stops only that of the owner.
     shell.beforeLook = [disables = managed && home == 2](FakeShell &to) {
-        QList<int> &running = to.picture.machines[node(1)].running.value->ids;
+        QList<int> &running = to.snap.machines[node(1)].running.value->ids;
         if (disables && !running.contains(101))
             running << 101;
     };
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), why(run).constData());
-    QStringList told;
+    QStringList readout;
     for (const QString &line : std::as_const(shell.sent)) {
         if (line.contains(QStringLiteral("101")) && !line.contains(QStringLiteral("vm-101")))
-            told << line.section(QStringLiteral("# "), 1);
+            readout << line.section(QStringLiteral("# "), 1);
     }
-    QCOMPARE(told, sent);
-    QVERIFY(shell.picture.machines[node(1)].running.value->ids.contains(101));
-    QVERIFY(!shell.picture.machines[node(2)].running.value->ids.contains(101));
+    QCOMPARE(readout, sent);
+    QVERIFY(shell.snap.machines[node(1)].running.value->ids.contains(101));
+    QVERIFY(!shell.snap.machines[node(2)].running.value->ids.contains(101));
 }
 
 void TstSplitBrainRun::aSingleProcessIsNotMistakenForADuplicate()
@@ -219,9 +219,9 @@ void TstSplitBrainRun::aSingleProcessIsNotMistakenForADuplicate()
     setOwner(s, 101, 1);
     const ActionPlan plan = planRepair(saving(2), s);
     RepairShell shell(s);
-    shell.picture.machines[node(1)].running.value->ids.removeAll(101); // it died meanwhile
+    shell.snap.machines[node(1)].running.value->ids.removeAll(101); // it died meanwhile
     QVERIFY(!runPlan(plan, shell).done());
-    QVERIFY(shell.picture.machines[node(2)].running.value->ids.contains(101));
+    QVERIFY(shell.snap.machines[node(2)].running.value->ids.contains(101));
 }
 
 void TstSplitBrainRun::aGuestOfTheOtherNodeStartsThereAgain()
@@ -233,7 +233,7 @@ void TstSplitBrainRun::aGuestOfTheOtherNodeStartsThereAgain()
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), why(run).constData());
     QVERIFY(shell.sent.contains(QStringLiteral("node2# ") + endsProcess));
-    VERIFY_DONE(shell.perform(planDrop({.owner = {.guest = 101}}, shell.picture)));
+    VERIFY_DONE(shell.perform(planDrop({.owner = {.guest = 101}}, shell.snap)));
     QVERIFY(shell.sent.contains(QStringLiteral("node1# qm start 101")));
 }
 
@@ -257,7 +257,7 @@ void TstSplitBrainRun::aGuestOnTheKeptSideIsNotStartedTwice()
                                .discarded = node(2),
                                .kept = node(1),
                                .stopped = {{101, false, node(2)}}};
-    s.machines[node(1)].repairRecords = told(node(1), "repair-records", RepairRecords{attempt});
+    s.machines[node(1)].repairRecords = readout(node(1), "repair-records", RepairRecords{attempt});
     s.machines[node(1)].running.value->ids << 101;
     const ActionPlan plan = planRepair(saving(2), s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
@@ -275,7 +275,7 @@ void TstSplitBrainRun::aVolumeIsCopiedInChunks()
     QCOMPARE(parts.size(), 8); // 1 GiB each
     QVERIFY(parts.first().contains(QStringLiteral("'skip=0' 'seek=0' 'conv=excl,fsync'")));
     QVERIFY(parts.last().contains(QStringLiteral("'skip=7168' 'seek=7168' 'conv=notrunc,fsync'")));
-    QVERIFY(std::any_of(shell.told.cbegin(), shell.told.cend(), [](const StepProgress &one) {
+    QVERIFY(std::any_of(shell.readout.cbegin(), shell.readout.cend(), [](const StepProgress &one) {
         return one.fraction == 0.5 && one.text.source == QByteArray("Copied %1 of %2");
     }));
 }
@@ -292,19 +292,19 @@ void TstSplitBrainRun::aRepairSavesTheVictimAndKeepsTheOtherSide()
     QVERIFY(!shell.hasSent("of=/dev/"));
     QVERIFY(shell.runs(1, 100));
     QVERIFY(!shell.runs(2, 101));
-    QVERIFY(waitsForSavedCopy(101, shell.picture));
-    QVERIFY(unfinishedRepairs(shell.picture).isEmpty());
+    QVERIFY(waitsForSavedCopy(101, shell.snap));
+    QVERIFY(unfinishedRepairs(shell.snap).isEmpty());
 }
 
 void TstSplitBrainRun::whatToSaveIsDecidedAfterTheGuestsStop()
 {
     for (const qint64 written : {qint64(0), mib}) {
         RepairShell shell;
-        wrote(shell.picture, 1, 40 * mib, 0);
-        shell.before(u"clusvcadm -d"_s, [&] { wrote(shell.picture, 1, 40 * mib, written); });
+        wrote(shell.snap, 1, 40 * mib, 0);
+        shell.before(u"clusvcadm -d"_s, [&] { wrote(shell.snap, 1, 40 * mib, written); });
         VERIFY_DONE(shell.repair());
         QCOMPARE(shell.hasSent("of=/var/saved/r1-node2-r1vg-vm-100"), written > 0);
-        QCOMPARE(savedVersions(shell.picture).size(), 1);
+        QCOMPARE(savedVersions(shell.snap).size(), 1);
     }
 }
 
@@ -320,16 +320,16 @@ void TstSplitBrainRun::anInterruptedRepairIsFinishedFromTheRecord()
 {
     QFETCH(const int, at);
     RepairShell shell;
-    ActionPlan plan = planRepair(saving(2), shell.picture);
+    ActionPlan plan = planRepair(saving(2), shell.snap);
     plan.steps.erase(plan.steps.begin() + at, plan.steps.end());
     VERIFY_DONE(shell.perform(plan));
-    const bool recorded = !unfinishedRepairs(shell.picture).isEmpty();
+    const bool recorded = !unfinishedRepairs(shell.snap).isEmpty();
     QVERIFY(recorded || shell.runs(2, 101));
     VERIFY_DONE(shell.repair(recorded ? RepairRequest{.resource = r1} : saving(2)));
-    QVERIFY(unfinishedRepairs(shell.picture).isEmpty());
+    QVERIFY(unfinishedRepairs(shell.snap).isEmpty());
     QCOMPARE(shell.side(node(2), u"r1"_s).role, Role::Primary);
     QCOMPARE(shell.read(node(1), disk100), "node1");
-    const QList<SavedVersion> versions = savedVersions(shell.picture);
+    const QList<SavedVersion> versions = savedVersions(shell.snap);
     QCOMPARE(versions.size(), 1);
     QVERIFY2(versions.first().isRecommended(), qPrintable(logText(versions.first().objection)));
     QCOMPARE(shell.read(node(2), versions.first().volumes().constFirst().file), "node2");

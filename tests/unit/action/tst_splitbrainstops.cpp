@@ -192,10 +192,10 @@ void TstSplitBrainStops::aMissedPollIsRetried()
 void TstSplitBrainStops::aFailedGuestProbeIsRetried()
 {
     RepairShell shell(split());
-    const auto told = shell.picture.machines[node(2)].running;
-    shell.beforeLook = [&told](FakeShell &to) {
-        auto &running = to.picture.machines[node(2)].running;
-        running = told;
+    const auto readout = shell.snap.machines[node(2)].running;
+    shell.beforeLook = [&readout](FakeShell &to) {
+        auto &running = to.snap.machines[node(2)].running;
+        running = readout;
         if (to.looks % 2 == 1)
             running.value.reset();
     };
@@ -206,7 +206,7 @@ void TstSplitBrainStops::aFailedGuestProbeIsRetried()
 void TstSplitBrainStops::aNewVolumeAbortsTheRepair()
 {
     RepairShell shell(split());
-    *shell.picture.machines[node(2)].logicalVolumes.value
+    *shell.snap.machines[node(2)].logicalVolumes.value
         << logicalVolume("vm-109-disk-1", "r1vg", false);
     const FakeRun run = runPlan(planRepair(discarding(2), split()), shell);
     QCOMPARE(run.step, 0);
@@ -266,8 +266,7 @@ void TstSplitBrainStops::aKeptSideThatStoppedWaitingIsConnected()
     ClusterSnapshot s = split();
     part(s, 1, waits, alone);
     RepairShell shell(s);
-    shell.before(u"drbdadm secondary"_s,
-                 [&shell] { peerIn(shell.picture, 1, 1).connection = alone; });
+    shell.before(u"drbdadm secondary"_s, [&shell] { peerIn(shell.snap, 1, 1).connection = alone; });
     VERIFY_DONE(shell.repair(discarding(2)));
     QVERIFY(shell.hasSent("node1# drbdadm connect r1"));
 }
@@ -278,9 +277,9 @@ void TstSplitBrainStops::aResyncInTheWrongDirectionIsDisconnected()
     shell.reverses = true;
     VERIFY_FAILS(shell.repair(), "began to overwrite r1 on node1");
     QVERIFY(shell.hasSent("node1# drbdadm disconnect r1"));
-    QCOMPARE(peerIn(shell.picture, 1, 1).connection, alone);
-    QCOMPARE(peerIn(shell.picture, 2, 1).connection, alone);
-    QCOMPARE(repairNotices(shell.picture).value(0).kind, NoticeKind::KeptChanged);
+    QCOMPARE(peerIn(shell.snap, 1, 1).connection, alone);
+    QCOMPARE(peerIn(shell.snap, 2, 1).connection, alone);
+    QCOMPARE(repairNotices(shell.snap).value(0).kind, NoticeKind::KeptChanged);
 }
 
 // A short resync can end between two polls.
@@ -292,7 +291,7 @@ void TstSplitBrainStops::anUnobservedWrongDirectionFailsTheProof()
             shell.uuids[node(1)] = victim;
     });
     VERIFY_FAILS(shell.repair(), "wrong direction");
-    QCOMPARE(repairNotices(shell.picture).value(0).kind, NoticeKind::KeptChanged);
+    QCOMPARE(repairNotices(shell.snap).value(0).kind, NoticeKind::KeptChanged);
 }
 
 void TstSplitBrainStops::aChangedChecksumLeavesALastingWarning()
@@ -301,10 +300,10 @@ void TstSplitBrainStops::aChangedChecksumLeavesALastingWarning()
     shell.before(u"--discard-my-data"_s, [&shell] { shell.write(node(1), disk101, "damaged"); });
     VERIFY_FAILS(shell.repair(), "r1vg/vm-101-disk-1 on node1 changed");
     VERIFY_DONE(shell.repair({.resource = r1}));
-    const Verdict data = repairNotices(shell.picture).value(0).verdict;
+    const Verdict data = repairNotices(shell.snap).value(0).verdict;
     QCOMPARE(data.state, VerdictState::Bad);
     QCOMPARE(rendered(data.headline), u"Unexpected data change in r1"_s);
-    QVERIFY(!savedVersions(shell.picture).constFirst().isRecommended());
+    QVERIFY(!savedVersions(shell.snap).constFirst().isRecommended());
 }
 
 BINOME_TEST(TstSplitBrainStops)

@@ -41,7 +41,7 @@ ClusterSnapshot cut()
         lost.kind = DrbdLogKind::ConnectionLost;
         lost.at = QDateTime(QDate(2013, 10, 22), QTime(2, 14)).toUTC();
         lost.minor = 1;
-        s.machines[node(id)].drbdLog = told(node(id), "drbd-log", DrbdLog{{lost}});
+        s.machines[node(id)].drbdLog = readout(node(id), "drbd-log", DrbdLog{{lost}});
     }
     return s;
 }

@@ -24,9 +24,10 @@ void addDrbd(ClusterSnapshot &now, const QString &release, const QString &name)
         side.name = ResourceName(name);
         side.role = node == nodes.first() ? Role::Primary : Role::Secondary;
         side.peers.first().role = node == nodes.first() ? Role::Secondary : Role::Primary;
-        now.machines[node].drbd = Sample::told(node, "drbd9", DrbdStatus{release, false, {side}});
+        now.machines[node].drbd
+            = Sample::readout(node, "drbd9", DrbdStatus{release, false, {side}});
         now.machines[node].drbdConfig
-            = Sample::told(node, "drbd-config", DrbdConfig{.resources = {{.name = side.name}}});
+            = Sample::readout(node, "drbd-config", DrbdConfig{.resources = {{.name = side.name}}});
     }
 }
 
@@ -44,10 +45,10 @@ ClusterSnapshot withLinstor(const QByteArray &volume, const QString &resource)
 // vm-100 runs on n1; Pacemaker's agent decides where DRBD 8.4 is Primary.
 ClusterSnapshot underPacemaker()
 {
-    ClusterSnapshot picture;
+    ClusterSnapshot snap;
     QList<Patch> patches;
     for (const NodeName &name : {NodeName(u"n1"_s), NodeName(u"n2"_s)}) {
-        picture.machines.insert(name, {.name = name, .contact = {ContactState::Connected}});
+        snap.machines.insert(name, {.name = name, .contact = {ContactState::Connected}});
         patches << Patch{name, Observer(name), {ProvidersFact{{u"corosync"_s, u"pacemaker"_s}}}};
         for (const auto &[probe, file] : {std::pair(u"corosync-quorum"_s, u"/3.1/healthy.in"_s),
                                           std::pair(u"crm-mon"_s, u"/2.1/healthy.in"_s)}) {
@@ -58,7 +59,7 @@ ClusterSnapshot underPacemaker()
             patches << probeOf(probe)->read(result);
         }
     }
-    ClusterSnapshot now = recognised(applied(picture, patches));
+    ClusterSnapshot now = recognised(applied(snap, patches));
     for (Machine &member : now.machines) {
         member.pacemaker.value->resources
             << PacemakerResource{.id = u"data"_s, .agent = u"ocf:linbit:drbd"_s};

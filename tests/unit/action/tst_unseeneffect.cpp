@@ -50,7 +50,7 @@ void TstUnseenEffect::theRollbackStepRunsAfterAnyFailure()
 {
     Rig rig;
     int rollbackCount = 0;
-    const auto unseen = [](Shell &) -> Expected<void> {
+    const auto notMet = [](Shell &) -> Expected<void> {
         return failure(ErrorKind::Timeout, message("not seen"));
     };
     Step back = step(u"back"_s, [&rollbackCount](Shell &) {
@@ -58,9 +58,9 @@ void TstUnseenEffect::theRollbackStepRunsAfterAnyFailure()
         return Expected<void>();
     });
     back.info.isRecoveryStep = true;
-    rig.plan.steps = {step(u"before"_s, unseen),
+    rig.plan.steps = {step(u"before"_s, notMet),
                       pointOfNoReturn(step(u"break"_s, ok)),
-                      step(u"watch"_s, ok, unseen),
+                      step(u"watch"_s, ok, notMet),
                       step(u"go on"_s, ok),
                       back,
                       step(u"rest"_s, ok)};
@@ -81,12 +81,12 @@ void TstUnseenEffect::lostLinkAfterSendingIsNotConfirmed()
 {
     for (const bool final : {false, true}) {
         Rig rig;
-        const auto unseen = [](Shell &) -> Expected<void> {
+        const auto notMet = [](Shell &) -> Expected<void> {
             return failure(ErrorKind::Unreachable, message("not seen"));
         };
         Step one = step(
             u"x"_s, [](Shell &sh) { return doneBy(sh.run(node1, shell(u"exec sleep 100"_s))); },
-            unseen);
+            notMet);
         one.info.timeout = 10'000s;
         rig.plan.steps = {final ? pointOfNoReturn(one) : one};
         const ActionRunPtr run = rig.start();
@@ -149,12 +149,12 @@ void TstUnseenEffect::anUnsentCommandIsNotDone()
 void TstUnseenEffect::timedOutStepIsNotConfirmed()
 {
     Rig rig;
-    const auto unseen = [](Shell &) -> Expected<void> {
+    const auto notMet = [](Shell &) -> Expected<void> {
         return failure(ErrorKind::Timeout, message("not seen"));
     };
     rig.plan.steps = {pointOfNoReturn(step(
         u"x"_s, [](Shell &sh) { return doneBy(sh.run(node1, shell(u"exec sleep 100"_s))); },
-        unseen))};
+        notMet))};
     rig.plan.steps[0].info.timeout = 1s;
     const ActionRunPtr run = rig.start();
     QVERIFY(rig.over(run));

@@ -75,7 +75,7 @@ private slots:
         pair.moreHaLines = "ha/resources.cfg:vm: 101\n";
         const ActionPlan plan = wholeClusterPlan(VerbKind::StopBoth, pve1, pair.snapshot());
         QVERIFY(plan.blocked());
-        QVERIFY(PvePair::told(plan).contains("The HA manager is not active"));
+        QVERIFY(PvePair::readout(plan).contains("The HA manager is not active"));
 
         pair.running[1].clear(); // as after a stop that was interrupted
         QVERIFY(!wholeClusterPlan(VerbKind::StopBoth, pve1, pair.snapshot()).blocked());
@@ -86,9 +86,9 @@ private slots:
         PvePair pair;
         pair.dead = pve2;
         const ActionPlan plan = wholeClusterPlan(VerbKind::StopBoth, pve2, pair.snapshot());
-        QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+        QVERIFY2(!plan.blocked(), PvePair::readout(plan).constData());
         QCOMPARE(plan.touches, QList{pve1});
-        QVERIFY(PvePair::told(plan).contains("pve2 is unreachable and will not be shut down"));
+        QVERIFY(PvePair::readout(plan).contains("pve2 is unreachable and will not be shut down"));
     }
 
     void aMemberWithoutSshBlocksTheStop()
@@ -97,7 +97,7 @@ private slots:
         now.machines[pve2].contact.state = ContactState::Lost;
         const ActionPlan plan = wholeClusterPlan(VerbKind::StopBoth, pve1, now);
         QVERIFY(plan.blocked());
-        QVERIFY(PvePair::told(plan).contains("pve2 is a cluster member"));
+        QVERIFY(PvePair::readout(plan).contains("pve2 is a cluster member"));
     }
 
     void everyStepNamesTheStartAsItsWayOut()
@@ -118,7 +118,7 @@ private slots:
     void theStartUsesTheLastKnownClusterType()
     {
         const ActionPlan plan = wholeClusterPlan(VerbKind::ColdStart, pve2, bothNodesOff());
-        QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+        QVERIFY2(!plan.blocked(), PvePair::readout(plan).constData());
         QVERIFY(stepTitles(plan).contains(u"Restore the requested state of the HA guests"_s));
     }
 
@@ -137,7 +137,7 @@ private slots:
         pair.dead = pve2;
         pair.registered[0] = false; // no quorum either
         const ActionPlan plan = planShutdownTimers(pair.snapshot(), PowerDeadline(60s));
-        QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+        QVERIFY2(!plan.blocked(), PvePair::readout(plan).constData());
         QCOMPARE(plan.touches, QList{pve1});
         QVERIFY(planShutdownTimers(bothNodesOff(), PowerDeadline(60s)).blocked());
     }

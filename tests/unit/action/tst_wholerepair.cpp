@@ -72,7 +72,7 @@ private slots:
     void theWholeDiskIsCopiedBeforeItIsOverwritten()
     {
         Pair pair;
-        QVERIFY(!planRepair(saving(2), pair.picture).blocked());
+        QVERIFY(!planRepair(saving(2), pair.snap).blocked());
         const FakeRun run = pair.repair();
         QVERIFY2(run.done(), why(run).constData());
         const QStringList copies
@@ -113,7 +113,7 @@ private slots:
         pair.beforeCommand = [&trouble](FakeShell &shell, const QString &line) {
             if (line.startsWith(u"drbdsetup") && trouble == u"disk")
                 shell.answers[line].exitCode = 0;
-            DrbdResource &victim = drbd(shell.picture, 2, 1);
+            DrbdResource &victim = drbd(shell.snap, 2, 1);
             if (line.contains(u"of=/var/saved") && trouble == u"written")
                 *victim.counters.dw += 4;
             if (line.contains(u"of=/var/saved") && trouble == u"promoted")
@@ -156,21 +156,20 @@ private slots:
         RepairShell shell;
         LogicalVolume special = logicalVolume("special", "r1vg", true);
         special.attributes = attributes;
-        *shell.picture.machines[node(on)].logicalVolumes.value << special;
-        VERIFY_FINDING(planRepair(saving(2), shell.picture), Warning, "splitbrain.whole");
-        QVERIFY(
-            words(planRepair(saving(2), shell.picture)).contains("extract their data manually"));
+        *shell.snap.machines[node(on)].logicalVolumes.value << special;
+        VERIFY_FINDING(planRepair(saving(2), shell.snap), Warning, "splitbrain.whole");
+        QVERIFY(words(planRepair(saving(2), shell.snap)).contains("extract their data manually"));
         VERIFY_DONE(shell.repair());
         QCOMPARE(shell.read(node(2), u"/var/saved/r1-node2-drbd1.raw"_s), "node2");
         QVERIFY(!shell.hasSent("node2# lvchange"));
-        VERIFY_FINDING(planRestore({.owner = {.guest = 101}, .force = true}, shell.picture),
-                       Blocker, "restore.impossible");
+        VERIFY_FINDING(planRestore({.owner = {.guest = 101}, .force = true}, shell.snap), Blocker,
+                       "restore.impossible");
     }
 
     void aSecondaryKeptSideIsProvedByItsBackingDisk()
     {
         Pair pair;
-        drbd(pair.picture, 1, 1).role = Role::Secondary;
+        drbd(pair.snap, 1, 1).role = Role::Secondary;
         pair.before(u"--discard-my-data"_s,
                     [&pair] { pair.write(node(1), u"/dev/vdb"_s, "damaged"); });
         VERIFY_FAILS(pair.repair(), "drbd1 on node1 changed");

@@ -25,7 +25,7 @@ void TstDispatch::closingTheClusterEndsTheWait()
     const auto begun = std::chrono::steady_clock::now();
     std::jthread person([&closed] { closed.request_stop(); });
     QCOMPARE(dispatch.awaitEnd(begun + 1h, closed.get_token()), std::optional<bool>());
-    dispatch.told(true);
+    dispatch.noteReply(true);
     QCOMPARE(dispatch.awaitEnd(begun + 1h), std::optional(true));
 }
 

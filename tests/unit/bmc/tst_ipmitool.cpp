@@ -85,8 +85,8 @@ private slots:
         QCOMPARE(answer(1, declined).error().kind, ErrorKind::CommandFailed);
         QCOMPARE(answer(1, {}).error().kind, ErrorKind::Unreachable);
         // The command was sent, and then the BMC stopped responding.
-        const QByteArray unseen = "Set Chassis Power Control to Reset failed\n";
-        QCOMPARE(answer(1, unseen).error().kind, ErrorKind::Timeout);
+        const QByteArray notSeen = "Set Chassis Power Control to Reset failed\n";
+        QCOMPARE(answer(1, notSeen).error().kind, ErrorKind::Timeout);
     }
 
     void ipmitoolErrorsAreClassified_data()

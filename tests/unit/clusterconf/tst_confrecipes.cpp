@@ -160,10 +160,10 @@ void TstConfrecipes::quorumDiskStepsAreInSafeOrder()
 
 void TstConfrecipes::quorumDiskRaisesAShortTokenOnly()
 {
-    const auto token = [](const QByteArray &totem, std::chrono::milliseconds wish) {
+    const auto token = [](const QByteArray &totem, std::chrono::milliseconds desiredValue) {
         const QByteArray text
             = QByteArray(fenced()).replace("  <clusternodes>", totem + "  <clusternodes>");
-        const Expected<Recipe> recipe = withQuorumDisk(read(text), {u"l"_s, wish});
+        const Expected<Recipe> recipe = withQuorumDisk(read(text), {u"l"_s, desiredValue});
         return recipe ? read(recipe->text).find({u"totem"})->value(u"token") : QString();
     };
     QCOMPARE(token("<totem token=\"10000\"/>", 54s), u"54000"_s);

@@ -192,23 +192,23 @@ void TstConfrollback::highestVersionSkipsFilesThatNeverRan()
 
 void TstConfrollback::snapshotFeedsTheChecks()
 {
-    ClusterSnapshot picture = recognised({});
+    ClusterSnapshot snap = recognised({});
     for (const int id : {1, 2}) {
         Machine machine = Sample::machine(id);
         machine.members.value->prepend(
             {NodeName(u"/dev/block/147:3"_s), 0, MemberState::Member, 0, u"2013-10-22 09:59:00"_s});
-        picture.machines.insert(machine.name, machine);
+        snap.machines.insert(machine.name, machine);
     }
-    picture.machines[Sample::node(1)].uptime.value = Uptime{std::chrono::seconds(600)};
-    picture.machines[Sample::node(2)].uptime.value = Uptime{std::chrono::seconds(590)};
-    picture.machines[Sample::node(2)].running = {};
-    Machine &bonded = picture.machines[Sample::node(1)];
+    snap.machines[Sample::node(1)].uptime.value = Uptime{std::chrono::seconds(600)};
+    snap.machines[Sample::node(2)].uptime.value = Uptime{std::chrono::seconds(590)};
+    snap.machines[Sample::node(2)].running = {};
+    Machine &bonded = snap.machines[Sample::node(1)];
     bonded.quorum.value->nodeAddresses = {u"10.8.0.11"_s};
     NetInterface bond{u"bond0"_s, true, {}, 1000, 0, 0, u"balance-rr"_s, {u"vmbr0"_s}};
     NetInterface other{u"bond1"_s, true, {u"10.9.0.1"_s}, 1000, 0, 0, u"802.3ad"_s, {}};
     bonded.interfaces = {
         NetInterfaces{bond, other, {u"vmbr0"_s, true, {u"10.8.0.11"_s}, {}, 0, 0, {}, {}}}, {}, {}};
-    const LintContext context = lintFacts(picture);
+    const LintContext context = lintFacts(snap);
     QCOMPARE(context.bonds.size(), 1); // the bridge's; the other has other traffic
     QCOMPARE(context.bonds.first().interface, u"bond0"_s);
     QCOMPARE(context.bonds.first().mode, u"balance-rr"_s);
@@ -237,25 +237,25 @@ void TstConfrollback::nodesThatBootedApartAreNoGap()
     QFETCH(int, second);
     QFETCH(QString, joined);
     QFETCH(int, gap);
-    ClusterSnapshot picture = recognised({});
+    ClusterSnapshot snap = recognised({});
     for (const int id : {1, 2}) {
         Machine machine = Sample::machine(id);
         machine.members.value->first().joined = u"2013-10-22 09:59:55"_s;
         machine.members.value->last().joined = joined;
         machine.uptime.value = Uptime{std::chrono::seconds(id == 1 ? 90 * 86'400 : second)};
-        picture.machines.insert(machine.name, machine);
+        snap.machines.insert(machine.name, machine);
     }
-    const std::optional<std::chrono::seconds> found = lintFacts(picture).bootGap;
+    const std::optional<std::chrono::seconds> found = lintFacts(snap).bootGap;
     QCOMPARE(found ? int(found->count()) : -1, gap);
 }
 
 void TstConfrollback::jointimesOfOneNodeAreNoGap()
 {
-    ClusterSnapshot picture = recognised({});
+    ClusterSnapshot snap = recognised({});
     Machine machine = Sample::machine(1);
     machine.members.value->last().state = MemberState::Dead;
-    picture.machines.insert(machine.name, machine);
-    QCOMPARE(lintFacts(picture).bootGap, std::nullopt);
+    snap.machines.insert(machine.name, machine);
+    QCOMPARE(lintFacts(snap).bootGap, std::nullopt);
 }
 
 BINOME_TEST(TstConfrollback)

@@ -22,11 +22,11 @@ const QByteArray runningOnPair
 
 ActionPlan activationWith(const QByteArray &from, const QByteArray &to, const ClusterSnapshot &now)
 {
-    ActivationRequest wish;
-    wish.running = runningOnPair;
-    wish.text = QByteArray(runningOnPair).replace("version: 3", "version: 4").replace(from, to);
-    wish.openedSha256 = now.machines[pve1].configFile.value->sha256;
-    return planActivation(wish, now);
+    ActivationRequest userReq;
+    userReq.running = runningOnPair;
+    userReq.text = QByteArray(runningOnPair).replace("version: 3", "version: 4").replace(from, to);
+    userReq.openedSha256 = now.machines[pve1].configFile.value->sha256;
+    return planActivation(userReq, now);
 }
 
 ClusterSnapshot underPacemaker(const PvePair &pair = {})
@@ -61,7 +61,7 @@ public:
         pauses << time;
         return pauses.size() < 2;
     }
-    void tell(const StepProgress &) override { }
+    void inform(const StepProgress &) override { }
 
     QString errorOf(const Step &step) // empty: it succeeds
     {
@@ -83,14 +83,14 @@ private slots:
         const ClusterSnapshot now = PvePair().snapshot();
         QVERIFY(!activationWith("ring1_addr", "# ring1_addr", now).blocked());
         const ActionPlan plan = activationWith("ring0_addr", "# ring0_addr", now);
-        QVERIFY2(plan.blocked() && PvePair::told(plan).contains("conf.links"),
-                 PvePair::told(plan).constData());
+        QVERIFY2(plan.blocked() && PvePair::readout(plan).contains("conf.links"),
+                 PvePair::readout(plan).constData());
     }
 
     void aMemberMustStay()
     {
         const ActionPlan plan = activationWith("nodeid: 2", "nodeid: 5", PvePair().snapshot());
-        QVERIFY(PvePair::told(plan).contains("conf.member.removed"));
+        QVERIFY(PvePair::readout(plan).contains("conf.member.removed"));
     }
 
     void everyMemberMustGetTheFile()
@@ -98,14 +98,14 @@ private slots:
         ClusterSnapshot now = underPacemaker();
         QVERIFY(!activationWith("host: qs", "host: qs2", now).blocked());
         now.machines[pve2].contact.state = ContactState::Silent;
-        QVERIFY(PvePair::told(activationWith("host: qs", "host: qs2", now))
+        QVERIFY(PvePair::readout(activationWith("host: qs", "host: qs2", now))
                     .contains("conf.member.unreachable"));
     }
 
     void anAbsentNodeGetsRejoinInstructions()
     {
         const QByteArray plan
-            = PvePair::told(activationWith("qs", "qs2", PvePair{.dead = pve2}.snapshot()));
+            = PvePair::readout(activationWith("qs", "qs2", PvePair{.dead = pve2}.snapshot()));
         QVERIFY2(plan.contains("scp pve1:/etc/corosync/corosync.conf"), plan.constData());
 
         ClusterSnapshot now = PvePair().snapshot();
@@ -153,7 +153,7 @@ private slots:
     {
         const ActionPlan plan
             = activationWith("host: qs", "host: qs\nalgorithm: lms", PvePair().snapshot());
-        QVERIFY(PvePair::told(plan).contains("algorithm takes effect only after a restart"));
+        QVERIFY(PvePair::readout(plan).contains("algorithm takes effect only after a restart"));
         QVERIFY(logText(plan.title).contains(u"restart corosync-qdevice"));
     }
 
@@ -161,8 +161,8 @@ private slots:
     {
         PvePair pair;
         pair.disarmed = true;
-        QVERIFY(
-            !PvePair::told(activationWith("qs", "qs2", pair.snapshot())).contains("conf.watchdog"));
+        QVERIFY(!PvePair::readout(activationWith("qs", "qs2", pair.snapshot()))
+                     .contains("conf.watchdog"));
     }
 
     void doneRequiresTheMembersAndVotes()
@@ -182,7 +182,7 @@ private slots:
     {
         const ActionPlan plan
             = activationWith("config_version: 4", "token: 5000", underPacemaker());
-        QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+        QVERIFY2(!plan.blocked(), PvePair::readout(plan).constData());
         const Step &step = plan.steps[plan.steps.size() - 2];
         FixedOutputShell shell;
         shell.output[pve2] = "totem.token (u32) = 3000\n";

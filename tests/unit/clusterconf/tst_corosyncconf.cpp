@@ -72,11 +72,11 @@ QString idsOf(const LintResult &result)
 
 ActivationRequest activationRequestFor(const QByteArray &text, const ClusterSnapshot &now)
 {
-    ActivationRequest wish;
-    wish.text = text;
-    wish.openedSha256 = now.machines[pve1].configFile.value->sha256;
-    wish.running = whole;
-    return wish;
+    ActivationRequest userReq;
+    userReq.text = text;
+    userReq.openedSha256 = now.machines[pve1].configFile.value->sha256;
+    userReq.running = whole;
+    return userReq;
 }
 } // namespace
 
@@ -254,11 +254,11 @@ void TstCorosyncConf::changesAreListedPerSetting()
         whole,
         with("10.77.0.12", "10.77.0.13").replace("knet", "udpu").replace("    token: 3000\n", ""));
     QVERIFY(changes);
-    QStringList told;
+    QStringList readout;
     for (const ConfChange &change : *changes)
-        told << logText(change.text);
+        readout << logText(change.text);
     QCOMPARE(
-        told,
+        readout,
         QStringList(
             {u"totem: transport changed from knet to udpu; stop corosync on all nodes first"_s,
              u"node pve2: ring0_addr changed from 10.77.0.12 to 10.77.0.13; stop corosync on all nodes first"_s,
@@ -292,7 +292,7 @@ void TstCorosyncConf::activatedOnceForBothNodesOfProxmoxVe()
     const QByteArray next
         = with("config_version: 3", "config_version: 4").replace("token: 3000", "token: 5000");
     const ActionPlan plan = planActivation(activationRequestFor(next, now), now);
-    QVERIFY2(!plan.blocked(), PvePair::told(plan).constData());
+    QVERIFY2(!plan.blocked(), PvePair::readout(plan).constData());
     QStringList previews;
     for (const Step &step : plan.steps)
         previews << step.info.preview;
@@ -302,7 +302,7 @@ void TstCorosyncConf::activatedOnceForBothNodesOfProxmoxVe()
                           u"mv /etc/corosync/corosync.conf.new /etc/pve/corosync.conf"_s,
                           u"corosync-cmapctl runtime.members"_s,
                           u"corosync-cmapctl runtime.members"_s, u"corosync-quorumtool -s"_s}));
-    QVERIFY(PvePair::told(plan).contains("conf.watchdog"));
+    QVERIFY(PvePair::readout(plan).contains("conf.watchdog"));
     QVERIFY(planActivation(activationRequestFor(whole, now), now).blocked()); // same version as now
     ActivationRequest stale = activationRequestFor(next, now);
     stale.openedSha256 = "other";
@@ -317,14 +317,15 @@ void TstCorosyncConf::aNewQuorumServerMayNotCostTheQuorum()
     const ClusterSnapshot now = pair.snapshot();
     const QByteArray next = with("config_version: 3", "config_version: 4");
     QVERIFY2(!planActivation(activationRequestFor(next, now), now).blocked(),
-             PvePair::told(planActivation(activationRequestFor(next, now), now)).constData());
+             PvePair::readout(planActivation(activationRequestFor(next, now), now)).constData());
     const ActionPlan more = planActivation(
         activationRequestFor(QByteArray(next)
                                  .replace("ffsplit", "lms")
                                  .replace("nodeid: 2", "nodeid: 2\n quorum_votes: 3"),
                              now),
         now);
-    QVERIFY2(PvePair::told(more).contains("conf.votes.present"), PvePair::told(more).constData());
+    QVERIFY2(PvePair::readout(more).contains("conf.votes.present"),
+             PvePair::readout(more).constData());
 }
 
 BINOME_TEST(TstCorosyncConf)

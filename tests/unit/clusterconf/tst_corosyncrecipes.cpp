@@ -271,10 +271,10 @@ void TstCorosyncRecipes::inapplicableRecipesAreRefused_data()
     const auto row = [](const Expected<Recipe> &recipe, const char *reason) {
         QTest::newRow(reason) << refusal(recipe) << QString::fromUtf8(reason);
     };
-    const auto link
-        = [](const QByteArray &from, const QByteArray &to, const QStringList &wish = addresses) {
-              return withSecondLink(changed(ofPacemaker, {{from, to}}), wish, known(true));
-          };
+    const auto link = [](const QByteArray &from, const QByteArray &to,
+                         const QStringList &desiredValue = addresses) {
+        return withSecondLink(changed(ofPacemaker, {{from, to}}), desiredValue, known(true));
+    };
     row(link("version: 2", "version: 2\n\ttransport: udpu"),
         "the udpu transport supports only one link, and changing the transport requires stopping "
         "both nodes");

@@ -125,14 +125,14 @@ void TstActionOptions::anOutcomeIsInTheDocument()
 {
     Outcome outcome{OutcomeKind::NotConfirmed, 0,
                     Error{ErrorKind::Timeout, message("not seen"), {}}};
-    const QJsonObject told
+    const QJsonObject readout
         = object(actionDocument(u"pair"_s, acknowledging(), {}, {u"a note"_s}, outcome));
-    QCOMPARE(told[u"format"_s].toString(), u"action"_s);
-    QCOMPARE(told[u"notes"_s].toArray().size(), 1);
-    QCOMPARE(told[u"outcome"_s][u"result"_s].toString(), u"not-confirmed"_s);
-    QCOMPARE(told[u"outcome"_s][u"step"_s].toInt(), 1);
-    QCOMPARE(told[u"outcome"_s][u"error"_s][u"message"_s].toString(), u"not seen"_s);
-    QVERIFY(told[u"outcome"_s][u"message"_s].isNull());
+    QCOMPARE(readout[u"format"_s].toString(), u"action"_s);
+    QCOMPARE(readout[u"notes"_s].toArray().size(), 1);
+    QCOMPARE(readout[u"outcome"_s][u"result"_s].toString(), u"not-confirmed"_s);
+    QCOMPARE(readout[u"outcome"_s][u"step"_s].toInt(), 1);
+    QCOMPARE(readout[u"outcome"_s][u"error"_s][u"message"_s].toString(), u"not seen"_s);
+    QVERIFY(readout[u"outcome"_s][u"message"_s].isNull());
     outcome.result = message("down for 12 s");
     const QJsonObject more = object(actionDocument(u"pair"_s, acknowledging(), {}, {}, outcome));
     QCOMPARE(more[u"outcome"_s][u"message"_s].toString(), u"down for 12 s"_s);

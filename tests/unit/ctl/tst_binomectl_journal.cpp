@@ -87,9 +87,9 @@ void TstBinomectlJournal::actionsOnThisClusterAreListed()
         Journal journal(path());
         journal.conclude(id, {OutcomeKind::Done, 2, {}}, QDateTime::currentDateTimeUtc());
     }
-    const JournalCommandResult told = run({u"journal"_s, m_profile, u"--json"_s});
-    QCOMPARE(told.code, 0);
-    const QJsonObject json = told.json();
+    const JournalCommandResult readout = run({u"journal"_s, m_profile, u"--json"_s});
+    QCOMPARE(readout.code, 0);
+    const QJsonObject json = readout.json();
     QCOMPARE(json[u"check"_s][u"whole"_s].toBool(), true);
     QCOMPARE(json[u"entries"_s].toArray().size(), 1);
     const QJsonObject entry = json[u"entries"_s].toArray().first().toObject();
@@ -111,9 +111,9 @@ void TstBinomectlJournal::aTamperedLineExitsWithOne()
         QVERIFY(query.exec(u"UPDATE line SET body = replace(body, 'ann', 'bob')"_s));
     }
     QSqlDatabase::removeDatabase(u"tamperer"_s);
-    const JournalCommandResult told = run({u"journal"_s, m_profile, u"--json"_s});
-    QCOMPARE(told.code, 1);
-    QCOMPARE(told.json()[u"check"_s][u"firstBad"_s].toInt(), 1);
+    const JournalCommandResult readout = run({u"journal"_s, m_profile, u"--json"_s});
+    QCOMPARE(readout.code, 1);
+    QCOMPARE(readout.json()[u"check"_s][u"firstBad"_s].toInt(), 1);
 }
 
 // The notice of it is for the person who opens the window.

@@ -34,12 +34,13 @@ public:
     Parted &log(const NodeName &node, const QByteArray &lines)
     {
         const Expected<DrbdLog> read = parseDrbdLog("now 1772400000 +0000 5000.00\n" + lines);
-        snapshot.machines[node].drbdLog = Sample::told(node, "drbd-log", read.value_or(DrbdLog()));
+        snapshot.machines[node].drbdLog
+            = Sample::readout(node, "drbd-log", read.value_or(DrbdLog()));
         return *this;
     }
     Parted &generation(const NodeName &node, const std::array<quint64, 4> &uuids)
     {
-        snapshot.machines[node].drbdGenerations = Sample::told(
+        snapshot.machines[node].drbdGenerations = Sample::readout(
             node, "drbd-generations",
             DrbdGenerations{{DrbdGeneration{ResourceName(QStringLiteral("r1")), 0, uuids}}});
         return *this;
@@ -71,7 +72,7 @@ private:
         DrbdResource resource = Sample::resource("r1", 3);
         resource.peers.first().connection = connection;
         resource.counters.outOfSync = Bytes{id * 1'048'576};
-        machine.drbd = Sample::told(machine.name, "drbd", DrbdStatus{{}, false, {resource}});
+        machine.drbd = Sample::readout(machine.name, "drbd", DrbdStatus{{}, false, {resource}});
         snapshot.machines.insert(machine.name, machine);
     }
 };
@@ -231,7 +232,7 @@ private slots:
         onSecond.device = QStringLiteral("/dev/drbd3");
         onSecond.group = QStringLiteral("second");
         parted.crossMinors().snapshot.machines[two].physicalVolumes
-            = Sample::told(two, "pvs", PhysicalVolumes{onFirst, onSecond});
+            = Sample::readout(two, "pvs", PhysicalVolumes{onFirst, onSecond});
         const ResourceUse use = useOf(parted.snapshot, ResourceName(QStringLiteral("r1")), 3);
         QCOMPARE(use.groups, QStringList{QStringLiteral("first")});
     }
@@ -251,7 +252,7 @@ private slots:
         parted.generation(one, {0xA1, 0xB0, 0xC0, 0xD0}).generation(two, {0xE1, 0xB1, 0xC0, 0xD0});
         const Apart apart = parted.apart();
         QCOMPARE(apart.kind, DisconnectCause::SplitBrain);
-        QCOMPARE(apart.kinship, Kinship::Diverged);
+        QCOMPARE(apart.kinship, Ancestry::Diverged);
     }
 
     void generationsOutrankADisconnect()
@@ -268,19 +269,19 @@ private slots:
         QTest::addColumn<DrbdGeneration>("a");
         QTest::addColumn<DrbdGeneration>("b");
         QTest::addColumn<int>("kinship");
-        const auto row = [](const char *name, const Uuids &a, const Uuids &b, Kinship kinship) {
+        const auto row = [](const char *name, const Uuids &a, const Uuids &b, Ancestry kinship) {
             QTest::newRow(name) << DrbdGeneration{{}, 0, a} << DrbdGeneration{{}, 0, b}
                                 << int(kinship);
         };
-        row("same, one Primary", {0x11, 0, 0x20, 0}, {0x10, 0, 0x20, 0}, Kinship::Same);
-        row("ahead", {0x30, 0x10, 0x20, 0}, {0x10, 0, 0x20, 0}, Kinship::FirstIsNewer);
-        row("behind", {0x10, 0, 0x20, 0}, {0x30, 0x11, 0x20, 0}, Kinship::SecondIsNewer);
-        row("ahead by history", {0x30, 0, 0x20, 0x10}, {0x10, 0, 0, 0}, Kinship::FirstIsNewer);
-        row("split", {0x30, 0x10, 0, 0}, {0x40, 0x10, 0, 0}, Kinship::Diverged);
-        row("split long ago", {0x30, 0, 0x10, 0}, {0x40, 0, 0x50, 0x10}, Kinship::Diverged);
-        row("unrelated", {0x30, 0x10, 0, 0}, {0x40, 0x50, 0, 0}, Kinship::Unrelated);
-        row("never used", {4, 0, 0, 0}, {0x40, 0x50, 0, 0}, Kinship::Unknown);
-        row("no metadata", {0, 0, 0, 0}, {0, 0, 0, 0}, Kinship::Unknown);
+        row("same, one Primary", {0x11, 0, 0x20, 0}, {0x10, 0, 0x20, 0}, Ancestry::Same);
+        row("ahead", {0x30, 0x10, 0x20, 0}, {0x10, 0, 0x20, 0}, Ancestry::FirstIsNewer);
+        row("behind", {0x10, 0, 0x20, 0}, {0x30, 0x11, 0x20, 0}, Ancestry::SecondIsNewer);
+        row("ahead by history", {0x30, 0, 0x20, 0x10}, {0x10, 0, 0, 0}, Ancestry::FirstIsNewer);
+        row("split", {0x30, 0x10, 0, 0}, {0x40, 0x10, 0, 0}, Ancestry::Diverged);
+        row("split long ago", {0x30, 0, 0x10, 0}, {0x40, 0, 0x50, 0x10}, Ancestry::Diverged);
+        row("unrelated", {0x30, 0x10, 0, 0}, {0x40, 0x50, 0, 0}, Ancestry::Unrelated);
+        row("never used", {4, 0, 0, 0}, {0x40, 0x50, 0, 0}, Ancestry::Unknown);
+        row("no metadata", {0, 0, 0, 0}, {0, 0, 0, 0}, Ancestry::Unknown);
     }
     void generationsAreCompared()
     {

@@ -15,8 +15,8 @@ namespace
 const Part supplyA{PartKind::Supply, u"A"_s};
 const Part supplyB{PartKind::Supply, u"B"_s};
 const Part switch1{PartKind::Switch, u"SW 1"_s};
-const Hanger first{node(1), false};
-const Hanger bmcOfFirst{node(1), true};
+const PartUser first{node(1), false};
+const PartUser bmcOfFirst{node(1), true};
 } // namespace
 
 class TstDrawnParts : public QObject
@@ -30,8 +30,8 @@ private slots:
         s.machines[node(2)].on.bmcSwitches = {u"SW 1"_s};
         const DrawnParts drawn(s);
         QCOMPARE(drawn.parts(), (QList{supplyA, switch1}));
-        QCOMPARE(drawn.consumersOf(supplyA), (QList{Hanger{node(2), false}}));
-        QCOMPARE(drawn.consumersOf(switch1), (QList{Hanger{node(2), true}}));
+        QCOMPARE(drawn.consumersOf(supplyA), (QList{PartUser{node(2), false}}));
+        QCOMPARE(drawn.consumersOf(switch1), (QList{PartUser{node(2), true}}));
     }
 
     void aBmcFollowsItsNodeUntilAssignedSeparately()
@@ -41,7 +41,7 @@ private slots:
         QVERIFY(drawn.carries(supplyA, bmcOfFirst));
         drawn.hang(bmcOfFirst, supplyB);
         QVERIFY(!drawn.carries(supplyA, bmcOfFirst));
-        QCOMPARE(drawn.told()[node(1)].bmcSupplies, QStringList{u"B"_s});
+        QCOMPARE(drawn.partMap()[node(1)].bmcSupplies, QStringList{u"B"_s});
         drawn.detachFromPart(bmcOfFirst, supplyB);
         QVERIFY(drawn.carries(supplyA, bmcOfFirst));
     }
@@ -53,7 +53,7 @@ private slots:
         QVERIFY(drawn.isSinglePointOfFailure(supplyA));
         drawn.hang(first, supplyB);
         drawn.hang(first, supplyB);
-        QCOMPARE(drawn.told()[node(1)].supplies, (QStringList{u"A"_s, u"B"_s}));
+        QCOMPARE(drawn.partMap()[node(1)].supplies, (QStringList{u"A"_s, u"B"_s}));
         QVERIFY(!drawn.isSinglePointOfFailure(supplyA));
     }
 
@@ -71,7 +71,7 @@ private slots:
         }
         drawn.hang(first, {PartKind::Supply, u"AA"_s}); // contains the old name
         QVERIFY(drawn.rename(supplyA, u" UPS  1 "_s));
-        QCOMPARE(drawn.told()[node(1)].supplies, (QStringList{u"UPS 1"_s, u"AA"_s}));
+        QCOMPARE(drawn.partMap()[node(1)].supplies, (QStringList{u"UPS 1"_s, u"AA"_s}));
     }
 
     void removingAPartDetachesItsMachines()
@@ -82,7 +82,7 @@ private slots:
         drawn.remove(supplyA);
         drawn.remove(supplyB);
         QVERIFY(drawn.parts().isEmpty());
-        QCOMPARE(drawn.told()[node(1)], PartConnections());
+        QCOMPARE(drawn.partMap()[node(1)], PartConnections());
     }
 
     void anUnusedPartStaysWhileDrawn()

@@ -25,8 +25,8 @@ ClusterSnapshot cluster(const QByteArray &first, const QByteArray &second)
     for (const int id : {1, 2}) {
         Machine machine = Sample::machine(id);
         machine.drbdConfig
-            = Sample::told(machine.name, "drbd-config", config(id == 1 ? first : second));
-        machine.running = Sample::told(machine.name, "running-guests", RunningGuests{{99 + id}});
+            = Sample::readout(machine.name, "drbd-config", config(id == 1 ? first : second));
+        machine.running = Sample::readout(machine.name, "running-guests", RunningGuests{{99 + id}});
         snapshot.machines.insert(machine.name, machine);
     }
     return snapshot;
@@ -119,7 +119,7 @@ private slots:
         status.resources << PacemakerResource{.agent = QStringLiteral("ocf:linbit:drbd")};
         for (Machine &machine : snapshot.machines) {
             machine.providers = {QStringLiteral("pacemaker")};
-            machine.pacemaker = Sample::told(machine.name, "crm-mon", status);
+            machine.pacemaker = Sample::readout(machine.name, "crm-mon", status);
         }
         QVERIFY(drbdFindings(recognised(snapshot)).isEmpty());
     }

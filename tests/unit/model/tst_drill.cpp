@@ -148,9 +148,9 @@ private slots:
     void aNodeUnreachableOnlyFromHereIsNoOutage()
     {
         Drill drill(prediction(Fate::GoesOn, {}), healthy(), lostAt);
-        ClusterSnapshot unseen = healthy();
-        silence(unseen, 1);
-        drill.record(applied(unseen, QList<Patch>()), lostAt.addSecs(5));
+        ClusterSnapshot notSeen = healthy();
+        silence(notSeen, 1);
+        drill.record(applied(notSeen, QList<Patch>()), lostAt.addSecs(5));
         drill.record(healthy(), drill.ends());
         QCOMPARE(drill.state(), VerdictState::Ok);
     }

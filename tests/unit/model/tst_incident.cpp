@@ -27,12 +27,12 @@ ClusterSnapshot withVictim()
 // Sets the power state that node2 reads from the BMC of node1.
 ClusterSnapshot withBmc(const ClusterSnapshot &s, const std::optional<PowerState> &power)
 {
-    Observed<BmcState> told;
+    Observed<BmcState> readout;
     if (power)
-        told.value = BmcState{*power};
+        readout.value = BmcState{*power};
     else
-        told.error = Error{ErrorKind::Unreachable, message("no answer"), {}};
-    return applied(s, Patch{node(1), node(2), {BmcFact{told}}});
+        readout.error = Error{ErrorKind::Unreachable, message("no answer"), {}};
+    return applied(s, Patch{node(1), node(2), {BmcFact{readout}}});
 }
 
 QString inEnglish(const Message &text)
@@ -161,7 +161,7 @@ private slots:
             line.minor = minor;
             log.entries << line;
         }
-        s.machines[node(1)].drbdLog = told(node(1), "drbd-log", log);
+        s.machines[node(1)].drbdLog = readout(node(1), "drbd-log", log);
         const auto one = urgentProblem(s, cutAt);
         QCOMPARE(one->kind, ProblemKind::SplitBrain);
         QVERIFY(inEnglish(one->summary).startsWith(QStringLiteral("Split brain on r1, r2:")));

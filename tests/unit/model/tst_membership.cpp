@@ -16,7 +16,7 @@ namespace
 // The fact left by a tool that ran to completion and reported a failure.
 template <typename T> Observed<T> failedToolFact(int id, const char *probe)
 {
-    Observed<T> fact = told(node(id), probe, T());
+    Observed<T> fact = readout(node(id), probe, T());
     fact.value.reset();
     fact.error = Error{ErrorKind::CommandFailed, message("no"), {}};
     return fact;

@@ -23,9 +23,9 @@ private slots:
     void changedFailoverOutcomesAreReported_data()
     {
         QTest::addColumn<std::function<void(ClusterConfig &)>>("change");
-        QTest::addColumn<QString>("told");
+        QTest::addColumn<QString>("readout");
         const auto row = [](const char *name, const std::function<void(ClusterConfig &)> &change,
-                            const QString &told) { QTest::newRow(name) << change << told; };
+                            const QString &readout) { QTest::newRow(name) << change << readout; };
         row(
             "more votes than the survivor has", [](ClusterConfig &next) { next.expectedVotes = 4; },
             u"warning Failover with this file (node1 hangs): 100, 101 and 102 would stay down. Currently: 100 and 101 would restart"_s);
@@ -43,12 +43,12 @@ private slots:
     void changedFailoverOutcomesAreReported()
     {
         QFETCH(const std::function<void(ClusterConfig &)>, change);
-        QFETCH(const QString, told);
+        QFETCH(const QString, readout);
         const ClusterSnapshot s = proven();
         ClusterConfig next = *s.configuration;
         change(next);
         const QString all = said(next, s);
-        QVERIFY2(all.contains(told), qPrintable(all));
+        QVERIFY2(all.contains(readout), qPrintable(all));
     }
 
     void anImprovementIsANote()

@@ -37,7 +37,7 @@ ClusterSnapshot partedAt(int minor, const Half &first, const Half &second,
 void logOn(ClusterSnapshot &s, int id, const QByteArray &line)
 {
     const Expected<DrbdLog> log = parseDrbdLog("now 1772400000 +0000 5000.00\n[  100.0] " + line);
-    s.machines[node(id)].drbdLog = told(node(id), "drbd-log", log.value_or(DrbdLog()));
+    s.machines[node(id)].drbdLog = readout(node(id), "drbd-log", log.value_or(DrbdLog()));
 }
 
 QString headline(const ClusterSnapshot &s)
@@ -113,7 +113,7 @@ private slots:
         ClusterSnapshot s = partedAt(1, {Role::Secondary, DiskState::UpToDate, oneMebi},
                                      {Role::Secondary, DiskState::UpToDate, oneMebi});
         for (const int id : {1, 2})
-            s.machines[node(id)].drbdGenerations = told(
+            s.machines[node(id)].drbdGenerations = readout(
                 node(id), "drbd-generations",
                 DrbdGenerations{{{ResourceName(QStringLiteral("r1")), 0, {quint64(id) << 8, 16}}}});
         QCOMPARE(healthOf(s).data.state, VerdictState::Bad);
@@ -149,12 +149,12 @@ private slots:
         const Half half{Role::Primary, DiskState::UpToDate, oneMebi};
         const Health health = healthOf(partedAt(2, half, half, partedAt(1, half, half)));
         QCOMPARE(rendered(health.data.reason), QStringLiteral("also affected: r2"));
-        QStringList told;
+        QStringList readout;
         for (const Finding &finding : health.findings) {
             if (finding.id == QStringLiteral("health.data"))
-                told << rendered(finding.text).left(12);
+                readout << rendered(finding.text).left(12);
         }
-        QCOMPARE(told,
+        QCOMPARE(readout,
                  QStringList({QStringLiteral("r1: diverged"), QStringLiteral("r2: diverged")}));
     }
 
@@ -204,7 +204,7 @@ private slots:
         DrbdLogEntry line;
         line.kind = DrbdLogKind::SplitBrain;
         line.minor = 2;
-        s.machines[node(1)].drbdLog = told(node(1), "drbd-log", DrbdLog{{line}});
+        s.machines[node(1)].drbdLog = readout(node(1), "drbd-log", DrbdLog{{line}});
         silence(s, 2);
         const Verdict verdict = healthOf(s).data;
         QCOMPARE(verdict.state, VerdictState::Bad);

@@ -75,7 +75,7 @@ void TstSnapshotDiff::stalledGuestIsNotReportedAsRunning()
 {
     ClusterSnapshot after = healthy();
     after.machines[node(1)].qemuStates
-        = told(node(1), "qemu-states", QemuStates{{100, GuestState::IoError, 1}});
+        = readout(node(1), "qemu-states", QemuStates{{100, GuestState::IoError, 1}});
     const QList<Event> events = diff(healthy(), after);
     QCOMPARE(events.size(), 1);
     QCOMPARE(events.first().severity, VerdictState::Bad);
@@ -128,7 +128,7 @@ void TstSnapshotDiff::resourcesGetTheirNamesFromTheMinors()
     ClusterSnapshot s = healthy();
     drbd(s, 1, 1).name = ResourceName();
     const DrbdNames names{{ResourceName(QStringLiteral("vm-data")), 1, QStringLiteral("10.0.1.1")}};
-    s = applied(s, Patch{node(1), node(1), {told(node(1), "drbd-names", names)}});
+    s = applied(s, Patch{node(1), node(1), {readout(node(1), "drbd-names", names)}});
     QCOMPARE(drbd(s, 1, 1).name, ResourceName(QStringLiteral("vm-data")));
     QCOMPARE(drbd(s, 1, 1).peers[0].node, node(2));
 }
@@ -137,7 +137,7 @@ void TstSnapshotDiff::aPatchForAnUnknownMachineChangesNothing()
 {
     const NodeName stranger(QStringLiteral("stranger"));
     const ClusterSnapshot s
-        = applied(healthy(), Patch{stranger, stranger, {told(stranger, "uptime", Uptime{})}});
+        = applied(healthy(), Patch{stranger, stranger, {readout(stranger, "uptime", Uptime{})}});
     QVERIFY(s == healthy());
 }
 

@@ -31,7 +31,8 @@ const QByteArray first = "Starting Online Verify from sector 0\n"
 QString wordsOf(const QByteArray &lines)
 {
     ClusterSnapshot s = Sample::healthy();
-    s.machines[Sample::node(1)].drbdLog = Sample::told(Sample::node(1), "drbd-log", logOf(lines));
+    s.machines[Sample::node(1)].drbdLog
+        = Sample::readout(Sample::node(1), "drbd-log", logOf(lines));
     return logText(verifySummary(verifyHistory(s, ResourceName(QStringLiteral("r1")), 3)));
 }
 } // namespace

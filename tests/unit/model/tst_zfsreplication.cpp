@@ -144,7 +144,7 @@ private slots:
             = jobStatusesOf(ZfsPair::withOutput(pair.snapshot(), pve1, "zfs-replicas", snapshots))
                   .value(0);
         QVERIFY(status.ageAt(PvePair::at()) == 7min);
-        QCOMPARE(status.judged.state, ReplicaState::Unknown);
+        QCOMPARE(status.graded.state, ReplicaState::Unknown);
     }
 
     void localDisksWithoutAJobAreListed()

@@ -323,7 +323,7 @@ private slots:
                                   .title = message("Fence node1"),
                                   .steps = {{message("Fence"), u"fence_node node1"_s}},
                                   .reason = u"test"_s,
-                                  .wish
+                                  .userReq
                                   = requestToJson({.kind = VerbKind::Fence, .node = node(1)})};
         const qint64 id = journal.intend(action).result().value();
         journal.add(id, {.event = JournalEvent::StepBegan, .at = at(actionAt), .step = 0});

@@ -249,7 +249,7 @@ private slots:
     {
         const auto done = [](VerbKind kind, int second) {
             JournalEntry action{.at = Sample::at(second),
-                                .wish = requestToJson({.kind = kind, .node = Sample::node(1)})};
+                                .userReq = requestToJson({.kind = kind, .node = Sample::node(1)})};
             action.outcome = Outcome{.kind = OutcomeKind::Done};
             action.endedAt = Sample::at(second + 5);
             return action;
@@ -265,7 +265,7 @@ private slots:
     void aClusterStopExplainsNothingAfterTheRecovery()
     {
         JournalEntry stop{.at = Sample::at(0),
-                          .wish
+                          .userReq
                           = requestToJson({.kind = VerbKind::StopBoth, .node = Sample::node(1)})};
         stop.outcome = Outcome{.kind = OutcomeKind::Done};
         stop.endedAt = Sample::at(20);

@@ -23,9 +23,9 @@ private slots:
 void TstMovePreflight::eachReleaseIsRead_data()
 {
     QTest::addColumn<QByteArray>("answer");
-    QTest::addColumn<MovePreflight>("told");
-    const auto row = [](const char *name, const char *answer, const MovePreflight &told) {
-        QTest::newRow(name) << QByteArray(answer) << told;
+    QTest::addColumn<MovePreflight>("readout");
+    const auto row = [](const char *name, const char *answer, const MovePreflight &readout) {
+        QTest::newRow(name) << QByteArray(answer) << readout;
     };
     const LocalVolume disk{u"local-zfs:vm-100-disk-0"_s, Bytes{8589934592}};
     const LocalVolume image{u"local:iso/debian.iso"_s, std::nullopt, true};
@@ -82,15 +82,15 @@ void TstMovePreflight::eachReleaseIsRead_data()
 void TstMovePreflight::eachReleaseIsRead()
 {
     QFETCH(const QByteArray, answer);
-    QFETCH(const MovePreflight, told);
+    QFETCH(const MovePreflight, readout);
     const Expected<MovePreflight> read = parseMovePreflight(answer);
     QVERIFY2(read, read ? "" : qPrintable(logText(read.error().what)));
-    QCOMPARE(read->devices, told.devices);
-    QCOMPARE(read->liveDevices, told.liveDevices);
-    QCOMPARE(read->followers, told.followers);
-    QCOMPARE(read->allowed, told.allowed);
-    QVERIFY(read->disks == told.disks);
-    QVERIFY(read->obstacles == told.obstacles);
+    QCOMPARE(read->devices, readout.devices);
+    QCOMPARE(read->liveDevices, readout.liveDevices);
+    QCOMPARE(read->followers, readout.followers);
+    QCOMPARE(read->allowed, readout.allowed);
+    QVERIFY(read->disks == readout.disks);
+    QVERIFY(read->obstacles == readout.obstacles);
 }
 
 void TstMovePreflight::invalidPreflightOutputIsRefused_data()

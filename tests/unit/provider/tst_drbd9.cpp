@@ -27,13 +27,13 @@ QByteArray stateOfN1(const QString &state)
 // The DRBD 9 status of a pair. It was captured on n1, and is used for both nodes.
 ClusterSnapshot pairOf(const QByteArray &status)
 {
-    ClusterSnapshot picture = recognised({});
+    ClusterSnapshot snap = recognised({});
     QList<Patch> patches;
     for (const NodeName &name : {one, two}) {
         Machine machine;
         machine.name = name;
         machine.contact.state = ContactState::Connected;
-        picture.machines.insert(name, machine);
+        snap.machines.insert(name, machine);
         for (const auto &[probe, text] :
              {std::pair(u"drbd"_s, QByteArray("version: 9.3.3 (api:2/proto:118-124)\n")),
               std::pair(u"drbd9"_s, status)}) {
@@ -42,7 +42,7 @@ ClusterSnapshot pairOf(const QByteArray &status)
             patches << probeOf(probe)->read(result);
         }
     }
-    return applied(picture, patches);
+    return applied(snap, patches);
 }
 } // namespace
 

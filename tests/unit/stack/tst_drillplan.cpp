@@ -46,16 +46,16 @@ ClusterSnapshot wired()
         machine.interfaces.value->first().addresses = {address};
         IscsiSession disk;
         disk.portal = u"10.1.1.9:3260"_s;
-        machine.iscsiSessions = told(node(id), "iscsi", IscsiSessions{disk});
+        machine.iscsiSessions = readout(node(id), "iscsi", IscsiSessions{disk});
     }
     return s;
 }
 
 Verb networkVerb()
 {
-    Verb wish = verb();
-    wish.kind = VerbKind::DrillNetworkLoss;
-    return wish;
+    Verb userReq = verb();
+    userReq.kind = VerbKind::DrillNetworkLoss;
+    return userReq;
 }
 
 const QString timer = u"sleep 300; ip link set vmbr0 up"_s;
@@ -64,7 +64,7 @@ const QString cut = u"ip link set eth0 down"_s;
 // The node loses power. Its peer fences it and starts its guests.
 void loseNode(FakeShell &shell, bool fenceReboots)
 {
-    if (shell.powers[node(1)] != PowerState::Off || !answers(shell.picture.machines[node(1)]))
+    if (shell.powers[node(1)] != PowerState::Off || !answers(shell.snap.machines[node(1)]))
         return;
     Command dies;
     dies.program = u"shutdown"_s;
@@ -83,7 +83,7 @@ struct Drilled {
     }
     QString lastWord() const
     {
-        return shell.told.isEmpty() ? QString() : logText(shell.told.last().text);
+        return shell.readout.isEmpty() ? QString() : logText(shell.readout.last().text);
     }
     FakeShell shell;
     FakeRun run;
@@ -182,8 +182,7 @@ private slots:
 
     void aLastMinuteChangeAbortsTheDrill()
     {
-        Drilled drilled(
-            [](FakeShell &shell) { drbd(shell.picture, 2, 1).disk = DiskState::Failed; });
+        Drilled drilled([](FakeShell &shell) { drbd(shell.snap, 2, 1).disk = DiskState::Failed; });
         QCOMPARE(drilled.run.step, 1);
         QCOMPARE(drilled.run.error->kind, ErrorKind::Refused);
         // A node that someone else powered off in the meantime is not powered on either.
@@ -226,7 +225,7 @@ private slots:
         shell.answers[u"kill -0 4711"_s] = {0, {}, {}};
         shell.answers[cut] = {runs ? 0 : 75, {}, {}};
         shell.beforeLook = [](FakeShell &now) {
-            if (now.sent.contains(u"node1# "_s + cut) && answers(now.picture.machines[node(1)])) {
+            if (now.sent.contains(u"node1# "_s + cut) && answers(now.snap.machines[node(1)])) {
                 Command dies;
                 dies.program = u"shutdown"_s;
                 dies.arguments = {u"-r"_s, u"now"_s};
@@ -248,7 +247,7 @@ private slots:
     {
         const Drilled drilled([](FakeShell &shell) {
             loseNode(shell, false);
-            shell.picture.machines[node(2)].running.value->ids = {102};
+            shell.snap.machines[node(2)].running.value->ids = {102};
         });
         QCOMPARE(drilled.run.step, 2);
         QCOMPARE(logText(drilled.run.error->what), u"Guest 100 is not running on node2 yet"_s);

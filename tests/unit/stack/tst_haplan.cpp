@@ -73,7 +73,7 @@ ClusterSnapshot node1Off()
 
 bool runs(const FakeShell &shell, int vmid, int id)
 {
-    return shell.picture.machines[node(id)].running.value->ids.contains(vmid);
+    return shell.snap.machines[node(id)].running.value->ids.contains(vmid);
 }
 } // namespace
 
@@ -109,13 +109,13 @@ private slots:
 void TstHaPlan::aPlainGuestIsStoppedAndStarted()
 {
     FakeShell shell(ready());
-    const ActionPlan stop = planGuest(of(VerbKind::StopGuest, 103), shell.picture);
+    const ActionPlan stop = planGuest(of(VerbKind::StopGuest, 103), shell.snap);
     QVERIFY2(!stop.blocked(), words(stop).constData());
     QCOMPARE(stop.confirmation, (Confirmation{ConfirmationKind::TypeName, u"103"_s, true}));
     QCOMPARE(previews(stop), QStringList{u"qm stop 103"_s});
     QVERIFY(runPlan(stop, shell).done());
     QVERIFY(!runs(shell, 103, 2));
-    const ActionPlan start = planGuest(of(VerbKind::StartGuest, 103), shell.picture);
+    const ActionPlan start = planGuest(of(VerbKind::StartGuest, 103), shell.snap);
     QVERIFY2(!start.blocked(), words(start).constData());
     QVERIFY(runPlan(start, shell).done());
     QVERIFY(runs(shell, 103, 2));
@@ -142,13 +142,13 @@ void TstHaPlan::aResetUnderHaRequiresAReason()
 void TstHaPlan::aServiceIsDisabledAndEnabled()
 {
     FakeShell shell(ready());
-    const ActionPlan off = planService(of(VerbKind::DisableService, 100), shell.picture);
+    const ActionPlan off = planService(of(VerbKind::DisableService, 100), shell.snap);
     QVERIFY2(!off.blocked(), words(off).constData());
     QVERIFY(has(off, Severity::Warning, "service.outage"));
     QVERIFY(has(off, Severity::Note, "service.killed"));
     QVERIFY(runPlan(off, shell).done());
     QVERIFY(!runs(shell, 100, 1));
-    const ActionPlan on = planService(of(VerbKind::EnableService, 100, 2), shell.picture);
+    const ActionPlan on = planService(of(VerbKind::EnableService, 100, 2), shell.snap);
     QVERIFY2(!on.blocked(), words(on).constData());
     QCOMPARE(previews(on), QStringList{u"clusvcadm -e pvevm:100 -m node2"_s});
     QVERIFY(runPlan(on, shell).done());
@@ -158,7 +158,7 @@ void TstHaPlan::aServiceIsDisabledAndEnabled()
 void TstHaPlan::relocatingNamesTheOutage()
 {
     FakeShell shell(ready());
-    const ActionPlan plan = planService(of(VerbKind::Relocate, 100), shell.picture);
+    const ActionPlan plan = planService(of(VerbKind::Relocate, 100), shell.snap);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     QVERIFY(has(plan, Severity::Warning, "service.outage"));
     QCOMPARE(previews(plan), QStringList{u"clusvcadm -r pvevm:100 -m node2"_s});
@@ -169,19 +169,19 @@ void TstHaPlan::relocatingNamesTheOutage()
 void TstHaPlan::freezeAndUnfreezeAreVerified()
 {
     FakeShell shell(ready());
-    const ActionPlan freeze = planService(of(VerbKind::FreezeService, 101), shell.picture);
+    const ActionPlan freeze = planService(of(VerbKind::FreezeService, 101), shell.snap);
     QVERIFY(has(freeze, Severity::Warning, "service.unprotected"));
     QVERIFY(runPlan(freeze, shell).done());
-    const ActionPlan disable = planService(of(VerbKind::DisableService, 101), shell.picture);
+    const ActionPlan disable = planService(of(VerbKind::DisableService, 101), shell.snap);
     QVERIFY(has(disable, Severity::Blocker, "service.frozen"));
-    QVERIFY(runPlan(planService(of(VerbKind::ThawService, 101), shell.picture), shell).done());
-    QVERIFY(!planService(of(VerbKind::DisableService, 101), shell.picture).blocked());
+    QVERIFY(runPlan(planService(of(VerbKind::ThawService, 101), shell.snap), shell).done());
+    QVERIFY(!planService(of(VerbKind::DisableService, 101), shell.snap).blocked());
 }
 
 void TstHaPlan::failedServiceIsCheckedDisabledAndEnabled()
 {
     FakeShell shell(failed100());
-    const ActionPlan plan = planService(of(VerbKind::RecoverService, 100), shell.picture);
+    const ActionPlan plan = planService(of(VerbKind::RecoverService, 100), shell.snap);
     QVERIFY2(!plan.blocked(), words(plan).constData());
     QCOMPARE(previews(plan).mid(1),
              QStringList({u"clusvcadm -d pvevm:100"_s, u"clusvcadm -e pvevm:100 -m node1"_s}));
@@ -221,8 +221,8 @@ void TstHaPlan::recoveryIsBlockedByAnUnreachableNode()
 void TstHaPlan::aProcessThatAppearsStopsTheRecovery()
 {
     FakeShell shell(failed100());
-    const ActionPlan plan = planService(of(VerbKind::RecoverService, 100), shell.picture);
-    shell.picture.machines[node(2)].running.value->ids << 100;
+    const ActionPlan plan = planService(of(VerbKind::RecoverService, 100), shell.snap);
+    shell.snap.machines[node(2)].running.value->ids << 100;
     const FakeRun run = runPlan(plan, shell);
     QCOMPARE(run.step, 0);
     QVERIFY(shell.sent.isEmpty());
@@ -237,14 +237,14 @@ void TstHaPlan::guestsStopAndStartWhileThePeerIsOff()
         return run.done() ? QByteArray()
                           : words(plan) + (run.error ? logText(run.error->what).toUtf8() : "");
     };
-    QCOMPARE(act(planGuest(of(VerbKind::ShutdownGuest, 103), shell.picture)), QByteArray());
+    QCOMPARE(act(planGuest(of(VerbKind::ShutdownGuest, 103), shell.snap)), QByteArray());
     QVERIFY(!runs(shell, 103, 2));
-    const ActionPlan start = planGuest(of(VerbKind::StartGuest, 103), shell.picture);
+    const ActionPlan start = planGuest(of(VerbKind::StartGuest, 103), shell.snap);
     QCOMPARE(previews(start), QStringList({u"ipmi chassis power status"_s, u"qm start 103"_s}));
     QCOMPARE(act(start), QByteArray());
     QVERIFY(runs(shell, 103, 2));
-    QCOMPARE(act(planService(of(VerbKind::DisableService, 102), shell.picture)), QByteArray());
-    const ActionPlan enable = planService(of(VerbKind::EnableService, 102), shell.picture);
+    QCOMPARE(act(planService(of(VerbKind::DisableService, 102), shell.snap)), QByteArray());
+    const ActionPlan enable = planService(of(VerbKind::EnableService, 102), shell.snap);
     QCOMPARE(previews(enable).constFirst(), u"ipmi chassis power status"_s);
     QCOMPARE(act(enable), QByteArray());
     QVERIFY(runs(shell, 102, 2));
@@ -354,8 +354,7 @@ void TstHaPlan::refusalOfRgmanagerIsExplained()
     CommandOutput refused;
     refused.exitCode = 245;
     shell.answers[u"clusvcadm -R pvevm:100"_s] = refused;
-    const FakeRun run
-        = runPlan(planService(of(VerbKind::RestartService, 100), shell.picture), shell);
+    const FakeRun run = runPlan(planService(of(VerbKind::RestartService, 100), shell.snap), shell);
     QCOMPARE(run.step, 0);
     QVERIFY(logText(run.error->what).contains(u"frozen"_s));
 }
@@ -367,12 +366,11 @@ void TstHaPlan::aLeftoverProcessAfterDisableIsNotARefusal()
         if (!line.startsWith(u"clusvcadm -d"_s))
             return;
         to.answers[line].exitCode = 237;
-        setService(to.picture, 100, ServiceState::Disabled, 0);
+        setService(to.snap, 100, ServiceState::Disabled, 0);
     };
-    const FakeRun run
-        = runPlan(planService(of(VerbKind::RecoverService, 100), shell.picture), shell);
+    const FakeRun run = runPlan(planService(of(VerbKind::RecoverService, 100), shell.snap), shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    QVERIFY(logText(shell.told.last().text).contains(u"a process may remain"_s));
+    QVERIFY(logText(shell.readout.last().text).contains(u"a process may remain"_s));
 }
 
 void TstHaPlan::anUnchangedGuestDoesNotVerifyTheStep_data()
@@ -387,8 +385,8 @@ void TstHaPlan::anUnchangedGuestDoesNotVerifyTheStep()
     QFETCH(const VerbKind, kind);
     FakeShell shell(ready());
     const Verb verb = of(kind, 100);
-    const ActionPlan plan = kind == VerbKind::ResetGuest ? planGuest(verb, shell.picture)
-                                                         : planService(verb, shell.picture);
+    const ActionPlan plan = kind == VerbKind::ResetGuest ? planGuest(verb, shell.snap)
+                                                         : planService(verb, shell.snap);
     const Step &step = plan.steps.at(0);
     shell.cut = {node(1)}; // the reply is lost, and the guest is unchanged
     QVERIFY(!step.execute(shell));

@@ -41,7 +41,7 @@ ClusterSnapshot ready()
         one.online = one.haManager = true;
         for (const int by : {1, 2})
             s.machines[node(by)].ha.value->nodes << one;
-        s.machines[node(id)].uptime = told(node(id), "uptime", Uptime{std::chrono::hours(9)});
+        s.machines[node(id)].uptime = readout(node(id), "uptime", Uptime{std::chrono::hours(9)});
         printPowerStatus(s, id, PowerState::On);
     }
     return s;
@@ -76,7 +76,7 @@ ClusterSnapshot inMaintenance()
     ClusterSnapshot s = ready();
     FakeShell shell(s);
     static_cast<void>(runPlan(planNode(verb(VerbKind::Maintenance, 2), s), shell));
-    s = shell.picture;
+    s = shell.snap;
     lose(s, 1, PowerState::Off);
     return s;
 }
@@ -146,13 +146,13 @@ void TstLastNode::withoutQuorumAHungNodeCanBePoweredOff()
 void TstLastNode::quorumCanBeForcedAfterThePowerOff()
 {
     ClusterSnapshot s = hanging();
-    const Verb wish = verb(VerbKind::LowerVotes, 1);
-    QVERIFY(has(planLowerVotes(wish, s), Severity::Blocker, "dead.on"));
+    const Verb userReq = verb(VerbKind::LowerVotes, 1);
+    QVERIFY(has(planLowerVotes(userReq, s), Severity::Blocker, "dead.on"));
     QVERIFY(has(planFence(verb(VerbKind::Fence, 2), s), Severity::Note, "fence.byhand"));
     FakeShell shell(s);
     QVERIFY(runPlan(power(VerbKind::PowerOff, s), shell).done());
     printPowerStatus(s, 2, shell.powers.value(node(2)));
-    const ActionPlan plan = planLowerVotes(wish, s);
+    const ActionPlan plan = planLowerVotes(userReq, s);
     QVERIFY2(!plan.blocked(), words(plan).constData());
 }
 
@@ -278,7 +278,7 @@ void TstLastNode::maintenanceEndsWithoutTheOtherNode()
     FakeShell shell(s);
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    QVERIFY(has(planNode(verb(VerbKind::EndMaintenance, 2), shell.picture), Severity::Blocker,
+    QVERIFY(has(planNode(verb(VerbKind::EndMaintenance, 2), shell.snap), Severity::Blocker,
                 "node.member"));
     QCOMPARE(previews(planNode(verb(VerbKind::JoinCluster, 2), s)),
              QStringList({u"service cman start"_s, u"fence_tool join -w 60"_s}));
@@ -307,19 +307,19 @@ void TstLastNode::stoppingBothContinuesWithTheLastNode()
 
 void TstLastNode::stoppingBothNamesTheGuestsThatRestart()
 {
-    const Verb wish = verb(VerbKind::StopBoth, 2);
+    const Verb userReq = verb(VerbKind::StopBoth, 2);
     ClusterSnapshot s = ready();
-    ActionPlan plan = planBothNodes(wish, s);
+    ActionPlan plan = planBothNodes(userReq, s);
     QVERIFY2(has(plan, Severity::Note, "services.forgotten"), words(plan).constData());
     QVERIFY(has(plan, Severity::Note, "service.killed"));
     QVERIFY(logText(plan.impact().text).startsWith(u"Down until the cluster is started again"_s));
     for (const int id : {1, 2})
         s.machines[node(id)].ha.value->services[2].state = ServiceState::Disabled;
     stopGuests(s, 2);
-    plan = planBothNodes(wish, s);
+    plan = planBothNodes(userReq, s);
     QVERIFY2(has(plan, Severity::Warning, "services.forgotten"), words(plan).constData());
     s.configuration->haGuests[2].autostart = false; // stays stopped
-    QVERIFY(has(planBothNodes(wish, s), Severity::Note, "services.forgotten"));
+    QVERIFY(has(planBothNodes(userReq, s), Severity::Note, "services.forgotten"));
 }
 
 void TstLastNode::bothStartWithoutAService()

@@ -41,7 +41,7 @@ Expected<void> moved(FolderNode &node, bool byRgmanager)
 
 QString lastProgressText(const FolderNode &node)
 {
-    return node.told.isEmpty() ? QString() : logText(node.told.last().text);
+    return node.readout.isEmpty() ? QString() : logText(node.readout.last().text);
 }
 } // namespace
 
@@ -88,7 +88,7 @@ void TstMigrationLog::theLogIsFollowedDuringTheMigration()
                  + logged(lastLines));
     bool seen = false;
     node.linkHolds = [&] {
-        if (!node.told.isEmpty() && !std::exchange(seen, true))
+        if (!node.readout.isEmpty() && !std::exchange(seen, true))
             node.touch("seen");
         return true;
     };
@@ -104,13 +104,13 @@ void TstMigrationLog::theCommandSurvivesALostLink()
              logged(firstLines) + awaiting("back") + "echo a line for nobody || exit 1\n"
                  + logged(lastLines));
     bool lost = false;
-    node.linkHolds = [&] { return lost || !(lost = !node.told.isEmpty()); };
+    node.linkHolds = [&] { return lost || !(lost = !node.readout.isEmpty()); };
     int looks = 0;
-    node.picture.machines[NodeName(u"node1"_s)].contact.state = ContactState::Lost;
+    node.snap.machines[NodeName(u"node1"_s)].contact.state = ContactState::Lost;
     node.beforeLook = [&](FakeShell &to) {
         if (++looks < 3)
             return;
-        to.picture.machines[NodeName(u"node1"_s)].contact.state = ContactState::Connected;
+        to.snap.machines[NodeName(u"node1"_s)].contact.state = ContactState::Connected;
         node.touch("back");
     };
     MOVED(moved(node, false));

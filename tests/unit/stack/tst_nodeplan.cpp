@@ -23,7 +23,7 @@ ClusterSnapshot ready() // rgmanager runs on both nodes
         one.online = one.haManager = true;
         for (const int by : {1, 2})
             s.machines[node(by)].ha.value->nodes << one;
-        s.machines[node(id)].uptime = told(node(id), "uptime", Uptime{std::chrono::hours(9)});
+        s.machines[node(id)].uptime = readout(node(id), "uptime", Uptime{std::chrono::hours(9)});
         BmcState state;
         state.power = PowerState::On;
         s.machines[node(id)].bmc.insert(Workstation(), {state, std::nullopt, {}});
@@ -84,7 +84,7 @@ CommandOutput idle()
 }
 
 // All commands that were sent, except queries.
-QStringList told(const FakeShell &shell)
+QStringList readout(const FakeShell &shell)
 {
     QStringList lines;
     for (const QString &line : shell.sent) {
@@ -146,10 +146,10 @@ void TstNodePlan::maintenanceDrainsThenLeavesInOrder()
     FakeShell shell(ready());
     const FakeRun run = runPlan(maintenance, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    QCOMPARE(told(shell),
+    QCOMPARE(readout(shell),
              QStringList({u"node2# move"_s, u"node2# service rgmanager stop"_s,
                           u"node2# fence_tool leave -w 30"_s, u"node2# service cman stop"_s}));
-    QVERIFY(shell.picture.machines[node(1)].running.value->ids.contains(102));
+    QVERIFY(shell.snap.machines[node(1)].running.value->ids.contains(102));
 }
 
 void TstNodePlan::maintenanceEndsInTheReverseOrder()
@@ -157,15 +157,15 @@ void TstNodePlan::maintenanceEndsInTheReverseOrder()
     FakeShell shell(ready());
     QVERIFY(runPlan(plan(VerbKind::Maintenance, ready()), shell).done());
     shell.sent.clear();
-    const ActionPlan back = plan(VerbKind::EndMaintenance, shell.picture);
+    const ActionPlan back = plan(VerbKind::EndMaintenance, shell.snap);
     QVERIFY2(!back.blocked(), words(back).constData());
     QCOMPARE(back.confirmation.kind, ConfirmationKind::OneClick);
     const FakeRun run = runPlan(back, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    QCOMPARE(told(shell),
+    QCOMPARE(readout(shell),
              QStringList({u"node2# service cman start"_s, u"node2# fence_tool join -w 60"_s,
                           u"node2# service rgmanager start"_s}));
-    QVERIFY(has(plan(VerbKind::EndMaintenance, shell.picture), Severity::Blocker, "node.member"));
+    QVERIFY(has(plan(VerbKind::EndMaintenance, shell.snap), Severity::Blocker, "node.member"));
 }
 
 void TstNodePlan::aPartlyEndedMaintenanceCanBeFinished()
@@ -233,13 +233,13 @@ void TstNodePlan::theInterlockIsRecheckedBeforeLeaving()
     FakeShell shell(ready());
     shell.beforeCommand = [](FakeShell &sh, const QString &line) {
         if (line == u"service rgmanager stop"_s) // the quorum disk fails during the moves
-            sh.picture.machines[node(1)].quorum.value->totalVotes = 2;
+            sh.snap.machines[node(1)].quorum.value->totalVotes = 2;
     };
     const FakeRun run = runPlan(plan(VerbKind::Maintenance, ready()), shell);
     QVERIFY(run.error);
     QCOMPARE(run.error->kind, ErrorKind::Refused);
-    QVERIFY(!told(shell).contains(u"node2# fence_tool leave -w 30"_s));
-    QVERIFY(!told(shell).contains(u"node2# service cman stop"_s));
+    QVERIFY(!readout(shell).contains(u"node2# fence_tool leave -w 30"_s));
+    QVERIFY(!readout(shell).contains(u"node2# service cman stop"_s));
 }
 
 void TstNodePlan::oneMissedPollDoesNotAbortMaintenance()
@@ -250,33 +250,33 @@ void TstNodePlan::oneMissedPollDoesNotAbortMaintenance()
         std::optional<Error> late;
         if (sh.looks % 2 == 1)
             late = Error{ErrorKind::Timeout, message("late"), {}};
-        Machine &stays = sh.picture.machines[node(1)];
+        Machine &stays = sh.snap.machines[node(1)];
         stays.quorum.error = stays.ha.error = late;
-        if (Machine &leaves = sh.picture.machines[node(2)]; !leaves.quorum.error)
+        if (Machine &leaves = sh.snap.machines[node(2)]; !leaves.quorum.error)
             leaves.ha.error = late;
     };
     const FakeRun run = runPlan(plan(VerbKind::Maintenance, ready()), shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    shell.beforeLook = [](FakeShell &sh) { sh.picture.machines[node(1)].quorum.value = {}; };
-    shell.picture = ready(); // it never responds again
+    shell.beforeLook = [](FakeShell &sh) { sh.snap.machines[node(1)].quorum.value = {}; };
+    shell.snap = ready(); // it never responds again
     const FakeRun blind = runPlan(plan(VerbKind::LeaveCluster, ready()), shell);
     QVERIFY(blind.error);
     QCOMPARE(blind.error->kind, ErrorKind::Refused);
-    QVERIFY(told(shell).filter(u"service cman stop"_s).size() == 1);
+    QVERIFY(readout(shell).filter(u"service cman stop"_s).size() == 1);
 }
 
 void TstNodePlan::aNewlyArrivedGuestKeepsRgmanagerRunning()
 {
     FakeShell shell(ready());
     shell.beforeLook = [](FakeShell &sh) {
-        for (Machine &machine : sh.picture.machines) {
+        for (Machine &machine : sh.snap.machines) {
             if (machine.ha.value)
                 machine.ha.value->services[0].owner = node(2);
         }
     };
     const FakeRun run = runPlan(plan(VerbKind::Maintenance, ready()), shell);
     QVERIFY(run.error);
-    QVERIFY(!told(shell).contains(u"node2# service rgmanager stop"_s));
+    QVERIFY(!readout(shell).contains(u"node2# service rgmanager stop"_s));
 }
 
 void TstNodePlan::stoppingRgmanagerNamesTheMovedGuests()
@@ -287,8 +287,8 @@ void TstNodePlan::stoppingRgmanagerNamesTheMovedGuests()
     QCOMPARE(stopping.confirmation.kind, ConfirmationKind::TypeName);
     FakeShell shell(ready());
     QVERIFY(runPlan(stopping, shell).done());
-    QVERIFY(has(plan(VerbKind::StopHa, shell.picture), Severity::Blocker, "rgmanager.stopped"));
-    const ActionPlan starting = plan(VerbKind::StartHa, shell.picture);
+    QVERIFY(has(plan(VerbKind::StopHa, shell.snap), Severity::Blocker, "rgmanager.stopped"));
+    const ActionPlan starting = plan(VerbKind::StartHa, shell.snap);
     QVERIFY2(!starting.blocked(), words(starting).constData());
     QVERIFY(runPlan(starting, shell).done());
 }
@@ -308,10 +308,10 @@ void TstNodePlan::leavingAndJoining()
     FakeShell shell(ready());
     const FakeRun left = runPlan(leaving, shell);
     QVERIFY2(left.done(), left.error ? qPrintable(logText(left.error->what)) : "");
-    const ActionPlan joining = plan(VerbKind::JoinCluster, shell.picture);
+    const ActionPlan joining = plan(VerbKind::JoinCluster, shell.snap);
     QVERIFY2(!joining.blocked(), words(joining).constData());
     QVERIFY(runPlan(joining, shell).done());
-    QVERIFY(has(plan(VerbKind::JoinCluster, shell.picture), Severity::Blocker, "node.member"));
+    QVERIFY(has(plan(VerbKind::JoinCluster, shell.snap), Severity::Blocker, "node.member"));
 }
 
 void TstNodePlan::startingRgmanagerWarnsOfStoppedGuests()
@@ -333,7 +333,7 @@ void TstNodePlan::shutdownIsVerifiedByPowerState()
     FakeShell shell(ready());
     const FakeRun run = runPlan(down, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    QCOMPARE(told(shell),
+    QCOMPARE(readout(shell),
              QStringList({u"node2# service rgmanager stop"_s, u"node2# fence_tool leave -w 30"_s,
                           u"node2# service cman stop"_s, u"node2# shutdown -h now"_s}));
 }
@@ -353,7 +353,7 @@ void TstNodePlan::rebootIsVerifiedByANewBoot()
     FakeShell shell(ready());
     const FakeRun run = runPlan(plan(VerbKind::RebootNode, ready()), shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
-    QVERIFY(told(shell).contains(u"node2# shutdown -r now"_s));
+    QVERIFY(readout(shell).contains(u"node2# shutdown -r now"_s));
     FakeShell deaf(ready());
     deaf.answers[u"shutdown -r now"_s] = idle();
     const FakeRun stays = runPlan(plan(VerbKind::RebootNode, ready()), deaf);
@@ -373,7 +373,7 @@ void TstNodePlan::aNodeThatLeftIsOnlyShutDown()
 {
     FakeShell shell(ready());
     QVERIFY(runPlan(plan(VerbKind::Maintenance, ready()), shell).done());
-    QCOMPARE(previews(plan(VerbKind::ShutDownNode, shell.picture)),
+    QCOMPARE(previews(plan(VerbKind::ShutDownNode, shell.snap)),
              QStringList({u"shutdown -h now"_s}));
 }
 
@@ -389,10 +389,10 @@ void TstNodePlan::outsideTheFenceDomainTheNodeIsQueried()
     FakeShell shell(outside());
     QVERIFY(runPlan(plan(VerbKind::Maintenance, outside()), shell).done());
     for (const VerbKind kind : {VerbKind::EndMaintenance, VerbKind::JoinCluster}) {
-        FakeShell back(shell.picture);
-        const FakeRun run = runPlan(plan(kind, shell.picture), back);
+        FakeShell back(shell.snap);
+        const FakeRun run = runPlan(plan(kind, shell.snap), back);
         QVERIFY2(run.done(), errorOf(run).constData());
-        QVERIFY(told(back).contains(u"node2# fence_tool join -w 60"_s));
+        QVERIFY(readout(back).contains(u"node2# fence_tool join -w 60"_s));
     }
     FakeShell deaf(outside()); // exits with 0, but does not join
     deaf.answers[u"fence_tool join -w 60"_s] = idle();
@@ -406,19 +406,19 @@ void TstNodePlan::withoutServicesTheInitScriptIsQueried()
         shell.sent.clear();
         return runPlan(plan(kind, *shell.freshSnapshot()), shell);
     };
-    stopGuests(shell.picture, 2);
+    stopGuests(shell.snap, 2);
     const FakeRun left = act(VerbKind::Maintenance);
     QVERIFY2(left.done(), errorOf(left).constData());
-    QCOMPARE(told(shell),
+    QCOMPARE(readout(shell),
              QStringList({u"node2# service rgmanager stop"_s, u"node2# fence_tool leave -w 30"_s,
                           u"node2# service cman stop"_s}));
     const FakeRun back = act(VerbKind::EndMaintenance);
     QVERIFY2(back.done(), errorOf(back).constData());
-    QCOMPARE(told(shell).last(), u"node2# service rgmanager start"_s);
+    QCOMPARE(readout(shell).last(), u"node2# service rgmanager start"_s);
     for (const VerbKind kind : {VerbKind::StopHa, VerbKind::StartHa}) {
         const FakeRun run = act(kind);
         QVERIFY2(run.done(), errorOf(run).constData());
-        QCOMPARE(int(told(shell).size()), 1);
+        QCOMPARE(int(readout(shell).size()), 1);
     }
     shell.answers[u"service rgmanager start"_s] = idle();
     QVERIFY(act(VerbKind::StopHa).done());
@@ -442,7 +442,7 @@ void TstNodePlan::anUnresponsiveRgmanagerIsNotStopped()
     }
     FakeShell shell(s);
     QVERIFY(runPlan(plan(VerbKind::LeaveCluster, s), shell).error);
-    QVERIFY(!told(shell).contains(u"node2# service rgmanager stop"_s));
+    QVERIFY(!readout(shell).contains(u"node2# service rgmanager stop"_s));
 }
 
 void TstNodePlan::anInitScriptErrorIsInItsLastLine()
@@ -455,7 +455,7 @@ void TstNodePlan::anInitScriptErrorIsInItsLastLine()
         "find /etc/cluster/cluster.conf\n[FAILED]\r\n",
         {},
         {}};
-    const FakeRun run = runPlan(plan(VerbKind::JoinCluster, shell.picture), shell);
+    const FakeRun run = runPlan(plan(VerbKind::JoinCluster, shell.snap), shell);
     QVERIFY2(errorOf(run).endsWith(
                  "node2: Starting cman... xmlconfig cannot find /etc/cluster/cluster.conf"),
              errorOf(run).constData());
@@ -467,7 +467,7 @@ void TstNodePlan::aGuestMayComeBackWithItsNode()
     s.machines[node(2)].running.value->ids << 103; // not under HA
     const auto impact = [&s] { return logText(plan(VerbKind::RebootNode, s).impact().text); };
     QVERIFY(impact().startsWith(u"Stopped without failover: 103. Restarted on node1: 102"));
-    s.machines[node(2)].bootGuests = Sample::told(node(2), "boot-guests", BootGuests{{103}});
+    s.machines[node(2)].bootGuests = Sample::readout(node(2), "boot-guests", BootGuests{{103}});
     QVERIFY(impact().startsWith(u"Down until the node is back: 103."));
 }
 

@@ -243,7 +243,7 @@ void TstOverridePlan::acknowledgementIsVerifiedInTheFenceDomain()
     shell.answers[u"timeout 120 fence_ack_manual node2"_s] = CommandOutput{0, "Done\n", {}, {}};
     QVERIFY2(!runPlan(ack(s), shell).done(), "it is still a victim");
     shell.beforeLook
-        = [](FakeShell &to) { to.picture.machines[node(1)].fenceDomain.value->victimNow = 0; };
+        = [](FakeShell &to) { to.snap.machines[node(1)].fenceDomain.value->victimNow = 0; };
     shell.patience *= 2; // of the second run
     QVERIFY(runPlan(ack(s), shell).done());
     QVERIFY(shell.sent.contains(u"node1# timeout 120 fence_ack_manual node2"_s));
@@ -259,7 +259,7 @@ void TstOverridePlan::loweringVotesGivesOneNodeQuorum()
     shell.powers[node(2)] = PowerState::Off;
     shell.answers[u"pvecm expected 1"_s] = CommandOutput{0, {}, {}, {}};
     shell.beforeCommand = [](FakeShell &to, const QString &) {
-        to.picture.machines[node(1)].quorum.value->quorate = true;
+        to.snap.machines[node(1)].quorum.value->quorate = true;
     };
     QVERIFY(runPlan(plan, shell).done());
     ClusterSnapshot silentBmc = alone();

@@ -63,8 +63,8 @@ void TstPowerPlan::powerOnIsOneClick()
     withoutCurrent.obeys = false;
     withoutCurrent.powers[node2] = PowerState::Off;
     QVERIFY(runPlan(plan, withoutCurrent).error);
-    QCOMPARE(withoutCurrent.told.size(), 1);
-    QCOMPARE(rendered(withoutCurrent.told.first().text),
+    QCOMPARE(withoutCurrent.readout.size(), 1);
+    QCOMPARE(rendered(withoutCurrent.readout.first().text),
              u"The BMC of node2 still reports power off"_s);
 }
 

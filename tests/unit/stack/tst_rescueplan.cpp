@@ -70,7 +70,7 @@ ClusterSnapshot stopped()
     return snapshot;
 }
 
-RescueRequest wish(int version = 6)
+RescueRequest userReq(int version = 6)
 {
     return {node1, conf(version), {}};
 }
@@ -113,7 +113,7 @@ public:
         return now;
     }
     bool sleepFor(std::chrono::milliseconds) override { return ++slept < 5; }
-    void tell(const StepProgress &) override { }
+    void inform(const StepProgress &) override { }
 
     QMap<NodeName, QMap<QString, QByteArray>> files;
     QMap<NodeName, int> running;
@@ -230,11 +230,11 @@ void TstRescueplan::activationWithoutQuorumIsRefusedAndARescueOffered()
     ActivationRequest normal;
     normal.text = conf(6);
     normal.openedSha256 = sumOf(conf(5));
-    for (const ClusterSnapshot &picture : {survivor(), stopped()}) {
-        const ActionPlan plan = planActivation(normal, picture);
+    for (const ClusterSnapshot &snap : {survivor(), stopped()}) {
+        const ActionPlan plan = planActivation(normal, snap);
         QVERIFY(blockersOf(plan).contains(u"conf.quorum"_s));
         QVERIFY(plan.steps.empty());
-        QCOMPARE(rescueNode(picture), node1);
+        QCOMPARE(rescueNode(snap), node1);
     }
     QCOMPARE(rescueFor(survivor()), std::optional(RescueWay::PeersOff));
     QCOMPARE(rescueFor(stopped()), std::optional(RescueWay::LocalMode));
@@ -249,11 +249,11 @@ void TstRescueplan::activationWithoutQuorumIsRefusedAndARescueOffered()
 
 void TstRescueplan::aQuorateNodeBlocksTheRescue()
 {
-    ClusterSnapshot picture = survivor();
-    picture.machines[node1].quorum.value->quorate = true;
-    QCOMPARE(rescueFor(picture), std::nullopt);
-    QVERIFY(!rescueOf({.text = conf(6)}, picture));
-    const ActionPlan plan = planRescue(RescueWay::PeersOff, wish(), picture);
+    ClusterSnapshot snap = survivor();
+    snap.machines[node1].quorum.value->quorate = true;
+    QCOMPARE(rescueFor(snap), std::nullopt);
+    QVERIFY(!rescueOf({.text = conf(6)}, snap));
+    const ActionPlan plan = planRescue(RescueWay::PeersOff, userReq(), snap);
     QVERIFY(blockersOf(plan).contains(u"rescue.quorate"_s));
     QVERIFY(plan.steps.empty());
 }
@@ -274,32 +274,32 @@ void TstRescueplan::peerNotProvenOffBlocksTheRescue()
     QFETCH(int, power);
     QFETCH(bool, error);
     QFETCH(bool, answers);
-    ClusterSnapshot picture = survivor();
-    Observed<BmcState> &view = picture.machines[node2].bmc[Observer(Workstation())];
+    ClusterSnapshot snap = survivor();
+    Observed<BmcState> &view = snap.machines[node2].bmc[Observer(Workstation())];
     view.value = BmcState{PowerState(power)};
     if (error)
         view.error = Error{ErrorKind::Timeout, message("no answer"), {}};
     if (answers)
-        picture.machines[node2].contact.state = ContactState::Connected;
-    QCOMPARE(blockersOf(planRescue(RescueWay::PeersOff, wish(), picture)),
+        snap.machines[node2].contact.state = ContactState::Connected;
+    QCOMPARE(blockersOf(planRescue(RescueWay::PeersOff, userReq(), snap)),
              QStringList{u"rescue.power"_s});
-    picture.machines[node2].bmc.clear();
-    QCOMPARE(blockersOf(planRescue(RescueWay::PeersOff, wish(), picture)),
+    snap.machines[node2].bmc.clear();
+    QCOMPARE(blockersOf(planRescue(RescueWay::PeersOff, userReq(), snap)),
              QStringList{u"rescue.power"_s});
 }
 
 void TstRescueplan::brokenFileIsNotRestored()
 {
-    RescueRequest broken = wish();
+    RescueRequest broken = userReq();
     broken.text = "<cluster";
     QVERIFY(
         blockersOf(planRescue(RescueWay::PeersOff, broken, survivor())).contains(u"conf.broken"_s));
-    QVERIFY(blockersOf(planRescue(RescueWay::PeersOff, wish(5), survivor())).contains(u"C02"_s));
+    QVERIFY(blockersOf(planRescue(RescueWay::PeersOff, userReq(5), survivor())).contains(u"C02"_s));
 }
 
 void TstRescueplan::votesAreLoweredAndTheFileActivated()
 {
-    const ActionPlan plan = planRescue(RescueWay::PeersOff, wish(), survivor());
+    const ActionPlan plan = planRescue(RescueWay::PeersOff, userReq(), survivor());
     QCOMPARE(blockersOf(plan), QStringList());
     QCOMPARE(plan.confirmation.kind, ConfirmationKind::TypeName);
     QVERIFY(plan.confirmation.reason);
@@ -318,7 +318,7 @@ void TstRescueplan::votesAreLoweredAndTheFileActivated()
 // cman rereads expected_votes from the new version, so the node would lose quorum again.
 void TstRescueplan::votesOfTheNewFileAreLoweredAgain()
 {
-    RescueRequest wanted = wish();
+    RescueRequest wanted = userReq();
     wanted.text.replace("two_node='1' expected_votes='1'", "expected_votes='2'");
     RescueShell shell;
     shell.readsVotes = true;
@@ -333,7 +333,7 @@ void TstRescueplan::peerThatCameBackOnStopsBeforeTheVotes()
     RescueShell shell;
     shell.peer = PowerState::On;
     const auto [ended, error]
-        = runSteps(planRescue(RescueWay::PeersOff, wish(), survivor()), shell);
+        = runSteps(planRescue(RescueWay::PeersOff, userReq(), survivor()), shell);
     QCOMPARE(ended, 0);
     QVERIFY(error);
     QCOMPARE(shell.sent, QStringList());
@@ -344,7 +344,7 @@ void TstRescueplan::unchangedVotesAbortTheRescue()
     RescueShell shell;
     shell.votesObey = false;
     const auto [ended, error]
-        = runSteps(planRescue(RescueWay::PeersOff, wish(), survivor()), shell);
+        = runSteps(planRescue(RescueWay::PeersOff, userReq(), survivor()), shell);
     QCOMPARE(ended, 1);
     QVERIFY(error);
     QCOMPARE(shell.files[node1][committedPath], conf(5));
@@ -352,15 +352,15 @@ void TstRescueplan::unchangedVotesAbortTheRescue()
 
 void TstRescueplan::runningCmanForbidsLocalMode()
 {
-    ClusterSnapshot picture = stopped();
-    picture.machines[node2].quorum = survivor().machines[node1].quorum;
-    QCOMPARE(blockersOf(planRescue(RescueWay::LocalMode, wish(), picture)),
+    ClusterSnapshot snap = stopped();
+    snap.machines[node2].quorum = survivor().machines[node1].quorum;
+    QCOMPARE(blockersOf(planRescue(RescueWay::LocalMode, userReq(), snap)),
              QStringList{u"rescue.cman"_s});
 }
 
 void TstRescueplan::localModeRestoresAndStartsEveryNode()
 {
-    const ActionPlan plan = planRescue(RescueWay::LocalMode, wish(), stopped());
+    const ActionPlan plan = planRescue(RescueWay::LocalMode, userReq(), stopped());
     QCOMPARE(blockersOf(plan), QStringList());
     RescueShell shell;
     const auto [ended, error] = runSteps(plan, shell);
@@ -380,7 +380,7 @@ void TstRescueplan::fileThatTheNodeRefusesChangesNothing()
     RescueShell shell;
     shell.valid = false;
     const auto [ended, error]
-        = runSteps(planRescue(RescueWay::LocalMode, wish(), stopped()), shell);
+        = runSteps(planRescue(RescueWay::LocalMode, userReq(), stopped()), shell);
     QCOMPARE(ended, 0);
     QVERIFY(error);
     QCOMPARE(shell.files[node1].keys(), (QStringList{localPath, committedPath}));
@@ -390,7 +390,7 @@ void TstRescueplan::fileThatTheNodeRefusesChangesNothing()
 
 void TstRescueplan::aFailureNeverLeavesLocalMode()
 {
-    const ActionPlan plan = planRescue(RescueWay::LocalMode, wish(), stopped());
+    const ActionPlan plan = planRescue(RescueWay::LocalMode, userReq(), stopped());
     for (size_t failing = 0; failing < plan.steps.size(); ++failing) {
         RescueShell shell;
         for (size_t i = 0; i <= failing; ++i)
@@ -404,9 +404,9 @@ void TstRescueplan::aFailureNeverLeavesLocalMode()
 
 void TstRescueplan::unreachableNodeIsNamedInTheRescue()
 {
-    ClusterSnapshot picture = stopped();
-    picture.machines[node2].contact.state = ContactState::Lost;
-    const ActionPlan plan = planRescue(RescueWay::LocalMode, wish(), picture);
+    ClusterSnapshot snap = stopped();
+    snap.machines[node2].contact.state = ContactState::Lost;
+    const ActionPlan plan = planRescue(RescueWay::LocalMode, userReq(), snap);
     QVERIFY(!plan.blocked());
     QCOMPARE(plan.touches, QList<NodeName>{node1});
     QVERIFY(std::any_of(plan.findings.begin(), plan.findings.end(), [](const Finding &finding) {
@@ -417,12 +417,12 @@ void TstRescueplan::unreachableNodeIsNamedInTheRescue()
 // While the committed file is broken, no node reports the cluster name.
 void TstRescueplan::profileNameIsNotUsedAsClusterName()
 {
-    ClusterSnapshot picture = stopped();
-    picture.clusterName = u"my cluster"_s;
-    QCOMPARE(blockersOf(planRescue(RescueWay::LocalMode, wish(), picture)), QStringList());
-    picture = survivor();
-    picture.machines[node1].quorum.value->clusterName = u"other"_s;
-    QCOMPARE(blockersOf(planRescue(RescueWay::PeersOff, wish(), picture)),
+    ClusterSnapshot snap = stopped();
+    snap.clusterName = u"my cluster"_s;
+    QCOMPARE(blockersOf(planRescue(RescueWay::LocalMode, userReq(), snap)), QStringList());
+    snap = survivor();
+    snap.machines[node1].quorum.value->clusterName = u"other"_s;
+    QCOMPARE(blockersOf(planRescue(RescueWay::PeersOff, userReq(), snap)),
              QStringList{u"conf.name"_s});
 }
 

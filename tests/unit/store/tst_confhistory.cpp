@@ -263,7 +263,7 @@ void TstConfhistory::damagedFileIsMovedAside()
     QVERIFY(file.open(QIODevice::WriteOnly) && file.write(QByteArray(8'192, 'x')) == 8'192);
     file.close();
     ConfHistory history(path());
-    QSignalSpy aside(&history, &ConfHistory::putAside);
+    QSignalSpy aside(&history, &ConfHistory::quarantined);
     QVERIFY(waited(history.saw(sight(alpha, ConfPlace::Committed, 0, confOf(7)))));
     QCOMPARE(waited(history.versions())->size(), 1);
     QTRY_COMPARE(aside.size(), 1);

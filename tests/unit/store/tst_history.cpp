@@ -273,7 +273,7 @@ void TstHistory::aDamagedHistoryIsMovedAside()
     QVERIFY(file.write(QByteArray(3000, '\x5a')) == 3000);
     file.close();
     History history(folder.file());
-    QSignalSpy aside(&history, &History::putAside);
+    QSignalSpy aside(&history, &History::quarantined);
     QVERIFY(answered(history.open()));
     QTRY_COMPARE(aside.size(), 1);
     QVERIFY(QFile::exists(aside.first().first().toString()));

@@ -22,7 +22,7 @@ public:
     {
         Machine machine = Sample::machine(1);
         machine.drbd
-            = Sample::told(node, "drbd", DrbdStatus{{}, false, {Sample::resource("r1", 1)}});
+            = Sample::readout(node, "drbd", DrbdStatus{{}, false, {Sample::resource("r1", 1)}});
         machine.interfaces.value.reset();
         snapshot.machines.insert(node, machine);
     }
@@ -165,7 +165,7 @@ private slots:
     {
         Watched watched;
         watched.resource().name = ResourceName();
-        watched.machine().drbdNames = Sample::told(node, "drbd-names", DrbdNames());
+        watched.machine().drbdNames = Sample::readout(node, "drbd-names", DrbdNames());
         QCOMPARE(watched.after(0).first().key.subject, QStringLiteral("drbd1"));
         watched.resource().volume = 2;
         QCOMPARE(watched.after(1000).first().key.subject, QStringLiteral("drbd1/2"));
@@ -189,10 +189,10 @@ private slots:
         Watched watched;
         NetInterface interface;
         interface.name = QStringLiteral("eth4");
-        watched.machine().interfaces = Sample::told(node, "net", NetInterfaces{interface});
+        watched.machine().interfaces = Sample::readout(node, "net", NetInterfaces{interface});
         watched.after(0);
         interface.rxBytes = quint64(period);
-        watched.machine().interfaces = Sample::told(node, "net", NetInterfaces{interface});
+        watched.machine().interfaces = Sample::readout(node, "net", NetInterfaces{interface});
         QCOMPARE(value(watched.after(period), Quantity::InterfaceReceived), std::optional(1000.0));
         watched.answers = false;
         QCOMPARE(value(watched.after(period), Quantity::InterfaceReceived), std::optional(1000.0));
@@ -205,16 +205,16 @@ private slots:
         NetInterface interface;
         interface.name = QStringLiteral("eth4");
         interface.rxBytes = 1000;
-        const auto tell = [&] {
-            watched.machine().interfaces = Sample::told(node, "net", NetInterfaces{interface});
+        const auto inform = [&] {
+            watched.machine().interfaces = Sample::readout(node, "net", NetInterfaces{interface});
         };
-        tell();
+        inform();
         watched.after(0);
         interface.rxBytes = 3000;
-        tell();
+        inform();
         QCOMPARE(value(watched.after(1000), Quantity::InterfaceReceived), std::optional(2000.0));
         interface.rxBytes = 0; // 64 bits do not wrap: the node rebooted
-        tell();
+        inform();
         QCOMPARE(value(watched.after(1000), Quantity::InterfaceReceived), std::nullopt);
     }
 };

@@ -344,7 +344,7 @@ void TstJournal::damagedFileIsMovedAside()
     file.write(QByteArray(8192, 'x'));
     file.close();
     Journal journal(path());
-    QSignalSpy aside(&journal, &Journal::putAside);
+    QSignalSpy aside(&journal, &Journal::quarantined);
     const auto first = waited(journal.intend(intention()));
     QVERIFY(!first); // so that the user is notified
     QVERIFY(logText(first.error().what).contains(u".bad-"_s));
