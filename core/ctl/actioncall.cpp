@@ -78,7 +78,7 @@ QString safeStatesText(const ActionPlan &plan)
                           : rendered(Message::tr("Safe state if a step fails:")) + u'\n' + text;
 }
 
-// One action over the time of one call. Main thread.
+// Runs one action for one invocation. Main thread.
 class ActionCall : public QObject
 {
 public:
@@ -172,7 +172,7 @@ private:
         });
         connect(run.get(), &ActionRun::progressed, this,
                 [this](int step, const StepProgress &progress) {
-                    // The end of a step before is told beside its number.
+                    // The end of an earlier step is printed with its number.
                     const QString which = step == m_run->step()
                         ? QStringLiteral("   ")
                         : QStringLiteral("   %1. ").arg(step + 1);
@@ -204,7 +204,7 @@ private:
         stop();
     }
 
-    // What cannot be stopped now goes on; the next step is asked again.
+    // A step that cannot be stopped continues; the request is repeated at the next one.
     void stop()
     {
         m_run->cancel();
@@ -213,7 +213,7 @@ private:
 
     void end(const Outcome &outcome)
     {
-        // Beyond the point of no return the error says it.
+        // Past the point of no return, the error message says so.
         if (outcome.kind != OutcomeKind::Cancelled || !outcome.error)
             inform(outcomeText(outcome) + u'\n');
         if (!outcome.result.isEmpty())
@@ -229,8 +229,7 @@ private:
         leave(m_interrupted ? Interrupted : exitCodeOf(outcome));
     }
 
-    // A slow node still has its lease to get back; one that was switched off is not waited for
-    // long.
+    // Waits for a slow node's lease to be released, but only briefly for a powered-off node.
     void leave(ExitCode code)
     {
         const auto exit = [code] { QCoreApplication::exit(code); };
@@ -253,7 +252,7 @@ private:
             writeTo(stdout, actionDocument(m_name, m_plan, m_endState, m_notes, outcome));
     }
 
-    // For people: beside the document, when one is wanted.
+    // Text for the user, printed in addition to any JSON document.
     void inform(const QString &text) const
     {
         writeTo(m_options.json ? stderr : stdout, printable(text));

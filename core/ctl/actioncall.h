@@ -8,18 +8,17 @@
 
 namespace Ctl
 {
-// Its impact, findings, steps with their commands, the point of no return and the end state.
+// The plan's impact, findings, steps with their commands, point of no return and end state.
 QString planText(const Core::ActionPlan &plan, const Core::EndState &end);
 
 QString outcomeText(const Core::Outcome &outcome); // one sentence
 
-// Made once from the first complete picture; then asked for a plan on it and on a fresh one. The
-// exit code when there is nothing to plan, said why.
+// Called once, with the first complete snapshot. The planner then runs on that snapshot and on a
+// fresh one. If there is nothing to plan, prints the reason and returns the exit code.
 using MakePlanner = std::function<std::variant<Core::Planner, int>(Core::Session &session)>;
 
-// Shows the plan, asks when it has to, runs it by the session's runner and follows it. The exit
-// code. Ctrl+C ends the action as soon as it can be: cancelled, called back, or no longer watched.
-// Main thread.
+// Shows the plan, asks for confirmation if needed, runs it and prints its progress. Returns the
+// exit code. Ctrl+C cancels, recalls or stops watching the action as soon as possible. Main thread.
 int runAction(const Core::ClusterProfile &profile, const ActionOptions &options, MakePlanner make,
               const char *commandName);
 } // namespace Ctl

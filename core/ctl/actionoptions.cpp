@@ -12,14 +12,14 @@ using namespace Core;
 
 namespace
 {
-// A line from the terminal; empty at its end.
+// Reads a line from the terminal; empty at end of input.
 QString answerTo(const Message &question)
 {
     writeTo(stderr, printable(rendered(question) + u' '));
     return lineFrom(stdin);
 }
 
-// None: --yes is not enough.
+// Returns nothing if --yes is not enough.
 std::optional<QString> typedByYes(const ActionPlan &plan)
 {
     const bool overrides = plan.needs == UserRole::Administrator

@@ -33,7 +33,7 @@ struct ActionOptions {
     bool watcher = false; // the plan runs on the watcher's machine
     bool bypassesLock = false; // see Approval
     std::optional<std::chrono::seconds> longestWait; // for the first snapshot; none: toAct
-    QDeadlineTimer until = QDeadlineTimer(QDeadlineTimer::Forever); // the action is abandoned then
+    QDeadlineTimer until = QDeadlineTimer(QDeadlineTimer::Forever); // when the action is abandoned
     // Printed when the action has ended: the remaining steps for the user.
     std::function<QString(const Core::ClusterSnapshot &)> epilogue;
 };

@@ -6,7 +6,7 @@
 
 namespace Ctl
 {
-// The words that a shell can offer for the last of `words`, which may be empty. They are not
-// filtered by that word. ":clusters" and ":files" stand for what the shell lists itself.
+// The completions for the last of `words`, which may be empty. They are not filtered by that word.
+// ":clusters" and ":files" are placeholders that the shell expands itself.
 QStringList completionsFor(QStringList words);
 } // namespace Ctl

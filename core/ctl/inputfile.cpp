@@ -18,7 +18,7 @@ using Core::rendered;
 constexpr qsizetype inputLimit = 128 * 1024 * 1024;
 constexpr qint64 chunkSize = 1024 * 1024;
 
-// In chunks, so that an endless input ends at the limit and not with the memory.
+// Reads in chunks, so that an endless input hits the limit before it exhausts memory.
 Core::Expected<QByteArray> readAll(QFile &file)
 {
     QByteArray all;
@@ -29,7 +29,7 @@ Core::Expected<QByteArray> readAll(QFile &file)
                 Core::ErrorKind::ParseFailed,
                 Core::Message::tr("the input is larger than %1", {Core::Bytes{inputLimit}}));
     }
-    // Qt on Windows takes the end of a pipe for an error.
+    // Qt on Windows reports the end of a pipe as an error.
     const bool pipeEnded = file.fileName().isEmpty() && std::feof(stdin) != 0;
     if (file.error() != QFile::NoError && !pipeEnded)
         return Core::failure(Core::ErrorKind::Storage, message("%1", {file.errorString()}));

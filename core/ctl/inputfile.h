@@ -12,10 +12,10 @@ namespace Ctl
 // is larger than 128 MiB.
 Core::Expected<QByteArray> readInput(const QString &name);
 
-// "FILE: line 3, column 5: expected ...", and below it what stands there, to stderr; the exit code
-// for it. `commandName` for a pointer to its help when the file cannot be read.
+// Prints "FILE: line 3, column 5: expected ..." and the offending text to stderr, and returns the
+// exit code. If the file cannot be read, points to the help of `commandName`.
 int complainAbout(const QString &name, const Core::Error &error, const char *commandName);
 
-// The name as it is shown: "-" is standard input.
+// The display name; "-" is standard input.
 QString shownName(const QString &name);
 } // namespace Ctl

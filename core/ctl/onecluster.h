@@ -10,13 +10,13 @@
 
 #include <variant>
 
-// What every command that talks to a cluster begins with.
+// Common setup for the commands that connect to a cluster.
 namespace Ctl
 {
-// Whether the key has one of these SHA-256 fingerprints. If not, its own is printed.
+// Whether the key has one of these SHA-256 fingerprints. If not, prints its fingerprint.
 bool acceptsHostKey(const Core::HostKeyQuestion &question, const QStringList &fingerprints);
 
-// A script has nobody to ask, so passwords must be in the keychain. `hostKeys`: fingerprints of
+// A script cannot answer prompts, so passwords must be in the keychain. `hostKeys`: fingerprints of
 // unknown host keys to accept.
 void declineQuestions(Core::Session &session, const QStringList &hostKeys);
 
@@ -32,21 +32,21 @@ Core::Expected<Core::LoadedProfile> loadCluster(const QString &cluster);
 // The same, but prints the error and returns its exit code.
 std::variant<Core::ClusterProfile, int> profileOf(const QString &cluster, const char *commandName);
 
-// What a script that watches waits for at most. Past the slowest probe's time-out: what did not
-// answer by then is part of the observation.
+// The longest wait of a read-only command. It exceeds the slowest probe's timeout, so a probe that
+// has not replied by then is part of the result.
 constexpr std::chrono::seconds toObserve{30};
-// Before something is done: in a bad night the nodes are slow, and what they have not told yet
+// The longest wait before an action. Nodes are slow during an outage, and missing probe results
 // would block the plan.
 constexpr std::chrono::seconds toAct{120};
 
-// Opens the session, answers No to every question (a script has nobody to ask), and calls ready()
-// once: the picture is as complete as it can be. Main thread; needs its event loop.
+// Opens the session, declines every prompt (a script cannot answer), and emits ready() once, when
+// the snapshot is as complete as possible. Main thread; needs its event loop.
 class OneCluster : public QObject
 {
     Q_OBJECT
 public:
-    // fencePaths: they are tried first; the third verdict needs them.
-    // hostKeys: fingerprints of unknown host keys to accept.
+    // `fencePaths`: test them first, because the third verdict needs them. `hostKeys`: fingerprints
+    // of unknown host keys to accept.
     explicit OneCluster(const Core::ClusterProfile &profile,
                         std::chrono::seconds longestWait = toObserve, bool fencePaths = false,
                         const QStringList &hostKeys = {});
@@ -57,15 +57,15 @@ signals:
 
 private:
     void look();
-    bool complete(); // asks for what is missing
+    bool complete(); // requests the missing data
     bool awaitsDoubt();
 
     Core::Session m_session;
     const std::chrono::seconds m_longestWait;
     const bool m_fencePaths;
-    bool m_trying = false; // the fence paths
+    bool m_trying = false; // testing the fence paths
     QTimer m_timer;
     QElapsedTimer m_clock;
-    QElapsedTimer m_inDoubt; // since a guest was first seen that may run twice
+    QElapsedTimer m_inDoubt; // since a guest was first suspected of running twice
 };
 } // namespace Ctl

@@ -38,7 +38,7 @@ QByteArray lanConfiguration(int port, const QByteArray &chassis)
         + "user 4 true \"reader\" \"" + IpmiSim::password + "\" user 10 none md5\n";
 }
 
-// Starts nothing itself: its own time is part of every answer.
+// Starts no other process, because its run time delays every reply.
 QByteArray chassisProgram()
 {
     return "#!/bin/sh\n"
@@ -52,8 +52,8 @@ QByteArray chassisProgram()
            "exit 0\n";
 }
 
-// ipmi_lan(5): what startcmd names runs as a machine would, and its life is the power state. It
-// ends with the simulator, however that ends.
+// ipmi_lan(5): the startcmd process represents the machine, and the power is on while it runs. It
+// exits with the simulator, however that ends.
 QByteArray machineProgram()
 {
     return "#!/bin/sh\nexec tail -f --pid=$PPID /dev/null\n";
@@ -122,8 +122,8 @@ bool IpmiSim::writeFiles()
         && QFile::setPermissions(program, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
 }
 
-// A port found free may be taken before the simulator has it, hence more than one try; started
-// again, it keeps its port.
+// Retries, because a free port may be taken before the simulator binds it. A restarted simulator
+// keeps its port.
 bool IpmiSim::start()
 {
     for (int attempt = 0; attempt < 3; ++attempt) {

@@ -10,29 +10,29 @@
 #include <QTest>
 #include <QUdpSocket>
 
-// A real ipmi_sim on a loopback port of its own, in a folder of its own, with three users: "admin",
-// "oper" and "reader" at the privileges their names say, all with the password below.
+// A real ipmi_sim with its own loopback port and folder, and three users: "admin", "oper" and
+// "reader", with the matching privileges and the password below.
 class IpmiSim
 {
 public:
     static constexpr const char *password = "s3cret-pass";
     enum class Chassis {
-        Program, // keeps the power in a file and writes every order down; started for each question
-        Process // a process of the simulator's: on while it runs; a question starts nothing
+        Program, // stores the power state in a file and logs each command; started per request
+        Process // the power is on while a child process runs; requests start nothing
     };
 
     explicit IpmiSim(Chassis chassis = Chassis::Program) : m_chassis(chassis) { }
     ~IpmiSim() { stop(); }
-    bool start(); // false with a line on stderr when it does not answer in time
+    bool start(); // on a timeout, prints to stderr and returns false
     void stop();
-    void freeze(); // takes datagrams and does nothing, as a BMC that hangs
+    void freeze(); // ignores datagrams, like a hung BMC
     void thaw();
 
-    void breakChassis(bool broken); // the BMC answers, but cannot reach the machine's power
+    void breakChassis(bool broken); // the BMC replies, but cannot control the power
 
     Core::BmcAddress address(const QString &user) const;
-    QStringList orders() const; // "power 0", "reset 1", ... in the order they came
-    int sessions() const; // as ipmitool counts them, without its own; -1: it could not ask
+    QStringList orders() const; // "power 0", "reset 1", ... in the order received
+    int sessions() const; // ipmitool's count, without its own session; -1 on failure
 
 private:
     bool writeFiles();
@@ -46,14 +46,14 @@ private:
 
 int freeUdpPort();
 
-// A socket that asks no proxy: Qt would start a thread in a proxy library to find that out.
+// A socket without proxy lookup, for which Qt would start a thread in a proxy library.
 class LoopbackSocket : public QUdpSocket
 {
 public:
     LoopbackSocket() { setProxy(QNetworkProxy::NoProxy); }
 };
 
-// The one result of a call, waited for in the event loop; fails the test after half a minute.
+// Waits in the event loop for the result of a call; fails the test after 30 s.
 template <typename T> Core::Expected<T> settled(const QFuture<Core::Expected<T>> &future)
 {
     if (!QTest::qWaitFor([&future] { return future.isFinished(); }, 30'000))

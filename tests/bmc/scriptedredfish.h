@@ -55,6 +55,6 @@ private:
     QByteArray m_token = "token";
 };
 
-// Runs the scripts on this machine, as a node would, and notes them.
+// Runs the scripts on this machine, as a node would, and records them.
 Core::NodeScriptRunner localRunner(QByteArrayList *scripts = nullptr);
 } // namespace Testing

@@ -18,8 +18,8 @@ bool isRmcpPlus(const QByteArray &datagram, quint8 type)
         && quint8(datagram.at(payloadType)) == type;
 }
 
-// Get Channel Authentication Capabilities, in IPMI 1.5 framing without a code: command at 19, then
-// data (in an answer the completion code first) and a checksum over what stands from 17 on.
+// Get Channel Authentication Capabilities, in IPMI 1.5 framing without an authentication code:
+// command at 19, then data (completion code first in a reply) and a checksum from offset 17.
 bool isCapabilities(const QByteArray &datagram)
 {
     return datagram.size() >= 23 && datagram.at(4) == 0 && datagram.at(19) == 0x38;
@@ -102,7 +102,7 @@ void StrictBmc::toConsole(QByteArray datagram)
     m_front.writeDatagram(datagram, QHostAddress::LocalHost, m_consolePort);
 }
 
-// An answer that carries a status alone is eight bytes: tag, status, two reserved, session id.
+// A status-only reply has eight bytes: tag, status, two reserved, session ID.
 void StrictBmc::refuse(quint8 payload, quint8 tag, quint8 status)
 {
     QByteArray datagram = QByteArray::fromHex("0600ff0706");

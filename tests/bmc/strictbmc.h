@@ -4,8 +4,8 @@
 
 #include "tests/bmc/ipmisim.h"
 
-// Stands before an ipmi_sim and refuses what the simulator lets pass but other BMCs refuse. It
-// answers in the open part of the protocol alone; everything else goes through unchanged.
+// A proxy for ipmi_sim that refuses requests that the simulator accepts but other BMCs refuse. It
+// handles only the unencrypted part of the protocol, and forwards the rest unchanged.
 class StrictBmc
 {
 public:
@@ -13,7 +13,7 @@ public:
         Operator, // RAKP status 0Dh for a session at OPERATOR: the user has USER only
         OperatorOnChannel, // capabilities at OPERATOR: the channel is limited to USER
         Suite3, // Open Session status 11h: only suite 17 is allowed
-        Version2, // capabilities of a BMC that knows IPMI 1.5 only
+        Version2, // capabilities of a BMC that supports only IPMI 1.5
         Sessions, // Open Session status 01h: every slot taken
     };
     StrictBmc(Refuses what, const Core::BmcAddress &simulator);
@@ -29,6 +29,6 @@ private:
     LoopbackSocket m_front;
     LoopbackSocket m_back;
     quint16 m_consolePort = 0;
-    bool m_askedAtOperator = false; // by the last request for capabilities
-    QByteArray m_consoleSession; // its id, as the open session request names it
+    bool m_askedAtOperator = false; // in the last capabilities request
+    QByteArray m_consoleSession; // its ID from the Open Session request
 };

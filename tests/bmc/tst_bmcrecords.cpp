@@ -9,7 +9,7 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-// Sensors and event log of a real simulator, over a real session of a mere reader.
+// Reads the sensors and event log of a real simulator, in a read-only user's session.
 class TstBmcRecords : public QObject
 {
     Q_OBJECT

@@ -31,7 +31,7 @@ private slots:
     void whatIsAlreadySoIsAccepted();
 };
 
-// Bit 0 of the first byte after the completion code; the others tell of faults and policy.
+// Bit 0 of the first byte after the completion code; the others report faults and policy.
 void TstChassis::powerIsTheLowestBit()
 {
     QCOMPARE(powerFrom(answer("00010000"), bmc).value(), PowerState::On);

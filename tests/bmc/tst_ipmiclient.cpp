@@ -66,7 +66,7 @@ private:
     }
     IpmiLoop m_loop;
     IpmiSim m_sim;
-    qsizetype m_before = 0; // orders of earlier tests
+    qsizetype m_before = 0; // commands from earlier tests
     QStringList newOrders() const { return m_sim.orders().mid(m_before); }
 };
 
@@ -94,7 +94,7 @@ void TstIpmiClient::switchesTheMachineOffAndOn()
     const auto bmc = client(oper);
     QVERIFY(settled(bmc->setPower(PowerState::Off)));
     QCOMPARE(settled(bmc->power()).value_or(PowerState::Unknown), PowerState::Off);
-    QVERIFY(settled(bmc->setPower(PowerState::Off))); // off when off is accepted
+    QVERIFY(settled(bmc->setPower(PowerState::Off))); // off as soon as it is accepted
     QVERIFY(settled(bmc->setPower(PowerState::On)));
     QCOMPARE(settled(bmc->power()).value_or(PowerState::Unknown), PowerState::On);
     QCOMPARE(newOrders(),
@@ -254,7 +254,7 @@ void TstIpmiClient::silenceIsUnreachableWithoutTheLibrarysPatience()
     QCOMPARE(state.error().kind, ErrorKind::Unreachable);
     QVERIFY(!byTheLibrary.isFinished());
     QVERIFY(silent.hasPendingDatagrams());
-    // A power command that never left is plainly unreachable too, not an unknown outcome.
+    // A power command that was never sent also fails as unreachable, not as an unknown outcome.
     const auto answer = settled(bmc.setPower(PowerState::Off));
     QVERIFY(!answer);
     QCOMPARE(answer.error().kind, ErrorKind::Unreachable);
@@ -391,7 +391,7 @@ void TstIpmiClient::neverSendsAPowerCommandTwice()
     m_sim.freeze();
     const auto answer = settled(bmc->setPower(PowerState::Off));
     QVERIFY(!answer);
-    QCOMPARE(answer.error().kind, ErrorKind::Timeout); // not known, and said so
+    QCOMPARE(answer.error().kind, ErrorKind::Timeout); // the outcome is unknown
     m_sim.thaw();
     QCOMPARE(settled(bmc->power()).value_or(PowerState::Unknown), PowerState::Off);
     QCOMPARE(newOrders(), QStringList({QStringLiteral("power 1"), QStringLiteral("power 0")}));

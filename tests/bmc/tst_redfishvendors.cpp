@@ -31,8 +31,8 @@ struct Vendor {
     int habits;
 };
 
-// The first four lists of reset types are those of the captures in bmc-toolbox's redfish-mocks and
-// bmclib. Each row has all the habits that have been reported for that family.
+// The first four lists of reset types come from the captures in bmc-toolbox's redfish-mocks and
+// bmclib. Each row has all the quirks that have been reported for that family.
 constexpr Vendor vendors[]{
     {"iLO", "1", "On ForceOff ForceRestart Nmi PushPowerButton",
      FinalSlash | BusyAfterCommand | RefusesCurrentState},

@@ -109,7 +109,7 @@ struct Delivery {
 };
 } // namespace
 
-// What arrives at servers that defer or refuse.
+// Delivery to servers that defer or refuse messages.
 class TstDelivery : public QObject
 {
     Q_OBJECT

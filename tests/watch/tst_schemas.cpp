@@ -63,7 +63,7 @@ QStringList listedIn(const QString &text)
 }
 } // namespace
 
-// The schemas and the reference pages must agree with what the readers say that they accept.
+// The schemas and the reference pages must match the keys and values that the parsers list.
 class TstSchemas : public QObject
 {
     Q_OBJECT

@@ -6,7 +6,7 @@
 
 namespace Testing
 {
-// What a compromised node could put in a name or a log line.
+// Text that a compromised node could put in a name or a log line.
 inline const QString hostileText = QStringLiteral(
     "a\"}\\ <!channel> & {{topic}} $(touch x) é\r\nBcc: other@example.org\r\n.\r\n");
 

@@ -131,7 +131,7 @@ int runAdd(const CommandLine &line)
     if (const Expected<void> saved = saveProfile(profile, profilePath(name)); !saved)
         return ended(BadInput, saved.error().what);
     sayLine(Message::tr("Cluster %1 was saved to %2", {name, profilePath(name)}));
-    // Discovery logs in to the given addresses only. The cluster is added whatever the others say.
+    // Discovery logs in to the given addresses only. The cluster is added even if the others fail.
     if (!hostKeys.isEmpty() && profile.machines.size() > rest.size())
         trustMachines(profile, hostKeys);
     return Done;

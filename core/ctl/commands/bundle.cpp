@@ -27,7 +27,7 @@ int saved(const Expected<void> &result, const QString &file)
     return NotWell;
 }
 
-// A machine that cannot be asked is part of what the bundle tells, so that it fails for none.
+// An unreachable machine is recorded in the bundle, and does not make the command fail.
 int runBundle(const CommandLine &line)
 {
     const QStringList &arguments = line.operands();

@@ -21,8 +21,8 @@ namespace
 {
 using namespace Core;
 
-// What the nodes hold at this moment is what the change began from: a version that somebody else
-// took meanwhile is refused by its number.
+// The nodes' current file is the base of the change. A version that another user has committed
+// meanwhile is detected by its number, and the change is refused.
 QByteArray committedIn(const ClusterSnapshot &snapshot)
 {
     for (const Machine &machine : snapshot.machines) {
@@ -40,7 +40,7 @@ ActivationRequest activationFor(const ClusterProfile &profile)
     return userReq;
 }
 
-// The first picture is what the change began from.
+// The first snapshot is the base of the change.
 MakePlanner activating(ActivationRequest userReq)
 {
     return [userReq](Session &session) mutable -> std::variant<Planner, int> {
@@ -50,8 +50,8 @@ MakePlanner activating(ActivationRequest userReq)
     };
 }
 
-// What is kept under that name, as the next version: with the passwords that the nodes have now.
-// The exit code when there is none, said why.
+// The stored version `name` as the next version, with the nodes' current passwords. If there is
+// none, prints the reason and returns the exit code.
 std::variant<QByteArray, int> restored(Session &session, const QString &name)
 {
     const Expected<ConfVersions> versions = session.confHistory().versions().result();
@@ -76,11 +76,11 @@ std::variant<QByteArray, int> restored(Session &session, const QString &name)
                                        : std::variant<QByteArray, int>(int(NotAllowed));
 }
 
-// What stands behind the options of what changes something.
+// The operands of a subcommand that changes the configuration.
 struct ConfCall {
     ClusterProfile profile;
-    QString second; // behind CLUSTER
-    QByteArray text; // of the file, where that is one
+    QString second; // after CLUSTER
+    QByteArray text; // the contents, if `second` is a file
 };
 
 MakePlanner activation(const ConfCall &call)
@@ -115,7 +115,7 @@ MakePlanner rescue(const ConfCall &call)
     };
 }
 
-// What Windows saved in UTF-16 would be committed and then reach no node: pmxcfs reads UTF-8.
+// A file saved as UTF-16 on Windows would be committed but reach no node: pmxcfs reads UTF-8.
 QByteArray inLettersOfTheNodes(const QByteArray &bytes)
 {
     const auto wide = wideEncoding(bytes);

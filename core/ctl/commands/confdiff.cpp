@@ -16,7 +16,7 @@ namespace
 {
 using namespace Core;
 
-// The other one of what both texts show and how their lines differ.
+// The displayed form of both texts, and their line differences.
 struct Comparison {
     const QString before;
     const QString after;
@@ -43,7 +43,7 @@ void sayHunk(const Comparison &diff, const LineHunk &hunk)
         say(u'+' + diff.shownAfter.line(hunk.after + i) + u'\n');
 }
 
-// Neighbours whose context would overlap are one block, as diff -u has it.
+// Changes whose context would overlap form one block, as in diff -u.
 void sayBlock(const Comparison &diff, qsizetype first, qsizetype last)
 {
     const LineHunk &head = diff.hunks.at(first);
@@ -149,7 +149,7 @@ void writeDocument(const Comparison &diff, const ConfSide &before, const ConfSid
                  {"hunks",
                   listOf(diff.hunks,
                          [&](JsonWriter &to, const LineHunk &hunk) { writeHunk(to, diff, hunk); })},
-                 // null: one of both is not well-formed
+                 // null if either is not well-formed
                  {"meaning", orNullList(changes, writeChange)}});
     writeTo(stdout, json.document());
 }

@@ -4,19 +4,19 @@
 
 #include "core/clusterconf/document.h"
 
-// What `conf diff` compares.
+// The comparison behind `conf diff`.
 namespace Ctl
 {
 struct ConfSide {
-    QString name; // as it was given
+    QString name; // as typed
     QByteArray bytes;
     Core::Expected<Core::Document> document;
-    QString text() const; // also of one that is not well-formed
+    QString text() const; // even if it is not well-formed
 };
 ConfSide confSide(const QString &name, const QByteArray &bytes);
 
-// Prints what differs by line and by meaning, passwords masked. The exit code: BadInput, and the
-// reason to stderr, when one of both is not well-formed (their lines were compared).
+// Prints the line and semantic differences, with passwords masked. If either side is not
+// well-formed, compares only the lines, prints the reason to stderr and returns BadInput.
 int compareSides(const ConfSide &before, const ConfSide &after, bool json);
 
 int diffConf(const QStringList &names, bool json); // the operands after "conf diff"

@@ -156,10 +156,10 @@ int historyOfConf(const CommandLine &line)
     if (offline)
         return printOut(known.name, json,
                         ConfHistory(confHistoryPath(known.name)).versions().result());
-    // The cluster is looked at first, so that what lies there now is in the list.
+    // Poll the cluster first, so that its current files are in the list.
     OneCluster cluster(known);
     QObject::connect(&cluster, &OneCluster::ready, &cluster, [&] {
-        // Behind everything that was seen: the calls are answered in their order.
+        // Calls are handled in order, so this includes every version seen.
         int code = printOut(known.name, json, cluster.session().confHistory().versions().result());
         if (code == Done && cluster.session().conf().texts().isEmpty()) {
             complain(Message::tr(

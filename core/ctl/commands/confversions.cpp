@@ -17,7 +17,8 @@ namespace
 {
 using namespace Core;
 
-// "12" and "@5" are kept, "committed" and "node2:local" lie on a node, anything else is a file.
+// "12" and "@5" are stored versions, "committed" and "node2:local" are on a node, and anything else
+// is a file.
 struct Name {
     explicit Name(const QString &given) : text(given)
     {
@@ -32,12 +33,12 @@ struct Name {
     }
     QString text;
     std::optional<ConfPlace> place;
-    NodeName node; // empty: of any
+    NodeName node; // empty: any node
     bool kept = false;
 };
 
-// The bytes under a name; the exit code when there are none, said why. Without a session nothing on
-// a node is asked for.
+// The contents for `name`. If there are none, prints the reason and returns the exit code. Without
+// a session, the nodes are not queried.
 std::variant<QByteArray, int> bytesOf(const Name &name, const ConfVersions &versions,
                                       ConfHistory &history, Session *session)
 {
@@ -71,7 +72,7 @@ int compare(const QList<Name> &names, ConfHistory &history, Session *session, bo
     const Expected<ConfVersions> versions = history.versions().result();
     if (!versions)
         return ended(NotWell, versions.error().what);
-    // A version that is kept has no password any more: then the other one's is no difference.
+    // Stored versions have no passwords, so the other side's must not count as a difference.
     const bool masked = names[0].kept || names[1].kept;
     QList<ConfSide> sides;
     for (const Name &name : names) {

@@ -6,6 +6,6 @@
 
 namespace Ctl
 {
-// Of versions that are kept and those on the nodes of a cluster now.
+// Compares stored versions, or the files currently on a cluster's nodes.
 int diffVersions(const QString &cluster, const QString &before, const QString &after, bool json);
 } // namespace Ctl

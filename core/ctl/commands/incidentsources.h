@@ -8,7 +8,7 @@
 // has reported any failure.
 namespace Ctl
 {
-// Polls the cluster once, and stores what it and the nodes' logs show.
+// Polls the cluster once, and stores the incidents found in its state and the nodes' logs.
 int readIncidentsFromCluster(const Core::ClusterProfile &profile);
 // One complete exchange with the profile's watcher. `hostKeys`: fingerprints to accept.
 int exchangeWithWatcher(const Core::ClusterProfile &profile, const QStringList &hostKeys = {});

@@ -22,7 +22,7 @@ struct Found {
     JournalCheck check;
 };
 
-// All of it is read; no machine is asked.
+// Reads the whole audit log, without contacting any machine.
 Expected<Found> lookedUp(const QString &cluster)
 {
     Journal journal(journalPath());

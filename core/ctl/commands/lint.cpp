@@ -39,7 +39,6 @@ struct LintRequest {
     LintContext context;
 };
 
-// The exit code when the value is wrong.
 // Returns the exit code if the arguments are wrong.
 std::optional<int> readLintRequest(const CommandLine &line, LintRequest &request)
 {
@@ -65,7 +64,7 @@ std::optional<int> readLintRequest(const CommandLine &line, LintRequest &request
     return std::nullopt;
 }
 
-// What stops an activation is an error for a script.
+// A finding that blocks an activation is an error for scripts.
 const char *wordOf(const Finding &finding)
 {
     return word(finding.severity == Severity::Blocker ? Severity::Error : finding.severity);
@@ -100,7 +99,7 @@ void writeTiming(JsonWriter &json, const QuorumTiming &timing)
                  {"carefulTokenMs", timing.carefulToken()}});
 }
 
-// `xml`: else there is no schema to be valid for.
+// `xml`: false if there is no schema to validate against.
 QByteArray document(const LintResult &result, bool xml)
 {
     JsonWriter json;
@@ -144,7 +143,7 @@ void sayText(const QString &file, const LintResult &result)
         + u'\n');
 }
 
-// For a text that is no attempt at either file, such as a DRBD resource.
+// For a text that resembles neither file, such as a DRBD resource.
 void nameExpectedFiles(Finding &finding)
 {
     finding.text = Message::tr("this is neither a cluster.conf (XML) nor a corosync.conf");

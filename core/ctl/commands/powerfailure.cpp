@@ -95,7 +95,7 @@ int shutDown(const PowerFailure &failure)
     const Planner timers
         = [deadline](const ClusterSnapshot &now) { return planShutdownTimers(now, deadline); };
     PlanResult scheduled = runPlanner(failure, timers, deadline.halt, LockUse::Bypass);
-    // A node that comes or goes at this moment outdates the plan.
+    // A node that connects or disconnects at this moment invalidates the plan.
     if (scheduled.exitCode == NotAllowed && !failure.options.plan)
         scheduled = runPlanner(failure, timers, deadline.halt, LockUse::Bypass);
     if (scheduled.exitCode == Interrupted)

@@ -24,7 +24,7 @@ struct PowerView {
     QDateTime at; // UTC
 };
 
-// One question by every way, over the time of one call. Main thread.
+// Queries the power state over every route, for one invocation. Main thread.
 class PowerQuestion : public QObject
 {
 public:
@@ -121,9 +121,9 @@ private:
 };
 } // namespace
 
-// Asks the BMC by this computer's own session and by ipmitool on every other node, and says what
-// each was told. The exit code: 0 when those who were answered agree, 1 when they do not, 69 (77
-// when the login was refused) when nobody was.
+// Queries the BMC from this computer and with ipmitool on every other node, and prints each reply.
+// Returns 0 if the replies agree, 1 if they differ, and 69 if there are none (77 if the login was
+// refused).
 int printPowerStatus(const QString &cluster, const NodeName &node, bool json)
 {
     const std::variant<ClusterProfile, int> profile = profileOf(cluster, "power");

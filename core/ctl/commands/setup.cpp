@@ -120,7 +120,7 @@ struct SetupCall {
             withoutBmcs(profile), wanted, [&planner](Session &) { return planner; }, "setup");
     }
 
-    // A plan that leaves its stage as it was is not run again: it might be a fence test.
+    // A plan that leaves its stage unchanged is not run again: it might be a fence test.
     int apply() const
     {
         std::optional<Message> previous;

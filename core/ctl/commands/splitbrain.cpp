@@ -155,7 +155,7 @@ MakePlanner plannerOf(const SplitBrainOptions &options, const ResourceName &reso
     return [planner](Session &) { return planner; };
 }
 
-// Nodes that may have DRBD, and whose state of it is unknown.
+// Nodes that may have DRBD, and whose DRBD state is unknown.
 QStringList unreadNodes(const ClusterSnapshot &snapshot)
 {
     QStringList names;

@@ -35,8 +35,8 @@ bool isConnected(const Machine &machine)
     return machine.contact.state == ContactState::Connected;
 }
 
-// What is known to be wrong counts more than who could not be asked; a cluster of which somebody
-// could not be asked is not healthy either.
+// A known problem takes precedence over an unreachable machine. A cluster with an unreachable
+// machine is not healthy either.
 ExitCode exitCodeOf(const ClusterSnapshot &snapshot)
 {
     const Health health = healthOf(snapshot);
@@ -56,7 +56,7 @@ ExitCode exitCodeOf(const ClusterSnapshot &snapshot)
     return good ? Done : NotWell;
 }
 
-// The cluster over the time of one call. Main thread.
+// Monitors the cluster for one invocation. Main thread.
 class Observation : public QObject
 {
 public:
@@ -104,7 +104,7 @@ private:
         const QByteArray text = statusDocument(store, listedProblems(m_cluster.session()),
                                                QDateTime::currentDateTimeUtc(), layout);
         Core::writeTo(stdout, text);
-        std::fflush(stdout); // who watches wants the line now
+        std::fflush(stdout); // show each line immediately
     }
 
     const bool m_json;

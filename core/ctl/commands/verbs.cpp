@@ -153,7 +153,7 @@ int runDrbd(const CommandLine &line)
         const bool rated = words.size() == 5 && kind == VerbKind::SetRate;
         if ((words.size() != 4 && !rated) || !kind)
             return Message::tr("expected CLUSTER, ACTION, RESOURCE and NODE");
-        const int kib = rated ? words.at(4).toInt() : 0; // a second, as DRBD counts them
+        const int kib = rated ? words.at(4).toInt() : 0; // per second, in DRBD's unit
         if (rated && kib <= 0)
             return Message::tr("“%1” is not a valid rate in KiB/s", {words.at(4)});
         return Verb{.kind = *kind,

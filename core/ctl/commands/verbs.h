@@ -4,7 +4,7 @@
 
 #include "core/ctl/commandline.h"
 
-// The commands whose operands name one verb.
+// The commands whose operands specify a single action.
 namespace Ctl
 {
 inline constexpr Option acknowledgeFenceOption{

@@ -140,11 +140,10 @@ void writeEffect(JsonWriter &json, const StepEffect &effect)
 
 void writeOutcome(JsonWriter &json, const Outcome &outcome)
 {
-    json.object(
-        {{"result", scriptWord(resultWords, outcome.kind)},
-         {"message", orNull(rendered(outcome.result))}, // what came of it, if more than that
-         {"step", outcome.step < 0 ? std::nullopt : std::optional(outcome.step + 1)},
-         {"error", orNull(outcome.error, writeError)}});
+    json.object({{"result", scriptWord(resultWords, outcome.kind)},
+                 {"message", orNull(rendered(outcome.result))}, // details of the result, if any
+                 {"step", outcome.step < 0 ? std::nullopt : std::optional(outcome.step + 1)},
+                 {"error", orNull(outcome.error, writeError)}});
 }
 
 QByteArray planDocument(const QString &cluster, const ActionPlan &plan, const EndState &end)

@@ -7,13 +7,12 @@
 #include "core/plan/plan.h"
 #include "core/store/outcome.h"
 
-// Plans and what became of them. The keys are a public interface, see binomectl(1): add, never
-// rename.
+// Plans and their outcomes. The keys are a public interface, see binomectl(1): add, never rename.
 namespace Ctl
 {
 QByteArray planDocument(const QString &cluster, const Core::ActionPlan &plan,
                         const Core::EndState &end);
-// notes: found on the way.
+// `notes`: the findings made while the action ran.
 QByteArray actionDocument(const QString &cluster, const Core::ActionPlan &plan,
                           const Core::EndState &end, const QStringList &notes,
                           const Core::Outcome &outcome);

@@ -34,7 +34,7 @@ namespace Ctl
 {
 namespace
 {
-// cluster.conf is judged as it is: what it was copied with would stop cman too.
+// cluster.conf is parsed without cleanup, because copy artifacts would stop cman too.
 constexpr const Core::PastedFormat *asItIs = nullptr;
 
 Core::Expected<CorosyncConf> corosyncConf(QByteArrayView text)
@@ -78,7 +78,7 @@ constexpr Format format(const char *name, const char *source = nullptr)
     return {name, json<parse, how>, check<parse, how>, source};
 }
 
-// Those of binomectl's contract first, then what else the probes ask.
+// The formats of binomectl's public interface first, then the other probe outputs.
 constexpr std::array all{
     format<Core::parseProcDrbd, &Core::Pasted::procDrbd>("proc-drbd", "cat /proc/drbd"),
     format<Core::parseClustat, &Core::Pasted::clustat>("clustat", "clustat"),

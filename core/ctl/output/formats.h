@@ -11,12 +11,12 @@
 
 namespace Ctl
 {
-// One FORMAT of `binomectl parse`: a reader of core/parse or core/clusterconf with the words that
-// write its result. The golden and mutation tests go through this table too.
+// One FORMAT of `binomectl parse`: a parser from core/parse or core/clusterconf, and the JSON
+// writer for its result. The golden and mutation tests use this table too.
 struct Format {
     const char *name; // "proc-drbd"
     Core::Expected<QByteArray> (*json)(const char *name, QByteArrayView text); // one document
-    std::optional<Core::Error> (*check)(QByteArrayView text); // reads, writes nothing
+    std::optional<Core::Error> (*check)(QByteArrayView text); // parses without output
     const char *source = nullptr; // the command that prints it; null: see the manual page
 };
 std::span<const Format> formats(); // in the order of the manual

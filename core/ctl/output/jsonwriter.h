@@ -15,9 +15,9 @@
 
 namespace Ctl
 {
-// One JSON document written in the order of the calls, unlike QJsonObject's alphabetical one, and
-// without building it in memory first: people read it, tests compare it. An unknown fact is null:
-// an empty optional, a time that is none, an empty string given to orNull().
+// Writes a JSON document in call order (QJsonObject sorts its keys) without building a tree first,
+// because users read it and tests compare it. An unknown value is null: an empty optional, an
+// invalid time, or an empty string passed to orNull().
 class JsonWriter
 {
 public:
@@ -36,7 +36,7 @@ public:
     void value(quint32 number) { value(qint64(number)); }
     void value(qint64 number) { raw(QByteArray::number(number)); }
     void value(quint64 number) { raw(QByteArray::number(number)); }
-    void value(double number); // the shortest text that gives it back; null when not finite
+    void value(double number); // the shortest round-trip text; null if not finite
     void value(const QString &text);
     void value(QByteArrayView utf8) { value(QString::fromUtf8(utf8)); }
     void value(const char *text) { value(QByteArrayView(text)); }
@@ -51,7 +51,7 @@ public:
     {
         array(all, [](JsonWriter &json, const T &one) { json.value(one); });
     }
-    // What writes the value itself: listOf(), orNull(), a function.
+    // For a callable that writes the value itself, such as listOf() or orNull().
     template <std::invocable<JsonWriter &> Write> void value(const Write &write) { write(*this); }
     template <typename T> void value(const std::optional<T> &maybe)
     {
@@ -87,7 +87,7 @@ public:
         members(all);
         endObject();
     }
-    // An array of what `write` says of each.
+    // Writes an array, calling `write` for each element.
     template <typename List, typename Write> void array(const List &list, Write write)
     {
         beginArray();
@@ -96,13 +96,13 @@ public:
         endArray();
     }
 
-    QByteArray document() const { return m_text + '\n'; } // call it behind the last end
+    QByteArray document() const { return m_text + '\n'; } // call it after the last end
 
 private:
     void begin(char bracket);
     void end(char bracket);
     void raw(QByteArrayView text);
-    void separate(); // comma and line before the next key or element
+    void separate(); // comma and newline before the next key or element
     void breakLine();
 
     QByteArray m_text;
@@ -112,7 +112,7 @@ private:
     bool m_afterKey = false;
 };
 
-// The word of a state for scripts, by a table in the order of its enum; empty: it has none.
+// The name of a state for scripts, from a table in enum order; empty if it has none.
 template <typename State, size_t size>
 QString scriptWord(const std::array<const char *, size> &words, State state)
 {
@@ -127,7 +127,7 @@ template <typename Tag> std::optional<QString> orNull(const Core::Name<Tag> &nam
 {
     return orNull(name.text());
 }
-// What `write` says of a value that may be missing. That outlives it, as a list does listOf().
+// Writes an optional value with `write`. The value must outlive the result, as with listOf().
 template <typename T, typename Write> auto orNull(const std::optional<T> &maybe, Write write)
 {
     return [&maybe, write](JsonWriter &json) { maybe ? write(json, *maybe) : json.null(); };
@@ -141,7 +141,7 @@ auto orNullList(const std::optional<List> &list, Write write)
 {
     return orNull(list, [write](JsonWriter &json, const List &all) { json.array(all, write); });
 }
-// The same of a map: `write` is given where each entry stands, with its key() and its value.
+// The same for a map: `write` receives an iterator to each entry, with its key() and value.
 template <typename Map, typename Write> auto listOfEntries(const Map &map, Write write)
 {
     return [&map, write](JsonWriter &json) {

@@ -17,12 +17,12 @@
 // see binomectl-parse(1): add, never rename.
 namespace Ctl
 {
-// The same value as of cluster.conf, told in the words of corosync.conf.
+// The same type as for cluster.conf, written with the terms of corosync.conf.
 struct CorosyncConf {
     Core::ClusterConfig config;
 };
 
-// The words of qm and QEMU; the word of an unknown state is not known either.
+// The state names of qm and QEMU; the unknown state has none.
 inline constexpr std::array guestWords{"", "stopped", "running", "paused", "io-error"};
 
 inline std::optional<qint64> kib(const std::optional<Core::Bytes> &bytes)

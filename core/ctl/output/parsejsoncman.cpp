@@ -38,13 +38,13 @@ void writeService(JsonWriter &json, const Core::HaService &service)
                  {"flags", flags}});
 }
 
-// cman_tool's letter; a node that joins or leaves now is a member for it, or not, by the letter.
+// cman_tool's status letters. The letter decides whether a joining or leaving node is a member.
 constexpr std::array memberLetters{"", "J", "M", "L", "X", "X", "d"};
 } // namespace
 
 void write(JsonWriter &json, const Core::HaStatus &status)
 {
-    // rgmanagerAnswers: an empty list of a silent rgmanager is not "no services".
+    // rgmanagerAnswers: an empty list from an unresponsive rgmanager is not "no services".
     json.members({{"cluster", orNull(status.cluster)},
                   {"quorate", status.quorate},
                   {"nodes", listOf(status.nodes, writeClustatNode)},
@@ -111,7 +111,7 @@ void writeMethod(JsonWriter &json, const Core::FenceMethod &method)
 void writeNode(JsonWriter &json, const Core::ConfiguredNode &node, const JsonWriter::Member &more)
 {
     json.object({{"name", orNull(node.name)},
-                 {"id", node.id > 0 ? std::optional(node.id) : std::nullopt}, // 0: it gives none
+                 {"id", node.id > 0 ? std::optional(node.id) : std::nullopt}, // 0: not reported
                  {"votes", node.votes},
                  more});
 }
@@ -126,7 +126,7 @@ void writeFencedNode(JsonWriter &json, const Core::ConfiguredNode &node)
     writeNode(json, node, {"methods", listOf(node.methods, writeMethod)});
 }
 
-// Never the login's password; the reader does not keep it either.
+// Never writes the password; the parser does not keep it either.
 void writeFenceDevice(JsonWriter &json, const Core::FenceDevice &device)
 {
     json.object({{"name", orNull(device.name)},

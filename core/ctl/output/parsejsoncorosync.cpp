@@ -49,7 +49,7 @@ void writeCorosyncPeer(JsonWriter &json, const Core::CorosyncPeer &peer)
     const bool reachable
         = std::any_of(peer.links.begin(), peer.links.end(),
                       [](const Core::CorosyncLink &link) { return link.connected; });
-    json.object({{"id", peer.id > 0 ? std::optional(peer.id) : std::nullopt}, // not told by 2.4
+    json.object({{"id", peer.id > 0 ? std::optional(peer.id) : std::nullopt}, // not reported by 2.4
                  {"reachable", peer.links.isEmpty() ? std::nullopt : std::optional(reachable)},
                  {"links", listOf(peer.links, writeCorosyncLink)}});
 }
@@ -102,7 +102,7 @@ void writeFenceEvent(JsonWriter &json, const Core::FenceEvent &event)
                  {"proof", orNull(scriptWord(proofWords, event.proof))},
                  {"origin", orNull(event.origin)},
                  {"delegate",
-                  orNull( // in Pacemaker's own words
+                  orNull( // Pacemaker's own term
                       event.proof == Core::FenceProof::Person ? QStringLiteral("a human")
                                                               : event.delegate.text())},
                  {"completed", event.completed},

@@ -5,10 +5,10 @@
 #include "core/ctl/output/jsonwriter.h"
 #include "core/model/facts/clustersnapshot.h"
 
-// What split brains have left behind: unfinished repairs, saved copies and automatic discards.
+// Leftovers of split brains: unfinished repairs, saved copies and automatic discards.
 namespace Ctl
 {
-// Each item with the command that deals with it. Empty: there is nothing.
+// Lists each item with the command that resolves it. Empty if there are none.
 QString repairStateText(const QString &cluster, const Core::ClusterSnapshot &snapshot);
 // The members "unfinished", "copies" and "warnings" of an open object.
 void writeRepairState(JsonWriter &json, const Core::ClusterSnapshot &snapshot);

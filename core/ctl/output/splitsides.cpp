@@ -83,7 +83,7 @@ QString sidesText(const QList<SplitBrain> &all)
     for (const SplitBrain &brain : all) {
         text += QStringLiteral("%1: %2\n").arg(brain.resource.text(), rendered(brain.apart.reason));
         if (brain.apart.kind != DisconnectCause::SplitBrain)
-            continue; // then nothing was written alone, and discarding is no answer
+            continue; // no side has writes of its own, so discarding does not help
         for (const SplitSide &side : brain.sides)
             text += sideText(side);
         if (brain.proposed)

@@ -4,7 +4,7 @@
 
 #include "core/action/splitbrain/splitbrain.h"
 
-// The resources whose sides are apart, as `binomectl split-brain` tells them.
+// The diverged resources, as `binomectl split-brain` reports them.
 namespace Ctl
 {
 QString sidesText(const QList<Core::SplitBrain> &all);

@@ -43,7 +43,7 @@ void writeDrbd(JsonWriter &json, const DrbdStatus &status)
                  {"devices", listOf(status.resources, writeReplicated)}});
 }
 
-// With its fraction.
+// Keeps the fractional part.
 std::optional<double> milliseconds(const std::optional<std::chrono::microseconds> &time)
 {
     return time ? std::optional(double(time->count()) / 1000) : std::nullopt;
@@ -90,7 +90,7 @@ void writeMachine(JsonWriter &json, const Machine &machine, const SnapshotStore 
                   {"power", listOfEntries(machine.bmc, [&](JsonWriter &to, auto view) {
                        writeFact(to, view.key(), *view, store, writePower);
                    })}});
-    // What a tool of the machine said: a member a fact.
+    // Writes the result of one probe as a JSON member.
     const auto fact = [&](const char *key, const auto &readout, const auto &how) {
         json.key(key);
         writeFact(json, Observer(machine.name), readout, store, how);

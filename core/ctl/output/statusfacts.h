@@ -6,6 +6,6 @@
 
 namespace Ctl
 {
-// What one machine says, a member a fact.
+// Writes the probe results of one machine, one JSON member per fact.
 void writeMachine(JsonWriter &json, const Core::Machine &machine, const Core::SnapshotStore &store);
 } // namespace Ctl

@@ -238,7 +238,7 @@ QByteArray statusDocument(const SnapshotStore &store, const Problems &problems, 
 {
     const ClusterSnapshot &snapshot = *store.current();
     const Health health = healthOf(snapshot, store.ages());
-    // Each is written with what the store knows beside it.
+    // Passes the store to each writer, for the additional data that it holds.
     const auto withStore = [&store](auto write) {
         return [&store, write](JsonWriter &to, const auto &one) { write(to, one, store); };
     };

@@ -91,7 +91,7 @@ QStringList machineRow(const Machine &machine, const ClusterSnapshot &snapshot)
             quorumText(machine), contact};
 }
 
-// What each failure would do; of those that would not go well, step by step.
+// The prediction for each failure, with the steps of those that would not end well.
 QString failuresText(const Health &health, const ClusterSnapshot &snapshot)
 {
     QList<QStringList> rows;

@@ -6,8 +6,8 @@
 
 namespace Ctl
 {
-// The same for people: what happens, the three verdicts with their reasons, a line a machine, the
-// findings. In the language of the program.
+// The status as translated text: the current activity, the three verdicts with their reasons, one
+// line per machine, and the findings.
 QString statusText(const Core::SnapshotStore &store, const QDateTime &at);
 QString powerText(Core::PowerState state); // "power on"
 } // namespace Ctl

@@ -14,7 +14,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// One start of the program, as far as it asks for its place.
+// One launch of the program, up to its single-instance check.
 struct Start {
     explicit Start(const QString &folder, const QString &profile = {},
                    std::chrono::milliseconds patience = 30s)
@@ -93,7 +93,7 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(start.alone.size(), 1, 30'000);
     }
 
-    // As on a medium that cannot be written, where no lock can lie; also for root.
+    // Simulates a read-only medium, where no lock file can be created, even by root.
     void anUnwritableFolderDoesNotPreventStartup()
     {
         QFile file(m_home->filePath(QStringLiteral("file")));

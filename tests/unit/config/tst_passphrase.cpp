@@ -26,7 +26,7 @@ void TstPassphrase::onlyTheSamePassphraseMatches()
     QVERIFY(!matchesPassphraseHash(seal, u"trois chenes, ete"_s));
     QVERIFY(!matchesPassphraseHash(seal, QString()));
     QVERIFY(!seal.contains(word));
-    QVERIFY(seal != hashedPassphrase(word)); // a salt of its own
+    QVERIFY(seal != hashedPassphrase(word)); // each hash has its own salt
 }
 
 // By Python: hashlib.pbkdf2_hmac("sha512", b"oak", b"salt", 2, 32)

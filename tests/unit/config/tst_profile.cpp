@@ -47,7 +47,7 @@ void TstProfile::absentKeysHaveDefaults()
     expected.address = QStringLiteral("127.0.0.1");
     QCOMPARE(read->machines, QList<ProfileMachine>{expected});
     QVERIFY(read->ipmiFromWorkstation);
-    QCOMPARE(read->role, UserRole::Viewer); // until somebody chooses
+    QCOMPARE(read->role, UserRole::Viewer); // the default
 }
 
 void TstProfile::keepsKeysOfANewerRelease()
@@ -109,7 +109,7 @@ void TstProfile::namesTheWrongKey_data()
     wrongTop("machines", QJsonObject());
     wrongTop("ipmiFromWorkstation", QStringLiteral("yes"));
     wrongTop("role", QStringLiteral("king"));
-    wrong("name", QStringLiteral("node1")); // twice
+    wrong("name", QStringLiteral("node1")); // duplicate
     wrong("name", QStringLiteral("a b"));
     wrong("name", QStringLiteral("../node"));
     wrong("name", QStringLiteral("-node"));
@@ -134,7 +134,7 @@ void TstProfile::namesTheWrongKey_data()
     wrong("jumpHost", QStringLiteral("node2")); // itself
     wrong("jumpHost", QStringLiteral("-oProxyCommand=reboot"));
     wrong("jumpHost", QStringLiteral("-l@gate"));
-    wrong("bmc", QStringLiteral("10.0.0.2")); // whose login?
+    wrong("bmc", QStringLiteral("10.0.0.2")); // no user name
     wrong("bmc", QStringLiteral("ADMIN@-oops"));
     wrong("legacyAlgorithms", 1);
 }
@@ -183,7 +183,7 @@ void TstProfile::acceptsEveryJumpHostForm()
     QCOMPARE(read->machines.at(1).jumpHost, jump);
 }
 
-// Any change of any byte gives a profile or an error with a sentence, and never anything else.
+// Changing any byte must yield either a profile or an error with a message.
 void TstProfile::survivesGarbage()
 {
     const QByteArray good = toJson(full());

@@ -72,7 +72,7 @@ void TstProfileFile::keepsThePreviousAsBackup()
     changed.machines.removeLast();
     QVERIFY(saveProfile(changed, path()));
     QCOMPARE(content(backup()), first);
-    QVERIFY(saveProfile(changed, path())); // nothing changed: the backup stays the one before
+    QVERIFY(saveProfile(changed, path())); // unchanged, so the backup is kept
     QCOMPARE(content(backup()), first);
 }
 
@@ -84,7 +84,7 @@ void TstProfileFile::readsTheBackupOfATruncatedFile()
         QVERIFY(put(path(), whole.left(length)));
         const auto loaded = loadProfile(path());
         QVERIFY2(loaded, qPrintable(QString::number(length)));
-        QVERIFY(loaded->trouble); // and said
+        QVERIFY(loaded->trouble); // and it is reported
         QCOMPARE(loaded->profile, full());
     }
 }
@@ -98,7 +98,7 @@ void TstProfileFile::damagedFileDoesNotReplaceTheBackup()
     changed.name = QStringLiteral("other");
     QVERIFY(saveProfile(changed, path()));
     QCOMPARE(content(backup()), whole);
-    QCOMPARE(content(path() + QStringLiteral(".damaged")), whole.left(20)); // nor is it lost
+    QCOMPARE(content(path() + QStringLiteral(".damaged")), whole.left(20)); // the file is kept
     QCOMPARE(loadProfile(path())->profile, changed);
 }
 
@@ -166,7 +166,7 @@ void TstProfileFile::fullDiskLeavesTheFileAsItWas()
     QVERIFY(!saved);
     QCOMPARE(saved.error().kind, ErrorKind::Storage);
     QCOMPARE(content(path()), before);
-    QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files).size(), 1); // nothing left lying about
+    QCOMPARE(QDir(m_folder->path()).entryList(QDir::Files).size(), 1); // no leftover files
 }
 
 void TstProfileFile::unwritableProfileFolderIsAStorageError()
@@ -184,7 +184,7 @@ void TstProfileFile::aLeftoverOfAnInterruptedWriteIsNoProfile()
     ClusterProfile profile = full();
     profile.name = name;
     QVERIFY(saveProfile(profile, file));
-    const QString leftover = file + QStringLiteral(".Ab12Cd"); // as QSaveFile calls them
+    const QString leftover = file + QStringLiteral(".Ab12Cd"); // a QSaveFile temporary name
     QVERIFY(put(leftover, "{\"formatVer"));
     const bool listed = profileFiles().contains(file);
     const bool leftoverListed = profileFiles().contains(leftover);

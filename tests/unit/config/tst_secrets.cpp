@@ -24,7 +24,7 @@ template <typename T> Expected<T> settled(const QFuture<Expected<T>> &future)
     return future.result();
 }
 
-// The environment of a machine without a desktop, while it lives.
+// Simulates the environment of a machine without a desktop, for the object's lifetime.
 class NoSessionBus
 {
 public:

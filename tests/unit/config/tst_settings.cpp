@@ -86,7 +86,7 @@ void TstSettings::defaultsWithoutFile()
     QCOMPARE(settings.value<Key::EvidenceFontSize>(), 10);
     QCOMPARE(settings.value<Key::LastCluster>(), QString());
     QVERIFY(settings.value<Key::WindowGeometry>(QStringLiteral("lab")).isEmpty());
-    QVERIFY(!QFile::exists(path())); // looking writes nothing
+    QVERIFY(!QFile::exists(path())); // reading creates no file
 }
 
 void TstSettings::remembersEveryType()
@@ -108,7 +108,7 @@ void TstSettings::remembersEveryType()
     QCOMPARE(settings.value<Key::EvidenceFontSize>(), 14);
     QCOMPARE(settings.value<Key::LastCluster>(), QStringLiteral("Grappe « Nord »"));
     QCOMPARE(settings.value<Key::WindowGeometry>(QStringLiteral("lab")), geometry);
-    QVERIFY(content().contains("\"fr\"")); // words, so that a person can read the file
+    QVERIFY(content().contains("\"fr\"")); // names keep the file readable
 }
 
 void TstSettings::keepsProfilesApart()

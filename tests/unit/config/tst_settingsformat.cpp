@@ -14,7 +14,7 @@
 using namespace Core;
 using Key = SettingKey;
 
-// Files of other releases and of other states than a person would wish.
+// Settings files from other releases, and damaged or unreadable ones.
 class TstSettingsFormat : public QObject
 {
     Q_OBJECT
@@ -36,7 +36,7 @@ private slots:
         QVERIFY(put(older));
         Settings settings(path());
         QVERIFY(!settings.trouble());
-        QVERIFY(!QFile::exists(path() + QStringLiteral(".v0"))); // looking writes nothing
+        QVERIFY(!QFile::exists(path() + QStringLiteral(".v0"))); // reading creates no file
         settings.set<Key::EvidenceFontSize>(30);
         QVERIFY(settings.save());
         QCOMPARE(content(QStringLiteral(".v0")), older);

@@ -14,7 +14,7 @@ using namespace Core;
 using namespace Ctl;
 using namespace Qt::StringLiterals;
 
-// What a script says in place of a person, and what it is told.
+// The options that replace the prompts in a script, and the resulting output.
 class TstActionOptions : public QObject
 {
     Q_OBJECT
@@ -103,7 +103,7 @@ void TstActionOptions::yesOverridesNoInterlock()
 void TstActionOptions::anOverrideIsConfirmedByItsText()
 {
     ActionOptions options = confirmed();
-    options.confirm = u"node2"_s; // the engine compares
+    options.confirm = u"node2"_s; // checked by the engine
     const Expected<Approval> approval = approvalOf(acknowledging(), options);
     QVERIFY(approval);
     QCOMPARE(approval->typed, u"node2"_s);

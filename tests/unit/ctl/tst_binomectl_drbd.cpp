@@ -17,8 +17,8 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-// binomectl drbd and split-brain: what is told of the sides, and what is refused before any machine
-// is asked.
+// binomectl drbd and split-brain: the report on both sides, and the requests that are refused
+// before any machine is contacted.
 class TstBinomectlDrbd : public QObject
 {
     Q_OBJECT

@@ -25,7 +25,7 @@ private slots:
         m_home = std::make_unique<QTemporaryDir>();
         ProfileMachine node = Sample::machine("node1");
         node.address = u"127.0.0.1"_s;
-        node.port = 1; // nobody answers
+        node.port = 1; // nothing listens here
         m_profile = m_home->filePath(u"pair.json"_s);
         QVERIFY(saveProfile({u"pair"_s, {node}, false}, m_profile));
         IncidentRecord latest = IncidentSample::nodeFailure("second", 900, 990);

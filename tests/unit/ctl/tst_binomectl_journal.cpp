@@ -15,7 +15,7 @@
 using namespace Core;
 using namespace Qt::StringLiterals;
 
-// binomectl journal, and who may conclude what was cut short.
+// binomectl journal, and which commands may close interrupted entries.
 class TstBinomectlJournal : public QObject
 {
     Q_OBJECT
@@ -33,7 +33,7 @@ private:
     };
     JournalCommandResult run(const QStringList &arguments) const;
     QString path() const { return m_home->filePath(u"binome/state/journal.db"_s); }
-    qint64 intend(const QString &cluster) const; // never concluded
+    qint64 intend(const QString &cluster) const; // the entry stays open
 
     std::unique_ptr<QTemporaryDir> m_home;
     QString m_profile;
@@ -45,7 +45,7 @@ void TstBinomectlJournal::init()
     QVERIFY(QDir(m_home->path()).mkpath(u"binome/state"_s));
     ProfileMachine node = Sample::machine("node1");
     node.address = u"127.0.0.1"_s;
-    node.port = 1; // nobody answers
+    node.port = 1; // nothing listens here
     m_profile = m_home->filePath(u"pair.json"_s);
     QVERIFY(saveProfile({u"pair"_s, {node}, false}, m_profile));
 }
@@ -116,7 +116,7 @@ void TstBinomectlJournal::aTamperedLineExitsWithOne()
     QCOMPARE(readout.json()[u"check"_s][u"firstBad"_s].toInt(), 1);
 }
 
-// The notice of it is for the person who opens the window.
+// The notice about them is meant for the user who opens the window.
 void TstBinomectlJournal::statusLeavesUnfinishedEntriesOpen()
 {
     QVERIFY(intend(u"pair"_s) > 0);

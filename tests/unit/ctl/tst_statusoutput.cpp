@@ -14,7 +14,7 @@ using namespace Core;
 using namespace Testing;
 using namespace Qt::StringLiterals;
 
-// What `binomectl status` prints of a picture.
+// The output of `binomectl status` for a snapshot.
 class TstStatusOutput : public QObject
 {
     Q_OBJECT
