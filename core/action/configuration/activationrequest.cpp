@@ -4,13 +4,22 @@
 
 #include "core/action/steps/steps.h"
 
+#include <algorithm>
+
 namespace Core
 {
-void addLint(ActionPlan &plan, const LintResult &checked)
+void addLint(ActionPlan &plan, const LintResult &checked, LintResult running)
 {
     for (Finding finding : checked.findings) {
         if (finding.severity == Severity::Note)
             continue;
+        const auto same = std::ranges::find_if(running.findings, [&finding](const Finding &old) {
+            return old.id == finding.id && old.text == finding.text;
+        });
+        if (finding.severity == Severity::Warning && same != running.findings.end()) {
+            running.findings.erase(same);
+            continue;
+        }
         if (finding.severity == Severity::Error)
             finding.severity = Severity::Blocker;
         addFinding(plan, std::move(finding));

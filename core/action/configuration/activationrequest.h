@@ -20,8 +20,8 @@ struct ActivationRequest {
 };
 
 // Adds the lint results of the new file to its plan. A file with a known error is not tried on the
-// cluster. Notes appear only in the editor.
-void addLint(ActionPlan &plan, const LintResult &checked);
+// cluster. Notes, and the warnings that the running file has too, appear only in the editor.
+void addLint(ActionPlan &plan, const LintResult &checked, LintResult running = {});
 // The highest version that any node runs or has committed; 0: none is known.
 quint32 highestVersionKnown(const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -82,7 +82,8 @@ void checkOpened(CorosyncDraft &draft)
 
 void checkText(CorosyncDraft &draft)
 {
-    addLint(draft.plan, lintCorosync(draft.userReq.text, draft.facts));
+    addLint(draft.plan, lintCorosync(draft.userReq.text, draft.facts),
+            lintCorosync(draft.userReq.running, draft.facts));
     if (!draft.writers.isEmpty() && draft.userReq.running.isEmpty())
         draft.block("conf.running",
                     Message::tr("The running corosync.conf has not been read yet. Try again"));

@@ -56,10 +56,9 @@ void checkCommitted(ConfDraft &draft)
     if (machine.configFile.value->sha256 != draft.userReq.openedSha256)
         draft.block("conf.changed",
                     Message::tr("Someone else has modified cluster.conf on %1 since you opened it",
-                                {draft.node.text()}),
-                    "formats 1.2");
+                                {draft.node.text()}));
     else if (draft.userReq.openedSha256 == sha256Of(draft.userReq.text))
-        draft.block("conf.same", Message::tr("There is nothing to change"), "formats 1.2");
+        draft.block("conf.same", Message::tr("There is nothing to change"));
 }
 
 // The new vote counts apply at once to the current members.
@@ -128,19 +127,20 @@ void warnOfMissedVersion(ActionPlan &plan, const NodeName &absent)
          Message::tr(
              "%1 is not in the quorate partition and will miss this version. It will need a second "
              "start of cman to rejoin: once it is up, run “binomectl node CLUSTER join %1”",
-             {absent.text()}),
-         "formats 1.3");
+             {absent.text()}));
 }
 
-quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot)
+quint32 checkNewConf(ActionPlan &plan, const ActivationRequest &request,
+                     const ClusterSnapshot &snapshot)
 {
+    const QByteArray &text = request.text;
     if (text.size() > largestClusterConf)
         block(plan, "conf.size",
               Message::tr("The file exceeds the pmxcfs limit of %1", {Bytes{largestClusterConf}}),
               "rule 25");
     const Expected<ClusterConfig> read = readClusterConfig(text);
     if (!read) {
-        addFinding(plan, Severity::Blocker, "conf.broken", read.error().what, "formats 1.4");
+        addFinding(plan, Severity::Blocker, "conf.broken", read.error().what);
         return 0;
     }
     const QString running = runningName(snapshot);
@@ -148,9 +148,9 @@ quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnap
         block(plan, "conf.name",
               Message::tr("The file is for cluster %1, but this is cluster %2. A running cluster "
                           "cannot be renamed",
-                          {read->name, running}),
-              "formats 1.4");
-    addLint(plan, lint(text, lintFacts(snapshot)));
+                          {read->name, running}));
+    const LintContext facts = lintFacts(snapshot);
+    addLint(plan, lint(text, facts), lint(request.running, facts));
     return read->version.value_or(0);
 }
 
@@ -162,7 +162,7 @@ ActionPlan planClusterConf(const ActivationRequest &userReq, const ClusterSnapsh
     draft.plan.confirmation.reason = true;
     chooseNode(draft);
     checkCommitted(draft);
-    const quint32 version = checkNewConf(draft.plan, userReq.text, snapshot);
+    const quint32 version = checkNewConf(draft.plan, userReq, snapshot);
     if (const Expected<ClusterConfig> next = readClusterConfig(userReq.text)) {
         draft.plan.changes.configuration = *next;
         checkQuorumStays(draft, *next);

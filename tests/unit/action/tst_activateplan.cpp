@@ -195,6 +195,7 @@ private slots:
     void higherVersionPasses();
     void blocks_data();
     void blocks();
+    void onlyNewWarningsAreListed();
     void absentNodeIsNamed();
     void immediateVoteChangesMustKeepQuorum_data();
     void immediateVoteChangesMustKeepQuorum();
@@ -243,6 +244,23 @@ void TstActivatePlan::blocks()
     QVERIFY(plan.blocked());
     QVERIFY(plan.steps.empty());
     QVERIFY2(has(plan, id), qPrintable(plan.findings.first().id));
+}
+
+void TstActivatePlan::onlyNewWarningsAreListed()
+{
+    const QByteArray risky = "<fence_daemon post_fail_delay='9'/>";
+    const auto warnings = [](const QByteArray &running, const QByteArray &text) {
+        ActivationRequest request = userReq(5, text);
+        request.running = running;
+        QStringList ids;
+        for (const Finding &finding : planActivation(request, cluster(5)).findings) {
+            if (finding.severity == Severity::Warning && finding.id.startsWith(u'C'))
+                ids << finding.id;
+        }
+        return ids;
+    };
+    QVERIFY(!warnings(conf(5), conf(6, "pve", risky)).isEmpty());
+    QCOMPARE(warnings(conf(5, "pve", risky), conf(6, "pve", risky + "<rm/>")), QStringList());
 }
 
 void TstActivatePlan::absentNodeIsNamed()
