@@ -4,7 +4,9 @@
 
 #include "core/action/safety/defaultsafestates.h"
 #include "core/action/safety/startguard.h"
+#include "core/action/steps/steps.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/model/prediction/loadedconfig.h"
 
 namespace Core
 {
@@ -100,6 +102,24 @@ void confirmStoppedServices(ActionPlan &plan, const ClusterSnapshot &snapshot)
         return;
     }
 }
+
+// This only warns, because a fence must stay possible.
+void warnOfFailedRejoin(ActionPlan &plan, const ClusterSnapshot &snapshot)
+{
+    using enum VerbKind;
+    const Verb &verb = *plan.verb;
+    if (!QList{Fence, RebootNode, ShutDownNode, PowerCycle, PowerReset, PowerSoft, LeaveCluster,
+               UpdateNodes}
+             .contains(verb.kind))
+        return;
+    for (const StartupSettings &daemon : pendingRestartsOn(verb.node, snapshot)) {
+        if (daemon.needsClusterStop)
+            warn(plan, "restart.whole",
+                 Message::tr("%1 may fail to rejoin, because this change requires a stop of the "
+                             "whole cluster: %2",
+                             {verb.node.text(), daemon.changes}));
+    }
+}
 } // namespace
 
 ActionPlan withSafeguards(ActionPlan plan, const ClusterSnapshot &snapshot)
@@ -110,6 +130,7 @@ ActionPlan withSafeguards(ActionPlan plan, const ClusterSnapshot &snapshot)
     blockSecondStarts(plan, snapshot);
     addDefaultSafeStates(plan, snapshot);
     confirmStoppedServices(plan, snapshot);
+    warnOfFailedRejoin(plan, snapshot);
     if (plan.query) {
         plan.query->complete
             = [complete = plan.query->complete, snapshot](const Expected<CommandOutput> &output) {

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/safety/safeguards.h"
 #include "core/model/prediction/loadedconfig.h"
 #include "core/stack/corosync/corosyncrestart.h"
 #include "tests/fakecluster/fakeshell.h"
@@ -125,6 +126,11 @@ private slots:
             QCOMPARE(blockersOf(node.restart()), u"restart.whole"_s);
             QCOMPARE(blockersOf(nodePlanOf(VerbKind::DrillPowerLoss, pve1, node.now())),
                      u"restart.whole"_s);
+            for (const VerbKind kind : {VerbKind::Fence, VerbKind::RebootNode}) {
+                ActionPlan plan;
+                plan.verb = Verb{.kind = kind, .node = pve1};
+                QCOMPARE(withSafeguards(plan, node.now()).findings.value(0).id, u"restart.whole"_s);
+            }
         }
     }
 
