@@ -24,6 +24,8 @@ table { border-collapse: collapse; width: 100%; table-layout: fixed; margin: 0.8
 th, td { border: 1px solid #d0d5dd; padding: 0.3em 0.6em; text-align: left; vertical-align: top; }
 th, pre { background: #f3f4f6; }
 pre { padding: 0.6em; }
+.chart, .chart td { border: 0; }
+.bar, .bar td { border: 0; margin: 0; padding: 0; }
 td code { display: block; color: #57606a; font-size: 0.85em; }
 </style>
 </head>
@@ -55,6 +57,22 @@ QString htmlCell(const Cell &cell)
     return html + u"</td>"_s;
 }
 
+// A table with widths as attributes, because QTextDocument draws that too.
+QString htmlBar(const Chart::Bar &bar)
+{
+    const auto [first, length] = barSpan(bar, 100);
+    const auto part = [](int width, quint32 colour) {
+        if (width == 0)
+            return QString();
+        return u"<td width=\"%1%\" bgcolor=\"#%2\">&#160;</td>"_s.arg(QString::number(width),
+                                                                      QString::number(colour, 16));
+    };
+    const quint32 track = fillOf(Tone::Unknown);
+    return u"<table class=\"bar\" width=\"100%\" cellspacing=\"0\"><tr>"_s + part(first, track)
+        + part(length, barColourOf(bar.tone)) + part(100 - first - length, track)
+        + u"</tr></table>"_s;
+}
+
 struct HtmlBlock {
     QString operator()(const Heading &heading) const
     {
@@ -76,15 +94,31 @@ struct HtmlBlock {
 
     QString operator()(const Code &code) const { return htmlElement(u"pre"_s, code.text); }
 
+    QString operator()(const PageBreak &) const
+    {
+        return u"<p style=\"page-break-after: always\">&#160;</p>"_s;
+    }
+
+    QString operator()(const Chart &chart) const
+    {
+        QString html
+            = u"<table class=\"chart\" width=\"100%\">\n<tr><td width=\"22%\"></td><td width=\"28%\">%1</td><td width=\"28%\" style=\"text-align: right\">%2</td><td width=\"22%\"></td></tr>\n"_s
+                  .arg(htmlText(chart.start), htmlText(chart.end));
+        for (const Chart::Bar &bar : chart.bars)
+            html += u"<tr><td>%1</td><td colspan=\"2\">%2</td><td>%3</td></tr>\n"_s.arg(
+                htmlText(bar.label), htmlBar(bar), htmlText(bar.value));
+        return html + u"</table>"_s;
+    }
+
     QString operator()(const Table &table) const
     {
         int shares = 0;
         for (const Column &column : table.columns)
             shares += column.share;
-        QString html = u"<table>\n<thead><tr>"_s;
+        QString html = u"<table width=\"100%\" cellspacing=\"0\">\n<thead><tr>"_s;
         for (const Column &column : table.columns) {
-            html += u"<th style=\"width: %1%\">%2</th>"_s.arg(
-                QString::number(100 * column.share / shares), htmlText(column.heading));
+            html += u"<th width=\"%1%\">%2</th>"_s.arg(QString::number(100 * column.share / shares),
+                                                       htmlText(column.heading));
         }
         html += u"</tr></thead>\n"_s;
         for (const QList<Cell> &row : table.rows) {

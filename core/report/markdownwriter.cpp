@@ -55,6 +55,20 @@ struct MarkdownBlock {
         return fence + u'\n' + text + u'\n' + fence;
     }
 
+    QString operator()(const PageBreak &) const { return u"---"_s; }
+
+    QString operator()(const Chart &chart) const
+    {
+        constexpr int steps = 30;
+        Table table{.columns = {{}, {chart.start + u" → "_s + chart.end}, {}}};
+        for (const Chart::Bar &bar : chart.bars) {
+            const auto [first, length] = barSpan(bar, steps);
+            const QString cells = QString(first, u'░') + QString(length, u'█');
+            table.rows << QList<Cell>{{bar.label}, {cells.leftJustified(steps, u'░')}, {bar.value}};
+        }
+        return (*this)(table);
+    }
+
     QString operator()(const Table &table) const
     {
         QStringList headings;

@@ -4,6 +4,7 @@
 
 #include "core/report/reportdocument.h"
 
+#include <algorithm>
 #include <array>
 
 namespace Core::Report
@@ -90,6 +91,15 @@ QByteArray winAnsi(const QString &text)
          printable(text).normalized(QString::NormalizationForm_C).toUcs4())
         encoded += winAnsiCharacter(character);
     return encoded;
+}
+
+bool needsOtherFont(const QString &text)
+{
+    const QList<uint> characters = text.normalized(QString::NormalizationForm_C).toUcs4();
+    return std::ranges::any_of(characters, [](char32_t character) {
+        return character > 0xff && QChar::isLetterOrNumber(character)
+            && !winAnsiExtras.contains(QString::fromUcs4(&character, 1));
+    });
 }
 
 double widthOf(QByteArrayView winAnsiText, PdfFont font)

@@ -20,6 +20,8 @@ struct PdfFont {
 // as its code point: "[U+4E2D]".
 QByteArray winAnsi(const QString &text);
 
+bool needsOtherFont(const QString &text); // winAnsi() would change one of its letters
+
 double widthOf(QByteArrayView winAnsiText, PdfFont font); // points
 
 // At least one line, in WinAnsiEncoding. A word that is longer than a line is split.

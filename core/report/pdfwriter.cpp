@@ -134,6 +134,34 @@ public:
         m_y += blockGap;
     }
 
+    void operator()(const PageBreak &) { startPage(); }
+
+    void operator()(const Chart &chart)
+    {
+        constexpr double sideWidth = 110; // for the labels, and for the values
+        constexpr int axisWidth = int(bodyWidth - 2 * sideWidth);
+        constexpr double axisStart = pageMargin + sideWidth;
+        constexpr double barHeight = 12;
+        const PdfLine end{winAnsi(chart.end), cellFont, mutedColour};
+        drawLine({winAnsi(chart.start), cellFont, mutedColour}, {axisStart, m_y});
+        drawLine(end, {axisStart + axisWidth - widthOf(end.text, cellFont), m_y});
+        m_y += barHeight + cellPadding;
+        for (const Chart::Bar &bar : chart.bars) {
+            makeRoom(barHeight);
+            const auto [first, length] = barSpan(bar, axisWidth);
+            const quint32 colour = barColourOf(bar.tone);
+            m_file.drawBox({axisStart, m_y, axisWidth, barHeight}, shadeColour, shadeColour);
+            m_file.drawBox({axisStart + first, m_y, double(length), barHeight}, colour, colour);
+            const QByteArrayList label = wrapped(bar.label, cellFont, sideWidth - 2 * blockGap);
+            drawLine(
+                {label.size() > 1 ? QByteArray(label.first() + "...") : label.first(), cellFont},
+                {pageMargin, m_y});
+            drawLine({winAnsi(bar.value), cellFont}, {axisStart + axisWidth + blockGap, m_y});
+            m_y += barHeight + cellPadding;
+        }
+        m_y += blockGap;
+    }
+
     PdfFile &numberedPages()
     {
         for (qsizetype page = 0; page < m_file.pageCount(); ++page) {

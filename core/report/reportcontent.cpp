@@ -5,6 +5,7 @@
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/replicarestarts.h"
 #include "core/report/keyfigures.h"
+#include "core/report/outagechart.h"
 #include "core/report/recommendations.h"
 #include "core/report/topologysection.h"
 
@@ -64,19 +65,27 @@ public:
     QList<Block> blocks()
     {
         addSummary();
-        addImpact();
+        addChart();
         addCause();
         addRecommendations();
+        addImpact();
+        addNotes();
+        m_blocks << PageBreak();
+        addSection(Message::tr("Appendix"));
+        addEvidence();
         addPredictions();
         addTimeline();
         addTopology();
         addCommands();
-        addNotes();
         return m_blocks;
     }
 
 private:
     void addSection(const Message &title) { m_blocks << Heading{rendered(title)}; }
+    void addSubsection(const Message &title)
+    {
+        m_blocks << Heading{rendered(title), Heading::Subsection};
+    }
     void addText(const Message &text) { m_blocks << Paragraph{rendered(text)}; }
 
     void addTable(const Table &table, const Message &whenEmpty)
@@ -141,6 +150,17 @@ private:
                                     {rendered(dataLossOf(m_incident))}}}};
     }
 
+    void addChart()
+    {
+        if (m_incident.outages.isEmpty())
+            return;
+        addSection(Message::tr("Outages"));
+        m_blocks << outageChart(m_incident, m_now);
+        if (m_incident.outages.size() > mostChartedOutages)
+            addText(Message::tr("The chart shows the %1 longest of %2 outages.",
+                                {qint64(mostChartedOutages), qint64(m_incident.outages.size())}));
+    }
+
     void addImpact()
     {
         addSection(Message::tr("Impact"));
@@ -195,8 +215,14 @@ private:
     {
         addSection(Message::tr("Likely cause"));
         addText(likelyCauseOf(m_incident));
-        if (!m_incident.causeEvidence.isEmpty())
-            m_blocks << entryTable(m_incident.causeEvidence);
+    }
+
+    void addEvidence()
+    {
+        if (m_incident.causeEvidence.isEmpty())
+            return;
+        addSubsection(Message::tr("Evidence for the cause"));
+        m_blocks << entryTable(m_incident.causeEvidence);
     }
 
     void addRecommendations()
@@ -224,7 +250,7 @@ private:
 
     void addPredictions()
     {
-        addSection(Message::tr("Predicted and measured outages"));
+        addSubsection(Message::tr("Predicted and measured outages"));
         Table table{.columns = {{rendered(Message::tr("Guest"))},
                                 {rendered(Message::tr("Predicted"))},
                                 {rendered(Message::tr("Measured"))},
@@ -242,7 +268,7 @@ private:
 
     void addTimeline()
     {
-        addSection(Message::tr("Timeline"));
+        addSubsection(Message::tr("Timeline"));
         addText(Message::tr("A measured time was observed or logged. An inferred time was derived "
                             "from other events."));
         addTable(entryTable(chronologyOf(m_incident)), Message::tr("No events were recorded."));
@@ -258,7 +284,6 @@ private:
 
     void addTopology()
     {
-        addSection(Message::tr("Topology"));
         addTopology(Message::tr("Before the incident"), m_incident.before);
         addTopology(Message::tr("During the incident"), m_incident.during);
         if (m_incident.until.isValid())
@@ -267,7 +292,7 @@ private:
 
     void addCommands()
     {
-        addSection(Message::tr("Commands run"));
+        addSubsection(Message::tr("Commands run"));
         const qsizetype before = m_blocks.size();
         for (const TimelineEntry &entry : m_incident.timeline) {
             if (entry.commands.isEmpty())

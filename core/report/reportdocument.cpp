@@ -4,6 +4,8 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace Core::Report
 {
 using namespace Qt::StringLiterals;
@@ -34,5 +36,16 @@ quint32 fillOf(Tone tone)
         break;
     }
     return 0xffffff;
+}
+
+quint32 barColourOf(Tone tone)
+{
+    return tone == Tone::Bad ? 0xc23934 : 0x8c959f;
+}
+
+std::pair<int, int> barSpan(const Chart::Bar &bar, int steps)
+{
+    const int first = std::clamp(int(bar.from * steps), 0, steps - 1);
+    return {first, std::clamp(qRound(bar.until * steps) - first, 1, steps - first)};
 }
 } // namespace Core::Report

@@ -46,7 +46,24 @@ struct Table {
     QList<QList<Cell>> rows = {}; // each has one cell per column
 };
 
-using Block = std::variant<Heading, Paragraph, Bullets, Code, Table>;
+// Periods on one time axis.
+struct Chart {
+    struct Bar {
+        QString label;
+        double from = 0; // from 0 to 1, along the axis
+        double until = 0;
+        QString value;
+        Tone tone = Tone::Neutral; // only repeats what the label says
+    };
+    QString start; // the captions of the axis
+    QString end;
+    QList<Bar> bars = {};
+};
+
+struct PageBreak {
+};
+
+using Block = std::variant<Heading, Paragraph, Bullets, Code, Table, Chart, PageBreak>;
 
 struct Document {
     QString title;
@@ -59,4 +76,7 @@ struct Document {
 QString printable(QString text);
 
 quint32 fillOf(Tone tone); // 0xRRGGBB, light enough for black text
+quint32 barColourOf(Tone tone); // 0xRRGGBB
+// The first step and the length of a bar on an axis of `steps`. The length is at least 1.
+std::pair<int, int> barSpan(const Chart::Bar &bar, int steps);
 } // namespace Core::Report

@@ -3,10 +3,8 @@
 #include "gui/incidents/incidentspage.h"
 
 #include "core/base/username.h"
-#include "core/base/wholefile.h"
 #include "core/incidents/incidentstore.h"
 #include "core/monitor/clustermonitor.h"
-#include "core/report/reportexport.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/clustersource.h"
 #include "gui/base/languagechange.h"
@@ -15,6 +13,7 @@
 #include "gui/incidents/incidentdetails.h"
 #include "gui/incidents/incidentheader.h"
 #include "gui/incidents/incidentlist.h"
+#include "gui/incidents/reportfile.h"
 
 #include <QLabel>
 #include <QShortcut>
@@ -25,18 +24,6 @@ namespace
 {
 constexpr int narrowestIncidentList = 170; // px
 constexpr int widestIncidentList = 320;
-
-Core::Expected<void> writeReport(const QString &path, const QString &cluster,
-                                 const Core::IncidentRecord &incident, const QDateTime &now)
-{
-    const auto format = Core::reportFormatOf(QFileInfo(path).suffix());
-    if (!format) {
-        return Core::failure(Core::ErrorKind::Refused,
-                             Core::Message::tr("The report was not exported. Use a file name that "
-                                               "ends in .pdf, .html or .md."));
-    }
-    return Core::writeAtomically(path, Core::exportIncidentReport(cluster, incident, now, *format));
-}
 } // namespace
 
 IncidentsPage::IncidentsPage(const Theme &theme, QWidget *parent)

@@ -10,6 +10,7 @@
 #include "gui/base/tablepanel.h"
 #include "gui/incidents/incidentlanes.h"
 #include "gui/incidents/incidentspage.h"
+#include "gui/incidents/reportfile.h"
 #include "gui/settings/settingsdialog.h"
 #include "gui/timeline/replaybar.h"
 #include "gui/window/healthbanner.h"
@@ -247,6 +248,18 @@ private slots:
         desk.exportTo(folder.filePath(u"a.docx"_s));
         QVERIFY(desk.page.findChild<QMessageBox *>());
         QVERIFY(!QFile::exists(folder.filePath(u"a.docx"_s)));
+    }
+
+    void aPdfEmbedsFontsForOtherAlphabets()
+    {
+        const QTemporaryDir folder;
+        const QDateTime now = SampleCluster::now();
+        for (const QString &cluster : {u"Orléans"_s, u"Київ"_s, u"Łódź"_s}) {
+            QFile file(folder.filePath(u"a.pdf"_s));
+            QVERIFY(writeReport(file.fileName(), cluster, IncidentSample::nodeFailure(now), now));
+            QVERIFY(file.open(QIODevice::ReadOnly));
+            QCOMPARE(file.readAll().contains("/FontFile"), cluster != u"Orléans");
+        }
     }
 
     // Here because Qt's Markdown reader needs QtGui.

@@ -85,6 +85,37 @@ private slots:
         }
     }
 
+    void theFirstPageIsCompleteEvenWithManyGuests()
+    {
+        IncidentRecord incident = IncidentSample::nodeFailure(night);
+        for (int i = 0; i < 200; ++i)
+            incident.outages << IncidentOutage{u"guest %1"_s.arg(i), night, night.addSecs(i)};
+        QByteArray page;
+        for (const PdfText &line : textsOf(exported(incident, ReportFormat::Pdf))) {
+            if (line.text.startsWith("1 / "))
+                break;
+            page += line.text;
+        }
+        for (const char *part : {"lasted 38 min", "No data was lost", "guest 199",
+                                 "8 longest of 202", "Likely cause", "Check the hardware"})
+            QVERIFY2(page.contains(part), part);
+        QVERIFY(!page.contains("A processor failed") && !page.contains("Appendix"));
+    }
+
+    void theChartPlacesEachOutageInTime()
+    {
+        IncidentRecord incident = IncidentSample::nodeFailure(night);
+        incident.from = night;
+        incident.until = night.addSecs(300);
+        incident.outages = {{u"late"_s, night.addSecs(200), night.addSecs(300)},
+                            {u"lost"_s, night.addSecs(100)}};
+        const QString report = markdownOf(incident);
+        QVERIFY(report.contains(u"| late | "_s + QString(20, u'░') + QString(10, u'█')
+                                + u" | 100 s"_s));
+        QVERIFY(report.contains(u"| lost | "_s + QString(10, u'░') + u'█' + QString(19, u'░')
+                                + u" | end unknown"_s));
+    }
+
     void unknownStateIsNotReportedAsGood()
     {
         const QString report = markdownOf(
