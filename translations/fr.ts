@@ -14749,6 +14749,7 @@
     </message>
     <message>
         <source>Topology</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Topologie</translation>
     </message>
     <message>
@@ -19453,11 +19454,11 @@
     </message>
     <message>
         <source>The new disk for the stage replace-disk.</source>
-        <translation>Le nouveau disque, pour l’étape replace-disk.</translation>
+        <translation>Le nouveau disque, pour la phase replace-disk.</translation>
     </message>
     <message>
         <source>Report each stage and change nothing. Exit status 1 means that a stage is not done.</source>
-        <translation>Affiche l’état de chaque étape sans rien modifier. Le code de retour 1 signale une étape non terminée.</translation>
+        <translation>Affiche l’état de chaque phase sans rien modifier. Le code de retour 1 signale une phase non terminée.</translation>
     </message>
     <message>
         <source>Print the next plan.</source>
@@ -19469,7 +19470,7 @@
     </message>
     <message>
         <source>Revert one stage.</source>
-        <translation>Annule une étape.</translation>
+        <translation>Annule une phase.</translation>
     </message>
     <message>
         <source>Print all commands as Markdown.</source>
@@ -19866,6 +19867,26 @@
     <message>
         <source>the server replied: %1</source>
         <translation>le serveur a répondu&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>%1 may fail to rejoin, because this change requires a stop of the whole cluster: %2</source>
+        <translation>%1 risque de ne pas rejoindre le cluster, car cette modification exige l’arrêt de tout le cluster&#xa0;: %2</translation>
+    </message>
+    <message>
+        <source>Appendix</source>
+        <translation>Annexe</translation>
+    </message>
+    <message>
+        <source>Outages</source>
+        <translation>Coupures</translation>
+    </message>
+    <message>
+        <source>The chart shows the %1 longest of %2 outages.</source>
+        <translation>Le graphique montre les %1 coupures les plus longues sur %2.</translation>
+    </message>
+    <message>
+        <source>Evidence for the cause</source>
+        <translation>Preuves de la cause</translation>
     </message>
 </context>
 <context>
@@ -20914,6 +20935,14 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>The machine that runs binomectl watch. Binôme reads its incidents, and shares notes and acknowledgements through it.</source>
         <translation>La machine qui exécute binomectl watch. Binôme y lit les incidents et y partage les notes et les acquittements.</translation>
+    </message>
+    <message>
+        <source>Connect to the first server</source>
+        <translation>Connexion au premier serveur</translation>
+    </message>
+    <message>
+        <source>It needs Debian or Proxmox VE, and an SSH login. Nothing is modified yet.</source>
+        <translation>Il lui faut Debian ou Proxmox VE, et un compte SSH. Rien n’est modifié pour l’instant.</translation>
     </message>
 </context>
 <context>
@@ -28019,10 +28048,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
         <translation>Ouvrir le cluster d’entraînement</translation>
     </message>
     <message>
-        <source>Add cluster…</source>
-        <translation>Ajouter un cluster…</translation>
-    </message>
-    <message>
         <source>Enter the address of one node. Binôme discovers the rest of the cluster and shows the result before connecting to the other machines.</source>
         <translation>Saisissez l’adresse d’un nœud. Binôme détecte le reste de la configuration et l’affiche avant de se connecter aux autres machines.</translation>
     </message>
@@ -28045,6 +28070,18 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>Two simulated nodes and a quorum server on this computer. Cut a link or power off a node to see how the cluster reacts, at no risk.</source>
         <translation>Deux nœuds et un serveur de quorum simulés sur ce poste. Coupez un lien ou une alimentation pour observer sans risque la réaction du cluster.</translation>
+    </message>
+    <message>
+        <source>Add an existing cluster…</source>
+        <translation>Ajouter un cluster existant…</translation>
+    </message>
+    <message>
+        <source>Set up two new servers…</source>
+        <translation>Installer deux nouveaux serveurs…</translation>
+    </message>
+    <message>
+        <source>Build a cluster on Debian or Proxmox VE, stage by stage, up to a measured failover.</source>
+        <translation>Construisez un cluster sous Debian ou Proxmox VE, phase par phase, jusqu’à une bascule mesurée.</translation>
     </message>
 </context>
 <context>

@@ -30,6 +30,8 @@ KnownClusters::KnownClusters(OpenSessions &sessions, Core::Settings &settings, M
         };
     };
     window.actions().on(ActionId::AddCluster, *this, &KnownClusters::add);
+    connect(&window.welcome(), &WelcomePage::setupRequested, this,
+            [this] { openAddDialog()->expectBareServers(); });
     window.actions().on(ActionId::ChangeCluster, *this, withFile(&KnownClusters::change));
     window.actions().on(ActionId::ForgetCluster, *this, withFile(&KnownClusters::askToForget));
     const WelcomePage &welcome = window.welcome();
@@ -73,6 +75,11 @@ QString KnownClusters::open(const QString &nameOrFile)
 
 void KnownClusters::add()
 {
+    openAddDialog();
+}
+
+ClusterDialog *KnownClusters::openAddDialog()
+{
     auto *dialog = new ClusterDialog(&m_window);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &ClusterDialog::discoveryRequested, &m_finder, &Core::ClusterFinder::start);
@@ -97,6 +104,7 @@ void KnownClusters::add()
                     dialog->showProposal(found->profile, found->notes);
             });
     dialog->open();
+    return dialog;
 }
 
 void KnownClusters::change(const QString &file)

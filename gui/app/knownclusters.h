@@ -7,6 +7,8 @@
 
 namespace Gui
 {
+class ClusterDialog;
+
 // Manages the cluster profiles on this computer: discovers, edits and removes them, and opens them
 // from the welcome page. Main thread.
 class KnownClusters : public QObject
@@ -22,6 +24,7 @@ public:
     QString open(const QString &nameOrFile);
 
 private:
+    ClusterDialog *openAddDialog();
     void showClusterList();
     void add();
     void change(const QString &file); // the profile file

@@ -118,6 +118,12 @@ void ClusterDialog::showProposal(const Core::ClusterProfile &profile,
     showProfile(profile);
 }
 
+void ClusterDialog::expectBareServers()
+{
+    m_expectsBareServers = true;
+    retranslate();
+}
+
 void ClusterDialog::addBareServer(const Core::ProfileMachine &server)
 {
     if (m_bareServers.size() == 1 && m_bareServers.first().name == server.name)
@@ -300,6 +306,10 @@ void ClusterDialog::retranslate()
         m_intro->setText(tr("%1 is not in a cluster. To set one up, enter the address of the "
                             "second server. Nothing is modified yet.")
                              .arg(m_bareServers.first().name.text()));
+    } else if (m_expectsBareServers) {
+        m_title->setText(tr("Connect to the first server"));
+        m_intro->setText(
+            tr("It needs Debian or Proxmox VE, and an SSH login. Nothing is modified yet."));
     } else {
         m_title->setText(tr("Connect to one node"));
         m_intro->setText(tr("Binôme discovers the other node, the quorum server and the BMCs from "

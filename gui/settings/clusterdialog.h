@@ -30,6 +30,7 @@ public:
     explicit ClusterDialog(QWidget *parent = nullptr);
 
     void showProposal(const Core::ClusterProfile &profile, const QList<Core::Message> &notes);
+    void expectBareServers(); // changes only the texts: the discovery still decides
     // A server that is not in a cluster. After the first, the dialog asks for the second.
     void addBareServer(const Core::ProfileMachine &server);
     bool isNewCluster() const { return m_bareServers.size() == 2; }
@@ -77,6 +78,7 @@ private:
     QElapsedTimer m_since;
     Core::ClusterProfile m_proposal;
     bool m_changing = false; // editing a known cluster
+    bool m_expectsBareServers = false;
     QList<Core::ProfileMachine> m_bareServers;
     QList<Core::Message> m_noteList;
     std::optional<Core::Error> m_lastError;

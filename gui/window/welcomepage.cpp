@@ -19,7 +19,8 @@ namespace Gui
 {
 namespace
 {
-constexpr int doorWidth = 340;
+constexpr int startButtonWidth = 280;
+constexpr int startCaptionWidth = 420;
 
 QLabel *heading(double scale)
 {
@@ -48,11 +49,9 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
     column->addWidget(withText(heading(2.0), [] { return tr("Welcome to Binôme"); }));
     column->addWidget(subtitle);
     column->addSpacing(16);
-    auto *doors = new QHBoxLayout;
-    doors->setSpacing(24);
-    m_training = addStartOption(doors, m_trainingText, QStringLiteral(":/icons/training.svg"));
-    m_add = addStartOption(doors, m_addText, QStringLiteral(":/icons/add.svg"));
-    column->addLayout(doors);
+    m_training = addStartOption(column, m_trainingText, QStringLiteral(":/icons/training.svg"));
+    m_add = addStartOption(column, m_addText, QStringLiteral(":/icons/add.svg"));
+    m_setUp = addStartOption(column, m_setUpText, QStringLiteral(":/icons/settings.svg"));
     m_knownTitle = heading(1.0);
     m_known = new QListWidget;
     m_known->setMaximumHeight(168);
@@ -62,6 +61,7 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
     column->addStretch(2);
     connect(m_training, &QPushButton::clicked, this, &WelcomePage::trainingRequested);
     connect(m_add, &QPushButton::clicked, this, &WelcomePage::addClusterRequested);
+    connect(m_setUp, &QPushButton::clicked, this, &WelcomePage::setupRequested);
     connect(m_known, &QListWidget::itemActivated, this, [this](const QListWidgetItem *item) {
         emit clusterRequested(item->data(Qt::UserRole).toString());
     });
@@ -80,24 +80,22 @@ WelcomePage::WelcomePage(QWidget *parent) : QWidget(parent)
     whenLanguageChanges(this, [this] { retranslate(); });
 }
 
-QPushButton *WelcomePage::addStartOption(QBoxLayout *row, QLabel *&caption, const QString &icon)
+QPushButton *WelcomePage::addStartOption(QBoxLayout *column, QLabel *&caption, const QString &icon)
 {
-    auto *door = new QVBoxLayout;
-    door->setSpacing(8);
+    auto *row = new QHBoxLayout;
+    row->setSpacing(24);
     auto *button = new QPushButton;
     button->setProperty("mask", icon);
     button->setIcon(tintedIcon(icon, palette().color(QPalette::ButtonText)));
     button->setMinimumHeight(48);
-    button->setFixedWidth(doorWidth);
+    button->setFixedWidth(startButtonWidth);
     caption = new QLabel;
     caption->setWordWrap(true);
     caption->setObjectName(QStringLiteral("muted"));
-    caption->setFixedWidth(doorWidth);
-    caption->setAlignment(Qt::AlignTop);
-    door->addWidget(button);
-    door->addWidget(caption);
-    door->addStretch();
-    row->addLayout(door);
+    caption->setFixedWidth(startCaptionWidth);
+    row->addWidget(button);
+    row->addWidget(caption);
+    column->addLayout(row);
     return button;
 }
 
@@ -126,9 +124,12 @@ void WelcomePage::retranslate()
             ? tr("Two simulated nodes and a quorum server on this computer. Cut a link or power "
                  "off a node to see how the cluster reacts, at no risk.")
             : m_trainingFallback);
-    m_add->setText(tr("Add cluster…"));
+    m_add->setText(tr("Add an existing cluster…"));
     m_addText->setText(tr("Enter the address of one node. Binôme discovers the rest of the cluster "
                           "and shows the result before connecting to the other machines."));
+    m_setUp->setText(tr("Set up two new servers…"));
+    m_setUpText->setText(
+        tr("Build a cluster on Debian or Proxmox VE, stage by stage, up to a measured failover."));
     m_knownTitle->setText(tr("Known clusters"));
     m_known->setAccessibleName(m_knownTitle->text());
     const QStringList buttonTexts{tr("Open"), tr("Edit…"), tr("Remove…")};
@@ -139,9 +140,9 @@ void WelcomePage::retranslate()
 void WelcomePage::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::PaletteChange) {
-        for (QPushButton *door : {m_training, m_add}) {
+        for (QPushButton *button : {m_training, m_add, m_setUp}) {
             const QColor color = palette().color(QPalette::ButtonText);
-            door->setIcon(tintedIcon(door->property("mask").toString(), color));
+            button->setIcon(tintedIcon(button->property("mask").toString(), color));
         }
     }
     QWidget::changeEvent(event);

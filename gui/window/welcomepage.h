@@ -12,7 +12,7 @@ class QPushButton;
 
 namespace Gui
 {
-// Offers to open the training cluster or add a real one, and lists the known clusters.
+// Offers to open the training cluster, add a real one or set one up, and lists the known clusters.
 class WelcomePage : public QWidget
 {
     Q_OBJECT
@@ -26,6 +26,7 @@ public:
 signals:
     void trainingRequested();
     void addClusterRequested();
+    void setupRequested();
     void clusterRequested(const QString &file);
     void changeRequested(const QString &file);
     void forgetRequested(const QString &file);
@@ -35,12 +36,14 @@ protected:
 
 private:
     void retranslate();
-    QPushButton *addStartOption(QBoxLayout *row, QLabel *&caption, const QString &icon);
+    QPushButton *addStartOption(QBoxLayout *column, QLabel *&caption, const QString &icon);
 
     QPushButton *m_training;
     QLabel *m_trainingText = nullptr;
     QPushButton *m_add;
     QLabel *m_addText = nullptr;
+    QPushButton *m_setUp;
+    QLabel *m_setUpText = nullptr;
     QLabel *m_knownTitle;
     QListWidget *m_known;
     QList<QAction *> m_knownActions; // open, change, forget

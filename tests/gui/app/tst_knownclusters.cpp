@@ -4,13 +4,17 @@
 #include "gui/app/application.h"
 #include "gui/settings/clusterdialog.h"
 #include "gui/settings/machinetable.h"
+#include "gui/window/welcomepage.h"
 #include "tests/testmain.h"
 
 #include <QApplication>
 #include <QFile>
+#include <QLabel>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QTest>
+
+#include <algorithm>
 
 using namespace Gui;
 using namespace Qt::StringLiterals;
@@ -76,6 +80,17 @@ private slots:
         QCOMPARE(desk.window->currentCluster(), cluster);
         const Core::SnapshotPtr snapshot = desk.window->source()->snapshot();
         QCOMPARE(snapshot->machines.value(node1).address, u"localhost"_s);
+    }
+
+    void theWelcomePageStartsASetup()
+    {
+        const Desk desk;
+        desk.press(desk.window->welcome(), u"Set up two new servers…"_s);
+        const auto *dialog = desk.window->findChild<ClusterDialog *>();
+        QVERIFY(dialog);
+        QVERIFY(std::ranges::any_of(dialog->findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->text() == u"Connect to the first server";
+        }));
     }
 
     void savingARoleKeepsOtherProfileChanges()
