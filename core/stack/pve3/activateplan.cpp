@@ -130,10 +130,9 @@ void warnOfMissedVersion(ActionPlan &plan, const NodeName &absent)
              {absent.text()}));
 }
 
-quint32 checkNewConf(ActionPlan &plan, const ActivationRequest &request,
-                     const ClusterSnapshot &snapshot)
+quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot,
+                     const QByteArray &activeText)
 {
-    const QByteArray &text = request.text;
     if (text.size() > largestClusterConf)
         block(plan, "conf.size",
               Message::tr("The file exceeds the pmxcfs limit of %1", {Bytes{largestClusterConf}}),
@@ -150,7 +149,7 @@ quint32 checkNewConf(ActionPlan &plan, const ActivationRequest &request,
                           "cannot be renamed",
                           {read->name, running}));
     const LintContext facts = lintFacts(snapshot);
-    addLint(plan, lint(text, facts), lint(request.running, facts));
+    addLint(plan, lint(text, facts), lint(activeText, facts));
     return read->version.value_or(0);
 }
 
@@ -162,7 +161,7 @@ ActionPlan planClusterConf(const ActivationRequest &userReq, const ClusterSnapsh
     draft.plan.confirmation.reason = true;
     chooseNode(draft);
     checkCommitted(draft);
-    const quint32 version = checkNewConf(draft.plan, userReq, snapshot);
+    const quint32 version = checkNewConf(draft.plan, userReq.text, snapshot, userReq.running);
     if (const Expected<ClusterConfig> next = readClusterConfig(userReq.text)) {
         draft.plan.changes.configuration = *next;
         checkQuorumStays(draft, *next);

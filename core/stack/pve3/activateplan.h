@@ -13,8 +13,9 @@ namespace Core
 // is unreadable, or the committed file is not the one that was opened. Pure; any thread.
 ActionPlan planClusterConf(const ActivationRequest &userReq, const ClusterSnapshot &snapshot);
 // Adds the blockers and warnings for the text that apply to every activation method. Returns its
-// version, or 0 if that is unreadable.
-quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot);
+// version, or 0 if that is unreadable. The warnings that `activeText` has too are left out.
+quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnapshot &snapshot,
+                     const QByteArray &activeText = {});
 // Says how the absent node can rejoin afterwards.
 void warnOfMissedVersion(ActionPlan &plan, const NodeName &absent);
 } // namespace Core
