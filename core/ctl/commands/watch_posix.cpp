@@ -66,7 +66,7 @@ int sendTestMessages(const Watch::WatchConfig &config, const QString &only)
         if (!only.isEmpty() && name != only)
             return;
         ++tested;
-        const Expected<void> sent = send();
+        const Watch::SendResult sent = send();
         sayLine(sent ? Message::tr("%1: test sent", {name})
                      : Message::tr("%1: test failed: %2", {name, MessageList{sent.error().what}}));
         if (!sent)
