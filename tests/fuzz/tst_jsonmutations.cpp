@@ -16,8 +16,8 @@ private slots:
     // Earlier releases read these files with QJsonDocument alone.
     void whatQtAcceptsIsReadTheSameWay()
     {
-        const QByteArray sample
-            = R"({"a": [1, -2.5e3, true, null, {"b\"": "c\\ \u00e9 /* é"}], "d": {}, "d": []})";
+        const QByteArray sample = "{\"a\": [1, -2.5e3, true, null, {\"b\\\"\": \"c\\\\ \\u00e9 /* "
+                                  "é\"}], \"d\": {}, \"d\": []}";
         const QByteArrayList pieces{
             "\"", "\\", ",", ":", "{", "}", "[", "]",    "//",           "/*", "*/",
             "\n", "\t", " ", "-", ".", "e", "0", "\xFF", "\xEF\xBB\xBF", "",   QByteArray(1, '\0')};

@@ -19,11 +19,14 @@ namespace
 {
 const QByteArray profileSample = R"({"formatVersion": 1, "name": "duo", "setup": {}, "machines": [
     {"name": "a", "address": "10.0.0.1", "setup": {}}, {"name": "b", "address": "10.0.0.2"}]})";
-const QByteArray watchSample = R"({"clusters": [{"profile": "profile.json"}], "metrics": {},
-    "heartbeat": {"url": "http://a"}, "targets": [
-    {"type": "mail", "server": "a", "from": "a@example.org", "to": ["b@example.org"]},
-    {"type": "command", "command": ["/bin/sh"]}, {"type": "webhook", "url": "http://a"},
-    {"type": "ntfy", "url": "http://a", "topic": "a"}]})";
+const QByteArray watchSample
+    = "{\"clusters\": [{\"profile\": \"profile.json\"}], \"metrics\": {},\n"
+      "    \"heartbeat\": {\"url\": \"http://a\"}, \"targets\": [\n"
+      "    {\"type\": \"mail\", \"server\": \"a\", \"from\": \"a@example.org\", \"to\": "
+      "[\"b@example.org\"]},\n"
+      "    {\"type\": \"command\", \"command\": [\"/bin/sh\"]}, {\"type\": \"webhook\", \"url\": "
+      "\"http://a\"},\n"
+      "    {\"type\": \"ntfy\", \"url\": \"http://a\", \"topic\": \"a\"}]}";
 
 QByteArray sourceText(const QString &path)
 {

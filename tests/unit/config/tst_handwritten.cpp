@@ -15,15 +15,14 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-const QString sample = uR"({
-  "formatVersion": 1,
-  "name": "Orléans // 1",
-  "machines": [
-    {"name": "alder", "address": "10.0.0.1"},
-    {"name": "birch", "address": "10.0.0.2"}
-  ]
-}
-)"_s;
+const QString sample = u"{\n"
+                       "  \"formatVersion\": 1,\n"
+                       "  \"name\": \"Orléans // 1\",\n"
+                       "  \"machines\": [\n"
+                       "    {\"name\": \"alder\", \"address\": \"10.0.0.1\"},\n"
+                       "    {\"name\": \"birch\", \"address\": \"10.0.0.2\"}\n"
+                       "  ]\n"
+                       "}\n"_s;
 
 QByteArray edited(const QString &from, const QString &to)
 {
