@@ -50,10 +50,12 @@ bool ownsAlias(const ProfileMachine &machine, const QList<ProfileMachine> &machi
     const auto sharesAlias = [&machine](const ProfileMachine &other) {
         return other.name != machine.name && other.sshAlias == machine.sshAlias;
     };
-    if (machine.sshAliasAddress.isEmpty())
-        return machine.sshAlias == machine.name.text()
-            || (machine.kind == ProfileMachineKind::Node
-                && std::ranges::none_of(machines, sharesAlias));
+    if (machine.sshAliasAddress.isEmpty()) {
+        if (const ProfileMachine *named = machineCalled(machines, machine.sshAlias))
+            return named->name == machine.name;
+        return machine.kind == ProfileMachineKind::Node
+            && std::ranges::none_of(machines, sharesAlias);
+    }
     return machine.sshAliasAddress == machine.address
         && std::ranges::none_of(machines, [&](const ProfileMachine &other) {
                return sharesAlias(other) && other.sshAliasAddress == other.address;

@@ -101,6 +101,7 @@ private slots:
         QVERIFY(!reachesFirst({borrower, owner}));
         QVERIFY(!reachesFirst({owner, machineAt(u"b"_s, u"127.0.0.1"_s, old)}));
         // Profiles of version 0.1.0.
+        QVERIFY(!reachesFirst({machineAt(u"b"_s, old, {}), {.name = NodeName(u"lyon"_s)}}));
         QVERIFY(reachesFirst({machineAt(u"a"_s, old, {})}));
         QVERIFY(!reachesFirst({machineAt(u"a"_s, old, {}), machineAt(u"b"_s, u"127.0.0.8"_s, {})}));
     }
