@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/actionrunner.h"
+#include "core/base/wholefile.h"
 #include "core/collect/bmcwatch.h"
 #include "core/stack/pve3/bothnodesplan.h"
 #include "core/stack/pve3/nodeplan.h"
@@ -84,6 +85,12 @@ void TstLabNode::theWholeClusterDownAndUp()
     const CtlRun blind = act(lab, {u"node"_s, u"cold-start"_s, u"node2"_s});
     QVERIFY2(blind.exit == 77, blind.readout().constData());
     QVERIFY2(blind.err.contains("the BMC password is missing"), blind.readout().constData());
+    QByteArray lines;
+    for (const auto &[node, login] : logins)
+        lines += login.password.view().toByteArray() + "\r\n";
+    QVERIFY(writeAtomically(lab.folder() + u"/passwords"_s, lines));
+    const QString option = u"--bmc-password-file=%1/passwords"_s.arg(lab.folder());
+    ENDED(act(lab, {u"node"_s, u"cold-start"_s, u"node2"_s, u"--plan"_s, option}), 0);
     lab.close();
     QVERIFY(lab.open());
     const auto givePasswords = [&] {
