@@ -19826,7 +19826,7 @@
     </message>
     <message>
         <source>Accept an unknown host key (SHA256:...).</source>
-        <translation>Accepte une clé d’hôte inconnue (SHA256:...).</translation>
+        <translation>Accepte une clé d’hôte inconnue (empreinte SHA256).</translation>
     </message>
     <message>
         <source>Only check the file, and fail on a warning.</source>

@@ -23,6 +23,10 @@ Expected<JsonFile> JsonFile::parse(const QByteArray &bytes)
         return tl::unexpected(errorOf(scan.error()));
     QJsonParseError error;
     file.m_root = QJsonDocument::fromJson(scan->strictText, &error).object();
+    if (error.error == QJsonParseError::IllegalUTF8String)
+        return tl::unexpected(errorOf(
+            {error.offset,
+             Message::tr("This text is neither UTF-8 nor UTF-16. Save the file as UTF-8.")}));
     if (error.error != QJsonParseError::NoError)
         return tl::unexpected(
             errorOf({error.offset, Message::tr("This number or escape sequence is not valid.")}));

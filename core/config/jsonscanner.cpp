@@ -200,10 +200,7 @@ private:
         if (m_at == m_text.size())
             return fail(m_multilineString < 0 ? start : m_multilineString,
                         Message::tr("The closing quote of this text is missing."));
-        if (!QByteArrayView(m_text).sliced(start, m_at++ - start).isValidUtf8())
-            return fail(
-                start,
-                Message::tr("This text is neither UTF-8 nor UTF-16. Save the file as UTF-8."));
+        ++m_at;
         return true;
     }
 

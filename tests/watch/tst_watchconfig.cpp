@@ -123,7 +123,7 @@ private slots:
             = parse("{'clusters': [{'profile': 'production.json'}], " + members + '}');
         QVERIFY(!config);
         const QString text = logText(config.error().what) + config.error().detail;
-        QVERIFY2(text.contains(QString::fromLatin1(QTest::currentDataTag())), qPrintable(text));
+        QVERIFY2(text.contains(QString::fromUtf8(QTest::currentDataTag())), qPrintable(text));
         QVERIFY2(!text.contains(u"hunter2"), qPrintable(text));
     }
 

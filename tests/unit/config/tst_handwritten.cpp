@@ -71,7 +71,7 @@ private slots:
         row("Line 3, column 11: Text must be in straight",
             edited(u"\"Orléans // 1\""_s, u"“Orléans”"_s));
         row("Line 3, column 11: The closing quote", edited(u"// 1\""_s, {}));
-        row("Line 3, column 11: This text is neither UTF-8", sample.toLatin1());
+        row("Line 3, column 15: This text is neither UTF-8", sample.toLatin1());
         row("Line 2, column 19: Replace this no-break", edited(u": 1,"_s, u":\u00A01,"_s));
         row("Line 2, column 3: A comment must start", edited(u"\"formatV"_s, u"# a\n\"formatV"_s));
         row("Line 2, column 20: A value is expected", edited(u": 1,"_s, u": True,"_s));

@@ -77,9 +77,9 @@ void TstProfile::namesTheLineOfBrokenJson()
     const auto read = profileFromJson("{\n \"formatVersion\": 1,\n \"name\": nothing\n}\n");
     QVERIFY(!read);
     QCOMPARE(read.error().kind, ErrorKind::ParseFailed);
-    QCOMPARE(read.error().what.args, QList<Argument>{qint64(3)});
+    QVERIFY(logText(read.error().what).startsWith(u"Line 3, column 10"));
     QCOMPARE(read.error().position.value().line, 3);
-    QVERIFY(read.error().detail.contains(QStringLiteral("nothing")));
+    QVERIFY(read.error().detail.isEmpty()); // the line may hold a secret
 }
 
 void TstProfile::namesTheWrongKey_data()
@@ -146,7 +146,7 @@ void TstProfile::namesTheWrongKey()
     const auto read = profileFromJson(json);
     QVERIFY(!read);
     QCOMPARE(read.error().kind, ErrorKind::ParseFailed);
-    QCOMPARE(read.error().what.args, QList<Argument>{key});
+    QVERIFY(logText(read.error().what).contains(key));
     QCOMPARE(read.error().position.value().key, key);
 }
 

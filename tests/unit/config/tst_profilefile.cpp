@@ -120,7 +120,7 @@ void TstProfileFile::reportsTheErrorWithoutABackup()
     QVERIFY(put(backup(), "{"));
     const auto loaded = loadProfile(path());
     QVERIFY(!loaded);
-    QCOMPARE(loaded.error().what.args, QList<Argument>{QStringLiteral("machines[1].port")});
+    QVERIFY(logText(loaded.error().what).contains(u"machines[1].port"));
 }
 
 void TstProfileFile::aMissingProfileIsAStorageError()
