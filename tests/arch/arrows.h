@@ -162,7 +162,7 @@ struct Library {
 };
 inline const QList<Library> libraries{
     {u"libssh/"_s, u"core/transport"_s},   {u"OpenIPMI/"_s, u"core/bmc"_s},
-    {u"qt6keychain/"_s, u"core/config"_s}, {u"curl/"_s, u"core/watch/transfer"_s},
+    {u"qt6keychain/"_s, u"core/config"_s}, {u"curl/"_s, u"core/watch/curlrequest"_s},
     {u"tl/expected"_s, u"core/base"_s},    {u"Qsci/"_s, u"gui/configuration/confeditor"_s},
 };
 
