@@ -194,7 +194,7 @@ int runSplitBrain(const CommandLine &line)
     ActionOptions action = actionOptionsOf(line);
     if (const Message problem = usageProblem(options, arguments.size()); !problem.isEmpty())
         return wrongUsage(problem, splitBrainCommand);
-    const QString name = arguments.first();
+    const QString &name = arguments.first();
     const std::variant<ClusterProfile, int> profile = profileOf(name, splitBrainCommand);
     if (const int *wrong = std::get_if<int>(&profile))
         return *wrong;

@@ -33,10 +33,11 @@ void everyVerb(const std::function<void(const char *, const Verb &)> &take)
         take(name, verb(kind));
 }
 
-QList<Case> cases()
+constexpr auto blocker = Severity::Blocker;
+constexpr auto warning = Severity::Warning;
+
+QList<Case> connectionCases()
 {
-    const auto blocker = Severity::Blocker;
-    const auto warning = Severity::Warning;
     return {
         // Connect
         {"connected already", verb(VerbKind::Connect), [](auto &) {}, blocker, "drbd.nothing"},
@@ -75,6 +76,12 @@ QList<Case> cases()
                  machine.guestStorage = {};
          },
          warning, "drbd.stale"},
+    };
+}
+
+QList<Case> syncCases()
+{
+    return {
         // Pause and resume
         {"paused already", verb(VerbKind::PauseSync),
          [](ClusterSnapshot &s) { drbd(s, 1, 1).flags = QStringLiteral("r--u--"); }, blocker,
@@ -106,6 +113,12 @@ QList<Case> cases()
          blocker, "drbd.verifyalg"},
         {"configuration not known", verb(VerbKind::Verify),
          [](ClusterSnapshot &s) { s.machines[node(1)].drbdConfig = {}; }, blocker, "drbd.config"},
+    };
+}
+
+QList<Case> repairCases()
+{
+    return {
         // Repair
         {"repair while both are Primary", verb(VerbKind::Repair, 2), [](auto &) {}, blocker,
          "drbd.bothprimary"},
@@ -143,6 +156,12 @@ QList<Case> cases()
              part(s, 1, waits, waits);
          },
          blocker, "drbd.connection"},
+    };
+}
+
+QList<Case> promotionCases()
+{
+    return {
         // Primary
         {"Primary already", verb(VerbKind::Primary), [](auto &) {}, blocker, "drbd.nothing"},
         {"second Primary not allowed", verb(VerbKind::Primary, 2),
@@ -177,6 +196,12 @@ QList<Case> cases()
              silence(s, 1);
          },
          blocker, "drbd.peer"},
+    };
+}
+
+QList<Case> lonePrimaryCases()
+{
+    return {
         {"Primary alone", verb(VerbKind::Primary, 2),
          [](ClusterSnapshot &s) {
              setRoles(s, 1, Role::Secondary, Role::Secondary);
@@ -201,6 +226,12 @@ QList<Case> cases()
                            DrbdGenerations{{DrbdGeneration{r1, 0, {0xB0, 0, 0xC0, 0xD0}}}});
          },
          blocker, "drbd.stale"},
+    };
+}
+
+QList<Case> demotionCases()
+{
+    return {
         // Secondary
         {"Secondary below guests", verb(VerbKind::Secondary), [](auto &) {}, blocker,
          "drbd.guests"},
@@ -238,6 +269,12 @@ QList<Case> cases()
          warning, "drbd.discards"},
         {"Secondary already", verb(VerbKind::Secondary, 2), secondarySides, blocker,
          "drbd.nothing"},
+    };
+}
+
+QList<Case> diskCases()
+{
+    return {
         // Attach, detach, adjust, rate
         {"attached already", verb(VerbKind::Attach), [](auto &) {}, blocker, "drbd.nothing"},
         {"detach the only good copy", verb(VerbKind::Detach),
@@ -260,6 +297,12 @@ QList<Case> cases()
         {"a rate on one side only", verb(VerbKind::SetRate),
          [](ClusterSnapshot &s) { silence(s, 2); }, warning, "drbd.oneside"},
     };
+}
+
+QList<Case> cases()
+{
+    return connectionCases() + syncCases() + repairCases() + promotionCases() + lonePrimaryCases()
+        + demotionCases() + diskCases();
 }
 } // namespace
 
