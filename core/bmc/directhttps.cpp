@@ -42,6 +42,19 @@ void DirectHttps::closeWith(const HttpRequest &request)
         sendLastRequest(m_address, m_trustedCertificate, request);
 }
 
+void DirectHttps::closeAfterResponse(std::unique_ptr<HttpsChannel> &self,
+                                     const LastRequestFor &lastRequestFor)
+{
+    if (m_stage == Stage::Connecting || m_stage == Stage::Handshake) // nothing was sent
+        return;
+    self.release()->setParent(&lastRequestOwner());
+    m_done = [this, lastRequestFor](const Result &result) {
+        if (const std::optional<HttpRequest> last = result ? lastRequestFor(*result) : std::nullopt)
+            closeWith(*last);
+        deleteLater();
+    };
+}
+
 void DirectHttps::open()
 {
     m_stage = Stage::Connecting;
@@ -155,6 +168,6 @@ void DirectHttps::finish(const Result &result)
     m_deadline.stop();
     m_request = {};
     QMetaObject::invokeMethod(
-        this, [done = std::exchange(m_done, {}), result] { done(result); }, Qt::QueuedConnection);
+        this, [this, result] { std::exchange(m_done, {})(result); }, Qt::QueuedConnection);
 }
 } // namespace Core

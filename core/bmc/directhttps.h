@@ -26,6 +26,8 @@ public:
 
     void send(const HttpRequest &request, Handler done) override;
     void closeWith(const HttpRequest &request) override;
+    void closeAfterResponse(std::unique_ptr<HttpsChannel> &self,
+                            const LastRequestFor &lastRequestFor) override;
 
 private:
     enum class Stage : quint8 { Closed, Connecting, Handshake, Idle, Waiting };

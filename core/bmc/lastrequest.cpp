@@ -18,14 +18,19 @@ constexpr std::chrono::seconds lastRequestLimit{5};
 QThreadPool &lastRequestPool()
 {
     static QThreadPool *const pool = [] {
-        auto *created = new QThreadPool(QCoreApplication::instance());
+        auto *created = new QThreadPool;
         created->setMaxThreadCount(16);
-        qAddPostRoutine([] { lastRequestPool().waitForDone(); });
+        qAddPostRoutine([] { delete &lastRequestPool(); }); // waits for its threads
         return created;
     }();
     return *pool;
 }
 } // namespace
+
+QObject &lastRequestOwner()
+{
+    return lastRequestPool();
+}
 
 void sendLastRequest(const BmcAddress &bmc, const QByteArray &certificate,
                      const HttpRequest &request)

@@ -12,4 +12,7 @@ namespace Core
 // seconds. Main thread.
 void sendLastRequest(const BmcAddress &bmc, const QByteArray &certificate,
                      const HttpRequest &request);
+
+// The parent of objects that still have such a request to make. It is deleted at exit.
+QObject &lastRequestOwner();
 } // namespace Core

@@ -17,6 +17,20 @@ QByteArrayList redfishHeaders()
     return {"Accept: application/json", "OData-Version: 4.0", "User-Agent: Binome"};
 }
 
+namespace
+{
+// None if the response to a login names no session.
+std::optional<HttpRequest> logoutAfter(const HttpResponse &login, const QByteArray &sessionsPath)
+{
+    const QByteArray token = login.headers.value("x-auth-token");
+    const QByteArray path = sessionPathIn(login, sessionsPath);
+    if (!isHttpWord(token) || path.isEmpty())
+        return std::nullopt;
+    return HttpRequest{
+        .method = "DELETE", .path = path, .headers = redfishHeaders() << "X-Auth-Token: " + token};
+}
+} // namespace
+
 RedfishSession::RedfishSession(std::unique_ptr<HttpsChannel> channel, BmcAddress address,
                                Password password, RedfishAuth auth, RedfishTiming timing)
     : m_channel(std::move(channel)), m_address(std::move(address)), m_password(std::move(password)),
@@ -29,7 +43,12 @@ RedfishSession::RedfishSession(std::unique_ptr<HttpsChannel> channel, BmcAddress
 
 RedfishSession::~RedfishSession()
 {
-    if (m_logout)
+    if (m_isLoggingIn)
+        m_channel->closeAfterResponse(m_channel,
+                                      [path = m_sessionsPath](const HttpResponse &login) {
+                                          return logoutAfter(login, path);
+                                      });
+    else if (m_logout)
         m_channel->closeWith(*m_logout);
 }
 
@@ -110,7 +129,9 @@ void RedfishSession::logIn()
     const HttpRequest request{.method = "POST",
                               .path = m_sessionsPath,
                               .body = QJsonDocument(login).toJson(QJsonDocument::Compact)};
+    m_isLoggingIn = true;
     sendFollowingRedirects(*m_channel, m_address, withHeaders(request), [this](const auto &result) {
+        m_isLoggingIn = false;
         if (result)
             takeLogin(*result);
         else
@@ -125,8 +146,7 @@ void RedfishSession::takeLogin(const HttpResponse &response)
     if ((status / 100 == 2 || status == 303) && isHttpWord(token)) {
         m_token = token;
         m_tokenIsNew = true;
-        if (const QByteArray path = sessionPathIn(response, m_sessionsPath); !path.isEmpty())
-            m_logout = withHeaders({.method = "DELETE", .path = path});
+        m_logout = logoutAfter(response, m_sessionsPath);
         return sendFirst();
     }
     if (status / 100 == 2 || status == 404 || status == 405 || status == 501

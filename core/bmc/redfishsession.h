@@ -64,7 +64,7 @@ private:
     void logOut();
     HttpRequest withHeaders(HttpRequest request) const;
 
-    const std::unique_ptr<HttpsChannel> m_channel;
+    std::unique_ptr<HttpsChannel> m_channel;
     const BmcAddress m_address;
     const Password m_password;
     const RedfishAuth m_auth;
@@ -74,6 +74,7 @@ private:
     bool m_basic = false;
     bool m_hasSucceeded = false; // the BMC has accepted the login
     QByteArray m_token;
+    bool m_isLoggingIn = false;
     bool m_hasReadRoot = false;
     QByteArray m_systemsPath; // from the service root; empty if it has no such link
     QByteArray m_sessionsPath;

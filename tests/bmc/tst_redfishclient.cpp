@@ -149,6 +149,19 @@ private slots:
         QTRY_COMPARE_WITH_TIMEOUT(rig.bmc.count("DELETE /redfish/v1/Sessions/7"), 1, 30'000);
     }
 
+    // A session replaces its client as soon as cluster.conf names another login.
+    void logsOutEvenIfItIsDeletedDuringTheLogin()
+    {
+        RedfishRig rig;
+        const auto pending = rig.client->power();
+        while (rig.bmc.logins() == 0)
+            QCoreApplication::processEvents(QEventLoop::WaitForMoreEvents);
+        rig.client.reset();
+        QTRY_COMPARE_WITH_TIMEOUT(rig.bmc.count("DELETE /redfish/v1/Sessions/7"), 1, 30'000);
+        QVERIFY(pending.isFinished());
+        QCOMPARE(rig.bmc.count("GET /redfish/v1/Systems"), 0);
+    }
+
     void recoversFromOneStray401_data() { addRedfishRoutes(); }
     void recoversFromOneStray401()
     {
