@@ -18,8 +18,7 @@ class Manual : public QDialog
 public:
     explicit Manual(QWidget *parent = nullptr);
 
-    static QStringList
-    chapters(); // page names in reading order, the same in each language
+    static QStringList chapters(); // page names in reading order, the same in each language
     static QString pageText(const QString &chapter, const QString &language); // empty: no such page
     // The chapter that explains the panel, or the first chapter if there is none.
     static QString chapterOf(const QString &panel);

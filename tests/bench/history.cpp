@@ -116,8 +116,7 @@ int main(int argc, char **argv)
             for (int i = 0; i < series.size(); ++i)
                 sum += valueAt(i, second, noise);
         }
-        const double making
-            = (processorSeconds() - idle) * 100; // cost of generating the values
+        const double making = (processorSeconds() - idle) * 100; // cost of generating the values
         const double before = processorSeconds();
         write(history, series, seconds);
         const double used = processorSeconds() - before - making;
