@@ -92,6 +92,11 @@ void setBmcPasswordFile(const std::optional<QString> &path)
     bmcPasswordFile() = {path, {}};
 }
 
+QMap<NodeName, QString> givenBmcPasswords()
+{
+    return bmcPasswordFile().passwords;
+}
+
 Expected<LoadedProfile> loadCluster(const QString &cluster)
 {
     const QString file = profileFileOf(cluster);
@@ -141,7 +146,7 @@ OneCluster::OneCluster(const ClusterProfile &profile, std::chrono::seconds longe
     connect(&m_session, &Session::historyFailed, this,
             [](const Error &error) { complain(error.what); });
     connect(&m_timer, &QTimer::timeout, this, &OneCluster::look);
-    m_session.useBmcPasswords(bmcPasswordFile().passwords);
+    m_session.useBmcPasswords(givenBmcPasswords());
     m_session.open();
     m_clock.start();
     m_timer.start(lookEvery);

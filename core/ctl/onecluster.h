@@ -27,6 +27,8 @@ Core::ClusterProfile withoutBmcs(Core::ClusterProfile profile);
 QString profileFileOf(const QString &cluster);
 // The file that loadCluster() reads the BMC passwords from, for every session of this process.
 void setBmcPasswordFile(const std::optional<QString> &path);
+// As loadCluster() has read them. The file may be a pipe, so it cannot be read again.
+QMap<Core::NodeName, QString> givenBmcPasswords();
 // Prints the warnings about the profile. Storage: there is no such cluster.
 Core::Expected<Core::LoadedProfile> loadCluster(const QString &cluster);
 // The same, but prints the error and returns its exit code.

@@ -36,16 +36,12 @@ constexpr Option newDiskOption{
     "--new-disk", "NODE:DEVICE",
     QT_TRANSLATE_NOOP("Core", "The new disk for the stage replace-disk.")};
 
-Expected<BmcPasswords> readPasswords(const std::optional<QString> &path, const SetupSpec &spec)
+BmcPasswords asPasswords(const QMap<NodeName, QString> &lines)
 {
-    if (!path)
-        return BmcPasswords();
-    return readNodePasswords(*path, spec.profile).map([](const QMap<NodeName, QString> &lines) {
-        BmcPasswords passwords;
-        for (auto line = lines.cbegin(); line != lines.cend(); ++line)
-            passwords.insert(line.key(), Password(line->toUtf8()));
-        return passwords;
-    });
+    BmcPasswords passwords;
+    for (auto line = lines.cbegin(); line != lines.cend(); ++line)
+        passwords.insert(line.key(), Password(line->toUtf8()));
+    return passwords;
 }
 
 QStringList stageIds()
@@ -235,14 +231,13 @@ int runSetup(const CommandLine &line)
         wrong = takeNewDisk(line.value(newDiskOption), call);
     if (wrong)
         return *wrong;
-    const Expected<BmcPasswords> bmcPasswords
-        = readPasswords(line.value(bmcPasswordOption), call.spec);
-    const Expected<BmcPasswords> pduPasswords
-        = readPasswords(line.value(pduPasswordOption), call.spec);
-    if (!bmcPasswords || !pduPasswords)
-        return ended(BadInput, (bmcPasswords ? pduPasswords : bmcPasswords).error().what);
-    call.bmcPasswords = *bmcPasswords;
-    call.pduPasswords = *pduPasswords;
+    call.bmcPasswords = asPasswords(givenBmcPasswords());
+    if (const std::optional<QString> path = line.value(pduPasswordOption)) {
+        const Expected<QMap<NodeName, QString>> lines = readNodePasswords(*path, call.profile);
+        if (!lines)
+            return ended(BadInput, lines.error().what);
+        call.pduPasswords = asPasswords(*lines);
+    }
     return call.run(rest[1]);
 }
 } // namespace
