@@ -19165,10 +19165,6 @@
         <translation>Une valeur est attendue ici&#xa0;: un texte entre guillemets droits, un nombre, true, false, une liste ou un objet.</translation>
     </message>
     <message>
-        <source>%1 is neither UTF-8 nor UTF-16. Save it as UTF-8.</source>
-        <translation>%1 n’est ni en UTF-8 ni en UTF-16. Enregistrez-le en UTF-8.</translation>
-    </message>
-    <message>
         <source>%1 contains a control character.</source>
         <translation>%1 contient un caractère de contrôle.</translation>
     </message>

@@ -24,10 +24,9 @@ Expected<QStringList> readSecretLines(const QString &path)
     const Expected<QByteArray> content = readSmallFile(path).map(normalizedText);
     if (!content)
         return tl::unexpected(content.error());
-    if (!content->isValidUtf8())
-        return failure(ErrorKind::ParseFailed,
-                       Message::tr("%1 is neither UTF-8 nor UTF-16. Save it as UTF-8.", {path}));
-    const QString text = QString::fromUtf8(*content);
+    // Earlier releases accepted any bytes, and an upgrade must not stop a watcher.
+    const QString text
+        = content->isValidUtf8() ? QString::fromUtf8(*content) : QString::fromLatin1(*content);
     const auto isControl
         = [](QChar one) { return one != u'\n' && one.category() == QChar::Other_Control; };
     if (std::ranges::any_of(text, isControl))

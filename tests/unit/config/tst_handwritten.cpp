@@ -146,9 +146,9 @@ private slots:
         };
         for (const QByteArray &file : savedByEditors(u" sésame\nother\n"_s))
             QCOMPARE(read(file), u" sésame|other"_s);
-        QCOMPARE(read("one"), u"one|one"_s);
+        QCOMPARE(read(u"sésame"_s.toLatin1()), u"sésame|sésame"_s);
         for (const QByteArray &file :
-             {QByteArray(), QByteArray("a\nb\nc"), u"sésame"_s.toLatin1(), QByteArray(2000, 'a')})
+             {QByteArray(), QByteArray("a\nb\nc"), QByteArray("a\x1b"), QByteArray(2000, 'a')})
             QCOMPARE(read(file), u"refused"_s);
     }
 };
