@@ -26,6 +26,11 @@ if(NOT MSVC)
         endforeach()
         # A position-independent program would relocate the sanitizers' two million pointers at each start.
         target_link_options(project_options INTERFACE "$<${instrumented}:-fsanitize=${BINOME_SANITIZE};-no-pie>")
+        # Check for leaks before the libraries are finalized, as a position-independent program does. Qt cannot free
+        # the data of a thread that ends after that, and QThread::wait() returns just before the thread ends.
+        if(BINOME_SANITIZE MATCHES "address" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+            target_link_options(project_options INTERFACE "$<${instrumented}:LINKER:-fini=__lsan_do_leak_check>")
+        endif()
     endif()
 endif()
 
