@@ -118,7 +118,7 @@ void TstAddCluster::cleanup()
 
 void TstAddCluster::typeFirstNode()
 {
-    button(m_window->welcome(), u"Add cluster"_s)->click();
+    button(m_window->welcome(), u"Add an existing cluster"_s)->click();
     auto *dialog = shown<ClusterDialog>(*m_window);
     QVERIFY(dialog);
     QTest::keyClicks(field(*dialog, u"Address of one node"_s), u"127.0.0.1"_s);
