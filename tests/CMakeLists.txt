@@ -34,8 +34,6 @@ if(BINOME_SANITIZE)
     set(plain _plain)
 endif()
 
-set(live_environment "LSAN_OPTIONS=suppressions='${CMAKE_CURRENT_SOURCE_DIR}/leaks.supp':print_suppressions=0")
-
 # One program per folder, made of every tst_*.cpp in it and below. Each file is its own ctest test,
 # and runs alone with PROGRAM --class TstName.
 # POSIX_ONLY: the classes that start what Windows does not have (sh as a node's shell, sshd, lupdate,
@@ -79,7 +77,6 @@ function(binome_test_folder folder)
     set(slots ${slots_computing})
     if("live" IN_LIST arg_LABELS)
         set(slots ${slots_live})
-        list(APPEND arg_ENVIRONMENT ${live_environment})
     elseif(arg_WAITS)
         set(slots ${slots_waiting})
     endif()

@@ -8,8 +8,6 @@
 #include "core/transport/sshstream.h"
 #include "core/transport/sshworker.h"
 
-#include <openssl/crypto.h>
-
 namespace Core
 {
 namespace
@@ -144,9 +142,6 @@ void SshSession::startWorker()
     m_worker = new SshWorker(m_endpoint, m_control, m_traffic);
     m_worker->moveToThread(thread);
     connect(m_worker, &QObject::destroyed, thread, &QThread::quit, Qt::DirectConnection);
-    // wait() returns before the thread's local storage is destroyed, which would then race with
-    // OpenSSL's cleanup at exit.
-    connect(thread, &QThread::finished, thread, &OPENSSL_thread_stop, Qt::DirectConnection);
     connect(thread, &QThread::finished, thread, &QObject::deleteLater);
     m_thread = thread;
     hear(m_worker);

@@ -11,3 +11,9 @@ binome_test_folder(bmc WAITS LIBS binome_core LABELS fake
     SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/ipmisim.cpp ${CMAKE_CURRENT_SOURCE_DIR}/strictbmc.cpp
             ${CMAKE_CURRENT_SOURCE_DIR}/scriptedredfish.cpp
     ENVIRONMENT TSAN_OPTIONS=die_after_fork=0)
+
+find_package(OpenSSL 3 REQUIRED COMPONENTS Crypto)
+add_executable(late_thread latethread.cpp)
+target_link_libraries(late_thread PRIVATE binome_core OpenSSL::Crypto)
+add_test(NAME bmc.tst_latethread COMMAND late_thread)
+set_tests_properties(bmc.tst_latethread PROPERTIES LABELS fake TIMEOUT 60)

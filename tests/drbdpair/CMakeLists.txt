@@ -6,5 +6,5 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
              COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/tst_splitbrain.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
     # Each system call of User Mode Linux waits for the scheduler, so other tests slow it severalfold.
     set_tests_properties(drbdpair.tst_splitbrain PROPERTIES LABELS "drbdpair;live"
-        SKIP_RETURN_CODE 77 TIMEOUT 1800 RUN_SERIAL ON ENVIRONMENT ${live_environment})
+        SKIP_RETURN_CODE 77 TIMEOUT 1800 RUN_SERIAL ON)
 endif()

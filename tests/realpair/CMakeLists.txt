@@ -8,8 +8,7 @@ if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
         add_test(NAME realpair.${name}
                  COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/${name}.sh ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
         set_tests_properties(realpair.${name} PROPERTIES LABELS "realpair;live"
-            SKIP_RETURN_CODE 77 TIMEOUT 1800 PROCESSORS ${slots_live}
-            ENVIRONMENT ${live_environment})
+            SKIP_RETURN_CODE 77 TIMEOUT 1800 PROCESSORS ${slots_live})
     endforeach()
     set_tests_properties(realpair.tst_setup PROPERTIES TIMEOUT 2700)
 endif()
