@@ -4,8 +4,8 @@
 # needs:
 # packages: libexpected-dev
 #
-# A library of headers alone: Debian's package of it, as it is. Copied, since the folder
-# it lies in holds the host's own headers, too.
+# A header-only library, unchanged from Debian's package. It is copied because its folder also contains the host's
+# headers.
 
 mkdir -p "$PREFIX/include" "$PREFIX/share/cmake"
 cp -r /usr/include/tl "$PREFIX/include/"

@@ -17,7 +17,8 @@ cmake_configure "$SOURCES/libssh" "$BUILD/libssh" -DBUILD_SHARED_LIBS=OFF -DWITH
     -DOPENSSL_INCLUDE_DIR="$PREFIXES/include" -DOPENSSL_CRYPTO_LIBRARY="$crypto" -DOPENSSL_SSL_LIBRARY="$crypto" \
     -DCMAKE_REQUIRED_LIBRARIES="ws2_32;crypt32;gdi32"
 cmake_install "$BUILD/libssh"
-# Beside it, where the linker looks first: next to Debian's own it would take the DLL, which no Windows has.
+# Copy the static zlib to where the linker searches first. In Debian's folder it would choose the DLL, which
+# Windows lacks.
 cp /usr/x86_64-w64-mingw32/lib/libz.a "$PREFIX/lib/"
 write_pc libssh 0.11.5 "-DLIBSSH_STATIC" \
     "-lssh -L$PREFIXES/lib -lcrypto -lz -liphlpapi -lshlwapi -lws2_32 -lcrypt32 -lgdi32 -lbcrypt"

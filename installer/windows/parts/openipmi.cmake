@@ -1,8 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# OPENIPMI: the unpacked source; VERSION: its version. Which files make the libraries is read from
-# the Makefile.am of each.
+# OPENIPMI: the unpacked source; VERSION: its version. Each library's sources are read from its Makefile.am.
 cmake_minimum_required(VERSION 3.22)
 project(openipmi C)
 find_library(CRYPTO crypto REQUIRED)

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# QCUSTOMPLOT: the unpacked source. Installs the package that Debian's has for Qt 6.
+# QCUSTOMPLOT: the unpacked source. Installs the same CMake package as Debian's build for Qt 6.
 cmake_minimum_required(VERSION 3.22)
 project(qcustomplot CXX)
 set(CMAKE_AUTOMOC ON)

@@ -3,7 +3,7 @@
 # sources: qcustomplot/bookworm
 # needs: qtbase
 #
-# Two files; the rest of its source is examples and documentation.
+# Only two files are built; the rest of the source is examples and documentation.
 
 mkdir -p "$BUILD/source"
 cp "$here/parts/qcustomplot.cmake" "$BUILD/source/CMakeLists.txt"

@@ -3,7 +3,7 @@
 # sources: qscintilla2/bookworm
 # needs: qtbase
 #
-# The editor of cluster.conf. Its own build is qmake's; qscintilla.cmake compiles the same files.
+# The configuration editor. Upstream builds it with qmake; qscintilla.cmake compiles the same files.
 
 mkdir -p "$BUILD/source"
 cp "$here/parts/qscintilla.cmake" "$BUILD/source/CMakeLists.txt"

@@ -3,18 +3,18 @@
 # sources: qt6-base/bookworm sqlite3/bookworm
 # needs:
 #
-# Qt Core, Gui, Widgets, Network, Sql, PrintSupport (QCustomPlot's), Test; static, of the version of
-# the host's Qt, whose moc, rcc and uic are used. Nearly all of the toolchain's time is spent here.
+# Static Qt Core, Gui, Widgets, Network, Sql, PrintSupport (for QCustomPlot) and Test. The version matches the
+# host's Qt, which provides moc, rcc and uic. This part takes most of the toolchain's build time.
 
-# Debian took the copies of SQLite and of the tablet's header out of Qt. SQLite's one-file form is
-# made of Debian's own source and put where Qt looks for it.
+# Debian removes the bundled SQLite and tablet header from Qt. SQLite's amalgamation is generated from Debian's
+# source and placed where Qt expects it.
 cp -a "$SOURCES/sqlite3" "$BUILD/sqlite3"
 (cd "$BUILD/sqlite3" && ./configure --disable-tcl --disable-readline >configure.log && make sqlite3.c sqlite3.h >make.log)
 mkdir -p "$SOURCES/qt6-base/src/3rdparty/sqlite"
 cp "$BUILD/sqlite3/sqlite3.c" "$BUILD/sqlite3/sqlite3.h" "$SOURCES/qt6-base/src/3rdparty/sqlite/"
 
-# Before its first window Qt asks Direct3D for the graphics card, a quarter of a second at each start: only
-# to keep a window of OpenGL off some of them, and OpenGL is off here.
+# Before its first window, Qt queries Direct3D for the graphics card, which takes a quarter of a second. It only
+# does so to disable OpenGL on some cards, and this build has no OpenGL.
 window=$SOURCES/qt6-base/src/plugins/platforms/windows/qwindowswindow.cpp
 sed -i 's/GpuDescription::detect().gpuSuitableScreen/QString()/' "$window"
 grep -q 'forceToScreen = QString();' "$window"
@@ -27,8 +27,8 @@ off()
     done
 }
 
-# direct2d stays on: without it DirectWrite's sources are left out while their callers are not, and
-# every program fails to link. direct2d1_1 off leaves out the platform plugin of that name.
+# Keep direct2d enabled: otherwise the DirectWrite sources are omitted but their callers are not, and linking
+# fails. Disabling direct2d1_1 omits the Direct2D platform plugin.
 mapfile -t without < <(off direct2d1_1 tabletevent tuiotouch vulkan dbus icu glib pkg_config qmake \
     reduce_relocations zstd brotli libproxy gssapi openssl concurrent xml jpeg gif movie textodfwriter \
     sql_odbc sql_mysql sql_psql \

@@ -1,10 +1,10 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Compiles the sources of Qt's large libraries eight at a time: their common headers cost most of the
-# time. Qt 6.4 was not written for it: the sources named here stay alone, for a macro or a name that
-# another one of the same eight uses too; one more or less puts others together, and the compiler finds
-# new ones. What talks to Windows stays as it was. Read by Qt's project(), applied when all targets are known.
+# Compiles the sources of Qt's large libraries eight at a time, because their common headers take most of the
+# time. Qt 6.4 was not written for this: the sources listed here are compiled alone because a macro or name
+# clashes with another in their group. Changing the list regroups the others, and can reveal new clashes. Windows-
+# specific sources are not grouped. Qt's project() reads this file, which applies once all targets are known.
 function(alone target folder)
     list(TRANSFORM ARGN PREPEND ${CMAKE_SOURCE_DIR}/src/${folder}/)
     list(TRANSFORM ARGN APPEND .cpp)
@@ -25,7 +25,7 @@ function(compile_together)
     set_target_properties(Network PROPERTIES UNITY_BUILD_CODE_BEFORE_INCLUDE "#undef interface") # of Windows' headers
     alone(Widgets widgets accessible/qaccessiblewidgets dialogs/qfiledialog dialogs/qfontdialog
         dialogs/qsidebar widgets/qmdiarea)
-    # Of a few sources each: their precompiled header would cost more than it saves.
+    # These targets have few sources, so a precompiled header would cost more than it saves.
     set_target_properties(DeviceDiscoverySupportPrivate FbSupportPrivate QICOPlugin QMinimalIntegrationPlugin
         QOffscreenIntegrationPlugin QSQLiteDriverPlugin QSchannelBackendPlugin QTlsBackendCertOnlyPlugin Sql
         PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
