@@ -25,7 +25,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
     list(APPEND CMAKE_CXX_COMPILE_OPTIONS_CREATE_PCH -Xclang -fno-pch-timestamp)
 endif()
 
-# A checksum of a file and of the project's headers that it includes. An edit configures again.
+# A checksum of a file and of the project headers that it includes. Editing one of them reruns CMake.
 function(binome_sum_with_includes file result)
     set(queue ${file})
     while(queue)

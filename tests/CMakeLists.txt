@@ -34,13 +34,13 @@ if(BINOME_SANITIZE)
     set(plain _plain)
 endif()
 
-# One program per folder, made of every tst_*.cpp in it and below. Each file is its own ctest test,
-# and runs alone with PROGRAM --class TstName.
-# POSIX_ONLY: the classes that start what Windows does not have (sh as a node's shell, sshd, lupdate,
-# a TLS server with a key from a text).
-# WAITS: its classes wait for daemons and clocks more than they compute.
-# LABELS: the default is the name of the folder. `live` marks tests on a running lab or a real
-# cluster, the only ones that tests/run.sh may retry.
+# One program per folder, built from every tst_*.cpp in it and below. Each file is its own ctest test, and runs alone
+# with PROGRAM --class TstName.
+# POSIX_ONLY: the classes that need programs that Windows lacks (sh as a node's shell, sshd, lupdate, a TLS server with
+# an embedded key).
+# WAITS: the classes wait for daemons and clocks more than they compute.
+# LABELS: the default is the name of the folder. `live` marks tests on a running lab or a real cluster, the only ones
+# that tests/run.sh may retry.
 function(binome_test_folder folder)
     cmake_parse_arguments(arg "WAITS" "TIMEOUT;PRECOMPILED" "LIBS;SOURCES;ENVIRONMENT;LABELS;POSIX_ONLY" ${ARGN})
     file(GLOB_RECURSE tests CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/tst_*.cpp)

@@ -2,8 +2,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 find_package(Qt6 6.4 REQUIRED COMPONENTS LinguistTools)
 
-# The .ts files are updated on purpose (target update_translations), never by a build: a build must
-# not change sources. fr.ts holds everything, en.ts the plural forms only.
+# Only the target update_translations changes the .ts files, because a build must not change sources. fr.ts has all
+# strings, and en.ts only the plural forms.
 file(GLOB_RECURSE translated_sources CONFIGURE_DEPENDS
     ${CMAKE_SOURCE_DIR}/core/*.h ${CMAKE_SOURCE_DIR}/core/*.cpp
     ${CMAKE_SOURCE_DIR}/gui/*.h ${CMAKE_SOURCE_DIR}/gui/*.cpp)
@@ -26,7 +26,7 @@ target_link_libraries(binome_translations PRIVATE Qt6::Core)
 qt_add_lrelease(binome_translations TS_FILES ${ts_files} QM_FILES_OUTPUT_VARIABLE qm_files)
 qt_add_resources(binome_translations translations PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${qm_files})
 
-# A program for Windows carries its Qt; the words of Qt are those of the host's, which is of that version.
+# The Windows programs embed Qt's own translations. They come from the host's Qt, which has the same version.
 if(WIN32)
     find_file(QTBASE_FR qtbase_fr.qm PATHS /usr/share/qt6/translations NO_CMAKE_FIND_ROOT_PATH REQUIRED)
     set_source_files_properties(${QTBASE_FR} PROPERTIES QT_RESOURCE_ALIAS qtbase_fr.qm)

@@ -20,7 +20,7 @@ fail()
     exit 1
 }
 
-# The address from which this machine takes a suite.
+# The archive from which this machine installs a suite.
 archive_of()
 {
     # shellcheck disable=SC2016 # apt's own fields

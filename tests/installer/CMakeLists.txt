@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# What installs packages on somebody's machine is tested on a folder that plays the machine.
+# The package installer is tested on a temporary root folder.
 if(UNIX)
     file(GLOB scripts CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/tst_*.sh)
     foreach(script ${scripts})

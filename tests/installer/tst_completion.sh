@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_completion.sh SOURCE_FOLDER BIN_FOLDER: what bash offers, by the real programs.
+# tst_completion.sh SOURCE_FOLDER BIN_FOLDER: tests bash completion with the real programs.
 set -uo pipefail
 
 source_folder=$1

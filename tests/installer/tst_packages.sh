@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_packages.sh SOURCE_FOLDER: installer/linux/packages.sh against stand-ins of apt and dpkg.
-# The stand-in of apt-get asks the policy as invoke-rc.d would, and leaves its answer in $work/answer.
+# tst_packages.sh SOURCE_FOLDER: tests installer/linux/packages.sh with stubs of apt and dpkg. The apt-get stub queries
+# the policy as invoke-rc.d would, and writes the result to $work/answer.
 # shellcheck disable=SC2016  # the stand-ins are written as text
 set -uo pipefail
 
@@ -37,7 +37,7 @@ stand_in()
     chmod +x "$work/bin/$1"
 }
 
-# $work/installed names the packages of the machine, $work/offered those of the distribution.
+# $work/installed lists the installed packages, and $work/offered the available ones.
 fresh_machine()
 {
     rm -rf "${work:?}"/*

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_packaging.sh SOURCE_FOLDER: the lists that installer/linux keeps twice say the same, since a
-# package builder reads Debian's and quickstart.sh reads ours; and every page and program is packed.
+# tst_packaging.sh SOURCE_FOLDER: debian/control, which package builders read, must agree with packages.list, which
+# quickstart.sh reads. Every man page and program must be packaged.
 set -uo pipefail
 
 linux=$1/installer/linux

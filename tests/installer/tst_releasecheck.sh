@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_releasecheck.sh SOURCE_FOLDER: the release check passes a tree that is ready, names the one thing
-# that is not, and changes nothing.
+# tst_releasecheck.sh SOURCE_FOLDER: the release check accepts a tree that is ready, names each fault, and changes
+# nothing.
 set -uo pipefail
 command -v git >/dev/null || { echo 'git is not here, and who releases has it'; exit 77; }
 

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# A manual page that mandoc warns about does not look the same everywhere.
+# A man page with mandoc warnings renders differently on different systems.
 file(GLOB pages CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/docs/man/*.[1-8])
 if(UNIX)
     add_test(NAME man.lint COMMAND sh -c [[

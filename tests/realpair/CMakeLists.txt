@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# One start of each cluster for all that is tried on it.
+# Each script starts its cluster once for all its checks.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
     foreach(name tst_realpair tst_generated tst_playedpve tst_corosyncstart tst_setup tst_missedincidents
             tst_update tst_wholecluster tst_faults tst_hostsettings tst_nights tst_surveys tst_drills)

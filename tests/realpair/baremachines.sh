@@ -76,7 +76,7 @@ END
         >"$root/etc/apt/apt.conf.d/local-ipmi"
 }
 
-# The firmware of a real server takes longer than the fencing, and than its peer takes to notice the loss.
+# A real server's firmware takes longer than the fence, and than the peer needs to detect the loss.
 fencing_has_ended()
 {
     local peer=n1
@@ -95,7 +95,7 @@ mount_system_folders()
     local device
     mount -t proc proc proc
     mount --bind -o ro proc/sys proc/sys
-    # A node that gives itself up would restart this computer by it.
+    # A node that fences itself would otherwise reboot this computer.
     [ ! -e proc/sysrq-trigger ] || mount --bind /dev/null proc/sysrq-trigger
     mount -t tmpfs run run
     cat /proc/sys/kernel/random/uuid >run/boot_id

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The desk beside the cluster, where binomectl runs, and how a test there tells what it sees. To be sourced behind
-# machines.sh, with the folder of binomectl as $1.
+# The workstation that runs binomectl, and the assertions of the tests. Source this after machines.sh, with the folder
+# of binomectl as $1.
 # shellcheck disable=SC2154
 binomectl=$1/binomectl
 patience=90 # of a machine that does much else meanwhile
@@ -41,8 +41,8 @@ act()
     ctl "$@" --yes --reason "a test" >"$world/said" || return
 }
 
-# Each takes an extended regular expression, in which "." is also the end of a line, and waits until the whole
-# answer is like it. Each poll is expensive, and would slow down the cluster that it waits for.
+# Each waits until the whole output matches an extended regular expression, in which "." also matches a line end. Polls
+# are infrequent, because each one slows the cluster down.
 binomectl_says() { poll_interval=2 wait_for "$patience" like "$1" ctl status; }
 pacemaker_says() { poll_interval=1 wait_for "$patience" like "$1" on n2 crm_mon -1r; }
 like() { [[ $("${@:2}") =~ $1 ]]; }

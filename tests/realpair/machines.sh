@@ -2,20 +2,20 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# A real cluster of today: two nodes and a quorum server, with the distribution's own corosync and Pacemaker.
-# To be sourced by a test. The machines' BMCs start it as a program: machines.sh MACHINE get|set power [VALUE].
+# A real cluster of two nodes and a quorum server, with the distribution's corosync and Pacemaker. Tests source this
+# file. The machines' BMCs run it as a program: machines.sh MACHINE get|set power [VALUE].
 #
-# A machine is a process with namespaces of its own, and its power is that process's life. All of them, their
-# files and their network lie within the namespaces of one process more, the world: when that ends, however
-# it ends, nothing is left, and two worlds do not know of each other.
+# A machine is a process with its own namespaces, and is powered on while that process runs. All machines, their files
+# and their network are inside the namespaces of one more process, the world. Nothing remains when it ends, for whatever
+# reason, and two worlds are isolated from each other.
 set -Eeuo pipefail
 # shellcheck source-path=SCRIPTDIR source=downloads.sh
 source "${BASH_SOURCE[0]%/*}/downloads.sh"
 
 self=$(readlink -f "${BASH_SOURCE[0]}")
 world=/media # covered by a file system in memory, for the world only
-# Those of the nodes and of the quorum server stand in corosync.conf, those of the BMCs in cib.xml.
-# Everybody is on one switch; a second cable leads from node to node.
+# The addresses of the nodes and the quorum server are also in corosync.conf, and those of the BMCs in cib.xml. All
+# machines share one switch, and a second cable connects the two nodes.
 declare -A address=(
     [n1]=192.0.2.1 [n2]=192.0.2.2 [qs]=192.0.2.3
     [bmc-n1]=192.0.2.11 [bmc-n2]=192.0.2.12 [desk]=192.0.2.21
@@ -29,7 +29,7 @@ skip()
     exit 77
 }
 
-# wait_for SECONDS COMMAND...: until it succeeds. $poll_interval is in seconds.
+# wait_for SECONDS COMMAND...: repeats the command until it succeeds. $poll_interval is in seconds.
 wait_for()
 {
     local end=$((SECONDS + $1))
@@ -42,7 +42,7 @@ wait_for()
 
 # ---- the world
 
-# in_a_world COMMAND...: as its first process. 9 is the network outside, for the packages.
+# in_a_world COMMAND...: runs it as the world's first process. Descriptor 9 is the outer network, for downloads.
 in_a_world()
 {
     local program
@@ -60,7 +60,7 @@ in_a_world()
     wait $!
 }
 
-# layers NAME UPPER LOWER MOUNTPOINT: what is written goes to UPPER
+# layers NAME UPPER LOWER MOUNTPOINT: mounts an overlay; writes go to UPPER
 layers()
 {
     mkdir -p "$2" "$world/work/$1" "$4"
@@ -69,7 +69,7 @@ layers()
 
 apt() { nsenter --net=/proc/self/fd/9 apt-get -qq -o Debug::NoLocking=1 "$@" >>"$world/apt.log" 2>&1; }
 apt_install() { apt install --yes --download-only --no-install-recommends "$@"; }
-# These packages only, without what they depend on.
+# Only these packages, without their dependencies.
 apt_download() { (cd /var/cache/apt/archives && apt download "$@"); }
 
 # A test can add a set NAME, with a function fetch_NAME.
@@ -122,7 +122,7 @@ unpack_packages()
 
 # ---- machines
 
-# build_machine NAME: its disk, which outlives its power
+# build_machine NAME: creates its disk, which persists across power cycles
 build_machine()
 {
     local root=$world/$1/root
@@ -131,13 +131,13 @@ build_machine()
     install -m 600 "$world/key" "$world/key.pub" "$root/etc/ssh"
     install -m 644 "${self%/*}/corosync.conf" "$root/etc/corosync"
     install -D -m 600 "${self%/*}/cib.xml" "$root/var/lib/pacemaker/cib/cib.xml"
-    # What the packages' scripts would do; and sshd lets nobody in whose password is locked.
+    # Replaces the packages' maintainer scripts. sshd refuses an account whose password is locked.
     chroot "$root" sh -ec "usermod -p '*' root; groupadd -f haclient
         id -u hacluster >/dev/null 2>&1 || useradd -M -g haclient hacluster
         chown -R hacluster:haclient /var/lib/pacemaker /var/log/pacemaker"
 }
 
-# The first process of a machine, by its number in the world. It is the last that goes.
+# The ID, in the world, of a machine's first process. It is the last process to end.
 process_of() { cat "$world/$1/process" 2>/dev/null; }
 is_on() { kill -0 "$(process_of "$1")" 2>/dev/null; }
 is_off() { ! is_on "$1"; }
@@ -157,7 +157,7 @@ power_off()
 # on MACHINE COMMAND...
 on() { nsenter --target "$(process_of "$1")" --all --root --wd "${@:2}"; }
 
-# plug_in CABLE CARD ADDRESS SWITCH: with the same card after each boot, as the others remember it.
+# plug_in CABLE CARD ADDRESS SWITCH: the MAC address stays the same after a boot, because the peers cache it.
 plug_in()
 {
     ip link add "$2" address "02:00:00:00:0${#2}:0${3##*.}" type veth peer name "$1" netns /proc/1/ns/net
@@ -165,11 +165,11 @@ plug_in()
     ip address add "$3/24" dev "$2"
     ip link set "$2" up
 }
-# As by a broken switch: the link light stays on. A machine that boots has all its cables.
+# Like a broken switch: the link stays up. A boot restores all cables.
 unplug() { ip link set "$1" nomaster; }
 plug() { ip link set "$1" master "$2"; }
 
-# As the first process of a machine, which sees the world's /proc until it has its own root.
+# Runs as a machine's first process, which sees the world's /proc until it has its own root.
 boot()
 {
     local root=$world/$1/root process device
@@ -181,7 +181,7 @@ boot()
     [ -z "${crossed[$1]:-}" ] || plug_in "$1-cross" cross "${crossed[$1]}" between
     hostname "$1"
     mount -t proc proc "$root/proc"
-    # A node that gives itself up would restart this computer by it.
+    # A node that fences itself would otherwise reboot this computer.
     [ ! -e "$root/proc/sysrq-trigger" ] || mount --bind /dev/null "$root/proc/sysrq-trigger"
     mount -t tmpfs home "$root/root" # or each command by ssh would wait for this computer's .bashrc
     mount -t tmpfs run "$root/run"
@@ -208,7 +208,7 @@ services()
         corosync-qnetd -s off
     else
         corosync
-        # Who starts Pacemaker alone fences the other one.
+        # A node that starts Pacemaker alone would fence its peer.
         until corosync-quorumtool -s 2>/dev/null | grep -q '^Nodes: *2'; do sleep 0.1; done
         corosync-qdevice
         pacemakerd &
@@ -216,7 +216,7 @@ services()
     sleep infinity
 }
 
-# ---- their BMCs
+# ---- BMCs
 
 start_bmc()
 {
@@ -238,8 +238,8 @@ END
         "mc_set_guid 0x20 a123456789abcdefa123456789abcde${1#n}" >"$folder/bmc.emu"
     ipmi_sim -n -c "$folder/lan.conf" -f "$folder/bmc.emu" -s "$folder" >"$folder/log" 2>&1 </dev/null &
 }
-# chassis MACHINE get|set power [VALUE]. A node that is back before its fencing has ended leaves the cluster
-# again. A real one takes a minute; this one stays in its firmware until somebody `boots` it.
+# chassis MACHINE get|set power [VALUE]. A node that returns before its fence has ended leaves the cluster again. A real
+# boot takes a minute, so this machine stays in its firmware until the test calls `boots`.
 chassis()
 {
     case "${*:2}" in
@@ -257,9 +257,10 @@ chassis()
 }
 boots() { wait_for 60 rm "$world/$1/in-firmware"; }
 
-# ---- all together, as the first process of a world
+# ---- the whole cluster, run as a world's first process
 
-# start_cluster COMMAND...: which makes $world/image, what the machines have beside this computer's files
+# start_cluster COMMAND...: COMMAND creates $world/image, the files that the machines have in addition to this
+# computer's
 start_cluster()
 {
     local name

@@ -2,11 +2,11 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# What binomectl foretells of a failure, held against what the cluster then does. To be sourced behind machines.sh
-# by a test that has `ctl` and `patience`. The one guest is "web".
+# Compares binomectl's prediction of a failure with what the cluster then does. Source this after machines.sh, in a test
+# that defines `ctl` and `patience`. The only guest is "web".
 # shellcheck disable=SC2154
 
-# stays SECONDS COMMAND...: it succeeds all the time
+# stays SECONDS COMMAND...: the command must succeed throughout
 stays()
 {
     local end=$((SECONDS + $1))
@@ -17,7 +17,7 @@ stays()
     done
 }
 
-# foretold KIND NODE: all that the timeline of that failure says, as one line of JSON
+# foretold KIND NODE: prints the predicted timeline of that failure, as one line of JSON
 foretold()
 {
     local told head="{ \"failures\": [ { \"kind\": \"$1\", \"node\": \"$2\" } ]"
@@ -28,7 +28,7 @@ foretold()
 }
 
 web_on() { printf '/proc/%s/root%s' "$(process_of "$1")" /run/web; } # that file it has while it runs
-# Where it lives; nothing: nowhere.
+# Prints the node that runs it, or nothing.
 runs_on()
 {
     local node
@@ -37,7 +37,7 @@ runs_on()
     done
 }
 runs_only_on() { [ "$(runs_on)" = "$1" ]; }
-# That file is a new one after a restart.
+# A restart creates that file anew.
 is_untouched() { [ "$(stat -c %i.%Y "$(web_on "$1")")" = "$2" ]; }
 
 has_quorum() { on "$1" corosync-quorumtool -s | grep -q 'Quorate: *Yes'; }
@@ -45,7 +45,7 @@ lacks_quorum() { ! has_quorum "$1"; }
 fenced_since() { tail -n "+$(($1 + 1))" "$world/fenced" | sort -u; }
 is_fenced_since() { [ "$(fenced_since "$1")" = "$2" ]; }
 
-# hold KIND NODE CAUSE...: the node is "" where the failure has none
+# hold KIND NODE CAUSE...: NODE is "" for a failure that has no node
 hold()
 {
     local restart told home start begun fences victim="" fate node from=0 to=0 took=0

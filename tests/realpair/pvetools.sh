@@ -2,14 +2,14 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# The tools of a node of Proxmox VE 9, as far as binomectl asks them, under their own names. They print as the real
-# ones did what /etc/pve/played says: node/NAME holds the state of a node for the HA manager, guest/ID where a guest
-# is, without-vote stands there while the quorum server is out of reach.
+# Stand-ins for the Proxmox VE 9 tools that binomectl calls. They print the state in /etc/pve/played in the real tools'
+# format: node/NAME is a node's state for the HA manager, guest/ID is a guest's node, and without-vote exists while the
+# quorum server is unreachable.
 set -Eeuo pipefail
 cd /etc/pve/played
 self=$(cat /etc/hostname)
 
-# Who is a member: neither lost nor waited for.
+# The members: nodes that are neither lost nor awaited.
 members() { grep -lxE 'online|maintenance' node/* | sed 's,.*/,,'; }
 id_of() { printf '%s' "${1#n}"; }
 
@@ -59,7 +59,7 @@ tell_links()
     done
 }
 
-# What the manager does with that order some seconds later.
+# The HA manager carries out the request a few seconds later.
 maintain()
 {
     local guest to=n1

@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_playedpve.sh BIN_FOLDER: what binomectl sees and does on two nodes of Proxmox VE 9, which are played: their
-# machines and their sshd are real, their tools and files say what the real ones said in each state.
+# tst_playedpve.sh BIN_FOLDER: tests binomectl on two simulated Proxmox VE 9 nodes. The machines and sshd are real; the
+# tools and files reproduce output captured from real nodes in each state.
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
@@ -35,8 +35,8 @@ play_tools()
     printf 'n2\n' >"$played/guest/101"
 }
 
-# A guest is a process where the manager wants it. Who enters a machine that dies just then may never come back,
-# and cannot be killed either: he is waited for by looking, five seconds at most.
+# A guest is a process on the node that the manager chose. A process that enters a dying machine may hang and cannot be
+# killed, so it is polled for five seconds at most.
 run_guest()
 {
     local node entered i
@@ -74,13 +74,13 @@ json_of_nodes()
         comma=,
     done
 }
-# write FILE TEXT...: into /etc/pve, at once
+# write FILE TEXT...: writes to /etc/pve atomically
 write()
 {
     printf '%s' "${@:2}" $'\n' >"$world/new"
     mv "$world/new" "$world/pve/$1"
 }
-# The manager of the cluster, and pmxcfs: each second they write how it is.
+# Simulates the HA manager and pmxcfs, which write their state every second.
 manage()
 {
     local guest node services places state now written

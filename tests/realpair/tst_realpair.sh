@@ -2,8 +2,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# tst_realpair.sh BIN_FOLDER: what binomectl sees, foretells and does on a real cluster, and what that says of it
-# itself. With BINOME_REALPAIR=all each machine and each cable fails once, which takes some minutes more.
+# tst_realpair.sh BIN_FOLDER: compares binomectl's status, predictions and actions with a real cluster's own tools. With
+# BINOME_REALPAIR=all, each machine and cable fails once, which takes several more minutes.
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
