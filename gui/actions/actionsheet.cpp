@@ -11,6 +11,7 @@
 #include "gui/actions/planview.h"
 #include "gui/actions/runbuttons.h"
 #include "gui/actions/safetyoffers.h"
+#include "gui/actions/verbnames.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
@@ -240,9 +241,12 @@ void ActionSheet::refill()
     if (asking() && m_facts)
         m_aftermath.next = unblockingOffer(m_plan, *m_facts->snapshot());
     const QFontMetrics metrics(m_theme.font(TextSize::Body, true));
-    m_confirm->setText(metrics.horizontalAdvance(title) <= widestConfirmText
-                           ? withoutMnemonics(title)
-                           : tr("Confirm"));
+    const auto fits
+        = [&](const QString &text) { return metrics.horizontalAdvance(text) <= widestConfirmText; };
+    QString label = title;
+    if (!fits(label) && m_plan.verb && m_facts)
+        label = VerbNames::onButton(m_plan.verb->kind, *m_facts->snapshot());
+    m_confirm->setText(fits(label) ? withoutMnemonics(label) : tr("Confirm"));
     m_confirm->setAccessibleDescription(title);
     const bool destructive = m_plan.confirmation.kind == Core::ConfirmationKind::TypeName;
     m_confirm->setProperty("role",

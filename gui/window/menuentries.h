@@ -32,7 +32,6 @@ public:
     static void enforceLimit(QMenu &menu);
 
 private:
-    static QString pacemakerName(Core::VerbKind kind); // empty: the common name applies
     static QStringList replicationPath(const Core::Verb &verb, const Subject &subject);
 };
 } // namespace Gui

@@ -14,6 +14,7 @@
 
 #include <QLabel>
 #include <QPromise>
+#include <QPushButton>
 #include <QTest>
 #include <QTextDocumentFragment>
 #include <QToolButton>
@@ -83,6 +84,18 @@ private slots:
         sheet->confirm();
         QCOMPARE(actions.plans.size(), 1);
         QVERIFY(sheet->findChild<QWidget *>(u"impact"_s)->isHidden());
+    }
+
+    void aLongTitleLeavesTheVerbOnTheButton()
+    {
+        const Gui::Theme theme;
+        SampleCluster::Source facts(PacemakerPair::Outputs().snapshot());
+        ActionPlan plan = FakeAction::destructive();
+        plan.title = message("Fence the-node-with-a-very-long-name.example.org");
+        plan.verb = Verb{.kind = VerbKind::Fence};
+        ActionSheet sheet(theme, u"pair"_s, plan, &facts);
+        sheet.ask(plan);
+        QCOMPARE(sheet.findChild<QPushButton *>(u"confirm"_s)->text(), u"Fence"_s);
     }
 
     void aLongListInAWarningIsFolded()
