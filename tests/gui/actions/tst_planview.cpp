@@ -93,8 +93,7 @@ private slots:
         ActionPlan plan = FakeAction::destructive();
         plan.title = message("Fence the-node-with-a-very-long-name.example.org");
         plan.verb = Verb{.kind = VerbKind::Fence};
-        ActionSheet sheet(theme, u"pair"_s, plan, &facts);
-        sheet.ask(plan);
+        const ActionSheet sheet(theme, u"pair"_s, plan, &facts);
         QCOMPARE(sheet.findChild<QPushButton *>(u"confirm"_s)->text(), u"Fence"_s);
     }
 
