@@ -64,13 +64,22 @@ bool Announcer::awaitsPolls(const IncidentRecord &record, const QDateTime &now)
         && std::abs(record.until.secsTo(now)) < pollsLagLogsSeconds;
 }
 
-bool Announcer::dependsOnAction(const QList<IncidentRecord> &records, const QDateTime &now) const
+QStringList Announcer::heldIncidents(const QList<IncidentRecord> &records,
+                                     const QDateTime &now) const
 {
     const QList<Announcement> announcements = m_outbox.announcements(m_cluster);
-    return std::ranges::any_of(records, [&](const IncidentRecord &record) {
-        return mayBeCausedByAction(record, now) && firstEvent(record, now)
-            && !firstWith(announcements, &Announcement::storeId, record.id);
-    });
+    QStringList ids;
+    for (const IncidentRecord &record : records) {
+        if (mayBeCausedByAction(record, now) && firstEvent(record, now)
+            && !firstWith(announcements, &Announcement::storeId, record.id))
+            ids << record.id;
+    }
+    return ids;
+}
+
+bool Announcer::dependsOnAction(const QList<IncidentRecord> &records, const QDateTime &now) const
+{
+    return !heldIncidents(records, now).isEmpty();
 }
 
 QList<Alert> Announcer::update(const QList<IncidentRecord> &records, const QDateTime &now,

@@ -16,7 +16,9 @@ class Announcer
 public:
     Announcer(QString cluster, Outbox &outbox, const QDateTime &now);
 
-    // Whether update() would announce a new incident that an action may have caused.
+    // The ids of the new incidents that an action may have caused, until update() announces them.
+    QStringList heldIncidents(const QList<Core::IncidentRecord> &records,
+                              const QDateTime &now) const;
     bool dependsOnAction(const QList<Core::IncidentRecord> &records, const QDateTime &now) const;
     // Returns the alerts that it queued. During an action, such an incident is held back, and is
     // never announced if it ends meanwhile.

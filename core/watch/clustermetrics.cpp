@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/clustermetrics.h"
 
-#include "core/incidents/incidentconditions.h"
 #include "core/incidents/incidentjson.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
@@ -190,13 +189,13 @@ void addStateMetrics(MetricSet &metrics, const QString &cluster, const ClusterVi
 }
 
 void addProblemMetrics(MetricSet &metrics, const QString &cluster,
-                       const QList<TrackedProblem> &problems, ConsoleAction action)
+                       const QList<TrackedProblem> &problems, const QStringList &heldIncidents)
 {
     const ClusterSamples samples{metrics, cluster};
     const auto truth = [](bool value) { return value ? u"true"_s : u"false"_s; };
     for (const TrackedProblem &tracked : problems) {
         const Problem &problem = tracked.problem;
-        const bool isHeld = action == ConsoleAction::Running && !isNeverIntended(problem.id());
+        const bool isHeld = heldIncidents.contains(tracked.incident);
         samples.set(
             problemPresent,
             {{"code", problem.code()},

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/watchedcluster.h"
 
+#include "core/incidents/incidentexchange.h"
 #include "core/incidents/incidentstore.h"
 #include "core/watch/clustermetrics.h"
 
@@ -34,6 +35,7 @@ WatchedCluster::WatchedCluster(WatchedClusterConfig config, Outbox &outbox)
     connect(&m_session, &Session::secretAsked, this, &WatchedCluster::answerSecret);
     connect(&m_session.monitor(), &ClusterMonitor::changed, this, &WatchedCluster::reportContacts);
     connect(&m_recovery, &QTimer::timeout, this, &WatchedCluster::recover);
+    connect(&m_recovery, &QTimer::timeout, this, &WatchedCluster::reportWithheldIncidents);
 }
 
 WatchedCluster::~WatchedCluster()
@@ -58,8 +60,9 @@ void WatchedCluster::addMetrics(MetricSet &metrics)
     ClusterMonitor &monitor = m_session.monitor();
     monitor.refreshAges();
     addStateMetrics(metrics, name, monitor.view(), m_session.store());
-    addProblemMetrics(metrics, name, monitor.problems(),
-                      m_actionEffects.hasExpired() ? ConsoleAction::None : ConsoleAction::Running);
+    addProblemMetrics(
+        metrics, name, monitor.problems(),
+        m_announcer.heldIncidents(monitor.incidents().records(), QDateTime::currentDateTimeUtc()));
     if (monitor.incidents().isLoading())
         return;
     addIncidentMetrics(metrics, name, monitor.incidents().records());
@@ -186,6 +189,17 @@ void WatchedCluster::recover()
     if (healthy && !monitor.incidents().isLoading())
         reportAlerts(m_announcer.endLostIncidents(monitor.incidents().records(),
                                                   QDateTime::currentDateTimeUtc()));
+}
+
+// Consoles are answered by another process, and an older one discards what that prints.
+void WatchedCluster::reportWithheldIncidents()
+{
+    IncidentStore &incidents = m_session.monitor().incidents();
+    if (incidents.marker(withheldIncidentsMarker()).isEmpty())
+        return;
+    incidents.setMarker(withheldIncidentsMarker(), {});
+    report(Message::tr("a console of an older version did not receive incidents of the type "
+                       "“problem”, which it cannot read; upgrade that console"));
 }
 
 void WatchedCluster::reportAlerts(const QList<Alert> &alerts)

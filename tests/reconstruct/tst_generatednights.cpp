@@ -82,8 +82,7 @@ private:
     {
         const ClusterView &view = m_monitor->view();
         Watch::MetricSet metrics;
-        Watch::addProblemMetrics(metrics, u"duo"_s, m_monitor->problems(),
-                                 Watch::ConsoleAction::None);
+        Watch::addProblemMetrics(metrics, u"duo"_s, m_monitor->problems(), {});
         const QList<Ctl::CheckItem> checks = Ctl::checkItems(*view.snapshot, view.health);
         bool isAllGood = true;
         for (const auto &[name, verdict] : {std::pair("service", view.health.service),

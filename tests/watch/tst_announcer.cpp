@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/alertmanagertarget.h"
 #include "core/watch/announcer.h"
+#include "core/watch/clustermetrics.h"
 #include "core/watch/commandtarget.h"
 #include "tests/testmain.h"
 #include "tests/unit/fulldisk.h"
@@ -162,6 +163,27 @@ private slots:
         restart();
         see({drill, lasting, splitBrain});
         QCOMPARE(queued(), u"opened:split opened:lasting"_s);
+    }
+
+    void theMetricsHoldBackOnlyWhatTheAlertsDo()
+    {
+        const IncidentRecord known = nodeFailure(u"known"_s, u"node2"_s);
+        see({known});
+        IncidentRecord splitBrain = nodeFailure(u"split"_s, u"r1"_s);
+        splitBrain.type = IncidentType::SplitBrain;
+        const QList<IncidentRecord> records{nodeFailure(u"new"_s), splitBrain, known};
+        m_announcer->update(records, m_now, ConsoleAction::Running);
+        const auto isAlerting = [&](const QString &incident, const QDateTime &now) {
+            MetricSet metrics;
+            addProblemMetrics(metrics, u"duo"_s,
+                              {{.problem = {}, .incident = incident, .raisesAlert = true}},
+                              m_announcer->heldIncidents(records, now));
+            return metrics.text().contains("alerting=\"true\"");
+        };
+        QVERIFY(isAlerting(u"known"_s, m_now));
+        QVERIFY(isAlerting(u"split"_s, m_now));
+        QVERIFY(!isAlerting(u"new"_s, m_now));
+        QVERIFY(isAlerting(u"new"_s, nightAt(16 * 60)));
     }
 
     void aLongActionDoesNotHideAnIncident()
