@@ -59,7 +59,35 @@ bool hasOverlongNote(const IncidentRecord &record)
     return std::ranges::any_of(record.notes, isOverlong)
         || (record.acknowledgement && isOverlong(*record.acknowledgement));
 }
+
+// An older console returns its cursor unchanged. After its upgrade, the suffix makes the cursor
+// invalid, so that it receives every incident.
+constexpr auto partialCursorSuffix = "-partial"_L1;
+
+IncidentCursor cursorOfRequest(const ExchangeRequest &request)
+{
+    IncidentCursor cursor = request.after;
+    if (!request.acceptances && cursor.file.endsWith(partialCursorSuffix))
+        cursor.file.chop(partialCursorSuffix.size());
+    return cursor;
+}
+
+// An older console would reject the whole reply because of a type that it does not know.
+Expected<ExchangeReply> forOlderConsole(ExchangeReply reply, IncidentFile &file)
+{
+    reply.cursor.file += partialCursorSuffix;
+    const qsizetype withheld = reply.records.removeIf(
+        [](const IncidentRecord &one) { return one.type == IncidentType::Problem; });
+    if (withheld == 0)
+        return reply;
+    return file.write({}, {{withheldIncidentsMarker(), u"1"_s}}).map([&reply] { return reply; });
+}
 } // namespace
+
+QString withheldIncidentsMarker()
+{
+    return u"withheld-incidents"_s;
+}
 
 IncidentRecord annotationsOf(const IncidentRecord &record)
 {
@@ -141,20 +169,18 @@ Expected<ExchangeReply> answerExchange(IncidentFile &file, const ExchangeRequest
             changes,
             markersForNewer(request.acceptances.value_or(QList<Acceptance>()), stored.markers));
     };
-    const auto replyTo = [&request](const IncidentBatch &batch) {
+    const auto replyTo = [&](const IncidentBatch &batch) -> Expected<ExchangeReply> {
         ExchangeReply reply{.records = batch.records,
                             .cursor = batch.cursor,
                             .hasMore = batch.records.size() == recordsPerReply};
-        if (request.acceptances)
-            reply.acceptances = acceptancesIn(batch.markers);
-        else // an older console would reject the whole reply
-            reply.records.removeIf(
-                [](const IncidentRecord &one) { return one.type == IncidentType::Problem; });
+        if (!request.acceptances)
+            return forOlderConsole(reply, file);
+        reply.acceptances = acceptancesIn(batch.markers);
         return reply;
     };
     return file.read({}, 0)
         .and_then(write)
-        .and_then([&] { return file.read(request.after, recordsPerReply); })
-        .map(replyTo);
+        .and_then([&] { return file.read(cursorOfRequest(request), recordsPerReply); })
+        .and_then(replyTo);
 }
 } // namespace Core

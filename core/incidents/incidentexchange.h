@@ -36,6 +36,9 @@ QByteArray toJson(const ExchangeReply &reply);
 Expected<ExchangeRequest> parseExchangeRequest(const QByteArray &json);
 Expected<ExchangeReply> parseExchangeReply(const QByteArray &json);
 
+// The name of a marker that is set when incidents were withheld from an older console.
+QString withheldIncidentsMarker();
+
 // The watcher's side. Annotations of incidents that it does not know are ignored.
 Expected<ExchangeReply> answerExchange(IncidentFile &file, const ExchangeRequest &request);
 } // namespace Core

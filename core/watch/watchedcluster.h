@@ -38,6 +38,7 @@ private:
     void reportContacts();
     void reportBmcRefusal(const Core::Machine &machine);
     void recover();
+    void reportWithheldIncidents();
     void reportAlerts(const QList<Alert> &alerts);
     void report(const Core::Message &text);
 

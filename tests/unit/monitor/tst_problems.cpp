@@ -198,6 +198,22 @@ private slots:
                  2);
     }
 
+    void withheldIncidentsAreNotedAndSentAfterTheUpgradeOfTheConsole()
+    {
+        const QTemporaryDir folder;
+        IncidentFile file(folder.filePath(u"watcher.db"_s));
+        IncidentRecord problem = IncidentSample::nodeFailure("new", 500, 600);
+        problem.type = IncidentType::Problem;
+        QVERIFY(
+            file.write({{IncidentChange::Kind::Observe, IncidentSample::nodeFailure("old", 0, 100)},
+                        {IncidentChange::Kind::Observe, problem}}));
+        ExchangeRequest request{.after = answerExchange(file, {}).value().cursor};
+        QVERIFY(file.read().value().markers.contains(withheldIncidentsMarker()));
+        QCOMPARE(answerExchange(file, request).value().records.size(), 0);
+        request.acceptances = QList<Acceptance>();
+        QCOMPARE(answerExchange(file, request).value().records.size(), 2);
+    }
+
     void aFenceThatIsSeenBeforeTheNewMembershipIsTheSameIncident()
     {
         const ClusterSnapshot lost = Sample::withLostNode(1, 10);
@@ -225,7 +241,8 @@ private slots:
     void aMissingFailoverWithAnotherCauseDoesNotHideABrokenFencePath()
     {
         const Problem path{.subject = u"node1"_s, .specificCode = u"fence.path"_s};
-        const Problem noFailover{.kind = ProblemKind::NoFailover};
+        const Problem noFailover{.kind = ProblemKind::NoFailover,
+                                 .unmet = {RequirementKind::Fencing}};
         Problems alone{noFailover, path};
         linkProblems(alone);
         QCOMPARE(alone.last().explainedBy, noFailover.id());
