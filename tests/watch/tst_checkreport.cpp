@@ -60,7 +60,22 @@ private slots:
                  u"2 \"Binome d_uo Service\" guests_running=2;;;0;2 a/b 0 \"c\" - /n (why)\n"
                  "0 \"Binome d_uo Data\" - in sync\n"
                  "0 \"Binome d_uo Failover\" - failover\n"
-                 "0 \"Binome d_uo Machines\" machines_reachable=3;;;0;3 all reachable\n"_s);
+                 "0 \"Binome d_uo Machines\" machines_reachable=3;;;0;3 all reachable\n"
+                 "0 \"Binome d_uo Other\" - none found\n"_s);
+    }
+
+    void aProblemWithoutAVerdictCountsUntilItIsAccepted()
+    {
+        Health health = healthWith(VerdictState::Ok, VerdictState::Ok);
+        const auto text
+            = [&health] { return nagiosText(checkItems(PvePair().snapshot(), health)); };
+        health.problems = {{.title = message("%1 cannot rejoin", {u"pve1"_s}),
+                            .specificCode = u"corosync.missed"_s},
+                           {.kind = ProblemKind::DesignRisk, .state = VerdictState::Ok}};
+        QVERIFY2(text().startsWith(u"BINOME WARNING - Other problems: pve1 cannot rejoin | "),
+                 qPrintable(text()));
+        health.problems.first().acceptance = Acceptance();
+        QVERIFY2(text().startsWith(u"BINOME OK - "), qPrintable(text()));
     }
 };
 

@@ -143,7 +143,7 @@ class Scenario:
         expect(self.watcher.ctl("watch", self.watcher.config).returncode, 1)  # a second watcher
         done = self.check()
         assert done.returncode == 0 and done.stdout.startswith("BINOME OK - "), done.stdout
-        expect([line[0] for line in self.check("--checkmk").stdout.splitlines()], ["0"] * 4)
+        expect([line[0] for line in self.check("--checkmk").stdout.splitlines()], ["0"] * 5)
         expect(self.check("--unknown").returncode, 3)
 
     def a_node_failure_is_announced(self):

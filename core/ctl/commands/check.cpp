@@ -4,6 +4,7 @@
 
 #include "core/config/profilefile.h"
 #include "core/ctl/commandline.h"
+#include "core/ctl/commands/problems.h"
 #include "core/ctl/console.h"
 #include "core/ctl/onecluster.h"
 #include "core/ctl/output/checkreport.h"
@@ -20,7 +21,8 @@ using namespace Qt::StringLiterals;
 constexpr Option checkmkOption{
     "--checkmk", "", QT_TRANSLATE_NOOP("Core", "Print one local check per item, and exit with 0.")};
 constexpr Option onlyOption{
-    "--only", "ITEM", QT_TRANSLATE_NOOP("Core", "Check only service, data, failover or machines."),
+    "--only", "ITEM",
+    QT_TRANSLATE_NOOP("Core", "Check only service, data, failover, machines or other."),
     OptionKind::Repeatable};
 constexpr Option timeoutOption{
     "--timeout", "SECONDS", QT_TRANSLATE_NOOP("Core", "Wait this long for the cluster (1 to 600)."),
@@ -65,12 +67,15 @@ int reportCheckUsage(const Message &error)
 
 QList<CheckItem> pollForCheck(const ClusterProfile &profile, const CheckRequest &request)
 {
-    const bool needsFencePaths = request.only.isEmpty() || request.only == u"failover";
+    const bool needsFencePaths
+        = request.only.isEmpty() || request.only == u"failover" || request.only == u"other";
     OneCluster cluster(profile, request.timeout, needsFencePaths);
     QObject::connect(&cluster, &OneCluster::ready, &cluster, [] { QCoreApplication::exit(); });
     QCoreApplication::exec();
     const SnapshotStore &store = cluster.session().store();
-    QList<CheckItem> items = checkItems(*store.current(), healthOf(*store.current(), store.ages()));
+    Health health = healthOf(*store.current(), store.ages());
+    health.problems = listedProblems(cluster.session()); // with the stored acceptances
+    QList<CheckItem> items = checkItems(*store.current(), health);
     if (!request.only.isEmpty())
         items.removeIf([&request](const CheckItem &item) { return item.key != request.only; });
     return items;

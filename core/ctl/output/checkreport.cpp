@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/ctl/output/checkreport.h"
 
+#include "core/model/facts/membership.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -88,6 +90,37 @@ CheckItem machinesItem(const ClusterSnapshot &snapshot)
             = problems.isEmpty() ? rendered(Message::tr("all reachable")) : problems.join(u", "_s),
             .metrics = {countMetric(u"machines_reachable"_s, total - problems.size(), total)}};
 }
+
+// An explained problem is reported through its cause, and a silent node by machinesItem().
+bool lacksOwnItem(const Problem &problem)
+{
+    using enum ProblemKind;
+    const bool isAboutContact = problem.kind == NodeSilent || problem.kind == NodeUnreachable
+        || problem.kind == ClusterUnreachable;
+    return problem.verdict == VerdictKind::None && !problem.isAdvice() && !problem.isPassing
+        && !problem.acceptance && problem.explainedBy.isEmpty() && !isAboutContact;
+}
+
+CheckItem otherProblemsItem(const ClusterSnapshot &snapshot, Problems problems)
+{
+    problems.removeIf([](const Problem &problem) { return !lacksOwnItem(problem); });
+    CheckItem item{.key = u"other"_s,
+                   .name = u"Other"_s,
+                   .label = Message::tr("Other problems"),
+                   .state = CheckState::Ok,
+                   .text = rendered(Message::tr("none found"))};
+    if (!problems.isEmpty()) {
+        QStringList titles;
+        for (const Problem &problem : std::as_const(problems))
+            titles << rendered(problem.title);
+        item.state = checkStateOf(problems.first().state); // the list is sorted
+        item.text = titles.join(u", "_s);
+    } else if (reachableNodeCount(snapshot) == 0) {
+        item.state = CheckState::Unknown;
+        item.text = rendered(Message::tr("no node is reachable"));
+    }
+    return item;
+}
 } // namespace
 
 QStringList checkKeys()
@@ -111,7 +144,7 @@ QList<CheckItem> checkItems(const ClusterSnapshot &snapshot, const Health &healt
     service.metrics = guestMetrics(snapshot);
     return {service, item(u"Data"_s, Message::tr("Data"), health.data),
             item(u"Failover"_s, Message::tr("Failover"), health.nextFailure),
-            machinesItem(snapshot)};
+            machinesItem(snapshot), otherProblemsItem(snapshot, health.problems)};
 }
 
 CheckItem damagedProfileItem(const Message &why)
