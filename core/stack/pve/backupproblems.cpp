@@ -4,6 +4,7 @@
 
 #include "core/base/shortlist.h"
 #include "core/model/facts/calendarevent.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/guests.h"
 #include "core/stack/pve/guestbackups.h"
@@ -83,6 +84,32 @@ Problem failedBackup(const GuestView &guest, const GuestBackup &backup)
             .since = Since{backup.failed}};
 }
 
+// The task does not list its guests. Its failure counts until the node's next job for several
+// guests has ended, or until each of the guests that expect a backup there has had one.
+Problems failedJobOn(const Machine &node, const QList<GuestView> &expecting,
+                     const QMap<int, GuestBackup> &backups)
+{
+    if (!node.pveTasks.value)
+        return {};
+    const PveTask *job = firstOf(*node.pveTasks.value, [](const PveTask &task) {
+        return task.guest == 0 && isConcludedBackup(task);
+    });
+    const auto lacksBackup = [&](const GuestView &guest) {
+        const QDateTime last = backups.value(guest.id).succeeded;
+        return guest.home == node.name && (!last.isValid() || last <= job->ended);
+    };
+    if (!job || !hasFailedAsJob(*job) || std::ranges::none_of(expecting, lacksBackup))
+        return {};
+    return {Problem{.kind = ProblemKind::BackupFailed,
+                    .subject = node.name.text(),
+                    .title = Message::tr("Backup job failed on %1", {node.name.text()}),
+                    .consequence = message("%1", {job->status}),
+                    .evidence = {node.pveTasks.evidence},
+                    .nextStep = Message::tr("Fix the cause, then run the backup again"),
+                    .node = node.name,
+                    .since = Since{job->ended}}};
+}
+
 Problem overdueBackup(const GuestView &guest, const ScheduledBackup &run)
 {
     return {.kind = ProblemKind::BackupOverdue,
@@ -122,12 +149,15 @@ Problems backupProblems(const ClusterSnapshot &snapshot)
     const QMap<int, GuestBackup> backups = guestBackupsOf(snapshot);
     Problems problems;
     QStringList uncovered;
+    QList<GuestView> expecting;
     for (const GuestView &guest : guestsOf(snapshot)) {
         const GuestBackup backup = backups.value(guest.id);
         QList<ScheduledBackup> runs = scheduled;
         runs.removeIf([&guest](const auto &run) { return !coversGuest(run.job, guest); });
         if (runs.isEmpty())
             uncovered << QString::number(guest.id);
+        if (!runs.isEmpty() || scheduled.isEmpty()) // another tool may start the backups
+            expecting << guest;
         runs.removeIf([&backup](const auto &run) { return !hasMissedRun(run, backup); });
         if (backup.failed.isValid())
             problems << failedBackup(guest, backup);
@@ -136,6 +166,8 @@ Problems backupProblems(const ClusterSnapshot &snapshot)
     }
     for (Problem &problem : problems)
         problem.evidence = logs;
+    for (const Machine &node : snapshot.machines)
+        problems << failedJobOn(node, expecting, backups);
     if (config && !uncovered.isEmpty())
         problems << missingBackupJob(uncovered, config->evidence);
     return problems;

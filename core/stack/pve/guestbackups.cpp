@@ -27,6 +27,19 @@ void mergeBackup(PveBackup &merged, const PveBackup &ofNode)
 }
 } // namespace
 
+// The statuses are those of PVE/VZDump.pm, exec_backup.
+bool isConcludedBackup(const PveTask &task)
+{
+    return task.type == u"vzdump" && task.state != PveTaskState::Running
+        && task.state != PveTaskState::Unknown && !task.status.contains(u"interrupted by signal");
+}
+
+bool hasFailedAsJob(const PveTask &task)
+{
+    return isConcludedBackup(task) && task.state == PveTaskState::Failed
+        && task.status != u"job errors";
+}
+
 QMap<int, GuestBackup> guestBackupsOf(const ClusterSnapshot &snapshot)
 {
     QMap<int, PveBackup> merged;
@@ -34,6 +47,12 @@ QMap<int, GuestBackup> guestBackupsOf(const ClusterSnapshot &snapshot)
         const PveBackups ofNode = machine.pveBackups.value.value_or(PveBackups());
         for (const PveBackup &backup : ofNode)
             mergeBackup(merged[backup.guest], backup);
+        // A task names its guest if it has only one. That guest's own log, if any, is later.
+        const PveTasks tasks = machine.pveTasks.value.value_or(PveTasks());
+        for (const PveTask &task : tasks) {
+            if (task.guest > 0 && hasFailedAsJob(task))
+                mergeBackup(merged[task.guest], {.failed = task.started, .error = task.status});
+        }
     }
     QMap<int, GuestBackup> backups;
     for (auto logged = merged.cbegin(); logged != merged.cend(); ++logged) {

@@ -17,6 +17,11 @@ struct GuestBackup {
 
 QMap<int, GuestBackup> guestBackupsOf(const ClusterSnapshot &snapshot); // by guest
 
+// Whether a backup task ran to its end, or failed by itself. A cancelled one proves nothing.
+bool isConcludedBackup(const PveTask &task);
+// Whether the job itself failed, as with an offline storage, and not the backup of some guests.
+bool hasFailedAsJob(const PveTask &task);
+
 // "14 h ago", "unknown", or "3 days ago, last attempt failed".
 Message backupAgeOf(const GuestBackup &backup, const QDateTime &now);
 } // namespace Core

@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/guestbackups.h"
 #include "tests/testmain.h"
 #include "tests/unit/monitor/trackedcluster.h"
 #include "tests/unit/probedpair.h"
+#include "tests/unit/pveworkday.h"
 
 using namespace Core;
 using namespace Testing;
@@ -92,6 +94,46 @@ private slots:
         node.pveTasks.value = runningBackup(27);
         node.pveBackups.value = PveBackups{{101, hoursAgo(51)}};
         QCOMPARE(pair.problems("backup."), u"backup.overdue:101"_s);
+    }
+
+    void aJobCanFailBeforeAnyGuestHasALog()
+    {
+        const QByteArray offline = "could not activate storage 'pbs': not online";
+        const auto problemsAfter = [](const QByteArray &tasks, const PveBackups &logs = {}) {
+            ProbedPair pair;
+            defineJobs(pair, nightly + "all 1");
+            pair.snapshot.machines[pve2].pveBackups.value = logs;
+            pair.snapshot = ZfsPair::withOutput(pair.snapshot, pve2, "pve-tasks", tasks);
+            return pair.problems("backup.");
+        };
+        const auto task = [](const char *guest, qint64 hours, const QByteArray &status) {
+            return TaskLine{"pve2", "vzdump", guest, hours * 3600, status}.text();
+        };
+        const QByteArray failed = task("", 3, offline);
+        const QByteArray cancelled = task("", 2, "interrupted by signal");
+        QCOMPARE(problemsAfter(failed), u"backup.failed:pve2"_s);
+        QCOMPARE(problemsAfter(failed + cancelled + task("7", 2, "OK")), u"backup.failed:pve2"_s);
+        QCOMPARE(problemsAfter(cancelled), QString());
+        QCOMPARE(problemsAfter(failed + task("", 2, "OK")), QString());
+        QCOMPARE(problemsAfter(failed, {{101, hoursAgo(2)}}), QString());
+        QCOMPARE(problemsAfter(task("101", 3, offline)), u"backup.failed:101"_s);
+        QCOMPARE(problemsAfter(task("101", 3, offline), {{101, hoursAgo(2)}}), QString());
+    }
+
+    void aGuestCanFailBeforeItsLogIsOpened()
+    {
+        ProbedPair pair;
+        const TaskLine job{"pve1", "vzdump", "", 3600, "job errors"};
+        const QByteArray upid = job.upid();
+        const QString folder = u"/var/log/pve/tasks/"_s;
+        pair.box.write(u"/var/log/vzdump/.empty"_s, {});
+        pair.box.write(folder + u"index"_s, job.text());
+        pair.box.write(folder + QString::fromUtf8(upid.split(':')[4].right(1) + '/' + upid),
+                       "ERROR: Backup of VM 100 failed - unable to create temporary directory\n"
+                       "ERROR: Backup of VM 101 failed - disk full\nTASK ERROR: job errors\n");
+        pair.probe("pve-backups");
+        QCOMPARE(guestBackupsOf(pair.snapshot).keys(), QList<int>({100, 101}));
+        QCOMPARE(guestBackupsOf(pair.snapshot).value(101).error, u"disk full"_s);
     }
 
     void aFailureIsAnIncidentUntilABackupSucceeds()
