@@ -5,6 +5,8 @@
 #include "core/parse/guestfiles.h"
 #include "core/parse/pvesections.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace Core
@@ -107,6 +109,40 @@ void takeGuestLine(GuestStorage &found, int guest, QByteArrayView line, int numb
     takeSetting(settings, *pair, number);
 }
 
+struct GuestFileLine {
+    QByteArrayView text;
+    int number = 0;
+};
+struct GuestFileSections {
+    QList<GuestFileLine> current;
+    QList<GuestFileLine> pending;
+};
+
+// A pending line replaces the current one. "delete: net1,!scsi1" lists the keys to remove.
+GuestStartup withPendingLines(int guest, const GuestFileSections &file)
+{
+    QSet<QByteArray> replaced;
+    for (const GuestFileLine &line : file.pending) {
+        const std::optional<KeyValue> pair = keyValue(line.text);
+        if (!pair)
+            continue;
+        replaced << pair->key.toByteArray();
+        if (pair->key != QByteArrayView("delete"))
+            continue;
+        for (const QByteArray &key : pair->value.toByteArray().replace('!', "").split(','))
+            replaced << key.trimmed();
+    }
+    GuestStorage merged;
+    for (const GuestFileLine &line : file.current) {
+        if (const auto pair = keyValue(line.text);
+            pair && !replaced.contains(pair->key.toByteArray()))
+            takeGuestLine(merged, guest, line.text, line.number);
+    }
+    for (const GuestFileLine &line : file.pending)
+        takeGuestLine(merged, guest, line.text, line.number);
+    return {merged.disks, merged.settings.value(guest)};
+}
+
 QList<GuestCopy> copyJobsOf(const QList<PveSection> &sections)
 {
     QList<GuestCopy> jobs;
@@ -132,7 +168,9 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
         GuestStorage found;
         QList<PveSection> storages;
         QList<PveSection> copies;
-        int inSnapshot = 0; // the guest whose first snapshot was reached
+        QMap<int, GuestFileSections> guestFiles;
+        int inSection = 0; // the guest whose first snapshot, or other section, was reached
+        bool isPending = false; // that section
         for (Lines lines(text); lines.nextFilled();) {
             lines.limit(found.disks.size() + found.kept.size() + found.settings.size()
                         + storages.size() + copies.size());
@@ -145,14 +183,24 @@ Expected<GuestStorage> parseGuestStorage(QByteArrayView text)
                 throw lines.failure(1,
                                     Message::tr("a line from storage.cfg or a guest configuration, "
                                                 "prefixed with its file name"));
-            if (ofStorages || ofCopies)
-                takeLine(ofStorages ? storages : copies, cursor.rest());
-            else if (cursor.peek() == '[')
-                inSnapshot = *guest;
-            else if (inSnapshot != *guest)
-                takeGuestLine(found, *guest, cursor.rest(), lines.number());
-            else
-                takeExtraVolume(found, *guest, cursor.rest(), lines.number());
+            const GuestFileLine line{cursor.rest(), lines.number()};
+            if (ofStorages || ofCopies) {
+                takeLine(ofStorages ? storages : copies, line.text);
+            } else if (cursor.peek() == '[') {
+                inSection = *guest;
+                isPending = beginsWithOneOf(line.text, "[PENDING]|[pve:pending]");
+            } else if (inSection != *guest) {
+                takeGuestLine(found, *guest, line.text, line.number);
+                guestFiles[*guest].current << line;
+            } else {
+                takeExtraVolume(found, *guest, line.text, line.number);
+                if (isPending)
+                    guestFiles[*guest].pending << line;
+            }
+        }
+        for (auto one = guestFiles.cbegin(); one != guestFiles.cend(); ++one) {
+            if (!one->pending.isEmpty())
+                found.pending.insert(one.key(), withPendingLines(one.key(), *one));
         }
         for (const PveSection &one : std::as_const(storages))
             found.storages << Storage{one.name,

@@ -3,8 +3,8 @@
 #
 # Usage: guest-needs.pl ROOT NODE
 #
-# For each guest of the cluster, prints what its configuration needs on this node besides disks and
-# bridges: "GUEST KEY present|missing|shared NAME", or "GUEST KEY unchecked". The value of an
+# For each guest of the cluster, prints what its configuration needs on this node besides storage
+# volumes and bridges: "GUEST KEY present|missing|shared NAME", or "GUEST KEY unchecked". The value of an
 # unchecked key is not printed, because it may hold a password.
 use strict;
 my ($root, $node) = @ARGV;
@@ -16,13 +16,14 @@ my %harmless = map { $_ => 1 } qw(
  acpi agent allow-ksm arch autostart balloon bios boot bootdisk cipassword citype ciupgrade ciuser
  cmode console cores cpu cpulimit cpuunits debug description digest entrypoint env features freeze
  hostname hotplug ivshmem keephugepages keyboard kvm localtime lock machine memory meta
- migrate_downtime migrate_speed name nameserver numa onboot ostype parent protection reboot rootfs
+ migrate_downtime migrate_speed name nameserver numa onboot ostype parent protection reboot
  running-nets-host-mtu runningcpu runningmachine scsihw searchdomain shares smp snaptime sockets
  spice_enhancements sshkeys startdate startup swap tablet tags tdf template timezone tty
  unprivileged vcpus vmgenid vmstatestorage watchdog
  lxc.cap.drop lxc.cgroup.devices.allow lxc.cgroup2.devices.allow lxc.environment
  lxc.environment.runtime lxc.init.cwd lxc.init.gid lxc.init.uid lxc.mount.auto lxc.signal.halt);
-my $harmless_numbered = qr/^(audio|efidisk|ipconfig|mp|net|smbios|tpmstate|unused|virtio)\d+$/;
+my $harmless_numbered = qr/^(audio|efidisk|ipconfig|net|smbios|tpmstate|unused)\d+$/;
+my %content_folder = (snippets => 'snippets', iso => 'template/iso');
 
 sub lines_of {
  my ($path) = @_;
@@ -42,11 +43,28 @@ sub option { my ($text, $key) = @_; return $text =~ /(?:^|[,\s])\Q$key\E=([^,\n]
 # The option whose key may be left out.
 sub main_option { my ($text, $key) = @_; return option($text, $key) || (grep { !/=/ } split /,/, $text)[0] }
 sub found { my ($exists, $name) = @_; return ($exists ? 'present' : 'missing') . " $name" }
-sub path { my ($path) = @_; return found(scalar -e "$root$path", $path) }
 
-sub snippet {
+my %mounts = map { my @field = split; ($field[1] =~ s/\\040/ /gr, [@field[0, 2]]) } lines_of("$root/proc/mounts");
+
+# Looking at a file can hang on a network mount, which therefore counts as proof, and on a
+# suspended pool.
+sub usable {
+ my ($path, $test) = @_;
+ my $folder = $path;
+ $folder =~ s{/?[^/]*$}{} while $folder && !$mounts{$folder};
+ my ($source, $type) = @{ $mounts{ $folder || '/' } || [] };
+ return 1 if $folder && $type =~ /^(nfs4?|cifs|smb3|ceph|fuse\.(glusterfs|ceph-fuse|sshfs))$/;
+ my $pool = $source =~ s{/.*}{}r;
+ return 0 if $type eq 'zfs' && grep { /SUSPENDED/ } lines_of("$root/proc/spl/kstat/zfs/$pool/state");
+ return $test->("$root$path");
+}
+
+sub path { my ($path) = @_; return found(usable($path, sub { !!-e $_[0] }), $path) }
+
+# A snippet or a CD image.
+sub stored_file {
  my ($volume, $executable) = @_;
- my ($id, $name) = $volume =~ m{^([^:]+):snippets/(.+)} or return 'unchecked';
+ my ($id, $content, $name) = $volume =~ m{^([^:]+):(snippets|iso)/(.+)} or return 'unchecked';
  my $storage = section('storage.cfg', $id);
  my ($nodes) = $storage =~ /^\s+nodes\s+(\S+)/m;
  return found(0, $volume) if $storage =~ /^\s+disable( 1)?$/m || ($nodes && ",$nodes," !~ /,\Q$node\E,/);
@@ -55,8 +73,17 @@ sub snippet {
  my ($folder) = $storage =~ /^\s+path\s+(.*\S)/m;
  $folder ||= '/var/lib/vz' if $id eq 'local';
  return found(0, $volume) if !$folder;
- my $file = "$root$folder/" . (option($storage, 'snippets') || 'snippets') . "/$name";
- return found(-f $file && (!$executable || -x _), $volume);
+ my $file = "$folder/" . (option($storage, $content) || $content_folder{$content}) . "/$name";
+ return found(usable($file, sub { !!(-f $_[0] && (!$executable || -x _)) }), $volume);
+}
+
+# The console checks the other volumes by their storage.
+sub drive {
+ my ($value) = @_;
+ my $volume = option($value, 'volume') || main_option($value, 'file');
+ return 'unchecked' if $volume eq 'cdrom';
+ return stored_file($volume) if $volume =~ m{^[^:/]+:iso/};
+ return $volume =~ m{^/} && option($value, 'shared') =~ /^(1|on|yes|true)$/ ? path($volume) : ();
 }
 
 sub names_in { my ($path) = @_; opendir my $folder, $path or return; return sort grep { !/^\./ } readdir $folder }
@@ -81,7 +108,7 @@ sub mapping {
   my $path = option($_, 'path');
   if ($type eq 'usb') { has_usb_device(option($_, 'id'), $path) }
   elsif ($type eq 'pci') { !grep { !has_pci_device($_) } split /;/, $path }
-  else { -d "$root$path" }
+  else { usable($path, sub { !!-d $_[0] }) }
  } @entries;
  return found($usable, $name);
 }
@@ -90,13 +117,13 @@ sub needs {
  my ($key, $value) = @_;
  my $mapping = option($value, 'mapping');
  return if $harmless{$key} || $key =~ $harmless_numbered;
- return if $key =~ /^(ide|sata|scsi)\d+$/ && $value !~ /^cdrom(,|$)/;
+ return drive($value) if $key =~ /^((ide|sata|scsi|virtio|mp)\d+|rootfs)$/;
  return if $key eq 'vga' && $value !~ /virtio-gl/;
  return if $key eq 'lxc.apparmor.profile' && $value =~ /^(unconfined|generated)$/;
  return if $key =~ /^numa\d+$/ && !option($value, 'hostnodes');
  return if $key eq 'rng0' && $value !~ /hwrng/;
- return snippet($value, 'executable') if $key eq 'hookscript';
- return map { snippet(s/^\w+=//r) } split /,/, $value if $key eq 'cicustom';
+ return stored_file($value, 'executable') if $key eq 'hookscript';
+ return map { stored_file(s/^\w+=//r) } split /,/, $value if $key eq 'cicustom';
  return $value eq 'socket' ? () : path($value) if $key =~ /^(serial|parallel)\d+$/;
  return path(main_option($value, 'path')) if $key =~ /^dev\d+$/;
  return path($1) if $key eq 'lxc.mount.entry' && $value =~ m{^(/dev/\S+)};

@@ -13,5 +13,5 @@ fi
 set --
 for f in nodes/*/qemu-server/*.conf nodes/*/lxc/*.conf; do [ -f "$f" ] && set -- "$@" "$f"; done
 [ $# -gt 0 ] || exit 0
-grep -H -E '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|serial|parallel|unused|net|mp)[0-9]+:|rootfs:|(memory|cpu|lock|vmstate|name|hostname|template):|\[)' -- "$@"
+grep -H -E '^((ide|sata|scsi|virtio|efidisk|tpmstate|hostpci|usb|serial|parallel|unused|net|mp)[0-9]+:|rootfs:|(memory|cpu|delete|lock|vmstate|name|hostname|template):|\[)' -- "$@"
 [ $? -lt 2 ]

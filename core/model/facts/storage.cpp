@@ -50,6 +50,18 @@ bool isOn(const Storage &storage, const NodeName &node)
     return !storage.disabled && (storage.nodes.isEmpty() || storage.nodes.contains(node));
 }
 
+GuestStartup startupOf(int guest, const GuestStorage &files)
+{
+    if (files.pending.contains(guest))
+        return files.pending.value(guest);
+    GuestStartup startup{.settings = files.settings.value(guest)};
+    for (const GuestDisk &disk : files.disks) {
+        if (disk.guest == guest)
+            startup.disks << disk;
+    }
+    return startup;
+}
+
 bool isOpen(const LogicalVolume &volume)
 {
     return volume.attributes.mid(5, 1) == u'o';

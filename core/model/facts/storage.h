@@ -77,6 +77,12 @@ struct GuestCopy {
     bool isOurs = false; // Binôme created it
     friend bool operator==(const GuestCopy &, const GuestCopy &) = default;
 };
+// The configuration with which a guest starts next. A start applies the pending changes.
+struct GuestStartup {
+    QList<GuestDisk> disks = {};
+    GuestSettings settings = {};
+    friend bool operator==(const GuestStartup &, const GuestStartup &) = default;
+};
 struct GuestStorage {
     QList<Storage> storages;
     QList<GuestDisk> disks; // of all guests of the cluster; CD drives only when they hold an image
@@ -85,8 +91,10 @@ struct GuestStorage {
     // them.
     QList<GuestDisk> kept = {};
     QList<GuestCopy> copies = {};
+    QMap<int, GuestStartup> pending = {}; // only the guests that have pending changes
     friend bool operator==(const GuestStorage &, const GuestStorage &) = default;
 };
+GuestStartup startupOf(int guest, const GuestStorage &files);
 
 struct LogicalVolume {
     QString name;

@@ -6,6 +6,7 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/health/health.h"
 
+#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -16,8 +17,11 @@ namespace
 {
 NeedGroup groupOfNeed(const GuestNeed &need)
 {
-    return need.key == u"hookscript" || need.key == u"cicustom" ? NeedGroup::Files
-                                                                : NeedGroup::Devices;
+    static const QRegularExpression drive(
+        QStringLiteral(R"(^((ide|sata|scsi|virtio|mp)\d+|rootfs)$)"));
+    const bool isFile = need.key == u"hookscript" || need.key == u"cicustom"
+        || (need.state != NeedState::Unchecked && need.key.contains(drive));
+    return isFile ? NeedGroup::Files : NeedGroup::Devices;
 }
 
 bool isUncheckedNeed(const GuestNeed &need)
@@ -72,6 +76,16 @@ bool providesDevice(const Machine &node, int guest, const QString &key)
     return needs && std::ranges::any_of(*needs, [&](const GuestNeed &need) {
                return need.guest == guest && need.key == key && need.state == NeedState::Present;
            });
+}
+
+bool providesImage(const Machine &node, const GuestDisk &disk)
+{
+    const GuestNeeds *needs = freshFact(node, node.guestNeeds);
+    return needs && disk.volume.startsWith(u"iso/")
+        && needs->contains(GuestNeed{.guest = disk.guest,
+                                     .key = disk.slot,
+                                     .state = NeedState::Present,
+                                     .name = disk.storage + u':' + disk.volume});
 }
 
 bool hasUncheckedSettings(const ClusterSnapshot &snapshot)

@@ -20,6 +20,7 @@ struct UnmetNeed {
 // Keys that cannot be checked count as devices.
 QList<UnmetNeed> unmetNeedsOn(const Machine &node, int guest, NeedGroup group);
 bool providesDevice(const Machine &node, int guest, const QString &key);
+bool providesImage(const Machine &node, const GuestDisk &disk); // its own copy of a CD image
 bool hasUncheckedSettings(const ClusterSnapshot &snapshot);
 // An unchecked setting keeps Failover unknown permanently. This is the verdict on everything else.
 Verdict failoverWithoutUncheckedSettings(ClusterSnapshot snapshot);

@@ -215,13 +215,17 @@ void Takeover::checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const N
         return worsen(fate, Fate::StaysDown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "storage %1 is not enabled for %2 in storage.cfg"),
                       {disk.storage, to.text()});
-    if (const Machine &node = machineOf(m_snapshot, to); isPoolDown(storage, node)) {
+    const Machine &node = machineOf(m_snapshot, to);
+    if (isPoolDown(storage, node)) {
         fate.evidence << node.zfsPools.evidence;
         return worsen(fate, Fate::StaysDown, "rule 20",
                       QT_TRANSLATE_NOOP("Core", "pool %1 is not available on %2"),
                       {poolOf(storage), to.text()});
     }
-    if (isCloudInit(disk))
+    const std::optional<UnmetNeed> inactive = inactiveStorageOn(node, disk.storage);
+    if (isCloudInit(disk) && inactive && !below(disk))
+        return worsen(fate, *inactive);
+    if (isCloudInit(disk) || providesImage(node, disk))
         return;
     if (m_groupsSeen.contains(storage.volumeGroup))
         fate.evidence << m_groupsSeen.value(storage.volumeGroup);
@@ -243,8 +247,7 @@ void Takeover::checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const N
             fate, Fate::StaysDown, "rule 20",
             QT_TRANSLATE_NOOP("Core", "drive %1 is on local storage: %2"),
             {disk.slot, disk.storage.isEmpty() ? disk.volume : disk.storage + u':' + disk.volume});
-    if (const auto inactive = inactiveStorageOn(machineOf(m_snapshot, to), disk.storage);
-        inactive && isShared(storage))
+    if (inactive && isShared(storage))
         return worsen(fate, *inactive);
     if (!storage.volumeGroup.isEmpty() && !isGroupOnAllNodes(storage.volumeGroup, m_snapshot))
         worsen(fate, Fate::Unknown, "rule 20",
@@ -256,7 +259,7 @@ void Takeover::checkDiskOnTarget(GuestFate &fate, const GuestDisk &disk, const N
 void Takeover::checkBridges(GuestFate &fate, const NodeName &to) const
 {
     const Machine &machine = machineOf(m_snapshot, to);
-    for (const QString &bridge : m_files->settings.value(fate.id).bridges) {
+    for (const QString &bridge : startupOf(fate.id, *m_files).settings.bridges) {
         if (hasInterface(machine, bridge)) {
             fate.evidence << machine.interfaces.evidence;
             continue;
@@ -289,7 +292,7 @@ GuestFate Takeover::disksOn(const NodeName &to, const GuestView &guest, bool apa
         return fate;
     }
     fate.evidence << m_filesSeen;
-    for (const GuestDisk &disk : m_disks.value(guest.id))
+    for (const GuestDisk &disk : startupOf(guest.id, *m_files).disks)
         checkDiskOnTarget(fate, disk, to, apart);
     for (const UnmetNeed &need :
          unmetNeedsOn(machineOf(m_snapshot, to), guest.id, NeedGroup::Files))
@@ -309,7 +312,7 @@ GuestFate Takeover::networksOn(const NodeName &to, const GuestView &guest) const
     const Machine &node = machineOf(m_snapshot, to);
     for (const UnmetNeed &need : unmetNeedsOn(node, guest.id, NeedGroup::Devices))
         worsen(fate, need);
-    for (const QString &device : m_files->settings.value(guest.id).devices) {
+    for (const QString &device : startupOf(guest.id, *m_files).settings.devices) {
         if (device.startsWith(QStringLiteral("hostpci")) && !providesDevice(node, guest.id, device))
             worsen(fate, Fate::Unknown, "rule 20",
                    QT_TRANSLATE_NOOP("Core", "the device for %2 could not be checked on %1"),
@@ -352,7 +355,8 @@ Consequence Takeover::memoryFor(const QList<GuestView> &guests, const NodeName &
     if (m_files) {
         Bytes needed;
         for (const GuestView &guest : guests) {
-            const Bytes configured = m_files->settings.value(guest.id).memory.value_or(usualMemory);
+            const Bytes configured
+                = startupOf(guest.id, *m_files).settings.memory.value_or(usualMemory);
             needed.value += containerMemoryOf(guest.id, machine).value_or(configured).value;
         }
         return needed <= there->freeMemory

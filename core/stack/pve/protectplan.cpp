@@ -85,8 +85,13 @@ GuestJob plannedJobOf(const ProtectDraft &draft, const GuestView &guest)
 ClusterSnapshot withReplicasMade(const ProtectDraft &draft)
 {
     GuestStorage files = draft.files;
-    for (GuestDisk &disk : files.disks)
-        disk.markedShared = disk.markedShared || needsReplica(disk, draft.files);
+    const auto markReplicated = [&draft](QList<GuestDisk> &disks) {
+        for (GuestDisk &disk : disks)
+            disk.markedShared = disk.markedShared || needsReplica(disk, draft.files);
+    };
+    markReplicated(files.disks);
+    for (GuestStartup &startup : files.pending)
+        markReplicated(startup.disks);
     ClusterSnapshot snapshot = draft.snapshot;
     for (Machine &node : snapshot.machines) {
         if (node.guestStorage.value)

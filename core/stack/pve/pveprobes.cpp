@@ -91,7 +91,8 @@ Probe guestNeedsProbe(const MachineContext &context)
     probe.setting = true;
     // Each guest's file costs several calls into pmxcfs.
     probe.follows = ProbeId(u"pve-versions"_s);
-    probe.traces = tracesIn(context, {u"/var/lib/vz/snippets"_s, u"/dev"_s}, 5min);
+    probe.traces = tracesIn(
+        context, {u"/var/lib/vz/snippets"_s, u"/var/lib/vz/template/iso"_s, u"/dev"_s}, 5min);
     probe.facts = factsBy<parseGuestNeeds>;
     probe.refusal = QT_TRANSLATE_NOOP("Core", "Cannot read the guest configuration files on %1");
     return probe;

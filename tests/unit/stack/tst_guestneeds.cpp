@@ -19,6 +19,10 @@ void equipNode(const Box &box)
     box.write(u"/var/lib/vz/snippets/user.yaml"_s, {});
     box.write(u"/srv/my scripts/hooks/hook.sh"_s, {});
     QFile::setPermissions(box.root() + u"/srv/my scripts/hooks/hook.sh"_s, QFile::ExeOwner);
+    box.write(u"/var/lib/vz/template/iso/debian.iso"_s, {});
+    box.write(u"/stuck/data"_s, {});
+    box.write(u"/proc/mounts"_s, "nas:/a /mnt/nas nfs4 rw 0 0\nusb/a /stuck zfs rw 0 0\n");
+    box.write(u"/proc/spl/kstat/zfs/usb/state"_s, "SUSPENDED\n");
     box.write(u"/dev/ttyS0"_s, {});
     box.write(u"/sys/bus/usb/devices/1-2/idVendor"_s, "046d\n");
     box.write(u"/sys/bus/usb/devices/1-2/idProduct"_s, "c52b\n");
@@ -87,6 +91,17 @@ private slots:
         row("[before]\nhookscript: local:snippets/gone", Ok);
         row("[PENDING]\nserial1: /dev/ttyUSB0", Warning, "serial1");
         row("args: -S\n[PENDING]\ndelete: args", Ok);
+        row("[PENDING]\nscsi1: local:101/new.raw", Warning, "new.raw");
+        row("[pve:pending]\nmemory: 9000000", Warning, "memory");
+        row("[PENDING]\nnet1: virtio=52:54:00:4B:0A:01,bridge=vmbr9", Unknown, "vmbr9");
+        row("scsi1: local:101/old.raw\n[PENDING]\ndelete: net1,!scsi1", Ok);
+        row("[PENDING]\nmemory: 512\n[before]\nscsi1: local:101/old.raw", Ok);
+        row("mp0: /srv,mp=/a,shared=1\nmp1: /mnt/nas/films,mp=/b,shared=1", Ok);
+        row("mp0: /mnt/nas2,mp=/a,shared=1", Warning, "/mnt/nas2");
+        row("mp0: /stuck/data,mp=/a,shared=1", Warning, "/stuck/data");
+        row("virtio1: /dev/mapper/lun,shared=1", Warning, "/dev/mapper/lun");
+        row("ide2: local:iso/debian.iso,media=cdrom", Ok);
+        row("ide2: local:iso/other.iso,media=cdrom", Warning, "other.iso");
     }
     void failoverRequiresWhatTheConfigurationNames()
     {
@@ -120,7 +135,9 @@ private slots:
 
     void aSharedStorageMustBeActiveOnThePeer()
     {
-        for (const char *setting : {"scsi1: nas:101/a.raw", "hookscript: nas:snippets/hook.sh"}) {
+        for (const char *setting :
+             {"scsi1: nas:101/a.raw", "ide2: nas:101/vm-101-cloudinit.qcow2,media=cdrom",
+              "hookscript: nas:snippets/hook.sh"}) {
             ProbedPair pair;
             equipNode(pair.box);
             configureGuest(pair, setting);
