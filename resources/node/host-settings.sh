@@ -103,9 +103,12 @@ backingDisk() {
 replicatedDisks() {
   disks=
   for drbd in "$root"/sys/block/drbd*; do [ ! -e "$drbd" ] || backingDisk "$drbd"; done
-  [ ! -e "$root/sys/module/zfs" ] || for word in $(timeout 5 zpool list -vHPL); do
-    case $word in /dev/*) addDisks "${word##*/}" ;; esac
-  done
+  # On a suspended pool, zpool can block in a way that no signal ends.
+  if [ -e "$root/sys/module/zfs" ] && ! grep -qs SUSPENDED "$root"/proc/spl/kstat/zfs/*/state; then
+    for word in $(timeout 5 zpool list -vHPL); do
+      case $word in /dev/*) addDisks "${word##*/}" ;; esac
+    done
+  fi
   [ -n "$disks" ] || return
   set --
   for disk in $disks; do set -- "$@" "$root/dev/$disk"; done

@@ -48,7 +48,11 @@ if [ -e "$disk" ] && [ -e "$block/size" ]; then
       "$root/etc/libvirt/qemu" "$root/etc/binome/guests" "$root/etc/tgt" "$root"/etc/pve/nodes/*/*/*.conf
   } | used file
   ! command -v pvs >/dev/null || pvs --noheadings -o pv_name | grep -wF "/dev/$name" | used lvm
-  ! command -v zpool >/dev/null || zpool status -LP | grep -owF "/dev/$name" | used zfs
+  if grep -qs SUSPENDED "$root"/proc/spl/kstat/zfs/*/state; then
+    echo "disk-use unchecked zpool"
+  elif command -v zpool >/dev/null; then
+    zpool status -LP | grep -owF "/dev/$name" | used zfs
+  fi
   perl -MFcntl -e 'my ($path, $size) = ($ARGV[0], $ARGV[1] * 512);
     sysopen(my $disk, $path, O_RDONLY | O_EXCL) or do { print "disk-use busy\n"; exit };
     my @samples = ([0, 1048576], [$size > 1048576 ? $size - 1048576 : 0, 1048576],

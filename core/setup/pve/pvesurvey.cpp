@@ -11,14 +11,6 @@ namespace Core
 {
 namespace
 {
-constexpr auto pvePoolSurvey = R"sh(if timeout 10 zpool list >/dev/null; then
-  fact zfs yes
-  timeout 10 zpool list -H -o name,health | tr '\t' ' ' | sed 's/^/zpool /'
-  timeout 10 zfs list -H -t filesystem -o name | sed 's/^/dataset /'
-  timeout 10 zfs list -H -t snapshot -o name | sed -n '/@__replicate_/s/^/replica /p'
-fi
-)sh";
-
 constexpr auto pveImageSurvey
     = R"sh(if [ -n "$image" ] && ! ls /etc/pve/nodes/*/*/"$guest.conf" >/dev/null; then
   case $image in /*) ;; *) image=$(timeout 10 pvesm path "$image");; esac
@@ -37,12 +29,14 @@ QByteArray pveSurvey(const SetupSpec &spec, const NodeName &machine)
     if (machine == spec.quorumServer)
         return pveQuorumServerSurvey;
     QByteArray script = nodeScript(QStringLiteral("survey-pve-node.sh")).toUtf8()
-        + nodeScript(QStringLiteral("survey-pve-guests.sh")).toUtf8() + pvePoolSurvey;
+        + nodeScript(QStringLiteral("survey-pve-guests.sh")).toUtf8()
+        + nodeScript(QStringLiteral("survey-pve-pools.sh")).toUtf8();
     script += "guest=" + quoted(spec.settings[guestIdSetting()])
         + "\nimage=" + quoted(spec.settings[guestImageSetting()]) + '\n' + pveImageSurvey;
     if (const QString pool = spec.settings[zfsPoolSetting()]; !pool.isEmpty())
-        script += "if ! timeout 10 zpool list " + quoted(pool) + " >/dev/null; then\n"
-            + unusedDiskSurvey(spec.node(machine).settings[diskSetting()]) + "fi\n";
+        script += R"(if [ -z "$suspended" ] && ! timeout 10 zpool list )" + quoted(pool)
+            + " >/dev/null; then\n" + unusedDiskSurvey(spec.node(machine).settings[diskSetting()])
+            + "fi\n";
     return script;
 }
 } // namespace Core

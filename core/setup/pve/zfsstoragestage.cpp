@@ -64,7 +64,13 @@ void checkPoolOf(const SetupState &state, const NodeName &node, StageReport &rep
     const QString health = poolHealth(state, node);
     const Message unhealthy = Message::tr("The pool %1 on %2 is %3. Check “zpool status” there.",
                                           {poolOf(state.spec), node.text(), health});
-    if (!state.of(node).has("zfs"))
+    const QStringList suspended = state.of(node).values("zpool").filter(u" SUSPENDED"_s);
+    if (!suspended.isEmpty()) // any such pool stops the survey of ZFS
+        report.block(
+            "setup.zfs.health",
+            Message::tr("The pool %1 on %2 is %3. Check “zpool status” there.",
+                        {suspended.first().section(u' ', 0, 0), node.text(), u"SUSPENDED"_s}));
+    else if (!state.of(node).has("zfs"))
         report.block(
             "setup.zfs.missing",
             Message::tr("ZFS does not respond on %1. Check “zpool list” there.", {node.text()}));

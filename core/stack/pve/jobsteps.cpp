@@ -3,6 +3,7 @@
 #include "core/stack/pve/jobsteps.h"
 
 #include "core/action/steps/testedstep.h"
+#include "core/base/nodescript.h"
 #include "core/stack/pve/replicationrun.h"
 
 namespace Core
@@ -14,7 +15,7 @@ namespace
 {
 constexpr auto hasJobScript = R"(grep -xF "local: $1" /etc/pve/replication.cfg)";
 
-constexpr auto hasSnapshotsScript = R"sh(snapshots=$(zfs list -H -t snapshot -o name) || exit
+constexpr auto hasSnapshotsScript = R"sh(snapshots=$(zfsSnapshots) || exit
 job=$1; shift
 for volume; do echo "$snapshots" | grep -F "/$volume@__replicate_${job}_" || exit; done)sh";
 
@@ -29,8 +30,9 @@ Expected<void> verifyReplica(Shell &shell, const GuestJob &job)
     if (!state || !state->copy.last || state->copy.failures > 0)
         return notMet(Message::tr("The replication has not finished yet."));
     const NodeName &target = state->source == job.source ? job.target : job.source;
+    const QByteArray script = nodeScript(u"zfs-snapshots.sh"_s).toUtf8() + hasSnapshotsScript;
     const StateTest hasSnapshots{
-        target, visibleScript(hasSnapshotsScript, QStringList{job.id} + job.volumes),
+        target, visibleScript(script.constData(), QStringList{job.id} + job.volumes),
         Message::tr("%1 has no replica of %2.", {target.text(), job.volumes.join(u", ")})};
     return awaitTests(shell, {hasSnapshots}, 10s);
 }

@@ -8,6 +8,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/forcedquorum.h"
+#include "core/model/health/poolhealth.h"
 #include "core/stack/pve/haservices.h"
 
 #include <algorithm>
@@ -59,7 +60,12 @@ std::optional<QDateTime> checkTakeoverDisk(GuestDraft &draft, const GuestDisk &d
         return std::nullopt;
     const std::optional<QDateTime> taken
         = isReplicated ? replicaTimeOf(disk, storage, *evidence) : std::nullopt;
-    if (!taken)
+    const ZfsPools *pools = freshFact(draft.snapshot, survivor, &Machine::zfsPools);
+    const ZfsPool *pool = pools ? firstWith(*pools, &ZfsPool::name, poolOf(storage)) : nullptr;
+    if (pool && pool->health == u"SUSPENDED") // its replicas were not listed
+        draft.block("takeover.storage",
+                    Message::tr("pool %1 is not available on %2", {pool->name, survivor.text()}));
+    else if (!taken)
         draft.block("takeover.disk",
                     Message::tr("Disk %1 of %2 (%3) has no replica on %4. Repair the failed node, "
                                 "or restore the guest from a backup",
@@ -124,8 +130,9 @@ Command takeoverEvidenceCommand(const NodeName &lost, int vmid, const ClusterSna
             addresses << node.address << node.otherAddresses;
     }
     addresses.removeAll(QString());
-    Command command = scriptCommand(nodeScript(u"takeover-evidence.sh"_s),
-                                    QStringList{lost.text(), QString::number(vmid)} + addresses);
+    Command command
+        = scriptCommand(nodeScript(u"zfs-snapshots.sh"_s) + nodeScript(u"takeover-evidence.sh"_s),
+                        QStringList{lost.text(), QString::number(vmid)} + addresses);
     command.shownAs = u"journalctl -t pve-ha-crm; zfs list -t snapshot; ping; ssh-keyscan"_s;
     return command;
 }
@@ -138,9 +145,8 @@ void checkTakeoverData(GuestDraft &draft, const NodeName &survivor,
         return draft.block("takeover.disks",
                            Message::tr("The storage used by %1 is unknown", {draft.name()}));
     std::optional<QDateTime> oldest;
-    for (const GuestDisk &disk : files->disks) {
-        if (disk.guest != draft.guest.id)
-            continue;
+    const GuestStartup startup = startupOf(draft.guest.id, *files);
+    for (const GuestDisk &disk : startup.disks) {
         const Storage *storage = firstWith(files->storages, &Storage::id, disk.storage);
         const std::optional<QDateTime> taken
             = checkTakeoverDisk(draft, disk, storage ? *storage : Storage(), survivor, evidence);
@@ -150,7 +156,7 @@ void checkTakeoverData(GuestDraft &draft, const NodeName &survivor,
     if (oldest && evidence)
         reportLostChanges(draft, *oldest, evidence->now);
     // The same address may be a different device on the surviving node.
-    const QStringList devices = unmappedDevicesOf(files->settings.value(draft.guest.id));
+    const QStringList devices = unmappedDevicesOf(startup.settings);
     if (!devices.isEmpty())
         draft.block("takeover.devices",
                     Message::tr("%1 uses local devices on %2: %3",

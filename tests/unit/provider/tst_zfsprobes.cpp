@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/nodescript.h"
+#include "core/stack/pve/takeoverchecks.h"
 #include "tests/testmain.h"
 #include "tests/unit/machineroot.h"
 
@@ -83,6 +85,33 @@ private slots:
                  (ZfsReplicas{{100, QDateTime::fromSecsSinceEpoch(2000, Qt::UTC)}}));
         box.command(u"zfs"_s, "exit 1");
         QVERIFY(!zfsFactIn<ZfsReplicas>(box, probe, shell));
+    }
+
+    void otherScriptsAvoidASuspendedPool()
+    {
+        const Box box;
+        for (const QString &tool : {u"zpool"_s, u"zfs"_s, u"journalctl"_s})
+            box.command(tool, "echo \"${0##*/} $*\" | grep ^z >>\"${0%/*}/calls\"; exit 0");
+        box.write(u"/sys/module/zfs/version"_s, {});
+        box.write(u"/proc/spl/kstat/zfs/tank/state"_s, "ONLINE\n");
+        box.write(u"/proc/spl/kstat/zfs/usb/state"_s, "SUSPENDED\n");
+        const auto outputOf = [&box](const Command &command) {
+            QProcess process;
+            process.start(u"env"_s,
+                          QStringList{u"PATH=%1/bin:/usr/bin:/bin"_s.arg(box.root()),
+                                      u"BINOME_ROOT="_s + box.root(), command.program}
+                              + command.arguments);
+            process.waitForFinished();
+            return process.readAllStandardOutput();
+        };
+        box.run(u"host-settings"_s, u"dash"_s);
+        outputOf(scriptCommand(nodeScript(u"drbd-below.sh"_s), {u"usb/a"_s, u"zfs"_s}));
+        const QByteArray survey = outputOf(scriptCommand(nodeScript(u"survey-pve-pools.sh"_s)));
+        QCOMPARE(survey, "zpool tank ONLINE\nzpool usb SUSPENDED\n");
+        QVERIFY(outputOf(takeoverEvidenceCommand(machine, 100, {})).endsWith("end\n"));
+        QFile calls(box.root() + u"/bin/calls"_s);
+        QVERIFY(calls.open(QIODevice::ReadOnly));
+        QCOMPARE(calls.readAll(), "zfs list -H -t snapshot -o name -r tank\n");
     }
 
     void theArcAboveItsMinimumIsFreeMemory_data() { addShells(); }
