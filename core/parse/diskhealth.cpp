@@ -11,12 +11,14 @@ Expected<SmartStatus> parseDiskHealth(QByteArrayView text)
     return parsed([text] {
         SmartStatus status;
         for (Lines lines(text); lines.nextFilled();) {
-            lines.limit(status.failingDisks.size());
+            lines.limit(status.failingDisks.size() + status.unresponsiveDisks.size());
             Cursor cursor = lines.cursor();
             const QByteArrayView disk = cursor.word();
             cursor.skipBlanks();
             if (cursor.rest() == QByteArrayView("failing"))
                 status.failingDisks << QString::fromUtf8(disk);
+            else if (cursor.rest() == QByteArrayView("unresponsive"))
+                status.unresponsiveDisks << QString::fromUtf8(disk);
             else if (!isOneOf(cursor.rest(), "passed|unknown"))
                 throw cursor.failure(Message::tr("the SMART status of a disk"));
         }

@@ -101,8 +101,10 @@ private:
         disk.state = zpoolText(cursor.word());
         if (disk.state.isEmpty() || disk.state == u"STATE") { // "logs", or the column titles
             m_lastDepth.reset();
+            m_inCacheOrSpares = disk.name == u"cache" || disk.name == u"spares";
             return;
         }
+        disk.isCacheOrSpare = m_inCacheOrSpares;
         cursor.skipBlanks();
         if (isDigit(cursor.peek())) { // a spare has no counters
             disk.readErrors = zpoolErrorCount(cursor);
@@ -128,6 +130,7 @@ private:
     ZfsPoolReports m_pools;
     QByteArray m_section;
     std::optional<int> m_lastDepth; // of the line above, if that is a device
+    bool m_inCacheOrSpares = false;
 };
 } // namespace
 

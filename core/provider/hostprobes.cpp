@@ -35,6 +35,7 @@ QList<Probe> hostProbes(const MachineContext &context)
     smart.script
         = "d=" + rooted(context, u"/sys/block"_s) + '\n' + nodeScript(u"disk-health.sh"_s).toUtf8();
     smart.period = 30min; // the same as smartd
+    smart.timeout = 28s; // the script gives a disk 20 s
     smart.facts = factsBy<parseDiskHealth>;
     return {probe, smart};
 }

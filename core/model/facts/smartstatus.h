@@ -9,6 +9,7 @@ namespace Core
 // The SMART self-assessment of a node's disks.
 struct SmartStatus {
     QStringList failingDisks; // "sda"
+    QStringList unresponsiveDisks = {}; // smartctl timed out
     friend bool operator==(const SmartStatus &, const SmartStatus &) = default;
 };
 } // namespace Core

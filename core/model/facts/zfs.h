@@ -35,6 +35,7 @@ struct ZfsDisk {
     qint64 readErrors = 0; // ZFS rounds a count above 1023
     qint64 writeErrors = 0;
     qint64 checksumErrors = 0;
+    bool isCacheOrSpare = false; // the pool stays ONLINE without it
 
     bool hasErrors() const { return readErrors > 0 || writeErrors > 0 || checksumErrors > 0; }
     bool works() const { return state == u"ONLINE" || state == u"AVAIL" || state == u"INUSE"; }

@@ -25,6 +25,33 @@ Message nextStepForPool(PoolState state, const QList<Argument> &poolAndNode)
                            poolAndNode);
     return Message::tr("Run “zpool status %1” on %2", poolAndNode);
 }
+
+Problem smartProblem(const Machine &node, const QString &disk, const char *title,
+                     const Message &consequence)
+{
+    const QList<Argument> names{disk, node.name.text()};
+    return {.kind = ProblemKind::DiskFailing,
+            .subject = disk + u'@' + node.name.text(),
+            .verdict = VerdictKind::Data,
+            .title = message(title, names),
+            .consequence = consequence,
+            .evidence = {node.smart.evidence},
+            .nextStep = Message::tr("Run “smartctl -a /dev/%1” on %2, and replace the disk", names),
+            .node = node.name};
+}
+
+Problem uncheckedDisksAdvice(const Machine &node)
+{
+    return {.kind = ProblemKind::DiskFailing,
+            .subject = node.name.text(),
+            .state = VerdictState::Ok,
+            .title = Message::tr("SMART status unknown on %1", {node.name.text()}),
+            .consequence = node.smart.error->what,
+            .evidence = {node.smart.evidence},
+            .nextStep = Message::tr("Run “smartctl -H” on each disk of %1", {node.name.text()}),
+            .node = node.name,
+            .specificCode = u"disk.unchecked"_s};
+}
 } // namespace
 
 Problems poolProblems(QList<PoolStatus> pools)
@@ -46,25 +73,24 @@ Problems poolProblems(QList<PoolStatus> pools)
     return problems;
 }
 
-// A failing disk often makes smartctl time out, so the last result counts until there is a new one.
+// The last result counts until there is a new one. A failing disk that stops responding keeps the
+// id of its problem.
 Problems failingDiskProblems(const ClusterSnapshot &snapshot)
 {
     Problems problems;
     for (const Machine &node : snapshot.machines) {
-        if (!answers(node) || !node.smart.value)
+        if (!answers(node))
             continue;
-        for (const QString &disk : node.smart.value->failingDisks) {
-            const QList<Argument> names{disk, node.name.text()};
-            problems << Problem{.kind = ProblemKind::DiskFailing,
-                                .subject = disk + u'@' + node.name.text(),
-                                .verdict = VerdictKind::Data,
-                                .title = Message::tr("Disk %1 failing on %2", names),
-                                .consequence = Message::tr("it has failed its SMART health check"),
-                                .evidence = {node.smart.evidence},
-                                .nextStep = Message::tr(
-                                    "Run “smartctl -a /dev/%1” on %2, and replace the disk", names),
-                                .node = node.name};
-        }
+        const SmartStatus status = node.smart.value.value_or(SmartStatus());
+        for (const QString &disk : status.failingDisks)
+            problems << smartProblem(node, disk, QT_TRANSLATE_NOOP("Core", "Disk %1 failing on %2"),
+                                     Message::tr("it has failed its SMART health check"));
+        for (const QString &disk : status.unresponsiveDisks)
+            problems << smartProblem(node, disk,
+                                     QT_TRANSLATE_NOOP("Core", "Disk %1 unresponsive on %2"),
+                                     Message::tr("its SMART health check timed out"));
+        if (node.smart.error && node.smart.error->kind == ErrorKind::Timeout)
+            problems << uncheckedDisksAdvice(node);
     }
     return problems;
 }

@@ -8,6 +8,11 @@ namespace Core
 {
 namespace
 {
+QString diskWithState(const ZfsDisk &disk)
+{
+    return QStringLiteral("%1 (%2)").arg(disk.name, disk.state);
+}
+
 Message dataErrorsText(const ZfsPoolReport &report)
 {
     QStringList guests;
@@ -23,9 +28,12 @@ QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const NodeName &nod
 {
     const QList<Argument> names{report.name, node.text()};
     QStringList unreliable;
+    QStringList lost;
     for (const ZfsDisk &disk : report.disks) {
         if (disk.works() && disk.hasErrors())
             unreliable << disk.name;
+        else if (!disk.works() && disk.isCacheOrSpare)
+            lost << diskWithState(disk);
     }
     QList<PoolFault> faults;
     if (report.hasDataErrors)
@@ -37,6 +45,11 @@ QList<PoolFault> faultsInReport(const ZfsPoolReport &report, const NodeName &nod
             PoolState::DiskErrors,
             {VerdictState::Warning, Message::tr("Disk errors in %1 on %2", names),
              Message::tr("read, write or checksum errors on %1", {shortList(unreliable)})}};
+    else if (!lost.isEmpty())
+        faults << PoolFault{
+            PoolState::DiskErrors,
+            {VerdictState::Warning, Message::tr("Disk errors in %1 on %2", names),
+             Message::tr("cache or spare disks out of service: %1", {shortList(lost)})}};
     if (report.scan == ZfsScan::Resilvering)
         faults << PoolFault{PoolState::Resilvering,
                             {VerdictState::Warning, Message::tr("Pool %1 resilvering on %2", names),
@@ -51,7 +64,7 @@ Message whyDegraded(const ZfsPoolReport &report)
     QStringList failed;
     for (const ZfsDisk &disk : report.disks) {
         if (!disk.works())
-            failed << QStringLiteral("%1 (%2)").arg(disk.name, disk.state);
+            failed << diskWithState(disk);
     }
     return failed.isEmpty() ? Message() : Message::tr("affected disks: %1", {shortList(failed)});
 }

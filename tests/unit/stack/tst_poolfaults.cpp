@@ -74,6 +74,17 @@ private slots:
         QCOMPARE(pools.last().scannedAt.toString(Qt::ISODate), u"2026-12-31T09:37:44Z"_s);
     }
 
+    void aLostCacheOrSpareDiskIsAProblem()
+    {
+        for (const auto &[working, lost] :
+             {std::pair("sdi1      ONLINE", "sdi1 FAULTED"), {"sdj1      AVAIL", "sdj1 UNAVAIL"}}) {
+            ProbedPair pair;
+            showPools(pair, captured(u"layout-pools"_s),
+                      captured(u"layout-status"_s).replace(working, lost));
+            QCOMPARE(pair.problems("pool."), u"pool.disk-errors:big@pve1"_s);
+        }
+    }
+
     void aFloodOfDamagedFilesHidesNoGuest()
     {
         ProbedPair pair;
@@ -137,6 +148,26 @@ private slots:
         pair.probe("disk-health");
         QCOMPARE(pair.problems("disk."), u"disk.failing:nvme0n1@pve1"_s);
         QCOMPARE(pair.health().data.state, VerdictState::Warning);
+    }
+
+    void aHangingDiskIsNamedAndHidesNoOther()
+    {
+        ProbedPair pair;
+        for (const QString &disk : {u"sda"_s, u"sdb"_s, u"sdc"_s})
+            pair.box.write(u"/sys/block/%1/device"_s.arg(disk), {});
+        pair.box.command(u"timeout"_s, "case $* in *sda) exit 124;; esac; shift; exec \"$@\"");
+        pair.box.command(u"smartctl"_s, "case $* in *sdb) exit 8;; esac");
+        pair.probe("disk-health");
+        QCOMPARE(pair.problems("disk."), u"disk.failing:sda@pve1 disk.failing:sdb@pve1"_s);
+    }
+
+    void aSmartProbeThatTimesOutIsReported()
+    {
+        ProbedPair pair;
+        pair.snapshot.machines[pve1].smart.error
+            = Error{ErrorKind::Timeout, message("timeout"), {}};
+        QCOMPARE(pair.problems("disk."), u"disk.unchecked:pve1"_s);
+        QCOMPARE(pair.health().data.state, VerdictState::Ok);
     }
 };
 
