@@ -6,6 +6,21 @@
 #
 # Inputs: state R
 never=999999999
+
+# apt keeps the list of a source that stopped working, so that list proves nothing.
+hasProxmoxSource() {
+  apt-cache madison pve-manager 2>/dev/null | grep ' Packages$' | while read -r _ _ _ _ address suite _; do
+    if grep -qsF "Failed to fetch $address/" "$state/refresh-errors"; then
+      find "$R/var/lib/apt/lists" -maxdepth 1 -name '*_pve*_binary-*Packages*' -cnewer "$state/refresh-errors" |
+        grep -q . || continue
+    fi
+    case $suite in */pve-enterprise)
+      ! pvesubscription get 2>/dev/null | grep '^status: ' | grep -qiv '^status: active' || continue ;;
+    esac
+    echo "$address"
+  done | grep -q .
+}
+
 [ ! -e "$state/record" ] || echo "record $(head -c 100000 "$state/record" | tr -d '\n')"
 for path in /usr /var /boot; do
   df -Pk "$R$path" 2>/dev/null | awk -v path="$path" 'NR == 2 { print "free", path, $4 }'
@@ -20,10 +35,10 @@ elif [ "$manager" = apt-get ]; then
     -maxdepth 1 ! -type d ! -name lock -printf '%Cs\n' 2>/dev/null | sort -n | tail -n 1)
   if [ -n "$refreshed" ]; then echo "lists-age $(($(date +%s) - refreshed))"; else echo "lists-age $never"; fi
   if [ -d "$R/etc/pve" ]; then
-    # apt keeps the list of a source that stopped working. The list has the date of its publication.
+    # A list has the date of its publication.
     lists=$(find "$R/var/lib/apt/lists" -maxdepth 1 -name '*_pve*_binary-*Packages*' -printf '%Ts\n' | sort -n | tail -n 1)
     [ -z "$lists" ] || echo "proxmox-age $(($(date +%s) - lists))"
-    apt-cache madison pve-manager 2>/dev/null | grep -q ' Packages$' || echo no-proxmox-source
+    hasProxmoxSource || echo no-proxmox-source
   fi
   dpkg-query -W -f '${db:Status-Abbrev}${binary:Package}\n' | sed -nE 's/^.([HUFWt].|.R)/unconfigured /p'
   if changes=$(apt-get --simulate --fix-broken dist-upgrade 2>&1); then

@@ -54,3 +54,14 @@ apt-get -qq update
 [[ $(package_survey) != *no-proxmox-source* ]]
 [[ $(package_survey) != *"lists-age 999999999"* ]]
 [[ $(package_survey) == *"proxmox-age 1700"* ]]
+
+say "the list of a source that failed or needs a lapsed subscription does not count"
+source_url=$(apt-cache madison pve-manager | awk '/ Packages$/ { print $5 }')
+say "E: Failed to fetch $source_url/dists/stable/InRelease  401  Unauthorized" >"$world/refresh-errors"
+[[ $(package_survey) == *no-proxmox-source* ]]
+: >"$world/refresh-errors"
+mkdir -p "$world/subscription"
+printf '%s\n' '#!/bin/sh' 'printenv REPLY_LINE' >"$world/subscription/pvesubscription"
+chmod +x "$world/subscription/pvesubscription"
+[[ $(PATH=$world/subscription:$PATH REPLY_LINE='status: active' package_survey) != *no-proxmox-source* ]]
+[[ $(PATH=$world/subscription:$PATH REPLY_LINE='status: expired' package_survey) == *no-proxmox-source* ]]

@@ -71,6 +71,21 @@ void checkUpgradeSpace(ActionPlan &plan, const NodeName &node, const PackageSurv
     }
 }
 
+Error withFetchRemedy(Error error)
+{
+    static const QRegularExpression unsubscribed(u"Failed to fetch \\S*enterprise\\S* +401 "_s);
+    const MessageList failed{error.what};
+    if (error.detail.contains(unsubscribed))
+        error.what = Message::tr("%1. An enterprise repository requires an active subscription. "
+                                 "Renew it, or switch to the no-subscription repository",
+                                 {failed});
+    else if (error.detail.contains(u"Failed to fetch "))
+        error.what = Message::tr("%1. Check the node's package sources and its network access, "
+                                 "then refresh the package lists",
+                                 {failed});
+    return error;
+}
+
 Message packageChangeText(const PackageChange &change)
 {
     if (change.to.isEmpty())
@@ -133,6 +148,13 @@ void checkPackageChanges(ActionPlan &plan, const NodeName &node, const PackageSu
     checkRemovals(plan, node, survey);
     if (!survey.changes.isEmpty())
         checkUpgradeSpace(plan, node, survey);
+}
+
+Step withSourceAdvice(Step step)
+{
+    step.execute
+        = [fetch = step.execute](Shell &shell) { return fetch(shell).map_error(withFetchRemedy); };
+    return step;
 }
 
 bool installsKernel(const PackageSurvey &survey)

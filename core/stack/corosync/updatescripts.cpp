@@ -37,12 +37,17 @@ Command packageSurveyCommand()
                         u"apt-get --simulate dist-upgrade"_s, 50s);
 }
 
-// apt leaves no trace of a successful refresh that finds nothing new.
+// apt leaves no trace of a refresh that finds nothing new, or of a source that failed.
 Command refreshListsCommand()
 {
     const QByteArray refresh = "apt-get -o APT::Update::Error-Mode=any update";
-    return updateScript(refresh + R"( && mkdir -p "$state" && touch "$state/refreshed")",
-                        QString::fromLatin1(refresh), 10min);
+    const QByteArray script
+        = R"(mkdir -p "$state" || exit; )" + refresh + R"( 2>"$state/refresh-errors"
+status=$?
+cat "$state/refresh-errors" >&2
+[ $status = 0 ] || exit $status
+touch "$state/refreshed")";
+    return updateScript(script, QString::fromLatin1(refresh), 10min);
 }
 
 Command downloadPackagesCommand()

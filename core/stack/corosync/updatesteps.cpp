@@ -7,6 +7,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/action/steps/steps.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/stack/corosync/packagechecks.h"
 #include "core/stack/corosync/updatemoves.h"
 #include "core/stack/corosync/updatereadiness.h"
 #include "core/stack/corosync/updatescripts.h"
@@ -168,10 +169,10 @@ std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &reco
         if (turn.from == UpdatePhase::Returning || turn.survey.changes.isEmpty()
             || !turn.survey.unconfigured.isEmpty())
             continue;
-        steps.push_back(provenByAnswer(
+        steps.push_back(provenByAnswer(withSourceAdvice(
             commandStep({.title = Message::tr("Download the packages on %1", {turn.node.text()}),
                          .timeout = 1h},
-                        turn.node, downloadPackagesCommand())));
+                        turn.node, downloadPackagesCommand()))));
     }
     const size_t firstChange = steps.size();
     for (const UpdateTurn &turn : turns) {
