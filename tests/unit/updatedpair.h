@@ -22,12 +22,15 @@ public:
         QByteArray bootModules = "module zfs 2.3.4-pve1\n";
         QByteArray record;
         Core::CommandOutput upgrade{.exitCode = 0};
+        Core::CommandOutput fetch{.exitCode = 0};
         bool returnsFromReboot = true;
     };
 
     PvePair pair;
     QMap<Core::NodeName, Node> nodes{{pve1, {}}, {pve2, {}}};
     QStringList changes; // "pve1 upgrade"
+    Core::PveTasks tasks; // of pve2
+    Core::GuestNeeds needs; // as found on pve1
     int lostConnections = 0; // while following an upgrade
     std::function<void()> afterSleep = [] {};
 
@@ -65,6 +68,8 @@ public:
             return CommandOutput{.exitCode = node.runningKernel == node.bootKernel ? 1 : 0};
         if (command == packageSurveyCommand())
             return CommandOutput{.exitCode = 0, .out = surveyOf(node)};
+        if (command == refreshListsCommand() || command == downloadPackagesCommand())
+            return node.fetch;
         obey(on, command);
         return CommandOutput{.exitCode = 0};
     }
@@ -89,6 +94,10 @@ private:
         Core::ClusterSnapshot cluster = pair.snapshot();
         for (const Core::NodeName &node : {pve1, pve2})
             cluster.machines[node].zfsPools.value = Core::ZfsPools();
+        if (!tasks.isEmpty())
+            cluster.machines[pve2].pveTasks.value = tasks;
+        if (!needs.isEmpty())
+            cluster.machines[pve1].guestNeeds.value = needs;
         return cluster;
     }
 

@@ -8,6 +8,7 @@
 #include "core/stack/corosync/updatemoves.h"
 #include "core/stack/corosync/updateoutage.h"
 #include "core/stack/corosync/updatereadiness.h"
+#include "core/stack/corosync/upgradenode.h"
 
 #include <algorithm>
 
@@ -33,6 +34,10 @@ ActionPlan withUpdateSteps(UpdateDraft draft)
     for (const UpdateTurn &turn : std::as_const(draft.turns)) {
         const bool reboots = turn.from == UpdatePhase::Upgrading
             && (turn.survey.needsReboot() || installsKernel(turn.survey));
+        if (reboots && draft.stack->runsBackup(turn.node, draft.snapshot))
+            note(plan, "update.backup",
+                 Message::tr("A backup is running on %1. The reboot waits for up to %2",
+                             {turn.node.text(), backupWaitBeforeReboot}));
         if (reboots)
             plan.changes.nodes.insert(turn.node, NodeChange::Joins);
         else if (kindOf(draft.snapshot).isInMaintenance(turn.node, draft.snapshot))
@@ -86,11 +91,12 @@ void takeDrainFindings(ActionPlan &plan, const ActionPlan &drain)
     // The update's own tables and steps cover these.
     static const QStringList covered{u"node.alone"_s, u"node.stays"_s, u"impact.moved"_s,
                                      u"impact.stopped"_s};
-    static const QStringList fatal{u"node.pinned"_s, u"impact.unknown"_s};
+    static const QStringList fatal{u"node.pinned"_s, u"node.media"_s, u"impact.unknown"_s};
     for (Finding finding : drain.findings) {
         if (finding.severity == Severity::Error || fatal.contains(finding.id))
             finding.severity = Severity::Blocker;
-        if (finding.severity > Severity::Note && !covered.contains(finding.id)
+        const bool matters = finding.severity > Severity::Note || finding.id == u"guest.busy";
+        if (matters && !covered.contains(finding.id)
             && !firstWith(plan.findings, &Finding::text, finding.text))
             addFinding(plan, finding);
     }

@@ -32,5 +32,8 @@ struct UpdateStack {
     // The running guests that cannot move to the other node, each with the reason.
     QMap<int, Message> (*immovableGuests)(const ClusterSnapshot &snapshot)
         = [](const ClusterSnapshot &) { return QMap<int, Message>(); };
+    // Whether the node runs a backup. That of a stopped guest continues on a drained node.
+    bool (*runsBackup)(const NodeName &node, const ClusterSnapshot &snapshot)
+        = [](const NodeName &, const ClusterSnapshot &) { return false; };
 };
 } // namespace Core

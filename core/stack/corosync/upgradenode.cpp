@@ -124,6 +124,15 @@ Expected<void> awaitReboot(Shell &shell, const NodeName &node)
         Message::tr("%1 has not come back from its reboot. Check its console", {node.text()}));
 }
 
+Expected<void> awaitBackupOn(Shell &shell, const UpdateStack &stack, const NodeName &node)
+{
+    const auto isIdle = [&](const ClusterSnapshot &now) { return !stack.runsBackup(node, now); };
+    return awaitWithin(
+        shell, backupWaitBeforeReboot,
+        seesThat(isIdle,
+                 Message::tr("A backup is running on %1, and delays its reboot", {node.text()})));
+}
+
 // The reboot action provides the checks. Its waits do not fit: in standby, DRBD does not start.
 Expected<void> rebootDrainedNode(Shell &shell, const UpdateStack &stack, const NodeName &node)
 {
@@ -134,7 +143,8 @@ Expected<void> rebootDrainedNode(Shell &shell, const UpdateStack &stack, const N
     if (Expected<void> idle = awaitWithin(shell, 30min, checkNoReplicationRunning);
         !idle && !shell.sleepFor(0ms))
         return idle;
-    return awaitDrained(shell, stack, node)
+    return awaitBackupOn(shell, stack, node)
+        .and_then([&] { return awaitDrained(shell, stack, node); })
         .and_then([&] { return planNested(shell, planner); })
         .and_then([&](const ActionPlan &) { return executed(shell, node, requestRebootCommand()); })
         .and_then([&] {

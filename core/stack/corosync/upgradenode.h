@@ -13,7 +13,8 @@ namespace Core
 Expected<void> upgradePackages(Shell &shell, const UpdateStack &stack, const NodeName &node,
                                const QList<PackageChange> &approved);
 Expected<void> checkNextKernel(Shell &shell, const NodeName &node, const KernelModules &required);
-// Returns when the node is reachable again.
+inline constexpr std::chrono::milliseconds backupWaitBeforeReboot = std::chrono::hours(1);
+// Returns when the node is reachable again. Fails rather than interrupt a backup.
 Expected<void> rebootIfNeeded(Shell &shell, const UpdateStack &stack, const NodeName &node,
                               const KernelModules &required);
 } // namespace Core

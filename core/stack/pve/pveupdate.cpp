@@ -6,6 +6,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/stack/corosync/corosyncrestart.h"
 #include "core/stack/corosync/updateplan.h"
+#include "core/stack/pve/guestlocks.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
 #include "core/stack/pve/pvedrain.h"
@@ -103,7 +104,8 @@ ActionPlan planPveUpdate(const Verb &verb, const ClusterSnapshot &snapshot)
                             "qm|pct migrate VMID NODE"_s,
         .leaveMaintenance = u"ha-manager crm-command node-maintenance disable %1"_s,
         .moveGuest = u"qm|pct migrate VMID %1"_s,
-        .immovableGuests = immovablePveGuests};
+        .immovableGuests = immovablePveGuests,
+        .runsBackup = isBackupRunningOn};
     if (verb.kind == VerbKind::RestartDaemons)
         return planCorosyncRestart(stack, verb, snapshot);
     return planUpdateVerb(stack, verb, snapshot);

@@ -108,6 +108,48 @@ private slots:
         }
     }
 
+    void aFailedDownloadNamesItsRemedy()
+    {
+        for (const VerbKind verb : {VerbKind::UpdateNodes, VerbKind::RefreshPackages}) {
+            UpdatedPair cluster;
+            CommandOutput &fetch = cluster.nodes[pve1].fetch;
+            fetch = {.exitCode = 100,
+                     .err = "E: Failed to fetch https://enterprise.example/pve  401  Unauthorized"};
+            VERIFY_MENTIONS(cluster.carryOut(cluster.plan(verb)), "no-subscription");
+            fetch.err = "E: Failed to fetch http://mirror.example/debian  Could not resolve";
+            VERIFY_MENTIONS(cluster.carryOut(cluster.plan(verb)), "network access");
+        }
+    }
+
+    void aRunningBackupIsShownAndNeverInterrupted()
+    {
+        UpdatedPair cluster;
+        cluster.tasks = {PveTask{.type = u"vzdump"_s, .state = PveTaskState::Running}};
+        const ActionPlan plan = cluster.plan();
+        VERIFY_MENTIONS(updateFindings(plan), "guest.busy");
+        VERIFY_MENTIONS(updateFindings(plan), "A backup is running on pve2");
+        int polls = 0;
+        cluster.afterSleep = [&] {
+            if (cluster.changes.endsWith(u"pve2 upgrade"_s) && ++polls == 5) {
+                cluster.tasks.clear();
+                cluster.changes << u"backup ends"_s;
+            }
+        };
+        QCOMPARE(cluster.carryOut(plan), QString());
+        VERIFY_MENTIONS(cluster.changes.join(u", "_s), "pve2 upgrade, backup ends, pve2 reboot");
+    }
+
+    void aLocalImageMustBeEjectedEvenIfThePeerHasIt()
+    {
+        UpdatedPair cluster;
+        cluster.pair.storage
+            += "nodes/pve2/qemu-server/101.conf:ide2: local:iso/a.iso,media=cdrom\n";
+        cluster.needs = {{101, u"ide2"_s, NeedState::Present, u"local:iso/a.iso"_s}};
+        const ActionPlan plan = cluster.plan();
+        QVERIFY(plan.blocked());
+        VERIFY_MENTIONS(updateFindings(plan), "Eject it first");
+    }
+
     void unsafeUpgradesAreBlocked_data()
     {
         QTest::addColumn<QByteArray>("fact");
