@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/drbdsteps.h"
 
+#include "core/parse/drbdadmstate.h"
 #include "core/setup/setupsteps.h"
 
 #include <QRandomGenerator>
@@ -57,9 +58,10 @@ Expected<void> followSync(Shell &shell, const NodeName &node, const QString &res
     for (std::chrono::seconds pause = 1s;; pause = std::min(pause * 2, 60s)) {
         if (const Expected<CommandOutput> output = shell.run(node, query)) {
             const QStringList lines = QString::fromUtf8(output->out).split(u'\n');
-            if (lines.value(1) == u"UpToDate/UpToDate")
+            const DrbdadmState state = parseDrbdadmStates(lines.mid(0, 2).join(u' ')).constFirst();
+            if (state.hasDisks(DiskState::UpToDate, DiskState::UpToDate))
                 return {};
-            if (lines.value(0) == u"StandAlone" || lines.value(1).contains(u"Diskless"))
+            if (state.connection == DrbdConnection::StandAlone || state.lacksADisk())
                 return notMet(Message::tr("The resync of %1 has stopped: %2, %3.",
                                           {resource, lines.value(0), lines.value(1)}));
             const double percent = lines.value(2).section(u':', 1).toDouble();

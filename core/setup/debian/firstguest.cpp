@@ -58,24 +58,11 @@ QString FirstGuest::cloneId() const
     return drbdId() + u"-clone"_s;
 }
 
-// DRBD 8 adds the peer's role after a slash.
-SurveyedReplica::SurveyedReplica(const MachineSurvey &survey)
-    : connection(survey.value("drbd-connection")),
-      disk(survey.value("drbd-disks").section(u'/', 0, 0)),
-      peerDisk(survey.value("drbd-disks").section(u'/', 1)),
-      role(survey.value("drbd-role").section(u'/', 0, 0))
+DrbdadmState surveyedReplica(const MachineSurvey &survey)
 {
-}
-
-bool SurveyedReplica::isConnected() const
-{
-    return connection == u"Connected" || connection.contains(u"Sync")
-        || connection.startsWith(u"Verify");
-}
-
-bool SurveyedReplica::isInSync() const
-{
-    return isConnected() && disk == u"UpToDate" && peerDisk == u"UpToDate";
+    const QStringList printed{survey.value("drbd-connection"), survey.value("drbd-role"),
+                              survey.value("drbd-disks")};
+    return parseDrbdadmStates(printed.join(u' ')).constFirst();
 }
 
 QString drbdDeviceOf(const MachineSurvey &survey)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/parse/drbdadmstate.h"
 #include "core/setup/stage.h"
 
 // The guest that setup builds on Debian: a libvirt domain on its own DRBD resource, on a logical
@@ -36,19 +37,8 @@ struct FirstGuest {
     bool isRequested = false; // a disk was chosen
 };
 
-// The state of the guest's DRBD resource on one node; empty while it is down.
-struct SurveyedReplica {
-    explicit SurveyedReplica(const MachineSurvey &survey);
-
-    bool isConnected() const;
-    bool isInSync() const;
-    bool isPrimary() const { return role == u"Primary"; }
-
-    QString connection;
-    QString disk;
-    QString peerDisk;
-    QString role;
-};
+// The state of the guest's DRBD resource on one node; Unknown while it is down.
+DrbdadmState surveyedReplica(const MachineSurvey &survey);
 
 QString drbdDeviceOf(const MachineSurvey &survey); // the first minor if there is no resource yet
 bool hasVolumeTag(const MachineSurvey &survey, const char *tag);

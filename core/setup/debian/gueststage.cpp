@@ -34,7 +34,8 @@ bool needsImageCopy(const SetupState &state)
 NodeName copyingNode(const SetupState &state)
 {
     for (const NodeName &node : state.spec.nodeNames()) {
-        if (state.of(node).has("image-size") && SurveyedReplica(state.of(node)).isPrimary())
+        if (state.of(node).has("image-size")
+            && surveyedReplica(state.of(node)).role == Role::Primary)
             return node;
     }
     return {};

@@ -52,7 +52,7 @@ StageReport checkMigration(const SetupState &state)
         return report.concluded(
             StageState::Done,
             Message::tr("Migration tested, %1 downtime", {std::max(*there, *back)}));
-    if (!SurveyedReplica(state.of(state.spec.nodes[0].name)).isInSync())
+    if (!surveyedReplica(state.of(state.spec.nodes[0].name)).isInSync())
         return {.state = StageState::Waiting,
                 .summary = Message::tr("Requires replicated storage")};
     return report.concluded(StageState::Ready,

@@ -160,10 +160,10 @@ StageReport checkManagedStorage(const SetupState &state, StageReport report)
                      Message::tr("%1 does not exist on %2.", {guest.backingDevice(), node.text()}));
     if (!lvmFilterSteps(state).empty())
         return report.concluded(StageState::Ready, Message::tr("LVM filter missing"));
-    const SurveyedReplica replica(state.of(state.spec.nodes[0].name));
+    const DrbdadmState replica = surveyedReplica(state.of(state.spec.nodes[0].name));
     if (replica.isInSync())
         return report.concluded(StageState::Done, Message::tr("DRBD, in sync"));
-    if (replica.connection.contains(u"Sync"))
+    if (replica.isResyncing())
         return report.concluded(StageState::Waiting, Message::tr("Resync in progress"));
     const auto isStoppedOnPurpose
         = [](const PacemakerResource &instance) { return !instance.active && !instance.failed; };
@@ -230,7 +230,7 @@ bool needsFirstSync(const SetupState &state)
     return std::ranges::all_of(state.spec.nodeNames(), [&state](const NodeName &node) {
         const MachineSurvey &survey = state.of(node);
         const bool isNew = !survey.has("volume-size") || hasVolumeTag(survey, unsyncedVolumeTag);
-        return isNew && SurveyedReplica(survey).disk != u"UpToDate";
+        return isNew && surveyedReplica(survey).disk != DiskState::UpToDate;
     });
 }
 
@@ -254,7 +254,7 @@ std::vector<Step> resourceSteps(const SetupState &state)
         if (state.of(node).value("volume-type") != u"drbd")
             steps.push_back(createDrbdMetadataStep(node, guest.name, guest.backingDevice()));
     }
-    if (!SurveyedReplica(state.of(nodes[0])).isConnected())
+    if (!surveyedReplica(state.of(nodes[0])).isReplicating())
         steps.push_back(connectDrbdStep(nodes, guest.name));
     if (needsFirstSync(state))
         steps.push_back(startFirstSyncStep(nodes[0], guest.name));

@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/drbdsurvey.h"
 
+#include "core/parse/drbdadmstate.h"
 #include "core/setup/commonsettings.h"
 #include "core/setup/pve3/records.h"
 #include "core/setup/unuseddisk.h"
-
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -36,24 +35,23 @@ done
 grep -q '^lvm: *drbd2$' /etc/pve/storage.cfg || encoded lvm-conf cat /etc/lvm/lvm.conf
 )sh";
 
-// The connection state, the roles and the disk states; each of them once for every volume.
-QString stateWordsOn(const SetupState &state, const NodeName &node, const QString &resource)
+QList<DrbdadmState> volumeStatesOn(const SetupState &state, const NodeName &node,
+                                   const QString &resource)
 {
-    return state.of(node).facts.value(resource + u"-state"_s).value(0);
+    return parseDrbdadmStates(state.of(node).facts.value(resource + u"-state"_s).value(0));
 }
 
 ReplicaState replicaStateOn(const SetupState &state, const NodeName &node, const QString &resource)
 {
-    static const QRegularExpression roles(uR"( (Primary|Secondary)/\w+)"_s);
-    static const QRegularExpression inSync(
-        uR"(^((Connected|Verify[ST]) )+(UpToDate/UpToDate ?)+$)"_s);
-    static const QRegularExpression resync(uR"(Sync|WFBitMap)"_s);
-    const QString words = stateWordsOn(state, node, resource).remove(roles);
-    if (words.contains(inSync))
+    const QList<DrbdadmState> volumes = volumeStatesOn(state, node, resource);
+    if (std::ranges::all_of(volumes, &DrbdadmState::isInSync))
         return ReplicaState::InSync;
-    if (words.contains(resync) && !words.contains(u"Diskless"))
+    if (std::ranges::any_of(volumes, &DrbdadmState::isResyncing)
+        && std::ranges::none_of(volumes, &DrbdadmState::lacksADisk))
         return ReplicaState::Syncing;
-    if (words == u"Connected Inconsistent/Inconsistent")
+    const DrbdadmState &first = volumes.constFirst();
+    if (volumes.size() == 1 && first.connection == DrbdConnection::Connected
+        && first.hasDisks(DiskState::Inconsistent, DiskState::Inconsistent))
         return ReplicaState::Empty;
     return ReplicaState::Degraded;
 }
@@ -112,6 +110,8 @@ ReplicaState replicaStateOf(const SetupState &state, const QString &resource)
 
 bool isDualPrimary(const SetupState &state, const QString &resource)
 {
-    return stateWordsOn(state, state.spec.nodes[0].name, resource).contains(u" Primary/Primary ");
+    const DrbdadmState volume
+        = volumeStatesOn(state, state.spec.nodes[0].name, resource).constFirst();
+    return volume.role == Role::Primary && volume.peerRole == Role::Primary;
 }
 } // namespace Core::Pve3

@@ -25,8 +25,8 @@ QList<VolumeReplacement> failedVolumesOf(const SetupState &state, const NodeName
             return other.resource() == own.resource() && other.number() == own.number();
         });
         const SurveyedVolume peer = found == onPeer.end() ? SurveyedVolume() : *found;
-        const bool cannotStart = own.content != BackingContent::Data && peer.isUp();
-        if (own.isDetached() && own.backing.startsWith(u"/dev/") && (own.isUp() || cannotStart))
+        const bool cannotStart = own.content != BackingContent::Data && peer.isUp;
+        if (own.isDetached() && own.backing.startsWith(u"/dev/") && (own.isUp || cannotStart))
             failed.append({.failed = own, .good = peer, .device = own.backing});
     }
     return failed;
@@ -133,8 +133,9 @@ void ReplacementPlanner::checkVolume(const VolumeReplacement &volume)
 {
     const SurveyedVolume &failed = volume.failed;
     const SurveyedVolume &good = volume.good;
-    const bool agrees = !failed.isConnected() || failed.peerDisk == u"UpToDate";
-    if (good.disk != u"UpToDate" || !good.generation.hasData() || good.size == 0 || !agrees)
+    const bool agrees = !failed.isConnected() || failed.state.peerDisk == DiskState::UpToDate;
+    if (good.state.disk != DiskState::UpToDate || !good.generation.hasData() || good.size == 0
+        || !agrees)
         return m_report.block("replace.source",
                               Message::tr("%1 has no proven UpToDate copy of %2, so there is "
                                           "nothing to copy from. Keep the failed disk of %3: it "
@@ -167,12 +168,12 @@ void ReplacementPlanner::checkDisconnected(const VolumeReplacement &volume)
 {
     const SurveyedVolume &failed = volume.failed;
     const QString resource = failed.resource();
-    if (failed.isPrimary || hasUnreplicatedWrites(volume))
+    if (failed.state.role == Role::Primary || hasUnreplicatedWrites(volume))
         return m_report.block("replace.newer",
                               Message::tr("%1 may have written data to %2 that %3 never received. "
                                           "Keep the old disk, and reconnect the resource first.",
                                           {m_node, resource, m_peer}));
-    if (volume.good.connection == u"StandAlone")
+    if (volume.good.state.connection == DrbdConnection::StandAlone)
         m_report.block(
             "replace.standalone",
             Message::tr("%1 is StandAlone on %2. Connect it there first.", {resource, m_peer}));

@@ -91,7 +91,7 @@ Step whileGoodCopyExists(const NodeName &peer, const QList<VolumeReplacement> &v
             const Expected<SurveyedVolume> found = readVolume(shell, peer, volume.good.target);
             if (!found)
                 return tl::unexpected(found.error());
-            if (found->disk != u"UpToDate"
+            if (found->state.disk != DiskState::UpToDate
                 || !found->generation.descendsFrom(volume.good.generation))
                 return refused(Message::tr("The copy of %1 on %2 is no longer the one that was "
                                            "confirmed. Check again.",

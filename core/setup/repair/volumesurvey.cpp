@@ -84,27 +84,20 @@ bool DataGeneration::descendsFrom(const DataGeneration &earlier) const
         && std::ranges::count(m_uuids, withoutRole(earlier.current()), withoutRole) > 0;
 }
 
-bool SurveyedVolume::isConnected() const
-{
-    static const QRegularExpression connected(
-        uR"(\A(Connected|(Starting|Paused)?Sync|WFBitMap|WFSyncUUID|Verify))"_s);
-    return connection.contains(connected);
-}
-
 bool SurveyedVolume::isDetached() const
 {
-    return !isUp() || disk == u"Diskless" || disk == u"Failed";
+    return !isUp || state.disk == DiskState::Diskless || state.disk == DiskState::Failed;
 }
 
 bool SurveyedVolume::isInSync() const
 {
-    return disk == u"UpToDate" && peerDisk == u"UpToDate";
+    return state.hasDisks(DiskState::UpToDate, DiskState::UpToDate);
 }
 
 bool SurveyedVolume::isSyncTarget() const
 {
-    return disk == u"Inconsistent" && peerDisk == u"UpToDate" && isConnected()
-        && (connection != u"Connected" || reportsResync);
+    return state.hasDisks(DiskState::Inconsistent, DiskState::UpToDate) && isConnected()
+        && (state.connection != DrbdConnection::Connected || reportsResync);
 }
 
 Setting newDiskSetting()
@@ -168,10 +161,9 @@ SurveyedVolume parseVolume(QByteArrayView output)
     const MachineSurvey facts = factsOf(output);
     SurveyedVolume volume;
     volume.target = facts.value("target");
-    volume.connection = facts.value("connection");
-    volume.disk = facts.value("disks").section(u'/', 0, 0);
-    volume.peerDisk = facts.value("disks").section(u'/', 1);
-    volume.isPrimary = facts.value("role").startsWith(u"Primary");
+    const QStringList printed{facts.value("connection"), facts.value("role"), facts.value("disks")};
+    volume.isUp = !facts.value("connection").isEmpty();
+    volume.state = parseDrbdadmStates(printed.join(u' ')).constFirst();
     volume.reportsResync = facts.has("resync");
     volume.minor = facts.value("minor").toInt();
     volume.backing = facts.value("backing");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/parse/drbdadmstate.h"
 #include "core/setup/unuseddisk.h"
 
 // The survey of a node's DRBD volumes for a disk replacement, for DRBD 8.3 to 9. Pure; any thread.
@@ -33,14 +34,12 @@ private:
     QStringList m_uuids;
 };
 
-// A volume that is UpToDate on both nodes has only the fields before `isPrimary`.
+// A volume that is UpToDate on both nodes has only the fields before `reportsResync`, and no role.
 struct SurveyedVolume {
     QString target; // for drbdadm: "r0" or "r0/1"
-    QString connection; // empty: the resource is down
-    QString disk;
-    QString peerDisk;
+    bool isUp = false;
+    DrbdadmState state;
     bool isOnNewDisk = false;
-    bool isPrimary = false;
     bool reportsResync = false; // DRBD 9 does not show it in the connection state
     int minor = 0;
     QString backing;
@@ -62,8 +61,7 @@ struct SurveyedVolume {
 
     QString resource() const { return target.section(u'/', 0, 0); }
     int number() const { return target.section(u'/', 1).toInt(); }
-    bool isUp() const { return !connection.isEmpty(); }
-    bool isConnected() const;
+    bool isConnected() const { return state.isReplicating(); }
     bool isDetached() const;
     bool isInSync() const;
     bool isSyncTarget() const;
