@@ -67,6 +67,33 @@ void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &
               "rule 20");
 }
 
+// Empty: not locked. A node's copy of the guest files can be a few seconds old, so the lock of a
+// migration, which may just have ended, counts only if both nodes report it.
+QString lockOfDrilledGuest(int guest, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const auto reportedBy = [&](const NodeName &observer) {
+        const GuestStorage *files = freshFact(snapshot, observer, &Machine::guestStorage);
+        return files ? files->settings.value(guest).lock : QString();
+    };
+    const QString lock = reportedBy(node);
+    const bool isOver = lock == u"migrate" && reportedBy(peerOf(snapshot, node)) != lock;
+    return isOver || lock == u"suspended" ? QString() : lock; // a hibernated guest has no task
+}
+
+// The drill would kill the task, and the lock that it leaves behind prevents the guest's start.
+// Storage replication sets no such lock.
+void checkNoGuestIsLocked(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    for (const GuestView &guest : guestsOf(snapshot)) {
+        if (!guest.hosts.contains(node) && guest.home != node)
+            continue;
+        if (const QString lock = lockOfDrilledGuest(guest.id, node, snapshot); !lock.isEmpty())
+            block(plan, "drill.locked",
+                  Message::tr("%1 is locked (%2). Test the failover when its task has ended",
+                              {guestName(guest), lock}));
+    }
+}
+
 // The power is switched off and on through the same BMC route.
 void checkBmcRoute(ActionPlan &plan, const BmcRoute &way, const ClusterSnapshot &snapshot)
 {
@@ -129,11 +156,17 @@ ActionPlan planNodeDrill(DrillMethodOf methodOf, const Verb &verb, const Cluster
     const Expected<NetworkCut> cut = networkCutOf(verb.node, snapshot);
     if (network)
         reportCut(plan, cut);
+    checkNoGuestIsLocked(plan, verb.node, snapshot);
     checkGuests(plan, verb.node, snapshot);
     expectFailoverOutage(plan, verb.node, snapshot);
     const DrillMethod method = methodOf(plan, verb, snapshot);
-    if (!method.reset)
+    if (!method.reset) {
         checkBmcRoute(plan, way, snapshot);
+        note(plan, "drill.unattended",
+             Message::tr("No timer can power %1 on. If Binôme exits during the test and fencing "
+                         "leaves the node off, you must power it on yourself",
+                         {verb.node.text()}));
+    }
     if (plan.blocked())
         return plan;
     plan.touches << survivor;
