@@ -6,6 +6,13 @@
 
 namespace Core
 {
+// Keeps the node out of the cluster after its boot, until the failover has ended.
+struct DrillHold {
+    Step set;
+    Step release; // also runs if the drill fails
+    Command withdraw; // instead of `release`, if the last check calls the drill off
+};
+
 // The parts of a drill on a node that depend on the cluster type.
 struct DrillMethod {
     std::vector<Step> preparation = {};
@@ -13,6 +20,7 @@ struct DrillMethod {
     std::optional<Command> reset = {};
     Condition isFenced; // as the surviving node reports it
     QString statusCommand; // for display
+    std::optional<DrillHold> hold = {};
     std::vector<Step> recovery = {}; // from the node's boot until it is back in service
 };
 // May add its own checks to the plan.

@@ -26,6 +26,7 @@ constexpr auto lossTakes = 180s; // three times the token timeout
 constexpr auto failoverTakes = 10min; // normally two, unless a guest runs fsck
 constexpr auto looksAgain = 10s; // allows for a late reply
 constexpr auto between = 200ms; // between reads of the latest snapshot
+constexpr auto survivorReturns = 60s; // from a lost connection, or to quorum
 constexpr auto guestBoots = 2min; // longest wait for a guest to respond
 
 // State shared by the steps.
@@ -38,6 +39,7 @@ struct Test : DrillRequest {
     std::unique_ptr<GuestCalls> calls;
     std::optional<Drill> drill;
     bool cut = false; // the command was sent
+    bool calledOff = false; // by the last check
 };
 using TestPtr = std::shared_ptr<Test>;
 
@@ -119,6 +121,7 @@ Expected<void> cutOff(Shell &shell, Test &test, const Condition &isSafe)
     Expected<void> safe = awaitSoon(shell, isSafe, looksAgain);
     if (safe && !test.method.reset)
         safe = checkBmcsReportOn(shell, test);
+    test.calledOff = !safe;
     if (!safe)
         return safe;
     test.cut = true;
@@ -184,8 +187,34 @@ bool isSilent(const Test &test)
     });
 }
 
+Message drilledNodeState(const NodeName &node, const ClusterSnapshot &now)
+{
+    if (!answers(machineOf(now, node)))
+        return Message::tr("%1 is unreachable", {node.text()});
+    return isSoundNode(node, now)
+        ? Message::tr("%1 is in the cluster", {node.text()})
+        : Message::tr("%1 is not a member of a quorate cluster", {node.text()});
+}
+
+// The survivor may be without quorum for a part of a normal failover.
+bool isSurvivorDown(const Test &test, const ClusterSnapshot &now)
+{
+    return !answers(machineOf(now, test.survivor))
+        || (test.drill->isOver() && !isSoundNode(test.survivor, now));
+}
+
+Expected<void> reportSecondFault(const Test &test, const ClusterSnapshot &now)
+{
+    return notMet(
+        Message::tr("A second fault ended the test: %1, and %2. All guests may be down. "
+                    "Check the power and the console of %3",
+                    {MessageList{drilledNodeState(test.survivor, now)},
+                     MessageList{drilledNodeState(test.verb.node, now)}, test.survivor.text()}));
+}
+
 Expected<void> followFailover(Shell &shell, Test &test)
 {
+    std::chrono::milliseconds survivorDownFor = 0ms;
     Message waitsFor;
     QDateTime tookOver;
     for (;;) {
@@ -197,6 +226,9 @@ Expected<void> followFailover(Shell &shell, Test &test)
             shell.inform({waitsFor = seen.error().what, {}});
         if (seen && !tookOver.isValid())
             tookOver = at;
+        survivorDownFor = isSurvivorDown(test, *now) ? survivorDownFor + between : 0ms;
+        if (survivorDownFor >= survivorReturns)
+            return reportSecondFault(test, *now);
         // Pacemaker gives a slow fence agent a minute by default.
         const QDateTime deadline
             = test.drill->ends().addSecs(kindOf(*now).hasFenceDomain() ? 0 : 60);
@@ -213,7 +245,8 @@ Expected<void> followFailover(Shell &shell, Test &test)
 
 void reportResult(Shell &shell, const Test &test)
 {
-    shell.inform({resultOf(*test.drill), 1.0});
+    if (test.drill && !test.calledOff)
+        shell.inform({resultOf(*test.drill), 1.0});
 }
 
 Step failoverStep(const TestPtr &test, std::chrono::milliseconds fencingTakes)
@@ -271,6 +304,20 @@ Step powerBackOnStep(const TestPtr &test)
     return step;
 }
 
+Step releaseHoldStep(const TestPtr &test, const DrillHold &hold)
+{
+    Step step = hold.release;
+    step.info.isRecoveryStep = true;
+    step.execute = [test, hold](Shell &shell) {
+        return test->calledOff ? executed(shell, test->verb.node, hold.withdraw)
+                               : hold.release.execute(shell);
+    };
+    step.verify = [test, hasRejoined = hold.release.verify](Shell &shell) {
+        return test->calledOff ? Expected<void>() : hasRejoined(shell);
+    };
+    return step;
+}
+
 std::optional<std::chrono::seconds> longestFailover(const Test &test)
 {
     std::optional<std::chrono::seconds> longest;
@@ -313,11 +360,16 @@ void addDrillSteps(ActionPlan &plan, const DrillRequest &request, const ClusterS
         steps.push_back(callStep(test));
     if (test->isOfNetwork())
         steps.push_back(timerStep(test));
+    // Recovery steps run only from the cut onwards, so no other step may fail in between.
+    if (request.method.hold)
+        steps.push_back(request.method.hold->set);
     steps.push_back(cutStep(test));
     steps.push_back(failoverStep(
         test, kind.times(request.verb.node, snapshot).value_or(FailoverTimes()).fenced.most));
     if (kind.fencesByBmc() && request.hasBmc)
         steps.push_back(powerBackOnStep(test));
+    if (request.method.hold)
+        steps.push_back(releaseHoldStep(test, *request.method.hold));
     append(steps, request.method.recovery);
     if (!replicationOf(snapshot).isEmpty())
         steps.push_back(copiesStep(request.verb.node, request.survivor));

@@ -33,7 +33,11 @@ Step holdRejoinStep(const NodeName &node)
     return testedStep(
         {.title
          = Message::tr("Make %1 wait for the failover at its next boot, for 5 minutes at most",
-                       {node.text()})},
+                       {node.text()}),
+         .leftOnCancel
+         = Message::tr("If %1 boots within 10 minutes, it may wait 5 minutes before it "
+                       "rejoins. To prevent this, delete %2",
+                       {node.text(), RejoinHold::path})},
         {{node, visibleScript(holdRejoinScript, {RejoinHold::path, RejoinHold::unit})}},
         {{node, commandLine({u"test"_s, u"-s"_s, RejoinHold::path}),
           Message::tr("%1 was not changed.", {RejoinHold::path})}});
@@ -118,7 +122,9 @@ DrillMethod pveDrillMethod(ActionPlan &plan, const Verb &verb, const ClusterSnap
                           {node.text()}));
     DrillMethod method = selfResetMethod(plan, verb, snapshot);
     method.statusCommand = u"ha-manager status"_s;
-    method.recovery.push_back(releaseRejoinStep(node));
+    method.hold = DrillHold{.set = holdRejoinStep(node),
+                            .release = releaseRejoinStep(node),
+                            .withdraw = commandLine({u"rm"_s, u"-f"_s, RejoinHold::path})};
     QList<GuestView> replicated;
     for (const GuestView &guest : guests) {
         if (!guest.highlyAvailable) {
@@ -135,7 +141,6 @@ DrillMethod pveDrillMethod(ActionPlan &plan, const Verb &verb, const ClusterSnap
                          "loses what it writes after its replication has begun: %1",
                          {namesOf(replicated)}),
              "rule 13");
-    method.preparation.push_back(holdRejoinStep(node));
     if (!jobs.isEmpty())
         method.recovery.push_back(resumeReplicationStep());
     return method;

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/lastdrill.h"
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/stack/pve3/pve3drill.h"
 #include "tests/fakecluster/fakeshell.h"
@@ -253,6 +254,44 @@ private slots:
         QCOMPARE(logText(drilled.run.error->what), u"Guest 100 is not running on node2 yet"_s);
         QVERIFY2(drilled.lastWord().startsWith(u"not as predicted"_s),
                  qPrintable(drilled.lastWord()));
+    }
+
+    void aLockedGuestBlocksTheDrill()
+    {
+        const auto lock = [](ClusterSnapshot &s, int guest) {
+            for (const int id : {1, 2})
+                s.machines[node(id)].guestStorage.value->settings[guest].lock = u"backup"_s;
+        };
+        ClusterSnapshot s = proven();
+        lock(s, 102); // on the survivor
+        QCOMPARE(blockersOf(planDrill(verb(), s)), QStringList());
+        lock(s, 100);
+        QCOMPARE(blockersOf(planDrill(verb(), s)), QStringList(u"drill.locked"_s));
+
+        const Drilled meanwhile([&lock](FakeShell &shell) { lock(shell.snap, 100); });
+        QCOMPARE(meanwhile.run.error.value().kind, ErrorKind::Refused);
+        QCOMPARE(meanwhile.shell.ordered, QStringList());
+    }
+
+    void thePlanSaysThatNoTimerPowersTheNodeOn()
+    {
+        const ActionPlan plan = planDrill(verb(), proven());
+        QVERIFY(firstWith(plan.findings, &Finding::id, u"drill.unattended"_s));
+    }
+
+    void theLossOfTheSurvivorEndsTheWait()
+    {
+        const ActionPlan plan = planDrill(verb(), proven());
+        FakeShell shell(proven());
+        shell.powers[node(1)] = PowerState::On;
+        QVERIFY(plan.steps[1].execute(shell));
+        shell.cut = {node(1), node(2)};
+        shell.patience = 400;
+        const Expected<void> seen = plan.steps[2].verify(shell);
+        QVERIFY(!seen);
+        QVERIFY2(
+            logText(seen.error().what).contains(u"node2 is unreachable, and node1 is unreachable"),
+            qPrintable(logText(seen.error().what)));
     }
 };
 

@@ -62,6 +62,23 @@ private slots:
         QVERIFY(!resets(
             withOutput(healthy, pve2, "pve-tasks", TaskLine{"pve2", "vzdump", "", 60, {}}.text())));
     }
+
+    void aDrillThatIsCalledOffRemovesItsHold()
+    {
+        const ActionPlan plan = nodePlanOf(VerbKind::DrillPowerLoss, pve2, ZfsPair().snapshot());
+        ZfsPair voteless;
+        voteless.pve.thirdVote = "A,NV,NMW";
+        FakeShell shell(voteless.snapshot());
+        shell.obeys = false;
+        QVERIFY(!plan.steps.at(size_t(plan.noReturn())).execute(shell));
+        for (const Step &step : plan.steps) {
+            if (step.info.isRecoveryStep)
+                QVERIFY(step.execute(shell) && step.verify(shell));
+        }
+        QCOMPARE(
+            shell.sent,
+            QStringList{u"pve2# rm -f /etc/systemd/system/corosync.service.d/binome-drill.conf"_s});
+    }
 };
 
 BINOME_TEST(TstPveDrill)
