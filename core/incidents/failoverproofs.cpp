@@ -76,6 +76,54 @@ std::optional<std::chrono::milliseconds> longestFailoverOutage(const IncidentRec
     return longest;
 }
 
+bool isLongerThanPredicted(const IncidentOutage &outage)
+{
+    constexpr std::chrono::seconds pollingTakes{10};
+    return outage.predicted && outage.until.isValid()
+        && std::chrono::milliseconds(outage.from.msecsTo(outage.until))
+        > *outage.predicted + pollingTakes;
+}
+
+// The topology has a guest's long name, which starts with the short name of its outage.
+bool endedOnOtherNode(const IncidentOutage &outage, const IncidentRecord &incident)
+{
+    return std::ranges::any_of(incident.after.guests, [&](const TopologyItem &guest) {
+        return guest.name.section(u' ', 0, 0) == outage.guest && !guest.node.isEmpty()
+            && guest.node != incident.subject;
+    });
+}
+
+// HA may have moved the guests back by the end, but then they ran before their node had returned.
+// An incident whose start was not observed has no predictions to identify its HA guests.
+bool hasFailedOver(const IncidentRecord &incident)
+{
+    QList<IncidentOutage> recovered = incident.outages;
+    recovered.removeIf([&incident](const IncidentOutage &one) {
+        return !one.until.isValid() || one.untilBasis != TimeBasis::Measured
+            || (!one.predicted && incident.before.at.isValid());
+    });
+    const auto hasMoved
+        = [&](const IncidentOutage &one) { return endedOnOtherNode(one, incident); };
+    const auto precedesReturn = [&incident](const IncidentOutage &one) {
+        return !incident.until.isValid() || one.until < incident.until;
+    };
+    return std::ranges::any_of(recovered, hasMoved)
+        || (!recovered.isEmpty() && std::ranges::all_of(recovered, precedesReturn));
+}
+
+Message provedOutcomeText(const FailoverProof &proof)
+{
+    if (!proof.drillResult.isEmpty())
+        return Message::tr("Result: %1.", {MessageList{proof.drillResult}});
+    if (!proof.outage)
+        return Message::tr("The length of the outage is unknown.");
+    if (proof.outage->count() == 0)
+        return Message::tr("No guest outage was recorded.");
+    return proof.overran ? Message::tr(
+               "The failover was slower than predicted. Longest outage: %1.", {*proof.outage})
+                         : Message::tr("Longest outage: %1.", {*proof.outage});
+}
+
 std::optional<bool> haveSettingsChanged(const QJsonObject &then, const QJsonObject &now)
 {
     std::optional<bool> changed;
@@ -120,15 +168,25 @@ std::optional<FailoverProof> lastProofOf(const QList<Failure> &failures,
                          .title = incident->title,
                          .outage = longestFailoverOutage(*incident),
                          .settingsChanged = haveSettingsChanged(incident->before.settings,
-                                                                failoverSettingsOf(snapshot))};
+                                                                failoverSettingsOf(snapshot)),
+                         .fencingFailed = incident->type == IncidentType::FencingFailure,
+                         .overran = std::ranges::any_of(incident->outages, isLongerThanPredicted)};
+}
+
+void addDrillResult(FailoverProof &proof, const QDateTime &began, const Message &result)
+{
+    constexpr qint64 incidentLeads = 5; // seconds: it starts at the last sign of life
+    constexpr qint64 preparationTakes = 3600;
+    const qint64 later = began.secsTo(proof.at);
+    if (proof.isDrill && later >= -incidentLeads && later <= preparationTakes)
+        proof.drillResult = result;
 }
 
 Message sentenceOf(const FailoverProof &proof)
 {
-    Message outage = Message::tr("The length of the outage is unknown.");
-    if (proof.outage)
-        outage = proof.outage->count() == 0 ? Message::tr("No guest outage was recorded.")
-                                            : Message::tr("Longest outage: %1.", {*proof.outage});
+    Message outage = provedOutcomeText(proof);
+    if (proof.fencingFailed)
+        outage = Message::tr("Failover failed, because fencing failed. %1", {MessageList{outage}});
     Message settings = Message::tr("The configuration of that time is unknown.");
     if (proof.settingsChanged)
         settings = *proof.settingsChanged
@@ -148,7 +206,7 @@ Problems untestedFailover(const QList<IncidentRecord> &incidents, const ClusterV
     });
     const auto isRecentFailover = [since = now.addYears(-1)](const IncidentRecord &one) {
         return one.type == IncidentType::NodeFailure && one.from > since
-            && (!one.planned || !one.drill.isEmpty()) && !one.outages.isEmpty();
+            && (!one.planned || !one.drill.isEmpty()) && hasFailedOver(one);
     };
     if (!guest || std::ranges::any_of(incidents, isRecentFailover))
         return {};

@@ -17,6 +17,9 @@ struct FailoverProof {
     std::optional<std::chrono::milliseconds>
         outage; // the longest, which may be zero; none: unknown
     std::optional<bool> settingsChanged; // none: they were not observed
+    bool fencingFailed = false;
+    bool overran = false; // an outage was longer than predicted
+    Message drillResult = {}; // from the audit log, which compares each guest with the prediction
 };
 
 // A digest for each known group of settings that decides a failover.
@@ -26,6 +29,8 @@ QJsonObject failoverSettingsOf(const ClusterSnapshot &snapshot);
 std::optional<FailoverProof> lastProofOf(const QList<Failure> &failures,
                                          const QList<IncidentRecord> &incidents,
                                          const ClusterSnapshot &snapshot);
+// Adds the result of the drill that began at `began`, if that drill caused the proof's incident.
+void addDrillResult(FailoverProof &proof, const QDateTime &began, const Message &result);
 Message sentenceOf(const FailoverProof &proof);
 
 // Advice if no guest has failed over for a year.

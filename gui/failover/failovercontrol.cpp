@@ -99,19 +99,21 @@ DrillStatus FailoverControl::drillStatus(const QList<Core::Failure> &failures) c
 {
     if (!m_source || m_source->replay())
         return {.text = tr("Drills are not available in a recording.")};
-    const std::optional<Core::FailoverProof> proof
+    const std::optional<Core::Verb> verb = Core::drillOf(failures);
+    const auto own = verb ? Core::lastDrill(m_auditLog.entries(), m_name, *verb) : std::nullopt;
+    std::optional<Core::FailoverProof> proof
         = Core::lastProofOf(failures, m_source->incidents(), *m_view.snapshot);
+    if (proof && own)
+        Core::addDrillResult(*proof, own->at, own->result);
     const QString proved = proof ? Core::rendered(Core::sentenceOf(*proof)) : QString();
     if (m_training) {
         const DrillStatus trial = trialStatus(failures);
         return {trial.offer, trial.text.isEmpty() ? proved : trial.text};
     }
-    const std::optional<Core::Verb> verb = Core::drillOf(failures);
     if (!verb || !Core::hasVerb(verb->kind, *m_view.snapshot))
         return {.text
                 = proof ? proved : tr("No drill is available for this failure on this cluster.")};
     // The audit log also has the drills whose incident has not ended, or is from an older release.
-    const std::optional<Core::LastDrill> own = Core::lastDrill(m_auditLog.entries(), m_name, *verb);
     constexpr qint64 incidentLeads = 5; // seconds: it starts at the last sign of life
     if (proof && (!own || proof->at.secsTo(own->at) <= incidentLeads))
         return {DrillStatus::Offer::Plan, proved};

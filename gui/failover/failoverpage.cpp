@@ -144,8 +144,10 @@ void FailoverPage::showScenarios()
     for (Scenario &scenario : content.scenarios) {
         checkEvidenceAge(scenario, agesOf(*m_source));
         if (const auto proof = Core::lastProofOf(scenario.prediction.failures,
-                                                 m_source->incidents(), *m_view.snapshot))
+                                                 m_source->incidents(), *m_view.snapshot)) {
             scenario.lastSeen = proof->at.toLocalTime().date();
+            scenario.failedThen = proof->fencingFailed;
+        }
     }
     const std::optional<Scenario> before = selected() ? std::optional(*selected()) : std::nullopt;
     m_model->setContent(content);

@@ -147,7 +147,8 @@ QVariant MatrixModel::rowHeader(const Scenario &scenario, int role) const
     if (scenario.prediction.designRisk)
         badge = scenario.prediction.accepted ? tr("Accepted") : tr("Design risk");
     else if (scenario.lastSeen.isValid())
-        badge = tr("Last: %1").arg(QLocale().toString(scenario.lastSeen, QLocale::ShortFormat));
+        badge = (scenario.failedThen ? tr("Failed: %1") : tr("Last: %1"))
+                    .arg(QLocale().toString(scenario.lastSeen, QLocale::ShortFormat));
     switch (role) {
     case Qt::DisplayRole:
         return scenario.title();

@@ -16,6 +16,7 @@ struct Scenario {
     QList<GuestImpact> impacts; // one for each of prediction.guests
     std::optional<Core::EvidenceRef> staleEvidence = {}; // too old to prove a good outcome
     QDate lastSeen = {}; // in a drill or a real incident
+    bool failedThen = false;
 
     GuestImpact impact(qsizetype guest) const; // never a proven restart on stale evidence
     std::optional<Core::TimeRange> outage() const; // of the guests that restart

@@ -87,6 +87,38 @@ private slots:
         QCOMPARE(untestedFailover(incidents, provenView(), drillTime.addDays(367)).value(0).remedy,
                  Remedy::RunDrill);
     }
+
+    void aFailedFailoverIsNotShownAsAProof()
+    {
+        IncidentRecord drill = plannedLossOfNode1(u"drillPowerLoss"_s);
+        const auto proof = [&drill] {
+            return lastProofOf({{FailureKind::Hang, node(1)}}, {drill}, proven()).value();
+        };
+        QVERIFY(!proof().overran && !proof().fencingFailed);
+        FailoverProof audited = proof();
+        addDrillResult(audited, drillTime.addDays(-1), message("not as predicted"));
+        QVERIFY(!logText(sentenceOf(audited)).contains(u"predicted"));
+        addDrillResult(audited, drillTime.addSecs(-20), message("not as predicted"));
+        QVERIFY(logText(sentenceOf(audited)).contains(u"not as predicted"));
+
+        drill.outages[0].until = drillTime.addSecs(300);
+        QVERIFY(logText(sentenceOf(proof())).contains(u"slower than predicted"));
+        drill.type = IncidentType::FencingFailure;
+        QVERIFY(logText(sentenceOf(proof())).contains(u"Failover failed"));
+    }
+
+    void onlyAFailoverSilencesTheAdvice()
+    {
+        IncidentRecord loss = plannedLossOfNode1(u"drillPowerLoss"_s);
+        const auto advice
+            = [&loss] { return untestedFailover({loss}, provenView(), drillTime).size(); };
+        loss.outages[0].until = loss.until; // it waited for its node
+        QCOMPARE(advice(), 1);
+        loss.after.guests = {{.name = u"100 web"_s, .node = u"node2"_s}};
+        QCOMPARE(advice(), 0);
+        loss.outages.removeFirst(); // only a guest outside HA was down
+        QCOMPARE(advice(), 1);
+    }
 };
 
 BINOME_TEST(TstFailoverProofs)
