@@ -131,7 +131,9 @@ private:
         for (const int index : m_document.children(method, u"device")) {
             const ConfElement &device = m_document.elements().at(index);
             // "option" is the older spelling, which agents still accept.
-            found.append({device.value(u"name"), firstOf(device, {u"action", u"option"})});
+            found.append({.name = device.value(u"name"),
+                          .action = firstOf(device, {u"action", u"option"}),
+                          .delay = numberOf(device, u"delay")});
         }
         return found;
     }

@@ -17,6 +17,7 @@ namespace Core
 struct FenceDeviceUse {
     QString name;
     QString action; // of <device>; empty: the agent's default, which is reboot
+    std::optional<int> delay = {}; // seconds; that of the FenceDevice takes precedence
     friend bool operator==(const FenceDeviceUse &, const FenceDeviceUse &) = default;
 };
 struct FenceMethod {

@@ -21,9 +21,9 @@ std::optional<int> delayBeforeFencing(const NodeName &victim, const ClusterConfi
     const ConfiguredNode *node = firstWith(config.nodes, &ConfiguredNode::name, victim);
     if (!node || node->methods.isEmpty())
         return std::nullopt;
-    const FenceDevice *device = firstWith(config.fenceDevices, &FenceDevice::name,
-                                          node->methods.first().devices.value(0).name);
-    return device ? device->delay.value_or(0) : 0;
+    const FenceDeviceUse use = node->methods.first().devices.value(0);
+    const FenceDevice *device = firstWith(config.fenceDevices, &FenceDevice::name, use.name);
+    return device ? device->delay.value_or(use.delay.value_or(0)) : 0;
 }
 
 // corosync can miss a peer a fifth of the token timeout early.

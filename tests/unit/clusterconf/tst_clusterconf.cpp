@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/clusterconf/reader.h"
+#include "core/model/prediction/isolatedvote.h"
 #include "tests/testmain.h"
 #include "tests/unit/wholeconf.h"
 
@@ -24,6 +25,7 @@ private slots:
     void deviceAttributesSharedByAllUses();
     void deviceAttributesThatDifferStayUnknown();
     void fenceDeviceOverridesItsUse();
+    void aSharedDeviceHasADelayPerNode();
     void lanplusIsReadAsByTheNewerAgent();
     void secretsAreReadSeparately();
     void anotherRootIsAnError();
@@ -166,6 +168,20 @@ void TstClusterconf::deviceAttributesThatDifferStayUnknown()
     QVERIFY(config);
     QVERIFY(config->fenceDevices.at(0).address.isEmpty());
     QCOMPARE(config->fenceDevices.at(0).delay, std::nullopt);
+}
+
+void TstClusterconf::aSharedDeviceHasADelayPerNode()
+{
+    const auto fencedNode = [](const QByteArray &name, const QByteArray &use) -> QByteArray {
+        return "<clusternode name='" + name + "'><fence><method name='1'><device name='pdu' " + use
+            + "/></method></fence></clusternode>";
+    };
+    const Expected<ClusterConfig> config = readClusterConfig(
+        cluster("<fencedevices><fencedevice name='pdu'/></fencedevices><clusternodes>"
+                + fencedNode("a", "delay='15'") + fencedNode("b", "") + "</clusternodes>"));
+    QVERIFY(config);
+    QCOMPARE(delayBeforeFencing(NodeName(QStringLiteral("a")), *config), 15);
+    QCOMPARE(delayBeforeFencing(NodeName(QStringLiteral("b")), *config), 0);
 }
 
 void TstClusterconf::fenceDeviceOverridesItsUse()
