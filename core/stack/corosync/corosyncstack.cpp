@@ -90,6 +90,16 @@ void addDrift(QList<Finding> &findings, const Machine &node)
                               "%1 uses a token timeout of %2, but corosync.conf has %3. To load "
                               "the file, run “corosync-cfgtool -R”"),
             {node.name.text(), *running->token, *file->totemToken}, node.corosyncVersions.evidence);
+    else if (running && running->consensus && file && file->totemConsensus
+             && file->totemConsensus->count() > 0 && running->consensus != file->totemConsensus)
+        findings << findingOf(
+            "corosync.version", Severity::Warning,
+            QT_TRANSLATE_NOOP(
+                "Core",
+                "%1 uses a consensus timeout of %2, but corosync.conf has %3. To load "
+                "the file, run “corosync-cfgtool -R”"),
+            {node.name.text(), *running->consensus, *file->totemConsensus},
+            node.corosyncVersions.evidence);
 }
 
 void addMissedVersion(QList<Finding> &findings, const Machine &node,

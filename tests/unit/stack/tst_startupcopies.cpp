@@ -143,6 +143,20 @@ private slots:
                                   0);
         QVERIFY(loadedConfigOf(pve1, snapshot).value().totemToken == 30s);
     }
+
+    void aTimeoutThatWasEditedButNotLoadedIsReported()
+    {
+        ClusterSnapshot snapshot = ZfsPair().snapshot();
+        const auto reports = [&snapshot](std::optional<std::chrono::milliseconds> inFile) {
+            snapshot.machines[pve1].corosyncVersions.value = CorosyncVersions{.consensus = 3600ms};
+            snapshot.machines[pve1].corosyncVersions.error.reset();
+            snapshot.machines[pve1].configuration.value->totemConsensus = inFile;
+            return bool(PvePair::found(healthOf(snapshot), u"corosync.version"_s));
+        };
+        QVERIFY(!reports(std::nullopt));
+        QVERIFY(!reports(3600ms));
+        QVERIFY(reports(9000ms));
+    }
 };
 
 BINOME_TEST(TstStartupCopies)
