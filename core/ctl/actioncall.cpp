@@ -6,6 +6,7 @@
 #include "core/action/engine/planqueries.h"
 #include "core/action/safety/verbcommand.h"
 #include "core/action/verbs/endstatetext.h"
+#include "core/action/verbs/planlead.h"
 #include "core/base/endsignals.h"
 #include "core/base/terminal.h"
 #include "core/base/whendone.h"
@@ -131,7 +132,7 @@ private:
         if (m_options.plan && m_options.json)
             writeTo(stdout, planDocument(m_name, m_plan, m_endState));
         else
-            inform(planText(m_plan, m_endState));
+            inform(planText(m_plan, m_endState, *snapshot()));
         if (m_options.plan)
             return m_plan.blocked() ? NotAllowed : Done;
         return start(planner);
@@ -184,7 +185,7 @@ private:
                    + u'\n');
         });
         connect(run.get(), &ActionRun::changed, this, [this](const ActionPlan &now) {
-            inform(planText(now, predictEndState(now, *snapshot())));
+            inform(planText(now, predictEndState(now, *snapshot()), *snapshot()));
         });
         connect(run.get(), &ActionRun::finished, this, &ActionCall::end);
         // A command that runs several plans may be between two of them.
@@ -286,9 +287,11 @@ QString outcomeText(const Outcome &outcome)
     return rendered(message(sentences[size_t(outcome.kind)]));
 }
 
-QString planText(const ActionPlan &plan, const EndState &end)
+QString planText(const ActionPlan &plan, const EndState &end, const ClusterSnapshot &snapshot)
 {
     QString text = rendered(plan.title) + u'\n';
+    if (const Message lead = leadOf(plan, snapshot); !lead.isEmpty())
+        text += rendered(lead) + u'\n';
     if (!plan.blocked())
         text += rendered(plan.impact().text) + u'\n';
     QStringList touched;

@@ -8,8 +8,9 @@
 
 namespace Ctl
 {
-// The plan's impact, findings, steps with their commands, point of no return and end state.
-QString planText(const Core::ActionPlan &plan, const Core::EndState &end);
+// The plan's lead, impact, findings, steps with their commands, point of no return and end state.
+QString planText(const Core::ActionPlan &plan, const Core::EndState &end,
+                 const Core::ClusterSnapshot &snapshot);
 
 QString outcomeText(const Core::Outcome &outcome); // one sentence
 

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/actions/plantext.h"
 
+#include "core/action/verbs/planlead.h"
 #include "core/model/facts/firstof.h"
-#include "core/model/facts/membership.h"
 #include "core/model/health/resourceterms.h"
 
 #include <QCoreApplication>
@@ -19,41 +19,6 @@ struct Text {
 };
 
 constexpr qsizetype mostRows = 6; // more would push the warnings out of sight
-
-// Empty unless the action does something abrupt that its effects do not show.
-QString causeSentence(const Core::Verb &verb)
-{
-    using enum Core::VerbKind;
-    if (verb.kind == Fence || verb.kind == PowerOff || verb.kind == PowerCycle)
-        return Text::tr("The power of %1 is cut.").arg(verb.node.text());
-    if (verb.kind == PowerReset || verb.kind == DrillPowerLoss)
-        return Text::tr("%1 stops at once, without a shutdown.").arg(verb.node.text());
-    if (verb.kind == DrillNetworkLoss)
-        return Text::tr("%1 loses its network, and is then fenced.").arg(verb.node.text());
-    return {};
-}
-
-QString nodeSentence(const Core::NodeName &node, Core::NodeChange change,
-                     const Core::ClusterSnapshot &snapshot)
-{
-    switch (change) {
-    case Core::NodeChange::Unpredicted:
-        return Text::tr("%1 stops.").arg(node.text());
-    case Core::NodeChange::Leaves:
-        return Core::isListedAsMember(node, snapshot)
-            ? Text::tr("%1 leaves the cluster.").arg(node.text())
-            : Text::tr("%1 stays out of the cluster.").arg(node.text());
-    case Core::NodeChange::Joins:
-        return Core::isListedAsMember(node, snapshot)
-            ? Text::tr("%1 leaves the cluster, then rejoins it.").arg(node.text())
-            : Text::tr("%1 joins the cluster.").arg(node.text());
-    case Core::NodeChange::StopsServing:
-        return Text::tr("HA will no longer use %1.").arg(node.text());
-    case Core::NodeChange::ServesAgain:
-        return Text::tr("HA can use %1 again.").arg(node.text());
-    }
-    return {};
-}
 
 QString guestSentence(const Core::ActionPlan &plan, bool resources)
 {
@@ -144,12 +109,9 @@ QString summary(const Core::ActionPlan &plan, const Core::ClusterSnapshot &snaps
 {
     if (!plan.verb || plan.blocked())
         return {};
-    QStringList sentences{causeSentence(*plan.verb)};
-    sentences.removeAll(QString());
-    for (auto node = plan.changes.nodes.cbegin(); node != plan.changes.nodes.cend(); ++node)
-        sentences << nodeSentence(node.key(), node.value(), snapshot);
-    sentences << guestSentence(plan, Core::usesResourceTerms(snapshot));
-    return sentences.join(u' ');
+    const Core::Message lead = Core::leadOf(plan, snapshot);
+    const QString guests = guestSentence(plan, Core::usesResourceTerms(snapshot));
+    return lead.isEmpty() ? guests : Core::rendered(lead) + u' ' + guests;
 }
 
 QList<ImpactRow> impactRows(const Core::ActionPlan &plan, const Core::EndState &end)

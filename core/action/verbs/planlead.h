@@ -1,0 +1,12 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/plan/plan.h"
+
+namespace Core
+{
+// The first sentences of a plan, which say what happens to the nodes. Empty if nothing does, or if
+// the plan is blocked. Pure.
+Message leadOf(const ActionPlan &plan, const ClusterSnapshot &snapshot);
+} // namespace Core
