@@ -89,6 +89,57 @@ Verdict failoverAfterDrbdVerb(PlannedCluster &cluster)
     return withCondition(failoverVerdictOf(cluster.snapshot, cluster.guests),
                          Message::tr("once %1 is in sync", resource));
 }
+
+// A guest that starts where it is configured keeps the direction of its replication. Pacemaker's
+// simulations of a node loss do not include a resource that is stopped now.
+bool onlyStartsInPlace(const PlannedCluster &cluster)
+{
+    const PlannedChanges &changes = cluster.changes;
+    if (usesResourceTerms(cluster.snapshot) || changes.guests.size() != 1
+        || changes != PlannedChanges{.guests = changes.guests, .outage = changes.outage})
+        return false;
+    const GuestChange &change = changes.guests.first();
+    const GuestView *guest = firstWith(cluster.guests, &GuestView::id, changes.guests.firstKey());
+    const bool starts
+        = change.kind == GuestChangeKind::Starts || change.kind == GuestChangeKind::Restarts;
+    return starts && !change.uncertain && guest && guest->hosts == QList<NodeName>{guest->home};
+}
+
+// The planned cluster does not count the memory of a guest whose node the HA manager chooses.
+void reserveMemoryAtHome(const GuestView &guest, ClusterSnapshot &snapshot)
+{
+    const GuestStorage *files = freshFact(snapshot, guest.home, &Machine::guestStorage);
+    if (!files)
+        return;
+    const Bytes memory = files->settings.value(guest.id).memory.value_or(Bytes());
+    if (std::optional<Capacity> &capacity = snapshot.machines[guest.home].capacity.value)
+        capacity->freeMemory.value -= memory.value;
+}
+
+std::optional<Verdict> failoverAfterGuestVerb(PlannedCluster &cluster)
+{
+    using enum VerbKind;
+    const VerbKind kind = cluster.verb.kind;
+    GuestView *guest = firstWith(cluster.guests, &GuestView::id, cluster.verb.vmid);
+    if (!guest)
+        return std::nullopt;
+    if (QList{FreezeService, ReleaseGuest, UnprotectGuest}.contains(kind))
+        return Verdict{VerdictState::Warning,
+                       Message::tr("%1 cannot fail over", {guestName(*guest)})};
+    if (kind == ThawService && guest->service && kindOf(cluster.snapshot).hasFenceDomain()
+        && !guest->hosts.isEmpty()) {
+        guest->service->frozen = false;
+        return failoverVerdictOf(cluster.snapshot, cluster.guests);
+    }
+    if (!QList{StartGuest, EnableService, RestartService, ResetGuest, RecoverService}.contains(kind)
+        || !onlyStartsInPlace(cluster))
+        return std::nullopt;
+    if (cluster.changes.guests.value(guest->id).to.isEmpty())
+        reserveMemoryAtHome(*guest, cluster.snapshot);
+    return withCondition(
+        failoverVerdictOf(cluster.snapshot, cluster.guests),
+        Message::tr("once %1 runs on %2", {guestName(*guest), guest->home.text()}));
+}
 } // namespace
 
 Verdict failoverVerdictOf(const ClusterSnapshot &snapshot, const QList<GuestView> &guests)
@@ -112,12 +163,10 @@ std::optional<Verdict> eventualFailover(PlannedCluster cluster)
     }
     if (!cluster.verb.resource.isEmpty())
         return failoverAfterDrbdVerb(cluster);
-    const VerbKind kind = cluster.verb.kind;
-    if (const GuestView *guest = firstWith(cluster.guests, &GuestView::id, cluster.verb.vmid);
-        guest && QList{FreezeService, ReleaseGuest, UnprotectGuest}.contains(kind))
-        return Verdict{VerdictState::Warning,
-                       Message::tr("%1 cannot fail over", {guestName(*guest)})};
+    if (std::optional<Verdict> verdict = failoverAfterGuestVerb(cluster))
+        return verdict;
 
+    const VerbKind kind = cluster.verb.kind;
     // A move on Pacemaker may leave a constraint behind.
     const bool onlyMoves = QList{Migrate, Relocate, EmptyNode}.contains(kind)
         && !usesResourceTerms(cluster.snapshot);

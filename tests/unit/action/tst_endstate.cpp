@@ -3,11 +3,13 @@
 #include "core/action/verbs/endstatecheck.h"
 
 #include "core/action/verbs/endstatetext.h"
+#include "core/ctl/actioncall.h"
 #include "core/model/facts/firstof.h"
 #include "tests/testmain.h"
 #include "tests/unit/actionrig.h"
 #include "tests/unit/drbdsample.h"
 #include "tests/unit/provensample.h"
+#include "tests/unit/zfspair.h"
 
 #include <QTest>
 
@@ -167,6 +169,36 @@ private slots:
         QCOMPARE(predictEndState(plan, pair).failover.after.value().state, VerdictState::Ok);
         plan.changes.configuration->nodes.first().methods.clear();
         QCOMPARE(predictEndState(plan, pair).failover.after.value().state, VerdictState::Warning);
+    }
+
+    void failoverIsPredictedAfterAThaw()
+    {
+        ClusterSnapshot s = protectedPair();
+        for (const int id : {1, 2})
+            s.machines[node(id)].ha.value->services.first().frozen = true;
+        const VerdictEndState failover
+            = endOf({.kind = VerbKind::ThawService, .vmid = 100}, s).failover;
+        QCOMPARE(failover.before.state, VerdictState::Warning);
+        QCOMPARE(failover.after.value().state, VerdictState::Ok);
+    }
+
+    void failoverIsPredictedAfterTheStartOfAReplicatedGuest()
+    {
+        ActionPlan plan;
+        plan.verb = Verb{.kind = VerbKind::EnableService, .vmid = 101};
+        plan.changes.guests.insert(101, {.kind = GuestChangeKind::Starts});
+        const ClusterSnapshot s = Testing::ZfsPair().snapshot();
+        QVERIFY(afterwards(predictEndState(plan, s), u"Failover"_s).endsWith(u"runs on pve2"));
+        plan.changes.guests[101].to = Testing::pve1; // the replication would change its direction
+        QVERIFY(!predictEndState(plan, s).failover.after);
+    }
+
+    void binomectlFirstSaysWhatHappensToTheNode()
+    {
+        const ClusterSnapshot s = protectedPair();
+        const ActionPlan plan = planVerb({VerbKind::Fence, node(2)}, s);
+        QCOMPARE(Ctl::planText(plan, predictEndState(plan, s), s).section(u'\n', 1, 1),
+                 u"The power of node2 is cut. node2 leaves the cluster, then rejoins it."_s);
     }
 
     void memoryMovesWithTheGuest()
