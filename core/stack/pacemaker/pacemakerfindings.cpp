@@ -135,8 +135,7 @@ void judgeModes(AnswerFindings &findings, const PacemakerStatus &status,
         };
         if (node.standby && !node.pending) // a joining node is reported as in standby
             find(QT_TRANSLATE_NOOP("Core",
-                                   "%1 is in standby, which persists across reboots. No resource "
-                                   "starts there until standby is ended"),
+                                   "%1 is in standby. No resource starts there until standby ends"),
                  "standby");
         if (node.maintenance)
             find(QT_TRANSLATE_NOOP("Core",

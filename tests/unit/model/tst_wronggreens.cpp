@@ -68,8 +68,7 @@ void TstWronggreens::hiddenFaultIsReported_data()
         "Pacemaker is in maintenance mode. Monitoring, failover and fencing are suspended until "
         "maintenance mode is turned off");
     row("crm-mon/2.1/node_standby",
-        "n2 is in standby, which persists across reboots. No resource starts there until standby "
-        "is ended");
+        "n2 is in standby. No resource starts there until standby ends");
     row("crm-mon/2.1/node_maintenance",
         "n2 is in maintenance mode. Its resources are not monitored and none starts there until "
         "maintenance is ended");
