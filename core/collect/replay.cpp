@@ -75,10 +75,8 @@ void Replay::tick()
     advance(Milliseconds(std::llround(double(passed) * m_speed)));
 }
 
-// Advances in steps, so that successive events are reported in order.
 void Replay::advance(Milliseconds time)
 {
-    constexpr auto step = 500ms;
     const Milliseconds end = std::min(position() + std::max(time, 0ms), duration());
     for (Milliseconds at = position(); at < end;) {
         at = std::min<Milliseconds>(at + step, end);

@@ -32,6 +32,8 @@ class Replay : public QObject
 public:
     static constexpr double slowest = 0.1;
     static constexpr double quickest = 600;
+    // The most recorded time in one snapshot, so that successive events are reported in order.
+    static constexpr std::chrono::milliseconds step{500};
 
     explicit Replay(const std::shared_ptr<const Recording> &recording);
     // With an index that was built on another thread.

@@ -330,10 +330,11 @@ void IncidentStore::mergeAcceptances(const QList<Acceptance> &acceptances)
     emit changed();
 }
 
-void IncidentStore::clear()
+void IncidentStore::replace(const QList<IncidentRecord> &records)
 {
-    d->records.clear();
-    d->takeMarkers({});
+    if (d->records == records)
+        return;
+    d->records = records;
     d->announced.clear();
     emit changed();
 }

@@ -46,7 +46,7 @@ public:
     // Keeps the later decision about each problem.
     void mergeAcceptances(const QList<Acceptance> &acceptances);
 
-    void clear(); // for a store without a file
+    void replace(const QList<IncidentRecord> &records); // for a store without a file
 
     // Small values that are kept with the incidents. Empty if not set.
     QString marker(const QString &name) const;

@@ -5,6 +5,7 @@
 #include "core/collect/snapshotstore.h"
 #include "core/incidents/acceptances.h"
 #include "core/incidents/failoverproofs.h"
+#include "core/incidents/incidentidentity.h"
 #include "core/incidents/incidentstore.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/incidenttracker.h"
@@ -55,7 +56,7 @@ ClusterMonitor::ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime
     });
     connect(m_incidents.get(), &IncidentStore::ended, this, &ClusterMonitor::summarize);
     connect(m_incidents.get(), &IncidentStore::loaded, this, &ClusterMonitor::amendLanes);
-    startTracking();
+    startTracking(*m_incidents);
     update(first, {});
 }
 
@@ -65,10 +66,10 @@ ClusterMonitor::~ClusterMonitor()
     m_tracker->stop();
 }
 
-void ClusterMonitor::startTracking()
+void ClusterMonitor::startTracking(IncidentStore &store)
 {
     m_tracker = std::make_unique<IncidentTracker>(
-        *m_incidents, IncidentTracker::Sources{m_view, m_past.log, m_now, m_output});
+        store, IncidentTracker::Sources{m_view, m_past.log, m_now, m_output});
 }
 
 void ClusterMonitor::followAuditLog(Journal &journal, const QString &cluster)
@@ -103,6 +104,7 @@ void ClusterMonitor::assess()
                                .remembered = m_fenceLoop.problems(now) + m_failures.problems(now)
                                    + m_configuration.problems() + m_setupProblems + untested,
                                .acceptances = m_acceptances});
+    m_laterFaults.unlink(m_view.health.problems, now);
     const QHash<QString, Since> earlier = std::exchange(m_problemAges, {});
     const Since fresh{now, m_opened.secsTo(now) <= firstPollsEndWithin};
     for (const Problem &problem : std::as_const(m_view.health.problems)) {
@@ -173,6 +175,8 @@ QList<TrackedProblem> ClusterMonitor::problems() const
             tracked.incident = m_tracker->incidentOfProblem(rootCauseOf(problem, all).id());
         const IncidentRecord *record
             = tracked.incident.isEmpty() ? nullptr : m_tracker->recordOf(tracked.incident);
+        if (record && m_unlisted)
+            record = findIncident(m_incidents->records(), *record);
         tracked.incident = record ? record->id : QString();
         tracked.raisesAlert = record && !record->planned && !problem.acceptance;
         Since since = m_problemAges.value(topicOf(problem.id()));
@@ -191,13 +195,18 @@ std::optional<TrackedProblem> ClusterMonitor::leadingProblem() const
     if (!urgent && !m_tracker->isBusy())
         return std::nullopt;
     const QList<TrackedProblem> all = problems();
-    // Unknown is neither up nor down, and the connection bar reports it.
-    const TrackedProblem *leading = firstOf(all, [&urgent](const TrackedProblem &one) {
-        if (urgent)
-            return one.problem.id() == urgent->id();
-        return one.raisesAlert && one.problem.explainedBy.isEmpty()
-            && one.problem.state != VerdictState::Unknown;
+    const TrackedProblem *first = firstOf(all, [&urgent](const TrackedProblem &one) {
+        return urgent && one.problem.id() == urgent->id();
     });
+    // Unknown is neither up nor down, and the connection bar reports it.
+    const TrackedProblem *alerting = firstOf(all, [first](const TrackedProblem &one) {
+        if (!one.raisesAlert || !one.problem.explainedBy.isEmpty()
+            || one.problem.state == VerdictState::Unknown)
+            return false;
+        return !first
+            || (one.problem.state > first->problem.state && one.incident != first->incident);
+    });
+    const TrackedProblem *leading = alerting ? alerting : first;
     return leading ? std::optional(*leading) : std::nullopt;
 }
 
@@ -236,18 +245,36 @@ void ClusterMonitor::update(const SnapshotPtr &snapshot, const QList<Event> &eve
     emit changed(events);
 }
 
-void ClusterMonitor::restart(const SnapshotPtr &snapshot)
+void ClusterMonitor::restart(const SnapshotPtr &snapshot, const ClusterPast &past,
+                             const QList<IncidentRecord> &recorded)
 {
-    m_past.log.clear();
-    m_past.lanes.clear();
-    m_past.homes = {};
+    m_past.log = past.log;
+    m_past.lanes.clear(); // not assigned, because its revision must increase
+    m_past.lanes.restoreStored(past.lanes.lanes());
+    m_past.homes = past.homes;
     m_fenceLoop = {};
     m_failures = {};
+    m_laterFaults = {};
     m_problemAges.clear();
-    m_incidents->clear();
-    startTracking();
+    m_incidents->replace(recorded);
+    // The tracker still links the problems to their incidents.
+    auto unlisted = std::make_unique<IncidentStore>();
+    unlisted->replace(recorded);
+    startTracking(*unlisted);
+    m_unlisted = std::move(unlisted);
     m_view = {};
     update(snapshot, {});
+}
+
+void ClusterMonitor::setRecordedIncidents(const QList<IncidentRecord> &recorded)
+{
+    const QList<IncidentRecord> before = m_incidents->records();
+    m_incidents->replace(recorded);
+    for (const IncidentRecord &record : recorded) {
+        const IncidentRecord *known = firstWith(before, &IncidentRecord::id, record.id);
+        if (record.until.isValid() && (!known || !known->until.isValid()))
+            summarize(record);
+    }
 }
 
 void ClusterMonitor::refreshAges()

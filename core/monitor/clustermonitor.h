@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/incidents/fenceloop.h"
+#include "core/incidents/laterfaults.h"
 #include "core/incidents/risingfailures.h"
 #include "core/model/health/clusterview.h"
 #include "core/monitor/clusterpast.h"
@@ -54,7 +55,7 @@ public:
     const ClusterView &view() const { return m_view; }
     const ClusterPast &past() const { return m_past; }
     QList<TrackedProblem> problems() const; // worst first
-    // For the banner: the most urgent problem, else the worst one that has opened an incident.
+    // For the banner: the most urgent problem, unless a worse one has opened another incident.
     std::optional<TrackedProblem> leadingProblem() const;
     IncidentStore &incidents() { return *m_incidents; }
     const IncidentStore &incidents() const { return *m_incidents; }
@@ -62,7 +63,11 @@ public:
     std::optional<IncidentRecord> resolvedIncident() const;
 
     void update(const SnapshotPtr &snapshot, const QList<Event> &events);
-    void restart(const SnapshotPtr &snapshot); // forgets the past, after a seek in a recording
+    // Continues from another moment of a recording. From then on, incidents() lists only the
+    // recorded ones: an incident that is joined halfway cannot be tracked as well.
+    void restart(const SnapshotPtr &snapshot, const ClusterPast &past,
+                 const QList<IncidentRecord> &recorded);
+    void setRecordedIncidents(const QList<IncidentRecord> &recorded); // as playback advances
     void refreshAges(); // re-evaluates the problems and verdicts, which depend on the time
     void setSetupProblems(const Problems &problems); // of the latest setup check
     void noteConsoleAction(); // some console holds the cluster's action lock
@@ -78,7 +83,7 @@ signals:
     void changed(const QList<Core::Event> &events);
 
 private:
-    void startTracking();
+    void startTracking(IncidentStore &store);
     void assess();
     void advanceIncidents();
     void takeAcceptances();
@@ -98,9 +103,11 @@ private:
     QList<Acceptance> m_acceptances; // as last assessed
     FenceLoop m_fenceLoop;
     RisingFailures m_failures;
+    LaterFaults m_laterFaults;
     ConfigurationAdvice m_configuration;
     Problems m_setupProblems;
     const std::unique_ptr<IncidentStore> m_incidents;
+    std::unique_ptr<IncidentStore> m_unlisted; // the tracker's store after restart()
     std::unique_ptr<IncidentTracker> m_tracker;
     QTimer m_incidentTimer;
     std::unique_ptr<PastRecorder> m_recorder;

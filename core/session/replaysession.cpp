@@ -63,6 +63,8 @@ ReplaySession::~ReplaySession()
     *m_stop = true;
     if (m_curves.isValid())
         m_curves.waitForFinished();
+    if (m_computingPast.isValid())
+        m_computingPast.waitForFinished();
 }
 
 void ReplaySession::open()
@@ -84,8 +86,8 @@ void ReplaySession::take(const std::shared_ptr<const Recording> &recording,
     connect(m_replay.get(), &Replay::moved, m_forecasts.get(), &Forecasts::sample);
     connect(m_replay.get(), &Replay::jumped, m_forecasts.get(), &Forecasts::jumped);
     m_monitor = std::make_unique<ClusterMonitor>(m_replay->store(), m_replay->clock());
-    connect(m_replay.get(), &Replay::jumped, this,
-            [this] { m_monitor->restart(m_replay->store().current()); });
+    connect(m_replay.get(), &Replay::jumped, this, &ReplaySession::restartMonitor);
+    computePast(recording);
     m_history = std::make_unique<History>(m_folder.filePath(QStringLiteral("history.db")));
     m_curves = inBackground([recording, history = m_history.get(), opening = m_history->open(),
                              stop = m_stop]() mutable {
@@ -100,5 +102,26 @@ void ReplaySession::take(const std::shared_ptr<const Recording> &recording,
             emit curvesFailed(done.error());
     });
     emit opened(recording->complete);
+}
+
+void ReplaySession::computePast(const std::shared_ptr<const Recording> &recording)
+{
+    m_computingPast
+        = inBackground([recording, stop = m_stop] { return RecordedPast::of(*recording, *stop); });
+    whenDone(m_computingPast, this, [this](const RecordedPast &computed) {
+        m_past = computed;
+        restartMonitor();
+        connect(m_replay.get(), &Replay::moved, this, [this] {
+            m_monitor->setRecordedIncidents(m_past->incidentsAt(m_replay->clock().now()));
+        });
+        emit pastReady();
+    });
+}
+
+void ReplaySession::restartMonitor()
+{
+    const RecordedPast known = m_past.value_or(RecordedPast());
+    const QDateTime now = m_replay->clock().now();
+    m_monitor->restart(m_replay->store().current(), known.pastAt(now), known.incidentsAt(now));
 }
 } // namespace Core

@@ -5,17 +5,19 @@
 #include "core/collect/forecasts.h"
 #include "core/collect/replay.h"
 #include "core/monitor/clustermonitor.h"
+#include "core/session/recordedpast.h"
 #include "core/store/history.h"
 
 #include <QTemporaryDir>
 
 #include <atomic>
 #include <memory>
+#include <optional>
 
 namespace Core
 {
 // The composition root for `--replay FILE`, with a recording in place of a cluster. Main thread;
-// worker threads read the file and compute its graphs.
+// worker threads read the file and compute its graphs and its past.
 class ReplaySession : public QObject
 {
     Q_OBJECT
@@ -30,6 +32,7 @@ public:
     ClusterMonitor *monitor() const { return m_monitor.get(); } // null before opened()
     History *history() const { return m_history.get(); } // null before opened()
     const Forecasts *forecasts() const { return m_forecasts.get(); } // null before opened()
+    const RecordedPast *past() const { return m_past ? &*m_past : nullptr; } // after pastReady()
 
 signals:
     // `complete` is false for a truncated recording, which is replayed as far as it goes.
@@ -37,9 +40,12 @@ signals:
     void failed(const Core::Error &error); // the file could not be read; no signal follows
     void curvesReady(); // up to the end of the recording
     void curvesFailed(const Core::Error &error); // the replay continues without graphs
+    void pastReady(); // the monitor now has the events, states and incidents before any position
 
 private:
     void take(const std::shared_ptr<const Recording> &recording, const RecordIndex &index);
+    void computePast(const std::shared_ptr<const Recording> &recording);
+    void restartMonitor();
 
     const QStringList m_files;
     QTemporaryDir m_folder;
@@ -47,7 +53,9 @@ private:
     std::unique_ptr<Replay> m_replay;
     std::unique_ptr<Forecasts> m_forecasts;
     std::unique_ptr<ClusterMonitor> m_monitor;
-    std::shared_ptr<std::atomic_bool> m_stop; // cancels the computation of the graphs
+    std::shared_ptr<std::atomic_bool> m_stop; // cancels the computation of the graphs and the past
     QFuture<Expected<void>> m_curves;
+    QFuture<RecordedPast> m_computingPast;
+    std::optional<RecordedPast> m_past;
 };
 } // namespace Core

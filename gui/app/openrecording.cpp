@@ -17,6 +17,7 @@ OpenRecording::OpenRecording(const QStringList &files, QDateTime moment)
     connect(&m_session, &ReplaySession::opened, this, &OpenRecording::take);
     connect(&m_session, &ReplaySession::failed, this, &OpenRecording::failed);
     connect(&m_session, &ReplaySession::curvesFailed, this, &OpenRecording::curvesFailed);
+    connect(&m_session, &ReplaySession::pastReady, this, &ReplayControl::changed);
     connect(&m_session, &ReplaySession::curvesReady, this, [this] {
         m_curvesReady = true;
         emit changed();
@@ -45,7 +46,7 @@ void OpenRecording::take(bool complete)
     m_complete = complete;
     m_gaps = gapsOf(replay.recording());
     if (m_moment.isValid())
-        replay.seek(std::chrono::milliseconds(replay.recording().header.started.msecsTo(m_moment)));
+        seek(std::chrono::milliseconds(replay.recording().header.started.msecsTo(m_moment)));
     m_source = std::make_unique<StoreSource>(replay.store(), *m_session.monitor(), replay.clock());
     m_source->setForecasts(m_session.forecasts());
     m_source->setHistory(m_session.history());
@@ -72,6 +73,10 @@ ReplayState OpenRecording::state() const
     state.complete = m_complete;
     state.curvesReady = m_curvesReady;
     state.gaps = m_gaps;
+    if (const Core::RecordedPast *past = m_session.past()) {
+        state.eventsReady = true;
+        state.events = past->events();
+    }
     if (m_file == Training::recordingOf(Training::proxmox))
         state.origin = tr("Real Proxmox VE 9; simulated guests, ZFS and watchdog.");
     if (const Core::Replay *replay = m_session.replay()) {
@@ -99,7 +104,11 @@ void OpenRecording::setSpeed(double speed)
 
 void OpenRecording::seek(std::chrono::milliseconds position)
 {
-    if (Core::Replay *replay = m_session.replay())
-        replay->seek(position);
+    Core::Replay *replay = m_session.replay();
+    if (!replay)
+        return;
+    // Events are dated at the end of their step. Within a step, its events would be missed.
+    const std::chrono::milliseconds rest = position % Core::Replay::step;
+    replay->seek(rest > 0ms ? position - rest + Core::Replay::step : position);
 }
 } // namespace Gui

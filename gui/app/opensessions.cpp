@@ -150,8 +150,10 @@ bool OpenSessions::settled() const
     return m_open.size() + m_recordings.size() > 0
         && std::all_of(m_open.cbegin(), m_open.cend(),
                        [](const auto &open) { return open.second.session->settled(); })
-        && std::all_of(m_recordings.cbegin(), m_recordings.cend(),
-                       [](const auto &open) { return open.second->state().curvesReady; });
+        && std::all_of(m_recordings.cbegin(), m_recordings.cend(), [](const auto &open) {
+               const ReplayState state = open.second->state();
+               return state.curvesReady && state.eventsReady;
+           });
 }
 
 // ---- window state, saved per cluster

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/health/eventlog.h"
+
 #include <QDateTime>
 #include <QList>
 #include <QObject>
@@ -21,10 +23,11 @@ struct ReplayState {
     bool playing = false;
     bool complete = true; // false: the recording is truncated
     bool curvesReady = false; // the graphs are ready up to the end
+    bool eventsReady = false; // so are the events and incidents
     // The start and end of each period in which nothing was recorded.
     QList<std::pair<std::chrono::milliseconds, std::chrono::milliseconds>> gaps;
+    QList<Core::TimedEvent> events; // of the whole recording, oldest first
     QString origin; // what a demo simulated; empty for other recordings
-    friend bool operator==(const ReplayState &, const ReplayState &) = default;
 };
 
 // The playback controls of a recording. Main thread.

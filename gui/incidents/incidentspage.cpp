@@ -9,6 +9,7 @@
 #include "gui/base/clustersource.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/openbox.h"
+#include "gui/base/replaycontrol.h"
 #include "gui/base/widgets.h"
 #include "gui/incidents/incidentdetails.h"
 #include "gui/incidents/incidentheader.h"
@@ -145,7 +146,9 @@ QString IncidentsPage::emptyText() const
     if (m_source && m_source->monitor().incidents().isLoading())
         return tr("Loading the incidents…");
     if (m_source && m_source->replay())
-        return tr("A replay lists only the incidents that occur while it plays.");
+        return m_source->replay()->state().eventsReady
+            ? tr("No incident up to this point of the recording.\nPlay it, or move the slider.")
+            : tr("Loading the incidents…");
     return tr("No incidents.\nFailures and planned work are listed here with their cause, outages "
               "and timeline.");
 }

@@ -2,19 +2,23 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/timeline/replaybar.h"
 
+#include "core/model/facts/firstof.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
 #include "gui/base/words.h"
 
 #include <QComboBox>
+#include <QHelpEvent>
 #include <QLabel>
 #include <QMouseEvent>
 #include <QPainter>
 #include <QPushButton>
 #include <QSignalBlocker>
 #include <QToolButton>
+#include <QToolTip>
 
 #include <array>
+#include <cmath>
 
 namespace Gui
 {
@@ -26,6 +30,13 @@ constexpr std::array speeds{0.5, 1.0, 2.0, 5.0, 10.0, 60.0, 300.0};
 constexpr int normalSpeed = 1;
 constexpr int handle = 6; // radius
 constexpr int tenth = 100; // ms
+constexpr int replayMarkSize = 12; // px; the marks are above the track
+constexpr qsizetype eventsPerReplayTip = 8;
+
+Milliseconds positionIn(const ReplayState &state, const Core::TimedEvent &event)
+{
+    return Milliseconds(state.started.msecsTo(event.at));
+}
 } // namespace
 
 ReplaySlider::ReplaySlider(const Theme &theme, QWidget *parent)
@@ -40,7 +51,11 @@ ReplaySlider::ReplaySlider(const Theme &theme, QWidget *parent)
 
 void ReplaySlider::show(const ReplayState &state)
 {
+    const bool sameEvents = state.events.size() == m_state.events.size()
+        && (state.events.isEmpty() || state.events.isSharedWith(m_state.events));
     m_state = state;
+    if (!sameEvents)
+        placeMarks();
     const QSignalBlocker quiet(this);
     setRange(0, int(state.duration.count() / tenth));
     setValue(int(state.position.count() / tenth));
@@ -59,12 +74,58 @@ void ReplaySlider::seekTo(double x)
     emit seekWanted(Milliseconds(qint64(share * double(m_state.duration.count()))));
 }
 
+void ReplaySlider::placeMarks()
+{
+    m_marks.clear();
+    for (const Core::TimedEvent &timed : std::as_const(m_state.events)) {
+        const double x = xOf(positionIn(m_state, timed));
+        const Tone tone = toneOf(timed.event.severity);
+        if (m_marks.isEmpty() || x - m_marks.last().x > replayMarkSize)
+            m_marks << Mark{x, tone, {}};
+        m_marks.last().tone = worse(m_marks.last().tone, tone);
+        m_marks.last().events << timed;
+    }
+}
+
+const ReplaySlider::Mark *ReplaySlider::markAt(const QPointF &position) const
+{
+    if (position.y() > replayMarkSize)
+        return nullptr;
+    return Core::firstOf(m_marks, [&position](const Mark &mark) {
+        return std::abs(mark.x - position.x()) <= replayMarkSize / 2.0;
+    });
+}
+
+QString ReplaySlider::toolTipOf(const Mark &mark)
+{
+    QStringList lines;
+    for (const Core::TimedEvent &timed : mark.events.mid(0, eventsPerReplayTip))
+        lines << Words::clock(timed.at) + u' ' + Core::rendered(timed.event.text);
+    if (const qsizetype omitted = mark.events.size() - lines.size(); omitted > 0)
+        lines << tr("%n more event(s)", nullptr, int(omitted));
+    return lines.join(u'\n');
+}
+
+bool ReplaySlider::event(QEvent *event)
+{
+    if (event->type() == QEvent::Resize)
+        placeMarks();
+    if (event->type() == QEvent::ToolTip) {
+        const auto *help = static_cast<QHelpEvent *>(event);
+        if (const Mark *mark = markAt(help->pos())) {
+            QToolTip::showText(help->globalPos(), toolTipOf(*mark), this);
+            return true;
+        }
+    }
+    return QSlider::event(event);
+}
+
 void ReplaySlider::paintEvent(QPaintEvent *)
 {
     const Tokens &colors = m_theme.colors();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const double y = height() / 2.0;
+    const double y = (height() + replayMarkSize) / 2.0;
     const QRectF track(handle, y - 3, width() - 2 * handle, 6);
     painter.setPen(Qt::NoPen);
     painter.setBrush(colors.border);
@@ -80,10 +141,15 @@ void ReplaySlider::paintEvent(QPaintEvent *)
     painter.setBrush(colors.panel);
     painter.setPen(QPen(hasFocus() ? colors.focus : colors.link, hasFocus() ? 3 : 2));
     painter.drawEllipse(QPointF(at, y), handle, handle);
+    for (const Mark &mark : std::as_const(m_marks))
+        painter.drawPixmap(QPointF(std::round(mark.x - replayMarkSize / 2.0), 0),
+                           toneSign(colors, mark.tone, replayMarkSize, devicePixelRatioF()));
 }
 
 void ReplaySlider::mousePressEvent(QMouseEvent *event)
 {
+    if (const Mark *mark = markAt(event->position()))
+        return emit seekWanted(positionIn(m_state, mark->events.first()));
     setSliderDown(true);
     seekTo(event->position().x());
 }

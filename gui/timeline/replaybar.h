@@ -15,19 +15,28 @@ class QPushButton;
 
 namespace Gui
 {
-// A slider over a recording that also shows its gaps. Values are in tenths of a second.
+// A slider over a recording that also shows its gaps and events. Values are in tenths of a second.
 class ReplaySlider : public QSlider
 {
     Q_OBJECT
 public:
     explicit ReplaySlider(const Theme &theme, QWidget *parent = nullptr);
     void show(const ReplayState &state);
-    QSize sizeHint() const override { return {240, 28}; }
+    QSize sizeHint() const override { return {240, 32}; }
+
+    // Events whose icons would overlap share one mark.
+    struct Mark {
+        double x = 0;
+        Tone tone = Tone::Unknown; // the worst of its events
+        QList<Core::TimedEvent> events; // oldest first
+    };
+    const QList<Mark> &marks() const { return m_marks; }
 
 signals:
     void seekWanted(std::chrono::milliseconds position);
 
 protected:
+    bool event(QEvent *event) override; // tooltips, resizing
     void paintEvent(QPaintEvent *) override;
     void mousePressEvent(QMouseEvent *event) override;
     void mouseMoveEvent(QMouseEvent *event) override;
@@ -36,9 +45,13 @@ protected:
 private:
     double xOf(std::chrono::milliseconds position) const;
     void seekTo(double x);
+    void placeMarks();
+    const Mark *markAt(const QPointF &position) const; // null: none
+    static QString toolTipOf(const Mark &mark);
 
     const Theme &m_theme;
     ReplayState m_state;
+    QList<Mark> m_marks;
 };
 
 // Indicates that a read-only recording is shown, and has its playback controls.

@@ -22,7 +22,6 @@ public:
 
     void add(const QList<Event> &events, const QDateTime &at);
     void restoreStored(QList<TimedEvent> older); // from the stored history; newest first
-    void clear() { m_events.clear(); }
     const QList<TimedEvent> &events() const { return m_events; }
     qsizetype countThisSession() const; // the number of events that this session observed
     quint64 next() const { return m_next; } // the number that the next event gets

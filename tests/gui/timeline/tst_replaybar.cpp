@@ -136,6 +136,31 @@ private slots:
         QCOMPARE(control.now.position, 0ms);
     }
 
+    void eventsAreMarkedAndAClickGoesToOne()
+    {
+        Theme theme;
+        Control control;
+        const auto add = [&control](int ms, Core::VerdictState severity) {
+            Core::TimedEvent timed;
+            timed.at = control.now.started.addMSecs(ms);
+            timed.event.severity = severity;
+            control.now.events << timed;
+        };
+        add(20'000, Core::VerdictState::Warning);
+        add(20'500, Core::VerdictState::Bad);
+        add(70'000, Core::VerdictState::Ok);
+        ReplayBar bar(theme);
+        bar.resize(900, 80);
+        bar.setControl(&control);
+        auto *slider = bar.findChild<ReplaySlider *>();
+        const QList<ReplaySlider::Mark> marks = slider->marks();
+        QCOMPARE(marks.size(), 2);
+        QCOMPARE(marks.first().tone, Tone::Bad);
+        QCOMPARE(marks.first().events.size(), 2);
+        QTest::mouseClick(slider, Qt::LeftButton, {}, QPoint(int(marks.last().x) - 4, 5));
+        QCOMPARE(control.now.position, 70s);
+    }
+
     void playingDoesNotSeek()
     {
         Theme theme;

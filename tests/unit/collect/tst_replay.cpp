@@ -240,14 +240,16 @@ private slots:
         QVERIFY(writeMinute(name));
         ReplaySession session(name);
         session.open();
-        QTRY_VERIFY_WITH_TIMEOUT(session.monitor(), 30'000);
+        QTRY_VERIFY_WITH_TIMEOUT(session.past(), 30'000);
         ClusterMonitor &monitor = *session.monitor();
         session.replay()->advance(30s);
         QCOMPARE(monitor.view().snapshot, session.replay()->store().current());
         monitor.update(monitor.view().snapshot, {Event()});
-        QVERIFY(!monitor.past().log.events().isEmpty());
+        const auto hasLaterEvent
+            = [&monitor] { return monitor.past().log.events().value(0).at > started.addSecs(10); };
+        QVERIFY(hasLaterEvent());
         session.replay()->seek(10s);
-        QVERIFY(monitor.past().log.events().isEmpty());
+        QVERIFY(!hasLaterEvent());
         QCOMPARE(monitor.view().snapshot, session.replay()->store().current());
     }
 
@@ -288,12 +290,15 @@ private slots:
 
     void aGapOfYearsDoesNotHang()
     {
+        const std::atomic_bool stop(false);
         auto recording = std::make_shared<Recording>(*minute());
         recording->records << answer(std::chrono::hours(24 * 3650), "drbd", procDrbd(1, 1));
         const QTemporaryDir folder;
         History history(folder.filePath(QStringLiteral("history.db")));
         QVERIFY(answered(history.open()));
         QVERIFY(recordHistory(*recording, history));
+        const ClusterPast past = RecordedPast::of(*recording, stop).pastAt(started.addYears(11));
+        QVERIFY(!past.lanes.lanes().isEmpty());
     }
 
     // bench_replay does the same with 24 h.

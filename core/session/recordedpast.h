@@ -1,0 +1,41 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#pragma once
+
+#include "core/collect/recording.h"
+#include "core/monitor/clusterpast.h"
+
+#include <atomic>
+
+namespace Core
+{
+class ClusterMonitor;
+
+// The events, states and incidents of a whole recording, so that a replay has its past after a
+// seek. Each query returns what a console had concluded by that time (UTC).
+class RecordedPast
+{
+public:
+    // Plays the recording through a monitor of its own. Any thread; slow. Returns early, with a
+    // partial result, if `stop` becomes true.
+    static RecordedPast of(const Recording &recording, const std::atomic_bool &stop);
+
+    const QList<TimedEvent> &events() const { return m_events; } // all, oldest first
+    ClusterPast pastAt(const QDateTime &time) const;
+    QList<IncidentRecord> incidentsAt(const QDateTime &time) const; // the latest start first
+
+private:
+    // Unlike events and states, these are rewritten as time passes.
+    struct Version {
+        QDateTime since;
+        QList<IncidentRecord> incidents;
+        GuestHomes homes;
+    };
+    void takeChanges(const ClusterMonitor &monitor, const QDateTime &now);
+    Version versionAt(const QDateTime &time) const;
+
+    QList<TimedEvent> m_events;
+    QList<Lane> m_lanes;
+    QList<Version> m_versions; // oldest first
+};
+} // namespace Core
