@@ -36,6 +36,11 @@ struct Hint {
     const char *command = ""; // without single quotes; empty: nothing to type
 };
 
+struct ExerciseAnswer {
+    const char *text; // untranslated
+    const char *explanation; // untranslated; why it is right or wrong
+};
+
 // A training scenario: its incident, its goal and its checks.
 struct Exercise {
     const char *id;
@@ -45,7 +50,7 @@ struct Exercise {
     QList<Hint> hints;
     QList<Check> checks;
     const char *question = ""; // untranslated; empty: none
-    QList<const char *> answers = {}; // untranslated
+    QList<ExerciseAnswer> answers = {};
     int right = -1; // index of the correct answer
 };
 QString exerciseText(const char *source); // translates into the current language

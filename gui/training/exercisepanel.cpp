@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/training/exercisepanel.h"
 
+#include "gui/base/actionnotice.h"
 #include "gui/base/statusstyle.h"
 #include "gui/base/widgets.h"
 
@@ -13,6 +14,8 @@
 #include <QRadioButton>
 #include <QScrollArea>
 #include <QToolButton>
+
+#include <utility>
 
 namespace Gui
 {
@@ -52,13 +55,16 @@ QWidget *ExercisePanel::buildText()
     m_goal = textLabel();
     m_start = new QPushButton;
     m_hint = new QPushButton;
+    m_question = inColumn({});
+    m_feedback = new ActionNotice(m_theme);
     m_hints = inColumn({});
     connect(m_start, &QPushButton::clicked, this, &ExercisePanel::start);
     connect(m_hint, &QPushButton::clicked, this, [this] {
         ++run().hints;
         fillHints();
     });
-    return column({m_goal, inRow({m_start, m_hint, space}), m_hints, space});
+    return column(
+        {m_goal, inRow({m_start, m_hint, space}), m_question, m_feedback, m_hints, space});
 }
 
 QWidget *ExercisePanel::buildChecks()
@@ -104,6 +110,20 @@ bool ExercisePanel::underway() const
     return m_current >= 0 && !m_runs[m_current].solved;
 }
 
+ExercisePanel::Goals ExercisePanel::goals() const
+{
+    if (!underway() && !m_solvedUnseen)
+        return {};
+    Goals current{underway() ? tr("Exercise %1").arg(m_current + 1)
+                             : tr("Exercise %1 solved").arg(m_current + 1),
+                  {}};
+    const QList<Check> &checks = exercises()[m_current].checks;
+    for (qsizetype i = 0; i < checks.size(); ++i)
+        current.list << Goal{exerciseText(checks[i].text),
+                             m_runs[m_current].progress.done.value(i)};
+    return current;
+}
+
 void ExercisePanel::start()
 {
     if (m_current >= 0 && !m_runs[m_current].solved)
@@ -128,7 +148,8 @@ void ExercisePanel::judge()
     // Checks that pass before the incident is detected do not prove a repair.
     current.solved = now.solved() && current.progress.done.contains(false);
     current.progress = now;
-    if (current.solved && !isVisible())
+    m_solvedUnseen = current.solved && !isVisible();
+    if (m_solvedUnseen)
         emit watchWanted(false);
     retranslate();
 }
@@ -157,8 +178,10 @@ void ExercisePanel::fill()
 {
     m_goal->setText(exerciseText(exercise().goal));
     m_start->setEnabled(whyNotStarted().isEmpty());
+    fillQuestion();
     fillHints();
     fillChecks();
+    emit goalsChanged();
 }
 
 void ExercisePanel::fillHints()
@@ -166,25 +189,39 @@ void ExercisePanel::fillHints()
     clear(*m_hints);
     m_hint->setEnabled(run().hints < exercise().hints.size());
     m_hint->setText(tr("Hint (%1 of %2)").arg(run().hints).arg(exercise().hints.size()));
-    if (*exercise().question)
-        addQuestion();
     for (int i = 0; i < run().hints; ++i)
         addHint(exercise().hints[i]);
 }
 
-void ExercisePanel::addQuestion()
+void ExercisePanel::fillQuestion()
 {
-    m_hints->addWidget(textLabel(exerciseText(exercise().question)));
+    clear(*m_question);
+    showFeedback();
+    if (!*exercise().question)
+        return;
+    m_question->addWidget(textLabel(exerciseText(exercise().question)));
     for (int i = 0; i < exercise().answers.size(); ++i) {
-        auto *answer = new QRadioButton(exerciseText(exercise().answers[i]));
+        auto *answer = new QRadioButton(exerciseText(exercise().answers[i].text));
         answer->setChecked(run().answer == i);
         answer->setEnabled(run().started);
-        m_hints->addWidget(answer);
+        m_question->addWidget(answer);
         connect(answer, &QRadioButton::clicked, this, [this, i] {
             run().answer = i;
+            showFeedback();
             judge();
         });
     }
+}
+
+void ExercisePanel::showFeedback()
+{
+    if (run().answer < 0)
+        return m_feedback->clear();
+    const QString explanation = exerciseText(exercise().answers[run().answer].explanation);
+    if (run().answer == exercise().right)
+        m_feedback->show(Tone::Ok, tr("Correct answer"), explanation);
+    else
+        m_feedback->show(Tone::Warning, tr("Wrong answer. Try again."), explanation);
 }
 
 void ExercisePanel::addHint(const Hint &hint)
@@ -195,6 +232,7 @@ void ExercisePanel::addHint(const Hint &hint)
     QString line = commandLine(hint, m_truth.value_or(LabTruth()));
     if (line.startsWith(QStringLiteral("binome-lab ")) && !m_program.isEmpty())
         line.replace(0, 10, m_program);
+    m_hints->addWidget(textLabel(tr("From a shell:"), "muted"));
     const QString where = *hint.machine ? QString::fromUtf8(hint.machine) : QString();
     QLabel *command = quotedLabel(
         QStringLiteral("%1$ %2").arg(where, QString::fromUtf8(hint.command)), m_theme);
@@ -238,6 +276,8 @@ void ExercisePanel::showEvent(QShowEvent *event)
 {
     QWidget::showEvent(event);
     emit watchWanted(true);
+    if (std::exchange(m_solvedUnseen, false))
+        emit goalsChanged();
 }
 
 void ExercisePanel::hideEvent(QHideEvent *event)

@@ -14,8 +14,10 @@ class QVBoxLayout;
 
 namespace Gui
 {
-// The exercises on the training cluster. The user chooses one, starts its incident, repairs it by
-// hand and sees the remaining checks. The panel runs no query; its owner supplies the lab status.
+class ActionNotice;
+
+// The exercises on the training cluster. The user chooses one, starts its incident, repairs it
+// and sees the remaining checks. The panel runs no query; its owner supplies the lab status.
 class ExercisePanel : public QWidget
 {
     Q_OBJECT
@@ -29,7 +31,19 @@ public:
     bool underway() const; // an exercise was started and is not solved
     void retranslate();
 
+    struct Goal {
+        QString text;
+        bool reached = false;
+    };
+    struct Goals {
+        QString title;
+        QList<Goal> list; // empty: no exercise to show
+    };
+    // Of the running exercise. Those of a solved one remain until the user has seen this panel.
+    Goals goals() const;
+
 signals:
+    void goalsChanged();
     void startRequested(const QList<Gui::LabStep> &steps);
     void watchWanted(bool watched); // starts or stops polling the lab status
 
@@ -54,7 +68,8 @@ private:
     void fill();
     void fillHints();
     void addHint(const Hint &hint);
-    void addQuestion();
+    void fillQuestion();
+    void showFeedback();
     void fillChecks();
     QString whyNotStarted() const; // empty: it may start
     QString verdict() const;
@@ -66,8 +81,11 @@ private:
     QList<Run> m_runs;
     int m_chosen = 0;
     int m_current = -1; // the exercise whose incident was started last
+    bool m_solvedUnseen = false; // it was solved while another page was shown
     QListWidget *m_list;
     QLabel *m_goal = nullptr;
+    QVBoxLayout *m_question = nullptr;
+    ActionNotice *m_feedback = nullptr;
     QVBoxLayout *m_hints = nullptr;
     QPushButton *m_start = nullptr;
     QPushButton *m_hint = nullptr;

@@ -9,8 +9,8 @@
 
 #include <algorithm>
 
-// The five exercises. A lab test solves each with the commands of its hints, which also restore the
-// cluster for the next one.
+// The five exercises. The hints name Binôme's buttons first, then the commands that do the same. A
+// lab test solves each with those commands, which also restore the cluster for the next one.
 namespace Gui
 {
 namespace
@@ -102,8 +102,6 @@ public:
 QList<Hint> Incidents::joinCopies()
 {
     return {
-        {QT_TR_NOOP("Both nodes were Primary while disconnected, so both are now StandAlone. For "
-                    "each resource, discard the copy on the node where no guest was running.")},
         {QT_TR_NOOP("r1: the guests were on node1, so discard node2's copy."), "node2",
          "drbdadm secondary r1 && drbdadm -- --discard-my-data connect r1"},
         {QT_TR_NOOP("Reconnect the node whose data is kept."), "node1", "drbdadm connect r1"},
@@ -119,8 +117,15 @@ QList<Hint> Incidents::joinCopies()
 Exercise Incidents::replicationCut()
 {
     QList<Hint> hints{
-        {QT_TR_NOOP("Check the state that each node reports for the replication links.")},
-        {QT_TR_NOOP("Plug the cable in again."), "", "binome-lab heal drbd"}};
+        {QT_TR_NOOP("On the “Replication” page, check the state that each node reports.")},
+        {QT_TR_NOOP("On the “Overview” page, click “Reconnect” on a replication link."), "",
+         "binome-lab heal drbd"},
+        {QT_TR_NOOP("Both nodes were Primary while disconnected, so both are now StandAlone. Click "
+                    "“Repair…” beside the Data status, then “Compare the nodes”.")},
+        {QT_TR_NOOP("Keep the node where the guests run: node1 for r1, and node2 for r2. Click "
+                    "“Continue to the repair”, then plan and confirm each repair.")},
+        {QT_TR_NOOP("That solves the exercise. The next hints show the same repair from a shell, "
+                    "where nothing is checked or saved.")}};
     return {"replication",
             QT_TR_NOOP("Replication cable unplugged"),
             QT_TR_NOOP("The cable between the nodes is unplugged while both sides are Primary. "
@@ -140,15 +145,16 @@ Exercise Incidents::plug()
         {{words("power-cut node1 --with-bmc")}},
         {{QT_TR_NOOP("node2 detects the failure after the token timeout of 54 seconds, then keeps "
                      "retrying the unpowered BMC.")},
-         {QT_TR_NOOP("Which node is node2 waiting to fence?"), "node2", "fence_tool ls"},
+         {QT_TR_NOOP("The “Problems” page shows which node is waiting to be fenced."), "node2",
+          "fence_tool ls"},
          {QT_TR_NOOP("Check in person that node1 has no power. If it is still running, both nodes "
                      "will write to the same disks.")},
-         {QT_TR_NOOP("Acknowledge the fencing manually on node2."), "node2",
+         {QT_TR_NOOP("On the “Overview” page, select node1 and click “Acknowledge…”."), "node2",
           "echo absolutely | fence_ack_manual node1"},
-         {QT_TR_NOOP("rgmanager starts the guests. Check which node they run on."), "node2",
-          "clustat"},
-         {QT_TR_NOOP("Finally, restore power to node1. It boots, rejoins and resynchronizes."), "",
-          "binome-lab boot node1"}},
+         {QT_TR_NOOP("rgmanager starts the guests. The “Guests” page shows where they run."),
+          "node2", "clustat"},
+         {QT_TR_NOOP("Finally, click “Plug in” on node1. It boots, rejoins and resynchronizes."),
+          "", "binome-lab boot node1"}},
         {{QT_TR_NOOP("node1 has no power"), node1WentDown, true},
          {QT_TR_NOOP("node2 has no pending fencing"), node2HasNoPendingFence, true},
          guest100Moved,
@@ -161,6 +167,15 @@ Exercise Incidents::splitBrain()
         {QT_TR_NOOP("Guest 101 ran on node2 and guest 100 on node1. Both use r1, so each copy "
                     "contains changes that are missing from the other. You must choose which "
                     "changes to discard. In this exercise, keep node1's copy.")},
+        {QT_TR_NOOP("When the cable is back, click “Repair…” beside the Data status, then “Compare "
+                    "the nodes”.")},
+        {QT_TR_NOOP(
+            "Keep node1 for r1, and node2 for r2. Click “Continue to the repair”, then plan and "
+            "confirm each repair. Binôme stops guest 101 and saves its disks first.")},
+        {QT_TR_NOOP("Guest 101 stays stopped until you decide: “Restore…” writes its saved disks "
+                    "back, and “Drop the copy…” starts it with node1's data.")},
+        {QT_TR_NOOP("That solves the exercise. The next hints show the same repair from a shell, "
+                    "where nothing is checked or saved.")},
         {QT_TR_NOOP("The copy to be discarded must not receive any writes, so disable guest 101 "
                     "first (after a qm stop, rgmanager would restart it)."),
          "node2", "clusvcadm -d pvevm:101"},
@@ -193,11 +208,12 @@ Exercise Incidents::quorumServer()
         {{words("power-cut quorum")}},
         {{QT_TR_NOOP("The cluster expects three votes: one per node and one from the quorum disk. "
                      "Quorum needs two. How many votes does an isolated node have now?")},
-         {QT_TR_NOOP(
-              "cman removes the disk's vote after quorum_dev_poll, here 30 s. Check the votes."),
+         {QT_TR_NOOP("cman removes the disk's vote after quorum_dev_poll, here 30 s. The "
+                     "“Failover” page then predicts the effect of each failure."),
           "node1", "cman_tool status"},
          {QT_TR_NOOP("A node without quorum does not fence, and rgmanager stops its HA guests.")},
-         {QT_TR_NOOP("Restore power to the server."), "", "binome-lab boot quorum"}},
+         {QT_TR_NOOP("On the “Overview” page, click “Plug in” on the quorum server."), "",
+          "binome-lab boot quorum"}},
         {{QT_TR_NOOP("The quorum disk was lost"), quorumDiskIs<false>, true},
          {QT_TR_NOOP("Correct answer given"), [](const Situation &s) { return s.answer == 1; }},
          {QT_TR_NOOP("Both nodes count the quorum disk's vote again"), quorumDiskIs<true>},
@@ -207,9 +223,14 @@ Exercise Incidents::quorumServer()
               return s.view.health.service.state == Core::VerdictState::Ok;
           }}},
         QT_TR_NOOP("If node1 lost its network now, what would happen?"),
-        {QT_TR_NOOP("node2 fences node1 and starts its guests"),
-         QT_TR_NOOP("Both nodes lose quorum: HA guests stop, and no node is fenced"),
-         QT_TR_NOOP("Nothing: a single node keeps quorum")},
+        {{QT_TR_NOOP("node2 fences node1 and starts its guests"),
+          QT_TR_NOOP("Fencing requires quorum. Without the quorum disk, node2 alone has one of "
+                     "three votes.")},
+         {QT_TR_NOOP("Both nodes lose quorum: HA guests stop, and no node is fenced"),
+          QT_TR_NOOP("Each node is left with one of three votes, and quorum requires two.")},
+         {QT_TR_NOOP("Nothing: a single node keeps quorum"),
+          QT_TR_NOOP(
+              "A single node keeps quorum only with the vote of the quorum disk, which is lost.")}},
         1};
 }
 
@@ -223,9 +244,10 @@ Exercise Incidents::networkCut()
             {{words("cut lan:node1")}},
             {{QT_TR_NOOP("With the quorum disk, node2 has two of three votes. It keeps quorum and "
                          "fences node1 through its BMC after the token timeout of 54 seconds.")},
-             {QT_TR_NOOP("What is the fence daemon doing?"), "node2", "fence_tool ls"},
+             {QT_TR_NOOP("Follow the fencing in the banner and on the “Incidents” page."), "node2",
+              "fence_tool ls"},
              {QT_TR_NOOP("node1 was reset and is booting, but cannot join the cluster without its "
-                         "network. Plug the cable back in."),
+                         "network. On the “Overview” page, click “Reconnect” on the cluster link."),
               "", "binome-lab heal lan:node1"},
              {QT_TR_NOOP("r1 and r2 resynchronize from node2 to node1 automatically. Wait until "
                          "they finish.")}},

@@ -19,6 +19,7 @@ namespace Gui
 class ActionMenus;
 class ConfPanel;
 class ConnectionBar;
+class GoalStrip;
 class MachineAccess;
 class MenuCorner;
 class RoleMenu;
@@ -86,6 +87,7 @@ protected:
 
 private:
     void buildFrame();
+    GoalStrip *addGoalStrip(); // below the pages
     void connectParts();
     void connectSelected(); // the actions for the selected subject
     void retranslate();
@@ -108,6 +110,7 @@ private:
     QStackedWidget *m_pages; // the welcome page, then the cluster page
     WelcomePage *m_welcome;
     ConnectionBar *m_connections;
+    GoalStrip *m_goals = addGoalStrip();
     RoleMenu *m_roles;
     MenuCorner *m_corner;
     QMenu *m_selected; // the actions for the selected subject

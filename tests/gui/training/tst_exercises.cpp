@@ -1,14 +1,24 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "gui/base/actionnotice.h"
+#include "gui/base/languages.h"
 #include "gui/training/exercisepanel.h"
 #include "gui/training/exercisetable.h"
+#include "gui/training/goalstrip.h"
+#include "gui/window/healthbanner.h"
+#include "gui/window/mainwindow.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
+#include <QApplication>
 #include <QPushButton>
 #include <QRadioButton>
+#include <QScopeGuard>
 #include <QSignalSpy>
 #include <QTest>
+#include <QToolButton>
+
+#include <algorithm>
 
 using namespace Gui;
 using namespace Qt::StringLiterals;
@@ -191,11 +201,122 @@ private slots:
         const auto answer = [&desk](int index) {
             desk.panel.findChildren<QRadioButton *>().last(3)[index]->click();
         };
+        const auto *feedback = desk.panel.findChild<ActionNotice *>();
+        QVERIFY(feedback->isHidden());
         answer(0);
+        QVERIFY(feedback->headline().startsWith(u"Wrong answer"));
+        QVERIFY(feedback->sentence().contains(u"one of three votes"));
         desk.inform({});
         QVERIFY(desk.panel.underway());
         answer(exercises()[indexOf("quorum")].right);
         QVERIFY(!desk.panel.underway());
+        QCOMPARE(feedback->tone(), Tone::Ok);
+    }
+
+    void goalsStayVisibleOnEveryPage_data()
+    {
+        QTest::addColumn<bool>("french");
+        QTest::newRow("en") << false;
+        QTest::newRow("fr") << true;
+    }
+
+    void goalsStayVisibleOnEveryPage()
+    {
+        QFETCH(const bool, french);
+        const auto restore = qScopeGuard([locale = QLocale()] { QLocale::setDefault(locale); });
+        Languages languages;
+        languages.choose(french ? Core::Language::French : Core::Language::English);
+        Theme theme;
+        theme.applyTo(*qApp); // sizes depend on the style sheet
+        SampleCluster::Source source(SampleCluster::healthy());
+        MainWindow window(theme);
+        window.addCluster(u"lab"_s, source);
+        window.setTrainingCluster(u"lab"_s);
+        window.resize(1280, 800);
+        window.show();
+        const auto *strip = window.findChild<GoalStrip *>();
+        QVERIFY(strip);
+        QVERIFY(!strip->isVisible());
+        window.exercises().choose(indexOf("eth0")); // it has the most goals
+        window.exercises().take(LabText().truth());
+        window.exercises().findChild<QPushButton *>()->click();
+        source.publish(SampleCluster::fencedNode2());
+        QVERIFY(window.page().banner().incident().isVisible());
+
+        for (const QString &page : MainWindow::panelIds()) {
+            window.showPanel(page);
+            QVERIFY2(strip->isVisible(), qPrintable(page));
+        }
+        QTRY_COMPARE(strip->width(), window.page().width());
+        const QList<QRect> places = strip->placesFor(strip->width());
+        QCOMPARE(places.size(), 7);
+        for (const QRect &place : places)
+            QTRY_VERIFY(strip->rect().contains(place));
+        QVERIFY(strip->height() <= 48); // two lines
+        QCOMPARE(window.size(), QSize(1280, 800));
+        strip->findChild<QToolButton *>()->click();
+        QCOMPARE(window.currentPanel(), u"training"_s);
+        window.setCurrentCluster({});
+        QVERIFY(!strip->isVisible());
+    }
+
+    void aSolutionOnAnotherPageIsAnnounced()
+    {
+        Desk desk("replication");
+        desk.start();
+        LabText lab;
+        lab.cut = "drbd";
+        desk.inform(lab);
+        QVERIFY(!desk.panel.goals().list.first().reached);
+        desk.inform({});
+        QCOMPARE(desk.panel.goals().title, u"Exercise 1 solved"_s);
+        desk.panel.setVisible(true);
+        QVERIFY(desk.panel.goals().list.isEmpty());
+    }
+
+    void hintsNameTheButtonsFirst_data()
+    {
+        QTest::addColumn<QByteArray>("id");
+        QTest::addColumn<QByteArray>("context");
+        QTest::addColumn<QByteArray>("label");
+        QTest::addColumn<QByteArray>("command"); // that does the same
+        const auto row
+            = [](const char *id, const char *context, const char *label, const char *command) {
+                  QTest::addRow("%s: %s", id, label) << QByteArray(id) << QByteArray(context)
+                                                     << QByteArray(label) << QByteArray(command);
+              };
+        row("replication", "Gui::TrainingFaults", "Reconnect", "heal");
+        row("replication", "Gui::HealthBanner", "Repair…", "--discard-my-data");
+        row("replication", "Gui::SplitBrainDialog", "Compare the nodes", "--discard-my-data");
+        row("plug", "Gui::MainOffers", "Acknowledge…", "fence_ack_manual");
+        row("plug", "Gui::TrainingFaults", "Plug in", "boot");
+        row("splitbrain", "Gui::SplitBrainDialog", "Continue to the repair", "clusvcadm");
+        row("splitbrain", "Gui::RepairFollowUp", "Restore…", "clusvcadm");
+        row("splitbrain", "Gui::RepairFollowUp", "Drop the copy…", "clusvcadm");
+        row("quorum", "Gui::TrainingFaults", "Plug in", "boot");
+        row("eth0", "Gui::TrainingFaults", "Reconnect", "heal");
+    }
+
+    void hintsNameTheButtonsFirst()
+    {
+        QFETCH(const QByteArray, id);
+        QFETCH(const QByteArray, context);
+        QFETCH(const QByteArray, label);
+        QFETCH(const QByteArray, command);
+        const auto restore = qScopeGuard([locale = QLocale()] { QLocale::setDefault(locale); });
+        Languages languages;
+        languages.choose(Core::Language::French);
+        const QString french = QCoreApplication::translate(context.constData(), label.constData());
+        QVERIFY(french != QString::fromUtf8(label)); // a button has this label
+        const QList<Hint> &hints = exercises()[indexOf(id.constData())].hints;
+        const auto button = std::ranges::find_if(hints, [&](const Hint &hint) {
+            return QByteArray(hint.text).contains(label)
+                && exerciseText(hint.text).contains(french);
+        });
+        const auto shell = std::ranges::find_if(
+            hints, [&](const Hint &hint) { return QByteArray(hint.command).contains(command); });
+        QVERIFY(shell != hints.end());
+        QVERIFY(button <= shell);
     }
 
     void hintsComeOneByOne()
