@@ -82,16 +82,20 @@ std::optional<double> NodeGauges::cpuUsage(const Core::Machine &node, const Clus
         m_samples.remove(node.name);
         return std::nullopt;
     }
+    const int cpus = onlineCpuCount(source.evidence(node.capacity.evidence).output);
     if (const auto last = m_samples.constFind(node.name); last != m_samples.cend()) {
         const double interval = sample.uptime - last->uptime;
         if (interval == 0)
             sample = *last;
         else if (interval > 0 && interval <= longestCpuInterval && sample.idle >= last->idle)
             sample.idleCpus = (sample.idle - last->idle) / interval;
+    } else if (sample.uptime > 0 && sample.uptime <= longestCpuInterval) {
+        sample.idleCpus = sample.idle / sample.uptime; // a recent boot serves as the first poll
+        sample.isSinceBoot = true;
     }
     m_samples.insert(node.name, sample);
-    const int cpus = onlineCpuCount(source.evidence(node.capacity.evidence).output);
-    if (!sample.idleCpus || cpus <= 0)
+    // In a container, the idle time may be the host's, which has been counting for longer.
+    if (!sample.idleCpus || cpus <= 0 || (sample.isSinceBoot && *sample.idleCpus > cpus))
         return std::nullopt;
     return std::round(std::clamp(1 - *sample.idleCpus / cpus, 0.0, 1.0) * 100) / 100;
 }

@@ -21,6 +21,7 @@ private:
         double uptime = 0; // seconds
         double idle = 0; // seconds, summed over all CPUs
         std::optional<double> idleCpus = {}; // average since the previous sample
+        bool isSinceBoot = false; // there was no previous sample
     };
     std::optional<double> cpuUsage(const Core::Machine &node, const ClusterSource &source);
 

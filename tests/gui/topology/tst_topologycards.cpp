@@ -80,6 +80,15 @@ private slots:
         QCOMPARE(node.cpuAfter("1020.00 3031.20\n").text, u"100 %"_s);
     }
 
+    void aNodeThatHasJustBootedHasACpuFigureAtOnce()
+    {
+        LoadedNode node;
+        QCOMPARE(node.cpuAfter("9.00 27.00\n").text, u"25 %"_s);
+        QCOMPARE(node.cpuAfter("19.00 47.00\n").text, u"50 %"_s);
+        LoadedNode container;
+        QCOMPARE(container.cpuAfter("114.61 1303.08\n").text, dash);
+    }
+
     void cpuIsUnknownAfterARebootOrALongGap()
     {
         LoadedNode node;
