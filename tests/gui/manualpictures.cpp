@@ -8,22 +8,33 @@
 #include "gui/actions/journalpanel.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/help/manual.h"
+#include "gui/inspector/inspector.h"
+#include "gui/replication/curvepanel.h"
+#include "gui/replication/replicationpanel.h"
 #include "gui/replication/splitbraindialog.h"
 #include "gui/topology/topologypanel.h"
+#include "gui/training/exercisepanel.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
+#include "tests/gui/fakeaction.h"
+#include "tests/gui/manualsample.h"
 #include "tests/gui/pveworkdaysource.h"
 #include "tests/gui/resyncsource.h"
 #include "tests/gui/watchersample.h"
 #include "tests/incidentsample.h"
 #include "tests/setupsample.h"
-#include "tests/unit/provensample.h"
 
+#include <QPushButton>
 #include <QTemporaryDir>
 #include <QTest>
 
+#include <functional>
+
 namespace
 {
+using ManualSample::completed;
+using ManualSample::Measured;
+
 constexpr int pageWidth = 736; // px available for an image in the manual
 constexpr QSize narrow(1280, 720);
 
@@ -42,9 +53,23 @@ QList<QRgb> colours(const QImage &picture)
     return all.first(qMin(qsizetype(256), all.size()));
 }
 
+// A nested layout needs one pass of the event loop per level, however long each pass takes.
+void settle()
+{
+    for (int pass = 0; pass < 10; ++pass)
+        QTest::qWait(30);
+}
+
+// A picture of a page that is still loading must not reach the manual.
+void require(const char *what, const std::function<bool()> &condition)
+{
+    if (!QTest::qWaitFor(condition, 60'000))
+        qFatal("Timed out waiting for %s", what);
+}
+
 void save(QWidget &widget, const QDir &folder, const QString &name)
 {
-    QTest::qWait(300);
+    settle();
     QImage picture = widget.grab().toImage();
     if (picture.width() > pageWidth)
         picture = picture.scaledToWidth(pageWidth, Qt::SmoothTransformation);
@@ -87,52 +112,97 @@ void write(Core::Journal &journal)
         QStringLiteral("node2# drbdadm connect r1"), 900, Core::OutcomeKind::Done);
 }
 
+void savePage(Gui::MainWindow &window, const QDir &folder, const char *id,
+              const Gui::Subject &selected = {})
+{
+    const QString panel = QString::fromLatin1(id);
+    window.showPanel(panel);
+    window.selection().select(selected);
+    // The inspector would narrow the page, and is not part of the picture.
+    QWidget &page = *window.page().pages().page(panel);
+    settle();
+    const int inspector
+        = selected.kind == Gui::SubjectKind::Nothing ? 0 : window.inspector().width();
+    window.resize(narrow + QSize(inspector, 0));
+    save(page, folder, Gui::Manual::chapterOf(panel));
+    window.selection().select({});
+    window.resize(narrow);
+}
+
+// Shows the snapshot after two polls, so that the CPU gauges have a value.
+template <typename Source>
+void measure(Measured<Source> &source, const Core::ClusterSnapshot &snapshot)
+{
+    for (int reading = 0; reading < 2; ++reading) {
+        source.poll();
+        source.publish(completed(snapshot));
+        emit source.monitor().changed({}); // the window's timer would, within a second
+        settle();
+    }
+}
+
+// The first exercise, with two goals reached and three hints revealed.
+void paintExercise(Gui::MainWindow &window, const QDir &folder)
+{
+    Gui::ExercisePanel &exercises = window.exercises();
+    const QList<QPushButton *> buttons = exercises.findChildren<QPushButton *>(); // start, hint
+    exercises.take(ManualSample::labStatus(false));
+    buttons.at(0)->click();
+    exercises.show(
+        Gui::viewOf(std::make_shared<const Core::ClusterSnapshot>(SampleCluster::splitBrain())));
+    exercises.take(ManualSample::labStatus(true));
+    for (int hint = 0; hint < 3; ++hint)
+        buttons.at(1)->click();
+    savePage(window, folder, "training");
+}
+
 void paintPanels(Gui::Theme &theme, const QDir &folder)
 {
     const QTemporaryDir place;
     Core::Journal journal(place.filePath(QStringLiteral("journal.db")));
     write(journal);
-    ConfSample::Source source;
+    Measured<ConfSample::Source> source;
+    source.publish(completed(SampleCluster::healthy()));
+    FakeAction::Source actions;
     Gui::MainWindow window(theme);
-    window.addCluster(QStringLiteral("pve-ha"), source);
+    window.addCluster(QStringLiteral("pve-ha"), source, &actions);
     window.setTrainingCluster(QStringLiteral("pve-ha"));
     for (const auto make :
          {SampleCluster::silentNode2, SampleCluster::fencedNode2, SampleCluster::resyncing}) {
         source.pass(std::chrono::minutes(9));
-        source.publish(make());
+        source.publish(completed(make()));
     }
     window.journal().setJournal(&journal);
     window.resize(1280, 800);
     window.show();
+    measure(source, SampleCluster::resyncing());
     save(window.topology(), folder, QStringLiteral("topology"));
     window.resize(narrow);
-    for (const QString &panel : Gui::MainWindow::panelIds().mid(1)) {
-        if (panel == u"replication" || panel == u"setup" || panel == u"incidents" || panel == u"ha"
-            || panel == u"tasks" || panel == u"alerts")
-            continue; // see the functions below
-        if (panel == u"failover"
-            || panel == u"guests") // the other samples leave requirements unchecked
-            source.publish(Sample::proven());
-        else
-            source.publish(SampleCluster::resyncing());
-        window.showPanel(panel);
-        if (panel == QStringLiteral("configuration"))
-            static_cast<void>(
-                QTest::qWaitFor([&] { return window.configuration()->isValidated(); }));
-        save(*window.page().pages().page(panel), folder, Gui::Manual::chapterOf(panel));
-    }
+    savePage(window, folder, "diagnosis");
+    source.pass(std::chrono::minutes(5));
+    measure(source, SampleCluster::healthy());
+    for (const char *page : {"events", "failover", "journal"})
+        savePage(window, folder, page);
+    savePage(window, folder, "guests", Gui::guestSubject(100));
+    for (const char *page : {"nodes", "power"})
+        savePage(window, folder, page, Gui::machineSubject(SampleCluster::node(2)));
+    window.showPanel(QStringLiteral("configuration"));
+    require("the validation", [&] { return window.configuration()->isValidated(); });
+    savePage(window, folder, "configuration");
+    paintExercise(window, folder);
 }
 
 void paintResync(Gui::Theme &theme, const QDir &folder)
 {
-    ResyncSource source(SampleCluster::resyncing());
+    ResyncSource source(completed(SampleCluster::resyncing()));
+    FakeAction::Source actions;
     Gui::MainWindow window(theme);
-    window.addCluster(QStringLiteral("pve-ha"), source);
+    window.addCluster(QStringLiteral("pve-ha"), source, &actions);
     window.resize(narrow);
     window.show();
-    const QString panel = QStringLiteral("replication");
-    window.showPanel(panel);
-    save(*window.page().pages().page(panel), folder, Gui::Manual::chapterOf(panel));
+    window.showPanel(QStringLiteral("replication"));
+    require("the graphs", [&] { return !window.replication().curves().plot().curves().isEmpty(); });
+    savePage(window, folder, "replication");
 }
 
 void paintSetup(Gui::Theme &theme, const QDir &folder)
@@ -146,7 +216,7 @@ void paintSetup(Gui::Theme &theme, const QDir &folder)
     window.resize(1120, 720);
     window.show();
     checks.check();
-    static_cast<void>(QTest::qWaitFor([&] { return !checks.isChecking(); }));
+    require("the setup checks", [&] { return !checks.isChecking(); });
     for (const QString &panel : {QStringLiteral("setup"), QStringLiteral("alerts")}) {
         window.showPanel(panel);
         save(*window.page().pages().page(panel), folder, panel);
@@ -179,59 +249,19 @@ void paintProxmoxPages(Gui::Theme &theme, const QDir &folder)
     save(*window.page().pages().page(QStringLiteral("tasks")), folder, QStringLiteral("tasks"));
 }
 
-// The sample cluster, with the probe output from which the CPU and RAM gauges are computed.
-class LoadedSource : public SampleCluster::Source
-{
-public:
-    using Source::Source;
-
-    Core::ProbeResult evidence(const Core::EvidenceRef &ref) const override
-    {
-        Core::ProbeResult result = Source::evidence(ref);
-        const int idleCpus = ref.machine == SampleCluster::node(1) ? 5 : 7;
-        if (ref.probe.text() == u"uptime")
-            result.output
-                = QByteArray::number(m_uptime) + ' ' + QByteArray::number(m_uptime * idleCpus);
-        else if (ref.probe.text() == u"capacity")
-            result.output = "0-7\n";
-        return result;
-    }
-
-    // The CPU gauge is the difference between two readings.
-    void publishTwice(Core::ClusterSnapshot snapshot)
-    {
-        constexpr quint64 gibibyte = 1 << 20; // in KiB
-        for (int reading = 0; reading < 2; ++reading) {
-            m_uptime += 10;
-            for (const int id : {1, 2}) {
-                Core::Machine &node = snapshot.machines[SampleCluster::node(id)];
-                const quint64 used = id == 1 ? 13 : 5;
-                node.uptime = SampleCluster::readout(node.name, "uptime",
-                                                     Core::Uptime{std::chrono::seconds(m_uptime)});
-                node.capacity = SampleCluster::readout(
-                    node.name, "capacity",
-                    Core::Capacity{.freeMemory = Core::fromKiB((32 - used) * gibibyte),
-                                   .usedMemory = Core::fromKiB(used * gibibyte)});
-            }
-            publish(snapshot);
-            QTest::qWait(300);
-        }
-    }
-
-private:
-    int m_uptime = 41 * 86400;
-};
-
 // The README's screenshot, at full size and twice the resolution. It is not part of the program.
 void paintFrontPage(Gui::Theme &theme, const QDir &folder)
 {
-    LoadedSource source(SampleCluster::resyncing());
+    Measured<SampleCluster::Source> source(completed(SampleCluster::resyncing()));
+    source.pass(-std::chrono::minutes(40));
+    FakeAction::Source actions;
     Gui::MainWindow window(theme);
-    window.addCluster(QStringLiteral("pve-ha"), source);
+    window.addCluster(QStringLiteral("pve-ha"), source, &actions);
+    source.pass(std::chrono::minutes(40));
     window.topology().scene().setCaching(false); // a cache is valid for one scale only
     window.resize(1280, 800);
     window.show();
-    source.publishTwice(SampleCluster::resyncing());
+    measure(source, SampleCluster::resyncing());
     QPixmap picture(window.size() * 2);
     picture.setDevicePixelRatio(2);
     window.render(&picture);
@@ -241,15 +271,17 @@ void paintFrontPage(Gui::Theme &theme, const QDir &folder)
 // node2 was fenced, and its guest without HA is down.
 void paintIncident(Gui::Theme &theme, const QDir &folder)
 {
-    LoadedSource source(SampleCluster::healthy());
+    Measured<SampleCluster::Source> source(completed(SampleCluster::healthy()));
     source.pass(-std::chrono::minutes(40));
+    FakeAction::Source actions;
     Gui::MainWindow window(theme);
-    window.addCluster(QStringLiteral("pve-ha"), source);
+    window.addCluster(QStringLiteral("pve-ha"), source, &actions);
     source.pass(std::chrono::minutes(40));
     window.resize(1280, 800);
     window.show();
-    source.publishTwice(SampleCluster::fencedNode2());
+    measure(source, SampleCluster::fencedNode2());
     source.pass(std::chrono::minutes(3));
+    measure(source, SampleCluster::fencedNode2());
     save(window, folder, QStringLiteral("start"));
 }
 } // namespace
