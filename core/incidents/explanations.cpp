@@ -88,6 +88,20 @@ MaybeExplained explanationOfNodeLoss(const IncidentCondition &loss,
     const MaybeExplained open = byOpenIncident(sources, isItsMaintenance);
     return open ? open : explainedIf(std::ranges::any_of(sources.conditions, isItsMaintenance));
 }
+
+// A node can stay lost for days, and explains nothing that goes wrong on the other one meanwhile.
+bool isFaultOfSurvivor(const IncidentCondition &condition, const ExplanationSources &sources)
+{
+    const bool isNodeStillLost = std::ranges::any_of(
+        sources.conditions, [](const IncidentCondition &one) { return losesNode(one.type); });
+    const Problem *problem
+        = firstWith(sources.moment.view.health.problems, &Problem::id, condition.problem);
+    if (!isNodeStillLost || !problem)
+        return false;
+    if (problem->kind == ProblemKind::ResourceStopped)
+        return !sources.stranded.contains(condition.problem);
+    return problem->kind == ProblemKind::GuestUnknown && !problem->node.isEmpty();
+}
 } // namespace
 
 std::optional<ConditionExplanation> explanationOf(const IncidentCondition &condition,
@@ -105,7 +119,7 @@ std::optional<ConditionExplanation> explanationOf(const IncidentCondition &condi
             return one.type == IncidentType::SplitBrain;
         });
     // Replication, failover and the probes need a moment after a node has rejoined.
-    if (!condition.mayBeSideEffect)
+    if (!condition.mayBeSideEffect || isFaultOfSurvivor(condition, sources))
         return std::nullopt;
     return byOpenIncident(sources, [](const IncidentRecord &one) { return losesNode(one.type); });
 }

@@ -14,6 +14,7 @@ struct ExplanationSources {
     const QList<GuestOutage> &outages;
     const ClusterView &intact; // the latest view in which all nodes were reachable members
     const TrackedMoment &moment;
+    const QStringList &stranded; // see StrandedResources
 };
 
 struct ConditionExplanation {

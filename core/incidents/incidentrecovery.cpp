@@ -137,7 +137,11 @@ bool isProvenSolved(const QString &problem, const ClusterView &view)
     if (firstOf(view.health.problems, isSame)
         || std::ranges::any_of(view.snapshot->machines, hides))
         return false;
-    return problem.startsWith("node."_L1)
+    // One node's Pacemaker reports the resources of both.
+    const HaStatus *ha = haView(*view.snapshot);
+    const bool isProvenByOneNode = problem.startsWith("resource.stopped"_L1) && ha
+        && ha->managerAnswers && isAnyQuorate(*view.snapshot);
+    return problem.startsWith("node."_L1) || isProvenByOneNode
         || (seesAllNodes(*view.snapshot) && haveAllNodesJoined(*view.snapshot));
 }
 

@@ -197,6 +197,7 @@ void IncidentTracker::evaluate()
     if (!m_store.isLoading())
         continueStoredIncidents(conditions);
     followClusterStop(conditions, now);
+    m_stranded.update(m_incidents, moment);
     const Presence presence = applyConditions(conditions, moment);
     const quint64 firstNewEvent = std::exchange(m_nextEvent, m_sources.log.next());
     for (TrackedIncident &incident : m_incidents) {

@@ -6,6 +6,7 @@
 #include "core/incidents/hastartqueue.h"
 #include "core/incidents/recentactions.h"
 #include "core/incidents/runningdelays.h"
+#include "core/incidents/strandedresources.h"
 #include "core/incidents/trackedincident.h"
 
 #include <QObject>
@@ -100,6 +101,7 @@ private:
     GuestOutages m_outages{GuestOutages::Scope::AllGuests};
     HaStartQueue m_startQueue;
     ClusterStop m_stop;
+    StrandedResources m_stranded{m_store};
     QHash<QString, QString> m_incidentByProblem;
 
     ClusterView m_intact; // the latest in which all nodes were reachable members

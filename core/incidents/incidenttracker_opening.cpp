@@ -218,7 +218,8 @@ IncidentTracker::applyConditions(const QList<IncidentCondition> &conditions,
     if (reachableNodeCount(*moment.view.snapshot) > 0 && isAnyQuorate(*moment.view.snapshot))
         m_store.setMarker(wasClusterMarker, u"1"_s);
     const QList<GuestOutage> outages = m_outages.all();
-    const ExplanationSources sources{conditions, m_incidents, outages, m_intact, moment};
+    const QStringList stranded = m_stranded.problems();
+    const ExplanationSources sources{conditions, m_incidents, outages, m_intact, moment, stranded};
     const ConditionTimes earlier = std::exchange(m_firstSeen, {});
     Presence presence;
     m_incidentByProblem.clear();
