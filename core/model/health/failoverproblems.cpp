@@ -34,6 +34,23 @@ bool hasUnmetSharedRequirement(const GuestFate &guest)
     });
 }
 
+QList<RequirementKind> unmetByCluster(const Prediction &prediction)
+{
+    QList<RequirementKind> unmet;
+    if (firstWith(prediction.timeline, &Consequence::turn, Turn::LosesQuorum))
+        unmet << RequirementKind::Quorum;
+    if (firstWith(prediction.timeline, &Consequence::turn, Turn::NotFenced))
+        unmet << RequirementKind::Fencing;
+    const auto lacksManager = [](const GuestFate &guest) {
+        const Requirement *manager
+            = firstWith(guest.requirements, &Requirement::kind, RequirementKind::HaManager);
+        return manager && manager->state == RequirementState::NotMet;
+    };
+    if (std::ranges::any_of(prediction.guests, lacksManager))
+        unmet << RequirementKind::HaManager;
+    return unmet;
+}
+
 // All failures of one node are one problem.
 QString failedPartOf(const Prediction &prediction)
 {
@@ -74,9 +91,11 @@ Problems problemsOfPrediction(const Prediction &prediction, const QList<GuestVie
     }
     const Consequence *cause = causeOf(prediction);
     const Verdict wording{prediction.state, notSurvived(prediction), cause->text, cause->evidence};
-    if (hasSharedCause || !firstWith(problems, &Problem::state, prediction.state))
+    if (hasSharedCause || !firstWith(problems, &Problem::state, prediction.state)) {
         problems.prepend(problemFrom(ProblemKind::NoFailover, failedPartOf(prediction),
                                      VerdictKind::Failover, wording));
+        problems.first().unmet = unmetByCluster(prediction);
+    }
     for (Problem &problem : problems) {
         problem.wording = wording;
         problem.nextStep = Message::tr("See the Failover page for the fix");

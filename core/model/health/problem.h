@@ -4,6 +4,7 @@
 
 #include "core/model/health/finding.h"
 #include "core/model/health/verdict.h"
+#include "core/model/prediction/requirement.h"
 
 #include <QDateTime>
 
@@ -18,7 +19,7 @@ template <>
 inline constexpr auto enumWords<VerdictKind> = std::array{"", "service", "data", "failover"};
 
 enum class ProblemKind : quint8 {
-    // These can have a summary for the banner, which shows the first one.
+    // These can have a summary for the banner, which shows the first of the worst ones.
     RunsTwice,
     QuorumLost,
     FencingFails, // the lost node cannot be fenced, so no guest restarts
@@ -132,6 +133,7 @@ struct Problem {
     std::optional<Since> since = {};
     QString explainedBy = {}; // the id of another problem
     std::optional<Acceptance> acceptance = {};
+    QList<RequirementKind> unmet = {}; // for NoFailover: quorum, fencing or the HA manager
 
     QString code() const; // stable: "pool.degraded"
     QString id() const; // "CODE:SUBJECT", or the code alone
@@ -159,7 +161,7 @@ QString topicOf(const QString &id);
 bool isNodeProblem(ProblemKind kind); // the node is out of the cluster, or may be about to be
 bool isFailoverProblem(ProblemKind kind);
 
-// The problem that the banner shows at once, unless it is accepted.
+// The worst problem that the banner shows at once, unless it is accepted.
 std::optional<Problem> urgentProblem(const Problems &problems);
 
 // The problem that explains this one and is not explained itself; else the problem itself.

@@ -35,12 +35,37 @@ bool isAboutVotes(const Problem &problem)
     return isCheck(problem, {"corosync.thirdvote"_L1, "corosync.qnetd"_L1});
 }
 
+bool isAboutFencing(const Problem &problem)
+{
+    return isCheck(problem,
+                   {"fence.path"_L1, "pacemaker.fencing"_L1, "pacemaker.fencedevice"_L1,
+                    "pacemaker.fencefailed"_L1});
+}
+
+bool isAboutHaServices(const Problem &problem)
+{
+    return isCheck(problem, {"pve.services"_L1});
+}
+
 bool isAboutFailover(const Problem &problem)
 {
-    return isAboutVotes(problem)
-        || isCheck(problem,
-                   {"fence.path"_L1, "pacemaker.fencing"_L1, "pacemaker.fencedevice"_L1,
-                    "pacemaker.fencefailed"_L1, "pve.services"_L1});
+    return isAboutVotes(problem) || isAboutFencing(problem) || isAboutHaServices(problem);
+}
+
+// Whether a check reports the fault that blocks this failover, so that both are one incident.
+bool reportsObstacleOf(const Problem &blocked, const Problem &check)
+{
+    if (isAboutVotes(check))
+        return blocked.unmet.contains(RequirementKind::Quorum);
+    // A stopped guest has no requirements, so only the evidence names its HA manager.
+    if (isAboutHaServices(check))
+        return blocked.unmet.contains(RequirementKind::HaManager)
+            || (!check.evidence.isEmpty() && blocked.evidence == check.evidence);
+    // The subject of a fence path is the node that fences.
+    const bool fencesOtherNode
+        = isCheck(check, {"fence.path"_L1}) && check.subject == blocked.subject;
+    return isAboutFencing(check) && !fencesOtherNode
+        && blocked.unmet.contains(RequirementKind::Fencing);
 }
 
 // A fact that is unknown because `node` does not report it. An empty name stands for any node.
@@ -137,7 +162,7 @@ bool explains(const Problem &cause, const Problem &effect)
     case DataUnknown:
         return effect.kind == FailoverUnknown;
     case NoFailover: // unless it has another cause, which would hide these
-        return cause.explainedBy.isEmpty() && isAboutFailover(effect);
+        return cause.explainedBy.isEmpty() && reportsObstacleOf(cause, effect);
     default:
         return false;
     }
