@@ -3,6 +3,7 @@
 #include "core/model/health/problem.h"
 
 #include "core/model/facts/firstof.h"
+#include "core/model/health/verdicts.h"
 
 #include <algorithm>
 
@@ -134,10 +135,13 @@ bool isFailoverProblem(ProblemKind kind)
 
 std::optional<Problem> urgentProblem(const Problems &problems)
 {
+    const auto precedes = [](const Problem &a, const Problem &b) {
+        return a.state == b.state ? a.kind < b.kind : rank(a.state) > rank(b.state);
+    };
     const Problem *urgent = nullptr;
     for (const Problem &problem : problems) {
         const bool isCandidate = !problem.summary.isEmpty() && !problem.acceptance;
-        if (isCandidate && (!urgent || problem.kind < urgent->kind))
+        if (isCandidate && (!urgent || precedes(problem, *urgent)))
             urgent = &problem;
     }
     return urgent ? std::optional(*urgent) : std::nullopt;
