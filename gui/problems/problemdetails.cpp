@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/problems/problemdetails.h"
 
+#include "core/model/health/verdicts.h"
 #include "gui/base/clustersource.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
@@ -22,6 +23,38 @@ namespace Gui
 namespace
 {
 constexpr qsizetype effectsListed = 5;
+constexpr qsizetype outputsQuoted = 6;
+
+struct ProblemQuotes {
+    QString lines;
+    QString sources;
+};
+
+ProblemQuotes quotesOf(const Core::Problem &problem, const ClusterSource &source)
+{
+    QList<Core::EvidenceRef> distinct;
+    Core::addEvidence(distinct, problem.evidence);
+    QStringList quotes;
+    QStringList sources;
+    int more = 0;
+    for (const Core::EvidenceRef &ref : std::as_const(distinct)) {
+        if (quotes.size() == outputsQuoted) {
+            ++more;
+            continue;
+        }
+        const QString lines = quotedLines(ref, source);
+        if (lines.isEmpty())
+            continue;
+        // Without the age, which would reset the scroll position every second.
+        const QString heading = u"[%1] %2\n"_s.arg(ref.machine.text(), probeName(ref.probe));
+        quotes << (distinct.size() > 1 ? QString(heading + lines) : lines);
+        sources << sourceLine(ref, source);
+    }
+    sources.removeDuplicates();
+    if (more > 0)
+        sources << ProblemDetails::tr("and %n more", nullptr, more);
+    return {quotes.join(u"\n\n"_s), sources.join(u'\n')};
+}
 
 QString effectsText(const Core::Problem &cause, const Core::Problems &all)
 {
@@ -100,11 +133,10 @@ void ProblemDetails::show(const Core::TrackedProblem &tracked, const ClusterSour
     paragraphs.removeAll(QString());
     m_text->setText(paragraphs.join(u"\n\n"_s));
 
-    const Core::EvidenceRef evidence = problem.evidence.value(0);
-    const QString lines = problem.evidence.isEmpty() ? QString() : quotedLines(evidence, source);
+    const auto [lines, sources] = quotesOf(problem, source);
     if (lines != m_evidence->toPlainText())
         m_evidence->setPlainText(lines);
-    m_source->setText(sourceLine(evidence, source));
+    m_source->setText(sources);
     for (QWidget *part : std::initializer_list<QWidget *>{m_evidenceTitle, m_evidence, m_source})
         part->setVisible(!lines.isEmpty());
 

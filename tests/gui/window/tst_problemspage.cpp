@@ -4,6 +4,7 @@
 #include "gui/base/actionnotice.h"
 #include "gui/base/switcher.h"
 #include "gui/problems/acceptdialog.h"
+#include "gui/problems/problemdetails.h"
 #include "gui/problems/problemlist.h"
 #include "gui/problems/problemspage.h"
 #include "gui/window/healthbanner.h"
@@ -14,6 +15,7 @@
 #include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QTest>
@@ -82,6 +84,21 @@ private slots:
         QCOMPARE(desk.source.monitor().view().health.data.state, Core::VerdictState::Bad);
         desk.button(u"acceptProblem"_s).click();
         QTRY_VERIFY(!desk.lists(splitBrainId));
+    }
+
+    void theEvidenceOfBothNodesIsQuoted()
+    {
+        const Theme theme;
+        const SampleCluster::Source source(SampleCluster::provenSplit());
+        Core::Problem problem;
+        for (const QString &node : {u"node1"_s, u"node2"_s, u"node1"_s})
+            problem.evidence << Core::EvidenceRef{Core::NodeName(node), Core::ProbeId(u"drbd"_s)};
+        ProblemDetails details(theme);
+        details.show({problem}, source, {});
+        const QString quoted = details.findChild<QPlainTextEdit *>()->toPlainText();
+        QCOMPARE(quoted.count(u"[node1] "_s), 1);
+        QCOMPARE(quoted.count(u"[node2] "_s), 1);
+        QCOMPARE(quoted.count(u"version: 8.3.13"_s), 2);
     }
 
     void cancellingAcceptsNothing()
