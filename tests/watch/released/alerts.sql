@@ -1,0 +1,9 @@
+-- An alert queue in the format of commit 7b478346. One statement per line.
+CREATE TABLE clusters (name TEXT PRIMARY KEY, since INTEGER);
+CREATE TABLE announcements (cluster TEXT, incident TEXT, store_id TEXT, record TEXT, PRIMARY KEY (cluster, incident));
+CREATE TABLE queue (position INTEGER PRIMARY KEY, target TEXT, alert_id TEXT, alert TEXT);
+PRAGMA user_version=1;
+INSERT INTO clusters VALUES('duo', 1400000000000);
+INSERT INTO announcements VALUES('duo', 'over', 'over', '{"acknowledgement":null,"after":{},"before":{},"cause":null,"causeEvidence":[],"dataLoss":"unknown","dataLossDetail":null,"during":{},"from":"2014-05-13T16:55:00.000Z","id":"over","notes":[],"origin":"observed","outages":[],"planned":false,"severity":"warning","subject":"","timeline":[],"title":{"source":"Quorum server lost"},"type":"quorum-server-lost","until":"2014-05-13T16:56:40.000Z"}');
+INSERT INTO announcements VALUES('duo', 'ongoing', 'ongoing', '{"acknowledgement":null,"after":{},"before":{},"cause":null,"causeEvidence":[],"dataLoss":"unknown","dataLossDetail":null,"during":{},"from":"2014-05-13T17:10:00.000Z","id":"ongoing","notes":[],"origin":"observed","outages":[{"from":"2014-05-13T17:10:00.000Z","fromBasis":"measured","guest":"100","predictedMs":null,"replicaAt":null,"until":"2014-05-13T17:11:15.000Z","untilBasis":"measured"}],"planned":false,"severity":"bad","subject":"node1","timeline":[],"title":{"args":[{"text":"node1"}],"source":"Node %1 lost"},"type":"node-failure","until":null}');
+INSERT INTO queue VALUES(1, 'mail', 'undelivered', '{"at":"2014-05-13T17:11:00.000Z","cluster":"duo","event":"opened","from":"2014-05-13T17:10:00.000Z","id":"undelivered","incident":"ongoing","message":"100: down","previousSeverity":"","severity":"critical","subject":"node1","title":"duo: Node node1 lost","type":"node-failure","until":""}');
