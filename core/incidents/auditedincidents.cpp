@@ -3,6 +3,7 @@
 #include "core/incidents/auditedincidents.h"
 
 #include "core/incidents/incidentactions.h"
+#include "core/incidents/incidentguests.h"
 #include "core/model/facts/firstof.h"
 
 #include <QMap>
@@ -119,7 +120,7 @@ void describeCopies(IncidentRecord &record, const QStringList &owners,
     for (const QString &owner : owners)
         byFate[fateOfCopy(owner, decisions)] << owner;
     const auto names
-        = [&byFate](CopyFate fate) { return QList<Argument>{byFate.value(fate).join(u", "_s)}; };
+        = [&](CopyFate fate) { return QList<Argument>{guestTitles(record, byFate.value(fate))}; };
     record.dataLoss = DataLoss::Unknown;
     if (byFate.contains(CopyFate::Dropped)) {
         record.dataLoss = DataLoss::Some;
@@ -177,7 +178,7 @@ void attributeToAction(IncidentRecord &record, const QList<JournalEntry> &action
         return;
     record.planned = true;
     record.severity = VerdictState::Warning;
-    record.title = Message::tr("Node %1 taken offline", {record.subject});
+    record.title = Message::tr("%1 taken offline", {record.subject});
     record.cause = plannedCause(*action);
     record.drill = drillWordOf(*action);
     record.causeEvidence = {timelineOf(*action).constFirst()};

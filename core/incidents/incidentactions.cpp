@@ -123,7 +123,7 @@ Message actionResult(OutcomeKind outcome, const Message &title)
     return Message::tr("Action interrupted: %1", words);
 }
 
-QStringList commandsRunBy(const JournalEntry &action)
+QStringList previewsOfStartedSteps(const JournalEntry &action)
 {
     QStringList commands;
     for (const JournalLine &line : action.lines) {
@@ -223,7 +223,7 @@ QList<TimelineEntry> timelineOf(const JournalEntry &action)
                                  .text = actionResult(action.outcome->kind, action.title),
                                  .source = action.user,
                                  .machine = action.host,
-                                 .commands = commandsRunBy(action)};
+                                 .commands = previewsOfStartedSteps(action)};
     return entries;
 }
 

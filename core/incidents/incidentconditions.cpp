@@ -142,22 +142,23 @@ bool isBeingMoved(const GuestView &guest)
 void describeStoppedGuest(IncidentCondition &condition, const GuestView &guest,
                           const QString &manager, const ConditionContext &context)
 {
+    const QString name = longGuestName(guest.id, guest.name);
     condition.mayBeSideEffect = true;
     condition.delay = context.isDraining ? guestDrainsWithin : guestRestartsWithin;
     if (isBeingMoved(guest))
         condition.delay = guestMovesWithin;
     condition.cause.text = guest.highlyAvailable
-        ? Message::tr("%1 stopped, and %2 did not restart it", {condition.subject, manager})
-        : Message::tr("%1 is stopped, and is not under HA", {condition.subject});
+        ? Message::tr("%1 stopped, and %2 did not restart it", {name, manager})
+        : Message::tr("%1 is stopped, and is not under HA", {name});
 }
 
 IncidentCondition guestCondition(const Problem &problem, const GuestView &guest,
                                  const ClusterSnapshot &snapshot, const ConditionContext &context)
 {
-    const QString &name = problem.subject;
+    const QString name = longGuestName(guest.id, guest.name);
     const QString &manager = kindOf(snapshot).words().haManager;
     IncidentCondition condition{.type = IncidentType::GuestFailure,
-                                .subject = name,
+                                .subject = problem.subject,
                                 .delay = haRetriesWithin,
                                 .guest = guest.id,
                                 .isHaGuest = guest.highlyAvailable};
@@ -181,7 +182,7 @@ IncidentCondition guestCondition(const Problem &problem, const GuestView &guest,
     for (const EvidenceRef &output : guest.evidence)
         condition.cause.evidence << CauseEvidence{
             Message::tr("State of %1 according to %2", {name, output.machine.text()}), output,
-            name};
+            problem.subject};
     return condition;
 }
 

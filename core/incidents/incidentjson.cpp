@@ -94,6 +94,25 @@ QStringList textsFrom(const QJsonValue &array)
     return texts;
 }
 
+QJsonObject guestNamesJson(const QMap<QString, QString> &names)
+{
+    QJsonObject json;
+    for (auto name = names.cbegin(); name != names.cend(); ++name)
+        json.insert(name.key(), name.value());
+    return json;
+}
+
+QMap<QString, QString> guestNamesFrom(const QJsonObject &json)
+{
+    QMap<QString, QString> names;
+    for (const QString &guest : json.keys()) {
+        const QString name = json.value(guest).toString();
+        if (guest.toInt() > 0 && !name.isEmpty())
+            names.insert(guest, name);
+    }
+    return names;
+}
+
 QJsonObject timelineEntryJson(const TimelineEntry &entry)
 {
     return {{u"at"_s, isoTime(entry.at)},
@@ -194,6 +213,7 @@ QJsonObject incidentToJson(const IncidentRecord &record)
             {u"after"_s, topologyToJson(record.after)},
             {u"problems"_s, QJsonArray::fromStringList(record.problems)},
             {u"guests"_s, QJsonArray::fromStringList(record.guests)},
+            {u"guestNames"_s, guestNamesJson(record.guestNames)},
             {u"nextStep"_s, messageOrNull(record.nextStep)},
             {u"causeIsStated"_s, record.causeIsStated},
             {u"dataLossIsAudited"_s, record.dataLossIsAudited},
@@ -236,7 +256,8 @@ Expected<IncidentRecord> incidentFromJson(const QJsonObject &object)
         .causeIsStated = object["causeIsStated"_L1].toBool(),
         .dataLossIsAudited = object["dataLossIsAudited"_L1].toBool(),
         .endedByAcceptance = object["endedByAcceptance"_L1].toBool(),
-        .drill = object["drill"_L1].toString()};
+        .drill = object["drill"_L1].toString(),
+        .guestNames = guestNamesFrom(object["guestNames"_L1].toObject())};
     if (const QJsonValue acknowledgement = object["acknowledgement"_L1]; acknowledgement.isObject())
         record.acknowledgement = incidentNoteFrom(acknowledgement.toObject());
     if (!validId.match(record.id).hasMatch())

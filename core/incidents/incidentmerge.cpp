@@ -8,6 +8,7 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <functional>
 #include <tuple>
 #include <vector>
 
@@ -19,6 +20,7 @@ using namespace std::chrono_literals;
 using std::chrono::milliseconds;
 
 constexpr milliseconds observersDifferBy = 3s; // polling intervals and clocks
+constexpr milliseconds pollsLagBy = 15s; // behind the log, with the cluster's own status files
 constexpr milliseconds missedTheStart = 60s;
 constexpr const char *excerptSentence = QT_TRANSLATE_NOOP("Core", "Logged on %1 by %2");
 constexpr const char *excerptsCutSentence
@@ -72,15 +74,32 @@ void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
         outage.replicaAt = other.replicaAt;
 }
 
+// The polls can show a restart so late that it no longer overlaps the logged one. An outage that
+// the other record also has is not such a copy, so that a guest that fails twice keeps both.
+bool isShiftedCopy(const IncidentOutage &outage, const IncidentOutage &other,
+                   const QList<IncidentOutage> &others)
+{
+    return outage.guest == other.guest && outage.until.isValid() && other.until.isValid()
+        && timeBetween(outage.until, other.until) <= pollsLagBy
+        && std::ranges::none_of(others, std::bind_front(isSameOutage, outage));
+}
+
 void addOutages(QList<IncidentOutage> &outages, const QList<IncidentOutage> &others)
 {
+    QList<IncidentOutage> unpaired = outages; // each can be the copy of only one other
     for (const IncidentOutage &other : others) {
         IncidentOutage *known = firstOf(
             outages, [&other](const IncidentOutage &one) { return isSameOutage(one, other); });
-        if (known)
+        if (known) {
             completeOutage(*known, other);
-        else
+            continue;
+        }
+        const auto copy = std::ranges::find_if(
+            unpaired, [&](const IncidentOutage &one) { return isShiftedCopy(one, other, others); });
+        if (copy == unpaired.end())
             outages << other;
+        else
+            unpaired.erase(copy);
     }
 }
 
@@ -180,6 +199,9 @@ IncidentRecord completed(IncidentRecord record, const IncidentRecord &other)
         record.drill = other.drill;
     if (record.problems.isEmpty())
         record.problems = other.problems;
+    QMap<QString, QString> names = other.guestNames;
+    names.insert(record.guestNames);
+    record.guestNames = names;
     noteReplicaRestarts(record);
     addTimelineEntries(record.timeline, other.timeline);
     addAnnotations(record, other);
@@ -233,6 +255,7 @@ IncidentRecord withLaterReading(const IncidentRecord &known, IncidentRecord logg
     if (known.until.isValid() && !hasGoneOn && knowsLess)
         return known;
     addAnnotations(logged, known);
+    logged.guestNames.insert(known.guestNames); // a guest may have been deleted since
     keepReplicaTimes(logged, known);
     if (!excerpts.isEmpty())
         addTimelineEntries(logged.timeline, excerpts);

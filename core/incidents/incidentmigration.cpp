@@ -5,6 +5,7 @@
 #include "core/base/messagecatalog.h"
 #include "core/base/messagejson.h"
 #include "core/base/username.h"
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/model/facts/firstof.h"
 #include "core/monitor/pastnotes.h"
@@ -74,7 +75,9 @@ IncidentRecord migratedIncident(const QJsonObject &json)
     classify(record, messageFrom(json["what"_L1].toObject()));
     for (const QJsonValue outage : json["outages"_L1].toArray()) {
         const VmName name(outage["name"_L1].toString());
-        record.outages << IncidentOutage{.guest = shortGuestName(outage["guest"_L1].toInt(), name),
+        const int id = outage["guest"_L1].toInt();
+        noteGuestName(record, id, name);
+        record.outages << IncidentOutage{.guest = shortGuestName(id, name),
                                          .from = timeFromMs(outage["from"_L1]),
                                          .until = timeFromMs(outage["until"_L1])};
     }

@@ -5,6 +5,8 @@
 #include "core/incidents/incidenttopology.h"
 #include "core/model/health/verdict.h"
 
+#include <QMap>
+
 #include <chrono>
 #include <optional>
 
@@ -44,12 +46,12 @@ struct TimelineEntry {
     QString source = {}; // the program, log or user that reported it
     QString machine = {}; // where it was reported
     QString quote = {}; // the log line or output, as untrusted text
-    QStringList commands = {}; // run by a user's action
+    QStringList commands = {}; // of a user's action, as its plan showed them
     friend bool operator==(const TimelineEntry &, const TimelineEntry &) = default;
 };
 
 struct IncidentOutage {
-    QString guest; // the name that users know
+    QString guest; // by shortGuestName(); guestTitle() is for display
     QDateTime from;
     QDateTime until = {}; // invalid: ongoing or, once the incident has ended, unknown
     TimeBasis fromBasis = TimeBasis::Measured;
@@ -96,6 +98,7 @@ struct IncidentRecord {
     bool dataLossIsAudited = false; // it follows from the repair in the audit log
     bool endedByAcceptance = false; // its problem is still there
     QString drill = {}; // the verb of the drill that caused it, as in the audit log
+    QMap<QString, QString> guestNames = {}; // by ID: "100" to "web"; empty in older records
     friend bool operator==(const IncidentRecord &, const IncidentRecord &) = default;
 };
 } // namespace Core

@@ -3,6 +3,7 @@
 #include "core/incidents/incidentsummary.h"
 
 #include "core/base/messagecatalog.h"
+#include "core/incidents/incidentguests.h"
 
 #include <algorithm>
 
@@ -20,16 +21,15 @@ MessageList longestDowntimes(const IncidentRecord &record)
     };
     QList<IncidentOutage> outages = record.outages;
     const qsizetype omitted = outages.size() - mostOutagesInSummary;
-    if (omitted > 0) {
+    if (omitted > 0)
         std::ranges::stable_sort(outages, std::greater(), duration);
-        outages.resize(mostOutagesInSummary);
-    }
+    outages = openOutagesFirst(outages).mid(0, mostOutagesInSummary);
     MessageList downtimes;
     for (const IncidentOutage &outage : std::as_const(outages))
         downtimes << message(outage.until.isValid()
                                  ? QT_TRANSLATE_NOOP("Core", "%1 for %2")
                                  : QT_TRANSLATE_NOOP("Core", "%1 for more than %2"),
-                             {outage.guest, duration(outage)});
+                             {guestTitle(record, outage.guest), duration(outage)});
     if (omitted <= 0)
         return downtimes;
     return {message(QT_TRANSLATE_N_NOOP("Core", "%1 and %n more"), {downtimes}, int(omitted))};
@@ -87,6 +87,9 @@ Message summaryOf(const IncidentRecord &record)
     if (downtime.isEmpty() && hasUnknownEnd(record))
         return Message::tr("Resolved (began %1, end unknown): %2",
                            {record.from, MessageList{record.title}});
+    if (hasUnknownEnd(record))
+        return Message::tr("Resolved (began %1, end unknown): %2. Downtime: %3",
+                           {record.from, MessageList{record.title}, downtime});
     // Blocked I/O, for example, interrupts guests that keep their process.
     if (downtime.isEmpty() && (record.type == IncidentType::Problem || !record.guests.isEmpty()))
         return Message::tr("Resolved (%1 to %2): %3", words.first(3));
@@ -128,6 +131,14 @@ bool hasUnknownEnd(const IncidentRecord &record)
 TimelineEntry monitoringStopped(const QDateTime &at)
 {
     return {.at = at, .text = Message::tr("Monitoring stopped")};
+}
+
+bool wasMonitoringInterrupted(const IncidentRecord &record)
+{
+    static const QString stopped = codeOf(monitoringStopped({}).text);
+    return std::ranges::any_of(record.timeline, [](const TimelineEntry &entry) {
+        return isUnobservedEnd(entry) || codeOf(entry.text) == stopped;
+    });
 }
 
 Event summaryEventOf(const IncidentRecord &record)

@@ -20,6 +20,7 @@ TimelineEntry unloggedEnd(const QDateTime &lastLine);
 // Whether `until` is only the last sign of the incident, so that its duration is unknown.
 bool hasUnknownEnd(const IncidentRecord &record);
 TimelineEntry monitoringStopped(const QDateTime &at);
+bool wasMonitoringInterrupted(const IncidentRecord &record);
 // The summary as an entry of the event log.
 Event summaryEventOf(const IncidentRecord &record);
 bool isSummaryEvent(const Event &event);

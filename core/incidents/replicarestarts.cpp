@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/replicarestarts.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/replicationstatus.h"
 
@@ -38,7 +39,7 @@ void noteReplicaRestarts(IncidentRecord &record)
     const std::chrono::milliseconds age = dataAgeOf(oldest).value_or(std::chrono::seconds(0));
     record.dataLoss = DataLoss::Some;
     record.dataLossDetail = count == 1
-        ? Message::tr("%1 restarted on data %2 old", {oldest.guest, age})
+        ? Message::tr("%1 restarted on data %2 old", {guestTitle(record, oldest.guest), age})
         : Message::tr("%1 guests restarted on data up to %2 old", {qint64(count), age});
 }
 

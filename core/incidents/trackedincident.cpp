@@ -6,6 +6,7 @@
 #include "core/incidents/evidencequote.h"
 #include "core/incidents/guestrecovery.h"
 #include "core/incidents/incidentactions.h"
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentrecovery.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/model/facts/firstof.h"
@@ -28,10 +29,14 @@ using namespace Qt::StringLiterals;
 constexpr qint64 causeSettlesWithin = 30; // the BMC is polled less often than the nodes
 constexpr qint64 fenceTakesEffectWithin = 60;
 
-Message titleOf(const IncidentCondition &condition)
+Message titleOf(const IncidentCondition &condition, const ClusterView &view)
 {
-    return condition.title.isEmpty() ? incidentTitle(condition.type, condition.subject)
-                                     : condition.title;
+    if (!condition.title.isEmpty())
+        return condition.title;
+    const GuestView *guest = guestOf(view, condition.guest);
+    const bool isAboutGuest = guest && shortGuestName(guest->id, guest->name) == condition.subject;
+    return incidentTitle(condition.type,
+                         isAboutGuest ? longGuestName(guest->id, guest->name) : condition.subject);
 }
 
 QString newIncidentId(const QDateTime &from)
@@ -51,7 +56,7 @@ TrackedIncident::TrackedIncident(const IncidentCondition &condition, const QDate
                .severity = condition.severity,
                .planned = condition.planned,
                .from = from,
-               .title = titleOf(condition),
+               .title = titleOf(condition, moment.view),
                .before = std::move(before),
                .during = incidentTopologyOf(moment.view, moment.now)},
       m_openedAt(moment.now), m_predictions(std::move(predictions))
@@ -69,7 +74,7 @@ TrackedIncident::TrackedIncident(const IncidentCondition &condition, const QDate
     if (m_record.planned)
         m_record.severity = VerdictState::Warning;
     if (m_record.planned && m_record.type == IncidentType::NodeFailure)
-        m_record.title = Message::tr("Node %1 taken offline", {m_record.subject});
+        m_record.title = Message::tr("%1 taken offline", {m_record.subject});
     observe(condition, moment);
 }
 
@@ -159,7 +164,7 @@ void TrackedIncident::escalate(const IncidentCondition &condition, const Tracked
         m_record.subject = condition.subject;
     m_record.planned = false;
     m_record.severity = std::max(m_record.severity, condition.severity);
-    m_record.title = titleOf(condition);
+    m_record.title = titleOf(condition, moment.view);
     m_record.during = incidentTopologyOf(moment.view, moment.now);
     setCause(condition, moment);
 }
@@ -184,8 +189,11 @@ void TrackedIncident::noteProblem(const IncidentCondition &condition, const Trac
     if (condition.type == m_record.type && !condition.nextStep.isEmpty() && !isOfflineOnPurpose)
         m_record.nextStep = condition.nextStep;
     for (const QString &guest : condition.guests) {
-        if (!m_record.guests.contains(guest))
-            m_record.guests << guest;
+        if (m_record.guests.contains(guest))
+            continue;
+        m_record.guests << guest;
+        if (const GuestView *affected = guestWithName(moment.view, guest))
+            noteGuestName(m_record, affected->id, affected->name);
     }
     if (!m_record.problems.contains(condition.problem))
         m_record.problems << condition.problem;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/trackedincident.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/predictedoutage.h"
 #include "core/model/facts/firstof.h"
 
@@ -38,6 +39,7 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
     };
     if (m_down.contains(added.guest) || firstOf(m_record.outages, isKnown))
         return;
+    noteGuestName(m_record, outage.guest, outage.name);
     if (outage.from.secsTo(moment.now) > failureIsNoticedWithin)
         added.fromBasis = TimeBasis::Inferred; // only the connection may have failed back then
     const Prediction *prediction = familyOf(m_record.type) == IncidentFamily::Membership
@@ -49,7 +51,8 @@ void TrackedIncident::addOutage(const GuestOutage &outage, const TrackedMoment &
         added.predicted = predictedOutage(*prediction, outage.guest);
     if (fate && fate->fate == Fate::RestartsOnOldData) {
         m_record.dataLoss = DataLoss::Some;
-        m_record.dataLossDetail = Message::tr("%1: %2", {added.guest, MessageList{fate->why}});
+        m_record.dataLossDetail
+            = Message::tr("%1: %2", {guestTitle(m_record, added.guest), MessageList{fate->why}});
     }
     if (!fate || (fate->fate != Fate::Restarts && fate->fate != Fate::Unprotected))
         m_restartsWithCurrentData = false;
@@ -72,6 +75,8 @@ void TrackedIncident::closeOutages(const TrackedMoment &moment)
     m_replicas.observe(moment.view);
     for (const QString &name : QSet(m_down)) {
         const GuestView *guest = guestWithName(moment.view, name);
+        if (guest) // its name may have been unknown while its node was down
+            noteGuestName(m_record, guest->id, guest->name);
         const bool runs = guest && !guest->hosts.isEmpty() && guest->state != GuestState::IoError;
         const bool isDeleted = !guest && ha && ha->managerAnswers;
         const bool isDisabled = guest && guest->highlyAvailable && !shouldRun(*guest)
@@ -123,6 +128,7 @@ void TrackedIncident::inferOutages(const ClusterView &view)
             continue;
         m_record.outages << IncidentOutage{
             .guest = name, .from = m_record.from, .fromBasis = TimeBasis::Inferred};
+        noteGuestName(m_record, guest.id, guest.name);
         m_down << name;
         m_replicas.wentDown(guest.id, owner);
         m_restartsWithCurrentData = false;

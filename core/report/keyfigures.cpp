@@ -1,6 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/keyfigures.h"
+
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentsummary.h"
 
 #include <algorithm>
@@ -92,7 +94,8 @@ Message longestOutageOf(const IncidentRecord &incident, const QDateTime &now)
 {
     if (const IncidentOutage *outage = longestOutage(incident, now)) {
         return Message::tr("%1: %2",
-                           {outage->guest, MessageList{outageDuration(*outage, incident, now)}});
+                           {guestTitle(incident, outage->guest),
+                            MessageList{outageDuration(*outage, incident, now)}});
     }
     return incident.type == IncidentType::ClusterUnreachable ? Message::tr("Unknown")
                                                              : Message::tr("No outage recorded");

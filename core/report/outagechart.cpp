@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/outagechart.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/report/keyfigures.h"
 
@@ -15,7 +16,7 @@ Chart outageChart(const IncidentRecord &incident, const QDateTime &now)
     std::ranges::stable_sort(outages, std::greater(), [&](const IncidentOutage &outage) {
         return outageLength(outage, incident, now);
     });
-    outages = outages.mid(0, mostChartedOutages);
+    outages = openOutagesFirst(outages).mid(0, mostChartedOutages);
     std::ranges::stable_sort(outages, {}, &IncidentOutage::from);
     const bool isOngoing = !incident.until.isValid();
     const bool isEndKnown = isOngoing || !hasUnknownEnd(incident);
@@ -41,7 +42,7 @@ Chart outageChart(const IncidentRecord &incident, const QDateTime &now)
     const double length = double(std::max<qint64>(1, start.msecsTo(end)));
     Chart chart{.start = caption(start), .end = caption(end)};
     for (const IncidentOutage &outage : std::as_const(outages))
-        chart.bars << Chart::Bar{.label = outage.guest,
+        chart.bars << Chart::Bar{.label = guestTitle(incident, outage.guest),
                                  .from = double(start.msecsTo(outage.from)) / length,
                                  .until = double(start.msecsTo(endOf(outage))) / length,
                                  .value = rendered(outageDuration(outage, incident, now)),

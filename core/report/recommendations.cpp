@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/recommendations.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/report/keyfigures.h"
 
 #include <algorithm>
@@ -87,7 +88,7 @@ MessageList recommendationsFor(const IncidentRecord &incident)
     if (!late.isEmpty())
         advice << Message::tr("Recovery took longer than predicted for %1. Find the slow step in "
                               "the timeline, then run a drill.",
-                              {late.join(QStringLiteral(", "))});
+                              {guestTitles(incident, late)});
     if (incident.origin == IncidentOrigin::Logs && !incident.planned)
         advice << Message::tr("This incident was only found afterwards. Run binomectl watch on a "
                               "machine outside the cluster to be alerted at once.");

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/report/reportcontent.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/replicarestarts.h"
 #include "core/report/keyfigures.h"
@@ -28,17 +29,18 @@ QString reportTime(const QDateTime &utc, TimeBasis basis)
     return reportTime(utc) + u"\n("_s + rendered(basisName(basis)) + u')';
 }
 
-Message originSentence(IncidentOrigin origin)
+Message originSentence(const IncidentRecord &incident)
 {
-    switch (origin) {
-    case IncidentOrigin::Logs:
+    if (incident.origin == IncidentOrigin::Logs)
         return Message::tr("The incident was reconstructed afterwards from the logs.");
-    case IncidentOrigin::Watcher:
-        return Message::tr("A watcher observed the incident as it happened.");
-    case IncidentOrigin::Observed:
-        break;
-    }
-    return Message::tr("Binôme observed the incident as it happened.");
+    if (!incident.before.at.isValid())
+        return Message::tr("Monitoring may have started after the incident began, because the "
+                           "earlier state was not recorded.");
+    if (wasMonitoringInterrupted(incident))
+        return Message::tr("Monitoring was interrupted during the incident.");
+    return incident.origin == IncidentOrigin::Watcher
+        ? Message::tr("A watcher observed the incident as it happened.")
+        : Message::tr("Binôme observed the incident as it happened.");
 }
 
 Message dataLossSentence(DataLoss loss)
@@ -122,7 +124,8 @@ private:
                            int(guests.size()));
         }
         if (!m_incident.guests.isEmpty())
-            return Message::tr("It affected these guests: %1.", {m_incident.guests.join(u", "_s)});
+            return Message::tr("It affected these guests: %1.",
+                               {guestTitles(m_incident, m_incident.guests)});
         return m_incident.type == IncidentType::ClusterUnreachable
             ? Message::tr("The state of the guests was unknown during that time.")
             : Message::tr("No guest outage was recorded.");
@@ -138,7 +141,7 @@ private:
         if (m_incident.planned)
             sentences << rendered(Message::tr("This was planned work."));
         sentences << rendered(outageSentence()) << rendered(dataLossSentence(m_incident.dataLoss))
-                  << rendered(originSentence(m_incident.origin));
+                  << rendered(originSentence(m_incident));
         m_blocks << Paragraph{sentences.join(u' ')};
         m_blocks << Table{.columns = {{rendered(Message::tr("Status")), 2},
                                       {rendered(Message::tr("Likely cause")), 4},
@@ -156,9 +159,15 @@ private:
             return;
         addSection(Message::tr("Outages"));
         m_blocks << outageChart(m_incident, m_now);
-        if (m_incident.outages.size() > mostChartedOutages)
-            addText(Message::tr("The chart shows the %1 longest of %2 outages.",
-                                {qint64(mostChartedOutages), qint64(m_incident.outages.size())}));
+        if (m_incident.outages.size() <= mostChartedOutages)
+            return;
+        const QList<Argument> counts{qint64(mostChartedOutages), qint64(m_incident.outages.size())};
+        if (openOutagesFirst(m_incident.outages).constFirst().until.isValid())
+            addText(Message::tr("The chart shows the %1 longest of %2 outages.", counts));
+        else
+            addText(Message::tr(
+                "The chart shows %1 of %2 outages: those without an end, then the longest.",
+                counts));
     }
 
     void addImpact()
@@ -168,10 +177,10 @@ private:
                                 {rendered(Message::tr("Down since"))},
                                 {rendered(Message::tr("Running again"))},
                                 {rendered(Message::tr("Outage"))}}};
-        for (const IncidentOutage &outage : m_incident.outages) {
+        for (const IncidentOutage &outage : openOutagesFirst(m_incident.outages)) {
             const bool ended = outage.until.isValid();
             table.rows << QList<Cell>{
-                {outage.guest},
+                {guestTitle(m_incident, outage.guest)},
                 {reportTime(outage.from, outage.fromBasis)},
                 {ended ? reportTime(outage.until, outage.untilBasis) : u"—"_s},
                 {rendered(outageDuration(outage, m_incident, m_now))}};
@@ -190,7 +199,7 @@ private:
                                 {rendered(Message::tr("Data age"))}}};
         for (const IncidentOutage &outage : m_incident.outages) {
             if (const auto age = dataAgeOf(outage))
-                table.rows << QList<Cell>{{outage.guest},
+                table.rows << QList<Cell>{{guestTitle(m_incident, outage.guest)},
                                           {reportTime(outage.replicaAt)},
                                           {rendered(exactDuration(*age))}};
         }
@@ -258,7 +267,7 @@ private:
         for (const IncidentOutage &outage : m_incident.outages) {
             if (!outage.predicted)
                 continue;
-            table.rows << QList<Cell>{{outage.guest},
+            table.rows << QList<Cell>{{guestTitle(m_incident, outage.guest)},
                                       {rendered(exactDuration(*outage.predicted))},
                                       {rendered(outageDuration(outage, m_incident, m_now))},
                                       differenceCell(outage)};
@@ -292,7 +301,7 @@ private:
 
     void addCommands()
     {
-        addSubsection(Message::tr("Commands run"));
+        addSubsection(Message::tr("Commands of the actions"));
         const qsizetype before = m_blocks.size();
         for (const TimelineEntry &entry : m_incident.timeline) {
             if (entry.commands.isEmpty())
@@ -302,7 +311,10 @@ private:
             m_blocks << Code{entry.commands.join(u'\n')};
         }
         if (m_blocks.size() == before)
-            addText(Message::tr("No commands were recorded."));
+            return addText(Message::tr("No commands were recorded."));
+        addText(Message::tr("These are the planned commands of the steps that were started, and "
+                            "may contain placeholders. The audit log has the commands that ran, "
+                            "with their output."));
     }
 
     void addNotes()

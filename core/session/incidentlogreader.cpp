@@ -195,8 +195,10 @@ void IncidentLogReader::reconstruct(void (IncidentLogReader::*then)(const QList<
         for (const LogEvents &source : sources)
             events += source;
         QList<IncidentRecord> records = incidentsFromLogs(events, context);
-        for (IncidentRecord &record : records)
+        for (IncidentRecord &record : records) {
             completeFromAuditLog(record, actions);
+            addGuestNames(record, context); // for the outages of a repair
+        }
         return records;
     };
     whenDone(QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), work), this,

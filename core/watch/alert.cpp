@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/watch/alert.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentjson.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/model/facts/firstof.h"
@@ -59,12 +60,12 @@ std::chrono::milliseconds wholeSeconds(const QDateTime &from, const QDateTime &u
     return std::chrono::seconds(std::max<qint64>(1, (from.msecsTo(until) + 500) / 1000));
 }
 
-Message outageLine(const IncidentOutage &outage)
+Message outageLine(const IncidentOutage &outage, const IncidentRecord &record)
 {
+    const QString guest = guestTitle(record, outage.guest);
     if (!outage.until.isValid())
-        return Message::tr("%1: down since %2", {outage.guest, localTimeText(outage.from)});
-    return Message::tr("%1: was down for %2",
-                       {outage.guest, wholeSeconds(outage.from, outage.until)});
+        return Message::tr("%1: down since %2", {guest, localTimeText(outage.from)});
+    return Message::tr("%1: was down for %2", {guest, wholeSeconds(outage.from, outage.until)});
 }
 
 Message alertTitle(AlertEvent event, const QString &cluster, const IncidentRecord &record)
@@ -108,7 +109,7 @@ MessageList alertLines(const IncidentRecord &record)
     if (!record.nextStep.isEmpty() && !record.until.isValid())
         lines << Message::tr("Next step: %1", {MessageList{record.nextStep}});
     if (const QStringList guests = otherGuestsOf(record); !guests.isEmpty())
-        lines << Message::tr("Affected guests: %1", {guests.join(u", "_s)});
+        lines << Message::tr("Affected guests: %1", {guestTitles(record, guests)});
     lines << Message::tr("Start time: %1", {localTimeText(record.from)});
     if (record.until.isValid() && !hasUnknownEnd(record))
         lines << Message::tr(
@@ -116,8 +117,8 @@ MessageList alertLines(const IncidentRecord &record)
             {localTimeText(record.until), wholeSeconds(record.from, record.until)});
     if (record.dataLoss == DataLoss::Some)
         lines << Message::tr("Data loss: %1", {MessageList{record.dataLossDetail}});
-    for (const IncidentOutage &outage : record.outages.mid(0, mostGuestLines))
-        lines << outageLine(outage);
+    for (const IncidentOutage &outage : openOutagesFirst(record.outages).mid(0, mostGuestLines))
+        lines << outageLine(outage, record);
     if (const qsizetype more = record.outages.size() - mostGuestLines; more > 0)
         lines << Message::tr("Other outages: %1", {qint64(more)});
     lines << Message::tr("Incident: %1", {record.id});

@@ -3,6 +3,7 @@
 #include "gui/app/incidentalerts.h"
 
 #include "core/base/shortlist.h"
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentstore.h"
 #include "core/report/keyfigures.h"
 #include "gui/settings/mutedincidents.h"
@@ -56,7 +57,7 @@ void IncidentAlerts::announce(const QString &cluster, const Core::IncidentRecord
     QStringList down;
     for (const Core::IncidentOutage &outage : incident.outages) {
         if (!outage.until.isValid())
-            down << outage.guest;
+            down << Core::guestTitle(incident, outage.guest);
     }
     if (change == Change::Ended && !incident.outages.isEmpty())
         lines << tr("Longest outage: %1")

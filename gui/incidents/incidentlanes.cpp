@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/incidents/incidentlanes.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/replicarestarts.h"
 #include "core/report/keyfigures.h"
 #include "gui/base/tabular.h"
@@ -91,7 +92,7 @@ void IncidentLanes::addGuests(const Core::IncidentRecord &incident, const QDateT
     for (const Core::IncidentOutage &outage : std::as_const(outages))
         byGuest[outage.guest] << outage;
     for (const QList<Core::IncidentOutage> &ofGuest : std::as_const(byGuest)) {
-        Bar bar{ofGuest.first().guest, {{m_from, Tone::Ok}}};
+        Bar bar{Core::guestTitle(incident, ofGuest.first().guest), {{m_from, Tone::Ok}}};
         for (const Core::IncidentOutage &outage : ofGuest) {
             bar.spans << Core::Span{outage.from, Tone::Bad};
             if (outage.until.isValid())

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/incidents/incidentwords.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/report/keyfigures.h"
 #include "gui/base/words.h"
@@ -54,7 +55,7 @@ QString IncidentWords::searchText(const Core::IncidentRecord &incident, const QD
                       caption(incident, now),
                       incident.from.toLocalTime().date().toString(Qt::ISODate)};
     for (const Core::IncidentOutage &outage : incident.outages)
-        parts << outage.guest;
+        parts << Core::guestTitle(incident, outage.guest);
     for (const Core::TimelineEntry &entry : Core::chronologyOf(incident))
         parts << rendered(entry.text) << entry.source << entry.quote << entry.commands;
     for (const Core::IncidentNote &note : incident.notes)

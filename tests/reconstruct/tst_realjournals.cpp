@@ -106,6 +106,18 @@ private slots:
         QVERIFY(lossesWithReplicasFrom(earlier.addYears(1)).isEmpty());
     }
 
+    void guestsGetTheirCurrentNames()
+    {
+        LoggedCluster cluster = capturedCluster(u"pve"_s);
+        cluster.context.guests[u"100"_s].name = VmName(u"web"_s);
+        const QList<IncidentRecord> records = cluster.incidents();
+        QVERIFY(incidentsText(records).contains(u"100 web failed: 100 web stopped unexpectedly"));
+        for (const IncidentRecord &record : records) {
+            if (firstWith(record.outages, &IncidentOutage::guest, u"100"_s))
+                QCOMPARE(record.guestNames.value(u"100"_s), u"web"_s);
+        }
+    }
+
     // Both nodes are updated in turn, and HA stops container 200 to move it away and back.
     void aRelocatedContainerHasNotFailed()
     {

@@ -4,6 +4,7 @@
 
 #include "core/base/messagejson.h"
 #include "core/ctl/output/texttable.h"
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/incidentjson.h"
 #include "core/incidents/incidentsummary.h"
 #include "core/incidents/replicarestarts.h"
@@ -78,9 +79,10 @@ QString incidentOutagesText(const IncidentRecord &record)
                              rendered(Message::tr("Predicted"))}};
     const QString noEnd
         = rendered(record.until.isValid() ? Message::tr("unknown") : Message::tr("ongoing"));
-    for (const IncidentOutage &outage : record.outages) {
+    for (const IncidentOutage &outage : openOutagesFirst(record.outages)) {
         const bool ended = outage.until.isValid();
-        rows << QStringList{outage.guest, incidentTime(outage.from, outage.fromBasis),
+        rows << QStringList{guestTitle(record, outage.guest),
+                            incidentTime(outage.from, outage.fromBasis),
                             ended ? incidentTime(outage.until, outage.untilBasis) : noEnd,
                             ended ? incidentDuration(outage.from, outage.until) : u"-"_s,
                             outage.predicted ? durationText(*outage.predicted) : u"-"_s};
@@ -147,7 +149,8 @@ QString dataAgesText(const IncidentRecord &record)
                              rendered(Message::tr("Data age"))}};
     for (const IncidentOutage &outage : record.outages) {
         if (const auto age = dataAgeOf(outage))
-            rows << QStringList{outage.guest, incidentTime(outage.replicaAt), durationText(*age)};
+            rows << QStringList{guestTitle(record, outage.guest), incidentTime(outage.replicaAt),
+                                durationText(*age)};
     }
     return rows.size() > 1 ? textTable(rows, u"  "_s) : QString();
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/logs/logcontext.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/guests.h"
 #include "core/model/health/replicationjob.h"
@@ -20,8 +21,10 @@ void addGuestsTo(LogContext &context, const ClusterSnapshot &snapshot)
     for (const GuestView &guest : guestsOf(snapshot)) {
         const QString name = shortGuestName(guest.id, guest.name);
         const bool isDown = guest.hosts.isEmpty() && !answers(machineOf(snapshot, guest.home));
-        context.guests.insert(
-            name, {.shouldRun = shouldRun(guest), .downOn = isDown ? guest.home : NodeName()});
+        context.guests.insert(name,
+                              {.shouldRun = shouldRun(guest),
+                               .downOn = isDown ? guest.home : NodeName(),
+                               .name = name == QString::number(guest.id) ? guest.name : VmName()});
     }
     for (const GuestCopy &job : replicationJobsOf(snapshot)) {
         const auto guest = context.guests.find(QString::number(job.guest));
@@ -61,6 +64,18 @@ void addReplicationTo(LogContext &context, const ClusterSnapshot &snapshot)
 NodeName LogContext::peerOf(const NodeName &node) const
 {
     return nodes.value(0) == node ? nodes.value(1) : nodes.value(0);
+}
+
+QString LogContext::titleOfGuest(const QString &guest) const
+{
+    const VmName name = guests.value(guest).name;
+    return name.isEmpty() ? guest : longGuestName(guest.toInt(), name);
+}
+
+void addGuestNames(IncidentRecord &record, const LogContext &context)
+{
+    for (const IncidentOutage &outage : std::as_const(record.outages))
+        noteGuestName(record, outage.guest.toInt(), context.guests.value(outage.guest).name);
 }
 
 LogContext logContextOf(const ClusterSnapshot &snapshot, const QDateTime &now)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/incidents/incidentrecord.h"
 #include "core/model/facts/clustersnapshot.h"
 
 #include <QSet>
@@ -16,6 +17,7 @@ struct LogContext {
         QMap<NodeName, QDateTime> replicas = {}; // known only while a node is offline
         bool isReplicated = false; // by a ZFS job
         bool isReplicationFailing = false;
+        VmName name = {}; // only if its key is an ID
     };
 
     QDateTime now;
@@ -36,8 +38,11 @@ struct LogContext {
 
     NodeName peerOf(const NodeName &node) const;
     bool isGuest(const QString &name) const { return guests.contains(name) || name.toInt() > 0; }
+    QString titleOfGuest(const QString &guest) const; // "100 web"
     bool wasRead(const NodeName &node) const { return clocksAhead.contains(node); }
 };
 
 LogContext logContextOf(const ClusterSnapshot &snapshot, const QDateTime &now);
+// The logs have only IDs, so the guests with an outage get their current names.
+void addGuestNames(IncidentRecord &record, const LogContext &context);
 } // namespace Core

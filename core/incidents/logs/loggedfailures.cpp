@@ -87,9 +87,10 @@ bool isOutOfMemoryKill(const LogEvent &failure)
     return failure.text.contains(u"oom-kill:");
 }
 
-Message causeOfFailure(const LogEvent &failure)
+Message causeOfFailure(const LogEvent &failure, const LogContext &context)
 {
-    const QList<Argument> words{failure.subject, failure.machine.text(), failure.detail};
+    const QList<Argument> words{context.titleOfGuest(failure.subject), failure.machine.text(),
+                                failure.detail};
     if (isOutOfMemoryKill(failure))
         return Message::tr("The out-of-memory killer of %2 stopped %1.", words.first(2));
     if (failure.detail.isEmpty()) {
@@ -131,8 +132,8 @@ IncidentRecord incidentOfSeries(const FailureSeries &series, const LogEvents &lo
     record.subject = first.subject;
     record.severity = series.outages.isEmpty() ? VerdictState::Warning : VerdictState::Bad;
     record.until = series.failures.last().at;
-    record.title = Message::tr("%1 failed", {first.subject});
-    record.cause = causeOfFailure(first);
+    record.title = Message::tr("%1 failed", {context.titleOfGuest(first.subject)});
+    record.cause = causeOfFailure(first, context);
     record.causeIsStated = !first.detail.isEmpty() || isOutOfMemoryKill(first);
     record.causeEvidence = {timelineEntryOf(first, context)};
     LogEvents events = series.failures;
@@ -149,6 +150,7 @@ IncidentRecord incidentOfSeries(const FailureSeries &series, const LogEvents &lo
         if (logged->restart)
             events << *logged->restart;
     }
+    addGuestNames(record, context);
     std::ranges::stable_sort(events, std::less(), &LogEvent::at);
     record.timeline = timelineOf(events, context);
     return record;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/logs/nodeincident.h"
 
+#include "core/incidents/incidentguests.h"
 #include "core/incidents/logs/logtimeline.h"
 #include "core/incidents/logs/separationcauses.h"
 #include "core/incidents/replicarestarts.h"
@@ -44,7 +45,7 @@ void noteUndatedReplicaRestarts(IncidentRecord &record, const QList<LoggedOutage
     record.dataLoss = DataLoss::Some;
     record.dataLossDetail
         = Message::tr("Restarted on a replica, without the writes since the last replication: %1",
-                      {guests.join(QStringLiteral(", "))});
+                      {guestTitles(record, guests)});
 }
 
 class NodeIncident
@@ -205,6 +206,7 @@ IncidentRecord nodeIncidentOf(const Separation &separation, const QList<LoggedOu
         if (logged.failure)
             record.from = std::min(record.from, logged.outage.from);
     }
+    addGuestNames(record, context);
     noteUndatedReplicaRestarts(record, outages, context);
     noteReplicaRestarts(record);
     const NodeIncident incident(separation, context);

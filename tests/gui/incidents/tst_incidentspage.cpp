@@ -120,6 +120,17 @@ class TstIncidentsPage : public QObject
 {
     Q_OBJECT
 private slots:
+    void guestsHaveTheirNames()
+    {
+        Desk desk;
+        Core::IncidentRecord incident = briefOf(IncidentType::NodeFailure);
+        incident.outages = {{u"100"_s, incident.from, incident.from.addSecs(74)}};
+        incident.guestNames = {{u"100"_s, u"web"_s}};
+        desk.store.merge({incident});
+        QVERIFY(desk.shownText().contains(u"100 web: 74 s"));
+        QCOMPARE(desk.part<IncidentLanes>().bars().constLast().title, u"100 web"_s);
+    }
+
     void theLatestIncidentIsShownWithItsFigures()
     {
         Desk desk;

@@ -152,6 +152,53 @@ private slots:
         }
     }
 
+    void guestsHaveTheirNames()
+    {
+        IncidentRecord incident = IncidentSample::nodeFailure(night);
+        incident.outages = {{.guest = u"100"_s,
+                             .from = night,
+                             .until = night.addSecs(74),
+                             .predicted = 44s,
+                             .replicaAt = night.addSecs(-60)}};
+        incident.guestNames = {{u"100"_s, u"web"_s}};
+        const QString report = markdownOf(incident);
+        QCOMPARE(report.count(u"| 100 web |"_s), 4); // the chart and three tables
+        QVERIFY(report.contains(u"100 web: 74 s") && report.contains(u"predicted for 100 web"));
+    }
+
+    void aGuestThatIsStillDownIsChartedAndListedFirst()
+    {
+        IncidentRecord incident = IncidentSample::nodeFailure(night);
+        incident.until = {};
+        for (int i = 0; i < 10; ++i)
+            incident.outages << IncidentOutage{u"guest %1"_s.arg(i), night, night.addSecs(60)};
+        incident.outages << IncidentOutage{u"down"_s, morning.addSecs(-5)};
+        const QString report = markdownOf(incident);
+        QCOMPARE(report.count(u"| down |"_s), 2);
+        QVERIFY(report.lastIndexOf(u"| down |"_s) < report.lastIndexOf(u"| 103 testing |"_s));
+        QVERIFY(report.contains(u"8 of 13 outages"));
+    }
+
+    void onlyAnIncidentThatWasSeenWholeIsCalledObserved()
+    {
+        for (const IncidentOrigin origin : {IncidentOrigin::Observed, IncidentOrigin::Watcher}) {
+            IncidentRecord incident = IncidentSample::nodeFailure(night);
+            incident.origin = origin;
+            QVERIFY(markdownOf(incident).contains(u"as it happened"));
+            incident.timeline << monitoringStopped(night.addSecs(400));
+            QVERIFY(markdownOf(incident).contains(u"Monitoring was interrupted"));
+            incident.before = {};
+            QVERIFY(markdownOf(incident).contains(u"started after the incident began"));
+            QVERIFY(!markdownOf(incident).contains(u"as it happened"));
+        }
+    }
+
+    void plannedCommandsAreNotReportedAsRun()
+    {
+        const QString report = markdownOf(IncidentSample::nodeFailure(night));
+        QVERIFY(report.contains(u"may contain placeholders") && !report.contains(u"Commands run"));
+    }
+
     void aSlowRecoveryIsPointedOut()
     {
         IncidentRecord incident = IncidentSample::nodeFailure(night);

@@ -1,0 +1,40 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "tests/testmain.h"
+#include "tests/watch/watchsample.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Testing;
+using namespace Qt::StringLiterals;
+
+class TstAlertText : public QObject
+{
+    Q_OBJECT
+private slots:
+    void guestsHaveTheirNames()
+    {
+        IncidentRecord record = nodeFailure();
+        record.guests = {u"100"_s, u"101"_s, u"102"_s};
+        record.outages = {{.guest = u"100"_s, .from = nightAt(10)}};
+        record.guestNames = {{u"100"_s, u"web"_s}, {u"101"_s, u"mail"_s}};
+        const QString text = alertAbout(record).message;
+        QVERIFY2(text.contains(u"Affected guests: 101 mail, 102\n"), qPrintable(text));
+        QVERIFY2(text.contains(u"100 web: down since"), qPrintable(text));
+    }
+
+    void aGuestThatIsStillDownIsNeverOmitted()
+    {
+        IncidentRecord record = nodeFailure();
+        for (int guest = 100; guest < 120; ++guest)
+            record.outages << IncidentOutage{QString::number(guest), nightAt(10), nightAt(15)};
+        record.outages.last().until = {};
+        const QString text = alertAbout(record).message;
+        QVERIFY2(text.contains(u"119: down since"), qPrintable(text));
+        QVERIFY2(text.contains(u"Other outages: 8"), qPrintable(text));
+    }
+};
+
+BINOME_TEST(TstAlertText)
+#include "tst_alerttext.moc"
