@@ -121,6 +121,7 @@ void ClusterDialog::showProposal(const Core::ClusterProfile &profile,
 void ClusterDialog::expectBareServers()
 {
     m_expectsBareServers = true;
+    m_form->expectBareServer();
     retranslate();
 }
 
@@ -132,6 +133,7 @@ void ClusterDialog::addBareServer(const Core::ProfileMachine &server)
                                                     "node requires a different host name.",
                                                     {server.name.text()})});
     m_bareServers << server;
+    m_form->expectBareServer();
     if (!isNewCluster()) {
         showPage(First);
         return m_form->askForAnotherAddress();
@@ -283,15 +285,19 @@ void ClusterDialog::updateButtons()
 void ClusterDialog::updateElapsed()
 {
     const Core::ProfileMachine machine = m_form->machine();
+    const QString text = m_expectsBareServers || !m_bareServers.isEmpty()
+        ? tr("Checking the server %1 (port %2)… %3")
+        : tr("Discovering the cluster from %1 (port %2)… %3");
     m_waiting->setText(
-        tr("Discovering the cluster from %1 (port %2)… %3")
-            .arg(machine.address, QString::number(machine.port),
+        text.arg(machine.address, QString::number(machine.port),
                  Core::durationText(std::chrono::seconds(m_since.elapsed() / 1000), locale())));
 }
 
 void ClusterDialog::retranslate()
 {
-    setWindowTitle(m_changing ? tr("Edit cluster") : tr("Add a cluster"));
+    const QString adding
+        = m_expectsBareServers ? tr("Set up two new servers") : tr("Add a cluster");
+    setWindowTitle(m_changing ? tr("Edit cluster") : adding);
     const bool review = m_pages->currentIndex() == Review;
     if (m_changing) {
         m_title->setText(tr("Connection settings of %1").arg(m_proposal.name));

@@ -21,7 +21,8 @@ namespace Gui
 MachineForm::MachineForm(QWidget *parent)
     : QWidget(parent), m_address(new QLineEdit), m_port(new QSpinBox),
       m_user(new QLineEdit(QStringLiteral("root"))), m_key(new QLineEdit), m_jump(new QLineEdit),
-      m_sudo(new QCheckBox), m_legacy(new QCheckBox)
+      m_sudo(new QCheckBox), m_legacy(new QCheckBox), m_addressLabel(new QLabel),
+      m_legacyNote(new QLabel)
 {
     auto *form = new QFormLayout(this);
     form->setContentsMargins(0, 0, 0, 0);
@@ -31,33 +32,45 @@ MachineForm::MachineForm(QWidget *parent)
     m_port->setRange(1, 65535);
     m_port->setValue(22);
     auto *browse = withText(new QPushButton, [] { return tr("Browse…"); });
-    auto *note = withText(new QLabel, [] {
-        return tr("Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older key "
-                  "exchanges.");
-    });
-    note->setWordWrap(true);
-    note->setObjectName(QStringLiteral("muted"));
-    form->addRow(labelFor(m_address, [] { return tr("&Address of one node"); }), m_address);
+    m_legacyNote->setWordWrap(true);
+    m_legacyNote->setObjectName(QStringLiteral("muted"));
+    m_addressLabel->setBuddy(m_address);
+    form->addRow(m_addressLabel, m_address);
     form->addRow(labelFor(m_port, [] { return tr("&Port"); }), m_port);
     form->addRow(labelFor(m_user, [] { return tr("&Login"); }), m_user);
     form->addRow(labelFor(m_key, [] { return tr("Private &key"); }), inRow({m_key, browse}));
     form->addRow(labelFor(m_jump, [] { return tr("&Jump host"); }), m_jump);
-    for (QWidget *below : QList<QWidget *>{m_sudo, m_legacy, note})
+    for (QWidget *below : QList<QWidget *>{m_sudo, m_legacy, m_legacyNote})
         form->addRow(QString(), below);
     for (QLineEdit *edit : {m_address, m_user, m_key, m_jump})
         connect(edit, &QLineEdit::textChanged, this, &MachineForm::changed);
     connect(m_address, &QLineEdit::editingFinished, this, &MachineForm::splitAddress);
     connect(browse, &QPushButton::clicked, this, &MachineForm::chooseKey);
-    whenLanguageChanges(this, [this] {
-        // The SSH library does not support an agent on Windows.
-        m_key->setPlaceholderText(QOperatingSystemVersion::currentType()
-                                          == QOperatingSystemVersion::Windows
-                                      ? tr("default keys, then a password")
-                                      : tr("agent, default keys, then a password"));
-        m_jump->setPlaceholderText(tr("none, or user@host:port"));
-        m_sudo->setText(tr("Run commands with sudo (the login is not root)"));
-        m_legacy->setText(tr("Allow legacy algorithms for this host"));
-    });
+    whenLanguageChanges(this, [this] { retranslate(); });
+}
+
+void MachineForm::expectBareServer()
+{
+    m_isBareServer = true;
+    retranslate();
+}
+
+void MachineForm::retranslate()
+{
+    m_addressLabel->setText(m_isBareServer ? tr("&Address of the server")
+                                           : tr("&Address of one node"));
+    m_address->setAccessibleName(m_addressLabel->text().remove(u'&'));
+    m_legacyNote->setText(
+        tr("Only for Proxmox VE 3, whose OpenSSH needs SHA-1 signatures and older key "
+           "exchanges. Leave this off for Debian and later releases of Proxmox VE."));
+    // The SSH library does not support an agent on Windows.
+    m_key->setPlaceholderText(QOperatingSystemVersion::currentType()
+                                      == QOperatingSystemVersion::Windows
+                                  ? tr("default keys, then a password")
+                                  : tr("agent, default keys, then a password"));
+    m_jump->setPlaceholderText(tr("none, or user@host:port"));
+    m_sudo->setText(tr("Run commands with sudo (the login is not root)"));
+    m_legacy->setText(tr("Allow legacy algorithms for this host"));
 }
 
 Core::ProfileMachine MachineForm::machine() const

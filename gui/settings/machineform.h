@@ -7,6 +7,7 @@
 #include <QWidget>
 
 class QCheckBox;
+class QLabel;
 class QLineEdit;
 class QSpinBox;
 
@@ -20,12 +21,14 @@ public:
     explicit MachineForm(QWidget *parent = nullptr);
     Core::ProfileMachine machine() const;
     bool isComplete() const; // an address and a user
+    void expectBareServer(); // changes only the texts
     void askForAnotherAddress(); // keeps the login
 
 signals:
     void changed();
 
 private:
+    void retranslate();
     void chooseKey();
     void splitAddress(); // splits "root@node1:2222" into its fields
 
@@ -36,5 +39,8 @@ private:
     QLineEdit *m_jump;
     QCheckBox *m_sudo;
     QCheckBox *m_legacy;
+    QLabel *m_addressLabel;
+    QLabel *m_legacyNote;
+    bool m_isBareServer = false;
 };
 } // namespace Gui

@@ -91,6 +91,10 @@ private slots:
         QVERIFY(std::ranges::any_of(dialog->findChildren<QLabel *>(), [](const QLabel *label) {
             return label->text() == u"Connect to the first server";
         }));
+        QCOMPARE(dialog->windowTitle(), u"Set up two new servers"_s);
+        QVERIFY(std::ranges::any_of(dialog->findChildren<QLabel *>(), [](const QLabel *label) {
+            return label->text() == u"&Address of the server";
+        }));
     }
 
     void savingARoleKeepsOtherProfileChanges()
