@@ -30,7 +30,7 @@ constexpr auto authorizeScript
 Setting watcherPackageSetting()
 {
     return {.key = "watcherPackage",
-            .label = Message::tr("Package, if not installed"),
+            .label = Message::tr("Package to install or upgrade"),
             .example = "binome-cli.deb",
             .localFiles = "*.deb"};
 }
@@ -212,6 +212,19 @@ void checkWatcherMachine(const SetupState &state, StageReport &report)
                                 name));
 }
 
+// An old watcher still sends its alerts, but a plan could not verify a change to it.
+void reportOldWatcher(const SetupSpec &spec, bool isWatched, StageReport &report)
+{
+    const Message text
+        = Message::tr("The watcher on %1 needs an upgrade, because it does not report its status. "
+                      "Choose the package file of binome-cli.",
+                      {spec.profile.watcher});
+    if (isWatched)
+        report.warn("setup.alerts.upgrade", text);
+    else
+        report.block("setup.alerts.upgrade", text);
+}
+
 StageReport checkAlerts(const SetupState &state)
 {
     const SetupSpec &spec = state.spec;
@@ -228,10 +241,16 @@ StageReport checkAlerts(const SetupState &state)
         = watcher.unreachableMachinesOf(spec.profile.name).value_or(QStringList());
     StageReport report;
     checkWatcherMachine(state, report);
-    if (!watcher.watches(spec.profile.name) || !watcher.isEnabled)
+    const bool isWatched = watcher.watches(spec.profile.name) && watcher.isEnabled;
+    const bool hasPackage = !spec.settings[watcherPackageSetting()].isEmpty();
+    if (watcher.needsUpgrade && !hasPackage)
+        reportOldWatcher(spec, isWatched, report);
+    if (!isWatched)
         return state.isPairUp()
             ? report.concluded(StageState::Ready, Message::tr("Cluster not watched"))
             : waitingForCluster();
+    if (watcher.needsUpgrade && hasPackage)
+        return report.concluded(StageState::Ready, Message::tr("The watcher needs an upgrade"));
     for (const NodeName &node : spec.nodeNames()) {
         if (unreachable.contains(node.text()))
             return report.concluded(StageState::Ready,
@@ -251,7 +270,7 @@ void planAlerts(const StageRequest &request, ActionPlan &plan)
     const SetupState &state = request.state;
     const NodeName watcher = state.spec.watcher();
     plan.title = Message::tr("Set up the watcher on %1", {watcher.text()});
-    if (!watcherOf(state).isInstalled)
+    if (!watcherOf(state).isInstalled || watcherOf(state).needsUpgrade)
         plan.steps.push_back(
             installWatcherStep(watcher, state.spec.settings[watcherPackageSetting()]));
     if (!isWatchedByHand(state)) {

@@ -74,14 +74,30 @@ void SetupChecks::readWatcher(const std::function<void()> &then)
              });
 }
 
+// A name in the profile does not prove that the watcher was ever set up.
+Message SetupChecks::whyNotWatched() const
+{
+    if (!m_spec || m_spec->isTraining())
+        return {};
+    if (m_profile.watcher.isEmpty())
+        return Message::tr("No watcher is known for this cluster");
+    if (!m_watcher || !m_profile.watcherData.isEmpty()) // not read yet, or managed by hand
+        return {};
+    if (!*m_watcher)
+        return Message::tr("The watcher on %1 cannot be read", {m_profile.watcher});
+    if ((*m_watcher)->watches(m_profile.name))
+        return {};
+    return Message::tr("%1 does not watch this cluster", {m_profile.watcher});
+}
+
 Problems SetupChecks::problems() const
 {
     Problems problems;
-    if (m_spec && !m_spec->isTraining() && m_profile.watcher.isEmpty())
+    if (const Message title = whyNotWatched(); !title.isEmpty())
         problems << Problem{.state = VerdictState::Ok,
-                            .title = Message::tr("No watcher is known for this cluster"),
+                            .title = title,
                             .consequence = Message::tr(
-                                "Without one, nobody is alerted while this window is closed"),
+                                "Without a watcher, nobody is alerted while this window is closed"),
                             .specificCode = QStringLiteral("alerts.noWatcher")};
     for (const StageStatus &status : m_stages) {
         if (!status.failingSince)

@@ -27,6 +27,7 @@ public:
     SetupChecks(const ClusterProfile &profile, ActionSource &source, QObject *parent = nullptr);
 
     const ClusterProfile &profile() const { return m_profile; }
+    ActionSource &source() const { return m_source; }
     const Expected<SetupSpec> &spec() const { return m_spec; } // an error: nothing can be checked
     // Surveys all machines in parallel. The result of a check that is still running is dropped.
     void check();
@@ -47,6 +48,7 @@ signals:
     void watcherRead();
 
 private:
+    Message whyNotWatched() const; // empty: it is watched, or the advice does not apply
     void readWatcher(const std::function<void()> &then);
     void listStages(const Platform &platform);
     void finish(const SetupState &state);

@@ -101,6 +101,7 @@ Expected<WatcherState> parseWatcherState(const CommandOutput &output)
                        .status = QJsonDocument::fromJson(survey.decoded("status")).object(),
                        .log = QString::fromUtf8(survey.decoded("log"))};
     state.isStatusCurrent = state.isRunning && state.status.value(u"pid").toInteger() == pid;
+    state.needsUpgrade = state.isInstalled && survey.has("outdated") && !state.isStatusCurrent;
     if (!state.configurationText.isEmpty()) {
         const Expected<JsonFile> file = JsonFile::parse(state.configurationText);
         if (!file)

@@ -12,6 +12,7 @@ namespace Core
 struct WatcherState {
     int systemdVersion = 0;
     bool isInstalled = false;
+    bool needsUpgrade = false; // installed, but too old to report its status
     bool isEnabled = false;
     bool isRunning = false;
     QByteArray configurationText; // empty: no watch.json; may hold secret URLs

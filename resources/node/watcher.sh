@@ -18,11 +18,24 @@ folder=/etc/binome/watch work=/run/binome-watch-check unit=/run/systemd/system/b
 fail() { echo "$*" >&2 && exit 1; }
 encoded() { echo "$1 $(head -c 1000000 2>/dev/null | base64 -w0)"; }
 configuration() { [ ! -e $folder/watch.json ] || cat $folder/watch.json; }
+reports_status() { systemctl cat binome-watch 2>/dev/null | grep -qx X-Binome-ReportsStatus=yes; }
+
+# binome-cli breaks an older binome, which contains the same files. This script never removes a package.
+check_full_package()
+{
+    # shellcheck disable=SC2016 # dpkg's own variables
+    old=$(dpkg-query --show --showformat '${db:Status-Status} ${Version}' binome 2>/dev/null) || return 0
+    new=$(dpkg-deb --field $work/binome-cli.deb Version)
+    [ "${old%% *}" != installed ] || dpkg --compare-versions "${old#* }" ge "$new" ||
+        fail "binome ${old#* } is installed, and is older than binome-cli $new. Upgrade both on this machine" \
+            "(apt install ./binome_*.deb ./binome-cli_*.deb), or run 'apt remove binome' and apply this stage again"
+}
 
 survey()
 {
     echo "systemd $(systemctl --version | sed -n '1s/^systemd \([0-9]*\).*/\1/p')"
     if command -v binomectl >/dev/null && systemctl cat binome-watch >/dev/null 2>&1; then echo "installed 1"; fi
+    reports_status || echo "outdated 1"
     if systemctl is-enabled --quiet binome-watch 2>/dev/null; then echo "enabled 1"; fi
     configuration | encoded configuration
     for file in "$folder"/*; do
@@ -86,10 +99,12 @@ case $1 in
 install)
     cat >$work/binome-cli.deb
     [ "$(dpkg-deb --field $work/binome-cli.deb Package)" = binome-cli ] || fail "this is not the package binome-cli"
+    check_full_package
     umask 022
     apt-get update -qq || true
     DEBIAN_FRONTEND=noninteractive apt-get install -qq --no-remove $work/binome-cli.deb 9>&-
     systemctl daemon-reload
+    reports_status || fail "an older binome-watch.service is still in use. Remove the copy that 'systemctl cat binome-watch' shows"
     ;;
 key)
     # OpenSSH 6.0, on Proxmox VE 3, has no Ed25519.
