@@ -13,6 +13,9 @@ struct Platform {
     // The part of the survey script that only this platform needs, for a node or the quorum server.
     QByteArray (*survey)(const SetupSpec &spec, const NodeName &machine);
     QList<Stage> stages; // in order
+    // The plans that are expected after `first`, the stage's next plan, which is not blocked. May
+    // add steps to `first` that only the window needs.
+    QList<JobPart> (*extendJob)(const Stage &stage, const StageRequest &request, ActionPlan &first);
 };
 
 const QList<Platform> &allPlatforms(); // the first is the default

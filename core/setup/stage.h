@@ -59,5 +59,11 @@ struct Stage {
     bool readsWatcher = false; // its plans need SetupState::watcher
 };
 
+// A plan that is expected to follow another one under the same confirmation. See setupjob.h.
+struct JobPart {
+    const Stage *stage = nullptr;
+    ActionPlan plan;
+};
+
 StageReport waitingForCluster();
 } // namespace Core

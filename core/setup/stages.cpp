@@ -97,20 +97,20 @@ void completeSteps(const Stage &stage, StageDirection direction, const SetupStat
 // Surveys one machine for each query, then makes the plan.
 struct SurveyingPlanner {
     const Stage *stage;
-    StageDirection direction;
+    PlanMaker makePlan;
     BmcPasswords passwords;
     SnapshotPtr snapshot;
 
     ActionPlan readWatcher(const SetupState &state) const
     {
         ActionPlan plan = emptyPlan(*stage, state.spec);
-        plan.query = PlanQuery{
-            state.spec.watcher(), watcherSurveyCommand(),
-            [planner = *this, state](const Expected<CommandOutput> &output) {
-                SetupState more = state;
-                more.watcher = output.and_then(parseWatcherState);
-                return planStage(*planner.stage, planner.direction, {more, *planner.snapshot});
-            }};
+        plan.query
+            = PlanQuery{state.spec.watcher(), watcherSurveyCommand(),
+                        [planner = *this, state](const Expected<CommandOutput> &output) {
+                            SetupState more = state;
+                            more.watcher = output.and_then(parseWatcherState);
+                            return planner.makePlan(*planner.stage, {more, *planner.snapshot});
+                        }};
         return plan;
     }
 
@@ -122,7 +122,7 @@ struct SurveyingPlanner {
             && !state.spec.watcher().isEmpty())
             return readWatcher(state);
         if (machine.isEmpty())
-            return planStage(*stage, direction, {state, *snapshot, passwords});
+            return makePlan(*stage, {state, *snapshot, passwords});
         ActionPlan plan = emptyPlan(*stage, state.spec);
         plan.query
             = PlanQuery{machine, surveyCommand(state.spec, machine),
@@ -166,8 +166,17 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
 Planner stagePlanner(const Stage &stage, StageDirection direction, const SetupSpec &spec,
                      const BmcPasswords &passwords)
 {
-    return [stage = &stage, direction, spec, passwords](const ClusterSnapshot &snapshot) {
-        const SurveyingPlanner planner{stage, direction, passwords,
+    return surveyingPlanner(stage, spec, passwords,
+                            [direction](const Stage &planned, const StageRequest &request) {
+                                return planStage(planned, direction, request);
+                            });
+}
+
+Planner surveyingPlanner(const Stage &stage, const SetupSpec &spec, const BmcPasswords &passwords,
+                         const PlanMaker &makePlan)
+{
+    return [stage = &stage, makePlan, spec, passwords](const ClusterSnapshot &snapshot) {
+        const SurveyingPlanner planner{stage, makePlan, passwords,
                                        std::make_shared<const ClusterSnapshot>(snapshot)};
         return planner.next({spec});
     };

@@ -16,6 +16,11 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
 Planner stagePlanner(const Stage &stage, StageDirection direction, const SetupSpec &spec,
                      const BmcPasswords &passwords = {});
 
+using PlanMaker = std::function<ActionPlan(const Stage &stage, const StageRequest &request)>;
+// Like stagePlanner(), with another function that makes the plan from the surveys.
+Planner surveyingPlanner(const Stage &stage, const SetupSpec &spec, const BmcPasswords &passwords,
+                         const PlanMaker &makePlan);
+
 // Whether a node has connected and reported its software.
 bool isSetupSupported(const ClusterSnapshot &snapshot);
 } // namespace Core

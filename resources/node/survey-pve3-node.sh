@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
-# Part of the setup survey: the cluster services, guests and BMC of a Proxmox VE 3 node.
+# Part of the setup survey: the cluster services and guests of a Proxmox VE 3 node.
 for program in drbdadm iscsiadm parted; do
   ! command -v $program >/dev/null || fact program $program
 done
@@ -27,13 +27,3 @@ timeout 10 vzlist -H -o ctid | sed 's/^ */running /'
 for file in /var/lib/binome/setup/*; do
   ! read -r value <"$file" || fact "record-${file##*/}" "$value"
 done
-if ! grep -q '<fencedevice ' /etc/pve/cluster.conf && timeout 10 ipmitool raw 6 1 >/dev/null; then
-  for channel in 1 2 3 8; do
-    lan=$(timeout 10 ipmitool lan print $channel)
-    case $lan in *'IP Address'*) ;; *) continue;; esac
-    fact bmc-channel $channel
-    echo "$lan" | sed -n 's/^IP Address  *: /bmc-address /p'
-    timeout 10 ipmitool user list $channel | cut -c 1-21 | sed -n 's/^[0-9]/bmc-user &/p'
-    break
-  done
-fi

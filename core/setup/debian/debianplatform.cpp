@@ -2,8 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/debian/debianplatform.h"
 
+#include "core/base/nodescript.h"
 #include "core/setup/alertsstage.h"
 #include "core/setup/clusterstage.h"
+#include "core/setup/debian/debianjobs.h"
 #include "core/setup/debian/drillstage.h"
 #include "core/setup/debian/gueststage.h"
 #include "core/setup/debian/guestsurvey.h"
@@ -28,8 +30,11 @@ QByteArray debianSurvey(const SetupSpec &spec, const NodeName &machine)
 {
     if (machine == spec.quorumServer)
         return {};
-    return pacemakerSurvey(spec, machine) + pduSurvey(spec, machine)
+    QByteArray script = pacemakerSurvey(spec, machine) + pduSurvey(spec, machine)
         + firstGuestSurvey(spec, machine);
+    if (spec.node(machine).bmcHost.isEmpty()) // a BMC takes seconds to reply
+        script += nodeScript(QStringLiteral("survey-bmc.sh")).toUtf8();
+    return script;
 }
 } // namespace
 
@@ -41,6 +46,7 @@ Platform debianPlatform()
             .stages = {serversStage(), networkStage(), clusterStage(), fencingStage(),
                        quorumStage(), pduStage(), debianStorageStage(), debianGuestStage(),
                        debianMigrationStage(), debianDrillStage(), monitorLoginStage(),
-                       alertsStage(), replaceDiskStage(), hostSettingsStage()}};
+                       alertsStage(), replaceDiskStage(), hostSettingsStage()},
+            .extendJob = extendDebianJob};
 }
 } // namespace Core

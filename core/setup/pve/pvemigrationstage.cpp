@@ -5,6 +5,7 @@
 #include "core/setup/pve/pvecommands.h"
 #include "core/setup/pve/pvefacts.h"
 #include "core/setup/pve/pvegueststage.h"
+#include "core/setup/setupjob.h"
 
 namespace Core
 {
@@ -74,6 +75,16 @@ std::vector<Step> allPveMigrationSteps(const SetupSpec &spec)
     return steps;
 }
 } // namespace
+
+QList<JobPart> extendPveJob(const Stage &stage, const StageRequest &request, ActionPlan &first)
+{
+    if (stage.plan != planPveMigration)
+        return {};
+    const PveSetupGuest guest = chosenPveGuest(request.state).value_or(PveSetupGuest());
+    if (!pveRecord(request.state, migrationRecord(guest, guest.node)).isEmpty())
+        return {};
+    return {JobPart{&stage, reversedMigration(first, request.state.spec)}};
+}
 
 Stage pveMigrationStage()
 {

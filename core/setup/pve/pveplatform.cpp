@@ -28,6 +28,7 @@ Platform pvePlatform()
             .stages = {pveServersStage(), networkStage(), pveClusterStage(), watchdogStage(),
                        pveQuorumStage(), zfsStorageStage(), pveGuestStage(), pveMigrationStage(),
                        pveDrillStage(), monitorLoginStage(), alertsStage(), replaceDiskStage(),
-                       hostSettingsStage()}};
+                       hostSettingsStage()},
+            .extendJob = extendPveJob};
 }
 } // namespace Core

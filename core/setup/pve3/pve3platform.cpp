@@ -28,6 +28,8 @@ QByteArray surveyOfPve3(const SetupSpec &spec, const NodeName &machine)
     if (machine == spec.quorumServer)
         return Pve3::targetSurvey;
     return nodeScript(QStringLiteral("survey-pve3-node.sh")).toUtf8()
+        + "if ! grep -q '<fencedevice ' /etc/pve/cluster.conf; then\n"
+        + nodeScript(QStringLiteral("survey-bmc.sh")).toUtf8() + "fi\n"
         + Pve3::drbdSurvey(spec.node(machine)) + Pve3::vmSurvey(spec) + Pve3::outletSurvey(spec);
 }
 } // namespace
@@ -40,6 +42,7 @@ Platform pve3Platform()
             .stages = {Pve3::nodesStage(), Pve3::linkStage(), Pve3::cmanStage(), Pve3::ipmiStage(),
                        Pve3::outletStage(), Pve3::quorumDiskStage(), Pve3::drbdStage(),
                        Pve3::vmStage(), Pve3::migrationTestStage(), Pve3::failoverTestStage(),
-                       alertsStage(), replaceDiskStage(), hostSettingsStage()}};
+                       alertsStage(), replaceDiskStage(), hostSettingsStage()},
+            .extendJob = Pve3::extendMigrationJob};
 }
 } // namespace Core

@@ -7,6 +7,7 @@
 #include "core/setup/pve3/vmstage.h"
 #include "core/setup/pve3/vmsteps.h"
 #include "core/setup/setupdrill.h"
+#include "core/setup/setupjob.h"
 #include "core/setup/setupsteps.h"
 
 namespace Core::Pve3
@@ -124,6 +125,16 @@ std::vector<Step> allDrillSteps(const SetupSpec &spec)
         await(first, second)};
 }
 } // namespace
+
+QList<JobPart> extendMigrationJob(const Stage &stage, const StageRequest &request,
+                                  ActionPlan &first)
+{
+    const SetupState &state = request.state;
+    if (stage.check != checkMigration
+        || !recordOn(state, guestHost(state), migrationRecord(state.spec)).isEmpty())
+        return {};
+    return {JobPart{&stage, reversedMigration(first, state.spec)}};
+}
 
 Stage migrationTestStage()
 {

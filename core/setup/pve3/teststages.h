@@ -9,6 +9,9 @@ namespace Core::Pve3
 {
 // The Live migration stage: moves the first guest to the other node and back.
 Stage migrationTestStage();
+// Platform::extendJob: the migration back.
+QList<JobPart> extendMigrationJob(const Stage &stage, const StageRequest &request,
+                                  ActionPlan &first);
 // The Failover drill stage: the guest's node loses its network, and then its power.
 Stage failoverTestStage();
 } // namespace Core::Pve3
