@@ -92,7 +92,8 @@ Command surveyCommand(const SetupSpec &spec, const NodeName &machine, SurveyOutp
             script += platform.survey(spec, machine);
     } else {
         script += nodeVariables(spec, machine) + nodeScript(u"survey-network.sh"_s).toUtf8()
-            + nodeScript(u"survey-corosync.sh"_s).toUtf8() + ownGuidScript;
+            + nodeScript(u"survey-corosync.sh"_s).toUtf8()
+            + nodeScript(u"survey-disks.sh"_s).toUtf8() + ownGuidScript;
         for (const Platform &platform : platforms)
             script += QByteArray("if ") + platform.test + "; then fact platform " + platform.id
                 + '\n' + platform.survey(spec, machine) + "fi\n";

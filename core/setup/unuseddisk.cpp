@@ -15,16 +15,25 @@ using namespace std::chrono_literals;
 
 namespace
 {
-constexpr auto listDisksScript = R"sh(lsblk -dnrb -o NAME,TYPE,SIZE |
-  sed -n '/^\(drbd\|zram\|zd\)/d; s/ disk / /p' | sed 's/^/disk-listed /'
-)sh";
-
 QByteArray diskProbes()
 {
     return nodeScript(u"disk-users.sh"_s).toUtf8() + nodeScript(u"probe-disk.sh"_s).toUtf8();
 }
 
-Message describeUse(const QString &line)
+Message diskInUse(const NodeName &node, const QString &device, const SurveyedDisk &disk)
+{
+    return Message::tr("%1 on %2 is not blank: %3. Choose another disk, or erase this one "
+                       "completely if its data is no longer needed.",
+                       {device, node.text(), disk.uses});
+}
+
+QString chosenDisk(const SetupState &state, const NodeName &node)
+{
+    return state.spec.node(node).settings[diskSetting()];
+}
+} // namespace
+
+Message describeDiskUse(const QString &line)
 {
     const QString kind = line.section(u' ', 0, 0);
     const QString detail = line.section(u' ', 1);
@@ -49,19 +58,6 @@ Message describeUse(const QString &line)
     return Message::tr("the check with %1 failed", {detail});
 }
 
-Message diskInUse(const NodeName &node, const QString &device, const SurveyedDisk &disk)
-{
-    return Message::tr("%1 on %2 is not blank: %3. Choose another disk, or erase this one "
-                       "completely if its data is no longer needed.",
-                       {device, node.text(), disk.uses});
-}
-
-QString chosenDisk(const SetupState &state, const NodeName &node)
-{
-    return state.spec.node(node).settings[diskSetting()];
-}
-} // namespace
-
 void checkUnusedDisk(const NodeName &node, const QString &device, const SurveyedDisk &disk,
                      StageReport &report)
 {
@@ -83,7 +79,7 @@ void checkUnusedDisk(const NodeName &node, const QString &device, const Surveyed
 QByteArray unusedDiskSurvey(const QString &device, const QString &root)
 {
     if (device.isEmpty())
-        return listDisksScript;
+        return ":\n"; // callers put this part inside an "if"
     return "root=" + quoted(root) + "\ndevice=" + quoted(device) + '\n' + diskProbes();
 }
 
@@ -102,7 +98,7 @@ SurveyedDisk surveyedDisk(const MachineSurvey &survey)
                       .sectorSize = survey.value("disk-sector-size").toInt(),
                       .uses = {}};
     for (const QString &line : survey.values("disk-use"))
-        disk.uses << describeUse(line);
+        disk.uses << describeDiskUse(line);
     if (!survey.has("disk-probed"))
         disk.uses << Message::tr("the checks did not finish");
     return disk;
@@ -119,6 +115,8 @@ QString partitionOf(const QString &disk, int number)
 void listDisks(const SetupState &state, StageReport &report)
 {
     for (const NodeName &node : state.spec.nodeNames()) {
+        if (state.of(node).has("disk-probed"))
+            continue;
         MessageList disks;
         for (const QString &line : state.of(node).values("disk-listed"))
             disks << Message::tr(

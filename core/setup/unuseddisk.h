@@ -8,8 +8,7 @@
 // survey runs all of them. A failed probe counts as a use.
 namespace Core
 {
-// A part of a survey script that probes `device`, or lists the disks if it is empty. `root`
-// precedes every path.
+// A part of a survey script that probes `device`, if it is not empty. `root` precedes every path.
 QByteArray unusedDiskSurvey(const QString &device, const QString &root = {});
 // Defines the shell function "probeDisk DEVICE", which prints the same facts.
 QByteArray unusedDiskFunction();
@@ -24,6 +23,7 @@ struct SurveyedDisk {
     MessageList uses; // empty: unused
 };
 SurveyedDisk surveyedDisk(const MachineSurvey &survey);
+Message describeDiskUse(const QString &line); // of a fact such as "partition sda1"
 // A partition of a disk, under the same kind of name.
 QString partitionOf(const QString &disk, int number);
 

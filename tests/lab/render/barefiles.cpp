@@ -28,6 +28,8 @@ void addBareFiles(Files &files, const Node &self)
         files["etc/drbd.conf"] = drbdMainFile();
         files["etc/drbd.d/global_common.conf"] = "global {\n\tusage-count yes;\n}\n";
     }
+    files["sys/class/block/sda/size"] = "1048576000\n";
+    files["sys/class/block/sda/sda1/size"] = "1048573952\n";
     const std::string disk = "sys/class/block/sdb/";
     files[disk + "size"] = std::to_string(dataDiskKiB * 2) + "\n";
     files[disk + "ro"] = "0\n";
