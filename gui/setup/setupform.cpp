@@ -4,6 +4,7 @@
 
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
+#include "gui/setup/candidatebox.h"
 
 #include <QComboBox>
 #include <QFileDialog>
@@ -39,6 +40,11 @@ void storeForMachine(Core::ClusterProfile &profile, const Core::NodeName &name, 
     else
         Core::setSetupValue(machine->unknown, key, text);
 }
+
+QString typedPasswordsKey(const Core::Stage &stage, const QString &cluster)
+{
+    return QString::fromLatin1(stage.id) + u' ' + cluster;
+}
 } // namespace
 
 SetupForm::SetupForm(QWidget *parent) : QWidget(parent)
@@ -58,6 +64,7 @@ void SetupForm::load(const Core::Stage &stage, const Core::ClusterProfile &profi
     m_fields.clear();
     m_passwords.clear();
     m_passwordRow.clear();
+    m_discovered.clear();
     delete m_content;
     m_content = new QWidget;
     m_grid = new QGridLayout(m_content);
@@ -167,12 +174,20 @@ void SetupForm::addPasswordRow()
 {
     const Label label = [text = m_stage->passwordLabel] { return Core::rendered(text); };
     const int row = m_grid->rowCount();
+    const QString key = typedPasswordsKey(*m_stage, m_profile.name);
     for (const Core::ProfileMachine &node : std::as_const(m_nodes)) {
         auto *field = new QLineEdit;
         field->setObjectName(u"password-"_s + node.name.text());
         field->setEchoMode(QLineEdit::Password);
-        whenLanguageChanges(field, [field, label, name = node.name.text()] {
-            field->setAccessibleName(tr("%1 of %2").arg(label(), name));
+        field->setText(QString::fromUtf8(m_typedPasswords[key][node.name].view()));
+        connect(field, &QLineEdit::textChanged, this,
+                [this, key, name = node.name](const QString &text) {
+                    m_typedPasswords[key][name] = Core::Password(text.toUtf8());
+                });
+        whenLanguageChanges(field, [field, label, name = node.name, first = m_nodes.first().name] {
+            field->setAccessibleName(tr("%1 of %2").arg(label(), name.text()));
+            if (name != first)
+                field->setPlaceholderText(tr("Same as %1").arg(first.text()));
         });
         m_passwords.insert(node.name, field);
         m_passwordRow << field;
@@ -231,17 +246,25 @@ QList<QLineEdit *> SetupForm::addNodeRow(const QString &key, const Label &label)
     const int row = m_grid->rowCount();
     QList<QLineEdit *> fields;
     for (const Core::ProfileMachine &node : std::as_const(m_nodes)) {
-        QLineEdit *field
-            = addField(key + u'-' + node.name.text(),
-                       key == u"bmc" ? node.bmc : Core::setupValue(node.unknown, key),
-                       [name = node.name, key](Core::ClusterProfile &kept, const QString &text) {
-                           storeForMachine(kept, name, key, text);
-                       });
-        whenLanguageChanges(field, [field, label, name = node.name.text()] {
-            field->setAccessibleName(tr("%1 of %2").arg(label(), name));
+        const Core::CandidateFinder finder = Core::candidateFinderFor(key);
+        CandidateBox *box = finder ? new CandidateBox : nullptr;
+        QLineEdit *field = box ? box->lineEdit() : new QLineEdit;
+        QWidget *cell = field;
+        if (box) {
+            m_discovered.append({box, finder, node.name});
+            cell = box;
+        }
+        addField(field, key + u'-' + node.name.text(),
+                 key == u"bmc" ? node.bmc : Core::setupValue(node.unknown, key),
+                 [name = node.name, key](Core::ClusterProfile &kept, const QString &text) {
+                     storeForMachine(kept, name, key, text);
+                 });
+        whenLanguageChanges(cell, [cell, field, label, name = node.name.text()] {
+            cell->setAccessibleName(tr("%1 of %2").arg(label(), name));
+            field->setAccessibleName(cell->accessibleName());
         });
         fields << field;
-        m_grid->addWidget(field, row, int(fields.size()));
+        m_grid->addWidget(cell, row, int(fields.size()));
     }
     m_grid->addWidget(withText(new QLabel, label), row, 0);
     return fields;
@@ -251,28 +274,45 @@ QLineEdit *SetupForm::addClusterRow(const QString &key, const Label &label, cons
                                     const Store &store)
 {
     const int row = m_grid->rowCount();
-    QLineEdit *field = addField(key, value, store);
+    auto *field = new QLineEdit;
+    addField(field, key, value, store);
     whenLanguageChanges(field, [field, label] { field->setAccessibleName(label()); });
     m_grid->addWidget(labelFor(field, label), row, 0);
     m_grid->addWidget(field, row, 1);
     return field;
 }
 
-QLineEdit *SetupForm::addField(const QString &name, const QString &value, const Store &store)
+void SetupForm::addField(QLineEdit *field, const QString &name, const QString &value,
+                         const Store &store)
 {
-    auto *field = new QLineEdit(value);
+    field->setText(value);
     field->setObjectName(name);
     connect(field, &QLineEdit::textChanged, this, &SetupForm::edited);
     m_fields.append({field, [field] { return field->text().trimmed(); }, value, store});
-    return field;
+}
+
+void SetupForm::offerCandidates(const Core::SetupState &state)
+{
+    for (const Discovered &one : std::as_const(m_discovered)) {
+        one.box->setCandidates(state.surveys.contains(one.node)
+                                   ? one.find(state.of(one.node), state.spec.node(one.node))
+                                   : QList<Core::Candidate>());
+    }
 }
 
 void SetupForm::setPasswordsVisible(bool visible)
 {
     for (QWidget *widget : std::as_const(m_passwordRow))
         widget->setVisible(visible);
-    for (QLineEdit *field : visible ? QList<QLineEdit *>() : m_passwords.values())
-        field->clear();
+}
+
+void SetupForm::forgetPasswords(const Core::Stage &stage, const QString &cluster)
+{
+    if (&stage == m_stage && cluster == m_profile.name) {
+        for (QLineEdit *field : std::as_const(m_passwords))
+            field->setText({}); // unlike clear(), this cannot be undone
+    }
+    m_typedPasswords.remove(typedPasswordsKey(stage, cluster));
 }
 
 bool SetupForm::isModified() const
@@ -307,8 +347,13 @@ QString SetupForm::explanationOf(Core::Error error) const
 Core::BmcPasswords SetupForm::passwords() const
 {
     Core::BmcPasswords passwords;
-    for (auto field = m_passwords.begin(); field != m_passwords.end(); ++field)
-        passwords.insert(field.key(), Core::Password(field.value()->text().toUtf8()));
+    for (const Core::ProfileMachine &node : m_nodes) {
+        const QLineEdit *field = m_passwords[node.name];
+        if (field->text().isEmpty())
+            field = m_passwords[m_nodes.first().name];
+        if (!field->isHidden())
+            passwords.insert(node.name, Core::Password(field->text().toUtf8()));
+    }
     return passwords;
 }
 } // namespace Gui

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/setup/candidates.h"
 #include "core/setup/stage.h"
 
 #include <QWidget>
@@ -13,6 +14,8 @@ class QLineEdit;
 
 namespace Gui
 {
+class CandidateBox;
+
 // The settings of one setup stage, with a column for each node.
 class SetupForm : public QWidget
 {
@@ -20,13 +23,16 @@ class SetupForm : public QWidget
 public:
     explicit SetupForm(QWidget *parent = nullptr);
 
-    // Discards what was typed.
+    // Discards what was typed, except passwords.
     void load(const Core::Stage &stage, const Core::ClusterProfile &profile);
     const Core::Stage *stage() const { return m_stage; }
+    void offerCandidates(const Core::SetupState &state); // changes no value
     void setPasswordsVisible(bool visible);
+    // A typed password stays in memory until then, because a stage may need it for several plans.
+    void forgetPasswords(const Core::Stage &stage, const QString &cluster);
     bool isModified() const;
     void applyTo(Core::ClusterProfile &profile) const; // never includes a password
-    Core::BmcPasswords passwords() const;
+    Core::BmcPasswords passwords() const; // an empty field stands for the first node's password
     // The error with the name of its field in place of its key in the file.
     QString explanationOf(Core::Error error) const;
 
@@ -42,6 +48,11 @@ private:
         QString loaded;
         Store store;
     };
+    struct Discovered {
+        CandidateBox *box;
+        Core::CandidateFinder find;
+        Core::NodeName node;
+    };
     void addNetworkFields();
     void addFencingFields();
     void addQuorumFields();
@@ -55,7 +66,7 @@ private:
     QList<QLineEdit *> addNodeRow(const QString &key, const Label &label);
     QLineEdit *addClusterRow(const QString &key, const Label &label, const QString &value,
                              const Store &store);
-    QLineEdit *addField(const QString &name, const QString &value, const Store &store);
+    void addField(QLineEdit *field, const QString &name, const QString &value, const Store &store);
 
     const Core::Stage *m_stage = nullptr;
     Core::ClusterProfile m_profile;
@@ -65,5 +76,7 @@ private:
     QList<Field> m_fields;
     QMap<Core::NodeName, QLineEdit *> m_passwords;
     QList<QWidget *> m_passwordRow;
+    QList<Discovered> m_discovered;
+    QMap<QString, Core::BmcPasswords> m_typedPasswords; // by stage and cluster
 };
 } // namespace Gui

@@ -4,14 +4,19 @@
 
 #include "core/base/wholefile.h"
 #include "core/setup/runbook.h"
+#include "core/setup/setupjob.h"
+#include "gui/actions/actioncenter.h"
 #include "gui/actions/actionfindings.h"
+#include "gui/actions/sheethost.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/openbox.h"
 #include "gui/base/widgets.h"
 #include "gui/setup/setupform.h"
+#include "gui/setup/setupjob.h"
 #include "gui/setup/setupstatus.h"
 
+#include <QEvent>
 #include <QLabel>
 #include <QListWidget>
 #include <QPlainTextEdit>
@@ -29,41 +34,22 @@ namespace
 {
 constexpr int stageListWidth = 280;
 constexpr int stageRowHeight = 50;
-constexpr int narrowestWithList = 820; // px; beside the action sheet only the stage is shown
+constexpr int narrowestWithBothCards = 800; // px
 constexpr qint64 recheckAfterSeconds = 60;
 
-QFrame *setupCard(QLayout *content)
-{
-    auto *card = new QFrame;
-    card->setObjectName(u"panelCard"_s);
-    card->setLayout(content);
-    return card;
-}
-
-// A stage that has something to do comes before an optional one that was left out.
-QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageStatus> &stages)
-{
-    const auto pending = std::ranges::find_if(stages, [](const Core::StageStatus &status) {
-        return status.report.state == Core::StageState::Ready
-            || status.report.state == Core::StageState::Blocked;
-    });
-    if (pending != stages.end())
-        return pending;
-    return std::ranges::find_if(stages, [](const Core::StageStatus &status) {
-        return status.report.state != Core::StageState::Done;
-    });
-}
 } // namespace
 
 SetupPage::SetupPage(const Theme &theme, QWidget *parent)
-    : QWidget(parent), m_theme(theme), m_unavailable(textLabel()), m_list(new QListWidget),
-      m_listCard(setupCard(inColumn({m_list}, 0, {8, 8, 8, 8})))
+    : QWidget(parent), m_theme(theme), m_unavailable(textLabel()),
+      m_progress(textLabel({}, "section")), m_jobStatus(textLabel()), m_list(new QListWidget),
+      m_listCard(panelCard(inColumn({m_progress, m_jobStatus, {m_list, 1}}, 4)))
 {
     m_unavailable->setAlignment(Qt::AlignCenter);
     m_list->setObjectName(u"stages"_s);
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_listCard->setFixedWidth(stageListWidth);
+    m_progress->setObjectName(u"setupProgress"_s);
+    m_jobStatus->setObjectName(u"jobStatus"_s);
     m_details = buildDetails();
     setLayout(inRow({{m_unavailable, 1}, m_listCard, {m_details, 1}}, 10));
     connect(m_list, &QListWidget::currentRowChanged, this, &SetupPage::loadSettings);
@@ -97,9 +83,10 @@ QWidget *SetupPage::buildDetails()
         10);
     column->addStretch();
     content->setLayout(column);
-    return setupCard(
-        inColumn({inColumn({m_title, m_purpose}, 2), {scrolled(content), 1}, buildButtons()}, 10,
-                 {14, 12, 14, 12}));
+    QFrame *card = panelCard(
+        inColumn({inColumn({m_title, m_purpose}, 2), {scrolled(content), 1}, buildButtons()}, 10));
+    card->layout()->setContentsMargins(14, 12, 14, 12);
+    return card;
 }
 
 QLayout *SetupPage::buildButtons()
@@ -137,10 +124,20 @@ QLayout *SetupPage::buildButtons()
     return inColumn({inRow({runbook, file, space}), inRow({m_undo, space, m_check, m_primary})}, 4);
 }
 
+void SetupPage::setActionCenter(ActionCenter &center)
+{
+    m_job = new SetupJob(center, this);
+    connect(m_job, &SetupJob::changed, this, &SetupPage::refreshProgress);
+    m_sheetHost = &center.host();
+    m_sheetHost->installEventFilter(this);
+}
+
 void SetupPage::show(Core::SetupChecks *checks, const Core::SnapshotPtr &snapshot)
 {
     m_snapshot = snapshot;
-    if (checks == m_checks && (checks || m_details->isHidden()))
+    if (m_job)
+        m_job->setCluster(checks, snapshot);
+    if (checks == m_checks && (checks || !m_unavailable->isHidden()))
         return;
     if (m_checks)
         disconnect(m_checks, nullptr, this, nullptr);
@@ -197,6 +194,10 @@ void SetupPage::takeResult()
 {
     listStages();
     const QList<Core::StageStatus> &stages = m_stages;
+    for (const Core::StageStatus &status : stages) {
+        if (status.report.state == Core::StageState::Done)
+            m_form->forgetPasswords(*status.stage, m_checks->profile().name);
+    }
     if (m_form->stage() != selected().stage || m_list->count() != stages.size())
         loadSettings(); // the survey found another platform
     const auto open = firstOpenStage(stages);
@@ -238,7 +239,26 @@ void SetupPage::showEvent(QShowEvent *event)
 void SetupPage::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    m_listCard->setVisible(m_checks && width() >= narrowestWithList);
+    arrangeCards();
+}
+
+bool SetupPage::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::ShowToParent || event->type() == QEvent::HideToParent)
+        arrangeCards();
+    return QWidget::eventFilter(watched, event);
+}
+
+// With room for only one card, the list stays beside the sheet, which already shows the plan.
+void SetupPage::arrangeCards()
+{
+    const bool isNarrow = width() < narrowestWithBothCards;
+    const bool onlyList
+        = isNarrow && m_sheetHost && !m_sheetHost->isHidden() && m_sheetHost->window() == window();
+    m_details->setVisible(m_checks && !onlyList);
+    m_listCard->setVisible(m_checks && (onlyList || !isNarrow));
+    m_listCard->setMinimumWidth(stageListWidth);
+    m_listCard->setMaximumWidth(onlyList ? QWIDGETSIZE_MAX : stageListWidth);
 }
 
 void SetupPage::refresh()
@@ -247,11 +267,11 @@ void SetupPage::refresh()
     m_steps->setAccessibleName(tr("Steps of the next plan"));
     m_unavailable->setText(tr("Setup is available once a node is connected."));
     m_unavailable->setVisible(!m_checks);
-    m_details->setVisible(m_checks);
-    m_listCard->setVisible(m_checks && width() >= narrowestWithList);
+    arrangeCards();
     if (!m_checks)
         return m_primary->setText(tr("Review and apply…"));
     refreshList();
+    refreshProgress();
     refreshState();
     refreshButtons();
 }
@@ -265,6 +285,13 @@ void SetupPage::refreshList()
                       + Core::rendered(status.report.summary));
         item->setIcon(toneIcon(m_theme.colors(), stageTone(status)));
     }
+}
+
+void SetupPage::refreshProgress()
+{
+    m_progress->setText(m_checks ? stagesDoneText(*m_checks) : QString());
+    m_jobStatus->setText(m_job ? m_job->status() : QString());
+    m_jobStatus->setVisible(!m_jobStatus->text().isEmpty());
 }
 
 void SetupPage::refreshState()
@@ -288,6 +315,8 @@ void SetupPage::refreshState()
     m_notes->showDetails({.findings = findings}, nullptr);
     m_notes->setVisible(notes > 0);
     m_selectedWasReady = status.report.state == Core::StageState::Ready;
+    if (const std::optional<Core::SetupState> &state = m_checks->state())
+        m_form->offerCandidates(*state);
     m_form->setPasswordsVisible(m_selectedWasReady && status.report.needsPasswords);
     m_steps->setPlainText(stepsText());
     m_steps->setVisible(!m_steps->document()->isEmpty());
@@ -299,8 +328,7 @@ QString SetupPage::stepsText() const
     const std::optional<Core::SetupState> &state = m_checks->state();
     if (!state || !m_snapshot || selected().report.state != Core::StageState::Ready)
         return {};
-    const Core::ActionPlan plan
-        = Core::planStage(*selected().stage, Core::StageDirection::Apply, {*state, *m_snapshot});
+    const Core::ActionPlan plan = Core::planJob(*selected().stage, {*state, *m_snapshot});
     QStringList steps;
     for (const Core::Step &step : plan.steps) {
         steps << u"%1. %2"_s.arg(QString::number(steps.size() + 1),
@@ -308,6 +336,8 @@ QString SetupPage::stepsText() const
         if (m_commands->isChecked())
             steps.last() += u'\n' + step.info.preview + u'\n';
     }
+    for (const Core::PlanTable &later : plan.tables)
+        steps << Core::rendered(later.title);
     return steps.join(u'\n');
 }
 
@@ -339,8 +369,10 @@ void SetupPage::refreshButtons()
 
 void SetupPage::requestPlan(Core::StageDirection direction)
 {
-    emit planRequested(
-        Core::stagePlanner(*selected().stage, direction, *m_checks->spec(), m_form->passwords()));
+    const Core::Stage &stage = *selected().stage;
+    emit planRequested(direction == Core::StageDirection::Apply
+                           ? Core::jobPlanner(stage, *m_checks->spec(), m_form->passwords())
+                           : Core::stagePlanner(stage, direction, *m_checks->spec()));
 }
 
 void SetupPage::saveFile(const QString &title, const QString &name, const QString &kind,

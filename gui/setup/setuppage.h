@@ -16,9 +16,11 @@ class QToolButton;
 
 namespace Gui
 {
+class ActionCenter;
 class ActionFindings;
 class ActionNotice;
 class SetupForm;
+class SetupJob;
 
 // The stages of the setup beside the selected one: its state, its settings and its next plan.
 class SetupPage : public QWidget
@@ -27,6 +29,8 @@ class SetupPage : public QWidget
 public:
     explicit SetupPage(const Theme &theme, QWidget *parent = nullptr);
 
+    // Lets the page continue confirmed jobs, and make room for the sheet. `center` outlives it.
+    void setActionCenter(ActionCenter &center);
     // `checks` is null if the cluster has no setup. Cheap if it is the same as before.
     void show(Core::SetupChecks *checks, const Core::SnapshotPtr &snapshot);
     void applySettingsTo(Core::ClusterProfile &profile) const;
@@ -41,6 +45,7 @@ signals:
 protected:
     void showEvent(QShowEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
+    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     QWidget *buildDetails();
@@ -51,7 +56,9 @@ private:
     void takeResult();
     void loadSettings();
     void refresh();
+    void arrangeCards();
     void refreshList();
+    void refreshProgress();
     void refreshState();
     void refreshButtons();
     QString stepsText() const;
@@ -68,6 +75,10 @@ private:
     QString m_cluster; // whose first open stage was selected
     bool m_selectedWasReady = false;
     QLabel *m_unavailable;
+    SetupJob *m_job = nullptr;
+    QPointer<QWidget> m_sheetHost;
+    QLabel *m_progress;
+    QLabel *m_jobStatus;
     QListWidget *m_list;
     QWidget *m_listCard;
     QWidget *m_details = nullptr;

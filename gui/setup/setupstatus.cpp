@@ -30,4 +30,28 @@ qsizetype failingStages(const Core::SetupChecks &checks)
 {
     return std::ranges::count(checks.stages(), Tone::Bad, stageTone);
 }
+
+QString stagesDoneText(const Core::SetupChecks &checks)
+{
+    if (!checks.state())
+        return {};
+    const qint64 done = std::ranges::count_if(checks.stages(), [](const Core::StageStatus &status) {
+        return status.report.state == Core::StageState::Done;
+    });
+    return Core::rendered(
+        Core::Message::tr("Setup: %1 of %2 stages done", {done, qint64(checks.stages().size())}));
+}
+
+QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageStatus> &stages)
+{
+    const auto pending = std::ranges::find_if(stages, [](const Core::StageStatus &status) {
+        return status.report.state == Core::StageState::Ready
+            || status.report.state == Core::StageState::Blocked;
+    });
+    if (pending != stages.end())
+        return pending;
+    return std::ranges::find_if(stages, [](const Core::StageStatus &status) {
+        return status.report.state != Core::StageState::Done;
+    });
+}
 } // namespace Gui

@@ -11,4 +11,7 @@ namespace Gui
 Tone stageTone(const Core::StageStatus &status);
 // The stages that passed earlier and no longer do.
 qsizetype failingStages(const Core::SetupChecks &checks);
+QString stagesDoneText(const Core::SetupChecks &checks); // empty before the first result
+// A stage that has something to do comes before an optional one that was left out.
+QList<Core::StageStatus>::const_iterator firstOpenStage(const QList<Core::StageStatus> &stages);
 } // namespace Gui

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/setuphistory.h"
 #include "gui/actions/actionsheet.h"
+#include "gui/setup/candidatebox.h"
 #include "gui/setup/setupform.h"
 #include "gui/setup/setuppage.h"
 #include "gui/setup/setupstatus.h"
@@ -153,6 +154,57 @@ private slots:
         Core::ClusterProfile profile = SetupSample::profile();
         desk.page.applySettingsTo(profile);
         QCOMPARE(Core::setupValue(profile.unknown, u"drbdPrimaries"_s), u"one"_s);
+    }
+
+    void aDiskIsOfferedButNeverPreselected()
+    {
+        SetupDesk desk("complete");
+        desk.part<QListWidget>("stages").setCurrentRow(6);
+        auto &field = desk.part<QLineEdit>("disk-n1");
+        auto *box = qobject_cast<CandidateBox *>(field.parentWidget());
+        QCOMPARE(box->itemText(0), u"/dev/sda"_s);
+        QCOMPARE(field.text(), QString());
+        box->setCandidates(
+            {{u"/dev/sda"_s, Core::message("in use"), false}, {u"/dev/sdb"_s, {}, true}});
+        QCOMPARE(field.text(), QString());
+        QCOMPARE(box->itemData(0, Qt::AccessibleTextRole).toString(), u"/dev/sda – in use"_s);
+        QTest::keyClick(box, Qt::Key_Down);
+        QCOMPARE(field.text(), u"/dev/sdb"_s);
+        field.setText(u"/dev/sdz"_s);
+        desk.check();
+        Core::ClusterProfile profile = SetupSample::profile();
+        desk.page.applySettingsTo(profile);
+        QCOMPARE(Core::setupValue(profile.machines[0].unknown, u"disk"_s), u"/dev/sdz"_s);
+    }
+
+    void aPasswordIsKeptUntilItsStageIsDone()
+    {
+        SetupDesk desk("cluster");
+        const SetupForm &form = *desk.page.findChild<SetupForm *>();
+        auto &list = desk.part<QListWidget>("stages");
+        const int fencing = list.currentRow();
+        desk.part<QLineEdit>("password-n1").setText(u"hunter2"_s);
+        list.setCurrentRow(0);
+        QVERIFY(form.passwords().isEmpty());
+        list.setCurrentRow(fencing);
+        QCOMPARE(form.passwords()[SetupSample::n1].view().toByteArray(), "hunter2");
+        QCOMPARE(form.passwords()[SetupSample::n2].view().toByteArray(), "hunter2");
+        desk.machines.moment = "fenced";
+        desk.check();
+        list.setCurrentRow(fencing);
+        QCOMPARE(desk.part<QLineEdit>("password-n1").text(), QString());
+    }
+
+    void theStagesAndTheProgressStayBesideTheSheet()
+    {
+        SetupDesk desk("fenced");
+        desk.part<QPushButton>("applyStage").click();
+        QTRY_VERIFY(!desk.part<QPushButton>("applyStage").isVisible());
+        QVERIFY(desk.part<QListWidget>("stages").isVisible());
+        QVERIFY(desk.part<QLabel>("setupProgress").isVisible());
+        QCOMPARE(desk.part<QLabel>("setupProgress").text(), u"Setup: 4 of 12 stages done"_s);
+        desk.window.actionCenter().sheet()->close();
+        QTRY_VERIFY(desk.part<QPushButton>("applyStage").isVisible());
     }
 
     void aNoteLeavesAFinishedStageGreen()
