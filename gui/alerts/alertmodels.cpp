@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/alerts/alertmodels.h"
 
-#include "core/setup/alerttargets.h"
 #include "gui/alerts/targetdialog.h"
 #include "gui/base/words.h"
 
@@ -43,6 +42,12 @@ QString receivedText(const Core::AlertTarget &target)
 }
 } // namespace
 
+QJsonValue deliveryStatusOf(const Core::AlertTarget &target, const Core::WatcherState &watcher)
+{
+    return target.isHeartbeat ? watcher.status[u"heartbeat"]
+                              : watcher.status[u"targets"][target.name()];
+}
+
 QStringList TargetModel::headings() const
 {
     return {tr("Target"), tr("Receives"), tr("Last delivery")};
@@ -55,8 +60,7 @@ void TargetModel::setWatcher(const Core::WatcherState &watcher)
         const QString title = Words::joined(
             {TargetDialog::typeName(target.type()), target.settings[u"name"].toString(),
              target.settings[u"to"].toVariant().toStringList().join(u", ")});
-        const QJsonValue status = target.isHeartbeat ? watcher.status[u"heartbeat"]
-                                                     : watcher.status[u"targets"][target.name()];
+        const QJsonValue status = deliveryStatusOf(target, watcher);
         rows << Row{.key = QString::number(rows.size()) + target.name(),
                     .cells
                     = {plainCell(title), plainCell(receivedText(target)), deliveryCell(status)}};

@@ -2,11 +2,14 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
-#include "core/setup/watcherstate.h"
+#include "core/setup/alerttargets.h"
 #include "gui/base/rowmodel.h"
 
 namespace Gui
 {
+// The watcher's report on a target: "error", "waiting" and "deliveredAt". Undefined: none.
+QJsonValue deliveryStatusOf(const Core::AlertTarget &target, const Core::WatcherState &watcher);
+
 // The watcher's targets, in the order of Core::alertTargetsOf().
 class TargetModel : public RowModel
 {

@@ -93,6 +93,7 @@ void AlertsPage::setChecks(Core::SetupChecks *checks)
     if (m_checks)
         m_checks->disconnect(this);
     m_checks = checks;
+    delete m_editor;
     if (checks)
         connect(checks, &Core::SetupChecks::watcherRead, this, &AlertsPage::refresh);
     refresh();
@@ -118,6 +119,8 @@ void AlertsPage::refresh()
         : Core::WatcherState();
     m_targets->setWatcher(m_watcher);
     m_sent->setWatcher(m_watcher);
+    if (m_editor && m_editor->isHidden() && m_editor->isSavedIn(Core::alertTargetsOf(m_watcher)))
+        delete m_editor;
     const QString unread = tr("This list appears when the watcher is set up and reachable.");
     m_targetTable->table().setEmptyText(m_watcher.configuration.isEmpty()
                                             ? unread
@@ -154,19 +157,38 @@ void AlertsPage::showState()
         return m_state->show(
             Tone::Warning, tr("No watcher is known for this cluster"),
             tr("Set one up on a Linux machine to be alerted while this window is closed."));
-    const QString headline = tr("Watched from %1").arg(name);
-    const std::optional<QStringList> unreachable = m_watcher.unreachableMachinesOf(profile.name);
-    if (!unreachable)
-        m_state->show(
-            Tone::Unknown, headline,
-            tr("The watcher has not reported its state. It is starting, or needs an upgrade."));
-    else if (!unreachable->isEmpty())
-        m_state->show(Tone::Warning, headline,
-                      tr("The watcher cannot reach %1.").arg(unreachable->join(u", ")));
-    else if (m_targets->rowCount() == 0)
-        m_state->show(Tone::Warning, headline, tr("No target yet. Add one to receive alerts."));
-    else
+    if (const auto unreachable = m_watcher.unreachableMachinesOf(profile.name))
+        return showRunningState(*unreachable);
+    m_state->show(
+        Tone::Unknown, tr("Watched from %1").arg(name),
+        tr("The watcher has not reported its state. It is starting, or needs an upgrade."));
+}
+
+void AlertsPage::showRunningState(const QStringList &unreachable)
+{
+    QStringList failing;
+    int receiving = 0; // a heartbeat carries no alert
+    for (const Core::AlertTarget &target : Core::alertTargetsOf(m_watcher)) {
+        if (!deliveryStatusOf(target, m_watcher)[u"error"].toString().isEmpty())
+            failing << target.name();
+        else if (!target.isHeartbeat)
+            ++receiving;
+    }
+    QStringList faults;
+    if (!failing.isEmpty())
+        faults << tr("Delivery to %1 fails.").arg(failing.join(u", "));
+    else if (receiving == 0)
+        faults << tr("No target yet. Add one to receive alerts.");
+    if (!unreachable.isEmpty())
+        faults << tr("The watcher cannot reach %1.").arg(unreachable.join(u", "));
+
+    const QString headline = tr("Watched from %1").arg(machine().text());
+    if (faults.isEmpty())
         m_state->show(Tone::Ok, headline, tr("The watcher is connected to every machine."));
+    else if (receiving == 0 && !failing.isEmpty())
+        m_state->show(Tone::Bad, tr("No alert can be delivered"), faults.join(u' '));
+    else
+        m_state->show(Tone::Warning, headline, faults.join(u' '));
 }
 
 void AlertsPage::updateButtons()
@@ -198,11 +220,23 @@ void AlertsPage::showLog()
 
 void AlertsPage::editTarget(const std::optional<Core::AlertTarget> &target)
 {
-    auto *dialog = new TargetDialog(target, this);
-    connect(dialog, &QDialog::accepted, this, [this, dialog, target, on = machine()] {
-        emit planRequested(Core::targetChangePlanner(on, {target, dialog->target()}));
+    if (m_editor && m_editor->edits(target)) // its plan was refused, failed or was cancelled
+        return m_editor->open();
+    delete m_editor;
+    QStringList takenNames;
+    for (const Core::AlertTarget &other : Core::alertTargetsOf(m_watcher)) {
+        if (!target || other.name() != target->name())
+            takenNames << other.name();
+    }
+    m_editor = new TargetDialog(target, this, takenNames);
+    connect(m_editor, &QDialog::accepted, this, [this, target, on = machine()] {
+        emit planRequested(Core::targetChangePlanner(on, {target, m_editor->target()}));
     });
-    dialog->open();
+    connect(m_editor, &QDialog::rejected, this, [this] {
+        m_editor->deleteLater();
+        m_editor = nullptr;
+    });
+    m_editor->open();
 }
 
 std::optional<Core::AlertTarget> AlertsPage::selectedTarget() const

@@ -16,6 +16,7 @@ namespace Gui
 class ActionNotice;
 class SentAlertModel;
 class TablePage;
+class TargetDialog;
 class TargetModel;
 class Theme;
 
@@ -27,6 +28,7 @@ public:
     explicit AlertsPage(const Theme &theme, QWidget *parent = nullptr);
 
     void setChecks(Core::SetupChecks *checks); // null: a recording, or no cluster
+    void poll(); // reads the watcher again, if the page is visible
 
 signals:
     void planRequested(const Core::Planner &planner);
@@ -37,9 +39,9 @@ protected:
 
 private:
     QLayout *buildTargetButtons();
-    void poll();
     void refresh();
     void showState();
+    void showRunningState(const QStringList &unreachable);
     void updateButtons();
     void showLog();
     void editTarget(const std::optional<Core::AlertTarget> &target);
@@ -59,6 +61,7 @@ private:
     SentAlertModel *m_sent;
     TablePage *m_targetTable;
     TablePage *m_sentTable;
+    QPointer<TargetDialog> m_editor; // kept with its input until the watcher has the target
     QTimer m_poll;
 };
 } // namespace Gui

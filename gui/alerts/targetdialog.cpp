@@ -12,21 +12,27 @@
 #include <QLineEdit>
 #include <QPushButton>
 
+#include <algorithm>
+
 namespace Gui
 {
 using namespace Qt::StringLiterals;
 
-TargetDialog::TargetDialog(const std::optional<Core::AlertTarget> &edited, QWidget *parent)
-    : QDialog(parent), m_edited(edited.value_or(Core::AlertTarget())), m_form(new QFormLayout),
-      m_type(new QComboBox), m_save(new QPushButton(tr("Save…")))
+TargetDialog::TargetDialog(const std::optional<Core::AlertTarget> &edited, QWidget *parent,
+                           QStringList takenNames)
+    : QDialog(parent), m_edited(edited.value_or(Core::AlertTarget())),
+      m_takenNames(std::move(takenNames)), m_form(new QFormLayout), m_type(new QComboBox),
+      m_error(textLabel()), m_save(new QPushButton(tr("Save…")))
 {
-    setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(edited ? tr("Edit the alert target") : tr("Add an alert target"));
     setMinimumWidth(560);
     for (const QString &type : edited
              ? QStringList{edited->type()}
              : u"mail ntfy slack teams gotify alertmanager webhook heartbeat"_s.split(u' '))
         m_type->addItem(typeName(type), type);
+    if (!edited && m_takenNames.contains(u"heartbeat")) // there can be only one
+        m_type->removeItem(m_type->findData(u"heartbeat"_s));
+    m_error->setObjectName(u"errorText"_s);
     m_type->setObjectName(u"type"_s);
     m_form->addRow(tr("Type"), m_type);
     addFields();
@@ -35,7 +41,7 @@ TargetDialog::TargetDialog(const std::optional<Core::AlertTarget> &edited, QWidg
     m_save->setObjectName(u"saveTarget"_s);
     m_save->setProperty("role", u"primary"_s);
     setLayout(inColumn(
-        {m_form,
+        {m_form, m_error,
          textLabel(tr("Passwords, tokens and URLs are stored only on the watcher's machine."),
                    "muted"),
          space, inRow({space, cancel, m_save})},
@@ -114,6 +120,27 @@ QString TargetDialog::type() const
     return m_type->currentData().toString();
 }
 
+QString TargetDialog::unusedName() const
+{
+    QString name = type();
+    for (int number = 2; m_takenNames.contains(name); ++number)
+        name = type() + QString::number(number);
+    return name;
+}
+
+bool TargetDialog::edits(const std::optional<Core::AlertTarget> &stored) const
+{
+    return m_edited.settings == stored.value_or(Core::AlertTarget()).settings;
+}
+
+bool TargetDialog::isSavedIn(const QList<Core::AlertTarget> &stored) const
+{
+    return std::ranges::any_of(stored,
+                               [this, name = target().name()](const Core::AlertTarget &one) {
+                                   return one.name() == name && !edits(one);
+                               });
+}
+
 // A file that was written by hand may have "url" in place of "urlFile".
 bool TargetDialog::hasStoredSecret(const Field &field) const
 {
@@ -137,12 +164,17 @@ void TargetDialog::updateFields()
             field.edit->setPlaceholderText(tr("Unchanged"));
             continue;
         }
-        field.edit->setPlaceholderText(isRequired ? QString() : tr("Optional"));
+        const QString whenEmpty = field.key == u"name" ? unusedName() : tr("Optional");
+        field.edit->setPlaceholderText(isRequired ? QString() : whenEmpty);
         isComplete = isComplete && (!isRequired || !field.edit->text().trimmed().isEmpty());
     }
     m_form->setRowVisible(m_security, type() == u"mail");
     m_form->setRowVisible(m_severity, type() != u"heartbeat");
-    m_save->setEnabled(isComplete);
+    const QString name = target().name();
+    const bool isTaken = m_takenNames.contains(name);
+    m_error->setText(isTaken ? tr("The name %1 is already in use.").arg(name) : QString());
+    m_error->setVisible(isTaken);
+    m_save->setEnabled(isComplete && !isTaken);
 }
 
 Core::AlertTarget TargetDialog::target() const
@@ -168,6 +200,8 @@ Core::AlertTarget TargetDialog::target() const
         settings.remove(u"passwordFile");
     if (!target.isHeartbeat)
         settings[u"type"] = type();
+    if (!target.isHeartbeat && !settings.contains(u"name") && unusedName() != type())
+        settings[u"name"] = unusedName();
     // Defaults are left out, because an older watcher rejects keys that it does not know.
     for (const QComboBox *box : {m_security, m_severity}) {
         settings.remove(box->objectName());

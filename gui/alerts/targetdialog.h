@@ -8,6 +8,7 @@
 
 class QComboBox;
 class QFormLayout;
+class QLabel;
 class QLineEdit;
 
 namespace Gui
@@ -18,9 +19,13 @@ class TargetDialog : public QDialog
 {
     Q_OBJECT
 public:
-    TargetDialog(const std::optional<Core::AlertTarget> &edited, QWidget *parent);
+    // `takenNames`: those of the other targets.
+    TargetDialog(const std::optional<Core::AlertTarget> &edited, QWidget *parent,
+                 QStringList takenNames = {});
 
     Core::AlertTarget target() const;
+    bool edits(const std::optional<Core::AlertTarget> &stored) const; // none: it adds a target
+    bool isSavedIn(const QList<Core::AlertTarget> &stored) const;
     static QString typeName(const QString &type);
 
 private:
@@ -40,13 +45,16 @@ private:
     bool hasStoredSecret(const Field &field) const;
     bool applies(const Field &field) const;
     QString type() const;
+    QString unusedName() const; // for a target whose name is left empty
     void updateFields();
 
     const Core::AlertTarget m_edited;
+    const QStringList m_takenNames;
     QFormLayout *m_form;
     QComboBox *m_type;
     QComboBox *m_security = nullptr;
     QComboBox *m_severity = nullptr;
+    QLabel *m_error;
     QPushButton *m_save;
     QList<Field> m_fields;
 };

@@ -176,6 +176,7 @@ void ClusterPage::connectParts()
         = [this](const Core::Planner &planner) { m_center.ask(m_clusters.currentName(), planner); };
     connect(m_setup, &SetupPage::planRequested, this, ask);
     connect(m_alerts, &AlertsPage::planRequested, this, ask);
+    connect(&m_center, &ActionCenter::changed, m_alerts, &AlertsPage::poll);
     connect(m_alerts, &AlertsPage::setupRequested, this, [this] {
         m_pages->showPage(QStringLiteral("setup"));
         m_setup->showStage(QStringLiteral("alerts"));

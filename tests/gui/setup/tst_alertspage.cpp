@@ -58,6 +58,7 @@ private slots:
     void itIsGreenOnlyOnTheReportOfTheRunningWatcher()
     {
         AlertsDesk desk;
+        desk.machines.status.replace("HTTP 404", "");
         QCOMPARE(desk.tone(), Tone::Ok);
         desk.machines.pid = "8";
         QCOMPARE(desk.tone(), Tone::Unknown);
