@@ -64,10 +64,7 @@ Tone OpenClusters::tone(const QString &name) const
     Tone tone = worse(toneOf(health.service.state), toneOf(health.data.state));
     if (const auto leading = cluster->monitor.leadingProblem())
         tone = worse(tone, toneOf(leading->problem.state)); // never milder than the banner
-    // An unknown Failover verdict is ignored: it would hide that the cluster is healthy now.
-    return health.nextFailure.state == Core::VerdictState::Unknown
-        ? tone
-        : worse(tone, toneOf(health.nextFailure.state));
+    return worse(tone, toneOf(health.nextFailure.state));
 }
 
 QString OpenClusters::trouble(const QString &name) const

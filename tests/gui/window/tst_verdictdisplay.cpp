@@ -48,6 +48,18 @@ private slots:
         QCOMPARE(cellsSaying(u"Checking…"_s, second), 0);
     }
 
+    void theIconIsNotGreenWhileFailoverIsUnknown()
+    {
+        SampleCluster::Source source(SampleCluster::healthy());
+        OpenClusters clusters;
+        clusters.add(u"pair"_s, source);
+        const Core::Health &health = clusters.find(u"pair"_s)->view.health;
+        QCOMPARE(health.service.state, Core::VerdictState::Ok);
+        QCOMPARE(health.data.state, Core::VerdictState::Ok);
+        QCOMPARE(health.nextFailure.state, Core::VerdictState::Unknown);
+        QCOMPARE(clusters.tone(u"pair"_s), Tone::Unknown);
+    }
+
     // The guests of a node that awaits its fencing are unknown, which alone would be grey or amber.
     void theIconIsAsRedAsTheBanner()
     {
