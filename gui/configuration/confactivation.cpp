@@ -6,12 +6,11 @@
 #include "core/clusterconf/confreader.h"
 #include "core/model/facts/membership.h"
 #include "core/stack/stacks.h"
-#include "gui/configuration/confchanges.h"
 
 namespace Gui
 {
-ConfActivation::ConfActivation(const Theme &theme, const OpenedConf &conf, QWidget &panel)
-    : QObject(&panel), m_theme(theme), m_conf(conf), m_panel(panel)
+ConfActivation::ConfActivation(const OpenedConf &conf, QObject *parent)
+    : QObject(parent), m_conf(conf)
 {
 }
 
@@ -64,31 +63,15 @@ QString ConfActivation::whyNotRescued() const
     return rescuePlanner() ? whyNotWritten() : tr("A node has quorum, or no node is reachable.");
 }
 
-void ConfActivation::review(const std::function<void()> &accepted)
-{
-    if (m_conf.isReviewed())
-        return accepted();
-    auto *review = new ConfReview(m_theme, m_conf.files().opened(), m_conf.text(), &m_panel);
-    connect(review, &QDialog::accepted, this, accepted);
-    review->open();
-}
-
-// Checks again after the review, because the snapshot may have changed meanwhile.
 void ConfActivation::activate()
 {
     if (whyNotActivated().isEmpty())
-        review([this] {
-            if (whyNotActivated().isEmpty())
-                emit wanted(planner());
-        });
+        emit wanted(planner());
 }
 
 void ConfActivation::rescue()
 {
     if (whyNotRescued().isEmpty())
-        review([this] {
-            if (whyNotRescued().isEmpty())
-                emit wanted(*rescuePlanner());
-        });
+        emit wanted(*rescuePlanner());
 }
 } // namespace Gui

@@ -7,16 +7,13 @@
 
 namespace Gui
 {
-class Theme;
-
-// Sends the draft to the cluster: by activation, or by the rescue if activation is refused. Shows
-// the changes first, unless a recipe has just shown them. It has no access to the engine and
-// requests the plan by a signal.
+// Sends the draft to the cluster: by activation, or by the rescue if activation is refused. It
+// has no access to the engine and requests the plan by a signal.
 class ConfActivation : public QObject
 {
     Q_OBJECT
 public:
-    ConfActivation(const Theme &theme, const OpenedConf &conf, QWidget &panel);
+    ConfActivation(const OpenedConf &conf, QObject *parent);
 
     QString whyNotActivated() const; // empty: activation is available
     QString whyNotRescued() const; // likewise
@@ -31,10 +28,7 @@ signals:
 
 private:
     QString whyNotWritten() const; // applies to both activation and rescue
-    void review(const std::function<void()> &accepted);
 
-    const Theme &m_theme;
     const OpenedConf &m_conf;
-    QWidget &m_panel;
 };
 } // namespace Gui

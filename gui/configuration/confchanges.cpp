@@ -7,10 +7,8 @@
 #include "gui/configuration/confdiffview.h"
 #include "gui/configuration/confmeaning.h"
 
-#include <QDialogButtonBox>
 #include <QHeaderView>
 #include <QLabel>
-#include <QPushButton>
 
 namespace Gui
 {
@@ -70,22 +68,5 @@ QString ConfChanges::lines() const
     for (const DiffRow &row : m_lines->rows().rows())
         all << diffSign(row.cells.constFirst().kind) + u' ' + row.cells.constFirst().text;
     return all.join(u'\n');
-}
-
-ConfReview::ConfReview(const Theme &theme, const QByteArray &before, const QByteArray &after,
-                       QWidget *parent)
-    : QDialog(parent), m_changes(new ConfChanges(theme, this))
-{
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Changes to activate"));
-    resize(800, 560);
-    m_changes->show(before, after);
-    auto *buttons = new QDialogButtonBox(this);
-    auto *go = buttons->addButton(tr("Continue…"), QDialogButtonBox::AcceptRole);
-    go->setDefault(true);
-    buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
-    setLayout(inColumn({{m_changes, 1}, buttons}, 12, {16, 16, 16, 16}));
-    connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
-    connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
 }
 } // namespace Gui

@@ -4,7 +4,7 @@
 
 #include "gui/base/theme.h"
 
-#include <QDialog>
+#include <QWidget>
 
 class QLabel;
 
@@ -33,18 +33,5 @@ private:
     ConfMeaning *m_meaning;
     QLabel *m_linesLabel;
     ConfDiffView *m_lines;
-};
-
-// Shows the changes of an activation before its plan opens.
-class ConfReview : public QDialog
-{
-    Q_OBJECT
-public:
-    ConfReview(const Theme &theme, const QByteArray &before, const QByteArray &after,
-               QWidget *parent = nullptr);
-    ConfChanges &changes() { return *m_changes; }
-
-private:
-    ConfChanges *m_changes;
 };
 } // namespace Gui

@@ -11,11 +11,13 @@
 #include "gui/base/switcher.h"
 #include "gui/base/widgets.h"
 #include "gui/base/wrappingrow.h"
+#include "gui/configuration/confchanges.h"
 #include "gui/configuration/confeditor.h"
 #include "gui/configuration/conffindings.h"
 #include "gui/configuration/confform.h"
 #include "gui/configuration/confnotice.h"
 
+#include <QBoxLayout>
 #include <QLabel>
 #include <QPushButton>
 #include <QSpinBox>
@@ -31,7 +33,7 @@ constexpr int pause = 300; // ms; delays the validation of an oversized text
 
 ConfPanel::ConfPanel(const Theme &theme, ClusterSource &source, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_conf(new OpenedConf(source, this)),
-      m_activation(new ConfActivation(theme, *m_conf, *this))
+      m_activation(new ConfActivation(*m_conf, this))
 {
     QLayout *head = buildHead();
     m_notice = new ConfNotice(theme, *m_conf, *m_activation, this);
@@ -183,6 +185,7 @@ void ConfPanel::apply(const QList<Core::TextEdit> &edits)
 
 void ConfPanel::setText(const QByteArray &text)
 {
+    endReview();
     if (isOpen() && !m_conf->isReadOnly())
         editor().replaceAll(Core::ConfText::fromBytes(text).text);
 }
@@ -287,15 +290,35 @@ void ConfPanel::showPage(int page)
 {
     if (page < 0 || page >= m_pages->count())
         return;
+    endReview();
     m_switcher->choose(page);
     m_pages->setCurrentIndex(page);
+    fillForm();
+}
+
+void ConfPanel::beginReview()
+{
+    endReview();
+    m_review = new ConfChanges(m_theme, this);
+    m_review->show(files().opened(), text());
+    static_cast<QBoxLayout *>(layout())->addWidget(m_review, 1);
+    m_pages->hide();
+}
+
+void ConfPanel::endReview()
+{
+    if (!m_review)
+        return;
+    m_review->hide();
+    std::exchange(m_review, nullptr)->deleteLater(); // it may be handling the Esc key
+    m_pages->show();
     fillForm();
 }
 
 // Does not use a focus proxy, which would make Tab skip the buttons above the page.
 void ConfPanel::focusPage()
 {
-    QWidget *page = m_pages->currentWidget();
+    QWidget *page = m_review ? m_review : m_pages->currentWidget();
     (page == m_text ? &editor() : page)->setFocus();
 }
 

@@ -17,6 +17,7 @@ class QStackedWidget;
 
 namespace Gui
 {
+class ConfChanges;
 class ConfForm;
 class ConfNotice;
 class Switcher;
@@ -37,6 +38,10 @@ public:
     int addPage(QWidget *page, std::function<QString()> title); // returns its index
     void showPage(int page);
     void focusPage(); // gives the current page the keyboard focus
+    // Shows the changes of the draft in place of the current page, for review beside their plan.
+    void beginReview();
+    void endReview();
+    const ConfChanges *review() const { return m_review; } // null: none is shown
 
     // The files as they were read, and the current text. Both include passwords.
     const Core::ConfFiles &files() const { return m_conf->files(); }
@@ -120,5 +125,6 @@ private:
     QList<std::function<QString()>> m_titles;
     ConfTextPage *m_text = nullptr;
     ConfForm *m_form = nullptr;
+    ConfChanges *m_review = nullptr;
 };
 } // namespace Gui

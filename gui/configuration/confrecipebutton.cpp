@@ -37,12 +37,7 @@ QDialog *ConfRecipeButton::openRecipe(ConfRecipeId id, int guest)
     auto *recipe = recipeDialog(id, m_conf.text(), known, m_theme, parentWidget(), guest);
     if (!recipe)
         return nullptr;
-    // If the draft had no other changes, the recipe's preview counts as its review.
-    connect(recipe, &ConfRecipeDialog::taken, this, [this](const QByteArray &text) {
-        const bool all = !m_conf.isChanged();
-        emit taken(text);
-        m_conf.setReviewed(all);
-    });
+    connect(recipe, &ConfRecipeDialog::taken, this, &ConfRecipeButton::taken);
     recipe->open();
     return recipe;
 }

@@ -121,7 +121,6 @@ void OpenedConf::open(Core::ConfFiles files)
     m_seenSum = Core::sha256Of(m_files.opened());
     readFiles();
     m_theirs.reset();
-    m_reviewed.clear();
     m_open = true;
     m_readOnly = !m_source.confReader(); // a recording has no reader
     m_file = Core::ConfText::fromBytes(m_files.opened());

@@ -23,8 +23,6 @@ public:
     void open(Core::ConfFiles files);
     void setText(const QString &text); // the editor's text
     void setReadOnly() { m_readOnly = true; } // until another file is opened
-    // Records that the draft's changes were shown, so that no further review is needed.
-    void setReviewed(bool reviewed) { m_reviewed = reviewed ? m_text : QByteArray(); }
 
     ClusterSource &source() const { return m_source; }
     const Core::ClusterSnapshot &snapshot() const { return *m_snapshot; }
@@ -47,7 +45,6 @@ public:
     bool areFilesRead() const { return m_contents.has_value(); }
     bool isReadOnly() const { return m_readOnly; }
     bool isChanged() const { return !m_readOnly && m_text != m_files.opened(); }
-    bool isReviewed() const { return m_text == m_reviewed; }
 
     QString stateText() const; // the running and committed versions, and the draft's state
     QList<quint32> knownVersions() const;
@@ -81,7 +78,6 @@ private:
     std::optional<Core::Error> m_error;
     Core::ConfText m_file;
     QByteArray m_text;
-    QByteArray m_reviewed;
     bool m_open = false;
     bool m_reading = false;
     bool m_readOnly = false;

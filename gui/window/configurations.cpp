@@ -3,6 +3,7 @@
 #include "gui/window/configurations.h"
 
 #include "gui/actions/actioncenter.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/configuration/confdrafts.h"
 #include "gui/configuration/confpages.h"
 #include "gui/configuration/confpanel.h"
@@ -23,7 +24,12 @@ void Configurations::add(const QString &cluster, ClusterSource &source)
     addWidget(panel);
     new ConfPages(m_theme, source, *panel);
     connect(panel, &ConfPanel::activationWanted, &m_center,
-            [this, cluster](const Core::Planner &planner) { m_center.ask(cluster, planner); });
+            [this, cluster, panel](const Core::Planner &planner) {
+                if (const ActionSheet *sheet = m_center.ask(cluster, planner)) {
+                    panel->beginReview();
+                    connect(sheet, &ActionSheet::closed, panel, &ConfPanel::endReview);
+                }
+            });
 }
 
 void Configurations::remove(const QString &cluster)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "tests/gui/confpictures.h"
 
-#include "gui/configuration/confchanges.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/configuration/confeditor.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/configuration/confrecipes.h"
@@ -54,8 +54,9 @@ void paintWindow(Gui::Theme &theme, const QSize &size, const QDir &folder, const
     paint(window, folder, name.arg(QStringLiteral("form")).arg(size.width()));
     panel.showPage(0);
     panel.activate();
-    if (auto *review = panel.findChild<Gui::ConfReview *>())
-        paint(*review, folder, name.arg(QStringLiteral("review")).arg(size.width()));
+    paint(window, folder, name.arg(QStringLiteral("review")).arg(size.width()));
+    if (Gui::ActionSheet *sheet = window.actionCenter().sheet())
+        sheet->close();
     for (const Gui::ConfRecipeId recipe :
          {Gui::ConfRecipeId::ProtectNode, Gui::ConfRecipeId::SecondMethod}) {
         if (QDialog *dialog = panel.openRecipe(recipe))

@@ -122,13 +122,11 @@ void TstConfOnLab::confirm(ConfPanel &panel, const QString &inItsLines)
     reviewed(panel, inItsLines);
 }
 
-// Goes through the review of the changes.
+// Checks the changes that are shown beside the plan, and confirms it.
 void TstConfOnLab::reviewed(ConfPanel &panel, const QString &inItsLines)
 {
-    auto *review = panel.findChild<ConfReview *>();
-    QVERIFY(review);
-    QVERIFY(review->changes().lines().contains(inItsLines));
-    review->accept();
+    QVERIFY(panel.review());
+    QVERIFY(panel.review()->lines().contains(inItsLines));
     confirmAndAwait();
 }
 
@@ -206,8 +204,7 @@ void TstConfOnLab::quorumDiskIsAddedAndClustatShowsIt()
     QVERIFY(m_lab->within([&] { return panel.isValidated(); }));
     panel.activate();
     QVERIFY2(panel.whyNotActivated().isEmpty(), qPrintable(panel.whyNotActivated()));
-    QVERIFY(!panel.findChild<ConfReview *>()); // the recipe already showed the changes
-    confirmAndAwait();
+    reviewed(panel, u"quorumd"_s);
     QVERIFY(Testing::diskVotes(*m_lab));
     QVERIFY(Testing::restartedMasterLast(*m_lab));
     QVERIFY(Testing::clustatShowsTheDisk(*m_lab));
@@ -246,7 +243,7 @@ void TstConfOnLab::withoutQuorumTheRescueIsOfferedAndVerified()
 
     QVERIFY(m_lab->within([&] { return panel.whyNotActivated().contains(u"quorum"_s); }));
     panel.activate();
-    QVERIFY(!panel.findChild<ConfReview *>());
+    QVERIFY(!panel.review());
     QCOMPARE(fileOn(u"node1"_s, committed), before);
     QVERIFY(fileOn(u"node1"_s, committed + u".new"_s).isEmpty());
 

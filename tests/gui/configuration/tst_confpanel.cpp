@@ -105,7 +105,7 @@ private slots:
     void passwordsAreMaskedUntilRevealed();
     void noMaskedPasswordIsCopied();
     void activatingOpensThePlanForTheText();
-    void recipeChangesAreNotReviewedTwice();
+    void theReviewLastsAsLongAsItsSheet();
     void theReasonOfAFindingIsNeverCut();
     void aConcurrentChangeBlocksActivation();
     void ownActivationIsNotAConcurrentChange();
@@ -307,14 +307,13 @@ void TstConfPanel::activatingOpensThePlanForTheText()
     QTRY_VERIFY(desk.editor().text().contains(u"config_version=\"13\""_s));
     QVERIFY(desk.graded());
     desk.panel().activate();
-    auto *review = desk.panel().findChild<ConfReview *>();
+    const ConfChanges *review = desk.panel().review();
     QVERIFY(review);
-    QVERIFY(review->changes().lines().contains(u"+ "_s));
-    QVERIFY(review->changes().lines().contains(u"10.9.0.7"_s));
-    QVERIFY(!review->changes().lines().contains(u"s3cret"_s));
-    QVERIFY(review->changes().sentences().join(u' ').contains(u"ipmi2"_s));
-    QVERIFY(!desk.window.findChild<ActionSheet *>()); // the changes are reviewed first
-    review->accept();
+    QTRY_VERIFY(review->isVisible());
+    QVERIFY(review->lines().contains(u"+ "_s));
+    QVERIFY(review->lines().contains(u"10.9.0.7"_s));
+    QVERIFY(!review->lines().contains(u"s3cret"_s));
+    QVERIFY(review->sentences().join(u' ').contains(u"ipmi2"_s));
     auto *dialog = desk.window.findChild<ActionSheet *>();
     QVERIFY(dialog);
     QVERIFY2(!dialog->plan().blocked(), qPrintable(dialog->whyNot()));
@@ -326,7 +325,7 @@ void TstConfPanel::activatingOpensThePlanForTheText()
         QVERIFY(!step.info.preview.contains(u"s3cret"_s));
 }
 
-void TstConfPanel::recipeChangesAreNotReviewedTwice()
+void TstConfPanel::theReviewLastsAsLongAsItsSheet()
 {
     Desk desk;
     QVERIFY(desk.graded());
@@ -337,15 +336,17 @@ void TstConfPanel::recipeChangesAreNotReviewedTwice()
     recipe->accept();
     QVERIFY(desk.graded());
     desk.panel().activate();
-    QVERIFY(!desk.panel().findChild<ConfReview *>());
+    QVERIFY(desk.panel().review());
     auto *dialog = desk.window.findChild<ActionSheet *>();
     QVERIFY(dialog);
     QCOMPARE(dialog->focusWidget()->objectName(), u"confirm"_s);
     dialog->close();
-    desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s); // a manual edit needs a new review
+    QVERIFY(!desk.panel().review() && desk.editor().isVisible());
+    desk.type(u"10.9.0.2"_s, u"10.9.0.7"_s);
     QVERIFY(desk.graded());
     desk.panel().activate();
-    QVERIFY(desk.panel().findChild<ConfReview *>());
+    desk.panel().activate(); // replaces the sheet
+    QVERIFY(desk.panel().review() && desk.panel().review()->lines().contains(u"10.9.0.7"_s));
 }
 
 void TstConfPanel::theReasonOfAFindingIsNeverCut()
@@ -490,7 +491,7 @@ void TstConfPanel::withoutQuorumTheRescueIsOffered()
     desk.source.loseQuorum();
     QVERIFY(desk.panel().whyNotActivated().contains(u"quorum"_s));
     desk.panel().activate();
-    QVERIFY(!desk.panel().findChild<ConfReview *>()); // refused before the review
+    QVERIFY(!desk.window.findChild<ActionSheet *>());
     QPushButton *rescue = nullptr;
     for (QPushButton *button : desk.panel().findChildren<QPushButton *>()) {
         if (button->text() == u"Rescue…"_s)
@@ -498,9 +499,7 @@ void TstConfPanel::withoutQuorumTheRescueIsOffered()
     }
     QVERIFY(rescue && rescue->isVisible() && rescue->isEnabled());
     rescue->click();
-    auto *review = desk.panel().findChild<ConfReview *>();
-    QVERIFY(review);
-    review->accept();
+    QVERIFY(desk.panel().review());
     auto *dialog = desk.window.findChild<ActionSheet *>();
     QVERIFY(dialog);
     QCOMPARE(rendered(dialog->plan().title), u"Rescue: version 13 of cluster.conf on node1 only"_s);
