@@ -12,6 +12,7 @@
 #include "core/stack/pve/clustertasks.h"
 #include "core/stack/pve/guestfailures.h"
 #include "gui/actions/actioncenter.h"
+#include "gui/actions/actiontext.h"
 #include "gui/base/openbox.h"
 #include "gui/machines/bmcview.h"
 #include "gui/machines/consoleview.h"
@@ -21,6 +22,7 @@
 #include <QClipboard>
 #include <QDesktopServices>
 #include <QGuiApplication>
+#include <QMenu>
 
 namespace Gui
 {
@@ -121,6 +123,24 @@ QList<ToolOffer> MachineAccess::allOffers()
     for (const Core::GuestView &guest : cluster->view.guests)
         offers += consolesOf(guest);
     return offers;
+}
+
+void MachineAccess::fillWithLogs(QMenu &menu)
+{
+    menu.clear();
+    if (!m_clusters.current())
+        return;
+    for (const Core::Machine &machine : m_clusters.current()->view.snapshot->machines) {
+        const QString reason = whyNot(machine.name);
+        for (const Core::NodeLog log : logsOf(machine)) {
+            QAction *entry
+                = menu.addAction(Core::rendered(Core::logTitle(log, machine.name)), this,
+                                 [this, name = machine.name, log] { showLog(name, log); });
+            entry->setEnabled(reason.isEmpty());
+            if (!reason.isEmpty())
+                entry->setToolTip(ActionText::plainToolTip(reason));
+        }
+    }
 }
 
 QList<ToolOffer> MachineAccess::failedTaskOf(const Core::GuestView &guest)

@@ -10,6 +10,8 @@
 #include <QMultiMap>
 #include <QPointer>
 
+class QMenu;
+
 namespace Gui
 {
 class ActionCenter;
@@ -26,6 +28,7 @@ public:
 
     QList<ToolOffer> offersFor(const Subject &subject); // for a guest, includes its node's tools
     QList<ToolOffer> allOffers();
+    void fillWithLogs(QMenu &menu); // of every machine
     void saveBundle(); // for remote support; asks for the file
     void close(const QString &cluster); // closes its views at once, before its connections
 

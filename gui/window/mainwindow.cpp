@@ -111,6 +111,8 @@ void MainWindow::connectParts()
     connect(this, &MainWindow::currentClusterChanged, m_center, &ActionCenter::setCurrentCluster);
     connect(this, &MainWindow::currentClusterChanged, m_menus, &ActionMenus::closeSplitBrain);
     connect(m_machines, &MachineAccess::taskRequested, m_page, &ClusterPage::showTask);
+    QMenu *logs = &m_page->tabs().logMenu();
+    connect(logs, &QMenu::aboutToShow, this, [this, logs] { m_machines->fillWithLogs(*logs); });
     connect(m_sidebar, &Sidebar::clusterChosen, this, &MainWindow::setCurrentCluster);
     connect(m_sidebar, &Sidebar::panelChosen, this, &MainWindow::showPanel);
     connect(m_actions, &WindowActions::refused, m_whyNotice, &WhyNotice::inform);

@@ -8,6 +8,8 @@
 #include "gui/window/pagestack.h"
 #include "gui/window/panel.h"
 
+#include <QToolButton>
+
 #include <algorithm>
 
 namespace Gui
@@ -24,10 +26,11 @@ bool isOffered(const Panel &panel, const OpenClusters &clusters)
 } // namespace
 
 PageTabs::PageTabs(const OpenClusters &clusters, PageStack &pages, QWidget *parent)
-    : QWidget(parent), m_clusters(clusters), m_pages(pages), m_tabs(new Switcher(0, this))
+    : QWidget(parent), m_clusters(clusters), m_pages(pages), m_tabs(new Switcher(0, this)),
+      m_logs(linkButton(this)), m_logMenu(menuBelow(*m_logs))
 {
     setObjectName(QStringLiteral("pageTabs"));
-    setLayout(inRow({m_tabs, space}));
+    setLayout(inRow({m_tabs, m_logs, space}));
     connect(m_tabs, &Switcher::chosen, this,
             [this](int tab) { m_pages.showPage(m_ids.value(tab)); });
 }
@@ -65,6 +68,8 @@ void PageTabs::refresh(Sidebar &sidebar)
         m_tabs->setOffered(tab, tab < titles.size());
     if (m_ids.contains(m_pages.current()))
         m_tabs->choose(int(m_ids.indexOf(m_pages.current())));
+    m_logs->setText(Panel::tr("Machine logs ▾"));
+    m_logs->setVisible(current == u"events");
     setVisible(titles.size() > 1);
 }
 } // namespace Gui

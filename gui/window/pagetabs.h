@@ -6,13 +6,17 @@
 
 #include <QWidget>
 
+class QMenu;
+class QToolButton;
+
 namespace Gui
 {
 class OpenClusters;
 class PageStack;
 class Switcher;
 
-// The tabs of the current page. Hidden if it has only one.
+// The tabs of the current page. Hidden if it has only one. Those of Activity come with a menu of
+// the machines' logs.
 class PageTabs : public QWidget
 {
 public:
@@ -20,11 +24,14 @@ public:
 
     // Also lists the pages of the current cluster in the sidebar.
     void refresh(Sidebar &sidebar);
+    QMenu &logMenu() const { return *m_logMenu; } // the window fills it
 
 private:
     const OpenClusters &m_clusters;
     PageStack &m_pages;
     Switcher *m_tabs;
+    QToolButton *m_logs;
+    QMenu *m_logMenu;
     int m_tabCount = 0; // including hidden ones
     QStringList m_ids;
 };

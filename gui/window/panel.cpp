@@ -134,7 +134,8 @@ QList<Panel> PanelList::clusterPages()
          .inspects = true,
          .table = {made<PowerModel>,
                    QT_TR_NOOP("No BMC has been checked.\nBMC addresses come from the fencing "
-                              "configuration. To add one yourself, edit the cluster.")},
+                              "configuration. To add one yourself, edit the cluster."),
+                   PowerModel::Error, SubjectKind::Machine},
          .tabOf = "nodes"},
     };
 }

@@ -4,12 +4,15 @@
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/pagetabs.h"
+#include "gui/window/rowbuttons.h"
 #include "tests/gui/pveworkdaysource.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
 #include <QDockWidget>
 #include <QListWidget>
+#include <QMenu>
 #include <QPushButton>
 #include <QScreen>
 #include <QTest>
@@ -112,6 +115,33 @@ private slots:
         QVERIFY(button(u"Migrate…"_s) && !button(u"More…"_s)->isEnabled());
         laptop.window.selection().select(guestSubject(101));
         QVERIFY(button(u"Console"_s) && button(u"More…"_s)->isEnabled());
+    }
+
+    void thePowerTabOffersTheActionsOfItsSelectedNode()
+    {
+        Laptop laptop;
+        laptop.window.showPanel(u"power"_s);
+        laptop.window.selection().select(machineSubject(SampleCluster::node(2)));
+        const auto *row = laptop.page(u"power"_s).findChild<RowButtons *>();
+        QVERIFY(row);
+        QStringList texts;
+        for (const QPushButton *button : row->findChildren<QPushButton *>())
+            texts << button->text();
+        QVERIFY(texts.contains(u"Fence…"_s) && texts.contains(u"Cluster log"_s));
+    }
+
+    void activityOpensTheLogsOfEveryMachine()
+    {
+        PveWorkdaySource proxmox;
+        Laptop laptop;
+        laptop.window.addCluster(u"duo"_s, proxmox);
+        laptop.window.showPanel(u"events"_s);
+        QMenu &menu = laptop.window.page().tabs().logMenu();
+        emit menu.aboutToShow();
+        QCOMPARE(menu.actions().size(), 8); // three for each node, two for the quorum server
+        menu.actions().at(3)->trigger();
+        QCOMPARE(proxmox.tools.asked.size(), 1);
+        QCOMPARE(proxmox.tools.asked.first().first, Testing::pve2);
     }
 
     void theFirstWindowFitsTheScreen()
