@@ -8,6 +8,8 @@
 #include <QHeaderView>
 #include <QSignalBlocker>
 
+#include <functional>
+
 namespace Gui
 {
 namespace
@@ -37,6 +39,46 @@ QTableWidgetItem *fixedItem(const QString &text)
     auto *item = new QTableWidgetItem(text);
     item->setFlags(item->flags() & ~Qt::ItemIsEditable);
     return item;
+}
+
+// Shows a note in place of a value that would mislead. The editor gets the value.
+class NotedItem : public QTableWidgetItem
+{
+public:
+    NotedItem(const QString &value, std::function<QString()> note)
+        : QTableWidgetItem(value), m_value(value), m_note(std::move(note))
+    {
+    }
+
+    QVariant data(int role) const override
+    {
+        const bool isNoted = QTableWidgetItem::data(Qt::EditRole).toString() == m_value;
+        if (isNoted && role == Qt::DisplayRole)
+            return m_note();
+        if (isNoted && role == Qt::FontRole) {
+            QFont italic;
+            italic.setItalic(true);
+            return italic;
+        }
+        return QTableWidgetItem::data(role);
+    }
+
+private:
+    const QString m_value;
+    const std::function<QString()> m_note;
+};
+
+// The machine whose SSH alias this one borrows, for its proxy and keys. Empty: none.
+QString aliasLenderOf(const Core::ProfileMachine &machine,
+                      const QList<Core::ProfileMachine> &machines)
+{
+    if (machine.sshAlias.isEmpty() || machine.sshAliasAddress == machine.address)
+        return {};
+    for (const Core::ProfileMachine &other : machines) {
+        if (other.sshAlias == machine.sshAlias && other.sshAliasAddress == other.address)
+            return other.name.text();
+    }
+    return {};
 }
 
 QTableWidgetItem *switchItem(bool on)
@@ -77,6 +119,13 @@ void MachineTable::setMachines(const QList<Core::ProfileMachine> &machines)
         setItem(OldAlgorithms, column, switchItem(machine.legacyAlgorithms));
         for (const Written &one : writtenAsItIs)
             setItem(one.line, column, new QTableWidgetItem(machine.*one.text));
+        if (const QString lender = aliasLenderOf(machine, machines); !lender.isEmpty())
+            setItem(SshAlias, column, new NotedItem(machine.sshAlias, [lender] {
+                        return tr("Uses the settings of %1").arg(lender);
+                    }));
+        if (machine.bmc.isEmpty() && machine.kind == Core::ProfileMachineKind::Node)
+            setItem(BmcAddress, column,
+                    new NotedItem({}, [] { return tr("From its fence device, if any"); }));
     }
 }
 
@@ -85,7 +134,9 @@ QList<Core::ProfileMachine> MachineTable::machines() const
     QList<Core::ProfileMachine> machines = m_machines;
     for (int column = 0; column < columnCount(); ++column) {
         Core::ProfileMachine &machine = machines[column];
-        const auto text = [&](Line line) { return item(line, column)->text().trimmed(); };
+        const auto text = [&](Line line) {
+            return item(line, column)->data(Qt::EditRole).toString().trimmed();
+        };
         const auto isOn
             = [&](Line line) { return item(line, column)->checkState() == Qt::Checked; };
         machine.port = text(Port).toInt();
