@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/replication/curveaxis.h"
 
+#include <QFontMetrics>
+
 #include <algorithm>
 #include <cmath>
 
@@ -61,5 +63,24 @@ double AmountTicker::getTickStep(const QCPRange &range)
 QString AmountTicker::getTickLabel(double tick, const QLocale &, QChar, int)
 {
     return axisValue(m_unit, tick);
+}
+
+double TimeTicker::getTickStep(const QCPRange &range)
+{
+    constexpr int mostTicks = 6;
+    constexpr int labelGap = 16; // px
+    // Ticks are computed before the layout, when the axis still has its previous width.
+    const QMargins margins = m_axis.axisRect()->minimumMargins();
+    const int width = m_axis.parentPlot()->viewport().marginsRemoved(margins).width();
+    const int label
+        = QFontMetrics(m_axis.tickLabelFont())
+              .horizontalAdvance(getTickLabel(range.upper, m_axis.parentPlot()->locale(), u'g', 0));
+    const double shortest = range.size() * (label + labelGap) / std::max(1, width);
+    double step = 0;
+    for (int count = mostTicks; count > 0 && step < shortest; --count) {
+        setTickCount(count);
+        step = QCPAxisTickerDateTime::getTickStep(range);
+    }
+    return step;
 }
 } // namespace Gui

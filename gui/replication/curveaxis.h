@@ -24,4 +24,17 @@ protected:
 private:
     CurveUnit m_unit = CurveUnit::Bytes;
 };
+
+// Places as many ticks on a time axis as its width has room to label.
+class TimeTicker : public QCPAxisTickerDateTime
+{
+public:
+    explicit TimeTicker(const QCPAxis &axis) : m_axis(axis) { }
+
+protected:
+    double getTickStep(const QCPRange &range) override;
+
+private:
+    const QCPAxis &m_axis;
+};
 } // namespace Gui

@@ -121,9 +121,8 @@ void CurvePlot::buildAxes()
     axisRect()->setRangeZoom(Qt::Horizontal);
     axisRect()->setupFullAxesBox(false);
     axisRect()->setMinimumMargins(QMargins(80, 28, 28, 4)); // stacked plots line up
-    xAxis->setTicker(QSharedPointer<QCPAxisTickerDateTime>::create());
+    xAxis->setTicker(QSharedPointer<TimeTicker>::create(*xAxis));
     yAxis->setTicker(QSharedPointer<AmountTicker>::create());
-    xAxis->ticker()->setTickCount(6);
     yAxis->ticker()->setTickCount(4);
     for (QCPAxis *axis : {xAxis, yAxis}) {
         axis->setSubTicks(false);

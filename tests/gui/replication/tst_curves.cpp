@@ -158,6 +158,24 @@ private slots:
         QCOMPARE(plot.pointAt(plot.curves()[0].curve, 105.2)->mean, 3.0F);
     }
 
+    void timeLabelsDoNotOverlapOnANarrowPlot()
+    {
+        Theme theme;
+        CurvePlot plot(theme);
+        plot.setViewport({QPoint(), plot.minimumSizeHint()});
+        for (const double length : {60.0, 600.0, 3600.0, 2 * 86'400.0}) {
+            plot.setSpan({double(present) - length, double(present)});
+            plot.replot();
+            const QVector<double> ticks = plot.xAxis->tickVector();
+            QVERIFY(!ticks.isEmpty());
+            const int label = QFontMetrics(plot.xAxis->tickLabelFont())
+                                  .horizontalAdvance(plot.xAxis->tickVectorLabels().first());
+            for (qsizetype i = 1; i < ticks.size(); ++i)
+                QVERIFY(plot.xAxis->coordToPixel(ticks[i]) - plot.xAxis->coordToPixel(ticks[i - 1])
+                        > label);
+        }
+    }
+
     void aCoarsePointHasItsBand()
     {
         Theme theme;
