@@ -40,13 +40,19 @@ Expected<PveUsage> parsePveUsage(QByteArrayView text)
     return parsed([text] {
         PveUsage usage;
         for (Lines lines(text); lines.nextFilled();) {
-            lines.limit(usage.activeStorages.size() + usage.containerMemory.size());
+            lines.limit(usage.activeStorages.size() + usage.containerMemory.size()
+                        + usage.loads.size());
             Cursor cursor = lines.cursor();
             if (cursor.skip("storage ")) {
                 usage.activeStorages << QString::fromUtf8(cursor.word());
             } else if (cursor.skip("memory ")) {
                 const int guest = cursor.needed<int>();
                 usage.containerMemory.insert(guest, fromKiB(1024LL * cursor.needed<quint32>()));
+            } else if (cursor.skip("load ")) {
+                GuestLoad &load = usage.loads[cursor.needed<int>()];
+                load.cpuPercent = cursor.needed<int>();
+                load.memoryPercent = cursor.needed<int>();
+                load.uptime = std::chrono::seconds(cursor.needed<quint32>());
             }
         }
         usage.activeStorages.sort();

@@ -189,7 +189,7 @@ Expected<QemuStates> parseQemuStates(QByteArrayView text)
     return parsed([text] {
         QemuStates guests;
         for (Lines lines(text); lines.nextFilled();) {
-            if (beginsWithOneOf(lines.line(), "storage |memory ")) // for parsePveUsage()
+            if (beginsWithOneOf(lines.line(), "storage |memory |load ")) // for parsePveUsage()
                 continue;
             lines.limit(guests.size());
             Cursor cursor = lines.cursor();

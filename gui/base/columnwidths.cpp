@@ -31,14 +31,20 @@ int commonLimit(QList<int> needed, int room)
 }
 } // namespace
 
-QList<int> columnWidths(const QList<int> &needed, int filling, int room)
+QList<int> columnWidths(const QList<int> &needed, int filling, int room, const QList<int> &rigid)
 {
-    QList<int> shown = needed;
-    shown.removeAll(0);
-    const int limit = commonLimit(shown, room);
+    QList<int> flexible;
+    int flexibleRoom = room;
+    for (int column = 0; column < needed.size(); ++column) {
+        if (rigid.contains(column))
+            flexibleRoom -= needed[column];
+        else if (needed[column] > 0)
+            flexible << needed[column];
+    }
+    const int limit = commonLimit(flexible, flexibleRoom);
     QList<int> widths;
-    for (const int one : needed)
-        widths << std::min(one, limit);
+    for (int column = 0; column < needed.size(); ++column)
+        widths << (rigid.contains(column) ? needed[column] : std::min(needed[column], limit));
     if (filling >= 0 && filling < widths.size() && widths[filling] > 0)
         widths[filling] += std::max(0, room - wholeWidth(widths));
     return widths;

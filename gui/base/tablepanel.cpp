@@ -43,15 +43,15 @@ std::vector<int> rowsWithLongestText(const QList<Row> &rows, int column)
     return longest;
 }
 
-bool isSecondary(const RowModel &rows, int column)
+int secondaryRank(const RowModel &rows, int column)
 {
-    return rows.headerData(column, Qt::Horizontal, secondaryColumnRole).toBool();
+    return rows.headerData(column, Qt::Horizontal, secondaryColumnRole).toInt();
 }
 
 // A secondary column is hidden only for lack of space.
 bool isWanted(const QTableView &table, const RowModel &rows, int column)
 {
-    return !table.isColumnHidden(column) || isSecondary(rows, column);
+    return !table.isColumnHidden(column) || secondaryRank(rows, column) > 0;
 }
 } // namespace
 
@@ -220,15 +220,18 @@ void TablePanel::fitColumns()
         needed << (isWanted(*this, m_rows, column) ? m_needed[column] : 0);
     }
     m_fittingNow = true;
-    const bool crowded = isCrowded(needed, viewport()->width());
-    for (int column = 0; column < columns; ++column) {
-        if (!isSecondary(m_rows, column))
-            continue;
-        setColumnHidden(column, crowded);
-        if (crowded)
-            needed[column] = 0;
+    for (const int rank : {1, 2}) {
+        const bool crowded = isCrowded(needed, viewport()->width());
+        for (int column = 0; column < columns; ++column) {
+            if (secondaryRank(m_rows, column) != rank)
+                continue;
+            setColumnHidden(column, crowded);
+            if (crowded)
+                needed[column] = 0;
+        }
     }
-    const QList<int> widths = columnWidths(needed, fillingColumn(), viewport()->width());
+    const QList<int> widths
+        = columnWidths(needed, fillingColumn(), viewport()->width(), m_reserved.keys());
     for (int column = 0; column < columns; ++column) {
         if (widths[column] > 0 && widths[column] != columnWidth(column))
             setColumnWidth(column, widths[column]);

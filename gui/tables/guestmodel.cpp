@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/tables/guestmodel.h"
 
+#include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
 #include "core/stack/pve/clustertasks.h"
 #include "core/stack/pve/guestbackups.h"
@@ -14,6 +15,8 @@
 #include "gui/inspector/guestfacts.h"
 #include "gui/inspector/otherresourcefacts.h"
 
+#include <algorithm>
+
 namespace Gui
 {
 namespace
@@ -23,6 +26,47 @@ Cell memoryCell(Core::Bytes size)
     if (size.value == 0)
         return {.number = true};
     return {.text = Core::sizeText(size), .number = true, .order = qlonglong(size.value)};
+}
+
+// Includes outdated reports, so that the columns stay in place while a node is unreachable.
+bool reportsGuestLoad(const Core::ClusterSnapshot &snapshot)
+{
+    return std::ranges::any_of(snapshot.machines, [](const Core::Machine &machine) {
+        return machine.pveUsage.value && !machine.pveUsage.value->loads.isEmpty();
+    });
+}
+
+Cell loadShareCell(int percent)
+{
+    return {.text
+            = percent > 0 ? Words::percent(percent) : QStringLiteral("< ") + Words::percent(5),
+            .number = true,
+            .order = percent};
+}
+
+struct LoadCells {
+    Cell cpu = {};
+    Cell memory = {};
+    Cell uptime = {};
+};
+
+LoadCells loadCells(const Core::GuestView &guest, const Core::ClusterSnapshot &snapshot)
+{
+    if (guest.hosts.isEmpty())
+        return {};
+    const Core::PveUsage *usage
+        = Core::freshFact(snapshot, guest.hosts.first(), &Core::Machine::pveUsage);
+    if (!usage || !usage->loads.contains(guest.id))
+        return {};
+    const Core::GuestLoad load = usage->loads.value(guest.id);
+    constexpr std::chrono::minutes shortest(2); // less would be shown in seconds
+    return {.cpu = loadShareCell(load.cpuPercent),
+            .memory = loadShareCell(load.memoryPercent),
+            .uptime
+            = {.text = load.uptime < shortest ? QStringLiteral("< ") + Core::durationText(shortest)
+                                              : Core::durationText(load.uptime),
+               .number = true,
+               .order = qlonglong(load.uptime.count())}};
 }
 
 QString haText(const Core::GuestView &guest)
@@ -115,6 +159,9 @@ QStringList GuestModel::headings() const
     return {tr("ID"),
             tr("Name"),
             tr("State"),
+            tr("CPU"),
+            tr("RAM"),
+            tr("Uptime"),
             tr("Usual node"),
             tr("HA state"),
             tr("Last HA change"),
@@ -127,10 +174,17 @@ QStringList GuestModel::headings() const
 
 QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    // The inspector repeats these, and they do not fit beside it.
-    if (role == secondaryColumnRole && usesColumn(section))
-        return QList<int>{UsualNode, HaSince, Memory, Type}.contains(section)
-            || (usesColumn(Type) && (section == Ha || section == Replica));
+    // The inspector repeats the first group, and neither group fits beside it.
+    if (role == secondaryColumnRole && usesColumn(section)) {
+        if (QList<int>{UsualNode, HaSince, Memory, Type}.contains(section)
+            || (usesColumn(Type) && section == Ha))
+            return 1;
+        return QList<int>{Cpu, MemoryUse, Uptime, Replica}.contains(section) ? 2 : 0;
+    }
+    if ((section == Cpu || section == MemoryUse) && orientation == Qt::Horizontal
+        && role == Qt::ToolTipRole)
+        return tr("The share of the guest's own cores or memory that is in use, rounded down to a "
+                  "multiple of 5");
     if (section == UsualNode && orientation == Qt::Horizontal && role == Qt::ToolTipRole)
         return tr("The node where the guest was first detected, or the last node where it ran for "
                   "a full week");
@@ -144,8 +198,11 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
 {
     const Core::ClusterSnapshot &snapshot = *view.snapshot;
     // The HA manager of Proxmox VE 4 to 9 does not report when a service changed.
-    setUnusedColumns(Core::isProxmoxVe4OrLater(snapshot) ? QList<int>{HaSince}
-                                                         : QList<int>{Type, Backup, Replica});
+    QList<int> unused = Core::isProxmoxVe4OrLater(snapshot) ? QList<int>{HaSince}
+                                                            : QList<int>{Type, Backup, Replica};
+    if (!reportsGuestLoad(snapshot))
+        unused << Cpu << MemoryUse << Uptime;
+    setUnusedColumns(unused);
     const QDateTime now = source.now();
     const QDate today = now.toLocalTime().date();
     const auto failures = Core::guestFailuresOf(view.guests, snapshot, now);
@@ -154,12 +211,16 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
     const QHash<int, Cell> failovers = failoverCells(view, source);
     QList<Row> rows;
     for (const Core::GuestView &guest : view.guests + Core::templatesOf(snapshot)) {
+        const LoadCells load = loadCells(guest, snapshot);
         rows << Row{
             QString::number(guest.id),
             guestSubject(guest.id),
             {{Core::shortGuestName(guest.id, guest.name), Tone::Neutral, false, true, guest.id},
              plainCell(guest.name.text()),
              guestStateCell(guest, failures),
+             load.cpu,
+             load.memory,
+             load.uptime,
              plainCell(view.homes.value(guest.id, {guest.home, {}, {}}).node.text()),
              plainCell(guest.isTemplate ? QString() : haText(guest)),
              haSinceCell(guest, today),
@@ -171,19 +232,11 @@ void GuestModel::show(const ClusterView &view, const ClusterSource &source)
     }
     for (const Core::OtherResource &other : Core::otherResources(snapshot)) {
         const InspectorFacts facts = otherResourceFacts(other);
-        rows << Row{QString::number(other.number),
-                    guestSubject(other.number),
-                    {{other.name, Tone::Neutral, false, true, other.number},
-                     plainCell(facts.note),
-                     {facts.badge, facts.tone, true, false, {}},
-                     {},
-                     {},
-                     {},
-                     memoryCell({}),
-                     {},
-                     {},
-                     {},
-                     {}}};
+        QList<Cell> cells(columnCount());
+        cells[Id] = {other.name, Tone::Neutral, false, true, other.number};
+        cells[Name] = plainCell(facts.note);
+        cells[State] = {facts.badge, facts.tone, true, false, {}};
+        rows << Row{QString::number(other.number), guestSubject(other.number), cells};
     }
     setRows(rows);
 }

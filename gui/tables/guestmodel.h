@@ -15,6 +15,9 @@ public:
         Id,
         Name,
         State,
+        Cpu,
+        MemoryUse,
+        Uptime,
         UsualNode,
         Ha,
         HaSince,
@@ -31,6 +34,6 @@ public:
 
 protected:
     QStringList headings() const override;
-    QList<int> numbers() const override { return {Id, Memory}; }
+    QList<int> numbers() const override { return {Id, Cpu, MemoryUse, Uptime, Memory}; }
 };
 } // namespace Gui

@@ -8,6 +8,7 @@
 #include <QMap>
 #include <QStringList>
 
+#include <chrono>
 #include <optional>
 
 namespace Core
@@ -79,10 +80,19 @@ struct QemuState {
 };
 using QemuStates = QList<QemuState>; // by ascending id
 
+// Rounded down to coarse steps, so that a quiet guest's figures do not change.
+struct GuestLoad {
+    int cpuPercent = 0; // of its own cores, in steps of 5
+    int memoryPercent = 0; // of its configured memory, in steps of 5
+    std::chrono::seconds uptime{0}; // whole minutes; hours from 2 h; days from 48 h
+    friend bool operator==(const GuestLoad &, const GuestLoad &) = default;
+};
+
 // What pvestatd has measured within the last minute.
 struct PveUsage {
     QStringList activeStorages; // of the queried node; empty: not reported
     QMap<int, Bytes> containerMemory; // in use, rounded up; of the whole cluster
+    QMap<int, GuestLoad> loads = {}; // of the guests on the queried node
     friend bool operator==(const PveUsage &, const PveUsage &) = default;
 };
 } // namespace Core

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/base/tablepanel.h"
 #include "gui/base/theme.h"
+#include "gui/base/words.h"
 #include "gui/inspector/inspectorfacts.h"
 #include "gui/tables/guestmodel.h"
 #include "gui/tables/tasklogpane.h"
@@ -63,6 +64,23 @@ private slots:
         QVERIFY(lines[3].startsWith(u"200\tdns\trunning on pve1"));
         QVERIFY(lines[3].contains(u"512 MiB\tContainer"));
         QVERIFY(lines[4].startsWith(u"900\tdebian-13\ttemplate"));
+    }
+
+    void guestsShowTheLoadThatTheirNodeReports()
+    {
+        ProxmoxDesk desk(u"guests"_s);
+        QVERIFY(desk.table().isColumnHidden(GuestModel::Cpu));
+        Core::ProbeResult report
+            = Testing::answer(u"qemu-states"_s, "100 qmpstatus: running\nload 100 20 0 3542400\n");
+        report.machine = Testing::pve1;
+        desk.source.publish(
+            Core::applied(*desk.source.snapshot(), QList<Core::Patch>{Testing::patchOf(report)}));
+        const QList<Gui::Cell> cells = desk.table().rows().rows().first().cells;
+        QCOMPARE(cells[GuestModel::Cpu].text, Words::percent(20));
+        QCOMPARE(cells[GuestModel::MemoryUse].text, u"< "_s + Words::percent(5));
+        QCOMPARE(cells[GuestModel::Uptime].text, Core::durationText(std::chrono::days(41)));
+        QTRY_VERIFY(desk.table().isColumnHidden(GuestModel::UsualNode)); // gives way first
+        QVERIFY(!desk.table().isColumnHidden(GuestModel::Cpu));
     }
 
     void twoHundredGuestsFitALaptopScreen()

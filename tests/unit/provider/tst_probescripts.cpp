@@ -24,6 +24,8 @@ private slots:
     void runningContainersOfOpenVz();
     void qemuStatesScript_data() { addShells(); }
     void qemuStatesScript();
+    void guestLoadIsCoarse_data() { addShells(); }
+    void guestLoadIsCoarse();
     void versionsChangeOnlyWithTheGuestFiles_data() { addShells(); }
     void versionsChangeOnlyWithTheGuestFiles();
     void bootGuestsScript_data() { addShells(); }
@@ -202,6 +204,28 @@ void TstProbeScripts::qemuStatesScript()
                   own + QByteArray("pve2-node/cor:5000::1772400055:0.1:8\n"));
         QVERIFY(box.run(probe, shell).exitCode != 0);
     }
+}
+
+void TstProbeScripts::guestLoadIsCoarse()
+{
+    QFETCH(QString, shell);
+    const Box box;
+    const QString probe = QStringLiteral("qemu-states");
+    box.command(QStringLiteral("date"), "echo 5000\n");
+    box.write(QStringLiteral("/etc/pve/.vmlist"),
+              "\"100\": { \"node\": \"hautbois\" },\n\"101\": { \"node\": \"hautbois\" },\n"
+              "\"102\": { \"node\": \"cor\" },\n\"103\": { \"node\": \"hautbois\" }\n");
+    box.write(QStringLiteral("/etc/pve/.rrd"),
+              "pve2-node/hautbois:9::5000:0\n"
+              "pve2.3-vm/100:3550000:a:running:0:5000:2:0.231:4294967296:3300000000:1\n"
+              "pve-vm-9.0/101:729:b:running:0:5000:1:4.1e-05:536870912:62428800:1\n"
+              "pve-vm-9.0/102:729:elsewhere:running:0:5000:1:0.5:2:1:1\n"
+              "pve-vm-9.0/103:729:unmeasured:running:0:5000:1:U:2:U:1\n");
+    const Patch patch = patchOf(answer(probe, box.run(probe, shell).output));
+    const QMap<int, GuestLoad> wanted{{100, {20, 75, std::chrono::days(41)}},
+                                      {101, {0, 10, std::chrono::minutes(12)}}};
+    QCOMPARE(std::get<Observed<PveUsage>>(patch.facts.last()).value.value().loads, wanted);
+    QCOMPARE(valueOf<QemuStates>(patch).value().size(), 4);
 }
 
 void TstProbeScripts::versionsChangeOnlyWithTheGuestFiles()
