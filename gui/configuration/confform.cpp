@@ -15,6 +15,8 @@
 #include <QLineEdit>
 #include <QToolButton>
 
+#include <algorithm>
+
 using namespace Qt::StringLiterals;
 
 namespace Gui
@@ -24,6 +26,9 @@ namespace
 using namespace Core;
 
 constexpr qsizetype mostElements = 500; // each is a row, which takes a millisecond
+constexpr int fieldPadding = 28; // px
+constexpr int narrowestField = 64;
+constexpr int widestField = 320; // fits an IPv6 address
 
 QString namingOf(const ConfElement &element)
 {
@@ -204,7 +209,7 @@ void ConfForm::addRow(int element, const QStringList &attributes, bool removable
         title->setToolTip(rendered(helpTextOf(there.name)));
     }
     m_grid->addWidget(title, row, 0);
-    const int inARow = m_corosync ? 4 : int(attributes.size());
+    const int inARow = m_corosync ? 4 : 3;
     for (int i = 0; i < attributes.size(); ++i)
         addField(element, attributes[i], row + i / inARow, 1 + 2 * (i % inARow));
     if (!removable || m_readOnly)
@@ -233,7 +238,6 @@ void ConfForm::addField(int element, const QString &attribute, int row, int colu
     auto *edit = new QLineEdit;
     edit->setObjectName(QStringLiteral("field/%1/%2").arg(element).arg(attribute));
     edit->setReadOnly(m_readOnly);
-    edit->setMinimumWidth(64);
     edit->setToolTip(gloss);
     edit->setAccessibleName(
         QStringLiteral("%1 %2 %3").arg(there.name, namingOf(there), attribute).simplified());
@@ -369,6 +373,8 @@ void ConfForm::fill()
         const bool hidden = isSecret(field.attribute) && !m_secretsShown;
         field.edit->setEchoMode(hidden ? QLineEdit::Password : QLineEdit::Normal);
         const QString value = m_elements.at(field.element).value(field.attribute);
+        const int text = hidden ? 0 : field.edit->fontMetrics().horizontalAdvance(value);
+        field.edit->setMinimumWidth(std::clamp(text + fieldPadding, narrowestField, widestField));
         if (field.edit->text() == value || (field.edit->hasFocus() && field.edit->isModified()))
             continue;
         field.edit->setText(value);

@@ -120,9 +120,9 @@ Inspector::Inspector(const Theme &theme, QWidget *parent)
     // so that the facts do not move.
     setLayout(inColumn({m_note,
                         m_buttonRow,
-                        {m_table, 8},
+                        {m_table, 3},
                         m_evidenceLabel,
-                        {m_evidence, 1},
+                        {m_evidence, 2},
                         space,
                         inRow({{m_source, 1}, m_copy}, -1)},
                        8, {sides / 2, 0, sides / 2, 0}));
