@@ -68,6 +68,19 @@ bool intends(const Verb &verb, const IncidentCondition &condition)
     }
 }
 
+// Only an action on the resource itself excuses diverging copies or a missing disk.
+bool interruptsReplication(const Verb &verb, const Problem &problem)
+{
+    if (!intends(verb, {.type = IncidentType::ReplicationLost}))
+        return false;
+    if (verb.resource.isEmpty())
+        return problem.kind == ProblemKind::ReplicationInterrupted;
+    const auto withoutVolume
+        = [](const ResourceName &name) { return name.text().section(u'/', 0, 0); };
+    return withoutVolume(verb.resource) == withoutVolume(problem.resource)
+        && (problem.kind == ProblemKind::DiskLost) == (verb.kind == VerbKind::Detach);
+}
+
 // The setup has no verb. It restarts services and stops guests.
 bool isExpectedWithoutVerb(const IncidentCondition &condition)
 {
@@ -195,10 +208,28 @@ bool isEffectOfAction(const std::optional<Verb> &verb, const Problem &problem)
     using enum ProblemKind;
     const bool isOfRepair = problem.kind == SplitBrain || problem.kind == Diverging
         || problem.kind == RepairUnfinished || problem.kind == SavedCopy;
-    if (!verb || isOneOf(verb->kind, {VerbKind::Repair, VerbKind::RestoreCopy, VerbKind::DropCopy}))
-        return isOfRepair;
-    if (problem.kind == QuorumLost)
+    if (!verb)
+        return isOfRepair || problem.kind == ReplicationInterrupted;
+    if (isOfRepair
+        && isOneOf(verb->kind, {VerbKind::Repair, VerbKind::RestoreCopy, VerbKind::DropCopy}))
+        return true;
+    switch (problem.kind) {
+    case QuorumLost:
         return intends(*verb, {.type = IncidentType::QuorumLost});
+    case QuorumServerLost:
+        return intends(*verb, {.type = IncidentType::QuorumServerLost});
+    case Diverging:
+    case DiskLost:
+    case ReplicationInterrupted:
+        return interruptsReplication(*verb, problem);
+    case GuestDown:
+        return verb->vmid == problem.guest;
+    case NoFailover:
+    case GuestCannotFailOver:
+        return intends(*verb, {.type = IncidentType::FailoverNotReady, .guest = problem.guest});
+    default:
+        break;
+    }
     return isNodeProblem(problem.kind) && problem.kind != FencingFails
         && intends(*verb, {.type = IncidentType::NodeFailure, .subject = problem.subject});
 }

@@ -40,6 +40,8 @@
 #include <QEvent>
 #include <QGuiApplication>
 
+#include <algorithm>
+
 namespace Gui
 {
 
@@ -237,7 +239,10 @@ void ClusterPage::showVerdicts()
     m_banner->show(health);
     const std::optional<Core::TrackedProblem> leading = cluster.monitor.leadingProblem();
     const ActionRecord *action = m_center.runningOn(cluster.name);
-    if (leading && action && Core::isEffectOfAction(action->plan().verb, leading->problem))
+    const auto isEffect = [action](const Core::Problem &problem) {
+        return action && Core::isEffectOfAction(action->plan().verb, problem);
+    };
+    if (leading ? isEffect(leading->problem) : std::ranges::any_of(health.problems, isEffect))
         m_banner->showProgress(*action);
     else
         m_banner->showProblem(

@@ -262,6 +262,23 @@ private slots:
         QVERIFY(!isEffectOfAction(fence, {.kind = ProblemKind::SplitBrain, .subject = u"r1"_s}));
     }
 
+    void anActionExplainsOnlyItsOwnResourceOrGuest()
+    {
+        using enum ProblemKind;
+        const ResourceName r1(u"r1"_s);
+        const Verb disconnect{.kind = VerbKind::Disconnect, .resource = r1};
+        QVERIFY(isEffectOfAction(disconnect, {.kind = Diverging, .resource = r1}));
+        QVERIFY(isEffectOfAction(disconnect, {.kind = ReplicationInterrupted, .resource = r1}));
+        QVERIFY(
+            !isEffectOfAction(disconnect, {.kind = Diverging, .resource = ResourceName(u"r2"_s)}));
+        QVERIFY(!isEffectOfAction(disconnect, {.kind = DiskLost, .resource = r1}));
+        QVERIFY(!isEffectOfAction(disconnect, {.kind = SplitBrain, .resource = r1}));
+        const Verb relocate{.kind = VerbKind::Relocate, .vmid = 100};
+        QVERIFY(isEffectOfAction(relocate, {.kind = GuestDown, .guest = 100}));
+        QVERIFY(!isEffectOfAction(relocate, {.kind = GuestDown, .guest = 101}));
+        QVERIFY(!isEffectOfAction(relocate, {.kind = GuestFailed, .guest = 100}));
+    }
+
     void aNodeLossRightAfterTheEndOfMaintenanceIsNotPlanned()
     {
         const auto done = [](VerbKind kind, int second) {
