@@ -6,6 +6,7 @@
 #include "gui/base/statusstyle.h"
 #include "gui/base/widgets.h"
 
+#include <QBoxLayout>
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QLabel>
@@ -22,6 +23,7 @@ namespace Gui
 namespace
 {
 constexpr int signSize = 16;
+constexpr int narrowestWithThreeColumns = 900; // px
 
 // Scrolls when space is short, so that nothing is clipped.
 QWidget *column(std::initializer_list<Placed> parts)
@@ -43,7 +45,8 @@ ExercisePanel::ExercisePanel(const Theme &theme, QWidget *parent)
     m_list->setWordWrap(true);
     m_list->setMinimumWidth(216);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    setLayout(inRow({{m_list, 2}, {buildText(), 5}, {buildChecks(), 3}}, 12, {8, 0, 8, 4}));
+    m_details = inRow({{buildText(), 5}, {buildChecks(), 3}}, 12);
+    setLayout(inRow({{m_list, 2}, {m_details, 8}}, 12, {8, 0, 8, 4}));
     connect(&theme, &Theme::changed, this, &ExercisePanel::fill);
     connect(m_list, &QListWidget::currentRowChanged, this, &ExercisePanel::choose);
     m_list->setCurrentRow(0);
@@ -270,6 +273,13 @@ void ExercisePanel::retranslate()
     m_start->setText(tr("Start the incident"));
     m_hint->setToolTip(tr("Shows the next hint. The last hints contain the solution"));
     fill();
+}
+
+void ExercisePanel::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    m_details->setDirection(width() < narrowestWithThreeColumns ? QBoxLayout::TopToBottom
+                                                                : QBoxLayout::LeftToRight);
 }
 
 void ExercisePanel::showEvent(QShowEvent *event)

@@ -7,6 +7,7 @@
 
 #include <QWidget>
 
+class QBoxLayout;
 class QLabel;
 class QListWidget;
 class QPushButton;
@@ -48,6 +49,7 @@ signals:
     void watchWanted(bool watched); // starts or stops polling the lab status
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     void showEvent(QShowEvent *event) override;
     void hideEvent(QHideEvent *event) override;
 
@@ -87,6 +89,7 @@ private:
     QVBoxLayout *m_question = nullptr;
     ActionNotice *m_feedback = nullptr;
     QVBoxLayout *m_hints = nullptr;
+    QBoxLayout *m_details = nullptr; // the text and the checks
     QPushButton *m_start = nullptr;
     QPushButton *m_hint = nullptr;
     QLabel *m_verdict = nullptr;

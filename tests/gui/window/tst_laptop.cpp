@@ -1,22 +1,37 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/incidentstore.h"
-#include "gui/actions/sheethost.h"
+#include "core/stack/stacks.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languages.h"
+#include "gui/base/tablepanel.h"
+#include "gui/configuration/confform.h"
+#include "gui/configuration/confpanel.h"
+#include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
+#include "gui/topology/topologyview.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
+#include "gui/window/panel.h"
 #include "tests/gui/confsource.h"
+#include "tests/gui/fakeaction.h"
+#include "tests/gui/pveworkdaysource.h"
+#include "tests/gui/resyncsource.h"
+#include "tests/gui/watchersample.h"
 #include "tests/incidentsample.h"
 #include "tests/testmain.h"
+#include "tests/unit/pacemakerpair.h"
 
+#include <QAbstractSpinBox>
 #include <QApplication>
+#include <QComboBox>
 #include <QHeaderView>
 #include <QLabel>
+#include <QLineEdit>
 #include <QPushButton>
-#include <QScopeGuard>
 #include <QScrollArea>
+#include <QScrollBar>
 #include <QTableView>
 #include <QTest>
 #include <QToolButton>
@@ -47,29 +62,156 @@ bool isClipped(const QWidget &widget)
 {
     if (!isScrolled(widget) && !widget.parentWidget()->rect().contains(widget.geometry()))
         return true;
+    if (const auto *area = qobject_cast<const QScrollArea *>(&widget); area && area->widget())
+        return area->horizontalScrollBarPolicy() == Qt::ScrollBarAlwaysOff
+            && area->widget()->width() > area->viewport()->width();
     if (const auto *label = qobject_cast<const QLabel *>(&widget); label && label->wordWrap())
         return label->height() < label->heightForWidth(label->width());
     const bool oneLine = qobject_cast<const QLabel *>(&widget)
         || qobject_cast<const QPushButton *>(&widget) || qobject_cast<const QToolButton *>(&widget);
     if (oneLine)
-        return widget.width() < widget.minimumSizeHint().width();
+        return widget.width() < widget.minimumSizeHint().width()
+            || widget.height() < widget.fontMetrics().height();
     return qobject_cast<const QAbstractButton *>(&widget) && widget.hasHeightForWidth()
         && widget.height() < widget.heightForWidth(widget.width());
 }
 
-QString problemsOf(const MainWindow &window)
+bool canCollide(const QWidget *widget)
 {
-    QStringList problems;
+    if (qobject_cast<const TopologyView *>(widget)) // its corners hold buttons
+        return false;
+    return qobject_cast<const QAbstractButton *>(widget) || qobject_cast<const QLabel *>(widget)
+        || qobject_cast<const QLineEdit *>(widget) || qobject_cast<const QComboBox *>(widget)
+        || qobject_cast<const QAbstractSpinBox *>(widget)
+        || qobject_cast<const QAbstractScrollArea *>(widget);
+}
+
+// In the window, without the part that is scrolled out of view.
+QRect visibleRectOf(const QWidget &widget)
+{
+    QRect rect = widget.rect();
+    for (const QWidget *part = &widget; !part->isWindow(); part = part->parentWidget())
+        rect = rect.translated(part->pos()) & part->parentWidget()->rect();
+    return rect;
+}
+
+QStringList layoutFaultsOf(const MainWindow &window)
+{
+    QStringList faults;
+    QList<std::pair<const QWidget *, QRect>> controls;
     for (const QWidget *widget : window.findChildren<QWidget *>()) {
         if (!widget->isVisible() || widget->isWindow() || widget->size().isEmpty())
             continue;
         if (QFontInfo(widget->font()).pixelSize() < 11)
-            problems << u"small text in "_s + nameOf(*widget);
+            faults << u"small text in "_s + nameOf(*widget);
         if (isClipped(*widget))
-            problems << u"clipped: "_s + nameOf(*widget);
+            faults << u"clipped: "_s + nameOf(*widget);
+        if (!canCollide(widget))
+            continue;
+        const QRect rect = visibleRectOf(*widget);
+        for (const auto &[other, otherRect] : std::as_const(controls)) { // parents come first
+            if (rect.intersects(otherRect) && !other->isAncestorOf(widget))
+                faults << nameOf(*widget) + u" overlaps "_s + nameOf(*other);
+        }
+        controls.emplaceBack(widget, rect);
     }
-    return problems.join(u"; "_s);
+    if (window.size() != laptop)
+        faults << u"the window has grown"_s;
+    return faults;
 }
+
+// The second node of each platform is lost.
+std::unique_ptr<SampleCluster::Source> degradedSource(const QString &platform)
+{
+    if (platform == u"pve9") {
+        Testing::PveWorkday day;
+        day.pair.dead = Testing::pve2;
+        return std::make_unique<PveWorkdaySource>(day);
+    }
+    if (platform == u"pacemaker") {
+        Core::ClusterSnapshot snapshot = PacemakerPair::Outputs().snapshot();
+        snapshot.machines[PacemakerPair::n2].contact = {Core::ContactState::Silent};
+        snapshot.machines[PacemakerPair::n2].contact.since = SampleCluster::now().addSecs(-90);
+        return std::make_unique<SampleCluster::Source>(snapshot);
+    }
+    auto source = std::make_unique<ConfSample::Source>();
+    source->publish(SampleCluster::fencedNode2());
+    return source;
+}
+
+// A laptop's window with an incident banner and long verdicts.
+struct CrowdedWindow {
+    CrowdedWindow(std::unique_ptr<SampleCluster::Source> from, bool french)
+        : source(std::move(from))
+    {
+        languages.choose(french ? Core::Language::French : Core::Language::English);
+        window = std::make_unique<MainWindow>(theme);
+        window->addCluster(name, *source, &actions);
+        window->setTrainingCluster(name);
+        window->resize(laptop);
+        window->show();
+        source->monitor().incidents().merge(
+            {IncidentSample::nodeFailure(source->now().addSecs(3600))});
+        QObject::connect(&window->page(), &ClusterPage::aged, window.get(),
+                         [this] { showLongVerdicts(); });
+    }
+    ~CrowdedWindow() { QLocale::setDefault(locale); }
+
+    void showLongVerdicts() const
+    {
+        Core::Health health = window->clusters().current()->view.health;
+        for (Core::Verdict *verdict : {&health.service, &health.data, &health.nextFailure})
+            verdict->headline = Core::message(
+                "No failover if hypervisor-lyon-02 fails: 100 intranet and 101 mail stay down");
+        window->page().banner().show(health);
+    }
+
+    ActionSheet *openSheet() const
+    {
+        const Core::Verb fence{.kind = Core::VerbKind::Fence, .node = nodes().last()};
+        return window->actionCenter().ask(
+            name, [fence](const Core::ClusterSnapshot &now) { return Core::planVerb(fence, now); });
+    }
+
+    QList<Core::NodeName> nodes() const { return source->snapshot()->machines.keys().mid(0, 2); }
+
+    QStringList pages() const
+    {
+        QStringList ids;
+        for (const Panel &panel : Panel::all()) {
+            if (panel.appliesTo(window->clusters().current()->view))
+                ids << panel.id;
+        }
+        return ids;
+    }
+
+    // Nested layouts and columns each settle in a pass of the event loop.
+    QStringList faultsOn(const QString &page, const QString &state) const
+    {
+        window->showPanel(page);
+        showLongVerdicts();
+        QStringList faults;
+        for (int pass = 0; pass < 3 || (!faults.isEmpty() && pass < 20); ++pass) {
+            QCoreApplication::processEvents();
+            QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+            if (pass >= 2)
+                faults = layoutFaultsOf(*window);
+        }
+        for (QString &fault : faults)
+            fault = page + u' ' + state + u": "_s + fault;
+        return faults;
+    }
+
+    const QString name = u"pve-ha"_s;
+    const QLocale locale;
+    Languages languages;
+    Theme theme;
+    std::unique_ptr<SampleCluster::Source> source;
+    FakeAction::Source actions;
+    SetupSample::WatchedMachines machines;
+    Core::SetupChecks checks{SetupSample::WatchedMachines::watchedProfile(), machines};
+    std::unique_ptr<MainWindow> window;
+};
 } // namespace
 
 class TstLaptop : public QObject
@@ -80,36 +222,60 @@ private slots:
 
     void everyPageFitsBelowAnIncident_data()
     {
+        QTest::addColumn<QString>("platform");
+        QTest::addColumn<bool>("french");
+        for (const char *platform : {"pve3", "pve9", "pacemaker"}) {
+            QTest::addRow("%s-en", platform) << QString::fromLatin1(platform) << false;
+            QTest::addRow("%s-fr", platform) << QString::fromLatin1(platform) << true;
+        }
+    }
+
+    void everyPageFitsBelowAnIncident()
+    {
+        QFETCH(const QString, platform);
+        QFETCH(const bool, french);
+        CrowdedWindow crowded(degradedSource(platform), french);
+        MainWindow &window = *crowded.window;
+        window.setSetupChecks(crowded.name, crowded.checks);
+        QVERIFY(window.page().banner().incident().isVisible());
+
+        QStringList faults;
+        for (const QString &page : crowded.pages()) {
+            // Only a verdict opens the inspector beside every page.
+            window.selection().select({SubjectKind::Verdict, u"nextFailure"_s});
+            if (page == u"guests")
+                window.selection().select(
+                    guestSubject(window.clusters().current()->view.guests.first().id));
+            else if (page == u"nodes" || page == u"power")
+                window.selection().select(machineSubject(crowded.nodes().last()));
+            faults << crowded.faultsOn(page, u"inspector"_s);
+            QVERIFY2(window.inspector().isVisible(), qPrintable(page));
+        }
+        const ActionSheet *sheet = crowded.openSheet();
+        for (const QString &page : crowded.pages()) {
+            faults << crowded.faultsOn(page, u"sheet"_s);
+            QVERIFY(sheet->isVisible());
+        }
+        for (const QString &fault : std::as_const(faults))
+            qInfo().noquote() << fault;
+        QCOMPARE(faults.size(), 0);
+        QCOMPARE(window.topology().view().zoom(), 1.0);
+    }
+
+    void tablesKeepTwelveRows_data()
+    {
         QTest::addColumn<bool>("french");
         QTest::newRow("en") << false;
         QTest::newRow("fr") << true;
     }
 
-    void everyPageFitsBelowAnIncident()
+    void tablesKeepTwelveRows()
     {
         QFETCH(const bool, french);
-        const auto restore = qScopeGuard([locale = QLocale()] { QLocale::setDefault(locale); });
-        Languages languages;
-        languages.choose(french ? Core::Language::French : Core::Language::English);
-        Theme theme;
-        ConfSample::Source source;
-        MainWindow window(theme);
-        window.addCluster(u"pve-ha"_s, source);
-        window.setTrainingCluster(u"pve-ha"_s);
-        window.resize(laptop);
-        window.show();
-        source.publish(SampleCluster::fencedNode2());
-        source.monitor().incidents().merge(
-            {IncidentSample::nodeFailure(source.now().addSecs(3600))});
-        QVERIFY(window.page().banner().incident().isVisible());
-
+        const CrowdedWindow crowded(degradedSource(u"pve3"_s), french);
         for (const QString &page : MainWindow::panelIds()) {
-            window.showPanel(page);
-            QCoreApplication::processEvents();
-            QTRY_COMPARE(page + problemsOf(window), page);
-            QCOMPARE(window.size(), laptop);
-            QCOMPARE(window.topology().view().zoom(), 1.0);
-            for (const QTableView *table : window.findChildren<QTableView *>()) {
+            QCOMPARE(crowded.faultsOn(page, u"alone"_s), QStringList());
+            for (const QTableView *table : crowded.window->findChildren<QTableView *>()) {
                 // The resource table is as high as its rows, and leaves the rest to the graphs.
                 // The targets and the sent alerts share a page in the same way.
                 if (!table->isVisible() || page == u"replication"_s || page == u"alerts"_s)
@@ -118,13 +284,39 @@ private slots:
                 QTRY_VERIFY2(table->viewport()->height() >= 12 * rowHeight, qPrintable(page));
             }
         }
+    }
 
-        window.findChild<SheetHost *>()->show();
-        for (const QString &page : MainWindow::panelIds()) {
-            window.showPanel(page);
-            QCoreApplication::processEvents();
-            QTRY_COMPARE(page + problemsOf(window), page);
-        }
+    void theButtonsOfAResyncFitBesideTheSheet()
+    {
+        const CrowdedWindow crowded(std::make_unique<ResyncSource>(SampleCluster::resyncing()),
+                                    true);
+        crowded.openSheet();
+        QCOMPARE(crowded.faultsOn(u"replication"_s, u"resync"_s), QStringList());
+        const auto *table
+            = crowded.window->page().pages().page(u"replication"_s)->findChild<TablePanel *>();
+        QTRY_VERIFY(table->findChildren<QPushButton *>().size() >= 2);
+        for (const QPushButton *button : table->findChildren<QPushButton *>())
+            QTRY_VERIFY(!button->isVisible()
+                        || visibleRectOf(*button).width() >= button->sizeHint().width());
+    }
+
+    void theFormAndTheReviewShowAWholeAddress()
+    {
+        const QByteArray address = "bmc-node2.management.example.org";
+        const CrowdedWindow crowded(std::make_unique<ConfSample::Source>(), true);
+        crowded.window->showPanel(u"configuration"_s);
+        ConfPanel &panel = *crowded.window->configuration();
+        QTRY_VERIFY(panel.isOpen() && panel.isValidated());
+        panel.setText(ConfSample::fenced(13).replace("10.9.0.2", address));
+        QTRY_VERIFY(panel.isValidated());
+        panel.showPage(1);
+        QCOMPARE(crowded.faultsOn(u"configuration"_s, u"form"_s), QStringList());
+        const QLineEdit *field = panel.form().field(u"fencedevice"_s, u"ipmi2"_s, u"ipaddr"_s);
+        QTRY_VERIFY(field->width() > field->fontMetrics().horizontalAdvance(field->text()) + 16);
+        QCOMPARE(panel.form().horizontalScrollBar()->maximum(), 0);
+        panel.activate();
+        QVERIFY(panel.review());
+        QCOMPARE(crowded.faultsOn(u"configuration"_s, u"review"_s), QStringList());
     }
 };
 
