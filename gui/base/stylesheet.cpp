@@ -62,6 +62,7 @@ QLineEdit[wanted="true"] { border: 2px solid @bad; padding: 3px 7px; }
 QLabel[wanted="true"] { color: @bad; font-weight: 600; }
 QAbstractSpinBox, QComboBox { min-height: 22px; }
 QAbstractSpinBox { max-height: 1.35em; } /* Qt 6.8 makes it taller than the other fields */
+QComboBox QAbstractItemView::item:disabled { color: @muted; }
 QAbstractSpinBox QLineEdit, QComboBox QLineEdit { border: none; padding: 0; background: transparent; }
 QCheckBox::indicator, QTableView::indicator { width: 14px; height: 14px; border: 1px solid @muted; border-radius: 3px; background: @panel; }
 QCheckBox::indicator:focus { border: 2px solid @focus; width: 12px; height: 12px; }
