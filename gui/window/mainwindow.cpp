@@ -12,6 +12,7 @@
 #include "gui/inspector/inspector.h"
 #include "gui/problems/problemspage.h"
 #include "gui/replication/replicationpanel.h"
+#include "gui/setup/setuppage.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/training/trainingfaults.h"
 #include "gui/window/actionmenus.h"
@@ -77,6 +78,7 @@ void MainWindow::buildFrame()
     center->setObjectName(QStringLiteral("center"));
     center->setLayout(inColumn({{inRow({m_sidebar, {m_pages, 1}}, 0), 1}, m_connections}, 0));
     m_page->setSheet(&m_center->host());
+    m_page->setup().setActionCenter(*m_center);
     m_connections->setTasks(new TaskStrip(m_theme, *m_center));
     setCentralWidget(center);
     m_actions->fill(*menuBar());

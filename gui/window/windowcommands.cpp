@@ -70,7 +70,6 @@ void WindowCommands::connectClusters()
     });
     m_actions.on(ActionId::OpenRecording, *this, &WindowCommands::chooseRecording);
     m_actions.on(ActionId::CloseCluster, m_window, &MainWindow::closeCurrent);
-    m_window.page().setup().setActionCenter(m_window.actionCenter());
     connect(&m_window.page(), &ClusterPage::replayCloseRequested, &m_window,
             &MainWindow::closeCurrent);
     m_actions.on(ActionId::NextCluster, m_window, [this] {
