@@ -773,6 +773,16 @@
     </message>
 </context>
 <context>
+    <name>Gui::ReplaySlider</name>
+    <message numerus="yes">
+        <source>%n more event(s)</source>
+        <translation>
+            <numerusform>%n more event</numerusform>
+            <numerusform>%n more events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Gui::RunButtons</name>
     <message numerus="yes">
         <source>If you stop waiting, %n step(s) will not run: %1</source>

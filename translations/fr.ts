@@ -10635,10 +10635,6 @@
         <translation>%1 risque de manquer de mémoire pour les VM&#xa0;: %2 libres, contre %4 utilisés sur %3</translation>
     </message>
     <message>
-        <source>%1 is in standby, which persists across reboots. No resource starts there until standby is ended</source>
-        <translation>%1 est en standby, y compris après un redémarrage. Aucune ressource n’y démarre tant que le standby n’est pas levé</translation>
-    </message>
-    <message>
         <source>The BMC %1 cannot run this command in the machine&apos;s current state.</source>
         <translation>La carte IPMI %1 ne peut pas exécuter cette commande dans l’état actuel de la machine.</translation>
     </message>
@@ -14171,10 +14167,6 @@
         <translation>Action de %1&#xa0;: %2</translation>
     </message>
     <message>
-        <source>Node %1 taken offline</source>
-        <translation>Mise hors ligne du nœud %1</translation>
-    </message>
-    <message>
         <source>Monitoring stopped</source>
         <translation>Arrêt de la surveillance</translation>
     </message>
@@ -14766,6 +14758,7 @@
     </message>
     <message>
         <source>Commands run</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Commandes exécutées</translation>
     </message>
     <message>
@@ -18893,10 +18886,6 @@
         <translation>Démarrage prévu&#xa0;: %1</translation>
     </message>
     <message>
-        <source>Package, if not installed</source>
-        <translation>Paquet, s’il n’est pas installé</translation>
-    </message>
-    <message>
         <source>Install %1 on %2</source>
         <translation>Installer %1 sur %2</translation>
     </message>
@@ -19015,10 +19004,6 @@
     <message>
         <source>No watcher is known for this cluster</source>
         <translation>Aucune surveillance connue pour ce cluster</translation>
-    </message>
-    <message>
-        <source>Without one, nobody is alerted while this window is closed</source>
-        <translation>Sans elle, personne n’est alerté quand cette fenêtre est fermée</translation>
     </message>
     <message>
         <source>The watcher is not running. Its last log line: %1</source>
@@ -19274,6 +19259,7 @@
     </message>
     <message>
         <source>Check only service, data, failover or machines.</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Ne contrôle que service, data, failover ou machines.</translation>
     </message>
     <message>
@@ -19884,6 +19870,234 @@
         <source>Evidence for the cause</source>
         <translation>Preuves de la cause</translation>
     </message>
+    <message>
+        <source>%1 is locked (%2). Test the failover when its task has ended</source>
+        <translation>%1 est verrouillée (%2). Testez la bascule une fois sa tâche terminée</translation>
+    </message>
+    <message>
+        <source>No timer can power %1 on. If Binôme exits during the test and fencing leaves the node off, you must power it on yourself</source>
+        <translation>Aucune minuterie ne peut rallumer %1. Si Binôme s’arrête pendant le test et que le fencing laisse le nœud éteint, vous devrez le rallumer vous-même</translation>
+    </message>
+    <message>
+        <source>A second fault ended the test: %1, and %2. All guests may be down. Check the power and the console of %3</source>
+        <translation>Une seconde panne a mis fin au test : %1, et %2. Toutes les VM sont peut-être arrêtées. Vérifiez l’alimentation et la console de %3</translation>
+    </message>
+    <message>
+        <source>once %1 runs on %2</source>
+        <translation>une fois %1 démarrée sur %2</translation>
+    </message>
+    <message>
+        <source>The power of %1 is cut.</source>
+        <translation>L’alimentation de %1 est coupée.</translation>
+    </message>
+    <message>
+        <source>%1 stops at once, without a shutdown.</source>
+        <translation>%1 s’arrête net, sans arrêt propre.</translation>
+    </message>
+    <message>
+        <source>%1 loses its network, and is then fenced.</source>
+        <translation>%1 perd son réseau, puis subit un fencing.</translation>
+    </message>
+    <message>
+        <source>%1 stops.</source>
+        <translation>%1 s’arrête.</translation>
+    </message>
+    <message>
+        <source>%1 leaves the cluster.</source>
+        <translation>%1 quitte le cluster.</translation>
+    </message>
+    <message>
+        <source>%1 stays out of the cluster.</source>
+        <translation>%1 reste hors du cluster.</translation>
+    </message>
+    <message>
+        <source>%1 leaves the cluster, then rejoins it.</source>
+        <translation>%1 quitte le cluster, puis le réintègre.</translation>
+    </message>
+    <message>
+        <source>%1 joins the cluster.</source>
+        <translation>%1 rejoint le cluster.</translation>
+    </message>
+    <message>
+        <source>HA will no longer use %1.</source>
+        <translation>%1 ne sera plus utilisé par la HA.</translation>
+    </message>
+    <message>
+        <source>HA can use %1 again.</source>
+        <translation>La HA peut de nouveau utiliser %1.</translation>
+    </message>
+    <message>
+        <source>Check only service, data, failover, machines or other.</source>
+        <translation>Ne contrôle que service, data, failover, machines ou other.</translation>
+    </message>
+    <message>
+        <source>Other problems</source>
+        <translation>Autres problèmes</translation>
+    </message>
+    <message>
+        <source>none found</source>
+        <translation>aucun détecté</translation>
+    </message>
+    <message>
+        <source>%1 taken offline</source>
+        <translation>Mise hors ligne de %1</translation>
+    </message>
+    <message>
+        <source>Result: %1.</source>
+        <translation>Résultat : %1.</translation>
+    </message>
+    <message>
+        <source>The failover was slower than predicted. Longest outage: %1.</source>
+        <translation>La bascule a été plus lente que prévu. Interruption la plus longue : %1.</translation>
+    </message>
+    <message>
+        <source>Failover failed, because fencing failed. %1</source>
+        <translation>La bascule a échoué, car le fencing a échoué. %1</translation>
+    </message>
+    <message>
+        <source>Resolved (began %1, end unknown): %2. Downtime: %3</source>
+        <translation>Résolu (début : %1, fin inconnue) : %2. Interruption : %3</translation>
+    </message>
+    <message>
+        <source>SMART status unknown on %1</source>
+        <translation>État SMART inconnu sur %1</translation>
+    </message>
+    <message>
+        <source>Run “smartctl -H” on each disk of %1</source>
+        <translation>Lancez « smartctl -H » sur chaque disque de %1</translation>
+    </message>
+    <message>
+        <source>Disk %1 unresponsive on %2</source>
+        <translation>Disque %1 sans réponse sur %2</translation>
+    </message>
+    <message>
+        <source>its SMART health check timed out</source>
+        <translation>son contrôle SMART a dépassé le délai</translation>
+    </message>
+    <message>
+        <source>cache or spare disks out of service: %1</source>
+        <translation>disques de cache ou de secours hors service : %1</translation>
+    </message>
+    <message>
+        <source>Monitoring may have started after the incident began, because the earlier state was not recorded.</source>
+        <translation>La surveillance a pu démarrer après le début de l’incident, car l’état antérieur n’a pas été enregistré.</translation>
+    </message>
+    <message>
+        <source>Monitoring was interrupted during the incident.</source>
+        <translation>La surveillance a été interrompue pendant l’incident.</translation>
+    </message>
+    <message>
+        <source>The chart shows %1 of %2 outages: those without an end, then the longest.</source>
+        <translation>Le graphique montre %1 coupures sur %2 : celles sans heure de fin, puis les plus longues.</translation>
+    </message>
+    <message>
+        <source>Commands of the actions</source>
+        <translation>Commandes des actions</translation>
+    </message>
+    <message>
+        <source>These are the planned commands of the steps that were started, and may contain placeholders. The audit log has the commands that ran, with their output.</source>
+        <translation>Ce sont les commandes prévues pour les étapes lancées ; elles peuvent contenir des noms génériques. Le journal d’audit contient les commandes exécutées et leur sortie.</translation>
+    </message>
+    <message>
+        <source>Package to install or upgrade</source>
+        <translation>Paquet à installer ou à mettre à niveau</translation>
+    </message>
+    <message>
+        <source>The watcher on %1 needs an upgrade, because it does not report its status. Choose the package file of binome-cli.</source>
+        <translation>Le service de surveillance de %1 doit être mis à niveau, car il ne publie pas son état. Choisissez le fichier du paquet binome-cli.</translation>
+    </message>
+    <message>
+        <source>The watcher needs an upgrade</source>
+        <translation>Surveillance à mettre à niveau</translation>
+    </message>
+    <message>
+        <source>%1, serial number %2</source>
+        <translation>%1, numéro de série %2</translation>
+    </message>
+    <message>
+        <source>part of a bridge or bond</source>
+        <translation>membre d’un pont ou d’un agrégat</translation>
+    </message>
+    <message>
+        <source>already has the address %1</source>
+        <translation>a déjà l’adresse %1</translation>
+    </message>
+    <message>
+        <source>interface %1</source>
+        <translation>interface %1</translation>
+    </message>
+    <message>
+        <source>The BMC cannot be discovered until %1 has ipmitool.</source>
+        <translation>Le BMC ne peut pas être détecté tant qu’ipmitool n’est pas installé sur %1.</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 has no IP address.</source>
+        <translation>Le BMC de %1 n’a pas d’adresse IP.</translation>
+    </message>
+    <message>
+        <source>no operator privilege</source>
+        <translation>pas de privilège opérateur</translation>
+    </message>
+    <message>
+        <source>The BMC at %1 lists no user.</source>
+        <translation>Le BMC à l’adresse %1 n’indique aucun utilisateur.</translation>
+    </message>
+    <message>
+        <source>Install ipmitool on %1 to discover its BMC</source>
+        <translation>Installer ipmitool sur %1 pour détecter son BMC</translation>
+    </message>
+    <message>
+        <source>The watcher on %1 cannot be read</source>
+        <translation>Impossible d’interroger la surveillance sur %1</translation>
+    </message>
+    <message>
+        <source>%1 does not watch this cluster</source>
+        <translation>%1 ne surveille pas ce cluster</translation>
+    </message>
+    <message>
+        <source>Without a watcher, nobody is alerted while this window is closed</source>
+        <translation>Sans surveillance, personne n’est alerté quand cette fenêtre est fermée</translation>
+    </message>
+    <message>
+        <source>Then, without another confirmation: %1</source>
+        <translation>Ensuite, sans autre confirmation : %1</translation>
+    </message>
+    <message>
+        <source>%1 uses a consensus timeout of %2, but corosync.conf has %3. To load the file, run “corosync-cfgtool -R”</source>
+        <translation>%1 utilise un délai de consensus de %2, alors que corosync.conf indique %3. Pour charger le fichier, lancez « corosync-cfgtool -R »</translation>
+    </message>
+    <message>
+        <source>%1. An enterprise repository requires an active subscription. Renew it, or switch to the no-subscription repository</source>
+        <translation>%1. Un dépôt enterprise exige un abonnement actif. Renouvelez-le, ou passez au dépôt no-subscription</translation>
+    </message>
+    <message>
+        <source>%1. Check the node&apos;s package sources and its network access, then refresh the package lists</source>
+        <translation>%1. Vérifiez les sources de paquets du nœud et son accès au réseau, puis actualisez les listes de paquets</translation>
+    </message>
+    <message>
+        <source>A backup is running on %1. The reboot waits for up to %2</source>
+        <translation>Une sauvegarde est en cours sur %1. Le redémarrage attend jusqu’à %2</translation>
+    </message>
+    <message>
+        <source>A backup is running on %1, and delays its reboot</source>
+        <translation>Une sauvegarde est en cours sur %1 et retarde son redémarrage</translation>
+    </message>
+    <message>
+        <source>%1 is in standby. No resource starts there until standby ends</source>
+        <translation>%1 est en standby. Aucune ressource n’y démarre tant qu’il y reste</translation>
+    </message>
+    <message>
+        <source>Backup job failed on %1</source>
+        <translation>Tâche de sauvegarde en échec sur %1</translation>
+    </message>
+    <message>
+        <source>If %1 boots within 10 minutes, it may wait 5 minutes before it rejoins. To prevent this, delete %2</source>
+        <translation>Si %1 démarre dans les 10 minutes, il peut attendre 5 minutes avant de rejoindre le cluster. Pour l’éviter, supprimez %2</translation>
+    </message>
+    <message>
+        <source>a console of an older version did not receive incidents of the type “problem”, which it cannot read; upgrade that console</source>
+        <translation>une console d’une version antérieure n’a pas reçu les incidents de type « problem », qu’elle ne sait pas lire ; mettez cette console à jour</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
@@ -20478,6 +20692,14 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>Log of the watcher</source>
         <translation>Journal du service de surveillance</translation>
     </message>
+    <message>
+        <source>Delivery to %1 fails.</source>
+        <translation>L’envoi vers %1 échoue.</translation>
+    </message>
+    <message>
+        <source>No alert can be delivered</source>
+        <translation>Aucune alerte ne peut être envoyée</translation>
+    </message>
 </context>
 <context>
     <name>Gui::Application</name>
@@ -20590,6 +20812,13 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>%1 of %2 events read. Times come from the BMC&apos;s clock.</source>
         <translation>Événements lus&#xa0;: %1 sur %2. Les heures sont celles de la carte IPMI.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::CandidateBox</name>
+    <message>
+        <source>Nothing was discovered. Type the value.</source>
+        <translation>Rien n’a été détecté. Saisissez la valeur.</translation>
     </message>
 </context>
 <context>
@@ -20939,6 +21168,14 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>It needs Debian or Proxmox VE, and an SSH login. Nothing is modified yet.</source>
         <translation>Il lui faut Debian ou Proxmox VE, et un compte SSH. Rien n’est modifié pour l’instant.</translation>
+    </message>
+    <message>
+        <source>Checking the server %1 (port %2)… %3</source>
+        <translation>Vérification du serveur %1 (port %2)… %3</translation>
+    </message>
+    <message>
+        <source>Set up two new servers</source>
+        <translation>Installer deux nouveaux serveurs</translation>
     </message>
 </context>
 <context>
@@ -21696,21 +21933,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
 </context>
 <context>
-    <name>Gui::ConfReview</name>
-    <message>
-        <source>Changes to activate</source>
-        <translation>Modifications à activer</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Annuler</translation>
-    </message>
-    <message>
-        <source>Continue…</source>
-        <translation>Continuer…</translation>
-    </message>
-</context>
-<context>
     <name>Gui::ConfTimingLine</name>
     <message>
         <source>Quorum disk timing</source>
@@ -22285,14 +22507,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
 <context>
     <name>Gui::Exercise</name>
     <message>
-        <source>Plug the cable in again.</source>
-        <translation>Rebranchez le câble.</translation>
-    </message>
-    <message>
-        <source>Both nodes were Primary while disconnected, so both are now StandAlone. For each resource, discard the copy on the node where no guest was running.</source>
-        <translation>Les deux nœuds étaient Primary pendant la déconnexion&#xa0;: ils sont maintenant StandAlone. Pour chaque ressource, écrasez la copie du nœud où aucune VM n’était en marche.</translation>
-    </message>
-    <message>
         <source>r1: the guests were on node1, so discard node2&apos;s copy.</source>
         <translation>r1&#xa0;: les VM étaient sur node1&#xa0;; écrasez donc la copie de node2.</translation>
     </message>
@@ -22311,10 +22525,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>Do the same on the other node.</source>
         <translation>Faites de même sur l’autre nœud.</translation>
-    </message>
-    <message>
-        <source>Check the state that each node reports for the replication links.</source>
-        <translation>Vérifiez l’état des liens de réplication sur chaque nœud.</translation>
     </message>
     <message>
         <source>Replication cable unplugged</source>
@@ -22357,20 +22567,8 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>node2 détecte la panne après le délai du token (54 secondes), puis interroge en boucle la carte IPMI hors tension.</translation>
     </message>
     <message>
-        <source>Which node is node2 waiting to fence?</source>
-        <translation>Quel nœud est en attente de fencing sur node2&#xa0;?</translation>
-    </message>
-    <message>
         <source>Check in person that node1 has no power. If it is still running, both nodes will write to the same disks.</source>
         <translation>Vérifiez sur place que node1 est hors tension. S’il fonctionne encore, les deux nœuds écriront sur les mêmes disques.</translation>
-    </message>
-    <message>
-        <source>Acknowledge the fencing manually on node2.</source>
-        <translation>Acquittez manuellement le fencing sur node2.</translation>
-    </message>
-    <message>
-        <source>rgmanager starts the guests. Check which node they run on.</source>
-        <translation>rgmanager démarre les VM. Vérifiez sur quel nœud elles s’exécutent.</translation>
     </message>
     <message>
         <source>node1 has no power</source>
@@ -22429,10 +22627,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Un nœud sans quorum ne lance pas de fencing, et rgmanager arrête ses VM en HA.</translation>
     </message>
     <message>
-        <source>Restore power to the server.</source>
-        <translation>Remettez le serveur sous tension.</translation>
-    </message>
-    <message>
         <source>The quorum disk was lost</source>
         <translation>Le disque de quorum a été perdu</translation>
     </message>
@@ -22477,14 +22671,6 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Avec le disque de quorum, node2 a deux votes sur trois&#xa0;: il garde le quorum et lance le fencing de node1 via la carte IPMI après le délai du token (54 secondes).</translation>
     </message>
     <message>
-        <source>What is the fence daemon doing?</source>
-        <translation>Que fait le démon fenced&#xa0;?</translation>
-    </message>
-    <message>
-        <source>node1 was reset and is booting, but cannot join the cluster without its network. Plug the cable back in.</source>
-        <translation>node1 a été réinitialisé et démarre, mais ne peut pas rejoindre le cluster sans réseau. Rebranchez le câble.</translation>
-    </message>
-    <message>
         <source>r1 and r2 resynchronize from node2 to node1 automatically. Wait until they finish.</source>
         <translation>r1 et r2 se resynchronisent automatiquement de node2 vers node1. Attendez la fin.</translation>
     </message>
@@ -22497,16 +22683,84 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>node1 est de nouveau membre</translation>
     </message>
     <message>
-        <source>Finally, restore power to node1. It boots, rejoins and resynchronizes.</source>
-        <translation>Enfin, remettez node1 sous tension. Il démarre, réintègre le cluster et se resynchronise.</translation>
-    </message>
-    <message>
         <source>Back up the recent changes of guest 101 now, or they will be lost. Then deactivate its volumes: DRBD stays Primary while they are open.</source>
         <translation>Sauvegardez maintenant les dernières modifications de la VM 101, sinon elles seront perdues. Désactivez ensuite ses volumes&#xa0;: DRBD reste Primary tant qu’ils sont ouverts.</translation>
     </message>
     <message>
-        <source>cman removes the disk&apos;s vote after quorum_dev_poll, here 30 s. Check the votes.</source>
-        <translation>cman retire le vote du disque après quorum_dev_poll, ici 30 s. Vérifiez les votes.</translation>
+        <source>On the “Replication” page, check the state that each node reports.</source>
+        <translation>Sur la page « Réplication », vérifiez l’état indiqué par chaque nœud.</translation>
+    </message>
+    <message>
+        <source>On the “Overview” page, click “Reconnect” on a replication link.</source>
+        <translation>Sur la page « Vue d’ensemble », cliquez sur « Rétablir » à côté d’un lien de réplication.</translation>
+    </message>
+    <message>
+        <source>Both nodes were Primary while disconnected, so both are now StandAlone. Click “Repair…” beside the Data status, then “Compare the nodes”.</source>
+        <translation>Les deux nœuds étaient Primary pendant la déconnexion : ils sont maintenant StandAlone. Cliquez sur « Réparer… » à côté de l’indicateur Données, puis sur « Comparer les nœuds ».</translation>
+    </message>
+    <message>
+        <source>Keep the node where the guests run: node1 for r1, and node2 for r2. Click “Continue to the repair”, then plan and confirm each repair.</source>
+        <translation>Conservez le nœud où s’exécutent les VM : node1 pour r1, node2 pour r2. Cliquez sur « Passer à la réparation », puis préparez et confirmez chaque réparation.</translation>
+    </message>
+    <message>
+        <source>That solves the exercise. The next hints show the same repair from a shell, where nothing is checked or saved.</source>
+        <translation>Cela résout l’exercice. Les indices suivants montrent la même réparation en ligne de commande, sans vérification ni sauvegarde.</translation>
+    </message>
+    <message>
+        <source>The “Problems” page shows which node is waiting to be fenced.</source>
+        <translation>La page « Problèmes » indique quel nœud est en attente de fencing.</translation>
+    </message>
+    <message>
+        <source>On the “Overview” page, select node1 and click “Acknowledge…”.</source>
+        <translation>Sur la page « Vue d’ensemble », sélectionnez node1 et cliquez sur « Acquitter… ».</translation>
+    </message>
+    <message>
+        <source>rgmanager starts the guests. The “Guests” page shows where they run.</source>
+        <translation>rgmanager démarre les VM. La page « VM » indique où elles s’exécutent.</translation>
+    </message>
+    <message>
+        <source>Finally, click “Plug in” on node1. It boots, rejoins and resynchronizes.</source>
+        <translation>Enfin, cliquez sur le bouton « Rebrancher » de node1. Il démarre, réintègre le cluster et se resynchronise.</translation>
+    </message>
+    <message>
+        <source>When the cable is back, click “Repair…” beside the Data status, then “Compare the nodes”.</source>
+        <translation>Une fois le lien rétabli, cliquez sur « Réparer… » à côté de l’indicateur Données, puis sur « Comparer les nœuds ».</translation>
+    </message>
+    <message>
+        <source>Keep node1 for r1, and node2 for r2. Click “Continue to the repair”, then plan and confirm each repair. Binôme stops guest 101 and saves its disks first.</source>
+        <translation>Conservez node1 pour r1 et node2 pour r2. Cliquez sur « Passer à la réparation », puis préparez et confirmez chaque réparation. Binôme commence par arrêter la VM 101 et sauvegarder ses disques.</translation>
+    </message>
+    <message>
+        <source>Guest 101 stays stopped until you decide: “Restore…” writes its saved disks back, and “Drop the copy…” starts it with node1&apos;s data.</source>
+        <translation>La VM 101 reste arrêtée jusqu’à votre décision : « Restaurer… » réécrit ses disques sauvegardés, et « Abandonner la copie… » la démarre avec les données de node1.</translation>
+    </message>
+    <message>
+        <source>cman removes the disk&apos;s vote after quorum_dev_poll, here 30 s. The “Failover” page then predicts the effect of each failure.</source>
+        <translation>cman retire le vote du disque après quorum_dev_poll, ici 30 s. La page « Bascule » prévoit alors l’effet de chaque panne.</translation>
+    </message>
+    <message>
+        <source>On the “Overview” page, click “Plug in” on the quorum server.</source>
+        <translation>Sur la page « Vue d’ensemble », cliquez sur le bouton « Rebrancher » du serveur de quorum.</translation>
+    </message>
+    <message>
+        <source>Fencing requires quorum. Without the quorum disk, node2 alone has one of three votes.</source>
+        <translation>Le fencing exige le quorum. Sans le disque de quorum, node2 seul n’a qu’un vote sur trois.</translation>
+    </message>
+    <message>
+        <source>Each node is left with one of three votes, and quorum requires two.</source>
+        <translation>Il ne reste à chaque nœud qu’un vote sur trois, et le quorum en exige deux.</translation>
+    </message>
+    <message>
+        <source>A single node keeps quorum only with the vote of the quorum disk, which is lost.</source>
+        <translation>Un nœud seul ne garde le quorum qu’avec le vote du disque de quorum, qui est perdu.</translation>
+    </message>
+    <message>
+        <source>Follow the fencing in the banner and on the “Incidents” page.</source>
+        <translation>Suivez le fencing dans le bandeau et sur la page « Incidents ».</translation>
+    </message>
+    <message>
+        <source>node1 was reset and is booting, but cannot join the cluster without its network. On the “Overview” page, click “Reconnect” on the cluster link.</source>
+        <translation>node1 a été réinitialisé et démarre, mais ne peut pas rejoindre le cluster sans réseau. Sur la page « Vue d’ensemble », cliquez sur « Rétablir » à côté du lien du cluster.</translation>
     </message>
 </context>
 <context>
@@ -22569,6 +22823,26 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <message>
         <source>An exercise needs a healthy cluster. Repair it first.</source>
         <translation>Un exercice nécessite un cluster sain. Réparez-le d’abord.</translation>
+    </message>
+    <message>
+        <source>Exercise %1</source>
+        <translation>Exercice %1</translation>
+    </message>
+    <message>
+        <source>Exercise %1 solved</source>
+        <translation>Exercice %1 résolu</translation>
+    </message>
+    <message>
+        <source>Correct answer</source>
+        <translation>Bonne réponse</translation>
+    </message>
+    <message>
+        <source>Wrong answer. Try again.</source>
+        <translation>Mauvaise réponse. Réessayez.</translation>
+    </message>
+    <message>
+        <source>From a shell:</source>
+        <translation>En ligne de commande :</translation>
     </message>
 </context>
 <context>
@@ -22923,6 +23197,25 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     </message>
 </context>
 <context>
+    <name>Gui::GoalStrip</name>
+    <message>
+        <source>Show the exercise and its hints</source>
+        <translation>Afficher l’exercice et ses indices</translation>
+    </message>
+    <message>
+        <source>Reached: %1</source>
+        <translation>Atteint : %1</translation>
+    </message>
+    <message>
+        <source>Not reached: %1</source>
+        <translation>Non atteint : %1</translation>
+    </message>
+    <message>
+        <source>Goals of the exercise</source>
+        <translation>Objectifs de l’exercice</translation>
+    </message>
+</context>
+<context>
     <name>Gui::GuestImpact</name>
     <message>
         <source>Unaffected</source>
@@ -23062,6 +23355,22 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
     <message>
         <source>If its node fails</source>
         <translation>Si son nœud tombe</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message>
+        <source>RAM</source>
+        <translation>RAM</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>Uptime</translation>
+    </message>
+    <message>
+        <source>The share of the guest&apos;s own cores or memory that is in use, rounded down to a multiple of 5</source>
+        <translation>Part utilisée des cœurs ou de la mémoire de la VM, arrondie au multiple de 5 inférieur</translation>
     </message>
 </context>
 <context>
@@ -23527,8 +23836,10 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <translation>Incidents</translation>
     </message>
     <message>
-        <source>A replay lists only the incidents that occur while it plays.</source>
-        <translation>Une relecture ne liste que les incidents qui surviennent pendant la lecture.</translation>
+        <source>No incident up to this point of the recording.
+Play it, or move the slider.</source>
+        <translation>Aucun incident jusqu’à cet instant de l’enregistrement.
+Lancez la lecture ou déplacez le curseur.</translation>
     </message>
 </context>
 <context>
@@ -24514,8 +24825,12 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <translation>clés par défaut, puis mot de passe</translation>
     </message>
     <message>
-        <source>Needed for the OpenSSH of Proxmox VE 3: SHA-1 signatures and older key exchanges.</source>
-        <translation>Requis pour la version d’OpenSSH de Proxmox VE 3&#xa0;: signatures SHA-1 et anciens échanges de clés.</translation>
+        <source>&amp;Address of the server</source>
+        <translation>&amp;Adresse du serveur</translation>
+    </message>
+    <message>
+        <source>Only for Proxmox VE 3, whose OpenSSH needs SHA-1 signatures and older key exchanges. Leave this off for Debian and later releases of Proxmox VE.</source>
+        <translation>Uniquement pour Proxmox VE 3, dont OpenSSH exige des signatures SHA-1 et d’anciens échanges de clés. Laissez cette case décochée pour Debian et les versions ultérieures de Proxmox VE.</translation>
     </message>
 </context>
 <context>
@@ -24611,6 +24926,14 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
     <message>
         <source>login@address of the machine&apos;s BMC, if the cluster configuration does not name it. Write redfish://login@address to always use Redfish. Binôme prompts for the password.</source>
         <translation>compte@adresse de la carte IPMI, si la configuration du cluster ne l’indique pas. Écrivez redfish://compte@adresse pour imposer Redfish. Le mot de passe est demandé.</translation>
+    </message>
+    <message>
+        <source>Uses the settings of %1</source>
+        <translation>Reprend les réglages de %1</translation>
+    </message>
+    <message>
+        <source>From its fence device, if any</source>
+        <translation>Celle du fencing, s’il y en a une</translation>
     </message>
 </context>
 <context>
@@ -24738,6 +25061,10 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
         <source>Last: %1</source>
         <translation>Dernière&#xa0;: %1</translation>
     </message>
+    <message>
+        <source>Failed: %1</source>
+        <translation>Échec : %1</translation>
+    </message>
 </context>
 <context>
     <name>Gui::MenuCorner</name>
@@ -24773,242 +25100,6 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
 <context>
     <name>Gui::MenuEntries</name>
     <message>
-        <source>Fence</source>
-        <translation>Fencer</translation>
-    </message>
-    <message>
-        <source>Power on</source>
-        <translation>Allumer</translation>
-    </message>
-    <message>
-        <source>Power off</source>
-        <translation>Couper l’alimentation</translation>
-    </message>
-    <message>
-        <source>Power cycle</source>
-        <translation>Éteindre et rallumer</translation>
-    </message>
-    <message>
-        <source>Hard reset</source>
-        <translation>Réinitialiser</translation>
-    </message>
-    <message>
-        <source>Shut down through the BMC</source>
-        <translation>Arrêter via la carte IPMI</translation>
-    </message>
-    <message>
-        <source>Blink the identification LED</source>
-        <translation>Allumer le voyant d’identification</translation>
-    </message>
-    <message>
-        <source>Migrate</source>
-        <translation>Migrer</translation>
-    </message>
-    <message>
-        <source>Migrate all guests</source>
-        <translation>Migrer toutes les VM</translation>
-    </message>
-    <message>
-        <source>Enter maintenance</source>
-        <translation>Mettre en maintenance</translation>
-    </message>
-    <message>
-        <source>Leave maintenance</source>
-        <translation>Sortir de maintenance</translation>
-    </message>
-    <message>
-        <source>Stop the HA manager</source>
-        <translation>Arrêter le gestionnaire HA</translation>
-    </message>
-    <message>
-        <source>Start the HA manager</source>
-        <translation>Démarrer le gestionnaire HA</translation>
-    </message>
-    <message>
-        <source>Leave the cluster</source>
-        <translation>Quitter le cluster</translation>
-    </message>
-    <message>
-        <source>Join the cluster</source>
-        <translation>Rejoindre le cluster</translation>
-    </message>
-    <message>
-        <source>Reboot</source>
-        <translation>Redémarrer</translation>
-    </message>
-    <message>
-        <source>Shut down</source>
-        <translation>Arrêter</translation>
-    </message>
-    <message>
-        <source>Shut down, starting with this node</source>
-        <translation>Arrêter en commençant par ce nœud</translation>
-    </message>
-    <message>
-        <source>Power on, starting with this node</source>
-        <translation>Allumer en commençant par ce nœud</translation>
-    </message>
-    <message>
-        <source>Start</source>
-        <translation>Démarrer</translation>
-    </message>
-    <message>
-        <source>Force stop</source>
-        <translation>Forcer l’arrêt</translation>
-    </message>
-    <message>
-        <source>Relocate (with restart)</source>
-        <translation>Déplacer (avec redémarrage)</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>Redémarrer</translation>
-    </message>
-    <message>
-        <source>Freeze</source>
-        <translation>Geler</translation>
-    </message>
-    <message>
-        <source>Unfreeze</source>
-        <translation>Dégeler</translation>
-    </message>
-    <message>
-        <source>Recover from failure</source>
-        <translation>Réinitialiser après un échec</translation>
-    </message>
-    <message>
-        <source>Acknowledge fencing</source>
-        <translation>Acquitter le fencing</translation>
-    </message>
-    <message>
-        <source>Force quorum</source>
-        <translation>Forcer le quorum</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Connecter</translation>
-    </message>
-    <message>
-        <source>Disconnect</source>
-        <translation>Déconnecter</translation>
-    </message>
-    <message>
-        <source>Pause the resync</source>
-        <translation>Suspendre la resynchronisation</translation>
-    </message>
-    <message>
-        <source>Resume the resync</source>
-        <translation>Reprendre la resynchronisation</translation>
-    </message>
-    <message>
-        <source>Verify</source>
-        <translation>Vérifier</translation>
-    </message>
-    <message>
-        <source>Resync differing blocks</source>
-        <translation>Resynchroniser les blocs différents</translation>
-    </message>
-    <message>
-        <source>Invalidate</source>
-        <translation>Invalider</translation>
-    </message>
-    <message>
-        <source>Make Primary</source>
-        <translation>Passer en Primary</translation>
-    </message>
-    <message>
-        <source>Make Secondary</source>
-        <translation>Passer en Secondary</translation>
-    </message>
-    <message>
-        <source>Attach the disk</source>
-        <translation>Attacher le disque</translation>
-    </message>
-    <message>
-        <source>Detach the disk</source>
-        <translation>Détacher le disque</translation>
-    </message>
-    <message>
-        <source>Apply the configuration</source>
-        <translation>Appliquer la configuration</translation>
-    </message>
-    <message>
-        <source>Configured rate</source>
-        <translation>Débit configuré</translation>
-    </message>
-    <message>
-        <source>Add to HA</source>
-        <translation>Ajouter à la HA</translation>
-    </message>
-    <message>
-        <source>Remove from HA</source>
-        <translation>Retirer de la HA</translation>
-    </message>
-    <message>
-        <source>Disarm HA</source>
-        <translation>Désarmer la HA</translation>
-    </message>
-    <message>
-        <source>Arm HA</source>
-        <translation>Réarmer la HA</translation>
-    </message>
-    <message>
-        <source>Clear constraints</source>
-        <translation>Supprimer les contraintes</translation>
-    </message>
-    <message>
-        <source>Test a power loss</source>
-        <translation>Tester une coupure de courant</translation>
-    </message>
-    <message>
-        <source>Test a network loss</source>
-        <translation>Tester une coupure réseau</translation>
-    </message>
-    <message>
-        <source>Move all resources</source>
-        <translation>Déplacer toutes les ressources</translation>
-    </message>
-    <message>
-        <source>Enter standby</source>
-        <translation>Mettre en standby</translation>
-    </message>
-    <message>
-        <source>Leave standby</source>
-        <translation>Sortir du standby</translation>
-    </message>
-    <message>
-        <source>Enter maintenance mode</source>
-        <translation>Activer le mode maintenance</translation>
-    </message>
-    <message>
-        <source>Leave maintenance mode</source>
-        <translation>Quitter le mode maintenance</translation>
-    </message>
-    <message>
-        <source>Move</source>
-        <translation>Déplacer</translation>
-    </message>
-    <message>
-        <source>Enable</source>
-        <translation>Activer</translation>
-    </message>
-    <message>
-        <source>Disable</source>
-        <translation>Désactiver</translation>
-    </message>
-    <message>
-        <source>Unmanage</source>
-        <translation>Ne plus gérer</translation>
-    </message>
-    <message>
-        <source>Manage</source>
-        <translation>Gérer</translation>
-    </message>
-    <message>
-        <source>Clean up</source>
-        <translation>Effacer les échecs</translation>
-    </message>
-    <message>
         <source>On %1</source>
         <translation>Sur %1</translation>
     </message>
@@ -25043,46 +25134,6 @@ Les pannes et les interventions planifiées sont listées ici avec leur cause, l
     <message>
         <source>Replication</source>
         <translation>Réplication</translation>
-    </message>
-    <message>
-        <source>Take over from the failed node</source>
-        <translation>Reprendre depuis le nœud en panne</translation>
-    </message>
-    <message>
-        <source>Restore the votes</source>
-        <translation>Rétablir les votes</translation>
-    </message>
-    <message>
-        <source>Refresh package lists</source>
-        <translation>Actualiser les listes de paquets</translation>
-    </message>
-    <message>
-        <source>Update both nodes, starting with this one</source>
-        <translation>Mettre à jour les deux nœuds, celui-ci d’abord</translation>
-    </message>
-    <message>
-        <source>Abandon the unfinished update</source>
-        <translation>Abandonner la mise à jour inachevée</translation>
-    </message>
-    <message>
-        <source>Replicate now</source>
-        <translation>Répliquer maintenant</translation>
-    </message>
-    <message>
-        <source>Protect</source>
-        <translation>Protéger</translation>
-    </message>
-    <message>
-        <source>Remove protection</source>
-        <translation>Retirer la protection</translation>
-    </message>
-    <message>
-        <source>Test the loss of the quorum server</source>
-        <translation>Tester la perte du serveur de quorum</translation>
-    </message>
-    <message>
-        <source>Restart the cluster services</source>
-        <translation>Redémarrer les services de cluster</translation>
     </message>
 </context>
 <context>
@@ -25522,6 +25573,10 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <source>Aler&amp;ts</source>
         <translation>Alerte&amp;s</translation>
     </message>
+    <message>
+        <source>Machine logs ▾</source>
+        <translation>Journaux des machines ▾</translation>
+    </message>
 </context>
 <context>
     <name>Gui::PartsEditor</name>
@@ -25586,34 +25641,6 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     <message>
         <source>Stopped until fencing succeeds</source>
         <translation>À l’arrêt jusqu’au fencing</translation>
-    </message>
-    <message>
-        <source>%1 stops.</source>
-        <translation>%1 s’arrête.</translation>
-    </message>
-    <message>
-        <source>%1 leaves the cluster.</source>
-        <translation>%1 quitte le cluster.</translation>
-    </message>
-    <message>
-        <source>%1 stays out of the cluster.</source>
-        <translation>%1 reste hors du cluster.</translation>
-    </message>
-    <message>
-        <source>%1 leaves the cluster, then rejoins it.</source>
-        <translation>%1 quitte le cluster, puis le réintègre.</translation>
-    </message>
-    <message>
-        <source>%1 joins the cluster.</source>
-        <translation>%1 rejoint le cluster.</translation>
-    </message>
-    <message>
-        <source>HA will no longer use %1.</source>
-        <translation>%1 ne sera plus utilisé par la HA.</translation>
-    </message>
-    <message>
-        <source>HA can use %1 again.</source>
-        <translation>La HA peut de nouveau utiliser %1.</translation>
     </message>
     <message>
         <source>The migration is live and causes no outage.</source>
@@ -25705,18 +25732,6 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
             <numerusform>%n ressource</numerusform>
             <numerusform>%n ressources</numerusform>
         </translation>
-    </message>
-    <message>
-        <source>The power of %1 is cut.</source>
-        <translation>L’alimentation de %1 est coupée.</translation>
-    </message>
-    <message>
-        <source>%1 stops at once, without a shutdown.</source>
-        <translation>%1 s’arrête net, sans arrêt propre.</translation>
-    </message>
-    <message>
-        <source>%1 loses its network, and is then fenced.</source>
-        <translation>%1 perd son réseau, puis subit un fencing.</translation>
     </message>
 </context>
 <context>
@@ -26250,6 +26265,16 @@ Les contrôles portent automatiquement sur les données fournies par les nœuds.
     <message>
         <source>%1 of %2</source>
         <translation>%1 sur %2</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::ReplaySlider</name>
+    <message numerus="yes">
+        <source>%n more event(s)</source>
+        <translation>
+            <numerusform>%n autre événement</numerusform>
+            <numerusform>%n autres événements</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -26920,6 +26945,29 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
         <source>Browse…</source>
         <translation>Parcourir…</translation>
     </message>
+    <message>
+        <source>Same as %1</source>
+        <translation>Identique à %1</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::SetupJob</name>
+    <message>
+        <source>The next confirmed plan starts after this one.</source>
+        <translation>Le prochain plan confirmé démarrera après celui-ci.</translation>
+    </message>
+    <message>
+        <source>Checking the machines before the next confirmed plan…</source>
+        <translation>Vérification des machines avant le prochain plan confirmé…</translation>
+    </message>
+    <message>
+        <source>Stopped before the remaining plans. Apply the stage again to continue.</source>
+        <translation>Arrêt avant les plans restants. Appliquez de nouveau la phase pour continuer.</translation>
+    </message>
+    <message>
+        <source>Stopped: the next plan differs from what you confirmed. Review it to continue.</source>
+        <translation>Arrêt : le plan suivant diffère de ce que vous avez confirmé. Examinez-le pour continuer.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::SetupPage</name>
@@ -27547,6 +27595,10 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
         <source>Optional</source>
         <translation>Facultatif</translation>
     </message>
+    <message>
+        <source>The name %1 is already in use.</source>
+        <translation>Le nom %1 est déjà utilisé.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::TargetModel</name>
@@ -28027,6 +28079,325 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>%1 Check the address in the settings.</source>
         <translation>%1 Vérifiez l’adresse des mises à jour dans les préférences.</translation>
+    </message>
+</context>
+<context>
+    <name>Gui::VerbNames</name>
+    <message>
+        <source>Fence</source>
+        <translation>Fencer</translation>
+    </message>
+    <message>
+        <source>Power on</source>
+        <translation>Allumer</translation>
+    </message>
+    <message>
+        <source>Power off</source>
+        <translation>Couper l’alimentation</translation>
+    </message>
+    <message>
+        <source>Power cycle</source>
+        <translation>Éteindre et rallumer</translation>
+    </message>
+    <message>
+        <source>Hard reset</source>
+        <translation>Réinitialiser</translation>
+    </message>
+    <message>
+        <source>Shut down through the BMC</source>
+        <translation>Arrêter via la carte IPMI</translation>
+    </message>
+    <message>
+        <source>Blink the identification LED</source>
+        <translation>Allumer le voyant d’identification</translation>
+    </message>
+    <message>
+        <source>Migrate</source>
+        <translation>Migrer</translation>
+    </message>
+    <message>
+        <source>Replicate now</source>
+        <translation>Répliquer maintenant</translation>
+    </message>
+    <message>
+        <source>Migrate all guests</source>
+        <translation>Migrer toutes les VM</translation>
+    </message>
+    <message>
+        <source>Enter maintenance</source>
+        <translation>Mettre en maintenance</translation>
+    </message>
+    <message>
+        <source>Leave maintenance</source>
+        <translation>Sortir de maintenance</translation>
+    </message>
+    <message>
+        <source>Stop the HA manager</source>
+        <translation>Arrêter le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Start the HA manager</source>
+        <translation>Démarrer le gestionnaire HA</translation>
+    </message>
+    <message>
+        <source>Leave the cluster</source>
+        <translation>Quitter le cluster</translation>
+    </message>
+    <message>
+        <source>Join the cluster</source>
+        <translation>Rejoindre le cluster</translation>
+    </message>
+    <message>
+        <source>Reboot</source>
+        <translation>Redémarrer</translation>
+    </message>
+    <message>
+        <source>Shut down</source>
+        <translation>Arrêter</translation>
+    </message>
+    <message>
+        <source>Shut down, starting with this node</source>
+        <translation>Arrêter en commençant par ce nœud</translation>
+    </message>
+    <message>
+        <source>Power on, starting with this node</source>
+        <translation>Allumer en commençant par ce nœud</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Démarrer</translation>
+    </message>
+    <message>
+        <source>Take over from the failed node</source>
+        <translation>Reprendre depuis le nœud en panne</translation>
+    </message>
+    <message>
+        <source>Force stop</source>
+        <translation>Forcer l’arrêt</translation>
+    </message>
+    <message>
+        <source>Relocate (with restart)</source>
+        <translation>Déplacer (avec redémarrage)</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Redémarrer</translation>
+    </message>
+    <message>
+        <source>Freeze</source>
+        <translation>Geler</translation>
+    </message>
+    <message>
+        <source>Unfreeze</source>
+        <translation>Dégeler</translation>
+    </message>
+    <message>
+        <source>Recover from failure</source>
+        <translation>Réinitialiser après un échec</translation>
+    </message>
+    <message>
+        <source>Acknowledge fencing</source>
+        <translation>Acquitter le fencing</translation>
+    </message>
+    <message>
+        <source>Force quorum</source>
+        <translation>Forcer le quorum</translation>
+    </message>
+    <message>
+        <source>Restore the votes</source>
+        <translation>Rétablir les votes</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Connecter</translation>
+    </message>
+    <message>
+        <source>Disconnect</source>
+        <translation>Déconnecter</translation>
+    </message>
+    <message>
+        <source>Pause the resync</source>
+        <translation>Suspendre la resynchronisation</translation>
+    </message>
+    <message>
+        <source>Resume the resync</source>
+        <translation>Reprendre la resynchronisation</translation>
+    </message>
+    <message>
+        <source>Verify</source>
+        <translation>Vérifier</translation>
+    </message>
+    <message>
+        <source>Resync differing blocks</source>
+        <translation>Resynchroniser les blocs différents</translation>
+    </message>
+    <message>
+        <source>Invalidate</source>
+        <translation>Invalider</translation>
+    </message>
+    <message>
+        <source>Make Primary</source>
+        <translation>Passer en Primary</translation>
+    </message>
+    <message>
+        <source>Make Secondary</source>
+        <translation>Passer en Secondary</translation>
+    </message>
+    <message>
+        <source>Attach the disk</source>
+        <translation>Attacher le disque</translation>
+    </message>
+    <message>
+        <source>Detach the disk</source>
+        <translation>Détacher le disque</translation>
+    </message>
+    <message>
+        <source>Apply the configuration</source>
+        <translation>Appliquer la configuration</translation>
+    </message>
+    <message>
+        <source>Configured rate</source>
+        <translation>Débit configuré</translation>
+    </message>
+    <message>
+        <source>Add to HA</source>
+        <translation>Ajouter à la HA</translation>
+    </message>
+    <message>
+        <source>Remove from HA</source>
+        <translation>Retirer de la HA</translation>
+    </message>
+    <message>
+        <source>Protect</source>
+        <translation>Protéger</translation>
+    </message>
+    <message>
+        <source>Remove protection</source>
+        <translation>Retirer la protection</translation>
+    </message>
+    <message>
+        <source>Disarm HA</source>
+        <translation>Désarmer la HA</translation>
+    </message>
+    <message>
+        <source>Arm HA</source>
+        <translation>Réarmer la HA</translation>
+    </message>
+    <message>
+        <source>Clear constraints</source>
+        <translation>Supprimer les contraintes</translation>
+    </message>
+    <message>
+        <source>Refresh package lists</source>
+        <translation>Actualiser les listes de paquets</translation>
+    </message>
+    <message>
+        <source>Update both nodes, starting with this one</source>
+        <translation>Mettre à jour les deux nœuds, celui-ci d’abord</translation>
+    </message>
+    <message>
+        <source>Restart the cluster services</source>
+        <translation>Redémarrer les services de cluster</translation>
+    </message>
+    <message>
+        <source>Abandon the unfinished update</source>
+        <translation>Abandonner la mise à jour inachevée</translation>
+    </message>
+    <message>
+        <source>Test a power loss</source>
+        <translation>Tester une coupure de courant</translation>
+    </message>
+    <message>
+        <source>Test a network loss</source>
+        <translation>Tester une coupure réseau</translation>
+    </message>
+    <message>
+        <source>Test the loss of the quorum server</source>
+        <translation>Tester la perte du serveur de quorum</translation>
+    </message>
+    <message>
+        <source>Move all resources</source>
+        <translation>Déplacer toutes les ressources</translation>
+    </message>
+    <message>
+        <source>Enter standby</source>
+        <translation>Mettre en standby</translation>
+    </message>
+    <message>
+        <source>Leave standby</source>
+        <translation>Sortir du standby</translation>
+    </message>
+    <message>
+        <source>Enter maintenance mode</source>
+        <translation>Activer le mode maintenance</translation>
+    </message>
+    <message>
+        <source>Leave maintenance mode</source>
+        <translation>Quitter le mode maintenance</translation>
+    </message>
+    <message>
+        <source>Move</source>
+        <translation>Déplacer</translation>
+    </message>
+    <message>
+        <source>Enable</source>
+        <translation>Activer</translation>
+    </message>
+    <message>
+        <source>Disable</source>
+        <translation>Désactiver</translation>
+    </message>
+    <message>
+        <source>Unmanage</source>
+        <translation>Ne plus gérer</translation>
+    </message>
+    <message>
+        <source>Manage</source>
+        <translation>Gérer</translation>
+    </message>
+    <message>
+        <source>Clean up</source>
+        <translation>Effacer les échecs</translation>
+    </message>
+    <message>
+        <source>Repair</source>
+        <translation>Réparer</translation>
+    </message>
+    <message>
+        <source>Activate</source>
+        <translation>Activer</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>Restaurer</translation>
+    </message>
+    <message>
+        <source>Drop the copy</source>
+        <translation>Supprimer la copie</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Acquitter</translation>
+    </message>
+    <message>
+        <source>Run the drill</source>
+        <translation>Lancer le test</translation>
+    </message>
+    <message>
+        <source>Take over</source>
+        <translation>Reprendre</translation>
+    </message>
+    <message>
+        <source>Relocate</source>
+        <translation>Déplacer</translation>
+    </message>
+    <message>
+        <source>Update</source>
+        <translation>Mettre à jour</translation>
+    </message>
+    <message>
+        <source>Set the rate</source>
+        <translation>Régler le débit</translation>
     </message>
 </context>
 <context>
