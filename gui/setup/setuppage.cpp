@@ -36,7 +36,6 @@ constexpr int stageListWidth = 280;
 constexpr int stageRowHeight = 50;
 constexpr int narrowestWithBothCards = 800; // px
 constexpr qint64 recheckAfterSeconds = 60;
-
 } // namespace
 
 SetupPage::SetupPage(const Theme &theme, QWidget *parent)
@@ -252,11 +251,12 @@ bool SetupPage::eventFilter(QObject *watched, QEvent *event)
 // With room for only one card, the list stays beside the sheet, which already shows the plan.
 void SetupPage::arrangeCards()
 {
-    const bool isNarrow = width() < narrowestWithBothCards;
-    const bool onlyList
-        = isNarrow && m_sheetHost && !m_sheetHost->isHidden() && m_sheetHost->window() == window();
-    m_details->setVisible(m_checks && !onlyList);
-    m_listCard->setVisible(m_checks && (onlyList || !isNarrow));
+    const auto isNarrow = [this] { return width() < narrowestWithBothCards; };
+    const bool onlyList = isNarrow() && m_sheetHost && !m_sheetHost->isHidden()
+        && m_sheetHost->window() == window();
+    m_details->setVisible(m_checks
+                          && !onlyList); // can apply a pending layout, and so resize the page
+    m_listCard->setVisible(m_checks && (onlyList || !isNarrow()));
     m_listCard->setMinimumWidth(stageListWidth);
     m_listCard->setMaximumWidth(onlyList ? QWIDGETSIZE_MAX : stageListWidth);
 }

@@ -1,8 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/incidentstore.h"
+#include "core/setup/setupchecks.h"
 #include "core/stack/stacks.h"
 #include "gui/actions/actionsheet.h"
+#include "gui/actions/sheethost.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languages.h"
 #include "gui/base/tablepanel.h"
@@ -135,7 +137,10 @@ std::unique_ptr<SampleCluster::Source> degradedSource(const QString &platform)
         return std::make_unique<SampleCluster::Source>(snapshot);
     }
     auto source = std::make_unique<ConfSample::Source>();
-    source->publish(SampleCluster::fencedNode2());
+    Core::ClusterSnapshot snapshot = SampleCluster::fencedNode2();
+    for (Core::Machine &machine : snapshot.machines) // without any, there is no Setup page
+        machine.providers << u"cman"_s;
+    source->publish(snapshot);
     return source;
 }
 
@@ -284,6 +289,20 @@ private slots:
                 QTRY_VERIFY2(table->viewport()->height() >= 12 * rowHeight, qPrintable(page));
             }
         }
+    }
+
+    void theSetupStagesStayVisibleWhenASheetOpensAndCloses()
+    {
+        CrowdedWindow crowded(degradedSource(u"pve3"_s), false);
+        crowded.window->setSetupChecks(crowded.name, crowded.checks);
+        QCOMPARE(crowded.faultsOn(u"setup"_s, u"alone"_s), QStringList());
+        const auto *stages = crowded.window->findChild<QWidget *>(u"stages"_s);
+        ActionSheet *sheet = crowded.openSheet();
+        QCOMPARE(crowded.faultsOn(u"setup"_s, u"sheet"_s), QStringList());
+        QVERIFY(stages->isVisible());
+        QTest::keyClick(sheet, Qt::Key_Escape);
+        QTRY_VERIFY(!crowded.window->actionCenter().host().isVisible());
+        QTRY_VERIFY(stages->isVisible());
     }
 
     void theButtonsOfAResyncFitBesideTheSheet()
