@@ -49,7 +49,7 @@ else() # on Windows, the static libssh provides it
     find_package(OpenSSL 3 REQUIRED COMPONENTS Crypto)
     target_link_libraries(binome_core PRIVATE OpenSSL::Crypto)
 endif()
-target_link_options(binome_core INTERFACE LINKER:--undefined=binomeOpenSslOutlivesThreads) # base/opensslexit.cpp
+target_link_options(binome_core INTERFACE LINKER:--undefined=binomeOpenSslOutlivesThreads) # base/opensslexit.h
 set_source_files_properties(config/settingkeys.cpp PROPERTIES
     COMPILE_DEFINITIONS BINOME_UPDATE_ADDRESS="${BINOME_UPDATE_ADDRESS}")
 qt_add_resources(binome_core schema PREFIX /schema BASE ${CMAKE_SOURCE_DIR}/resources/schema
