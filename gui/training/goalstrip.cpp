@@ -32,7 +32,7 @@ GoalStrip::GoalStrip(const Theme &theme, const ExercisePanel &exercises, QWidget
     connect(m_title, &QToolButton::clicked, this, &GoalStrip::exercisesRequested);
     // Also emitted for a new language or theme.
     connect(&exercises, &ExercisePanel::goalsChanged, this, &GoalStrip::refresh);
-    hide();
+    refresh();
 }
 
 void GoalStrip::setOnTraining(bool onTraining)
@@ -46,14 +46,14 @@ void GoalStrip::refresh()
     const ExercisePanel::Goals goals = m_exercises.goals();
     m_goals = goals.list;
     setVisible(m_onTraining && !m_goals.isEmpty());
-    m_title->setText(goals.title);
+    setAccessibleName(tr("Goals of the exercise"));
+    m_title->setText(goals.title.isEmpty() ? accessibleName() : goals.title);
     m_title->setToolTip(tr("Show the exercise and its hints"));
     m_title->adjustSize();
     m_title->move(goalMargin, std::max(0, goalMargin + (goalLine - m_title->height()) / 2));
     QStringList lines;
     for (const ExercisePanel::Goal &goal : std::as_const(m_goals))
         lines << (goal.reached ? tr("Reached: %1") : tr("Not reached: %1")).arg(goal.text);
-    setAccessibleName(tr("Goals of the exercise"));
     setAccessibleDescription(lines.join(u'\n'));
     m_title->setAccessibleDescription(accessibleDescription());
     updateGeometry();
