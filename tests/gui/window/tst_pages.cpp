@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/stack/pacemaker/pacemakerstack.h"
+#include "gui/base/switcher.h"
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/window/mainwindow.h"
@@ -95,7 +96,9 @@ private slots:
         const auto *pages = laptop.window.findChild<QListWidget *>(u"panelList"_s);
         laptop.trigger(actionOfPanel(u"journal"_s));
         QCOMPARE(pages->currentItem()->text(), u"Activity"_s);
-        laptop.window.findChild<QWidget *>(u"pageTabs"_s)->findChild<QAbstractButton *>()->click();
+        const auto *tabs
+            = laptop.window.findChild<QWidget *>(u"pageTabs"_s)->findChild<Switcher *>();
+        tabs->findChild<QAbstractButton *>()->click();
         QCOMPARE(laptop.window.currentPanel(), u"events"_s);
         laptop.trigger(actionOfPanel(u"power"_s));
         QCOMPARE(pages->currentItem()->text(), u"Nodes and power"_s);
