@@ -31,6 +31,125 @@ private slots:
     void noPasswordInAnyCommandsOutput();
 };
 
+namespace
+{
+void addRow(const char *name, const char *machine, const char *command, const char *before,
+            const char *event, double seconds, const char *after)
+{
+    QTest::newRow(name) << QString::fromLatin1(machine) << QString::fromLatin1(command)
+                        << QString::fromLatin1(before) << QString::fromLatin1(event) << seconds
+                        << QString::fromLatin1(after);
+}
+
+void addCmanRows()
+{
+    addRow("cman status nodes", "node1", "cman_tool status", "\nNodes: 2\n", "cman-stop node2", 12,
+           "\nNodes: 1\n");
+    addRow("cman status disk", "node1", "cman_tool status",
+           "\nQuorum device votes: 1\nTotal votes: 3\n", "qdisk-loss", 55,
+           "\nExpected votes: 3\nTotal votes: 2\n");
+    addRow("cman status blocked", "node1", "cman_tool status", "\nQuorum: 2  \n", "cut lan:node1",
+           57, "\nQuorum: 2 Activity blocked\n");
+    addRow("cman status version", "node1", "cman_tool status", "\nConfig Version: 5\n",
+           "set config-version 6", 0.1, "\nConfig Version: 6\n");
+    addRow("cman status ports", "node1", "cman_tool status", "Ports Bound: 0 177 178  \n",
+           "rgmanager-stop node1", 12, "Ports Bound: 0 178  \n");
+    addRow("cman status expected", "node1", "cman_tool status", "\nExpected votes: 3\n",
+           "set expected-votes 1", 0.1, "\nExpected votes: 1\n");
+    addRow("cman status two_node", "node1", "cman_tool status", "\nFlags: \n", "set two-node 1",
+           0.1, "\nFlags: 2node \n");
+    addRow("cman nodes", "node1", "cman_tool nodes", "   2   M      8   ", "cman-stop node2", 12,
+           "   2   X      8                        node2\n");
+    addRow("cman nodes disk", "node1", "cman_tool nodes", "   0   M      0   ", "qdisk-loss", 55,
+           "   0   X      0                        /dev/block/8:33\n");
+    addRow("cman nodes -F", "node1", "cman_tool nodes -F id,type,state,name", "2 M Member node2 \n",
+           "cman-stop node2", 12, "2 X Dead node2 \n");
+    addRow("cman version", "node2", "cman_tool version", "6.2.0 config 5\n",
+           "set config-version 12", 0.1, "6.2.0 config 12\n");
+    addRow("pvecm status", "node1", "pvecm status", "\nTotal votes: 3\n", "cman-stop node2", 12,
+           "\nTotal votes: 2\n");
+    addRow("pvecm nodes", "node1", "pvecm nodes", "   2   M      8   ", "cman-stop node2", 12,
+           "   2   X      8");
+}
+
+void addServiceAndFenceRows()
+{
+    addRow("clustat offline", "node1", "clustat", "2 Online, rgmanager\n", "cman-stop node2", 12,
+           "2 Offline\n");
+    addRow("clustat disk", "node1", "clustat", "0 Online, Quorum Disk\n", "qdisk-loss", 55,
+           "0 Offline, Quorum Disk\n");
+    addRow("clustat inquorate", "node1", "clustat", "Member Status: Quorate\n", "cut lan:node1", 57,
+           "Member Status: Inquorate\n");
+    addRow("clustat states refused", "node1", "clustat", "pvevm:100", "cut lan:node1", 57,
+           "Service states unavailable: Operation requires quorum\n");
+    addRow("clustat disabled", "node1", "clustat",
+           " pvevm:100                      node1                          started       \n",
+           "service-disable 100", 12,
+           " pvevm:100                      (node1)                        disabled      \n");
+    addRow("clustat frozen", "node1", "clustat",
+           " pvevm:100                      node1                          started       \n",
+           "service-freeze 100", 0.1, "started    [Z]\n");
+    addRow("clustat without rgmanager", "node1", "clustat", "Service Name", "rgmanager-stop node1",
+           12, "1 Online, Local\n");
+    addRow("clustat migrating", "node2", "clustat",
+           " pvevm:100                      node1                          started",
+           "service-migrate 100 node2", 1, "node2                          migrating");
+    addRow("clustat -x", "node1", "clustat -f -x",
+           "name=\"pvevm:100\" state=\"112\" state_str=\"started\"", "service-disable 100", 12,
+           "name=\"pvevm:100\" state=\"119\" state_str=\"disabled\" flags=\"0\" flags_str=\"\" "
+           "owner=\"none\" last_owner=\"node1\"");
+    addRow("clustat -l", "node1", "clustat -l", "pvevm:100\n  Current State   : started (112)\n",
+           "service-disable 100", 12, "  Current State   : disabled (119)\n");
+    addRow("fence_tool members", "node1", "fence_tool ls", "members       1 2 \n",
+           "fence-leave node2", 0.1, "members       1 \n");
+    addRow("fence_tool victim", "node1", "fence_tool ls", "victim count  0\nvictim now    0\n",
+           "power-cut node2 --with-bmc", 57, "victim count  1\nvictim now    2\n");
+    addRow("fence_tool wait", "node1", "fence_tool ls", "wait state    none\n",
+           "power-cut node2 --with-bmc", 57, "wait state    fencing\n");
+    addRow("fence_tool -n", "node1", "fence_tool ls -n", "nodeid 2 member 1 victim 0",
+           "power-cut node2 --with-bmc", 57, "nodeid 2 member 0 victim 1");
+}
+
+void addGuestAndStorageRows()
+{
+    addRow("drbdadm role", "node1", "drbdadm role r1", "Primary/Primary\n",
+           "drbd-secondary node2 r1", 0.1, "Primary/Secondary\n");
+    addRow("drbdadm cstate", "node1", "drbdadm cstate r1", "Connected\n", "cut drbd", 11,
+           "WFConnection\n");
+    addRow("drbdadm dstate", "node1", "drbdadm dstate r2", "UpToDate/UpToDate\n",
+           "disk-detach node1 r2", 0.1, "Diskless/UpToDate\n");
+    addRow("qm list", "node1", "qm list",
+           "       100 intranet             running    2048              20.00 2300",
+           "service-disable 100", 12,
+           "       100 intranet             stopped    2048              20.00 0");
+    addRow("qm status", "node1", "qm status 100", "status: running\n", "service-disable 100", 12,
+           "status: stopped\n");
+    addRow("qm status verbose", "node2", "qm status 103 --verbose", "\nstatus: running\n",
+           "guest-stop 103", 0.1, "\nstatus: stopped\n");
+    addRow("status paused", "node2", "pvesh get /nodes/node2/qemu/103/status/current",
+           "\"qmpstatus\" : \"running\"", "guest-pause 103", 0.1, "\"qmpstatus\" : \"paused\"");
+    addRow("qm config", "node2", "qm config 103", "onboot: 1\n", "set guest-onboot 103:0", 0.1,
+           "onboot: 0\n");
+    addRow("lvs open", "node2", "lvs --noheadings -o lv_name,lv_attr --separator |",
+           "vm-103-disk-1|-wi-ao--\n", "guest-stop 103", 0.1, "vm-103-disk-1|-wi-----\n");
+    addRow("tgt session", "quorum", "tgt-admin -s", "I_T nexus: 2\n", "power-cut node2", 0.1,
+           "IP Address: 127.99.1.11\n    LUN information:");
+    addRow("tgtadm session", "quorum", "tgtadm --lld iscsi --mode target --op show",
+           "I_T nexus: 1\n", "cut iscsi:node1", 0.1,
+           "I_T nexus information:\n        I_T nexus: 2\n");
+    addRow("iscsiadm", "node1", "iscsiadm -m session -P 1", "iSCSI Session State: LOGGED_IN\n",
+           "cut iscsi:node1", 11, "iSCSI Session State: FAILED\n");
+    addRow("mkqdisk", "node1", "mkqdisk -L", "Label:                pve_quorum\n", "qdisk-loss",
+           0.1, "mkqdisk v3.2.0\n\n");
+    addRow("ping peer", "node1", "ping -c1 node2", "1 received, 0% packet loss", "cut lan", 0.1,
+           "0 received, 100% packet loss");
+    addRow("ping over drbd", "node1", "ping -c1 192.168.99.2", "1 received", "cut drbd", 0.1,
+           "0 received");
+    addRow("ping quorum", "quorum", "ping -c1 node1", "1 received", "cut lan:node1", 0.1,
+           "0 received");
+}
+} // namespace
+
 void TstCommands::outputFollowsTheState_data()
 {
     QTest::addColumn<QString>("machine");
@@ -39,107 +158,9 @@ void TstCommands::outputFollowsTheState_data()
     QTest::addColumn<QString>("event");
     QTest::addColumn<double>("seconds");
     QTest::addColumn<QString>("after");
-    const auto row = [](const char *name, const char *machine, const char *command,
-                        const char *before, const char *event, double seconds, const char *after) {
-        QTest::newRow(name) << QString::fromLatin1(machine) << QString::fromLatin1(command)
-                            << QString::fromLatin1(before) << QString::fromLatin1(event) << seconds
-                            << QString::fromLatin1(after);
-    };
-    row("cman status nodes", "node1", "cman_tool status", "\nNodes: 2\n", "cman-stop node2", 12,
-        "\nNodes: 1\n");
-    row("cman status disk", "node1", "cman_tool status",
-        "\nQuorum device votes: 1\nTotal votes: 3\n", "qdisk-loss", 55,
-        "\nExpected votes: 3\nTotal votes: 2\n");
-    row("cman status blocked", "node1", "cman_tool status", "\nQuorum: 2  \n", "cut lan:node1", 57,
-        "\nQuorum: 2 Activity blocked\n");
-    row("cman status version", "node1", "cman_tool status", "\nConfig Version: 5\n",
-        "set config-version 6", 0.1, "\nConfig Version: 6\n");
-    row("cman status ports", "node1", "cman_tool status", "Ports Bound: 0 177 178  \n",
-        "rgmanager-stop node1", 12, "Ports Bound: 0 178  \n");
-    row("cman status expected", "node1", "cman_tool status", "\nExpected votes: 3\n",
-        "set expected-votes 1", 0.1, "\nExpected votes: 1\n");
-    row("cman status two_node", "node1", "cman_tool status", "\nFlags: \n", "set two-node 1", 0.1,
-        "\nFlags: 2node \n");
-    row("cman nodes", "node1", "cman_tool nodes", "   2   M      8   ", "cman-stop node2", 12,
-        "   2   X      8                        node2\n");
-    row("cman nodes disk", "node1", "cman_tool nodes", "   0   M      0   ", "qdisk-loss", 55,
-        "   0   X      0                        /dev/block/8:33\n");
-    row("cman nodes -F", "node1", "cman_tool nodes -F id,type,state,name", "2 M Member node2 \n",
-        "cman-stop node2", 12, "2 X Dead node2 \n");
-    row("cman version", "node2", "cman_tool version", "6.2.0 config 5\n", "set config-version 12",
-        0.1, "6.2.0 config 12\n");
-    row("pvecm status", "node1", "pvecm status", "\nTotal votes: 3\n", "cman-stop node2", 12,
-        "\nTotal votes: 2\n");
-    row("pvecm nodes", "node1", "pvecm nodes", "   2   M      8   ", "cman-stop node2", 12,
-        "   2   X      8");
-    row("clustat offline", "node1", "clustat", "2 Online, rgmanager\n", "cman-stop node2", 12,
-        "2 Offline\n");
-    row("clustat disk", "node1", "clustat", "0 Online, Quorum Disk\n", "qdisk-loss", 55,
-        "0 Offline, Quorum Disk\n");
-    row("clustat inquorate", "node1", "clustat", "Member Status: Quorate\n", "cut lan:node1", 57,
-        "Member Status: Inquorate\n");
-    row("clustat states refused", "node1", "clustat", "pvevm:100", "cut lan:node1", 57,
-        "Service states unavailable: Operation requires quorum\n");
-    row("clustat disabled", "node1", "clustat",
-        " pvevm:100                      node1                          started       \n",
-        "service-disable 100", 12,
-        " pvevm:100                      (node1)                        disabled      \n");
-    row("clustat frozen", "node1", "clustat",
-        " pvevm:100                      node1                          started       \n",
-        "service-freeze 100", 0.1, "started    [Z]\n");
-    row("clustat without rgmanager", "node1", "clustat", "Service Name", "rgmanager-stop node1", 12,
-        "1 Online, Local\n");
-    row("clustat migrating", "node2", "clustat",
-        " pvevm:100                      node1                          started",
-        "service-migrate 100 node2", 1, "node2                          migrating");
-    row("clustat -x", "node1", "clustat -f -x",
-        "name=\"pvevm:100\" state=\"112\" state_str=\"started\"", "service-disable 100", 12,
-        "name=\"pvevm:100\" state=\"119\" state_str=\"disabled\" flags=\"0\" flags_str=\"\" "
-        "owner=\"none\" last_owner=\"node1\"");
-    row("clustat -l", "node1", "clustat -l", "pvevm:100\n  Current State   : started (112)\n",
-        "service-disable 100", 12, "  Current State   : disabled (119)\n");
-    row("fence_tool members", "node1", "fence_tool ls", "members       1 2 \n", "fence-leave node2",
-        0.1, "members       1 \n");
-    row("fence_tool victim", "node1", "fence_tool ls", "victim count  0\nvictim now    0\n",
-        "power-cut node2 --with-bmc", 57, "victim count  1\nvictim now    2\n");
-    row("fence_tool wait", "node1", "fence_tool ls", "wait state    none\n",
-        "power-cut node2 --with-bmc", 57, "wait state    fencing\n");
-    row("fence_tool -n", "node1", "fence_tool ls -n", "nodeid 2 member 1 victim 0",
-        "power-cut node2 --with-bmc", 57, "nodeid 2 member 0 victim 1");
-    row("drbdadm role", "node1", "drbdadm role r1", "Primary/Primary\n", "drbd-secondary node2 r1",
-        0.1, "Primary/Secondary\n");
-    row("drbdadm cstate", "node1", "drbdadm cstate r1", "Connected\n", "cut drbd", 11,
-        "WFConnection\n");
-    row("drbdadm dstate", "node1", "drbdadm dstate r2", "UpToDate/UpToDate\n",
-        "disk-detach node1 r2", 0.1, "Diskless/UpToDate\n");
-    row("qm list", "node1", "qm list",
-        "       100 intranet             running    2048              20.00 2300",
-        "service-disable 100", 12,
-        "       100 intranet             stopped    2048              20.00 0");
-    row("qm status", "node1", "qm status 100", "status: running\n", "service-disable 100", 12,
-        "status: stopped\n");
-    row("qm status verbose", "node2", "qm status 103 --verbose", "\nstatus: running\n",
-        "guest-stop 103", 0.1, "\nstatus: stopped\n");
-    row("status paused", "node2", "pvesh get /nodes/node2/qemu/103/status/current",
-        "\"qmpstatus\" : \"running\"", "guest-pause 103", 0.1, "\"qmpstatus\" : \"paused\"");
-    row("qm config", "node2", "qm config 103", "onboot: 1\n", "set guest-onboot 103:0", 0.1,
-        "onboot: 0\n");
-    row("lvs open", "node2", "lvs --noheadings -o lv_name,lv_attr --separator |",
-        "vm-103-disk-1|-wi-ao--\n", "guest-stop 103", 0.1, "vm-103-disk-1|-wi-----\n");
-    row("tgt session", "quorum", "tgt-admin -s", "I_T nexus: 2\n", "power-cut node2", 0.1,
-        "IP Address: 127.99.1.11\n    LUN information:");
-    row("tgtadm session", "quorum", "tgtadm --lld iscsi --mode target --op show", "I_T nexus: 1\n",
-        "cut iscsi:node1", 0.1, "I_T nexus information:\n        I_T nexus: 2\n");
-    row("iscsiadm", "node1", "iscsiadm -m session -P 1", "iSCSI Session State: LOGGED_IN\n",
-        "cut iscsi:node1", 11, "iSCSI Session State: FAILED\n");
-    row("mkqdisk", "node1", "mkqdisk -L", "Label:                pve_quorum\n", "qdisk-loss", 0.1,
-        "mkqdisk v3.2.0\n\n");
-    row("ping peer", "node1", "ping -c1 node2", "1 received, 0% packet loss", "cut lan", 0.1,
-        "0 received, 100% packet loss");
-    row("ping over drbd", "node1", "ping -c1 192.168.99.2", "1 received", "cut drbd", 0.1,
-        "0 received");
-    row("ping quorum", "quorum", "ping -c1 node1", "1 received", "cut lan:node1", 0.1,
-        "0 received");
+    addCmanRows();
+    addServiceAndFenceRows();
+    addGuestAndStorageRows();
 }
 
 void TstCommands::outputFollowsTheState()
