@@ -25,6 +25,24 @@ namespace
 constexpr int signSize = 16;
 constexpr int narrowestWithThreeColumns = 900; // px
 
+// QRadioButton does not wrap its text.
+class AnswerButton : public QRadioButton
+{
+public:
+    explicit AnswerButton(const QString &text)
+    {
+        QLabel *label = textLabel(text);
+        label->setAttribute(Qt::WA_TransparentForMouseEvents);
+        const int indicator = QRadioButton::sizeHint().width();
+        setLayout(inRow({label}, 0, {indicator + 4, 2, 0, 2}));
+        setAccessibleName(text);
+        setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    }
+
+protected:
+    bool hitButton(const QPoint &position) const override { return rect().contains(position); }
+};
+
 // Scrolls when space is short, so that nothing is clipped.
 QWidget *column(std::initializer_list<Placed> parts)
 {
@@ -204,7 +222,7 @@ void ExercisePanel::fillQuestion()
         return;
     m_question->addWidget(textLabel(exerciseText(exercise().question)));
     for (int i = 0; i < exercise().answers.size(); ++i) {
-        auto *answer = new QRadioButton(exerciseText(exercise().answers[i].text));
+        auto *answer = new AnswerButton(exerciseText(exercise().answers[i].text));
         answer->setChecked(run().answer == i);
         answer->setEnabled(run().started);
         m_question->addWidget(answer);

@@ -13,6 +13,7 @@
 #include "gui/inspector/inspector.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/topology/topologyview.h"
+#include "gui/training/exercisepanel.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/panel.h"
@@ -303,6 +304,16 @@ private slots:
         QTest::keyClick(sheet, Qt::Key_Escape);
         QTRY_VERIFY(!crowded.window->actionCenter().host().isVisible());
         QTRY_VERIFY(stages->isVisible());
+    }
+
+    void everyExerciseFitsBesideTheSheet()
+    {
+        const CrowdedWindow crowded(degradedSource(u"pve3"_s), true);
+        crowded.openSheet();
+        for (int exercise = 0; exercise < exercises().size(); ++exercise) {
+            crowded.window->exercises().choose(exercise);
+            QCOMPARE(crowded.faultsOn(u"training"_s, QString::number(exercise + 1)), QStringList());
+        }
     }
 
     void theButtonsOfAResyncFitBesideTheSheet()
