@@ -14,6 +14,7 @@
 #include "gui/replication/replicationpanel.h"
 #include "gui/setup/setuppage.h"
 #include "gui/topology/topologypanel.h"
+#include "gui/training/goalstrip.h"
 #include "gui/training/trainingfaults.h"
 #include "gui/window/actionmenus.h"
 #include "gui/window/configurations.h"
@@ -30,6 +31,7 @@
 #include "gui/window/windowcommands.h"
 
 #include <QKeyEvent>
+#include <QLayout>
 #include <QMenuBar>
 #include <QScreen>
 #include <QStackedWidget>
@@ -87,6 +89,17 @@ void MainWindow::buildFrame()
     actions->insertMenu(m_actions->action(ActionId::Reconnect), m_selected);
     actions->addSeparator();
     actions->addMenu(m_roles);
+}
+
+GoalStrip *MainWindow::addGoalStrip()
+{
+    auto *strip = new GoalStrip(m_theme, exercises(), m_page);
+    m_page->layout()->addWidget(strip);
+    connect(strip, &GoalStrip::exercisesRequested, this, [this] { showPanel(trainingId); });
+    const auto follow = [this] { m_goals->setOnTraining(m_clusters.isTraining()); };
+    connect(this, &MainWindow::currentClusterChanged, strip, follow);
+    connect(&exercises(), &ExercisePanel::goalsChanged, strip, follow);
+    return strip;
 }
 
 void MainWindow::connectParts()
