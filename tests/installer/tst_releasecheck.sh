@@ -5,7 +5,7 @@
 # tst_releasecheck.sh SOURCE_FOLDER: the release check accepts a tree that is ready, names each fault, and changes
 # nothing.
 set -uo pipefail
-command -v git >/dev/null || { echo 'git is not here, and who releases has it'; exit 77; }
+command -v git >/dev/null || { echo 'not run: git is not installed'; exit 77; }
 
 script=$1/installer/release-check
 work=$(mktemp -d)

@@ -28,9 +28,19 @@ bootstrap()
     # This computer's settings decide whether a mirror's index may be out of date.
     while read -r line; do options+=(--aptopt="$line"); done < <(apt-config dump | grep '^Acquire::Check-')
     rm -rf --one-file-system "$2"
-    mmdebstrap "${options[@]}" "${@:3}" "$1" "$2" \
+    without_open_files mmdebstrap "${options[@]}" "${@:3}" "$1" "$2" \
         "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] ${mirror:-http://deb.debian.org/debian} $1 main"
 }
+
+# ctest leaves descriptors open. mmdebstrap then opens one above 9, and passes it to dash, which cannot use it.
+without_open_files()
+(
+    for descriptor in /proc/self/fd/*; do
+        descriptor=${descriptor##*/}
+        [ "$descriptor" -le 2 ] || exec {descriptor}>&-
+    done
+    exec "$@"
+)
 
 # cached_image FOLDER CONTENTS COMMAND...: COMMAND fills the folder, unless it already has these contents.
 cached_image()
