@@ -93,6 +93,11 @@ expect passes with_retries "$work/flaky" build/flaky
 expect fails with_retries "$work/broken" build/broken
 expect ran broken 3
 
+behaviour "mmdebstrap inherits none of the descriptors that ctest leaves open"
+stub "$work/bin/mmdebstrap" '[ ! -e /proc/self/fd/7 ]'
+bootstrap() { PATH=$work/bin:$PATH bash -c 'source "$0"; bootstrap "$@"' "$source_folder/tests/realpair/downloads.sh" "$@" 7</dev/null; }
+expect passes bootstrap bookworm "$work/root"
+
 behaviour "more than five failures are not retried"
 suite test lab.{a..f}:flaky:live
 expect fails tests/run.sh test
