@@ -65,19 +65,20 @@ ClusterProfile profileForWatcher(const SetupState &state)
 
 Step installWatcherStep(const NodeName &machine, const QString &package)
 {
-    Step step = testedStep(
-        {.title = Message::tr("Install %1 on %2", {QFileInfo(package).fileName(), machine.text()}),
-         .timeout = 10min},
-        {{machine, watcherCommand({u"install"_s})}},
-        {{machine, commandLine({u"binomectl"_s, u"--version"_s}),
-          Message::tr("binomectl does not start on %1.", {machine.text()})}});
+    Step step
+        = testedStep(installationInfo(Message::tr("Install %1 on %2",
+                                                  {QFileInfo(package).fileName(), machine.text()}),
+                                      10min),
+                     {{machine, watcherCommand({u"install"_s})}},
+                     {{machine, commandLine({u"binomectl"_s, u"--version"_s}),
+                       Message::tr("binomectl does not start on %1.", {machine.text()})}});
     step.execute = [machine, package](Shell &shell) -> Expected<void> {
         QFile file(package);
         if (!QFileInfo(package).isFile() || file.size() > largestWatcherPackage
             || !file.open(QIODevice::ReadOnly))
             return refused(Message::tr("%1 must be a readable file of %2 at most",
                                        {package, Bytes{largestWatcherPackage}}));
-        Command install = watcherCommand({u"install"_s});
+        Command install = detachedCommand(watcherCommand({u"install"_s}));
         install.input = file.readAll();
         return executed(shell, machine, install);
     };

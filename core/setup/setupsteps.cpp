@@ -4,6 +4,7 @@
 
 #include "core/action/configuration/nodeconffile.h"
 #include "core/base/linediff.h"
+#include "core/base/nodescript.h"
 
 #include <algorithm>
 
@@ -16,11 +17,13 @@ namespace
 {
 constexpr auto installScript = R"(export DEBIAN_FRONTEND=noninteractive
 apt-get -qq update
-apt-get -q -y -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=120 --no-install-recommends \
+apt-get -q -y -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=600 --no-install-recommends \
   --no-upgrade --no-remove install "$@")";
 
+// The installation of a cancelled run may still hold the lock, for which only apt can wait.
 constexpr auto finishInstallScript = R"(export DEBIAN_FRONTEND=noninteractive
-dpkg --force-confold --configure -a || apt-get -q -y --no-remove --fix-broken install)";
+dpkg --force-confold --configure -a ||
+  apt-get -q -y -o DPkg::Lock::Timeout=600 --no-remove --fix-broken install)";
 
 // Configuring or upgrading one of these packages restarts its service.
 constexpr auto restartsClusterScript = R"(apt-get -qq update
@@ -68,6 +71,26 @@ QList<Package> missingPackages(const MachineSurvey &survey, const QList<Package>
     return missing;
 }
 
+Command detachedCommand(Command command)
+{
+    const Command wrapper = scriptCommand(nodeScript(u"detached.sh"_s),
+                                          QStringList{command.program} + command.arguments);
+    command.shownAs = previewOf(command);
+    command.program = wrapper.program;
+    command.arguments = wrapper.arguments;
+    return command;
+}
+
+StepInfo installationInfo(const Message &title, std::chrono::seconds timeout)
+{
+    return {.title = title,
+            .timeout = timeout,
+            .runsUnattended = true,
+            .leftOnCancel
+            = Message::tr("Cancelling does not interrupt a package installation: it "
+                          "finishes on the machine. Apply the stage again to continue.")};
+}
+
 Step installStep(const NodeName &machine, const QList<Package> &packages,
                  const MachineSurvey &survey)
 {
@@ -79,17 +102,17 @@ Step installStep(const NodeName &machine, const QList<Package> &packages,
     }
     QList<MachineCommand> commands;
     if (survey.has("unfinished-packages"))
-        commands.append({machine, visibleScript(finishInstallScript)});
-    commands.append({machine, visibleScript(installScript, names)});
+        commands.append({machine, detachedCommand(visibleScript(finishInstallScript))});
+    commands.append({machine, detachedCommand(visibleScript(installScript, names))});
     commands.last().command.outputCap = 4 * 1024 * 1024;
     const StateTest installed{
         machine, visibleScript(installedScript, programs),
         Message::tr("The installation on %1 is incomplete. Run this stage again to finish it.",
                     {machine.text()})};
-    Step step = testedStep({.title = Message::tr("Install packages on %1", {machine.text()}),
-                            .timeout = 30min,
-                            .mayBeginEarly = true},
-                           commands, {});
+    Step step = testedStep(
+        installationInfo(Message::tr("Install packages on %1", {machine.text()}), 30min), commands,
+        {});
+    step.info.mayBeginEarly = true;
     const bool inService
         = survey.has("stored-resources") || (survey.quorum && survey.quorum->nodes.size() > 1);
     step.execute = [=, install = step.execute](Shell &shell) {

@@ -16,6 +16,10 @@ struct Package {
 };
 // Empty if the survey found every program and no unfinished installation.
 QList<Package> missingPackages(const MachineSurvey &survey, const QList<Package> &wanted);
+// The machine completes the command even if the action is cancelled or the connection is lost.
+Command detachedCommand(Command command);
+// Describes a step whose package installation is a detachedCommand().
+StepInfo installationInfo(const Message &title, std::chrono::seconds timeout);
 // The next installation may run at the same time.
 Step installStep(const NodeName &machine, const QList<Package> &packages,
                  const MachineSurvey &survey);

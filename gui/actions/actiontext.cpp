@@ -316,9 +316,12 @@ QString explanation(const Core::Outcome &outcome, const Core::ActionPlan &plan,
 {
     const QString where = Words::machines(plan.touches);
     QString notRestored; // a drill broke it on purpose and could not restore it
+    QStringList leftovers;
     for (const Core::Finding &note : notes) {
         if (note.id == u"action.wayback")
             notRestored = Core::rendered(note.text);
+        else if (note.id == u"action.leftover")
+            leftovers << Core::rendered(note.text);
     }
     switch (outcome.kind) {
     case Core::OutcomeKind::Done:
@@ -329,7 +332,8 @@ QString explanation(const Core::Outcome &outcome, const Core::ActionPlan &plan,
                           Text::tr("Check the output and %1 before you try again").arg(where)});
     case Core::OutcomeKind::Failed:
     case Core::OutcomeKind::Cancelled:
-        return sentences({because(outcome), notRestored, remainingChanges(outcome, plan)});
+        return sentences(
+            {because(outcome), notRestored, remainingChanges(outcome, plan), sentences(leftovers)});
     case Core::OutcomeKind::Refused:
         return sentences({because(outcome)});
     case Core::OutcomeKind::Unknown:

@@ -94,9 +94,12 @@ QString RunButtons::stopText() const
             ? tr("All commands were sent. To run other actions on the cluster, click “Stop "
                  "waiting”.")
             : tr("If you stop waiting, %n step(s) will not run: %1", nullptr, count).arg(list);
-    return count == 0
-        ? QString()
-        : tr("If you cancel now, %n step(s) will not run: %1", nullptr, count).arg(list);
+    QStringList lines;
+    if (const Core::StepInfo &info = plan.steps[size_t(step)].info; info.runsUnattended)
+        lines << Core::rendered(info.leftOnCancel);
+    if (count > 0)
+        lines << tr("If you cancel now, %n step(s) will not run: %1", nullptr, count).arg(list);
+    return lines.join(u'\n').trimmed();
 }
 
 QString RunButtons::recallText(const Core::StepInfo &step) const

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/actionwarnings.h"
 
+#include "core/model/facts/firstof.h"
+
 namespace Core::ActionWarnings
 {
 Finding fromError(const QString &id, const Error &error)
@@ -36,7 +38,8 @@ QList<Finding> leftovers(const ActionPlan &plan, int cancelledStep)
 {
     QList<Finding> warnings;
     for (int i = 0; i <= cancelledStep && i < int(plan.steps.size()); ++i) {
-        if (const Message &text = plan.steps[size_t(i)].info.leftOnCancel; !text.isEmpty())
+        const Message &text = plan.steps[size_t(i)].info.leftOnCancel;
+        if (!text.isEmpty() && !firstWith(warnings, &Finding::text, text))
             warnings << Finding{.id = QStringLiteral("action.leftover"),
                                 .severity = Severity::Warning,
                                 .text = text};

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/setupsteps.h"
+#include "tests/fakecluster/fakeshell.h"
 #include "tests/testmain.h"
 
 #include <QDir>
@@ -27,6 +28,19 @@ QByteArray contentOf(const QString &path)
     QFile file(path);
     return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
 }
+
+class LastCommandShell : public Testing::FakeShell
+{
+public:
+    LastCommandShell() : FakeShell({}) { }
+    Expected<CommandOutput> run(const NodeName &, const Command &command) override
+    {
+        last = command;
+        return CommandOutput{.exitCode = 0};
+    }
+
+    Command last;
+};
 } // namespace
 
 class TstSetupFiles : public QObject
@@ -48,6 +62,44 @@ private slots:
         QCOMPARE(contentOf(path), binary);
         QCOMPARE(QFileInfo(path).dir().entryList(QDir::Files | QDir::Hidden),
                  QStringList{u"key"_s});
+    }
+
+    void aDetachedCommandKeepsItsInputOutputAndStatus()
+    {
+        const Command command
+            = detachedCommand(visibleScript("cat; echo $1 >&2; exit 7", {u"wrong"_s}));
+        QProcess process;
+        process.start(command.program, command.arguments);
+        process.write("input");
+        process.closeWriteChannel();
+        QVERIFY(process.waitForFinished());
+        QCOMPARE(process.exitCode(), 7);
+        QCOMPARE(process.readAllStandardOutput(), "input");
+        QCOMPARE(process.readAllStandardError(), "wrong\n");
+    }
+
+    // The stand-in for apt-get ends the session as a cancel does, then has more to print.
+    void aCancelledInstallationFinishes()
+    {
+        const QTemporaryDir folder;
+        QVERIFY(exitCodeOf(writeCommand({{},
+                                         folder.filePath(u"apt-get"_s),
+                                         "#!/bin/sh\n"
+                                         "case $* in *update) exit ;; esac\n"
+                                         "kill -TERM -$SESSION\n"
+                                         "while kill -0 $SESSION 2>/dev/null; do sleep 0.05; done\n"
+                                         "echo Setting up && echo finished >\"$0.result\"\n",
+                                         u"755"_s}))
+                == 0);
+        LastCommandShell shell;
+        QVERIFY(installStep(NodeName(u"n1"_s), {{"sudo", "sudo"}}, {}).execute(shell));
+
+        const QStringList session{u"sh"_s, u"-c"_s,
+                                  u"export SESSION=$$ PATH=$0:$PATH; exec \"$@\""_s, folder.path(),
+                                  shell.last.program};
+        exitCodeOf({u"setsid"_s, session + shell.last.arguments});
+        QTRY_COMPARE_WITH_TIMEOUT(contentOf(folder.filePath(u"apt-get.result"_s)), "finished\n",
+                                  30'000);
     }
 
     void aDiffHidesTheClusterKey()
