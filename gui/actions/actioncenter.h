@@ -33,6 +33,10 @@ public:
     // Without `actions`, plans are shown but cannot be started. Both must live until remove().
     void add(const QString &cluster, ClusterSource &facts, Core::ActionSource *actions);
     void remove(const QString &cluster);
+    const ClusterSource *facts(const QString &cluster) const
+    {
+        return m_clusters.value(cluster).facts;
+    }
     int clusterCount() const { return int(m_clusters.size()); }
     // Closes a sheet of another cluster, so that it is never confirmed beside the wrong page.
     void setCurrentCluster(const QString &cluster);

@@ -3,7 +3,6 @@
 #include "gui/actions/actionsheet.h"
 
 #include "core/action/engine/approval.h"
-#include "core/action/safety/verbcommand.h"
 #include "gui/actions/actionoutput.h"
 #include "gui/actions/actiontext.h"
 #include "gui/actions/approvalfields.h"
@@ -12,6 +11,7 @@
 #include "gui/actions/runbuttons.h"
 #include "gui/actions/safetyoffers.h"
 #include "gui/actions/verbnames.h"
+#include "gui/actions/windowadvice.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
@@ -320,9 +320,11 @@ void ActionSheet::refreshEnded()
         return;
     const Core::Outcome outcome = *m_record->outcome();
     QStringList lines{ActionText::explanation(outcome, m_plan, m_record->notes())};
+    const ActionOffer *next = m_aftermath.next ? &*m_aftermath.next : nullptr;
+    const AdvicePlace place{m_cluster, m_facts, outcome.kind != Core::OutcomeKind::Done, next};
     for (const Core::Finding &note : m_record->notes()) {
         if (note.id.startsWith(u"action.safeState"))
-            lines << Core::withClusterName(Core::rendered(note.text), m_cluster);
+            lines << windowAdvice(note.text, place);
     }
     lines << m_aftermath.outages;
     if (!m_aftermath.stopped.isEmpty())
@@ -330,7 +332,7 @@ void ActionSheet::refreshEnded()
     m_notice->show(ActionText::graded(outcome).tone, ActionText::headline(outcome, m_plan),
                    lines.join(u'\n').trimmed());
     m_again->setText(tr("Plan again"));
-    m_again->setVisible(outcome.kind != Core::OutcomeKind::Done);
+    m_again->setVisible(place.hasPlanAgain);
     m_why->hide();
 }
 

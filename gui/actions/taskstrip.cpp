@@ -5,6 +5,7 @@
 #include "gui/actions/actioncenter.h"
 #include "gui/actions/taskline.h"
 #include "gui/actions/tasklist.h"
+#include "gui/actions/windowadvice.h"
 #include "gui/base/languagechange.h"
 #include "gui/base/widgets.h"
 #include "gui/base/words.h"
@@ -24,10 +25,10 @@ QString taskTime(const QDateTime &utc)
     return today ? Words::clockMinutes(utc) : Words::moment(utc);
 }
 
-QString taskDetail(const Task &task)
+QString taskDetail(const Task &task, const ActionCenter &center)
 {
     if (!task.foundState.isEmpty())
-        return Core::rendered(task.foundState);
+        return windowAdvice(task.foundState, {task.cluster, center.facts(task.cluster)});
     return task.outcome && task.outcome->error ? Core::rendered(task.outcome->error->what)
                                                : QString();
 }
@@ -103,7 +104,8 @@ void TaskStrip::showUnresolved(const Task *task)
     // The sheet of this session's actions has its own button.
     m_again->setVisible(task && !task->record && ActionCenter::canPlanAgain(*task));
     if (task)
-        m_unresolved->setContent({TaskLine::Kind::Unresolved, statusOf(*task), taskDetail(*task)});
+        m_unresolved->setContent(
+            {TaskLine::Kind::Unresolved, statusOf(*task), taskDetail(*task, m_center)});
 }
 
 void TaskStrip::showRunning(const Task *task)

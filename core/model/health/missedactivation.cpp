@@ -42,7 +42,8 @@ Message halfJoinedAdvice(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     return Message::tr(
         "%2 counts %1, but %1 counts only itself, as happens after a missed activation. Restart "
-        "its cluster services with “binomectl node CLUSTER join %1”",
+        "its cluster services with “Join the cluster” in its menu, or with “binomectl node CLUSTER "
+        "join %1”",
         {node.text(), peerOf(snapshot, node).text()});
 }
 

@@ -38,7 +38,8 @@ Message withOutageAdvice(const Message &state, const ClusterSnapshot &now)
     for (const NodeName &node : nodesOf(now)) {
         if (!down.isEmpty() && answers(machineOf(now, node))
             && kindOf(now).isInMaintenance(node, now))
-            return Message::tr("%1. Not seen running: %2. To let %3 take over, run “%4”",
+            return Message::tr("%1. Not seen running: %2. To let %3 take over, end its standby or "
+                               "maintenance from its menu, or run “%4”",
                                {MessageList{state}, namesOf(down), node.text(),
                                 commandFor({.kind = VerbKind::EndMaintenance, .node = node}, now)});
     }

@@ -126,7 +126,8 @@ void warnOfMissedVersion(ActionPlan &plan, const NodeName &absent)
     warn(plan, "conf.member",
          Message::tr(
              "%1 is not in the quorate partition and will miss this version. It will need a second "
-             "start of cman to rejoin: once it is up, run “binomectl node CLUSTER join %1”",
+             "start of cman to rejoin: once it is up, choose “Join the cluster” in its menu, or "
+             "run “binomectl node CLUSTER join %1”",
              {absent.text()}));
 }
 

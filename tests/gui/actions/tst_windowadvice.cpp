@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/action/engine/actionwarnings.h"
+#include "core/action/safety/safestate.h"
+#include "core/setup/stages.h"
+#include "gui/actions/windowadvice.h"
+#include "tests/gui/fakeaction.h"
+#include "tests/gui/openaction.h"
+#include "tests/gui/samplecluster.h"
+#include "tests/setupsample.h"
+#include "tests/testmain.h"
+
+#include <QTest>
+
+using namespace Core;
+using namespace Gui;
+using namespace Qt::StringLiterals;
+
+namespace
+{
+ActionPlan packageInstallationPlan()
+{
+    return planStage(*stageNamed(u"servers"_s), StageDirection::Apply,
+                     {SetupSample::state("bare"), SetupSample::snapshot()});
+}
+} // namespace
+
+class TstWindowAdvice : public QObject
+{
+    Q_OBJECT
+private slots:
+    void aFailedStageNamesTheButtonOfTheSheet()
+    {
+        const ActionPlan plan = packageInstallationPlan();
+        SheetTests::Open open(plan);
+        FakeAction::Feed *feed = open.run();
+        emit feed->noted({.id = u"action.safeStatePending"_s,
+                          .text = describeSafeState(plan.steps.at(0).info.safeState)});
+        feed->end(OutcomeKind::Failed, 0);
+        QCOMPARE(open.notice()->sentence(),
+                 u"To reach the safe state (the stage “Servers” is done), click “Plan again”."_s);
+        QVERIFY(open.button("again")->isVisible());
+    }
+
+    void theSheetSaysThatAnInstallationSurvivesACancel()
+    {
+        const ActionPlan plan = packageInstallationPlan();
+        SheetTests::Open open(plan);
+        FakeAction::Feed *feed = open.run();
+        emit feed->stepBegan(0);
+        QVERIFY2(open.why().contains(u"finishes on the machine"), qPrintable(open.why()));
+        for (const Finding &note : ActionWarnings::leftovers(plan, 1))
+            emit feed->noted(note);
+        feed->end(OutcomeKind::Cancelled, 1);
+        QCOMPARE(open.notice()->sentence().count(u"finishes on the machine"_s), 1);
+    }
+
+    void aCommandBecomesItsButton_data()
+    {
+        QTest::addColumn<QString>("command");
+        QTest::addColumn<QString>("advice");
+        const auto row = [](const char *command, const char *advice) {
+            QTest::newRow(command) << QString::fromUtf8(command) << QString::fromUtf8(advice);
+        };
+        row("binomectl setup CLUSTER apply fencing --bmc-password-file FILE", "Review and apply");
+        row("binomectl setup CLUSTER apply cluster", "the Cluster stage");
+        row("binomectl setup CLUSTER undo network", "Undo");
+        row("binomectl setup CLUSTER check", "Check again");
+        row("binomectl power CLUSTER node1 on", "“Power on” in the menu of node1");
+        row("binomectl node CLUSTER join node2", "“Join the cluster” in the menu of node2");
+        row("binomectl drbd CLUSTER connect r1 node1", "“Connect” in the menu of r1");
+        row("binomectl ha CLUSTER recover VMID", "each guest concerned");
+        row("binomectl migrate CLUSTER --empty node1", "“Migrate all guests” in the menu of node1");
+        row("binomectl conf rollback CLUSTER 12", "version 12");
+        row("binomectl split-brain CLUSTER r1 --finish", "Finish the repair of r1");
+        row("binomectl split-brain CLUSTER --restore 103 --from node2", "restore the saved copy");
+        row("binomectl problems CLUSTER", "Problems page");
+        row("service pve-cluster start", "run: service pve-cluster start");
+    }
+
+    void aCommandBecomesItsButton()
+    {
+        QFETCH(const QString, command);
+        QFETCH(const QString, advice);
+        const SampleCluster::Source source{SampleCluster::healthy()};
+        const Message wayOut = describeSafeState({message("all is back"), command});
+        const QString text = windowAdvice(message("Not recovered. %1", {MessageList{wayOut}}),
+                                          {u"pair"_s, &source});
+        QVERIFY2(text.contains(advice) && !text.contains(u"binomectl"), qPrintable(text));
+    }
+
+    void anOfferedActionIsNamedByItsButton()
+    {
+        const SampleCluster::Source source{SampleCluster::healthy()};
+        const ActionOffer offer{{VerbKind::PowerOn, NodeName(u"node1"_s)}, FakeAction::safe(), {}};
+        const SafeState state = safeStateBy(message("all is back"), offer.verb, *source.snapshot());
+        QCOMPARE(windowAdvice(describeSafeState(state), {.facts = &source, .offer = &offer}),
+                 u"To reach the safe state (all is back), click “Pause the resync of r1…”."_s);
+    }
+};
+
+BINOME_TEST(TstWindowAdvice)
+#include "tst_windowadvice.moc"
