@@ -57,19 +57,68 @@ void deleteUnusedSecrets(const AlertTarget &before, WatcherFiles &files)
     }
 }
 
+// A file that was written by hand can hold a secret in a URL, a header or a command, so only the
+// values of known keys are shown.
+Message shownTargetValue(const QString &key, const QJsonValue &value)
+{
+    static const QStringList publicKeys
+        = u"type name server port security from to user minimumSeverity intervalSeconds "
+          "timeoutSeconds"_s.split(u' ');
+    const QVariant content = value.toVariant();
+    if (key.endsWith(u"File"))
+        return Message::tr("Stored in the file %1", {content.toString()});
+    if (!publicKeys.contains(key))
+        return Message::tr("Not shown (may be secret)");
+    return message("%1",
+                   {value.isArray() ? content.toStringList().join(u", ") : content.toString()});
+}
+
+PlanTable targetTable(const Message &title, const AlertTarget &target)
+{
+    PlanTable table{.id = u"alerts.target"_s,
+                    .title = title,
+                    .columns = {Message::tr("Setting"), Message::tr("Value")},
+                    .rows = {}};
+    for (const QString &key : target.settings.keys())
+        table.rows.append(
+            QList<Message>{message("%1", {key}), shownTargetValue(key, target.settings[key])});
+    return table;
+}
+
+// Shows the entry as it is written, with the names of its new secret files.
+PlanTable changedTargetTable(const TargetChange &change, const WatcherFiles &files)
+{
+    if (!change.after)
+        return targetTable(Message::tr("Entry to remove from watch.json"),
+                           change.before.value_or(AlertTarget()));
+    AlertTarget written;
+    for (const AlertTarget &target : alertTargetsOf({.configuration = files.configuration})) {
+        if (target.name() == change.after->name())
+            written = target;
+    }
+    return targetTable(Message::tr("Entry to write to watch.json"), written);
+}
+
+using WatcherPlanFiller
+    = std::function<void(const WatcherState &, const WatcherFiles &, ActionPlan &)>;
+
 Planner watcherPlanner(const NodeName &machine, const Message &title, UserRole role,
-                       const std::function<Expected<Step>(const WatcherState &)> &makeStep)
+                       const TargetChange &change, const WatcherPlanFiller &fill)
 {
     const ActionPlan empty{
         .title = title, .confirmation = {.kind = ConfirmationKind::OneClick}, .needs = role};
     ActionPlan provisional = empty;
     provisional.query = PlanQuery{
-        machine, watcherSurveyCommand(), [empty, makeStep](const Expected<CommandOutput> &output) {
+        machine, watcherSurveyCommand(),
+        [empty, change, fill](const Expected<CommandOutput> &output) {
             ActionPlan plan = empty;
-            if (const Expected<Step> step = output.and_then(parseWatcherState).and_then(makeStep))
-                plan.steps = {provenByAnswer(*step)};
+            const Expected<WatcherState> watcher = output.and_then(parseWatcherState);
+            const Expected<WatcherFiles> files = watcher.and_then(
+                [&change](const WatcherState &state) { return filesAfter(change, state); });
+            if (files)
+                fill(*watcher, *files, plan);
             else
-                block(plan, "alerts.watcher", step.error().what);
+                block(plan, "alerts.watcher", files.error().what);
             return plan;
         }};
     return [provisional](const ClusterSnapshot &) { return provisional; };
@@ -127,30 +176,29 @@ Planner targetChangePlanner(const NodeName &machine, const TargetChange &change)
     const Message title = change.after
         ? Message::tr("Save the alert target %1", {change.after->name()})
         : Message::tr("Remove the alert target %1", {change.before.value_or(AlertTarget()).name()});
-    return watcherPlanner(
-        machine, title, UserRole::Administrator, [=](const WatcherState &watcher) {
-            return filesAfter(change, watcher).map([&](const WatcherFiles &files) {
-                Step step
-                    = commandStep({.title = Message::tr(
-                                       "Validate and write watch.json, then restart the watcher"),
-                                   .timeout = 3min},
-                                  machine, watcherFilesCommand(u"apply"_s, watcher, files));
-                step.verify = [machine](Shell &shell) { return awaitWatcher(shell, machine); };
-                return step;
-            });
-        });
+    const auto fill
+        = [=](const WatcherState &watcher, const WatcherFiles &files, ActionPlan &plan) {
+              Step step = commandStep(
+                  {.title = Message::tr("Validate and write watch.json, then restart the watcher"),
+                   .timeout = 3min},
+                  machine, watcherFilesCommand(u"apply"_s, watcher, files));
+              step.verify = [machine](Shell &shell) { return awaitWatcher(shell, machine); };
+              plan.steps = {provenByAnswer(step)};
+              plan.tables << changedTargetTable(change, files);
+          };
+    return watcherPlanner(machine, title, UserRole::Administrator, change, fill);
 }
 
 Planner targetTestPlanner(const NodeName &machine, const AlertTarget &target)
 {
     const Message title = Message::tr("Send a test to %1", {target.name()});
-    return watcherPlanner(machine, title, UserRole::Operator, [=](const WatcherState &watcher) {
-        return filesAfter({target, target}, watcher).map([&](const WatcherFiles &files) {
-            return commandStep(
-                {.title = title, .timeout = 6min}, machine,
-                watcherFilesCommand(u"test"_s, watcher,
-                                    {withAlertTargets(files.configuration, {target})}));
-        });
-    });
+    const auto fill
+        = [=](const WatcherState &watcher, const WatcherFiles &files, ActionPlan &plan) {
+              const Command test = watcherFilesCommand(
+                  u"test"_s, watcher, {withAlertTargets(files.configuration, {target})});
+              plan.steps
+                  = {provenByAnswer(commandStep({.title = title, .timeout = 6min}, machine, test))};
+          };
+    return watcherPlanner(machine, title, UserRole::Operator, {target, target}, fill);
 }
 } // namespace Core

@@ -25,6 +25,14 @@ QString hexSumOf(const QByteArray &content)
         QCryptographicHash::hash(content, QCryptographicHash::Sha256).toHex());
 }
 
+// The survey encodes a fact, and the status prints it as text.
+QByteArray watcherFact(const MachineSurvey &survey, const char *name)
+{
+    const QByteArray asText = QByteArray(name) + "-text";
+    return survey.has(asText.constData()) ? survey.value(asText.constData()).toUtf8()
+                                          : survey.decoded(name);
+}
+
 Expected<void> checkWatching(const WatcherState &state, const QString &cluster,
                              const QList<NodeName> &nodes)
 {
@@ -98,8 +106,8 @@ Expected<WatcherState> parseWatcherState(const CommandOutput &output)
                        .isEnabled = survey.has("enabled"),
                        .isRunning = pid > 0,
                        .configurationText = survey.decoded("configuration"),
-                       .status = QJsonDocument::fromJson(survey.decoded("status")).object(),
-                       .log = QString::fromUtf8(survey.decoded("log"))};
+                       .status = QJsonDocument::fromJson(watcherFact(survey, "status")).object(),
+                       .log = QString::fromUtf8(watcherFact(survey, "log"))};
     state.isStatusCurrent = state.isRunning && state.status.value(u"pid").toInteger() == pid;
     state.needsUpgrade = state.isInstalled && survey.has("outdated") && !state.isStatusCurrent;
     if (!state.configurationText.isEmpty()) {

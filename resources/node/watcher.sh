@@ -3,7 +3,8 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Manages the service binome-watch on the watcher's machine.
-#   watcher.sh survey|status   status omits the configuration, which may hold secrets
+#   watcher.sh survey|status   status omits the configuration, which may hold secrets. Its output is shown to the
+#                              user, so it is not encoded
 #   watcher.sh install         installs the Debian package on standard input
 #   watcher.sh key FILE        creates an SSH key unless it exists, and prints its public half
 #   watcher.sh apply SUM       validates changed files, installs them and restarts the service
@@ -17,6 +18,7 @@ folder=/etc/binome/watch work=/run/binome-watch-check unit=/run/systemd/system/b
 
 fail() { echo "$*" >&2 && exit 1; }
 encoded() { echo "$1 $(head -c 1000000 2>/dev/null | base64 -w0)"; }
+plain() { printf '%s-text %s\n' "$1" "$(head -c 1000000 2>/dev/null | sed 's/^ *//' | tr -d '\n')"; }
 configuration() { [ ! -e $folder/watch.json ] || cat $folder/watch.json; }
 reports_status() { systemctl cat binome-watch 2>/dev/null | grep -qx X-Binome-ReportsStatus=yes; }
 
@@ -41,14 +43,15 @@ survey()
     for file in "$folder"/*; do
         if grep -qs '"machines"' "$file"; then echo "$(encoded profile <"$file") ${file##*/}"; fi
     done
-    status 100
+    status 100 encoded
 }
 
+# status LOG_LINES encoded|plain
 status()
 {
     echo "pid $(systemctl show --property MainPID --value binome-watch)"
-    timeout 5 cat /var/lib/binome-watch/state/watch-status.json 2>/dev/null | encoded status
-    journalctl --quiet --no-pager --unit binome-watch --lines "$1" --output short-iso | encoded log
+    timeout 5 cat /var/lib/binome-watch/state/watch-status.json 2>/dev/null | "$2" status
+    journalctl --quiet --no-pager --unit binome-watch --lines "$1" --output short-iso | "$2" log
     echo "end 1"
 }
 
@@ -88,7 +91,7 @@ END
 
 [ "$(id -u)" = 0 ] || fail "root or passwordless sudo is required"
 if [ "$1" = survey ]; then survey && exit; fi
-if [ "$1" = status ]; then status 1 && exit; fi
+if [ "$1" = status ]; then status 1 plain && exit; fi
 
 exec 9>$work.lock
 flock --wait 20 9 || fail "another console is changing the watcher"
