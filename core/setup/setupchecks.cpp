@@ -114,6 +114,16 @@ Problems SetupChecks::problems() const
     return problems;
 }
 
+Message SetupChecks::stagesDone() const
+{
+    if (!m_state)
+        return {};
+    const auto stateOf = [](const StageStatus &status) { return status.report.state; };
+    const qint64 done = std::ranges::count(m_stages, StageState::Done, stateOf);
+    const qint64 skipped = std::ranges::count(m_stages, StageState::Skipped, stateOf);
+    return Message::tr("Setup: %1 of %2 stages done", {done, qint64(m_stages.size()) - skipped});
+}
+
 Message SetupChecks::progress() const
 {
     if (!m_state)
@@ -122,10 +132,7 @@ Message SetupChecks::progress() const
         if (!m_state->surveys.contains(node) || m_state->isConfigured(node))
             return {};
     }
-    const qint64 done = std::ranges::count_if(m_stages, [](const StageStatus &status) {
-        return status.report.state == StageState::Done;
-    });
-    return Message::tr("Setup: %1 of %2 stages done", {done, qint64(m_stages.size())});
+    return stagesDone();
 }
 
 void SetupChecks::finish(const SetupState &state)

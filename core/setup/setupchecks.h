@@ -38,8 +38,9 @@ public:
     const QList<StageStatus> &repairs() const { return m_repairs; } // empty before the first result
     const std::optional<SetupState> &state() const { return m_state; }
     const QDateTime &checkedAt() const { return m_checkedAt; }
-    // "Setup: 2 of 5 stages done" while the cluster does not exist yet; otherwise empty.
-    Message progress() const;
+    // "Setup: 2 of 5 stages done", without the skipped stages. Empty before the first result.
+    Message stagesDone() const;
+    Message progress() const; // stagesDone() while the cluster does not exist yet; otherwise empty
     Problems problems() const; // stages that no longer pass, and a missing watcher
 
 signals:

@@ -298,7 +298,7 @@ void SetupPage::refresh()
 
 void SetupPage::refreshProgress()
 {
-    m_progress->setText(m_checks ? stagesDoneText(*m_checks) : QString());
+    m_progress->setText(m_checks ? Core::rendered(m_checks->stagesDone()) : QString());
     m_jobStatus->setText(m_job ? m_job->status() : QString());
     m_jobStatus->setVisible(!m_jobStatus->text().isEmpty());
 }

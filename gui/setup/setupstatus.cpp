@@ -46,17 +46,6 @@ qsizetype failingStages(const Core::SetupChecks &checks)
     return std::ranges::count(checks.stages(), Tone::Bad, stageTone);
 }
 
-QString stagesDoneText(const Core::SetupChecks &checks)
-{
-    if (!checks.state())
-        return {};
-    const qint64 done = std::ranges::count_if(checks.stages(), [](const Core::StageStatus &status) {
-        return status.report.state == Core::StageState::Done;
-    });
-    return Core::rendered(
-        Core::Message::tr("Setup: %1 of %2 stages done", {done, qint64(checks.stages().size())}));
-}
-
 bool isEffectOfSetup(const Core::ActionPlan &plan, const Core::Problem &problem,
                      const Core::SetupChecks *checks)
 {

@@ -11,7 +11,6 @@ namespace Gui
 Tone stageTone(const Core::StageStatus &status);
 // The stages that passed earlier and no longer do.
 qsizetype failingStages(const Core::SetupChecks &checks);
-QString stagesDoneText(const Core::SetupChecks &checks); // empty before the first result
 // Whether the running plan creates the cluster or tests a fence, and so is expected to cause the
 // problem. `checks` may be null.
 bool isEffectOfSetup(const Core::ActionPlan &plan, const Core::Problem &problem,

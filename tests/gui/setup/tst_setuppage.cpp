@@ -70,7 +70,7 @@ private slots:
         QVERIFY(desk.listsSetup());
         QCOMPARE(desk.part<QListWidget>("stages").currentItem()->text(),
                  u"Network\nReplication link missing"_s);
-        QCOMPARE(Core::rendered(desk.checks.progress()), u"Setup: 1 of 12 stages done"_s);
+        QCOMPARE(Core::rendered(desk.checks.progress()), u"Setup: 1 of 5 stages done"_s);
         desk.machines.moment = "cluster";
         desk.check();
         QVERIFY(desk.part<QListWidget>("stages").currentItem()->text().startsWith(u"Fencing"));
@@ -203,7 +203,7 @@ private slots:
         QTRY_VERIFY(!desk.part<QPushButton>("applyStage").isVisible());
         QVERIFY(desk.part<QListWidget>("stages").isVisible());
         QVERIFY(desk.part<QLabel>("setupProgress").isVisible());
-        QCOMPARE(desk.part<QLabel>("setupProgress").text(), u"Setup: 4 of 12 stages done"_s);
+        QCOMPARE(desk.part<QLabel>("setupProgress").text(), u"Setup: 4 of 5 stages done"_s);
         desk.window.actionCenter().sheet()->close();
         QTRY_VERIFY(desk.part<QPushButton>("applyStage").isVisible());
     }
