@@ -184,6 +184,7 @@ void ClusterDialog::grow()
 void ClusterDialog::showError(const Core::Error &error)
 {
     m_lastError = error;
+    m_form->offerLegacyAlgorithms(true); // a new Proxmox VE 3 server fails without them
     showPage(First);
 }
 

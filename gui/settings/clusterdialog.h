@@ -30,7 +30,7 @@ public:
     explicit ClusterDialog(QWidget *parent = nullptr);
 
     void showProposal(const Core::ClusterProfile &profile, const QList<Core::Message> &notes);
-    void expectBareServers(); // changes only the texts: the discovery still decides
+    void expectBareServers(); // changes only the form: the discovery still decides
     // A server that is not in a cluster. After the first, the dialog asks for the second.
     void addBareServer(const Core::ProfileMachine &server);
     bool isNewCluster() const { return m_bareServers.size() == 2; }

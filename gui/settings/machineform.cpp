@@ -52,7 +52,15 @@ MachineForm::MachineForm(QWidget *parent)
 void MachineForm::expectBareServer()
 {
     m_isBareServer = true;
+    offerLegacyAlgorithms(m_legacy->isChecked());
     retranslate();
+}
+
+void MachineForm::offerLegacyAlgorithms(bool offered)
+{
+    auto *form = static_cast<QFormLayout *>(layout());
+    form->setRowVisible(m_legacy, offered);
+    form->setRowVisible(m_legacyNote, offered);
 }
 
 void MachineForm::retranslate()

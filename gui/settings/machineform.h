@@ -21,7 +21,8 @@ public:
     explicit MachineForm(QWidget *parent = nullptr);
     Core::ProfileMachine machine() const;
     bool isComplete() const; // an address and a user
-    void expectBareServer(); // changes only the texts
+    void expectBareServer(); // a new server rarely needs legacy algorithms, so they are hidden
+    void offerLegacyAlgorithms(bool offered);
     void askForAnotherAddress(); // keeps the login
 
 signals:

@@ -31,6 +31,7 @@ private slots:
     void aPastedAddressIsSplit();
     void clusterDialogAsksThenShowsThenSaves();
     void twoBareServersMakeANewCluster();
+    void aNewServerGetsTheLegacyOptionOnlyAfterAFailure();
     void theClusterDialogStaysWithinItsScreen();
     void everyMachineFieldIsReadable();
     void theClusterDialogReportsInvalidInput();
@@ -140,6 +141,18 @@ void TstClusterDialog::clusterDialogAsksThenShowsThenSaves()
     QCOMPARE(saved.machines.size(), 2);
     QCOMPARE(saved.machines[1].address, QStringLiteral("192.0.2.9"));
     QCOMPARE(saved.machines[1].port, 22);
+}
+
+void TstClusterDialog::aNewServerGetsTheLegacyOptionOnlyAfterAFailure()
+{
+    ClusterDialog dialog;
+    dialog.expectBareServers();
+    dialog.show();
+    const QCheckBox *legacy = dialog.findChild<MachineForm *>()->findChildren<QCheckBox *>().last();
+    QVERIFY(legacy->text().contains(u"legacy"));
+    QVERIFY(!legacy->isVisible());
+    dialog.showError({.kind = ErrorKind::Unreachable, .what = message("no common algorithm")});
+    QVERIFY(legacy->isVisible());
 }
 
 void TstClusterDialog::twoBareServersMakeANewCluster()
