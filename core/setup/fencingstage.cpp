@@ -304,7 +304,8 @@ Stage fencingStage()
 {
     return {.id = "fencing",
             .title = Message::tr("Fencing"),
-            .purpose = Message::tr("Configures IPMI fencing, then tests it once on each node."),
+            .purpose = Message::tr("Configures IPMI fencing, then reboots each node as a test. "
+                                   "Each reboot has its own confirmation."),
             .check = checkFencing,
             .plan = planFencing,
             .undo = undoFencing,

@@ -313,7 +313,8 @@ Stage ipmiStage()
 {
     return {.id = "fencing",
             .title = Message::tr("Fencing"),
-            .purpose = Message::tr("Configures IPMI fencing, then tests it once on each node."),
+            .purpose = Message::tr("Configures IPMI fencing, then reboots each node as a test. "
+                                   "Each reboot has its own confirmation."),
             .check = checkIpmi,
             .plan = planIpmi,
             .undo = undoIpmi,
