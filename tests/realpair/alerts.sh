@@ -36,13 +36,16 @@ END
 
 test_alerts()
 {
-    local mail
+    local mail started installed plans
     behaviour "the watcher is installed, and reaches the nodes without a root key"
     build_watcher_package
     name_watcher "root@${address[qs]}" ''
     ends_with 1 'Choose its package' setup check alerts
     name_watcher "root@${address[qs]}" "$world/binome-cli.deb"
+    started=$EPOCHSECONDS
     ends_with 0 'alerts +done' setup apply alerts --yes
+    installed=$EPOCHSECONDS
+    plans=$(grep -c 'Done and verified' "$world/said" || true)
     on n1 pgrep -u binome-monitor >/dev/null
     cmp "$world/key.pub" "$world/n1/root/root/.ssh/authorized_keys"
 
@@ -50,9 +53,12 @@ test_alerts()
         behaviour "a target that is added in the window receives its test, and an invalid one is not installed"
         nsenter --target "$(process_of qs)" --net /usr/bin/python3 -u -m aiosmtpd -n -l 127.0.0.1:2525 >"$world/mail" &
         mail=$!
-        PROFILE=$world/profile.json MAIL_PORT=2525 QT_QPA_PLATFORM=offscreen "${binomectl%/*}/alerts_driver"
+        PROFILE=$world/profile.json MAIL_PORT=2525 QT_QPA_PLATFORM=offscreen "${binomectl%/*}/alerts_driver" | tee "$world/driver"
         kill "$mail"
         grep -q '^To: .*ops@example.org' "$world/mail"
+        say "    From a connected cluster to the test mail: $(($(stat -c %Y "$world/mail") - started)) s," \
+            "of which $((installed - started)) s for the Alerts stage in binomectl"
+        say "    Confirmations: $plans for the stage, $(sed -n 's/.*confirmations in the window: //p' "$world/driver") in the window"
         appears_nowhere -lF throw-away "$BINOME_DATA" "$world/qs/root/etc/binome"
         on qs systemctl is-active --quiet binome-watch
     fi

@@ -47,6 +47,7 @@ private slots:
         QCOMPARE(errorAfterConfirmation(), QString());
         click("testTarget");
         QCOMPARE(errorAfterConfirmation(), QString());
+        qInfo("confirmations in the window: %d", m_confirmations);
     }
 
     void anInvalidTargetIsRefused()
@@ -83,6 +84,7 @@ private:
     QString errorAfterConfirmation()
     {
         click("confirm");
+        ++m_confirmations;
         Gui::ActionSheet *sheet = m_window.actionCenter().sheet();
         if (!QTest::qWaitFor([sheet] { return sheet->record() && sheet->record()->outcome(); },
                              patience))
@@ -92,6 +94,7 @@ private:
         return error ? logText(error->what) + error->detail : QString();
     }
 
+    int m_confirmations = 0;
     Core::SystemClock m_clock;
     Core::Session m_session{Core::loadProfile(qEnvironmentVariable("PROFILE")).value().profile};
     Core::SetupChecks m_checks{m_session.profile(), m_session.actions()};
