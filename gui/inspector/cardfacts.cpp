@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/inspector/cardfacts.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/prediction/clusterkind.h"
@@ -84,8 +85,9 @@ QString sinceLine(const Core::Machine &machine, const Core::ClusterSnapshot &sna
 QStringList haLines(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
 {
     const Core::ClusterKind &kind = Core::kindOf(snapshot);
-    if (Core::answers(machine) && kind.isInMaintenance(machine.name, snapshot))
-        return {CardText::tr("In maintenance")};
+    const QString maintenance = maintenanceWord(machine.name, snapshot);
+    if (Core::answers(machine) && !maintenance.isEmpty())
+        return {maintenance};
     const Core::HaStatus *ha = Core::freshFact(machine, machine.ha);
     if (ha && !ha->managerAnswers)
         return {CardText::tr("%1 is not responding").arg(kind.words().haManager)};
@@ -264,6 +266,19 @@ QString guestWord(const Core::GuestView &guest)
     if (guest.ownerLost)
         return CardText::tr("unknown: its node is unreachable");
     return Words::guest(guest.state);
+}
+
+QString maintenanceWord(const Core::NodeName &node, const Core::ClusterSnapshot &snapshot)
+{
+    if (!Core::kindOf(snapshot).isInMaintenance(node, snapshot))
+        return {};
+    for (const auto &report : Core::reportsOfFact(snapshot, &Core::Machine::pacemaker)) {
+        const Core::PacemakerNode *entry
+            = Core::firstWith(report.readout.nodes, &Core::PacemakerNode::name, node);
+        if (entry && entry->standby && !entry->maintenance)
+            return CardText::tr("In standby");
+    }
+    return CardText::tr("In maintenance");
 }
 
 QStringList powerReadings(const Core::Machine &machine, const ClusterSource &source)

@@ -3,8 +3,11 @@
 #include "gui/tables/nodemodel.h"
 
 #include "core/model/facts/freshfacts.h"
+#include "core/model/health/resourceterms.h"
 #include "gui/base/words.h"
 #include "gui/inspector/cardfacts.h"
+
+#include <algorithm>
 
 namespace Gui
 {
@@ -66,12 +69,25 @@ QString versionText(const Core::Machine &machine)
     return version > 0 ? QStringLiteral("v%1").arg(version) : QString();
 }
 
-QString haText(const Core::Machine &machine)
+QString haText(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
 {
-    if (!Core::freshFact(machine, machine.ha))
+    const Core::HaStatus *ha = Core::freshFact(machine, machine.ha);
+    if (!ha)
         return {};
-    return machine.ha.value->managerAnswers ? NodeModel::tr("running")
-                                            : NodeModel::tr("not responding");
+    if (!ha->managerAnswers)
+        return NodeModel::tr("not responding");
+    if (!ha->disarmed)
+        return NodeModel::tr("running");
+    return Core::usesResourceTerms(snapshot) ? NodeModel::tr("maintenance mode")
+                                             : NodeModel::tr("disarmed");
+}
+
+Cell machineStateCell(const CardFacts &card, const Core::ClusterSnapshot &snapshot)
+{
+    const QString maintenance = maintenanceWord(card.name, snapshot);
+    if (card.tone == Tone::Ok && !maintenance.isEmpty())
+        return {.text = maintenance, .tone = Tone::Warning, .sign = true};
+    return {.text = Words::joined({card.word, maintenance}), .tone = card.tone, .sign = true};
 }
 } // namespace
 
@@ -83,17 +99,22 @@ QStringList NodeModel::headings() const
 
 void NodeModel::show(const ClusterView &view, const ClusterSource &source)
 {
+    const bool hasFenceDomain
+        = std::ranges::any_of(view.snapshot->machines, [](const Core::Machine &machine) {
+              return machine.fenceDomain.value.has_value();
+          });
+    setUnusedColumns(hasFenceDomain ? QList<int>() : QList<int>{FenceDomain});
     QList<Row> rows;
     for (const Core::Machine &machine : view.snapshot->machines) {
         const CardFacts card = cardFacts(machine, view, source);
         rows << Row{machine.name.text(),
                     machineSubject(machine.name),
                     {plainCell(machine.name.text()),
-                     {card.word, card.tone, true, false, {}},
+                     machineStateCell(card, *view.snapshot),
                      lastSeen(machine, source),
                      uptime(machine),
                      votes(machine),
-                     plainCell(haText(machine)),
+                     plainCell(haText(machine, *view.snapshot)),
                      plainCell(fenceText(machine)),
                      plainCell(versionText(machine)),
                      {powerText(machine), card.bmcTone, !card.bmc.isEmpty(), false, {}}}};

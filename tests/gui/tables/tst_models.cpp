@@ -16,6 +16,8 @@
 #include "gui/tables/powermodel.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
+#include "tests/unit/pacemakerpair.h"
+#include "tests/unit/pvepair.h"
 
 #include <QAbstractItemModelTester>
 #include <QSignalSpy>
@@ -215,6 +217,39 @@ private slots:
         QVERIFY(model.index(0, NodeModel::Votes).data().toString().contains(u'/'));
         QCOMPARE(model.index(1, NodeModel::Uptime).data().toString(), QString());
         QVERIFY(!model.index(1, NodeModel::Votes).data().toString().contains(u'/'));
+    }
+
+    void aMachineShowsItsMaintenance()
+    {
+        Testing::PvePair pair;
+        pair.maintenanceOf = "pve2";
+        NodeModel model;
+        const auto cell = [&model](const Core::NodeName &node, int column) {
+            return model.rows().at(model.rowOf(machineSubject(node))).cells.at(column);
+        };
+        feed(model, pair.snapshot());
+        QCOMPARE(cell(Testing::pve1, NodeModel::State).text, QStringLiteral("Online"));
+        QCOMPARE(cell(Testing::pve2, NodeModel::State).text, QStringLiteral("In maintenance"));
+        QCOMPARE(cell(Testing::pve2, NodeModel::State).tone, Tone::Warning);
+
+        const auto withSecondNode = [](const QByteArray &modes) {
+            const QByteArray node = "name=\"n2\" id=\"2\" online=\"true\" ";
+            const QByteArray usual
+                = "standby=\"false\" standby_onfail=\"false\" maintenance=\"false\"";
+            return PacemakerPair::Outputs().replace(node + usual, node + modes).snapshot();
+        };
+        feed(model,
+             withSecondNode("standby=\"true\" standby_onfail=\"false\" maintenance=\"false\""));
+        QCOMPARE(cell(PacemakerPair::n2, NodeModel::State).text, QStringLiteral("In standby"));
+        feed(model,
+             withSecondNode("standby=\"false\" standby_onfail=\"false\" maintenance=\"true\""));
+        QCOMPARE(cell(PacemakerPair::n2, NodeModel::State).text, QStringLiteral("In maintenance"));
+        feed(model,
+             PacemakerPair::Outputs()
+                 .replace("maintenance-mode=\"false\"", "maintenance-mode=\"true\"")
+                 .snapshot());
+        QCOMPARE(cell(PacemakerPair::n2, NodeModel::HaManager).text,
+                 QStringLiteral("maintenance mode"));
     }
 
     void aBmcShowsItsResponseTime()
