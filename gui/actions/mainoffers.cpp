@@ -121,10 +121,28 @@ std::optional<Core::VerbKind> verbOf(Core::Remedy remedy)
         return Core::VerbKind::RestartDaemons;
     case Core::Remedy::RunDrill:
         return Core::VerbKind::DrillPowerLoss;
+    case Core::Remedy::EndMaintenance:
+        return Core::VerbKind::EndMaintenance;
+    case Core::Remedy::ArmHa:
+        return Core::VerbKind::ArmHa;
     case Core::Remedy::None:
     case Core::Remedy::RepairSplitBrain:
         break;
     }
     return std::nullopt;
+}
+
+Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot &snapshot)
+{
+    if (problem.guest > 0)
+        return guestSubject(problem.guest);
+    if (!problem.node.isEmpty())
+        return machineSubject(problem.node);
+    const QList<Core::NodeName> nodes = Core::nodesOf(snapshot);
+    for (const Core::NodeName &node : nodes) {
+        if (Core::answers(Core::machineOf(snapshot, node)))
+            return machineSubject(node);
+    }
+    return machineSubject(nodes.value(0));
 }
 } // namespace Gui

@@ -15,4 +15,6 @@ struct MainOffer {
 };
 QList<MainOffer> mainOffers(const Subject &subject, const ClusterView &view);
 std::optional<Core::VerbKind> verbOf(Core::Remedy remedy); // none: it is not a single action
+// The target of a problem's remedy. One for the whole cluster goes through a reachable node.
+Subject remedySubject(const Core::Problem &problem, const Core::ClusterSnapshot &snapshot);
 } // namespace Gui

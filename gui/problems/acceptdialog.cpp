@@ -4,6 +4,7 @@
 
 #include "core/incidents/acceptances.h"
 #include "gui/base/widgets.h"
+#include "gui/problems/problemwords.h"
 
 #include <QComboBox>
 #include <QDialogButtonBox>
@@ -40,7 +41,7 @@ AcceptDialog::AcceptDialog(const Core::Problem &problem, QWidget *parent)
     connect(buttons, &QDialogButtonBox::accepted, this, &QDialog::accept);
     connect(buttons, &QDialogButtonBox::rejected, this, &QDialog::reject);
     setLayout(inColumn(
-        {textLabel(Core::rendered(problem.title), "title"),
+        {textLabel(problemTitle(problem), "title"),
          textLabel(tr("An accepted problem raises no alert, here or from the watcher. It stays "
                       "listed, and is reopened if it gets worse.")),
          form, buttons},

@@ -61,7 +61,7 @@ QString effectsText(const Core::Problem &cause, const Core::Problems &all)
     QStringList lines;
     for (const Core::Problem &problem : all) {
         if (!problem.explainedBy.isEmpty() && Core::rootCauseOf(problem, all).id() == cause.id())
-            lines << u"• "_s + Core::rendered(problem.title);
+            lines << u"• "_s + problemTitle(problem);
     }
     if (lines.isEmpty())
         return {};
@@ -123,7 +123,7 @@ void ProblemDetails::show(const Core::TrackedProblem &tracked, const ClusterSour
     const Core::Problem &problem = tracked.problem;
     m_incidentId = tracked.incident;
     m_isAccepted = problem.acceptance.has_value();
-    m_title->setText(Core::rendered(problem.title));
+    m_title->setText(problemTitle(problem));
     QStringList paragraphs{Core::rendered(problem.consequence)};
     if (!problem.nextStep.isEmpty())
         paragraphs << tr("Next step: %1").arg(Core::rendered(problem.nextStep));

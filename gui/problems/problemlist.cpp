@@ -50,7 +50,7 @@ void ProblemList::setProblems(const Core::Problems &problems, const QDateTime &n
         QTreeWidgetItem &row = *m_rows.value(problem.id());
         const QString detail = problem.acceptance ? acceptanceSentence(*problem.acceptance)
                                                   : Core::rendered(problem.consequence);
-        const QString title = Core::rendered(problem.title).simplified();
+        const QString title = problemTitle(problem).simplified();
         row.setText(Description, detail.isEmpty() ? title : title + u'\n' + detail.simplified());
         row.setData(Description, ToneRole, int(problemTone(problem)));
         row.setText(Age, problemAge(problem, now));
@@ -98,7 +98,7 @@ void ProblemList::addRow(const Core::Problem &problem)
     if (fix.isEmpty())
         return;
     auto *button = new QPushButton(fix);
-    button->setAccessibleDescription(Core::rendered(problem.title));
+    button->setAccessibleDescription(problemTitle(problem));
     connect(
         button, &QPushButton::clicked, this, [this, id = problem.id()] { emit fixRequested(id); },
         Qt::QueuedConnection); // the fix may rebuild the list

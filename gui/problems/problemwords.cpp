@@ -43,6 +43,15 @@ QString groupTitle(ProblemGroup group)
     return ProblemWords::tr("Advice");
 }
 
+QString problemTitle(const Core::Problem &problem)
+{
+    const QString title = Core::rendered(problem.title);
+    // These cannot be capitalized, because many begin with the name of an option or a daemon.
+    if (problem.code() == u"configuration.warning")
+        return ProblemWords::tr("Configuration: %1").arg(title);
+    return title;
+}
+
 Tone problemTone(const Core::Problem &problem)
 {
     if (problem.kind == Core::ProblemKind::DesignRisk && !problem.acceptance)
@@ -108,6 +117,9 @@ QString remedyText(const Core::Problem &problem)
         return ProblemWords::tr("Repair…");
     case Core::Remedy::ResetService:
         return ProblemWords::tr("Reset %1…").arg(problem.guest);
+    case Core::Remedy::EndMaintenance:
+    case Core::Remedy::ArmHa:
+        return ProblemWords::tr("End maintenance…");
     }
     return {};
 }
@@ -125,8 +137,6 @@ ProblemFix fixOf(const Core::Problem &problem)
         return {ProblemWords::tr("Set up alerts"), u"alerts"_s};
     if (code == u"fence.path")
         return {ProblemWords::tr("Show fencing"), u"power"_s};
-    if (problem.kind == Core::ProblemKind::NodeMaintenance) // that page has the action that ends it
-        return {ProblemWords::tr("Show machine"), u"nodes"_s};
     if (isAboutNextFailure(problem) && problem.kind != Core::ProblemKind::Check)
         return {ProblemWords::tr("Show failover"), u"failover"_s};
     if (problem.verdict == Core::VerdictKind::Data)

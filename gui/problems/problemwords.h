@@ -12,6 +12,7 @@ enum class ProblemGroup : quint8 { Now, NextFailure, Advice };
 ProblemGroup groupOf(const Core::Problem &problem);
 QString groupTitle(ProblemGroup group);
 
+QString problemTitle(const Core::Problem &problem);
 Tone problemTone(const Core::Problem &problem);
 Subject problemSubject(const Core::Problem &problem);
 QString problemAge(const Core::Problem &problem, const QDateTime &now);

@@ -379,8 +379,9 @@ void ActionMenus::askRemedy(const Core::Problem &problem)
 {
     if (problem.remedy == Core::Remedy::RepairSplitBrain)
         return openSplitBrain();
-    if (const std::optional<VerbKind> verb = verbOf(problem.remedy))
-        ask(*verb, problem.guest > 0 ? guestSubject(problem.guest) : machineSubject(problem.node));
+    const OpenCluster *cluster = m_clusters.current();
+    if (const std::optional<VerbKind> verb = verbOf(problem.remedy); verb && cluster)
+        ask(*verb, remedySubject(problem, *cluster->view.snapshot));
 }
 
 void ActionMenus::moveGuest(int guest, const Core::NodeName &target)

@@ -101,6 +101,7 @@ Problem maintenanceOf(const NodeName &node, const QList<Finding> &checks)
                     .verdict = VerdictKind::Failover,
                     .title = isCluster ? Message::tr("Cluster maintenance")
                                        : Message::tr("Maintenance of %1", {node.text()}),
+                    .remedy = isCluster ? Remedy::ArmHa : Remedy::EndMaintenance,
                     .node = node};
     const Finding *check = firstOf(checks, [&](const Finding &one) {
         return one.id.endsWith(isCluster ? u".disarmed"_s : u".maintenance"_s) && one.about == node;

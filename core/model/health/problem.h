@@ -89,14 +89,23 @@ enum class Remedy : quint8 {
     ResetService,
     PowerOff,
     RestartDaemons,
-    RunDrill
+    RunDrill,
+    EndMaintenance, // of a node
+    ArmHa // has no target
 };
 
 template <>
-inline constexpr auto enumWords<Remedy> = std::array{
-    "",          "ack-fence",          "lower-votes",
-    "power-on",  "repair-split-brain", "reset-service",
-    "power-off", "restart-services",   "test-power-loss"};
+inline constexpr auto enumWords<Remedy> = std::array{"",
+                                                     "ack-fence",
+                                                     "lower-votes",
+                                                     "power-on",
+                                                     "repair-split-brain",
+                                                     "reset-service",
+                                                     "power-off",
+                                                     "restart-services",
+                                                     "test-power-loss",
+                                                     "end-maintenance",
+                                                     "arm-ha"};
 
 // A user's decision to accept a problem. It silences the alerts but changes no verdict.
 struct Acceptance {

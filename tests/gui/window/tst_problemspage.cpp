@@ -4,6 +4,7 @@
 #include "core/incidents/incidentstore.h"
 #include "core/model/prediction/designrisks.h"
 #include "core/plan/plan.h"
+#include "gui/actions/actionsheet.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/switcher.h"
 #include "gui/configuration/conffindings.h"
@@ -13,12 +14,14 @@
 #include "gui/problems/problemdetails.h"
 #include "gui/problems/problemlist.h"
 #include "gui/problems/problemspage.h"
-#include "gui/problems/problemwords.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/confsource.h"
+#include "tests/gui/fakeaction.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
+#include "tests/unit/pacemakerpair.h"
+#include "tests/unit/pvepair.h"
 
 #include <QDialogButtonBox>
 #include <QLabel>
@@ -56,6 +59,23 @@ struct ProblemsDesk {
     MainWindow window{theme};
     ProblemsPage &page = window.page().problems();
 };
+
+// The verb of the plan that a problem's button opens.
+Core::Verb verbOfFix(const Core::ClusterSnapshot &snapshot, const QString &id)
+{
+    Theme theme;
+    SampleCluster::Source source(snapshot);
+    FakeAction::Source actions;
+    MainWindow window(theme);
+    window.addCluster(u"pair"_s, source, &actions);
+    window.show();
+    window.showPanel(u"diagnosis"_s);
+    ProblemsPage &page = window.page().problems();
+    page.list().select(id);
+    page.findChild<QPushButton *>(u"fixProblem"_s)->click();
+    const auto *sheet = window.findChild<ActionSheet *>();
+    return sheet ? sheet->plan().verb.value_or(Core::Verb()) : Core::Verb();
+}
 
 const QString splitBrainId = u"replication.splitBrain:r1"_s;
 } // namespace
@@ -172,12 +192,29 @@ private slots:
         QCOMPARE(desk.button(u"fixProblem"_s).text(), u"Repair…"_s);
     }
 
-    void aMaintenanceLeadsToThePageThatEndsIt()
+    void aMaintenanceOpensThePlanThatEndsIt()
     {
-        Core::Problem maintenance;
-        maintenance.kind = Core::ProblemKind::NodeMaintenance;
-        maintenance.verdict = Core::VerdictKind::Failover;
-        QCOMPARE(fixOf(maintenance).page, u"nodes"_s);
+        Testing::PvePair pair;
+        pair.maintenanceOf = "pve2";
+        const Core::Verb node = verbOfFix(pair.snapshot(), u"maintenance.node:pve2"_s);
+        QCOMPARE(node.kind, Core::VerbKind::EndMaintenance);
+        QCOMPARE(node.node, Testing::pve2);
+
+        PacemakerPair::Outputs outputs;
+        outputs.replace("maintenance-mode=\"false\"", "maintenance-mode=\"true\"");
+        QCOMPARE(verbOfFix(outputs.snapshot(), u"maintenance.cluster"_s).kind,
+                 Core::VerbKind::ArmHa);
+    }
+
+    void aConfigurationWarningHasACapitalizedTitle()
+    {
+        const Theme theme;
+        ProblemList list(theme, nullptr);
+        list.setProblems({Core::Problem{.title = Core::message("master_wins is not set"),
+                                        .specificCode = u"configuration.warning"_s}},
+                         {});
+        QCOMPARE(list.topLevelItem(1)->text(ProblemList::Description),
+                 u"Configuration: master_wins is not set"_s);
     }
 
     void cancellingAcceptsNothing()
