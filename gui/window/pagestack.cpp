@@ -13,6 +13,27 @@ namespace Gui
 namespace
 {
 constexpr int widthForTwoPages = 1300;
+
+bool takesKeyboardFocus(const QWidget &widget, const QWidget &page)
+{
+    return (widget.focusPolicy() & Qt::TabFocus) != 0 && !widget.focusProxy() && widget.isEnabled()
+        && page.isAncestorOf(&widget) && widget.isVisibleTo(&page);
+}
+
+// An empty page hides its list. The focus then goes to its first control.
+QWidget *focusTargetOf(QWidget &page, QWidget &preferred)
+{
+    QWidget *target = &preferred;
+    while (target->focusProxy())
+        target = target->focusProxy();
+    if (takesKeyboardFocus(*target, page))
+        return target;
+    for (QWidget *next = page.nextInFocusChain(); next != &page; next = next->nextInFocusChain()) {
+        if (takesKeyboardFocus(*next, page))
+            return next;
+    }
+    return &preferred;
+}
 } // namespace
 
 PageStack::PageStack(QWidget *parent) : QWidget(parent), m_stack(new QStackedWidget(this))
@@ -46,7 +67,7 @@ void PageStack::showPage(const QString &id)
         m_current = id;
         arrange();
     }
-    m_focus.value(id)->setFocus();
+    focusTargetOf(*wanted, *m_focus.value(id))->setFocus();
     emit currentChanged();
 }
 

@@ -183,6 +183,27 @@ private slots:
             QCOMPARE(laptop.page(other).isVisible(), other == id);
     }
 
+    void anEmptyPageGivesTheFocusToAVisibleControl()
+    {
+        SampleCluster::Source unpolled(SampleCluster::unpolled());
+        Laptop laptop;
+        laptop.window.addCluster(u"new"_s, unpolled);
+        laptop.window.setCurrentCluster(u"new"_s);
+        laptop.page(u"diagnosis"_s).findChild<Switcher *>()->choose(1); // nothing is accepted
+        QStringList withoutFocus;
+        for (const QString &id : MainWindow::panelIds()) {
+            if (QStringList{u"training"_s, u"ha"_s, u"tasks"_s, u"setup"_s}.contains(id))
+                continue; // this cluster does not have these pages
+            laptop.window.setFocus();
+            laptop.trigger(actionOfPanel(id));
+            const QWidget *focused = laptop.window.focusWidget();
+            if (!laptop.page(id).isAncestorOf(focused) || !focused->isVisible()
+                || focused->focusPolicy() == Qt::NoFocus)
+                withoutFocus << id;
+        }
+        QVERIFY2(withoutFocus.isEmpty(), qPrintable(withoutFocus.join(u' ')));
+    }
+
     void theInspectorAppearsOnlyWithASelection()
     {
         Laptop laptop;
