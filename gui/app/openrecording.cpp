@@ -10,6 +10,22 @@ namespace Gui
 {
 using namespace std::chrono_literals;
 
+namespace
+{
+// Empty for a recording that is not a demo.
+QString demoOriginOf(const QString &file)
+{
+    if (file == Training::recordingOf(Training::proxmox))
+        return OpenRecording::tr(
+            "Sample data: real Proxmox VE 9; simulated guests, ZFS and watchdog.");
+    if (file == Training::recordingOf(Training::pacemaker))
+        return OpenRecording::tr("Sample data: recorded on a Pacemaker test cluster.");
+    if (file == Training::recordingOf(Training::failover))
+        return OpenRecording::tr("Sample data: recorded on the simulated training cluster.");
+    return {};
+}
+} // namespace
+
 OpenRecording::OpenRecording(const QStringList &files, QDateTime moment)
     : m_file(files.value(0)), m_moment(std::move(moment)), m_session(files)
 {
@@ -47,6 +63,8 @@ void OpenRecording::take(bool complete)
     m_gaps = gapsOf(replay.recording());
     if (m_moment.isValid())
         seek(std::chrono::milliseconds(replay.recording().header.started.msecsTo(m_moment)));
+    else if (Training::isOurs(m_file)) // at its end, a demo has events, graphs and an incident
+        seek(replay.duration());
     m_source = std::make_unique<StoreSource>(replay.store(), *m_session.monitor(), replay.clock());
     m_source->setForecasts(m_session.forecasts());
     m_source->setHistory(m_session.history());
@@ -77,8 +95,7 @@ ReplayState OpenRecording::state() const
         state.eventsReady = true;
         state.events = past->events();
     }
-    if (m_file == Training::recordingOf(Training::proxmox))
-        state.origin = tr("Real Proxmox VE 9; simulated guests, ZFS and watchdog.");
+    state.origin = demoOriginOf(m_file);
     if (const Core::Replay *replay = m_session.replay()) {
         state.started = replay->recording().header.started;
         state.duration = replay->duration();

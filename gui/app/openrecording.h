@@ -16,7 +16,8 @@ class OpenRecording : public ReplayControl
     Q_OBJECT
 public:
     explicit OpenRecording(const QString &file) : OpenRecording({file}, {}) { }
-    // Opens consecutive files at `moment` (UTC), or at their start if it is invalid.
+    // Opens consecutive files at `moment` (UTC), or at their start if it is invalid. A demo opens
+    // at its end.
     OpenRecording(const QStringList &files, QDateTime moment);
     ~OpenRecording() override;
 

@@ -13,7 +13,6 @@
 #include "gui/problems/problemspage.h"
 #include "gui/setup/setuppage.h"
 #include "gui/topology/topologypanel.h"
-#include "gui/training/training.h"
 #include "gui/window/mainwindow.h"
 
 namespace Gui
@@ -221,8 +220,6 @@ void OpenSessions::showRecording(OpenRecording *recording)
         close(name);
     m_recordings[name] = std::move(m_reading);
     m_window.addCluster(name, *recording->source());
-    if (Training::isOurs(recording->file()) && m_options.tour.isEmpty())
-        recording->setPlaying(true); // it replaces a live cluster
 }
 
 void OpenSessions::showEnd()

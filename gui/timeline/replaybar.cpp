@@ -218,6 +218,8 @@ QString ReplayBar::sentence(const ReplayState &state) const
 {
     QStringList parts{state.origin.isEmpty() ? tr("This is the past. Actions are not available.")
                                              : state.origin};
+    if (!state.origin.isEmpty() && state.position >= state.duration)
+        parts << tr("Play starts it again.");
     if (!state.complete)
         parts << tr("The recording is still being written, or was cut short.");
     if (!state.curvesReady)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/app/openrecording.h"
 #include "gui/timeline/replaybar.h"
+#include "gui/training/training.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
@@ -220,6 +221,18 @@ private slots:
         recording.seek(60s);
         QCOMPARE(recording.source()->now(), SampleCluster::now().addSecs(60));
         QCOMPARE(recording.source()->snapshot()->machines.size(), 1);
+    }
+
+    void aDemoOpensWithItsOwnPastAsSampleData()
+    {
+        OpenRecording demo(Training::recordingOf(Training::failover));
+        demo.open();
+        QTRY_VERIFY_WITH_TIMEOUT(demo.state().eventsReady, 300'000);
+        QCOMPARE(demo.state().position, demo.state().duration);
+        QVERIFY(!demo.source()->incidents().isEmpty());
+        QVERIFY(demo.state().origin.startsWith(u"Sample data: "_s));
+        demo.setPlaying(true);
+        QCOMPARE(demo.state().position, 0ms);
     }
 
     void aTruncatedFileShowsItsIntactPart()
