@@ -250,6 +250,7 @@ void Inspector::fitLines()
     }
     m_table->setMaximumHeight(height);
     // A layout short of space shrinks its tallest item, and a clipped label cannot be scrolled.
+    m_note->setMinimumHeight(0); // heightForWidth() returns at least the minimum
     const int note = m_note->isHidden() ? 0 : m_note->heightForWidth(width() - sides);
     m_note->setMinimumHeight(std::max(0, note));
 }

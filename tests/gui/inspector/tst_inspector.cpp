@@ -6,8 +6,11 @@
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
+#include <QLabel>
 #include <QPushButton>
 #include <QTest>
+
+#include <algorithm>
 
 using namespace Gui;
 using namespace Qt::StringLiterals;
@@ -18,6 +21,7 @@ class TstInspector : public QObject
 private slots:
     void aLinkShowsItsStatistics();
     void longButtonsAreNotClipped();
+    void aLongNoteLeavesNoGapBehind();
 };
 
 namespace
@@ -65,6 +69,22 @@ void TstInspector::longButtonsAreNotClipped()
     inspector.QWidget::show();
     for (const QPushButton *button : buttons)
         QTRY_VERIFY(button->width() >= button->sizeHint().width());
+}
+
+void TstInspector::aLongNoteLeavesNoGapBehind()
+{
+    const Theme theme;
+    Inspector inspector(theme);
+    inspector.setFixedSize(300, 600);
+    InspectorFacts facts;
+    facts.note = u"A long note. "_s.repeated(30);
+    inspector.show(facts);
+    facts.note = u"Short"_s;
+    inspector.show(facts);
+    const QList<QLabel *> labels = inspector.findChildren<QLabel *>();
+    const auto note = std::ranges::find(labels, facts.note, &QLabel::text);
+    QVERIFY(note != labels.end());
+    QVERIFY((*note)->minimumHeight() < 2 * (*note)->fontMetrics().lineSpacing());
 }
 
 BINOME_TEST(TstInspector)
