@@ -19,6 +19,7 @@ public:
     const QList<Core::JournalEntry> &entries() const { return m_entries; }
     void show(const ClusterView &view, const ClusterSource &source) override; // does nothing
     void refill(); // in the current language
+    QList<int> secondaryColumns() const override { return {Cluster, Who}; }
 
 protected:
     QStringList headings() const override;

@@ -8,6 +8,7 @@
 #include "gui/base/tablepanel.h"
 #include "gui/base/widgets.h"
 
+#include <QBoxLayout>
 #include <QItemSelectionModel>
 #include <QLabel>
 #include <QPlainTextEdit>
@@ -19,6 +20,7 @@ namespace
 {
 constexpr int entriesShown = 1000;
 constexpr int readingDelay = 250; // ms
+constexpr int narrowestWithStoryBeside = 860; // px
 } // namespace
 
 JournalPanel::JournalPanel(const Theme &theme, QWidget *parent)
@@ -31,7 +33,8 @@ JournalPanel::JournalPanel(const Theme &theme, QWidget *parent)
     m_trouble->hide();
     m_table->hideColumn(JournalModel::From); // the details beside the table name the host
     m_page->addToBar(m_check);
-    setLayout(inColumn({m_trouble, {inRow({{m_page, 2}, {m_story, 1}}), 1}}, 4));
+    m_panes = inRow({{m_page, 2}, {m_story, 1}});
+    setLayout(inColumn({m_trouble, {m_panes, 1}}, 4));
     setFocusProxy(m_table);
     m_reading.setSingleShot(true);
     m_reading.setInterval(readingDelay);
@@ -107,6 +110,14 @@ void JournalPanel::showEntry(qint64 id)
     m_wanted = id;
     selectPending();
     read();
+}
+
+// Beside an action sheet, the details move below the table.
+void JournalPanel::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    m_panes->setDirection(width() < narrowestWithStoryBeside ? QBoxLayout::TopToBottom
+                                                             : QBoxLayout::LeftToRight);
 }
 
 void JournalPanel::showEvent(QShowEvent *event)

@@ -10,6 +10,7 @@
 #include <QTimer>
 #include <QWidget>
 
+class QBoxLayout;
 class QLabel;
 class QPlainTextEdit;
 class QTableView;
@@ -38,6 +39,7 @@ signals:
     void checked(const QString &sentence, bool whole); // the log's chain was verified
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     void showEvent(QShowEvent *event) override;
 
 private:
@@ -58,6 +60,7 @@ private:
     QPlainTextEdit *m_story;
     QLabel *m_trouble;
     QToolButton *m_check;
+    QBoxLayout *m_panes = nullptr; // the table and the details
     QTimer m_reading; // merges rapid changes into one read
     std::optional<Core::Expected<Core::JournalCheck>> m_result;
     QString m_checkText;

@@ -3,57 +3,56 @@
 #include "gui/base/columnwidths.h"
 
 #include <algorithm>
-#include <numeric>
 
 namespace Gui
 {
 namespace
 {
 constexpr int minColumnWidth = 92; // px: a date, or a state with its icon
-constexpr int longestShortText = 170; // px: a state with its icon and node
+constexpr int longestShortText = 260; // px: a state with its icon and its reason, in French
 
-int wholeWidth(const QList<int> &widths)
+int limitedWidth(int needed, int least, int limit)
 {
-    return std::accumulate(widths.cbegin(), widths.cend(), 0);
+    return std::min(needed, std::max(limit, least));
+}
+
+int wholeWidth(const QList<int> &needed, const QList<int> &least, int limit)
+{
+    int whole = 0;
+    for (qsizetype column = 0; column < needed.size(); ++column)
+        whole += limitedWidth(needed[column], least.value(column), limit);
+    return whole;
 }
 
 // The maximum column width at which all columns fit.
-int commonLimit(QList<int> needed, int room)
+int commonLimit(const QList<int> &needed, const QList<int> &least, int room)
 {
-    std::sort(needed.begin(), needed.end());
-    for (qsizetype i = 0; i < needed.size(); ++i) {
-        const int share = room / int(needed.size() - i);
-        if (needed[i] > share)
-            return std::max(share, minColumnWidth);
-        room -= needed[i];
+    int fitting = minColumnWidth;
+    int tooWide = room + 1;
+    while (tooWide - fitting > 1) {
+        const int middle = (fitting + tooWide) / 2;
+        if (wholeWidth(needed, least, middle) > room)
+            tooWide = middle;
+        else
+            fitting = middle;
     }
-    return needed.isEmpty() ? 0 : needed.last();
+    return fitting;
 }
 } // namespace
 
-QList<int> columnWidths(const QList<int> &needed, int filling, int room, const QList<int> &rigid)
+QList<int> columnWidths(const QList<int> &needed, int filling, int room, const QList<int> &least)
 {
-    QList<int> flexible;
-    int flexibleRoom = room;
-    for (int column = 0; column < needed.size(); ++column) {
-        if (rigid.contains(column))
-            flexibleRoom -= needed[column];
-        else if (needed[column] > 0)
-            flexible << needed[column];
-    }
-    const int limit = commonLimit(flexible, flexibleRoom);
+    const int limit = commonLimit(needed, least, room);
     QList<int> widths;
-    for (int column = 0; column < needed.size(); ++column)
-        widths << (rigid.contains(column) ? needed[column] : std::min(needed[column], limit));
+    for (qsizetype column = 0; column < needed.size(); ++column)
+        widths << limitedWidth(needed[column], least.value(column), limit);
     if (filling >= 0 && filling < widths.size() && widths[filling] > 0)
-        widths[filling] += std::max(0, room - wholeWidth(widths));
+        widths[filling] += std::max(0, room - wholeWidth(needed, least, limit));
     return widths;
 }
 
-bool isCrowded(const QList<int> &needed, int room)
+bool isCrowded(const QList<int> &needed, int room, const QList<int> &least)
 {
-    for (const int width : needed)
-        room -= std::min(width, longestShortText);
-    return room < 0;
+    return wholeWidth(needed, least, longestShortText) > room;
 }
 } // namespace Gui

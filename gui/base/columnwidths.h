@@ -8,13 +8,10 @@ namespace Gui
 {
 // Distributes `room` among a table's columns by the widths that they need (0: stays hidden). If all
 // fit, each gets its width and the `filling` column gets the rest. Otherwise the widest shrink
-// first, and none becomes narrower than a word. The `rigid` columns never shrink.
+// first, and none becomes narrower than a word or than its `least` width.
 QList<int> columnWidths(const QList<int> &needed, int filling, int room,
-                        const QList<int> &rigid = {});
+                        const QList<int> &least = {});
 
-// Header data. While the table is crowded, columns of rank 1 are hidden, then those of rank 2.
-// 0: always shown.
-constexpr int secondaryColumnRole = Qt::UserRole + 100;
 // Whether short texts would be cut. Sentences do not count, because they rarely fit.
-bool isCrowded(const QList<int> &needed, int room);
+bool isCrowded(const QList<int> &needed, int room, const QList<int> &least);
 } // namespace Gui

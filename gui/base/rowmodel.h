@@ -50,6 +50,8 @@ public:
     int rowOf(const Subject &subject) const; // its first row; -1: none
     const QList<Row> &rows() const { return m_rows; }
     bool usesColumn(int column) const { return !m_unused.contains(column); }
+    // The columns that a narrow table may hide, the least important first.
+    virtual QList<int> secondaryColumns() const { return {}; }
 
 signals:
     void usedColumnsChanged();

@@ -42,17 +42,6 @@ std::vector<int> rowsWithLongestText(const QList<Row> &rows, int column)
         longest.push_back(one->second);
     return longest;
 }
-
-int secondaryRank(const RowModel &rows, int column)
-{
-    return rows.headerData(column, Qt::Horizontal, secondaryColumnRole).toInt();
-}
-
-// A secondary column is hidden only for lack of space.
-bool isWanted(const QTableView &table, const RowModel &rows, int column)
-{
-    return !table.isColumnHidden(column) || secondaryRank(rows, column) > 0;
-}
 } // namespace
 
 TablePanel::TablePanel(const Theme &theme, RowModel &model, Selection &selection, QWidget *parent)
@@ -96,6 +85,7 @@ void TablePanel::connectModel()
     connect(m_sorted, &QAbstractItemModel::dataChanged, this, [this] { m_fitting.start(0); });
     connect(m_sorted, &QAbstractItemModel::headerDataChanged, this, [this] {
         m_needed.clear(); // another language may need less
+        m_headingWidths.clear();
         m_fittedByHand = false;
         m_fitting.start(0);
     });
@@ -197,43 +187,47 @@ int TablePanel::fillingColumn() const
     return m_filling < 0 ? m_rows.columnCount() - 1 : m_filling;
 }
 
-int TablePanel::neededBy(int column) const
+bool TablePanel::isSecondary(int column) const
 {
-    if (!isWanted(*this, m_rows, column))
-        return 0;
-    int width = std::max(horizontalHeader()->sectionSizeHint(column), m_reserved.value(column));
-    for (const int row : rowsWithLongestText(m_rows.rows(), column))
-        width = std::max(width, itemDelegate()->sizeHint({}, m_rows.index(row, column)).width());
-    return width;
+    return m_rows.usesColumn(column) && m_rows.secondaryColumns().contains(column);
 }
 
 // Columns never shrink to their content, or changing numbers would move the other columns.
+void TablePanel::measureColumn(int column)
+{
+    if (m_headingWidths[column] == 0) // a hidden heading cannot be measured
+        showColumn(column);
+    m_headingWidths[column]
+        = std::max(m_headingWidths[column], horizontalHeader()->sectionSizeHint(column));
+    int &width = m_needed[column];
+    width = std::max({width, m_headingWidths[column], m_reserved.value(column)});
+    for (const int row : rowsWithLongestText(m_rows.rows(), column))
+        width = std::max(width, itemDelegate()->sizeHint({}, m_rows.index(row, column)).width());
+}
+
 void TablePanel::fitColumns()
 {
     if (m_fittedByHand || !isVisible())
         return;
+    m_fittingNow = true;
     const int columns = m_rows.columnCount();
     m_needed.resize(columns);
-    QList<int> needed;
+    m_headingWidths.resize(columns);
+    QList<int> needed(columns, 0);
+    QList<int> least(columns, 0);
     for (int column = 0; column < columns; ++column) {
-        m_needed[column] = std::max(m_needed[column], neededBy(column));
-        needed << (isWanted(*this, m_rows, column) ? m_needed[column] : 0);
+        if (isColumnHidden(column) && !isSecondary(column))
+            continue;
+        measureColumn(column);
+        needed[column] = m_needed[column];
+        least[column] = m_reserved.contains(column) ? m_needed[column] : m_headingWidths[column];
     }
-    m_fittingNow = true;
-    for (const int rank : {1, 2}) {
-        const bool crowded = isCrowded(needed, viewport()->width());
-        for (int column = 0; column < columns; ++column) {
-            if (secondaryRank(m_rows, column) != rank)
-                continue;
-            if (isColumnHidden(column) && !crowded) // a hidden heading cannot be measured
-                m_fitting.start(0);
-            setColumnHidden(column, crowded);
-            if (crowded)
-                needed[column] = 0;
-        }
+    for (const int column : m_rows.secondaryColumns()) {
+        if (isCrowded(needed, viewport()->width(), least))
+            needed[column] = 0;
+        setColumnHidden(column, needed[column] == 0);
     }
-    const QList<int> widths
-        = columnWidths(needed, fillingColumn(), viewport()->width(), m_reserved.keys());
+    const QList<int> widths = columnWidths(needed, fillingColumn(), viewport()->width(), least);
     for (int column = 0; column < columns; ++column) {
         if (widths[column] > 0 && widths[column] != columnWidth(column))
             setColumnWidth(column, widths[column]);

@@ -60,7 +60,8 @@ private:
     void connectModel();
     void fitColumns();
     int fillingColumn() const;
-    int neededBy(int column) const; // 0: hidden
+    bool isSecondary(int column) const; // hidden only for lack of space
+    void measureColumn(int column);
     QList<int> textColumns() const;
     QString rowText(int shownRow) const;
     void followSelection(const Subject &subject);
@@ -72,6 +73,7 @@ private:
     QString m_emptyText;
     QTimer m_fitting;
     QList<int> m_needed; // the largest width each column has needed in this language
+    QList<int> m_headingWidths; // 0: not measured in this language
     QMap<int, int> m_reserved; // by column
     int m_filling = -1;
     bool m_opensAtTop = false;

@@ -4,7 +4,6 @@
 
 #include "core/incidents/incidentmerge.h"
 #include "core/report/keyfigures.h"
-#include "gui/base/columnwidths.h"
 #include "gui/base/words.h"
 
 #include <algorithm>
@@ -45,15 +44,7 @@ QString eventCellText(const TimelineEntry &entry, const Core::IncidentRecord &in
 
 QStringList ChronologyModel::headings() const
 {
-    return {tr("Time"), tr("Event"), tr("Source"), tr("Timing")};
-}
-
-QVariant ChronologyModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    // Beside the action sheet, the events need its space.
-    if (role == secondaryColumnRole && section == Basis)
-        return 1;
-    return RowModel::headerData(section, orientation, role);
+    return {tr("Time"), tr("Event"), tr("Source"), tr("Timestamp")};
 }
 
 void ChronologyModel::setIncident(const Core::IncidentRecord &incident)

@@ -16,11 +16,11 @@ public:
 
     using RowModel::RowModel;
     void show(const ClusterView &, const ClusterSource &) override { } // the past does not change
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
     void setIncident(const Core::IncidentRecord &incident);
 
     QDateTime timeAt(int row) const { return m_entries.value(row).at; }
     QString detailsAt(int row) const; // the whole text, the quoted evidence and the commands
+    QList<int> secondaryColumns() const override { return {Basis, Source}; }
 
 protected:
     QStringList headings() const override;

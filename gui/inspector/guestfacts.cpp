@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/inspector/guestfacts.h"
 
+#include "core/model/facts/freshfacts.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/stack/pve/clustertasks.h"
 #include "core/stack/pve/guestbackups.h"
@@ -61,6 +62,26 @@ QList<Fact> guestFailureFacts(const Core::GuestView &guest, const ClusterView &v
             {GuestText::tr("HA journal"), failure.haMessage}};
 }
 
+// The Guests page may hide these columns to make room for the inspector.
+QList<Fact> guestLoadAndReplicaFacts(const Core::GuestView &guest,
+                                     const Core::ClusterSnapshot &snapshot)
+{
+    QList<Fact> facts;
+    if (const std::optional<Core::GuestLoad> load = guestLoadOf(guest, snapshot))
+        facts << Fact{GuestText::tr("CPU"), loadShareText(load->cpuPercent)}
+              << Fact{GuestText::tr("RAM"), loadShareText(load->memoryPercent)}
+              << Fact{GuestText::tr("Uptime"), guestUptimeText(*load)};
+    for (const Core::GuestCopy &job : Core::replicationJobsOf(snapshot)) {
+        if (job.guest != guest.id)
+            continue;
+        const Core::ReplicationJob replica = Core::judgeReplication(job, snapshot);
+        facts << Fact{GuestText::tr("Replica"), replicaAgeText(replica)};
+        if (isReplicaLate(replica))
+            facts.last().tone = Tone::Warning;
+    }
+    return facts;
+}
+
 QList<Fact> guestServiceFacts(const Core::GuestView &guest, const ClusterView &view)
 {
     const Core::ClusterWords &kind = Core::kindOf(*view.snapshot).words();
@@ -109,6 +130,7 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
         facts.note = GuestText::tr("%1 since %2 (usual node: %3)")
                          .arg(facts.note, Words::moment(home->since), home->node.text());
     facts.facts << guestFailureFacts(guest, view, source.now())
+                << guestLoadAndReplicaFacts(guest, *view.snapshot)
                 << Fact{GuestText::tr("Usual node"),
                         view.homes.value(guest.id, {guest.home, {}, {}}).node.text()}
                 << guestServiceFacts(guest, view) << proxmoxGuestFacts(guest, view);
@@ -149,5 +171,42 @@ std::optional<InspectorFacts> guestFacts(int id, const ClusterView &view,
 QString guestTypeWord(const Core::GuestView &guest)
 {
     return guest.isContainer ? GuestText::tr("Container") : GuestText::tr("VM");
+}
+
+std::optional<Core::GuestLoad> guestLoadOf(const Core::GuestView &guest,
+                                           const Core::ClusterSnapshot &snapshot)
+{
+    if (guest.hosts.isEmpty())
+        return std::nullopt;
+    const Core::PveUsage *usage
+        = Core::freshFact(snapshot, guest.hosts.first(), &Core::Machine::pveUsage);
+    if (!usage || !usage->loads.contains(guest.id))
+        return std::nullopt;
+    return usage->loads.value(guest.id);
+}
+
+QString loadShareText(int percent)
+{
+    return percent > 0 ? Words::percent(percent) : QStringLiteral("< ") + Words::percent(5);
+}
+
+QString guestUptimeText(const Core::GuestLoad &load)
+{
+    constexpr std::chrono::minutes shortest(2); // less would be shown in seconds
+    return load.uptime < shortest ? QStringLiteral("< ") + Core::durationText(shortest)
+                                  : Core::durationText(load.uptime);
+}
+
+QString replicaAgeText(const Core::ReplicationJob &replica)
+{
+    if (!replica.age)
+        return GuestText::tr("unknown");
+    return GuestText::tr("%1 old").arg(
+        Core::durationText(std::chrono::ceil<std::chrono::minutes>(*replica.age)));
+}
+
+bool isReplicaLate(const Core::ReplicationJob &replica)
+{
+    return replica.state >= Core::ReplicaState::Disabled;
 }
 } // namespace Gui

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #pragma once
 
+#include "core/model/health/replicationjob.h"
 #include "gui/inspector/inspectorfacts.h"
 
 namespace Gui
@@ -10,4 +11,12 @@ namespace Gui
 std::optional<InspectorFacts> guestFacts(int id, const ClusterView &view,
                                          const ClusterSource &source);
 QString guestTypeWord(const Core::GuestView &guest); // "VM", "Container"
+
+// None unless the guest's node has just reported it.
+std::optional<Core::GuestLoad> guestLoadOf(const Core::GuestView &guest,
+                                           const Core::ClusterSnapshot &snapshot);
+QString loadShareText(int percent); // "20 %", "< 5 %"
+QString guestUptimeText(const Core::GuestLoad &load);
+QString replicaAgeText(const Core::ReplicationJob &replica); // "3 min old", "unknown"
+bool isReplicaLate(const Core::ReplicationJob &replica);
 } // namespace Gui

@@ -18,6 +18,7 @@ public:
     void setIncidents(const QList<Core::IncidentRecord> &records); // for the next show()
     void show(const ClusterView &view, const ClusterSource &source) override;
     QString summary() const; // empty without such a failover
+    QList<int> secondaryColumns() const override { return {Restarted, Down}; }
 
 protected:
     QStringList headings() const override;

@@ -5,7 +5,6 @@
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/resourceuse.h"
 #include "core/model/health/drbdruns.h"
-#include "gui/base/columnwidths.h"
 #include "gui/base/words.h"
 #include "gui/inspector/replicationfacts.h"
 #include "gui/replication/resync.h"
@@ -167,15 +166,6 @@ Cell cellOf(const Core::ReplicationView &resource, const ClusterView &view, int 
     return cell;
 }
 } // namespace
-
-QVariant DrbdModel::headerData(int section, Qt::Orientation orientation, int role) const
-{
-    // Beside the action sheet, these would push the buttons out of view.
-    if (role == secondaryColumnRole && usesColumn(section)
-        && (section == Guests || section == Verified))
-        return 1;
-    return RowModel::headerData(section, orientation, role);
-}
 
 QStringList DrbdModel::headings() const
 {

@@ -16,7 +16,7 @@ public:
 
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
-    QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+    QList<int> secondaryColumns() const override { return {Verified, Guests}; }
 
 protected:
     QStringList headings() const override;

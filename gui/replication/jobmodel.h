@@ -17,6 +17,7 @@ public:
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
     std::optional<Core::Verb> replicationAt(int row) const; // the request to run that job now
+    QList<int> secondaryColumns() const override { return {Duration, Schedule, Target, NextRun}; }
 
 protected:
     QStringList headings() const override;

@@ -15,6 +15,10 @@ public:
 
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
+    QList<int> secondaryColumns() const override
+    {
+        return {Pool, WriteErrors, ReadErrors, ChecksumErrors};
+    }
 
 protected:
     QStringList headings() const override;

@@ -15,6 +15,7 @@ public:
 
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
+    QList<int> secondaryColumns() const override { return {Free, Used}; }
 
 protected:
     QStringList headings() const override;

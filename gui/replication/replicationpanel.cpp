@@ -28,7 +28,7 @@ namespace Gui
 namespace
 {
 constexpr int visibleResources = 4; // more would leave no space for the graphs
-constexpr int resourceRowHeight = 34; // for the buttons
+constexpr int resourceRowHeight = 36; // for the buttons, and two lines in a narrow table
 
 QFrame *replicationCard(QLayout *content)
 {

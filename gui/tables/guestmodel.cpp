@@ -2,12 +2,10 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/tables/guestmodel.h"
 
-#include "core/model/facts/freshfacts.h"
 #include "core/model/health/replicationjob.h"
 #include "core/stack/pve/clustertasks.h"
 #include "core/stack/pve/guestbackups.h"
 #include "core/stack/pve/guestfailures.h"
-#include "gui/base/columnwidths.h"
 #include "gui/base/sourceages.h"
 #include "gui/base/words.h"
 #include "gui/failover/scenario.h"
@@ -38,10 +36,7 @@ bool reportsGuestLoad(const Core::ClusterSnapshot &snapshot)
 
 Cell loadShareCell(int percent)
 {
-    return {.text
-            = percent > 0 ? Words::percent(percent) : QStringLiteral("< ") + Words::percent(5),
-            .number = true,
-            .order = percent};
+    return {.text = loadShareText(percent), .number = true, .order = percent};
 }
 
 struct LoadCells {
@@ -52,21 +47,14 @@ struct LoadCells {
 
 LoadCells loadCells(const Core::GuestView &guest, const Core::ClusterSnapshot &snapshot)
 {
-    if (guest.hosts.isEmpty())
+    const std::optional<Core::GuestLoad> load = guestLoadOf(guest, snapshot);
+    if (!load)
         return {};
-    const Core::PveUsage *usage
-        = Core::freshFact(snapshot, guest.hosts.first(), &Core::Machine::pveUsage);
-    if (!usage || !usage->loads.contains(guest.id))
-        return {};
-    const Core::GuestLoad load = usage->loads.value(guest.id);
-    constexpr std::chrono::minutes shortest(2); // less would be shown in seconds
-    return {.cpu = loadShareCell(load.cpuPercent),
-            .memory = loadShareCell(load.memoryPercent),
-            .uptime
-            = {.text = load.uptime < shortest ? QStringLiteral("< ") + Core::durationText(shortest)
-                                              : Core::durationText(load.uptime),
-               .number = true,
-               .order = qlonglong(load.uptime.count())}};
+    return {.cpu = loadShareCell(load->cpuPercent),
+            .memory = loadShareCell(load->memoryPercent),
+            .uptime = {.text = guestUptimeText(*load),
+                       .number = true,
+                       .order = qlonglong(load->uptime.count())}};
 }
 
 QString haText(const Core::GuestView &guest)
@@ -105,17 +93,11 @@ QHash<int, Cell> replicaCells(const Core::ClusterSnapshot &snapshot)
     QHash<int, Cell> cells;
     for (const Core::GuestCopy &job : Core::replicationJobsOf(snapshot)) {
         const Core::ReplicationJob replica = Core::judgeReplication(job, snapshot);
-        const bool isLate = replica.state >= Core::ReplicaState::Disabled;
-        Cell &cell = cells[job.guest];
-        cell = {.text = GuestModel::tr("unknown"),
-                .tone = isLate ? Tone::Warning : Tone::Neutral,
-                .sign = isLate,
-                .order = -1LL};
-        if (replica.age) {
-            cell.text = GuestModel::tr("%1 old").arg(
-                Core::durationText(std::chrono::ceil<std::chrono::minutes>(*replica.age)));
-            cell.order = qlonglong(replica.age->count());
-        }
+        const bool isLate = isReplicaLate(replica);
+        cells[job.guest] = {.text = replicaAgeText(replica),
+                            .tone = isLate ? Tone::Warning : Tone::Neutral,
+                            .sign = isLate,
+                            .order = replica.age ? qlonglong(replica.age->count()) : -1LL};
     }
     return cells;
 }
@@ -174,13 +156,6 @@ QStringList GuestModel::headings() const
 
 QVariant GuestModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    // The inspector repeats the first group, and neither group fits beside it.
-    if (role == secondaryColumnRole && usesColumn(section)) {
-        if (QList<int>{UsualNode, HaSince, Memory, Type}.contains(section)
-            || (usesColumn(Type) && section == Ha))
-            return 1;
-        return QList<int>{Cpu, MemoryUse, Uptime, Replica}.contains(section) ? 2 : 0;
-    }
     if ((section == Cpu || section == MemoryUse) && orientation == Qt::Horizontal
         && role == Qt::ToolTipRole)
         return tr("The share of the guest's own cores or memory that is in use, rounded down to a "

@@ -31,6 +31,10 @@ public:
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
     QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
+    QList<int> secondaryColumns() const override
+    {
+        return {UsualNode, HaSince, Memory, Type, Ha, Uptime, Backup, MemoryUse, Cpu, Replica};
+    }
 
 protected:
     QStringList headings() const override;

@@ -15,6 +15,7 @@ public:
 
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
+    QList<int> secondaryColumns() const override { return {LrmMode, LrmState, Guests, Watchdog}; }
 
 protected:
     QStringList headings() const override;

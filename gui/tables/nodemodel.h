@@ -15,6 +15,10 @@ public:
 
     using RowModel::RowModel;
     void show(const ClusterView &view, const ClusterSource &source) override;
+    QList<int> secondaryColumns() const override
+    {
+        return {Version, FenceDomain, Uptime, LastSeen, Votes, HaManager};
+    }
 
 protected:
     QStringList headings() const override;

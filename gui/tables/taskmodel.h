@@ -18,6 +18,7 @@ public:
     void show(const ClusterView &view, const ClusterSource &source) override;
     void setFailedOnly(bool failedOnly) { m_failedOnly = failedOnly; } // from the next show()
     std::optional<Core::ClusterTask> taskAt(int row) const;
+    QList<int> secondaryColumns() const override { return {User, Duration, Node}; }
 
 protected:
     QStringList headings() const override;

@@ -17,6 +17,7 @@ class TstColumnWidths : public QObject
 private slots:
     void columnsShareTheWidth_data();
     void columnsShareTheWidth();
+    void aHeadingIsNeverCut();
     void aLongSentenceUsesTheSpareWidth();
 };
 
@@ -42,6 +43,11 @@ void TstColumnWidths::columnsShareTheWidth()
     QFETCH(const int, filling);
     QFETCH(const int, room);
     QTEST(columnWidths(needed, filling, room), "widths");
+}
+
+void TstColumnWidths::aHeadingIsNeverCut()
+{
+    QCOMPARE(columnWidths({150, 400}, 1, 260, {150, 60}), (QList<int>{150, 110}));
 }
 
 void TstColumnWidths::aLongSentenceUsesTheSpareWidth()

@@ -8,7 +8,9 @@
 #include "gui/tables/tasklogpane.h"
 #include "gui/window/mainwindow.h"
 #include "tests/gui/pveworkdaysource.h"
+#include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
+#include "tests/unit/zfspair.h"
 
 #include <QCheckBox>
 #include <QLabel>
@@ -81,6 +83,28 @@ private slots:
         QCOMPARE(cells[GuestModel::Uptime].text, Core::durationText(std::chrono::days(41)));
         QTRY_VERIFY(desk.table().isColumnHidden(GuestModel::UsualNode)); // gives way first
         QVERIFY(!desk.table().isColumnHidden(GuestModel::Cpu));
+    }
+
+    void theInspectorRepeatsTheLoadAndTheReplica()
+    {
+        const SampleCluster::Source source(Testing::ZfsPair::withOutput(
+            Testing::ZfsPair().snapshot(), Testing::pve2, "qemu-states",
+            "101 qmpstatus: running\nload 101 20 35 3542400\n"));
+        const ClusterView view = viewOf(source.snapshot());
+        const InspectorFacts inspected = inspect(guestSubject(101), view, source);
+        QMap<QString, QString> values;
+        for (const Gui::Fact &fact : inspected.facts)
+            values.insert(fact.name, fact.value);
+        GuestModel guests;
+        guests.show(view, source);
+        for (const int column :
+             {GuestModel::Cpu, GuestModel::MemoryUse, GuestModel::Uptime, GuestModel::Replica}) {
+            const QString cell = guests.rows().at(1).cells[column].text;
+            QVERIFY(!cell.isEmpty());
+            QCOMPARE(
+                values.value(guests.headerData(column, Qt::Horizontal, Qt::DisplayRole).toString()),
+                cell);
+        }
     }
 
     void twoHundredGuestsFitALaptopScreen()

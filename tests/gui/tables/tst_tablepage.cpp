@@ -4,12 +4,12 @@
 #include "gui/base/tablepage.h"
 #include "gui/base/tablepanel.h"
 #include "gui/window/mainwindow.h"
+#include "tests/gui/clippedcolumns.h"
 #include "tests/gui/samplecluster.h"
 #include "tests/testmain.h"
 
 #include <QApplication>
 #include <QClipboard>
-#include <QHeaderView>
 #include <QLabel>
 #include <QLayout>
 #include <QLineEdit>
@@ -69,29 +69,6 @@ struct Shown {
     TablePanel &table = page.table();
     bool active = false;
 };
-
-QString clippedColumns(const TablePanel &table)
-{
-    QStringList clipped;
-    const QAbstractItemModel &model = *table.model();
-    for (int column = 0; column < model.columnCount(); ++column) {
-        if (table.isColumnHidden(column))
-            continue;
-        const QString heading = model.headerData(column, Qt::Horizontal).toString();
-        if (table.horizontalHeader()->sectionSizeHint(column) > table.columnWidth(column))
-            clipped << heading;
-        for (int row = 0; row < model.rowCount(); ++row) {
-            const QModelIndex cell = model.index(row, column);
-            const bool sentence = cell.data().toString().size() > 60; // shown below when selected
-            if (!sentence
-                && table.itemDelegate()->sizeHint({}, cell).width() > table.columnWidth(column))
-                clipped << cell.data().toString();
-        }
-    }
-    if (table.horizontalHeader()->length() > table.viewport()->width())
-        clipped << u"the last column"_s;
-    return clipped.join(u", "_s);
-}
 } // namespace
 
 class TstTablePage : public QObject
@@ -233,7 +210,7 @@ private slots:
                     continue;
                 ++visible;
                 QCoreApplication::processEvents();
-                QTRY_COMPARE(clippedColumns(*table), QString());
+                QTRY_COMPARE(clippedColumns(*table, 60), QStringList());
             }
             QCOMPARE(visible, 1);
             QCOMPARE(window.size(), QSize(1280, 800));

@@ -7,16 +7,19 @@
 #include "gui/actions/sheethost.h"
 #include "gui/base/actionnotice.h"
 #include "gui/base/languages.h"
+#include "gui/base/switcher.h"
 #include "gui/base/tablepanel.h"
 #include "gui/configuration/confform.h"
 #include "gui/configuration/confpanel.h"
 #include "gui/inspector/inspector.h"
+#include "gui/tables/guestmodel.h"
 #include "gui/topology/topologypanel.h"
 #include "gui/topology/topologyview.h"
 #include "gui/training/exercisepanel.h"
 #include "gui/window/healthbanner.h"
 #include "gui/window/mainwindow.h"
 #include "gui/window/panel.h"
+#include "tests/gui/clippedcolumns.h"
 #include "tests/gui/confsource.h"
 #include "tests/gui/fakeaction.h"
 #include "tests/gui/pveworkdaysource.h"
@@ -25,6 +28,7 @@
 #include "tests/incidentsample.h"
 #include "tests/testmain.h"
 #include "tests/unit/pacemakerpair.h"
+#include "tests/unit/zfspair.h"
 
 #include <QAbstractSpinBox>
 #include <QApplication>
@@ -45,6 +49,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 constexpr QSize laptop(1280, 800);
+constexpr qsizetype longestWholeCell = 28; // characters
 
 QString nameOf(const QWidget &widget)
 {
@@ -109,6 +114,10 @@ QStringList layoutFaultsOf(const MainWindow &window)
             faults << u"small text in "_s + nameOf(*widget);
         if (isClipped(*widget))
             faults << u"clipped: "_s + nameOf(*widget);
+        if (const auto *table = qobject_cast<const TablePanel *>(widget)) {
+            for (const QString &text : clippedColumns(*table, longestWholeCell))
+                faults << u"clipped in a table: "_s + text;
+        }
         if (!canCollide(widget))
             continue;
         const QRect rect = visibleRectOf(*widget);
@@ -266,6 +275,30 @@ private slots:
             qInfo().noquote() << fault;
         QCOMPARE(faults.size(), 0);
         QCOMPARE(window.topology().view().zoom(), 1.0);
+    }
+
+    // Only a healthy cluster has the long cells of a predicted restart.
+    void theProxmoxTablesFitBesideTheSheetInFrench()
+    {
+        const CrowdedWindow crowded(
+            std::make_unique<SampleCluster::Source>(Testing::ZfsPair().snapshot()), true);
+        const PageStack &pages = crowded.window->page().pages();
+        crowded.window->showPanel(u"guests"_s);
+        const RowModel &guests = pages.page(u"guests"_s)->findChild<TablePanel *>()->rows();
+        QTRY_VERIFY(
+            guests.rows().first().cells[GuestModel::Failover].text.startsWith(u"Redémarre"_s));
+        crowded.openSheet();
+        QStringList faults;
+        for (const QString &page : {u"guests"_s, u"nodes"_s, u"ha"_s, u"replication"_s})
+            faults << crowded.faultsOn(page, u"sheet"_s);
+        const auto *tabs = pages.page(u"replication"_s)->findChild<Switcher *>();
+        for (QToolButton *tab : tabs->findChildren<QToolButton *>()) {
+            if (!tab->isVisible())
+                continue;
+            tab->click();
+            faults << crowded.faultsOn(u"replication"_s, tab->text());
+        }
+        QVERIFY2(faults.isEmpty(), qPrintable(faults.join(u'\n')));
     }
 
     void tablesKeepTwelveRows_data()
