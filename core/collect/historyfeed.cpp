@@ -47,7 +47,7 @@ Expected<void> recordHistory(const Recording &recording, History &history,
 {
     ReplayClock clock(recording.header.started);
     SnapshotStore store(clock);
-    RecordPlayer player(store, recording.header);
+    RecordPlayer player(store, recording);
     HistoryFeed feed(store, history, clock);
     std::chrono::milliseconds second = 0s;
     const auto close = [&] { // each second stores the value known at its end

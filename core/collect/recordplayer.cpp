@@ -5,10 +5,31 @@
 #include "core/collect/poweranswer.h"
 #include "core/stack/stacks.h"
 
+#include <algorithm>
+
 namespace Core
 {
-RecordPlayer::RecordPlayer(SnapshotStore &store, const RecordingHeader &header)
-    : m_store(store), m_header(header)
+namespace
+{
+bool hasRecordedProbe(const Recording &recording, const ProbeId &probe)
+{
+    return std::ranges::any_of(recording.records, [&probe](const Record &record) {
+        const auto *result = std::get_if<ProbeResult>(&record.what);
+        return result && result->probe == probe;
+    });
+}
+
+// Older releases listed the pools without their status, which a replay would await forever.
+bool predatesPoolReports(const Recording &recording)
+{
+    return hasRecordedProbe(recording, ProbeId(QStringLiteral("zfs-pools")))
+        && !hasRecordedProbe(recording, ProbeId(QStringLiteral("zfs-status")));
+}
+} // namespace
+
+RecordPlayer::RecordPlayer(SnapshotStore &store, const Recording &recording)
+    : m_store(store), m_header(recording.header),
+      m_predatesPoolReports(predatesPoolReports(recording))
 {
     for (const auto &provider : allProviders()) {
         for (const MachineKind kind : {MachineKind::Node, MachineKind::QuorumServer}) {
@@ -27,6 +48,8 @@ void RecordPlayer::reset()
         machine.name = known.name;
         machine.kind = known.kind;
         machine.address = known.address;
+        if (m_predatesPoolReports)
+            machine.zfsReports.value = ZfsPoolReports();
         machines << machine;
     }
     m_last.clear();

@@ -12,7 +12,7 @@ namespace Core
 class RecordPlayer
 {
 public:
-    RecordPlayer(SnapshotStore &store, const RecordingHeader &header);
+    RecordPlayer(SnapshotStore &store, const Recording &recording);
 
     void reset(); // to the state before the first record
     void add(const Record &record); // takes effect at publish()
@@ -31,6 +31,7 @@ private:
 
     SnapshotStore &m_store;
     const RecordingHeader m_header;
+    const bool m_predatesPoolReports;
     QHash<ProbeId, Known> m_known;
     QHash<std::pair<NodeName, ProbeId>, ProbeResult> m_last; // to skip unchanged results
     QHash<NodeName, QStringList> m_providers; // inferred from the results

@@ -17,7 +17,7 @@ Replay::Replay(const std::shared_ptr<const Recording> &recording)
 
 Replay::Replay(std::shared_ptr<const Recording> recording, RecordIndex index)
     : m_recording(std::move(recording)), m_index(std::move(index)),
-      m_clock(m_recording->header.started), m_store(m_clock), m_player(m_store, m_recording->header)
+      m_clock(m_recording->header.started), m_store(m_clock), m_player(m_store, *m_recording)
 {
     playUntil(0ms);
     m_timer.setInterval(100ms);

@@ -20,7 +20,7 @@ RecordedPast RecordedPast::of(const Recording &recording, const std::atomic_bool
 {
     ReplayClock clock(recording.header.started);
     SnapshotStore store(clock);
-    RecordPlayer player(store, recording.header);
+    RecordPlayer player(store, recording);
     auto next = recording.records.cbegin();
     const auto end = recording.records.cend();
     const auto playUntil = [&](std::chrono::milliseconds position) {

@@ -100,6 +100,22 @@ private slots:
         QCOMPARE(day.last.nextFailure.state, VerdictState::Ok);
     }
 
+    void aRecordingFromBeforeZpoolStatusWasReadIsGreen()
+    {
+        QFile file(Testing::source(u"resources/training/proxmox.binrec"_s));
+        QVERIFY(file.open(QIODevice::ReadOnly));
+        Recording recording = readRecording(file).value();
+        const qsizetype removed = recording.records.removeIf([](const Record &record) {
+            const auto *result = std::get_if<ProbeResult>(&record.what);
+            return result && result->probe == ProbeId(u"zfs-status"_s);
+        });
+        QVERIFY(removed > 0);
+        Replay replay(std::make_shared<Recording>(recording));
+        ClusterMonitor monitor(replay.store(), replay.clock());
+        replay.seek(replay.duration());
+        QCOMPARE(monitor.view().health.data.state, VerdictState::Ok);
+    }
+
     // Recorded with a replication every minute and a backup every two, then sampled every ten
     // seconds. ZFS and the guests were simulated. The nodes were overloaded and at times silent,
     // and the backup jobs failed during the maintenance.

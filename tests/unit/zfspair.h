@@ -41,8 +41,10 @@ struct ZfsPair {
         Core::ClusterSnapshot cluster = pve.snapshot();
         for (const int index : {0, 1}) {
             const Core::NodeName &node = index == 0 ? pve1 : pve2;
-            if (node != pve.dead)
-                cluster = withOutput(cluster, node, "zfs-pools", pools[index], poolsExit);
+            if (node == pve.dead)
+                continue;
+            cluster = withOutput(cluster, node, "zfs-pools", pools[index], poolsExit);
+            cluster = withOutput(cluster, node, "zfs-status", {});
         }
         return cluster;
     }

@@ -203,6 +203,14 @@ Problems replicaProblems(const QList<GuestCopy> &copies, const QList<Replication
     return problems;
 }
 
+// Every pool can make the verdict red, so none may be unread while it is green. An unreachable node
+// and a suspended pool have their own problems.
+bool unknownPoolCounts(const PoolStatus &status, const Machine &node)
+{
+    return status.holdsReplicas
+        || (answers(node) && !(node.zfsPools.known() && node.zfsReports.known()));
+}
+
 Verdict noReplication()
 {
     return {.state = VerdictState::Ok,
@@ -232,7 +240,8 @@ DataHealth dataHealthOf(const ClusterSnapshot &snapshot, const QList<Replication
         if (isDown && status.holdsReplicas)
             downEvidence << status.verdict.evidence;
         if (status.state > PoolState::Unknown
-            || (status.state == PoolState::Unknown && status.holdsReplicas))
+            || (status.state == PoolState::Unknown
+                && unknownPoolCounts(status, machineOf(snapshot, status.node))))
             (isDown ? down : weak) << status;
     }
     const QList<GuestCopy> copies = replicationJobsOf(snapshot);

@@ -48,8 +48,11 @@ Message whyPoolIsUnknown(const Machine &node)
         return node.zfsPools.error->what;
     if (!node.zfsPools.value)
         return Message::tr("%1 has not reported its pools yet", {node.name.text()});
-    return node.zfsReports.error ? node.zfsReports.error->what
-                                 : Message::tr("its free space was not reported");
+    if (node.zfsReports.error)
+        return node.zfsReports.error->what;
+    if (!node.zfsReports.value)
+        return Message::tr("“zpool status” has not been read on %1 yet", {node.name.text()});
+    return Message::tr("its free space was not reported");
 }
 
 Message degradedReason(const PoolStatus &status)
@@ -103,7 +106,7 @@ void addPoolFaults(PoolStatus &status, const Machine &node)
     if (report) {
         status.report = *report;
         status.faults = faultsInReport(*report, node.name);
-    } else if (status.state == PoolState::Healthy && node.zfsReports.error) {
+    } else if (status.state == PoolState::Healthy && !node.zfsReports.known()) {
         status.state = PoolState::Unknown;
     }
     if (status.state == PoolState::Degraded) // its reason already gives the progress

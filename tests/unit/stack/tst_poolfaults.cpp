@@ -72,6 +72,26 @@ private slots:
         QCOMPARE(pair.health().data.state, VerdictState::Unknown);
     }
 
+    void aStatusThatIsNotReadYetIsNotGreen()
+    {
+        ProbedPair pair;
+        pair.snapshot.machines[pve2].zfsReports = {};
+        const Verdict data = pair.health().data;
+        QCOMPARE(data.state, VerdictState::Unknown);
+        QVERIFY(logText(data.reason).contains(u"has not been read on pve2 yet"));
+    }
+
+    void theUnreadStatusOfABootPoolIsNotGreen()
+    {
+        ZfsPair zfs;
+        zfs.pools[0] += ZfsPair::pool("ONLINE", 900, "rpool");
+        ProbedPair pair;
+        pair.snapshot = zfs.snapshot();
+        QCOMPARE(pair.problems("pool."), QString());
+        pair.snapshot = ZfsPair::withOutput(pair.snapshot, pve1, "zfs-status", {}, 124);
+        QCOMPARE(pair.problems("pool."), u"pool.unknown:rpool@pve1 pool.unknown:tank@pve1"_s);
+    }
+
     void aDamagedReplicaIsNotReady()
     {
         const auto failoverWith = [](const QByteArray &volume) {
