@@ -77,7 +77,7 @@ std::optional<std::chrono::milliseconds> longestFailoverOutage(const IncidentRec
     for (const IncidentOutage &outage : incident.outages) {
         if (hasPredictions && !outage.predicted)
             continue;
-        if (!outage.until.isValid())
+        if (!outage.until.isValid() || outage.mayHaveBegunEarlier())
             return std::nullopt;
         longest = std::max(longest, std::chrono::milliseconds(outage.from.msecsTo(outage.until)));
     }

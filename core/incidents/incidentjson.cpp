@@ -139,14 +139,18 @@ TimelineEntry timelineEntryFrom(const QJsonObject &json)
 
 QJsonObject incidentOutageJson(const IncidentOutage &outage)
 {
-    return {{u"guest"_s, outage.guest},
-            {u"from"_s, isoTime(outage.from)},
-            {u"until"_s, isoTime(outage.until)},
-            {u"fromBasis"_s, basisCodes[size_t(outage.fromBasis)]},
-            {u"untilBasis"_s, basisCodes[size_t(outage.untilBasis)]},
-            {u"replicaAt"_s, isoTime(outage.replicaAt)},
-            {u"predictedMs"_s,
-             outage.predicted ? QJsonValue(qint64(outage.predicted->count())) : QJsonValue()}};
+    QJsonObject json{
+        {u"guest"_s, outage.guest},
+        {u"from"_s, isoTime(outage.from)},
+        {u"until"_s, isoTime(outage.until)},
+        {u"fromBasis"_s, basisCodes[size_t(outage.fromBasis)]},
+        {u"untilBasis"_s, basisCodes[size_t(outage.untilBasis)]},
+        {u"replicaAt"_s, isoTime(outage.replicaAt)},
+        {u"predictedMs"_s,
+         outage.predicted ? QJsonValue(qint64(outage.predicted->count())) : QJsonValue()}};
+    if (outage.mayHaveBegunEarlier())
+        json.insert(u"cutOffAt"_s, isoTime(outage.cutOffAt));
+    return json;
 }
 
 IncidentOutage incidentOutageFrom(const QJsonObject &json)
@@ -156,7 +160,8 @@ IncidentOutage incidentOutageFrom(const QJsonObject &json)
                           .until = isoTimeFrom(json["until"_L1]),
                           .fromBasis = basisFrom(json["fromBasis"_L1]),
                           .untilBasis = basisFrom(json["untilBasis"_L1]),
-                          .replicaAt = isoTimeFrom(json["replicaAt"_L1])};
+                          .replicaAt = isoTimeFrom(json["replicaAt"_L1]),
+                          .cutOffAt = isoTimeFrom(json["cutOffAt"_L1])};
     if (const QJsonValue predicted = json["predictedMs"_L1]; predicted.isDouble())
         outage.predicted = std::chrono::milliseconds(predicted.toInteger());
     return outage;

@@ -61,6 +61,7 @@ void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
     if (outage.fromBasis == TimeBasis::Inferred && other.from < outage.from) {
         outage.from = other.from;
         outage.fromBasis = other.fromBasis;
+        outage.cutOffAt = other.cutOffAt;
     }
     const bool hasBetterEnd
         = outage.untilBasis == TimeBasis::Inferred && other.untilBasis == TimeBasis::Measured;
@@ -272,9 +273,10 @@ IncidentRecord withLogs(const IncidentRecord &known, IncidentRecord logged)
     }
     if (known.origin == IncidentOrigin::Logs)
         return withLaterReading(known, logged);
+    const bool addsNoEnd = hasUnknownEnd(logged) && logged.until <= known.until;
     logged.timeline.removeIf([](const TimelineEntry &entry) { return entry.quote.isEmpty(); });
     IncidentRecord record = completed(known, logged);
-    if (logged.until.isValid())
+    if (logged.until.isValid() && !addsNoEnd)
         record.timeline.removeIf(isUnobservedEnd);
     if (known.until.isValid() || logged.causeIsStated)
         takeCause(record, logged); // the logs show more than snapshots do

@@ -58,6 +58,10 @@ struct IncidentOutage {
     TimeBasis untilBasis = TimeBasis::Measured;
     std::optional<std::chrono::milliseconds> predicted = {};
     QDateTime replicaAt = {}; // of the ZFS replica that it restarted on; invalid: none, or unknown
+    // Its node lost contact then and kept running, so it may have been unreachable before `from`.
+    QDateTime cutOffAt = {};
+
+    bool mayHaveBegunEarlier() const { return cutOffAt.isValid() && cutOffAt < from; }
     friend bool operator==(const IncidentOutage &, const IncidentOutage &) = default;
 };
 

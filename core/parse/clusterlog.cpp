@@ -158,6 +158,17 @@ Expected<NodeClock> readNodeClock(Lines &lines, QByteArrayView text)
     return parseFailure(1, 1, Message::tr("the time on the node"), Cursor(text).until('\n'));
 }
 
+void addSentReplica(ClusterLog &log, QByteArrayView line)
+{
+    static const QRegularExpression snapshot(
+        uR"(^replica \(?__replicate_(\d{1,9})-\d+_(\d{1,11})__)"_s);
+    const QRegularExpressionMatch match = snapshot.match(QString::fromLatin1(line));
+    if (!match.hasMatch())
+        return;
+    const QDateTime taken = QDateTime::fromSecsSinceEpoch(match.captured(2).toLongLong(), Qt::UTC);
+    log.sentReplicas.insert(match.captured(1), taken - log.clockAhead);
+}
+
 // Tracks the period that earlier sources cover, for each program.
 class LogCoverage
 {
@@ -216,6 +227,8 @@ Expected<ClusterLog> parseClusterLog(QByteArrayView text, const NodeName &machin
     while (lines.next() && log.events.size() < mostLogEvents) {
         if (lines.line() == QByteArrayView("=="))
             coverage.beginSource();
+        else if (lines.line().startsWith("replica "))
+            addSentReplica(log, lines.line());
         std::optional<LogEvent> event = logEventIn(lines.line(), *clock);
         if (!event || !coverage.accepts(*event))
             continue;

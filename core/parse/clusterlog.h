@@ -6,6 +6,7 @@
 #include "core/model/facts/logevent.h"
 
 #include <QByteArrayView>
+#include <QMap>
 
 namespace Core
 {
@@ -19,13 +20,15 @@ constexpr qsizetype mostLogEvents = 50'000; // of one node
 
 struct ClusterLog {
     LogEvents events;
-    std::chrono::milliseconds clockAhead{0}; // already subtracted from the events
+    std::chrono::milliseconds clockAhead{0}; // already subtracted from all times
+    QMap<QString, QDateTime> sentReplicas = {}; // by guest: the last one that reached its target
 };
 
 // Parses a node's logs. The first line is "now EPOCH OFFSET [ZONE]". Each source then begins with
 // a line "==", the most trusted first; a later source only adds the periods that the earlier ones
 // do not cover. A line may be prefixed with "+" (similar lines were omitted before it) or "~"
-// (only its time is given). Other lines are ignored. ParseFailed without the first line.
+// (only its time is given). "replica SNAPSHOT" gives an entry of `sentReplicas`. Other lines are
+// ignored. ParseFailed without the first line.
 Expected<ClusterLog> parseClusterLog(QByteArrayView text, const NodeName &machine,
                                      const LogReadTimes &times);
 

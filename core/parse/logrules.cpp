@@ -38,6 +38,13 @@ constexpr auto failedResult
     = R"(for (?<guest>\S+) on \S+: (?!(\d+ \()?)"
       R"((?i:ok|(master|promoted)(?!.*fail)|cancelled|pending|.*degraded)\b)(?<detail>.+))";
 
+// Not "by a human", which is a confirmation.
+constexpr auto fencerSuccessWording = R"(Operation '?(reboot|off)'? (targeting|of) (?<node>\S+) )"
+                                      R"(((by|on) \S+ )?for \S+( \(merged\))?: OK)";
+constexpr auto fencerFailureWording
+    = R"(Operation '?(reboot|off)'? (targeting|of) (?<node>\S+) )"
+      R"(((by|on) \S+ )?for \S+( \(merged\))?: (?!OK)(?<detail>.+))";
+
 // The first match wins.
 constexpr LogRule logRules[] = {
     {"kernel", "Linux version ", Logged::Booted, R"(^(\[[ \d.]+\] )?Linux version )"},
@@ -113,6 +120,12 @@ constexpr LogRule logRules[] = {
      R"( for ((?<s>\d{1,4})s|(?<ms>\d{1,7})ms))"},
     {pacemakerFencer, " ERROR: ", Logged::FenceAgentError,
      R"(fence_\w+\[\d+\] .* ERROR: (?<detail>.*?)( \])?$)"},
+    {pacemakerFencer, "' targeting ", Logged::Fenced, fencerSuccessWording},
+    {pacemakerFencer, "' targeting ", Logged::FenceFailed, fencerFailureWording},
+    {pacemakerFencer, "Operation reboot of ", Logged::Fenced, fencerSuccessWording},
+    {pacemakerFencer, "Operation reboot of ", Logged::FenceFailed, fencerFailureWording},
+    {pacemakerFencer, "Operation off of ", Logged::Fenced, fencerSuccessWording},
+    {pacemakerFencer, "Operation off of ", Logged::FenceFailed, fencerFailureWording},
     {pacemakerController, " was not terminated (", Logged::FenceFailed,
      R"(Peer (?<node>\S+) (?!.*\(on\))[^:]*(: (?<detail>.+))?)"},
     {pacemakerController, " was terminated (", Logged::FenceConfirmed,
@@ -146,6 +159,8 @@ constexpr LogRule logRules[] = {
      "^fencing: .* for node '(?<node>[^']+)'"},
     {"pve-ha-crm", "from 'started' to 'fence'", Logged::GuestStranded,
      R"(^service '\w+:(?<guest>\d+)')"},
+    {"pve-ha-crm", "from 'stopped' to '", Logged::GuestStartRequested,
+     R"(^service '\w+:(?<guest>\d+)'.* to '(request_start|started)')"},
     {"pve-ha-crm", "from 'migrate' to 'started'", Logged::GuestMigrated,
      R"(^service '\w+:(?<guest>\d+)'.*\(node = (?<node>[^)]+)\))"},
     {"pvescheduler pvesr", "replication job error", Logged::ReplicaJobFailed,
@@ -291,6 +306,13 @@ bool isDemotionResult(const LogEvent &event)
 bool isManualFenceResult(const LogEvent &event)
 {
     return event.program == u"fence_node";
+}
+
+bool isFencerResult(const LogEvent &event)
+{
+    static const QStringList fencers = QString::fromLatin1(pacemakerFencer).split(u' ');
+    return (event.kind == Logged::Fenced || event.kind == Logged::FenceFailed)
+        && fencers.contains(event.program);
 }
 
 bool isMigrationResult(const LogEvent &event)

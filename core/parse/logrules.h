@@ -21,6 +21,8 @@ bool isDemotionResult(const LogEvent &event);
 bool isMigrationResult(const LogEvent &event);
 // A manual fence that was logged after it had ended, and not when it was requested.
 bool isManualFenceResult(const LogEvent &event);
+// The result of a fence from the daemon that ran it. The controller usually logs it too.
+bool isFencerResult(const LogEvent &event);
 // A regular expression for the programs that often report a fault in plain words.
 QString faultReportingPrograms();
 

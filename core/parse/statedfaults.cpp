@@ -22,6 +22,7 @@ struct StatedFaultRule {
 constexpr auto faultyDrbdResource = R"((?|drbd ([^\s/:]+)|(drbd\d+):))";
 
 constexpr auto faultOfNode = "logs.fault:%1";
+constexpr auto faultOfResource = "logs.fault:%2";
 constexpr auto proxmoxHaServices = "pve-ha-crm pve-ha-lrm";
 constexpr auto programCrashed = QT_TRANSLATE_NOOP("Core", "%2 ended abnormally on %1.");
 
@@ -42,6 +43,20 @@ constexpr StatedFaultRule statedFaultRules[] = {
      R"(Out of memory: Kill(?:ed)? process \d+ \(([^)]+)\))", faultOfNode},
     {"kernel", ": segfault at", FaultEffect::NodeLoss, programCrashed,
      R"(\b(corosync|pmxcfs|kvm|pacemaker[\w-]*|rgmanager|qdiskd|fenced)\[\d+\]: segfault)",
+     faultOfNode},
+    {"kernel", "self-detected stall on CPU|detected stalls on CPUs", FaultEffect::NodeLoss,
+     QT_TRANSLATE_NOOP("Core", "A processor of %1 stalled."), "", faultOfNode},
+    {"kernel", "Hardware Error]: ", FaultEffect::NodeLoss,
+     QT_TRANSLATE_NOOP("Core", "The kernel of %1 reported a hardware error."),
+     "Machine Check Exception|severity: fatal|Uncorrected", faultOfNode},
+    {"kernel", "controller is down; will reset", FaultEffect::NodeLoss,
+     QT_TRANSLATE_NOOP("Core", "The disk controller %2 of %1 stopped responding."),
+     R"((nvme\d+): controller)", faultOfNode},
+    {"kernel", "session recovery timed out", FaultEffect::NodeLoss,
+     QT_TRANSLATE_NOOP("Core", "%1 lost an iSCSI session.")},
+    {"corosync pmxcfs pve-ha-crm pve-ha-lrm pacemaker-based cib",
+     "No space left on device|database or disk is full", FaultEffect::NodeLoss,
+     QT_TRANSLATE_NOOP("Core", "A cluster service on %1 found a file system full."), "",
      faultOfNode},
     {"kernel", "Unit Hang|NETDEV WATCHDOG", FaultEffect::NodeLoss,
      QT_TRANSLATE_NOOP("Core", "The network adapter %2 of %1 hung."),
@@ -100,6 +115,15 @@ constexpr StatedFaultRule statedFaultRules[] = {
     {"pve-ha-crm", "no recovery node found", FaultEffect::Unknown,
      QT_TRANSLATE_NOOP("Core", "The HA manager on %1 found no node on which to recover %2."),
      R"(service '\w+:(\d+)')", faultOfNode},
+    {"pve-ha-crm", "' to 'error'", FaultEffect::Reminder,
+     QT_TRANSLATE_NOOP("Core", "The HA manager on %1 put %2 in the error state."),
+     R"(^service '\w+:(\d+)')", faultOfResource},
+    // A probe may find that a resource is not installed on a node where it never runs.
+    {"pacemaker-schedulerd pengine", " was recorded for |Processing failed ", FaultEffect::Reminder,
+     QT_TRANSLATE_NOOP("Core", "The scheduler on %1 reported a failed operation of %2."),
+     R"(^(?!.*ot installed).*(?:recorded for|Processing failed(?: op)?) (?!probe)\w+ (?:of|for) )"
+     R"(([^\s:]+)(?::\d+)? on )",
+     faultOfResource},
 
     {"kernel", "drbdadm fence-peer", FaultEffect::FenceHandler,
      QT_TRANSLATE_NOOP("Core", "DRBD on %1 ran its fence handler."), "fence-peer(?!.*exit code)"},

@@ -18,6 +18,7 @@ enum class FaultEffect : quint8 {
     Disconnection, // of the DRBD resource in the event's subject
     OwnIncident, // no other line need follow
     FenceHandler, // DRBD's; a fence that follows was not ordered by a user
+    Reminder, // of a failure of the subject that another program usually logs when it happens
     Unknown, // it may also be the result of another fault
 };
 

@@ -86,6 +86,9 @@ Message outageDuration(const IncidentOutage &outage, const IncidentRecord &incid
         return incident.until.isValid() ? Message::tr("end unknown")
                                         : Message::tr("%1 so far", {length});
     }
+    if (outage.mayHaveBegunEarlier())
+        return Message::tr("between %1 and %2",
+                           {length, MessageList{exactDuration(outage.until - outage.cutOffAt)}});
     if (outage.fromBasis == TimeBasis::Inferred || outage.untilBasis == TimeBasis::Inferred)
         return Message::tr("about %1", {length});
     return length.first();

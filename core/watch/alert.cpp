@@ -65,6 +65,10 @@ Message outageLine(const IncidentOutage &outage, const IncidentRecord &record)
     const QString guest = guestTitle(record, outage.guest);
     if (!outage.until.isValid())
         return Message::tr("%1: down since %2", {guest, localTimeText(outage.from)});
+    if (outage.mayHaveBegunEarlier())
+        return Message::tr("%1: was down for between %2 and %3",
+                           {guest, wholeSeconds(outage.from, outage.until),
+                            wholeSeconds(outage.cutOffAt, outage.until)});
     return Message::tr("%1: was down for %2", {guest, wholeSeconds(outage.from, outage.until)});
 }
 

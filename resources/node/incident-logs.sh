@@ -13,6 +13,14 @@ shift 8
 export LC_ALL=C
 echo "now $(date '+%s %z') $(readlink "$root/etc/localtime")"
 renice -n 19 -p $$ >/dev/null 2>&1
+# The log of a ZFS job's last run names the snapshot that its target has: the new one after a success,
+# and the oldest base after a failure. An interrupted run proves neither.
+[ ! -d "$root/var/log/pve/replicate" ] || awk '
+FNR == 1 { made = ""; base = "" }
+/: (incremental|full) sync / { made = $NF }
+/: incremental sync / && (base == "" || $(NF - 2) < base) { base = $(NF - 2) }
+/: end replication job$/ { print "replica " made }
+/: end replication job with error/ { print "replica " base }' "$root"/var/log/pve/replicate/* 2>/dev/null
 relevant() {
     echo '=='
     grep -a -n -B 12 -F -e "$fragments" \

@@ -73,6 +73,30 @@ class TstLogCommand : public QObject
 private slots:
     void missingLogsGiveNoEvents() { QCOMPARE(LogFolder().ages(), QList<qint64>()); }
 
+    void theLogOfAReplicationNamesTheReplica()
+    {
+        const LogFolder node;
+        const auto writeRun = [&node](const QByteArray &job, const QByteArray &end) {
+            const QByteArray line = "2027-01-01 03:05:00 " + job + ": ";
+            const QByteArray name = "__replicate_" + job;
+            node.write(u"pve/replicate/"_s + QString::fromLatin1(job),
+                       line + "start replication job\n" + line
+                           + "incremental sync 'tank:vm-disk-0' (" + name + "_1798772640__ => "
+                           + name + "_1798772700__)\n" + line + end + '\n');
+        };
+        writeRun("100-0", "end replication job");
+        writeRun("101-0", "end replication job with error: exit code 1");
+        writeRun("102-0", "total estimated size is 1.2G");
+        const QDateTime sent = QDateTime::currentDateTimeUtc();
+        const QByteArray text = node.output();
+        const ClusterLog log
+            = parseClusterLog(text, NodeName(u"n1"_s), {sent, QDateTime::currentDateTimeUtc()})
+                  .value();
+        QCOMPARE(log.sentReplicas.keys(), (QStringList{u"100"_s, u"101"_s}));
+        QCOMPARE(log.sentReplicas.value(u"100"_s).toSecsSinceEpoch(), 1798772700);
+        QCOMPARE(log.sentReplicas.value(u"101"_s).toSecsSinceEpoch(), 1798772640);
+    }
+
     void readsRotatedAndCompressedFiles()
     {
         const LogFolder node;

@@ -111,6 +111,29 @@ private slots:
         QCOMPARE(node.quotes(), QStringList{u"link: 0 is down"_s});
     }
 
+    void aKernelTraceIsQuotedWithoutItsFrames()
+    {
+        ExcerptedNode node;
+        node.log(9, "kernel: RIP: 0010:kvm_nx_huge_page_recovery_worker+0x3c4/0x410 [kvm]");
+        node.log(9, "kernel: RSP: 0018:ffffb0738458be40 EFLAGS: 00010246");
+        node.log(9, "kernel:  ? __pfx_kthread+0x10/0x10");
+        node.log(9, "kernel: [62041.157139]  ret_from_fork+0x29/0x50");
+        node.log(9, "kernel:  </TASK>");
+        QCOMPARE(node.quotes(),
+                 QStringList{u"RIP: 0010:kvm_nx_huge_page_recovery_worker+0x3c4/0x410 [kvm]"_s});
+    }
+
+    void causesThatAreNotWordedAsErrorsAreQuoted()
+    {
+        ExcerptedNode node;
+        node.log(9, "chronyd[4]: System clock wrong by 3600.2 seconds");
+        node.log(8, "systemd[1]: Stopping Corosync Cluster Engine...");
+        node.log(7, "systemd[1]: apt-daily.service: Deactivated successfully.");
+        QCOMPARE(node.quotes(),
+                 (QStringList{u"System clock wrong by 3600.2 seconds"_s,
+                              u"Stopping Corosync Cluster Engine..."_s}));
+    }
+
     void thePowerKeyIsQuoted()
     {
         ExcerptedNode node;

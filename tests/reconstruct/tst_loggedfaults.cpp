@@ -15,6 +15,7 @@ class TstLoggedFaults : public QObject
     static void addFences();
     static void addResourceFailures();
     static void addFaults();
+    static void addLoneReports();
 
 private slots:
     void theIncidentSaysWhatTheLinesProve_data()
@@ -25,6 +26,7 @@ private slots:
         addFences();
         addResourceFailures();
         addFaults();
+        addLoneReports();
     }
 
     void theIncidentSaysWhatTheLinesProve()
@@ -168,6 +170,47 @@ void TstLoggedFaults::addFaults()
            "a 02:00:00 kernel: traps: php[7] general protection fault ip:7f sp:7f error:0|"
            "a 02:00:00 systemd[1]: corosync.service: Main process exited, code=exited, "
            "status=0/SUCCESS"_s
+        << QString();
+}
+
+void TstLoggedFaults::addLoneReports()
+{
+    const QString reminder
+        = u" pacemaker-schedulerd[8]: warning: Unexpected result (error: [findif] failed) was recorded for monitor of vip:0 on a at Dec 30 02:00:00 2026|"_s;
+    const QString reminders = u"b 02:00:01"_s + reminder + u"b 02:15:01"_s + reminder;
+    // Microsoft's guide to Pacemaker on RHEL
+    QTest::newRow("only the scheduler reports a failure")
+        << reminders
+        << u"02:00:01 to 02:15:01 Fault logged on b: The scheduler on b reported a failed operation of vip."_s;
+    QTest::newRow("the scheduler repeats a known failure")
+        << QString(
+               reminders
+               + u"a 02:00:00 pacemaker-controld[9]: notice: Result of monitor operation for vip on a: error"_s)
+        << u"02:00:00 to 02:00:00 vip failed: The monitor of vip failed on a: error"_s;
+    // ClusterLabs/fence-agents, issue 118
+    QTest::newRow("only the scheduler of 1.1 reports a failure")
+        << u"a 02:00:00 pengine[8]: warning: unpack_rsc_op_failure: Processing failed op migrate_to for web on a: unknown error (1)"_s
+        << u"02:00:00 to 02:00:00 Fault logged on a: The scheduler on a reported a failed operation of web."_s;
+    // ClusterLabs/pacemaker, pull request 3062
+    QTest::newRow("only the fencer reports a failure")
+        << u"a 02:00:00 pacemaker-fenced[6]: error: Operation 'reboot' targeting b by a for stonith_admin.16@a: Error occurred (complete)"_s
+        << u"02:00:00 to 02:00:00 Fencing of b failed: The fence did not succeed."_s;
+    QTest::newRow("only the fencer of 1.1 reports a fence")
+        << u"a 02:00:00 stonith-ng[6]: notice: Operation reboot of b by a for crmd.9@a.4f: OK"_s
+        << u"02:00:00 to 02:00:00 b was fenced: The logs do not show that b left the cluster."_s;
+    QTest::newRow("only the HA manager reports a fence")
+        << u"a 02:00:00 pve-ha-crm[6]: fencing: acknowledged - got agent lock for node 'b'"_s
+        << u"02:00:00 to 02:00:00 b was fenced: The logs do not show that b left the cluster."_s;
+    QTest::newRow("only the decision to fence")
+        << u"a 02:00:00 pacemaker-schedulerd[8]: warning: Cluster node b will be fenced: peer is no longer part of the cluster"_s
+        << u"02:00:00 to 02:00:00 Fencing of b was scheduled: Pacemaker decided to fence b: peer is no longer part of the cluster. The logs do not show the result."_s;
+    QTest::newRow("harmless reports")
+        << u"a 02:00:00 pacemaker-schedulerd[8]: warning: Unexpected result (not installed) was "
+           u"recorded for probe of db on b at Dec 30 02:00:00 2026|"
+           "a 02:00:00 pacemaker-schedulerd[8]: warning: Cluster node b will be fenced: peer has "
+           "not been seen by the cluster|"
+           "a 02:00:00 pacemaker-fenced[6]: notice: Operation 'on' targeting b by a for x@a: OK|"
+           "a 02:00:00 kernel: mce: [Hardware Error]: Machine check events logged"_s
         << QString();
 }
 

@@ -70,6 +70,15 @@ QString incidentEntriesText(const QList<TimelineEntry> &entries)
     return text;
 }
 
+QString endedOutageDuration(const IncidentOutage &outage)
+{
+    QString duration = incidentDuration(outage.from, outage.until);
+    if (!outage.mayHaveBegunEarlier())
+        return duration;
+    return rendered(Message::tr("between %1 and %2",
+                                {duration, incidentDuration(outage.cutOffAt, outage.until)}));
+}
+
 QString incidentOutagesText(const IncidentRecord &record)
 {
     if (record.outages.isEmpty())
@@ -84,7 +93,7 @@ QString incidentOutagesText(const IncidentRecord &record)
         rows << QStringList{guestTitle(record, outage.guest),
                             incidentTime(outage.from, outage.fromBasis),
                             ended ? incidentTime(outage.until, outage.untilBasis) : noEnd,
-                            ended ? incidentDuration(outage.from, outage.until) : u"-"_s,
+                            ended ? endedOutageDuration(outage) : u"-"_s,
                             outage.predicted ? durationText(*outage.predicted) : u"-"_s};
     }
     return textTable(rows, u"  "_s);

@@ -36,6 +36,8 @@ struct LogContext {
     QSet<QString> connectedResources = {};
 
     QMap<NodeName, std::chrono::milliseconds> clocksAhead = {}; // of the nodes whose logs were read
+    // ClusterLog::sentReplicas of the nodes that were read just now.
+    QMap<NodeName, QMap<QString, QDateTime>> sentReplicas = {};
 
     NodeName peerOf(const NodeName &node) const;
     bool isGuest(const QString &name) const { return guests.contains(name) || name.toInt() > 0; }

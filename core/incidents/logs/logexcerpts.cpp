@@ -35,8 +35,22 @@ constexpr auto warningWording
       "offline|unreachable|out of |too (long|many|small|slow|high)|throttl|fenc|retransmit|"
       "split.brain|exceed|invalid|missing|busy|broken|evict|mismatch|unexpected|unclean|inquorate|"
       "read-?only|rip: |signal|dumped|reboot|battery|power key|temperature|high cpu load|"
-      " no (space|active|such|route|quorum|response)|"
-      "not (respond|scheduled|running|found|permitted|available|ready|online|quorate|been)";
+      "crash|stuck|starv|overflow|overrun|overheat|frozen|suspend|dropp| full| bad |disconnect|"
+      "unavailable|unrespons|unsupported|incompatib|insufficient|misconfig|conflict|duplicate|"
+      "outdated|own address|disabled state|clock (was|wrong|change|skew)|time (jump|has been)|"
+      "stopping (corosync|pacemaker|pve-|network|drbd)|"
+      " no (space|active|such|route|quorum|response|longer|usable|valid|free|carrier)|"
+      "not (respond|scheduled|running|found|permitted|available|ready|online|quorate|been|allowed|"
+      "mounted|configured|installed|supported|enough|exist|connected)";
+
+// The frames and registers of a kernel trace would displace the lines that name the fault.
+bool isPartOfStackDump(const LogLine &line)
+{
+    static const QRegularExpression dump(
+        uR"(^(\[[ \d.]+\] *)?((\[<\w+>\] )?(\? )?[\w.]+\+0x\w+/0x|</?(TASK|IRQ|NMI)>)"
+        uR"(|(R(?!IP)[A-Z\d]{2}|[CD]R\d|[CF]S|Code): +[0-9a-f]{2}))"_s);
+    return line.program == u"kernel" && line.text.contains(dump);
+}
 
 bool isWarningLine(const LogLine &line)
 {
@@ -77,7 +91,8 @@ ExcerptCandidates candidatesFor(const IncidentRecord &record, const NodeName &no
             break; // a boot is full of warnings
         found.isCut = found.isCut || line.text.isEmpty();
         const QString shape = shapeOfLine(line.text);
-        if (line.text.isEmpty() || (quotedSince.contains(shape) && quotedSince[shape] <= line.at))
+        if (line.text.isEmpty() || isPartOfStackDump(line)
+            || (quotedSince.contains(shape) && quotedSince[shape] <= line.at))
             continue;
         if (isWarningLine(line))
             found.warnings << line;

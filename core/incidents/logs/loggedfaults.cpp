@@ -33,7 +33,8 @@ void addFaultTo(IncidentRecord &record, const LogEvent &fault, const LogContext 
     if (firstWith(record.timeline, &TimelineEntry::text, entry.text))
         return;
     record.timeline << entry;
-    if (record.type != IncidentType::GuestFailure || record.causeEvidence.size() != 1)
+    if (record.type != IncidentType::GuestFailure || record.causeEvidence.size() != 1
+        || statesFault(fault, FaultEffect::Reminder))
         return;
     const TimelineEntry failure = record.causeEvidence.first();
     if (failure.machine != entry.machine || failure.at < entry.at || failure.source == u"kernel")
@@ -64,7 +65,9 @@ IncidentRecord incidentOfFaults(const FaultSeries &series, const LogContext &con
 {
     const LogEvent &first = series.events.first();
     IncidentRecord record = loggedIncident(IncidentType::Problem, first, first.at);
-    const bool isOfNode = first.subject.isEmpty() || !statesFault(first, FaultEffect::OwnIncident);
+    const bool isOfNode = first.subject.isEmpty()
+        || !(statesFault(first, FaultEffect::OwnIncident)
+             || statesFault(first, FaultEffect::Reminder));
     record.subject = isOfNode ? first.machine.text() : first.subject;
     record.problems = {series.problem};
     record.until = series.events.last().at;

@@ -34,8 +34,11 @@ private:
         std::optional<LoggedOutage> down;
         bool certainlyDown = true;
         bool migrating = false;
+        QDateTime ranSince = {}; // on the node that it went down with; invalid: before the logs
     };
 
+    void foundStopped(Guest &guest, const LogEvent &event);
+    QDateTime replicaTimeOf(const Guest &guest, const LogEvent &start) const;
     void started(Guest &guest, const LogEvent &event);
     void strandIfUnknown(Guest &guest, const LogEvent &start);
     void endIfRestartedUnseen(Guest &guest, const NodeName &node, const QDateTime &at);
@@ -52,6 +55,7 @@ private:
     const LogContext &m_context;
     QMap<QString, Guest> m_guests;
     QMap<NodeName, QDateTime> m_lastBoots;
+    QMap<NodeName, QDateTime> m_lastServiceStarts;
     QSet<NodeName> m_nodesWithLog;
     QList<LoggedOutage> m_ended;
 };
@@ -61,6 +65,8 @@ void GuestFollower::take(const LogEvent &event)
     m_nodesWithLog.insert(event.machine);
     if (event.kind == LogEventKind::Booted || event.kind == LogEventKind::BootedAfterCrash)
         m_lastBoots.insert(event.machine, event.at);
+    if (event.kind == LogEventKind::MembershipStarted)
+        m_lastServiceStarts.insert(event.machine, event.at);
     if (!isGuestEvent(event) || !m_context.isGuest(event.subject))
         return;
     Guest &guest = m_guests[event.subject];
@@ -82,13 +88,12 @@ void GuestFollower::take(const LogEvent &event)
     case LogEventKind::GuestStranded:
         endIfRestartedUnseen(guest, peer, event.at);
         return stranded(guest, event.subject, peer, event.at);
-    case LogEventKind::GuestStarting:
-        // A shutdown can end a guest without a log line.
-        if (m_lastBoots.value(event.machine, guest.changed) > guest.changed)
-            return;
-        if (guest.host == event.machine && !separationAt(event.at, recoveryAfterRejoin))
-            failed(guest, event);
+    case LogEventKind::GuestStartRequested:
+        if (!guest.down)
+            place(guest, {}, event.at);
         return;
+    case LogEventKind::GuestStarting:
+        return foundStopped(guest, event);
     case LogEventKind::GuestStarted:
         return started(guest, event);
     case LogEventKind::GuestStartFailed:
@@ -174,16 +179,37 @@ void GuestFollower::started(Guest &guest, const LogEvent &event)
     if (guest.down) {
         guest.down->outage.until = event.at;
         guest.down->restart = event;
-        // A replica from before the outage has not been replaced since, so the guest started on it.
-        const QDateTime replicaAt
-            = m_context.guests.value(event.subject).replicas.value(event.machine);
-        if (guest.down->lostNode == m_context.peerOf(event.machine)
-            && replicaAt <= guest.down->outage.from)
-            guest.down->outage.replicaAt = replicaAt;
-
+        if (guest.down->lostNode == m_context.peerOf(event.machine))
+            guest.down->outage.replicaAt = replicaTimeOf(guest, event);
         m_ended << *guest.down;
     }
     place(guest, event.machine, event.at);
+}
+
+// A replica from before the outage has not been replaced since, so the guest started on it.
+QDateTime GuestFollower::replicaTimeOf(const Guest &guest, const LogEvent &start) const
+{
+    const QDateTime &lostAt = guest.down->outage.from;
+    const LogContext::Guest known = m_context.guests.value(start.subject);
+    if (QDateTime present = known.replicas.value(start.machine);
+        present.isValid() && present <= lostAt)
+        return present;
+    // The lost node keeps the log of its last run, which may be from an earlier stay of the guest.
+    const QDateTime sent = m_context.sentReplicas.value(guest.down->lostNode).value(start.subject);
+    const bool isOfThisStay = !guest.ranSince.isValid() || sent >= guest.ranSince;
+    return known.isReplicated && isOfThisStay && sent <= lostAt ? sent : QDateTime();
+}
+
+// The HA manager starts a guest that should already be running on this node.
+void GuestFollower::foundStopped(Guest &guest, const LogEvent &event)
+{
+    // A shutdown can end a guest without a log line, and the kernel's lines can be missing.
+    const QDateTime joined = m_lastServiceStarts.value(event.machine, guest.changed);
+    if (m_lastBoots.value(event.machine, guest.changed) > guest.changed
+        || (joined > guest.changed && event.at - joined <= longestRecovery))
+        return;
+    if (guest.host == event.machine && !separationAt(event.at, recoveryAfterRejoin))
+        failed(guest, event);
 }
 
 void GuestFollower::stopped(Guest &guest, const LogEvent &event)
@@ -217,6 +243,11 @@ void GuestFollower::failed(Guest &guest, const LogEvent &event)
         = event.program == u"kernel" && guest.migrating && guest.host != event.machine;
     if (guest.down || isReceiver)
         return;
+    if (event.kind == LogEventKind::GuestStopFailed && event.detail == u"still running") {
+        guest.host = event.machine;
+        guest.changed = event.at;
+        return;
+    }
     place(guest, {}, event.at);
     guest.down
         = {.outage = {.guest = event.subject, .from = event.at, .fromBasis = TimeBasis::Inferred},
@@ -272,6 +303,7 @@ void GuestFollower::place(Guest &guest, const NodeName &node, const QDateTime &a
 void GuestFollower::goDownWith(Guest &guest, const QString &name, const NodeStop &stop,
                                qsizetype separation)
 {
+    guest.ranSince = guest.changed;
     guest.host = stop.certain ? NodeName() : stop.node;
     guest.changed = stop.at;
     guest.certainlyDown = stop.certain;
@@ -279,6 +311,9 @@ void GuestFollower::goDownWith(Guest &guest, const QString &name, const NodeStop
     guest.down = {.outage = {.guest = name, .from = stop.at, .fromBasis = TimeBasis::Inferred},
                   .separation = separation,
                   .lostNode = stop.node};
+    if (const QDateTime since = std::max(stop.cutOffAt, guest.ranSince);
+        stop.cutOffAt.isValid() && since < stop.at)
+        guest.down->outage.cutOffAt = since;
 }
 
 std::optional<qsizetype> GuestFollower::separationAt(const QDateTime &time,

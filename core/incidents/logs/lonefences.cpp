@@ -21,16 +21,20 @@ constexpr auto fenceActsWithin = 2min;
 constexpr auto fenceRequestTakes = 5min;
 constexpr auto fenceRetriesWithin = 20min; // Pacemaker tries again at its next recheck
 
+// A name that is not in the line was guessed.
+bool lineNamesItsNode(const LogEvent &event, const LogContext &context)
+{
+    const QString name = event.node.text().section(u'.', 0, 0);
+    const QString words = QString(event.text).replace(u'\'', u' ').replace(u'.', u' ');
+    return context.nodes.contains(event.node) && words.contains(QString(u' ' + name + u' '));
+}
+
 bool isLoneFence(const LogEvent &event, const QList<Separation> &separations,
                  const LogContext &context)
 {
-    if (event.kind != LogEventKind::Fenced && event.kind != LogEventKind::FenceFailed)
-        return false;
-    // A name that is not in the line was guessed.
-    const QString name = u' ' + event.node.text().section(u'.', 0, 0);
-    if (!context.nodes.contains(event.node)
-        || (!event.text.contains(QString(name + u' '))
-            && !event.text.contains(QString(name + u'.'))))
+    const bool isResult = event.kind == LogEventKind::Fenced
+        || event.kind == LogEventKind::WatchdogFenced || event.kind == LogEventKind::FenceFailed;
+    if (!isResult || !lineNamesItsNode(event, context))
         return false;
     const auto isInSeparation = [&](std::chrono::seconds before, std::chrono::seconds after) {
         return std::ranges::any_of(separations, [&](const Separation &separation) {
@@ -42,6 +46,49 @@ bool isLoneFence(const LogEvent &event, const QList<Separation> &separations,
     // The loss of the node may still follow, and a stored incident is not withdrawn.
     return context.now - event.at > fenceActsWithin
         && !isInSeparation(fenceActsWithin, recoveryAfterRejoin);
+}
+
+// The scheduler also plans to fence a node that it has not seen yet, which then joins in time.
+bool isDecisionWithoutSequel(const LogEvent &event, const LogEvents &events,
+                             const QList<Separation> &separations, const LogContext &context)
+{
+    if (event.kind != LogEventKind::FenceDecided || !lineNamesItsNode(event, context)
+        || context.now - event.at <= fenceRequestTakes || event.detail.contains(u"node is unclean")
+        || event.detail.contains(u"expectedly down") || event.detail.contains(u"has not been seen"))
+        return false;
+    const auto isResult = [&event](const LogEvent &other) {
+        return other.node == event.node
+            && (other.kind == LogEventKind::Fenced || other.kind == LogEventKind::FenceFailed
+                || other.kind == LogEventKind::FenceConfirmed);
+    };
+    const auto explains = [&event](const Separation &separation) {
+        return separation.covers(event.at, fenceRequestTakes, recoveryAfterRejoin);
+    };
+    const auto firstEventAfter = [&events](const QDateTime &time) {
+        return std::ranges::upper_bound(events, time, std::less(), &LogEvent::at);
+    };
+    return std::ranges::none_of(separations, explains)
+        && std::none_of(firstEventAfter(event.at - fenceRetriesWithin),
+                        firstEventAfter(event.at + fenceRequestTakes), isResult);
+}
+
+IncidentRecord incidentOfDecisions(const LogEvents &decisions, const LogContext &context)
+{
+    const LogEvent &first = decisions.first();
+    const QString node = first.node.text();
+    IncidentRecord record = loggedIncident(IncidentType::Problem, first, first.at);
+    record.subject = node;
+    record.problems = {QStringLiteral("logs.fence:") + node};
+    record.until = decisions.last().at;
+    record.title = Message::tr("Fencing of %1 was scheduled", {node});
+    record.cause = Message::tr(
+        "%1 %2",
+        {MessageList{Message::tr("Pacemaker decided to fence %1: %2.", {node, first.detail})},
+         MessageList{Message::tr("The logs do not show the result.")}});
+    record.causeIsStated = true;
+    record.causeEvidence = {timelineEntryOf(first, context)};
+    record.timeline = timelineOf(decisions, context) << unloggedEnd(record.until);
+    return record;
 }
 
 IncidentRecord incidentOfFences(const LogEvents &results, const LogEvents &events,
@@ -88,19 +135,23 @@ IncidentRecord incidentOfFences(const LogEvents &results, const LogEvents &event
 QList<IncidentRecord> loneFencesIn(const LogEvents &events, const QList<Separation> &separations,
                                    const LogContext &context)
 {
-    QMap<NodeName, QList<LogEvents>> byNode;
+    QMap<std::pair<NodeName, bool>, QList<LogEvents>> byNode; // true: decisions, not results
     for (const LogEvent &event : events) {
-        if (!isLoneFence(event, separations, context))
+        const bool isDecision = isDecisionWithoutSequel(event, events, separations, context);
+        if (!isDecision && !isLoneFence(event, separations, context))
             continue;
-        QList<LogEvents> &series = byNode[event.node];
+        QList<LogEvents> &series = byNode[{event.node, isDecision}];
         if (series.isEmpty() || event.at - series.last().last().at > fenceRetriesWithin)
             series.append(LogEvents());
         series.last() << event;
     }
     QList<IncidentRecord> records;
     for (const QList<LogEvents> &series : std::as_const(byNode)) {
-        for (const LogEvents &results : series)
-            records << incidentOfFences(results, events, context);
+        for (const LogEvents &lines : series) {
+            const bool isDecision = lines.first().kind == LogEventKind::FenceDecided;
+            records << (isDecision ? incidentOfDecisions(lines, context)
+                                   : incidentOfFences(lines, events, context));
+        }
     }
     return records;
 }

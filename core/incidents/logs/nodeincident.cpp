@@ -48,6 +48,24 @@ void noteUndatedReplicaRestarts(IncidentRecord &record, const QList<LoggedOutage
                       {guestTitles(record, guests)});
 }
 
+void noteUnknownReachability(IncidentRecord &record)
+{
+    QStringList guests;
+    QDateTime since;
+    for (const IncidentOutage &outage : std::as_const(record.outages)) {
+        if (!outage.mayHaveBegunEarlier() || guests.contains(outage.guest))
+            continue;
+        guests << outage.guest;
+        since = since.isValid() ? std::min(since, outage.cutOffAt) : outage.cutOffAt;
+    }
+    if (guests.isEmpty())
+        return;
+    record.timeline << inferredEntry(since,
+                                     Message::tr("The logs do not show whether these guests stayed "
+                                                 "reachable until their node stopped: %1",
+                                                 {guestTitles(record, guests)}));
+}
+
 class NodeIncident
 {
 public:
@@ -212,6 +230,7 @@ IncidentRecord nodeIncidentOf(const Separation &separation, const QList<LoggedOu
     const NodeIncident incident(separation, context);
     incident.classify(record, quorumServerLosses);
     record.timeline = incident.timeline(record.outages);
+    noteUnknownReachability(record);
     if (context.nodesTogether)
         endAtLastEntry(record, context);
     return record;

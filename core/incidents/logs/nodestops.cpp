@@ -15,6 +15,7 @@ namespace
 constexpr auto resetAfterExpiry = 10s;
 constexpr auto resetAfterQuorumLoss = 55s;
 constexpr auto afterPowerOff = 3s; // a fence agent's default power_wait, and two IPMI requests
+constexpr auto notableCutOff = 30s; // a shorter one is within the error of an inferred time
 
 bool provesPowerOff(const LogEvent &event, const NodeName &node)
 {
@@ -81,6 +82,18 @@ QDateTime timeOfReset(const Separation &separation, const NodeName &node, const 
     }
     return std::min(proof.at, reset);
 }
+
+// No line shows whether the node had lost only the cluster's links, or its users too.
+bool mayHaveBeenCutOff(const Separation &separation, const NodeName &node,
+                       const LogContext &context)
+{
+    if (node == separation.node && separation.kind == SeparationKind::Unresponsive)
+        return true;
+    // Without the peer's log, a lost peer and a lost network look the same.
+    const bool lostUnreadPeer = separation.kind == SeparationKind::Silent && node != separation.node
+        && !context.wasRead(separation.node);
+    return lostUnreadPeer || separation.kind == SeparationKind::Partition;
+}
 } // namespace
 
 bool isNodeRestart(const LogEvent &event)
@@ -108,7 +121,11 @@ QList<NodeStop> nodeStopsIn(const Separation &separation, const LogContext &cont
             if (!provesPowerOff(event, node) || isKnown)
                 continue;
             down << node;
-            stops << NodeStop{node, timeOfReset(separation, node, event, context)};
+            NodeStop stop{node, timeOfReset(separation, node, event, context)};
+            if (stop.at - separation.from >= notableCutOff
+                && mayHaveBeenCutOff(separation, node, context))
+                stop.cutOffAt = separation.from;
+            stops << stop;
         }
         if (isNodeRestart(event))
             down.remove(event.machine);

@@ -3,8 +3,13 @@
 #include "core/incidents/logs/normalizedlog.h"
 
 #include "core/incidents/logs/nodestops.h"
+#include "core/incidents/logs/shutdowns.h"
 #include "core/parse/logrules.h"
 #include "core/parse/statedfaults.h"
+
+#include <QHash>
+
+#include <algorithm>
 
 namespace Core
 {
@@ -17,6 +22,7 @@ constexpr auto corosyncUnloadsWithin = 30s;
 constexpr auto loggedWithVoteLoss = 2s;
 constexpr auto fenceHandlerTakes = 60s;
 constexpr auto loggerStopsLastWithin = 5min;
+constexpr auto secondReportWithin = 60s;
 
 // A log may use the short or the fully qualified name.
 NodeName machineCalledInLog(const NodeName &logged, const QList<NodeName> &machines)
@@ -26,6 +32,39 @@ NodeName machineCalledInLog(const NodeName &logged, const QList<NodeName> &machi
             return machines.contains(logged) ? logged : machine;
     }
     return {};
+}
+
+bool isFenceResultReportedTwice(const LogEvent &result, const LogEvents &events)
+{
+    const LogEvents around
+        = eventsBetween(events, result.at - secondReportWithin, result.at + secondReportWithin);
+    return std::ranges::any_of(around, [&result](const LogEvent &other) {
+        const bool isResult = other.kind == LogEventKind::Fenced
+            || other.kind == LogEventKind::FenceFailed
+            || other.kind == LogEventKind::FenceConfirmed;
+        return other.kind == LogEventKind::OwnFenceReported
+            || (isResult && other.node == result.node && !isFencerResult(other));
+    });
+}
+
+// Several programs report one failure or fence. The lesser report counts only if it is the only
+// one.
+void dropSecondReports(LogEvents &events)
+{
+    QHash<QString, QDateTime> firstFailures;
+    for (const LogEvent &event : std::as_const(events)) {
+        if (isFailedOperation(event) && !firstFailures.contains(event.subject))
+            firstFailures.insert(event.subject, event.at);
+    }
+    LogEvents kept;
+    for (const LogEvent &event : std::as_const(events)) {
+        const QDateTime failed = firstFailures.value(event.subject);
+        const bool isReminder = failed.isValid() && failed <= event.at + secondReportWithin
+            && statesFault(event, FaultEffect::Reminder);
+        if (!isReminder && !(isFencerResult(event) && isFenceResultReportedTwice(event, events)))
+            kept << event;
+    }
+    events = kept;
 }
 
 // Pacemaker also logs fence devices and other resources, of which only the failures and the
@@ -241,6 +280,7 @@ void describeQdeviceVotes(LogEvents &events)
 void normalizeLog(LogEvents &events, const LogContext &context)
 {
     std::ranges::stable_sort(events, std::less(), &LogEvent::at);
+    dropSecondReports(events);
     dropOtherResources(events, context);
     dropThirdDrbdPeers(events, context);
     resolveNames(events, context);

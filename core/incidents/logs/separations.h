@@ -22,6 +22,7 @@ struct NodeStop {
     NodeName node;
     QDateTime at;
     bool certain = true; // false: possibly only the cluster service restarted
+    QDateTime cutOffAt = {}; // it ran on without its peer from then; invalid: it did not
 };
 
 // A period in which the two nodes were not one cluster. Everything that follows from its cause

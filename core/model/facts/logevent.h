@@ -46,6 +46,7 @@ enum class LogEventKind : quint8 {
     WatchdogFenced, // the peer's watchdog must have reset it by now
 
     GuestStranded, // it was on the lost peer
+    GuestStartRequested, // it had been stopped on request
     GuestStarting, // the HA manager found it stopped
     GuestStarted,
     GuestStartFailed,
