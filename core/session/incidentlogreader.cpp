@@ -33,7 +33,8 @@ constexpr auto logReadAfterConnecting = 500ms;
 constexpr auto logReadAfterIncident = 10s; // the cluster's reaction is logged by then
 constexpr auto logReadOverlap = 5min;
 constexpr auto logsSettleWithin = 150s;
-constexpr int logReadRetries = 3;
+constexpr int quickLogRetries = 3;
+constexpr std::chrono::milliseconds slowLogRetryAfter = 15min;
 
 // IPMI 2.0, section 31.10
 constexpr quint8 ipmiStorageFunction = 0x0a;
@@ -45,7 +46,10 @@ Expected<ClusterLog> logInOutput(const Expected<CommandOutput> &output, const No
     if (!output)
         return tl::unexpected(output.error());
     if (output->exitCode != 0)
-        return failure(ErrorKind::CommandFailed, {}, QString::fromUtf8(redactor(output->err)));
+        return failure(
+            ErrorKind::CommandFailed,
+            Message::tr("the log query ended with status %1", {qint64(output->exitCode)}),
+            QString::fromUtf8(redactor(output->err)));
     Expected<ClusterLog> log = parseClusterLog(output->out, node, times);
     if (log) {
         for (LogEvent &event : log->events) {
@@ -58,8 +62,10 @@ Expected<ClusterLog> logInOutput(const Expected<CommandOutput> &output, const No
 
 Error unreadLog(const NodeName &node, const Error &why)
 {
-    return {why.kind, Message::tr("Cannot read the logs of %1", {node.text()}),
-            why.detail.isEmpty() ? logText(why.what) : why.detail};
+    return {why.kind,
+            Message::tr("Cannot read the logs of %1, so incidents may be missing: %2",
+                        {node.text(), MessageList{why.what}}),
+            why.detail};
 }
 } // namespace
 
@@ -177,6 +183,7 @@ void IncidentLogReader::keep(const NodeName &node, const ClusterLog &log, const 
     }
     events.remove(0, std::max<qsizetype>(events.size() - mostLogEvents, 0));
     known.log.clockAhead = log.clockAhead;
+    known.log.sentReplicas = log.sentReplicas;
     known.readAt = readAt;
 }
 
@@ -186,6 +193,8 @@ void IncidentLogReader::reconstruct(void (IncidentLogReader::*then)(const QList<
     QList<LogEvents> sources;
     for (const auto &[node, known] : m_nodes.asKeyValueRange()) {
         context.clocksAhead.insert(node, known.log.clockAhead);
+        if (!m_problems.contains(node))
+            context.sentReplicas.insert(node, known.log.sentReplicas);
         sources << known.log.events;
     }
     for (const NodeEvents &known : std::as_const(m_bmcs))
@@ -289,8 +298,16 @@ void IncidentLogReader::finish(const QList<IncidentRecord> &records)
     const bool mayBeTransient = std::ranges::any_of(
         m_connected, [this](const NodeName &node) { return m_problems.contains(node); });
     m_failedReads = mayBeTransient ? m_failedReads + 1 : 0;
-    if (mayBeTransient && m_failedReads <= logReadRetries)
+    if (mayBeTransient && m_failedReads <= quickLogRetries)
         readAfter(m_failedReads * logReadAfterIncident);
+    else if (mayBeTransient)
+        readAfter(slowLogRetryAfter);
+    for (const auto &[node, problem] : m_problems.asKeyValueRange()) {
+        if (m_failedReads == quickLogRetries + 1 && m_connected.contains(node)) {
+            qCWarning(lcStore).noquote() << logText(problem.what);
+            emit keepsFailing(problem);
+        }
+    }
     // Some endings show only as the absence of further lines.
     const auto isUnsettled = [now = m_parts.clock.now()](const IncidentRecord &record) {
         return !record.until.isValid() && now - lastActivityOf(record) < logsSettleWithin;

@@ -52,6 +52,8 @@ public:
 signals:
     // The incidents are in the store. `problems`: the nodes whose logs could not be read.
     void finished(const QList<Core::Error> &problems);
+    // A reachable node could not be read several times in a row. The retries continue, slowly.
+    void keepsFailing(const Core::Error &error);
 
 private:
     struct NodeEvents {

@@ -325,6 +325,7 @@ IncidentLogReader &Session::logReader()
             .cluster = m_profile.name,
             .settled = [this] { return settled(); },
             .redactor = [this] { return Redactor(secretsIn(m_conf.texts())); }});
+        connect(m_logReader.get(), &IncidentLogReader::keepsFailing, this, &Session::historyFailed);
     }
     return *m_logReader;
 }

@@ -6,27 +6,58 @@
 #include "core/ctl/console.h"
 #include "core/ctl/inputfile.h"
 #include "core/ctl/onecluster.h"
+#include "core/model/facts/freshfacts.h"
 #include "core/session/watcherlink.h"
 
 #include <QEventLoop>
 #include <QFileInfo>
+#include <QTimer>
+
+#include <algorithm>
 
 namespace Ctl
 {
 using namespace Core;
+
+namespace
+{
+constexpr int logReadAttempts = 4;
+constexpr std::chrono::seconds logReadPause{5};
+
+// An overloaded node is silent at times. A node that is down is not waited for.
+bool mayBeReadSoon(const QList<Error> &unreadLogs, const ClusterSnapshot &snapshot)
+{
+    const auto isTransient = [](const Error &error) {
+        return error.kind == ErrorKind::Unreachable || error.kind == ErrorKind::Timeout;
+    };
+    const auto isLoggedIn = [&snapshot](const NodeName &node) {
+        const ContactState state = machineOf(snapshot, node).contact.state;
+        return state == ContactState::Connected || state == ContactState::Silent;
+    };
+    return std::ranges::any_of(unreadLogs, isTransient)
+        && std::ranges::all_of(nodesOf(snapshot), isLoggedIn);
+}
+} // namespace
 
 int readIncidentsFromCluster(const ClusterProfile &profile)
 {
     OneCluster cluster(profile);
     cluster.session().keepIncidents();
     QEventLoop loop;
-    const auto finish = [&loop](const QList<Error> &unreadLogs) {
+    QTimer retry;
+    retry.setSingleShot(true);
+    int attempts = 0;
+    const auto finish = [&](const QList<Error> &unreadLogs) {
+        if (++attempts < logReadAttempts
+            && mayBeReadSoon(unreadLogs, *cluster.session().store().current()))
+            return retry.start(logReadPause);
         for (const Error &error : unreadLogs)
             complain(error.what);
         loop.quit();
     };
-    QObject::connect(&cluster, &OneCluster::ready, &loop,
-                     [&cluster, finish] { cluster.session().readLogs(finish); });
+    const auto readLogs = [&cluster, finish] { cluster.session().readLogs(finish); };
+    QObject::connect(&cluster, &OneCluster::ready, &loop, readLogs);
+    QObject::connect(&retry, &QTimer::timeout, &loop, readLogs);
     loop.exec();
     if (std::ranges::any_of(cluster.session().store().current()->machines, answers))
         return Done;
