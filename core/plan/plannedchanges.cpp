@@ -58,7 +58,8 @@ Message restartText(const NodeName &to, const MessageList &names,
     if (!outage)
         return text;
     return Message::tr("%1 (down for about %2 to %3)",
-                       {MessageList{text}, outage->least, outage->most});
+                       {MessageList{text}, MessageList{lowerBoundText(*outage)},
+                        MessageList{upperBoundText(*outage)}});
 }
 
 Message changeText(const GuestChange &change, const MessageList &names,

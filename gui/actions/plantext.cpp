@@ -61,7 +61,8 @@ QString restartText(const Core::NodeName &to, const std::optional<Core::TimeRang
     if (!outage)
         return restart;
     return Text::tr("%1 in %2 to %3")
-        .arg(restart, Core::durationText(outage->least), Core::durationText(outage->most));
+        .arg(restart, Core::rendered(Core::lowerBoundText(*outage)),
+             Core::rendered(Core::upperBoundText(*outage)));
 }
 
 ImpactRow guestRow(const QString &name, const Core::GuestChange &change,

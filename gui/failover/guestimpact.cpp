@@ -184,8 +184,8 @@ QString impactText(GuestImpact impact, const std::optional<Core::TimeRange> &out
 
 QString rangeText(const Core::TimeRange &range)
 {
-    const auto least = std::chrono::round<std::chrono::seconds>(range.least).count();
-    const auto most = std::chrono::round<std::chrono::seconds>(range.most).count();
+    const auto least = std::chrono::floor<std::chrono::seconds>(range.least).count();
+    const auto most = std::chrono::ceil<std::chrono::seconds>(range.most).count();
     return least == most ? ImpactText::tr("%1 s").arg(most)
                          : ImpactText::tr("%1–%2 s").arg(least).arg(most);
 }

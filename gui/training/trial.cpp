@@ -58,8 +58,8 @@ QString predictionWords(const Core::DrillGuest &guest)
     case Fate::Restarts:
     case Fate::RestartsOnOldData:
         return guest.expected ? Trial::tr("Predicted: down for %1 to %2")
-                                    .arg(Core::durationText(guest.expected->least),
-                                         Core::durationText(guest.expected->most))
+                                    .arg(Core::rendered(Core::lowerBoundText(*guest.expected)),
+                                         Core::rendered(Core::upperBoundText(*guest.expected)))
                               : Trial::tr("Predicted: restarts");
     case Fate::Unprotected:
         return Trial::tr("Predicted: down until its node rejoins");

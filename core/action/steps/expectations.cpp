@@ -8,15 +8,8 @@
 
 namespace Core
 {
-using namespace std::chrono_literals;
-
 namespace
 {
-std::chrono::milliseconds inTens(std::chrono::milliseconds time)
-{
-    return (time + 5s) / 10s * 10s;
-}
-
 void recordChange(ActionPlan &plan, const QList<GuestView> &guests, GuestChange change)
 {
     for (const GuestView &guest : guests) {
@@ -78,11 +71,9 @@ void expectSideEffects(ActionPlan &plan, const NodeName &survivor, const Cluster
 
 void expectOutage(ActionPlan &plan, const TimeRange &outage)
 {
-    const TimeRange rounded{inTens(outage.least), inTens(outage.most)};
-    plan.changes.outage = rounded;
+    plan.changes.outage = outage;
     note(plan, "outage",
-         Message::tr("Estimated outage of each HA guest: %1 to %2", {rounded.least, rounded.most}),
-         "rule 10");
+         Message::tr("Estimated outage of each HA guest: %1 to %2", boundTexts(outage)), "rule 10");
 }
 
 void expectFailoverOutage(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot)

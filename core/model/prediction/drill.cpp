@@ -61,9 +61,7 @@ Message observedOutageText(const DrillGuest &guest, const QDateTime &seen)
 Message expectedOutageText(const DrillGuest &guest)
 {
     if (guest.expected)
-        return Message::tr(
-            "%1 to %2",
-            {preciseDuration(guest.expected->least), preciseDuration(guest.expected->most)});
+        return Message::tr("%1 to %2", boundTexts(*guest.expected));
     return guest.prediction.why.isEmpty() ? Message::tr("no outage") : guest.prediction.why;
 }
 } // namespace

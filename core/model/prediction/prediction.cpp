@@ -12,6 +12,7 @@ namespace Core
 namespace
 {
 constexpr int namedAtMost = 4;
+constexpr std::chrono::minutes longestInSeconds{10};
 
 struct FailureWords {
     const char *script;
@@ -123,9 +124,31 @@ Message orderOf(const QList<Failure> &failures)
     return all;
 }
 
+Message lowerBoundText(const TimeRange &range)
+{
+    return range.least < longestInSeconds
+        ? Message::tr("%1 s",
+                      {qint64(std::chrono::floor<std::chrono::seconds>(range.least).count())})
+        : Message::tr("%1 min",
+                      {qint64(std::chrono::floor<std::chrono::minutes>(range.least).count())});
+}
+
+Message upperBoundText(const TimeRange &range)
+{
+    return range.most < longestInSeconds
+        ? Message::tr("%1 s", {qint64(std::chrono::ceil<std::chrono::seconds>(range.most).count())})
+        : Message::tr("%1 min",
+                      {qint64(std::chrono::ceil<std::chrono::minutes>(range.most).count())});
+}
+
+QList<Argument> boundTexts(const TimeRange &range)
+{
+    return {MessageList{lowerBoundText(range)}, MessageList{upperBoundText(range)}};
+}
+
 Message timeOf(const Consequence &line)
 {
-    return line.after ? Message::tr("%1 to %2", {line.after->least, line.after->most}) : Message();
+    return line.after ? Message::tr("%1 to %2", boundTexts(*line.after)) : Message();
 }
 
 Message sentenceOf(const Consequence &line)

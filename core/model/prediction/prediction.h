@@ -40,6 +40,11 @@ constexpr TimeRange operator+(const TimeRange &a, const TimeRange &b)
     return {a.least + b.least, a.most + b.most};
 }
 
+// The ends of a range as text. They are rounded outwards, so that they contain the range.
+Message lowerBoundText(const TimeRange &range);
+Message upperBoundText(const TimeRange &range);
+QList<Argument> boundTexts(const TimeRange &range); // both, as %1 and %2
+
 // What a timeline entry changes in the topology view: a node's state, or its guests.
 enum class Turn : quint8 { None, LosesQuorum, Fenced, NotFenced, Guests };
 

@@ -55,7 +55,7 @@ QList<Message> outageRow(const UpdateStack &stack, const QStringList &names, int
     const TimeRange outage = outageOfRestarts(stack, restarts);
     return {message("%1", {names.join(QStringLiteral(", "))}), message("%1", {qint64(moves)}),
             restarts == 0 ? Message::tr("none (live migration)")
-                          : Message::tr("%1 to %2", {outage.least, outage.most})};
+                          : Message::tr("%1 to %2", boundTexts(outage))};
 }
 } // namespace
 

@@ -312,7 +312,7 @@ void TstStaleStart::theOutageIsEstimated()
     s.configuration->totemToken = 54s;
     Verb verb;
     verb.node = node(1);
-    QVERIFY2(words(planFence(verb, s)).contains("60 s to 2 min"),
+    QVERIFY2(words(planFence(verb, s)).contains("61 s to 120 s"),
              words(planFence(verb, s)).constData());
     QVERIFY(has(planService(of(VerbKind::Relocate, 100), s), Severity::Note, "outage"));
     QVERIFY(has(planService(of(VerbKind::RestartService, 100), s), Severity::Note, "outage"));

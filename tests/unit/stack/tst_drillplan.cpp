@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/node/lastdrill.h"
+#include "core/action/steps/expectations.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/stack/pve3/pve3drill.h"
@@ -122,6 +123,19 @@ private slots:
         s.configuration = config;
         QCOMPARE(outage(1), (plain + TimeRange{140s, 140s}));
         QCOMPARE(outage(2), (plain + TimeRange{120s, 120s}));
+    }
+
+    void theDisplayedOutageContainsThePredictedOne()
+    {
+        using namespace std::chrono_literals;
+        const auto shown = [](const TimeRange &predicted) {
+            ActionPlan plan;
+            expectOutage(plan, predicted);
+            return logText(plan.findings.first().text).section(u": "_s, 1);
+        };
+        QCOMPARE(shown({8s, 25s}), u"8 s to 25 s"_s);
+        QCOMPARE(shown({8900ms, 140100ms}), u"8 s to 141 s"_s);
+        QCOMPARE(shown({659s, 661s}), u"10 min to 12 min"_s);
     }
 
     void onlyAHealthyClusterIsTested_data()

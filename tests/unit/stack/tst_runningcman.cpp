@@ -79,11 +79,11 @@ private slots:
         cman.runs("24000", "0");
         cman.has(longToken);
         QCOMPARE(cman.pending(), u"<totem>: token changed from 24000 to 54000"_s);
-        QCOMPARE(cman.outage(), (TimeRange{40s, 90s}));
+        QCOMPARE(cman.outage(), (TimeRange{37200ms, 90s}));
         cman.runs("54000", "0");
         cman.has(longToken);
         QCOMPARE(cman.pending(), QString());
-        QCOMPARE(cman.outage(), (TimeRange{60s, 120s}));
+        QCOMPARE(cman.outage(), (TimeRange{61200ms, 120s}));
     }
 
     void theDefaultsNeedNoRestart()
@@ -100,7 +100,7 @@ private slots:
         cman.startedWith("<totem token=\"10000\"/>");
         cman.runs("54000", "0");
         cman.has(longToken);
-        QCOMPARE(cman.outage(), (TimeRange{60s, 120s}));
+        QCOMPARE(cman.outage(), (TimeRange{61200ms, 120s}));
     }
 
     void aRemovedFenceDelayStillCounts()
@@ -109,7 +109,7 @@ private slots:
         cman.runs("54000", "120");
         cman.has(longToken);
         QCOMPARE(cman.pending(), u"<fence_daemon>: post_fail_delay removed (was 120)"_s);
-        QCOMPARE(cman.outage(), (TimeRange{180s, 240s}));
+        QCOMPARE(cman.outage(), (TimeRange{181200ms, 240s}));
     }
 
     void aRemovedFenceDelayIsAlsoReadFromTheSavedCopy()
@@ -118,7 +118,7 @@ private slots:
         cman.box.command(u"corosync-objctl"_s, "exit 1");
         cman.startedWith(longToken + "<fence_daemon post_fail_delay=\"120\"/>");
         cman.has(longToken);
-        QCOMPARE(cman.outage(), (TimeRange{180s, 240s}));
+        QCOMPARE(cman.outage(), (TimeRange{181200ms, 240s}));
     }
 
     void aChangedFenceDelayAppliesAtOnce()
@@ -128,7 +128,7 @@ private slots:
         cman.runs("54000", "120"); // fenced is about to reload the file
         cman.has(longToken + "<fence_daemon post_fail_delay=\"0\"/>");
         QCOMPARE(cman.pending(), QString());
-        QCOMPARE(cman.outage(), (TimeRange{60s, 120s}));
+        QCOMPARE(cman.outage(), (TimeRange{61200ms, 120s}));
     }
 };
 
