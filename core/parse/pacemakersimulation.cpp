@@ -151,6 +151,8 @@ private:
             m_leavesNodeOff = value != u"reboot";
         else if (name == u"priority-fencing-delay")
             m_fencer.priorityDelay = nonZero ? value : QString();
+        else if (name == u"transition-delay")
+            m_fencer.transitionDelay = nonZero ? value : QString();
     }
 
     PacemakerFencer m_fencer;

@@ -34,8 +34,9 @@ struct PacemakerFencer {
     // By target: the devices that this node can use. No entry if the fencer did not answer.
     QMap<NodeName, QStringList> eligible;
     bool watchdogFencing = false; // SBD resets a lost node within a known time
-    QString watchdogTimeout; // this and the next: a duration as the CIB has it; empty: zero
+    QString watchdogTimeout; // this and the next two: as the CIB has it; empty: zero
     QString priorityDelay;
+    QString transitionDelay;
     QString ownBmcAddress; // read inside the node; empty: unavailable
     friend bool operator==(const PacemakerFencer &, const PacemakerFencer &) = default;
 };

@@ -342,6 +342,13 @@ std::optional<TimeRange> waitBeforeFenced(const NodeName &victim, const ClusterS
                      std::chrono::milliseconds(qRound64(wait.most * 1000))};
 }
 
+std::chrono::milliseconds transitionDelayOn(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PacemakerFencer *fencer = freshFact(snapshot, node, &Machine::pacemakerFencer);
+    return std::chrono::milliseconds(
+        fencer ? qRound64(secondsOf(fencer->transitionDelay, node) * 1000) : 0);
+}
+
 bool isBroken(const PacemakerResource &device, const PacemakerStatus &status)
 {
     return device.failed

@@ -13,6 +13,8 @@ Consequence pacemakerFencing(const NodeName &victim, bool bmcDied, const NodeNam
 NodeName delayedNode(const ClusterSnapshot &snapshot);
 // The configured delays and SBD's timeout. None: SBD chooses its timeout itself.
 std::optional<TimeRange> waitBeforeFenced(const NodeName &victim, const ClusterSnapshot &snapshot);
+// How long the controller waits before it runs the scheduler again (transition-delay).
+std::chrono::milliseconds transitionDelayOn(const NodeName &node, const ClusterSnapshot &snapshot);
 // The device has failed and has not started again since.
 bool isBroken(const PacemakerResource &device, const PacemakerStatus &status);
 // The newest completed attempt to fence the node, if it failed.

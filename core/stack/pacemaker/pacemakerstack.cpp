@@ -199,8 +199,12 @@ std::optional<FailoverTimes> PacemakerStack::times(const NodeName &lost,
     const std::optional<QuorumServer> &server = config->quorumServer;
     const TimeRange vote{0s,
                          server ? std::max(server->timeout * 12 / 10 - noticed.most, 0ms) : 0ms};
-    return FailoverTimes{noticed, vote + *delay + agentCuts,
-                         timeToStartResourcesOf(lost, snapshot)};
+    // The controller waits after every event that aborts a transition (abort_transition_graph).
+    // The loss is one. A new DC or a quorum change can add another before the fencing, and so can
+    // the fencing itself or a new promotion score before the resources start.
+    const std::chrono::milliseconds pause = transitionDelayOn(peerOf(snapshot, lost), snapshot);
+    return FailoverTimes{noticed, vote + TimeRange{pause, 2 * pause} + *delay + agentCuts,
+                         TimeRange{0s, pause} + timeToStartResourcesOf(lost, snapshot)};
 }
 
 bool PacemakerStack::stopsWithoutQuorum(const GuestView &guest,

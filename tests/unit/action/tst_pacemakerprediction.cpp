@@ -277,6 +277,19 @@ private slots:
         QVERIFY(predicted(with(wait), {{FailureKind::Network, n2}}).designRisk);
     }
 
+    void transitionDelayLengthensTheOutage()
+    {
+        using namespace std::chrono_literals;
+        const QByteArray option = "name=\"have-watchdog\" value=\"false\"/>\n";
+        const auto outage = [&option](const QByteArray &more) {
+            const ClusterSnapshot snapshot = Outputs().replace(option, option + more).snapshot();
+            const FailoverTimes times = kindOf(snapshot).times(n1, snapshot).value();
+            return times.noticed + times.fenced + times.booted;
+        };
+        QVERIFY(outage("<nvpair name=\"transition-delay\" value=\"20s\"/>\n")
+                == (outage({}) + TimeRange{20s, 60s}));
+    }
+
     void aNodeThatWaitsForAllTakesNothingOver()
     {
         Outputs outputs = withTwoNodeQuorum(Outputs());
