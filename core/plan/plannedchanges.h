@@ -41,6 +41,7 @@ struct PlannedChanges {
     bool recovers = false; // HA resumes its work and starts stopped guests
     bool failoverUnpredicted = false;
     std::optional<ClusterConfig> configuration = {}; // that the plan activates
+    std::optional<Verdict> failover = {}; // afterwards; for a plan without a verb
     friend bool operator==(const PlannedChanges &, const PlannedChanges &) = default;
 };
 

@@ -4,6 +4,7 @@
 
 #include "core/action/steps/steps.h"
 #include "core/model/facts/firstof.h"
+#include "core/setup/stagefailover.h"
 
 #include <algorithm>
 
@@ -64,6 +65,8 @@ ActionPlan withAnnouncements(ActionPlan plan, const QList<JobPart> &parts)
             break;
         plan.tables << announcementOf(*part.stage, part.plan);
         addFindingsOnce(plan, findingsAboveNotes(part.plan));
+        if (!plan.verb && addsHaGuest(*part.stage))
+            plan.changes.failover = failoverWithNewGuest();
     }
     return plan;
 }

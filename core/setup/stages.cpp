@@ -6,6 +6,7 @@
 #include "core/setup/hoststeps.h"
 #include "core/setup/reboot.h"
 #include "core/setup/repair/volumesurvey.h"
+#include "core/setup/stagefailover.h"
 #include "core/setup/surveyscript.h"
 #include "core/setup/trainingroot.h"
 
@@ -160,6 +161,9 @@ ActionPlan planStage(const Stage &stage, StageDirection direction, const StageRe
         block(plan, "setup.nothing", Message::tr("There is nothing to undo."));
     if (!plan.steps.empty())
         completeSteps(stage, direction, request.state, plan);
+    if (!plan.verb && !plan.blocked())
+        plan.changes.failover
+            = failoverAfterStage(stage, direction, plan.changes, request.snapshot);
     return plan;
 }
 

@@ -63,11 +63,12 @@ void PlanView::show(const Core::ActionPlan &plan, const std::optional<Core::Acti
     column->removeWidget(m_tables);
     column->insertWidget(column->indexOf(m_problems) + (m_listsSteps ? 2 : 1), m_tables);
     m_hasEndState = facts && plan.verb && !plan.blocked();
+    m_hasFailover = m_hasEndState || (facts && plan.changes.failover && !plan.blocked());
     m_hasImpact = false;
-    if (m_hasEndState) {
+    if (m_hasFailover) {
         const Core::EndState end = Core::predictEndState(plan, *facts->snapshot());
         const QList<PlanText::ImpactRow> rows = PlanText::impactRows(plan, end);
-        m_hasImpact = !rows.isEmpty();
+        m_hasImpact = m_hasEndState && !rows.isEmpty();
         m_impact->show(rows, end.resources);
         m_failover->show(end.failover);
         m_endState->show(end);
@@ -103,7 +104,7 @@ void PlanView::updateParts()
     const bool hasDetails = m_asking && !m_details->isEmpty();
     const bool hasEndState = m_asking && m_hasEndState;
     m_impact->setVisible(m_asking && m_hasImpact);
-    m_failover->setVisible(hasEndState);
+    m_failover->setVisible(m_asking && m_hasFailover);
     m_problems->setVisible(m_asking);
     m_tables->setVisible(m_asking && !m_tables->isEmpty());
     m_detailsFold->setVisible(hasDetails);

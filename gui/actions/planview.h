@@ -52,6 +52,7 @@ private:
     ActionSteps *m_steps;
     bool m_asking = true;
     bool m_hasEndState = false;
+    bool m_hasFailover = false;
     bool m_hasImpact = false;
     bool m_listsSteps = false; // before the confirmation, even with their commands folded
     int m_stepSeen = -1; // the last step that was scrolled into view

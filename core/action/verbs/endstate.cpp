@@ -36,6 +36,14 @@ bool hasUnpredictedGuest(const EndState &end)
     return firstWith(end.guests, &GuestEndState::runs, Presence::Unpredicted) != nullptr;
 }
 
+// A fault that the failure model does not cover, such as a cluster link that is down.
+bool hasFailoverFault(const Health &health)
+{
+    return std::ranges::any_of(health.problems, [](const Problem &problem) {
+        return problem.kind == ProblemKind::Check && problem.verdict == VerdictKind::Failover;
+    });
+}
+
 class EndStatePredictor
 {
 public:
@@ -63,6 +71,9 @@ public:
                 {m_verb, m_changes, withMemoryMoved(end), guestsAfter(end), now.nextFailure});
             end.failover.isEventual = true;
         }
+        if (end.failover.after->state == VerdictState::Ok && hasFailoverFault(now)
+            && !m_changes.configuration)
+            end.failover.after = now.nextFailure;
         return end;
     }
 
@@ -269,13 +280,15 @@ ClusterSnapshot EndStatePredictor::withMemoryMoved(const EndState &end) const
         if (machine != snapshot.machines.end() && machine->capacity.value)
             machine->capacity.value->freeMemory.value += bytes;
     };
-    for (const GuestEndState &guest : end.guests) {
+    const QList<GuestView> placed = guestsAfter(end);
+    for (qsizetype i = 0; i < placed.size(); ++i) {
+        const GuestEndState &guest = end.guests[i];
         if (!guest.change || files.empty())
             continue;
         const qint64 memory
             = files.front().readout.settings.value(guest.id).memory.value_or(Bytes()).value;
         add(guest.before.value(0), memory);
-        add(guest.on, -memory);
+        add(placed[i].hosts.value(0), -memory);
     }
     return snapshot;
 }
@@ -285,6 +298,8 @@ std::optional<Verdict> EndStatePredictor::failover(const EndState &end, const Ve
     const auto warning = [](Message headline) {
         return Verdict{VerdictState::Warning, std::move(headline)};
     };
+    if (m_changes.failover)
+        return m_changes.failover;
     if (const NodeName node = nodeThat(NodeChange::Leaves); !node.isEmpty())
         return warning(Message::tr("%1 is not in the cluster", {node.text()}));
     if (const NodeName node = nodeThat(NodeChange::StopsServing); !node.isEmpty())
@@ -294,8 +309,8 @@ std::optional<Verdict> EndStatePredictor::failover(const EndState &end, const Ve
     if (nodeMayReturn() || changesReplication() || changesHaRules() || m_changes.recovers
         || m_changes.othersUnpredicted || m_changes.failoverUnpredicted)
         return std::nullopt;
-    if (m_changes.guests.isEmpty())
-        return now;
+    if (m_changes.guests.isEmpty()) // a fence device is not listed when it starts
+        return m_verb.kind == VerbKind::EnableService ? std::nullopt : std::optional(now);
     // A move reverses the direction of a replication job, and HA may choose the node of a start.
     const bool isOpen = std::ranges::any_of(end.guests, [this](const GuestEndState &guest) {
         return guest.change && guest.runs == Presence::Present

@@ -3,6 +3,7 @@
 #include "core/action/verbs/eventualfailover.h"
 
 #include "core/action/steps/guestplan.h"
+#include "core/action/verbs/plannedfacts.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/membership.h"
@@ -18,7 +19,7 @@ namespace
 {
 Verdict withCondition(Verdict verdict, const Message &condition)
 {
-    if (verdict.state == VerdictState::Ok)
+    if (verdict.state == VerdictState::Ok && !condition.isEmpty())
         verdict.headline
             = message("%1, %2", {MessageList{verdict.headline}, MessageList{condition}});
     return verdict;
@@ -35,7 +36,8 @@ std::optional<Verdict> failoverWithAbsentNode(const PlannedCluster &cluster)
             = isPlanned && cluster.changes.nodes.value(node) != NodeChange::Unpredicted;
         const Machine &machine = machineOf(snapshot, node);
         const bool isAway = isLost(machine, snapshot) || isWithoutHaManager(machine, snapshot)
-            || kindOf(snapshot).isInMaintenance(node, snapshot);
+            || kindOf(snapshot).isInMaintenance(node, snapshot)
+            || (cluster.changes.recovers && !answers(machine));
         if ((isPlanned || isAway) && !returns)
             return Verdict{VerdictState::Warning,
                            Message::tr("No failover until %1 is back", {node.text()})};
@@ -90,55 +92,68 @@ Verdict failoverAfterDrbdVerb(PlannedCluster &cluster)
                          Message::tr("once %1 is in sync", resource));
 }
 
-// A guest that starts where it is configured keeps the direction of its replication. Pacemaker's
-// simulations of a node loss do not include a resource that is stopped now.
-bool onlyStartsInPlace(const PlannedCluster &cluster)
+// A node that rejoins has read the configuration again.
+void dropLoadedSettings(PlannedCluster &cluster)
 {
-    const PlannedChanges &changes = cluster.changes;
-    if (usesResourceTerms(cluster.snapshot) || changes.guests.size() != 1
-        || changes != PlannedChanges{.guests = changes.guests, .outage = changes.outage})
-        return false;
-    const GuestChange &change = changes.guests.first();
-    const GuestView *guest = firstWith(cluster.guests, &GuestView::id, changes.guests.firstKey());
-    const bool starts
-        = change.kind == GuestChangeKind::Starts || change.kind == GuestChangeKind::Restarts;
-    return starts && !change.uncertain && guest && guest->hosts == QList<NodeName>{guest->home};
+    for (Machine &machine : cluster.snapshot.machines) {
+        if (cluster.changes.nodes.value(machine.name) != NodeChange::Joins)
+            continue;
+        machine.startupSettings.value.reset();
+        if (machine.corosyncVersions.value)
+            machine.corosyncVersions.value->token.reset();
+    }
 }
 
-// The planned cluster does not count the memory of a guest whose node the HA manager chooses.
-void reserveMemoryAtHome(const GuestView &guest, ClusterSnapshot &snapshot)
+Message onceSettled()
 {
-    const GuestStorage *files = freshFact(snapshot, guest.home, &Machine::guestStorage);
-    if (!files)
-        return;
-    const Bytes memory = files->settings.value(guest.id).memory.value_or(Bytes());
-    if (std::optional<Capacity> &capacity = snapshot.machines[guest.home].capacity.value)
-        capacity->freeMemory.value -= memory.value;
+    return Message::tr("once the cluster has settled");
 }
 
-std::optional<Verdict> failoverAfterGuestVerb(PlannedCluster &cluster)
+// The simulations of a node loss include neither a stopped resource nor a changed rule. Without
+// them, everything but the placement can still be checked.
+Verdict failoverOnPacemaker(PlannedCluster &cluster)
 {
     using enum VerbKind;
+    const PlannedChanges &changes = cluster.changes;
     const VerbKind kind = cluster.verb.kind;
-    GuestView *guest = firstWith(cluster.guests, &GuestView::id, cluster.verb.vmid);
-    if (!guest)
-        return std::nullopt;
-    if (QList{FreezeService, ReleaseGuest, UnprotectGuest}.contains(kind))
-        return Verdict{VerdictState::Warning,
-                       Message::tr("%1 cannot fail over", {guestName(*guest)})};
-    if (kind == ThawService && guest->service && kindOf(cluster.snapshot).hasFenceDomain()
-        && !guest->hosts.isEmpty()) {
-        guest->service->frozen = false;
-        return failoverVerdictOf(cluster.snapshot, cluster.guests);
+    // A resource that moves can fail over to the node on which it runs now.
+    if ((kind == UpdateNodes || !changes.nodes.isEmpty())
+        && cluster.failoverNow.state == VerdictState::Ok)
+        return withCondition(cluster.failoverNow, onceSettled());
+    if (!QList{FreezeService, ThawService, RecoverService, ClearBans, ArmHa}.contains(kind)) {
+        QList<GuestView> simulated = cluster.guests;
+        const qsizetype starting = simulated.removeIf([&changes](const GuestView &guest) {
+            return changes.guests.value(guest.id).kind == GuestChangeKind::Starts;
+        });
+        const Verdict verdict = failoverVerdictOf(cluster.snapshot, simulated);
+        if (verdict.state != VerdictState::Ok
+            || (starting == 0 && !changes.failoverUnpredicted && !changes.othersUnpredicted))
+            return withCondition(verdict, onceSettled());
     }
-    if (!QList{StartGuest, EnableService, RestartService, ResetGuest, RecoverService}.contains(kind)
-        || !onlyStartsInPlace(cluster))
-        return std::nullopt;
-    if (cluster.changes.guests.value(guest->id).to.isEmpty())
-        reserveMemoryAtHome(*guest, cluster.snapshot);
-    return withCondition(
-        failoverVerdictOf(cluster.snapshot, cluster.guests),
-        Message::tr("once %1 runs on %2", {guestName(*guest), guest->home.text()}));
+    for (Machine &machine : cluster.snapshot.machines)
+        machine.pacemakerPredictionsCurrent = false;
+    const Verdict verdict = failoverVerdictOf(cluster.snapshot, cluster.guests);
+    if (verdict.state != VerdictState::Unknown
+        || cluster.failoverNow.state == VerdictState::Unknown)
+        return verdict;
+    return {VerdictState::Unknown, Message::tr("Possible if Pacemaker’s constraints allow it")};
+}
+
+// Empty if the verdict applies as soon as the action has ended.
+Message conditionOfFailover(const PlannedCluster &cluster)
+{
+    using enum VerbKind;
+    const PlannedChanges &changes = cluster.changes;
+    if (QList{ProtectGuest, UnprotectGuest, ManageGuest, ReleaseGuest, ThawService, Replicate}
+            .contains(cluster.verb.kind))
+        return {};
+    const GuestView *guest = firstWith(cluster.guests, &GuestView::id, cluster.verb.vmid);
+    const GuestChange change = changes.guests.value(cluster.verb.vmid);
+    const bool starts
+        = change.kind == GuestChangeKind::Starts || change.kind == GuestChangeKind::Restarts;
+    if (guest && starts && guest->hosts.size() == 1)
+        return Message::tr("once %1 runs on %2", {guestName(*guest), guest->hosts.first().text()});
+    return onceSettled();
 }
 } // namespace
 
@@ -151,11 +166,10 @@ Verdict failoverVerdictOf(const ClusterSnapshot &snapshot, const QList<GuestView
         openRiskCount(designRisksOf(failures, snapshot, copies)));
 }
 
-std::optional<Verdict> eventualFailover(PlannedCluster cluster)
+Verdict eventualFailover(PlannedCluster cluster)
 {
-    using enum VerbKind;
-    if (std::optional<Verdict> verdict = failoverWithAbsentNode(cluster))
-        return verdict;
+    if (const std::optional<Verdict> verdict = failoverWithAbsentNode(cluster))
+        return *verdict;
     if (cluster.changes.configuration) {
         const ClusterSnapshot after
             = afterActivation(*cluster.changes.configuration, cluster.snapshot);
@@ -163,22 +177,19 @@ std::optional<Verdict> eventualFailover(PlannedCluster cluster)
     }
     if (!cluster.verb.resource.isEmpty())
         return failoverAfterDrbdVerb(cluster);
-    if (std::optional<Verdict> verdict = failoverAfterGuestVerb(cluster))
-        return verdict;
+    const Verb &verb = cluster.verb;
+    const GuestView *guest = firstWith(cluster.guests, &GuestView::id, verb.vmid);
+    if (verb.kind == VerbKind::FreezeService && guest)
+        return {VerdictState::Warning, Message::tr("%1 cannot fail over", {guestName(*guest)})};
+    if (verb.kind == VerbKind::RestoreVotes && expectsQuorumServer(cluster.snapshot)
+        && nodesWithServerVote(cluster.snapshot, false) > 0)
+        return {VerdictState::Unknown, Message::tr("Possible once the quorum server votes again")};
 
-    const VerbKind kind = cluster.verb.kind;
-    // A move on Pacemaker may leave a constraint behind.
-    const bool onlyMoves = QList{Migrate, Relocate, EmptyNode}.contains(kind)
-        && !usesResourceTerms(cluster.snapshot);
-    if (!onlyMoves && kind != UpdateNodes && cluster.changes.nodes.isEmpty())
-        return std::nullopt;
-    const Message settled = Message::tr("once the cluster has settled");
-    if (kindOf(cluster.snapshot).hasFenceDomain())
-        return withCondition(failoverVerdictOf(cluster.snapshot, cluster.guests), settled);
-    // Simulations and replication jobs describe only the present placement. A guest that moves can
-    // fail over to the node on which it runs now.
-    if (cluster.failoverNow.state == VerdictState::Ok)
-        return withCondition(cluster.failoverNow, settled);
-    return std::nullopt;
+    dropLoadedSettings(cluster);
+    applyPlannedVerb(verb, cluster.snapshot, cluster.guests);
+    if (usesResourceTerms(cluster.snapshot))
+        return failoverOnPacemaker(cluster);
+    return withCondition(failoverVerdictOf(cluster.snapshot, cluster.guests),
+                         conditionOfFailover(cluster));
 }
 } // namespace Core

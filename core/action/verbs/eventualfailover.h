@@ -19,7 +19,7 @@ struct PlannedCluster {
     Verdict failoverNow;
 };
 
-// The Failover verdict once nodes have booted and resyncs have ended. None: it depends on decisions
-// of the HA manager that cannot be foreseen.
-std::optional<Verdict> eventualFailover(PlannedCluster cluster);
+// The Failover verdict once nodes have booted and resyncs have ended. If a part cannot be checked
+// in advance, the state is Unknown and the headline names that condition.
+Verdict eventualFailover(PlannedCluster cluster);
 } // namespace Core

@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// The first sentences of a plan, which say what happens to the nodes. Empty if nothing does, or if
-// the plan is blocked. Pure.
+// The first sentences of a plan, which say what happens. Empty if the impact on the guests says it
+// all, or if the plan is blocked. Pure.
 Message leadOf(const ActionPlan &plan, const ClusterSnapshot &snapshot);
 } // namespace Core

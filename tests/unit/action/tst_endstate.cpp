@@ -191,7 +191,7 @@ private slots:
         const ClusterSnapshot s = Testing::ZfsPair().snapshot();
         QVERIFY(afterwards(predictEndState(plan, s), u"Failover"_s).endsWith(u"runs on pve2"));
         plan.changes.guests[101].to = Testing::pve1; // the replication would change its direction
-        QVERIFY(!predictEndState(plan, s).failover.after);
+        QVERIFY(afterwards(predictEndState(plan, s), u"Failover"_s).endsWith(u"runs on pve1"));
     }
 
     void binomectlFirstSaysWhatHappensToTheNode()

@@ -41,6 +41,12 @@ class TstSetupStages : public QObject
 {
     Q_OBJECT
 private slots:
+    void aPlanForNewServersPredictsNoFailoverYet()
+    {
+        const ActionPlan plan = planOf(u"servers"_s, SetupSample::state("bare"));
+        QCOMPARE(logText(plan.changes.failover.value_or(Verdict()).headline), u"No failover yet"_s);
+    }
+
     void progressIsReadFromTheMachines()
     {
         QCOMPARE(statesOf(SetupSample::state("bare")), u"ready ready waiting waiting waiting"_s);
