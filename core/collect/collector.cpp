@@ -57,6 +57,9 @@ Collector::Collector(SnapshotStore &store, Providers providers, BmcFactory bmcs,
                 takePower(Workstation(), node, power, duration);
             });
     connect(&m_fencePaths, &FencePathWatch::answered, this, &Collector::takePower);
+    // binomectl waits for all paths, so the next one starts without waiting for the ticker.
+    connect(&m_fencePaths, &FencePathWatch::answered, &m_fencePaths, &FencePathWatch::tick,
+            Qt::QueuedConnection);
     connect(&m_store, &SnapshotStore::published, this,
             [this](const SnapshotPtr &, const QList<Event> &events) { follow(events); });
 }

@@ -3,6 +3,7 @@
 #include "core/collect/fencepathwatch.h"
 
 #include "core/base/whendone.h"
+#include "core/bmc/ipmierrors.h"
 #include "core/bmc/redfishclient.h"
 #include "core/bmc/redfisherrors.h"
 #include "core/collect/bmcwatch.h"
@@ -11,6 +12,7 @@
 #include <QRandomGenerator>
 
 #include <algorithm>
+#include <utility>
 
 namespace Core
 {
@@ -43,6 +45,7 @@ struct FencePathWatch::Path {
     std::optional<std::chrono::milliseconds> askedAt; // set while a reply is pending
     bool tried = false;
     bool asksBmc = false; // queries go through `bmc` too, instead of `question`
+    bool wasRejected = false; // doubtfully, since the last success
     bool everAnswered = false;
 };
 
@@ -125,6 +128,18 @@ void FencePathWatch::askAll()
     tick();
 }
 
+void FencePathWatch::postponeUntried()
+{
+    for (const auto &[key, path] : m_paths) {
+        if (path->tried)
+            continue;
+        path->question.reset();
+        path->askedAt.reset();
+        path->due = m_clock.elapsed() + again;
+        path->mayOpen = path->due;
+    }
+}
+
 void FencePathWatch::hurry(const NodeName &node)
 {
     for (const auto &[key, path] : m_paths) {
@@ -184,6 +199,8 @@ void FencePathWatch::ask(Path &path)
         return path.question->ask(ipmitoolInput(path.login));
     path.question.reset();
     whenDone(path.bmc->power(), path.bmc.get(), [this, &path](const Expected<PowerState> &power) {
+        if (!path.askedAt) // postponed
+            return;
         if (power || m_shellOf(path.asker))
             return report(path, power);
         path.askedAt.reset(); // losing the asker says nothing about the BMC
@@ -222,6 +239,13 @@ void FencePathWatch::report(Path &path, const Expected<PowerState> &result)
 {
     const auto duration = m_clock.elapsed() - path.askedAt.value_or(m_clock.elapsed());
     path.askedAt.reset();
+    if (result) {
+        path.wasRejected = false;
+    } else if (isDoubtfulRejection(result.error(), path.everAnswered, duration)
+               && !std::exchange(path.wasRejected, true)) {
+        path.due = m_clock.elapsed();
+        return;
+    }
     path.tried = true;
     path.everAnswered = path.everAnswered || result.has_value();
     Expected<PowerState> power = result;

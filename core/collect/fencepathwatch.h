@@ -38,6 +38,7 @@ public:
     void know(const NodeName &node, const FenceLogin &login, const QList<NodeName> &askers);
     void pause(bool paused); // while a node is being fenced or an action runs
     void askAll(); // one after the other
+    void postponeUntried(); // by a minute; the reply to a running first query is dropped
     void hurry(const NodeName &node); // after an event on the node, queries its BMC soon
     void tick();
     bool asking() const; // a BMC query is in progress

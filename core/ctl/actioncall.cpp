@@ -12,6 +12,8 @@
 #include "core/base/whendone.h"
 #include "core/ctl/console.h"
 #include "core/ctl/output/actionjson.h"
+#include "core/model/facts/membership.h"
+#include "core/model/prediction/clusterkind.h"
 
 #include <QCoreApplication>
 #include <QPointer>
@@ -118,12 +120,23 @@ private:
         if (const int *ended = std::get_if<int>(&made))
             return *ended;
         const Planner &planner = std::get<Planner>(made);
-        completePlan(actions(), planner(*first), this, [this, planner](const ActionPlan &plan) {
+        const ActionPlan draft = planner(*first);
+        const auto wait = m_options.fencePaths ? 0s : fencePathWait(draft, m_options, *first);
+        if (wait == 0s)
+            completeAndShow(draft, planner);
+        else
+            m_cluster.testFencePaths(
+                wait, [this, planner] { completeAndShow(planner(*snapshot()), planner); });
+        return std::nullopt;
+    }
+
+    void completeAndShow(const ActionPlan &draft, const Planner &planner)
+    {
+        completePlan(actions(), draft, this, [this, planner](const ActionPlan &plan) {
             m_plan = plan;
             if (const std::optional<int> ended = show(planner))
                 QCoreApplication::exit(*ended);
         });
-        return std::nullopt;
     }
 
     std::optional<int> show(const Planner &planner)
@@ -272,6 +285,22 @@ private:
 };
 } // namespace
 
+std::chrono::seconds fencePathWait(const ActionPlan &draft, const ActionOptions &options,
+                                   const ClusterSnapshot &snapshot)
+{
+    // The other stacks report the state of their fence devices, and without a node no path helps.
+    if (draft.blocked() || !kindOf(snapshot).hasFenceDomain()
+        || reachableNodeCount(snapshot) < nodesOf(snapshot).size())
+        return 0s;
+    const std::optional<Verdict> after = predictEndState(draft, snapshot).failover.after;
+    if (after && after->state != VerdictState::Unknown)
+        return 0s;
+    const bool isUrgent = draft.verb && !options.plan
+        && (draft.verb->kind == VerbKind::Fence
+            || entryOf(draft.verb->kind).place == VerbPlace::Power);
+    return isUrgent ? 1s : 5s;
+}
+
 QString outcomeText(const Outcome &outcome)
 {
     static constexpr std::array sentences{
@@ -317,7 +346,12 @@ QString planText(const ActionPlan &plan, const EndState &end, const ClusterSnaps
                          QString(info.preview).replace(u'\n', QStringLiteral("\n       ")));
     }
     text += safeStatesText(plan);
-    return plan.blocked() || !plan.verb ? text : text + endStateText(end);
+    if (plan.blocked())
+        return text;
+    if (const std::optional<Verdict> &failover = plan.changes.failover)
+        text += rendered(Message::tr("Failover afterwards: %1", {MessageList{failover->headline}}))
+            + u'\n';
+    return plan.verb ? text + endStateText(end) : text;
 }
 
 int runAction(const ClusterProfile &profile, const ActionOptions &options, MakePlanner make,

@@ -12,6 +12,11 @@ namespace Ctl
 QString planText(const Core::ActionPlan &plan, const Core::EndState &end,
                  const Core::ClusterSnapshot &snapshot);
 
+// How long the fence paths may be tested before the plan is made. Zero: its Failover prediction
+// does not need them.
+std::chrono::seconds fencePathWait(const Core::ActionPlan &draft, const ActionOptions &options,
+                                   const Core::ClusterSnapshot &snapshot);
+
 QString outcomeText(const Core::Outcome &outcome); // one sentence
 
 // Called once, with the first complete snapshot. The planner then runs on that snapshot and on a

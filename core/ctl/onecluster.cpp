@@ -8,6 +8,7 @@
 #include "core/model/facts/guests.h"
 #include "core/transport/certificatefingerprint.h"
 
+#include <QDeadlineTimer>
 #include <QFileInfo>
 
 #include <algorithm>
@@ -161,6 +162,25 @@ bool OneCluster::complete()
     if (!std::exchange(m_trying, true))
         m_session.tryFencePaths();
     return m_session.fencePathsTried();
+}
+
+void OneCluster::testFencePaths(std::chrono::milliseconds limit, const std::function<void()> &done)
+{
+    const QDeadlineTimer replies(limit);
+    const QDeadlineTimer publication(limit + 2 * lookEvery);
+    auto *timer = new QTimer(this);
+    connect(timer, &QTimer::timeout, this, [this, timer, replies, publication, done] {
+        if (!m_session.fencePathsTried() && !replies.hasExpired())
+            return;
+        // A late result could change the plan, which would then be refused.
+        m_session.postponeFencePaths();
+        if (!m_session.settled() && !publication.hasExpired())
+            return;
+        timer->stop();
+        done();
+    });
+    m_session.tryFencePaths();
+    timer->start(lookEvery);
 }
 
 bool OneCluster::awaitsDoubt()

@@ -8,6 +8,7 @@
 #include <QElapsedTimer>
 #include <QTimer>
 
+#include <functional>
 #include <variant>
 
 // Common setup for the commands that connect to a cluster.
@@ -53,6 +54,9 @@ public:
                         std::chrono::seconds longestWait = toObserve, bool fencePaths = false,
                         const QStringList &hostKeys = {});
     Core::Session &session() { return m_session; }
+    // After ready(). Calls `done` once the results are in the snapshot. A path that has not replied
+    // within `limit` stays untested.
+    void testFencePaths(std::chrono::milliseconds limit, const std::function<void()> &done);
 
 signals:
     void ready();

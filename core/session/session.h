@@ -99,6 +99,7 @@ public:
     // test them now, or once the session has settled.
     void tryFencePaths() { m_collector.tryFencePaths(); }
     void tryFencePathsWhenSettled() { m_collector.tryFencePathsWhenSettled(); }
+    void postponeFencePaths() { m_collector.fencePaths().postponeUntried(); }
     bool fencePathsTried() const { return m_collector.fencePathsTried(); }
 
     void answerHostKey(quint64 question, bool trust) { m_prompts.answerHostKey(question, trust); }

@@ -153,6 +153,20 @@ private slots:
         QVERIFY(!bench.answers.at(1).power && !bench.answers.at(2).power);
     }
 
+    void aPostponedQueryReportsNothingForAMinute()
+    {
+        Bench bench;
+        bench.watch.learn(conf());
+        bench.watch.askAll();
+        QVERIFY(QTest::qWaitFor([&bench] {
+            bench.watch.tick(); // the shells take a moment to open
+            return bench.watch.asking();
+        }));
+        bench.watch.postponeUntried();
+        QVERIFY(!bench.answered(1, 59s));
+        QVERIFY(bench.answered(2, 5s));
+    }
+
     void aBmcThatNeverRespondedGetsLikelyCauses()
     {
         Bench bench;
