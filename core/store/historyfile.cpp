@@ -32,11 +32,20 @@ Expected<void> HistoryFile::connectTo(Access access)
 {
     if (access == Access::Read)
         return m_sqlite.open(QStringLiteral("QSQLITE_BUSY_TIMEOUT=2000;QSQLITE_OPEN_READONLY"));
-    return m_sqlite.open(QStringLiteral("QSQLITE_BUSY_TIMEOUT=2000")).and_then([this] {
+    const Expected<qint64> pages
+        = m_sqlite.open(QStringLiteral("QSQLITE_BUSY_TIMEOUT=2000")).and_then([this] {
+              return m_sqlite.number(QStringLiteral("PRAGMA page_count"));
+          });
+    // Only a new file can take this setting, and repeating it would need the write lock.
+    const Expected<void> prepared = pages.and_then([this](qint64 count) {
+        return count == 0 ? m_sqlite.run(QStringLiteral("PRAGMA auto_vacuum=INCREMENTAL"))
+                          : Expected<void>();
+    });
+    return prepared.and_then([this] {
         return m_sqlite.layOut(
             QT_TRANSLATE_NOOP("Core", "The history was written by a newer release"),
-            {"PRAGMA auto_vacuum=INCREMENTAL", "PRAGMA journal_mode=WAL",
-             "PRAGMA synchronous=NORMAL", "PRAGMA journal_size_limit=16777216",
+            {"PRAGMA journal_mode=WAL", "PRAGMA synchronous=NORMAL",
+             "PRAGMA journal_size_limit=16777216",
              "CREATE TABLE IF NOT EXISTS series(id INTEGER PRIMARY KEY, node TEXT NOT NULL, "
              "subject TEXT NOT NULL, quantity TEXT NOT NULL, UNIQUE(node, subject, quantity))",
              "CREATE TABLE IF NOT EXISTS chunk(series INTEGER NOT NULL, tier INTEGER NOT NULL, "

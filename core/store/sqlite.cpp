@@ -5,9 +5,11 @@
 #include "core/base/privatefile.h"
 
 #include <QDateTime>
+#include <QDeadlineTimer>
 #include <QDir>
 #include <QFileInfo>
 #include <QSqlError>
+#include <QThread>
 #include <QUuid>
 
 namespace Core
@@ -16,9 +18,25 @@ namespace
 {
 // SQLite's primary result codes (sqlite3.h). QSqlError passes them in the lowest byte; the higher
 // bytes hold the extended code.
+constexpr int lockedByOther = 5; // SQLITE_BUSY
 constexpr int corrupt = 11; // SQLITE_CORRUPT
 constexpr int noDatabase = 26; // SQLITE_NOTADB
 constexpr qint64 formatVersion = 1; // of every file
+
+// The switch to WAL turns a read lock into a write lock, for which SQLite fails without waiting.
+Expected<void> runWhenUnlocked(Sqlite &database, const QString &sql)
+{
+    constexpr unsigned long pause = 10; // ms
+    const QDeadlineTimer deadline(
+        database.number(QStringLiteral("PRAGMA busy_timeout")).value_or(0));
+    Expected<void> done = database.run(sql);
+    while (!done && (done.error().detail.toInt() & 0xff) == lockedByOther
+           && !deadline.hasExpired()) {
+        QThread::msleep(pause);
+        done = database.run(sql);
+    }
+    return done;
+}
 } // namespace
 
 Sqlite::Sqlite(QString path, const char *trouble)
@@ -77,11 +95,14 @@ Expected<void> Sqlite::layOut(const char *newer, std::initializer_list<const cha
     if (*version > formatVersion)
         return failure(ErrorKind::Storage, message(newer));
     for (const char *sql : statements) {
-        if (const Expected<void> done = run(QString::fromLatin1(sql)); !done)
+        if (const Expected<void> done = runWhenUnlocked(*this, QString::fromLatin1(sql)); !done)
             return done;
     }
+    Expected<void> stamped; // only once, so that opening a file needs no write lock
+    if (*version != formatVersion)
+        stamped = run(QStringLiteral("PRAGMA user_version=%1").arg(formatVersion));
     QString found; // finds a damaged page now rather than during an operation
-    return run(QStringLiteral("PRAGMA user_version=%1").arg(formatVersion))
+    return stamped
         .and_then([&] {
             return read(QStringLiteral("PRAGMA quick_check(1)"), {},
                         [&](const QSqlQuery &row) { found = row.value(0).toString(); });

@@ -1,10 +1,18 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/store/sqlite.h"
+
+#include "core/incidents/incidentfile.h"
+#include "core/store/historyfile.h"
+#include "core/store/journalfile.h"
+#include "core/store/ownthread.h"
 #include "tests/testmain.h"
+#include "tests/unit/monitor/incidentsample.h"
 
 #include <QTemporaryDir>
 #include <QTest>
+
+#include <array>
 
 using namespace Core;
 using namespace Qt::StringLiterals;
@@ -43,6 +51,57 @@ private slots:
         QVERIFY(rows > 0 && rows < 100);
         QVERIFY(!result.has_value());
         QVERIFY(Sqlite::isDamage(result.error()));
+    }
+
+    void aStoreOpensWhileAnotherProgramWrites()
+    {
+        const QTemporaryDir folder;
+        Sqlite auditWriter(folder.filePath(u"journal.db"_s), "%1");
+        Sqlite historyWriter(folder.filePath(u"history.db"_s), "%1");
+        QVERIFY(JournalFile(auditWriter.path()).open());
+        QVERIFY(HistoryFile(historyWriter.path()).open(HistoryFile::Access::Write));
+        for (Sqlite *writer : {&auditWriter, &historyWriter})
+            QVERIFY(writer->open({}) && writer->run(u"BEGIN IMMEDIATE"_s));
+        QVERIFY(JournalFile(auditWriter.path()).open());
+        QVERIFY(HistoryFile(historyWriter.path()).open(HistoryFile::Access::Write));
+        QCOMPARE(historyWriter.number(u"PRAGMA auto_vacuum"_s).value_or(0), 2); // incremental
+    }
+
+    void theSwitchToWalWaitsForAWriter()
+    {
+        const QTemporaryDir folder;
+        OwnThread thread;
+        Sqlite writer(folder.filePath(u"new.db"_s), "%1");
+        QVERIFY(writer.open({}) && writer.run(u"CREATE TABLE early(a)"_s)
+                && writer.run(u"BEGIN IMMEDIATE"_s));
+        const QFuture<Expected<void>> laidOut = thread.run([path = writer.path()] {
+            Sqlite other(path, "%1");
+            return other.open(u"QSQLITE_BUSY_TIMEOUT=60000"_s).and_then([&other] {
+                return other.layOut("newer", {"PRAGMA journal_mode=WAL"});
+            });
+        });
+        QVERIFY(!QTest::qWaitFor([&laidOut] { return laidOut.isFinished(); }, 200));
+        QVERIFY(writer.run(u"COMMIT"_s));
+        QVERIFY(laidOut.result());
+    }
+
+    void severalWritersCreateAndFillOneIncidentFile()
+    {
+        const QTemporaryDir folder;
+        const QString path = folder.filePath(u"incidents.db"_s);
+        std::array<OwnThread, 8> threads;
+        QList<QFuture<Expected<void>>> results;
+        for (size_t i = 0; i < 3 * threads.size(); ++i) {
+            const qint64 from = qint64(i) * 1000;
+            const IncidentRecord record
+                = IncidentSample::nodeFailure(QByteArray::number(from).constData(), from, from + 9);
+            results << threads.at(i % threads.size()).run([path, record] {
+                return IncidentFile(path).write({{IncidentChange::Kind::Merge, record}});
+            });
+        }
+        for (const QFuture<Expected<void>> &result : std::as_const(results))
+            QVERIFY(result.result());
+        QCOMPARE(IncidentFile(path).read().value().records.size(), results.size());
     }
 };
 
