@@ -165,6 +165,19 @@ Error sessionError(int error, const QString &complaint, const BmcAddress &bmc)
     return strangeError(bmc, codeText("error", error));
 }
 
+Error unsentError(int error, const BmcAddress &bmc)
+{
+    return error == EINVAL ? strangeError(bmc, codeText("error", error))
+                           : sessionError(error, {}, bmc);
+}
+
+bool isDoubtfulRejection(const Error &error, bool hasWorked, std::chrono::milliseconds took)
+{
+    constexpr std::chrono::seconds retransmitsAfter{1}; // OpenIPMI and ipmitool alike
+    return qstrcmp(error.what.source, wrongPassword.sentence) == 0
+        && (hasWorked || took >= retransmitsAfter);
+}
+
 Error chassisError(quint8 completionCode, const BmcAddress &bmc)
 {
     const QString detail = codeText("completion code", completionCode);

@@ -6,6 +6,8 @@
 #include "core/bmc/bmc.h"
 #include "core/model/facts/bmcorder.h"
 
+#include <chrono>
+
 // Error messages for the codes of OpenIPMI and of BMCs. The library's own messages are misleading
 // ("Invalid argument" means a wrong password). Tested against 2.0.33.
 namespace Core
@@ -14,6 +16,11 @@ QString bmcLabel(const BmcAddress &bmc); // host, with the port unless it is the
 
 // The error for a session that failed to open. `complaint`: lastIpmiLogError() at that moment.
 Error sessionError(int error, const QString &complaint, const BmcAddress &bmc);
+// The error for a call that the library refused before it sent anything.
+Error unsentError(int error, const BmcAddress &bmc);
+// A response that arrives after a retransmission can fail the same check as a wrong password. A
+// rejection is therefore doubtful if the login has worked before, or if the attempt was slow.
+bool isDoubtfulRejection(const Error &error, bool hasWorked, std::chrono::milliseconds took);
 // Whether the error is ambiguous, so that only a retry at a lower privilege shows its cause. RAKP
 // status 0Dh means both "no such user" and "user without this privilege". A channel limited to a
 // lower privilege refuses to report its capabilities, like a BMC without IPMI 2.0.

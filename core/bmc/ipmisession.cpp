@@ -7,6 +7,7 @@
 #include "core/bmc/ipmioshandler.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace Core
 {
@@ -115,8 +116,9 @@ void IpmiSession::open(const QByteArray &ip)
     if (login.user.size() > 16 || m_password.view().size() > 20)
         return finish(tl::unexpected(unusableLogin(m_address)));
     m_connection = std::make_unique<IpmiConnection>(login, eventsOf(m_generation));
+    m_opening.start();
     if (const int error = m_connection->start(); error != 0)
-        openFailed(error, lastIpmiLogError());
+        finish(tl::unexpected(unsentError(error, m_address)));
 }
 
 // The connection must not be closed from inside a library callback, so the events are queued.
@@ -170,13 +172,20 @@ void IpmiSession::openFailed(int error, const QString &complaint)
         m_probingUserLevel = true;
         return reach(Privilege::User);
     }
+    const Error failed = sessionError(error, complaint, m_address);
+    const std::chrono::milliseconds took(m_opening.elapsed());
+    // Only once, because each refused login brings a lockout closer.
+    if (isDoubtfulRejection(failed, m_loginHasWorked, took) && !std::exchange(m_wasRejected, true))
+        return reach(m_privilege);
     drop();
-    finish(tl::unexpected(sessionError(error, complaint, m_address)));
+    finish(tl::unexpected(failed));
 }
 
 void IpmiSession::onUp()
 {
     m_up = true;
+    m_loginHasWorked = true;
+    m_wasRejected = false;
     if (m_probingUserLevel)
         finish(tl::unexpected(
             privilegeTooLow(m_address, QStringLiteral("OPERATOR refused, USER accepted"))));
@@ -199,7 +208,7 @@ void IpmiSession::sendActive()
                                          activeHasSideEffects(), answered);
     if (error != 0) {
         drop();
-        finish(tl::unexpected(sessionError(error, lastIpmiLogError(), m_address)));
+        finish(tl::unexpected(unsentError(error, m_address)));
     }
 }
 

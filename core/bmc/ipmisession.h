@@ -5,6 +5,7 @@
 #include "core/bmc/bmc.h"
 #include "core/bmc/ipmiconnection.h"
 
+#include <QElapsedTimer>
 #include <QHostInfo>
 #include <QTimer>
 
@@ -81,6 +82,9 @@ private:
     std::unique_ptr<IpmiConnection> m_connection;
     Privilege m_privilege = Privilege::User; // of the connection
     bool m_up = false;
+    QElapsedTimer m_opening;
+    bool m_loginHasWorked = false;
+    bool m_wasRejected = false; // doubtfully, since the last session opened
     int m_generation = 0; // events of earlier connections are stale
     int m_lookup = -1;
     QTimer m_silence{this};

@@ -23,6 +23,11 @@ constexpr BmcTrouble refusedSuite{
                       "The BMC %1 refused the cipher suite. Set a suite that it accepts on the "
                       "fence device, usually 3 or 17.")};
 
+// RAKP message 2 has proved the password by then.
+constexpr BmcTrouble invalidLastHandshake{
+    ErrorKind::ParseFailed,
+    QT_TRANSLATE_NOOP("Core", "The BMC %1 sent an invalid IPMI 2.0 response.")};
+
 constexpr Reason reasons[] = {
     {"no matching cipher suite", &refusedSuite},
     {"no matching authentication", &refusedSuite},
@@ -34,7 +39,7 @@ constexpr Reason reasons[] = {
     {"unauthorized name", &unknownUser},
     {"Invalid user name", &unknownUser},
     {"RAKP 2 HMAC is invalid", &wrongPassword},
-    {"RAKP 4 message has invalid integrity check value", &wrongPassword},
+    {"RAKP 4 message has invalid integrity check value", &invalidLastHandshake},
     {"Insufficient privilege level", &privilegeTooLow},
     {"invalid role", &privilegeTooLow},
     {"Set Session Privilege Level", &privilegeTooLow},

@@ -99,6 +99,8 @@ void StrictBmc::toConsole(QByteArray datagram)
         datagram = withoutVersion2(datagram);
     if (m_refuses == Refuses::OperatorOnChannel && m_askedAtOperator && isCapabilities(datagram))
         datagram = refusedField(datagram);
+    if (isRmcpPlus(datagram, rakp2) && m_spoiled-- > 0)
+        datagram.back() = char(~datagram.back());
     m_front.writeDatagram(datagram, QHostAddress::LocalHost, m_consolePort);
 }
 

@@ -10,6 +10,7 @@ class StrictBmc
 {
 public:
     enum class Refuses {
+        Nothing,
         Operator, // RAKP status 0Dh for a session at OPERATOR: the user has USER only
         OperatorOnChannel, // capabilities at OPERATOR: the channel is limited to USER
         Suite3, // Open Session status 11h: only suite 17 is allowed
@@ -18,6 +19,8 @@ public:
     };
     StrictBmc(Refuses what, const Core::BmcAddress &simulator);
     Core::BmcAddress address() const;
+    // The next RAKP 2 messages fail their check, like late responses to an earlier attempt.
+    void spoilLogins(int count) { m_spoiled = count; }
 
 private:
     void toSimulator(const QByteArray &datagram);
@@ -29,6 +32,7 @@ private:
     LoopbackSocket m_front;
     LoopbackSocket m_back;
     quint16 m_consolePort = 0;
+    int m_spoiled = 0;
     bool m_askedAtOperator = false; // in the last capabilities request
     QByteArray m_consoleSession; // its ID from the Open Session request
 };

@@ -33,6 +33,7 @@ private slots:
     void aBmcThatCannotReachThePowerSaysSo();
     void refusesToBeAskedForNothing();
     void reportsAWrongPassword();
+    void confirmsTheRejectionOfAPasswordThatHasWorked();
     void tellsAnUnknownUserWhenReading();
     void tellsAnUnknownUserWhenSwitching();
     void reportsInsufficientPrivilege_data();
@@ -141,6 +142,19 @@ void TstIpmiClient::reportsAWrongPassword()
     QVERIFY(!state);
     QCOMPARE(state.error().kind, ErrorKind::AuthRefused);
     QCOMPARE(state.error().what.source, "The BMC %1 rejected the password.");
+}
+
+void TstIpmiClient::confirmsTheRejectionOfAPasswordThatHasWorked()
+{
+    for (const int spoiled : {1, 1000}) {
+        StrictBmc proxy(StrictBmc::Refuses::Nothing, m_sim.address(oper));
+        IpmiClient bmc(m_loop, proxy.address(), rightPassword());
+        QVERIFY(settled(bmc.power()));
+        proxy.spoilLogins(spoiled);
+        const auto answer = settled(bmc.setPower(PowerState::On)); // in a new session
+        QCOMPARE(answer.has_value(), spoiled == 1);
+        QVERIFY(answer || answer.error().kind == ErrorKind::AuthRefused);
+    }
 }
 
 void TstIpmiClient::tellsAnUnknownUserWhenReading()

@@ -23,6 +23,7 @@ class TstIpmiErrors : public QObject
 private slots:
     void sessionErrorsAreDistinguished_data();
     void sessionErrorsAreDistinguished();
+    void aRejectionNeedsProof();
     void completionCodesAreToldApart_data();
     void completionCodesAreToldApart();
     void namesTheBmc_data();
@@ -74,6 +75,16 @@ void TstIpmiErrors::sessionErrorsAreDistinguished()
     const Error made = sessionError(error, complaint, bmc);
     QCOMPARE(made.kind, kind);
     QVERIFY2(rendered(made.what).contains(words), qPrintable(rendered(made.what)));
+}
+
+void TstIpmiErrors::aRejectionNeedsProof()
+{
+    using namespace std::chrono_literals;
+    QVERIFY(!isDoubtfulRejection(wrongPassword(bmc), false, 50ms));
+    QVERIFY(isDoubtfulRejection(wrongPassword(bmc), true, 50ms));
+    QVERIFY(isDoubtfulRejection(wrongPassword(bmc), false, 3s));
+    QVERIFY(!isDoubtfulRejection(unknownUser(bmc), true, 3s));
+    QCOMPARE(unsentError(EINVAL, bmc).kind, ErrorKind::CommandFailed);
 }
 
 void TstIpmiErrors::completionCodesAreToldApart_data()

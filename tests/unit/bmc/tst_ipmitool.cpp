@@ -96,6 +96,9 @@ private slots:
         QTest::addColumn<ErrorKind>("kind");
         QTest::newRow("password") << 1 << QByteArray("> RAKP 2 HMAC is invalid\n")
                                   << ErrorKind::AuthRefused;
+        QTest::newRow("after the password was proved")
+            << 1 << QByteArray("> RAKP 4 message has invalid integrity check value\n")
+            << ErrorKind::ParseFailed;
         QTest::newRow("user") << 1
                               << QByteArray("RAKP 2 message indicates an error : unauthorized name")
                               << ErrorKind::AuthRefused;

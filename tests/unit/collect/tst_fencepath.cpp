@@ -341,6 +341,20 @@ private slots:
         QVERIFY(!bench.answered(3, 240s));
     }
 
+    void aPasswordThatHasWorkedMustBeRefusedTwice()
+    {
+        Bench bench;
+        bench.watch.learn(conf());
+        QVERIFY(bench.answered(2, 60s));
+        bench.says("");
+        bench.write("trouble", "> RAKP 2 HMAC is invalid\n");
+        bench.watch.askAll();
+        QVERIFY(bench.answered(4, 60s));
+        QCOMPARE(bench.written("words").count('\n'), 2 + 4);
+        QCOMPARE(bench.answers[3].power.error().kind, ErrorKind::AuthRefused);
+        QVERIFY(!bench.answered(5, 240s));
+    }
+
     void laterProbesReuseTheOpenChannel()
     {
         Bench bench;
