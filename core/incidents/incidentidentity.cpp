@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/incidentidentity.h"
 
+#include "core/incidents/incidentsummary.h"
 #include "core/model/facts/firstof.h"
 #include "core/model/health/problem.h"
 
@@ -12,6 +13,7 @@ namespace Core
 namespace
 {
 constexpr qint64 startsDifferBy = 10'000; // ms, between origins; for incidents too short to overlap
+constexpr qint64 pollsFollowLogWithin = 30'000; // ms
 
 qint64 startsApart(const IncidentRecord &a, const IncidentRecord &b)
 {
@@ -70,12 +72,25 @@ bool endsAfterStartOf(const IncidentRecord &record, const IncidentRecord &other)
     return !mayBeAbandoned || lastActivityOf(record) > other.from;
 }
 
+// If the logs do not show an end, their record stops at the line that reports the fault. The polls
+// notice it only after that line, and the start that the logs infer can be a long timeout earlier.
+bool isNoticedAfterLastLine(const IncidentRecord &logged, const IncidentRecord &other)
+{
+    if (logged.origin != IncidentOrigin::Logs || other.origin == IncidentOrigin::Logs
+        || isTrackedByProblem(logged.type, logged.subject))
+        return false;
+    const qint64 later = logged.until.msecsTo(other.from);
+    return later >= 0 && later <= pollsFollowLogWithin && hasUnknownEnd(logged);
+}
+
 bool isSameIncident(const IncidentRecord &a, const IncidentRecord &b)
 {
     const bool isSameKind = familyOf(a.type) == familyOf(b.type) && haveSameSubject(a, b);
     if (!isSameKind && !isPlannedLeaveOf(a, b) && !isPlannedLeaveOf(b, a))
         return false;
     if (a.origin != b.origin && startsApart(a, b) <= startsDifferBy)
+        return true;
+    if (isNoticedAfterLastLine(a, b) || isNoticedAfterLastLine(b, a))
         return true;
     return endsAfterStartOf(a, b) && endsAfterStartOf(b, a);
 }

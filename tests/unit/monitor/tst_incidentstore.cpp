@@ -5,6 +5,7 @@
 #include "core/base/messagejson.h"
 #include "core/incidents/incidentfile.h"
 #include "core/incidents/incidentjson.h"
+#include "core/incidents/incidentsummary.h"
 #include "core/monitor/pastnotes.h"
 #include "core/store/historyfile.h"
 #include "tests/place.h"
@@ -221,6 +222,32 @@ private slots:
         QCOMPARE(store.records().size(), salvaged);
         store.merge({nodeFailure("c", 900, 990)});
         QTRY_COMPARE(incidentsIn(file).size(), salvaged + 1);
+    }
+
+    // The logs date the loss of a quorum disk one timeout before their only line about it.
+    void aLoggedFaultWithoutAnEndIsTheOneObservedNext()
+    {
+        const auto serverLoss = [](const char *id, qint64 from, qint64 until) {
+            return IncidentRecord{.id = QString::fromLatin1(id),
+                                  .type = IncidentType::QuorumServerLost,
+                                  .from = at(from),
+                                  .until = at(until)};
+        };
+        IncidentRecord observed = serverLoss("observed", 55, 235);
+        observed.timeline << unobservedEnd(at(235), at(312));
+        IncidentRecord logged = serverLoss("logged", 0, 54);
+        logged.origin = IncidentOrigin::Logs;
+        logged.timeline << unloggedEnd(at(54));
+        QVERIFY(!findIncident({serverLoss("later", 154, 200)}, logged));
+        QVERIFY(findIncident({logged}, observed) != nullptr);
+
+        const QTemporaryDir folder;
+        const QString file = folder.filePath(u"lab.db"_s);
+        QVERIFY(storeIncident(file, observed) && storeIncident(file, logged));
+        const QList<IncidentRecord> stored = incidentsIn(file);
+        QCOMPARE(stored.size(), 1);
+        QCOMPARE(stored.first().until, at(235));
+        QVERIFY(hasUnknownEnd(stored.first()));
     }
 
     void aFullDiskLosesNothing()
