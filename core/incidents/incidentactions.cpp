@@ -17,6 +17,7 @@ constexpr qint64 lastSignOfLifeLeads = 3; // it precedes the failure by up to a 
 constexpr qint64 effectLags = 60;
 constexpr qint64 nodeReturnsWithin = 900;
 constexpr qint64 longestAction = 3600; // if its console died before it ended
+constexpr qint64 setupPausesFor = 1800; // between two stages
 
 bool isOneOf(VerbKind kind, std::initializer_list<VerbKind> kinds)
 {
@@ -101,6 +102,33 @@ QString victimOfFenceTest(const JournalEntry &action)
     return node ? *node : QString();
 }
 
+bool formsCluster(const JournalEntry &action)
+{
+    const Message &title = action.title;
+    return isSetupAction(action)
+        && (!action.outcome || action.outcome->kind != OutcomeKind::Refused)
+        && (title == Message::tr("Start the cluster on both nodes")
+            || title == Message::tr("Form a cluster of %1 and %2", title.args)
+            || title == Message::tr("Create the cluster %1", title.args));
+}
+
+// The end of the last stage of a setup that formed the cluster; invalid: there was none.
+QDateTime lastActivityOfSetup(const QList<JournalEntry> &actions, const QDateTime &now)
+{
+    QDateTime last;
+    for (auto action = actions.crbegin(); action != actions.crend(); ++action) {
+        const bool continues
+            = isSetupAction(*action) && last.isValid() && last.secsTo(action->at) <= setupPausesFor;
+        if (!continues && !formsCluster(*action))
+            continue;
+        if (!action->outcome)
+            last = std::min(now, action->at.addSecs(longestAction));
+        else
+            last = action->foundAtStart ? action->at : action->endedAt;
+    }
+    return last;
+}
+
 bool wasActiveAt(const JournalEntry &action, const QDateTime &time)
 {
     if (action.outcome
@@ -181,6 +209,25 @@ bool isAnyActionActive(const QList<JournalEntry> &actions, const QDateTime &time
         actions, [&time](const JournalEntry &action) { return wasActiveAt(action, time); });
 }
 
+bool isSetupAction(const JournalEntry &action)
+{
+    return action.userReq.isEmpty();
+}
+
+bool awaitsSetup(const IncidentCondition &condition, const QList<JournalEntry> &actions,
+                 const QDateTime &failoverReadyAt, const QDateTime &now)
+{
+    if (familyOf(condition.type) == IncidentFamily::Membership)
+        return std::ranges::any_of(actions, [&now](const JournalEntry &action) {
+            return wasActiveAt(action, now) && formsCluster(action);
+        });
+    if (!condition.problem.startsWith(u"failover."))
+        return false;
+    const QDateTime last = lastActivityOfSetup(actions, now);
+    const bool hasWorked = failoverReadyAt.isValid() && last.secsTo(failoverReadyAt) > effectLags;
+    return last.isValid() && !hasWorked && last.secsTo(now) <= setupPausesFor;
+}
+
 QList<JournalEntry> withoutFinishedRestarts(QList<JournalEntry> actions, const QDateTime &healthyAt)
 {
     using enum VerbKind;
@@ -212,7 +259,7 @@ bool isNodeOverdue(const JournalEntry &action, const QDateTime &now)
         && isOneOf(verb->kind,
                    {RestartDaemons, RebootNode, PowerCycle, PowerReset, DrillPowerLoss,
                     DrillNetworkLoss, UpdateNodes});
-    return (restartsNode || !victimOfFenceTest(action).isEmpty()) && action.outcome
+    return (restartsNode || isSetupAction(action)) && action.outcome
         && action.endedAt.secsTo(now) > nodeReturnsWithin;
 }
 

@@ -14,12 +14,19 @@ const JournalEntry *plannedBy(const QList<JournalEntry> &actions,
                               const IncidentCondition &condition, const QDateTime &since);
 // An action stays active for a minute after its end.
 bool isAnyActionActive(const QList<JournalEntry> &actions, const QDateTime &time);
+
+bool isSetupAction(const JournalEntry &action);
+// Whether the condition only shows that the setup is unfinished: a missing member while the cluster
+// is being formed, or missing failover until shortly after the last stage. `actions`: newest first.
+// `failoverReadyAt`: when Failover was last seen ready; invalid: never.
+bool awaitsSetup(const IncidentCondition &condition, const QList<JournalEntry> &actions,
+                 const QDateTime &failoverReadyAt, const QDateTime &now);
 // A stop or a reboot explains nothing more once the cluster has been seen healthy after it.
 QList<JournalEntry> withoutFinishedRestarts(QList<JournalEntry> actions,
                                             const QDateTime &healthyAt);
 bool isClusterStopRequested(const QList<JournalEntry> &actions, const QDateTime &time);
 
-// The action restarted a node, which should have returned by now.
+// The action restarted a node or was a stage of the setup, and its effects should be over by now.
 bool isNodeOverdue(const JournalEntry &action, const QDateTime &now);
 
 // Whether a running action is expected to cause this problem. A repair has no verb.

@@ -316,7 +316,7 @@ Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
     default:
         break;
     }
-    const Conditions membership = membershipConditions(problem, snapshot, context);
+    const Conditions membership = membershipConditions(problem, view, context);
     return membership.isEmpty() ? Conditions{generalCondition(problem)} : membership;
 }
 

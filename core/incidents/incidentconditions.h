@@ -48,13 +48,16 @@ struct IncidentCondition {
     bool isHaGuest = false;
     bool removesOnlyMargin = false;
     bool isUnknown = false; // a fact is missing
+    bool leavesGuestsDown = false; // a node that has left cleanly
 };
 
 // Context from earlier snapshots.
 struct ConditionContext {
     bool isDraining = false; // a moment ago, guests were leaving a node in maintenance
-    bool sawAllNodesJoined = false; // in this session
     bool wereSeparated = false; // a moment ago, both nodes were running without a link
+    QDateTime allJoinedAt = {}; // when all nodes were last seen as members; invalid: never
+
+    bool sawAllNodesJoined() const { return allJoinedAt.isValid(); } // in this session
 };
 
 // One for each problem that can open an incident.

@@ -118,9 +118,9 @@ QList<IncidentCondition> IncidentTracker::currentConditions(const QDateTime &now
         m_drainingAt = now;
     const ConditionContext context{.isDraining = m_drainingAt.isValid()
                                        && m_drainingAt.secsTo(now) < drainPausesFor,
-                                   .sawAllNodesJoined = m_intact.snapshot != nullptr,
                                    .wereSeparated = m_separatedAt.isValid()
-                                       && m_separatedAt.secsTo(now) < separationExplainsFor};
+                                       && m_separatedAt.secsTo(now) < separationExplainsFor,
+                                   .allJoinedAt = m_intactAt};
     QList<IncidentCondition> conditions = conditionsOf(view, context);
     const bool isIntact = haveAllNodesJoined(snapshot)
         && reachableNodeCount(snapshot) == nodesOf(snapshot).size()
@@ -130,6 +130,9 @@ QList<IncidentCondition> IncidentTracker::currentConditions(const QDateTime &now
     if (!isIntact)
         return conditions;
     m_intact = view;
+    m_intactAt = now;
+    if (view.health.nextFailure.state == VerdictState::Ok)
+        m_failoverReadyAt = now;
     keepPredictions(now);
     m_separatedAt = {};
     if (std::ranges::all_of(conditions, isLasting)) {
@@ -213,7 +216,8 @@ void IncidentTracker::evaluate()
         m_isSteady = m_isSteady && incident.isSteady()
             && isTrackedByProblem(incident.record().type, incident.record().subject);
     }
-    if (!m_incidents.empty())
+    // A setup may be forming the cluster, which must be known by the time a condition is due.
+    if (!m_incidents.empty() || (isBusy() && !m_intactAt.isValid()))
         m_actions.readIfOlderThan(m_isSteady ? steadyAuditLogInterval : auditLogInterval);
     publish(now);
 }

@@ -105,6 +105,8 @@ private:
     QHash<QString, QString> m_incidentByProblem;
 
     ClusterView m_intact; // the latest in which all nodes were reachable members
+    QDateTime m_intactAt;
+    QDateTime m_failoverReadyAt;
     ClusterView m_healthy; // the latest of those without any condition
     QDateTime m_healthyAt;
     QList<TimedPredictions> m_predictions; // of the latest intact views, oldest first

@@ -186,6 +186,8 @@ bool IncidentTracker::mayOpen(const IncidentCondition &condition, const QDateTim
     // Another process may have logged the action that caused the condition.
     if (m_store.isLoading() || m_actions.awaitFreshRead())
         return false;
+    if (awaitsSetup(condition, m_actions.all(), m_failoverReadyAt, now))
+        return false;
     if (!isTrackedByProblem(condition.type, condition.subject) || condition.planned
         || isNeverIntended(condition.problem))
         return true;

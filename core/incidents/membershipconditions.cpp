@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/incidents/membershipconditions.h"
 
+#include "core/model/facts/firstof.h"
 #include "core/model/facts/membership.h"
 #include "core/model/facts/powerproof.h"
 #include "core/model/health/nodeproblems.h"
@@ -33,17 +34,30 @@ CauseEvidence missingMemberEvidence(const Machine &observer, const Machine &miss
             observer.members.evidence, missing.name.text()};
 }
 
+bool isAnythingLeftDown(const ClusterView &view)
+{
+    const auto isLeftDown = [](const GuestView &guest) {
+        const bool isStarting = guest.service && guest.service->state == ServiceState::Starting;
+        return guest.hosts.isEmpty() && shouldRun(guest) && !isStarting;
+    };
+    return std::ranges::any_of(view.guests, isLeftDown)
+        || firstWith(view.health.problems, &Problem::kind, ProblemKind::ResourceStopped) != nullptr;
+}
+
 class LostNode
 {
 public:
-    LostNode(const Problem &problem, const ClusterSnapshot &snapshot,
-             const ConditionContext &context)
-        : m_snapshot(snapshot), m_context(context), m_node(machineOf(snapshot, problem.node)),
-          m_peer(machineOf(snapshot, peerOf(snapshot, problem.node))),
-          m_fenceReason(kindOf(snapshot).fenceReason(problem.node, snapshot)),
+    LostNode(const Problem &problem, const ClusterView &view, const ConditionContext &context)
+        : m_view(view), m_snapshot(*view.snapshot), m_context(context),
+          m_node(machineOf(m_snapshot, problem.node)),
+          m_peer(machineOf(m_snapshot, peerOf(m_snapshot, problem.node))),
+          m_fenceReason(kindOf(m_snapshot).fenceReason(problem.node, m_snapshot)),
           m_cannotBeFenced(problem.kind == ProblemKind::FencingFails),
           m_awaitsFence(m_cannotBeFenced || problem.kind == ProblemKind::Fencing),
-          m_isOff(isProvenOff(m_node, snapshot)), m_isDenied(isDeniedByPeer(m_node, snapshot))
+          m_isOff(isProvenOff(m_node, m_snapshot)), m_isDenied(isDeniedByPeer(m_node, m_snapshot)),
+          m_leftCleanly(
+              context.sawAllNodesJoined() && !isOutsideCluster(m_node)
+              && kindOf(m_snapshot).hasLeftCleanly(problem.node, context.allJoinedAt, m_snapshot))
     {
     }
 
@@ -56,9 +70,12 @@ public:
             lost.severity = VerdictState::Warning;
         else if (answers(m_node) && !reportsBeingAlone(m_node) && m_fenceReason.isEmpty())
             lost.delay = membershipSettles;
-        if (m_context.sawAllNodesJoined && !answers(m_node))
+        lost.leavesGuestsDown = m_leftCleanly && isAnythingLeftDown(m_view);
+        if (m_leftCleanly && !m_awaitsFence && !lost.leavesGuestsDown)
+            lost.severity = VerdictState::Warning;
+        if (m_context.sawAllNodesJoined() && !answers(m_node))
             lost.since = m_node.contact.since.value_or(QDateTime());
-        lost.planned = !m_context.sawAllNodesJoined && m_node.order && m_node.order->off;
+        lost.planned = !m_context.sawAllNodesJoined() && m_node.order && m_node.order->off;
         if (!m_cannotBeFenced)
             return {lost};
         return {fencingFailure(lost), lost};
@@ -111,6 +128,9 @@ private:
         if (isOutsideCluster(m_node))
             return {stoppedServicesCause(m_node.name.text()), evidence,
                     CauseDetail::UnlessRebooted};
+        // Generic, so that it never replaces the cause of a crash whose fencing history is cleared.
+        if (m_leftCleanly)
+            return {stoppedServicesCause(m_node.name.text()), evidence, CauseDetail::Generic};
         if (reportsBeingAlone(m_node) || m_context.wereSeparated)
             return {Message::tr("%1 and %2 lost contact while both were running", names), evidence,
                     CauseDetail::UnlessRebooted};
@@ -128,6 +148,7 @@ private:
         return {Message::tr("%2 lost contact with %1", names), evidence};
     }
 
+    const ClusterView &m_view;
     const ClusterSnapshot &m_snapshot;
     const ConditionContext &m_context;
     const Machine &m_node;
@@ -137,6 +158,7 @@ private:
     const bool m_awaitsFence; // which a poll can show before the new membership
     const bool m_isOff;
     const bool m_isDenied;
+    const bool m_leftCleanly; // although no poll of the node shows its services stopped
 };
 
 std::optional<IncidentCondition> quorumCondition(const Machine &node,
@@ -187,13 +209,13 @@ Message stoppedServicesCause(const QString &node)
     return Message::tr("The cluster services on %1 stopped", {node});
 }
 
-QList<IncidentCondition> membershipConditions(const Problem &problem,
-                                              const ClusterSnapshot &snapshot,
+QList<IncidentCondition> membershipConditions(const Problem &problem, const ClusterView &view,
                                               const ConditionContext &context)
 {
+    const ClusterSnapshot &snapshot = *view.snapshot;
     if (isNodeProblem(problem.kind)) {
-        if (!context.sawAllNodesJoined || !areAllNodesOutside(snapshot))
-            return LostNode(problem, snapshot, context).conditions();
+        if (!context.sawAllNodesJoined() || !areAllNodesOutside(snapshot))
+            return LostNode(problem, view, context).conditions();
         return {{.type = IncidentType::QuorumLost,
                  .delay = quorumSettles,
                  .cause = {Message::tr("The cluster services stopped on all nodes")}}};

@@ -9,7 +9,6 @@ namespace Core
 Message stoppedServicesCause(const QString &node);
 
 // Empty unless the problem proves a lost node, lost quorum or failed fencing. Most serious first.
-QList<IncidentCondition> membershipConditions(const Problem &problem,
-                                              const ClusterSnapshot &snapshot,
+QList<IncidentCondition> membershipConditions(const Problem &problem, const ClusterView &view,
                                               const ConditionContext &context);
 } // namespace Core

@@ -28,6 +28,7 @@ using namespace Qt::StringLiterals;
 // In seconds.
 constexpr qint64 causeSettlesWithin = 30; // the BMC is polled less often than the nodes
 constexpr qint64 fenceTakesEffectWithin = 60;
+constexpr qint64 handoverEndsWithin = 300; // of the guests of a node that has left cleanly
 
 Message titleOf(const IncidentCondition &condition, const ClusterView &view)
 {
@@ -140,8 +141,10 @@ void TrackedIncident::observe(const IncidentCondition &condition, const TrackedM
     const bool isIntended = m_record.planned && plannedBy(moment.actions, condition, moment.now);
     const bool isSameType = condition.type == m_record.type && !m_record.planned;
     // A node that was shut down cleanly does not escalate when it also becomes unreachable.
+    const bool handoverFailed
+        = condition.leavesGuestsDown && m_openedAt.secsTo(moment.now) <= handoverEndsWithin;
     const bool isGraver = isSameType && condition.severity > m_record.severity
-        && familyOf(condition.type) != IncidentFamily::Membership;
+        && (familyOf(condition.type) != IncidentFamily::Membership || handoverFailed);
     const bool learnsMore = isSameType && condition.subject == m_record.subject
         && condition.cause.detail > m_causeDetail
         && m_openedAt.secsTo(moment.now) <= causeSettlesWithin
@@ -169,15 +172,21 @@ void TrackedIncident::escalate(const IncidentCondition &condition, const Tracked
     setCause(condition, moment);
 }
 
-// A plan explains a missing node for as long as it predicted.
+// A plan explains a missing node for as long as it predicted. No effect of the setup is meant to
+// last.
 void TrackedIncident::endOverduePlan(const IncidentCondition &condition,
                                      const TrackedMoment &moment)
 {
-    if (!m_record.planned || m_record.type != IncidentType::NodeFailure)
+    if (!m_record.planned || m_record.type == IncidentType::Maintenance)
         return;
     const JournalEntry *action = firstWith(moment.actions, &JournalEntry::id, m_plannedBy);
     if (!action || !isNodeOverdue(*action, moment.now))
         return;
+    if (m_record.type != IncidentType::NodeFailure) {
+        if (isSetupAction(*action) && condition.type == m_record.type)
+            escalate(condition, moment);
+        return;
+    }
     m_record.planned = false;
     m_record.severity = condition.severity;
     m_record.title = Message::tr("%1 did not come back", {m_record.subject});

@@ -123,6 +123,13 @@ public:
     }
     // The reason that the cluster gives for fencing the node, other than its absence; else empty.
     virtual Message fenceReason(const NodeName &, const ClusterSnapshot &) const { return {}; }
+    // Whether the other node proves that this one, which was still a member at `memberAt`, has left
+    // in an orderly way. False if the stack keeps no such evidence.
+    virtual bool hasLeftCleanly(const NodeName &, const QDateTime & /*memberAt*/,
+                                const ClusterSnapshot &) const
+    {
+        return false;
+    }
     // The problems of the stack's resources other than guests, and a stop of the whole cluster.
     virtual Problems problems(const ClusterSnapshot &) const { return {}; }
     // The Ok Service verdict, extended to the stack's resources other than guests.

@@ -146,4 +146,18 @@ Message fenceReasonOf(const NodeName &node, const PacemakerStatus &status)
     return Message::tr("The cluster decided to fence %1 because %2 failed to stop.",
                        {node.text(), failure->resource});
 }
+
+// With fencing enabled, Pacemaker reports any other lost node as unclean until it has been fenced.
+bool isCleanlyOffline(const NodeName &node, const QDateTime &memberAt,
+                      const PacemakerStatus &status)
+{
+    constexpr qint64 clocksDifferBy = 600; // seconds
+    const PacemakerNode *member = firstWith(status.nodes, &PacemakerNode::name, node);
+    const auto mayBeOfThisLoss = [&](const FenceEvent &event) {
+        return event.target == node
+            && (!event.completed || event.completed->secsTo(memberAt) < clocksDifferBy);
+    };
+    return status.options.fencing.value_or(false) && member && !member->online && !member->unclean
+        && !member->pending && std::ranges::none_of(status.fencing, mayBeOfThisLoss);
+}
 } // namespace Core

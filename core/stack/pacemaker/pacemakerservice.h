@@ -18,4 +18,8 @@ QList<FailureCount> failureCountsOf(const PacemakerStatus &status, const Evidenc
 
 // Empty unless the node is to be fenced because a resource failed to stop there.
 Message fenceReasonOf(const NodeName &node, const PacemakerStatus &status);
+
+// Whether the node is offline without having been fenced since `memberAt`, or needing to be.
+bool isCleanlyOffline(const NodeName &node, const QDateTime &memberAt,
+                      const PacemakerStatus &status);
 } // namespace Core

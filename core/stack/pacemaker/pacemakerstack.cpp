@@ -86,6 +86,12 @@ public:
     bool awaitsFencing(const NodeName &victim, const NodeName &by,
                        const ClusterSnapshot &snapshot) const override;
     Message fenceReason(const NodeName &node, const ClusterSnapshot &snapshot) const override;
+    bool hasLeftCleanly(const NodeName &node, const QDateTime &memberAt,
+                        const ClusterSnapshot &snapshot) const override
+    {
+        const PacemakerStatus *status = pacemakerOn(peerOf(snapshot, node), snapshot);
+        return status && isCleanlyOffline(node, memberAt, *status);
+    }
     Problems problems(const ClusterSnapshot &snapshot) const override;
     Verdict goodService(const Verdict &ofGuests, const ClusterSnapshot &snapshot) const override;
     std::optional<QList<FailureCount>>

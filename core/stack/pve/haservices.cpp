@@ -124,6 +124,16 @@ Consequence haServicesOf(const NodeName &node, const ClusterSnapshot &snapshot)
     return line(VerdictState::Ok, Message::tr("the HA services are running on %1", {node.text()}));
 }
 
+// A reboot sets the mode "restart". So does stopping only the daemon, which is why an old report
+// proves nothing.
+bool hasAnnouncedShutdown(const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    const PveHaStatus *status = freshFact(snapshot, peerOf(snapshot, node), &Machine::pveHa);
+    const PveLrm *lrm = status ? firstWith(status->lrms, &PveLrm::node, node) : nullptr;
+    return lrm && !lrm->silentFor && (lrm->mode == u"shutdown" || lrm->mode == u"restart")
+        && !answers(machineOf(snapshot, node));
+}
+
 // pve-ha-lrm keeps the watchdog armed while it holds its lock: even if all its services are
 // stopped, and for ten minutes after the last one has left. In maintenance it releases the watchdog
 // once the node is empty.

@@ -16,6 +16,9 @@ Message lrmFaultOf(const NodeName &node, const ClusterSnapshot &snapshot);
 // Like lrmFaultOf(), but also covers the node's other HA daemons.
 Message haDaemonFaultOf(const NodeName &node, const ClusterSnapshot &snapshot);
 
+// Whether the node is unreachable, and its pve-ha-lrm has just reported that it was told to stop.
+bool hasAnnouncedShutdown(const NodeName &node, const ClusterSnapshot &snapshot);
+
 int guestOfHaService(const ServiceName &service); // "vm:100" is 100
 bool isContainerService(const ServiceName &service);
 

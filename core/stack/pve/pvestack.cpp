@@ -135,6 +135,11 @@ public:
                                       const ClusterSnapshot &snapshot) const override;
     Consequence fencing(const NodeName &victim, bool bmcDied, const NodeName &by,
                         const ClusterSnapshot &snapshot) const override;
+    bool hasLeftCleanly(const NodeName &node, const QDateTime &,
+                        const ClusterSnapshot &snapshot) const override
+    {
+        return hasAnnouncedShutdown(node, snapshot);
+    }
     Problems problems(const ClusterSnapshot &snapshot) const override
     {
         return unfinishedStopProblems(snapshot) + backupProblems(snapshot);
