@@ -11013,15 +11013,15 @@
     </message>
     <message>
         <source>%1 will be powered off and on again, without a shutdown.</source>
-        <translation>%1 sera éteint de force, puis rallumé.</translation>
+        <translation>%1 sera éteint sans arrêt propre, puis rallumé.</translation>
     </message>
     <message>
         <source>%1 is running resources: %2. Put it in standby first.</source>
-        <translation>%1 exécute des ressources&#xa0;: %2. Mettez-le d’abord en standby.</translation>
+        <translation>Des ressources tournent sur %1 : %2. Mettez d’abord ce nœud en standby.</translation>
     </message>
     <message>
         <source>%1 is running DRBD or a virtual machine. Stop them first.</source>
-        <translation>%1 exécute DRBD ou une VM. Arrêtez-les d’abord.</translation>
+        <translation>DRBD ou une VM tourne sur %1. Arrêtez-les d’abord.</translation>
     </message>
     <message>
         <source>The other node would lose quorum. Restore the vote of the quorum server first.</source>
@@ -11042,10 +11042,6 @@
     <message>
         <source>Fencing</source>
         <translation>Fencing</translation>
-    </message>
-    <message>
-        <source>Configures IPMI fencing, then tests it once on each node.</source>
-        <translation>Configure le fencing par IPMI, puis le teste une fois sur chaque nœud.</translation>
     </message>
     <message>
         <source>%1 cannot log in to the BMC at %2. Check the address, the user, the password and the IPMI cipher suite (3 or 17).</source>
@@ -11101,7 +11097,7 @@
     </message>
     <message>
         <source>Fence %1 and wait for it to rejoin</source>
-        <translation>Lancer le fencing de %1 et attendre son retour dans le cluster</translation>
+        <translation>Fencer %1 et attendre son retour dans le cluster</translation>
     </message>
     <message>
         <source>%1 did not respond after rebooting. Check its console.</source>
@@ -11246,7 +11242,7 @@
     </message>
     <message>
         <source>Quorum server vote missing</source>
-        <translation>Vote du serveur de quorum absent</translation>
+        <translation>Le serveur de quorum ne vote pas</translation>
     </message>
     <message>
         <source>Restore the vote of the quorum server</source>
@@ -11290,7 +11286,7 @@
     </message>
     <message>
         <source>Check that both nodes reach the quorum server</source>
-        <translation>Vérifier que les deux nœuds accèdent au serveur de quorum</translation>
+        <translation>Vérifier que les deux nœuds joignent le serveur de quorum</translation>
     </message>
     <message>
         <source>Create the certificates</source>
@@ -11462,7 +11458,7 @@
     </message>
     <message>
         <source>Setup: %1 of %2 stages done</source>
-        <translation>Installation&#xa0;: %1 sur %2</translation>
+        <translation>Phases terminées : %1 sur %2</translation>
     </message>
     <message>
         <source>No cluster yet</source>
@@ -13726,7 +13722,7 @@
     </message>
     <message>
         <source>Record the test result in the CIB</source>
-        <translation>Consigner le résultat du test dans la CIB</translation>
+        <translation>Enregistrer le résultat du test dans la CIB</translation>
     </message>
     <message>
         <source>Replication link missing</source>
@@ -13862,7 +13858,7 @@
     </message>
     <message>
         <source>Without a quorum server, a node loses quorum when the other fails. If HA is active, its watchdog then resets it.</source>
-        <translation>Sans serveur de quorum, un nœud perd le quorum lorsque l’autre tombe en panne. Si la HA est active, son watchdog le réinitialise alors.</translation>
+        <translation>Sans serveur de quorum, un nœud perd le quorum lorsque l’autre tombe en panne. Si la HA est active, son watchdog le redémarre alors.</translation>
     </message>
     <message>
         <source>Setup creates the user %1 on the BMC of %2. Choose its password.</source>
@@ -14814,6 +14810,7 @@
     </message>
     <message>
         <source>Cannot read the logs of %1</source>
+        <extracomment>Retired: shown only for stored data.</extracomment>
         <translation>Impossible de lire les journaux de %1</translation>
     </message>
     <message>
@@ -16529,7 +16526,7 @@
     </message>
     <message>
         <source>Quorum server not replaced</source>
-        <translation>Serveur de quorum non remplacé</translation>
+        <translation>Serveur de quorum à remplacer</translation>
     </message>
     <message>
         <source>Replace the quorum server %1 with %2</source>
@@ -17384,10 +17381,6 @@
         <translation>%1 Pour corriger ce point, appliquez la phase Réglages des hôtes de l’assistant d’installation, ou exécutez «&#xa0;binomectl setup CLUSTER apply host-settings&#xa0;».</translation>
     </message>
     <message>
-        <source>%2 counts %1, but %1 counts only itself, as happens after a missed activation. Restart its cluster services with “binomectl node CLUSTER join %1”</source>
-        <translation>%2 compte %1, mais %1 ne compte que lui-même, comme après une activation manquée. Redémarrez ses services de cluster avec «&#xa0;binomectl node CLUSTER join %1&#xa0;»</translation>
-    </message>
-    <message>
         <source>fence race: %1 keeps the quorum disk&apos;s vote too long; if it still reaches the BMC of %2, it can power off %2, and all HA guests stop</source>
         <translation>course au fencing&#xa0;: %1 garde trop longtemps le vote du disque de quorum&#xa0;; s’il atteint encore le BMC de %2, il peut éteindre %2, et tous les invités HA s’arrêtent</translation>
     </message>
@@ -17609,10 +17602,6 @@
         <translation>La HA peut de nouveau utiliser %1, et tout ce qui y tournait est en marche</translation>
     </message>
     <message>
-        <source>%1. Not seen running: %2. To let %3 take over, run “%4”</source>
-        <translation>%1. Fonctionnement non constaté&#xa0;: %2. Pour que %3 prenne le relais, lancez «&#xa0;%4&#xa0;»</translation>
-    </message>
-    <message>
         <source>%1 stays out of service, because it may be partly upgraded</source>
         <translation>%1 reste hors service, car sa mise à jour est peut-être incomplète</translation>
     </message>
@@ -17639,10 +17628,6 @@
     <message>
         <source>Cancel any running backup on %1</source>
         <translation>Annuler toute sauvegarde en cours sur %1</translation>
-    </message>
-    <message>
-        <source>%1 is not in the quorate partition and will miss this version. It will need a second start of cman to rejoin: once it is up, run “binomectl node CLUSTER join %1”</source>
-        <translation>%1 n’est pas dans la partition qui a le quorum et manquera cette version. Il lui faudra un second démarrage de cman pour revenir&#xa0;: une fois le nœud démarré, lancez «&#xa0;binomectl node CLUSTER join %1&#xa0;»</translation>
     </message>
     <message>
         <source>Mark cman on %1 as requiring a restart</source>
@@ -18598,7 +18583,7 @@
     </message>
     <message>
         <source>Login missing or out of date</source>
-        <translation>Compte absent ou périmé</translation>
+        <translation>Compte absent ou à mettre à jour</translation>
     </message>
     <message>
         <source>In the profile of the watcher or of a read-only console, set the user to binome-monitor, without sudo.</source>
@@ -18914,7 +18899,7 @@
     </message>
     <message>
         <source>%1 needs systemd 251 or later, as in Debian 12.</source>
-        <translation>%1 nécessite systemd 251 ou plus récent, comme sous Debian 12.</translation>
+        <translation>%1 doit disposer de systemd 251 ou d’une version ultérieure, comme sous Debian 12.</translation>
     </message>
     <message>
         <source>binome-cli is not installed on %1. Choose its package file.</source>
@@ -18926,7 +18911,7 @@
     </message>
     <message>
         <source>Not on the training cluster</source>
-        <translation>Pas sur le cluster d’entraînement</translation>
+        <translation>Indisponible en entraînement</translation>
     </message>
     <message>
         <source>No machine entered</source>
@@ -18934,7 +18919,7 @@
     </message>
     <message>
         <source>The watcher is managed by hand</source>
-        <translation>La surveillance est gérée à la main</translation>
+        <translation>Surveillance gérée manuellement</translation>
     </message>
     <message>
         <source>Cluster not watched</source>
@@ -18942,11 +18927,11 @@
     </message>
     <message>
         <source>The watcher cannot reach %1</source>
-        <translation>La surveillance ne joint pas %1</translation>
+        <translation>%1 injoignable pour la surveillance</translation>
     </message>
     <message>
         <source>No alert is sent until you add a target on the Alerts page or in watch.json.</source>
-        <translation>Aucune alerte ne part tant que vous n’avez pas ajouté de destination sur la page Alertes ou dans watch.json.</translation>
+        <translation>Aucune alerte n’est envoyée tant que vous n’avez pas ajouté de destination sur la page Alertes ou dans watch.json.</translation>
     </message>
     <message>
         <source>Watched from %1</source>
@@ -18962,7 +18947,7 @@
     </message>
     <message>
         <source>This platform has no read-only login, so %1 gets a root key for the cluster.</source>
-        <translation>Cette plateforme n’a pas de compte en lecture seule&#xa0;: %1 reçoit une clé root du cluster.</translation>
+        <translation>Cette plateforme n’a pas de compte en lecture seule : %1 aura un accès root au cluster, par clé SSH.</translation>
     </message>
     <message>
         <source>Stop watching this cluster</source>
@@ -19006,7 +18991,7 @@
     </message>
     <message>
         <source>No watcher is known for this cluster</source>
-        <translation>Aucune surveillance connue pour ce cluster</translation>
+        <translation>Aucun service de surveillance connu pour ce cluster</translation>
     </message>
     <message>
         <source>The watcher is not running. Its last log line: %1</source>
@@ -20051,7 +20036,7 @@
     </message>
     <message>
         <source>The watcher on %1 cannot be read</source>
-        <translation>Impossible d’interroger la surveillance sur %1</translation>
+        <translation>Impossible d’interroger le service de surveillance sur %1</translation>
     </message>
     <message>
         <source>%1 does not watch this cluster</source>
@@ -20103,7 +20088,7 @@
     </message>
     <message>
         <source>%1 has enough free memory: %2 for the %3 required</source>
-        <translation>Mémoire libre suffisante sur %1 : %2 disponibles, %3 nécessaires</translation>
+        <translation>Mémoire libre suffisante sur %1&#xa0;: %2 disponibles, %3 nécessaires</translation>
     </message>
     <message>
         <source>The copy of %1 on %2 is overwritten.</source>
@@ -20135,7 +20120,7 @@
     </message>
     <message>
         <source>The fence agent reported: %1</source>
-        <translation>L’agent de fencing a signalé : %1</translation>
+        <translation>L’agent de fencing a signalé&#xa0;: %1</translation>
     </message>
     <message>
         <source>The fence agent failed after a delay, which suggests that the device did not respond.</source>
@@ -20259,19 +20244,19 @@
     </message>
     <message>
         <source>%1 (run “corosync-cfgtool -R” before the restart)</source>
-        <translation>%1 (lancez « corosync-cfgtool -R » avant le redémarrage)</translation>
+        <translation>%1 (lancez «&#xa0;corosync-cfgtool -R&#xa0;» avant le redémarrage)</translation>
     </message>
     <message>
         <source>Run “Start the whole cluster” if Binôme stopped it. Otherwise, set stop-all-resources to false</source>
-        <translation>Lancez « Démarrer tout le cluster » si Binôme l’a arrêté. Sinon, mettez stop-all-resources à false</translation>
+        <translation>Lancez «&#xa0;Démarrer tout le cluster&#xa0;» si Binôme l’a arrêté. Sinon, mettez stop-all-resources à false</translation>
     </message>
     <message>
         <source>the task ended without a result: it was killed, or its node stopped</source>
-        <translation>la tâche s’est terminée sans résultat : elle a été tuée, ou son nœud s’est arrêté</translation>
+        <translation>la tâche s’est terminée sans résultat&#xa0;: elle a été tuée, ou son nœud s’est arrêté</translation>
     </message>
     <message>
         <source>Remove the leftover lock with “%1” on %2, then run the backup again</source>
-        <translation>Retirez le verrou restant avec « %1 » sur %2, puis relancez la sauvegarde</translation>
+        <translation>Retirez le verrou restant avec «&#xa0;%1&#xa0;» sur %2, puis relancez la sauvegarde</translation>
     </message>
     <message>
         <source>Backup status unknown on %1</source>
@@ -20283,11 +20268,11 @@
     </message>
     <message>
         <source>%1 has a backup lock, but no backup is running. Run “%2” on %3; HA retries the move</source>
-        <translation>%1 porte un verrou de sauvegarde, mais aucune sauvegarde n’est en cours. Lancez « %2 » sur %3 ; la HA retente le déplacement</translation>
+        <translation>%1 porte un verrou de sauvegarde, mais aucune sauvegarde n’est en cours. Lancez «&#xa0;%2&#xa0;» sur %3&#xa0;; la HA retente le déplacement</translation>
     </message>
     <message>
         <source>the watchdog may reset %1 too, because corosync needs up to %2 s to drop a failed node; lower the timeouts in corosync.conf</source>
-        <translation>le watchdog risque de réinitialiser aussi %1, car corosync met jusqu’à %2 s à exclure un nœud en panne ; réduisez les délais dans corosync.conf</translation>
+        <translation>le watchdog risque de réinitialiser aussi %1, car corosync met jusqu’à %2 s à exclure un nœud en panne&#xa0;; réduisez les délais dans corosync.conf</translation>
     </message>
     <message>
         <source>the watchdog may reset %1 too</source>
@@ -20295,7 +20280,287 @@
     </message>
     <message>
         <source>Action in progress: %1</source>
-        <translation>Action en cours : %1</translation>
+        <translation>Action en cours&#xa0;: %1</translation>
+    </message>
+    <message>
+        <source>Possible if Pacemaker’s constraints allow it</source>
+        <translation>Possible si les contraintes de Pacemaker le permettent</translation>
+    </message>
+    <message>
+        <source>Possible once the quorum server votes again</source>
+        <translation>Possible dès que le serveur de quorum vote de nouveau</translation>
+    </message>
+    <message>
+        <source>The locator LED of %1 is turned on.</source>
+        <translation>Le voyant de localisation de %1 s’allume.</translation>
+    </message>
+    <message>
+        <source>%1 is powered on.</source>
+        <translation>%1 est mis sous tension.</translation>
+    </message>
+    <message>
+        <source>The cluster treats %1 as fenced.</source>
+        <translation>Le cluster considère le fencing de %1 comme effectué.</translation>
+    </message>
+    <message>
+        <source>%1 gets quorum on its own.</source>
+        <translation>%1 obtient le quorum à lui seul.</translation>
+    </message>
+    <message>
+        <source>The normal votes apply again on %1.</source>
+        <translation>Les votes normaux s’appliquent de nouveau sur %1.</translation>
+    </message>
+    <message>
+        <source>The daemons with a pending change restart on %1.</source>
+        <translation>Les démons dont une modification est en attente redémarrent sur %1.</translation>
+    </message>
+    <message>
+        <source>Fencing and failover are suspended.</source>
+        <translation>Le fencing et la bascule sont suspendus.</translation>
+    </message>
+    <message>
+        <source>Fencing and failover resume.</source>
+        <translation>Le fencing et la bascule reprennent.</translation>
+    </message>
+    <message>
+        <source>Both nodes download their package lists. Nothing is installed.</source>
+        <translation>Les deux nœuds téléchargent leurs listes de paquets. Rien n’est installé.</translation>
+    </message>
+    <message>
+        <source>The record of the unfinished update is removed.</source>
+        <translation>La trace de la mise à jour inachevée est supprimée.</translation>
+    </message>
+    <message>
+        <source>Both nodes lose the quorum server for a short time.</source>
+        <translation>Les deux nœuds perdent brièvement le serveur de quorum.</translation>
+    </message>
+    <message>
+        <source>The new configuration replaces the current one.</source>
+        <translation>La nouvelle configuration remplace l’actuelle.</translation>
+    </message>
+    <message>
+        <source>The replica of %3 is updated now.</source>
+        <translation>La réplique de %3 est mise à jour immédiatement.</translation>
+    </message>
+    <message>
+        <source>%3 stops at once, without a shutdown.</source>
+        <translation>%3 s’arrête immédiatement, sans arrêt propre.</translation>
+    </message>
+    <message>
+        <source>%3 restarts at once, without a shutdown.</source>
+        <translation>%3 redémarre immédiatement, sans arrêt propre.</translation>
+    </message>
+    <message>
+        <source>HA no longer recovers %3.</source>
+        <translation>La HA ne relance plus %3.</translation>
+    </message>
+    <message>
+        <source>HA manages %3 again.</source>
+        <translation>La HA gère de nouveau %3.</translation>
+    </message>
+    <message>
+        <source>The failure of %3 is cleared.</source>
+        <translation>L’échec de %3 est effacé.</translation>
+    </message>
+    <message>
+        <source>The move and ban constraints of %3 are removed.</source>
+        <translation>Les contraintes de déplacement et d’exclusion de %3 sont supprimées.</translation>
+    </message>
+    <message>
+        <source>HA takes control of %3.</source>
+        <translation>La HA prend en charge %3.</translation>
+    </message>
+    <message>
+        <source>Local disks are replicated first, then HA takes control of %3.</source>
+        <translation>Les disques locaux sont d’abord répliqués, puis la HA prend en charge %3.</translation>
+    </message>
+    <message>
+        <source>%1 reconnects %2 to its peer.</source>
+        <translation>%1 reconnecte %2 à l’autre nœud.</translation>
+    </message>
+    <message>
+        <source>The replication of %2 stops.</source>
+        <translation>La réplication de %2 s’arrête.</translation>
+    </message>
+    <message>
+        <source>The resync of %2 is paused.</source>
+        <translation>La resynchronisation de %2 est suspendue.</translation>
+    </message>
+    <message>
+        <source>The resync of %2 resumes.</source>
+        <translation>La resynchronisation de %2 reprend.</translation>
+    </message>
+    <message>
+        <source>The two copies of %2 are compared.</source>
+        <translation>Les deux copies de %2 sont comparées.</translation>
+    </message>
+    <message>
+        <source>%2 becomes Primary on %1.</source>
+        <translation>%2 passe en Primary sur %1.</translation>
+    </message>
+    <message>
+        <source>%2 becomes Secondary on %1.</source>
+        <translation>%2 passe en Secondary sur %1.</translation>
+    </message>
+    <message>
+        <source>%1 uses its own disk for %2 again.</source>
+        <translation>%1 utilise de nouveau son propre disque pour %2.</translation>
+    </message>
+    <message>
+        <source>%1 stops using its own disk for %2.</source>
+        <translation>%1 cesse d’utiliser son propre disque pour %2.</translation>
+    </message>
+    <message>
+        <source>%1 applies the configuration files of %2.</source>
+        <translation>%1 applique les fichiers de configuration de %2.</translation>
+    </message>
+    <message>
+        <source>The copy of %2 on %1 is discarded and resynced.</source>
+        <translation>La copie de %2 sur %1 est abandonnée, puis resynchronisée.</translation>
+    </message>
+    <message>
+        <source>The resync rate of %2 changes.</source>
+        <translation>Le débit de resynchronisation de %2 change.</translation>
+    </message>
+    <message>
+        <source>The repair brings the two copies of %2 back in sync.</source>
+        <translation>La réparation resynchronise les deux copies de %2.</translation>
+    </message>
+    <message>
+        <source>The saved copy is deleted.</source>
+        <translation>La copie sauvegardée est supprimée.</translation>
+    </message>
+    <message>
+        <source>The loss is acknowledged. No data changes.</source>
+        <translation>La perte est acquittée. Aucune donnée n’est modifiée.</translation>
+    </message>
+    <message>
+        <source>Failover afterwards: %1</source>
+        <translation>Bascule après l’action : %1</translation>
+    </message>
+    <message>
+        <source>between %1 and %2</source>
+        <translation>entre %1 et %2</translation>
+    </message>
+    <message>
+        <source>Fencing of %1 was scheduled</source>
+        <translation>Fencing de %1 décidé</translation>
+    </message>
+    <message>
+        <source>The logs do not show the result.</source>
+        <translation>Les journaux n’en donnent pas le résultat.</translation>
+    </message>
+    <message>
+        <source>The logs do not show whether these guests stayed reachable until their node stopped: %1</source>
+        <translation>Les journaux ne disent pas si ces VM sont restées joignables jusqu’à l’arrêt de leur nœud : %1</translation>
+    </message>
+    <message>
+        <source>%2 counts %1, but %1 counts only itself, as happens after a missed activation. Restart its cluster services with “Join the cluster” in its menu, or with “binomectl node CLUSTER join %1”</source>
+        <translation>%2 compte %1, mais %1 ne compte que lui-même, comme après une activation manquée. Redémarrez ses services de cluster avec « Rejoindre le cluster » dans son menu, ou avec « binomectl node CLUSTER join %1 »</translation>
+    </message>
+    <message>
+        <source>“zpool status” has not been read on %1 yet</source>
+        <translation>« zpool status » n’a pas encore été lu sur %1</translation>
+    </message>
+    <message>
+        <source>A processor of %1 stalled.</source>
+        <translation>Un processeur de %1 s’est bloqué.</translation>
+    </message>
+    <message>
+        <source>The kernel of %1 reported a hardware error.</source>
+        <translation>Le noyau de %1 a signalé une erreur matérielle.</translation>
+    </message>
+    <message>
+        <source>The disk controller %2 of %1 stopped responding.</source>
+        <translation>Le contrôleur de disque %2 de %1 a cessé de répondre.</translation>
+    </message>
+    <message>
+        <source>%1 lost an iSCSI session.</source>
+        <translation>%1 a perdu une session iSCSI.</translation>
+    </message>
+    <message>
+        <source>A cluster service on %1 found a file system full.</source>
+        <translation>Un service du cluster a trouvé un système de fichiers plein sur %1.</translation>
+    </message>
+    <message>
+        <source>The HA manager on %1 put %2 in the error state.</source>
+        <translation>Le gestionnaire HA de %1 a mis %2 dans l’état error.</translation>
+    </message>
+    <message>
+        <source>The scheduler on %1 reported a failed operation of %2.</source>
+        <translation>L’ordonnanceur de %1 a signalé l’échec d’une opération sur %2.</translation>
+    </message>
+    <message>
+        <source>Cannot read the logs of %1, so incidents may be missing: %2</source>
+        <translation>Impossible de lire les journaux de %1, des incidents peuvent donc manquer : %2</translation>
+    </message>
+    <message>
+        <source>Stored in the file %1</source>
+        <translation>Dans le fichier %1</translation>
+    </message>
+    <message>
+        <source>Not shown (may be secret)</source>
+        <translation>Valeur masquée (secret possible)</translation>
+    </message>
+    <message>
+        <source>Setting</source>
+        <translation>Paramètre</translation>
+    </message>
+    <message>
+        <source>Value</source>
+        <translation>Valeur</translation>
+    </message>
+    <message>
+        <source>Entry to remove from watch.json</source>
+        <translation>Entrée à retirer de watch.json</translation>
+    </message>
+    <message>
+        <source>Entry to write to watch.json</source>
+        <translation>Entrée à écrire dans watch.json</translation>
+    </message>
+    <message>
+        <source>Configures IPMI fencing, then reboots each node as a test. Each reboot has its own confirmation.</source>
+        <translation>Configure le fencing par IPMI, puis le teste en redémarrant chaque nœud. Chaque redémarrage est à confirmer.</translation>
+    </message>
+    <message>
+        <source>Cancelling does not interrupt a package installation: it finishes on the machine. Apply the stage again to continue.</source>
+        <translation>L’annulation n’interrompt pas une installation de paquets : elle se termine sur la machine. Relancez la phase pour continuer.</translation>
+    </message>
+    <message>
+        <source>Possible once the guest is under HA and passes its checks</source>
+        <translation>Possible une fois la VM en HA et vérifiée</translation>
+    </message>
+    <message>
+        <source>No failover yet</source>
+        <translation>Pas encore de bascule</translation>
+    </message>
+    <message>
+        <source>At risk without the stage “%1”</source>
+        <translation>Compromise sans la phase « %1 »</translation>
+    </message>
+    <message>
+        <source>Still ready</source>
+        <translation>Toujours prête</translation>
+    </message>
+    <message>
+        <source>Possible once this stage is done and the checks pass</source>
+        <translation>Possible une fois cette phase terminée et les vérifications réussies</translation>
+    </message>
+    <message>
+        <source>%1. Not seen running: %2. To let %3 take over, end its standby or maintenance from its menu, or run “%4”</source>
+        <translation>%1. Fonctionnement non constaté : %2. Pour que %3 prenne le relais, sortez-le du standby ou de la maintenance depuis son menu, ou lancez « %4 »</translation>
+    </message>
+    <message>
+        <source>%1 is not in the quorate partition and will miss this version. It will need a second start of cman to rejoin: once it is up, choose “Join the cluster” in its menu, or run “binomectl node CLUSTER join %1”</source>
+        <translation>%1 n’est pas dans la partition qui a le quorum et manquera cette version. Il lui faudra un second démarrage de cman pour revenir : une fois le nœud démarré, choisissez « Rejoindre le cluster » dans son menu, ou lancez « binomectl node CLUSTER join %1 »</translation>
+    </message>
+    <message>
+        <source>%1: was down for between %2 and %3</source>
+        <translation>%1 : interruption de %2 à %3</translation>
+    </message>
+    <message>
+        <source>To reach the safe state (%1), %2.</source>
+        <translation>Pour atteindre l’état sûr (%1), %2.</translation>
     </message>
 </context>
 <context>
@@ -20782,6 +21047,57 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
 </context>
 <context>
+    <name>Gui::AdviceText</name>
+    <message>
+        <source>click “Check again” on the Setup page</source>
+        <translation>cliquez sur « Vérifier à nouveau » dans la page Installation</translation>
+    </message>
+    <message>
+        <source>apply the Cluster stage on the Setup page</source>
+        <translation>appliquez la phase Cluster dans la page Installation</translation>
+    </message>
+    <message>
+        <source>click “Plan again”</source>
+        <translation>cliquez sur « Recalculer »</translation>
+    </message>
+    <message>
+        <source>click “Undo…” on the Setup page</source>
+        <translation>cliquez sur « Annuler la phase… » dans la page Installation</translation>
+    </message>
+    <message>
+        <source>click “Review and apply…” on the Setup page</source>
+        <translation>cliquez sur « Examiner et appliquer… » dans la page Installation</translation>
+    </message>
+    <message>
+        <source>follow the advice on the Problems page</source>
+        <translation>suivez les conseils de la page Problèmes</translation>
+    </message>
+    <message>
+        <source>restore version %1 from the history on the Configuration page</source>
+        <translation>restaurez la version %1 depuis l’historique de la page Configuration</translation>
+    </message>
+    <message>
+        <source>click “Finish the repair of %1…” on the Replication page</source>
+        <translation>cliquez sur « Terminer la réparation de %1… » dans la page Réplication</translation>
+    </message>
+    <message>
+        <source>restore the saved copy on the Replication page</source>
+        <translation>restaurez la copie de secours depuis la page Réplication</translation>
+    </message>
+    <message>
+        <source>choose “%1” in the menu of each guest concerned</source>
+        <translation>choisissez « %1 » dans le menu de chaque VM concernée</translation>
+    </message>
+    <message>
+        <source>choose “%1” in the menu of %2</source>
+        <translation>choisissez « %1 » dans le menu de %2</translation>
+    </message>
+    <message>
+        <source>click “%1…”</source>
+        <translation>cliquez sur « %1… »</translation>
+    </message>
+</context>
+<context>
     <name>Gui::AlertsPage</name>
     <message>
         <source>Show its log</source>
@@ -20837,11 +21153,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The watcher on %1 cannot be read</source>
-        <translation>Impossible d’interroger la surveillance sur %1</translation>
+        <translation>Impossible d’interroger le service de surveillance sur %1</translation>
     </message>
     <message>
         <source>The watcher is managed by hand</source>
-        <translation>La surveillance est gérée à la main</translation>
+        <translation>Surveillance gérée manuellement</translation>
     </message>
     <message>
         <source>This page shows only the service binome-watch.</source>
@@ -20849,19 +21165,19 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The watcher on %1 is not running</source>
-        <translation>La surveillance est arrêtée sur %1</translation>
+        <translation>Service de surveillance arrêté sur %1</translation>
     </message>
     <message>
         <source>No alert is sent. Its log may show why.</source>
-        <translation>Aucune alerte n’est envoyée. Son journal peut en indiquer la raison.</translation>
+        <translation>Aucune alerte n’est envoyée. Consultez le journal du service.</translation>
     </message>
     <message>
         <source>No watcher is known for this cluster</source>
-        <translation>Aucune surveillance connue pour ce cluster</translation>
+        <translation>Aucun service de surveillance connu pour ce cluster</translation>
     </message>
     <message>
         <source>Set one up on a Linux machine to be alerted while this window is closed.</source>
-        <translation>Installez-la sur une machine Linux pour recevoir des alertes quand cette fenêtre est fermée.</translation>
+        <translation>Installez-en un sur une machine Linux pour recevoir des alertes quand cette fenêtre est fermée.</translation>
     </message>
     <message>
         <source>Watched from %1</source>
@@ -20873,7 +21189,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>The watcher cannot reach %1.</source>
-        <translation>Le service ne joint pas %1.</translation>
+        <translation>Le service de surveillance n’arrive pas à joindre %1.</translation>
     </message>
     <message>
         <source>The watcher is connected to every machine.</source>
@@ -20893,7 +21209,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Delivery to %1 fails.</source>
-        <translation>L’envoi vers %1 échoue.</translation>
+        <translation>Échec de l’envoi à %1.</translation>
     </message>
     <message>
         <source>No alert can be delivered</source>
@@ -21140,6 +21456,10 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <source>Conflicting BMC readings</source>
         <translation>États IPMI contradictoires</translation>
     </message>
+    <message>
+        <source>In standby</source>
+        <translation>En standby</translation>
+    </message>
 </context>
 <context>
     <name>Gui::CardLayout</name>
@@ -21206,16 +21526,16 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
         <translation>Source</translation>
     </message>
     <message>
-        <source>Timing</source>
-        <translation>Instant</translation>
-    </message>
-    <message>
         <source>%1 (evidence for the likely cause)</source>
         <translation>%1 (constat à l’appui de la cause probable)</translation>
     </message>
     <message>
         <source>d MMM HH:mm:ss</source>
         <translation>d MMM HH:mm:ss</translation>
+    </message>
+    <message>
+        <source>Timestamp</source>
+        <translation>Horodatage</translation>
     </message>
 </context>
 <context>
@@ -23540,14 +23860,6 @@ Aucun nœud n’est membre du cluster. Vérifiez les nœuds et leurs connexions.
         <translation>D’après les journaux vzdump des nœuds. «&#xa0;Inconnu&#xa0;» ne signifie pas qu’il n’existe aucune sauvegarde</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>inconnu</translation>
-    </message>
-    <message>
-        <source>%1 old</source>
-        <translation>il y a %1</translation>
-    </message>
-    <message>
         <source>Replica</source>
         <translation>Réplique</translation>
     </message>
@@ -24384,6 +24696,22 @@ Lancez la lecture ou déplacez le curseur.</translation>
     <message>
         <source>VM</source>
         <translation>VM</translation>
+    </message>
+    <message>
+        <source>CPU</source>
+        <translation>CPU</translation>
+    </message>
+    <message>
+        <source>RAM</source>
+        <translation>RAM</translation>
+    </message>
+    <message>
+        <source>Replica</source>
+        <translation>Réplique</translation>
+    </message>
+    <message>
+        <source>%1 old</source>
+        <translation>il y a %1</translation>
     </message>
 </context>
 <context>
@@ -25404,6 +25732,14 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <source>Config</source>
         <translation>Config.</translation>
     </message>
+    <message>
+        <source>maintenance mode</source>
+        <translation>mode maintenance</translation>
+    </message>
+    <message>
+        <source>disarmed</source>
+        <translation>désarmé</translation>
+    </message>
 </context>
 <context>
     <name>Gui::NotificationChoices</name>
@@ -25474,8 +25810,16 @@ Lancez la lecture ou déplacez le curseur.</translation>
         <translation>%1, enregistrement</translation>
     </message>
     <message>
-        <source>Real Proxmox VE 9; simulated guests, ZFS and watchdog.</source>
-        <translation>Proxmox VE 9 réel&#xa0;; VM, ZFS et watchdog simulés.</translation>
+        <source>Sample data: real Proxmox VE 9; simulated guests, ZFS and watchdog.</source>
+        <translation>Données d’exemple : Proxmox VE 9 réel ; VM, ZFS et watchdog simulés.</translation>
+    </message>
+    <message>
+        <source>Sample data: recorded on a Pacemaker test cluster.</source>
+        <translation>Données d’exemple : enregistrées sur un cluster Pacemaker de test.</translation>
+    </message>
+    <message>
+        <source>Sample data: recorded on the simulated training cluster.</source>
+        <translation>Données d’exemple : enregistrées sur le cluster d’entraînement simulé.</translation>
     </message>
 </context>
 <context>
@@ -26238,6 +26582,14 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
         <source>New</source>
         <translation>Nouveau</translation>
     </message>
+    <message>
+        <source>Configuration: %1</source>
+        <translation>Configuration : %1</translation>
+    </message>
+    <message>
+        <source>End maintenance…</source>
+        <translation>Terminer la maintenance…</translation>
+    </message>
 </context>
 <context>
     <name>Gui::ProblemsPage</name>
@@ -26468,6 +26820,10 @@ Les contrôles portent automatiquement sur les données fournies par les nœuds.
     <message>
         <source>%1 of %2</source>
         <translation>%1 sur %2</translation>
+    </message>
+    <message>
+        <source>Play starts it again.</source>
+        <translation>« Lecture » reprend au début.</translation>
     </message>
 </context>
 <context>
@@ -26985,11 +27341,11 @@ Ils ne peuvent pas être lus tant qu’un pool est suspendu ou que son nœud est
     </message>
     <message>
         <source>Delivered to</source>
-        <translation>Remise à</translation>
+        <translation>Envoyée à</translation>
     </message>
     <message>
         <source>Waiting for %1</source>
-        <translation>En attente pour %1</translation>
+        <translation>En attente d’envoi à %1</translation>
     </message>
 </context>
 <context>
@@ -27704,11 +28060,11 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     <name>Gui::TargetDialog</name>
     <message>
         <source>Critical only</source>
-        <translation>Critiques seulement</translation>
+        <translation>Critique uniquement</translation>
     </message>
     <message>
         <source>Warning and critical</source>
-        <translation>Avertissements et critiques</translation>
+        <translation>Avertissement et critique</translation>
     </message>
     <message>
         <source>Save…</source>
@@ -27826,7 +28182,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>A request every %1</source>
-        <translation>Une requête, intervalle de %1</translation>
+        <translation>Signal de vie (intervalle : %1)</translation>
     </message>
     <message>
         <source>Target</source>
@@ -29185,6 +29541,13 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>quorum server</source>
         <translation>serveur de quorum</translation>
+    </message>
+</context>
+<context>
+    <name>Message</name>
+    <message>
+        <source>the log query ended with status %1</source>
+        <translation>la lecture des journaux s’est terminée avec le code %1</translation>
     </message>
 </context>
 </TS>
