@@ -8,6 +8,18 @@
 
 namespace Core
 {
+namespace
+{
+// Backups and replications start and end all the time, and the steps wait for them.
+QList<Finding> withoutBusyNotes(QList<Finding> findings)
+{
+    findings.removeIf([](const Finding &finding) {
+        return finding.severity == Severity::Note && finding.id.endsWith(u".busy");
+    });
+    return findings;
+}
+} // namespace
+
 bool ActionPlan::blocked() const
 {
     return firstWith(findings, &Finding::severity, Severity::Blocker);
@@ -41,7 +53,8 @@ bool ActionPlan::sameAs(const ActionPlan &other) const
     };
     return title == other.title && touches == other.touches && confirmation == other.confirmation
         && needs == other.needs && changes.guests == other.changes.guests && tables == other.tables
-        && std::ranges::equal(findings, other.findings, sameFinding)
+        && std::ranges::equal(withoutBusyNotes(findings), withoutBusyNotes(other.findings),
+                              sameFinding)
         && std::ranges::equal(steps, other.steps, {}, &Step::info, &Step::info);
 }
 } // namespace Core

@@ -35,7 +35,7 @@ ActionPlan withUpdateSteps(UpdateDraft draft)
         const bool reboots = turn.from == UpdatePhase::Upgrading
             && (turn.survey.needsReboot() || installsKernel(turn.survey));
         if (reboots && draft.stack->runsBackup(turn.node, draft.snapshot))
-            note(plan, "update.backup",
+            note(plan, "update.busy",
                  Message::tr("A backup is running on %1. The reboot waits for up to %2",
                              {turn.node.text(), backupWaitBeforeReboot}));
         if (reboots)

@@ -121,6 +121,16 @@ private slots:
         }
     }
 
+    void aBackupThatStartsBeforeTheConfirmationDoesNotChangeThePlan()
+    {
+        UpdatedPair cluster;
+        const ActionPlan shown = cluster.plan();
+        cluster.tasks = {PveTask{.type = u"vzdump"_s, .state = PveTaskState::Running}};
+        const ActionPlan fresh = cluster.plan();
+        QVERIFY(fresh.findings.size() > shown.findings.size());
+        QVERIFY(fresh.sameAs(shown));
+    }
+
     void aRunningBackupIsShownAndNeverInterrupted()
     {
         UpdatedPair cluster;
