@@ -85,6 +85,14 @@ const char *powerWaitText(const Expected<PowerState> &state)
         ? QT_TRANSLATE_NOOP("Core", "The BMC of %1 still reports power off")
         : QT_TRANSLATE_NOOP("Core", "The BMC of %1 still reports power on");
 }
+
+Message powerNotReachedText(const NodeName &node, PowerState wanted)
+{
+    if (wanted == PowerState::On)
+        return Message::tr("%1 did not power on. Check its power supply", {node.text()});
+    return Message::tr("%1 did not reach the requested power state according to its BMC",
+                       {node.text()});
+}
 } // namespace
 
 Expected<void> readTwice(Shell &shell, const BmcRoute &way, PowerState wanted)
@@ -101,9 +109,7 @@ Expected<void> readTwice(Shell &shell, const BmcRoute &way, PowerState wanted)
             shell.inform({message(commandText, {way.of.text()}), {}});
         }
         if (!shell.sleepFor(between))
-            return state ? notMet(Message::tr(
-                       "%1 did not reach the requested power state according to its BMC",
-                       {way.of.text()}))
+            return state ? notMet(powerNotReachedText(way.of, wanted))
                          : tl::unexpected(state.error());
     }
 }

@@ -62,7 +62,8 @@ void TstPowerPlan::powerOnIsOneClick()
     FakeShell withoutCurrent(snapshot);
     withoutCurrent.obeys = false;
     withoutCurrent.powers[node2] = PowerState::Off;
-    QVERIFY(runPlan(plan, withoutCurrent).error);
+    QCOMPARE(rendered(runPlan(plan, withoutCurrent).error.value_or(Error()).what),
+             u"node2 did not power on. Check its power supply"_s);
     QCOMPARE(withoutCurrent.readout.size(), 1);
     QCOMPARE(rendered(withoutCurrent.readout.first().text),
              u"The BMC of node2 still reports power off"_s);
