@@ -288,6 +288,14 @@ void IncidentLogReader::readExcerpts(const QList<IncidentRecord> &records)
     finishOne();
 }
 
+// Some endings show only as the absence of further lines, and guests start after their node's
+// return.
+bool IncidentLogReader::needsAnotherReading(const IncidentRecord &record, const QDateTime &now)
+{
+    return (!record.until.isValid() || record.type == IncidentType::NodeFailure)
+        && now - lastActivityOf(record) < logsSettleWithin;
+}
+
 void IncidentLogReader::finish(const QList<IncidentRecord> &records)
 {
     qCDebug(lcStore) << records.size() << "incidents in the logs";
@@ -308,9 +316,8 @@ void IncidentLogReader::finish(const QList<IncidentRecord> &records)
             emit keepsFailing(problem);
         }
     }
-    // Some endings show only as the absence of further lines.
     const auto isUnsettled = [now = m_parts.clock.now()](const IncidentRecord &record) {
-        return !record.until.isValid() && now - lastActivityOf(record) < logsSettleWithin;
+        return needsAnotherReading(record, now);
     };
     if (m_following && std::ranges::any_of(records, isUnsettled))
         readAfter(logsSettleWithin);

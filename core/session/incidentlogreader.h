@@ -29,6 +29,7 @@ class IncidentLogReader : public QObject
     Q_OBJECT
 public:
     static constexpr std::chrono::days period{30};
+    static bool needsAnotherReading(const IncidentRecord &record, const QDateTime &now);
 
     // All outlive the reader.
     struct Parts {
