@@ -118,7 +118,8 @@ private slots:
 
     // Recorded with a replication every minute and a backup every two, then sampled every ten
     // seconds. ZFS and the guests were simulated. The nodes were overloaded and at times silent,
-    // and the backup jobs failed during the maintenance.
+    // and the backup jobs failed during the maintenance. During the update, each node rebooted
+    // once, and three backup jobs failed.
     void aBusyDayIsReportedAsItHappened_data()
     {
         QTest::addColumn<QString>("path");
