@@ -4,6 +4,7 @@
 #include "core/ctl/actioncall.h"
 #include "core/setup/stagefailover.h"
 #include "tests/testmain.h"
+#include "tests/unit/drbdsample.h"
 #include "tests/unit/pacemakerpair.h"
 #include "tests/unit/provensample.h"
 #include "tests/unit/pveguests.h"
