@@ -241,6 +241,43 @@ void classifyPacemakerResource(GuestView &guest, const ClusterSnapshot &snapshot
         guest.mayRunTwice = true;
 }
 
+// The end of the guest's latest task of this kind on the node; 0: none is listed.
+qint64 lastTaskEnd(int guest, bool isStart, const NodeName &node, const ClusterSnapshot &snapshot)
+{
+    qint64 last = 0;
+    const GuestTasks *tasks = freshFact(snapshot, node, &Machine::guestTasks);
+    for (const GuestTask &task : tasks ? *tasks : GuestTasks()) {
+        if (task.guest == guest && task.isStart == isStart)
+            last = std::max(last, task.endedAt);
+    }
+    return last;
+}
+
+// Its process is less than a minute old, and was started before the other node let it go.
+bool hasJustMigrated(const GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    const NodeName host = guest.hosts.value(0);
+    const PveUsage *usage = freshFact(snapshot, host, &Machine::pveUsage);
+    const qint64 started = lastTaskEnd(guest.id, true, host, snapshot);
+    return usage && usage->loads.contains(guest.id)
+        && usage->loads.value(guest.id).uptime < std::chrono::minutes(1) && started > 0
+        && lastTaskEnd(guest.id, false, peerOf(snapshot, host), snapshot) >= started;
+}
+
+// A live migration pauses the guest at the handover. pvestatd can sample that moment, and the
+// sample outlasts the migration. The lock of a killed migration proves nothing.
+bool isPausedByMigration(const GuestView &guest, const ClusterSnapshot &snapshot)
+{
+    if (guest.state != GuestState::Paused)
+        return false;
+    const auto isSending = [&](const NodeName &node) {
+        return lastTaskEnd(guest.id, false, node, snapshot) == taskStillRunning;
+    };
+    return hasJustMigrated(guest, snapshot)
+        || (isMigrationReported(guest.id, snapshot)
+            && (guest.service || std::ranges::any_of(nodesOf(snapshot), isSending)));
+}
+
 GuestView guestView(int id, const ClusterSnapshot &snapshot)
 {
     GuestView guest;
@@ -250,6 +287,8 @@ GuestView guestView(int id, const ClusterSnapshot &snapshot)
     takeProcesses(guest, snapshot);
     takeService(guest, snapshot);
     takeHaRequest(guest, snapshot);
+    if (isPausedByMigration(guest, snapshot))
+        guest.state = GuestState::Running;
     classifySecondInstance(guest, snapshot);
     classifyPacemakerResource(guest, snapshot);
     for (const Machine &machine : snapshot.machines) {
