@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/inspector/cardfacts.h"
 
-#include "core/model/facts/firstof.h"
 #include "core/model/facts/freshfacts.h"
 #include "core/model/facts/powerproof.h"
+#include "core/model/facts/standby.h"
 #include "core/model/prediction/clusterkind.h"
 #include "core/stack/resourcetree.h"
 #include "gui/base/words.h"
@@ -272,13 +272,8 @@ QString maintenanceWord(const Core::NodeName &node, const Core::ClusterSnapshot 
 {
     if (!Core::kindOf(snapshot).isInMaintenance(node, snapshot))
         return {};
-    for (const auto &report : Core::reportsOfFact(snapshot, &Core::Machine::pacemaker)) {
-        const Core::PacemakerNode *entry
-            = Core::firstWith(report.readout.nodes, &Core::PacemakerNode::name, node);
-        if (entry && entry->standby && !entry->maintenance)
-            return CardText::tr("In standby");
-    }
-    return CardText::tr("In maintenance");
+    return Core::isInStandby(node, snapshot) ? CardText::tr("In standby")
+                                             : CardText::tr("In maintenance");
 }
 
 QStringList powerReadings(const Core::Machine &machine, const ClusterSource &source)

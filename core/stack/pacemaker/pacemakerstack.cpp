@@ -9,6 +9,7 @@
 #include "core/parse/pacemakersimulation.h"
 #include "core/stack/corosync/corosyncprobes.h"
 #include "core/stack/corosync/corosyncstack.h"
+#include "core/stack/pacemaker/pacemakereffects.h"
 #include "core/stack/pacemaker/pacemakerfencing.h"
 #include "core/stack/pacemaker/pacemakerfindings.h"
 #include "core/stack/pacemaker/pacemakerplacement.h"
@@ -76,7 +77,7 @@ const PacemakerStatus *leadingStatus(const ClusterSnapshot &snapshot, EvidenceRe
     return haView(snapshot, &evidence) ? pacemakerOn(evidence.machine, snapshot) : nullptr;
 }
 
-class PacemakerStack : public CorosyncStack
+class PacemakerStack : public CorosyncStack, public PacemakerEffects
 {
 public:
     PacemakerStack();

@@ -13,6 +13,7 @@
 #include "core/stack/pve/guestfailures.h"
 #include "core/stack/pve/harules.h"
 #include "core/stack/pve/haservices.h"
+#include "core/stack/pve/pveeffects.h"
 #include "core/stack/pve/pveplan.h"
 #include "core/stack/pve/pveprobes.h"
 #include "core/stack/pve/unfinishedstop.h"
@@ -124,7 +125,7 @@ bool ranHaManager(const NodeName &node, const ClusterSnapshot &snapshot)
                                                            : lockExpires.least);
 }
 
-class PveStack : public CorosyncStack
+class PveStack : public CorosyncStack, public PveEffects
 {
 public:
     PveStack();

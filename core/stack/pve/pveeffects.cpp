@@ -1,0 +1,81 @@
+// SPDX-FileCopyrightText: 2026 The Binôme authors
+// SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/stack/pve/pveeffects.h"
+
+#include "core/model/facts/freshfacts.h"
+#include "core/model/health/replicationjob.h"
+
+namespace Core
+{
+namespace
+{
+// A replication job follows its guest, and then copies to the other node.
+void reverseReplication(const GuestView &guest, ClusterSnapshot &snapshot)
+{
+    const NodeName host = guest.hosts.value(0);
+    const NodeName peer = peerOf(snapshot, host);
+    const auto reverse = [&](auto &jobs) {
+        for (auto &job : jobs) {
+            if (job.guest == guest.id && job.target == host)
+                job.target = peer;
+        }
+    };
+    for (Machine &machine : snapshot.machines) {
+        if (machine.guestStorage.value)
+            reverse(machine.guestStorage.value->copies);
+        if (machine.pveCopies.value)
+            reverse(*machine.pveCopies.value);
+    }
+}
+
+void addFreshReplica(const GuestView &guest, ClusterSnapshot &snapshot)
+{
+    const NodeName target = peerOf(snapshot, guest.home);
+    const LocalDisks disks = localDisksOf(guest.id, target, snapshot);
+    if (disks.replicated.isEmpty() && disks.unreplicated.isEmpty())
+        return;
+    PveCopy run;
+    run.guest = guest.id;
+    run.target = target;
+    run.readAt = QDateTime::fromSecsSinceEpoch(1'800'000'000); // only the age counts
+    run.last = run.readAt;
+    for (Machine &machine : snapshot.machines) {
+        std::optional<GuestStorage> &files = machine.guestStorage.value;
+        if (files && !replicationTo(guest.id, target, *files))
+            files->copies << GuestCopy{.guest = guest.id, .target = target};
+        if (std::optional<PveCopies> &runs = machine.pveCopies.value) {
+            runs->removeIf([&guest](const PveCopy &old) { return old.guest == guest.id; });
+            *runs << run;
+        }
+    }
+}
+
+void armHaDaemons(ClusterSnapshot &snapshot)
+{
+    for (Machine &machine : snapshot.machines) {
+        if (!machine.pveHa.value)
+            continue;
+        machine.pveHa.value->disarmed = false;
+        machine.pveHa.value->disarming = false;
+        for (PveLrm &lrm : machine.pveHa.value->lrms) {
+            if (lrm.mode == u"disarm")
+                lrm.mode = QStringLiteral("active");
+        }
+    }
+}
+} // namespace
+
+void PveEffects::applyVerb(const Verb &verb, const QList<GuestView> &guests,
+                           ClusterSnapshot &snapshot) const
+{
+    if (verb.kind == VerbKind::ArmHa)
+        armHaDaemons(snapshot);
+    const bool replicates = verb.kind == VerbKind::ProtectGuest || verb.kind == VerbKind::Replicate;
+    for (const GuestView &guest : guests) {
+        if (guest.hosts.size() == 1 && guest.hosts.first() != guest.home)
+            reverseReplication(guest, snapshot);
+        if (replicates && verb.guests().contains(guest.id))
+            addFreshReplica(guest, snapshot);
+    }
+}
+} // namespace Core
