@@ -11017,7 +11017,7 @@
     </message>
     <message>
         <source>%1 is running resources: %2. Put it in standby first.</source>
-        <translation>Des ressources tournent sur %1 : %2. Mettez d’abord ce nœud en standby.</translation>
+        <translation>Des ressources tournent sur %1&#xa0;: %2. Mettez d’abord ce nœud en standby.</translation>
     </message>
     <message>
         <source>%1 is running DRBD or a virtual machine. Stop them first.</source>
@@ -11458,7 +11458,7 @@
     </message>
     <message>
         <source>Setup: %1 of %2 stages done</source>
-        <translation>Phases terminées : %1 sur %2</translation>
+        <translation>Phases terminées&#xa0;: %1 sur %2</translation>
     </message>
     <message>
         <source>No cluster yet</source>
@@ -18947,7 +18947,7 @@
     </message>
     <message>
         <source>This platform has no read-only login, so %1 gets a root key for the cluster.</source>
-        <translation>Cette plateforme n’a pas de compte en lecture seule : %1 aura un accès root au cluster, par clé SSH.</translation>
+        <translation>Cette plateforme n’a pas de compte en lecture seule&#xa0;: %1 aura un accès root au cluster, par clé SSH.</translation>
     </message>
     <message>
         <source>Stop watching this cluster</source>
@@ -20436,7 +20436,7 @@
     </message>
     <message>
         <source>Failover afterwards: %1</source>
-        <translation>Bascule après l’action : %1</translation>
+        <translation>Bascule après l’action&#xa0;: %1</translation>
     </message>
     <message>
         <source>between %1 and %2</source>
@@ -20452,15 +20452,15 @@
     </message>
     <message>
         <source>The logs do not show whether these guests stayed reachable until their node stopped: %1</source>
-        <translation>Les journaux ne disent pas si ces VM sont restées joignables jusqu’à l’arrêt de leur nœud : %1</translation>
+        <translation>Les journaux ne disent pas si ces VM sont restées joignables jusqu’à l’arrêt de leur nœud&#xa0;: %1</translation>
     </message>
     <message>
         <source>%2 counts %1, but %1 counts only itself, as happens after a missed activation. Restart its cluster services with “Join the cluster” in its menu, or with “binomectl node CLUSTER join %1”</source>
-        <translation>%2 compte %1, mais %1 ne compte que lui-même, comme après une activation manquée. Redémarrez ses services de cluster avec « Rejoindre le cluster » dans son menu, ou avec « binomectl node CLUSTER join %1 »</translation>
+        <translation>%2 compte %1, mais %1 ne compte que lui-même, comme après une activation manquée. Redémarrez ses services de cluster avec «&#xa0;Rejoindre le cluster&#xa0;» dans son menu, ou avec «&#xa0;binomectl node CLUSTER join %1&#xa0;»</translation>
     </message>
     <message>
         <source>“zpool status” has not been read on %1 yet</source>
-        <translation>« zpool status » n’a pas encore été lu sur %1</translation>
+        <translation>«&#xa0;zpool status&#xa0;» n’a pas encore été lu sur %1</translation>
     </message>
     <message>
         <source>A processor of %1 stalled.</source>
@@ -20492,7 +20492,7 @@
     </message>
     <message>
         <source>Cannot read the logs of %1, so incidents may be missing: %2</source>
-        <translation>Impossible de lire les journaux de %1, des incidents peuvent donc manquer : %2</translation>
+        <translation>Impossible de lire les journaux de %1, des incidents peuvent donc manquer&#xa0;: %2</translation>
     </message>
     <message>
         <source>Stored in the file %1</source>
@@ -20524,7 +20524,7 @@
     </message>
     <message>
         <source>Cancelling does not interrupt a package installation: it finishes on the machine. Apply the stage again to continue.</source>
-        <translation>L’annulation n’interrompt pas une installation de paquets : elle se termine sur la machine. Relancez la phase pour continuer.</translation>
+        <translation>L’annulation n’interrompt pas une installation de paquets&#xa0;: elle se termine sur la machine. Relancez la phase pour continuer.</translation>
     </message>
     <message>
         <source>Possible once the guest is under HA and passes its checks</source>
@@ -20536,7 +20536,7 @@
     </message>
     <message>
         <source>At risk without the stage “%1”</source>
-        <translation>Compromise sans la phase « %1 »</translation>
+        <translation>Compromise sans la phase «&#xa0;%1&#xa0;»</translation>
     </message>
     <message>
         <source>Still ready</source>
@@ -20548,19 +20548,23 @@
     </message>
     <message>
         <source>%1. Not seen running: %2. To let %3 take over, end its standby or maintenance from its menu, or run “%4”</source>
-        <translation>%1. Fonctionnement non constaté : %2. Pour que %3 prenne le relais, sortez-le du standby ou de la maintenance depuis son menu, ou lancez « %4 »</translation>
+        <translation>%1. Fonctionnement non constaté&#xa0;: %2. Pour que %3 prenne le relais, sortez-le du standby ou de la maintenance depuis son menu, ou lancez «&#xa0;%4&#xa0;»</translation>
     </message>
     <message>
         <source>%1 is not in the quorate partition and will miss this version. It will need a second start of cman to rejoin: once it is up, choose “Join the cluster” in its menu, or run “binomectl node CLUSTER join %1”</source>
-        <translation>%1 n’est pas dans la partition qui a le quorum et manquera cette version. Il lui faudra un second démarrage de cman pour revenir : une fois le nœud démarré, choisissez « Rejoindre le cluster » dans son menu, ou lancez « binomectl node CLUSTER join %1 »</translation>
+        <translation>%1 n’est pas dans la partition qui a le quorum et manquera cette version. Il lui faudra un second démarrage de cman pour revenir&#xa0;: une fois le nœud démarré, choisissez «&#xa0;Rejoindre le cluster&#xa0;» dans son menu, ou lancez «&#xa0;binomectl node CLUSTER join %1&#xa0;»</translation>
     </message>
     <message>
         <source>%1: was down for between %2 and %3</source>
-        <translation>%1 : interruption de %2 à %3</translation>
+        <translation>%1&#xa0;: interruption de %2 à %3</translation>
     </message>
     <message>
         <source>To reach the safe state (%1), %2.</source>
         <translation>Pour atteindre l’état sûr (%1), %2.</translation>
+    </message>
+    <message>
+        <source>the log query ended with status %1</source>
+        <translation>la lecture des journaux s’est terminée avec le code %1</translation>
     </message>
 </context>
 <context>
@@ -21050,7 +21054,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     <name>Gui::AdviceText</name>
     <message>
         <source>click “Check again” on the Setup page</source>
-        <translation>cliquez sur « Vérifier à nouveau » dans la page Installation</translation>
+        <translation>cliquez sur «&#xa0;Vérifier à nouveau&#xa0;» dans la page Installation</translation>
     </message>
     <message>
         <source>apply the Cluster stage on the Setup page</source>
@@ -21058,15 +21062,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>click “Plan again”</source>
-        <translation>cliquez sur « Recalculer »</translation>
+        <translation>cliquez sur «&#xa0;Recalculer&#xa0;»</translation>
     </message>
     <message>
         <source>click “Undo…” on the Setup page</source>
-        <translation>cliquez sur « Annuler la phase… » dans la page Installation</translation>
+        <translation>cliquez sur «&#xa0;Annuler la phase…&#xa0;» dans la page Installation</translation>
     </message>
     <message>
         <source>click “Review and apply…” on the Setup page</source>
-        <translation>cliquez sur « Examiner et appliquer… » dans la page Installation</translation>
+        <translation>cliquez sur «&#xa0;Examiner et appliquer…&#xa0;» dans la page Installation</translation>
     </message>
     <message>
         <source>follow the advice on the Problems page</source>
@@ -21078,7 +21082,7 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>click “Finish the repair of %1…” on the Replication page</source>
-        <translation>cliquez sur « Terminer la réparation de %1… » dans la page Réplication</translation>
+        <translation>cliquez sur «&#xa0;Terminer la réparation de %1…&#xa0;» dans la page Réplication</translation>
     </message>
     <message>
         <source>restore the saved copy on the Replication page</source>
@@ -21086,15 +21090,15 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>choose “%1” in the menu of each guest concerned</source>
-        <translation>choisissez « %1 » dans le menu de chaque VM concernée</translation>
+        <translation>choisissez «&#xa0;%1&#xa0;» dans le menu de chaque VM concernée</translation>
     </message>
     <message>
         <source>choose “%1” in the menu of %2</source>
-        <translation>choisissez « %1 » dans le menu de %2</translation>
+        <translation>choisissez «&#xa0;%1&#xa0;» dans le menu de %2</translation>
     </message>
     <message>
         <source>click “%1…”</source>
-        <translation>cliquez sur « %1… »</translation>
+        <translation>cliquez sur «&#xa0;%1…&#xa0;»</translation>
     </message>
 </context>
 <context>
@@ -25811,15 +25815,15 @@ Lancez la lecture ou déplacez le curseur.</translation>
     </message>
     <message>
         <source>Sample data: real Proxmox VE 9; simulated guests, ZFS and watchdog.</source>
-        <translation>Données d’exemple : Proxmox VE 9 réel ; VM, ZFS et watchdog simulés.</translation>
+        <translation>Données d’exemple&#xa0;: Proxmox VE 9 réel&#xa0;; VM, ZFS et watchdog simulés.</translation>
     </message>
     <message>
         <source>Sample data: recorded on a Pacemaker test cluster.</source>
-        <translation>Données d’exemple : enregistrées sur un cluster Pacemaker de test.</translation>
+        <translation>Données d’exemple&#xa0;: enregistrées sur un cluster Pacemaker de test.</translation>
     </message>
     <message>
         <source>Sample data: recorded on the simulated training cluster.</source>
-        <translation>Données d’exemple : enregistrées sur le cluster d’entraînement simulé.</translation>
+        <translation>Données d’exemple&#xa0;: enregistrées sur le cluster d’entraînement simulé.</translation>
     </message>
 </context>
 <context>
@@ -26584,7 +26588,7 @@ Les changements d’état des nœuds, des VM et de la réplication s’affichent
     </message>
     <message>
         <source>Configuration: %1</source>
-        <translation>Configuration : %1</translation>
+        <translation>Configuration&#xa0;: %1</translation>
     </message>
     <message>
         <source>End maintenance…</source>
@@ -26823,7 +26827,7 @@ Les contrôles portent automatiquement sur les données fournies par les nœuds.
     </message>
     <message>
         <source>Play starts it again.</source>
-        <translation>« Lecture » reprend au début.</translation>
+        <translation>«&#xa0;Lecture&#xa0;» reprend au début.</translation>
     </message>
 </context>
 <context>
@@ -28182,7 +28186,7 @@ Modifiez le filtre, ou appuyez sur Échap pour l’effacer.</translation>
     </message>
     <message>
         <source>A request every %1</source>
-        <translation>Signal de vie (intervalle : %1)</translation>
+        <translation>Signal de vie (intervalle&#xa0;: %1)</translation>
     </message>
     <message>
         <source>Target</source>
@@ -29541,13 +29545,6 @@ Sous Proxmox VE 4 à 9, les démarrages, les migrations et les sauvegardes figur
     <message>
         <source>quorum server</source>
         <translation>serveur de quorum</translation>
-    </message>
-</context>
-<context>
-    <name>Message</name>
-    <message>
-        <source>the log query ended with status %1</source>
-        <translation>la lecture des journaux s’est terminée avec le code %1</translation>
     </message>
 </context>
 </TS>

@@ -34,7 +34,7 @@ constexpr auto logReadAfterIncident = 10s; // the cluster's reaction is logged b
 constexpr auto logReadOverlap = 5min;
 constexpr auto logsSettleWithin = 150s;
 constexpr int quickLogRetries = 3;
-constexpr std::chrono::milliseconds slowLogRetryAfter = 15min;
+constexpr auto slowLogRetryAfter = 15min;
 
 // IPMI 2.0, section 31.10
 constexpr quint8 ipmiStorageFunction = 0x0a;

@@ -119,8 +119,8 @@ Core::Message withButtonAdvice(Core::Message message, const AdvicePlace &place)
         const QString advice
             = state && command ? buttonAdvice(*command, state->value(0), place) : QString();
         if (!advice.isEmpty())
-            return Core::Message::tr("To reach the safe state (%1), %2.",
-                                     {message.args.at(0), advice});
+            return Core::message(QT_TRANSLATE_NOOP("Core", "To reach the safe state (%1), %2."),
+                                 {message.args.at(0), advice});
     }
     for (Core::Argument &argument : message.args) {
         if (auto *parts = std::get_if<Core::MessageList>(&argument)) {
