@@ -45,12 +45,14 @@ files()
 
 install_dependencies()
 {
-    local deb
+    local deb depends
     printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" # no service is started
     chmod +x "$root/usr/sbin/policy-rc.d"
     inside apt-get -qq update
     for deb in "${debs[@]}"; do
-        inside apt-get -qq -y --no-install-recommends satisfy "$(dpkg-deb -f "$deb" Depends)" >>"$work/apt.log" 2>&1 \
+        # binome-cli is in no repository; install_packages installs it.
+        depends=$(dpkg-deb -f "$deb" Depends | sed -E 's/binome-cli \([^)]*\), //')
+        inside apt-get -qq -y --no-install-recommends satisfy "$depends" >>"$work/apt.log" 2>&1 \
             || { tail "$work/apt.log" && fail "cannot install the dependencies of $deb"; }
     done
     inside id "$test_user" >/dev/null 2>&1 || inside useradd --create-home --shell /bin/bash "$test_user"
