@@ -2,7 +2,7 @@
 <!-- SPDX-FileCopyrightText: 2026 The Binôme authors -->
 <!-- SPDX-License-Identifier: CC0-1.0 -->
 <component type="desktop-application">
-  <!-- .example is nobody's domain: the project has none yet -->
+  <!-- The project has no domain, so the ID uses the reserved .example. -->
   <id>example.binome.Binome</id>
   <metadata_license>CC0-1.0</metadata_license>
   <project_license>GPL-3.0-or-later</project_license>
@@ -11,10 +11,10 @@
   <summary xml:lang="fr">Console pour les clusters haute disponibilité à deux nœuds</summary>
   <developer_name>The Binôme authors</developer_name>
   <description>
-    <p>Binôme shows a two-node cluster (Proxmox VE 3, cman, DRBD, IPMI fencing, quorum disk) as each of its machines sees it, over SSH and IPMI, and installs nothing on them.</p>
-    <p xml:lang="fr">Binôme montre un cluster à deux nœuds (Proxmox VE 3, cman, DRBD, fencing par carte IPMI, disque de quorum) tel que le voit chacune de ses machines, par SSH et IPMI, sans rien y installer.</p>
-    <p>What nobody can see is called unknown; it is never green, and never "down".</p>
-    <p xml:lang="fr">Ce que personne ne voit est dit inconnu : jamais vert, et jamais « en panne ».</p>
+    <p>Binôme monitors and operates two-node clusters that run Proxmox VE 3 to 9 or Pacemaker. It connects over SSH, IPMI and Redfish, and needs no agent on the nodes.</p>
+    <p xml:lang="fr">Binôme supervise et administre les clusters à deux nœuds sous Proxmox VE 3 à 9 ou Pacemaker. La console se connecte en SSH, IPMI et Redfish, sans agent sur les nœuds.</p>
+    <p>It reports incidents, migrates guests, fences nodes, repairs DRBD and sets up new clusters.</p>
+    <p xml:lang="fr">Elle permet d’analyser les incidents, de migrer les VM, de déclencher le fencing d’un nœud, de réparer DRBD et d’installer un cluster.</p>
   </description>
   <launchable type="desktop-id">binome.desktop</launchable>
   <icon type="stock">binome</icon>

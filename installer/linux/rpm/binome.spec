@@ -25,9 +25,9 @@ Suggests:       binome-lab
 Suggests:       virt-viewer
 
 %description
-Binôme shows a cluster of two hypervisors (Proxmox VE 3: cman, rgmanager, DRBD, IPMI fencing, quorum
-disk) as each of its machines sees it, over SSH and IPMI, and installs nothing on them. The command
-binomectl does the same for scripts.
+Binôme monitors and operates two-node clusters that run Proxmox VE 3 to 9 or Pacemaker. It connects
+over SSH, IPMI and Redfish, and needs no agent on the nodes. This package contains the console, the
+command binomectl, and the optional service binome-watch, which sends alerts.
 
 %package lab
 Summary:        Training cluster for Binôme
@@ -35,8 +35,8 @@ Requires:       openssh-server, openssh-clients, ipmitool, OpenIPMI-lanserv
 Enhances:       binome
 
 %description lab
-Two nodes, a quorum server and their BMCs on this very computer: real sshd and ipmi_sim processes of
-the calling user behind the simulated mechanisms of a cluster. It listens on loopback addresses alone.
+binome-lab simulates two Proxmox VE 3 nodes, a quorum server and their BMCs on this computer, with
+real sshd and ipmi_sim processes. It needs no privileges and listens on loopback addresses only.
 
 %prep
 %setup -q
