@@ -96,21 +96,31 @@ void checkMachine(const ProfileMachine &machine, JsonObjectReader &reader)
                     Message::tr("“%1” is not the login and address of a BMC."));
 }
 
+// The path of a key that resembles "jumpHost", in the object or one level below. Empty if none.
+QString strayJumpHostKey(const QJsonObject &object)
+{
+    for (const QString &key : object.keys()) {
+        if (resemblesJumpHost(key))
+            return key;
+        for (const QString &inner : object.value(key).toObject().keys()) {
+            if (resemblesJumpHost(inner))
+                return key + u'.' + inner;
+        }
+    }
+    return {};
+}
+
 // Unlike other unknown keys, this one cannot be ignored: Binôme would bypass the jump host.
 Expected<void> checkNoStrayJumpHost(const JsonObjectReader &reader, const QString &machineKeyPrefix)
 {
-    static const QStringList names{QStringLiteral("jumpHost"), QStringLiteral("proxyJump"),
-                                   QStringLiteral("sshJumpHost"), QStringLiteral("jumpServer"),
-                                   QStringLiteral("bastionHost")};
-    for (const QString &key : reader.unknownKeys()) {
-        if (!closestSpelling(key, names).isEmpty())
-            return failure(ErrorKind::Refused,
-                           Message::tr("Unknown key “%1”. Write “jumpHost” in each machine that "
-                                       "needs one, or remove this key to connect directly.",
-                                       {machineKeyPrefix + key.left(80)}),
-                           {}, {.key = machineKeyPrefix + key});
-    }
-    return {};
+    const QString key = strayJumpHostKey(reader.rest());
+    if (key.isEmpty())
+        return {};
+    return failure(ErrorKind::Refused,
+                   Message::tr("Unknown key “%1”. Write “jumpHost” in each machine that "
+                               "needs one, or remove this key to connect directly.",
+                               {machineKeyPrefix + key.left(80)}),
+                   {}, {.key = machineKeyPrefix + key});
 }
 
 Expected<ProfileMachine> machineFrom(const QJsonValue &value, qsizetype index,

@@ -57,4 +57,14 @@ QString closestSpelling(const QString &word, const QStringList &candidates)
     }
     return best;
 }
+
+bool resemblesJumpHost(const QString &key)
+{
+    static const QStringList names{QStringLiteral("jumpHost"),    QStringLiteral("proxyJump"),
+                                   QStringLiteral("sshJumpHost"), QStringLiteral("jumpServer"),
+                                   QStringLiteral("bastionHost"), QStringLiteral("proxyCommand")};
+    const QString word = comparableWord(key);
+    return word.contains(u"jump") || word.contains(u"bastion")
+        || !closestSpelling(key, names).isEmpty();
+}
 } // namespace Core

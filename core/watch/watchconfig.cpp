@@ -4,6 +4,7 @@
 
 #include "core/config/bmcpasswordfile.h"
 #include "core/config/jsonfile.h"
+#include "core/config/nearmiss.h"
 #include "core/config/safefile.h"
 #include "core/watch/targetconfig.h"
 
@@ -92,6 +93,20 @@ void setMetrics(ConfigSection &section, WatchConfig &config)
     config.metrics.port = quint16(listen.port());
 }
 
+// A mere warning would let the watcher bypass the jump host.
+Expected<void> checkNoJumpHostKey(const QJsonObject &object, const QString &place)
+{
+    for (const QString &key : object.keys()) {
+        if (resemblesJumpHost(key))
+            return failure(ErrorKind::ParseFailed,
+                           Message::tr("Unknown key “%1”. Write “jumpHost” in the machines of the "
+                                       "profile, or remove this key to connect directly.",
+                                       {place + key.left(80)}),
+                           {}, {.key = place + key});
+    }
+    return {};
+}
+
 // Reads the nested objects of the configuration, and keeps the first error.
 class NestedSections
 {
@@ -158,6 +173,11 @@ Expected<WatchConfig> parseWatchConfig(const QByteArray &json, const ConfigFolde
         section.reject(
             u"targets"_s,
             Message::tr("The list takes %1 to %2 items.", {qint64(0), qint64(maxAlertTargets)}));
+    Expected<void> jumpHosts = checkNoJumpHostKey(file->root(), {});
+    for (qsizetype i = 0; jumpHosts && i < clusters.size(); ++i)
+        jumpHosts = checkNoJumpHostKey(clusters.at(i).toObject(), u"clusters[%1]."_s.arg(i));
+    if (!jumpHosts)
+        return tl::unexpected(file->withKeyPosition(jumpHosts.error()));
     NestedSections nested(config, folders, *file);
     nested.finish(section);
     nested.readList(clusters, u"clusters"_s, addCluster);

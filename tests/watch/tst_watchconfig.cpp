@@ -140,6 +140,17 @@ private slots:
         QVERIFY(!text.contains(u"hunter2"));
     }
 
+    void aJumpHostOutsideTheProfileIsRefused()
+    {
+        for (const char *json :
+             {"{'clusters': [{'profile': 'production.json', 'jumpHost': 'gate'}]}",
+              "{'clusters': [{'profile': 'production.json'}], 'ProxyJump': 'gate'}"}) {
+            const auto config = parse(json);
+            QVERIFY2(!config, json);
+            QVERIFY(logText(config.error().what).contains(u"in the machines of the profile"));
+        }
+    }
+
     void clustersAreRequiredAndDistinct()
     {
         for (const char *clusters :

@@ -127,6 +127,12 @@ private slots:
              u"jumphost JumpHost jump_host jumpHosts jumHost jmupHost jump ProxyJump bastion"_s
                  .split(u' '))
             files << edited(u"\"alder\""_s, u"\"alder\", \"%1\": \"gate\""_s.arg(key));
+        for (const QString &key :
+             u"jumpbox hostJump viaJumpHost sshProxyJump ProxyCommand sshBastion"_s.split(u' '))
+            files << edited(u"\"alder\""_s, u"\"alder\", \"%1\": \"gate\""_s.arg(key));
+        for (const QString &key : {u"ssh"_s, u"setup"_s})
+            files << edited(u"\"alder\""_s,
+                            u"\"alder\", \"%1\": {\"jumpHost\": \"gate\"}"_s.arg(key));
         for (const QByteArray &file : std::as_const(files)) {
             QVERIFY(writeAtomically(path, file));
             QVERIFY2(!loadProfile(path), file.constData());
