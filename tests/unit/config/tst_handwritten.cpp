@@ -37,8 +37,9 @@ QByteArrayList savedByEditors(const QString &text)
              {QStringEncoder::Utf8, QStringEncoder::Utf16LE, QStringEncoder::Utf16BE}) {
             QStringEncoder encode(encoding, QStringEncoder::Flag::WriteBom);
             files << encode(QString(text).replace(u'\n', lineEnd));
+            QStringEncoder encodeWithoutMark(encoding);
+            files << encodeWithoutMark(QString(text).replace(u'\n', lineEnd));
         }
-        files << QString(text).replace(u'\n', lineEnd).toUtf8();
     }
     return files;
 }
@@ -152,6 +153,8 @@ private slots:
         };
         for (const QByteArray &file : savedByEditors(u" sésame\nother\n"_s))
             QCOMPARE(read(file), u" sésame|other"_s);
+        QCOMPARE(read("one\n \n"), u"one|one"_s);
+        QCOMPARE(read("one\n\t\ntwo\n  "), u"one|two"_s);
         QCOMPARE(read(u"sésame"_s.toLatin1()), u"sésame|sésame"_s);
         for (const QByteArray &file :
              {QByteArray(), QByteArray("a\nb\nc"), QByteArray("a\x1b"), QByteArray(2000, 'a')})
