@@ -72,8 +72,14 @@ QString JsonObjectReader::text(const QString &key, const QString &absent)
     const QJsonValue value = take(key);
     if (value.isUndefined())
         return absent;
-    if (!value.isString() || hasControlCharacter(value.toString())) {
+    if (!value.isString()) {
         fail(key, Message::tr("“%1” must be a single-line string."));
+        return absent;
+    }
+    if (hasControlCharacter(value.toString())) {
+        fail(key,
+             Message::tr("“%1” contains a control character. In a path, write each backslash "
+                         "twice, or use /."));
         return absent;
     }
     return value.toString();

@@ -84,6 +84,8 @@ private slots:
             edited(u"\"birch\","_s, u"\"birch\", \"port\": \"22\","_s));
         row("Line 5, column 23: Unknown key “machines[0].Adress”. Did you mean “address”",
             edited(u"address"_s, u"Adress"_s));
+        row("write each backslash twice",
+            edited(u"\"birch\","_s, u"\"birch\", \"identityFile\": \"C:\\temp\\key\","_s));
         row("at most 100 machines", edited(u"["_s, u'[' + u"{},"_s.repeated(60'000)));
     }
     void anErrorHasItsPositionAndCause()
