@@ -26,6 +26,7 @@ private slots:
     void aBlockingCommandIsAwaited();
     void theProgramRunsWithoutALiveLab();
     void theProgramRejectsInvalidRequests();
+    void theProgramIgnoresNoArgument();
 
 private:
     static ScenarioResult playScript(const std::string &steps, std::uint64_t seed = 1);
@@ -154,6 +155,22 @@ void TstPlayer::theProgramRejectsInvalidRequests()
     QCOMPARE(lab.run({run, QStringLiteral("migration")}), 1); // no lab is running there
     QVERIFY(lab.lastOutput().contains("no laboratory runs"));
     QCOMPARE(lab.run({run}), 64);
+}
+
+void TstPlayer::theProgramIgnoresNoArgument()
+{
+    LiveLab lab;
+    const QString down = QStringLiteral("down");
+    QCOMPARE(lab.run({down, QStringLiteral("--help")}), 0);
+    QVERIFY(lab.lastOutput().startsWith("usage: binome-lab"));
+    QCOMPARE(lab.run({down, QStringLiteral("--dri")}), 64);
+    QVERIFY(lab.lastOutput().contains("unknown argument --dri"));
+    QCOMPARE(lab.run({down, QStringLiteral("--speed=11")}), 64);
+    QCOMPARE(lab.run({down, QStringLiteral("--speed=10")}), 0);
+    QCOMPARE(
+        QProcess::execute(Testing::program("binome-lab"),
+                          {QStringLiteral("--dir=") + lab.folder(), QStringLiteral("--"), down}),
+        0);
 }
 
 BINOME_TEST(TstPlayer)

@@ -12,6 +12,7 @@
 #include <sys/prctl.h>
 #include <sys/stat.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <charconv>
 #include <climits>
@@ -50,6 +51,7 @@ struct LabCommandLine {
     bool redfish = false;
     bool virtually = false;
     int seed = 1;
+    bool help = false;
     bool good = true;
 };
 
@@ -60,8 +62,37 @@ bool number(const std::string &text, int low, int high, int &value)
         && value <= high;
 }
 
-LabCommandLine parseLabArguments(const Words &arguments)
+bool isValueOption(const std::string &word)
 {
+    return word == "--seed" || word == "--dir" || word == "--speed" || word == "--boot-time";
+}
+
+// Turns --name=value into two words.
+Words splitOptionValues(const Words &arguments)
+{
+    Words words;
+    for (const std::string &word : arguments) {
+        const std::size_t equals = word.find('=');
+        if (equals != std::string::npos && isValueOption(word.substr(0, equals))) {
+            words.push_back(word.substr(0, equals));
+            words.push_back(word.substr(equals + 1));
+        } else {
+            words.push_back(word);
+        }
+    }
+    return words;
+}
+
+bool takesNoOperand(const std::string &verb)
+{
+    return verb == "up" || verb == "down" || verb == "status" || verb == "scenarios"
+        || verb == "facts";
+}
+
+LabCommandLine parseLabArguments(const Words &given)
+{
+    const auto optionsEnd = std::find(given.begin(), given.end(), "--");
+    const Words arguments = splitOptionValues(Words(given.begin(), optionsEnd));
     LabCommandLine line;
     line.folder = defaultFolder();
     for (std::size_t i = 0; i < arguments.size(); ++i) {
@@ -86,11 +117,15 @@ LabCommandLine parseLabArguments(const Words &arguments)
             line.redfish = true;
         else if (word == "--virtual")
             line.virtually = true;
-        else if (word == "--seed" || word == "--dir" || word == "--speed" || word == "--boot-time")
+        else if (word == "--help" || word == "-h")
+            line.help = true;
+        else if (isValueOption(word))
             line.good = false;
         else
             line.words.push_back(word);
     }
+    if (optionsEnd != given.end())
+        line.words.insert(line.words.end(), optionsEnd + 1, given.end());
     line.folder = std::filesystem::absolute(line.folder).lexically_normal();
     return line;
 }
@@ -299,10 +334,16 @@ int main(int argc, char **argv)
 {
     const LabCommandLine line = parseLabArguments({argv + 1, argv + argc});
     const std::string verb = line.words.empty() ? "" : line.words.front();
+    if (line.help || verb == "help")
+        return usage(stdout, 0);
     if (!line.good)
         return usage(stderr, usageError);
-    if (verb == "--help" || verb == "help")
-        return usage(stdout, 0);
+    // With a misspelt --dir, `down` would remove the default lab.
+    if (takesNoOperand(verb) && line.words.size() > 1) {
+        std::fprintf(stderr, "binome-lab: unknown argument %s; see binome-lab --help\n",
+                     line.words[1].c_str());
+        return usageError;
+    }
     if (verb == "up")
         return up(line);
     if (verb == "down")
