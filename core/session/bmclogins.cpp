@@ -186,6 +186,10 @@ void BmcLogins::answer(const NodeName &node, const std::optional<QString> &passw
     if (missingLogin == m_missing.end())
         return; // a node has reported it meanwhile
     const QString user = missingLogin->second.address.user;
+    applyLogin(node, m_missing.extract(missingLogin).mapped(), *password, remember);
+    // Only a BMC that this computer queries can refuse the guess, and so cause its own prompt.
+    if (!m_bmcs.bmc(node))
+        return;
     for (auto &[of, login] : std::exchange(m_missing, {})) {
         if (login.address.user == user)
             applyLogin(of, login, *password, remember);

@@ -38,6 +38,17 @@ ClusterSnapshot allNodesDown()
     return snapshot;
 }
 
+QList<ProfileMachine> nodesWithProfileBmcs()
+{
+    QList<ProfileMachine> machines;
+    for (const int id : {1, 2}) {
+        ProfileMachine &machine = machines.emplaceBack();
+        machine.name = Sample::node(id);
+        machine.bmc = u"ADMIN@10.0.0.%1"_s.arg(id);
+    }
+    return machines;
+}
+
 // The BMC-related parts of one run of the program.
 struct Console {
     Console(const QString &folder, MemorySecrets &secrets,
@@ -55,11 +66,13 @@ struct Console {
     std::unique_ptr<Bmc> bmc(const BmcAddress &address, const Password &password)
     {
         auto state = std::make_shared<FakeBmcState>();
-        if (password.view() != QByteArrayView("hunter2"))
+        const bool isRight
+            = password.view().toByteArray() == passwords.value(address.host, "hunter2");
+        if (!isRight)
             state->power = failure(ErrorKind::AuthRefused, message("no"));
         else
             state->power = PowerState::Off;
-        reached[address.host] = password.view() == QByteArrayView("hunter2");
+        reached[address.host] = isRight;
         return std::make_unique<FakeBmc>(state);
     }
 
@@ -78,6 +91,7 @@ struct Console {
     BmcWatch watch;
     BmcLogins logins;
     QList<SecretQuestion> asked;
+    QMap<QString, QByteArray> passwords; // by address, for a BMC that has its own
     QMap<QString, bool> reached; // by address: whether the password was right
 };
 } // namespace
@@ -96,6 +110,8 @@ private slots:
     void aReopenedClusterDoesNotAskAgain();
     void noPromptWhileANodeIsReachable();
     void aProfileBmcPromptsImmediately();
+    void aBmcThatRefusesTheSharedPasswordGetsItsOwn();
+    void aPasswordThatCannotBeVerifiedIsNotShared();
     void forgottenClusterLeavesNoPassword();
 
 private:
@@ -254,6 +270,45 @@ void TstBmclogins::aProfileBmcPromptsImmediately()
     Console second(m_folder->path(), *m_secrets);
     QVERIFY(start(second));
     QVERIFY(second.asked.isEmpty() && second.reached.value(u"10.0.0.2"_s));
+}
+
+void TstBmclogins::aBmcThatRefusesTheSharedPasswordGetsItsOwn()
+{
+    Console console(m_folder->path(), *m_secrets);
+    console.logins.loadProfileBmcs(nodesWithProfileBmcs());
+    QVERIFY(QTest::qWaitFor([&console] { return console.logins.settled(); }));
+    const auto askedTimes = [&console](int times) {
+        return QTest::qWaitFor([&console, times] {
+            console.logins.follow(Sample::healthy());
+            return console.asked.size() == times;
+        });
+    };
+    QVERIFY(askedTimes(1));
+    console.passwords[u"10.0.0.2"_s] = "second";
+    console.prompts.answerSecret(console.asked.last().id, u"hunter2"_s, true);
+    QVERIFY(askedTimes(2));
+    QCOMPARE(console.asked.last().machine, Sample::node(2));
+    console.prompts.answerSecret(console.asked.last().id, u"second"_s, true);
+    QCOMPARE(console.reached, m_both);
+    QTRY_COMPARE(m_secrets->texts().size(), 2);
+    QVERIFY(m_secrets->texts().contains(u"hunter2"_s) && m_secrets->texts().contains(u"second"_s));
+}
+
+void TstBmclogins::aPasswordThatCannotBeVerifiedIsNotShared()
+{
+    Console console(m_folder->path(), *m_secrets);
+    BmcWatch withoutAccess(BmcFactory(), console.clock);
+    BmcLogins logins(u"pair"_s, withoutAccess, *m_secrets, console.prompts);
+    logins.loadProfileBmcs(nodesWithProfileBmcs());
+    QVERIFY(QTest::qWaitFor([&logins] { return logins.settled(); }));
+    for (const int id : {1, 2}) {
+        logins.follow(Sample::healthy());
+        QCOMPARE(console.asked.size(), id);
+        QCOMPARE(console.asked.last().machine, Sample::node(id));
+        console.prompts.answerSecret(console.asked.last().id, QString::number(id), true);
+    }
+    QTRY_COMPARE(m_secrets->texts().size(), 2);
+    QVERIFY(m_secrets->texts().contains(u"1"_s) && m_secrets->texts().contains(u"2"_s));
 }
 
 void TstBmclogins::forgottenClusterLeavesNoPassword()
