@@ -11,6 +11,7 @@ binome_test_folder(bmc WAITS LIBS binome_core LABELS fake
     SOURCES ${CMAKE_CURRENT_SOURCE_DIR}/ipmisim.cpp ${CMAKE_CURRENT_SOURCE_DIR}/strictbmc.cpp
             ${CMAKE_CURRENT_SOURCE_DIR}/scriptedredfish.cpp
     ENVIRONMENT TSAN_OPTIONS=die_after_fork=0)
+add_dependencies(bmc_tests binomectl)
 
 find_package(OpenSSL 3 REQUIRED COMPONENTS Crypto)
 add_executable(late_thread latethread.cpp)

@@ -32,10 +32,22 @@ bool hasBmc(const CorosyncNodeDraft &draft)
     return !machineOf(draft.snapshot, draft.node()).bmc.isEmpty();
 }
 
+// A BMC of the profile has no readings while its password is missing.
+bool profileNamesBmc(const CorosyncNodeDraft &draft)
+{
+    return !machineOf(draft.snapshot, draft.node()).bmcEndpoint.host.isEmpty();
+}
+
 void checkBmc(CorosyncNodeDraft &draft)
 {
     if (hasBmc(draft))
         return reportBmcPath(draft.plan, draft.route, draft.snapshot);
+    if (profileNamesBmc(draft))
+        return draft.addNodeFinding(
+            Severity::Blocker, "power.nobmc",
+            QT_TRANSLATE_NOOP("Core",
+                              "The BMC of %1 has not been queried. Enter its password, and check "
+                              "that this computer or the other node has access to it"));
     draft.addNodeFinding(
         Severity::Blocker, "power.nobmc",
         QT_TRANSLATE_NOOP("Core",
@@ -265,12 +277,16 @@ void addWaitForPowerOff(CorosyncNodeDraft &draft)
         reportBmcPath(draft.plan, draft.route, draft.snapshot);
         return draft.add(haltStep(draft.route));
     }
-    draft.addNodeFinding(
-        Severity::Warning, "power.manual",
-        QT_TRANSLATE_NOOP("Core",
-                          "%1 has no BMC, so you will have to power it on by hand. The "
-                          "shutdown is complete when %1 has left the cluster and stopped "
-                          "responding. Check that it is off before you unplug it"));
+    const char *text = profileNamesBmc(draft)
+        ? QT_TRANSLATE_NOOP("Core",
+                            "The BMC of %1 has not been queried; its password may be missing. The "
+                            "shutdown is complete when %1 has left the cluster and stopped "
+                            "responding. Check that it is off before you unplug it")
+        : QT_TRANSLATE_NOOP("Core",
+                            "%1 has no BMC, so you will have to power it on by hand. The "
+                            "shutdown is complete when %1 has left the cluster and stopped "
+                            "responding. Check that it is off before you unplug it");
+    draft.addNodeFinding(Severity::Warning, "power.manual", text);
     draft.add(haltWithoutBmcStep(draft.node(), draft.survivor));
 }
 

@@ -145,7 +145,12 @@ void addPowerOn(WholeClusterDraft &draft, const NodeName &node)
                         name));
     if (machine.bmc.isEmpty()) {
         draft.warn("power.nobmc",
-                   Message::tr("%1 has no BMC. Press its power button after confirming", name));
+                   machine.bmcEndpoint.host.isEmpty()
+                       ? Message::tr("%1 has no BMC. Press its power button after confirming", name)
+                       : Message::tr("The BMC of %1 has not been queried: its password is missing, "
+                                     "or this computer has no access to it. Press the node's power "
+                                     "button after confirming",
+                                     name));
         // The peer must not boot first, but a peer without a BMC boots when the user decides.
         if (node == draft.nodes.constFirst()
             && !machineOf(draft.snapshot, draft.nodes.constLast()).bmc.isEmpty())

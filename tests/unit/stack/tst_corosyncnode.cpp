@@ -44,6 +44,7 @@ class TstCorosyncNode : public QObject
     Q_OBJECT
 private slots:
     void powerActionsRequireABmc();
+    void aBmcWithoutItsPasswordIsNotCalledAbsent();
     void aHangingNodeIsFencedByItsBmc();
     void aNodeThatRejoinsQuicklyMayKeepItsGuests();
     void aReachableNodeIsNotPoweredOff();
@@ -60,6 +61,19 @@ void TstCorosyncNode::powerActionsRequireABmc()
     QVERIFY(plan.blocked());
     EXPLAINED(PvePair::planSummaryText(plan).contains("power.nobmc"),
               PvePair::planSummaryText(plan));
+}
+
+void TstCorosyncNode::aBmcWithoutItsPasswordIsNotCalledAbsent()
+{
+    const auto reportsUnqueriedBmc = [](VerbKind kind, ClusterSnapshot now) {
+        now.machines[pve2].bmcEndpoint.host = u"192.0.2.12"_s;
+        return PvePair::planSummaryText(planForNode(kind, pve2, now))
+            .contains("The BMC of pve2 has not been queried");
+    };
+    PvePair pair;
+    QVERIFY(reportsUnqueriedBmc(VerbKind::ShutDownNode, pair.snapshot()));
+    pair.dead = pve2;
+    QVERIFY(reportsUnqueriedBmc(VerbKind::Fence, pair.snapshot()));
 }
 
 void TstCorosyncNode::aHangingNodeIsFencedByItsBmc()
