@@ -8,6 +8,10 @@
 #include "tests/fake/sshsite.h"
 #include "tests/testmain.h"
 
+#include <QCryptographicHash>
+#include <QDataStream>
+#include <QLocalServer>
+#include <QLocalSocket>
 #include <QRandomGenerator>
 #include <QTest>
 #include <QtEndian>
@@ -26,6 +30,59 @@ QByteArray sshString(const QByteArray &bytes)
     QByteArray length(4, '\0');
     qToBigEndian(quint32(bytes.size()), length.data());
     return length + bytes;
+}
+
+constexpr auto fidoKeyType = "sk-ssh-ed25519@openssh.com";
+
+QByteArray opensslOutput(const QStringList &arguments)
+{
+    QProcess openssl;
+    openssl.start(u"openssl"_s, arguments);
+    openssl.waitForFinished();
+    return openssl.readAllStandardOutput();
+}
+
+// Signs as a FIDO token does (PROTOCOL.u2f). `token` is the file of an Ed25519 key.
+QByteArray fidoSignature(const QString &token, const QByteArray &challenge)
+{
+    const auto digestOf = [](const QByteArray &bytes) {
+        return QCryptographicHash::hash(bytes, QCryptographicHash::Sha256);
+    };
+    const QByteArray presenceAndCounter = QByteArray::fromHex("0100000001");
+    const QString input = token + u".input"_s;
+    if (!fill(input, digestOf("ssh:") + presenceAndCounter + digestOf(challenge)))
+        return {};
+    const QByteArray signature = opensslOutput(
+        {u"pkeyutl"_s, u"-sign"_s, u"-rawin"_s, u"-inkey"_s, token, u"-in"_s, input});
+    return sshString(fidoKeyType) + sshString(signature) + presenceAndCounter;
+}
+
+// The reply of an SSH agent that holds only this certificate.
+QByteArray fidoAgentReply(const QByteArray &request, const QByteArray &certificate,
+                          const QString &token)
+{
+    constexpr char listRequest = 11;
+    constexpr char signResponse = 14;
+    if (request.startsWith(listRequest))
+        return QByteArray::fromHex("0c00000001") + sshString(certificate) + sshString({});
+    // The request has its type, the certificate, the challenge and four bytes of flags.
+    const QByteArray challenge = request.mid(1 + sshString(certificate).size() + 4).chopped(4);
+    return QByteArray(1, signResponse) + sshString(fidoSignature(token, challenge));
+}
+
+void serveFidoAgent(QLocalServer &agent, const QByteArray &certificate, const QString &token)
+{
+    QObject::connect(&agent, &QLocalServer::newConnection, &agent, [&agent, certificate, token] {
+        QLocalSocket *client = agent.nextPendingConnection();
+        QObject::connect(client, &QLocalSocket::readyRead, client, [client, certificate, token] {
+            QDataStream stream(client); // frames a byte array as the agent protocol does
+            QByteArray request;
+            stream.startTransaction();
+            stream >> request;
+            if (stream.commitTransaction())
+                stream << fidoAgentReply(request, certificate, token);
+        });
+    });
 }
 } // namespace
 
@@ -121,8 +178,8 @@ private slots:
 
     void aFidoKeyFileNeedsTheAgent()
     {
-        const QByteArray publicKey = sshString("sk-ssh-ed25519@openssh.com")
-            + sshString(QByteArray(32, 'x')) + sshString("ssh:");
+        const QByteArray publicKey
+            = sshString(fidoKeyType) + sshString(QByteArray(32, 'x')) + sshString("ssh:");
         const QByteArray key = QByteArray("openssh-key-v1", 15) + sshString("none")
             + sshString("none") + sshString({}) + QByteArray("\0\0\0\1", 4) + sshString(publicKey);
         SshEndpoint endpoint = endpointOf(m_site.node());
@@ -133,6 +190,35 @@ private slots:
         connectTo(endpoint);
         QCOMPARE(errorKind(), ErrorKind::AuthRefused);
         QVERIFY2(errorText().contains(u"ssh-add"), qPrintable(errorText()));
+    }
+
+    void aFidoCertificateInTheAgentLogsIn()
+    {
+        const QString token = m_folder->filePath(u"token"_s);
+        QVERIFY(fill(token, opensslOutput({u"genpkey"_s, u"-algorithm"_s, u"ed25519"_s})));
+        const QByteArray der
+            = opensslOutput({u"pkey"_s, u"-in"_s, token, u"-pubout"_s, u"-outform"_s, u"DER"_s});
+        const QByteArray publicKey
+            = sshString(fidoKeyType) + sshString(der.right(32)) + sshString("ssh:");
+        const QString publicFile = token + u".pub"_s;
+        QVERIFY(fill(publicFile, QByteArray(fidoKeyType) + ' ' + publicKey.toBase64() + '\n'));
+        const QString authority = m_site.gate().identity();
+        QVERIFY(SshSite::run(u"ssh-keygen"_s,
+                             {u"-q"_s, u"-s"_s, authority, u"-I"_s, u"fido"_s, u"-n"_s,
+                              OpenSshServer::user(), publicFile}));
+        const QByteArray line = readSmallFile(token + u"-cert.pub"_s).value_or(QByteArray());
+
+        QLocalServer agent;
+        serveFidoAgent(agent, QByteArray::fromBase64(line.split(' ').value(1)), token);
+        QVERIFY(agent.listen(m_folder->filePath(u"agent"_s)));
+        qputenv("SSH_AUTH_SOCK", QFile::encodeName(agent.fullServerName()));
+        OpenSshServer server;
+        QVERIFY(server.start({u"TrustedUserCAKeys %1.pub"_s.arg(authority)}));
+        SshEndpoint endpoint = endpointOf(server);
+        endpoint.identityFile.clear();
+        connectTo(endpoint);
+        QCOMPARE(m_session->state(), TransportState::Ready);
+        QTRY_VERIFY(server.log().contains("ED25519-SK-CERT"));
     }
 };
 
