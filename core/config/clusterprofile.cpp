@@ -96,14 +96,27 @@ void checkMachine(const ProfileMachine &machine, JsonObjectReader &reader)
                     Message::tr("“%1” is not the login and address of a BMC."));
 }
 
+bool namesJumpHost(const QString &key, const QJsonValue &value)
+{
+    const QString text = value.toString().trimmed();
+    const bool isUnset
+        = value.isNull() || !value.toBool(true) || (value.isString() && text.isEmpty());
+    const bool isWebAddress = text.startsWith(u"http://") || text.startsWith(u"https://");
+    return !isUnset && !isWebAddress && resemblesJumpHost(key);
+}
+
 // The path of a key that resembles "jumpHost", in the object or one level below. Empty if none.
 QString strayJumpHostKey(const QJsonObject &object)
 {
     for (const QString &key : object.keys()) {
-        if (resemblesJumpHost(key))
+        if (namesJumpHost(key, object.value(key)))
             return key;
-        for (const QString &inner : object.value(key).toObject().keys()) {
-            if (resemblesJumpHost(inner))
+        const QJsonObject nested = object.value(key).toObject();
+        for (const QString &inner : nested.keys()) {
+            // Users keep notes in such objects, and a machine may be called "bastion".
+            const bool isNote = !key.startsWith(u"ssh", Qt::CaseInsensitive)
+                && nested.value(inner).toString().trimmed().contains(u' ');
+            if (!isNote && namesJumpHost(inner, nested.value(inner)))
                 return key + u'.' + inner;
         }
     }

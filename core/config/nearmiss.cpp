@@ -64,7 +64,10 @@ bool resemblesJumpHost(const QString &key)
                                    QStringLiteral("sshJumpHost"), QStringLiteral("jumpServer"),
                                    QStringLiteral("bastionHost"), QStringLiteral("proxyCommand")};
     const QString word = comparableWord(key);
-    return word.contains(u"jump") || word.contains(u"bastion")
-        || !closestSpelling(key, names).isEmpty();
+    if ((word.contains(u"jump") && !word.contains(u"jumper")) || word.contains(u"bastion"))
+        return true;
+    // Two edits that include the first letter make another word, such as "snmpHost".
+    const QString meant = comparableWord(closestSpelling(key, names));
+    return !meant.isEmpty() && (word.startsWith(meant.front()) || editDistance(word, meant) <= 1);
 }
 } // namespace Core

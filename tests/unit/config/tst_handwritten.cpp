@@ -142,6 +142,19 @@ private slots:
         }
     }
 
+    void aKeyThatNamesNoJumpHostStillLoads()
+    {
+        for (const QString &member :
+             {u"\"snmpHost\": \"nms\""_s, u"\"snmpServer\": \"nms\""_s, u"\"bmcJumper\": \"J7\""_s,
+              u"\"useJumpHost\": false"_s, u"\"bastion\": \"\""_s, u"\"proxy\": \"http://cache\""_s,
+              u"\"notes\": {\"bastion\": \"in rack 3\"}"_s}) {
+            for (const QString &before : {u"\"alder\""_s, u"\"formatVersion\": 1"_s}) {
+                const auto checked = checkProfile(edited(before, u"%1, %2"_s.arg(before, member)));
+                QVERIFY2(checked && checked->warnings.size() == 1, qPrintable(member));
+            }
+        }
+    }
+
     void everyVariantOfAPasswordFileHasTheSamePasswords()
     {
         const QTemporaryDir folder;
