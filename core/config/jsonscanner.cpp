@@ -163,10 +163,7 @@ private:
             return false;
         const QString key = decodedString(m_text.sliced(start, m_at - start));
         const QString path = parent.isEmpty() ? key : parent + u'.' + key;
-        if (keys.contains(key))
-            warn(start,
-                 Message::tr("“%1” appears twice. Only the last value is used.",
-                             {path.left(longestJsonPath)}));
+        const bool isDuplicate = keys.contains(key);
         keys.insert(key);
         record(path, start);
         if (!skipSpace())
@@ -174,7 +171,29 @@ private:
         if (current() != ':')
             return failHere(Message::tr("A colon is missing after the key."));
         ++m_at;
-        return skipSpace() && scanValue(path, depth);
+        if (!skipSpace())
+            return false;
+        // An empty duplicate must not cause a direct connection.
+        if (isDuplicate && key == u"jumpHost" && isAt("\"\""))
+            return dropEmptyMember(start, path);
+        if (isDuplicate)
+            warn(start,
+                 Message::tr("“%1” appears twice. Only the last value is used.",
+                             {path.left(longestJsonPath)}));
+        return scanValue(path, depth);
+    }
+
+    // Also drops the comma before the member, which cannot be the first of its object.
+    bool dropEmptyMember(qsizetype start, const QString &path)
+    {
+        warn(start,
+             Message::tr("“%1” appears twice. The empty value is ignored.",
+                         {path.left(longestJsonPath)}));
+        if (!scanString())
+            return false;
+        for (qsizetype i = m_scan.strictText.lastIndexOf(',', start); i < m_at; ++i)
+            m_scan.strictText[i] = ' ';
+        return true;
     }
 
     static QString decodedString(const QByteArray &quoted)

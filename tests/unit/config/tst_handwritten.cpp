@@ -142,6 +142,18 @@ private slots:
         }
     }
 
+    void anEmptyDuplicateKeepsTheJumpHost()
+    {
+        const QString members = u", \"jumpHost\": \"gate\", /* a, b */ \"jumpHost\": \"\""_s;
+        for (const QString &before : {u"\"alder\""_s, u"\"10.0.0.1\""_s}) {
+            const auto checked = checkProfile(edited(before, before + members));
+            QVERIFY(checked);
+            QCOMPARE(checked->profile.machines.first().jumpHost, u"gate"_s);
+            QCOMPARE(checked->warnings.size(), 1);
+            QVERIFY(logText(checked->warnings.first()).contains(u"The empty value is ignored"));
+        }
+    }
+
     void aKeyThatNamesNoJumpHostStillLoads()
     {
         for (const QString &member :
