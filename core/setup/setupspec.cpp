@@ -25,9 +25,10 @@ bool matchesWhole(const QString &text, const QString &pattern)
 
 JsonObjectReader setupReader(const QJsonObject &owner, const QString &place)
 {
-    JsonObjectReader reader(owner[u"setup"].toObject(), place + u"setup."_s);
-    if (owner.contains(u"setup") && !owner[u"setup"].isObject())
-        reader.fail({}, Message::tr("“%1” must be an object."));
+    if (!owner.contains(u"setup") || owner[u"setup"].isObject())
+        return JsonObjectReader(owner[u"setup"].toObject(), place + u"setup."_s);
+    JsonObjectReader reader(QJsonObject(), place);
+    reader.fail(u"setup"_s, Message::tr("“%1” must be an object."));
     return reader;
 }
 

@@ -39,7 +39,7 @@ private slots:
         row("replicationInterface", "replicationInterfase", "Did you mean “replicationInterface”");
         row("\"role\"", "\"setup\": {\"clusterName\": \"a }\"}, \"role\"", "setup.clusterName");
         row("\"role\"", "\"setup\": {\"ipmiCipher\": 0}, \"role\"", "setup.ipmiCipher");
-        row("\"role\"", "\"setup\": [], \"role\"", "must be an object");
+        row("\"role\"", "\"setup\": [], \"role\"", "“setup” must be an object");
         row("quorumServer", "node", "two nodes");
         row("\"bmc\"", "\"rootPrefix\": \"/lab\", \"bmc\"", "training cluster");
     }
