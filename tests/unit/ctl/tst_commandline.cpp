@@ -127,6 +127,9 @@ private slots:
         QTest::newRow("fence c n --yes=no") << u"--yes takes no value"_s;
         QTest::newRow("fence c n --reason") << u"--reason requires a value"_s;
         QTest::newRow("fence c n --yes --reason --help") << u"--reason requires a value"_s;
+        QTest::newRow("status c --bmc-password-file=")
+            << u"--bmc-password-file requires a file name"_s;
+        QTest::newRow("add n a --identity=") << u"--identity requires a file name"_s;
         QTest::newRow("split-brain c r --discard a --discard b")
             << u"--discard can be given only once"_s;
         QTest::newRow("node c maintainance n")
