@@ -53,7 +53,8 @@ QStringList completionsFor(QStringList words)
     const std::optional<Option> option
         = optionNamed(previous, allOptions(command.value_or(Subcommand())));
     if (option && option->takesValue())
-        return placeholderCompletions(QString::fromLatin1(option->value));
+        return placeholderCompletions(
+            QString::fromLatin1(*option->choices != '\0' ? option->choices : option->value));
     QStringList offers{u"--lang"_s, u"--help"_s, u"--version"_s};
     for (const Subcommand &subcommand : subcommands())
         offers << QString::fromLatin1(subcommand.name);

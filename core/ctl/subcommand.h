@@ -24,6 +24,7 @@ struct Option {
     const char *value; // "TEXT", or "en|fr" for a choice; empty for a flag
     const char *help;
     OptionKind kind = OptionKind::Plain;
+    const char *choices = ""; // "a|b" for the completion, if too long to show as `value`
 
     bool takesValue() const { return *value != '\0' && kind != OptionKind::BeforeOperand; }
 };

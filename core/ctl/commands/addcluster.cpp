@@ -24,7 +24,8 @@ constexpr Option identityOption{"--identity", "FILE",
                                 QT_TRANSLATE_NOOP("Core", "Log in with this private key.")};
 constexpr Option roleOption{
     "--role", "ROLE",
-    QT_TRANSLATE_NOOP("Core", "observer (the default), operator or administrator.")};
+    QT_TRANSLATE_NOOP("Core", "observer (the default), operator or administrator."),
+    OptionKind::Plain, "observer|operator|administrator"};
 
 Expected<Discovery> discover(const ProfileMachine &first, const QStringList &hostKeys)
 {

@@ -23,7 +23,7 @@ constexpr Option checkmkOption{
 constexpr Option onlyOption{
     "--only", "ITEM",
     QT_TRANSLATE_NOOP("Core", "Check only service, data, failover, machines or other."),
-    OptionKind::Repeatable};
+    OptionKind::Repeatable, "service|data|failover|machines|other"};
 constexpr Option timeoutOption{
     "--timeout", "SECONDS", QT_TRANSLATE_NOOP("Core", "Wait this long for the cluster (1 to 600)."),
     OptionKind::Repeatable};

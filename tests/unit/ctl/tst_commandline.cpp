@@ -155,6 +155,14 @@ private slots:
         }
     }
 
+    void fixedValuesAreCompleted()
+    {
+        QCOMPARE(completionsFor({u"add"_s, u"--role"_s, u""_s}).join(u' '),
+                 u"observer operator administrator"_s);
+        QCOMPARE(completionsFor({u"check"_s, u"duo"_s, u"--only"_s, u""_s}).join(u' '),
+                 u"service data failover machines other"_s);
+    }
+
     void everyExampleIsValid()
     {
         for (const Subcommand &command : subcommands()) {
