@@ -27,6 +27,7 @@ private slots:
     void theProgramRunsWithoutALiveLab();
     void theProgramRejectsInvalidRequests();
     void theProgramIgnoresNoArgument();
+    void theProgramHelpsWithAMistake();
 
 private:
     static ScenarioResult playScript(const std::string &steps, std::uint64_t seed = 1);
@@ -163,14 +164,31 @@ void TstPlayer::theProgramIgnoresNoArgument()
     const QString down = QStringLiteral("down");
     QCOMPARE(lab.run({down, QStringLiteral("--help")}), 0);
     QVERIFY(lab.lastOutput().startsWith("usage: binome-lab"));
-    QCOMPARE(lab.run({down, QStringLiteral("--dri")}), 64);
-    QVERIFY(lab.lastOutput().contains("unknown argument --dri"));
+    QCOMPARE(lab.run({down, QStringLiteral("--folder")}), 64);
+    QVERIFY(lab.lastOutput().contains("unknown argument --folder"));
     QCOMPARE(lab.run({down, QStringLiteral("--speed=11")}), 64);
     QCOMPARE(lab.run({down, QStringLiteral("--speed=10")}), 0);
     QCOMPARE(
         QProcess::execute(Testing::program("binome-lab"),
                           {QStringLiteral("--dir=") + lab.folder(), QStringLiteral("--"), down}),
         0);
+}
+
+void TstPlayer::theProgramHelpsWithAMistake()
+{
+    LiveLab lab;
+    const auto outputOf = [&lab](const char *words) {
+        lab.run(QString::fromLatin1(words).split(u' '));
+        return lab.lastOutput();
+    };
+    QVERIFY(outputOf("stauts").contains("unknown command stauts; did you mean status?"));
+    QVERIFY(outputOf("do clokc node1 5").contains("no such event: clokc; did you mean clock?"));
+    QVERIFY(outputOf("kill node1 --dri=x").contains("did you mean --dir?"));
+    for (const char *valid : {"clock node1 -30", "power-cut --with-bmc node1", "do heal lan"})
+        QVERIFY2(outputOf(valid).contains("no laboratory runs"), valid);
+    const QByteArray help = outputOf("--help");
+    QVERIFY(help.contains("\n  --boot-time SECONDS  up: "));
+    QVERIFY(help.contains("\nexample:\n  binome-lab up"));
 }
 
 BINOME_TEST(TstPlayer)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/descendants.h"
 #include "common/wire.h"
+#include "labhelp.h"
 #include "mechanisms/events.h"
 #include "scenarioverbs.h"
 #include "supervisor.h"
@@ -42,6 +43,7 @@ std::string defaultFolder()
 
 struct LabCommandLine {
     Words words; // without the options
+    std::string misspeltOption;
     std::string folder;
     int speed = 1;
     std::optional<int> bootSeconds;
@@ -89,6 +91,17 @@ bool takesNoOperand(const std::string &verb)
         || verb == "facts";
 }
 
+std::string optionHint(const std::string &word)
+{
+    return spellingHint(word.substr(0, word.find('=')), labOptionNames());
+}
+
+// Other words with a dash may be the operands of an event.
+bool isMisspeltOption(const std::string &word)
+{
+    return word.starts_with('-') && word != "--with-bmc" && !optionHint(word).empty();
+}
+
 LabCommandLine parseLabArguments(const Words &given)
 {
     const auto optionsEnd = std::find(given.begin(), given.end(), "--");
@@ -121,6 +134,8 @@ LabCommandLine parseLabArguments(const Words &given)
             line.help = true;
         else if (isValueOption(word))
             line.good = false;
+        else if (isMisspeltOption(word))
+            line.misspeltOption = word;
         else
             line.words.push_back(word);
     }
@@ -132,18 +147,7 @@ LabCommandLine parseLabArguments(const Words &given)
 
 int usage(std::FILE *to, int exit)
 {
-    std::fputs("usage: binome-lab up [--dir DIR] [--speed 1..10] [--boot-time SECONDS] [--json] "
-               "[--foreground] [--bare | --redfish]\n"
-               "       binome-lab down [--dir DIR]\n"
-               "       binome-lab status [--json] [--dir DIR]\n"
-               "       binome-lab kill|power-cut [--with-bmc]|boot MACHINE, cut|heal LINK, do "
-               "EVENT... [--dir DIR]\n"
-               "       binome-lab scenarios\n"
-               "       binome-lab run SCENARIO [--virtual [--seed N]] [--dir DIR]\n"
-               "       binome-lab facts [--dir DIR]\n"
-               "links: lan drbd lan:MACHINE ipmi:NODE iscsi:NODE ssh:MACHINE\nevents:\n",
-               to);
-    std::fputs(eventHelp().c_str(), to);
+    std::fputs(labHelp().c_str(), to);
     return exit;
 }
 
@@ -317,6 +321,10 @@ int event(const LabCommandLine &line)
     Words words{"event"};
     const bool spelledOut = line.words.front() == "do";
     words.insert(words.end(), line.words.begin() + (spelledOut ? 1 : 0), line.words.end());
+    const Words known = spelledOut ? eventNames() : labCommandNames();
+    if (words.size() > 1 && std::find(known.begin(), known.end(), words[1]) == known.end())
+        return fail((spelledOut ? "no such event: " : "unknown command ") + words[1]
+                    + spellingHint(words[1], known));
     // Options may precede the machine name, but the simulation expects them last.
     for (std::size_t i = 1; i < words.size(); ++i) {
         if (words[i] == "--with-bmc") {
@@ -338,6 +346,10 @@ int main(int argc, char **argv)
         return usage(stdout, 0);
     if (!line.good)
         return usage(stderr, usageError);
+    if (!line.misspeltOption.empty()) {
+        fail("unknown option " + line.misspeltOption + optionHint(line.misspeltOption));
+        return usageError;
+    }
     // With a misspelt --dir, `down` would remove the default lab.
     if (takesNoOperand(verb) && line.words.size() > 1) {
         std::fprintf(stderr, "binome-lab: unknown argument %s; see binome-lab --help\n",

@@ -89,4 +89,13 @@ std::string eventHelp()
     return text + settingHelp();
 }
 
+std::vector<std::string> eventNames()
+{
+    std::vector<std::string> names;
+    names.reserve(events().size());
+    for (const auto &entry : events())
+        names.emplace_back(entry.first);
+    return names;
+}
+
 } // namespace Lab

@@ -16,5 +16,6 @@ std::optional<std::string> applyEvent(Simulation &simulation,
                                       const std::vector<std::string> &words);
 // Lists every event with its arguments, one per line.
 std::string eventHelp();
+std::vector<std::string> eventNames();
 
 } // namespace Lab
