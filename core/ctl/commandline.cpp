@@ -67,9 +67,14 @@ void CommandLine::checkForms(const Subcommand &command)
     QList<Option> allowed(globalOptions.cbegin(), globalOptions.cend());
     bool hasForm = false;
     for (const Form &form : command.forms) {
-        if (OperandPattern(form, command).matches(m_operands)) {
-            allowed << form.only.value_or(command.options);
-            hasForm = true;
+        const OperandPattern pattern(form, command);
+        if (!pattern.matches(m_operands))
+            continue;
+        allowed << form.only.value_or(command.options);
+        hasForm = true;
+        for (qsizetype i = 0; i < m_operands.size(); ++i) {
+            if (m_operands.at(i).isEmpty() && pattern.placeholderAt(i) == u"FILE")
+                fail(Message::tr("missing FILE"));
         }
     }
     if (!hasForm)

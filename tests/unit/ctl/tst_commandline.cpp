@@ -143,6 +143,12 @@ private slots:
         QCOMPARE(logText(parsed(QString::fromLatin1(QTest::currentDataTag())).error()), error);
     }
 
+    void anEmptyFileOperandIsAUsageError()
+    {
+        const CommandLine line(commandOf(u"parse"_s), {u"proc-drbd"_s, u""_s});
+        QCOMPARE(logText(line.error()), u"missing FILE"_s);
+    }
+
     void everyVerbIsCompleted()
     {
         for (const VerbEntry &verb : allVerbs()) {
