@@ -5,6 +5,7 @@
 #include "mechanisms/events.h"
 
 #include <algorithm>
+#include <iterator>
 #include <numeric>
 #include <utility>
 
@@ -80,6 +81,7 @@ std::string labHelp()
 std::vector<std::string> labOptionNames()
 {
     std::vector<std::string> names;
+    names.reserve(std::size(documentedOptions));
     for (const DocumentedOption &option : documentedOptions)
         names.emplace_back(option.name);
     return names;
