@@ -56,7 +56,8 @@ void CommandLine::takeOption(const Subcommand &command, const QString &word, QSt
     }
     if (option->takesValue() && option->kind != OptionKind::Repeatable && has(*option))
         return fail(Message::tr("%1 can be given only once", {name}));
-    if (value.isEmpty() && QLatin1StringView(option->value) == QLatin1StringView("FILE"))
+    const bool takesFile = QLatin1StringView(option->value) == QLatin1StringView("FILE");
+    if (takesFile && value.isEmpty() && !option->acceptsEmptyFileName)
         fail(Message::tr("%1 requires a file name", {name}));
     m_values[option->name] << value;
 }

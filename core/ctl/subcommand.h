@@ -25,6 +25,7 @@ struct Option {
     const char *help;
     OptionKind kind = OptionKind::Plain;
     const char *choices = ""; // "a|b" for the completion, if too long to show as `value`
+    bool acceptsEmptyFileName = false; // which then counts as an absent option
 
     bool takesValue() const { return *value != '\0' && kind != OptionKind::BeforeOperand; }
 };

@@ -19,11 +19,14 @@ namespace
 {
 using namespace Core;
 
-constexpr Option againstOption{"--against", "FILE",
-                               QT_TRANSLATE_NOOP("Core",
-                                                 "Compare with the active file: require a higher "
-                                                 "version, and say when each change takes effect."),
-                               OptionKind::Repeatable};
+constexpr Option againstOption{
+    .name = "--against",
+    .value = "FILE",
+    .help = QT_TRANSLATE_NOOP("Core",
+                              "Compare with the active file: require a higher "
+                              "version, and say when each change takes effect."),
+    .kind = OptionKind::Repeatable,
+    .acceptsEmptyFileName = true};
 constexpr Option corosyncOption{
     "--corosync", "VERSION",
     QT_TRANSLATE_NOOP("Core", "Check for this corosync release, such as 2.4."),

@@ -82,6 +82,7 @@ private slots:
             u"watch --test f mail"_s,
             u"risk c accept r"_s,
             u"lint - --against r --corosync 3.1 --stack pve --json"_s,
+            u"lint f --against="_s,
             u"conf diff - b --json"_s,
             u"conf diff c 1 2 --json"_s,
             u"conf history c --offline --json"_s,
