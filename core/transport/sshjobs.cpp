@@ -291,7 +291,7 @@ void SshJobs::killRemoteProcess(const Job &left)
         if (!exitCode)
             return;
         if (*exitCode != 0)
-            qCWarning(lcSsh, "%s: process %lld was told to end and still runs there",
+            qCWarning(lcSsh, "%s: process %lld is still running after the kill request",
                       qUtf8Printable(m_endpoint.machine.text()), pid);
         if (dispatch)
             dispatch->noteReply(*exitCode == 0);
