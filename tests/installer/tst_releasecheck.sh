@@ -34,7 +34,10 @@ ready()
     echo '<release version="1.2.3" date="2026-01-02"/>' >resources/x.metainfo.xml
     echo '<translation>oui</translation>' >translations/fr.ts
     echo /build/ >.gitignore
+    echo '{"code": "m1", "text": "One"}' >translations/messages.jsonl
+    echo 'm1 0123abcd' >translations/released-messages.txt
     echo deb >build/packages/binome_1.2.3_amd64.deb
+    echo deb >build/packages/binome-cli_1.2.3_amd64.deb
     echo exe >build/windows/binome-1.2.3-windows-x86-64-setup.exe
     git init -q . && commit
 }
@@ -53,7 +56,7 @@ before=$(find "$work/tree" -not -path '*/.git/*' -type f -exec cksum {} + | sort
 
 ready; sed -i 's/1\.2\.3 - 2026-01-02/1.2.4 - 2026-01-02/' CHANGELOG.md; commit
 refused "the changelog is of another version" "CHANGELOG.md has a dated section for 1.2.3"
-ready; sed -i 's/^## Unreleased/&\n\n* Not told yet./' CHANGELOG.md; commit
+ready; sed -i 's/^## Unreleased/&\n\n* A new thing./' CHANGELOG.md; commit
 refused "something is unreleased" "under Unreleased"
 ready; sed -i 's/@VERSION@/1.2.2/' installer/linux/debian/changelog; commit
 refused "Debian's changelog has a version of its own" "debian/changelog"
@@ -69,8 +72,12 @@ ready; truncate -s 6M build/packages/binome_1.2.3_amd64.deb
 refused "the console grew too large" "below 5 MiB"
 ready; truncate -s 46M build/windows/*-setup.exe
 refused "the installer grew too large" "below 45 MiB"
-ready; rm build/packages/*.deb
-refused "there is no package" "no .deb"
+ready; rm build/packages/binome-cli_*.deb
+refused "a package is missing" "no .deb of binome-cli"
+ready; mv build/packages/binome_1.2.{3,2}_amd64.deb
+refused "a package is an older one" "no .deb of binome 1.2.3"
+ready; echo '{"code": "m2", "text": "Two"}' >>translations/messages.jsonl; commit
+refused "a stored message is not protected" "released-messages.txt"
 ready; mv build/windows/binome-1.2.{3,2}-windows-x86-64-setup.exe
 refused "the installer is an older one" "no installer for Windows"
 
