@@ -121,6 +121,12 @@ Bmc *FencePathWatch::bmc(const BmcRoute &route) const
     return path == m_paths.end() ? nullptr : path->second->bmc.get();
 }
 
+bool FencePathWatch::usesLogin(const BmcRoute &route, const FenceLogin &login) const
+{
+    const auto path = m_paths.find({route.through, route.of});
+    return path != m_paths.end() && sameLogin(path->second->login, login);
+}
+
 void FencePathWatch::pause(bool paused)
 {
     m_paused = paused;

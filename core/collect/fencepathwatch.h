@@ -51,6 +51,7 @@ public:
     // The BMC on this route, for power commands, or null. The pointer is valid until
     // loadClusterConf() is called.
     Bmc *bmc(const BmcRoute &route) const;
+    bool usesLogin(const BmcRoute &route, const FenceLogin &login) const;
 
 signals:
     // The result, or error, that `queryingNode` got from the BMC of `node`.

@@ -43,6 +43,19 @@ BmcLogins::BmcLogins(QString cluster, BmcWatch &bmcs, SecretStore &secrets, Logi
     connect(&m_bmcs, &BmcWatch::answered, this, &BmcLogins::onBmcAnswered);
 }
 
+void BmcLogins::listenTo(FencePathWatch &paths)
+{
+    connect(&paths, &FencePathWatch::answered, this,
+            [this, &paths](const NodeName &queryingNode, const NodeName &node,
+                           const Expected<PowerState> &power) {
+                // The node may have used another login, from cluster.conf.
+                const auto unverified = m_unverifiedLogins.find(node);
+                if (unverified != m_unverifiedLogins.end()
+                    && paths.usesLogin({node, queryingNode}, unverified->second.login))
+                    onBmcAnswered(node, power);
+            });
+}
+
 void BmcLogins::restoreFromHistory(ConfHistory &history)
 {
     ++m_pendingLookups;
@@ -187,7 +200,7 @@ void BmcLogins::answer(const NodeName &node, const std::optional<QString> &passw
         return; // a node has reported it meanwhile
     const QString user = missingLogin->second.address.user;
     applyLogin(node, m_missing.extract(missingLogin).mapped(), *password, remember);
-    // Only a BMC that this computer queries can refuse the guess, and so cause its own prompt.
+    // Without direct access, a guess for the other BMC would be saved before it is verified.
     if (!m_bmcs.bmc(node))
         return;
     for (auto &[of, login] : std::exchange(m_missing, {})) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "core/collect/bmcwatch.h"
+#include "core/collect/fencepathwatch.h"
 #include "core/config/clusterprofile.h"
 #include "core/config/secrets.h"
 #include "core/session/loginprompts.h"
@@ -33,6 +34,8 @@ public:
     // `nodesSettled` means that every reachable node has returned its configuration.
     void follow(const ClusterSnapshot &snapshot, bool nodesSettled = true);
     void switchToRedfish(const NodeName &node); // for a login that IPMI has not verified
+    // A password that is accepted or refused through a node then counts like a direct result.
+    void listenTo(FencePathWatch &paths);
 
 signals:
     // Emitted for a login whose password has not been tried yet.

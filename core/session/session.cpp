@@ -55,8 +55,7 @@ Message missingBmcReason(const BmcRoute &route, const ClusterProfile &profile,
     const NodeName &node = route.of;
     // The training cluster takes its passwords from cluster.conf.
     const ProfileMachine *machine = findMachineByName(profile.machines, node.text());
-    if (route.through.isEmpty() && machine && !machine->bmc.isEmpty()
-        && machine->rootPrefix.isEmpty())
+    if (machine && !machine->bmc.isEmpty() && machine->rootPrefix.isEmpty())
         return Message::tr("The BMC password of %1 is required.", {node.text()});
     if (snapshot.configuration)
         return Message::tr("%1 has no BMC to query", {node.text()});
@@ -151,6 +150,7 @@ std::unique_ptr<HttpsChannel> Session::httpsTo(const NodeName &through, const Bm
 void Session::connectBmcs()
 {
     m_collector.fencePaths().checkCertificatesWith(std::bind_front(&BmcTrust::check, &m_bmcTrust));
+    m_bmcLogins.listenTo(m_collector.fencePaths());
     connect(&m_bmcLogins, &BmcLogins::loginProvided, this,
             [this](const NodeName &node, const FenceLogin &login) {
                 m_bmcDetection.follow(node, login);

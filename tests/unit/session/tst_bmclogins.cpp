@@ -112,6 +112,7 @@ private slots:
     void aProfileBmcPromptsImmediately();
     void aBmcThatRefusesTheSharedPasswordGetsItsOwn();
     void aPasswordThatCannotBeVerifiedIsNotShared();
+    void aPasswordRefusedThroughANodeIsAskedForAgain();
     void forgottenClusterLeavesNoPassword();
 
 private:
@@ -309,6 +310,44 @@ void TstBmclogins::aPasswordThatCannotBeVerifiedIsNotShared()
     }
     QTRY_COMPARE(m_secrets->texts().size(), 2);
     QVERIFY(m_secrets->texts().contains(u"1"_s) && m_secrets->texts().contains(u"2"_s));
+}
+
+void TstBmclogins::aPasswordRefusedThroughANodeIsAskedForAgain()
+{
+    Console console(m_folder->path(), *m_secrets);
+    BmcWatch withoutAccess(BmcFactory(), console.clock);
+    FencePathWatch paths([](const NodeName &) { return std::optional<NodeShell>(); },
+                         console.clock);
+    BmcLogins logins(u"pair"_s, withoutAccess, *m_secrets, console.prompts);
+    logins.listenTo(paths);
+    QList<FenceLogin> provided;
+    connect(&logins, &BmcLogins::loginProvided, &paths,
+            [&provided](const NodeName &, const FenceLogin &login) { provided << login; });
+    const auto refuseThroughPeer = [&](const FenceLogin &login) {
+        paths.setBmcLogin(Sample::node(1), login, {Sample::node(2)});
+        emit paths.answered(Sample::node(2), Sample::node(1),
+                            failure(ErrorKind::AuthRefused, message("no")), {});
+        logins.follow(Sample::healthy());
+    };
+    logins.loadProfileBmcs(nodesWithProfileBmcs().mid(0, 1));
+    QVERIFY(QTest::qWaitFor([&logins] { return logins.settled(); }));
+    logins.follow(Sample::healthy());
+    QCOMPARE(console.asked.size(), 1);
+    console.prompts.answerSecret(console.asked.last().id, u"wrong"_s, false);
+    QCOMPARE(provided.size(), 1);
+
+    FenceLogin ofTheCluster = provided.constFirst();
+    ofTheCluster.fromClusterConf = true;
+    refuseThroughPeer(ofTheCluster);
+    QCOMPARE(console.asked.size(), 1);
+
+    refuseThroughPeer(provided.constFirst());
+    QCOMPARE(console.asked.size(), 2);
+    QCOMPARE(console.asked.last().attempt, 2);
+    QCoreApplication::processEvents(); // a cached answer would arrive now
+    QCOMPARE(provided.size(), 1);
+    console.prompts.answerSecret(console.asked.last().id, u"hunter2"_s, false);
+    QCOMPARE(provided.constLast().password.view().toByteArray(), QByteArray("hunter2"));
 }
 
 void TstBmclogins::forgottenClusterLeavesNoPassword()

@@ -42,6 +42,9 @@ private slots:
             .machines = {{.name = node, .address = u"127.0.0.1"_s, .bmc = u"oper@127.0.0.1"_s}}});
         QCOMPARE(rendered(session.power(node).result().error().what),
                  u"The BMC password of n1 is required."_s);
+        const BmcRoute throughPeer(node, NodeName(u"n2"_s));
+        QCOMPARE(rendered(session.power(throughPeer).result().error().what),
+                 u"The BMC password of n1 is required."_s);
     }
 };
 
