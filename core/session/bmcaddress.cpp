@@ -36,7 +36,7 @@ BmcAddress bmcAddressOf(const QString &written)
 BmcEndpoint bmcEndpointOf(const QString &written)
 {
     const WrittenAddress parts = bmcPartsOf(written);
-    return {parts.host, parts.port};
+    return {parts.host, parts.port, hasRedfishScheme(written)};
 }
 
 BmcAddress asRedfish(BmcAddress address)

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/steps/poweroffcheck.h"
 
+#include "core/action/steps/powersteps.h"
 #include "core/model/prediction/clusterkind.h"
 
 namespace Core
@@ -16,9 +17,7 @@ constexpr auto lowerVotesTimeout = 60s;
 
 QString powerQueryPreview(const BmcRoute &route)
 {
-    return (route.through.isEmpty() ? QStringLiteral("ipmi ")
-                                    : route.through.text() + QStringLiteral("# ipmitool "))
-        + QStringLiteral("chassis power status");
+    return bmcCommandPreview(route, QStringLiteral("power status"));
 }
 
 Expected<void> notReportedOffError(const BmcRoute &route)

@@ -34,22 +34,27 @@ NodeName queryingNodeOf(const NodeName &node, View expectedView, const ClusterSn
     }
     return {};
 }
-
-// The command as it would be typed, without the way the password is passed.
-QString previewOn(const BmcRoute &route, const QString &arguments)
-{
-    return route.through.isEmpty()
-        ? QStringLiteral("ipmi chassis ") + arguments
-        : QStringLiteral("%1# ipmitool chassis %2").arg(route.through.text(), arguments);
-}
 } // namespace
 
 BmcRoute bmcRouteTo(const NodeName &node, const ClusterSnapshot &snapshot)
 {
+    BmcRoute route(node);
+    route.isRedfish = snapshot.machines.value(node).bmcEndpoint.isRedfish;
     if (bmcQueryStateOf(Workstation(), node, snapshot) == View::Good)
-        return node;
+        return route;
     const NodeName good = queryingNodeOf(node, View::Good, snapshot);
-    return {node, good.isEmpty() ? queryingNodeOf(node, View::None, snapshot) : good};
+    route.through = good.isEmpty() ? queryingNodeOf(node, View::None, snapshot) : good;
+    return route;
+}
+
+QString bmcCommandPreview(const BmcRoute &route, const QString &arguments)
+{
+    const QString tool = route.isRedfish ? QStringLiteral("redfish ")
+        : route.through.isEmpty()        ? QStringLiteral("ipmi chassis ")
+                                         : QStringLiteral("ipmitool chassis ");
+    if (route.through.isEmpty())
+        return tool + arguments;
+    return route.through.text() + QStringLiteral("# ") + tool + arguments;
 }
 
 void reportBmcPath(ActionPlan &plan, const BmcRoute &route, const ClusterSnapshot &snapshot)
@@ -145,7 +150,8 @@ BmcCommandText bmcCommandText(BmcOperation order)
 StepInfo bmcStepInfo(const BmcRoute &route, const BmcCommandText &commandText)
 {
     return {message(commandText.title, {route.of.text()}),
-            previewOn(route, QString::fromLatin1(commandText.arguments)), powerCommandTimeout};
+            bmcCommandPreview(route, QString::fromLatin1(commandText.arguments)),
+            powerCommandTimeout};
 }
 } // namespace
 

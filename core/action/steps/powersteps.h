@@ -11,6 +11,8 @@ namespace Core
 // The route to the BMC: directly from this workstation if that works or no other route is known,
 // else ipmitool on a node whose last query succeeded.
 BmcRoute bmcRouteTo(const NodeName &node, const ClusterSnapshot &snapshot);
+// The command as it would be typed, without the way the password is passed.
+QString bmcCommandPreview(const BmcRoute &route, const QString &arguments);
 // Adds a warning if the last query on that route failed, and a note if the route goes through a
 // node.
 void reportBmcPath(ActionPlan &plan, const BmcRoute &route, const ClusterSnapshot &snapshot);

@@ -18,6 +18,7 @@ struct BmcRoute {
     NodeName of;
     // The node that relays the query; empty for a direct query from this workstation.
     NodeName through;
+    bool isRedfish = false; // according to the profile; only for the previews of steps
     BmcRoute() = default;
     BmcRoute(NodeName machine, NodeName by = {}) // NOLINT(google-explicit-constructor)
         : of(std::move(machine)), through(std::move(by))

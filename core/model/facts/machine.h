@@ -210,6 +210,7 @@ struct PartConnections {
 struct BmcEndpoint {
     QString host; // empty if unknown
     std::optional<int> port;
+    bool isRedfish = false;
     friend bool operator==(const BmcEndpoint &, const BmcEndpoint &) = default;
 };
 
