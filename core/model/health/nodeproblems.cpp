@@ -271,10 +271,12 @@ Problem NodeAssessment::poweredOffProblem() const
         "No redundancy: %1 was powered off from this computer at %2, running on %3 only",
         {m_node.name.text(), m_node.order.value_or(PowerRequest()).at, m_peer.name.text()});
     problem.nextStep = {};
-    if (m_node.bmc.isEmpty())
+    if (!m_node.bmc.isEmpty())
+        problem.remedy = Remedy::PowerOn;
+    else if (m_node.bmcEndpoint.host.isEmpty())
         problem.nextStep = Message::tr("The node has no BMC. Power it on by hand");
     else
-        problem.remedy = Remedy::PowerOn;
+        problem.nextStep = Message::tr("Check the BMC password, or power the node on by hand");
     return problem;
 }
 

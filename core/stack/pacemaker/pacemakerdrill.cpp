@@ -40,10 +40,15 @@ DrillMethod pacemakerDrillMethod(ActionPlan &plan, const Verb &verb,
 {
     const NodeName node = verb.node;
     if (machineOf(snapshot, node).bmc.isEmpty())
-        warn(plan, "drill.way",
-             Message::tr("Binôme knows no BMC of %1. If fencing leaves the node off, you must "
-                         "power it on yourself",
-                         {node.text()}));
+        warn(
+            plan, "drill.way",
+            machineOf(snapshot, node).bmcEndpoint.host.isEmpty()
+                ? Message::tr("Binôme knows no BMC of %1. If fencing leaves the node off, you must "
+                              "power it on yourself",
+                              {node.text()})
+                : Message::tr("The BMC of %1 has not been queried; its password may be missing. "
+                              "If fencing leaves the node off, you must power it on yourself",
+                              {node.text()}));
     if (const Expected<void> inService = inServiceCondition(node)(snapshot);
         !inService && !plan.blocked())
         block(plan, "drill.standby", inService.error().what);

@@ -88,6 +88,10 @@ private slots:
         const Problem incident = urgentProblem(now, PvePair::at()).value_or(Problem());
         QCOMPARE(incident.kind, ProblemKind::SwitchedOff);
         QCOMPARE(incident.remedy, Remedy::None);
+        QVERIFY(logText(incident.nextStep).contains(u"has no BMC"));
+        now.machines[pve2].bmcEndpoint.host = u"192.0.2.12"_s;
+        const Problem withoutPassword = urgentProblem(now, PvePair::at()).value_or(Problem());
+        QVERIFY(logText(withoutPassword.nextStep).contains(u"BMC password"));
     }
 
     void guestOfTheSurvivorStartsAndStops()

@@ -1,5 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/session/bmcaddress.h"
+#include "core/stack/pacemaker/pacemakerdrill.h"
 #include "core/stack/stacks.h"
 #include "tests/testmain.h"
 #include "tests/unit/pvepair.h"
@@ -45,6 +47,8 @@ class TstCorosyncNode : public QObject
 private slots:
     void powerActionsRequireABmc();
     void aBmcWithoutItsPasswordIsNotCalledAbsent();
+    void aDrillDoesNotCallABmcWithoutItsPasswordAbsent();
+    void aRedfishBmcIsNotPreviewedAsIpmi();
     void aHangingNodeIsFencedByItsBmc();
     void aNodeThatRejoinsQuicklyMayKeepItsGuests();
     void aReachableNodeIsNotPoweredOff();
@@ -74,6 +78,25 @@ void TstCorosyncNode::aBmcWithoutItsPasswordIsNotCalledAbsent()
     QVERIFY(reportsUnqueriedBmc(VerbKind::ShutDownNode, pair.snapshot()));
     pair.dead = pve2;
     QVERIFY(reportsUnqueriedBmc(VerbKind::Fence, pair.snapshot()));
+}
+
+void TstCorosyncNode::aDrillDoesNotCallABmcWithoutItsPasswordAbsent()
+{
+    ClusterSnapshot now = PvePair().snapshot();
+    now.machines[pve2].bmcEndpoint.host = u"192.0.2.12"_s;
+    const ActionPlan plan = planPacemakerDrill({VerbKind::DrillPowerLoss, pve2}, now);
+    EXPLAINED(PvePair::planSummaryText(plan).contains("The BMC of pve2 has not been queried"),
+              PvePair::planSummaryText(plan));
+}
+
+void TstCorosyncNode::aRedfishBmcIsNotPreviewedAsIpmi()
+{
+    PvePair pair;
+    pair.dead = pve2;
+    ClusterSnapshot now = withBmc(pair, pve2, PowerState::On);
+    now.machines[pve2].bmcEndpoint = bmcEndpointOf(u"redfish://oper@192.0.2.12"_s);
+    QCOMPARE(previews(planForNode(VerbKind::Fence, pve2, now)).mid(0, 2),
+             QStringList({u"redfish power off"_s, u"redfish power on"_s}));
 }
 
 void TstCorosyncNode::aHangingNodeIsFencedByItsBmc()
