@@ -77,7 +77,7 @@ struct Rig {
         const ActionRunPtr run = runner.run(
             [this](const ClusterSnapshot &) {
                 ++planned;
-                return planned <= againFor ? again.value_or(plan) : plan;
+                return planned <= replanLimit ? again.value_or(plan) : plan;
             },
             plan, approval);
         QObject::connect(run.get(), &ActionRun::output, &runner,
@@ -103,7 +103,7 @@ struct Rig {
     FakeReach reach{{node1, node2}};
     ActionPlan plan;
     std::optional<ActionPlan> again; // the result of replanning, if it differs
-    int againFor = 1000; // number of replans that return it
+    int replanLimit = 1000; // number of replans that return it
     int planned = 0;
     QStringList lines;
     QList<int> outputAt, begun, ended;

@@ -84,7 +84,7 @@ inline QString idsOf(const LintResult &result)
     return ids.join(u' ');
 }
 
-inline QString allWords(const LintResult &result)
+inline QString allFindingTexts(const LintResult &result)
 {
     QString words;
     for (const Finding &one : result.findings)

@@ -100,8 +100,8 @@ private slots:
     void passwordsAreRandomAndFitVnc();
     void desMatchesTheStandard();
     void vncFilesMatchVncpasswd();
-    void theRestOfTheInputReachesQm_data();
-    void theRestOfTheInputReachesQm();
+    void inputAfterTheTicketReachesQmUnchanged_data();
+    void inputAfterTheTicketReachesQmUnchanged();
     void bytesPassBothWays();
     void onlyOneViewerIsAccepted();
     void viewerTimeoutEndsTheConsole();
@@ -109,11 +109,11 @@ private slots:
     void closingTheConsoleClosesBothEnds();
     void remoteExitIsReportedOnce();
     void aLostLinkIsReported();
-    void aSlowViewerMakesTheNodeWait();
-    void aSlowNodeMakesTheViewerWait();
+    void aSlowViewerPausesReadingFromTheNode();
+    void aSlowNodePausesReadingFromTheViewer();
     void deletingTheConsoleClosesBothEnds();
     void thePasswordIsForgottenAtTheEnd();
-    void noPasswordIsInAnError();
+    void errorsNeverContainThePassword();
     void aRequiredCertificateIsReported();
     void aSetupErrorIsReportedAsynchronously();
 };
@@ -150,7 +150,7 @@ void TstGuestConsole::vncFilesMatchVncpasswd()
             != vncResponse("secreT", QByteArray(16, 'x')));
 }
 
-void TstGuestConsole::theRestOfTheInputReachesQm_data()
+void TstGuestConsole::inputAfterTheTicketReachesQmUnchanged_data()
 {
     QTest::addColumn<QString>("shell");
     for (const QString &shell : {u"dash"_s, u"bash"_s, u"busybox sh"_s})
@@ -158,7 +158,7 @@ void TstGuestConsole::theRestOfTheInputReachesQm_data()
 }
 
 // The input arrives in one piece, so qm would lose any bytes that the shell read ahead.
-void TstGuestConsole::theRestOfTheInputReachesQm()
+void TstGuestConsole::inputAfterTheTicketReachesQmUnchanged()
 {
     QFETCH(QString, shell);
     if (!canRun(shell))
@@ -275,7 +275,7 @@ void TstGuestConsole::aLostLinkIsReported()
     QVERIFY(c.waitForViewerClose());
 }
 
-void TstGuestConsole::aSlowViewerMakesTheNodeWait()
+void TstGuestConsole::aSlowViewerPausesReadingFromTheNode()
 {
     Console c;
     c.viewer.setReadBufferSize(1);
@@ -295,7 +295,7 @@ void TstGuestConsole::aSlowViewerMakesTheNodeWait()
     QVERIFY(QTest::qWaitFor([&] { return !c.node->held; }, deadline));
 }
 
-void TstGuestConsole::aSlowNodeMakesTheViewerWait()
+void TstGuestConsole::aSlowNodePausesReadingFromTheViewer()
 {
     Console c;
     c.stuck = true;
@@ -328,7 +328,7 @@ void TstGuestConsole::thePasswordIsForgottenAtTheEnd()
     QVERIFY(c.console->password().isEmpty());
 }
 
-void TstGuestConsole::noPasswordIsInAnError()
+void TstGuestConsole::errorsNeverContainThePassword()
 {
     Console c;
     QVERIFY(c.connectViewer());

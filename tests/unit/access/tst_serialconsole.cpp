@@ -107,7 +107,7 @@ private slots:
     void aBusyConsoleShowsHowToFreeIt();
     void anInvalidBmcAddressIsRefused_data();
     void anInvalidBmcAddressIsRefused();
-    void sshUsesATerminalAndPassesTheTilde();
+    void sshAllocatesATerminalAndDisablesEscapes();
 };
 
 void TstSerialConsole::ipmiBmcsAreRecognized()
@@ -211,7 +211,7 @@ void TstSerialConsole::anInvalidBmcAddressIsRefused()
     QCOMPARE(line.error().kind, ErrorKind::Refused);
 }
 
-void TstSerialConsole::sshUsesATerminalAndPassesTheTilde()
+void TstSerialConsole::sshAllocatesATerminalAndDisablesEscapes()
 {
     SshEndpoint to;
     to.host = u"10.10.4.1"_s;

@@ -62,10 +62,10 @@ class TstWaysIn : public QObject
 {
     Q_OBJECT
 private slots:
-    void sshGetsTheProgramsSettings();
+    void sshArgumentsContainTheEndpointSettings();
     void opensshAcceptsTheArguments();
     void aJumpHostUsesItsOwnKey();
-    void oldAlgorithmsOnlyWhereAllowed();
+    void legacyAlgorithmsAreUsedOnlyIfAllowed();
     void unsafeSshArgumentsAreRefused_data();
     void unsafeSshArgumentsAreRefused();
     void urlsAreBuiltFromPlainHosts();
@@ -73,7 +73,7 @@ private slots:
     void hostileHostsHaveNoUrl();
 };
 
-void TstWaysIn::sshGetsTheProgramsSettings()
+void TstWaysIn::sshArgumentsContainTheEndpointSettings()
 {
     const auto words = sshArguments(endpoint(), u"/state/known hosts"_s);
     QVERIFY(words);
@@ -129,7 +129,7 @@ void TstWaysIn::aJumpHostUsesItsOwnKey()
     QVERIFY(!sshArguments(to, u"/kh"_s));
 }
 
-void TstWaysIn::oldAlgorithmsOnlyWhereAllowed()
+void TstWaysIn::legacyAlgorithmsAreUsedOnlyIfAllowed()
 {
     SshEndpoint to = endpoint();
     QVERIFY(!sshArguments(to, u"/kh"_s)->join(u' ').contains(u"sha1"_s));

@@ -22,17 +22,17 @@ class TstActionLock : public QObject
 private slots:
     void leaseIsHeldOnlyDuringTheAction();
     void slowLeaseReleaseCanBeAwaited();
-    void leaseOfItsOwnLastActionIsTakenOver();
-    void otherWorkstationIsRefusedWithTheOwner();
+    void aConsoleTakesOverItsOwnLeftoverLease();
+    void refusalOfASecondWorkstationNamesTheLeaseOwner();
     void aForeignLeaseOnOneNodeBlocksTheAction();
     void expiredLeaseIsTakenOver();
     void leaseFromBeforeARebootIsTakenOver();
     void damagedLeaseIsTakenOver();
     void atMostOneOfTwoConsolesGetsTheLease();
-    void unreachableNodeIsSkippedAndNoted();
+    void anUnreachableNodeIsSkippedWithAWarning();
     void refreshExtendsTheLease();
     void lateRefreshDoesNotRecreateTheLease();
-    void otherProgramIsRefused();
+    void anActionIsRefusedWhileAnotherProgramHoldsTheLock();
     void deadProgramsLockIsTakenOver();
     void readOnlyUserChangesNothing();
     void overrideNeedsAnAdministrator();
@@ -73,7 +73,7 @@ void TstActionLock::slowLeaseReleaseCanBeAwaited()
 }
 
 // On a slow connection, the release may still be pending when the next action begins.
-void TstActionLock::leaseOfItsOwnLastActionIsTakenOver()
+void TstActionLock::aConsoleTakesOverItsOwnLeftoverLease()
 {
     Nodes nodes;
     Console ann(nodes, u"ann"_s), bob(nodes, u"bob"_s);
@@ -91,7 +91,7 @@ void TstActionLock::leaseOfItsOwnLastActionIsTakenOver()
     QVERIFY(nodes.waitForLeaseRelease(node1));
 }
 
-void TstActionLock::otherWorkstationIsRefusedWithTheOwner()
+void TstActionLock::refusalOfASecondWorkstationNamesTheLeaseOwner()
 {
     Nodes nodes;
     Console ann(nodes, u"ann"_s), bob(nodes, u"bob"_s);
@@ -173,7 +173,7 @@ void TstActionLock::atMostOneOfTwoConsolesGetsTheLease()
     }
 }
 
-void TstActionLock::unreachableNodeIsSkippedAndNoted()
+void TstActionLock::anUnreachableNodeIsSkippedWithAWarning()
 {
     Nodes nodes;
     nodes.reach.transport(node2)->close();
@@ -226,7 +226,7 @@ void TstActionLock::lateRefreshDoesNotRecreateTheLease()
     QVERIFY(nodes.waitForLeaseRelease(node1));
 }
 
-void TstActionLock::otherProgramIsRefused()
+void TstActionLock::anActionIsRefusedWhileAnotherProgramHoldsTheLock()
 {
     Nodes nodes;
     Console console(nodes, u"ann"_s);

@@ -21,14 +21,14 @@ private slots:
     void theOutcomeDescribesTheNewState();
     void noSignalIsEmittedBeforeRunReturns();
     void planIsRebuiltBeforeRunning();
-    void changedPlanSendsNothing();
+    void noCommandIsSentIfThePlanChanged();
     void aLateProbeIsNotAPlanChange();
-    void blockedPlanSendsNothing();
+    void noCommandIsSentIfThePlanIsBlocked();
     void blockedPlanWithoutStepsIsReportedAsBlocked();
     void planWithoutVerificationIsRefused();
     void wrongNameIsRefused();
     void anOverrideWithoutAReasonIsRefused();
-    void theReasonIsOptionalOtherwise();
+    void theReasonIsOptionalWithoutAnOverride();
     void secondRunIsRefusedWithTheTitleOfTheFirst();
     void anotherRunCanStartAfterwards();
     void failedCommandEndsTheRun();
@@ -107,7 +107,7 @@ void TstActionRunner::planIsRebuiltBeforeRunning()
     QCOMPARE(run->outcome()->kind, OutcomeKind::Done);
 }
 
-void TstActionRunner::changedPlanSendsNothing()
+void TstActionRunner::noCommandIsSentIfThePlanChanged()
 {
     Rig rig;
     rig.plan.steps = {shellScriptStep(u"true"_s)};
@@ -127,14 +127,14 @@ void TstActionRunner::aLateProbeIsNotAPlanChange()
     rig.plan.steps = {shellScriptStep(u"true"_s)};
     rig.again = rig.plan;
     rig.again->title = message("the guests running on node2 are unknown");
-    rig.againFor = 1;
+    rig.replanLimit = 1;
     const ActionRunPtr run = rig.start();
     QVERIFY(rig.waitForRunEnd(run));
     QCOMPARE(run->outcome()->kind, OutcomeKind::Done);
     QVERIFY(rig.changes.isEmpty());
 }
 
-void TstActionRunner::blockedPlanSendsNothing()
+void TstActionRunner::noCommandIsSentIfThePlanIsBlocked()
 {
     Rig rig;
     Finding blocker;
@@ -189,7 +189,7 @@ void TstActionRunner::wrongNameIsRefused()
     QCOMPARE(rig.finished, 1);
 }
 
-void TstActionRunner::theReasonIsOptionalOtherwise()
+void TstActionRunner::theReasonIsOptionalWithoutAnOverride()
 {
     Rig rig;
     rig.plan.confirmation.reason = true;

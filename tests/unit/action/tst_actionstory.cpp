@@ -19,10 +19,10 @@ class TstActionStory : public QObject
 private slots:
     void everyEventIsInTheAuditLog();
     void refusedActionIsNotLogged();
-    void unwritableAuditLogSendsNothing();
-    void cancelledActionIsConcluded();
+    void noCommandIsSentIfTheAuditLogIsUnwritable();
+    void aCancelledActionIsLoggedAsCancelled();
     void interruptedActionIsFoundAtTheNextStart();
-    void runningActionOfAnotherProgramIsNotConcluded();
+    void theEntryOfAnotherProgramsRunningActionStaysOpen();
 };
 
 void TstActionStory::everyEventIsInTheAuditLog()
@@ -74,7 +74,7 @@ void TstActionStory::refusedActionIsNotLogged()
     QVERIFY(blockingResult(journal.entries())->isEmpty());
 }
 
-void TstActionStory::unwritableAuditLogSendsNothing()
+void TstActionStory::noCommandIsSentIfTheAuditLogIsUnwritable()
 {
     Nodes nodes;
     QFile file(nodes.folder.filePath(u"no"_s));
@@ -89,7 +89,7 @@ void TstActionStory::unwritableAuditLogSendsNothing()
     QVERIFY(nodes.waitForLeaseRelease(node1));
 }
 
-void TstActionStory::cancelledActionIsConcluded()
+void TstActionStory::aCancelledActionIsLoggedAsCancelled()
 {
     Nodes nodes;
     Journal journal(nodes.folder.filePath(u"journal.db"_s));
@@ -135,7 +135,7 @@ void TstActionStory::interruptedActionIsFoundAtTheNextStart()
     QVERIFY(blockingResult(journal.unfinished(u"a/b c"_s))->isEmpty());
 }
 
-void TstActionStory::runningActionOfAnotherProgramIsNotConcluded()
+void TstActionStory::theEntryOfAnotherProgramsRunningActionStaysOpen()
 {
     Nodes nodes;
     Journal journal(nodes.folder.filePath(u"journal.db"_s));

@@ -41,10 +41,10 @@ class TstCancelledAction : public QObject
 {
     Q_OBJECT
 private slots:
-    void cancelWhilePlanning();
+    void anActionCanBeCancelledDuringPlanning();
     void cancelEndsTheRunningCommand();
     void cancelReportsTheEffectsOfEarlierSteps();
-    void cancelWhileVerifying();
+    void anActionCanBeCancelledDuringVerification();
     void cancelAfterThePointOfNoReturnHasNoEffect();
     void aStepCanBeRecalledAfterThePointOfNoReturn();
     void aRecallAppliesOnlyToTheRunningStep();
@@ -52,7 +52,7 @@ private slots:
     void drainStopsBetweenTwoGuests();
 };
 
-void TstCancelledAction::cancelWhilePlanning()
+void TstCancelledAction::anActionCanBeCancelledDuringPlanning()
 {
     Rig rig;
     rig.plan.steps = {shellScriptStep(u"true"_s)};
@@ -108,7 +108,7 @@ void TstCancelledAction::cancelReportsTheEffectsOfEarlierSteps()
     QCOMPARE(notes, QStringList{u"first file"_s});
 }
 
-void TstCancelledAction::cancelWhileVerifying()
+void TstCancelledAction::anActionCanBeCancelledDuringVerification()
 {
     Rig rig;
     rig.plan.steps = {step(u"x"_s, ok, [](Shell &sh) -> Expected<void> {

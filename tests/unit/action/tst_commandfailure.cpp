@@ -12,7 +12,7 @@ class TstCommandFailure : public QObject
 {
     Q_OBJECT
 private slots:
-    void theFailureReasonStaysVisible_data()
+    void theErrorIncludesTheCauseFromStderr_data()
     {
         QTest::addColumn<QString>("script");
         QTest::addColumn<QByteArray>("errors");
@@ -28,7 +28,7 @@ private slots:
             << u"start"_s << QByteArray() << u"The command failed on n1 with exit status 2"_s;
     }
 
-    void theFailureReasonStaysVisible()
+    void theErrorIncludesTheCauseFromStderr()
     {
         QFETCH(const QString, script);
         QFETCH(const QByteArray, errors);

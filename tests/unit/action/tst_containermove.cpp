@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 // 105 is a container that runs on pve1.
-ClusterSnapshot with105(const QByteArray &disks, bool managed = false)
+ClusterSnapshot withContainer105(const QByteArray &disks, bool managed = false)
 {
     PvePair pair;
     pair.running[0] = "100\n105\n";
@@ -70,7 +70,7 @@ class TstContainerMove : public QObject
     Q_OBJECT
 private slots:
     void thePlanAnnouncesTheContainerOutage();
-    void anHaContainerMovesTheSameWay();
+    void anHaContainerIsRelocatedWithAnOutage();
     void localDisksLengthenTheOutage();
     void aMissingStorageBlocksTheMove();
     void aContainerCannotBeReset();
@@ -78,21 +78,21 @@ private slots:
 
 void TstContainerMove::thePlanAnnouncesTheContainerOutage()
 {
-    const ActionPlan plan = planForContainer(VerbKind::Migrate, with105(shared));
+    const ActionPlan plan = planForContainer(VerbKind::Migrate, withContainer105(shared));
     QVERIFY2(!plan.blocked(), PvePair::planSummaryText(plan).constData());
     QCOMPARE(previews(plan), QStringList({question, u"pct migrate 105 pve2 --restart"_s}));
     QCOMPARE(plan.impact().harm, Harm::Outage);
     QCOMPARE(plan.confirmation.kind, ConfirmationKind::TypeName);
     QVERIFY(!findPlanFinding(plan, "migrate.copied"));
-    FakeShell shell(with105(shared));
+    FakeShell shell(withContainer105(shared));
     shell.answers[question] = {255, {}, "no 'get' handler for it\n", {}}; // before 9.0
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
 }
 
-void TstContainerMove::anHaContainerMovesTheSameWay()
+void TstContainerMove::anHaContainerIsRelocatedWithAnOutage()
 {
-    const ActionPlan plan = planForContainer(VerbKind::Migrate, with105(shared, true));
+    const ActionPlan plan = planForContainer(VerbKind::Migrate, withContainer105(shared, true));
     QVERIFY2(!plan.blocked(), PvePair::planSummaryText(plan).constData());
     QCOMPARE(previews(plan), QStringList({question, u"ha-manager relocate ct:105 pve2"_s}));
     QCOMPARE(plan.impact().harm, Harm::Outage);
@@ -102,8 +102,8 @@ void TstContainerMove::localDisksLengthenTheOutage()
 {
     const ActionPlan plan = planForContainer(
         VerbKind::Migrate,
-        with105("storage.cfg:zfspool: local-zfs\n"
-                "nodes/pve1/lxc/105.conf:rootfs: local-zfs:subvol-105-disk-0,size=8G\n"));
+        withContainer105("storage.cfg:zfspool: local-zfs\n"
+                         "nodes/pve1/lxc/105.conf:rootfs: local-zfs:subvol-105-disk-0,size=8G\n"));
     QVERIFY2(!plan.blocked(), PvePair::planSummaryText(plan).constData());
     const Finding *copied = findPlanFinding(plan, "migrate.copied");
     QVERIFY(copied && copied->severity == Severity::Warning);
@@ -114,15 +114,15 @@ void TstContainerMove::aMissingStorageBlocksTheMove()
 {
     const ActionPlan plan = planForContainer(
         VerbKind::Migrate,
-        with105("storage.cfg:zfspool: fast\nstorage.cfg:\tnodes pve1\n"
-                "nodes/pve1/lxc/105.conf:rootfs: fast:subvol-105-disk-0,size=8G\n"));
+        withContainer105("storage.cfg:zfspool: fast\nstorage.cfg:\tnodes pve1\n"
+                         "nodes/pve1/lxc/105.conf:rootfs: fast:subvol-105-disk-0,size=8G\n"));
     QVERIFY(plan.blocked() && plan.steps.empty());
     QVERIFY2(findPlanFinding(plan, "migrate.storage"), PvePair::planSummaryText(plan).constData());
 }
 
 void TstContainerMove::aContainerCannotBeReset()
 {
-    const ActionPlan plan = planForContainer(VerbKind::ResetGuest, with105(shared));
+    const ActionPlan plan = planForContainer(VerbKind::ResetGuest, withContainer105(shared));
     QVERIFY2(findPlanFinding(plan, "guest.container"), PvePair::planSummaryText(plan).constData());
     QVERIFY(plan.steps.empty());
 }

@@ -58,7 +58,7 @@ class TstDeadNode : public QObject
 {
     Q_OBJECT
 private slots:
-    void shutdownEndsWhenTheNodeHasLeftAndIsSilent()
+    void shutdownEndsWhenTheNodeHasLeftAndIsUnreachable()
     {
         PvePair pair;
         pair.running[1].clear();
@@ -132,7 +132,7 @@ private slots:
         QVERIFY(blockersOf(plan).startsWith(u"guest.lost"));
     }
 
-    void takeOverAfterFencingStatesTheLoss()
+    void takeOverAfterFencingWarnsOfDataLoss()
     {
         const ActionPlan plan = takeOver(fenced + replica);
         QCOMPARE(commandsOf(plan), QStringList({moveFile, u"qm start 102"_s}));

@@ -60,7 +60,7 @@ ClusterSnapshot pair(const QString &state, const QByteArray &log = {})
 }
 
 // Both were Primary: n1 wrote 3 MiB alone, n2 5 MiB.
-ClusterSnapshot split()
+ClusterSnapshot splitBrainPair()
 {
     return pair(u"split_brain"_s,
                 "now 1766304000 +0000 90.0\n"
@@ -83,21 +83,21 @@ class TstDrbd9Plan : public QObject
 {
     Q_OBJECT
 private slots:
-    void thePeerIsNamed_data();
-    void thePeerIsNamed();
-    void withOnePeerOnlyInvalidateNamesIt();
+    void drbdCommandsSpecifyThePeer_data();
+    void drbdCommandsSpecifyThePeer();
+    void onlyInvalidateSpecifiesASinglePeer();
     void unsafeActionsAreBlocked_data();
     void unsafeActionsAreBlocked();
     void aSplitBrainOfOneVolumeIsNotConnected();
     void adjustingOneVolumeChecksTheWholeResource();
     void rolesManagedByPacemakerAreNotChanged();
-    void aThirdReplicaAsFirstPeerIsRefused();
+    void verifyIsBlockedIfTheFirstPeerIsAThirdNode();
     void aSplitBrainCoversAllVolumes();
-    void aSecondaryIsSavedAndReconnectsItsDisklessPeer();
+    void aRepairSavesTheSecondaryAndReconnectsItsDisklessPeer();
     void aThirdReplicaBlocksTheRepair();
 };
 
-void TstDrbd9Plan::thePeerIsNamed_data()
+void TstDrbd9Plan::drbdCommandsSpecifyThePeer_data()
 {
     QTest::addColumn<QString>("state");
     QTest::addColumn<Verb>("verb");
@@ -124,7 +124,7 @@ void TstDrbd9Plan::thePeerIsNamed_data()
                             << u"drbdadm detach r1"_s;
 }
 
-void TstDrbd9Plan::thePeerIsNamed()
+void TstDrbd9Plan::drbdCommandsSpecifyThePeer()
 {
     QFETCH(QString, state);
     QFETCH(Verb, verb);
@@ -134,7 +134,7 @@ void TstDrbd9Plan::thePeerIsNamed()
     QCOMPARE(Sample::previews(plan).value(0), command);
 }
 
-void TstDrbd9Plan::withOnePeerOnlyInvalidateNamesIt()
+void TstDrbd9Plan::onlyInvalidateSpecifiesASinglePeer()
 {
     ClusterSnapshot now = pair(u"healthy"_s);
     for (const NodeName &node : {n1, n2}) {
@@ -183,7 +183,7 @@ void TstDrbd9Plan::unsafeActionsAreBlocked()
 // The second volume has no blocker, but connecting it would also connect the first.
 void TstDrbd9Plan::aSplitBrainOfOneVolumeIsNotConnected()
 {
-    const ClusterSnapshot now = split();
+    const ClusterSnapshot now = splitBrainPair();
     const ActionPlan plan = planVerb(makeDrbdVerb(VerbKind::Connect, n1), now);
     QVERIFY2(Sample::has(plan, Severity::Blocker, "drbd.splitbrain"),
              Sample::dumpPlan(plan).constData());
@@ -217,7 +217,7 @@ void TstDrbd9Plan::rolesManagedByPacemakerAreNotChanged()
     QVERIFY(!planVerb(secondary, now).blocked());
 }
 
-void TstDrbd9Plan::aThirdReplicaAsFirstPeerIsRefused()
+void TstDrbd9Plan::verifyIsBlockedIfTheFirstPeerIsAThirdNode()
 {
     ClusterSnapshot now = pair(u"healthy"_s);
     for (DrbdResource &volume : now.machines[n1].drbd.value->resources)
@@ -228,7 +228,7 @@ void TstDrbd9Plan::aThirdReplicaAsFirstPeerIsRefused()
 
 void TstDrbd9Plan::aSplitBrainCoversAllVolumes()
 {
-    ClusterSnapshot now = split();
+    ClusterSnapshot now = splitBrainPair();
     now.machines[n2].drbd.value->resources[1].counters.outOfSync = fromKiB(1024);
     const QList<SplitBrain> all = splitBrains(now);
     QCOMPARE(all.size(), 1);
@@ -237,10 +237,10 @@ void TstDrbd9Plan::aSplitBrainCoversAllVolumes()
     QVERIFY(!all.first().proposed);
 }
 
-void TstDrbd9Plan::aSecondaryIsSavedAndReconnectsItsDisklessPeer()
+void TstDrbd9Plan::aRepairSavesTheSecondaryAndReconnectsItsDisklessPeer()
 {
     const RepairRequest saving{Sample::r1, n2, u"/var/saved"_s};
-    ClusterSnapshot now = split();
+    ClusterSnapshot now = splitBrainPair();
     QVERIFY(Sample::has(planRepair(saving, now), Severity::Blocker, "splitbrain.primary"));
 
     for (DrbdResource &volume : now.machines[n2].drbd.value->resources)
@@ -258,7 +258,7 @@ void TstDrbd9Plan::aSecondaryIsSavedAndReconnectsItsDisklessPeer()
 // A peer that neither side can see may hold a replica.
 void TstDrbd9Plan::aThirdReplicaBlocksTheRepair()
 {
-    ClusterSnapshot now = split();
+    ClusterSnapshot now = splitBrainPair();
     for (DrbdResource &volume : now.machines[n1].drbd.value->resources)
         volume.peers.last().disk = DiskState::Unknown;
     QVERIFY(Sample::has(planRepair({Sample::r1, n2, u"/var/saved"_s}, now), Severity::Blocker,

@@ -318,7 +318,7 @@ private slots:
     void unknownStateBlocks_data();
     void unknownStateBlocks();
     void aSplitBrainIsNotConnected();
-    void anotherVerbIsBlocked();
+    void aNonDrbdVerbIsBlocked();
 };
 
 void TstDrbdFindings::reportsTheExpectedFinding_data()
@@ -389,7 +389,7 @@ void TstDrbdFindings::aSplitBrainIsNotConnected()
     QCOMPARE(plan.findings.first().evidence.first().probe.text(), QStringLiteral("drbd-log"));
 }
 
-void TstDrbdFindings::anotherVerbIsBlocked()
+void TstDrbdFindings::aNonDrbdVerbIsBlocked()
 {
     QVERIFY(planDrbd(verb(VerbKind::Fence), drbdCluster()).blocked());
 }

@@ -78,7 +78,7 @@ private slots:
     void requestsRunTheExpectedCommands_data();
     void requestsRunTheExpectedCommands();
     void aCommandThatDoesNothingIsNotConfirmed();
-    void aRefusalIsQuoted();
+    void aFailedCommandReportsTheDrbdError();
     void aDeviceHeldOpenIsReported();
     void theRolesAreReadAgainBeforeBlocksAreOverwritten();
     void verifyReportsItsResult();
@@ -202,7 +202,7 @@ void TstDrbdPlan::aCommandThatDoesNothingIsNotConfirmed()
     QCOMPARE(run.error->kind, ErrorKind::Stale);
 }
 
-void TstDrbdPlan::aRefusalIsQuoted()
+void TstDrbdPlan::aFailedCommandReportsTheDrbdError()
 {
     ClusterSnapshot s = drbdCluster();
     secondarySides(s);

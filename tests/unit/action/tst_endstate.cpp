@@ -241,7 +241,7 @@ private slots:
                  u"not predicted"_s);
     }
 
-    void theImpactNamesEveryKindOfHarm()
+    void theImpactListsEveryKindOfHarm()
     {
         ClusterSnapshot s = protectedPair();
         s.machines[node(1)].running.value->ids << 103;
@@ -260,28 +260,28 @@ private slots:
         QCOMPARE(end.service.after.value_or(Verdict()).state, VerdictState::Ok);
     }
 
-    void anotherGuestThatStopsIsADifference()
+    void endStateCheckReportsAnUnexpectedGuestStop()
     {
         ClusterSnapshot s = afterMoveOf102();
         place(s, 100, 0, ServiceState::Stopped);
         QCOMPARE(differenceAfter(moveOf102, s), u"100 is stopped instead of on node1"_s);
     }
 
-    void aLostVoteIsADifference()
+    void endStateCheckReportsALostVote()
     {
         ClusterSnapshot s = afterMoveOf102();
         Sample::loseThirdVote(s);
         QCOMPARE(differenceAfter(moveOf102, s), u"the vote count on node1 is 2 instead of 3"_s);
     }
 
-    void aVerdictThatTurnsBadIsADifference()
+    void endStateCheckReportsAVerdictThatBecameBad()
     {
         ClusterSnapshot s = afterMoveOf102();
         Sample::drbd(s, 1, 2).disk = DiskState::Diskless;
         QVERIFY(differenceAfter(moveOf102, s).startsWith(u"Data: r2"));
     }
 
-    void aVerdictThatTurnsUnknownIsADifference()
+    void endStateCheckReportsAVerdictThatBecameUnknown()
     {
         ClusterSnapshot s = afterMoveOf102();
         s.machines[node(2)].running = {};
@@ -289,7 +289,7 @@ private slots:
         QVERIFY(differenceAfter(moveOf102, s).startsWith(u"Service: "));
     }
 
-    void aNewSecondInstanceIsADifferenceWhereNothingIsPredicted()
+    void endStateCheckReportsADuplicateGuestEvenWithoutAPrediction()
     {
         ActionPlan plan;
         plan.changes.othersUnpredicted = true;

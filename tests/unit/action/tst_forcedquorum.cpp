@@ -42,7 +42,7 @@ ClusterSnapshot withForcedQuorum()
     return withOutput(withoutQuorum(), pve1, "corosync-quorum", forcedOutput);
 }
 
-ClusterSnapshot rejoined()
+ClusterSnapshot clusterAfterRejoin()
 {
     PvePair pair;
     pair.registered[0] = false;
@@ -65,7 +65,7 @@ private slots:
         QVERIFY(findingTextOf(plan, "votes.qdevice").contains(u"both nodes will have quorum"));
     }
 
-    void withoutQdeviceOneCommandIsEnough()
+    void forcingQuorumWithoutAQdeviceTakesOneCommand()
     {
         ClusterSnapshot now = withoutQuorum();
         now.configuration.value().quorumServer.reset();
@@ -84,18 +84,18 @@ private slots:
                  ProblemKind::QuorumForced);
         QVERIFY(PvePair::found(healthOf(withForcedQuorum(), {}), u"corosync.forced"_s));
         for (const ClusterSnapshot &other :
-             {PvePair().snapshot(), settled.snapshot(), withoutQuorum(), rejoined()})
+             {PvePair().snapshot(), settled.snapshot(), withoutQuorum(), clusterAfterRejoin()})
             QVERIFY(!forcedQuorumProblem(other));
     }
 
-    void lastManStandingIsNotForced()
+    void lastManStandingIsNotReportedAsForcedQuorum()
     {
         const QByteArray output
             = QByteArray(forcedOutput).replace("Quorate \n", "Quorate LastManStanding\n");
         QVERIFY(!forcedQuorumProblem(withOutput(withoutQuorum(), pve1, "corosync-quorum", output)));
     }
 
-    void restoringAloneWarnsOfTheOutage()
+    void restoringVotesOnALoneNodeWarnsOfTheOutage()
     {
         const ActionPlan plan = nodePlanOf(VerbKind::RestoreVotes, pve1, withForcedQuorum());
         QCOMPARE(commandsOf(plan), QStringList({reload, startQdevice}));
@@ -106,14 +106,15 @@ private slots:
 
     void restoringAfterTheRejoinIsHarmless()
     {
-        const ActionPlan plan = nodePlanOf(VerbKind::RestoreVotes, pve1, rejoined());
+        const ActionPlan plan = nodePlanOf(VerbKind::RestoreVotes, pve1, clusterAfterRejoin());
         QCOMPARE(commandsOf(plan), QStringList({reload, startQdevice}));
         QCOMPARE(plan.impact().harm, Harm::None);
-        QVERIFY(predictEndState(plan, rejoined()).voter.isEmpty()); // the QDevice may vote again
-        FakeShell shell(rejoined());
+        QVERIFY(predictEndState(plan, clusterAfterRejoin())
+                    .voter.isEmpty()); // the QDevice may vote again
+        FakeShell shell(clusterAfterRejoin());
         shell.commandsTakeEffect = false;
         QCOMPARE(runPlan(plan, shell).step, 1); // the daemon did not start
-        FakeShell working(rejoined());
+        FakeShell working(clusterAfterRejoin());
         working.commandsTakeEffect = false;
         working.beforeCommand = [](FakeShell &self, const QString &line) {
             if (line == startQdevice)
@@ -124,7 +125,7 @@ private slots:
 
     void restoringNeverActivatesAnotherConfiguration()
     {
-        ClusterSnapshot now = rejoined();
+        ClusterSnapshot now = clusterAfterRejoin();
         now.machines[pve1].quorum.value.value().configVersion = 2;
         QCOMPARE(blockersOf(nodePlanOf(VerbKind::RestoreVotes, pve1, now)), u"votes.drift"_s);
     }

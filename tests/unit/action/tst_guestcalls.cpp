@@ -31,7 +31,7 @@ private slots:
         QCOMPARE(answers.longestResponseGap(100, start.addSecs(200)), std::optional(lasting));
     }
 
-    void aLostPacketIsNoOutage()
+    void oneLostPacketIsNotAnOutage()
     {
         ResponseHistory answers;
         for (const int ms : {0, 200, 900, 1100})

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 // 103 is a guest of node2 outside HA.
-ClusterSnapshot with103(bool runs)
+ClusterSnapshot withNonHaGuest103(bool runs)
 {
     ClusterSnapshot s = drbdCluster();
     for (const int by : {1, 2})
@@ -30,7 +30,7 @@ Expected<void> runGuestStep(FolderNode &node, VerbKind kind)
     Verb verb;
     verb.kind = kind;
     verb.vmid = 103;
-    const ActionPlan plan = planGuest(verb, with103(kind != VerbKind::StartGuest));
+    const ActionPlan plan = planGuest(verb, withNonHaGuest103(kind != VerbKind::StartGuest));
     if (plan.blocked() || plan.steps.empty())
         return failure(ErrorKind::Refused, message("blocked"));
     return plan.steps.back().execute(node);
@@ -76,7 +76,7 @@ private slots:
     void aRefusalByQmIsReported();
     void anOpenVzContainerUsesPvectl();
     void anOlderCommandsResultIsNotReused();
-    void aCommandLostInARebootIsNotDone();
+    void aCommandLostInARebootFailsAsUnreachable();
 };
 
 void TstGuestOrder::theCommandSurvivesALostLink_data()
@@ -94,7 +94,7 @@ void TstGuestOrder::theCommandSurvivesALostLink()
 {
     QFETCH(const VerbKind, kind);
     QFETCH(const QByteArray, words);
-    FolderNode node(with103(true));
+    FolderNode node(withNonHaGuest103(true));
     node.put(u"qm"_s,
              "[ \"$*\" = '" + words + "' ] || exit 2\n" + begun + waitForFileScript("back")
                  + "echo a line for nobody || exit 1\n: >\"$BINOME_ROOT/done\"\n");
@@ -107,7 +107,7 @@ void TstGuestOrder::theCommandSurvivesALostLink()
 
 void TstGuestOrder::theResultIsReadAfterReconnecting()
 {
-    FolderNode node(with103(true));
+    FolderNode node(withNonHaGuest103(true));
     node.put(u"qm"_s,
              begun + waitForFileScript("back")
                  + "echo 'VM quit/powerdown failed - got timeout' >&2\n"
@@ -121,7 +121,7 @@ void TstGuestOrder::theResultIsReadAfterReconnecting()
 
 void TstGuestOrder::aRefusalByQmIsReported()
 {
-    FolderNode node(with103(false));
+    FolderNode node(withNonHaGuest103(false));
     node.put(u"qm"_s, "echo 'VM is locked (backup)' >&2; exit 255\n");
     const Expected<void> done = runGuestStep(node, VerbKind::StartGuest);
     QVERIFY(!done);
@@ -132,7 +132,7 @@ void TstGuestOrder::aRefusalByQmIsReported()
 void TstGuestOrder::anOpenVzContainerUsesPvectl()
 {
     const auto preview = [](VerbKind kind, int vmid) {
-        ClusterSnapshot s = with103(kind != VerbKind::StartGuest);
+        ClusterSnapshot s = withNonHaGuest103(kind != VerbKind::StartGuest);
         for (const int by : {1, 2}) {
             for (VmPlacement &one : *s.machines[node(by)].placements.value)
                 one.container = true;
@@ -154,7 +154,7 @@ void TstGuestOrder::anOpenVzContainerUsesPvectl()
 // A shutdown that the guest ignores is still pending when the user forces a stop.
 void TstGuestOrder::anOlderCommandsResultIsNotReused()
 {
-    FolderNode node(with103(true));
+    FolderNode node(withNonHaGuest103(true));
     node.put(u"qm"_s,
              "if [ $1 = shutdown ]; then\n" + begun + waitForFileScript("cut")
                  + ": >\"$BINOME_ROOT/gave-up\"\nexit 255\nfi\n: >\"$BINOME_ROOT/cut\"\n"
@@ -177,9 +177,9 @@ void TstGuestOrder::anOlderCommandsResultIsNotReused()
 }
 
 // The node rebooted meanwhile, so only the guest's state shows the result.
-void TstGuestOrder::aCommandLostInARebootIsNotDone()
+void TstGuestOrder::aCommandLostInARebootFailsAsUnreachable()
 {
-    FolderNode node(with103(true));
+    FolderNode node(withNonHaGuest103(true));
     node.put(u"qm"_s, "rm -r \"$BINOME_ROOT/var/run\"\n");
     const Expected<void> done = runGuestStep(node, VerbKind::StopGuest);
     QVERIFY(!done);

@@ -16,7 +16,7 @@ namespace
 const QByteArray disk = "nodes/pve1/qemu-server/102.conf:scsi0: local-zfs:vm-102-disk-0,size=8G\n";
 
 // 102 runs on pve1, outside of HA.
-ActionPlan migrating(const QByteArray &storage)
+ActionPlan migrationPlanWithStorage(const QByteArray &storage)
 {
     PvePair pair;
     pair.running[0] = "100\n102\n";
@@ -48,7 +48,7 @@ private slots:
 
 void TstLocalDisks::thePlanAnnouncesTheDiskCopy()
 {
-    const ActionPlan plan = migrating(disk);
+    const ActionPlan plan = migrationPlanWithStorage(disk);
     QVERIFY2(!plan.blocked(), PvePair::planSummaryText(plan).constData());
     QVERIFY(PvePair::planSummaryText(plan).contains("local-zfs:vm-102-disk-0"));
     QCOMPARE(plan.steps.back().info.preview, u"qm migrate 102 pve2 --online --with-local-disks"_s);
@@ -96,7 +96,7 @@ void TstLocalDisks::storageProblemsBlockTheMigration()
 {
     QFETCH(const QByteArray, more);
     QFETCH(const QString, finding);
-    const ActionPlan plan = migrating(disk + more);
+    const ActionPlan plan = migrationPlanWithStorage(disk + more);
     QVERIFY2(plan.blocked() != finding.isEmpty(), PvePair::planSummaryText(plan).constData());
     QVERIFY2(finding.isEmpty() || planHasFindingId(plan, finding),
              PvePair::planSummaryText(plan).constData());

@@ -36,11 +36,11 @@ private slots:
     void anUnverifiedCancelIsNotConfirmed();
     void anRgmanagerMigrationCannotBeCancelled();
     void refusalOfRgmanagerIsExplained();
-    void aGuestSeenElsewhereIsNotMigrated();
-    void problemsAfterTheMoveAreNoFailure();
+    void verificationFailsIfTheGuestStaysOnTheSource();
+    void migrationSucceedsIfTheGuestMovedDespiteAnError();
     void aNodeIsDrainedGuestByGuest();
-    void dirtyRateIsShownWithoutConvergence();
-    void progressHasRateAndRemainder();
+    void aNonConvergingMigrationShowsTheDirtyRate();
+    void progressShowsTheRateAndTheRemainingAmount();
 };
 
 void TstMigratePlan::rgmanagerMigratesHaGuests()
@@ -163,7 +163,7 @@ void TstMigratePlan::refusalOfRgmanagerIsExplained()
              qPrintable(logText(run.error->what)));
 }
 
-void TstMigratePlan::aGuestSeenElsewhereIsNotMigrated()
+void TstMigratePlan::verificationFailsIfTheGuestStaysOnTheSource()
 {
     FakeShell shell(haCluster());
     shell.commandsTakeEffect = false; // exits with 0 and moves nothing
@@ -175,7 +175,7 @@ void TstMigratePlan::aGuestSeenElsewhereIsNotMigrated()
     QVERIFY(logText(seen.error().what).contains(u"running on node1"_s));
 }
 
-void TstMigratePlan::problemsAfterTheMoveAreNoFailure()
+void TstMigratePlan::migrationSucceedsIfTheGuestMovedDespiteAnError()
 {
     FakeShell shell(partlyHaCluster());
     const ActionPlan plan = planMigrate(migrateVerb(102), partlyHaCluster());
@@ -208,7 +208,7 @@ void TstMigratePlan::aNodeIsDrainedGuestByGuest()
     QVERIFY(shell.snap.machines[node(1)].running.value->ids.isEmpty());
 }
 
-void TstMigratePlan::dirtyRateIsShownWithoutConvergence()
+void TstMigratePlan::aNonConvergingMigrationShowsTheDirtyRate()
 {
     MigrationWatch watch;
     std::optional<StepProgress> last;
@@ -225,7 +225,7 @@ void TstMigratePlan::dirtyRateIsShownWithoutConvergence()
     QVERIFY(logText(last->text).contains(u"47.7 MiB/s"_s)); // 100 MB in 2 s, both dirtied and sent
 }
 
-void TstMigratePlan::progressHasRateAndRemainder()
+void TstMigratePlan::progressShowsTheRateAndTheRemainingAmount()
 {
     MigrationWatch watch;
     const auto report = [](qint64 sent, qint64 left) {

@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(node.request(u"ann"_s).owner, u"old"_s);
     }
 
-    void aReaderOfTheOldMutexCannotHoldIt()
+    void aLockOnTheLegacyMutexDoesNotBlockTheLease()
     {
         const MultiUserNode node;
         node.takeAsOlderRelease();

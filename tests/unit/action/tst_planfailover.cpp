@@ -113,7 +113,7 @@ private slots:
         }
     }
 
-    void protectCountsTheNewReplicaAndHa()
+    void protectingAGuestPredictsThatFailoverIsReady()
     {
         const ClusterSnapshot now = pairWithUnprotectedGuest();
         const Verb protect{.kind = VerbKind::ProtectGuest, .vmid = 102};
@@ -135,7 +135,7 @@ private slots:
         QCOMPARE(logText(failoverFollowing(undo, now).headline), u"No guest is under HA"_s);
     }
 
-    void aReplicationRunEndsAnOverdueReplica()
+    void aReplicationRunClearsTheOverdueVerdict()
     {
         ZfsPair pair;
         pair.pve.copies = ZfsPair::stateFile(86'400);
@@ -155,7 +155,7 @@ private slots:
         QCOMPARE(failover.after.value().state, VerdictState::Ok);
     }
 
-    void aRestartEndsTheRiskOfAnOldSetting()
+    void aDaemonRestartClearsTheRiskOfAnOutdatedSetting()
     {
         ClusterSnapshot s = readyCmanPair();
         s.configuration->quorumDisk->label = u"quorum"_s;
@@ -172,7 +172,7 @@ private slots:
         QVERIFY(logText(failover.after.value().headline).startsWith(fixed));
     }
 
-    void aLinkThatIsDownOutlastsTheAction()
+    void aDownLinkIsStillReportedAfterAnUnrelatedAction()
     {
         ZfsPair pair;
         pair.pve.secondLink = true;
@@ -198,7 +198,7 @@ private slots:
         QVERIFY2(cleaned.contains(u"nfs-fs") && !cleaned.contains(u"app"), qPrintable(cleaned));
     }
 
-    void aStageOnARunningClusterKeepsOrRisksFailover()
+    void undoingTheFencingStagePredictsAFailoverWarning()
     {
         const auto after = [](StageDirection direction) {
             return failoverAfterStage(*stageNamed(u"fencing"_s), direction, {}, readyCmanPair());

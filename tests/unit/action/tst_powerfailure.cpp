@@ -140,7 +140,7 @@ private slots:
         QVERIFY(cluster.bmc == PowerState::Off);
     }
 
-    void theTimerRestoresTheRequestsBeforeItShutsDown()
+    void theTimerRestoresTheRequestedHaStatesBeforeShutdown()
     {
         const BatteryNode node;
         QCOMPARE(node.call(u"start 0 3600"_s), 0);
@@ -159,7 +159,7 @@ private slots:
         QVERIFY(node.awaitCall("poweroff -f"));
     }
 
-    void theNextBootRestoresTheRequests()
+    void theNextBootRestoresTheRequestedHaStates()
     {
         const BatteryNode node;
         QCOMPARE(node.call(u"prepare"_s), 0);

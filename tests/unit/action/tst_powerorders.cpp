@@ -56,7 +56,7 @@ class TstPowerOrders : public QObject
 {
     Q_OBJECT
 private slots:
-    void aDeliberatePowerOffIsNotRed()
+    void aDeliberatePowerOffIsNotAnError()
     {
         const ClusterSnapshot s
             = withBmcReading(afterPowerCommand(VerbKind::ShutDownNode, true), PowerState::Off);
@@ -68,7 +68,7 @@ private slots:
         }
     }
 
-    void theBmcOutranksTheAuditLog()
+    void aBmcReadingOverridesTheAuditLog()
     {
         const ClusterSnapshot off = afterPowerCommand(VerbKind::PowerOff, true);
         QCOMPARE(stateOfNode2(off), CommandedState::Off); // no BMC reading
@@ -88,7 +88,7 @@ private slots:
     }
 
     // A node polls its peer's BMC only every five minutes.
-    void aVerifiedCommandOutranksAnOlderBmcReading()
+    void aVerifiedCommandOverridesAnOlderBmcReading()
     {
         ClusterSnapshot s = withBmcReading(healthy(), PowerState::On);
         s = applied(s, powerCommandPatches(powerVerb(VerbKind::PowerOff), {}, evening, true));
@@ -120,7 +120,7 @@ private slots:
         QCOMPARE(stateOfNode2(s), CommandedState::None);
     }
 
-    void aClusterMemberIsNotCalledPoweredOffByAnOldCommand()
+    void anOldPowerOffCommandIsIgnoredForAClusterMember()
     {
         const ClusterSnapshot s = afterPowerCommand(VerbKind::ShutDownNode, true);
         const auto countAfter = [&s](qint64 seconds) {

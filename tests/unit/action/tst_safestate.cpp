@@ -40,7 +40,7 @@ class TstSafeState : public QObject
 {
     Q_OBJECT
 private slots:
-    void onlyTheFailedStepRecovers()
+    void recoveryRunsOnlyForTheFailedStep()
     {
         Rig rig;
         QList<int> recovered;
@@ -86,7 +86,7 @@ private slots:
         QCOMPARE(reader.entries().value(0).steps, entry.steps);
     }
 
-    void aSlowQueryIsATimeoutAndNotAChange()
+    void aPlanQueryTimeoutIsNotReportedAsAPlanChange()
     {
         Rig rig;
         rig.plan.steps = {shellScriptStep(u"true"_s)};

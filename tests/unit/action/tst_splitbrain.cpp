@@ -168,10 +168,10 @@ private slots:
     void theVictimIsProposed();
     void noVictimIsProposedWithoutFacts_data();
     void noVictimIsProposedWithoutFacts();
-    void findings_data();
-    void findings();
+    void reportsTheExpectedRepairFinding_data();
+    void reportsTheExpectedRepairFinding();
     void writesOfAStoppedGuestAreSaved();
-    void aSecondaryIsReadBeforeItIsOverwritten();
+    void aSecondaryVictimIsPromotedToSaveItsData();
     void withTwoSecondariesOneIsPromotedFirst();
     void aSideWithoutWritesNeedsNoCopy();
     void anUnknownVictimIsBlocked();
@@ -179,7 +179,7 @@ private slots:
     void theNameAndAReasonAreRequired();
     void approvalStaysValidWhileGuestsWrite();
     void aSmallLossIsNotOverstated();
-    void theCopyThatIsKeptIsNamed();
+    void thePlanNamesTheKeptCopy();
     void theGuestOutageIsStatedFirst();
     void theHistoryGivesTheLastWrites();
     void aClockThatIsYearsOffDoesNotHideTheLastWrites();
@@ -294,7 +294,7 @@ void TstSplitBrain::noVictimIsProposedWithoutFacts()
     QVERIFY(!brain.why.isEmpty());
 }
 
-void TstSplitBrain::findings_data()
+void TstSplitBrain::reportsTheExpectedRepairFinding_data()
 {
     QTest::addColumn<int>("row");
     const QList<Case> all = missingFactCases() + unsafeRepairCases();
@@ -302,7 +302,7 @@ void TstSplitBrain::findings_data()
         QTest::newRow(all[i].name) << i;
 }
 
-void TstSplitBrain::findings()
+void TstSplitBrain::reportsTheExpectedRepairFinding()
 {
     QFETCH(int, row);
     const Case one = (missingFactCases() + unsafeRepairCases())[row];
@@ -329,7 +329,7 @@ void TstSplitBrain::writesOfAStoppedGuestAreSaved()
              dumpPlan(plan).constData());
 }
 
-void TstSplitBrain::aSecondaryIsReadBeforeItIsOverwritten()
+void TstSplitBrain::aSecondaryVictimIsPromotedToSaveItsData()
 {
     ClusterSnapshot s = bothWrote();
     stopGuests(s, 2);
@@ -417,7 +417,7 @@ void TstSplitBrain::aSmallLossIsNotOverstated()
     }
 }
 
-void TstSplitBrain::theCopyThatIsKeptIsNamed()
+void TstSplitBrain::thePlanNamesTheKeptCopy()
 {
     QCOMPARE(rendered(planRepair(saving(2), bothWrote()).title),
              QStringLiteral("Repair r1: keep node1, discard node2"));

@@ -29,7 +29,7 @@ private slots:
         m_shell->sent.clear();
     }
 
-    void thePlanSaysWhetherTheRestoreFits()
+    void thePlanChecksTheFreeSpaceForARestore()
     {
         VERIFY_FINDING(repairOnto(u"/dev/sda3"_s, 24), Note, "splitbrain.restoreRoom");
         VERIFY_FINDING(repairOnto(u"/dev/sda3"_s, 23), Warning, "splitbrain.restoreRoom");
@@ -43,7 +43,7 @@ private slots:
         QVERIFY2(text.contains("Guest 101 will be down for about 19 min"), text.constData());
     }
 
-    void noFolderMayBeOnAnotherResource()
+    void aSaveFolderOnAnotherDrbdResourceIsBlocked()
     {
         for (const QString &device :
              {u"/dev/drbd2"_s, u"/dev/mapper/r2vg-backup"_s, u"/dev/drbd/by-res/r7/0"_s})
@@ -79,7 +79,7 @@ private slots:
         QVERIFY(!m_shell->hasSent("of=/var/saved"));
     }
 
-    void aPartialRestoreThatTheGuestUsedIsSaved()
+    void aPartlyRestoredDiskIsSavedIfTheGuestHasRun()
     {
         interruptTheWrite();
         logTask(now(), 2, {.guest = 101, .endedAt = 1000, .isStart = true});
@@ -117,7 +117,7 @@ private slots:
         VERIFY_FAILS(restore(), "or removed");
     }
 
-    void otherDataOnThePeerKeepsTheCopyListed()
+    void aChecksumMismatchOnThePeerFailsTheRestore()
     {
         m_shell->before(u"sha256sum"_s, [this] { m_shell->write(node(1), disk101, "stale"); });
         VERIFY_FAILS(restore(), "on node1 differs");
@@ -134,7 +134,7 @@ private slots:
                  u"Guest 101: restored on one node"_s);
     }
 
-    void withoutTheTimeOfTheSplitTheAdviceNamesTheNode()
+    void adviceUsesTheGuestsNodeIfTheSplitTimeIsUnknown()
     {
         RepairShell shell;
         stopGuests(shell.snap, 1);

@@ -110,7 +110,7 @@ private slots:
         QVERIFY(effects.contains(StepEffect{EffectKind::Discard, node(2), 0, u"r1"_s}));
     }
 
-    void aMissingOrLaterEffectIsUnknown()
+    void aMissingOrUnrecognizedEffectIsReadAsUnknown()
     {
         QJsonObject line = QJsonDocument::fromJson(intentLine(repairUntil({}))).object();
         line[u"steps"]
@@ -191,7 +191,7 @@ private slots:
         QCOMPARE(past.lowered, QList<NodeName>{node(2)});
     }
 
-    void aPartlyWrittenDiskIsNotForgotten()
+    void anInterruptedWriteBackIsListedAsPartlyRestored()
     {
         JournalEntry repair = repairUntil(writeBack);
         repair.lines << JournalLine{.event = JournalEvent::Output,
@@ -212,7 +212,7 @@ private slots:
         QCOMPARE(past.returns.first().on, node(2));
     }
 
-    void otherRepairsKeepPendingGuests()
+    void laterRepairsKeepTheListOfStoppedGuests()
     {
         const JournalEntry repair = repairUntil(u"cat"_s);
         const QString look = u"cat /proc/drbd"_s;

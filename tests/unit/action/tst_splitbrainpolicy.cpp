@@ -134,7 +134,7 @@ private slots:
         QVERIFY(invalidates(planRepair(saving(2), s)));
     }
 
-    void aRunningPolicyThatDiffersFromTheFilesCounts()
+    void bothTheRunningAndTheConfiguredPolicyAreChecked()
     {
         ClusterSnapshot s = bothWrote();
         s.machines[node(1)].splitPolicies
@@ -187,7 +187,7 @@ private slots:
             !has(planVerb(verb(VerbKind::RebootNode, 2), s), Severity::Warning, "drbd.discards"));
     }
 
-    void eitherNodesLogNamesTheLoser()
+    void theLosingSideIsReadFromEitherNodesLog()
     {
         const AutoDiscard own = autoDiscards(withLog(automaticResolution)).value(0);
         QCOMPARE(own.node, node(2));

@@ -180,7 +180,7 @@ private slots:
         QCOMPARE(word(writeOriginOf(101, facts, s)), origin);
     }
 
-    void anUnreadableTaskIndexIsNoEvidence()
+    void anUnreadableTaskIndexIsNotUsedAsEvidence()
     {
         ClusterSnapshot s = bothWrote();
         s.machines[node(1)].guestTasks.error = Error{ErrorKind::CommandFailed, {}, {}};

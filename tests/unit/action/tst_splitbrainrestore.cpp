@@ -66,7 +66,7 @@ private slots:
         m_shell->sent.clear();
     }
 
-    void aWaitingCopyBlocksTheStartAndShowsInTheVerdict()
+    void anUnrestoredCopyBlocksTheStartAndRaisesAWarning()
     {
         VERIFY_FINDING(startPlan(now()), Blocker, "copy.saved");
         const Verdict data = healthOf(now()).data;
@@ -88,7 +88,7 @@ private slots:
         QVERIFY(waitsForSavedCopy(101, now()));
     }
 
-    void theHigherRevisionIsCurrent()
+    void theRecordWithTheHigherRevisionIsUsed()
     {
         const Observed<RepairRecords> old = now().machines[node(1)].repairRecords;
         VERIFY_DONE(m_shell->perform(planDrop(guest101, now())));
@@ -96,7 +96,7 @@ private slots:
         QVERIFY(savedVersions(now()).isEmpty());
     }
 
-    void unreadableRecordsAreNotGreen()
+    void unreadableRecordsAreNotReportedAsHealthy()
     {
         ClusterSnapshot s = drbdCluster();
         s.machines[node(1)].repairRecords.error = Error{ErrorKind::ParseFailed, message("bad"), {}};
@@ -146,7 +146,7 @@ private slots:
         QVERIFY2(lines.filter(u"restore.replaced"_s).value(0).contains(u"2014"), qPrintable(text));
     }
 
-    void aVolumeOfOneSideReplacesNothing()
+    void restoringAMissingVolumeGivesNoOverwriteWarning()
     {
         changeRecord(now(), [](RepairRecord &record) {
             record.copies.first().volumes.first().baseline = absentVolume.toString();
@@ -257,7 +257,7 @@ private slots:
         QCOMPARE(healthOf(now()).data.state, VerdictState::Warning);
     }
 
-    void aCopyIsNotCalledNewerAfterAnHaTransition()
+    void restoreIsNotRecommendedAfterAnHaTransition()
     {
         changeRecord(now(), [](RepairRecord &record) { record.copies.first().lastTransition = 1; });
         HaService stopped = service(101, 2);
@@ -269,7 +269,7 @@ private slots:
         QCOMPARE(rendered(healthOf(now()).data.headline), u"Guest 101 has a saved copy"_s);
     }
 
-    void aWriteWithoutATraceIsFoundByChecksum()
+    void anUnloggedWriteIsDetectedByChecksum()
     {
         m_shell->write(node(2), secondDisk, "newer");
         VERIFY_FAILS(restore(), "has been written to since the repair");
@@ -290,7 +290,7 @@ private slots:
         QCOMPARE(m_shell->read(node(1), secondDisk), "node2");
     }
 
-    void aDropRestartsTheGuestOnTheKeptData()
+    void droppingTheCopyRestartsTheGuestOnTheKeptData()
     {
         const ActionPlan plan = planDrop(guest101, now());
         VERIFY_FINDING(plan, Warning, "drop.loss");

@@ -17,7 +17,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-QStringList withoutReports(const QStringList &sent)
+QStringList withoutReadOnlyCommands(const QStringList &sent)
 {
     static const QRegularExpression report(
         u"# (lvs|vgs|cat|drbdsetup|drbdadm get-gi) |sha256sum"_s);
@@ -62,19 +62,19 @@ class TstSplitBrainRun : public QObject
     Q_OBJECT
 private slots:
     void stepsFollowTheStandardProcedure();
-    void aSideThatWaitsReconnectsByItself();
+    void aWaitingSideReconnectsAutomatically();
     void eachReleaseGetsItsOwnSyntax();
     void rgmanagerOutputIsInterpreted();
     void aGuestOutsideHaIsShutDown();
     void aDuplicateGuestKeepsRunningOnTheKeptSide_data();
     void aDuplicateGuestKeepsRunningOnTheKeptSide();
     void aSingleProcessIsNotMistakenForADuplicate();
-    void aGuestOfTheOtherNodeStartsThereAgain();
+    void aNonHaGuestRestartsOnItsConfiguredNode();
     void aGuestWithOnlyAStrayProcessIsAlsoDisabled();
     void aGuestOnTheKeptSideIsNotStartedTwice();
     void aVolumeIsCopiedInChunks();
     void aRepairSavesTheVictimAndKeepsTheOtherSide();
-    void whatToSaveIsDecidedAfterTheGuestsStop();
+    void volumesToSaveAreChosenAfterTheGuestsStop();
     void anInterruptedRepairIsFinishedFromTheRecord_data();
     void anInterruptedRepairIsFinishedFromTheRecord();
 };
@@ -86,7 +86,7 @@ void TstSplitBrainRun::stepsFollowTheStandardProcedure()
     RepairShell shell(split());
     const FakeRun run = runPlan(plan, shell);
     QVERIFY2(run.done(), describeFakeRun(run).constData());
-    QCOMPARE(withoutReports(shell.sent),
+    QCOMPARE(withoutReadOnlyCommands(shell.sent),
              QStringList({QStringLiteral("node2# vgchange -an r1vg"),
                           QStringLiteral("node2# drbdadm secondary r1"),
                           QStringLiteral("node2# drbdadm outdate r1"),
@@ -105,7 +105,7 @@ void TstSplitBrainRun::stepsFollowTheStandardProcedure()
                         }));
 }
 
-void TstSplitBrainRun::aSideThatWaitsReconnectsByItself()
+void TstSplitBrainRun::aWaitingSideReconnectsAutomatically()
 {
     ClusterSnapshot s = split();
     disconnectDrbd(s, 1, waits, alone);
@@ -225,7 +225,7 @@ void TstSplitBrainRun::aSingleProcessIsNotMistakenForADuplicate()
     QVERIFY(shell.snap.machines[node(2)].running.value->ids.contains(101));
 }
 
-void TstSplitBrainRun::aGuestOfTheOtherNodeStartsThereAgain()
+void TstSplitBrainRun::aNonHaGuestRestartsOnItsConfiguredNode()
 {
     ClusterSnapshot s = bothWrote();
     takeOutOfHa(s, 101, 1);
@@ -299,7 +299,7 @@ void TstSplitBrainRun::aRepairSavesTheVictimAndKeepsTheOtherSide()
     QVERIFY(unfinishedRepairs(shell.snap).isEmpty());
 }
 
-void TstSplitBrainRun::whatToSaveIsDecidedAfterTheGuestsStop()
+void TstSplitBrainRun::volumesToSaveAreChosenAfterTheGuestsStop()
 {
     for (const qint64 written : {qint64(0), mib}) {
         RepairShell shell;

@@ -46,7 +46,7 @@ private slots:
     void noSecondPrimaryWithoutTheLink();
     void aKeptSideThatStoppedWaitingIsConnected();
     void aResyncInTheWrongDirectionIsDisconnected();
-    void anUnobservedWrongDirectionFailsTheProof();
+    void anUnobservedReverseResyncFailsVerification();
     void aChangedChecksumLeavesALastingWarning();
 };
 
@@ -283,7 +283,7 @@ void TstSplitBrainStops::aResyncInTheWrongDirectionIsDisconnected()
 }
 
 // A short resync can end between two polls.
-void TstSplitBrainStops::anUnobservedWrongDirectionFailsTheProof()
+void TstSplitBrainStops::anUnobservedReverseResyncFailsVerification()
 {
     RepairShell shell;
     shell.before(u"get-gi"_s, [&shell, victim = shell.uuids[node(2)]] {

@@ -18,14 +18,14 @@ using namespace std::chrono_literals;
 
 namespace
 {
-ClusterSnapshot ready()
+ClusterSnapshot drbdClusterWithRgmanager()
 {
     ClusterSnapshot s = drbdCluster();
     addRgmanager(s);
     return s;
 }
 
-void write(ClusterSnapshot &s, int id, int minor)
+void addOutOfSyncWrites(ClusterSnapshot &s, int id, int minor)
 {
     drbd(s, id, minor).counters.outOfSync = Bytes{3LL << 20};
 }
@@ -33,9 +33,9 @@ void write(ClusterSnapshot &s, int id, int minor)
 // r1 has been disconnected since 02:14, and guest 100 still runs on node1. Only 102 uses r2.
 ClusterSnapshot disconnectedR1()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = drbdClusterWithRgmanager();
     disconnectDrbd(s, 1, DrbdConnection::WFConnection, DrbdConnection::WFConnection);
-    write(s, 1, 1);
+    addOutOfSyncWrites(s, 1, 1);
     for (const int id : {1, 2}) {
         DrbdLogEntry lost;
         lost.kind = DrbdLogKind::ConnectionLost;
@@ -86,7 +86,7 @@ class TstStaleStart : public QObject
 private slots:
     void connectedReplicasCauseNoFinding();
     void nothingStartsOnTheOlderReplica();
-    void aGuestStartsWhereItWroteLast();
+    void aGuestMayStartOnTheNodeWithItsLatestWrites();
     void aStaleStartAfterNodeLossNeedsAnAdministrator();
     void aReplicaLostWithItsNodeIsReported();
     void aReplicaConnectedUntilTheFailureIsNotStale();
@@ -104,7 +104,7 @@ private slots:
 
 void TstStaleStart::connectedReplicasCauseNoFinding()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = drbdClusterWithRgmanager();
     const ActionPlan relocate = planService(makeGuestVerb(VerbKind::Relocate, 100), s);
     QVERIFY2(!relocate.blocked() && !mentionsReplicas(relocate), dumpPlan(relocate).constData());
     s = disconnectedR1(); // 102 uses the other resource
@@ -126,14 +126,14 @@ void TstStaleStart::nothingStartsOnTheOlderReplica()
     QVERIFY(has(enableServicePlan(s, 100, 2), Severity::Blocker, "copy.older"));
 }
 
-void TstStaleStart::aGuestStartsWhereItWroteLast()
+void TstStaleStart::aGuestMayStartOnTheNodeWithItsLatestWrites()
 {
     ClusterSnapshot s = disconnectedR1();
     disable(s, 100);
     const ActionPlan enable = enableServicePlan(s, 100, 1);
     QVERIFY2(!enable.blocked() && !mentionsReplicas(enable), dumpPlan(enable).constData());
     QCOMPARE(enable.confirmation.kind, ConfirmationKind::OneClick);
-    write(s, 2, 1); // both sides have written
+    addOutOfSyncWrites(s, 2, 1); // both sides have written
     QVERIFY(!mentionsReplicas(enableServicePlan(s, 100, 1)));
     drbd(s, 1, 1).counters.outOfSync = Bytes{0}; // only the peer wrote: a start would diverge
     QVERIFY(has(enableServicePlan(s, 100, 1), Severity::Blocker, "copy.older"));
@@ -155,7 +155,7 @@ void TstStaleStart::aStaleStartAfterNodeLossNeedsAnAdministrator()
 
 void TstStaleStart::aReplicaLostWithItsNodeIsReported()
 {
-    ClusterSnapshot s = ready(); // connected until it died
+    ClusterSnapshot s = drbdClusterWithRgmanager(); // connected until it died
     disable(s, 100);
     silence(s, 1);
     s.machines[node(1)].bmc.insert(Workstation(), {BmcState{PowerState::Off}, std::nullopt, {}});
@@ -196,7 +196,7 @@ void TstStaleStart::aReplicaConnectedUntilTheFailureIsNotStale()
 
 void TstStaleStart::aSyncTargetReadsFromItsPeer()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = drbdClusterWithRgmanager();
     setDisks(s, 1, DiskState::UpToDate, DiskState::Inconsistent);
     peerIn(s, 1, 1).connection = DrbdConnection::SyncSource;
     peerIn(s, 2, 1).connection = DrbdConnection::SyncTarget;
@@ -211,7 +211,7 @@ void TstStaleStart::withoutAGoodReplicaNothingStarts()
     drbd(s, 2, 1).disk = DiskState::Outdated;
     QVERIFY(has(planService(makeGuestVerb(VerbKind::Relocate, 100), s), Severity::Blocker,
                 "copy.none"));
-    s = ready();
+    s = drbdClusterWithRgmanager();
     s.machines[node(2)].drbd.error = Error{ErrorKind::Timeout, message("late"), {}};
     QVERIFY(has(planService(makeGuestVerb(VerbKind::Relocate, 100), s), Severity::Blocker,
                 "copy.none"));
@@ -294,7 +294,7 @@ void TstStaleStart::eachHaManagerHasItsOwnWayToKeepAGuestStopped()
 
 void TstStaleStart::aGuestOutsideHaIsNotRestarted()
 {
-    ClusterSnapshot s = ready(); // 102, alone on node2 and on r2
+    ClusterSnapshot s = drbdClusterWithRgmanager(); // 102, alone on node2 and on r2
     for (const int id : {1, 2})
         s.machines[node(id)].ha.value->services.removeLast();
     s.machines[node(1)].configuration.value->haGuests.removeLast();
@@ -311,7 +311,7 @@ void TstStaleStart::aGuestOutsideHaIsNotRestarted()
 
 void TstStaleStart::theOutageIsEstimated()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = drbdClusterWithRgmanager();
     s.configuration->totemToken = 54s;
     Verb verb;
     verb.node = node(1);

@@ -41,7 +41,7 @@ class TstStuckFencing : public QObject
     }
 
 private slots:
-    void aPowerCommandPromisesNoFailoverWithoutFencing()
+    void aPowerCommandPredictsAnOutageIfFencingIsStuck()
     {
         using enum VerbKind;
         for (const PacemakerPair::Outputs &outputs : {withUncleanNode(), withFailedDevice()}) {

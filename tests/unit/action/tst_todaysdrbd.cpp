@@ -68,7 +68,7 @@ ClusterSnapshot underPacemaker()
     return now;
 }
 
-void cut(ClusterSnapshot &now)
+void disconnectReplicas(ClusterSnapshot &now)
 {
     for (const NodeName &node : nodesOf(now))
         now.machines[node].drbd.value->resources.first().peers
@@ -116,7 +116,7 @@ private slots:
         QCOMPARE(fateOf(100, withLinstor(volume, u"another"_s)), Fate::Unknown);
     }
 
-    void drbdsOwnQuorumMustHold()
+    void failoverRequiresDrbdQuorum()
     {
         const auto fateWith = [](const QString &quorum, int tiebreakers) {
             ClusterSnapshot now = withLinstor("pm-12cf742a_100", u"pm-12cf742a"_s);
@@ -133,7 +133,7 @@ private slots:
         QCOMPARE(fateWith(u"all"_s, 1), Fate::StaysDown);
     }
 
-    void leavingTheNewerReplicaNeedsAnAdministrator_data()
+    void movingOffTheNewerReplicaRequiresAnAdministrator_data()
     {
         QTest::addColumn<Verb>("verb");
         const NodeName n1(u"n1"_s);
@@ -142,14 +142,14 @@ private slots:
         QTest::newRow("standby") << Verb{VerbKind::Maintenance, n1};
         QTest::newRow("Pacemaker stops") << Verb{VerbKind::LeaveCluster, n1};
     }
-    void leavingTheNewerReplicaNeedsAnAdministrator()
+    void movingOffTheNewerReplicaRequiresAnAdministrator()
     {
         QFETCH(Verb, verb);
         ClusterSnapshot now = underPacemaker();
         const ActionPlan calm = planVerb(verb, now);
         QCOMPARE(calm.needs, UserRole::Operator);
         QCOMPARE(calm.impact().harm, Harm::Outage); // nothing shows that it can migrate
-        cut(now);
+        disconnectReplicas(now);
         const ActionPlan plan = planVerb(verb, now);
         QVERIFY2(Sample::has(plan, Severity::Error, "copy.place"),
                  Sample::dumpPlan(plan).constData());
@@ -164,7 +164,7 @@ private slots:
             = {{.kind = VerbKind::Relocate, .vmid = 100}, {VerbKind::Maintenance, pve1}};
         for (const Verb &verb : verbs)
             QVERIFY(!planVerb(verb, now).blocked());
-        cut(now);
+        disconnectReplicas(now);
         for (const Verb &verb : verbs)
             QVERIFY(Sample::has(planVerb(verb, now), Severity::Blocker, "copy.older"));
     }

@@ -21,7 +21,7 @@ private slots:
     void lostLinkAfterSendingIsNotConfirmed();
     void lostLinkIsIgnoredIfTheEffectIsVerified();
     void aStepThatSentNothingFails();
-    void anUnsentCommandIsNotDone();
+    void aStepFailsIfItsCommandCannotBeSent();
     void timedOutStepIsNotConfirmed();
     void aHungSnapshotDoesNotVerifyTheStep();
 };
@@ -129,7 +129,7 @@ void TstUnseenEffect::aStepThatSentNothingFails()
 }
 
 // The expected state may have held before the step: a guest that should be reset is running anyway.
-void TstUnseenEffect::anUnsentCommandIsNotDone()
+void TstUnseenEffect::aStepFailsIfItsCommandCannotBeSent()
 {
     for (const int places : {0, 1}) {
         Rig rig;

@@ -168,7 +168,7 @@ private slots:
                        "restore.impossible");
     }
 
-    void aSecondaryKeptSideIsProvedByItsBackingDisk()
+    void aKeptSecondaryIsVerifiedThroughItsBackingDisk()
     {
         Pair pair;
         drbd(pair.snap, 1, 1).role = Role::Secondary;
@@ -178,7 +178,7 @@ private slots:
     }
 
     // A promotion while disconnected would call the fence-peer handler.
-    void aSecondaryWithFencingIsNotPromotedToBeRead()
+    void aSecondaryWithFencingIsNotPromotedForReading()
     {
         ClusterSnapshot s = bothWrote();
         secondarySides(s);

@@ -17,8 +17,8 @@ private slots:
     void shellPreservesEveryArgument();
     void nulEndsAnArgument();
     void simpleArgumentsAreNotQuoted();
-    void secretsLeaveNoTrace_data();
-    void secretsLeaveNoTrace();
+    void secretsAreRedactedFromText_data();
+    void secretsAreRedactedFromText();
     void maskedXmlStaysWellFormed();
 };
 
@@ -63,7 +63,7 @@ void TstCommand::simpleArgumentsAreNotQuoted()
     QCOMPARE(shellLine(command), QByteArray("clusvcadm -M pvevm:100 -m 'my node'"));
 }
 
-void TstCommand::secretsLeaveNoTrace_data()
+void TstCommand::secretsAreRedactedFromText_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::newRow("cluster.conf") << QByteArray("<fencedevice login=\"root\" passwd=\"hunter2\"/>");
@@ -76,7 +76,7 @@ void TstCommand::secretsLeaveNoTrace_data()
     QTest::newRow("prompt") << QByteArray("Password: hunter2");
 }
 
-void TstCommand::secretsLeaveNoTrace()
+void TstCommand::secretsAreRedactedFromText()
 {
     QFETCH(QByteArray, text);
     const QByteArray result = redacted(text);

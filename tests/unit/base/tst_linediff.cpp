@@ -14,7 +14,7 @@ using namespace Core;
 namespace
 {
 // Applies the hunks to `before`, taking the new lines from `after`.
-QString patched(const QString &before, const QString &after, const QList<LineHunk> &hunks)
+QString applyDiffHunks(const QString &before, const QString &after, const QList<LineHunk> &hunks)
 {
     const auto whole = [](const QString &text) {
         QStringList lines;
@@ -77,7 +77,7 @@ QString markedWords(const QString &line, const QList<LinePart> &marks)
 }
 
 // The length of the longest common subsequence, by the textbook algorithm.
-int longestCommon(const std::vector<int> &a, const std::vector<int> &b)
+int longestCommonSubsequenceLength(const std::vector<int> &a, const std::vector<int> &b)
 {
     std::vector<std::vector<int>> best(a.size() + 1, std::vector<int>(b.size() + 1));
     for (size_t i = a.size(); i-- > 0;) {
@@ -219,7 +219,7 @@ void TstLinediff::applyingTheDiffReproducesTheTarget()
         QString after = randomText(random, int(random.bounded(lines)), kinds);
         after.truncate(after.size() - round % 2);
         const QList<LineHunk> hunks = lineDiff(before, after);
-        QCOMPARE(patched(before, after, hunks), after);
+        QCOMPARE(applyDiffHunks(before, after, hunks), after);
         QCOMPARE(findRowDefect(hunks), QString());
     }
 }
@@ -231,7 +231,7 @@ void TstLinediff::shortSequencesKeepAllCommonLines()
         const std::vector<int> a = randomNumbers(random, int(random.bounded(60)), 8);
         const std::vector<int> b = randomNumbers(random, int(random.bounded(60)), 8);
         const std::vector<Match> matches = commonSequence(a, b);
-        QCOMPARE(int(matches.size()), longestCommon(a, b));
+        QCOMPARE(int(matches.size()), longestCommonSubsequenceLength(a, b));
         for (const Match &match : matches)
             QCOMPARE(a[size_t(match.a)], b[size_t(match.b)]);
     }

@@ -20,7 +20,7 @@ private slots:
     void durationsStayShort_data();
     void durationsStayShort();
     void numbersFollowTheLocale();
-    void theLogGetsAWholeSentence();
+    void logTextSubstitutesTheArguments();
     void theLogIsNeverTranslated();
     void equalityComparesTheText();
 };
@@ -83,7 +83,7 @@ void TstMessage::numbersFollowTheLocale()
     QCOMPARE(rendered(message("%1", {2.5}), french), QStringLiteral("2,5"));
 }
 
-void TstMessage::theLogGetsAWholeSentence()
+void TstMessage::logTextSubstitutesTheArguments()
 {
     const Message text
         = message("No response from %1, port %2", {QStringLiteral("node2"), qint64(22)});

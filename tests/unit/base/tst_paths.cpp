@@ -14,11 +14,11 @@ class TstPaths : public QObject
 {
     Q_OBJECT
 private slots:
-    void portableModeIfItsFolderExists();
+    void portableModeIsUsedIfItsFolderExists();
     void allPathsFollowTheEnvironmentVariable();
 };
 
-void TstPaths::portableModeIfItsFolderExists()
+void TstPaths::portableModeIsUsedIfItsFolderExists()
 {
     const QTemporaryDir stick;
     const QString folder = stick.filePath(QStringLiteral("binome-data"));

@@ -15,7 +15,7 @@ class TstTerminal : public QObject
     Q_OBJECT
 
 private slots:
-    void bytesAreWrittenAsTheyAre()
+    void bytesAreWrittenUnchanged()
     {
         const QByteArray bytes("deux\nlignes\r\nd'un n\xC5\x93ud\0fin\x1A.", 28);
         const File file(std::tmpfile());

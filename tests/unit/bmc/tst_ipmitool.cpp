@@ -128,7 +128,7 @@ private slots:
         QVERIFY(!power.error().detail.contains(QString::fromUtf8(secret)));
     }
 
-    void aStateIsReadAmongOtherLines()
+    void thePowerStateIsFoundInMultilineOutput()
     {
         QCOMPARE(
             parsedPowerStatus(0, "Discovered IPMB address 0x20\nChassis Power is on\n", "").value(),

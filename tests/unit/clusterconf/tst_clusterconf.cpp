@@ -19,16 +19,16 @@ private slots:
     void parsesACompleteConfiguration();
     void parsesTwoNodeModeWithoutQuorumDisk();
     void failoverDomainsAreRead();
-    void nonNumericVersion_data();
-    void nonNumericVersion();
+    void aNonNumericVersionIsTolerated_data();
+    void aNonNumericVersionIsTolerated();
     void missingValuesGetDefaults();
-    void deviceAttributesSharedByAllUses();
+    void attributesCommonToAllUsesApplyToTheDevice();
     void deviceAttributesThatDifferStayUnknown();
-    void fenceDeviceOverridesItsUse();
+    void fenceDeviceAttributesOverrideThoseOfTheMethod();
     void aSharedDeviceHasADelayPerNode();
-    void lanplusIsReadAsByTheNewerAgent();
+    void lanplusIsParsedAsABoolean();
     void secretsAreReadSeparately();
-    void anotherRootIsAnError();
+    void aWrongRootElementIsAnError();
 };
 
 void TstClusterconf::parsesACompleteConfiguration()
@@ -103,7 +103,7 @@ void TstClusterconf::failoverDomainsAreRead()
     QVERIFY(config->haGuests == guests);
 }
 
-void TstClusterconf::nonNumericVersion_data()
+void TstClusterconf::aNonNumericVersionIsTolerated_data()
 {
     QTest::addColumn<QByteArray>("version");
     QTest::addColumn<quint32>("wanted"); // 0: none
@@ -115,7 +115,7 @@ void TstClusterconf::nonNumericVersion_data()
     QTest::newRow("as atoi reads it") << QByteArray(" 12b") << 12U;
 }
 
-void TstClusterconf::nonNumericVersion()
+void TstClusterconf::aNonNumericVersionIsTolerated()
 {
     QFETCH(QByteArray, version);
     QFETCH(quint32, wanted);
@@ -152,7 +152,7 @@ QByteArray confWithFenceDevice(const QByteArray &device, const QByteArray &use1,
 }
 } // namespace
 
-void TstClusterconf::deviceAttributesSharedByAllUses()
+void TstClusterconf::attributesCommonToAllUsesApplyToTheDevice()
 {
     const Expected<ClusterConfig> config = readClusterConfig(confWithFenceDevice(
         "", "ipaddr=\"b\" login=\"l\" delay=\"9\"", "ipaddr=\"b\" login=\"l\" delay=\"9\""));
@@ -185,7 +185,7 @@ void TstClusterconf::aSharedDeviceHasADelayPerNode()
     QCOMPARE(delayBeforeFencing(NodeName(QStringLiteral("b")), *config), 0);
 }
 
-void TstClusterconf::fenceDeviceOverridesItsUse()
+void TstClusterconf::fenceDeviceAttributesOverrideThoseOfTheMethod()
 {
     const Expected<ClusterConfig> config
         = readClusterConfig(confWithFenceDevice("ipaddr=\"own\"", "ipaddr=\"b\"", "ipaddr=\"b\""));
@@ -193,7 +193,7 @@ void TstClusterconf::fenceDeviceOverridesItsUse()
     QCOMPARE(config->fenceDevices.at(0).address, QStringLiteral("own"));
 }
 
-void TstClusterconf::lanplusIsReadAsByTheNewerAgent()
+void TstClusterconf::lanplusIsParsedAsABoolean()
 {
     QVERIFY(!readClusterConfig(confWithFenceDevice("lanplus=\"0\"", "", ""))
                  ->fenceDevices.at(0)
@@ -218,7 +218,7 @@ void TstClusterconf::secretsAreReadSeparately()
     QVERIFY(fenceSecrets(confWithFenceDevice("passwd_script=\"/s\"", "", ""))->isEmpty());
 }
 
-void TstClusterconf::anotherRootIsAnError()
+void TstClusterconf::aWrongRootElementIsAnError()
 {
     const Expected<ClusterConfig> config = readClusterConfig("<?xml version=\"1.0\"?>\n<clustat/>");
     QVERIFY(!config);

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 // '|' marks the caret position.
-Completions at(QString text)
+Completions completionsAtCaret(QString text)
 {
     const qsizetype caret = text.indexOf(u'|');
     return completionsAt(text.remove(caret, 1), caret);
@@ -43,19 +43,20 @@ private slots:
 
 void TstConfCompletion::elementsDependOnTheParent()
 {
-    QVERIFY(completionWords(at(u"<cluster name=\"a\">\n <|"_s)).contains(u"quorumd"_s));
+    QVERIFY(
+        completionWords(completionsAtCaret(u"<cluster name=\"a\">\n <|"_s)).contains(u"quorumd"_s));
     const QStringList inNode
-        = completionWords(at(u"<cluster><clusternodes><clusternode name='>'><|"_s));
+        = completionWords(completionsAtCaret(u"<cluster><clusternodes><clusternode name='>'><|"_s));
     QVERIFY(inNode.contains(u"fence"_s));
     QVERIFY(!inNode.contains(u"quorumd"_s));
-    QVERIFY(completionWords(at(u"<cluster><cman/><totem></totem><|"_s))
+    QVERIFY(completionWords(completionsAtCaret(u"<cluster><cman/><totem></totem><|"_s))
                 .contains(u"rm"_s)); // the earlier elements are closed
-    QVERIFY(completionWords(at(u"<cluster><nonsense><|"_s)).isEmpty());
+    QVERIFY(completionWords(completionsAtCaret(u"<cluster><nonsense><|"_s)).isEmpty());
 }
 
 void TstConfCompletion::existingAttributesAreOmitted()
 {
-    const Completions found = at(u"<cluster><totem token=\"54000\" |/>"_s);
+    const Completions found = completionsAtCaret(u"<cluster><totem token=\"54000\" |/>"_s);
     QVERIFY(found.attributes);
     QVERIFY(completionWords(found).contains(u"consensus"_s));
     QVERIFY(!completionWords(found).contains(u"token"_s));
@@ -63,27 +64,29 @@ void TstConfCompletion::existingAttributesAreOmitted()
 
 void TstConfCompletion::valuesComeFromVocabularyOrDocument()
 {
-    QVERIFY(completionWords(at(u"<cluster><cman transport=\"|\"/>"_s)).contains(u"udpu"_s));
-    QCOMPARE(
-        completionWords(at(u"<cluster><fencedevices><fencedevice agent=\"x\" name=\"ipmi1\"/>"
-                           "<fencedevice name='ipmi2'/></fencedevices><clusternodes><clusternode>"
-                           "<fence><method><device name=\"|"_s)),
-        (QStringList{u"ipmi1"_s, u"ipmi2"_s}));
+    QVERIFY(completionWords(completionsAtCaret(u"<cluster><cman transport=\"|\"/>"_s))
+                .contains(u"udpu"_s));
+    QCOMPARE(completionWords(completionsAtCaret(
+                 u"<cluster><fencedevices><fencedevice agent=\"x\" name=\"ipmi1\"/>"
+                 "<fencedevice name='ipmi2'/></fencedevices><clusternodes><clusternode>"
+                 "<fence><method><device name=\"|"_s)),
+             (QStringList{u"ipmi1"_s, u"ipmi2"_s}));
 }
 
 void TstConfCompletion::nothingIsOfferedInTextAndComments()
 {
     for (const QString &text :
          {u"|"_s, u"<cluster>|"_s, u"<cluster><!-- <cman | -->"_s, u"<?xml |?>"_s, u"<cluster |"_s})
-        QVERIFY2(text == u"<cluster |"_s || completionWords(at(text)).isEmpty(), qPrintable(text));
+        QVERIFY2(text == u"<cluster |"_s || completionWords(completionsAtCaret(text)).isEmpty(),
+                 qPrintable(text));
 }
 
 void TstConfCompletion::theTypedPrefixIsReplaced()
 {
-    const Completions found = at(u"<cluster><totem tok|"_s);
+    const Completions found = completionsAtCaret(u"<cluster><totem tok|"_s);
     QCOMPARE(found.from, u"<cluster><totem "_s.size());
     QVERIFY(completionWords(found).contains(u"token"_s));
-    QCOMPARE(at(u"<cluster><to|"_s).from, u"<cluster><"_s.size());
+    QCOMPARE(completionsAtCaret(u"<cluster><to|"_s).from, u"<cluster><"_s.size());
 }
 
 void TstConfCompletion::importantNamesHaveADescription()
@@ -94,22 +97,22 @@ void TstConfCompletion::importantNamesHaveADescription()
           std::pair(u"pvevm", u"vmid"), std::pair(u"rm", u"")})
         QVERIFY(!helpTextOf(element, attribute).isEmpty());
     QVERIFY(helpTextOf(u"nonsense").isEmpty());
-    for (const Completion &one : at(u"<cluster><totem |"_s).words)
+    for (const Completion &one : completionsAtCaret(u"<cluster><totem |"_s).words)
         QVERIFY(one.word != u"token"_s || !one.gloss.isEmpty());
 }
 
 void TstConfCompletion::corosyncSettingsDependOnTheSection()
 {
-    const Completions found = at(u"totem {\n  to|\n  token: 3000\n}\n"_s);
+    const Completions found = completionsAtCaret(u"totem {\n  to|\n  token: 3000\n}\n"_s);
     QCOMPARE(found.from, u"totem {\n  "_s.size());
     QVERIFY(completionWords(found).contains(u"transport: "_s));
     QVERIFY(completionWords(found).contains(u"interface {"_s));
     QVERIFY(!completionWords(found).contains(u"token: "_s)); // already set further down
     QVERIFY(!completionWords(found).contains(u"provider: "_s));
-    QCOMPARE(completionWords(at(u"totem {\n  transport: |"_s)),
+    QCOMPARE(completionWords(completionsAtCaret(u"totem {\n  transport: |"_s)),
              (QStringList{u"knet"_s, u"udp"_s, u"udpu"_s}));
-    QVERIFY(completionWords(at(u"totem {\n}\n|"_s)).contains(u"quorum {"_s));
-    QVERIFY(completionWords(at(u"totem {\n # |\n}\n"_s)).isEmpty());
+    QVERIFY(completionWords(completionsAtCaret(u"totem {\n}\n|"_s)).contains(u"quorum {"_s));
+    QVERIFY(completionWords(completionsAtCaret(u"totem {\n # |\n}\n"_s)).isEmpty());
 }
 
 void TstConfCompletion::noTextOrPositionCrashes()

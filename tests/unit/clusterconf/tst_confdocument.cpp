@@ -17,13 +17,13 @@ private slots:
     void elementsHavePositions();
     void attributesHavePositions();
     void entitiesAreResolvedAndKeepSourcePositions();
-    void bytesComeBackUnchanged_data();
-    void bytesComeBackUnchanged();
-    void spansCountFromOne();
-    void childrenByNameInOrder();
+    void documentBytesRoundTripUnchanged_data();
+    void documentBytesRoundTripUnchanged();
+    void linesAndColumnsAreOneBased();
+    void childrenAreFoundByNameInDocumentOrder();
     void badTextReportsItsPosition_data();
     void badTextReportsItsPosition();
-    void aSelfClosedNodeMistakeIsNamed();
+    void theErrorPointsToAWronglySelfClosedElement();
     void everyTruncationIsAnError();
     void hostileTextIsRefused_data();
     void hostileTextIsRefused();
@@ -72,7 +72,7 @@ void TstConfDocument::entitiesAreResolvedAndKeepSourcePositions()
              QStringLiteral("1&lt;2 &#65;"));
 }
 
-void TstConfDocument::bytesComeBackUnchanged_data()
+void TstConfDocument::documentBytesRoundTripUnchanged_data()
 {
     QTest::addColumn<QByteArray>("bytes");
     QTest::newRow("plain") << whole;
@@ -83,7 +83,7 @@ void TstConfDocument::bytesComeBackUnchanged_data()
                                            "<a x=\"\xE9t\xE9\"/>");
 }
 
-void TstConfDocument::bytesComeBackUnchanged()
+void TstConfDocument::documentBytesRoundTripUnchanged()
 {
     QFETCH(QByteArray, bytes);
     const Expected<Document> document = Document::fromBytes(bytes);
@@ -91,7 +91,7 @@ void TstConfDocument::bytesComeBackUnchanged()
     QCOMPARE(document->bytes(), bytes);
 }
 
-void TstConfDocument::spansCountFromOne()
+void TstConfDocument::linesAndColumnsAreOneBased()
 {
     const Expected<Document> document = Document::fromBytes("<a>\n  <b x=\"12\"/>\n</a>");
     QVERIFY(document);
@@ -101,7 +101,7 @@ void TstConfDocument::spansCountFromOne()
     QVERIFY(document->span(document->root().startTag) == root);
 }
 
-void TstConfDocument::childrenByNameInOrder()
+void TstConfDocument::childrenAreFoundByNameInDocumentOrder()
 {
     const Expected<Document> document = Document::fromBytes("<a><b i=\"1\"/><c/><b i=\"2\"/></a>");
     QVERIFY(document);
@@ -154,7 +154,7 @@ void TstConfDocument::badTextReportsItsPosition()
     QCOMPARE(placeText(document.error()), where);
 }
 
-void TstConfDocument::aSelfClosedNodeMistakeIsNamed()
+void TstConfDocument::theErrorPointsToAWronglySelfClosedElement()
 {
     const Expected<ClusterConfig> config
         = readClusterConfig("<cluster name=\"a\" config_version=\"2\">\n"

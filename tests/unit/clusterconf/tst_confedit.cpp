@@ -74,9 +74,9 @@ QString randomValue(QRandomGenerator &random)
 }
 
 // The same document with different formatting.
-QByteArray reformattedConf(int dress)
+QByteArray reformattedConf(int formatVariant)
 {
-    switch (dress) {
+    switch (formatVariant) {
     case 1:
         return QByteArray(whole).replace("\n", "\r\n");
     case 2:
@@ -108,7 +108,7 @@ class TstConfedit : public QObject
 {
     Q_OBJECT
 private slots:
-    void valuesAreSetInTheirQuotes();
+    void settingAValueKeepsItsQuotes();
     void newAttributesFollowTheTagStyle();
     void attributesAreRemovedWithTheirBlanks();
     void elementsTakeTheIndentationOfTheirSiblings();
@@ -128,7 +128,7 @@ private slots:
     void randomElementsAreAddedAndRemoved();
 };
 
-void TstConfedit::valuesAreSetInTheirQuotes()
+void TstConfedit::settingAValueKeepsItsQuotes()
 {
     const Document document = read(whole);
     QCOMPARE(after(document,
@@ -272,8 +272,8 @@ void TstConfedit::randomValuesRoundTripWithoutOtherChanges_data()
 
 void TstConfedit::randomValuesRoundTripWithoutOtherChanges()
 {
-    QFETCH(int, dress);
-    const QByteArray bytes = reformattedConf(dress);
+    QFETCH(int, formatVariant);
+    const QByteArray bytes = reformattedConf(formatVariant);
     const Document document = read(bytes);
     QRandomGenerator random(20'260'114);
     static const QStringList names{QStringLiteral("name"), QStringLiteral("token"),
@@ -292,8 +292,8 @@ void TstConfedit::randomValuesRoundTripWithoutOtherChanges()
 
 void TstConfedit::randomElementsAreAddedAndRemoved()
 {
-    QFETCH(int, dress);
-    const QByteArray bytes = reformattedConf(dress);
+    QFETCH(int, formatVariant);
+    const QByteArray bytes = reformattedConf(formatVariant);
     Document document = read(bytes);
     QRandomGenerator random(20'260'114);
     for (int round = 0; round < 200; ++round) {

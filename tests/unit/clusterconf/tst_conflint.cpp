@@ -53,7 +53,7 @@ class TstConflint : public QObject
     Q_OBJECT
 private slots:
     void goodConfigurationHasNoFinding();
-    void howToPassesWithWarnings();
+    void theHowToConfigurationPassesWithWarnings();
     void eachMistakeHasItsFinding_data();
     void eachMistakeHasItsFinding();
     void severityFollowsTheRule_data();
@@ -62,8 +62,8 @@ private slots:
     void fixesResolveTheirFindings();
     void everyFindingHasPositionAndSource_data() { eachMistakeHasItsFinding_data(); }
     void everyFindingHasPositionAndSource();
-    void singleMethodReasonDependsOnTheDevice();
-    void marginNamesTheRelevantNode();
+    void theSingleFenceMethodWarningDependsOnTheDevice();
+    void unequalVotesAreReportedWithTheNodeNames();
 };
 
 void TstConflint::goodConfigurationHasNoFinding()
@@ -71,10 +71,10 @@ void TstConflint::goodConfigurationHasNoFinding()
     const LintResult result = lint(good);
     QVERIFY(result.wellFormed);
     QVERIFY(result.schemaValid);
-    QVERIFY2(result.findings.isEmpty(), qPrintable(allWords(result)));
+    QVERIFY2(result.findings.isEmpty(), qPrintable(allFindingTexts(result)));
 }
 
-void TstConflint::howToPassesWithWarnings()
+void TstConflint::theHowToConfigurationPassesWithWarnings()
 {
     const LintResult result = lint(howTo);
     QVERIFY(result.schemaValid);
@@ -293,7 +293,7 @@ void TstConflint::eachMistakeHasItsFinding()
     QFETCH(QByteArray, text);
     QFETCH(QString, ids);
     const LintResult result = lint(text);
-    QVERIFY2(idsOf(result) == ids, qPrintable(idsOf(result) + u'\n' + allWords(result)));
+    QVERIFY2(idsOf(result) == ids, qPrintable(idsOf(result) + u'\n' + allFindingTexts(result)));
 }
 
 void TstConflint::severityFollowsTheRule_data()
@@ -369,13 +369,13 @@ void TstConflint::fixesResolveTheirFindings()
     QVERIFY(document);
     const LintResult result = lint(*document);
     const Finding *wrong = finding(result, id);
-    QVERIFY2(wrong && wrong->fix, qPrintable(allWords(result)));
+    QVERIFY2(wrong && wrong->fix, qPrintable(allFindingTexts(result)));
     Expected<Document> fixed = edited(*document, wrong->fix->edits);
     if (fixed && !text.contains("<cman")) // quorum_dev_poll is missing too, and has its own fix
         fixed = edited(*fixed, lint(*fixed).findings.value(0).fix.value_or(Fix()).edits);
     QVERIFY(fixed);
     const LintResult after = lint(*fixed);
-    QVERIFY2(after.findings.isEmpty(), qPrintable(allWords(after)));
+    QVERIFY2(after.findings.isEmpty(), qPrintable(allFindingTexts(after)));
 }
 
 void TstConflint::everyFindingHasPositionAndSource()
@@ -388,7 +388,7 @@ void TstConflint::everyFindingHasPositionAndSource()
     }
 }
 
-void TstConflint::singleMethodReasonDependsOnTheDevice()
+void TstConflint::theSingleFenceMethodWarningDependsOnTheDevice()
 {
     const QByteArray byBmc
         = without("<method name=\"pdu\"><device name=\"pdu\" port=\"2\"/></method>");
@@ -402,7 +402,7 @@ void TstConflint::singleMethodReasonDependsOnTheDevice()
     QVERIFY(reason(byStrip).contains(QStringLiteral("PDU or its network fails")));
 }
 
-void TstConflint::marginNamesTheRelevantNode()
+void TstConflint::unequalVotesAreReportedWithTheNodeNames()
 {
     const LintResult result
         = lint(twoNode("").replace("nodeid=\"2\" votes=\"1\"", "nodeid=\"2\" votes=\"2\""));

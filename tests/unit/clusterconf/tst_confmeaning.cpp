@@ -65,8 +65,8 @@ private slots:
     void equivalentTextIsNoChange();
     void eachChangeIsDescribed_data();
     void eachChangeIsDescribed();
-    void aQuorumDiskNeedsItsDaemon();
-    void firstServicesNeedTheirManager();
+    void addingAQuorumDiskRequiresQdiskd();
+    void addingTheRmSectionRequiresRgmanager();
     void changesHavePositions();
     void secretsAreNeverShown_data();
     void secretsAreNeverShown();
@@ -138,13 +138,13 @@ void TstConfmeaning::eachChangeIsDescribed()
     QCOMPARE(describeConfChanges(changes(whole, after)), wanted);
 }
 
-void TstConfmeaning::aQuorumDiskNeedsItsDaemon()
+void TstConfmeaning::addingAQuorumDiskRequiresQdiskd()
 {
     const QByteArray without = with("<quorumd label=\"ballot\" votes=\"1\" tko=\"10\"/>", "");
     QCOMPARE(changes(without, whole).value(0).effect, Effect::QuorumDisk);
 }
 
-void TstConfmeaning::firstServicesNeedTheirManager()
+void TstConfmeaning::addingTheRmSectionRequiresRgmanager()
 {
     const QByteArray without = with("  <rm>\n    <pvevm vmid=\"100\"/>\n  </rm>\n", "");
     QCOMPARE(describeConfChanges(changes(without, whole)), QStringLiteral("rgmanager: <rm> added"));

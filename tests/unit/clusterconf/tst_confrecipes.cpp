@@ -83,13 +83,13 @@ private slots:
     void quorumDiskRecipePassesLint();
     void quorumDiskStepsAreInSafeOrder();
     void quorumDiskRaisesAShortTokenOnly();
-    void quorumDiskIsRefusedWhereItDoesNotFit();
+    void quorumDiskIsRefusedIfPrerequisitesAreMissing();
     void guestsAreAddedToAndRemovedFromHa();
     void protectedNodeHasTheOnlyDelay();
     void secondMethodSwitchesAllOffBeforeOn();
     void versionExceedsAllKnownVersions();
     void severalRecipesIncrementTheVersionOnce();
-    void noPasswordInAStep();
+    void recipeStepsContainNoPassword();
 };
 
 void TstConfrecipes::fencingRecipePassesLint()
@@ -171,7 +171,7 @@ void TstConfrecipes::quorumDiskRaisesAShortTokenOnly()
     QCOMPARE(token("<totem join=\"60\"/>", 12s), u"21000"_s); // the disk's minimum
 }
 
-void TstConfrecipes::quorumDiskIsRefusedWhereItDoesNotFit()
+void TstConfrecipes::quorumDiskIsRefusedIfPrerequisitesAreMissing()
 {
     QCOMPARE(kindOf(withQuorumDisk(read(fresh), {u"l"_s})), ErrorKind::Refused); // no fencing
     QCOMPARE(kindOf(withQuorumDisk(read(confWithBmcFencing()), {})),
@@ -250,7 +250,7 @@ void TstConfrecipes::severalRecipesIncrementTheVersionOnce()
              u"40"_s);
 }
 
-void TstConfrecipes::noPasswordInAStep()
+void TstConfrecipes::recipeStepsContainNoPassword()
 {
     const Expected<Recipe> recipe = withBmcFencing(read(fresh), bmcs);
     QVERIFY(recipe->text.contains("passwd=\"a&lt;b&amp;c\""));

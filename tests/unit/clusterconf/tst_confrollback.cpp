@@ -59,9 +59,9 @@ private slots:
     void firstFileWithThePasswordWins();
     void brokenVersionCannotBeRestored();
     void versionOverflowIsRefused();
-    void latinFileStaysLatin();
+    void latin1EncodingIsPreserved();
     void highestVersionSkipsFilesThatNeverRan();
-    void snapshotFeedsTheChecks();
+    void lintFactsAreDerivedFromTheSnapshot();
     void distantBootTimesGiveNoJoinGap_data();
     void distantBootTimesGiveNoJoinGap();
     void joinTimesOfOneNodeGiveNoJoinGap();
@@ -170,7 +170,7 @@ void TstConfrollback::versionOverflowIsRefused()
     QCOMPARE(rollBackFormer(former, highestVersion).error().kind, ErrorKind::Refused);
 }
 
-void TstConfrollback::latinFileStaysLatin()
+void TstConfrollback::latin1EncodingIsPreserved()
 {
     const QByteArray latin = QByteArray(former).replace(
         "<?xml version=\"1.0\"?>", "<?xml version=\"1.0\" encoding=\"ISO-8859-1\"?><!-- \xe9 -->");
@@ -191,7 +191,7 @@ void TstConfrollback::highestVersionSkipsFilesThatNeverRan()
     QCOMPARE(highestNumber({}), 0u);
 }
 
-void TstConfrollback::snapshotFeedsTheChecks()
+void TstConfrollback::lintFactsAreDerivedFromTheSnapshot()
 {
     ClusterSnapshot snap = withDetectedStack({});
     for (const int id : {1, 2}) {

@@ -20,7 +20,7 @@ QByteArray cluster(const QByteArray &inside)
     return "<cluster name=\"a\" config_version=\"1\">\n<clusternodes/>\n" + inside + "\n</cluster>";
 }
 
-SchemaVerdict verdict(const QByteArray &text)
+SchemaVerdict validateAgainstSchema(const QByteArray &text)
 {
     const Expected<Document> document = Document::fromBytes(text);
     if (!document)
@@ -33,18 +33,18 @@ class TstConfschema : public QObject
 {
     Q_OBJECT
 private slots:
-    void validTexts_data();
-    void validTexts();
+    void validDocumentsPassTheSchema_data();
+    void validDocumentsPassTheSchema();
     void invalidTextsReportPositionAndReason_data();
     void invalidTextsReportPositionAndReason();
-    void referenceToAMissingDevice();
-    void nothingIsFetched();
-    void manyThreadsAtOnce();
+    void aDanglingDeviceReferenceIsInvalidWithoutAFinding();
+    void externalDtdsAreNotFetched();
+    void validationIsThreadSafe();
     void everyWordOfTheVocabularyIsValid();
     void vocabularyMarksRequiredAttributes();
 };
 
-void TstConfschema::validTexts_data()
+void TstConfschema::validDocumentsPassTheSchema_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::newRow("least") << cluster("");
@@ -65,10 +65,10 @@ void TstConfschema::validTexts_data()
         << cluster("<rm><events><event name=\"e\">notify();</event></events></rm>");
 }
 
-void TstConfschema::validTexts()
+void TstConfschema::validDocumentsPassTheSchema()
 {
     QFETCH(QByteArray, text);
-    const SchemaVerdict found = verdict(text);
+    const SchemaVerdict found = validateAgainstSchema(text);
     QVERIFY2(found.valid,
              found.findings.isEmpty() ? "" : qPrintable(rendered(found.findings.first().text)));
     QVERIFY(found.findings.isEmpty());
@@ -109,7 +109,7 @@ void TstConfschema::invalidTextsReportPositionAndReason()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, wanted);
-    const SchemaVerdict found = verdict(text);
+    const SchemaVerdict found = validateAgainstSchema(text);
     QVERIFY(!found.valid);
     QVERIFY(!found.findings.isEmpty());
     const Finding &first = found.findings.first();
@@ -121,26 +121,28 @@ void TstConfschema::invalidTextsReportPositionAndReason()
     QCOMPARE(found.findings.size(), 1);
 }
 
-void TstConfschema::referenceToAMissingDevice()
+void TstConfschema::aDanglingDeviceReferenceIsInvalidWithoutAFinding()
 {
-    const SchemaVerdict found
-        = verdict("<cluster name=\"a\" config_version=\"1\"><clusternodes><clusternode name=\"n\" "
-                  "nodeid=\"1\"><fence>"
-                  "<method name=\"1\"><device "
-                  "name=\"d\"/></method></fence></clusternode></clusternodes></cluster>");
+    const SchemaVerdict found = validateAgainstSchema(
+        "<cluster name=\"a\" config_version=\"1\"><clusternodes><clusternode name=\"n\" "
+        "nodeid=\"1\"><fence>"
+        "<method name=\"1\"><device "
+        "name=\"d\"/></method></fence></clusternode></clusternodes></cluster>");
     QVERIFY(!found.valid);
     QVERIFY(found.findings.isEmpty()); // lint rule C04 reports it
 }
 
-void TstConfschema::nothingIsFetched()
+void TstConfschema::externalDtdsAreNotFetched()
 {
-    QVERIFY(verdict("<!DOCTYPE cluster SYSTEM \"http://127.0.0.1:1/cluster.dtd\">" + cluster(""))
+    QVERIFY(validateAgainstSchema("<!DOCTYPE cluster SYSTEM \"http://127.0.0.1:1/cluster.dtd\">"
+                                  + cluster(""))
                 .valid);
-    QVERIFY(
-        verdict("<!DOCTYPE cluster SYSTEM \"file:///nowhere/cluster.dtd\">" + cluster("")).valid);
+    QVERIFY(validateAgainstSchema("<!DOCTYPE cluster SYSTEM \"file:///nowhere/cluster.dtd\">"
+                                  + cluster(""))
+                .valid);
 }
 
-void TstConfschema::manyThreadsAtOnce()
+void TstConfschema::validationIsThreadSafe()
 {
     std::atomic<int> right = 0;
     std::vector<std::thread> threads;
@@ -148,7 +150,8 @@ void TstConfschema::manyThreadsAtOnce()
     for (int i = 0; i < 8; ++i) {
         threads.emplace_back([&right, i] {
             for (int round = 0; round < 20; ++round)
-                right += verdict(cluster(i % 2 ? "<cman/>" : "<cmam/>")).valid == (i % 2 == 1);
+                right += validateAgainstSchema(cluster(i % 2 ? "<cman/>" : "<cmam/>")).valid
+                    == (i % 2 == 1);
         });
     }
     for (std::thread &thread : threads)
@@ -168,7 +171,7 @@ void TstConfschema::everyWordOfTheVocabularyIsValid()
                 + (attribute.choices.isEmpty() ? "1" : attribute.choices.first().toUtf8()) + '"';
         const QByteArray text
             = element.name == QStringLiteral("clusternodes") ? cluster("") : cluster(tag + "/>");
-        QVERIFY2(verdict(text).valid, tag.constData());
+        QVERIFY2(validateAgainstSchema(text).valid, tag.constData());
     }
 }
 

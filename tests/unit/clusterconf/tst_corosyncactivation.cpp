@@ -167,7 +167,7 @@ private slots:
                      .contains("conf.watchdog"));
     }
 
-    void doneRequiresTheMembersAndVotes()
+    void activationVerifiesMembersAndVotes()
     {
         const ActionPlan plan = activationWith("qs", "qs2", PvePair().snapshot());
         FixedOutputShell shell;
@@ -212,7 +212,7 @@ private slots:
         QCOMPARE(errorWith("model: net", longerSync, sbd + "SBD_DEVICE=\"/dev/sdb\"\n"), QString());
     }
 
-    void aRemovedQuorumDeviceIsNoFinding()
+    void aRemovedQuorumDeviceIsNotReportedAsMissing()
     {
         ClusterSnapshot now = PvePair{.registered = {false, false}}.snapshot();
         QVERIFY(PvePair::found(healthOf(now), u"corosync.thirdvote"_s));

@@ -89,14 +89,14 @@ private slots:
     void syntaxErrorsMatchCorosync();
     void mistakesAreFound_data();
     void mistakesAreFound();
-    void oneClickFixesTheMistake_data();
-    void oneClickFixesTheMistake();
-    void changesThatCannotBeReloaded();
+    void theSuggestedFixCorrectsTheMistake_data();
+    void theSuggestedFixCorrectsTheMistake();
+    void changesThatCannotBeReloadedAreReported();
     void theVersionIsRaisedInPlace();
-    void aStoredVersionIsRestoredWithItsKey();
+    void rollbackRestoresTheRedactedKey();
     void changesAreListedPerSetting();
     void aDifferentRunningVersionIsReported();
-    void activatedOnceForBothNodesOfProxmoxVe();
+    void proxmoxVeActivatesTheFileOnceForBothNodes();
     void addingAQuorumServerMustKeepQuorum();
 };
 
@@ -170,7 +170,7 @@ void TstCorosyncConf::mistakesAreFound()
     QCOMPARE(idsOf(lintCorosync(text)), ids);
 }
 
-void TstCorosyncConf::oneClickFixesTheMistake_data()
+void TstCorosyncConf::theSuggestedFixCorrectsTheMistake_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("title");
@@ -187,7 +187,7 @@ void TstCorosyncConf::oneClickFixesTheMistake_data()
     row(with("    provider: corosync_votequorum\n", ""), "set provider to corosync_votequorum");
 }
 
-void TstCorosyncConf::oneClickFixesTheMistake()
+void TstCorosyncConf::theSuggestedFixCorrectsTheMistake()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, title);
@@ -200,7 +200,7 @@ void TstCorosyncConf::oneClickFixesTheMistake()
     QCOMPARE(idsOf(lintCorosync(fixed)), QString());
 }
 
-void TstCorosyncConf::changesThatCannotBeReloaded()
+void TstCorosyncConf::changesThatCannotBeReloadedAreReported()
 {
     LintContext context;
     context.runningCorosync = whole;
@@ -230,7 +230,7 @@ void TstCorosyncConf::theVersionIsRaisedInPlace()
     QCOMPARE(raised("quorum {\n}\n", 0), QByteArray());
 }
 
-void TstCorosyncConf::aStoredVersionIsRestoredWithItsKey()
+void TstCorosyncConf::rollbackRestoresTheRedactedKey()
 {
     const QByteArray secret = with("    token: 3000", "    key: hunter2\n    token: 3000");
     const RedactedConf kept = redactedConf(secret);
@@ -286,7 +286,7 @@ void TstCorosyncConf::aDifferentRunningVersionIsReported()
     QVERIFY(PvePair::found(healthOf(now), u"corosync.version"_s)); // pve1 runs 2, its file is 3
 }
 
-void TstCorosyncConf::activatedOnceForBothNodesOfProxmoxVe()
+void TstCorosyncConf::proxmoxVeActivatesTheFileOnceForBothNodes()
 {
     const ClusterSnapshot now = PvePair().snapshot();
     const QByteArray next

@@ -107,14 +107,14 @@ QByteArray withReplacements(QByteArray text,
     return text;
 }
 
-QString refusal(const Expected<Recipe> &recipe)
+QString recipeErrorText(const Expected<Recipe> &recipe)
 {
     return recipe ? u"not refused"_s : logText(recipe.error().what);
 }
 
 QByteArray textOf(const Expected<Recipe> &recipe)
 {
-    return recipe ? recipe->text : refusal(recipe).toUtf8();
+    return recipe ? recipe->text : recipeErrorText(recipe).toUtf8();
 }
 
 QByteArray withServer()
@@ -176,16 +176,16 @@ void TstCorosyncRecipes::aLinkGetsItsNewAddressInTwoVersions()
 {
     const QByteArray two = textOf(withSecondLink(ofProxmoxVe, addresses, proxmoxVe));
     const auto gone = withoutLink(two, 0, makeLintContext(false, two, 3));
-    QVERIFY2(gone, qPrintable(refusal(gone)));
+    QVERIFY2(gone, qPrintable(recipeErrorText(gone)));
     QVERIFY(!gone->text.contains("ring0_addr") && !gone->text.contains("linknumber: 0"));
     QVERIFY(!hasErrors(gone->text, makeLintContext(false, two, 3)));
     // Corosync would refuse to reload this as a single version.
     const QStringList others{u"10.79.0.11"_s, u"10.79.0.12"_s};
-    QCOMPARE(refusal(withSecondLink(gone->text, others, makeLintContext(false, two, 3))),
+    QCOMPARE(recipeErrorText(withSecondLink(gone->text, others, makeLintContext(false, two, 3))),
              u"ring0_addr of node pve1 cannot be changed on a running link"_s);
     const auto again = withSecondLink(gone->text, others, makeLintContext(false, gone->text, 4));
     QVERIFY2(textOf(again).contains("    ring0_addr: 10.79.0.12\n"), textOf(again).constData());
-    QCOMPARE(refusal(withoutLink(ofProxmoxVe, 0, proxmoxVe)),
+    QCOMPARE(recipeErrorText(withoutLink(ofProxmoxVe, 0, proxmoxVe)),
              u"the nodes have no other link: add one first"_s);
 }
 
@@ -260,12 +260,13 @@ void TstCorosyncRecipes::severalRecipesIncrementTheVersionOnce()
 
 void TstCorosyncRecipes::qdeviceChangesAreLeftToPvecm()
 {
-    QVERIFY(refusal(withQuorumServer(ofProxmoxVe, u"10.0.0.9"_s, proxmoxVe))
+    QVERIFY(recipeErrorText(withQuorumServer(ofProxmoxVe, u"10.0.0.9"_s, proxmoxVe))
                 .contains(u"“pvecm qdevice setup 10.0.0.9”"_s));
     const QByteArray alone
         = withReplacements(ofProxmoxVe, {{"  provider", "  two_node: 1\n  provider"}});
-    QVERIFY(refusal(withQuorumServer(alone, u"10.0.0.9"_s, proxmoxVe)).contains(u"two_node"_s));
-    QVERIFY(refusal(withoutQuorumServer(withServer(), proxmoxVe))
+    QVERIFY(
+        recipeErrorText(withQuorumServer(alone, u"10.0.0.9"_s, proxmoxVe)).contains(u"two_node"_s));
+    QVERIFY(recipeErrorText(withoutQuorumServer(withServer(), proxmoxVe))
                 .contains(u"“pvecm qdevice remove”"_s));
 }
 
@@ -274,7 +275,7 @@ void TstCorosyncRecipes::inapplicableRecipesAreRefused_data()
     QTest::addColumn<QString>("said");
     QTest::addColumn<QString>("reason");
     const auto row = [](const Expected<Recipe> &recipe, const char *reason) {
-        QTest::newRow(reason) << refusal(recipe) << QString::fromUtf8(reason);
+        QTest::newRow(reason) << recipeErrorText(recipe) << QString::fromUtf8(reason);
     };
     const auto link = [](const QByteArray &from, const QByteArray &to,
                          const QStringList &desiredValue = addresses) {

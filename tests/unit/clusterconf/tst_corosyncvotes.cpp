@@ -16,12 +16,12 @@ class TstCorosyncVotes : public QObject
 {
     Q_OBJECT
 private slots:
-    void corosyncConf_data();
-    void corosyncConf();
-    void twoNodeIsSwitchedOffByOneClick();
+    void voteSettingsProduceTheExpectedFindings_data();
+    void voteSettingsProduceTheExpectedFindings();
+    void theSuggestedFixDisablesTwoNode();
 };
 
-void TstCorosyncVotes::corosyncConf_data()
+void TstCorosyncVotes::voteSettingsProduceTheExpectedFindings_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("ids");
@@ -41,7 +41,7 @@ void TstCorosyncVotes::corosyncConf_data()
     row("closed twice", "}\n", "C01");
 }
 
-void TstCorosyncVotes::corosyncConf()
+void TstCorosyncVotes::voteSettingsProduceTheExpectedFindings()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, ids);
@@ -52,7 +52,7 @@ void TstCorosyncVotes::corosyncConf()
     QCOMPARE(result.wellFormed, ids != QStringLiteral("C01"));
 }
 
-void TstCorosyncVotes::twoNodeIsSwitchedOffByOneClick()
+void TstCorosyncVotes::theSuggestedFixDisablesTwoNode()
 {
     const QByteArray text = "totem {\n  config_version: 3\n}\nquorum {\n  two_node: 1\n}\n";
     const LintResult wrong = lintCorosync(text);

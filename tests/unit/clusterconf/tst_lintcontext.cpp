@@ -17,12 +17,12 @@ class TstLintContext : public QObject
 private slots:
     void versionMustBeAboveAllKnown();
     void otherNodesFileMustBeTheSame();
-    void delayMustProtectTheGuests();
+    void theFenceDelayMustFavourTheNodeWithGuests();
     void joinDelayIsComparedWithTheMeasuredGap();
-    void bondModesOfTheHeartbeat();
-    void labelOnAReplicatedDevice();
-    void changesAgainstTheRunningFile();
-    void noPasswordInAnyFinding();
+    void roundRobinBondingOfTheHeartbeatIsReported();
+    void aQuorumDiskOnDrbdIsReported();
+    void aChangeThatRequiresARestartIsReported();
+    void findingsContainNoPassword();
 };
 
 void TstLintContext::versionMustBeAboveAllKnown()
@@ -50,7 +50,7 @@ void TstLintContext::otherNodesFileMustBeTheSame()
     QCOMPARE(idsOf(lint(good, context)), QStringLiteral("C15"));
 }
 
-void TstLintContext::delayMustProtectTheGuests()
+void TstLintContext::theFenceDelayMustFavourTheNodeWithGuests()
 {
     LintContext context;
     context.holders = {NodeName(QStringLiteral("alpha"))};
@@ -70,7 +70,7 @@ void TstLintContext::joinDelayIsComparedWithTheMeasuredGap()
     QVERIFY(lint(with("\"60\"", "\"3\""), context).findings.isEmpty());
 }
 
-void TstLintContext::bondModesOfTheHeartbeat()
+void TstLintContext::roundRobinBondingOfTheHeartbeatIsReported()
 {
     LintContext context;
     context.bonds = {{NodeName(QStringLiteral("alpha")), QStringLiteral("bond0"),
@@ -80,7 +80,7 @@ void TstLintContext::bondModesOfTheHeartbeat()
     QCOMPARE(idsOf(lint(good, context)), QStringLiteral("C25"));
 }
 
-void TstLintContext::labelOnAReplicatedDevice()
+void TstLintContext::aQuorumDiskOnDrbdIsReported()
 {
     LintContext context;
     context.quorumDevice = QStringLiteral("/dev/sdc");
@@ -89,7 +89,7 @@ void TstLintContext::labelOnAReplicatedDevice()
     QCOMPARE(idsOf(lint(good, context)), QStringLiteral("C26"));
 }
 
-void TstLintContext::changesAgainstTheRunningFile()
+void TstLintContext::aChangeThatRequiresARestartIsReported()
 {
     const Expected<Document> running = Document::fromBytes(with("54000", "10000"));
     LintContext context;
@@ -100,13 +100,13 @@ void TstLintContext::changesAgainstTheRunningFile()
     QVERIFY(rendered(result.findings.first().reason).contains(QStringLiteral("restart of cman")));
 }
 
-void TstLintContext::noPasswordInAnyFinding()
+void TstLintContext::findingsContainNoPassword()
 {
     const Expected<Document> running
         = Document::fromBytes(QByteArray(howTo).replace("hunter2", "former3"));
     LintContext context;
     context.running = &*running;
-    const QString words = allWords(lint(howTo, context));
+    const QString words = allFindingTexts(lint(howTo, context));
     QVERIFY(words.contains(QStringLiteral("password changed")));
     QVERIFY(!words.contains(QStringLiteral("hunter2")));
     QVERIFY(!words.contains(QStringLiteral("former3")));

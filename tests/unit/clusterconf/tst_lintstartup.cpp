@@ -38,7 +38,7 @@ private slots:
         result.findings.removeIf(
             [](const Finding &one) { return one.severity < Severity::Error || one.id == u"C04"; });
         QVERIFY2(result.findings.isEmpty() == (fields[0] == "starts"),
-                 qPrintable(LintTests::allWords(result)));
+                 qPrintable(LintTests::allFindingTexts(result)));
     }
     void warnsOfPathsThatOnlyANodeCanCheck()
     {

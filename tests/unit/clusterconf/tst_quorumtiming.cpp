@@ -11,11 +11,11 @@ class TstQuorumTiming : public QObject
 {
     Q_OBJECT
 private slots:
-    void timingOfAQuorumDisk_data();
-    void timingOfAQuorumDisk();
+    void quorumDiskTimingIsComputed_data();
+    void quorumDiskTimingIsComputed();
 };
 
-void TstQuorumTiming::timingOfAQuorumDisk_data()
+void TstQuorumTiming::quorumDiskTimingIsComputed_data()
 {
     QTest::addColumn<QByteArray>("inside");
     QTest::addColumn<int>("settled"); // seconds
@@ -31,7 +31,7 @@ void TstQuorumTiming::timingOfAQuorumDisk_data()
     row("<totem token=\"54000\"/><quorumd/>", 41, 42, 52); // tko 26, master_wait 13
 }
 
-void TstQuorumTiming::timingOfAQuorumDisk()
+void TstQuorumTiming::quorumDiskTimingIsComputed()
 {
     QFETCH(QByteArray, inside);
     QFETCH(int, settled);

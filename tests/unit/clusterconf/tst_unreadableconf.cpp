@@ -51,7 +51,7 @@ void TstUnreadableConf::pasteArtifactsAreNamed()
     const LintResult result = lint(text);
     QVERIFY(!result.wellFormed);
     QCOMPARE(result.findings.first().span->line, line);
-    QVERIFY2(allWords(result).contains(cause), qPrintable(allWords(result)));
+    QVERIFY2(allFindingTexts(result).contains(cause), qPrintable(allFindingTexts(result)));
 }
 
 void TstUnreadableConf::malformedTextIsOneFinding()
@@ -71,7 +71,7 @@ void TstUnreadableConf::hugeTextIsReported()
         = with("</cluster>", "<!--" + QByteArray(5 * 1024 * 1024, 'x') + "--></cluster>");
     const LintResult result = lint(five);
     QVERIFY(!result.wellFormed);
-    QVERIFY(allWords(result).contains(QStringLiteral("larger than")));
+    QVERIFY(allFindingTexts(result).contains(QStringLiteral("larger than")));
     QVERIFY(result.findings.first().reason.isEmpty()); // no claim that a daemon cannot read it
 }
 

@@ -34,7 +34,7 @@ private slots:
     void aProviderThatAppearsLaterIsProbed();
     void aShellThatStartsSlowlyIsWaitedFor();
     void unresponsiveMachineIsNotReportedDown();
-    void aStalledConsoleDoesNotBlameTheMachine();
+    void aConsoleStallIsNotReportedAsAMachineFailure();
     void pollingResumesAfterAStall();
     void aSlowReplyDelaysTheNextPollEqually();
     void lostMachineReconnectsAutomatically();
@@ -134,7 +134,7 @@ void TstCollector::unresponsiveMachineIsNotReportedDown()
     QCOMPARE(rig.transport->opened, 1);
 }
 
-void TstCollector::aStalledConsoleDoesNotBlameTheMachine()
+void TstCollector::aConsoleStallIsNotReportedAsAMachineFailure()
 {
     Rig rig;
     QVERIFY(rig.started());

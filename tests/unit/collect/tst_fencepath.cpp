@@ -128,7 +128,7 @@ class TstFencePath : public QObject
     Q_OBJECT
 private slots:
     // As ipmitool 1.8.18 does with a BMC that has only suite 17.
-    void suite17IsTriedUnlessClusterConfDecides()
+    void cipherSuite17IsTriedUnlessClusterConfIsLoaded()
     {
         Bench bench;
         bench.write("ipmitool",
@@ -153,7 +153,7 @@ private slots:
         QVERIFY(!bench.answers.at(1).power && !bench.answers.at(2).power);
     }
 
-    void aPostponedQueryReportsNothingForAMinute()
+    void postponingDelaysUntriedPathsByAMinute()
     {
         Bench bench;
         bench.watch.loadClusterConf(conf());
@@ -289,7 +289,7 @@ private slots:
         QCOMPARE(inputs, (QList<QByteArray>{"one", "two"}));
     }
 
-    void askAllProbesEveryPathImmediately()
+    void pollAllProbesEveryPathImmediately()
     {
         Bench bench;
         QVERIFY(bench.watch.wereAllPathsTested()); // no paths yet
@@ -331,7 +331,7 @@ private slots:
     }
 
     // The nodes fence each other with this account, and a BMC may lock it.
-    void aRefusedPasswordIsNotTriedSooner()
+    void aRefusedPasswordIsNotRetriedEarly()
     {
         Bench bench;
         bench.setIpmitoolOutput("");
@@ -343,7 +343,7 @@ private slots:
         QVERIFY(!bench.waitForResults(3, 240s));
     }
 
-    void aPasswordThatHasWorkedMustBeRefusedTwice()
+    void aPasswordThatWorkedBeforeIsRetriedOnce()
     {
         Bench bench;
         bench.watch.loadClusterConf(conf());
@@ -443,7 +443,7 @@ private slots:
         QCOMPARE(s.machines[one].bmc.value(two).evidence.machine, two);
     }
 
-    void aPathThatFailsIsAFinding()
+    void aFailedFencePathIsReported()
     {
         ClusterSnapshot s = Sample::healthy();
         const NodeName one = Sample::node(1);

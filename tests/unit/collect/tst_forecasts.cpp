@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(resyncForecast->forecast.remaining, std::optional(std::chrono::milliseconds(70s)));
     }
 
-    void aResyncThatStopsIsStalledSinceItsLastByte()
+    void aStallIsDatedFromTheLastProgress()
     {
         ResyncingNodeFixture r;
         r.run(20, 10 * mebi);
@@ -103,7 +103,7 @@ private slots:
         QCOMPARE(resyncForecast->stalledSince, last);
     }
 
-    void aPausedResyncIsNotForgotten()
+    void aPausedResyncKeepsItsForecast()
     {
         ResyncingNodeFixture r;
         r.run(20, 10 * mebi);

@@ -22,7 +22,7 @@ private slots:
     void freshSnapshotDoesNotWaitForALostMachine();
     void hungProbeEndsTheWaitForAFreshSnapshot();
     void volumesOfAnExcludedMachineAreNotProbed();
-    void openVolumesAreWaitedFor();
+    void freshSnapshotWaitsForARunningVolumeProbe();
 };
 
 void TstFreshPicture::refreshIncludesHeavyProbes()
@@ -106,7 +106,7 @@ void TstFreshPicture::volumesOfAnExcludedMachineAreNotProbed()
     QVERIFY(rig.within(5s, [&] { return asked() > before; }));
 }
 
-void TstFreshPicture::openVolumesAreWaitedFor()
+void TstFreshPicture::freshSnapshotWaitsForARunningVolumeProbe()
 {
     const auto volumes
         = provider(u"volumes"_s, ProbeChannel::Heavy,

@@ -32,11 +32,11 @@ class TstHungProbes : public QObject
 {
     Q_OBJECT
 private slots:
-    void everyBlockingCommandMayHang();
+    void everyCommandInABatchIsTrackedAsRunning();
     void timeoutEndsAProbe_data() { shells(); }
     void timeoutEndsAProbe();
-    void tooMuchOutputIsAnErrorOfThatProbeAlone_data() { shells(); }
-    void tooMuchOutputIsAnErrorOfThatProbeAlone();
+    void excessiveOutputFailsOnlyThatProbe_data() { shells(); }
+    void excessiveOutputFailsOnlyThatProbe();
     void outputLimitAppliesAfterAGoodRun_data() { shells(); }
     void outputLimitAppliesAfterAGoodRun();
     void echoIsAnsweredWhileAProbeHangs();
@@ -49,7 +49,7 @@ private slots:
 
 // A probe that can block must not be restarted while an instance may still be running. Reading a
 // /proc file cannot hang.
-void TstHungProbes::everyBlockingCommandMayHang()
+void TstHungProbes::everyCommandInABatchIsTrackedAsRunning()
 {
     Probe own = probe("own", {});
     own.file = QStringLiteral("/proc/uptime");
@@ -86,7 +86,7 @@ void TstHungProbes::timeoutEndsAProbe()
     QCOMPARE(channel.results.at(1).output, QByteArray("fine\n"));
 }
 
-void TstHungProbes::tooMuchOutputIsAnErrorOfThatProbeAlone()
+void TstHungProbes::excessiveOutputFailsOnlyThatProbe()
 {
     QFETCH(ShellKind, shell);
     Channel channel(

@@ -144,7 +144,7 @@ private slots:
         QCOMPARE(left.first().period.from, console.at(1h));
     }
 
-    void thinningKeepsAnIncidentWholeAndSamplesTheRest()
+    void thinningKeepsIncidentsAndDownsamplesTheRest()
     {
         Console console;
         const Recording whole = read(console.recordThreeHours().first().path);

@@ -27,24 +27,24 @@ void installSudo(const FakeMachineFiles &files, const QByteArray &body)
 }
 
 // Real time, which the machine's processes follow, plus the time that the test skips.
-class LeapingClock final : public Clock
+class SkippingClock final : public Clock
 {
 public:
-    std::chrono::milliseconds elapsed() const override { return m_real.elapsed() + leapt; }
-    QDateTime now() const override { return m_real.now().addMSecs(leapt.count()); }
-    std::chrono::milliseconds leapt{0};
+    std::chrono::milliseconds elapsed() const override { return m_real.elapsed() + skippedTime; }
+    QDateTime now() const override { return m_real.now().addMSecs(skippedTime.count()); }
+    std::chrono::milliseconds skippedTime{0};
 
 private:
     SystemClock m_real;
 };
 
-struct Asked {
-    explicit Asked(const std::shared_ptr<FakeProvider> &provider, bool sudo = false)
-        : Asked(Providers{provider}, sudo)
+struct ProbedMachineFixture {
+    explicit ProbedMachineFixture(const std::shared_ptr<FakeProvider> &provider, bool sudo = false)
+        : ProbedMachineFixture(Providers{provider}, sudo)
     {
         files.write(u'/' + provider->id, "up 1\n");
     }
-    explicit Asked(const Providers &providers, bool sudo = false)
+    explicit ProbedMachineFixture(const Providers &providers, bool sudo = false)
         : probes({{NodeName(u"node1"_s), MachineKind::Node, files.root()}, providers, sudo}, clock)
     {
         transport.setPath(files.root());
@@ -58,7 +58,7 @@ struct Asked {
         QObject::connect(&probes, &MachineProbes::errorChanged, &probes,
                          [this](const std::optional<Error> &error) { trouble = error; });
     }
-    void connectTo()
+    void connectAndBegin()
     {
         transport.open();
         if (QTest::qWaitFor([this] { return transport.state() == TransportState::Ready; }))
@@ -75,7 +75,7 @@ struct Asked {
     }
 
     FakeMachineFiles files;
-    LeapingClock clock;
+    SkippingClock clock;
     FakeTransport transport;
     QList<ProbeResult> results;
     int late = 0; // number of late replies
@@ -90,10 +90,10 @@ class TstMachineProbes : public QObject
 private slots:
     void loginWithoutRootGoesThroughSudo();
     void sudoPasswordPromptIsReported();
-    void probeThatMayBeAliveIsNotStartedAgain();
+    void aProbeThatMayStillRunIsNotRestarted();
     void probesBatchedWithAHungOneContinue();
     void aReplacedChannelDoesNotAffectItsSuccessor();
-    void firstHeavyProbesRunSideBySide();
+    void initialHeavyProbesRunInParallel();
     void extraChannelsCloseAfterTheFirstRound();
     void aSlowProbeDoesNotDelayOthers();
     void absentProvidersAreNotProbed();
@@ -102,26 +102,26 @@ private slots:
     void aFollowerProbeRunsImmediately_data();
     void aFollowerProbeRunsImmediately();
     void aFollowerRunsDespiteUnchangedTraces();
-    void clockOffsetFromSecondsAndFractions_data();
-    void clockOffsetFromSecondsAndFractions();
+    void clockOffsetIsReadFromWholeOrFractionalSeconds_data();
+    void clockOffsetIsReadFromWholeOrFractionalSeconds();
 };
 
 void TstMachineProbes::loginWithoutRootGoesThroughSudo()
 {
-    Asked asked(
+    ProbedMachineFixture asked(
         std::make_shared<FakeProvider>(u"fast"_s, ProbeChannel::Fast, "echo \"by $BY\"; cat"),
         true);
     installSudo(asked.files, "[ \"$1\" = -n ] || exit 1\nshift\nBY=sudo exec \"$@\"\n");
-    asked.connectTo();
+    asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return !asked.results.isEmpty(); }));
     QVERIFY(asked.results.first().output.startsWith("by sudo\n"));
 }
 
 void TstMachineProbes::sudoPasswordPromptIsReported()
 {
-    Asked asked(std::make_shared<FakeProvider>(u"fast"_s, ProbeChannel::Fast), true);
+    ProbedMachineFixture asked(std::make_shared<FakeProvider>(u"fast"_s, ProbeChannel::Fast), true);
     installSudo(asked.files, "echo 'sudo: a password is required' >&2\nexit 1\n");
-    asked.connectTo();
+    asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return asked.trouble.has_value(); }));
     QCOMPARE(asked.trouble->kind, ErrorKind::CommandFailed);
     QVERIFY2(asked.trouble->detail.contains(u"sudo: a password is required"_s),
@@ -129,7 +129,7 @@ void TstMachineProbes::sudoPasswordPromptIsReported()
     QVERIFY(asked.results.isEmpty());
 }
 
-void TstMachineProbes::probeThatMayBeAliveIsNotStartedAgain()
+void TstMachineProbes::aProbeThatMayStillRunIsNotRestarted()
 {
     // Like a process in state D, it outlives its console.
     auto provider = std::make_shared<FakeProvider>(
@@ -141,12 +141,12 @@ void TstMachineProbes::probeThatMayBeAliveIsNotStartedAgain()
         QFile file(runs.root() + u"/runs"_s);
         return file.open(QIODevice::ReadOnly) ? int(file.readAll().count('\n')) : -1;
     };
-    Asked asked(provider);
-    asked.connectTo();
+    ProbedMachineFixture asked(provider);
+    asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return count() == 1; }));
     asked.transport.drop();
     asked.probes.end();
-    asked.connectTo();
+    asked.connectAndBegin();
     // The new connection sees the old process, and runs the probe only after it has exited.
     QVERIFY(!asked.within(2'000, [&] { return count() > 1; }));
     QVERIFY(asked.within(40'000, [&] { return count() > 1; }));
@@ -161,18 +161,18 @@ void TstMachineProbes::probesBatchedWithAHungOneContinue()
         u"hangs"_s, ProbeChannel::Fast,
         "trap '' TERM; : >\"$HUNG.runs\"; while [ -e \"$HUNG\" ]; do sleep 0.05; done; cat");
     hangs->timeout = 100s; // last in the batch
-    Asked asked(Providers{quick, hangs});
+    ProbedMachineFixture asked(Providers{quick, hangs});
     for (const QString &file : {u"/quick"_s, u"/hangs"_s})
         asked.files.write(file, "up 1\n");
     const QString runs = asked.files.root() + u"/hung.runs"_s;
     qputenv("HUNG", QFile::encodeName(asked.files.root() + u"/hung"_s));
-    asked.connectTo();
+    asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.haveAllReplied(); }));
     asked.files.write(u"/hung"_s, "");
     QVERIFY(QFile::remove(runs));
     QVERIFY(asked.within(20'000, [&] { return QFile::exists(runs); }));
     asked.results.clear();
-    asked.clock.leapt = 110s;
+    asked.clock.skippedTime = 110s;
     QVERIFY(asked.within(20'000, [&] { return asked.results.size() >= 2; }));
     for (const ProbeResult &result : std::as_const(asked.results))
         QCOMPARE(result.probe.text(), u"quick"_s);
@@ -184,12 +184,13 @@ void TstMachineProbes::probesBatchedWithAHungOneContinue()
 // After a link stalls for a minute, the old channel ends after the new one has started.
 void TstMachineProbes::aReplacedChannelDoesNotAffectItsSuccessor()
 {
-    Asked asked(std::make_shared<FakeProvider>(u"fast"_s, ProbeChannel::Fast));
-    asked.connectTo();
+    ProbedMachineFixture asked(std::make_shared<FakeProvider>(u"fast"_s, ProbeChannel::Fast));
+    asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.haveAllReplied(); }));
     const int before = asked.transport.started;
     asked.transport.setStalled(true);
-    for (asked.clock.leapt = 70s; asked.transport.started == before; asked.clock.leapt += 10s)
+    for (asked.clock.skippedTime = 70s; asked.transport.started == before;
+         asked.clock.skippedTime += 10s)
         asked.within(20, [] { return false; });
     asked.transport.setStalled(false);
     QVERIFY(asked.within(20'000, [&] { return asked.transport.alive() == 2; })); // fast and heavy
@@ -220,16 +221,16 @@ Providers rendezvousProviders(int all)
 }
 } // namespace
 
-void TstMachineProbes::firstHeavyProbesRunSideBySide()
+void TstMachineProbes::initialHeavyProbesRunInParallel()
 {
     // If they ran sequentially, the first would time out waiting for the others.
     const QTemporaryDir place;
     qputenv("MEETING", QFile::encodeName(place.path()));
     const Providers providers = rendezvousProviders(4);
-    Asked asked(providers);
+    ProbedMachineFixture asked(providers);
     for (const auto &provider : providers)
         asked.files.write(u'/' + provider->id, "up 1\n");
-    asked.connectTo();
+    asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.haveAllReplied(); }));
     for (const ProbeResult &result : std::as_const(asked.results))
         QCOMPARE(result.exitCode, 0); // 9: the same probe was started twice
@@ -243,10 +244,10 @@ void TstMachineProbes::extraChannelsCloseAfterTheFirstRound()
     for (int i = 0; i < 8; ++i)
         providers << std::make_shared<FakeProvider>(QStringLiteral("heavy%1").arg(i),
                                                     ProbeChannel::Heavy);
-    Asked asked(providers);
+    ProbedMachineFixture asked(providers);
     for (const auto &provider : providers)
         asked.files.write(u'/' + provider->id, "up 1\n");
-    asked.connectTo();
+    asked.connectAndBegin();
     int most = 0;
     QVERIFY(asked.within(20'000, [&] {
         most = std::max(most, asked.transport.alive());
@@ -267,11 +268,11 @@ void TstMachineProbes::aSlowProbeDoesNotDelayOthers()
                                                      "[ ! -e \"$HUNG\" ] || sleep 4.2; cat");
     quick->period = late->period = 300ms;
     late->timeout = 20s; // makes it last in its batch
-    Asked asked(Providers{quick, late});
+    ProbedMachineFixture asked(Providers{quick, late});
     for (const QString &file : {u"/quick"_s, u"/late"_s, u"/hung"_s})
         asked.files.write(file, "up 1\n");
     qputenv("HUNG", QFile::encodeName(asked.files.root() + u"/hung"_s));
-    asked.connectTo();
+    asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.haveAllReplied(); }));
     // In the same batch as the slow probe, the quick one would run only once per slow reply.
     const auto quickAfterTheLastLate = [&] {
@@ -295,10 +296,11 @@ void TstMachineProbes::aSlowProbeDoesNotDelayOthers()
 
 void TstMachineProbes::absentProvidersAreNotProbed()
 {
-    Asked asked(Providers{std::make_shared<FakeProvider>(u"there"_s, ProbeChannel::Fast),
-                          std::make_shared<FakeProvider>(u"absent"_s, ProbeChannel::Fast)});
+    ProbedMachineFixture asked(
+        Providers{std::make_shared<FakeProvider>(u"there"_s, ProbeChannel::Fast),
+                  std::make_shared<FakeProvider>(u"absent"_s, ProbeChannel::Fast)});
     asked.files.write(u"/there"_s, "up 1\n");
-    asked.connectTo();
+    asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return asked.results.size() >= 3; }));
     for (const ProbeResult &result : std::as_const(asked.results))
         QCOMPARE(result.probe.text(), u"there"_s);
@@ -343,11 +345,11 @@ void TstMachineProbes::aChangedTraceTriggersAnImmediatePoll()
         watchingProvider->period = 1h;
         watchingProvider->cacheLifetime = 0s;
     }
-    Asked asked(watchingProvider);
+    ProbedMachineFixture asked(watchingProvider);
     asked.files.write(u"/log"_s, "one\n");
-    asked.connectTo();
+    asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.haveAllReplied(); }));
-    asked.clock.leapt -= 1h; // a pause after the last reply would now outlast the test
+    asked.clock.skippedTime -= 1h; // a pause after the last reply would now outlast the test
     asked.files.write(u"/told"_s, "up 2\n");
     asked.files.write(u"/log"_s, "one\ntwo\n");
     QTRY_COMPARE_WITH_TIMEOUT(asked.results.last().output, QByteArray("up 2\n"), 60'000);
@@ -366,11 +368,11 @@ void TstMachineProbes::aFollowerProbeRunsImmediately()
     const auto follower = std::make_shared<TracingProvider>(u"follower"_s, channel);
     follower->follows = ProbeId(u"first"_s);
     follower->period = 1h;
-    Asked asked(
+    ProbedMachineFixture asked(
         Providers{std::make_shared<FakeProvider>(u"first"_s, ProbeChannel::Fast), follower});
     for (const QString &file : {u"/first"_s, u"/follower"_s})
         asked.files.write(file, "up 1\n");
-    asked.connectTo();
+    asked.connectAndBegin();
     const auto runs = [&asked](const QString &id) {
         return std::ranges::count(asked.results, ProbeId(id), &ProbeResult::probe);
     };
@@ -394,11 +396,11 @@ void TstMachineProbes::aFollowerRunsDespiteUnchangedTraces()
     follower->follows = ProbeId(u"first"_s);
     follower->period = 250ms;
     follower->cacheLifetime = 1h;
-    Asked asked(
+    ProbedMachineFixture asked(
         Providers{std::make_shared<FakeProvider>(u"first"_s, ProbeChannel::Fast), follower});
     for (const QString &file : {u"/first"_s, u"/follower"_s, u"/log"_s})
         asked.files.write(file, "up 1\n");
-    asked.connectTo();
+    asked.connectAndBegin();
     const auto outputs = [&asked](const char *text) {
         return std::ranges::count_if(asked.results, [text](const ProbeResult &result) {
             return result.probe.text() == u"follower" && result.output == text;
@@ -411,7 +413,7 @@ void TstMachineProbes::aFollowerRunsDespiteUnchangedTraces()
     QVERIFY(asked.within(20'000, [&] { return outputs("up 2\n") > 0; }));
 }
 
-void TstMachineProbes::clockOffsetFromSecondsAndFractions_data()
+void TstMachineProbes::clockOffsetIsReadFromWholeOrFractionalSeconds_data()
 {
     QTest::addColumn<QByteArray>("answer");
     QTest::addColumn<qint64>("offset"); // ms; -1: none
@@ -422,7 +424,7 @@ void TstMachineProbes::clockOffsetFromSecondsAndFractions_data()
     QTest::newRow("nothing") << QByteArray() << qint64(-1);
 }
 
-void TstMachineProbes::clockOffsetFromSecondsAndFractions()
+void TstMachineProbes::clockOffsetIsReadFromWholeOrFractionalSeconds()
 {
     QFETCH(QByteArray, answer);
     QFETCH(qint64, offset);

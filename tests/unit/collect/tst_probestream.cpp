@@ -22,8 +22,8 @@ private slots:
     void unchangedOutputIsNotSentAgain_data() { shells(); }
     void unchangedOutputIsNotSentAgain();
     void anUnchangedReplyIsSentWithTheNextOne();
-    void statusAndErrorsAreKeptApart_data() { shells(); }
-    void statusAndErrorsAreKeptApart();
+    void exitCodeStdoutAndStderrAreReportedSeparately_data() { shells(); }
+    void exitCodeStdoutAndStderrAreReportedSeparately();
     void outputBytesArePreserved_data() { shells(); }
     void outputBytesArePreserved();
     void fullDiskDoesNotBlockReplies_data() { shells(); }
@@ -133,7 +133,7 @@ void TstProbeStream::anUnchangedReplyIsSentWithTheNextOne()
     QCOMPARE(channel.same, QList<bool>({false, false, true, true}));
 }
 
-void TstProbeStream::statusAndErrorsAreKeptApart()
+void TstProbeStream::exitCodeStdoutAndStderrAreReportedSeparately()
 {
     QFETCH(ShellKind, shell);
     Channel channel({probe("fails", "echo out; echo why >&2; exit 3"),

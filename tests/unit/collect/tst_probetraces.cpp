@@ -34,8 +34,8 @@ private slots:
     void changesAreReportedAfterManyForcedPolls();
     void changesAreReportedAtOnceAfterAPause();
     void aSecondChangedFileIsReported();
-    void noInotifyInstanceWithoutTraces();
-    void aProbeIsOneProcess();
+    void inotifyIsNotUsedWithoutTraces();
+    void aProbeStartsOnlyOneProcess();
 };
 
 void TstProbeTraces::aFileProbeRepliesLikeACommand()
@@ -325,7 +325,7 @@ void TstProbeTraces::aSecondChangedFileIsReported()
 }
 
 // inotify instances are limited, and other programs on the node need them.
-void TstProbeTraces::noInotifyInstanceWithoutTraces()
+void TstProbeTraces::inotifyIsNotUsedWithoutTraces()
 {
     if (!hasKernelNotifications())
         QSKIP("the reader does not know this processor's kernel");
@@ -341,7 +341,7 @@ void TstProbeTraces::noInotifyInstanceWithoutTraces()
 }
 
 // No guard process or shell is started in between, to keep the load on the node low.
-void TstProbeTraces::aProbeIsOneProcess()
+void TstProbeTraces::aProbeStartsOnlyOneProcess()
 {
     Channel channel({probe("one", "echo $PPID"), probe("two", "exec printenv 'BINOME'"),
                      probe("none", "exec no-such-command"), probe("three", "echo $PPID")});

@@ -86,8 +86,8 @@ class TstReader : public QObject
 {
     Q_OBJECT
 private slots:
-    void exitsWithoutItsConsole_data();
-    void exitsWithoutItsConsole();
+    void exitsWhenTheConsoleIsGone_data();
+    void exitsWhenTheConsoleIsGone();
     void exitsWhenItsOutputIsNotRead();
     void keepsRunningWhileItIsPinged();
     void aSilentChannelIsPinged();
@@ -97,7 +97,7 @@ private slots:
     void aNodeWithoutPerlGetsAWarning();
 };
 
-void TstReader::exitsWithoutItsConsole_data()
+void TstReader::exitsWhenTheConsoleIsGone_data()
 {
     QTest::addColumn<ShellKind>("shell");
     QTest::addColumn<QByteArray>("request");
@@ -108,7 +108,7 @@ void TstReader::exitsWithoutItsConsole_data()
     QTest::newRow("busybox") << ShellKind::Busybox << QByteArray("0\n");
 }
 
-void TstReader::exitsWithoutItsConsole()
+void TstReader::exitsWhenTheConsoleIsGone()
 {
     QFETCH(const ShellKind, shell);
     QFETCH(const QByteArray, request);

@@ -44,7 +44,7 @@ private slots:
     void publishedSnapshotsDoNotChange();
     void evidenceHoldsNoSecret_data();
     void evidenceHoldsNoSecret();
-    void agesComeFromTheLastAnswer();
+    void evidenceAgeIsMeasuredFromTheLastReply();
     void resetClearsAllFacts();
 
 private:
@@ -147,7 +147,7 @@ void TstSnapshotStore::evidenceHoldsNoSecret()
     QVERIFY(!kept.error->detail.contains(u"hunter2"_s));
 }
 
-void TstSnapshotStore::agesComeFromTheLastAnswer()
+void TstSnapshotStore::evidenceAgeIsMeasuredFromTheLastReply()
 {
     const EvidenceRef evidence{node1, drbd, 1, 2};
     QVERIFY(!m_store->age(evidence));

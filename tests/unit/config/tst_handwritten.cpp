@@ -49,7 +49,7 @@ class TstHandWritten : public QObject
 {
     Q_OBJECT
 private slots:
-    void everyVariantIsTheSameProfile()
+    void everyFileVariantLoadsTheSameProfile()
     {
         const ClusterProfile plain = profileFromJson(sample.toUtf8()).value();
         QCOMPARE(plain.name, u"Orléans // 1"_s);

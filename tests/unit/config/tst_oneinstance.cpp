@@ -15,9 +15,9 @@ using namespace std::chrono_literals;
 namespace
 {
 // One launch of the program, up to its single-instance check.
-struct Start {
-    explicit Start(const QString &folder, const QString &profile = {},
-                   std::chrono::milliseconds patience = 30s)
+struct ProgramLaunch {
+    explicit ProgramLaunch(const QString &folder, const QString &profile = {},
+                           std::chrono::milliseconds patience = 30s)
         : instance(folder, patience),
           becameFirstInstance(&instance, &OneInstance::becameFirstInstance),
           handedOver(&instance, &OneInstance::handedOver),
@@ -40,15 +40,15 @@ private slots:
 
     void theFirstInstanceOwnsTheWindow()
     {
-        const Start first(clusters());
+        const ProgramLaunch first(clusters());
         QCOMPARE(first.becameFirstInstance.size(), 1);
         QCOMPARE(first.handedOver.size(), 0);
     }
 
     void aLaterInstanceForwardsItsRequest()
     {
-        const Start first(clusters());
-        Start second(clusters(), QStringLiteral("Grappe « Nord »"));
+        const ProgramLaunch first(clusters());
+        ProgramLaunch second(clusters(), QStringLiteral("Grappe « Nord »"));
         QTRY_COMPARE_WITH_TIMEOUT(second.handedOver.size(), 1, 30'000);
         QCOMPARE(second.becameFirstInstance.size(), 0);
         QCOMPARE(first.requestReceived.size(), 1);
@@ -58,9 +58,9 @@ private slots:
 
     void requestsFromAllLaterInstancesAreReceived()
     {
-        const Start first(clusters());
+        const ProgramLaunch first(clusters());
         for (int i = 1; i <= 3; ++i) {
-            const Start later(clusters());
+            const ProgramLaunch later(clusters());
             QTRY_COMPARE_WITH_TIMEOUT(later.handedOver.size(), 1, 30'000);
             QTRY_COMPARE_WITH_TIMEOUT(first.requestReceived.size(), i, 30'000);
         }
@@ -69,10 +69,10 @@ private slots:
     void theLockIsFreeAfterTheFirstInstanceExits()
     {
         {
-            const Start first(clusters());
+            const ProgramLaunch first(clusters());
             QCOMPARE(first.becameFirstInstance.size(), 1);
         }
-        const Start next(clusters());
+        const ProgramLaunch next(clusters());
         QTRY_COMPARE_WITH_TIMEOUT(next.becameFirstInstance.size(), 1, 30'000);
     }
 
@@ -80,8 +80,8 @@ private slots:
     {
         const QTemporaryDir other;
         QVERIFY(QDir().mkpath(other.filePath(QStringLiteral("clusters"))));
-        const Start first(clusters());
-        const Start second(other.filePath(QStringLiteral("clusters")));
+        const ProgramLaunch first(clusters());
+        const ProgramLaunch second(other.filePath(QStringLiteral("clusters")));
         QTRY_COMPARE_WITH_TIMEOUT(second.becameFirstInstance.size(), 1, 30'000);
         QCOMPARE(first.requestReceived.size(), 0);
     }
@@ -92,7 +92,7 @@ private slots:
         held.setStaleLockTime(0);
         QVERIFY(held.lock());
         QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("nobody answers")));
-        const Start start(clusters(), {}, 300ms);
+        const ProgramLaunch start(clusters(), {}, 300ms);
         QTRY_COMPARE_WITH_TIMEOUT(start.becameFirstInstance.size(), 1, 30'000);
     }
 
@@ -103,9 +103,9 @@ private slots:
         QVERIFY(file.open(QIODevice::WriteOnly));
         const QString folder = file.fileName() + QStringLiteral("/binome/clusters");
         QTest::ignoreMessage(QtWarningMsg, QRegularExpression(QStringLiteral("nobody answers")));
-        const Start first(folder);
+        const ProgramLaunch first(folder);
         QTRY_COMPARE_WITH_TIMEOUT(first.becameFirstInstance.size(), 1, 30'000);
-        const Start second(folder, QStringLiteral("lab")); // the socket alone is enough
+        const ProgramLaunch second(folder, QStringLiteral("lab")); // the socket alone is enough
         QTRY_COMPARE_WITH_TIMEOUT(second.handedOver.size(), 1, 30'000);
         QCOMPARE(first.requestReceived.size(), 1);
     }

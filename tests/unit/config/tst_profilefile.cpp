@@ -34,7 +34,7 @@ class TstProfileFile : public QObject
 private slots:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
     void savesAndLoads();
-    void keepsThePreviousAsBackup();
+    void keepsThePreviousVersionAsABackup();
     void readsTheBackupOfATruncatedFile();
     void damagedFileDoesNotReplaceTheBackup();
     void removesAllStoredFiles();
@@ -45,8 +45,8 @@ private slots:
     void fullDiskLeavesTheFileAsItWas();
     void unwritableProfileFolderIsAStorageError();
     void ignoresTemporaryFilesOfInterruptedWrites();
-    void findsTheFilesOfAnyName_data();
-    void findsTheFilesOfAnyName();
+    void profilesWithAnyNameAreSavedAndListed_data();
+    void profilesWithAnyNameAreSavedAndListed();
 
 private:
     QString path() const { return m_folder->filePath(QStringLiteral("cluster.json")); }
@@ -64,7 +64,7 @@ void TstProfileFile::savesAndLoads()
     QVERIFY(!loaded->trouble);
 }
 
-void TstProfileFile::keepsThePreviousAsBackup()
+void TstProfileFile::keepsThePreviousVersionAsABackup()
 {
     QVERIFY(saveProfile(full(), path()));
     const QByteArray first = content(path());
@@ -194,7 +194,7 @@ void TstProfileFile::ignoresTemporaryFilesOfInterruptedWrites()
     QVERIFY(!leftoverListed);
 }
 
-void TstProfileFile::findsTheFilesOfAnyName_data()
+void TstProfileFile::profilesWithAnyNameAreSavedAndListed_data()
 {
     QTest::addColumn<QString>("name");
     for (const char *name : {"lab", "a/b", "..", ".hidden", "con", "NUL.txt", "50 %", "a%2fb",
@@ -203,7 +203,7 @@ void TstProfileFile::findsTheFilesOfAnyName_data()
     QTest::newRow("long") << QString(64, QChar(0x8282));
 }
 
-void TstProfileFile::findsTheFilesOfAnyName()
+void TstProfileFile::profilesWithAnyNameAreSavedAndListed()
 {
     QFETCH(QString, name);
     ClusterProfile profile = full();

@@ -12,7 +12,7 @@ class TstReleaseNotice : public QObject
 {
     Q_OBJECT
 private slots:
-    void aNoticeIsRead()
+    void aReleaseNoticeIsParsed()
     {
         const auto notice = readReleaseNotice(
             "{\"version\":\"1.2.0\",\"page\":\"https://example.org/new?a=1\",\"later\":[{}]}");

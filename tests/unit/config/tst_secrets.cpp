@@ -55,7 +55,7 @@ class TstSecrets : public QObject
     Q_OBJECT
 private slots:
     void differentSecretsHaveDifferentKeys();
-    void remembersAndForgets();
+    void storesAndRemovesASecret();
     void withoutAKeychainEveryCallFails();
     void withoutASessionBusNothingHangsAndNoFileIsWritten();
 };
@@ -70,7 +70,7 @@ void TstSecrets::differentSecretsHaveDifferentKeys()
     QVERIFY(one.text() != three.text());
 }
 
-void TstSecrets::remembersAndForgets()
+void TstSecrets::storesAndRemovesASecret()
 {
     MemorySecrets memory;
     SecretStore &store = memory;

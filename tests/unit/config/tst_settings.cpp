@@ -21,10 +21,10 @@ private slots:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
     void rowsAreInKeyOrder();
     void everyDefaultIsValid();
-    void defaultsWithoutFile();
-    void remembersEveryType();
+    void usesDefaultsWithoutAFile();
+    void persistsEveryValueType();
     void keepsProfilesApart();
-    void forgetsAProfile();
+    void removesTheSettingsOfAProfile();
     void signalsAChangeOnce();
     void clampsNumbers_data();
     void clampsNumbers();
@@ -79,7 +79,7 @@ void TstSettings::everyDefaultIsValid()
     }
 }
 
-void TstSettings::defaultsWithoutFile()
+void TstSettings::usesDefaultsWithoutAFile()
 {
     const Settings settings(path());
     QCOMPARE(settings.value<Key::Language>(), Language::System);
@@ -89,7 +89,7 @@ void TstSettings::defaultsWithoutFile()
     QVERIFY(!QFile::exists(path())); // reading creates no file
 }
 
-void TstSettings::remembersEveryType()
+void TstSettings::persistsEveryValueType()
 {
     const QByteArray geometry = QByteArray::fromHex("00ff0180");
     {
@@ -120,7 +120,7 @@ void TstSettings::keepsProfilesApart()
     QCOMPARE(settings.value<Key::WindowState>(QStringLiteral("b")), QByteArray("two"));
 }
 
-void TstSettings::forgetsAProfile()
+void TstSettings::removesTheSettingsOfAProfile()
 {
     Settings settings(path());
     settings.set<Key::WindowState>("one", QStringLiteral("a"));

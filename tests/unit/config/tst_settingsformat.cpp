@@ -21,7 +21,7 @@ class TstSettingsFormat : public QObject
 private slots:
     void init() { m_folder = std::make_unique<QTemporaryDir>(); }
 
-    void aFileCarriesItsVersion()
+    void theFileContainsItsFormatVersion()
     {
         Settings settings(path());
         settings.set<Key::Theme>(Theme::Dark);

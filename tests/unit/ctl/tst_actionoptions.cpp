@@ -19,11 +19,11 @@ class TstActionOptions : public QObject
 {
     Q_OBJECT
 private slots:
-    void yesReplacesATypedName();
+    void theYesOptionReplacesATypedName();
     void aBlankReasonIsRefused();
-    void yesAloneStopsNoService();
-    void yesOverridesNoInterlock();
-    void anOverrideIsConfirmedByItsText();
+    void stoppingAServiceRequiresConfirmInAdditionToYes();
+    void theYesOptionDoesNotOverrideAnInterlock();
+    void theConfirmOptionSuppliesTheTextForAnOverride();
     void aPlanIsPrintedAsOneJsonDocument();
     void theOutcomeIsIncludedInTheJson();
 };
@@ -58,7 +58,7 @@ QJsonObject object(const QByteArray &document)
 }
 } // namespace
 
-void TstActionOptions::yesReplacesATypedName()
+void TstActionOptions::theYesOptionReplacesATypedName()
 {
     ActionPlan plan = fenceAcknowledgementPlan();
     plan.needs = UserRole::Operator;
@@ -68,7 +68,7 @@ void TstActionOptions::yesReplacesATypedName()
     QCOMPARE(approval->reason, u"seen unplugged"_s);
 }
 
-void TstActionOptions::yesAloneStopsNoService()
+void TstActionOptions::stoppingAServiceRequiresConfirmInAdditionToYes()
 {
     ActionPlan plan;
     plan.confirmation = {.expected = u"node2"_s, .stopsService = true};
@@ -92,7 +92,7 @@ void TstActionOptions::aBlankReasonIsRefused()
     QCOMPARE(approval.error().kind, ErrorKind::Refused);
 }
 
-void TstActionOptions::yesOverridesNoInterlock()
+void TstActionOptions::theYesOptionDoesNotOverrideAnInterlock()
 {
     const Expected<Approval> approval
         = obtainApproval(fenceAcknowledgementPlan(), confirmedOptions());
@@ -101,7 +101,7 @@ void TstActionOptions::yesOverridesNoInterlock()
     QVERIFY(rendered(approval.error().what).contains(u"--confirm \"absolutely node2\""_s));
 }
 
-void TstActionOptions::anOverrideIsConfirmedByItsText()
+void TstActionOptions::theConfirmOptionSuppliesTheTextForAnOverride()
 {
     ActionOptions options = confirmedOptions();
     options.confirm = u"node2"_s; // checked by the engine

@@ -17,7 +17,7 @@ class TstBinomectlCheck : public QObject
 {
     Q_OBJECT
 private slots:
-    void thePreviousVersionOfADamagedProfileIsAWarning()
+    void fallingBackToTheProfileBackupGivesAWarning()
     {
         const QTemporaryDir home;
         ProfileMachine node = Sample::machine("node1");

@@ -49,12 +49,12 @@ private slots:
     void lintOfAGoodFileSucceeds();
     void lintOfABadFileExitsWithOne();
     void lintOfAMalformedFileReportsThePosition();
-    void lintAgainstTheRunningFile();
-    void lintForAReleaseAndAStack();
+    void lintComparesWithTheRunningFile();
+    void lintAcceptsAReleaseAndAStack();
     void aRefusalNamesTheExpectedInput();
     void lintOutputIsTranslated();
-    void diffByLineAndByMeaning();
-    void diffAsText();
+    void diffReportsLineAndSemanticChanges();
+    void diffSupportsTextOutput();
     void diffNeverShowsAPassword();
     void diffOfAMalformedFileIsByLineOnly();
     void historyCoversEveryClusterType();
@@ -133,7 +133,7 @@ void TstBinomectlConf::lintOfAMalformedFileReportsThePosition()
              outcome.output.constData());
 }
 
-void TstBinomectlConf::lintAgainstTheRunningFile()
+void TstBinomectlConf::lintComparesWithTheRunningFile()
 {
     const QString running = fileWith(u"running"_s, conf);
     const Outcome same = run({u"lint"_s, u"-"_s, u"--against"_s, running, u"--json"_s}, conf);
@@ -145,7 +145,7 @@ void TstBinomectlConf::lintAgainstTheRunningFile()
     QVERIFY(raised.output.contains("note C16: cluster: version changed from 7 to 8\n"));
 }
 
-void TstBinomectlConf::lintForAReleaseAndAStack()
+void TstBinomectlConf::lintAcceptsAReleaseAndAStack()
 {
     const QByteArray part = "totem {\ncrypto_cipher: 3des\ncrypto_hash: sha1\ntoken:5000\n}\n";
     QCOMPARE(run({u"lint"_s, u"-"_s, u"--corosync"_s, u"2.4"_s}, part).code, 0);
@@ -170,7 +170,7 @@ void TstBinomectlConf::lintOutputIsTranslated()
     QVERIFY2(outcome.output.contains(": avertissement C05"), outcome.output.constData());
 }
 
-void TstBinomectlConf::diffByLineAndByMeaning()
+void TstBinomectlConf::diffReportsLineAndSemanticChanges()
 {
     const QString a = fileWith(u"a"_s, conf);
     const QString b = fileWith(
@@ -190,7 +190,7 @@ void TstBinomectlConf::diffByLineAndByMeaning()
     QVERIFY(meaning[1].toObject()[u"lineAfter"_s].isNull());
 }
 
-void TstBinomectlConf::diffAsText()
+void TstBinomectlConf::diffSupportsTextOutput()
 {
     const QString a = fileWith(u"a"_s, conf);
     const QString b = fileWith(u"b"_s, QByteArray(conf).replace("two_node=\"1\" ", ""));

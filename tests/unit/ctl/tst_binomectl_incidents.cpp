@@ -54,7 +54,7 @@ private slots:
 
     void aWatchedClusterNeedsNoProfile() { QCOMPARE(run({u"pair"_s}), 0); }
 
-    void quotedTextCannotPassForOutput()
+    void quotedTextCannotSpoofReportLines()
     {
         QCOMPARE(run({m_profile, u"show"_s, u"latest"_s}), 0);
         QVERIFY2(m_output.contains("\nData lost: unknown\n")
@@ -84,7 +84,7 @@ private slots:
         }
     }
 
-    void aWatcherThatDoesNotAnswerIsNotSaved()
+    void anUnreachableWatcherIsNotSaved()
     {
         QCOMPARE(run({m_profile, u"watcher"_s, u"127.0.0.1:1"_s}), 69);
         QVERIFY(loadProfile(m_profile).value().profile.watcher.isEmpty());

@@ -150,7 +150,7 @@ private slots:
         QCOMPARE(logText(line.error()), u"missing FILE"_s);
     }
 
-    void everyVerbIsCompleted()
+    void shellCompletionOffersEveryVerb()
     {
         for (const VerbEntry &verb : allVerbs()) {
             const QStringList words = QString::fromLatin1(verb.command).split(u' ');

@@ -17,7 +17,7 @@ class TstPveReports : public QObject
 {
     Q_OBJECT
 private slots:
-    void outputMatchesItsFile_data()
+    void outputMatchesTheGoldenFile_data()
     {
         QTest::addColumn<QString>("output");
         const ClusterSnapshot snapshot = PveWorkday().snapshot();
@@ -36,7 +36,7 @@ private slots:
         QTest::newRow("ha-status.txt") << Ctl::haStatusText(overview);
         QTest::newRow("ha-status.json") << QString::fromUtf8(Ctl::haStatusDocument(overview));
     }
-    void outputMatchesItsFile()
+    void outputMatchesTheGoldenFile()
     {
         QFETCH(const QString, output);
         QFile file(source(u"tests/unit/ctl/reports/%1.expected"_s.arg(

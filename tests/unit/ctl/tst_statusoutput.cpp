@@ -20,7 +20,7 @@ class TstStatusOutput : public QObject
     Q_OBJECT
 private slots:
     void init();
-    void aForgottenModeShowsItsStartTime();
+    void disarmedHaShowsItsStartTime();
     void aLinkShowsItsLossCount();
 
 private:
@@ -53,7 +53,7 @@ void TstStatusOutput::init()
     m_store->reset(u"duo"_s, snapshot.machines.values());
 }
 
-void TstStatusOutput::aForgottenModeShowsItsStartTime()
+void TstStatusOutput::disarmedHaShowsItsStartTime()
 {
     QStringList sinceTimestamps;
     for (const QJsonValue finding : document()[u"findings"_s].toArray()) {

@@ -19,24 +19,24 @@ struct Bmc {
     QList<QByteArray> entries{entry(1, 0), entry(2, 3)};
     QHash<quint8, QByteArray> readings{{3, QByteArray("\0\xc8\xc0\0", 4)},
                                        {9, QByteArray("\0\0\xc0\x01\x80", 5)}};
-    bool circle = false; // the last record links back to the first
-    int lost = 0; // number of reservations to cancel
-    int silentFrom = -1; // first query that gets no reply
+    bool hasCircularList = false; // the last record links back to the first
+    int reservationsToCancel = 0; // number of reservations to cancel
+    int firstUnansweredQuery = -1; // first query that gets no reply
     int asked = 0;
-    int largest = 0; // largest record part requested
+    int largestRequestedPart = 0; // largest record part requested
 
     QByteArray record(const QByteArray &data)
     {
-        if (lost > 0) {
-            --lost;
+        if (reservationsToCancel > 0) {
+            --reservationsToCancel;
             return "\xc5";
         }
         const int at = quint8(data[2]) | quint8(data[3]) << 8;
         if (at >= records.size())
             return "\xcb";
         const bool last = at + 1 == records.size();
-        const int next = !last ? at + 1 : circle ? 0 : 0xffff;
-        largest = std::max(largest, int(quint8(data[5])));
+        const int next = !last ? at + 1 : hasCircularList ? 0 : 0xffff;
+        largestRequestedPart = std::max(largestRequestedPart, int(quint8(data[5])));
         QByteArray answer(1, '\0');
         answer += char(next & 0xff);
         answer += char(next >> 8);
@@ -49,7 +49,7 @@ struct Bmc {
         if (at >= entries.size())
             return "\xcb";
         const bool last = at + 1 == entries.size();
-        const int next = !last ? at + 2 : circle ? 1 : 0xffff;
+        const int next = !last ? at + 2 : hasCircularList ? 1 : 0xffff;
         QByteArray answer(1, '\0');
         answer += char(next & 0xff);
         answer += char(next >> 8);
@@ -82,7 +82,7 @@ struct Bmc {
             if (++asked > 20'000)
                 qFatal("it asks for ever");
             Expected<QByteArray> said = answer(function, command, data);
-            if (silentFrom >= 0 && asked >= silentFrom)
+            if (firstUnansweredQuery >= 0 && asked >= firstUnansweredQuery)
                 said = failure(ErrorKind::Unreachable, message("%1", {u"silent"_s}));
             return QtFuture::makeReadyFuture(said);
         };
@@ -114,7 +114,7 @@ private slots:
     void circularRecordListsTerminate();
     void endlessLogsAreBounded();
     void partialResultsSurviveABmcTimeout();
-    void aBmcWithoutRecordsHasALog();
+    void theEventLogIsReadEvenWithoutSensorRecords();
 };
 
 void TstBmcReader::everythingIsReadInOrder()
@@ -140,17 +140,17 @@ void TstBmcReader::recordsAreRequestedInSmallParts()
     const auto report = readFrom(bmc);
     QVERIFY(report && *report);
     QCOMPARE((*report)->sensors.first().sensor.name, QString(16, u'x'));
-    QVERIFY(bmc.largest <= 16);
+    QVERIFY(bmc.largestRequestedPart <= 16);
 }
 
 void TstBmcReader::aLostReservationIsRenewed()
 {
     Bmc bmc;
-    bmc.lost = 3;
+    bmc.reservationsToCancel = 3;
     auto report = readFrom(bmc);
     QCOMPARE((*report)->sensors.size(), 2);
     Bmc busy;
-    busy.lost = 1'000'000; // constant writes must not prevent reading the log
+    busy.reservationsToCancel = 1'000'000; // constant writes must not prevent reading the log
     report = readFrom(busy);
     QCOMPARE((*report)->sensors.size(), 0);
     QCOMPARE((*report)->events.size(), 2);
@@ -159,7 +159,7 @@ void TstBmcReader::aLostReservationIsRenewed()
 void TstBmcReader::circularRecordListsTerminate()
 {
     Bmc bmc;
-    bmc.circle = true;
+    bmc.hasCircularList = true;
     const auto report = readFrom(bmc);
     QVERIFY(report && *report);
     QCOMPARE((*report)->sensors.size(), 2);
@@ -184,20 +184,20 @@ void TstBmcReader::endlessLogsAreBounded()
 void TstBmcReader::partialResultsSurviveABmcTimeout()
 {
     Bmc bmc;
-    bmc.silentFrom = 1;
+    bmc.firstUnansweredQuery = 1;
     auto report = readFrom(bmc);
     QVERIFY(report);
     QVERIFY(!*report);
     QCOMPARE(report->error().kind, ErrorKind::Unreachable);
     Bmc later;
-    later.silentFrom = 8;
+    later.firstUnansweredQuery = 8;
     report = readFrom(later);
     QVERIFY(report && *report);
     QVERIFY((*report)->trouble);
     QVERIFY(!(*report)->sensors.isEmpty());
 }
 
-void TstBmcReader::aBmcWithoutRecordsHasALog()
+void TstBmcReader::theEventLogIsReadEvenWithoutSensorRecords()
 {
     Bmc bmc;
     bmc.records.clear();

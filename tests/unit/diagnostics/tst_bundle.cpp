@@ -36,7 +36,7 @@ quint32 get32(const QByteArray &bytes, qsizetype at)
 
 // Wraps raw deflate data in the zlib format. qUncompress requires the length and a header, and the
 // trailing checksum is recomputed.
-QByteArray inflated(const QByteArray &packed, const QByteArray &expected)
+QByteArray inflateRawDeflate(const QByteArray &packed, const QByteArray &expected)
 {
     quint32 a = 1;
     quint32 b = 0;
@@ -51,7 +51,7 @@ QByteArray inflated(const QByteArray &packed, const QByteArray &expected)
     return qUncompress(length + QByteArray("\x78\x9c", 2) + packed + adler);
 }
 
-Bundle sample()
+Bundle makeSampleBundle()
 {
     Bundle bundle;
     bundle.at = QDateTime(QDate(2013, 10, 22), QTime(2, 58, 6), Qt::UTC);
@@ -85,7 +85,7 @@ class TstBundle : public QObject
 private slots:
     void containsEveryPart();
     void noSecretOccursAnywhere();
-    void hostileNamesBecomeHarmlessOnes();
+    void unsafeNamesAreSanitized();
     void anUnreadableAuditLogIsReported();
     void theArchiveRoundTrips_data();
     void theArchiveRoundTrips();
@@ -98,7 +98,7 @@ void TstBundle::containsEveryPart()
 {
     QStringList names;
     QByteArray all;
-    for (const ArchiveFile &file : bundleFiles(sample())) {
+    for (const ArchiveFile &file : bundleFiles(makeSampleBundle())) {
         names << file.name;
         all += file.bytes;
     }
@@ -115,18 +115,18 @@ void TstBundle::containsEveryPart()
 
 void TstBundle::noSecretOccursAnywhere()
 {
-    for (const ArchiveFile &file : bundleFiles(sample())) {
+    for (const ArchiveFile &file : bundleFiles(makeSampleBundle())) {
         for (const QByteArray &word : {secret, QByteArray("Tr0ub"), QByteArray("former-one")})
             QVERIFY2(!file.bytes.contains(word), qPrintable(file.name));
         QVERIFY(!file.name.contains(QString::fromUtf8(secret)));
     }
 }
 
-void TstBundle::hostileNamesBecomeHarmlessOnes()
+void TstBundle::unsafeNamesAreSanitized()
 {
     static const QRegularExpression plain(
         uR"(\Abinome-bundle/((evidence|cluster\.conf)/)?[A-Za-z0-9_-][A-Za-z0-9_.-]*\z)"_s);
-    Bundle bundle = sample();
+    Bundle bundle = makeSampleBundle();
     bundle.outputs.clear();
     for (const QString &name :
          {u"../../../etc/cron.d/x"_s, u"/etc/passwd"_s, u"a\\..\\b"_s, u"a\nb"_s, u"$(reboot)"_s,
@@ -143,7 +143,7 @@ void TstBundle::hostileNamesBecomeHarmlessOnes()
 
 void TstBundle::anUnreadableAuditLogIsReported()
 {
-    Bundle bundle = sample();
+    Bundle bundle = makeSampleBundle();
     bundle.journal = failure(ErrorKind::Storage, message("%1", {u"the disk is gone"_s}));
     for (const ArchiveFile &file : bundleFiles(bundle)) {
         if (file.name.endsWith(u"journal.txt"_s))
@@ -189,7 +189,7 @@ void TstBundle::theArchiveRoundTrips()
         QCOMPARE(archive->mid(at, 4), QByteArray("PK\x03\x04"));
         QCOMPARE(archive->mid(at + 4, 26), archive->mid(entry + 6, 26));
         const QByteArray data = archive->mid(at + 30 + nameSize, packed);
-        QCOMPARE(inflated(data, file.bytes), file.bytes);
+        QCOMPARE(inflateRawDeflate(data, file.bytes), file.bytes);
         entry += 46 + nameSize;
     }
     QCOMPARE(entry, end);
@@ -204,11 +204,11 @@ void TstBundle::checksumsMatchTheStandard()
 void TstBundle::theBundleIsWrittenAtomically()
 {
     const QTemporaryDir folder;
-    QVERIFY(writeBundle(sample(), folder.filePath(u"b.zip"_s)));
+    QVERIFY(writeBundle(makeSampleBundle(), folder.filePath(u"b.zip"_s)));
     QFile file(folder.filePath(u"b.zip"_s));
     QVERIFY(file.open(QIODevice::ReadOnly));
     QVERIFY(file.readAll().startsWith("PK\x03\x04"));
-    const auto nowhere = writeBundle(sample(), folder.filePath(u"no/b.zip"_s));
+    const auto nowhere = writeBundle(makeSampleBundle(), folder.filePath(u"no/b.zip"_s));
     QVERIFY(!nowhere);
     QCOMPARE(nowhere.error().kind, ErrorKind::Storage);
 }

@@ -71,8 +71,8 @@ private slots:
     void aRotatedLogIsFollowed();
     void messagesFileReplacesSyslog();
     void aMissingLogIsReported();
-    void theEndOfTheInputEndsTheProcess_data();
-    void theEndOfTheInputEndsTheProcess();
+    void closingStandardInputEndsTheProcess_data();
+    void closingStandardInputEndsTheProcess();
     void aLostLinkIsReportedOnce();
     void linesAreFoundAcrossChunkBoundaries();
     void garbageCannotMoveTheCursorOrHideText();
@@ -81,7 +81,7 @@ private slots:
     void aSecretAtTheTruncationIsMasked();
     void aFloodIsLimitedAndReported();
     void anyBytesGiveCleanLines();
-    void fileNamesAreHarmless();
+    void fileNamesAreSanitized();
 };
 
 void TstNodeLog::newLinesOfEveryClusterLogArrive_data()
@@ -152,13 +152,13 @@ void TstNodeLog::aMissingLogIsReported()
     QVERIFY(machine.ended.first().detail.contains(u"/var/log/cluster"_s));
 }
 
-void TstNodeLog::theEndOfTheInputEndsTheProcess_data()
+void TstNodeLog::closingStandardInputEndsTheProcess_data()
 {
     newLinesOfEveryClusterLogArrive_data();
 }
 
 // As when the console disappears. The log is idle, so `tail` alone would run forever.
-void TstNodeLog::theEndOfTheInputEndsTheProcess()
+void TstNodeLog::closingStandardInputEndsTheProcess()
 {
     QFETCH(ShellKind, shell);
     if (shellFolder(shell).isEmpty())
@@ -297,7 +297,7 @@ void TstNodeLog::anyBytesGiveCleanLines()
     }
 }
 
-void TstNodeLog::fileNamesAreHarmless()
+void TstNodeLog::fileNamesAreSanitized()
 {
     QCOMPARE(safeFileName(u"node1.site-a"_s), u"node1.site-a"_s);
     QCOMPARE(safeFileName(u"../../etc/passwd"_s), u"_.._.._etc_passwd"_s);

@@ -16,8 +16,8 @@ class TstSensorRecord : public QObject
 {
     Q_OBJECT
 private slots:
-    void aReadingBecomesANumber_data();
-    void aReadingBecomesANumber();
+    void rawReadingsAreConvertedToValues_data();
+    void rawReadingsAreConvertedToValues();
     void aFullRecordIsRead();
     void thresholdsDetermineTheHealth_data();
     void thresholdsDetermineTheHealth();
@@ -25,12 +25,12 @@ private slots:
     void namesAreReadInEveryEncoding();
     void otherRecordTypesAreNotSensors();
     void aTruncatedRecordIsAnError();
-    void anEntryOfTheLogIsRead();
+    void anEventLogEntryIsParsed();
     void oemEntriesAreRead();
     void anyBytesAreReadOrRefused();
 };
 
-void TstSensorRecord::aReadingBecomesANumber_data()
+void TstSensorRecord::rawReadingsAreConvertedToValues_data()
 {
     using Format = SensorFormula::Format;
     QTest::addColumn<SensorFormula>("formula");
@@ -49,7 +49,7 @@ void TstSensorRecord::aReadingBecomesANumber_data()
     row("square root", {1, 0, 0, 0, 10, Format::Unsigned}, 81, 9);
 }
 
-void TstSensorRecord::aReadingBecomesANumber()
+void TstSensorRecord::rawReadingsAreConvertedToValues()
 {
     QFETCH(SensorFormula, formula);
     QFETCH(int, raw);
@@ -171,7 +171,7 @@ void TstSensorRecord::aTruncatedRecordIsAnError()
         QCOMPARE(selRecord(QByteArray(size, '\0')).has_value(), size == 16);
 }
 
-void TstSensorRecord::anEntryOfTheLogIsRead()
+void TstSensorRecord::anEventLogEntryIsParsed()
 {
     QByteArray bytes = entry(0x1234, 3);
     auto read = selRecord(bytes);

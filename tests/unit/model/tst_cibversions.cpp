@@ -16,7 +16,7 @@ class TstCibVersions : public QObject
 private slots:
     void aDisabledSettingIsIgnored();
     void unparsableOutputIsRefused();
-    void aSettingDatesFromItsLastUnbrokenRun();
+    void aSettingDatesFromWhenItWasLastEnabled();
     void aSettingMayPredateTheFirstVersion();
     void anAbsentNodeDoesNotChangeTheStartTime();
 };
@@ -54,7 +54,7 @@ void TstCibVersions::unparsableOutputIsRefused()
     QVERIFY(!parseCibVersions("at noon cib.xml\n"));
 }
 
-void TstCibVersions::aSettingDatesFromItsLastUnbrokenRun()
+void TstCibVersions::aSettingDatesFromWhenItWasLastEnabled()
 {
     const CibVersions versions{{{100, {standby}}, {200, {}}, {300, {standby}}, {400, {standby}}}};
     QCOMPARE(setSince(standby, versions), at(300));

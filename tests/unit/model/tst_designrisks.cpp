@@ -47,7 +47,7 @@ class TstDesignRisks : public QObject
 {
     Q_OBJECT
 private slots:
-    void pullingTheMainsIsARiskUntilTheBmcHasItsOwnSupply()
+    void nodePowerLossIsARiskUnlessTheBmcHasItsOwnSupply()
     {
         ClusterSnapshot snapshot = proven();
         QVERIFY(riskIds(snapshot).contains(u"node-power+bmc:node1"));
@@ -56,7 +56,7 @@ private slots:
         QVERIFY(!riskIds(snapshot).contains(u"node-power+bmc:node1"));
     }
 
-    void aCutBetweenTheNodesIsARiskWithoutMasterWins()
+    void aNetworkPartitionIsARiskWithoutMasterWins()
     {
         QVERIFY(riskIds(withQuorumDisk({.votes = 1})).contains(u"cluster-link"));
         QVERIFY(riskIds(withQuorumDisk({.heuristics = 1})).contains(u"cluster-link"));

@@ -99,7 +99,7 @@ private slots:
         QVERIFY(disconnectedResources(parted.snapshot).isEmpty());
     }
 
-    void theKernelProvesASplitBrain_data()
+    void theKernelLogProvesASplitBrain_data()
     {
         QTest::addColumn<QByteArray>("line");
         for (const char *prefix :
@@ -110,7 +110,7 @@ private slots:
         QTest::newRow("old") << QByteArray(
             "block drbd3: Split-Brain detected, dropping connection!");
     }
-    void theKernelProvesASplitBrain()
+    void theKernelLogProvesASplitBrain()
     {
         QFETCH(QByteArray, line);
         DisconnectedPair parted(alone, waits);
@@ -130,7 +130,7 @@ private slots:
         QCOMPARE(apart.sides[two].changed, std::optional(Bytes{2'097'152}));
     }
 
-    void theHandshakeCoversAnUnreachableSide()
+    void aMissingOutOfSyncCountIsTakenFromTheHandshakeLog()
     {
         DisconnectedPair parted(alone, alone);
         parted.side(two).counters.outOfSync.reset();
@@ -147,13 +147,13 @@ private slots:
         QCOMPARE(apart.sides.keys(), QList<NodeName>{one});
     }
 
-    void standAloneProvesNothing()
+    void standAloneDoesNotProveASplitBrain()
     {
         const Apart apart = DisconnectedPair(alone, alone).apart();
         QCOMPARE(apart.kind, DisconnectCause::Unknown);
     }
 
-    void bothWaitingMeansANetworkFault()
+    void twoWaitingSidesIndicateANetworkFault()
     {
         const Apart apart = DisconnectedPair(waits, waits).apart();
         QCOMPARE(apart.kind, DisconnectCause::NetworkDown);
@@ -188,7 +188,7 @@ private slots:
         QTEST(int(apart.kind), "kind");
     }
 
-    void aRepairedSplitBrainIsNoEvidence_data()
+    void aRepairedSplitBrainIsIgnored_data()
     {
         QTest::addColumn<QByteArray>("line");
         QTest::newRow("connected")
@@ -197,7 +197,7 @@ private slots:
         QTest::newRow("solved") << QByteArray("block drbd3: Split-Brain detected, manually solved. "
                                               "Sync from peer node");
     }
-    void aRepairedSplitBrainIsNoEvidence()
+    void aRepairedSplitBrainIsIgnored()
     {
         QFETCH(QByteArray, line);
         DisconnectedPair parted(alone, waits);
@@ -205,7 +205,7 @@ private slots:
         QCOMPARE(apart.kind, DisconnectCause::Unknown);
     }
 
-    void anotherResourceIsNoEvidence()
+    void aSplitBrainOfAnotherResourceIsIgnored()
     {
         DisconnectedPair parted(alone, waits);
         const QByteArray line = "block drbd4: Split-Brain detected, dropping connection!";
@@ -225,7 +225,7 @@ private slots:
         QCOMPARE(apart.sides[two].minor, 4);
     }
 
-    void aGroupIsFoundByTheMinorOfItsNode()
+    void aVolumeGroupIsMatchedByTheLocalMinor()
     {
         DisconnectedPair parted(alone, alone);
         PhysicalVolume onFirst, onSecond;
@@ -257,7 +257,7 @@ private slots:
         QCOMPARE(apart.dataAncestry, Ancestry::Diverged);
     }
 
-    void generationsOutrankADisconnect()
+    void generationsTakePrecedenceOverADisconnect()
     {
         DisconnectedPair parted(waits, alone);
         parted.log(two, kernelLogLine(80, "drbd r1: conn( Connected -> Disconnecting )"));

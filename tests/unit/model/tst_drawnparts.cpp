@@ -85,7 +85,7 @@ private slots:
         QCOMPARE(drawn.partMap()[node(1)], PartConnections());
     }
 
-    void anUnusedPartStaysWhileDrawn()
+    void anUnusedPartSurvivesARefresh()
     {
         DrawnParts drawn(proven());
         drawn.add(supplyA);

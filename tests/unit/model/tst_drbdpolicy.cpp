@@ -141,7 +141,7 @@ private slots:
         QVERIFY(drbdFindings(snapshot).isEmpty());
     }
 
-    void anUnreachableMachineProvesNothing()
+    void unreachableMachinesProduceNoFindings()
     {
         ClusterSnapshot snapshot = cluster(resource(""), resource(""));
         for (Machine &machine : snapshot.machines)

@@ -45,7 +45,7 @@ ClusterSnapshot withGuestsRecovered()
 }
 
 // The guest of node1 returns after `seconds`, or never.
-Drill run(const Prediction &predictedResult, int seconds, bool comesBack)
+Drill simulateDrill(const Prediction &predictedResult, int seconds, bool comesBack)
 {
     Drill drill(predictedResult, healthy(), lostAt);
     drill.record(withNode1Lost(), lostAt.addSecs(10));
@@ -81,9 +81,9 @@ private slots:
         QFETCH(bool, comesBack);
         QFETCH(VerdictState, wanted);
         const std::chrono::seconds end(most);
-        const Drill drill
-            = run(prediction(fate, most ? std::optional(TimeRange{end / 2, end}) : std::nullopt),
-                  most ? 80 : 20, comesBack);
+        const Drill drill = simulateDrill(
+            prediction(fate, most ? std::optional(TimeRange{end / 2, end}) : std::nullopt),
+            most ? 80 : 20, comesBack);
         QVERIFY(drill.isOver());
         QCOMPARE(drill.guests().first().state, wanted);
         QCOMPARE(drill.state(), wanted);
@@ -94,7 +94,7 @@ private slots:
     void theResultIsRecognizedAfterItWasStored()
     {
         const std::chrono::seconds end(90);
-        Drill drill = run(prediction(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
+        Drill drill = simulateDrill(prediction(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
         QCOMPARE(isAsPredicted(messageFromJson(toJson(drillResultText(drill)))), true);
         drill.setMeasuredOutages({{100, GuestOutage{100, lostAt, lostAt.addSecs(96)}}});
         QCOMPARE(isAsPredicted(messageFromJson(toJson(drillResultText(drill)))), false);
@@ -102,7 +102,7 @@ private slots:
 
     void aGuestOutsideHaIsNotReportedAsStillDown()
     {
-        const Drill drill = run(prediction(Fate::Unprotected, std::nullopt), 20, false);
+        const Drill drill = simulateDrill(prediction(Fate::Unprotected, std::nullopt), 20, false);
         QVERIFY(logText(drillResultText(drill)).contains(u"100 was down for at least 30 s"));
     }
 
@@ -116,10 +116,10 @@ private slots:
         QCOMPARE(isAsPredicted(stored("no guest was down")), std::nullopt);
     }
 
-    void externalProbesOutrankTheClusterState()
+    void aMeasuredOutageOverridesTheClusterState()
     {
         const std::chrono::seconds end(90);
-        Drill drill = run(prediction(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
+        Drill drill = simulateDrill(prediction(Fate::Restarts, TimeRange{end / 2, end}), 80, true);
         QCOMPARE(logText(drillResultText(drill)),
                  QStringLiteral("as predicted, according to the cluster, 100 was down for 80 s "
                                 "(predicted: 45 s to 90 s)"));
@@ -136,12 +136,13 @@ private slots:
     void anOverrunIsVisibleInTheFigures()
     {
         const TimeRange wanted{std::chrono::seconds(70), std::chrono::seconds(120)};
-        QCOMPARE(logText(drillResultText(run(prediction(Fate::Restarts, wanted), 145, true))),
-                 QStringLiteral("not as predicted, according to the cluster, 100 was down for 145 "
-                                "s (predicted: 70 s to 120 s)"));
+        QCOMPARE(
+            logText(drillResultText(simulateDrill(prediction(Fate::Restarts, wanted), 145, true))),
+            QStringLiteral("not as predicted, according to the cluster, 100 was down for 145 "
+                           "s (predicted: 70 s to 120 s)"));
     }
 
-    void noResultBeforeTheDrillEnds()
+    void thereIsNoResultBeforeTheDrillEnds()
     {
         const std::chrono::seconds end(90);
         Drill drill(prediction(Fate::Restarts, TimeRange{end, end}), healthy(), lostAt);
@@ -151,7 +152,7 @@ private slots:
         QCOMPARE(drill.guests().first().expected, std::optional(TimeRange{end, end}));
     }
 
-    void aNodeUnreachableOnlyFromHereIsNoOutage()
+    void aNodeUnreachableOnlyFromTheConsoleIsNotAnOutage()
     {
         Drill drill(prediction(Fate::GoesOn, {}), healthy(), lostAt);
         ClusterSnapshot notSeen = healthy();

@@ -24,14 +24,14 @@ const Failure bmc1Dies{FailureKind::Bmc, node(1)};
 const Failure linkCut{FailureKind::ReplicationLink, {}};
 const Failure diskLost{FailureKind::QuorumDisk, {}};
 
-AgeOf all(std::chrono::milliseconds age)
+AgeOf constantEvidenceAge(std::chrono::milliseconds age)
 {
     return [age](const EvidenceRef &) { return std::optional(age); };
 }
 
 Verdict verdictOf(const ClusterSnapshot &s)
 {
-    return healthOf(s, all(4s)).nextFailure;
+    return healthOf(s, constantEvidenceAge(4s)).nextFailure;
 }
 QString headline(const ClusterSnapshot &s)
 {
@@ -87,7 +87,8 @@ private slots:
         QCOMPARE(verdict.state, VerdictState::Unknown);
         QCOMPARE(rendered(verdict.reason, QLocale::c()),
                  u"access from node2 to the BMC of node1 was last tested 16 min ago"_s);
-        QCOMPARE(healthOf(proven(), all(5min)).nextFailure.state, VerdictState::Unknown);
+        QCOMPARE(healthOf(proven(), constantEvidenceAge(5min)).nextFailure.state,
+                 VerdictState::Unknown);
         QCOMPARE(healthOf(proven()).nextFailure.state, VerdictState::Unknown);
     }
 
@@ -163,7 +164,7 @@ private slots:
         QVERIFY2(reason(s).startsWith(u"node2 cannot fence node1"_s), qPrintable(reason(s)));
     }
 
-    void aStaleRestartIsRed()
+    void aRestartOnStaleDataIsAnError()
     {
         ClusterSnapshot s = proven();
         for (const int id : {1, 2})
@@ -198,7 +199,7 @@ private slots:
         QCOMPARE(verdictOf(apart).state, VerdictState::Warning);
     }
 
-    void aGuestOutsideHaIsNamedButKeepsTheVerdict()
+    void aNonHaGuestIsListedWithoutChangingTheVerdict()
     {
         ClusterSnapshot s = proven();
         s.machines[node(2)].running.value->ids << 103;

@@ -23,7 +23,8 @@ constexpr qint64 mebi = 1024 * 1024;
 using RateAt = std::function<double(double)>; // bytes per second at a given second
 
 // The remaining bytes at each step, down to zero.
-QList<SyncSample> series(double total, const RateAt &rate, double step = 1, double limit = 1e6)
+QList<SyncSample> makeSyncSamples(double total, const RateAt &rate, double step = 1,
+                                  double limit = 1e6)
 {
     QList<SyncSample> samples;
     double left = total;
@@ -146,18 +147,18 @@ private slots:
     void constantRateIsWithinFivePercent_data();
     void constantRateIsWithinFivePercent();
     void lateSamplesDoNotDistortAConstantRate();
-    void theActualEndIsInTheRange_data();
-    void theActualEndIsInTheRange();
+    void theActualEndIsWithinThePredictedRange_data();
+    void theActualEndIsWithinThePredictedRange();
     void aSteadyRateHasARangeToo();
     void forecastValuesAreNeverNegative();
     void aGrowingBacklogIsReported();
-    void aLaterEndIsReported();
+    void aDelayedEstimateIsReported();
     void anUnchangedForecastHasNoNotice();
     void aStallHasAStartTime();
     void aLongStallKeepsItsStartTime();
     void theForecastRecoversSoonAfterAStall();
-    void aShortPauseIsNoStall();
-    void aPausedRunHasNoEnd();
+    void aShortPauseIsNotAStall();
+    void aPausedResyncHasNoEstimatedEnd();
     void reportsTheCauseOfAStall_data();
     void reportsTheCauseOfAStall();
     void reportsTheCauseOfASlowResync();
@@ -182,7 +183,7 @@ void TstForecast::constantRateIsWithinFivePercent()
     QFETCH(double, total);
     QFETCH(double, rate);
     QFETCH(double, step);
-    const Error error = worstError(series(
+    const Error error = worstError(makeSyncSamples(
                                        total, [rate](double) { return rate; }, step),
                                    10);
     QVERIFY2(error.worst < 0.05, describeWorstError(error).constData());
@@ -194,20 +195,20 @@ void TstForecast::lateSamplesDoNotDistortAConstantRate()
     for (quint32 seed = 1; seed <= 5; ++seed) {
         const auto rate = [](double) { return 300 * MiB; };
         const Error error
-            = worstError(withSampleLatency(series(140 * 300 * MiB, rate), seed), 20, 30);
+            = worstError(withSampleLatency(makeSyncSamples(140 * 300 * MiB, rate), seed), 20, 30);
         QVERIFY2(error.worst < 0.05, describeWorstError(error).constData());
     }
 }
 
-void TstForecast::theActualEndIsInTheRange_data()
+void TstForecast::theActualEndIsWithinThePredictedRange_data()
 {
     QTest::addColumn<QList<SyncSample>>("run");
     QTest::addColumn<int>("right"); // minimum % of the forecasts
     QTest::addColumn<double>("wide"); // maximum ratio of latest to earliest
     const auto row
         = [](const char *name, double seconds, int right, double wide, const RateAt &rate) {
-              QTest::newRow(name) << withSampleLatency(series(seconds * 40 * MiB, rate), 1) << right
-                                  << wide;
+              QTest::newRow(name) << withSampleLatency(makeSyncSamples(seconds * 40 * MiB, rate), 1)
+                                  << right << wide;
           };
     row("constant", 600, 99, 1.8, [](double) { return 40 * MiB; });
     row("halved and doubled each minute", 600, 95, 2.6,
@@ -222,7 +223,7 @@ void TstForecast::theActualEndIsInTheRange_data()
     QTest::newRow("a real resync, paused") << recorded(RecordedRuns::resync) << 60 << 8.5;
 }
 
-void TstForecast::theActualEndIsInTheRange()
+void TstForecast::theActualEndIsWithinThePredictedRange()
 {
     QFETCH(QList<SyncSample>, run);
     QFETCH(int, right);
@@ -238,7 +239,8 @@ void TstForecast::theActualEndIsInTheRange()
 // A range of zero width would be wrong because of the timing of each sample.
 void TstForecast::aSteadyRateHasARangeToo()
 {
-    const QList<SyncSample> samples = series(200 * 30 * MiB, [](double) { return 30 * MiB; });
+    const QList<SyncSample> samples
+        = makeSyncSamples(200 * 30 * MiB, [](double) { return 30 * MiB; });
     const Forecast said = forecast(samples.first(80), syncTargetConditions());
     QVERIFY(said.remaining && said.earliest && said.latest);
     QVERIFY(*said.remaining - *said.earliest >= 1s);
@@ -264,7 +266,7 @@ void TstForecast::forecastValuesAreNeverNegative()
 
 void TstForecast::aGrowingBacklogIsReported()
 {
-    QList<SyncSample> samples = series(
+    QList<SyncSample> samples = makeSyncSamples(
         100 * MiB, [](double) { return MiB; }, 1, 30);
     samples.removeLast();
     QVERIFY(forecast(samples, syncTargetConditions()).notice.isEmpty());
@@ -273,10 +275,10 @@ void TstForecast::aGrowingBacklogIsReported()
              QStringLiteral("5.0 KiB more to sync because of new writes"));
 }
 
-void TstForecast::aLaterEndIsReported()
+void TstForecast::aDelayedEstimateIsReported()
 {
     const auto rate = [](double at) { return (at < 60 ? 40 : 4) * MiB; };
-    const QList<SyncSample> samples = series(9000 * MiB, rate, 1, 90);
+    const QList<SyncSample> samples = makeSyncSamples(9000 * MiB, rate, 1, 90);
     QVERIFY(forecast(samples.first(59), syncTargetConditions()).notice.isEmpty());
     const Forecast now = forecast(samples.first(80), syncTargetConditions());
     QVERIFY2(
@@ -286,7 +288,7 @@ void TstForecast::aLaterEndIsReported()
 
 void TstForecast::anUnchangedForecastHasNoNotice()
 {
-    const QList<SyncSample> samples = series(
+    const QList<SyncSample> samples = makeSyncSamples(
         9000 * MiB, [](double) { return 40 * MiB; }, 1, 90);
     QVERIFY(forecast(samples.first(60), syncTargetConditions()).notice.isEmpty());
 }
@@ -294,7 +296,7 @@ void TstForecast::anUnchangedForecastHasNoNotice()
 void TstForecast::aStallHasAStartTime()
 {
     const auto rate = [](double at) { return at < 30 ? MiB : 0; };
-    QList<SyncSample> samples = series(900 * MiB, rate, 1, 50);
+    QList<SyncSample> samples = makeSyncSamples(900 * MiB, rate, 1, 50);
     samples.removeLast();
     const Forecast said = forecast(samples, syncTargetConditions());
     QCOMPARE(said.state, ForecastState::Stalled);
@@ -328,18 +330,18 @@ void TstForecast::theForecastRecoversSoonAfterAStall()
     QVERIFY(said.remaining && std::chrono::abs(*said.remaining - 891s) < 60s);
 }
 
-void TstForecast::aShortPauseIsNoStall()
+void TstForecast::aShortPauseIsNotAStall()
 {
     const auto rate = [](double at) { return at < 30 ? MiB : 0; };
-    QList<SyncSample> samples = series(900 * MiB, rate, 1, 36);
+    QList<SyncSample> samples = makeSyncSamples(900 * MiB, rate, 1, 36);
     samples.removeLast();
     QCOMPARE(forecast(samples, syncTargetConditions()).state, ForecastState::Running);
 }
 
 // This holds from the first second of the pause, even if the rate was high just before.
-void TstForecast::aPausedRunHasNoEnd()
+void TstForecast::aPausedResyncHasNoEstimatedEnd()
 {
-    const QList<SyncSample> samples = series(
+    const QList<SyncSample> samples = makeSyncSamples(
         100 * MiB, [](double) { return MiB; }, 1, 30);
     SyncConditions conditions;
     for (const DrbdConnection paused :
@@ -376,7 +378,7 @@ void TstForecast::reportsTheCauseOfAStall()
     QFETCH(QString, flags);
     QFETCH(int, connection);
     QFETCH(QString, cause);
-    QList<SyncSample> samples = series(
+    QList<SyncSample> samples = makeSyncSamples(
         900 * MiB, [](double at) { return at < 20 ? MiB : 0; }, 1, 40);
     samples.removeLast();
     SyncConditions conditions;
@@ -389,7 +391,7 @@ void TstForecast::reportsTheCauseOfAStall()
 
 void TstForecast::reportsTheCauseOfASlowResync()
 {
-    QList<SyncSample> samples = series(
+    QList<SyncSample> samples = makeSyncSamples(
         9000 * MiB, [](double) { return 4 * MiB; }, 1, 40);
     samples.removeLast();
     SyncConditions conditions = syncTargetConditions();

@@ -51,13 +51,13 @@ private slots:
     void stoppedGuestThatStartsAtBootIsBad();
     void stoppedNonHaGuestIsIntentional();
     void bootSettingCountsOnlyFromReachableNodes();
-    void guestOnBothNodesOutranksEverything();
+    void aGuestOnBothNodesIsTheTopPriorityProblem();
     void migratingGuestMayHaveTwoProcesses();
     void stalledGuestIsBad_data();
     void stalledGuestIsBad();
     void allStalledGuestsAreNamed();
     void guestPausedOnRequestIsHealthy();
-    void stateOfAProcessThatEndedDoesNotCount();
+    void theQemuStateOfAnExitedProcessIsIgnored();
     void unknownQemuStateIsNotHealthy();
     void anUnlistedContainerIsNotDown();
     void frozenGuestIsAWarning();
@@ -197,7 +197,7 @@ void TstGuestHealth::bootSettingCountsOnlyFromReachableNodes()
     QVERIFY(!shouldRun(guestsOf(s).last()));
 }
 
-void TstGuestHealth::guestOnBothNodesOutranksEverything()
+void TstGuestHealth::aGuestOnBothNodesIsTheTopPriorityProblem()
 {
     ClusterSnapshot s = healthy();
     s.machines[node(2)].running.value->ids = {100, 102};
@@ -254,7 +254,7 @@ void TstGuestHealth::guestPausedOnRequestIsHealthy()
     QCOMPARE(healthOf(s).service.state, VerdictState::Bad); // never intentional
 }
 
-void TstGuestHealth::stateOfAProcessThatEndedDoesNotCount()
+void TstGuestHealth::theQemuStateOfAnExitedProcessIsIgnored()
 {
     ClusterSnapshot s = withQemu({{100, GuestState::Paused, 1}});
     s.machines[node(1)].running.value->ids = {101};

@@ -13,7 +13,7 @@ namespace
 {
 const QDateTime start = QDateTime::fromSecsSinceEpoch(1'400'000'000, Qt::UTC);
 
-QList<GuestView> webOn(int id)
+QList<GuestView> guestsHostedOn(int id)
 {
     GuestView guest;
     guest.id = 100;
@@ -29,23 +29,23 @@ private slots:
     void homeIsTheNodeWhereAGuestWasFirstSeen()
     {
         GuestHomes homes;
-        homes.record(webOn(1), start);
+        homes.record(guestsHostedOn(1), start);
         QVERIFY(!homes.all()[100].isAway());
-        homes.record(webOn(2), start.addSecs(60));
+        homes.record(guestsHostedOn(2), start.addSecs(60));
         const GuestHome away{node(1), node(2), start.addSecs(60)};
         QCOMPARE(homes.all()[100], away);
-        homes.record(webOn(1), start.addSecs(120));
+        homes.record(guestsHostedOn(1), start.addSecs(120));
         QVERIFY(!homes.all()[100].isAway());
     }
 
     void homeChangesAfterAWeekElsewhere()
     {
         GuestHomes homes;
-        homes.record(webOn(1), start);
-        homes.record(webOn(2), start);
-        homes.record(webOn(2), start.addDays(6));
+        homes.record(guestsHostedOn(1), start);
+        homes.record(guestsHostedOn(2), start);
+        homes.record(guestsHostedOn(2), start.addDays(6));
         QVERIFY(homes.all()[100].isAway());
-        homes.record(webOn(2), start.addDays(7));
+        homes.record(guestsHostedOn(2), start.addDays(7));
         QVERIFY(!homes.all()[100].isAway());
         QCOMPARE(homes.all()[100].node, node(2));
     }
@@ -54,7 +54,7 @@ private slots:
     void aStoredHomeTakesPrecedence()
     {
         GuestHomes homes;
-        homes.record(webOn(2), start);
+        homes.record(guestsHostedOn(2), start);
         homes.restoreStored({{100, {node(1), node(1), start.addDays(-90)}}});
         const GuestHome away{node(1), node(2), start};
         QCOMPARE(homes.all()[100], away);
@@ -65,8 +65,8 @@ private slots:
     void aRunningMigrationIsNotANewLocation()
     {
         GuestHomes homes;
-        homes.record(webOn(1), start);
-        QList<GuestView> moving = webOn(1);
+        homes.record(guestsHostedOn(1), start);
+        QList<GuestView> moving = guestsHostedOn(1);
         moving[0].hosts << node(2);
         moving[0].movingTo = node(2);
         homes.record(moving, start.addSecs(60));

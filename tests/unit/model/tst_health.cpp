@@ -20,8 +20,8 @@ private slots:
     void differingConfigurationIsAFinding();
     void indicatorsDistinguishUnknownFromDown();
     void poweredOffNodeMakesTheIndicatorBad();
-    void iscsiIsJudgedByTheVote();
-    void closedBmcNetworkIsNotRed();
+    void theIscsiLinkStateFollowsTheQuorumDiskVote();
+    void aBmcThatWasNeverReachableIsUnknown();
 };
 
 void TstHealth::healthyClusterIsGreenWithEvidence()
@@ -85,7 +85,7 @@ void TstHealth::poweredOffNodeMakesTheIndicatorBad()
     QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Bad);
 }
 
-void TstHealth::iscsiIsJudgedByTheVote()
+void TstHealth::theIscsiLinkStateFollowsTheQuorumDiskVote()
 {
     ClusterSnapshot s = healthy();
     const auto iscsi = [&s] {
@@ -101,7 +101,7 @@ void TstHealth::iscsiIsJudgedByTheVote()
     QCOMPARE(stateOf(iscsi(), s), VerdictState::Bad);
 }
 
-void TstHealth::closedBmcNetworkIsNotRed()
+void TstHealth::aBmcThatWasNeverReachableIsUnknown()
 {
     const Error unreachable{ErrorKind::Unreachable, message("no answer"), {}};
     ClusterSnapshot s

@@ -14,7 +14,7 @@ namespace
 const QDateTime cutAt = QDateTime::fromSecsSinceEpoch(1'400'000'000, Qt::UTC); // see silence()
 
 // node1 has lost power. node2 has noticed and is trying to fence it.
-ClusterSnapshot withVictim()
+ClusterSnapshot withNode1AwaitingFence()
 {
     ClusterSnapshot s = healthy();
     silence(s, 1);
@@ -61,7 +61,7 @@ class TstIncident : public QObject
 private slots:
     void aHealthyClusterHasNoIncident() { QVERIFY(!urgentProblem(healthy(), cutAt)); }
 
-    void aMigrationIsNoIncident()
+    void aMigrationIsNotAnIncident()
     {
         ClusterSnapshot s = healthy();
         for (const int id : {1, 2}) {
@@ -74,7 +74,8 @@ private slots:
 
     void aNodeWithoutItsBmcCannotBeFenced()
     {
-        const auto one = urgentProblem(withBmc(withVictim(), std::nullopt), cutAt.addSecs(70));
+        const auto one
+            = urgentProblem(withBmc(withNode1AwaitingFence(), std::nullopt), cutAt.addSecs(70));
         QVERIFY(one);
         QCOMPARE(one->kind, ProblemKind::FencingFails);
         QCOMPARE(inEnglish(one->summary),
@@ -89,7 +90,7 @@ private slots:
 
     void aReachableBmcLetsFencingFinish()
     {
-        const ClusterSnapshot s = withBmc(withVictim(), PowerState::On);
+        const ClusterSnapshot s = withBmc(withNode1AwaitingFence(), PowerState::On);
         const auto one = urgentProblem(s, cutAt.addSecs(60));
         QVERIFY(one);
         QCOMPARE(one->kind, ProblemKind::Fencing);
@@ -193,9 +194,9 @@ private slots:
     }
 
     // A fence and a clean leave end in the same state.
-    void guestsStartingElsewhereProveNoFence()
+    void guestsStartingElsewhereDoNotProveAFence()
     {
-        ClusterSnapshot s = withVictim();
+        ClusterSnapshot s = withNode1AwaitingFence();
         *s.machines[node(2)].fenceDomain.value = {1, 0, 0, 2, FenceWait::None, {2}};
         for (const int i : {0, 1}) {
             s.machines[node(2)].ha.value->services[i].state = ServiceState::Starting;

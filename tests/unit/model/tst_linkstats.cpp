@@ -32,7 +32,7 @@ QByteArray link(int number, int ups, bool up = true)
 }
 
 // pve1 reported these outputs, ten minutes apart.
-ClusterSnapshot after(const QByteArrayList &answers)
+ClusterSnapshot snapshotAfterOutputs(const QByteArrayList &answers)
 {
     ClusterSnapshot snapshot = PvePair().snapshot();
     QDateTime at = PvePair::at();
@@ -96,8 +96,8 @@ void TstLinkStats::invalidCountersAreRefused()
 
 void TstLinkStats::aFlappingLinkIsReported()
 {
-    const ClusterSnapshot snapshot
-        = after({link(0, 1) + link(1, 4), link(0, 1) + link(1, 5), link(0, 1) + link(1, 7)});
+    const ClusterSnapshot snapshot = snapshotAfterOutputs(
+        {link(0, 1) + link(1, 4), link(0, 1) + link(1, 5), link(0, 1) + link(1, 7)});
     QCOMPARE(linkFindingsOf(snapshot),
              QStringList{
                  u"Cluster link 1 is flapping: down 3 times in 20 min <- corosync-link-stats"_s});
@@ -108,8 +108,8 @@ void TstLinkStats::flappingClearsAnHourAfterTheLastLoss()
     QByteArrayList answers{link(1, 1), link(1, 4)};
     for (int i = 0; i < 6; ++i)
         answers << link(1, 4);
-    QCOMPARE(linkFindingsOf(after(answers)).size(), 1);
-    QCOMPARE(linkFindingsOf(after(answers << link(1, 4))).size(), 0);
+    QCOMPARE(linkFindingsOf(snapshotAfterOutputs(answers)).size(), 1);
+    QCOMPARE(linkFindingsOf(snapshotAfterOutputs(answers << link(1, 4))).size(), 0);
 }
 
 void TstLinkStats::aStableLinkIsNotReported_data()
@@ -126,7 +126,7 @@ void TstLinkStats::aStableLinkIsNotReported_data()
 void TstLinkStats::aStableLinkIsNotReported()
 {
     QFETCH(QByteArrayList, answers);
-    QCOMPARE(linkFindingsOf(after(answers)), QStringList());
+    QCOMPARE(linkFindingsOf(snapshotAfterOutputs(answers)), QStringList());
 }
 
 BINOME_TEST(TstLinkStats)

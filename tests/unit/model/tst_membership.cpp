@@ -53,7 +53,7 @@ private slots:
         QVERIFY(diff(s, underMasterWins(1)).isEmpty()); // a change of master is not an event
     }
 
-    void whileTheMasterIsElectedNothingIsRed()
+    void noErrorIsShownDuringAMasterElection()
     {
         ClusterSnapshot s = underMasterWins(2);
         s.machines[node(2)].quorum.value->quorumDeviceVotes = 0;
@@ -71,13 +71,13 @@ private slots:
     }
 
     // clustat queries only the local rgmanager. The order of the node names must not matter.
-    void aStoppedRgmanagerHidesNoService_data()
+    void servicesAreStillListedIfOneRgmanagerIsStopped_data()
     {
         QTest::addColumn<int>("id");
         QTest::newRow("node1") << 1;
         QTest::newRow("node2") << 2;
     }
-    void aStoppedRgmanagerHidesNoService()
+    void servicesAreStillListedIfOneRgmanagerIsStopped()
     {
         QFETCH(const int, id);
         ClusterSnapshot s = healthy();
@@ -88,7 +88,7 @@ private slots:
         QCOMPARE(healthOf(s).nextFailure.state, VerdictState::Warning);
     }
 
-    void aNodeOutsideTheFenceDomainIsAmber()
+    void aNodeOutsideTheFenceDomainIsAWarning()
     {
         ClusterSnapshot s = healthy();
         s.machines[node(2)].fenceDomain = failedToolFact<FenceDomain>(2, "fence-domain");
@@ -110,7 +110,7 @@ private slots:
         QCOMPARE(stateOf(s.machines[node(2)], s), VerdictState::Ok);
     }
 
-    void aNodeOutsideTheClusterIsAmber()
+    void aNodeOutsideTheClusterIsAWarning()
     {
         ClusterSnapshot s = healthy();
         s.machines[node(2)].quorum = failedToolFact<QuorumState>(2, "cman-status");

@@ -173,7 +173,7 @@ private slots:
         }
     }
 
-    void aLockWithoutATaskIsNoMigration()
+    void aLockWithoutATaskIsNotAMigration()
     {
         MigrationProbeResults a;
         a.processes(1, {100, 101, 103}).lock(1, 103, QStringLiteral("migrate")).tasks(2, "");
@@ -228,7 +228,7 @@ private slots:
                  QStringLiteral("Guest web running on both nodes"));
     }
 
-    void aMigrationThatEndsBeforeItsLockIsReadIsNoAlarm()
+    void aMigrationThatEndsBeforeItsLockIsReadRaisesNoAlarm()
     {
         MigrationProbeResults a;
         a.processes(1, {100, 101, 103}).lock(1, 103, {});

@@ -14,7 +14,7 @@ class TstNextConfiguration : public QObject
 {
     Q_OBJECT
 private slots:
-    void theRunningFileChangesNothing()
+    void anUnchangedConfigurationDoesNotAffectFailover()
     {
         const ClusterSnapshot s = proven();
         QCOMPARE(failoverChangeText(*s.configuration, s), QString());

@@ -18,7 +18,7 @@ constexpr qint64 hour = 3600;
 constexpr qint64 day = 86400;
 
 // Guest 101 runs on pve2 and is replicated to pve1. The nodes' clocks show Monday, 00:40.
-PvePair replicated(qint64 age, const QByteArray &job = {}, const QByteArray &state = {})
+PvePair replicatedGuestPair(qint64 age, const QByteArray &job = {}, const QByteArray &state = {})
 {
     PvePair pair;
     pair.storage = "storage.cfg:zfspool: tank\nstorage.cfg:nfs: nas\nstorage.cfg:dir: local\n"
@@ -54,7 +54,7 @@ private slots:
     void waitingGuestsNeedTheHaServices();
     void noRestartIsAnnouncedWithoutHaServices();
     void idleManagerIsHealthy();
-    void aGuestOfTheSurvivorIsDownWithoutABmc();
+    void aStoppedGuestOnTheSurvivorIsReportedEvenWithoutABmc();
     void watchdogIsArmedOnlyWhileTheLrmIsActive();
     void missingRightsAreNamed();
     void earlierRecordingsStillOpen();
@@ -138,7 +138,7 @@ void TstPveFailover::replicasAreJudgedBySchedule()
     QFETCH(QByteArray, state);
     QFETCH(Fate, fate);
     QFETCH(QString, reason);
-    const PvePair pair = replicated(age, job, state);
+    const PvePair pair = replicatedGuestPair(age, job, state);
     const GuestFate guest = fateOf101(pair);
     QCOMPARE(guest.fate, fate);
     const Verdict data = healthOf(pair.snapshot()).data;
@@ -178,7 +178,7 @@ void TstPveFailover::failoverChecksEveryVolume()
 {
     QFETCH(QByteArray, line);
     QFETCH(bool, starts);
-    PvePair pair = replicated(minute);
+    PvePair pair = replicatedGuestPair(minute);
     pair.storage += "nodes/pve2/qemu-server/101.conf:" + line + '\n';
     const GuestFate guest = fateOf101(pair);
     QCOMPARE(guest.fate, starts ? Fate::Restarts : Fate::StaysDown);
@@ -313,7 +313,7 @@ void TstPveFailover::earlierRecordingsStillOpen()
     QCOMPARE(valueOf<PveReplicationRuns>(patchOf(copies))->value(0).readAt, PvePair::at());
 }
 
-void TstPveFailover::aGuestOfTheSurvivorIsDownWithoutABmc()
+void TstPveFailover::aStoppedGuestOnTheSurvivorIsReportedEvenWithoutABmc()
 {
     PvePair pair;
     pair.dead = pve2;

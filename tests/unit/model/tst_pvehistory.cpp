@@ -75,7 +75,7 @@ private slots:
         QVERIFY(!guestWithId(12345, snapshot));
     }
 
-    void taskStates_data()
+    void taskStatesAreParsed_data()
     {
         QTest::addColumn<QByteArray>("rest");
         QTest::addColumn<int>("state");
@@ -90,7 +90,7 @@ private slots:
         row("1 6B286770", PveTaskState::Unknown);
         row("6B286770 OK is not the status", PveTaskState::Failed);
     }
-    void taskStates()
+    void taskStatesAreParsed()
     {
         QFETCH(const QByteArray, rest);
         QFETCH(const int, state);
@@ -188,7 +188,7 @@ private slots:
         QVERIFY(logText(failure->cause.text).endsWith(u"zfs error: dataset does not exist"));
     }
 
-    void aStartThatFailedOnBothNodesOfARealPair()
+    void aCapturedStartFailureOnBothNodesIsExplained()
     {
         PveWorkday day;
         for (int node = 0; node < 2; ++node) {
@@ -215,7 +215,7 @@ private slots:
         QCOMPARE(failureText(day, 101), QString()); // that entry was about an earlier error
     }
 
-    void backupAges()
+    void backupAgesAreReported()
     {
         PveWorkday day;
         QCOMPARE(backupText(day, 100), u"20 h ago"_s);

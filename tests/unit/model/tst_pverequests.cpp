@@ -44,7 +44,7 @@ private slots:
         }
     }
 
-    void aGuestStoppedOnRequestIsNoOutage()
+    void aGuestStoppedOnRequestIsNotAnOutage()
     {
         for (const char *state : {"request_stop", "freeze", "migrate", "fence", "recovery"}) {
             PvePair pair = withoutProcessOf101("stopped");

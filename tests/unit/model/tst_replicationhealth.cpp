@@ -90,7 +90,7 @@ private slots:
     }
 
     // The discarded side is demoted before its repair. That does not make it merely behind.
-    void aSidePrimaryAtDisconnectionHasDiverged_data()
+    void aSideThatWasPrimaryAtDisconnectionHasDiverged_data()
     {
         QTest::addColumn<QByteArray>("line");
         for (const char *prefix : {"block drbd1: ", "drbd r1: ", "d-con r1: "}) {
@@ -98,7 +98,7 @@ private slots:
                     + "peer( Primary -> Unknown ) conn( Connected -> NetworkFailure )";
         }
     }
-    void aSidePrimaryAtDisconnectionHasDiverged()
+    void aSideThatWasPrimaryAtDisconnectionHasDiverged()
     {
         QFETCH(const QByteArray, line);
         ClusterSnapshot s
@@ -122,7 +122,7 @@ private slots:
         QCOMPARE(healthOf(s).data.state, VerdictState::Bad);
     }
 
-    void aPrimaryWithoutTheWholeDataIsBad()
+    void aPrimaryWithIncompleteDataIsBad()
     {
         const ClusterSnapshot s
             = withDisconnectedMinor(1, {Role::Primary, DiskState::UpToDate, 3 * oneMebi},
@@ -218,7 +218,7 @@ private slots:
             QStringLiteral("r2: split brain: 4.0 KiB changed on node1, and node2 is unreachable"));
     }
 
-    void aLoneSideWithoutProofIsAWarning()
+    void standAloneWithAnUnreachablePeerIsAWarning()
     {
         ClusterSnapshot s = healthy();
         part(s, DrbdConnection::StandAlone, 0, 8192);

@@ -19,7 +19,7 @@ private slots:
     void replicationLossNamesResourceAndStates();
     void guestMoveIsReportedOnce();
     void stalledGuestIsNotReportedAsRunning();
-    void quorumLossAndReturn();
+    void quorumLossAndRecoveryAreReported();
     void memberLossIsReportedByItsObserver();
     void fencingNamesTheVictim();
     void aFailedProbeKeepsTheLastValue();
@@ -86,7 +86,7 @@ void TstSnapshotDiff::stalledGuestIsNotReportedAsRunning()
              QStringLiteral("guest 100 is running on node1"));
 }
 
-void TstSnapshotDiff::quorumLossAndReturn()
+void TstSnapshotDiff::quorumLossAndRecoveryAreReported()
 {
     ClusterSnapshot lost = healthy();
     lost.machines[node(1)].quorum.value->quorate = false;

@@ -57,7 +57,7 @@ private slots:
                  fate);
     }
 
-    void aPoolWithoutReplicasCountsButBlocksNoReplication()
+    void aDegradedPoolWithoutReplicasIsOnlyAWarning()
     {
         ZfsPair pair;
         pair.pools[1] += ZfsPair::pool("DEGRADED", 500, "rpool");
@@ -67,7 +67,7 @@ private slots:
         QVERIFY(checkReplicationIsCurrent(pair.snapshot()));
     }
 
-    void aProbeThatHangsIsNotGreen()
+    void aHungProbeIsNotReportedAsHealthy()
     {
         const ClusterSnapshot now
             = ZfsPair::withOutput(ZfsPair().snapshot(), pve1, "zfs-pools", {}, 124);
@@ -181,7 +181,7 @@ private slots:
         QCOMPARE(jobStatusesOf(pair.snapshot()).last().job.guest, 101);
     }
 
-    void theRecordedAgeGrowsByTheClockOfTheNode()
+    void theRecordedAgeFollowsTheNodesClock()
     {
         const ClusterSnapshot now = ZfsPair().snapshot();
         const QDateTime workstation = PvePair::at().addSecs(7200);
