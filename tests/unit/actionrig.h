@@ -17,7 +17,8 @@ using namespace Qt::StringLiterals;
 
 inline const NodeName node1(u"node1"_s);
 inline const NodeName node2(u"node2"_s);
-inline constexpr int patience = 20'000; // ms; limit for a hanging test
+// Time limit in ms for a test that hangs.
+inline constexpr int patience = 20'000;
 
 inline Command shell(const QString &script, const QStringList &words = {})
 {
@@ -102,8 +103,10 @@ struct Rig {
 
     FakeReach reach{{node1, node2}};
     ActionPlan plan;
-    std::optional<ActionPlan> again; // the result of replanning, if it differs
-    int replanLimit = 1000; // number of replans that return it
+    // If set, replanning returns this plan instead of `plan`.
+    std::optional<ActionPlan> again;
+    // The number of replans that return `again`.
+    int replanLimit = 1000;
     int planned = 0;
     QStringList lines;
     QList<int> outputAt, begun, ended;

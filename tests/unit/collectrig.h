@@ -80,7 +80,8 @@ struct Rig {
     SnapshotStore store;
     Collector collector;
     FakeTransport *transport;
-    int patience = 30'000; // real ms to wait for the shells; lower it if one should hang
+    // Real time to wait for the shells, in ms. Lower it in tests where a shell is meant to hang.
+    int patience = 30'000;
     int publications = 0;
     QList<ProbeResult> observed;
 };

@@ -44,7 +44,7 @@ inline GuestStorage guestStorage()
     return storage;
 }
 
-// A node's own volumes are active where its guests run.
+// Logical volumes are active on the node that runs their guest.
 inline void addStorage(ClusterSnapshot &s, int id)
 {
     Machine &machine = s.machines[node(id)];
@@ -81,7 +81,7 @@ inline ClusterSnapshot drbdCluster()
     return s;
 }
 
-// Both nodes report that rgmanager runs on both.
+// Both nodes report that rgmanager is running on both nodes.
 inline void addRgmanager(ClusterSnapshot &s)
 {
     for (const int by : {1, 2}) {

@@ -6,7 +6,7 @@
 #include "core/plan/plan.h"
 #include "core/stack/stacks.h"
 
-// Two members, each of which can fence the other by its BMC, with one resource between them.
+// Two members that share one resource and can fence each other through their BMCs.
 namespace FenceSample
 {
 using namespace Core;

@@ -30,7 +30,7 @@ inline Probe uniqueProbe(const char *id)
 
 enum class Disk { Normal, Full };
 
-// A probe channel in one of the shells, and everything that it reported.
+// A probe channel that runs in the given shell, and the results that it has reported.
 struct Channel {
     explicit Channel(const QList<Probe> &probes, ShellKind shell = ShellKind::Perl,
                      ProbeChannel kind = ProbeChannel::Slow, const QByteArray &banner = {},

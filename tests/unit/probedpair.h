@@ -6,7 +6,7 @@
 
 namespace Testing
 {
-// A ZfsPair to which a test adds the real output of probe scripts, run on the files of `box`.
+// A ZfsPair extended with the output of real probe scripts, which run on the files in `box`.
 struct ProbedPair {
     void probe(const char *id, const Core::NodeName &node = pve1)
     {

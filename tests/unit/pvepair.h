@@ -19,7 +19,7 @@ inline const Core::NodeName witness(QStringLiteral("quorum"));
 struct PvePair {
     Core::NodeName dead; // the unreachable node
     QByteArray thirdVote = "A,V,NMW";
-    bool registered[2] = {true, true}; // corosync-qdevice runs there
+    bool registered[2] = {true, true}; // whether corosync-qdevice runs on each node
     bool haIsOld = false;
     bool disarmed = false;
     QByteArrayList serviceStates{"started", "started"}; // of vm:100 on pve1 and vm:101 on pve2
@@ -33,7 +33,8 @@ struct PvePair {
     QByteArray haRules; // the files in /etc/pve/ha that pin guests to nodes
     QByteArray services; // the members of "service_status", in place of `serviceStates`
     QByteArray maintenanceOf; // the node for which maintenance was requested
-    QByteArray lrm[2] = {lrmStatus("active"), lrmStatus("active")}; // empty if there is no file
+    // The LRM status file of each node. An empty value means that the file is missing.
+    QByteArray lrm[2] = {lrmStatus("active"), lrmStatus("active")};
     QByteArray moreHaLines; // further output lines of the HA probe
     qint64 managerTime = 1'797'810'029;
     bool secondLink = false;

@@ -68,7 +68,7 @@ struct PveWorkday {
     }
 
     PvePair pair;
-    QByteArray moreGuests; // members of "ids" in .vmlist, each with a comma before it
+    QByteArray moreGuests; // extra members of "ids" in .vmlist, each preceded by a comma
     QByteArray tasks[2]
         = {TaskLine{"pve1", "vzdump", "200", 60, {}}.text() + failedMigration().text()
                + "before 2026-12-20 23:10:41 [pve2] bridge 'vmbr1' does not exist\n"

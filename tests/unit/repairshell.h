@@ -57,8 +57,8 @@ inline void logTask(ClusterSnapshot &s, int id, const GuestTask &task)
     tasks = observedFact(node(id), "guest-tasks", tasks.value.value_or(GuestTasks()) << task);
 }
 
-// Adds data, files, UUIDs and repair records to FakeShell. A label stands for the contents of a
-// device or file. It starts as the name of the node.
+// Adds data, files, UUIDs and repair records to FakeShell. The contents of a device or file are
+// represented by a label, which is initially the name of the node.
 class RepairShell : public Testing::FakeShell
 {
 public:
@@ -119,7 +119,7 @@ public:
     }
 
     bool reverses = false; // DRBD's policy overrides --discard-my-data
-    QByteArray runningOptions; // in the output of drbdsetup show
+    QByteArray runningOptions; // options printed by drbdsetup show
     QByteArray folderRow = "/dev/sda3 ext4 99 9 90000000 10% /\n";
     qint64 fileBytes = 8LL << 30; // the size of every copy and backing disk
     QMap<NodeName, QByteArray> uuids{{node(1), "A1A1A1A1A1A1A1A1"}, {node(2), "B2B2B2B2B2B2B2B3"}};

@@ -31,8 +31,8 @@ inline void wrote(ClusterSnapshot &s, int minor, qint64 first, qint64 second)
     drbd(s, 2, minor).counters.outOfSync = Bytes{second};
 }
 
-// Both resources are split, both sides Primary; guests 100 and 101 of r1 run on node1, 102 of r2 on
-// node2. The home side wrote 40 MiB, the other nothing.
+// Both resources are in split brain and Primary on both nodes. Guests 100 and 101 of r1 run on
+// node1, and 102 of r2 on node2. Each home node wrote 40 MiB, and its peer wrote nothing.
 inline ClusterSnapshot split()
 {
     ClusterSnapshot s = drbdCluster();

@@ -28,10 +28,11 @@ public:
 
     PvePair pair;
     QMap<Core::NodeName, Node> nodes{{pve1, {}}, {pve2, {}}};
-    QStringList changes; // "pve1 upgrade"
+    QStringList changes; // for example "pve1 upgrade"
     Core::PveTasks tasks; // the tasks of pve2
     Core::GuestNeeds needs; // as found on pve1
-    int lostConnections = 0; // while following an upgrade
+    // The number of connections to drop while an upgrade is being followed.
+    int lostConnections = 0;
     std::function<void()> afterSleep = [] {};
 
     Core::ActionPlan plan(Core::VerbKind kind = Core::VerbKind::UpdateNodes)
@@ -42,7 +43,7 @@ public:
         return made;
     }
 
-    // The text of the error; empty if every step succeeded.
+    // Returns the error text, or an empty string if every step succeeded.
     QString runUpdatePlan(const Core::ActionPlan &approved)
     {
         if (approved.blocked())

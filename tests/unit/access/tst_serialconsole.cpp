@@ -90,7 +90,7 @@ StubRun runWithStubIpmitool(const QString &line, const QString &shell, int exit)
     if (written.open(QIODevice::ReadOnly))
         result.words = QString::fromUtf8(written.readAll()).split(QChar(u'\0'));
     if (!result.words.isEmpty())
-        result.words.removeLast(); // after the last NUL
+        result.words.removeLast(); // the empty field after the last NUL
     return result;
 }
 } // namespace

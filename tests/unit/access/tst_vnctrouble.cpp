@@ -29,7 +29,7 @@ void TstVncTrouble::greetingsAreClassified_data()
 {
     using enum RfbGreeting::Security;
     QTest::addColumn<QByteArray>("bytes");
-    QTest::addColumn<int>("graded"); // -1: undecided
+    QTest::addColumn<int>("graded"); // -1 if the greeting is incomplete
     QTest::newRow("nothing") << QByteArray() << -1;
     QTest::newRow("half a version") << greeting.left(5) << -1;
     QTest::newRow("no types yet") << greeting << -1;
@@ -52,7 +52,8 @@ void TstVncTrouble::greetingsAreClassified()
     RfbGreeting whole;
     const auto atOnce = whole.take(bytes);
     QCOMPARE(atOnce ? int(*atOnce) : -1, graded);
-    RfbGreeting byByte; // same result in any chunking, reported once
+    // The result must not depend on the chunking, and must be reported only once.
+    RfbGreeting byByte;
     QList<int> said;
     for (const char byte : bytes) {
         if (const auto security = byByte.take(QByteArray(1, byte)))

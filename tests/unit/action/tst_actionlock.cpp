@@ -54,7 +54,7 @@ void TstActionLock::leaseIsHeldOnlyDuringTheAction()
     QVERIFY(console.notes.isEmpty());
 }
 
-// A program that exited right at the outcome would leave the lease behind.
+// A program that exited as soon as the outcome is reported would leave the lease behind.
 void TstActionLock::slowLeaseReleaseCanBeAwaited()
 {
     Nodes nodes;

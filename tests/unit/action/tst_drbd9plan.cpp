@@ -24,7 +24,8 @@ QByteArray golden(const QString &file)
     return opened.open(QIODevice::ReadOnly) ? opened.readAll() : QByteArray();
 }
 
-// The status of each node. All ran in one kernel, so the peer needed its own names and minors.
+// Returns the captured DRBD status of a node. The captures come from a single kernel, where n2
+// needed its own resource name and minors, so these are mapped back.
 QByteArray statusOf(const NodeName &node, const QString &state)
 {
     if (node == n1)
@@ -59,7 +60,7 @@ ClusterSnapshot pair(const QString &state, const QByteArray &log = {})
     return withDetectedStack(applied(snap, patches));
 }
 
-// Both were Primary: n1 wrote 3 MiB alone, n2 5 MiB.
+// Both nodes were Primary. While disconnected, n1 wrote 3 MiB and n2 wrote 5 MiB.
 ClusterSnapshot splitBrainPair()
 {
     return pair(u"split_brain"_s,
@@ -111,7 +112,7 @@ void TstDrbd9Plan::drbdCommandsSpecifyThePeer_data()
                                 << u"drbdadm disconnect r1:n2"_s;
     QTest::newRow("connect") << u"peer_disconnected"_s << makeDrbdVerb(VerbKind::Connect, n2)
                              << u"drbdadm connect r1:n1"_s;
-    // Its first volume is paused, which DRBD would refuse to pause again.
+    // The first volume is already paused, and DRBD would refuse to pause it again.
     QTest::newRow("pause the rest") << u"sync_paused"_s << makeDrbdVerb(VerbKind::PauseSync, n1)
                                     << u"drbdadm pause-sync r1:n2/1"_s;
     QTest::newRow("resume") << u"sync_paused"_s << makeDrbdVerb(VerbKind::ResumeSync, n1)

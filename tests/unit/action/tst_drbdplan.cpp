@@ -17,7 +17,7 @@ struct Run {
     Verb userReq;
     Change change;
     const char *commands;
-    const char *of9 = nullptr; // set if DRBD 9 uses another command
+    const char *of9 = nullptr; // the DRBD 9 command, if it differs
 };
 
 void setRelease(ClusterSnapshot &s, const QString &release)

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// corosync 3.1.7, after the commands of the plan.
+// Output of corosync 3.1.7 after the plan's commands have run.
 const QByteArray forcedOutput = "Quorum information\n------------------\n"
                                 "Quorum provider:  corosync_votequorum\n"
                                 "Nodes:            1\nNode ID:          1\n"
@@ -75,7 +75,8 @@ private slots:
 
     void warningLastsWhileQuorumIsForced()
     {
-        PvePair settled; // HA has recovered the guests, so no graver incident is left
+        // HA has recovered the guests, so no more serious incident remains.
+        PvePair settled;
         settled.dead = pve2;
         settled.services = PvePair::service("vm:100", "pve1", "started");
         const ClusterSnapshot now

@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 namespace
 {
 const QDateTime start = QDateTime::fromSecsSinceEpoch(1'400'000'000, Qt::UTC);
-constexpr int patience = 20'000; // ms; limit for a hanging test
+// Time limit in ms for a test that hangs.
+constexpr int patience = 20'000;
 } // namespace
 
 class TstGuestCalls : public QObject

@@ -165,7 +165,8 @@ void TstGuestOrder::anOlderCommandsResultIsNotReused()
     const Expected<void> waits = runGuestStep(node, VerbKind::ShutdownGuest);
     QVERIFY(!waits);
     QCOMPARE(waits.error().kind, ErrorKind::Unreachable);
-    int pollCount = 0; // 20 per second; the older command is checked 3 times per second
+    // There are 20 polls per second. The older command is checked 3 times per second.
+    int pollCount = 0;
     node.linkHolds = [&] {
         if (node.has("gave-up") && ++pollCount == 10)
             node.touch("seen");

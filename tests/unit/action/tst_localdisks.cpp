@@ -15,7 +15,7 @@ namespace
 {
 const QByteArray disk = "nodes/pve1/qemu-server/102.conf:scsi0: local-zfs:vm-102-disk-0,size=8G\n";
 
-// 102 runs on pve1, outside of HA.
+// Plans the migration of guest 102, which runs on pve1 outside HA.
 ActionPlan migrationPlanWithStorage(const QByteArray &storage)
 {
     PvePair pair;
@@ -63,7 +63,8 @@ void TstLocalDisks::theHaManagerCopiesLocalDisks()
     verb.kind = VerbKind::Migrate;
     verb.vmid = 100;
     PvePair pair;
-    QVERIFY(!planHasFindingId(planVerb(verb, pair.snapshot()), u"migrate.copied"_s)); // on NFS
+    // The disk is on NFS.
+    QVERIFY(!planHasFindingId(planVerb(verb, pair.snapshot()), u"migrate.copied"_s));
     pair.storage = "storage.cfg:zfspool: local-zfs\n"
                    "nodes/pve1/qemu-server/100.conf:scsi0: local-zfs:vm-100-disk-0,size=8G\n";
     const ActionPlan plan = planVerb(verb, pair.snapshot());
@@ -74,7 +75,7 @@ void TstLocalDisks::theHaManagerCopiesLocalDisks()
 void TstLocalDisks::storageProblemsBlockTheMigration_data()
 {
     QTest::addColumn<QByteArray>("more");
-    QTest::addColumn<QString>("finding"); // empty: no finding
+    QTest::addColumn<QString>("finding"); // empty if no finding is expected
     const QByteArray file = "nodes/pve1/qemu-server/102.conf:";
     const QByteArray snapshot
         = file + "[before]\n" + file + "scsi0: local-zfs:vm-102-disk-0,size=8G\n";

@@ -208,7 +208,8 @@ void TstMigrateFindings::freeMemoryIsReportedWithFigures()
 void TstMigrateFindings::drainNeedsMemoryForAllGuests()
 {
     ClusterSnapshot s = withMigrationFacts();
-    s.machines[node(2)].capacity.value->freeMemory = Bytes{1536LL << 20}; // enough for one of two
+    // Enough for only one guest.
+    s.machines[node(2)].capacity.value->freeMemory = Bytes{1536LL << 20};
     Verb verb;
     verb.kind = VerbKind::EmptyNode;
     verb.node = node(1);

@@ -125,7 +125,7 @@ void TstMigratePlan::anUnverifiedCancelIsNotConfirmed()
         if (!line.contains(u"qm migrate"_s))
             return;
         to.answers[line] = CommandOutput{255, taskLog, {}, {}};
-        settings(to.snap, 102).lock = u"migrate"_s; // left by a qm that died
+        settings(to.snap, 102).lock = u"migrate"_s; // stale lock left by a crashed qm
     };
     const FakeRun run = runPlan(planMigrate(migrateVerb(102, 1), withMigrationFacts()), shell);
     QVERIFY(!run.done());

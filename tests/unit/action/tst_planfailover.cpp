@@ -53,7 +53,7 @@ Verb resourceVerb(VerbKind kind, const QString &name)
     return {.kind = kind, .vmid = idFromGuestName(name)};
 }
 
-// A request that names only what the verb acts on.
+// Returns a minimal request that specifies only the verb's target.
 Verb sampleRequest(const VerbEntry &entry, int guest, const ClusterSnapshot &snapshot)
 {
     using enum VerbPlace;
@@ -97,7 +97,7 @@ private slots:
     void everyVerbDescribesItsEffect()
     {
         using enum VerbKind;
-        // Their plans list the nodes or the guests that change.
+        // These verbs need no summary, because their plans list the nodes or guests that change.
         const QList<VerbKind> describedByImpact{
             Migrate,       EmptyNode,      Maintenance,   EndMaintenance, StopHa,    StartHa,
             LeaveCluster,  JoinCluster,    RebootNode,    ShutDownNode,   PowerSoft, StopBoth,
@@ -190,7 +190,7 @@ private slots:
                  VerdictState::Warning);
         QCOMPARE(failoverFollowing(resourceVerb(FreezeService, u"nfs"_s), healthy).state,
                  VerdictState::Warning);
-        // The cleanup of app leaves the ban of nfs.
+        // Cleaning up app does not remove the ban on nfs.
         const QString cleaned
             = logText(failoverFollowing(resourceVerb(RecoverService, u"app"_s),
                                         PacemakerPair::Outputs(u"restricted"_s).snapshot())

@@ -50,8 +50,8 @@ public:
     }
 };
 
-// A Proxmox VE node whose programs only record their calls. HA container 200 is being backed up,
-// and an ordered stop has requested its stop.
+// A Proxmox VE node whose stub programs only record their calls. HA container 200 is being backed
+// up, and an ordered shutdown has asked HA to stop it.
 class BatteryNode : public Box
 {
 public:
@@ -118,7 +118,7 @@ private slots:
             if (cluster.sleepsLeft == 5)
                 cluster.pair.dead = {};
         };
-        QVERIFY(!cluster.shutDownPve1(PowerDeadline(1h))); // it could restart once more
+        QVERIFY(!cluster.shutDownPve1(PowerDeadline(1h))); // the node could restart again
         QCOMPARE(cluster.sent.size(), 2);
     }
 

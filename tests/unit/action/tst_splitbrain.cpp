@@ -313,7 +313,8 @@ void TstSplitBrain::reportsTheExpectedRepairFinding()
     QCOMPARE(plan.blocked(), one.severity == Severity::Blocker);
 }
 
-// The user or a failed repair stopped it. No guest runs there now, but 3 MiB exist only there.
+// The user or a failed repair stopped the guest. No guest runs on that node now, but 3 MiB of
+// writes exist only there.
 void TstSplitBrain::writesOfAStoppedGuestAreSaved()
 {
     ClusterSnapshot s = bothWrote();

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// From DRBD 8.4.11, on the node that lost its writes.
+// Kernel log of DRBD 8.4.11 on the node that lost its writes.
 constexpr auto automaticResolution = R"(now 1766304000 +0000 90.0
 [ 81.1] block drbd1: drbd_sync_handshake:
 [ 81.2] block drbd1: self 1764E3199369EC7A:FF5D3757A87B83F3:77C2E9F9A89EAEF4:77C1E9F9A89EAEF5 bits:64 flags:0
@@ -48,7 +48,8 @@ class TstSplitBrainPolicy : public QObject
 {
     Q_OBJECT
 private slots:
-    // `loses` has one digit for each pair of roles, the side's first: SS, SP, PS, PP.
+    // `loses` has one digit for each combination of local and peer role (Secondary or Primary), in
+    // the order SS, SP, PS, PP.
     void theLosingSideIsPredicted_data()
     {
         QTest::addColumn<QString>("options");

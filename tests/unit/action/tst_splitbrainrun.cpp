@@ -165,8 +165,8 @@ void TstSplitBrainRun::aGuestOutsideHaIsShutDown()
     QVERIFY(shell.hasSent("node2# qm start 101"));
 }
 
-// qm finds no configuration for it on the other node, and rgmanager would stop the instance that it
-// knows, which is the good one.
+// On the other node, qm finds no configuration for the guest. rgmanager would stop the instance
+// that it manages, which is the one to keep.
 void TstSplitBrainRun::aDuplicateGuestKeepsRunningOnTheKeptSide_data()
 {
     QTest::addColumn<bool>("managed");
@@ -195,7 +195,7 @@ void TstSplitBrainRun::aDuplicateGuestKeepsRunningOnTheKeptSide()
     const ActionPlan plan = planRepair(saving(2), s);
     QVERIFY2(!plan.blocked(), dumpPlan(plan).constData());
     RepairShell shell(s);
-    // FakeShell ends both processes, but rgmanager stops only that of the owner.
+    // FakeShell ends both processes, but rgmanager stops only the owner's process.
     shell.beforeEachPoll = [disables = managed && home == 2](FakeShell &to) {
         QList<int> &running = to.snap.machines[node(1)].running.value->ids;
         if (disables && !running.contains(101))

@@ -128,7 +128,7 @@ void TstSplitBrainStops::changedRolesAbortTheRepair()
         [](FakeShell &to) { to.cut << node(2); },
         [](FakeShell &to) { to.cut << node(1); },
     };
-    // Just before the destructive command, after the step that reads the roles.
+    // The roles change after the step that reads them, just before the destructive command.
     ActionPlan changed = plan;
     const auto at = size_t(stepsBefore(plan));
     changed.steps[at].execute

@@ -155,7 +155,8 @@ void TstStaleStart::aStaleStartAfterNodeLossNeedsAnAdministrator()
 
 void TstStaleStart::aReplicaLostWithItsNodeIsReported()
 {
-    ClusterSnapshot s = drbdClusterWithRgmanager(); // connected until it died
+    // The replicas stay connected until the node fails.
+    ClusterSnapshot s = drbdClusterWithRgmanager();
     disable(s, 100);
     silence(s, 1);
     s.machines[node(1)].bmc.insert(Workstation(), {BmcState{PowerState::Off}, std::nullopt, {}});
@@ -170,7 +171,8 @@ void TstStaleStart::aReplicaLostWithItsNodeIsReported()
 // node1 lost power while replicating, as its last status and the time of both disconnections show.
 void TstStaleStart::aReplicaConnectedUntilTheFailureIsNotStale()
 {
-    const auto died = [](qint64 before) { // from our last contact to DRBD's disconnection
+    // `before` is the time from the last contact with the node to DRBD's disconnection.
+    const auto died = [](qint64 before) {
         ClusterSnapshot s = disconnectedR1();
         disconnectDrbd(s, 1, DrbdConnection::Connected, DrbdConnection::WFConnection);
         drbd(s, 1, 1).counters.outOfSync = Bytes{0};
@@ -294,7 +296,8 @@ void TstStaleStart::eachHaManagerHasItsOwnWayToKeepAGuestStopped()
 
 void TstStaleStart::aGuestOutsideHaIsNotRestarted()
 {
-    ClusterSnapshot s = drbdClusterWithRgmanager(); // 102, alone on node2 and on r2
+    // Guest 102 is the only guest on node2 and on r2.
+    ClusterSnapshot s = drbdClusterWithRgmanager();
     for (const int id : {1, 2})
         s.machines[node(id)].ha.value->services.removeLast();
     s.machines[node(1)].configuration.value->haGuests.removeLast();

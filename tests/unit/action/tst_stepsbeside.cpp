@@ -71,7 +71,8 @@ void TstStepsBeside::theNextStepOverlapsTheRunningOne()
     QCOMPARE(rig.ended, QList<int>({0, 1}));
     const qsizetype line = rig.lines.indexOf(u"rest"_s);
     QVERIFY(line >= 0);
-    QCOMPARE(rig.outputAt[line], 0); // its own step, although a later one has begun
+    // The output is attributed to its own step, although a later step has begun.
+    QCOMPARE(rig.outputAt[line], 0);
 }
 
 void TstStepsBeside::aStepWaitsUnlessItAllowsOverlap()

@@ -148,7 +148,8 @@ private slots:
         ClusterSnapshot now = underPacemaker();
         const ActionPlan calm = planVerb(verb, now);
         QCOMPARE(calm.needs, UserRole::Operator);
-        QCOMPARE(calm.impact().harm, Harm::Outage); // nothing shows that it can migrate
+        // There is no evidence that the guest can migrate live.
+        QCOMPARE(calm.impact().harm, Harm::Outage);
         disconnectReplicas(now);
         const ActionPlan plan = planVerb(verb, now);
         QVERIFY2(Sample::has(plan, Severity::Error, "copy.place"),

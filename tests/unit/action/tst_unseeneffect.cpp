@@ -66,7 +66,7 @@ void TstUnseenEffect::theRollbackStepRunsAfterAnyFailure()
                       step(u"rest"_s, ok)};
     const ActionRunPtr early = rig.start();
     QVERIFY(rig.waitForRunEnd(early));
-    QCOMPARE(rollbackCount, 0); // nothing was broken yet
+    QCOMPARE(rollbackCount, 0); // there is nothing to roll back yet
     rig.plan.steps.front() = step(u"before"_s, ok);
     rig.begun.clear();
     const ActionRunPtr run = rig.start();

@@ -243,7 +243,7 @@ void TstLinediff::longTextsKeepAllCommonUniqueLines()
     for (size_t i = 0; i < a.size(); ++i)
         a[i] = int(i);
     std::vector<int> b = a;
-    b.erase(b.begin() + 700, b.begin() + 1'900); // more than a window
+    b.erase(b.begin() + 700, b.begin() + 1'900); // larger than the diff window
     b.insert(b.begin() + 100, 40, -1);
     QCOMPARE(int(commonSequence(a, b).size()), 1'800);
 }

@@ -108,7 +108,8 @@ void TstMessage::theLogIsNeverTranslated()
 
 void TstMessage::equalityComparesTheText()
 {
-    const QByteArray sameText("same"); // another address, as in two translation units
+    // The same text at a different address, as in two translation units.
+    const QByteArray sameText("same");
     QVERIFY(message("same") == message(sameText.constData()));
     QVERIFY(!(message("same", {qint64(1)}) == message("same", {qint64(2)})));
 }

@@ -87,7 +87,8 @@ void TstClusterconf::parsesTwoNodeModeWithoutQuorumDisk()
     QVERIFY(!config->haManager);
 }
 
-// As rgmanager reads them: restricted and exclusive by atoi(), exclusive also by "yes".
+// As in rgmanager, `restricted` and `exclusive` are parsed with atoi(), and `exclusive` also
+// accepts "yes".
 void TstClusterconf::failoverDomainsAreRead()
 {
     const Expected<ClusterConfig> config = readClusterConfig(
@@ -106,7 +107,7 @@ void TstClusterconf::failoverDomainsAreRead()
 void TstClusterconf::aNonNumericVersionIsTolerated_data()
 {
     QTest::addColumn<QByteArray>("version");
-    QTest::addColumn<quint32>("wanted"); // 0: none
+    QTest::addColumn<quint32>("wanted"); // 0 if no version is expected
     QTest::newRow("word") << QByteArray("NextVersion") << 0U;
     QTest::newRow("empty") << QByteArray() << 0U;
     QTest::newRow("zero") << QByteArray("0") << 0U;

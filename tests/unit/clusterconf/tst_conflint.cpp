@@ -25,7 +25,7 @@ QByteArray without(const QByteArray &from)
     return with(from, {});
 }
 
-// With the quorum_dev_poll that such a short token requires.
+// Sets the token timeout, and the quorum_dev_poll that a short timeout requires.
 QByteArray withToken(const QByteArray &token)
 {
     return with("54000", token).replace("30000", QByteArray::number(token.toInt() * 3 / 4));

@@ -151,7 +151,7 @@ void TstConfrecipes::quorumDiskStepsAreInSafeOrder()
     QVERIFY(inOrder(false,
                     {u"mkqdisk -L"_s, u"clusvcadm -d"_s, u"activate"_s, u"qdiskd -Q"_s, seen,
                      u"on alpha"_s, u"on beta"_s, u"clusvcadm -e"_s}));
-    // The disk's vote is moved away from its master before the master is restarted.
+    // The quorum disk's vote is moved off the qdiskd master before that node is restarted.
     QVERIFY(inOrder(true,
                     {u"mkqdisk -L"_s, u"clusvcadm -d"_s, u"activate"_s, u"qdiskd -Q"_s, seen,
                      u"that is not the master, stop"_s, u"on the master, stop qdiskd"_s,
@@ -168,7 +168,8 @@ void TstConfrecipes::quorumDiskRaisesAShortTokenOnly()
     };
     QCOMPARE(token("<totem token=\"10000\"/>", 54s), u"54000"_s);
     QCOMPARE(token("<totem token=\"60000\"/>", 54s), u"60000"_s);
-    QCOMPARE(token("<totem join=\"60\"/>", 12s), u"21000"_s); // the disk's minimum
+    // 21 s is the minimum token timeout with a quorum disk.
+    QCOMPARE(token("<totem join=\"60\"/>", 12s), u"21000"_s);
 }
 
 void TstConfrecipes::quorumDiskIsRefusedIfPrerequisitesAreMissing()

@@ -173,7 +173,8 @@ private slots:
         FixedOutputShell shell;
         shell.snapshot = PvePair().snapshot();
         QCOMPARE(shell.errorOf(plan.steps.back()), QString());
-        QVERIFY(shell.pauses.first() > std::chrono::milliseconds(3000 + 3600)); // token, consensus
+        // The pause covers the token and consensus timeouts.
+        QVERIFY(shell.pauses.first() > std::chrono::milliseconds(3000 + 3600));
         shell.snapshot = PvePair{.dead = pve2}.snapshot();
         QVERIFY(shell.errorOf(plan.steps.back()).contains(u"no longer lists pve2"));
         shell.snapshot = PvePair{.thirdVote = "A,NV,NMW"}.snapshot();

@@ -103,7 +103,7 @@ private slots:
 void TstCorosyncConf::syntaxErrorsMatchCorosync_data()
 {
     QTest::addColumn<QByteArray>("text");
-    QTest::addColumn<int>("line"); // 0: accepted
+    QTest::addColumn<int>("line"); // 0 if the text is accepted
     const auto row = [](const char *name, const QByteArray &text, int line) {
         QTest::newRow(name) << text << line;
     };
@@ -283,7 +283,8 @@ void TstCorosyncConf::aDifferentRunningVersionIsReported()
     seen.value = *versions;
     now = applied(now, {Patch{pve1, Observer(pve1), {seen}}, Patch{pve2, Observer(pve2), {seen}}});
     QCOMPARE(now.machines[pve1].quorum.value->configVersion, 2);
-    QVERIFY(PvePair::found(healthOf(now), u"corosync.version"_s)); // pve1 runs 2, its file is 3
+    // pve1 runs version 2, but its file has version 3.
+    QVERIFY(PvePair::found(healthOf(now), u"corosync.version"_s));
 }
 
 void TstCorosyncConf::proxmoxVeActivatesTheFileOnceForBothNodes()
@@ -309,7 +310,8 @@ void TstCorosyncConf::proxmoxVeActivatesTheFileOnceForBothNodes()
     QVERIFY(planActivation(stale, now).blocked());
 }
 
-// Its vote is expected as soon as the file is active, but is cast only once its daemon runs.
+// The quorum server's vote is expected as soon as the file is active, but is cast only once the
+// daemon runs.
 void TstCorosyncConf::addingAQuorumServerMustKeepQuorum()
 {
     PvePair pair;

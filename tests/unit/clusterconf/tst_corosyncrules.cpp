@@ -33,7 +33,7 @@ QByteArray deviceWith(const QByteArray &net)
     return "device {;model: net;votes: 1;net {;host: qs;" + net + ";};}";
 }
 
-// "E31 W38": errors and warnings.
+// Returns the errors and warnings in the form "E31 W38".
 QString verdictOf(const QByteArray &text, const LintContext &context = {})
 {
     QStringList all;

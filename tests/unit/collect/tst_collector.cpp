@@ -234,7 +234,7 @@ void TstCollector::hungProbeIsOverdueAndOthersContinue()
     const qsizetype answers = rig.observed.size();
     QVERIFY(rig.within(20s, [&] { return rig.observed.size() > answers; }));
     const int started = rig.transport->started;
-    // The mark lasts only until the reader reports that it killed the probe.
+    // The probe is marked as overdue only until the reader reports that it killed the probe.
     bool wasOverdue = false;
     const QObject listener;
     connect(&rig.collector, &Collector::observed, &listener, [&] {
@@ -285,7 +285,7 @@ void TstCollector::noChannelIsOpenedWhileIdle()
     const int answers = int(rig.observed.size());
     QVERIFY(rig.within(130s, [&] { return rig.observed.size() > answers + 20; }));
     QCOMPARE(rig.transport->started, started);
-    QVERIFY(started <= 4); // detection and three channels
+    QVERIFY(started <= 4); // one for detection and three channels
 }
 
 void TstCollector::powerIsPolledOncePasswordsAreKnown()

@@ -127,7 +127,7 @@ class TstFencePath : public QObject
 {
     Q_OBJECT
 private slots:
-    // As ipmitool 1.8.18 does with a BMC that has only suite 17.
+    // The stub behaves like ipmitool 1.8.18 with a BMC that supports only cipher suite 17.
     void cipherSuite17IsTriedUnlessClusterConfIsLoaded()
     {
         Bench bench;

@@ -77,7 +77,7 @@ void TstHungProbes::timeoutEndsAProbe()
     QVERIFY(channel.ready());
     channel.stream->ask({0, 1}, false);
     QVERIFY(channel.answers(1));
-    QVERIFY(channel.ready()); // the batch ended with it
+    QVERIFY(channel.ready()); // the timeout ended the batch
     channel.stream->ask({1}, false);
     QVERIFY(channel.answers(2));
     QVERIFY(channel.results.at(0).exitCode != 0);
@@ -217,7 +217,7 @@ void TstHungProbes::theHungProbeOfABatchIsIdentified()
     QVERIFY(QFile(hangs).open(QIODevice::WriteOnly));
     channel.stream->ask({0, 1, 2}, false);
     QVERIFY(channel.answers(5));
-    QVERIFY(channel.ready()); // the batch ended with it
+    QVERIFY(channel.ready()); // the hung probe ended the batch
     QCOMPARE(channel.results[3].output, QByteArray("one\n"));
     QVERIFY(timedOut(channel.results[4].exitCode));
     QVERIFY(channel.results[4].duration >= 1900ms);

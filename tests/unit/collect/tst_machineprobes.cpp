@@ -131,7 +131,7 @@ void TstMachineProbes::sudoPasswordPromptIsReported()
 
 void TstMachineProbes::aProbeThatMayStillRunIsNotRestarted()
 {
-    // Like a process in state D, it outlives its console.
+    // Like a process in state D, the probe outlives its console.
     auto provider = std::make_shared<FakeProvider>(
         u"slow"_s, ProbeChannel::Slow, "trap '' TERM; echo run >>\"$RUNS\"; sleep 4; cat");
     FakeMachineFiles runs;
@@ -153,7 +153,7 @@ void TstMachineProbes::aProbeThatMayStillRunIsNotRestarted()
     qunsetenv("RUNS");
 }
 
-// Their replies may be queued behind the hung probe. Only the machine knows which one hangs.
+// Replies may be queued behind the hung probe, so only the machine can identify which probe hangs.
 void TstMachineProbes::probesBatchedWithAHungOneContinue()
 {
     const auto quick = std::make_shared<FakeProvider>(u"quick"_s, ProbeChannel::Fast);
@@ -193,7 +193,8 @@ void TstMachineProbes::aReplacedChannelDoesNotAffectItsSuccessor()
          asked.clock.skippedTime += 10s)
         asked.within(20, [] { return false; });
     asked.transport.setStalled(false);
-    QVERIFY(asked.within(20'000, [&] { return asked.transport.alive() == 2; })); // fast and heavy
+    // Only the fast and heavy channels are open.
+    QVERIFY(asked.within(20'000, [&] { return asked.transport.alive() == 2; }));
     asked.results.clear();
     QVERIFY(asked.within(20'000, [&] { return !asked.results.isEmpty(); })); // on the new channel
 
@@ -233,7 +234,7 @@ void TstMachineProbes::initialHeavyProbesRunInParallel()
     asked.connectAndBegin();
     QVERIFY(asked.within(20'000, [&] { return asked.probes.haveAllReplied(); }));
     for (const ProbeResult &result : std::as_const(asked.results))
-        QCOMPARE(result.exitCode, 0); // 9: the same probe was started twice
+        QCOMPARE(result.exitCode, 0); // exit code 9 means that the probe was started twice
     QCOMPARE(asked.results.size(), 4);
     qunsetenv("MEETING");
 }
@@ -254,7 +255,8 @@ void TstMachineProbes::extraChannelsCloseAfterTheFirstRound()
         return asked.probes.haveAllReplied();
     }));
     QVERIFY2(most <= 6, qPrintable(QString::number(most))); // the limit of one session
-    QVERIFY(asked.within(20'000, [&] { return asked.transport.alive() == 2; })); // fast and heavy
+    // Only the fast and heavy channels are open.
+    QVERIFY(asked.within(20'000, [&] { return asked.transport.alive() == 2; }));
     const int started = asked.transport.started;
     asked.probes.pollAll();
     QVERIFY(asked.within(20'000, [&] { return asked.results.size() >= 16; }));
@@ -331,7 +333,7 @@ void TstMachineProbes::aChangedTraceTriggersAnImmediatePoll_data()
 {
     QTest::addColumn<QByteArray>("script");
     QTest::newRow("asked often") << QByteArray();
-    // Triggered by a trace that is not a log. A machine pauses for as long as its reply took.
+    // The trigger is a trace that is not a log. Polling pauses for as long as the last reply took.
     QTest::newRow("asked rarely, behind a slow answer") << QByteArray("sleep 2; exec cat");
 }
 
@@ -416,7 +418,7 @@ void TstMachineProbes::aFollowerRunsDespiteUnchangedTraces()
 void TstMachineProbes::clockOffsetIsReadFromWholeOrFractionalSeconds_data()
 {
     QTest::addColumn<QByteArray>("answer");
-    QTest::addColumn<qint64>("offset"); // ms; -1: none
+    QTest::addColumn<qint64>("offset"); // in ms; -1 if no offset is expected
     QTest::newRow("GNU date") << QByteArray("1000003.250000000\n") << qint64(3255);
     QTest::newRow("busybox date") << QByteArray("1000003.%N\n") << qint64(3505);
     QTest::newRow("seconds") << QByteArray("1000003\n") << qint64(3505);

@@ -90,7 +90,7 @@ void TstProbeTraces::outputIsCachedWhileTracesAreUnchanged()
     QVERIFY(becomesCached());
     QCOMPARE(channel.moves, 0);
     QVERIFY(append("log"));
-    QTRY_COMPARE(channel.moves, 1); // without a request
+    QTRY_COMPARE(channel.moves, 1); // reported without a request
     QCOMPARE(ask(false), 1);
     QVERIFY(becomesCached());
     const auto answer = [&] {
@@ -123,7 +123,8 @@ void TstProbeTraces::tracesCoverFoldersAndProcesses()
         return answered && QFileInfo(at("runs")).size() > before;
     };
     QVERIFY(QTest::qWaitFor([&] { return !runs(); }));
-    QVERIFY(QDir().rmdir(at("proc/7"))); // it died and left its file
+    // The process exited and left its file behind.
+    QVERIFY(QDir().rmdir(at("proc/7")));
     QVERIFY(runs());
     QVERIFY(QTest::qWaitFor([&] { return !runs(); }));
     QVERIFY(QDir().mkpath(at("var/run/guests/101.pid")));

@@ -25,7 +25,7 @@ private slots:
             probes.last().traces = Testing::probeOf(QLatin1String(id), node.root()).value().traces;
             probes.last().traces.files.replaceInStrings(u"%m"_s, u"node"_s);
         }
-        // Reported last, so it shows that the reader has handled the heartbeat.
+        // This probe is reported last, which shows that the reader has handled the heartbeat.
         probes << ProbeTests::probe("control", "echo");
         probes.last().traces.files << node.root() + database;
         ProbeTests::Channel channel(probes);

@@ -302,7 +302,7 @@ private slots:
         QVERIFY(!past.lanes.lanes().isEmpty());
     }
 
-    // bench_replay does the same with 24 h.
+    // bench_replay runs the same test on a 24-hour recording.
     void aLongFileHasCompleteGraphs()
     {
         constexpr qint64 length = 5400; // seconds
@@ -329,7 +329,8 @@ private slots:
         for (qsizetype i = 1; i < points.size(); ++i)
             QCOMPARE(points[i].at - points[i - 1].at, answer->step); // no gap
         for (const HistoryPoint &point : points) {
-            // KiB left at the middle of the point. It falls by 10 MiB per second.
+            // The KiB remaining at the middle of the point's interval. This falls by 10 MiB per
+            // second.
             const auto truly = double(
                 Testing::simulatedOutOfSync(double(point.at - from) + double(answer->step) / 2));
             const double near = 10.0 * 1024 * 1024 * double(answer->step + 2);
@@ -348,8 +349,8 @@ private slots:
         const auto answer = awaitReplayResult(history.query({{sent}, from, from + 60, 1000}));
         QVERIFY(answer);
         const QList<HistoryPoint> &points = answer->curves.first().points;
-        // The sampler waits ten seconds for a name that never arrives. There is no rate before the
-        // second sample, or for the second without a sample.
+        // The sampler waits ten seconds for a resource name that never arrives. There is no rate
+        // before the second sample, or for the one-second gap in the samples.
         QVERIFY2(points.size() >= 46 && points.size() <= 49,
                  QByteArray::number(points.size()).constData());
         for (const HistoryPoint &point : points)

@@ -84,7 +84,7 @@ void TstProfileFile::readsTheBackupOfATruncatedFile()
         QVERIFY(writeTestFile(path(), whole.left(length)));
         const auto loaded = loadProfile(path());
         QVERIFY2(loaded, qPrintable(QString::number(length)));
-        QVERIFY(loaded->trouble); // and it is reported
+        QVERIFY(loaded->trouble); // the damage is reported
         QCOMPARE(loaded->profile, full());
     }
 }

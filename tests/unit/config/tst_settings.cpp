@@ -279,7 +279,7 @@ void TstSettings::fullDiskIsReportedAndLosesNothing()
     }
     QCOMPARE(notSaved.size(), 1);
     QCOMPARE(Settings(path()).value<Key::Theme>(), Theme::Dark);
-    QCOMPARE(settings.value<Key::Theme>(), Theme::Light); // and can be saved later
+    QCOMPARE(settings.value<Key::Theme>(), Theme::Light); // the value can be saved later
     QVERIFY(settings.save());
 }
 

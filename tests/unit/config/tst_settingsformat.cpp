@@ -55,7 +55,7 @@ private slots:
             QVERIFY(settings.trouble());
             QCOMPARE(settings.trouble()->kind, ErrorKind::Refused);
             settings.set<Key::Theme>(Theme::Light);
-            QCOMPARE(settings.value<Key::Theme>(), Theme::Light); // for this run
+            QCOMPARE(settings.value<Key::Theme>(), Theme::Light); // applies to this run only
             const Expected<void> saved = settings.save();
             QVERIFY(!saved);
             QCOMPARE(saved.error().kind, ErrorKind::Refused);

@@ -21,7 +21,7 @@ QString roffEscaped(QString text)
     return text.replace(u'-', u"\\-"_s);
 }
 
-// The synopsis and the options of the commands of one page, in its own macro package.
+// Returns the synopsis and options of a page's commands, in the macro package that the page uses.
 QString generatedSections(const QList<Subcommand> &commands, bool isMdoc)
 {
     QStringList forms;

@@ -20,10 +20,10 @@ struct Bmc {
     QHash<quint8, QByteArray> readings{{3, QByteArray("\0\xc8\xc0\0", 4)},
                                        {9, QByteArray("\0\0\xc0\x01\x80", 5)}};
     bool hasCircularList = false; // the last record links back to the first
-    int reservationsToCancel = 0; // number of reservations to cancel
-    int firstUnansweredQuery = -1; // first query that gets no reply
+    int reservationsToCancel = 0;
+    int firstUnansweredQuery = -1; // -1 if every query is answered
     int asked = 0;
-    int largestRequestedPart = 0; // largest record part requested
+    int largestRequestedPart = 0;
 
     QByteArray record(const QByteArray &data)
     {

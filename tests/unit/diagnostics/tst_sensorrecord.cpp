@@ -58,7 +58,7 @@ void TstSensorRecord::rawReadingsAreConvertedToValues()
     QVERIFY(got);
     QVERIFY2(qAbs(*got - value) < 1e-9, qPrintable(QString::number(*got)));
     formula.linearization = 7;
-    QVERIFY(!convertedReading({1, 0, 0, 0, 7, formula.format}, 0)); // 1/0 is no reading
+    QVERIFY(!convertedReading({1, 0, 0, 0, 7, formula.format}, 0)); // 1/0 is undefined
     QVERIFY(!convertedReading({1, 0, 0, 0, 0x70, formula.format}, 1));
 }
 
@@ -114,14 +114,14 @@ void TstSensorRecord::powerSupplyStatesAreDecoded()
     QVERIFY(!sensor.formula);
     const auto good = sensorReading(sensor, QByteArray("\0\xc0\x01\x80", 4));
     QCOMPARE(good->health, SensorHealth::Ok);
-    QCOMPARE(good->states, quint16(1)); // bit 15 is no state
+    QCOMPARE(good->states, quint16(1)); // bit 15 is not a state
     const auto lost = sensorReading(sensor, QByteArray("\0\xc0\x09\x80", 4));
     QCOMPARE(lost->health, SensorHealth::Critical);
     QStringList words;
     for (const Message &word : sensorStateTexts(sensor, lost->states))
         words << rendered(word);
     QCOMPARE(words, (QStringList{u"present"_s, u"input lost"_s}));
-    QCOMPARE(healthOfStates(sensor, 0), SensorHealth::Unknown); // absent is not bad
+    QCOMPARE(healthOfStates(sensor, 0), SensorHealth::Unknown); // an absent part is not a fault
 }
 
 void TstSensorRecord::namesAreReadInEveryEncoding()

@@ -6,7 +6,8 @@
 
 #include <utility>
 
-// Runs of a real DRBD 8.4.11, 512 MiB: ms since the first poll, KiB left.
+// Runs recorded on DRBD 8.4.11 with 512 MiB. Each sample is the time in ms since the first poll and
+// the remaining KiB.
 namespace RecordedRuns
 {
 using Run = QList<std::pair<int, int>>;

@@ -173,7 +173,7 @@ private slots:
     void ratesAreRead_data()
     {
         QTest::addColumn<QString>("text");
-        QTest::addColumn<qint64>("bytes"); // -1: none
+        QTest::addColumn<qint64>("bytes"); // -1 if no rate is expected
         QTest::newRow("M") << QStringLiteral("30M") << qint64(30) * 1024 * 1024;
         QTest::newRow("k") << QStringLiteral("250k") << qint64(250) * 1024;
         QTest::newRow("G") << QStringLiteral("1G") << (qint64(1) << 30);

@@ -62,7 +62,7 @@ private slots:
     void theResultIsComparedWithThePrediction_data()
     {
         QTest::addColumn<Fate>("fate");
-        QTest::addColumn<int>("most"); // seconds; 0: no time was predicted
+        QTest::addColumn<int>("most"); // in seconds; 0 if no time was predicted
         QTest::addColumn<bool>("comesBack");
         QTest::addColumn<VerdictState>("wanted");
         QTest::newRow("in time") << Fate::Restarts << 90 << true << VerdictState::Ok;
@@ -127,7 +127,8 @@ private slots:
         QCOMPARE(logText(drillResultText(drill)),
                  QStringLiteral("not as predicted, 100 was unreachable from this computer for 96 s "
                                 "(predicted: 45 s to 90 s)"));
-        drill.setMeasuredOutages({{100, std::nullopt}}); // another machine at its address
+        // Another machine replies at the guest's address.
+        drill.setMeasuredOutages({{100, std::nullopt}});
         QVERIFY(!drill.guests().first().isMeasured);
         QCOMPARE(drill.state(), VerdictState::Ok);
     }

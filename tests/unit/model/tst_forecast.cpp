@@ -67,7 +67,7 @@ QList<SyncSample> withSampleLatency(QList<SyncSample> samples, quint32 seed)
 }
 
 struct Error {
-    double worst = 0; // share of the true remaining time
+    double worst = 0; // as a fraction of the true remaining time
     double at = 0; // seconds
 };
 
@@ -105,7 +105,8 @@ QList<SyncSample> recorded(const RecordedRuns::Run &run)
     return samples;
 }
 
-// How often the actual end was within the range, of all forecasts with a range from 10 s on.
+// Counts how often the actual end was within the predicted range. Only forecasts that have a range
+// and were made after the first 10 s are included.
 struct Range {
     int reported = 0;
     int right = 0;
@@ -189,7 +190,7 @@ void TstForecast::constantRateIsWithinFivePercent()
     QVERIFY2(error.worst < 0.05, describeWorstError(error).constData());
 }
 
-// At 10 s, one second of delay can be an error of a tenth, so the whole run is judged.
+// After 10 s, a delay of one second can cause a 10 % error, so the whole run is evaluated.
 void TstForecast::lateSamplesDoNotDistortAConstantRate()
 {
     for (quint32 seed = 1; seed <= 5; ++seed) {
@@ -219,7 +220,7 @@ void TstForecast::theActualEndIsWithinThePredictedRange_data()
     row("held at c-min-rate a third of the time", 900, 90, 3.3,
         [](double at) { return (int(at / 25) % 3 == 0 ? 4 : 50) * MiB; });
     QTest::newRow("a real verify") << recorded(RecordedRuns::verify) << 95 << 2.4;
-    // A pause cannot be predicted, and afterwards its seconds count among the slowest.
+    // A pause cannot be predicted, and afterwards it counts as one of the slowest intervals.
     QTest::newRow("a real resync, paused") << recorded(RecordedRuns::resync) << 60 << 8.5;
 }
 

@@ -116,7 +116,7 @@ void TstHealth::aBmcThatWasNeverReachableIsUnknown()
     QCOMPARE(stateOf(ipmi(), s), VerdictState::Unknown);
     s = applied(s, Patch{node(1), Workstation{}, {BmcFact{{BmcState{PowerState::On}, {}, {}}}}});
     s = applied(s, Patch{node(1), Workstation{}, {BmcFact{{{}, unreachable, {}}}}});
-    QCOMPARE(stateOf(ipmi(), s), VerdictState::Bad); // it worked before
+    QCOMPARE(stateOf(ipmi(), s), VerdictState::Bad); // the BMC was reachable before
 }
 
 BINOME_TEST(TstHealth)

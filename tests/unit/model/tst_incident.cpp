@@ -112,7 +112,8 @@ private slots:
         QCOMPARE(one->state, VerdictState::Warning);
         QVERIFY(inEnglish(one->nextStep)
                     .startsWith(QStringLiteral("If it has failed, node2 will detect this")));
-        QVERIFY(!urgentProblem(s, cutAt.addSecs(600))); // node2 sees it: only our link is down
+        // node2 still sees node1, so only the console's link is down.
+        QVERIFY(!urgentProblem(s, cutAt.addSecs(600)));
         QVERIFY(inEnglish(urgentProblem(withBmc(s, PowerState::Off), cutAt.addSecs(5))->nextStep)
                     .startsWith(QStringLiteral(
                         "Its BMC reports power off. node2 will detect the failure")));

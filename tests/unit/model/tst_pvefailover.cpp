@@ -64,7 +64,8 @@ private slots:
 void TstPveFailover::schedulesAreEvaluated_data()
 {
     QTest::addColumn<QString>("schedule");
-    QTest::addColumn<QString>("next"); // after Wednesday 2026-03-04 10:20; empty: not valid
+    // The next run after Wednesday 2026-03-04 10:20, or empty if the schedule is invalid.
+    QTest::addColumn<QString>("next");
     const auto row = [](const char *schedule, const char *next) {
         QTest::newRow(schedule) << QString::fromLatin1(schedule) << QString::fromLatin1(next);
     };
@@ -101,7 +102,7 @@ void TstPveFailover::schedulesAreEvaluated()
 
 void TstPveFailover::replicasAreJudgedBySchedule_data()
 {
-    QTest::addColumn<qint64>("age"); // negative: never replicated
+    QTest::addColumn<qint64>("age"); // negative if never replicated
     QTest::addColumn<QByteArray>("job");
     QTest::addColumn<QByteArray>("state");
     QTest::addColumn<Fate>("fate");

@@ -304,7 +304,8 @@ private slots:
     void replicationSeenFromOneSideIsUnknown()
     {
         ClusterSnapshot s = healthy();
-        silence(s, 2); // DRBD says Connected for 3 to 11 s after a cut
+        // DRBD still reports Connected for 3 to 11 s after the link fails.
+        silence(s, 2);
         QCOMPARE(healthOf(s).data.state, VerdictState::Unknown);
     }
 };
