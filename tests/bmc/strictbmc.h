@@ -12,7 +12,7 @@ public:
     enum class Refuses {
         Nothing,
         Operator, // RAKP status 0Dh for a session at OPERATOR: the user has USER only
-        OperatorOnChannel, // capabilities at OPERATOR: the channel is limited to USER
+        OperatorOnChannel, // capabilities request at OPERATOR: the channel is limited to USER
         Suite3, // Open Session status 11h: only suite 17 is allowed
         Version2, // capabilities of a BMC that supports only IPMI 1.5
         Sessions, // Open Session status 01h: every slot taken

@@ -95,7 +95,8 @@ void TstIpmiClient::switchesTheMachineOffAndOn()
     const auto bmc = client(oper);
     QVERIFY(awaitBmcResult(bmc->setPower(PowerState::Off)));
     QCOMPARE(awaitBmcResult(bmc->power()).value_or(PowerState::Unknown), PowerState::Off);
-    QVERIFY(awaitBmcResult(bmc->setPower(PowerState::Off))); // off as soon as it is accepted
+    // The power is off as soon as the command is accepted.
+    QVERIFY(awaitBmcResult(bmc->setPower(PowerState::Off)));
     QVERIFY(awaitBmcResult(bmc->setPower(PowerState::On)));
     QCOMPARE(awaitBmcResult(bmc->power()).value_or(PowerState::Unknown), PowerState::On);
     QCOMPARE(newCommands(),
@@ -401,7 +402,8 @@ void TstIpmiClient::anAlreadyCancelledCallSendsNothing()
 
 void TstIpmiClient::neverSendsAPowerCommandTwice()
 {
-    const auto bmc = client(oper, {.control = 3s}); // the library would repeat it after 1 s
+    // The library would resend the command after 1 s.
+    const auto bmc = client(oper, {.control = 3s});
     QVERIFY(awaitBmcResult(bmc->setPower(PowerState::On)));
     m_sim.freeze();
     const auto answer = awaitBmcResult(bmc->setPower(PowerState::Off));

@@ -181,7 +181,7 @@ private slots:
         QVERIFY(awaitRedfishResult(rig.client->power()) == PowerState::On);
         rig.bmc.script(postReset, ScriptedRedfish::response(401, "{}"));
         QVERIFY(awaitRedfishResult(rig.client->setPower(PowerState::Off)).has_value());
-        QCOMPARE(rig.bmc.resets(), 2); // the first was refused
+        QCOMPARE(rig.bmc.resets(), 2); // the first request was refused
     }
 
     void triesAChangedPasswordOnlyAFewTimes()

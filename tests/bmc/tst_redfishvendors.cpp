@@ -19,7 +19,8 @@ enum Quirk : quint16 {
     ClosesConnections = 1 << 2,
     SessionOnlyInBody = 1 << 3, // no Location header
     TypesInActionInfo = 1 << 4,
-    BusyAfterCommand = 1 << 5, // refuses the next two with InvalidOperationForSystemState
+    // Refuses the next two commands with InvalidOperationForSystemState.
+    BusyAfterCommand = 1 << 5,
     SlowPowerOff = 1 << 6, // reports PoweringOff three times
     RefusesCurrentState = 1 << 7,
 };

@@ -100,7 +100,7 @@ protected:
     QString m_knownHosts;
     std::unique_ptr<SshSession> m_session;
     bool m_trust = true;
-    QList<std::optional<QString>> m_answers; // for secret prompts, in order; the last repeats
+    QList<std::optional<QString>> m_answers; // for secret prompts, in order; the last is reused
     QList<HostKeyQuestion> m_hostKeys; // prompts received
     QList<SecretQuestion> m_secrets; // prompts received
 };

@@ -24,7 +24,8 @@ public:
     QString knownHosts() const { return path(QStringLiteral("known_hosts")); }
     QString hostKeyLine() const; // "type base64" of the server
     void trustHostKey(const QString &knownHosts
-                      = {}) const; // appends to that file; default: knownHosts()
+                      // Appends the host key to the given file, or to knownHosts() by default.
+                      = {}) const;
     // The per-connection processes. Ending them simulates a reboot.
     int connections() const;
     void endConnections() const;

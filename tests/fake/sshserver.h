@@ -19,10 +19,10 @@ struct SshServerBehaviour {
     bool publicKeyOffered = false; // offers public key authentication, but refuses every key
     bool passwordOffered = true;
     bool publicKeyFirst = false; // accepts any key, then also requires the password
-    QByteArray password = "right"; // empty: no password is accepted
+    QByteArray password = "right"; // if empty, no password is accepted
     QByteArray token = "123456";
     bool tokenShown = true; // the client echoes the token while it is typed
-    QByteArray user; // the only user who may log in with a password; empty: any
+    QByteArray user; // if set, the only user who may log in with a password
     int authDelayMilliseconds = 0; // delay before each authentication reply
     bool neverAnswers = false; // ignores keyboard-interactive and channel requests
     bool stopsReading = false; // reads nothing after login, like a hung machine
@@ -34,7 +34,7 @@ struct SshServerBehaviour {
     int pieceMilliseconds = 0; // delay between two pieces of `output`
     bool cut = false; // drops the connection after the last piece
     int exitStatus = 0;
-    QByteArray version; // follows "SSH-2.0-"; empty: libssh's default
+    QByteArray version; // follows "SSH-2.0-"; libssh's default if empty
 };
 
 // An SSH server on libssh's server side, on a loopback port that the system chooses, with a host

@@ -148,7 +148,7 @@ void TstQuestionBroker::laterMachineNeedsNoPrompt()
     connectBehind(gate, QStringLiteral("node1"));
     QTRY_COMPARE_WITH_TIMEOUT(sessionCountIn(TransportState::Lost), 1, deadline);
     connectBehind(gate, QStringLiteral("node2"));
-    m_sessions.front()->open(); // the first one reconnects
+    m_sessions.front()->open(); // the first session reconnects
     QTRY_COMPARE_WITH_TIMEOUT(gate.logins(), 3, deadline);
     QCOMPARE(m_asked.size(), 1);
 }

@@ -270,7 +270,7 @@ void TstSshExec::aHeldCommandWaits()
     connect(stream.get(), &Stream::errorData, this, count);
     connect(stream.get(), &Stream::closed, this, [&](const Expected<int> &code) { end = code; });
     stream->hold(true);
-    for (int i = 0; i < 20; ++i) // others are served meanwhile
+    for (int i = 0; i < 20; ++i) // other commands still run meanwhile
         QCOMPARE(output(shell(QStringLiteral("head -c 100000 /dev/zero"))).out.size(), 100000);
     QVERIFY2(got < all / 4, qPrintable(QString::number(got)));
     QVERIFY(!end);

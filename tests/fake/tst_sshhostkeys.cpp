@@ -118,7 +118,8 @@ void TstSshHostKeys::brokenKnownHostsStopsTheLogin()
 
 void TstSshHostKeys::recordedKeyTypeIsPreferred()
 {
-    OpenSshServer server; // has an ed25519 key, which would win, and the ecdsa key on record
+    // The server has an ed25519 key, which is normally preferred, and the recorded ecdsa key.
+    OpenSshServer server;
     QVERIFY(server.makeKey(QStringLiteral("other"), QStringLiteral("ecdsa")));
     QVERIFY(server.start({QStringLiteral("HostKey ") + server.path(QStringLiteral("other"))}));
     const SshEndpoint endpoint = endpointOf(server);

@@ -200,7 +200,8 @@ void TstSshPlaces::aSlotIsFreeWhenTheProcessHasEnded()
         = m_session->run(stubborn, {}, [&](const QByteArray &bytes) { pid += bytes; });
     QVERIFY(isOver(future));
     QCOMPARE(output(claimingCommand(Claim::Asking, QStringLiteral("echo"))), QByteArray("\n"));
-    QVERIFY(stubborn.dispatch->awaitEnd(std::chrono::steady_clock::now())); // it was waited for
+    // The session has already waited for the process.
+    QVERIFY(stubborn.dispatch->awaitEnd(std::chrono::steady_clock::now()));
     output(claimingCommand(Claim::Acting, QStringLiteral("kill -9 ") + QString::fromLatin1(pid)));
 }
 
@@ -212,7 +213,7 @@ void TstSshPlaces::anImmediatelyCancelledCommandEnds()
     const auto future = m_session->run(command, stop.get_token());
     const QDeadlineTimer limit(placesDeadline);
     while (!command.dispatch->left() && !limit.hasExpired())
-        std::this_thread::yield(); // reacts with no delay
+        std::this_thread::yield(); // spins in order to cancel without delay
     stop.request_stop();
     QVERIFY(isOver(future));
     QCOMPARE(command.dispatch->awaitEnd(std::chrono::steady_clock::now() + 20s),

@@ -115,7 +115,7 @@ private slots:
         IncidentRecord loss = plannedLossOfNode1(u"drillPowerLoss"_s);
         const auto advice
             = [&loss] { return untestedFailoverProblems({loss}, provenView(), drillTime).size(); };
-        loss.outages[0].until = loss.until; // it waited for its node
+        loss.outages[0].until = loss.until; // the guest stayed down until its node returned
         QCOMPARE(advice(), 1);
         loss.after.guests = {{.name = u"100 web"_s, .node = u"node2"_s}};
         QCOMPARE(advice(), 0);

@@ -30,7 +30,7 @@ bool provesCrashRecovery(const Message &cause)
     return lastProofOf({{FailureKind::Hang, n2}}, {stored}, Outputs().snapshot()).has_value();
 }
 
-// n2 is unreachable and offline, and its resource `web` has that role on n1.
+// n2 is unreachable and offline, and its resource `web` has the given role on n1.
 ClusterSnapshot withoutN2(const QByteArray &roleOfWeb = "Started")
 {
     Outputs outputs;

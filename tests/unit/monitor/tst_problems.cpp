@@ -230,7 +230,7 @@ private slots:
     void aLostNodeHasANextStepEvenIfNoGuestIsDown()
     {
         ClusterSnapshot fenced = Sample::afterFailover(1, 10);
-        fenced.machines[Sample::node(1)].bmc.clear(); // nothing proves that it is off
+        fenced.machines[Sample::node(1)].bmc.clear(); // nothing proves that node1 is off
         TrackedCluster cluster;
         cluster.show(Sample::proven(), 10);
         cluster.show(fenced, 20);

@@ -81,8 +81,10 @@ private slots:
         QVERIFY(awaitsSetup(blocked, {formed}, {}, at(1000)));
         QVERIFY(!awaitsSetup(blocked, {formed}, {}, at(2000))); // the setup was abandoned
         QVERIFY(awaitsSetup(blocked, {next, formed}, at(1400), at(3000)));
-        QVERIFY(!awaitsSetup(blocked, {next, formed}, at(1700), at(1800))); // failover worked since
-        QVERIFY(!awaitsSetup(blocked, {next}, {}, at(1700))); // on an older cluster
+        // Failover has been ready since the last stage.
+        QVERIFY(!awaitsSetup(blocked, {next, formed}, at(1700), at(1800)));
+        // The cluster was not formed by this setup.
+        QVERIFY(!awaitsSetup(blocked, {next}, {}, at(1700)));
         const IncidentCondition pool{.type = IncidentType::Problem, .problem = u"pool.full:a"_s};
         QVERIFY(!awaitsSetup(pool, {formed}, {}, at(1000)));
     }

@@ -68,7 +68,8 @@ void TstDrbd9::eachVolumeIsAResourceWithItsPeers()
     QCOMPARE(sides.size(), 2);
     QCOMPARE(sides[0].name.text(), u"r1"_s);
     QCOMPARE(sides[1].volume, 1);
-    QCOMPARE(sides[0].peers.first().node.text(), u"n2"_s); // before the diskless peer
+    // The peer with a disk is listed before the diskless peer.
+    QCOMPARE(sides[0].peers.first().node.text(), u"n2"_s);
     QCOMPARE(sides[0].counters.outOfSync, std::optional(fromKiB(3072)));
 }
 
@@ -103,7 +104,7 @@ void TstDrbd9::aRunHasItsSpeedAndItsCounters()
     QCOMPARE(side(u"syncing"_s).counters.ns, 99'328);
     const SyncProgress verify = side(u"verifying"_s).peers.first().sync.value();
     QCOMPARE(verify.total, volume);
-    QCOMPARE(verify.left.value >> 20, 157'968 / 2048); // its "ov-left", in sectors
+    QCOMPARE(verify.left.value >> 20, 157'968 / 2048); // the captured "ov-left", in sectors
     QCOMPARE(side(u"healthy"_s).counters.ns, std::nullopt);
 }
 

@@ -198,7 +198,7 @@ void TstProbeScripts::qemuStatesScript()
               "pve-vm-9.0/200:729:dns:running:0:1772400055:1:0:536870912:52428800\n"
               "pve-node-9.0/hautbois:15378::1772400055:15.44:2:1:0\n");
     QCOMPARE(box.run(probe, shell).output, QByteArray("200 qmpstatus: running\n"));
-    // pvestatd hangs on a storage: this node has only old lines, and none after 5 min.
+    // pvestatd hangs on a storage, so this node has only old lines, and no lines after 5 min.
     for (const char *own : {"pve2-node/hautbois:5000::1772399990:0.1:8\n", ""}) {
         box.write(QStringLiteral("/etc/pve/.rrd"),
                   own + QByteArray("pve2-node/cor:5000::1772400055:0.1:8\n"));

@@ -154,7 +154,8 @@ void TstProviders::scriptsUseTheRightChannel()
             const bool mayHang = probe.channel == ProbeChannel::Heavy;
             QVERIFY(probe.script.isEmpty() != probe.file.isEmpty());
             const bool rare = probe.period >= std::chrono::seconds(60);
-            QVERIFY(mayHang == rare || (rare && probe.follows)); // a follower may be quick
+            // A probe that follows another one may be rare even if it cannot hang.
+            QVERIFY(mayHang == rare || (rare && probe.follows));
             if (probe.id == ProbeId(QStringLiteral("pacemaker-fencer"))) // avoids a stale verdict
                 QVERIFY(probe.follows);
             if (probe.channel == ProbeChannel::Fast && !probe.follows

@@ -92,7 +92,7 @@ struct Console {
     BmcLogins logins;
     QList<SecretQuestion> asked;
     QMap<QString, QByteArray> passwords; // by address, for a BMC that has its own
-    QMap<QString, bool> reached; // by address: whether the password was right
+    QMap<QString, bool> reached; // whether the password was right, by address
 };
 } // namespace
 
@@ -239,7 +239,7 @@ void TstBmclogins::noPromptWhileANodeIsReachable()
     half.machines[Sample::node(2)].contact.state = ContactState::Connected;
     console.logins.follow(half);
     QVERIFY(console.asked.isEmpty());
-    console.watch.loadClusterConf(conf); // a node reported it
+    console.watch.loadClusterConf(conf); // as if a node had reported the file
     console.logins.follow(allNodesDown());
     QVERIFY(console.asked.isEmpty());
 }

@@ -192,7 +192,8 @@ void TstDiscovery::aCorosyncClusterIsFoundByItsConfiguration()
     QCOMPARE(found.profile.machines[1].address, QStringLiteral("192.0.2.2"));
     QCOMPARE(found.profile.machines[2].address, QStringLiteral("192.0.2.9"));
     QCOMPARE(found.profile.machines[2].kind, ProfileMachineKind::QuorumServer);
-    QVERIFY(rendered(found.notes.value(0)).contains(u"BMC")); // no file names one
+    // The cluster configuration lists no BMC.
+    QVERIFY(rendered(found.notes.value(0)).contains(u"BMC"));
     // Proxmox VE lists the management address of each node.
     QCOMPARE(readDiscovery(answer({}, QByteArray(members).replace(".2\"", ".22\""), text))
                  ->addresses.value(NodeName(QStringLiteral("beta"))),

@@ -113,7 +113,7 @@ private slots:
         const SeriesKey key{NodeName(u"node1"_s), u"r1"_s, Quantity::OutOfSync};
         QVERIFY(history.series().value().contains(key));
         QVERIFY(!history.chunks(key, 0, 0, 1LL << 32).value().isEmpty());
-        QVERIFY(history.past(0)); // that release stored none
+        QVERIFY(history.past(0)); // readable, although that release stored no events
     }
 
     void aHistoryWithoutEventsCanBeReadWithoutUpgradingIt()

@@ -117,7 +117,7 @@ struct Pair : Core::SetupState {
     }
     Core::ActionPlan undo(const char *id) const { return plan(id, Core::StageDirection::Undo); }
 
-    Testing::PvePair monitored; // the monitored state meanwhile
+    Testing::PvePair monitored; // the cluster as the probes report it
 };
 
 inline QByteArray findings(const Core::ActionPlan &plan,

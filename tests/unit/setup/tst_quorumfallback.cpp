@@ -64,7 +64,8 @@ private slots:
 
     void anInstallationNeverRestartsARunningCluster()
     {
-        ScriptedShell shell; // its grep finds corosync among the packages to upgrade
+        // The step's grep succeeds, as if corosync were among the packages to upgrade.
+        ScriptedShell shell;
         const Step install = installStep(n1, {{"corosync-qdevice", "corosync-qdevice"}},
                                          SetupSample::state("fenced").of(n1));
         QVERIFY(!install.execute(shell));

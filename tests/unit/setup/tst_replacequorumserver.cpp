@@ -11,7 +11,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// The vote is gone, and the profile names another server.
+// The quorum server no longer votes, and the profile names another server.
 SetupState withNewQuorumServer(SetupState state)
 {
     for (const NodeName &name : state.spec.nodeNames()) {

@@ -43,7 +43,7 @@ public:
     Command last;
 };
 
-// For a quorum server that has only this program.
+// Returns the installation step for a quorum server whose only package manager is `installer`.
 std::optional<Step> installationOnServer(const QString &installer)
 {
     SetupState state;

@@ -19,7 +19,7 @@ using SetupSample::qs;
 
 namespace
 {
-// The stages that the sample's setup file asks for.
+// The stages that the sample's setup file requires.
 QList<const Stage *> clusterStages()
 {
     return {stageNamed(u"servers"_s), stageNamed(u"network"_s), stageNamed(u"cluster"_s),

@@ -53,7 +53,7 @@ public:
         process.waitForFinished();
         return CommandOutput{.exitCode = process.exitCode(), .out = process.readAll()};
     }
-    // Returns a survey in which both nodes have that disk.
+    // Returns a survey in which both nodes have this server's disk.
     SetupState surveyedState(const QString &device = u"/dev/sdx"_s)
     {
         SetupState state = SetupSample::state("complete");

@@ -165,7 +165,7 @@ std::pair<int, std::optional<Error>> runSteps(const ActionPlan &plan, Shell &she
     }
     return {int(plan.steps.size()), std::nullopt};
 }
-// Like the runner: a command sent without a reply is verified, never repeated.
+// As in the action runner, a command whose reply was lost is verified, never repeated.
 std::pair<int, std::optional<Error>> runAndVerifyLostReplies(const ActionPlan &plan, Shell &shell)
 {
     for (int i = 0; i < int(plan.steps.size()); ++i) {

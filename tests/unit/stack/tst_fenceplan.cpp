@@ -58,7 +58,7 @@ void TstFencePlan::powerOffFencingIsPredictedAndVerified()
 void TstFencePlan::usesTheActionThatIsPassedToTheAgent_data()
 {
     QTest::addColumn<QString>("onDevice"); // <fencedevice>
-    QTest::addColumn<QStringList>("uses"); // <device> after <device>
+    QTest::addColumn<QStringList>("uses"); // one entry per <device>
     QTest::addColumn<AfterFence>("after");
     const auto row = [](const char *device, const QStringList &uses, AfterFence after) {
         QTest::addRow("%s, %s", device, qPrintable(uses.join(u' ')))

@@ -56,7 +56,7 @@ ClusterSnapshot failed100()
     return s;
 }
 
-// node1 was fenced and stays off; node2 has its guests and goes on alone.
+// node1 was fenced and stays off; node2 has taken over its guests.
 ClusterSnapshot node1Off()
 {
     ClusterSnapshot s = ready();
@@ -255,7 +255,7 @@ void TstHaPlan::aPeerFoundPoweredOnPreventsTheStart()
     ClusterSnapshot s = node1Off();
     s.machines[node(2)].running.value->ids.removeAll(103);
     FakeShell shell(s);
-    shell.powers[node(1)] = PowerState::On; // powered on since
+    shell.powers[node(1)] = PowerState::On; // powered on after the snapshot
     QCOMPARE(runPlan(planGuest(makeHaVerb(VerbKind::StartGuest, 103), s), shell).step, 0);
     QVERIFY(shell.sent.isEmpty());
 }
@@ -324,7 +324,7 @@ void TstHaPlan::theImpactOnUsersComesFirst_data()
     QTest::addColumn<VerbKind>("kind");
     QTest::addColumn<int>("vmid");
     QTest::addColumn<Harm>("harm");
-    QTest::addColumn<int>("noReturn"); // step
+    QTest::addColumn<int>("noReturn"); // index of the point of no return, or -1
     QTest::newRow("freeze") << VerbKind::FreezeService << 100 << Harm::None << -1;
     QTest::newRow("relocate") << VerbKind::Relocate << 100 << Harm::Outage << 0;
     QTest::newRow("disable") << VerbKind::DisableService << 100 << Harm::Down << 0;

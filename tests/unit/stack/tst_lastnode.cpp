@@ -162,7 +162,7 @@ void TstLastNode::aHungLastNodeIsResetButNotPoweredOff()
     ClusterSnapshot s = ready();
     loseNodeWithPower(s, 1, PowerState::Off);
     loseNodeWithPower(s, 2, PowerState::On);
-    drbd(s, 1, 1).disk = DiskState::Outdated; // it left first
+    drbd(s, 1, 1).disk = DiskState::Outdated; // node2 disconnected first
     const ActionPlan plan = power(VerbKind::PowerReset, s);
     QVERIFY2(requiresAdminConfirmation(plan, u"node2"_s), dumpPlan(plan).constData());
     QVERIFY(has(plan, Severity::Error, "copy.only"));
@@ -364,8 +364,9 @@ void TstLastNode::startingOneOfTwoDownNodesSuggestsBoth()
     const ActionPlan first = power(VerbKind::PowerOn, s);
     QVERIFY2(has(first, Severity::Warning, "power.alone"), dumpPlan(first).constData());
     QVERIFY(!first.blocked());
-    QCOMPARE(int(first.steps.size()), 1); // no wait for its boot: the peer is next
-    printPowerStatus(s, 1, PowerState::On); // it boots
+    // The plan does not wait for the boot, because the peer must be powered on next.
+    QCOMPARE(int(first.steps.size()), 1);
+    printPowerStatus(s, 1, PowerState::On); // node1 is booting
     QVERIFY(!has(power(VerbKind::PowerOn, s), Severity::Warning, "power.alone"));
 }
 

@@ -171,7 +171,7 @@ void TstNodePlan::maintenanceEndsInTheReverseOrder()
 
 void TstNodePlan::aPartlyEndedMaintenanceCanBeFinished()
 {
-    ClusterSnapshot s = ready(); // only a cluster member
+    ClusterSnapshot s = ready(); // node2 is a cluster member, but runs no HA services
     s.machines[node(1)].fenceDomain.value->members = {1};
     for (const int by : {1, 2})
         s.machines[node(by)].ha.value->nodes[1].haManager = false;

@@ -25,7 +25,7 @@ QByteArray goldenText(const QString &file)
     return opened.open(QIODevice::ReadOnly) ? opened.readAll() : QByteArray();
 }
 
-// Both nodes report the output captured from real nodes in that state.
+// Both nodes report the output captured from real nodes in the given state.
 ClusterSnapshot pair(const QString &state)
 {
     ClusterSnapshot snap;
@@ -306,7 +306,7 @@ void TstPacemaker::confirmingAFenceRequiresTheNodeOff()
     QVERIFY(planVerb(verb, withPower(PowerState::On)).blocked());
     const ActionPlan plan = planVerb(verb, withPower(PowerState::Off));
     QVERIFY(!plan.blocked());
-    QCOMPARE(plan.steps.size(), 2U); // again read as off twice
+    QCOMPARE(plan.steps.size(), 2U); // here too, the power must read as off twice
     QCOMPARE(plan.steps[1].info.preview, u"stonith_admin --confirm n2"_s);
 }
 
@@ -320,7 +320,8 @@ void TstPacemaker::aFenceRequiresWorkingFencing()
     QCOMPARE(plan.steps[0].info.preview, u"stonith_admin --reboot n2"_s);
     QVERIFY(planVerb(verb, pair(u"2.1/not_running"_s)).blocked());
 
-    ClusterSnapshot waiting = pair(u"2.1/healthy"_s); // one at a time
+    // Only one fence operation may run at a time.
+    ClusterSnapshot waiting = pair(u"2.1/healthy"_s);
     FenceEvent asked;
     asked.target = n2;
     asked.outcome = FenceOutcome::Pending;

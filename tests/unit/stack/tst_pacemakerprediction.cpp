@@ -117,7 +117,8 @@ private slots:
         outdated.byNode[n2][u"crm-mon"_s] = captured(u"restricted.crm-mon"_s);
         const Prediction loss = predicted(outdated.snapshot());
         QCOMPARE(fateOf(u"app"_s, loss).fate, Fate::Unknown);
-        QCOMPARE(fateOf(u"nfs-fs"_s, loss).fate, Fate::StaysDown); // its ban is visible anyway
+        // The ban is known even without a simulation.
+        QCOMPARE(fateOf(u"nfs-fs"_s, loss).fate, Fate::StaysDown);
     }
 
     void aPingRuleMovesOnlyItsOwnResources()

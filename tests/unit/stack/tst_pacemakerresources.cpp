@@ -115,7 +115,7 @@ void TstPacemakerResources::aGroupBanAppliesToItsMembers()
         return kindOf(now).recovery(*guestNamed(name, now), to, now).fate;
     };
     QCOMPARE(fateOf(u"site"_s, bassoon), Fate::StaysDown);
-    // A ban of the promoted role does not apply to it, and only a simulation could prove more.
+    // A ban of the promoted role does not apply to "site"; its fate requires a simulation.
     QCOMPARE(fateOf(u"site"_s, oboe), Fate::Unknown);
 }
 
@@ -144,7 +144,7 @@ void TstPacemakerResources::aLeftoverMoveConstraintIsReportedAndRemoved()
     verb.vmid = idFromGuestName(u"site"_s);
     QCOMPARE(planVerb(verb, now).steps.front().info.preview,
              u"crm_resource --resource site --clear"_s);
-    // The guest's group.
+    // The constraint is on the guest's group.
     now.machines[oboe].pacemakerPins.value = PacemakerPins{{u"web"_s, bassoon}};
     const ActionPlan plan = planVerb(verb, now);
     QVERIFY(!plan.blocked());

@@ -41,7 +41,7 @@ QByteArray impactOf(const ActionPlan &plan)
     return logText(plan.impact().text).toUtf8();
 }
 
-// Service `name` of guest 100 in that state, and its process on that node.
+// Sets HA service `name` to `state` on `node`, and runs guest 100 on the node named by `process`.
 Change serviceIs(const QByteArray &node, const QByteArray &state, const QByteArray &more,
                  const QByteArray &process, const QByteArray &name = "vm:100")
 {
@@ -397,7 +397,7 @@ void TstPveHaPlans::replicatedDisksAreNotCalledSlow()
     VERIFY_HAS(PvePair::planSummaryText(guestPlan(VerbKind::Migrate, 101, pair)),
                "can take a long time");
     pair.copies = R"({"101":{"local/pve1":{"last_sync":1797810000}}})";
-    for (const char *services : {"", " "}) { // under HA, and outside it
+    for (const char *services : {"", " "}) { // with and without HA
         pair.services = services;
         const QByteArray findings
             = PvePair::planSummaryText(guestPlan(VerbKind::Migrate, 101, pair));

@@ -392,7 +392,7 @@ void TstConfhistory::feedDetectsDifferingCopies()
     QCOMPARE(feed.differingCopy(alpha), std::nullopt);
     feed.take(makeConfResult("clusterconf-local", confOf(6), beta));
     QCOMPARE(feed.differingCopy(alpha), std::optional(confOf(6)));
-    QCOMPARE(feed.differingCopy(beta), std::nullopt); // its own file is unknown
+    QCOMPARE(feed.differingCopy(beta), std::nullopt); // beta's own file is unknown
 }
 
 BINOME_TEST(TstConfhistory)

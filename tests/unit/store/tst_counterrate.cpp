@@ -22,7 +22,7 @@ void TstCounterRate::countersBecomeRates_data()
     QTest::addColumn<quint64>("after");
     QTest::addColumn<int>("milliseconds");
     QTest::addColumn<quint64>("wrap");
-    QTest::addColumn<double>("rate"); // negative: unknown
+    QTest::addColumn<double>("rate"); // negative if unknown
     const quint64 wrap = kibCounterWrap;
     QTest::newRow("grown") << quint64(100) << quint64(600) << 500 << wrap << 1000.0;
     QTest::newRow("as it was") << quint64(100) << quint64(100) << 500 << wrap << 0.0;

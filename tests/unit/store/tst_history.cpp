@@ -164,7 +164,7 @@ void TstHistory::extremesAreKept()
     QVERIFY(awaitHistoryResult(history.open()));
     fill(history, noon, 600, 10, 0);
     QVERIFY(awaitHistoryResult(history.add(noon + 300, {{key(), 999}})));
-    fill(history, noon + 86'400, 1); // expires it from the finest tiers
+    fill(history, noon + 86'400, 1); // expires the peak from the finest tiers
     const QList<HistoryPoint> found = points(history, noon, noon + 600);
     QVERIFY(!found.isEmpty());
     float highest = 0;

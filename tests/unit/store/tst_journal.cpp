@@ -367,10 +367,11 @@ void TstJournal::aLineIsNeverAddedToTheWrongAction()
     QVERIFY(file.open(QIODevice::ReadWrite));
     file.write(QByteArray(int(file.size()), 'x'));
     file.close();
-    QVERIFY(
-        !awaitStoreResult(journal.add(*id, makeAuditLine(JournalEvent::StepBegan)))); // detected
+    // This write detects the damage.
+    QVERIFY(!awaitStoreResult(journal.add(*id, makeAuditLine(JournalEvent::StepBegan))));
     QVERIFY(!awaitStoreResult(journal.conclude(*id, {OutcomeKind::Done, 0, {}}, day)));
-    QVERIFY(!awaitStoreResult(journal.recordIntent(makeAuditEntry()))); // reported
+    // This call reports the damage.
+    QVERIFY(!awaitStoreResult(journal.recordIntent(makeAuditEntry())));
     QVERIFY(awaitStoreResult(journal.recordIntent(makeAuditEntry())));
     QVERIFY(!awaitStoreResult(journal.conclude(*id, {OutcomeKind::Done, 0, {}}, day)));
     const auto entries = awaitStoreResult(journal.entries());
