@@ -20,7 +20,7 @@ bool isRmcpPlus(const QByteArray &datagram, quint8 type)
 
 // Get Channel Authentication Capabilities, in IPMI 1.5 framing without an authentication code:
 // command at 19, then data (completion code first in a reply) and a checksum from offset 17.
-bool isCapabilities(const QByteArray &datagram)
+bool isCapabilitiesMessage(const QByteArray &datagram)
 {
     return datagram.size() >= 23 && datagram.at(4) == 0 && datagram.at(19) == 0x38;
 }
@@ -76,7 +76,7 @@ Core::BmcAddress StrictBmc::address() const
 
 void StrictBmc::toSimulator(const QByteArray &datagram)
 {
-    if (isCapabilities(datagram))
+    if (isCapabilitiesMessage(datagram))
         m_askedAtOperator = datagram.at(21) == 3;
     if (isRmcpPlus(datagram, openRequest)) {
         m_consoleSession = datagram.mid(payloadStart + 4, 4);
@@ -95,9 +95,10 @@ void StrictBmc::toSimulator(const QByteArray &datagram)
 
 void StrictBmc::toConsole(QByteArray datagram)
 {
-    if (m_refuses == Refuses::Version2 && isCapabilities(datagram))
+    if (m_refuses == Refuses::Version2 && isCapabilitiesMessage(datagram))
         datagram = withoutVersion2(datagram);
-    if (m_refuses == Refuses::OperatorOnChannel && m_askedAtOperator && isCapabilities(datagram))
+    if (m_refuses == Refuses::OperatorOnChannel && m_askedAtOperator
+        && isCapabilitiesMessage(datagram))
         datagram = asInvalidFieldReply(datagram);
     if (isRmcpPlus(datagram, rakp2) && m_loginsToCorrupt-- > 0)
         datagram.back() = char(~datagram.back());

@@ -20,7 +20,7 @@ private slots:
 
 namespace
 {
-Expected<BmcReport> reportOf(Bmc &bmc)
+Expected<BmcReport> readIpmiReport(Bmc &bmc)
 {
     IpmiReader reader([&bmc](quint8 function, quint8 command, const QByteArray &data) {
         return bmc.query(function, command, data);
@@ -34,7 +34,7 @@ Expected<BmcReport> reportOf(Bmc &bmc)
     return *report;
 }
 
-const SensorLine *lineOf(const BmcReport &report, const QString &name)
+const SensorLine *findSensorLine(const BmcReport &report, const QString &name)
 {
     for (const SensorLine &line : report.sensors) {
         if (line.sensor.name == name)
@@ -50,19 +50,19 @@ void TstBmcRecords::sensorsAndLogAreReadOverOneSession()
     QVERIFY(sim.start());
     IpmiClient client(IpmiLoop(), sim.address(u"reader"_s),
                       Password(QByteArrayView(IpmiSim::password)));
-    const auto report = reportOf(client);
+    const auto report = readIpmiReport(client);
     QVERIFY2(report, report ? "" : qPrintable(rendered(report.error().what)));
     QVERIFY(!report->trouble);
     QCOMPARE(report->sensors.size(), 4);
-    const SensorLine *inlet = lineOf(*report, u"Inlet Temp"_s);
+    const SensorLine *inlet = findSensorLine(*report, u"Inlet Temp"_s);
     QVERIFY(inlet);
     QCOMPARE(inlet->reading.value, std::optional<double>(24));
     QCOMPARE(sensorUnitText(inlet->sensor), u"°C"_s);
-    const SensorLine *fan = lineOf(*report, u"Fan 1"_s);
+    const SensorLine *fan = findSensorLine(*report, u"Fan 1"_s);
     QVERIFY(fan);
     QCOMPARE(fan->reading.value, std::optional<double>(6000));
-    QCOMPARE(lineOf(*report, u"PS1 Status"_s)->reading.health, SensorHealth::Ok);
-    QCOMPARE(lineOf(*report, u"PS2 Status"_s)->reading.health, SensorHealth::Critical);
+    QCOMPARE(findSensorLine(*report, u"PS1 Status"_s)->reading.health, SensorHealth::Ok);
+    QCOMPARE(findSensorLine(*report, u"PS2 Status"_s)->reading.health, SensorHealth::Critical);
     QVERIFY(report->eventsStored >= 1);
     const SelRecord &event = report->events.first();
     QCOMPARE(report->names.value(event.sensor), u"PS2 Status"_s);
@@ -75,7 +75,7 @@ void TstBmcRecords::aWrongPasswordIsReported()
     IpmiSim sim;
     QVERIFY(sim.start());
     IpmiClient client(IpmiLoop(), sim.address(u"reader"_s), Password(QByteArrayView("wrong")));
-    const auto report = reportOf(client);
+    const auto report = readIpmiReport(client);
     QVERIFY(!report);
     QCOMPARE(report.error().kind, ErrorKind::AuthRefused);
 }

@@ -56,13 +56,13 @@ class TstBmcSetup : public QObject
 private slots:
     void init() { QFile::remove(knownBmcsPath()); }
 
-    void passwordWaitsForTheCertificateToBeAccepted_data()
+    void thePasswordIsSentOnlyAfterTheCertificateIsAccepted_data()
     {
         QTest::addColumn<QString>("scheme");
         QTest::newRow("in the profile") << u"redfish://"_s;
         QTest::newRow("detected") << QString();
     }
-    void passwordWaitsForTheCertificateToBeAccepted()
+    void thePasswordIsSentOnlyAfterTheCertificateIsAccepted()
     {
         QFETCH(QString, scheme);
         BmcSessionFixture desk(scheme);
@@ -86,7 +86,7 @@ private slots:
         QVERIFY(awaitRedfishResult(desk.session.power(desk.node)) == PowerState::On);
     }
 
-    void declinedCertificateIsNotAskedAgain()
+    void aDeclinedCertificateCausesNoSecondPrompt()
     {
         BmcSessionFixture desk(u"redfish://"_s);
         QTRY_COMPARE_WITH_TIMEOUT(desk.questions.size(), 1, 30'000);
@@ -114,7 +114,7 @@ private slots:
         QVERIFY(parseFingerprint(hexFingerprint(fingerprint).chopped(3)).isEmpty());
     }
 
-    void takesOnlyUnambiguousFenceDevices()
+    void usesOnlyUnambiguousFenceDevices()
     {
         const QString ipmi = u"fence_ipmilan"_s;
         const QMap<NodeName, QString> expected{{NodeName(u"a"_s), u"op@bmc-a"_s},

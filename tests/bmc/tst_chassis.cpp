@@ -24,16 +24,16 @@ class TstChassis : public QObject
 {
     Q_OBJECT
 private slots:
-    void powerIsTheLowestBit();
+    void thePowerStateIsReadFromTheLowestBit();
     void aTruncatedReplyGivesNoPowerState();
-    void aRefusalDueToTheStateHasItsOwnCode();
+    void recognizesTheNotInPresentStateCompletionCode();
     void aRedundantPowerCommandIsAccepted_data();
     void aRedundantPowerCommandIsAccepted();
 };
 
 // Bit 0 of the first byte after the completion code is the power state. The other bits report
 // faults and policy.
-void TstChassis::powerIsTheLowestBit()
+void TstChassis::thePowerStateIsReadFromTheLowestBit()
 {
     QCOMPARE(parseChassisPowerState(answer("00010000"), bmc).value(), PowerState::On);
     QCOMPARE(parseChassisPowerState(answer("00600000"), bmc).value(), PowerState::Off);
@@ -47,7 +47,7 @@ void TstChassis::aTruncatedReplyGivesNoPowerState()
     QCOMPARE(parseChassisPowerState(unreachable, bmc).error().kind, ErrorKind::Unreachable);
 }
 
-void TstChassis::aRefusalDueToTheStateHasItsOwnCode()
+void TstChassis::recognizesTheNotInPresentStateCompletionCode()
 {
     QVERIFY(isRefusedInThisState(answer("d5")));
     QVERIFY(!isRefusedInThisState(answer("00")));

@@ -23,7 +23,7 @@ class TstIpmiErrors : public QObject
 private slots:
     void sessionErrorsAreDistinguished_data();
     void sessionErrorsAreDistinguished();
-    void aRejectionNeedsProof();
+    void aRejectionIsDoubtfulIfSlowOrIfThePasswordWorkedBefore();
     void completionCodesAreDistinguished_data();
     void completionCodesAreDistinguished();
     void namesTheBmc_data();
@@ -81,7 +81,7 @@ void TstIpmiErrors::sessionErrorsAreDistinguished()
     QVERIFY2(rendered(made.what).contains(words), qPrintable(rendered(made.what)));
 }
 
-void TstIpmiErrors::aRejectionNeedsProof()
+void TstIpmiErrors::aRejectionIsDoubtfulIfSlowOrIfThePasswordWorkedBefore()
 {
     using namespace std::chrono_literals;
     QVERIFY(!isDoubtfulRejection(wrongPassword(bmc), false, 50ms));

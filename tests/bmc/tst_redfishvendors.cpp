@@ -200,7 +200,7 @@ class TstRedfishVendors : public QObject
 {
     Q_OBJECT
 private slots:
-    void eachActionHasItsEffectOnceAndLogsOut_data()
+    void eachPowerActionRunsOnceAndLogsOut_data()
     {
         QTest::addColumn<int>("vendor");
         QTest::addColumn<RedfishRoute>("route");
@@ -209,7 +209,7 @@ private slots:
             QTest::addRow("%s through a node", vendors[i].name) << i << RedfishRoute::ThroughNode;
         }
     }
-    void eachActionHasItsEffectOnceAndLogsOut()
+    void eachPowerActionRunsOnceAndLogsOut()
     {
         QFETCH(int, vendor);
         QFETCH(RedfishRoute, route);

@@ -106,7 +106,7 @@ bool OpenSshServer::configure(const QStringList &options, int port)
                  QIODevice::WriteOnly);
 }
 
-bool OpenSshServer::listens()
+bool OpenSshServer::isAcceptingConnections()
 {
     QElapsedTimer time;
     time.start();
@@ -133,7 +133,7 @@ bool OpenSshServer::start(const QStringList &options, const QString &hostKeyType
         m_process.start(daemonPath(),
                         {QStringLiteral("-D"), QStringLiteral("-e"), QStringLiteral("-f"),
                          path(QStringLiteral("sshd_config"))});
-        if (listens())
+        if (isAcceptingConnections())
             return true;
         m_process.kill();
         m_process.waitForFinished();

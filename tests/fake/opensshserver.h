@@ -37,7 +37,7 @@ public:
 
 private:
     bool configure(const QStringList &options, int port);
-    bool listens();
+    bool isAcceptingConnections();
     static QList<qint64> childrenOf(qint64 parent);
 
     QTemporaryDir m_folder;

@@ -21,7 +21,7 @@ QStringList oldOptions()
             QStringLiteral("RequiredRSASize 1024")};
 }
 
-QByteArray lengthOf(qsizetype size)
+QByteArray encodedSshLength(qsizetype size)
 {
     const auto number = static_cast<quint32>(size);
     return QByteArray::fromHex(QByteArray::number(number, 16).rightJustified(8, '0'));
@@ -35,10 +35,10 @@ QByteArray oldOffer()
          {QByteArray("diffie-hellman-group1-sha1"), QByteArray("ssh-dss"), QByteArray("3des-cbc"),
           QByteArray("3des-cbc"), QByteArray("hmac-md5"), QByteArray("hmac-md5"),
           QByteArray("none"), QByteArray("none"), QByteArray(), QByteArray()})
-        payload += lengthOf(names.size()) + names;
+        payload += encodedSshLength(names.size()) + names;
     payload += QByteArray(5, '\0');
     const qsizetype padding = 4 + (8 - (payload.size() + 9) % 8) % 8;
-    return lengthOf(1 + payload.size() + padding) + char(padding) + payload
+    return encodedSshLength(1 + payload.size() + padding) + char(padding) + payload
         + QByteArray(padding, '\0');
 }
 } // namespace

@@ -27,14 +27,14 @@ private slots:
 
     void machinesBehindOneJumpHostShareOnePrompt();
     void laterMachineNeedsNoPrompt();
-    void refusedSecretIsAskedOnceMore();
+    void promptsAgainAfterARejectedSecret();
     void cancellingThePromptEndsEveryLogin();
-    void codesAreAskedEachTime_data();
-    void codesAreAskedEachTime();
-    void hostKeyIsAskedAndRecordedOnce();
+    void oneTimeCodesAreNotCached_data();
+    void oneTimeCodesAreNotCached();
+    void aHostKeyIsConfirmedAndRecordedOnce();
     void promptSurvivesAClosedConnection();
     void latePasswordIsUsedForTheNextConnection();
-    void rememberedSecretIsNotAsked();
+    void aRememberedSecretNeedsNoPrompt();
     void firstNodeSecretIsReusedForItsCluster();
 
 private:
@@ -153,7 +153,7 @@ void TstQuestionBroker::laterMachineNeedsNoPrompt()
     QCOMPARE(m_asked.size(), 1);
 }
 
-void TstQuestionBroker::refusedSecretIsAskedOnceMore()
+void TstQuestionBroker::promptsAgainAfterARejectedSecret()
 {
     SshServer gate;
     trust(gate);
@@ -182,14 +182,14 @@ void TstQuestionBroker::cancellingThePromptEndsEveryLogin()
 }
 
 // google-authenticator does not echo the codes.
-void TstQuestionBroker::codesAreAskedEachTime_data()
+void TstQuestionBroker::oneTimeCodesAreNotCached_data()
 {
     QTest::addColumn<bool>("shown");
     QTest::newRow("shown") << true;
     QTest::newRow("hidden") << false;
 }
 
-void TstQuestionBroker::codesAreAskedEachTime()
+void TstQuestionBroker::oneTimeCodesAreNotCached()
 {
     QFETCH(const bool, shown);
     SshServer gate({.keyboardInteractive = true, .passwordOffered = false, .tokenShown = shown});
@@ -205,7 +205,7 @@ void TstQuestionBroker::codesAreAskedEachTime()
     QCOMPARE(m_secrets->texts(), QStringList());
 }
 
-void TstQuestionBroker::hostKeyIsAskedAndRecordedOnce()
+void TstQuestionBroker::aHostKeyIsConfirmedAndRecordedOnce()
 {
     SshServer gate;
     m_answers = decltype(m_answers){QStringLiteral("right")};
@@ -250,7 +250,7 @@ void TstQuestionBroker::latePasswordIsUsedForTheNextConnection()
     QCOMPARE(m_secrets->texts(), QStringList{QStringLiteral("right")}); // saved, as requested
 }
 
-void TstQuestionBroker::rememberedSecretIsNotAsked()
+void TstQuestionBroker::aRememberedSecretNeedsNoPrompt()
 {
     SshServer node;
     trust(node);

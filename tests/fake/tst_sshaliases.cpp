@@ -72,7 +72,7 @@ private slots:
     void theRouteMatchesOpenSsh_data();
     void theRouteMatchesOpenSsh();
     void eachHopHasItsOwnLogin();
-    void enteredValuesWin();
+    void enteredValuesOverrideTheSshConfiguration();
     void aProfileWithoutAliasIgnoresTheConfiguration();
     void withoutOpenSshAJumpHostGetsTheMachinesKey();
     void aFailedProxyIsNeverBypassed_data();
@@ -213,7 +213,7 @@ void TstSshAliases::eachHopHasItsOwnLogin()
     QCOMPARE(resolvedMachine({.address = u"lyon"_s}, found).elevation, Elevation::Sudo);
 }
 
-void TstSshAliases::enteredValuesWin()
+void TstSshAliases::enteredValuesOverrideTheSshConfiguration()
 {
     QVERIFY(m_site.configure({}));
     QVERIFY(fill(SshSite::homePath(u"config"_s),

@@ -53,10 +53,10 @@ private slots:
     void stopBeforeStartReportsCancellation();
     void runFromAnotherThreadGivesItsResult();
     void deletingTheTransportReportsCancellation();
-    void inputIsTakenWhileTheCommandRuns();
-    void aHeldCommandWaits_data();
-    void aHeldCommandWaits();
-    void aHeldStreamDeliversAllOutputAfterExit();
+    void aRunningCommandAcceptsInput();
+    void holdingAStreamPausesItsOutput_data();
+    void holdingAStreamPausesItsOutput();
+    void aPausedStreamDeliversAllOutputAfterExit();
     void largeOutputWaitsForABusyReader();
     void bytesToWriteCountsUnsentInput();
     void deletingAStreamEndsTheRemoteProcess();
@@ -232,7 +232,7 @@ void TstSshExec::deletingTheTransportReportsCancellation()
     QCOMPARE(future.result().error().kind, ErrorKind::Cancelled);
 }
 
-void TstSshExec::inputIsTakenWhileTheCommandRuns()
+void TstSshExec::aRunningCommandAcceptsInput()
 {
     Command command = shell(QStringLiteral("while read word; do echo \"<$word>\"; done"));
     command.timeout = 0ms;
@@ -250,14 +250,14 @@ void TstSshExec::inputIsTakenWhileTheCommandRuns()
     QCOMPARE(closed.first().first().value<Expected<int>>().value(), 0);
 }
 
-void TstSshExec::aHeldCommandWaits_data()
+void TstSshExec::holdingAStreamPausesItsOutput_data()
 {
     QTest::addColumn<QString>("to");
     QTest::newRow("stdout") << QString();
     QTest::newRow("stderr") << QStringLiteral(" >&2");
 }
 
-void TstSshExec::aHeldCommandWaits()
+void TstSshExec::holdingAStreamPausesItsOutput()
 {
     QFETCH(const QString, to);
     constexpr qint64 all = 16 * 1024 * 1024;
@@ -280,7 +280,7 @@ void TstSshExec::aHeldCommandWaits()
     QCOMPARE(end->value_or(-1), 0);
 }
 
-void TstSshExec::aHeldStreamDeliversAllOutputAfterExit()
+void TstSshExec::aPausedStreamDeliversAllOutputAfterExit()
 {
     auto stream
         = m_session->start(shell(QStringLiteral("echo started; read x; echo last; exit 7")));

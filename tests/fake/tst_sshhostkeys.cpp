@@ -25,7 +25,7 @@ class TstSshHostKeys : public LoginFixture
     Q_OBJECT
 private slots:
     void knownHostNeedsNoPrompt();
-    void unknownHostIsAskedAndRemembered();
+    void anUnknownHostKeyIsConfirmedAndRemembered();
     void declinedHostKeyIsNotRemembered();
     void changedHostKeyFailsWithoutAPrompt();
     void otherRecordedKeyTypeStopsTheLogin();
@@ -43,7 +43,7 @@ void TstSshHostKeys::knownHostNeedsNoPrompt()
     QCOMPARE(m_hostKeys.size(), 0);
 }
 
-void TstSshHostKeys::unknownHostIsAskedAndRemembered()
+void TstSshHostKeys::anUnknownHostKeyIsConfirmedAndRemembered()
 {
     SshServer server;
     m_answers = decltype(m_answers){QStringLiteral("right")};

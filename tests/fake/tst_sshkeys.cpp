@@ -84,7 +84,7 @@ private slots:
     void slowServerIsWaitedFor();
     void aLoginWithoutAnyKeyFailsWithAdvice();
     void keyThenPasswordLogsIn();
-    void refusedKeyNamesWhatWasTried();
+    void aKeyRefusalListsTheMethodsTried();
     void agentLogsIn();
     void keyInTheAgentNeedsNoPassphrase();
     void theNamedKeyIsTriedBeforeOtherAgentKeys();
@@ -93,7 +93,7 @@ private slots:
     void theAgentIsNotTriedAgainAfterItUsedUpTheTries();
     void passphraseIsAskedForALockedKey();
     void lockedKeyIsIdentifiedByItsPublicKeyFile();
-    void wrongPassphraseIsAskedAgain();
+    void promptsAgainAfterAWrongPassphrase();
     void passphraseIsNotAskedForAKeyTheServerRefuses();
 };
 
@@ -160,7 +160,7 @@ void TstSshKeys::keyThenPasswordLogsIn()
     QCOMPARE(m_secrets.first().kind, SecretKind::Password);
 }
 
-void TstSshKeys::refusedKeyNamesWhatWasTried()
+void TstSshKeys::aKeyRefusalListsTheMethodsTried()
 {
     OpenSshServer server;
     QVERIFY(server.start());
@@ -318,7 +318,7 @@ void TstSshKeys::lockedKeyIsIdentifiedByItsPublicKeyFile()
     }
 }
 
-void TstSshKeys::wrongPassphraseIsAskedAgain()
+void TstSshKeys::promptsAgainAfterAWrongPassphrase()
 {
     OpenSshServer server;
     QVERIFY(server.start());

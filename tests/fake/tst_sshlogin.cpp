@@ -16,16 +16,16 @@ class TstSshLogin : public LoginFixture
     Q_OBJECT
 private slots:
     void passwordLogsIn();
-    void wrongPasswordIsAskedThreeTimes();
+    void promptsThreeTimesIfThePasswordIsWrong();
     void cancelledPasswordPromptEndsTheLogin();
-    void passwordTypedTooLateIsNotRefused();
-    void serverThatFallsSilentIsNotRefused();
+    void aDisconnectDuringThePromptIsNotALoginRefusal();
+    void aServerThatHangsDuringLoginCausesATimeout();
     void tooManyTriesAreRefused();
     void keyboardInteractiveShowsTheServerPrompts();
-    void aLoginMayNameItsDomain();
-    void anAddressMayHoldAnUnderscore();
+    void aUserNameMayIncludeADomain();
+    void anAddressMayContainAnUnderscore();
     void theBannerIsShownWithTheFirstQuestion();
-    void wrongTokenIsAskedAgain();
+    void promptsAgainAfterAWrongToken();
     void closingCancelsAPendingPrompt();
     void deletingCancelsAPendingPrompt();
     void reopenAfterRefusalReconnects();
@@ -44,7 +44,7 @@ void TstSshLogin::passwordLogsIn()
     QCOMPARE(m_secrets.first().attempt, 1);
 }
 
-void TstSshLogin::wrongPasswordIsAskedThreeTimes()
+void TstSshLogin::promptsThreeTimesIfThePasswordIsWrong()
 {
     SshServer server;
     trust(server);
@@ -70,7 +70,7 @@ void TstSshLogin::cancelledPasswordPromptEndsTheLogin()
 }
 
 // sshd waits two minutes for a login (LoginGraceTime), and a user may take longer.
-void TstSshLogin::passwordTypedTooLateIsNotRefused()
+void TstSshLogin::aDisconnectDuringThePromptIsNotALoginRefusal()
 {
     SshServer server;
     trust(server);
@@ -87,7 +87,7 @@ void TstSshLogin::passwordTypedTooLateIsNotRefused()
 }
 
 // Like a server that resolves a name while its name server is down.
-void TstSshLogin::serverThatFallsSilentIsNotRefused()
+void TstSshLogin::aServerThatHangsDuringLoginCausesATimeout()
 {
     SshServer server({.keyboardInteractive = true, .passwordOffered = false, .neverAnswers = true});
     trust(server);
@@ -130,7 +130,7 @@ void TstSshLogin::keyboardInteractiveShowsTheServerPrompts()
 }
 
 // Directory services use such login names, and the SSH library rejects them in its options.
-void TstSshLogin::aLoginMayNameItsDomain()
+void TstSshLogin::aUserNameMayIncludeADomain()
 {
     SshServer server({.user = "DOMAIN\\ann"});
     trust(server);
@@ -143,7 +143,7 @@ void TstSshLogin::aLoginMayNameItsDomain()
 
 // /etc/hosts and OpenSSH accept underscores. No name server is queried here, because the route is
 // given.
-void TstSshLogin::anAddressMayHoldAnUnderscore()
+void TstSshLogin::anAddressMayContainAnUnderscore()
 {
     OpenSshServer server;
     QVERIFY(server.start());
@@ -176,7 +176,7 @@ void TstSshLogin::theBannerIsShownWithTheFirstQuestion()
     QCOMPARE(m_secrets.first().serverNotice, QStringLiteral("Maintenance tonight\n[31mred"));
 }
 
-void TstSshLogin::wrongTokenIsAskedAgain()
+void TstSshLogin::promptsAgainAfterAWrongToken()
 {
     SshServer server({.keyboardInteractive = true, .passwordOffered = false});
     trust(server);

@@ -19,8 +19,8 @@ class TstSshPeers : public LoginFixture
 {
     Q_OBJECT
 private slots:
-    void thePeerIsReached_data();
-    void thePeerIsReached();
+    void connectsToTheDiscoveredSecondNode_data();
+    void connectsToTheDiscoveredSecondNode();
 
 private:
     bool writeNodeFiles(const QString &peerName, const QString &peerAddress) const;
@@ -57,7 +57,7 @@ Expected<Discovery> TstSshPeers::discover() const
     return result.value_or(Discovery());
 }
 
-void TstSshPeers::thePeerIsReached_data()
+void TstSshPeers::connectsToTheDiscoveredSecondNode_data()
 {
     QTest::addColumn<QString>("name");
     QTest::addColumn<QString>("clusterAddress");
@@ -81,7 +81,7 @@ void TstSshPeers::thePeerIsReached_data()
         << u"n2"_s << second << u" ProxyCommand @ssh -W 127.0.0.1:%1 gate\n"_s << second << u"n1"_s;
 }
 
-void TstSshPeers::thePeerIsReached()
+void TstSshPeers::connectsToTheDiscoveredSecondNode()
 {
     QFETCH(QString, name);
     QFETCH(QString, clusterAddress);

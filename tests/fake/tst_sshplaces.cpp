@@ -50,14 +50,15 @@ private slots:
 private:
     // Occupies slots with commands that run until their input ends.
     void fill(int streams, Claim claim);
-    bool isOver(const QFuture<Expected<CommandOutput>> &future) const
+    bool waitUntilCommandEnds(const QFuture<Expected<CommandOutput>> &future) const
     {
         return QTest::qWaitFor([&] { return future.isFinished(); }, placesDeadline);
     }
     QByteArray output(const Command &command)
     {
         const auto future = m_session->run(command);
-        return isOver(future) && future.result() ? future.result()->out : QByteArray("no result");
+        return waitUntilCommandEnds(future) && future.result() ? future.result()->out
+                                                               : QByteArray("no result");
     }
 
     OpenSshServer m_server;
@@ -140,7 +141,7 @@ void TstSshPlaces::aCommandWithoutASlotIsNeverSent()
     fill(8, Claim::Asking);
     const Command ninth = claimingCommand(Claim::Asking, QStringLiteral("echo"));
     const auto future = m_session->run(ninth);
-    QVERIFY(isOver(future));
+    QVERIFY(waitUntilCommandEnds(future));
     QVERIFY(!future.result());
     QCOMPARE(future.result().error().kind, ErrorKind::Unreachable);
     QVERIFY(ninth.dispatch->tryWithdraw());
@@ -154,7 +155,7 @@ void TstSshPlaces::theTimeoutStartsAtTheRequest()
     output(claimingCommand(Claim::Acting, QStringLiteral("sleep 0.6")));
     QVERIFY(!waiting.isFinished());
     m_streams.pop_back();
-    QVERIFY(isOver(waiting));
+    QVERIFY(waitUntilCommandEnds(waiting));
     QCOMPARE(waiting.result().error().kind, ErrorKind::Timeout);
 }
 
@@ -180,7 +181,7 @@ void TstSshPlaces::aProcessThatKeepsRunningIsReported()
         QByteArray pid;
         const auto future
             = m_session->run(command, {}, [&](const QByteArray &bytes) { pid += bytes; });
-        QVERIFY(isOver(future));
+        QVERIFY(waitUntilCommandEnds(future));
         QCOMPARE(future.result().error().kind, ErrorKind::Timeout);
         const auto until = std::chrono::steady_clock::now() + 20s;
         QCOMPARE(command.dispatch->awaitEnd(until), std::optional(ends));
@@ -198,7 +199,7 @@ void TstSshPlaces::aSlotIsFreeWhenTheProcessHasEnded()
     QByteArray pid;
     const auto future
         = m_session->run(stubborn, {}, [&](const QByteArray &bytes) { pid += bytes; });
-    QVERIFY(isOver(future));
+    QVERIFY(waitUntilCommandEnds(future));
     QCOMPARE(output(claimingCommand(Claim::Asking, QStringLiteral("echo"))), QByteArray("\n"));
     // The session has already waited for the process.
     QVERIFY(stubborn.dispatch->awaitEnd(std::chrono::steady_clock::now()));
@@ -215,7 +216,7 @@ void TstSshPlaces::anImmediatelyCancelledCommandEnds()
     while (!command.dispatch->left() && !limit.hasExpired())
         std::this_thread::yield(); // spins in order to cancel without delay
     stop.request_stop();
-    QVERIFY(isOver(future));
+    QVERIFY(waitUntilCommandEnds(future));
     QCOMPARE(command.dispatch->awaitEnd(std::chrono::steady_clock::now() + 20s),
              std::optional(true));
 }

@@ -148,7 +148,7 @@ private slots:
     }
 
     // Nothing listens on 127.0.0.9 or 127.0.0.8.
-    void onlyTheOwnerOfAnAliasFollowsItsAddress()
+    void aChangedAliasAddressAppliesOnlyToItsOwnMachine()
     {
         QVERIFY(m_site.configure(aliasEntry));
         const QString old = u"127.0.0.9"_s;
@@ -165,7 +165,7 @@ private slots:
             {machineAt(u"a"_s, old, {}), machineAt(u"b"_s, u"127.0.0.8"_s, {})}));
     }
 
-    void aPostQuantumServerIsNotCalledLegacy()
+    void aPostQuantumServerIsNotReportedAsLegacy()
     {
         OpenSshServer server;
         QVERIFY(server.start({u"KexAlgorithms sntrup761x25519-sha512@openssh.com"_s}));

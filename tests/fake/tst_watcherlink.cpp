@@ -83,7 +83,7 @@ private slots:
         QVERIFY(!QFileInfo::exists(m_profile.watcherData));
     }
 
-    void aDamagedFileIsLeftToTheWatcher()
+    void aDamagedWatcherFileIsReportedAndNotModified()
     {
         QVERIFY(record(nodeFailure("watched", 0, 90)));
         QFile file(watcherFile());

@@ -46,7 +46,7 @@ class TstFailoverProofs : public QObject
 {
     Q_OBJECT
 private slots:
-    void aDrillProvesOnlyItsOwnFailure()
+    void aDrillProvesFailoverOnlyForTheTestedFailure()
     {
         const QList incidents{plannedLossOfNode1(u"drillNetworkLoss"_s)};
         QVERIFY(lastProofOf({{FailureKind::Network, node(1)}}, incidents, proven()).value().outage
@@ -80,7 +80,7 @@ private slots:
         QVERIFY(!changed().has_value());
     }
 
-    void theAdviceReturnsAfterAYear()
+    void aDrillIsRecommendedAgainAfterAYear()
     {
         const QList incidents{plannedLossOfNode1(u"drillPowerLoss"_s)};
         QVERIFY(
@@ -110,7 +110,7 @@ private slots:
         QVERIFY(logText(sentenceOf(proof())).contains(u"Failover failed"));
     }
 
-    void onlyAFailoverSilencesTheAdvice()
+    void aDrillIsRecommendedUntilAGuestHasFailedOver()
     {
         IncidentRecord loss = plannedLossOfNode1(u"drillPowerLoss"_s);
         const auto advice

@@ -41,7 +41,7 @@ class TstFenceDomainLeave : public QObject
 {
     Q_OBJECT
 private slots:
-    void onlyARecentRequestedLeaveIsNoCrash_data()
+    void onlyARecentRequestedLeaveCountsAsClean_data()
     {
         QTest::addColumn<QByteArray>("removal");
         QTest::addColumn<bool>("isClean");
@@ -53,7 +53,7 @@ private slots:
         QTest::newRow("no record") << QByteArray() << false;
     }
 
-    void onlyARecentRequestedLeaveIsNoCrash()
+    void onlyARecentRequestedLeaveCountsAsClean()
     {
         QFETCH(const QByteArray, removal);
         QFETCH(const bool, isClean);

@@ -12,7 +12,7 @@ using namespace Core;
 
 namespace
 {
-ClusterSnapshot without(int lost)
+ClusterSnapshot snapshotWithoutNode(int lost)
 {
     ClusterSnapshot snapshot = Sample::healthy();
     snapshot.machines[Sample::node(lost)].contact.state = ContactState::Lost;
@@ -47,29 +47,35 @@ class TstFenceLoop : public QObject
 {
     Q_OBJECT
 private slots:
-    void theThirdAlternatingLossIsALoop()
+    void theThirdAlternatingNodeLossIsAFenceLoop()
     {
         FenceLoopFixture night;
-        QVERIFY(
-            !night.advanceTo(without(1)).advanceTo(without(1)).advanceTo(without(2)).showsLoop());
-        QVERIFY(night.advanceTo(without(1)).showsLoop());
+        QVERIFY(!night.advanceTo(snapshotWithoutNode(1))
+                     .advanceTo(snapshotWithoutNode(1))
+                     .advanceTo(snapshotWithoutNode(2))
+                     .showsLoop());
+        QVERIFY(night.advanceTo(snapshotWithoutNode(1)).showsLoop());
         QCOMPARE(night.incident()->state, VerdictState::Bad);
         QCOMPARE(night.incident()->node, Sample::node(1));
-        QCOMPARE(night.advanceTo(without(2)).incident()->node, Sample::node(2));
+        QCOMPARE(night.advanceTo(snapshotWithoutNode(2)).incident()->node, Sample::node(2));
     }
 
     void nodesThatRejoinInBetweenAreNoLoop()
     {
         FenceLoopFixture night;
         for (const int lost : {1, 2, 1, 2})
-            QVERIFY(!night.advanceTo(Sample::healthy()).advanceTo(without(lost)).showsLoop());
+            QVERIFY(!night.advanceTo(Sample::healthy())
+                         .advanceTo(snapshotWithoutNode(lost))
+                         .showsLoop());
     }
 
-    void aLoopEndsWhenTheNodesRejoin()
+    void aFenceLoopEndsWhenTheNodesRejoin()
     {
         FenceLoopFixture night;
-        QVERIFY(
-            night.advanceTo(without(1)).advanceTo(without(2)).advanceTo(without(1)).showsLoop());
+        QVERIFY(night.advanceTo(snapshotWithoutNode(1))
+                    .advanceTo(snapshotWithoutNode(2))
+                    .advanceTo(snapshotWithoutNode(1))
+                    .showsLoop());
         QVERIFY(!night.advanceTo(Sample::healthy()).incident());
     }
 
@@ -78,28 +84,30 @@ private slots:
         FenceLoopFixture night;
         ClusterSnapshot rejoined = Sample::healthy();
         rejoined.machines[Sample::node(1)].contact.state = ContactState::Lost;
-        night.advanceTo(without(1)).advanceTo(without(2)).advanceTo(without(1));
+        night.advanceTo(snapshotWithoutNode(1))
+            .advanceTo(snapshotWithoutNode(2))
+            .advanceTo(snapshotWithoutNode(1));
         QVERIFY(!night.advanceTo(rejoined).showsLoop());
     }
 
     void aLoopEndsWhenOneNodeStaysDown()
     {
         FenceLoopFixture night;
-        night.advanceTo(without(1))
-            .advanceTo(without(2))
-            .advanceTo(without(1))
-            .advanceTo(without(1), 11);
+        night.advanceTo(snapshotWithoutNode(1))
+            .advanceTo(snapshotWithoutNode(2))
+            .advanceTo(snapshotWithoutNode(1))
+            .advanceTo(snapshotWithoutNode(1), 11);
         QCOMPARE(night.incident()->kind, ProblemKind::NodeLost);
     }
 
-    void aLostQuorumComesFirst()
+    void quorumLossTakesPrecedenceOverAFenceLoop()
     {
         FenceLoopFixture night;
-        ClusterSnapshot inquorate = without(1);
+        ClusterSnapshot inquorate = snapshotWithoutNode(1);
         inquorate.machines[Sample::node(2)].quorum.value->quorate = false;
-        night.advanceTo(without(1))
-            .advanceTo(without(2))
-            .advanceTo(without(1))
+        night.advanceTo(snapshotWithoutNode(1))
+            .advanceTo(snapshotWithoutNode(2))
+            .advanceTo(snapshotWithoutNode(1))
             .advanceTo(inquorate);
         QCOMPARE(night.incident()->kind, ProblemKind::QuorumLost);
     }

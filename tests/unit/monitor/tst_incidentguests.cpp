@@ -83,7 +83,7 @@ private slots:
         QCOMPARE(guestTitle(incidentFromJson(json).value(), u"100"_s), u"100"_s);
     }
 
-    void theFirstNameOutlastsALaterReading()
+    void mergingLogsKeepsTheStoredGuestName()
     {
         for (const IncidentOrigin origin : {IncidentOrigin::Observed, IncidentOrigin::Logs}) {
             QList<IncidentRecord> records{restartsAt({0}, origin)};
@@ -95,7 +95,7 @@ private slots:
         }
     }
 
-    void aRestartThatThePollsShowLateIsListedOnce_data()
+    void aRestartSeenInBothPollsAndLogsIsListedOnce_data()
     {
         QTest::addColumn<QList<qint64>>("observed");
         QTest::addColumn<QList<qint64>>("logged");
@@ -106,7 +106,7 @@ private slots:
         QTest::newRow("unrelated") << QList<qint64>{60} << QList<qint64>{0} << 2;
     }
 
-    void aRestartThatThePollsShowLateIsListedOnce()
+    void aRestartSeenInBothPollsAndLogsIsListedOnce()
     {
         QFETCH(QList<qint64>, observed);
         QFETCH(QList<qint64>, logged);

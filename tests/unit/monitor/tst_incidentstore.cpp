@@ -55,7 +55,7 @@ bool runOnIncidentFile(const QString &file, const QString &sql)
     return database.open({}) && database.run(sql);
 }
 
-QByteArray setAsideIn(const QTemporaryDir &folder)
+QByteArray bytesOfQuarantinedFile(const QTemporaryDir &folder)
 {
     const QStringList files = QDir(folder.path()).entryList({u"*.bad-*"_s});
     return files.size() == 1 ? bytesOfIncidentFile(folder.filePath(files.first())) : QByteArray();
@@ -233,7 +233,7 @@ private slots:
         const QByteArray before = bytesOfIncidentFile(file);
         IncidentStore store;
         QVERIFY(loadIncidents(store, file));
-        QCOMPARE(setAsideIn(folder), before);
+        QCOMPARE(bytesOfQuarantinedFile(folder), before);
         QVERIFY(logText(store.storageProblem()).contains(u".bad-"));
         QCOMPARE(store.records().size(), salvaged);
         store.merge({nodeFailure("c", 900, 990)});

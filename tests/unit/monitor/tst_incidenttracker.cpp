@@ -204,7 +204,7 @@ private slots:
         QCOMPARE(cluster.latest().from, at(0));
     }
 
-    void aStateOpensAnIncidentOnlyIfItLasts()
+    void onlyAPersistentFaultOpensAnIncident()
     {
         const QList<std::pair<ClusterSnapshot, IncidentType>> cases{
             {withoutServerVote(), IncidentType::QuorumServerLost},
@@ -228,7 +228,7 @@ private slots:
         }
     }
 
-    void aGuestThatHaStopsAndMovesIsNoIncident()
+    void aGuestRelocatedByHaOpensNoIncident()
     {
         for (const ServiceState state : {ServiceState::Stopping, ServiceState::Migrating}) {
             TrackedCluster cluster;
@@ -260,7 +260,7 @@ private slots:
         QVERIFY(cluster.latest().outages.isEmpty());
     }
 
-    void aClusterThatWasNeverReadyIsAnnounced()
+    void failoverThatIsNotReadyAtStartupOpensAnIncident()
     {
         TrackedCluster cluster(withSilentBmc(proven(), 1));
         cluster.show(withSilentBmc(proven(), 1), 300);
@@ -289,7 +289,7 @@ private slots:
         QCOMPARE(cluster.latest().outages.first().guest, u"100"_s);
     }
 
-    void suspendedHaIsPlanned()
+    void disarmedHaOpensAPlannedMaintenanceIncident()
     {
         TrackedCluster cluster;
         ClusterSnapshot s = proven();
@@ -340,7 +340,7 @@ private slots:
         QCOMPARE(entries.last().commands, QStringList{u"fence_node node1"_s});
     }
 
-    void anIncidentThatTheLogsLeaveOpenEndsIfItIsOver()
+    void anOpenLoggedIncidentIsClosedIfTheClusterIsHealthy()
     {
         TrackedCluster cluster(proven(), 1000);
         IncidentRecord logged = IncidentSample::nodeFailure("a", 0, -1, IncidentOrigin::Logs);

@@ -61,7 +61,7 @@ ClusterSnapshot withN2FencedAt(qint64 second)
 }
 
 // The incident after one poll of each state.
-IncidentRecord lossAfter(const QList<ClusterSnapshot> &states)
+IncidentRecord incidentAfterPolling(const QList<ClusterSnapshot> &states)
 {
     Sample::TrackedCluster cluster(Outputs().snapshot());
     cluster.show(Outputs().snapshot(), 5);
@@ -77,16 +77,16 @@ class TstOrderlyLeave : public QObject
 {
     Q_OBJECT
 private slots:
-    void aNodeWhoseServicesStoppedProvesNoFailover()
+    void aCleanServiceStopDoesNotProveCrashRecovery()
     {
         QVERIFY(!provesCrashRecovery(stoppedServicesCause(n2.text())));
         QVERIFY(provesCrashRecovery(Message()));
     }
 
-    void aRebootTypedOnTheNodeIsNoCrash()
+    void aManualRebootIsNotReportedAsACrash()
     {
         for (const ClusterSnapshot &state : {withoutN2(), withN2FencedAt(-86'400)}) {
-            const IncidentRecord loss = lossAfter({state});
+            const IncidentRecord loss = incidentAfterPolling({state});
             QCOMPARE(loss.severity, VerdictState::Warning);
             QCOMPARE(logText(loss.cause), u"The cluster services on n2 stopped"_s);
             QVERIFY(!provesCrashRecovery(loss.cause));
@@ -100,7 +100,7 @@ private slots:
         ClusterSnapshot unfenced = withoutN2();
         unfenced.machines[n1].pacemaker.value.value().options.fencing = false;
         for (const ClusterSnapshot &state : {unclean, unfenced, withN2FencedAt(5)}) {
-            const IncidentRecord loss = lossAfter({state, withoutN2()});
+            const IncidentRecord loss = incidentAfterPolling({state, withoutN2()});
             QCOMPARE(loss.severity, VerdictState::Bad);
             QVERIFY(provesCrashRecovery(loss.cause));
         }
@@ -108,13 +108,13 @@ private slots:
 
     void aCleanLeaveThatLeavesAGuestDownIsCritical()
     {
-        QCOMPARE(lossAfter({withoutN2("Stopped")}).severity, VerdictState::Bad);
-        QCOMPARE(lossAfter({withoutN2("Starting")}).severity, VerdictState::Warning);
-        QCOMPARE(lossAfter({withoutN2("Starting"), withoutN2("Stopped")}).severity,
+        QCOMPARE(incidentAfterPolling({withoutN2("Stopped")}).severity, VerdictState::Bad);
+        QCOMPARE(incidentAfterPolling({withoutN2("Starting")}).severity, VerdictState::Warning);
+        QCOMPARE(incidentAfterPolling({withoutN2("Starting"), withoutN2("Stopped")}).severity,
                  VerdictState::Bad);
     }
 
-    void onlyARecentReportProvesAProxmoxShutdown()
+    void aProxmoxShutdownIsDetectedOnlyFromARecentLrmStatus()
     {
         const auto provesShutdown
             = [](const QString &mode, std::optional<std::chrono::minutes> silentFor) {

@@ -91,7 +91,7 @@ private slots:
         QCOMPARE(cluster.latest().problems, QStringList{u"pool.degraded:tank@pve1"_s});
     }
 
-    void onlyAQuickRestartContinuesTheDelayOfAWarning()
+    void theWarningDelayResumesOnlyAfterAQuickRestart()
     {
         const ClusterSnapshot degraded = withPool(ZfsPair::pool("DEGRADED"));
         for (const auto &[pause, incidents] : {std::pair(2, 1), {300, 0}}) {
@@ -163,7 +163,7 @@ private slots:
                                   Sample::at(0)));
     }
 
-    void theWatcherPassesOnTheLaterDecision()
+    void theWatcherReturnsTheNewestAcceptance()
     {
         const QTemporaryDir folder;
         IncidentFile file(folder.filePath(u"watcher.db"_s));
@@ -252,7 +252,7 @@ private slots:
         QCOMPARE(duringResync.last().explainedBy, QString());
     }
 
-    void anActionExplainsOnlyTheNodeThatItTakesDown()
+    void onlyTheLossOfTheTargetNodeIsAttributedToAFence()
     {
         const Verb fence{.kind = VerbKind::Fence, .node = Sample::node(1)};
         QVERIFY(isEffectOfAction(fence, {.kind = ProblemKind::NodeLost, .subject = u"node1"_s}));
@@ -262,7 +262,7 @@ private slots:
         QVERIFY(!isEffectOfAction(fence, {.kind = ProblemKind::SplitBrain, .subject = u"r1"_s}));
     }
 
-    void anActionExplainsOnlyItsOwnResourceOrGuest()
+    void onlyProblemsOfItsResourceOrGuestAreAttributedToAnAction()
     {
         using enum ProblemKind;
         const ResourceName r1(u"r1"_s);
@@ -297,7 +297,7 @@ private slots:
         QVERIFY(!findPlannedActionFor(actions, loss, Sample::at(30)));
     }
 
-    void aFenceTestOfTheSetupPlansTheLossOfItsNode()
+    void aNodeLossDuringItsSetupFenceTestIsPlanned()
     {
         JournalEntry test{.at = Sample::at(0),
                           .title = message("Test fencing of %1", {u"node1"_s})};
@@ -311,7 +311,7 @@ private slots:
         QVERIFY(isNodeOverdue(test, Sample::at(1000)));
     }
 
-    void aClusterStopExplainsNothingAfterTheRecovery()
+    void aClusterStopIsIgnoredOnceTheClusterIsHealthyAgain()
     {
         JournalEntry stop{.at = Sample::at(0),
                           .userRequest

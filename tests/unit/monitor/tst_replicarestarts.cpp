@@ -82,7 +82,7 @@ private slots:
         QCOMPARE(record.outages.value(0).replicaAt, PvePair::at().addSecs(-20));
     }
 
-    void theConsoleMayOpenAfterTheFailure()
+    void theReplicaTimeIsRecordedIfMonitoringStartsAfterTheFailure()
     {
         const IncidentRecord record
             = incidentAfter({withReplicaOfAge(600, withoutPve2(false, false)),

@@ -127,7 +127,7 @@ private slots:
         QCOMPARE(urgentProblem(problems).value().kind, ProblemKind::RepairUnfinished);
     }
 
-    void aBlockedFailoverExplainsOnlyItsObstacle()
+    void aBlockedFailoverIsLinkedOnlyToItsCause()
     {
         Problems problems{{.kind = ProblemKind::NoFailover,
                            .subject = u"node1"_s,

@@ -72,7 +72,7 @@ private slots:
         QCOMPARE(setup.cluster.latest().severity, VerdictState::Bad);
     }
 
-    void missingFailoverWaitsForTheRestOfTheSetup()
+    void missingFailoverIsToleratedDuringSetup()
     {
         const IncidentCondition blocked{.type = IncidentType::FailoverNotReady,
                                         .problem = u"failover.blocked:n2"_s};

@@ -68,18 +68,18 @@ class TstClustat : public QObject
 {
     Q_OBJECT
 private slots:
-    void tableGivesTheMembers();
-    void tableGivesTheServices();
+    void parsesMembersFromTheTable();
+    void parsesServicesFromTheTable();
     void parsesAHeaderWithoutADate();
     void rhcs4HasNoIdsAndNoName();
-    void indentedCopyReadsTheSame();
+    void indentationIsIgnored();
     void withoutServiceTableServicesAreUnknown();
     void missingStateIsRefused();
     void parsesAnInquorateTable();
     void badTableReportsItsPosition_data();
     void badTableReportsItsPosition();
-    void xmlGivesTheMembers();
-    void xmlGivesTheServices();
+    void parsesMembersFromXml();
+    void parsesServicesFromXml();
     void unknownStateNumberFallsBackToItsName();
     void xmlWithoutGroupsLeavesServicesUnknown();
     void parsesInquorateXmlWithALineBreakInATag();
@@ -93,7 +93,7 @@ private slots:
     void hugeTagIsRefusedQuickly();
 };
 
-void TstClustat::tableGivesTheMembers()
+void TstClustat::parsesMembersFromTheTable()
 {
     const Expected<HaStatus> status = parseClustat(table);
     QVERIFY(status);
@@ -108,7 +108,7 @@ void TstClustat::tableGivesTheMembers()
     QVERIFY(status->nodes == wanted);
 }
 
-void TstClustat::tableGivesTheServices()
+void TstClustat::parsesServicesFromTheTable()
 {
     const Expected<HaStatus> status = parseClustat(table);
     QVERIFY(status);
@@ -152,7 +152,7 @@ void TstClustat::rhcs4HasNoIdsAndNoName()
     QCOMPARE(status->services.at(0).state, ServiceState::Started);
 }
 
-void TstClustat::indentedCopyReadsTheSame()
+void TstClustat::indentationIsIgnored()
 {
     const QByteArray indented = "    " + QByteArray(table).replace("\n", "\n    ");
     QVERIFY(*parseClustat(indented) == *parseClustat(table));
@@ -208,7 +208,7 @@ void TstClustat::badTableReportsItsPosition()
     QCOMPARE(QString::number(status.error().position.value().line), line);
 }
 
-void TstClustat::xmlGivesTheMembers()
+void TstClustat::parsesMembersFromXml()
 {
     const Expected<HaStatus> status = parseClustat(xmlText(""));
     QVERIFY(status);
@@ -221,7 +221,7 @@ void TstClustat::xmlGivesTheMembers()
     QVERIFY(status->nodes == wanted);
 }
 
-void TstClustat::xmlGivesTheServices()
+void TstClustat::parsesServicesFromXml()
 {
     const Expected<HaStatus> status = parseClustat(
         xmlText(groups(group("pvevm:100", "112", "0", "hautbois", "basson", "1770091560")

@@ -33,14 +33,14 @@ QByteArray statusText()
            "Node addresses: 10.8.0.11 10.9.0.11 \n";
 }
 
-QByteArray with(const QByteArray &before, const QByteArray &after)
+QByteArray editedStatusText(const QByteArray &before, const QByteArray &after)
 {
     QByteArray text = statusText();
     Q_ASSERT(text.contains(before));
     return text.replace(before, after);
 }
 
-QString place(const Error &error) // "line, column"
+QString errorPositionText(const Error &error) // "line, column"
 {
     const ErrorPosition position = error.position.value();
     return QStringLiteral("%1, %2").arg(position.line).arg(position.column);
@@ -51,7 +51,7 @@ class TstCmantool : public QObject
 {
     Q_OBJECT
 private slots:
-    void statusGivesEveryValue();
+    void parsesEveryStatusValue();
     void activityBlockedIsInquorate();
     void absentVotesStayUnknown();
     void remarksAfterValuesAreIgnored();
@@ -60,16 +60,16 @@ private slots:
     void badStatusReportsItsPosition_data();
     void badStatusReportsItsPosition();
     void truncatedStatusIsAnError();
-    void nodesGiveEveryRow();
+    void parsesEveryNodeRow();
     void nodesOfManyDigitsKeepTheirColumns();
     void addressLinesAndNotesAreSkipped();
     void badNodesReportTheirPosition_data();
     void badNodesReportTheirPosition();
-    void versionIsTheSecondNumber();
+    void parsesTheConfigVersion();
     void versionWithoutConfigIsAnError();
 };
 
-void TstCmantool::statusGivesEveryValue()
+void TstCmantool::parsesEveryStatusValue()
 {
     const Expected<QuorumState> state = parseCmanStatus(statusText());
     QVERIFY(state);
@@ -94,7 +94,7 @@ void TstCmantool::statusGivesEveryValue()
 void TstCmantool::activityBlockedIsInquorate()
 {
     const Expected<QuorumState> state
-        = parseCmanStatus(with("Quorum: 2  ", "Quorum: 2 Activity blocked"));
+        = parseCmanStatus(editedStatusText("Quorum: 2  ", "Quorum: 2 Activity blocked"));
     QVERIFY(state);
     QVERIFY(!state->quorate);
     QCOMPARE(state->quorum, 2);
@@ -102,8 +102,8 @@ void TstCmantool::activityBlockedIsInquorate()
 
 void TstCmantool::absentVotesStayUnknown()
 {
-    const Expected<QuorumState> state
-        = parseCmanStatus(with("Quorum device votes: 1\n", "").replace("Node votes: 1\n", ""));
+    const Expected<QuorumState> state = parseCmanStatus(
+        editedStatusText("Quorum device votes: 1\n", "").replace("Node votes: 1\n", ""));
     QVERIFY(state);
     QCOMPARE(state->quorumDeviceVotes, std::nullopt);
     QCOMPARE(state->nodeVotes, std::nullopt);
@@ -112,7 +112,7 @@ void TstCmantool::absentVotesStayUnknown()
 void TstCmantool::remarksAfterValuesAreIgnored()
 {
     const Expected<QuorumState> state
-        = parseCmanStatus(with("Total votes: 3", "Total votes: 3   # all of them")
+        = parseCmanStatus(editedStatusText("Total votes: 3", "Total votes: 3   # all of them")
                               .replace("alpine", "alpine # ours"));
     QVERIFY(state);
     QCOMPARE(state->totalVotes, 3);
@@ -126,7 +126,8 @@ void TstCmantool::outputAfterASeparatorIsIgnored()
 
 void TstCmantool::unknownMembershipIsUnknown()
 {
-    const Expected<QuorumState> state = parseCmanStatus(with("Cluster-Member", "Unknown: code=7"));
+    const Expected<QuorumState> state
+        = parseCmanStatus(editedStatusText("Cluster-Member", "Unknown: code=7"));
     QVERIFY(state);
     QCOMPARE(state->membership, MemberState::Unknown);
 }
@@ -135,13 +136,14 @@ void TstCmantool::badStatusReportsItsPosition_data()
 {
     QTest::addColumn<QByteArray>("text");
     QTest::addColumn<QString>("where");
-    QTest::newRow("word for a number") << with("Quorum: 2  ", "Quorum: many") << "13, 9";
-    QTest::newRow("digits and more") << with("Nodes: 2", "Nodes: 2x") << "8, 8";
+    QTest::newRow("word for a number")
+        << editedStatusText("Quorum: 2  ", "Quorum: many") << "13, 9";
+    QTest::newRow("digits and more") << editedStatusText("Nodes: 2", "Nodes: 2x") << "8, 8";
     QTest::newRow("beyond an int")
-        << with("Total votes: 3", "Total votes: 99999999999") << "11, 14";
+        << editedStatusText("Total votes: 3", "Total votes: 99999999999") << "11, 14";
     QTest::newRow("other words behind the quorum")
-        << with("Quorum: 2  ", "Quorum: 2 Activity allowed") << "13, 9";
-    QTest::newRow("no key") << with("Node votes: 1", "Node votes 1") << "12, 1";
+        << editedStatusText("Quorum: 2  ", "Quorum: 2 Activity allowed") << "13, 9";
+    QTest::newRow("no key") << editedStatusText("Node votes: 1", "Node votes 1") << "12, 1";
     QTest::newRow("nothing at all") << QByteArray() << "0, 1";
 }
 
@@ -152,7 +154,7 @@ void TstCmantool::badStatusReportsItsPosition()
     const Expected<QuorumState> state = parseCmanStatus(text);
     QVERIFY(!state);
     QCOMPARE(state.error().kind, ErrorKind::ParseFailed);
-    QCOMPARE(place(state.error()), where);
+    QCOMPARE(errorPositionText(state.error()), where);
 }
 
 void TstCmantool::truncatedStatusIsAnError()
@@ -163,7 +165,7 @@ void TstCmantool::truncatedStatusIsAnError()
         QVERIFY2(!parseCmanStatus(whole.first(size)), QByteArray::number(size).constData());
 }
 
-void TstCmantool::nodesGiveEveryRow()
+void TstCmantool::parsesEveryNodeRow()
 {
     const Expected<Members> members
         = parseCmanNodes("Node  Sts   Inc   Joined               Name\n"
@@ -230,10 +232,10 @@ void TstCmantool::badNodesReportTheirPosition()
     const Expected<Members> members = parseCmanNodes(text);
     QVERIFY(!members);
     QCOMPARE(members.error().kind, ErrorKind::ParseFailed);
-    QCOMPARE(place(members.error()), where);
+    QCOMPARE(errorPositionText(members.error()), where);
 }
 
-void TstCmantool::versionIsTheSecondNumber()
+void TstCmantool::parsesTheConfigVersion()
 {
     QCOMPARE(parseCmanVersion("6.2.0 config 23\n").value_or(-1), 23);
 }

@@ -11,8 +11,8 @@ class TstCursor : public QObject
 {
     Q_OBJECT
 private slots:
-    void linesLoseTheirEndings();
-    void lastLineNeedsNoEnding();
+    void lineEndingsAreStripped();
+    void theLastLineNeedsNoNewline();
     void numbersAreWholeWords_data();
     void numbersAreWholeWords();
     void cursorSkipsOnlyMatchingText();
@@ -24,7 +24,7 @@ private slots:
     void excerptHidesSecrets();
 };
 
-void TstCursor::linesLoseTheirEndings()
+void TstCursor::lineEndingsAreStripped()
 {
     Lines lines("\xEF\xBB\xBF"
                 "a\r\n\nb\n");
@@ -35,7 +35,7 @@ void TstCursor::linesLoseTheirEndings()
     QVERIFY(!lines.next());
 }
 
-void TstCursor::lastLineNeedsNoEnding()
+void TstCursor::theLastLineNeedsNoNewline()
 {
     Lines lines("one");
     QVERIFY(lines.next());

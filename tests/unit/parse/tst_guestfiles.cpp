@@ -14,7 +14,7 @@ class TstGuestFiles : public QObject
     Q_OBJECT
 private slots:
     void settingsStopAtTheFirstSnapshot();
-    void devicesThatHoldAGuestOnItsNode();
+    void listsHostDevicesThatPreventMigration();
     void volumesOfSnapshotsAndUnusedOnesAreKept();
     void capacityPrefersTheKernelValue();
 };
@@ -30,7 +30,7 @@ void TstGuestFiles::settingsStopAtTheFirstSnapshot()
     QVERIFY(!parseGuestSettings("no colon here\n"));
 }
 
-void TstGuestFiles::devicesThatHoldAGuestOnItsNode()
+void TstGuestFiles::listsHostDevicesThatPreventMigration()
 {
     const auto guest
         = parseGuestSettings("name: cdrom\nusb0: spice\nusb1: host=1:2\nide0: none,media=cdrom\n"

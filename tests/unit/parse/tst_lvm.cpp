@@ -11,14 +11,14 @@ class TstLvm : public QObject
 {
     Q_OBJECT
 private slots:
-    void groupsGiveEveryField();
-    void volumesGiveEveryField();
+    void parsesEveryVolumeGroupField();
+    void parsesEveryLogicalVolumeField();
     void emptyOutputMeansNoGroups();
     void badRowReportsItsPosition_data();
     void badRowReportsItsPosition();
 };
 
-void TstLvm::groupsGiveEveryField()
+void TstLvm::parsesEveryVolumeGroupField()
 {
     const Expected<VolumeGroups> groups = parseVgs("  reeds|1099507433472|549755813888|wz--n-|41\n"
                                                    "  root-vg|8589934592|0|wz--nc|7\n");
@@ -30,7 +30,7 @@ void TstLvm::groupsGiveEveryField()
     QVERIFY(*groups == wanted);
 }
 
-void TstLvm::volumesGiveEveryField()
+void TstLvm::parsesEveryLogicalVolumeField()
 {
     const Expected<PhysicalVolumes> volumes = parsePvs("  /dev/drbd0|reeds|4096|1024|a--\n"
                                                        "  /dev/sdb1||4096|4096|---\n");

@@ -45,13 +45,13 @@ private slots:
     void linesKeepTheirNumbers();
     void cleanTextIsNotCopied();
     void twoOutputsAreRefused();
-    void aDuplicateNameMeansAnotherMachine();
-    void logsMayFollowEachOther();
+    void aDuplicateNameIsRejectedAsOutputFromTwoMachines();
+    void consecutiveLogsAreAccepted();
     void markupIsRemovedAndTextIsKept_data();
     void markupIsRemovedAndTextIsKept();
-    void configurationsKeepTheirMarks();
+    void markupInConfigurationFilesIsPreserved();
     void wrappedLinesAreJoined();
-    void linesAreJoinedLater();
+    void linesCanBeJoinedInASecondPass();
 };
 
 void TstPasted::promptsAreRecognized_data()
@@ -142,7 +142,7 @@ void TstPasted::twoOutputsAreRefused()
                         "command starts here)"));
 }
 
-void TstPasted::aDuplicateNameMeansAnotherMachine()
+void TstPasted::aDuplicateNameIsRejectedAsOutputFromTwoMachines()
 {
     QCOMPARE(cleanedPaste("pve\nreeds\n", names), QByteArray("pve\nreeds\n"));
     QCOMPARE(
@@ -150,7 +150,7 @@ void TstPasted::aDuplicateNameMeansAnotherMachine()
         QByteArray("line 4, column 1: expected output from a single machine (duplicate “pve”)"));
 }
 
-void TstPasted::logsMayFollowEachOther()
+void TstPasted::consecutiveLogsAreAccepted()
 {
     QCOMPARE(cleanedPaste("jo@n1:~$ show log\na\njo@n2:~$ show log\nb\n", logs),
              QByteArray("\na\n\nb\n"));
@@ -196,7 +196,7 @@ void TstPasted::markupIsRemovedAndTextIsKept()
 
 // A comment in a configuration may start with any of these marks, and the real program would reject
 // the others.
-void TstPasted::configurationsKeepTheirMarks()
+void TstPasted::markupInConfigurationFilesIsPreserved()
 {
     const QByteArray text = "# cat is a comment here\n**a**\xC2\xA0"
                             "b;\n";
@@ -216,7 +216,7 @@ void TstPasted::wrappedLinesAreJoined()
 
 // This also works for a text that was rewritten twice: extracted from a page, then stripped of
 // marks.
-void TstPasted::linesAreJoinedLater()
+void TstPasted::linesCanBeJoinedInASecondPass()
 {
     const QByteArray text = "<pre>row **1** was sent by\nmail</pre>\n";
     Expected<PastedText> pasted = pastedText(text, rows, Joins::Sure);

@@ -11,7 +11,7 @@ class TstProcDrbd : public QObject
 {
     Q_OBJECT
 private slots:
-    void eachDeviceNamesItsOwnLines()
+    void eachDeviceRecordsItsLineRange()
     {
         const auto parsedProcDrbd = parseProcDrbd(
             "version: 8.3.13 (api:88/proto:86-96)\n"
@@ -29,7 +29,7 @@ private slots:
         QCOMPARE(parsedProcDrbd->devices[1].lines, (LineRange{8, 9}));
     }
 
-    void aTruncatedDeviceEndsWithTheText()
+    void theLastLineRangeEndsAtTheEndOfInput()
     {
         const auto parsedProcDrbd = parseProcDrbd("version: 8.3.13 (api:88/proto:86-96)\n"
                                                   " 3: cs:Unconfigured\n");

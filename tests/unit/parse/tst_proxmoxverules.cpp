@@ -12,11 +12,11 @@ class TstProxmoxVeRules : public QObject
 {
     Q_OBJECT
 private slots:
-    void switchesAreReadAsProxmoxDoes_data();
-    void switchesAreReadAsProxmoxDoes();
+    void booleanRuleOptionsAreParsedAsInProxmox_data();
+    void booleanRuleOptionsAreParsedAsInProxmox();
 };
 
-void TstProxmoxVeRules::switchesAreReadAsProxmoxDoes_data()
+void TstProxmoxVeRules::booleanRuleOptionsAreParsedAsInProxmox_data()
 {
     QTest::addColumn<QByteArray>("switches");
     QTest::addColumn<bool>("holds");
@@ -28,7 +28,7 @@ void TstProxmoxVeRules::switchesAreReadAsProxmoxDoes_data()
     QTest::newRow("enabled again") << QByteArray("\tstrict 1\n\tdisable 0\n") << true;
 }
 
-void TstProxmoxVeRules::switchesAreReadAsProxmoxDoes()
+void TstProxmoxVeRules::booleanRuleOptionsAreParsedAsInProxmox()
 {
     QFETCH(QByteArray, switches);
     QFETCH(bool, holds);

@@ -20,14 +20,14 @@ private slots:
     void eachCorosyncReleaseIsProbed();
     void onlyConstraintsAreReadFromTheCib_data() { addShells(); }
     void onlyConstraintsAreReadFromTheCib();
-    void cibVersionsShowTheSettings_data() { addShells(); }
-    void cibVersionsShowTheSettings();
+    void cibVersionsShowWhenAnAttributeWasSet_data() { addShells(); }
+    void cibVersionsShowWhenAnAttributeWasSet();
     void theJournalIsReadOnlyWhileAModeIsSet_data() { addShells(); }
     void theJournalIsReadOnlyWhileAModeIsSet();
     void managerStatusIsReadInBlocks_data() { addShells(); }
     void managerStatusIsReadInBlocks();
-    void haRulesFollowTheManagerStatus_data() { addShells(); }
-    void haRulesFollowTheManagerStatus();
+    void haRulesAreReadWithTheManagerStatus_data() { addShells(); }
+    void haRulesAreReadWithTheManagerStatus();
     void haProbeReadsDaemonsAndShutdownPolicy_data() { addShells(); }
     void haProbeReadsDaemonsAndShutdownPolicy();
     void replicationProbesReadClockScheduleAndVolumes_data() { addShells(); }
@@ -113,7 +113,7 @@ void TstCorosyncScripts::onlyConstraintsAreReadFromTheCib()
     QCOMPARE(pins, (PacemakerPins{{u"web"_s, NodeName(u"n2"_s)}, {u"db"_s, {}}}));
 }
 
-void TstCorosyncScripts::cibVersionsShowTheSettings()
+void TstCorosyncScripts::cibVersionsShowWhenAnAttributeWasSet()
 {
     QFETCH(QString, shell);
     const Box box;
@@ -165,7 +165,7 @@ void TstCorosyncScripts::managerStatusIsReadInBlocks()
     QVERIFY2(reads > 0 && reads < 200, QByteArray::number(reads).constData());
 }
 
-void TstCorosyncScripts::haRulesFollowTheManagerStatus()
+void TstCorosyncScripts::haRulesAreReadWithTheManagerStatus()
 {
     QFETCH(QString, shell);
     const Box box;

@@ -25,7 +25,7 @@ QByteArray stateOfN1(const QString &state)
 }
 
 // The DRBD 9 status of a pair. It was captured on n1, and is used for both nodes.
-ClusterSnapshot pairOf(const QByteArray &status)
+ClusterSnapshot snapshotFromDrbd9Status(const QByteArray &status)
 {
     ClusterSnapshot snap = withDetectedStack({});
     QList<Patch> patches;
@@ -53,17 +53,17 @@ class TstDrbd9 : public QObject
 private slots:
     void eachVolumeIsAResourceWithItsPeers();
     void aSplitBrainIsRed();
-    void aResyncHasItsProgress();
-    void aRunHasItsSpeedAndItsCounters();
-    void aPauseHasItsFlag();
-    void anEmptyProcDrbdHidesNothing();
+    void parsesResyncProgress();
+    void parsesResyncAndVerifySpeedAndCounters();
+    void aPausedResyncSetsThePauseFlag();
+    void aHeaderOnlyProcDrbdKeepsTheResources();
     void onlyRunningSyncsBypassTheCache_data();
     void onlyRunningSyncsBypassTheCache();
 };
 
 void TstDrbd9::eachVolumeIsAResourceWithItsPeers()
 {
-    const ClusterSnapshot now = pairOf(stateOfN1(u"split_brain"_s));
+    const ClusterSnapshot now = snapshotFromDrbd9Status(stateOfN1(u"split_brain"_s));
     const QList<DrbdResource> sides = now.machines[one].drbd.value->resources;
     QCOMPARE(sides.size(), 2);
     QCOMPARE(sides[0].name.text(), u"r1"_s);
@@ -75,13 +75,13 @@ void TstDrbd9::eachVolumeIsAResourceWithItsPeers()
 
 void TstDrbd9::aSplitBrainIsRed()
 {
-    const Verdict data = healthOf(pairOf(stateOfN1(u"split_brain"_s))).data;
+    const Verdict data = healthOf(snapshotFromDrbd9Status(stateOfN1(u"split_brain"_s))).data;
     QVERIFY2(data.state == VerdictState::Bad, qPrintable(logText(data.headline)));
 }
 
-void TstDrbd9::aResyncHasItsProgress()
+void TstDrbd9::parsesResyncProgress()
 {
-    const ClusterSnapshot now = pairOf(stateOfN1(u"syncing"_s));
+    const ClusterSnapshot now = snapshotFromDrbd9Status(stateOfN1(u"syncing"_s));
     const QList<DrbdResource> sides = now.machines[one].drbd.value->resources;
     const auto syncing = std::find_if(sides.cbegin(), sides.cend(), [](const DrbdResource &side) {
         return isSyncing(side.peers.first().connection);
@@ -92,10 +92,12 @@ void TstDrbd9::aResyncHasItsProgress()
     QVERIFY(healthOf(now).data.state != VerdictState::Ok);
 }
 
-void TstDrbd9::aRunHasItsSpeedAndItsCounters()
+void TstDrbd9::parsesResyncAndVerifySpeedAndCounters()
 {
     const auto side = [](const QString &state) {
-        return pairOf(stateOfN1(state)).machines[one].drbd.value->resources.first();
+        return snapshotFromDrbd9Status(stateOfN1(state))
+            .machines[one]
+            .drbd.value->resources.first();
     };
     const Bytes volume = fromKiB(131'028);
     const SyncProgress resync = side(u"syncing"_s).peers.first().sync.value();
@@ -109,18 +111,18 @@ void TstDrbd9::aRunHasItsSpeedAndItsCounters()
 }
 
 // Only the first of its two volumes was paused.
-void TstDrbd9::aPauseHasItsFlag()
+void TstDrbd9::aPausedResyncSetsThePauseFlag()
 {
     const QList<DrbdResource> sides
-        = pairOf(stateOfN1(u"sync_paused"_s)).machines[one].drbd.value->resources;
+        = snapshotFromDrbd9Status(stateOfN1(u"sync_paused"_s)).machines[one].drbd.value->resources;
     QCOMPARE(sides[0].flags, u"r--u--"_s);
     QCOMPARE(sides[1].flags, u"r-----"_s);
 }
 
-void TstDrbd9::anEmptyProcDrbdHidesNothing()
+void TstDrbd9::aHeaderOnlyProcDrbdKeepsTheResources()
 {
     const QByteArray status = stateOfN1(u"split_brain"_s);
-    ClusterSnapshot now = pairOf(status);
+    ClusterSnapshot now = snapshotFromDrbd9Status(status);
     ProbeResult again = answer(u"drbd"_s, "version: 9.3.3 (api:2/proto:118-124)\n");
     again.machine = one;
     now = applied(now, probeOf(u"drbd"_s)->read(again));

@@ -67,7 +67,7 @@ private slots:
         QCOMPARE(host.settings(), HostSettings());
     }
 
-    void onlyLeasesOfTheClusterCount()
+    void onlyLeasedClusterAddressesAreReported()
     {
         const CheckedHost host;
         host.stubToolOutput(
@@ -76,7 +76,7 @@ private slots:
         QCOMPARE(host.settings().leasedAddresses, QStringList{u"10.0.0.11"_s});
     }
 
-    void onlyUpgradesThatCanRunCount()
+    void onlyEnabledUnattendedUpgradesAreReported()
     {
         const CheckedHost host;
         host.stubToolOutput("../usr/bin/unattended-upgrade", {});

@@ -24,8 +24,8 @@ private slots:
     void runningContainersOfOpenVz();
     void qemuStatesScript_data() { addShells(); }
     void qemuStatesScript();
-    void guestLoadIsCoarse_data() { addShells(); }
-    void guestLoadIsCoarse();
+    void guestLoadIsRounded_data() { addShells(); }
+    void guestLoadIsRounded();
     void versionsChangeOnlyWithTheGuestFiles_data() { addShells(); }
     void versionsChangeOnlyWithTheGuestFiles();
     void bootGuestsScript_data() { addShells(); }
@@ -38,8 +38,8 @@ private slots:
     void configurationScripts();
     void targetsScript_data() { addShells(); }
     void targetsScript();
-    void absentCommandIs127_data() { addShells(); }
-    void absentCommandIs127();
+    void aMissingCommandExitsWith127_data() { addShells(); }
+    void aMissingCommandExitsWith127();
 };
 
 void TstProbeScripts::interfacesScript()
@@ -206,7 +206,7 @@ void TstProbeScripts::qemuStatesScript()
     }
 }
 
-void TstProbeScripts::guestLoadIsCoarse()
+void TstProbeScripts::guestLoadIsRounded()
 {
     QFETCH(QString, shell);
     const Box box;
@@ -379,7 +379,7 @@ void TstProbeScripts::targetsScript()
     QCOMPARE(box.run(probe, shell).output, QByteArray("Target 1: by tgt-admin\n"));
 }
 
-void TstProbeScripts::absentCommandIs127()
+void TstProbeScripts::aMissingCommandExitsWith127()
 {
     QFETCH(QString, shell);
     const Box box;

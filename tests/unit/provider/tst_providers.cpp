@@ -56,10 +56,10 @@ private slots:
     void garbledOutputBecomesAnError();
     void failuresKeepTheirErrorKind_data();
     void failuresKeepTheirErrorKind();
-    void downDaemonsAreNamed_data();
-    void downDaemonsAreNamed();
+    void stoppedDaemonsAreNamedInTheError_data();
+    void stoppedDaemonsAreNamedInTheError();
     void aMissingReplyKeepsItsError();
-    void noSessionIsNoError();
+    void havingNoIscsiSessionIsNotAnError();
     void secretsOfStderrAreMasked();
     void configurationSecretsAreOmitted();
 };
@@ -279,7 +279,7 @@ void TstProviders::failuresKeepTheirErrorKind()
     }
 }
 
-void TstProviders::downDaemonsAreNamed_data()
+void TstProviders::stoppedDaemonsAreNamedInTheError_data()
 {
     QTest::addColumn<QString>("probe");
     QTest::addColumn<int>("exitCode");
@@ -321,7 +321,7 @@ void TstProviders::downDaemonsAreNamed_data()
         "Cannot read cluster.conf on hautbois");
 }
 
-void TstProviders::downDaemonsAreNamed()
+void TstProviders::stoppedDaemonsAreNamedInTheError()
 {
     QFETCH(QString, probe);
     QFETCH(int, exitCode);
@@ -342,7 +342,7 @@ void TstProviders::aMissingReplyKeepsItsError()
     QVERIFY(onlyFactOf(result).error == result.error);
 }
 
-void TstProviders::noSessionIsNoError()
+void TstProviders::havingNoIscsiSessionIsNotAnError()
 {
     const ProbeResult result
         = answer(QStringLiteral("iscsi-sessions"), {}, 21, "iscsiadm: No active sessions.\n");

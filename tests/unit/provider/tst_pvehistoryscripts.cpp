@@ -133,7 +133,7 @@ private slots:
         QCOMPARE(end.lines.last(), u"TASK OK"_s);
     }
 
-    void onlyATaskIdNamesALog()
+    void theTaskLogCommandRejectsInvalidTaskIds()
     {
         const QString upid = QString::fromUtf8(PveWorkday::failedStart().upid());
         QCOMPARE(nodeOfTask(upid), pve2);

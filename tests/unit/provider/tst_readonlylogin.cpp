@@ -147,7 +147,7 @@ private slots:
                  "  fencing resource-only;\n  fence-peer \"/sbin/fence\n"_qba);
     }
 
-    void aLinkGrantsNothingBehindSudo()
+    void aForbiddenCommandIsAlsoRefusedThroughSudo()
     {
         const RestrictedMachine node;
         QCOMPARE(node.sudo(u"cibadmin"_s, {u"--erase"_s}).exitCode, 126);

@@ -24,14 +24,14 @@ namespace
 const QDateTime night(QDate(2025, 12, 19), QTime(2, 14, 6), Qt::UTC);
 const QDateTime morning = night.addSecs(21'600);
 
-QByteArray exported(const IncidentRecord &incident, ReportFormat format)
+QByteArray exportedReportBytes(const IncidentRecord &incident, ReportFormat format)
 {
     return exportIncidentReport(u"pve-ha"_s, incident, morning, format);
 }
 
 QString markdownOf(const IncidentRecord &incident)
 {
-    return QString::fromUtf8(exported(incident, ReportFormat::Markdown));
+    return QString::fromUtf8(exportedReportBytes(incident, ReportFormat::Markdown));
 }
 
 struct PdfText {
@@ -71,9 +71,10 @@ private slots:
     void everyFormatHasEveryPart()
     {
         const IncidentRecord incident = IncidentSample::nodeFailure(night);
-        const QByteArrayList formats{exported(incident, ReportFormat::Markdown),
-                                     exported(incident, ReportFormat::Html),
-                                     joinedTextOf(exported(incident, ReportFormat::Pdf))};
+        const QByteArrayList formats{
+            exportedReportBytes(incident, ReportFormat::Markdown),
+            exportedReportBytes(incident, ReportFormat::Html),
+            joinedTextOf(exportedReportBytes(incident, ReportFormat::Pdf))};
         for (const QByteArray &report : formats) {
             for (const char *part :
                  {"pve-ha: Node node2 lost", "lasted 38 min.", "No data was lost.",
@@ -91,7 +92,7 @@ private slots:
         for (int i = 0; i < 200; ++i)
             incident.outages << IncidentOutage{u"guest %1"_s.arg(i), night, night.addSecs(i)};
         QByteArray page;
-        for (const PdfText &line : textsOf(exported(incident, ReportFormat::Pdf))) {
+        for (const PdfText &line : textsOf(exportedReportBytes(incident, ReportFormat::Pdf))) {
             if (line.text.startsWith("1 / "))
                 break;
             page += line.text;
@@ -152,7 +153,7 @@ private slots:
         }
     }
 
-    void guestsHaveTheirNames()
+    void theReportShowsGuestNames()
     {
         IncidentRecord incident = IncidentSample::nodeFailure(night);
         incident.outages = {{.guest = u"100"_s,
@@ -179,7 +180,7 @@ private slots:
         QVERIFY(report.contains(u"8 of 13 outages"));
     }
 
-    void onlyAnIncidentThatWasSeenWholeIsCalledObserved()
+    void theReportStatesGapsInMonitoring()
     {
         for (const IncidentOrigin origin : {IncidentOrigin::Observed, IncidentOrigin::Watcher}) {
             IncidentRecord incident = IncidentSample::nodeFailure(night);
@@ -222,14 +223,15 @@ private slots:
         QCoreApplication::installTranslator(&french);
         const IncidentRecord incident = IncidentSample::nodeFailure(night);
         QVERIFY(markdownOf(incident).contains(u"## Résumé"));
-        const QByteArray pdf = joinedTextOf(exported(incident, ReportFormat::Pdf));
+        const QByteArray pdf = joinedTextOf(exportedReportBytes(incident, ReportFormat::Pdf));
         QVERIFY(pdf.contains("R\xe9sum\xe9") && pdf.contains("n\x9cud"));
         QVERIFY(!pdf.contains("[U+"));
     }
 
     void markupStaysTextInHtml()
     {
-        QXmlStreamReader html(exported(IncidentSample::withMarkup(night), ReportFormat::Html));
+        QXmlStreamReader html(
+            exportedReportBytes(IncidentSample::withMarkup(night), ReportFormat::Html));
         QSet<QString> elements;
         QString text;
         while (!html.atEnd()) {
@@ -245,8 +247,8 @@ private slots:
 
     void markupStaysTextInPdf()
     {
-        const QByteArray text
-            = joinedTextOf(exported(IncidentSample::withMarkup(night), ReportFormat::Pdf));
+        const QByteArray text = joinedTextOf(
+            exportedReportBytes(IncidentSample::withMarkup(night), ReportFormat::Pdf));
         QVERIFY(text.count(IncidentSample::markup.toLatin1()) > 10);
         QVERIFY(!text.contains('\x1b'));
     }
@@ -255,7 +257,7 @@ private slots:
     {
         IncidentRecord incident = IncidentSample::nodeFailure(night);
         incident.notes = {{night, u"operator"_s, QString(10'000, u'@')}};
-        const QByteArray pdf = exported(incident, ReportFormat::Pdf);
+        const QByteArray pdf = exportedReportBytes(incident, ReportFormat::Pdf);
         QCOMPARE(joinedTextOf(pdf).count('@'), 10'000);
         for (const PdfText &line : textsOf(pdf)) {
             QVERIFY(QRectF(50, 20, 495, 780).contains(line.position));
@@ -266,7 +268,8 @@ private slots:
 
     void thePdfIndexPointsAtEveryObject()
     {
-        const QByteArray pdf = exported(IncidentSample::nodeFailure(night), ReportFormat::Pdf);
+        const QByteArray pdf
+            = exportedReportBytes(IncidentSample::nodeFailure(night), ReportFormat::Pdf);
         const qsizetype start = pdf.mid(pdf.lastIndexOf("startxref")).split('\n')[1].toInt();
         const QByteArrayList index = pdf.mid(start).split('\n');
         QCOMPARE(index[0], "xref");
@@ -278,12 +281,12 @@ private slots:
         }
     }
 
-    void noCharacterVanishesFromAPdf()
+    void noCharacterIsDroppedFromAPdf()
     {
         QCOMPARE(Report::winAnsi(u"€œŸ č → 中😀"_s), "\x80\x9c\x9f c -> [U+4E2D][U+1F600]");
     }
 
-    void formatsAreKnownByTheirSuffix()
+    void theFormatIsDetectedFromTheSuffix()
     {
         QCOMPARE(reportFormatOf(u"PDF"_s), ReportFormat::Pdf);
         QCOMPARE(reportFormatOf(u"html"_s), ReportFormat::Html);

@@ -53,7 +53,7 @@ struct ObservedStoreFixture {
         store.setEvidence(result, {result.at, 0ms, 750ms, false});
         asked << MachineProbe{node, probe(id)};
     }
-    std::shared_ptr<const Recording> recorded() const
+    std::shared_ptr<const Recording> recordCurrentMoment() const
     {
         QByteArray bytes = recordingOf(captureMoment(store, asked, clock), {secret, sum, otherSum},
                                        {sum, otherSum});
@@ -77,13 +77,13 @@ class TstRecordedMoment : public QObject
 {
     Q_OBJECT
 private slots:
-    void theWholeSnapshotShowsWithoutPlayback()
+    void theSnapshotIsCompleteBeforePlaybackStarts()
     {
         ObservedStoreFixture seen;
         seen.answer(alpha, u"drbd"_s, drbd);
         seen.clock.advance(40s);
         seen.answer(beta, u"drbd"_s, drbd);
-        Replay replay(seen.recorded()); // playback has not started
+        Replay replay(seen.recordCurrentMoment()); // playback has not started
         const SnapshotPtr shown = replay.store().current();
         for (const NodeName &node : {alpha, beta}) {
             QVERIFY(shown->machines[node].drbd.known());
@@ -99,7 +99,7 @@ private slots:
         ObservedStoreFixture seen;
         seen.answer(alpha, u"drbd"_s, drbd);
         seen.store.updateLastSeen(alpha, ProbeId(u"drbd"_s), {seen.clock.now(), 0ms, 750ms, true});
-        Replay replay(seen.recorded());
+        Replay replay(seen.recordCurrentMoment());
         const Machine shown = replay.store().current()->machines[alpha];
         QVERIFY(shown.drbd.value);
         QVERIFY(!shown.drbd.known());
@@ -115,7 +115,7 @@ private slots:
                      {ContactState::Refused, seen.clock.now(),
                       Error{ErrorKind::AuthRefused, message("%1 %2", {word, MessageList{inner}}),
                             u"it said "_s + word}});
-        const auto recording = seen.recorded();
+        const auto recording = seen.recordCurrentMoment();
         QCOMPARE(recording->records.size(), 3);
         for (const Record &record : recording->records) {
             if (const auto *answer = std::get_if<ProbeResult>(&record.what)) {
@@ -129,12 +129,12 @@ private slots:
 
     // The checksum of a whole file would allow guessing its password. A difference between two
     // checksums must still show, because it is a finding.
-    void checksumsRevealOnlyEquality()
+    void maskedChecksumsStillDiffer()
     {
         ObservedStoreFixture seen;
         seen.answer(alpha, u"clusterconf-sum"_s, sum + "  /etc/pve/cluster.conf\n");
         seen.answer(beta, u"clusterconf-sum"_s, otherSum + "  /etc/pve/cluster.conf\n");
-        Replay replay(seen.recorded());
+        Replay replay(seen.recordCurrentMoment());
         const auto machines = replay.store().current()->machines;
         QVERIFY(machines[alpha].configFile.known() && machines[beta].configFile.known());
         const QByteArray one = machines[alpha].configFile.value->sha256;

@@ -67,7 +67,7 @@ private slots:
                  u"Install new.deb on monitor.example.org"_s);
     }
 
-    void aRunningOldWatcherIsNoFailure()
+    void anOutdatedRunningWatcherDoesNotFailTheStage()
     {
         SetupState state = stateWithOldWatcher({});
         WatcherState &watcher = state.watcher->value();
@@ -103,7 +103,7 @@ private slots:
     }
 
     // The output of this query appears in the sheet and in the audit log.
-    void theStatusIsReadAsText()
+    void parsesPlainTextWatcherStatusAndLog()
     {
         const WatcherState state
             = parseWatcherState({.out

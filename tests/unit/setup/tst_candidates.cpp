@@ -28,7 +28,7 @@ class TstCandidates : public QObject
 {
     Q_OBJECT
 private slots:
-    void aDiskInUseHasItsReason()
+    void aDiskInUseIsListedWithTheReason()
     {
         const QStringList lines
             = candidateLines(u"disk"_s,
@@ -47,7 +47,7 @@ private slots:
         QVERIFY(shellLine(survey).contains("disk-listed"));
     }
 
-    void anInterfaceInUseHasItsReason()
+    void anInterfaceInUseIsListedWithTheReason()
     {
         QCOMPARE(
             candidateLines(u"replicationInterface"_s,

@@ -70,7 +70,7 @@ private slots:
         QCOMPARE(commands.left(named).count(u"+++ /usr/local/sbin/binome-crm-handler"), 2);
     }
 
-    void libvirtGuestsStopsBeforeTheGuestExists()
+    void theLibvirtGuestsServiceIsDisabledBeforeAddingTheGuest()
     {
         const ActionPlan plan = planOf(u"guest"_s, drbdPair("storage"));
         QCOMPARE(commandsOf(plan)

@@ -24,7 +24,7 @@ class TstInterfaceFiles : public QObject
     }
 
 private slots:
-    void anAddressGoesWhereItSurvivesAReboot_data()
+    void theAddressIsConfiguredPersistently_data()
     {
         QTest::addColumn<QByteArray>("text");
         QTest::addColumn<QString>("expected");
@@ -48,7 +48,7 @@ private slots:
         QTest::newRow("bond port") << QByteArray(manual + " bond-master bond0\n") << refused;
     }
 
-    void anAddressGoesWhereItSurvivesAReboot()
+    void theAddressIsConfiguredPersistently()
     {
         QFETCH(QByteArray, text);
         QFETCH(QString, expected);

@@ -57,7 +57,7 @@ private slots:
     void rgmanagerStartsFirstWhereTheGuestRuns()
     {
         for (const NodeName &host : {n1, n2}) {
-            SetupState state = underHa();
+            SetupState state = stateWithGuestUnderHa();
             setBoth(state, "rgmanager\nrunning");
             set(state, host, "running 100");
             const ActionPlan plan = planOf("guest", state);
@@ -69,8 +69,10 @@ private slots:
 
     void rgmanagerNeverRunsBesideAnUnsupervisedGuest()
     {
-        SetupState onBoth = Pve3::stateAfterConfEdit(
-            underHa(), [](const Document &conf) { return withGuestUnderHa(conf, 101); });
+        SetupState onBoth
+            = Pve3::stateAfterConfEdit(stateWithGuestUnderHa(), [](const Document &conf) {
+                  return withGuestUnderHa(conf, 101);
+              });
         setBoth(onBoth, "rgmanager");
         set(onBoth, n1, "running 101");
         QCOMPARE(commandsOf("guest", onBoth), u"setup.guest.twice"_s);
@@ -84,7 +86,7 @@ private slots:
 
     void aStoppedGuestIsNotGreen()
     {
-        SetupState state = underHa();
+        SetupState state = stateWithGuestUnderHa();
         QCOMPARE(stateOf("guest", state), StageState::Done);
         set(state, n2, "running");
         QCOMPARE(stateOf("guest", state), StageState::Waiting);
@@ -92,7 +94,7 @@ private slots:
 
     void undoKeepsTheGuest()
     {
-        SetupState state = underHa();
+        SetupState state = stateWithGuestUnderHa();
         const QString commands = commandsOf("guest", state, StageDirection::Undo);
         QVERIFY2(commands.startsWith(u"n2# clusvcadm -d pvevm:100")
                      && commands.endsWith(u"n2# qm start 100\n"),
@@ -103,7 +105,7 @@ private slots:
     }
 
 private:
-    static SetupState underHa()
+    static SetupState stateWithGuestUnderHa()
     {
         SetupState state = Pve3::stateAfterConfEdit(
             replicated(), [](const Document &conf) { return withGuestUnderHa(conf, 100); });

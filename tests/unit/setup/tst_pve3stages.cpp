@@ -104,7 +104,7 @@ private slots:
         QVERIFY(!commands.contains(u"user set") && !commands.contains(u"lan set"));
     }
 
-    void theCheckNamesTheRequiredPassword()
+    void theCheckDistinguishesNewAndExistingBmcUsers()
     {
         SetupState state = clustered();
         set(state, n2, "bmc-user 4 fence");

@@ -127,7 +127,7 @@ private slots:
         QCOMPARE(commandsOf("storage", state).count(u"--overwrite-data-of-peer"), 1);
     }
 
-    void aResourceThatGuestsCanUseIsLeftAlone()
+    void aResourceInUseAsStorageIsNotModified()
     {
         SetupState state = replicated();
         setBoth(state, "storage drbd1");

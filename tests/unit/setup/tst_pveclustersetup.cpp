@@ -13,7 +13,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 // The corosync.conf of the captured cluster, before pve2 was added to it.
-QByteArray founderConf()
+QByteArray confBeforeSecondNode()
 {
     QByteArray conf = Pair("cluster").of(pve1).corosyncConf;
     const qsizetype start = conf.lastIndexOf("  node {");
@@ -94,7 +94,7 @@ private slots:
         QCOMPARE(findings(pair.plan("quorum-server")), "setup.pve.release");
     }
 
-    void serversThatDoNotFitAreRefused()
+    void unsuitableServersAreRefused()
     {
         const auto blockersWith = [](const char *name, const char *value) {
             return findings(Pair("bare").fact(pve2, name, value).plan("servers"));
@@ -106,7 +106,7 @@ private slots:
         QCOMPARE(blockersWith("pve-version", "8.4.1"), "setup.pve.releases");
     }
 
-    void theJoinIsConfirmedWithTheNodeThatLosesItsConfiguration()
+    void joiningRequiresTypingTheNameOfTheJoiningNode()
     {
         const ActionPlan plan = readyToJoin().plan("cluster");
         QVERIFY(commands(plan).contains(
@@ -123,7 +123,7 @@ private slots:
         QCOMPARE(findings(pair.plan("cluster")), "setup.pve.guests");
     }
 
-    void aFounderWhoseWatchdogIsArmedIsRefused()
+    void aFirstNodeWithHaResourcesIsRefused()
     {
         const Pair pair = readyToJoin().edit("ha-resources", {}, "vm: 100\n");
         QCOMPARE(findings(pair.plan("cluster")), "setup.pve.ha");
@@ -133,7 +133,7 @@ private slots:
     {
         for (const NodeName &node : {pve1, pve2}) {
             Pair pair = readyToJoin();
-            pair.surveys[node].corosyncConf = founderConf().replace("duo", "other");
+            pair.surveys[node].corosyncConf = confBeforeSecondNode().replace("duo", "other");
             QCOMPARE(findings(pair.plan("cluster")), "setup.cluster.other");
         }
         QCOMPARE(findings(readyToJoin().fact(pve2, "authkey", "ab").plan("cluster")),
@@ -152,7 +152,7 @@ private slots:
     void anInterruptedJoinResumes()
     {
         Pair pair = readyToJoin().fact(pve1, "pmxcfs-online", "1");
-        pair.surveys[pve1].corosyncConf = founderConf();
+        pair.surveys[pve1].corosyncConf = confBeforeSecondNode();
         QCOMPARE(pair.summary("cluster"), "Second node not joined");
         const QByteArray join = commands(pair.plan("cluster"));
         QVERIFY(join.contains("pvecm add") && !join.contains("pvecm create")

@@ -197,7 +197,7 @@ private slots:
         QVERIFY(replicateWith(partial, "\"last_sync\":2000").startsWith("pve2 has no replica"));
     }
 
-    void anOldOrFailedRunIsNoSuccess()
+    void anOldOrFailedRunDoesNotCountAsSuccess()
     {
         FolderNodes failing;
         QCOMPARE(
@@ -208,7 +208,7 @@ private slots:
                  "The replication has not finished yet.");
     }
 
-    void theResetHoldsTheNodeOutUntilItIsReleased()
+    void theDrillAddsAndRemovesTheCorosyncStartHold()
     {
         FolderNodes nodes;
         const ActionPlan drill

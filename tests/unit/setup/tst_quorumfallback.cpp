@@ -43,7 +43,7 @@ class TstQuorumFallback : public QObject
 {
     Q_OBJECT
 private slots:
-    void withoutAVoteTheFormerFileIsRestored()
+    void theOldConfigurationIsRestoredIfTheQdeviceDoesNotVote()
     {
         ScriptedShell shell;
         QVERIFY(!voteStep().execute(shell));
@@ -51,7 +51,7 @@ private slots:
         QVERIFY(shell.hasSent(u"corosync-cfgtool -R"_s));
     }
 
-    void aSurvivorGetsAndKeepsItsDaemon()
+    void theQdeviceStaysEnabledOnTheSurvivingNode()
     {
         for (const auto &[lost, survivor] : {std::pair(n1, n2), std::pair(n2, n1)}) {
             ScriptedShell shell;

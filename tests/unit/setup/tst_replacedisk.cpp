@@ -122,7 +122,7 @@ private slots:
         QCOMPARE(logicalVolumeOf(u"/dev/mapper/crypt"_s), QString());
     }
 
-    void aReplicatedVolumeGroupIsHiddenOnTheNewDisk()
+    void theNewDiskIsAddedToTheLvmFilter()
     {
         SetupState state = Failed::state(Failed::missing, "holds-lvm yes\n" + Failed::good);
         StagePlans::setFact(state, n2, "current-lvm-conf",
@@ -265,7 +265,7 @@ private slots:
         QVERIFY(!writes(1, later + Failed::newMetadata, Failed::good));
     }
 
-    void onlyTheDiskOfOneHostChanges_data()
+    void onlyTheBackingDeviceOfTheGivenHostIsChanged_data()
     {
         QTest::addColumn<QByteArray>("before");
         QTest::addColumn<QByteArray>("after"); // empty if the edit is refused
@@ -284,7 +284,7 @@ private slots:
         row("resource r{floating 192.0.2.1:7788{disk /a;}}", "");
         row("resource r{on b{disk /a;}", "");
     }
-    void onlyTheDiskOfOneHostChanges()
+    void onlyTheBackingDeviceOfTheGivenHostIsChanged()
     {
         QFETCH(const QByteArray, before);
         QTEST(withBackingDevice(before, {u"r"_s, 0, u"b"_s, u"/new"_s}).value_or(QByteArray()),

@@ -20,7 +20,7 @@ class TstSetupChecks : public QObject
 {
     Q_OBJECT
 private slots:
-    void onlyAStageThatOncePassedIsFailing()
+    void aStageIsReportedAsFailingOnlyIfItPassedBefore()
     {
         QFile::remove(setupHistoryPath(SetupSample::profile().name));
         SetupSample::Machines machines("fenced");

@@ -93,7 +93,7 @@ private slots:
         QCOMPARE(process.readAllStandardError(), "wrong\n");
     }
 
-    void aCancelledInstallationFinishes_data()
+    void anInstallationCompletesAfterItsSessionEnds_data()
     {
         QTest::addColumn<QString>("installer");
         QTest::newRow("apt-get") << u"apt-get"_s;
@@ -101,7 +101,7 @@ private slots:
     }
 
     // The stub installer ends the session, as a cancel does, and then prints more output.
-    void aCancelledInstallationFinishes()
+    void anInstallationCompletesAfterItsSessionEnds()
     {
         QFETCH(const QString, installer);
         const QTemporaryDir folder;

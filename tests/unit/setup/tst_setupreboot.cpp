@@ -54,7 +54,7 @@ private slots:
                  qPrintable(reason));
     }
 
-    void aLinkMayReturnAfterItsNode()
+    void theFenceTestWaitsForALateReplicationLink()
     {
         RebootedPair pair(3);
         QVERIFY(planOfFenceTest().steps.back().verify(pair));

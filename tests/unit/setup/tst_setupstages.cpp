@@ -99,7 +99,7 @@ private slots:
                  u"setup.unreachable"_s);
     }
 
-    void serversThatDoNotFitAreRefused()
+    void unsuitableServersAreRefused()
     {
         SetupState state = SetupSample::state("bare");
         state.surveys[n2].clockOffset += 1min;
@@ -200,7 +200,7 @@ private slots:
         QVERIFY(!commandsOf(plan).contains(u"--reboot"));
     }
 
-    void aFenceTestNeedsTheNameOfAnIdleNode()
+    void aFenceTestRequiresAnIdleNodeAndTypedConfirmation()
     {
         SetupState state = SetupSample::state("fenced");
         setFact(state, n1, "fence-test", {});
@@ -221,7 +221,7 @@ private slots:
         QCOMPARE(blockersOf(planOf(u"fencing"_s, state)), u"setup.fence.quorum"_s);
     }
 
-    void aRunningClusterIsNotPutAtRisk()
+    void unsafeFencingChangesAreBlocked()
     {
         SetupState untested = SetupSample::state("fenced");
         setFact(untested, n1, "fence-test", {});

@@ -14,7 +14,7 @@ namespace
 const NodeName node1(u"node1"_s);
 const NodeName node2(u"node2"_s);
 
-QByteArray sumOf(const QByteArray &text)
+QByteArray activationSha256Hex(const QByteArray &text)
 {
     return QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex();
 }
@@ -45,7 +45,7 @@ Machine quorateNode(const NodeName &name, int version)
     quorum.expectedVotes = quorum.quorum = 1; // two_node
     quorum.configVersion = version;
     machine.quorum.value = quorum;
-    machine.configFile.value = ConfigFile{sumOf(conf(version))};
+    machine.configFile.value = ConfigFile{activationSha256Hex(conf(version))};
     machine.configuration.value = ClusterConfig();
     machine.configuration.value->version = quint32(version);
     return machine;
@@ -64,7 +64,7 @@ ActivationRequest makeActivationRequest(int from, const QByteArray &text)
 {
     ActivationRequest activationRequest;
     activationRequest.text = text;
-    activationRequest.openedSha256 = sumOf(conf(from));
+    activationRequest.openedSha256 = activationSha256Hex(conf(from));
     return activationRequest;
 }
 
@@ -128,7 +128,7 @@ private:
         else if (text.startsWith(u"rm"))
             pending.clear();
         else if (const QByteArray file = contentOf(on, path); !file.isEmpty())
-            output.out = sumOf(file) + "  -\n";
+            output.out = activationSha256Hex(file) + "  -\n";
     }
     QByteArray contentOf(const NodeName &on, const QString &path) const
     {
@@ -179,7 +179,7 @@ std::pair<int, std::optional<Error>> runAndVerifyLostReplies(const ActionPlan &p
     return {int(plan.steps.size()), std::nullopt};
 }
 
-bool isWhole(const FileShell &shell)
+bool isFullyActivated(const FileShell &shell)
 {
     const auto runs = [&shell](const NodeName &node) {
         return shell.local.value(node) == conf(6) && shell.running.value(node) == 6;
@@ -413,8 +413,8 @@ void TstActivatePlan::linkLossAtAnyStepIsRecoverable()
             shell.losesOnlyReply = behind;
             const auto [step, error] = runAndVerifyLostReplies(plan, shell);
             const QByteArray place = counted.sent[call - 1].toUtf8();
-            QVERIFY2(error || isWhole(shell), place.constData());
-            QVERIFY2(shell.committed == conf(5) || isWhole(shell),
+            QVERIFY2(error || isFullyActivated(shell), place.constData());
+            QVERIFY2(shell.committed == conf(5) || isFullyActivated(shell),
                      place.constData()); // never a partial file
             if (!error)
                 continue;
@@ -423,7 +423,7 @@ void TstActivatePlan::linkLossAtAnyStepIsRecoverable()
                 ? plan
                 : planActivation(makeActivationRequest(5, conf(6)), cluster(6));
             QVERIFY2(again.blocked() || !runSteps(again, shell).second, place.constData());
-            QVERIFY2(isWhole(shell), place.constData());
+            QVERIFY2(isFullyActivated(shell), place.constData());
         }
     }
 }

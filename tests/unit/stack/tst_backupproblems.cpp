@@ -78,14 +78,14 @@ private slots:
         QCOMPARE(pair.health().data.state, VerdictState::Ok);
     }
 
-    void aNewJobHasMissedNothing()
+    void aNewJobIsNotOverdue()
     {
         ProbedPair pair;
         defineJobs(pair, nightly + "all 1", 2);
         QCOMPARE(pair.problems("backup."), QString());
     }
 
-    void aRunningJobGetsADay()
+    void aRunningJobIsOverdueOnlyAfterADay()
     {
         ProbedPair pair;
         defineJobs(pair, nightly + "all 1");
@@ -143,7 +143,7 @@ private slots:
         }
     }
 
-    void unreadLogsAreNotTakenForSuccess()
+    void unreadLogsDoNotCountAsSuccess()
     {
         ProbedPair pair;
         defineJobs(pair, nightly + "all 1");

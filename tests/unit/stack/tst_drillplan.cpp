@@ -310,7 +310,7 @@ private slots:
         QVERIFY(firstWith(plan.findings, &Finding::id, u"drill.unattended"_s));
     }
 
-    void theLossOfTheSurvivorEndsTheWait()
+    void theDrillFailsIfTheSurvivorBecomesUnreachable()
     {
         const ActionPlan plan = planDrill(verb(), proven());
         FakeShell shell(proven());

@@ -73,14 +73,14 @@ class TstFailedDrain : public QObject
 {
     Q_OBJECT
 private slots:
-    void theNodeGetsItsGuestBack_data()
+    void aFailedDrainRestartsTheGuestOnItsOriginalNode_data()
     {
         QTest::addColumn<int>("verb");
         QTest::newRow("maintenance") << int(VerbKind::Maintenance);
         QTest::newRow("empty") << int(VerbKind::EmptyNode);
         QTest::newRow("update") << int(VerbKind::UpdateNodes);
     }
-    void theNodeGetsItsGuestBack()
+    void aFailedDrainRestartsTheGuestOnItsOriginalNode()
     {
         QFETCH(int, verb);
         OneSidedPair cluster;

@@ -149,7 +149,7 @@ private slots:
         }
     }
 
-    void onlyAContainerCountsWithTheMemoryThatItUses()
+    void onlyContainersAreSizedByActualMemoryUse()
     {
         for (const auto &[type, state] :
              {std::pair("lxc", VerdictState::Ok), {"qemu", VerdictState::Warning}}) {

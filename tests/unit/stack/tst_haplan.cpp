@@ -26,7 +26,7 @@ Verb makeHaVerb(VerbKind kind, int vmid, int target = 0)
 }
 
 // rgmanager runs on both nodes; 103 is a guest of node2 outside HA.
-ClusterSnapshot ready()
+ClusterSnapshot rgmanagerCluster()
 {
     ClusterSnapshot s = drbdCluster();
     addRgmanager(s);
@@ -48,18 +48,18 @@ void setService(ClusterSnapshot &s, int vmid, ServiceState state, int owner)
     }
 }
 
-ClusterSnapshot failed100()
+ClusterSnapshot clusterWithFailedService()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = rgmanagerCluster();
     setService(s, 100, ServiceState::Failed, 0);
     s.machines[node(1)].running.value->ids.removeAll(100);
     return s;
 }
 
 // node1 was fenced and stays off; node2 has taken over its guests.
-ClusterSnapshot node1Off()
+ClusterSnapshot clusterWithNode1Off()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = rgmanagerCluster();
     silence(s, 1);
     s.machines[node(1)].bmc.insert(Workstation(), {BmcState{PowerState::Off}, std::nullopt, {}});
     Machine &left = s.machines[node(2)];
@@ -71,7 +71,7 @@ ClusterSnapshot node1Off()
     return s;
 }
 
-bool runs(const FakeShell &shell, int vmid, int id)
+bool isGuestRunningOnNode(const FakeShell &shell, int vmid, int id)
 {
     return shell.snap.machines[node(id)].running.value->ids.contains(vmid);
 }
@@ -108,24 +108,24 @@ private slots:
 
 void TstHaPlan::aPlainGuestIsStoppedAndStarted()
 {
-    FakeShell shell(ready());
+    FakeShell shell(rgmanagerCluster());
     const ActionPlan stop = planGuest(makeHaVerb(VerbKind::StopGuest, 103), shell.snap);
     QVERIFY2(!stop.blocked(), dumpPlan(stop).constData());
     QCOMPARE(stop.confirmation, (Confirmation{ConfirmationKind::TypeName, u"103"_s, true}));
     QCOMPARE(previews(stop), QStringList{u"qm stop 103"_s});
     QVERIFY(runPlan(stop, shell).done());
-    QVERIFY(!runs(shell, 103, 2));
+    QVERIFY(!isGuestRunningOnNode(shell, 103, 2));
     const ActionPlan start = planGuest(makeHaVerb(VerbKind::StartGuest, 103), shell.snap);
     QVERIFY2(!start.blocked(), dumpPlan(start).constData());
     QVERIFY(runPlan(start, shell).done());
-    QVERIFY(runs(shell, 103, 2));
+    QVERIFY(isGuestRunningOnNode(shell, 103, 2));
 }
 
 void TstHaPlan::anHaGuestIsNotStoppedOutsideRgmanager()
 {
     for (const VerbKind kind :
          {VerbKind::StartGuest, VerbKind::ShutdownGuest, VerbKind::StopGuest}) {
-        const ActionPlan plan = planGuest(makeHaVerb(kind, 100), ready());
+        const ActionPlan plan = planGuest(makeHaVerb(kind, 100), rgmanagerCluster());
         QVERIFY(has(plan, Severity::Blocker, "guest.managed"));
         QVERIFY(plan.steps.empty());
     }
@@ -133,7 +133,7 @@ void TstHaPlan::anHaGuestIsNotStoppedOutsideRgmanager()
 
 void TstHaPlan::aResetUnderHaRequiresAReason()
 {
-    const ActionPlan plan = planGuest(makeHaVerb(VerbKind::ResetGuest, 100), ready());
+    const ActionPlan plan = planGuest(makeHaVerb(VerbKind::ResetGuest, 100), rgmanagerCluster());
     QVERIFY2(!plan.blocked(), dumpPlan(plan).constData());
     QVERIFY(plan.confirmation.reason);
     QCOMPARE(previews(plan), QStringList{u"qm reset 100"_s});
@@ -141,34 +141,34 @@ void TstHaPlan::aResetUnderHaRequiresAReason()
 
 void TstHaPlan::aServiceIsDisabledAndEnabled()
 {
-    FakeShell shell(ready());
+    FakeShell shell(rgmanagerCluster());
     const ActionPlan off = planService(makeHaVerb(VerbKind::DisableService, 100), shell.snap);
     QVERIFY2(!off.blocked(), dumpPlan(off).constData());
     QVERIFY(has(off, Severity::Warning, "service.outage"));
     QVERIFY(has(off, Severity::Note, "service.killed"));
     QVERIFY(runPlan(off, shell).done());
-    QVERIFY(!runs(shell, 100, 1));
+    QVERIFY(!isGuestRunningOnNode(shell, 100, 1));
     const ActionPlan on = planService(makeHaVerb(VerbKind::EnableService, 100, 2), shell.snap);
     QVERIFY2(!on.blocked(), dumpPlan(on).constData());
     QCOMPARE(previews(on), QStringList{u"clusvcadm -e pvevm:100 -m node2"_s});
     QVERIFY(runPlan(on, shell).done());
-    QVERIFY(runs(shell, 100, 2));
+    QVERIFY(isGuestRunningOnNode(shell, 100, 2));
 }
 
 void TstHaPlan::relocatingNamesTheOutage()
 {
-    FakeShell shell(ready());
+    FakeShell shell(rgmanagerCluster());
     const ActionPlan plan = planService(makeHaVerb(VerbKind::Relocate, 100), shell.snap);
     QVERIFY2(!plan.blocked(), dumpPlan(plan).constData());
     QVERIFY(has(plan, Severity::Warning, "service.outage"));
     QCOMPARE(previews(plan), QStringList{u"clusvcadm -r pvevm:100 -m node2"_s});
     QVERIFY(runPlan(plan, shell).done());
-    QVERIFY(runs(shell, 100, 2));
+    QVERIFY(isGuestRunningOnNode(shell, 100, 2));
 }
 
 void TstHaPlan::freezeAndUnfreezeAreVerified()
 {
-    FakeShell shell(ready());
+    FakeShell shell(rgmanagerCluster());
     const ActionPlan freeze = planService(makeHaVerb(VerbKind::FreezeService, 101), shell.snap);
     QVERIFY(has(freeze, Severity::Warning, "service.unprotected"));
     QVERIFY(runPlan(freeze, shell).done());
@@ -180,18 +180,18 @@ void TstHaPlan::freezeAndUnfreezeAreVerified()
 
 void TstHaPlan::failedServiceIsCheckedDisabledAndEnabled()
 {
-    FakeShell shell(failed100());
+    FakeShell shell(clusterWithFailedService());
     const ActionPlan plan = planService(makeHaVerb(VerbKind::RecoverService, 100), shell.snap);
     QVERIFY2(!plan.blocked(), dumpPlan(plan).constData());
     QCOMPARE(previews(plan).mid(1),
              QStringList({u"clusvcadm -d pvevm:100"_s, u"clusvcadm -e pvevm:100 -m node1"_s}));
     QVERIFY(runPlan(plan, shell).done());
-    QVERIFY(runs(shell, 100, 1));
+    QVERIFY(isGuestRunningOnNode(shell, 100, 1));
 }
 
 void TstHaPlan::recoveryIsBlockedByALeftoverProcess()
 {
-    ClusterSnapshot s = failed100();
+    ClusterSnapshot s = clusterWithFailedService();
     s.machines[node(2)].running.value->ids << 100;
     const ActionPlan plan = planService(makeHaVerb(VerbKind::RecoverService, 100), s);
     QVERIFY(has(plan, Severity::Blocker, "guest.runs"));
@@ -200,19 +200,19 @@ void TstHaPlan::recoveryIsBlockedByALeftoverProcess()
 
 void TstHaPlan::aFailedServiceMayBeStoppedManually()
 {
-    ClusterSnapshot s = failed100();
+    ClusterSnapshot s = clusterWithFailedService();
     s.machines[node(1)].running.value->ids << 100;
     const ActionPlan stop = planGuest(makeHaVerb(VerbKind::StopGuest, 100), s);
     QVERIFY2(!stop.blocked(), dumpPlan(stop).constData());
     // `qm stop` would go through rgmanager, which waits 75 s for the guest to shut down.
     QCOMPARE(previews(stop), QStringList{u"qm shutdown 100 --timeout 0 --forceStop 1"_s});
     QVERIFY(stop.steps.front().info.timeout >= std::chrono::seconds(75));
-    QVERIFY(planGuest(makeHaVerb(VerbKind::StartGuest, 100), failed100()).blocked());
+    QVERIFY(planGuest(makeHaVerb(VerbKind::StartGuest, 100), clusterWithFailedService()).blocked());
 }
 
 void TstHaPlan::recoveryIsBlockedByAnUnreachableNode()
 {
-    ClusterSnapshot s = failed100();
+    ClusterSnapshot s = clusterWithFailedService();
     silence(s, 2);
     QVERIFY(has(planService(makeHaVerb(VerbKind::RecoverService, 100), s), Severity::Blocker,
                 "guest.unknown"));
@@ -220,7 +220,7 @@ void TstHaPlan::recoveryIsBlockedByAnUnreachableNode()
 
 void TstHaPlan::aProcessThatAppearsStopsTheRecovery()
 {
-    FakeShell shell(failed100());
+    FakeShell shell(clusterWithFailedService());
     const ActionPlan plan = planService(makeHaVerb(VerbKind::RecoverService, 100), shell.snap);
     shell.snap.machines[node(2)].running.value->ids << 100;
     const FakeRun run = runPlan(plan, shell);
@@ -230,7 +230,7 @@ void TstHaPlan::aProcessThatAppearsStopsTheRecovery()
 
 void TstHaPlan::guestsStopAndStartWhileThePeerIsOff()
 {
-    FakeShell shell(node1Off());
+    FakeShell shell(clusterWithNode1Off());
     shell.powers[node(1)] = PowerState::Off;
     const auto act = [&](const ActionPlan &plan) {
         const FakeRun run = runPlan(plan, shell);
@@ -238,21 +238,21 @@ void TstHaPlan::guestsStopAndStartWhileThePeerIsOff()
                           : dumpPlan(plan) + (run.error ? logText(run.error->what).toUtf8() : "");
     };
     QCOMPARE(act(planGuest(makeHaVerb(VerbKind::ShutdownGuest, 103), shell.snap)), QByteArray());
-    QVERIFY(!runs(shell, 103, 2));
+    QVERIFY(!isGuestRunningOnNode(shell, 103, 2));
     const ActionPlan start = planGuest(makeHaVerb(VerbKind::StartGuest, 103), shell.snap);
     QCOMPARE(previews(start), QStringList({u"ipmi chassis power status"_s, u"qm start 103"_s}));
     QCOMPARE(act(start), QByteArray());
-    QVERIFY(runs(shell, 103, 2));
+    QVERIFY(isGuestRunningOnNode(shell, 103, 2));
     QCOMPARE(act(planService(makeHaVerb(VerbKind::DisableService, 102), shell.snap)), QByteArray());
     const ActionPlan enable = planService(makeHaVerb(VerbKind::EnableService, 102), shell.snap);
     QCOMPARE(previews(enable).constFirst(), u"ipmi chassis power status"_s);
     QCOMPARE(act(enable), QByteArray());
-    QVERIFY(runs(shell, 102, 2));
+    QVERIFY(isGuestRunningOnNode(shell, 102, 2));
 }
 
 void TstHaPlan::aPeerFoundPoweredOnPreventsTheStart()
 {
-    ClusterSnapshot s = node1Off();
+    ClusterSnapshot s = clusterWithNode1Off();
     s.machines[node(2)].running.value->ids.removeAll(103);
     FakeShell shell(s);
     shell.powers[node(1)] = PowerState::On; // powered on after the snapshot
@@ -262,7 +262,7 @@ void TstHaPlan::aPeerFoundPoweredOnPreventsTheStart()
 
 void TstHaPlan::anUnreachableNodeMayStillRunTheGuest()
 {
-    ClusterSnapshot s = node1Off();
+    ClusterSnapshot s = clusterWithNode1Off();
     BmcState on;
     on.power = PowerState::On;
     for (const Observed<BmcState> &view :
@@ -281,7 +281,7 @@ void TstHaPlan::anUnreachableNodeMayStillRunTheGuest()
 // rgmanager on node1 would accept the command, but the result could not be verified.
 void TstHaPlan::aServiceOnAnUnreachableNodeIsNotStopped()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = rgmanagerCluster();
     setService(s, 100, ServiceState::Started, 2);
     silence(s, 2);
     for (const VerbKind kind :
@@ -312,8 +312,9 @@ void TstHaPlan::invalidRequestsAreBlocked()
     QFETCH(int, vmid);
     QFETCH(QString, finding);
     const Verb verb = makeHaVerb(VerbKind(kind), vmid);
-    const ActionPlan plan
-        = verb.kind == VerbKind::StartGuest ? planGuest(verb, ready()) : planService(verb, ready());
+    const ActionPlan plan = verb.kind == VerbKind::StartGuest
+        ? planGuest(verb, rgmanagerCluster())
+        : planService(verb, rgmanagerCluster());
     QVERIFY2(has(plan, Severity::Blocker, finding.toLatin1().constData()),
              dumpPlan(plan).constData());
     QVERIFY(plan.steps.empty());
@@ -340,8 +341,8 @@ void TstHaPlan::theImpactOnUsersComesFirst()
     QFETCH(const Harm, harm);
     QFETCH(const int, noReturn);
     const bool plain = kind == VerbKind::ResetGuest || kind == VerbKind::ShutdownGuest;
-    const ActionPlan plan = plain ? planGuest(makeHaVerb(kind, vmid), ready())
-                                  : planService(makeHaVerb(kind, vmid), ready());
+    const ActionPlan plan = plain ? planGuest(makeHaVerb(kind, vmid), rgmanagerCluster())
+                                  : planService(makeHaVerb(kind, vmid), rgmanagerCluster());
     QVERIFY2(!plan.blocked(), dumpPlan(plan).constData());
     QCOMPARE(plan.impact().harm, harm);
     if (kind == VerbKind::DisableService)
@@ -351,7 +352,7 @@ void TstHaPlan::theImpactOnUsersComesFirst()
 
 void TstHaPlan::refusalOfRgmanagerIsExplained()
 {
-    FakeShell shell(ready());
+    FakeShell shell(rgmanagerCluster());
     CommandOutput refused;
     refused.exitCode = 245;
     shell.answers[u"clusvcadm -R pvevm:100"_s] = refused;
@@ -363,7 +364,7 @@ void TstHaPlan::refusalOfRgmanagerIsExplained()
 
 void TstHaPlan::aLeftoverProcessAfterDisableIsNotARefusal()
 {
-    FakeShell shell(failed100());
+    FakeShell shell(clusterWithFailedService());
     shell.beforeCommand = [](FakeShell &to, const QString &line) {
         if (!line.startsWith(u"clusvcadm -d"_s))
             return;
@@ -386,7 +387,7 @@ void TstHaPlan::anUnchangedGuestDoesNotVerifyTheStep_data()
 void TstHaPlan::anUnchangedGuestDoesNotVerifyTheStep()
 {
     QFETCH(const VerbKind, kind);
-    FakeShell shell(ready());
+    FakeShell shell(rgmanagerCluster());
     const Verb verb = makeHaVerb(kind, 100);
     const ActionPlan plan = kind == VerbKind::ResetGuest ? planGuest(verb, shell.snap)
                                                          : planService(verb, shell.snap);

@@ -75,7 +75,7 @@ private slots:
         QCOMPARE(run.output, "set vm:100 --state stopped\nset ct:101 --state stopped\n");
     }
 
-    void aRefusalIsReportedAndKeepsTheList()
+    void aRefusalIsReportedAndTheStopListIsKept()
     {
         const HaNode node;
         node.write(stoppedList, "vm:666\n");
@@ -101,7 +101,7 @@ private slots:
         QCOMPARE(node.execute(restoreHaServicesCommand()).output, "loaded\nvm:100 started\n");
     }
 
-    void anUnreadableConfigurationKeepsTheList()
+    void theStopListIsKeptIfTheConfigurationIsUnreadable()
     {
         const HaNode node;
         node.write(stoppedList, "vm:100\n");
@@ -125,7 +125,7 @@ private slots:
         QVERIFY(!node.hasList());
     }
 
-    void nothingIsRestoredWithoutAList()
+    void nothingIsRestoredWithoutAStopList()
     {
         const Testing::Run run = HaNode().execute(restoreHaServicesCommand());
         QCOMPARE(run.exitCode, 0);

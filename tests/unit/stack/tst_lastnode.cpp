@@ -32,7 +32,7 @@ void loseNodeWithPower(ClusterSnapshot &s, int id, PowerState power)
         disconnectDrbd(s, minor, DrbdConnection::WFConnection, DrbdConnection::WFConnection);
 }
 
-ClusterSnapshot ready()
+ClusterSnapshot healthyHaCluster()
 {
     ClusterSnapshot s = drbdCluster();
     for (const int id : {1, 2}) {
@@ -51,7 +51,7 @@ ClusterSnapshot ready()
 // The quorum server is lost, then node2 hangs. node1 is reachable but has no quorum.
 ClusterSnapshot withHungPeer()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = healthyHaCluster();
     loseNodeWithPower(s, 2, PowerState::On);
     s.machines[node(1)].quorum.value->quorate = false;
     s.machines[node(1)].quorum.value->totalVotes = 1;
@@ -63,7 +63,7 @@ ClusterSnapshot withHungPeer()
 // node2 is off and was fenced; node1 has quorum with the quorum disk.
 ClusterSnapshot withPeerFenced(PowerState power = PowerState::Off)
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = healthyHaCluster();
     loseNodeWithPower(s, 2, power);
     s.machines[node(1)].quorum.value->totalVotes = 2;
     (*s.machines[node(1)].members.value)[1].state = MemberState::Dead;
@@ -74,7 +74,7 @@ ClusterSnapshot withPeerFenced(PowerState power = PowerState::Off)
 // node1 died while node2 was in maintenance: cman runs nowhere.
 ClusterSnapshot inMaintenance()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = healthyHaCluster();
     FakeShell shell(s);
     static_cast<void>(runPlan(planNode(verb(VerbKind::Maintenance, 2), s), shell));
     s = shell.snap;
@@ -114,7 +114,7 @@ private slots:
     void withoutQuorumMaintenanceCannotEnd();
     void stoppingBothContinuesWithTheLastNode();
     void stoppingBothNamesTheGuestsThatRestart();
-    void bothStartWithoutAService();
+    void aColdStartIsPlannedWithoutHaServices();
     void bothNodesJoinTheFenceDomainExplicitly();
     void startingOneOfTwoDownNodesSuggestsBoth();
     void fencingANonMemberCausesAWarning();
@@ -159,7 +159,7 @@ void TstLastNode::quorumCanBeForcedAfterThePowerOff()
 
 void TstLastNode::aHungLastNodeIsResetButNotPoweredOff()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = healthyHaCluster();
     loseNodeWithPower(s, 1, PowerState::Off);
     loseNodeWithPower(s, 2, PowerState::On);
     drbd(s, 1, 1).disk = DiskState::Outdated; // node2 disconnected first
@@ -309,7 +309,7 @@ void TstLastNode::stoppingBothContinuesWithTheLastNode()
 void TstLastNode::stoppingBothNamesTheGuestsThatRestart()
 {
     const Verb userRequest = verb(VerbKind::StopBoth, 2);
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = healthyHaCluster();
     ActionPlan plan = planBothNodes(userRequest, s);
     QVERIFY2(has(plan, Severity::Note, "services.forgotten"), dumpPlan(plan).constData());
     QVERIFY(has(plan, Severity::Note, "service.killed"));
@@ -323,9 +323,9 @@ void TstLastNode::stoppingBothNamesTheGuestsThatRestart()
     QVERIFY(has(planBothNodes(userRequest, s), Severity::Note, "services.forgotten"));
 }
 
-void TstLastNode::bothStartWithoutAService()
+void TstLastNode::aColdStartIsPlannedWithoutHaServices()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = healthyHaCluster();
     for (const int id : {1, 2}) {
         s.machines[node(id)].ha.value->services.clear();
         loseNodeWithPower(s, id, PowerState::Off);
@@ -342,7 +342,7 @@ void TstLastNode::bothStartWithoutAService()
 
 void TstLastNode::bothNodesJoinTheFenceDomainExplicitly()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = healthyHaCluster();
     for (const int id : {1, 2}) {
         s.machines[node(id)].fenceDomain.value->members.clear();
         s.machines[node(id)].fenceDomain.error
@@ -372,7 +372,7 @@ void TstLastNode::startingOneOfTwoDownNodesSuggestsBoth()
 
 void TstLastNode::fencingANonMemberCausesAWarning()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = healthyHaCluster();
     ConfiguredNode victim;
     victim.name = node(2);
     victim.methods = {{u"ipmi"_s, {{u"ipmi2"_s, {}}}}};

@@ -56,14 +56,14 @@ class TstMigrationLog : public QObject
 {
     Q_OBJECT
 private slots:
-    void linesWrittenDuringTheCountAreRead();
+    void linesAppendedWhileMeasuringTheLogAreRead();
     void theLogIsFollowedDuringTheMigration();
     void theCommandSurvivesALostLink();
     void aRefusalByQmIsReported();
     void aTaskLostInARebootIsNotDone();
 };
 
-void TstMigrationLog::linesWrittenDuringTheCountAreRead()
+void TstMigrationLog::linesAppendedWhileMeasuringTheLogAreRead()
 {
     FolderNode node;
     node.put(u"clusvcadm"_s,

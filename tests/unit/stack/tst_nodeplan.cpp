@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-ClusterSnapshot ready() // rgmanager runs on both nodes
+ClusterSnapshot clusterWithRgmanager() // rgmanager runs on both nodes
 {
     ClusterSnapshot s = drbdCluster();
     for (const int id : {1, 2}) {
@@ -48,7 +48,7 @@ ActionPlan plan(VerbKind kind, const ClusterSnapshot &s, int id = 2)
 // The Proxmox VE default: FENCE_JOIN is unset, so each `fence_tool ls` fails.
 ClusterSnapshot outsideFenceDomain()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = clusterWithRgmanager();
     for (const int id : {1, 2}) {
         s.machines[node(id)].fenceDomain.value->members.clear();
         s.machines[node(id)].fenceDomain.error
@@ -60,7 +60,7 @@ ClusterSnapshot outsideFenceDomain()
 // rgmanager runs, and cluster.conf has no guest for it.
 ClusterSnapshot withoutServices(bool rm = true)
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = clusterWithRgmanager();
     for (Machine &machine : s.machines) {
         if (machine.ha.value)
             machine.ha.value->services.clear();
@@ -120,18 +120,18 @@ private slots:
     void shutDownThatDoesNothingIsNotConfirmed();
     void rebootIsVerifiedByANewBoot();
     void theOnlyReplicaIsNotShutDown();
-    void aNodeThatLeftIsOnlyShutDown();
-    void outsideTheFenceDomainTheNodeIsQueried();
+    void shuttingDownANodeInMaintenanceNeedsOneCommand();
+    void nodeActionsWorkOutsideTheFenceDomain();
     void withoutServicesTheInitScriptIsQueried();
-    void withoutAnRmNothingIsStarted();
+    void nothingIsStartedWithoutAnRmSection();
     void anUnresponsiveRgmanagerIsNotStopped();
-    void anInitScriptErrorIsInItsLastLine();
-    void aGuestMayComeBackWithItsNode();
+    void anInitScriptFailureQuotesTheLastMessage();
+    void theRebootImpactAccountsForGuestsThatStartAtBoot();
 };
 
 void TstNodePlan::maintenanceDrainsThenLeavesInOrder()
 {
-    const ActionPlan maintenance = plan(VerbKind::Maintenance, ready());
+    const ActionPlan maintenance = plan(VerbKind::Maintenance, clusterWithRgmanager());
     QVERIFY2(!maintenance.blocked(), dumpPlan(maintenance).constData());
     QCOMPARE(maintenance.confirmation.expected, u"node2"_s);
     QVERIFY(has(maintenance, Severity::Note, "maintenance.ends"));
@@ -144,7 +144,7 @@ void TstNodePlan::maintenanceDrainsThenLeavesInOrder()
         moves += moving ? 1 : 0;
     }
     QVERIFY(moves > 0);
-    FakeShell shell(ready());
+    FakeShell shell(clusterWithRgmanager());
     const FakeRun run = runPlan(maintenance, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
     QCOMPARE(modifyingCommands(shell),
@@ -155,8 +155,8 @@ void TstNodePlan::maintenanceDrainsThenLeavesInOrder()
 
 void TstNodePlan::maintenanceEndsInTheReverseOrder()
 {
-    FakeShell shell(ready());
-    QVERIFY(runPlan(plan(VerbKind::Maintenance, ready()), shell).done());
+    FakeShell shell(clusterWithRgmanager());
+    QVERIFY(runPlan(plan(VerbKind::Maintenance, clusterWithRgmanager()), shell).done());
     shell.sent.clear();
     const ActionPlan back = plan(VerbKind::EndMaintenance, shell.snap);
     QVERIFY2(!back.blocked(), dumpPlan(back).constData());
@@ -171,7 +171,8 @@ void TstNodePlan::maintenanceEndsInTheReverseOrder()
 
 void TstNodePlan::aPartlyEndedMaintenanceCanBeFinished()
 {
-    ClusterSnapshot s = ready(); // node2 is a cluster member, but runs no HA services
+    ClusterSnapshot s
+        = clusterWithRgmanager(); // node2 is a cluster member, but runs no HA services
     s.machines[node(1)].fenceDomain.value->members = {1};
     for (const int by : {1, 2})
         s.machines[node(by)].ha.value->nodes[1].haManager = false;
@@ -206,7 +207,7 @@ void TstNodePlan::obstaclesBlockTheMigration()
 {
     QFETCH(const std::function<void(ClusterSnapshot &)>, change);
     QFETCH(const QString, finding);
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = clusterWithRgmanager();
     change(s);
     for (const VerbKind kind : {VerbKind::Maintenance, VerbKind::LeaveCluster}) {
         const ActionPlan blocked = plan(kind, s);
@@ -218,25 +219,26 @@ void TstNodePlan::obstaclesBlockTheMigration()
 
 void TstNodePlan::anUnmovableGuestBlocks()
 {
-    ClusterSnapshot s = ready(); // rgmanager is starting a guest there, with no process yet
+    ClusterSnapshot s
+        = clusterWithRgmanager(); // rgmanager is starting a guest there, with no process yet
     stopGuests(s, 2);
     for (const int by : {1, 2})
         s.machines[node(by)].ha.value->services[2].state = ServiceState::Starting;
     const ActionPlan blocked = plan(VerbKind::Maintenance, s);
     QVERIFY2(has(blocked, Severity::Blocker, "services.remain"), dumpPlan(blocked).constData());
-    s = ready();
+    s = clusterWithRgmanager();
     disconnectDrbd(s, 2, DrbdConnection::StandAlone, DrbdConnection::StandAlone);
     QVERIFY(plan(VerbKind::Maintenance, s).blocked());
 }
 
 void TstNodePlan::theInterlockIsRecheckedBeforeLeaving()
 {
-    FakeShell shell(ready());
+    FakeShell shell(clusterWithRgmanager());
     shell.beforeCommand = [](FakeShell &sh, const QString &line) {
         if (line == u"service rgmanager stop"_s) // the quorum disk fails during the moves
             sh.snap.machines[node(1)].quorum.value->totalVotes = 2;
     };
-    const FakeRun run = runPlan(plan(VerbKind::Maintenance, ready()), shell);
+    const FakeRun run = runPlan(plan(VerbKind::Maintenance, clusterWithRgmanager()), shell);
     QVERIFY(run.error);
     QCOMPARE(run.error->kind, ErrorKind::Refused);
     QVERIFY(!modifyingCommands(shell).contains(u"node2# fence_tool leave -w 30"_s));
@@ -245,7 +247,7 @@ void TstNodePlan::theInterlockIsRecheckedBeforeLeaving()
 
 void TstNodePlan::oneMissedPollDoesNotAbortMaintenance()
 {
-    FakeShell shell(ready());
+    FakeShell shell(clusterWithRgmanager());
     shell.patience = 500;
     shell.beforeEachPoll = [](FakeShell &sh) { // every second poll times out
         std::optional<Error> late;
@@ -256,11 +258,11 @@ void TstNodePlan::oneMissedPollDoesNotAbortMaintenance()
         if (Machine &leaves = sh.snap.machines[node(2)]; !leaves.quorum.error)
             leaves.ha.error = late;
     };
-    const FakeRun run = runPlan(plan(VerbKind::Maintenance, ready()), shell);
+    const FakeRun run = runPlan(plan(VerbKind::Maintenance, clusterWithRgmanager()), shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
     shell.beforeEachPoll = [](FakeShell &sh) { sh.snap.machines[node(1)].quorum.value = {}; };
-    shell.snap = ready(); // it never responds again
-    const FakeRun blind = runPlan(plan(VerbKind::LeaveCluster, ready()), shell);
+    shell.snap = clusterWithRgmanager(); // it never responds again
+    const FakeRun blind = runPlan(plan(VerbKind::LeaveCluster, clusterWithRgmanager()), shell);
     QVERIFY(blind.error);
     QCOMPARE(blind.error->kind, ErrorKind::Refused);
     QVERIFY(modifyingCommands(shell).filter(u"service cman stop"_s).size() == 1);
@@ -268,25 +270,25 @@ void TstNodePlan::oneMissedPollDoesNotAbortMaintenance()
 
 void TstNodePlan::aNewlyArrivedGuestKeepsRgmanagerRunning()
 {
-    FakeShell shell(ready());
+    FakeShell shell(clusterWithRgmanager());
     shell.beforeEachPoll = [](FakeShell &sh) {
         for (Machine &machine : sh.snap.machines) {
             if (machine.ha.value)
                 machine.ha.value->services[0].owner = node(2);
         }
     };
-    const FakeRun run = runPlan(plan(VerbKind::Maintenance, ready()), shell);
+    const FakeRun run = runPlan(plan(VerbKind::Maintenance, clusterWithRgmanager()), shell);
     QVERIFY(run.error);
     QVERIFY(!modifyingCommands(shell).contains(u"node2# service rgmanager stop"_s));
 }
 
 void TstNodePlan::stoppingRgmanagerNamesTheMovedGuests()
 {
-    const ActionPlan stopping = plan(VerbKind::StopHa, ready());
+    const ActionPlan stopping = plan(VerbKind::StopHa, clusterWithRgmanager());
     QVERIFY2(has(stopping, Severity::Warning, "services.move"), dumpPlan(stopping).constData());
     QVERIFY(dumpPlan(stopping).contains("102"));
     QCOMPARE(stopping.confirmation.kind, ConfirmationKind::TypeName);
-    FakeShell shell(ready());
+    FakeShell shell(clusterWithRgmanager());
     QVERIFY(runPlan(stopping, shell).done());
     QVERIFY(has(plan(VerbKind::StopHa, shell.snap), Severity::Blocker, "rgmanager.stopped"));
     const ActionPlan starting = plan(VerbKind::StartHa, shell.snap);
@@ -296,7 +298,7 @@ void TstNodePlan::stoppingRgmanagerNamesTheMovedGuests()
 
 void TstNodePlan::stoppingTheLastRgmanagerWarnsThatNothingStarts()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = clusterWithRgmanager();
     for (const int by : {1, 2})
         s.machines[node(by)].ha.value->nodes[0].haManager = false;
     QVERIFY(has(plan(VerbKind::StopHa, s), Severity::Warning, "services.stop"));
@@ -304,9 +306,9 @@ void TstNodePlan::stoppingTheLastRgmanagerWarnsThatNothingStarts()
 
 void TstNodePlan::leavingAndJoining()
 {
-    const ActionPlan leaving = plan(VerbKind::LeaveCluster, ready());
+    const ActionPlan leaving = plan(VerbKind::LeaveCluster, clusterWithRgmanager());
     QVERIFY2(has(leaving, Severity::Warning, "services.move"), dumpPlan(leaving).constData());
-    FakeShell shell(ready());
+    FakeShell shell(clusterWithRgmanager());
     const FakeRun left = runPlan(leaving, shell);
     QVERIFY2(left.done(), left.error ? qPrintable(logText(left.error->what)) : "");
     const ActionPlan joining = plan(VerbKind::JoinCluster, shell.snap);
@@ -317,7 +319,7 @@ void TstNodePlan::leavingAndJoining()
 
 void TstNodePlan::startingRgmanagerWarnsOfStoppedGuests()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = clusterWithRgmanager();
     for (const int by : {1, 2})
         s.machines[node(by)].ha.value->nodes[1].haManager = false;
     s.machines[node(2)].running.value->ids << 100;
@@ -327,11 +329,11 @@ void TstNodePlan::startingRgmanagerWarnsOfStoppedGuests()
 
 void TstNodePlan::shutdownIsVerifiedByPowerState()
 {
-    const ActionPlan down = plan(VerbKind::ShutDownNode, ready());
+    const ActionPlan down = plan(VerbKind::ShutDownNode, clusterWithRgmanager());
     QVERIFY2(!down.blocked(), dumpPlan(down).constData());
     QVERIFY(has(down, Severity::Warning, "services.move"));
     QVERIFY(down.confirmation.reason);
-    FakeShell shell(ready());
+    FakeShell shell(clusterWithRgmanager());
     const FakeRun run = runPlan(down, shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
     QCOMPARE(modifyingCommands(shell),
@@ -341,44 +343,44 @@ void TstNodePlan::shutdownIsVerifiedByPowerState()
 
 void TstNodePlan::shutDownThatDoesNothingIsNotConfirmed()
 {
-    FakeShell shell(ready());
+    FakeShell shell(clusterWithRgmanager());
     shell.answers[u"shutdown -h now"_s] = emptySuccess();
     shell.powers[node(2)] = PowerState::On;
-    const FakeRun run = runPlan(plan(VerbKind::ShutDownNode, ready()), shell);
+    const FakeRun run = runPlan(plan(VerbKind::ShutDownNode, clusterWithRgmanager()), shell);
     QVERIFY(run.error);
     QCOMPARE(run.error->kind, ErrorKind::Stale);
 }
 
 void TstNodePlan::rebootIsVerifiedByANewBoot()
 {
-    FakeShell shell(ready());
-    const FakeRun run = runPlan(plan(VerbKind::RebootNode, ready()), shell);
+    FakeShell shell(clusterWithRgmanager());
+    const FakeRun run = runPlan(plan(VerbKind::RebootNode, clusterWithRgmanager()), shell);
     QVERIFY2(run.done(), run.error ? qPrintable(logText(run.error->what)) : "");
     QVERIFY(modifyingCommands(shell).contains(u"node2# shutdown -r now"_s));
-    FakeShell deaf(ready());
+    FakeShell deaf(clusterWithRgmanager());
     deaf.answers[u"shutdown -r now"_s] = emptySuccess();
-    const FakeRun stays = runPlan(plan(VerbKind::RebootNode, ready()), deaf);
+    const FakeRun stays = runPlan(plan(VerbKind::RebootNode, clusterWithRgmanager()), deaf);
     QVERIFY(stays.error);
     QCOMPARE(stays.error->kind, ErrorKind::Stale);
 }
 
 void TstNodePlan::theOnlyReplicaIsNotShutDown()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = clusterWithRgmanager();
     setDisks(s, 1, DiskState::Inconsistent, DiskState::UpToDate);
     QVERIFY(has(plan(VerbKind::ShutDownNode, s), Severity::Blocker, "copy.only"));
     QVERIFY(has(plan(VerbKind::RebootNode, s), Severity::Blocker, "copy.only"));
 }
 
-void TstNodePlan::aNodeThatLeftIsOnlyShutDown()
+void TstNodePlan::shuttingDownANodeInMaintenanceNeedsOneCommand()
 {
-    FakeShell shell(ready());
-    QVERIFY(runPlan(plan(VerbKind::Maintenance, ready()), shell).done());
+    FakeShell shell(clusterWithRgmanager());
+    QVERIFY(runPlan(plan(VerbKind::Maintenance, clusterWithRgmanager()), shell).done());
     QCOMPARE(previews(plan(VerbKind::ShutDownNode, shell.snap)),
              QStringList({u"shutdown -h now"_s}));
 }
 
-void TstNodePlan::outsideTheFenceDomainTheNodeIsQueried()
+void TstNodePlan::nodeActionsWorkOutsideTheFenceDomain()
 {
     for (const VerbKind kind : {VerbKind::Maintenance, VerbKind::LeaveCluster,
                                 VerbKind::ShutDownNode, VerbKind::RebootNode}) {
@@ -427,7 +429,7 @@ void TstNodePlan::withoutServicesTheInitScriptIsQueried()
     QVERIFY(act(VerbKind::StartHa).error);
 }
 
-void TstNodePlan::withoutAnRmNothingIsStarted()
+void TstNodePlan::nothingIsStartedWithoutAnRmSection()
 {
     FakeShell shell(withoutServices(false));
     const ClusterSnapshot s = *shell.freshSnapshot();
@@ -437,7 +439,7 @@ void TstNodePlan::withoutAnRmNothingIsStarted()
 
 void TstNodePlan::anUnresponsiveRgmanagerIsNotStopped()
 {
-    ClusterSnapshot s = ready(); // rgmanager hangs, with a guest
+    ClusterSnapshot s = clusterWithRgmanager(); // rgmanager hangs, with a guest
     for (const int id : {1, 2}) {
         s.machines[node(id)].ha.value->managerResponds = false;
         s.machines[node(id)].ha.value->services.clear();
@@ -447,10 +449,10 @@ void TstNodePlan::anUnresponsiveRgmanagerIsNotStopped()
     QVERIFY(!modifyingCommands(shell).contains(u"node2# service rgmanager stop"_s));
 }
 
-void TstNodePlan::anInitScriptErrorIsInItsLastLine()
+void TstNodePlan::anInitScriptFailureQuotesTheLastMessage()
 {
-    FakeShell shell(ready());
-    QVERIFY(runPlan(plan(VerbKind::LeaveCluster, ready()), shell).done());
+    FakeShell shell(clusterWithRgmanager());
+    QVERIFY(runPlan(plan(VerbKind::LeaveCluster, clusterWithRgmanager()), shell).done());
     shell.answers[u"service cman start"_s] = {
         1,
         "Starting cluster: \n   Global setup... [  OK  ]\r\n   Starting cman... xmlconfig cannot "
@@ -463,9 +465,9 @@ void TstNodePlan::anInitScriptErrorIsInItsLastLine()
              errorOf(run).constData());
 }
 
-void TstNodePlan::aGuestMayComeBackWithItsNode()
+void TstNodePlan::theRebootImpactAccountsForGuestsThatStartAtBoot()
 {
-    ClusterSnapshot s = ready();
+    ClusterSnapshot s = clusterWithRgmanager();
     s.machines[node(2)].running.value->ids << 103; // not under HA
     const auto impact = [&s] { return logText(plan(VerbKind::RebootNode, s).impact().text); };
     QVERIFY(impact().startsWith(u"Stopped without failover: 103. Restarted on node1: 102"));

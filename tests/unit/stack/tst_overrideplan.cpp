@@ -76,7 +76,7 @@ private slots:
     void unsafeAcknowledgementsAreBlocked_data();
     void unsafeAcknowledgementsAreBlocked();
     void aStaleReadingOfADeadNodeProvesNothing();
-    void anOldReadingOfThePeerIsRepeated();
+    void anOldPowerReadingFromThePeerIsRechecked();
     void theSecondPowerReadingIsUsed();
     void staleReplicasAreReported();
     void anUnresponsiveFencedIsAFailure();
@@ -164,7 +164,7 @@ void TstOverridePlan::aStaleReadingOfADeadNodeProvesNothing()
     QVERIFY(has(fenceAckPlan(s), Severity::Error, "dead.attested"));
 }
 
-void TstOverridePlan::anOldReadingOfThePeerIsRepeated()
+void TstOverridePlan::anOldPowerReadingFromThePeerIsRechecked()
 {
     ClusterSnapshot s = aloneWithoutQuorum();
     printPowerStatus(s, PowerState::On, node(1));

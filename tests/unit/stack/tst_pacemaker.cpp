@@ -52,7 +52,7 @@ ClusterSnapshot pair(const QString &state)
     return withDetectedStack(applied(snap, patches));
 }
 
-VerdictState fencingIn(const QString &state)
+VerdictState fencingVerdictInState(const QString &state)
 {
     const ClusterSnapshot now = pair(state);
     return kindOf(now).fencing(n2, false, n1, now).state;
@@ -98,8 +98,8 @@ void TstPacemaker::resourcesAreGuestsWithTheirNames()
 
 void TstPacemaker::aNodeThatCannotBeFencedIsReported()
 {
-    QCOMPARE(fencingIn(u"2.1/healthy"_s), VerdictState::Ok);
-    QCOMPARE(fencingIn(u"2.1/fencing_path_broken"_s), VerdictState::Warning);
+    QCOMPARE(fencingVerdictInState(u"2.1/healthy"_s), VerdictState::Ok);
+    QCOMPARE(fencingVerdictInState(u"2.1/fencing_path_broken"_s), VerdictState::Warning);
     const ClusterSnapshot standby = pair(u"2.1/node_standby"_s); // n2 and its fence device stop
     QCOMPARE(kindOf(standby).fencing(n1, false, n2, standby).state, VerdictState::Ok);
 }

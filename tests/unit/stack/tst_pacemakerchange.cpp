@@ -99,7 +99,7 @@ private slots:
                     .blocked());
     }
 
-    void groupsClonesAndFenceDevicesCanBeNamed()
+    void groupsClonesAndFenceDevicesCanBeDisabledByName()
     {
         for (const QString &name : {u"nfs"_s, u"gateway-clone"_s, u"fence-n1"_s}) {
             const ActionPlan plan
@@ -166,7 +166,7 @@ private slots:
         QVERIFY(findingText(plan.findings, "impact.invalid").contains(u"cibadmin --upgrade"));
     }
 
-    void aMoveIsDoneInThePredictedState()
+    void aMoveSucceedsOnceThePredictedStateIsReached()
     {
         SettledCluster cluster(afterMove());
         for (const Step &step : moveOfNfs().steps)
@@ -174,7 +174,7 @@ private slots:
         QCOMPARE(cluster.sent.last(), u"--resource nfs --clear --node n2"_s);
     }
 
-    void anotherResourceThatFailsIsADifference()
+    void theStepFailsIfAnotherResourceStopsUnexpectedly()
     {
         SettledCluster cluster(afterMove(R"(<resource id="web")", R"(<resource id="other")"));
         const Expected<void> result = moveOfNfs().steps.at(0).execute(cluster);

@@ -12,8 +12,8 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-Prediction predicted(const ClusterSnapshot &snapshot,
-                     const QList<Failure> &failures = {{FailureKind::Hang, n1}})
+Prediction predictPacemakerFailure(const ClusterSnapshot &snapshot,
+                                   const QList<Failure> &failures = {{FailureKind::Hang, n1}})
 {
     return FailureModel(snapshot, {}).predict(failures);
 }
@@ -27,7 +27,7 @@ GuestFate fateOf(const QString &name, const Prediction &prediction)
 Requirement fencingOfN1(const ClusterSnapshot &snapshot,
                         const QList<Failure> &failures = {{FailureKind::Hang, n1}})
 {
-    return fateOf(u"app"_s, predicted(snapshot, failures))
+    return fateOf(u"app"_s, predictPacemakerFailure(snapshot, failures))
         .requirements.value(int(RequirementKind::Fencing));
 }
 
@@ -52,7 +52,7 @@ private slots:
     {
         const ClusterSnapshot snapshot = Outputs().snapshot();
         QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Ok);
-        const GuestFate app = fateOf(u"app"_s, predicted(snapshot));
+        const GuestFate app = fateOf(u"app"_s, predictPacemakerFailure(snapshot));
         QCOMPARE(app.fate, Fate::Restarts);
         QCOMPARE(app.requirements.size(), int(RequirementKind::Memory) + 1);
         for (const Requirement &requirement : app.requirements) {
@@ -68,7 +68,7 @@ private slots:
         const GuestView *role = firstWith(guests, &GuestView::name, VmName(u"db-clone"_s));
         QVERIFY(role);
         QCOMPARE(role->hosts, QList<NodeName>{n1});
-        QCOMPARE(fateOf(u"db-clone"_s, predicted(snapshot)).to, n2);
+        QCOMPARE(fateOf(u"db-clone"_s, predictPacemakerFailure(snapshot)).to, n2);
     }
 
     void aFailedResourceOnTheSurvivorIsNotBlamedOnTheFailover()
@@ -78,7 +78,7 @@ private slots:
         Outputs outputs;
         outputs.replace(web + R"(blocked="false" managed="true" failed="false")",
                         web + R"(blocked="true" managed="false" failed="true")");
-        QCOMPARE(fateOf(u"web"_s, predicted(outputs.snapshot())).fate, Fate::GoesOn);
+        QCOMPARE(fateOf(u"web"_s, predictPacemakerFailure(outputs.snapshot())).fate, Fate::GoesOn);
     }
 
     void losingTheLastWorkingInstanceOfACloneIsNotGreen()
@@ -87,18 +87,19 @@ private slots:
         Outputs outputs;
         outputs.replace(promoted + R"(blocked="false" managed="true" failed="false")",
                         promoted + R"(blocked="true" managed="false" failed="true")");
-        QCOMPARE(predicted(outputs.snapshot(), {{FailureKind::Hang, n2}}).state,
+        QCOMPARE(predictPacemakerFailure(outputs.snapshot(), {{FailureKind::Hang, n2}}).state,
                  VerdictState::Warning);
     }
 
     void aDependentOnTheSurvivorRestartsToo()
     {
-        QCOMPARE(fateOf(u"web"_s, predicted(Outputs().snapshot())).fate, Fate::Restarts);
+        QCOMPARE(fateOf(u"web"_s, predictPacemakerFailure(Outputs().snapshot())).fate,
+                 Fate::Restarts);
     }
 
     void theSchedulerDecidesWhichResourcesStayDown()
     {
-        const Prediction loss = predicted(Outputs(u"restricted"_s).snapshot());
+        const Prediction loss = predictPacemakerFailure(Outputs(u"restricted"_s).snapshot());
         QCOMPARE(loss.state, VerdictState::Warning);
         for (const QString &name :
              {u"nfs-fs"_s, u"nfs-ip"_s, u"db-clone"_s, u"db-ip"_s, u"app"_s, u"web"_s})
@@ -115,7 +116,7 @@ private slots:
 
         Outputs outdated;
         outdated.byNode[n2][u"crm-mon"_s] = captured(u"restricted.crm-mon"_s);
-        const Prediction loss = predicted(outdated.snapshot());
+        const Prediction loss = predictPacemakerFailure(outdated.snapshot());
         QCOMPARE(fateOf(u"app"_s, loss).fate, Fate::Unknown);
         // The ban is known even without a simulation.
         QCOMPARE(fateOf(u"nfs-fs"_s, loss).fate, Fate::StaysDown);
@@ -131,19 +132,19 @@ private slots:
                               "   LINK: 1 udp (10.1.0.1->10.1.0.2) enabled connected mtu: 1397\n");
         links.machine = n1;
         snapshot = applied(snapshot, Testing::patchOf(links));
-        const Prediction loss = predicted(snapshot, {{FailureKind::Network, n1}});
+        const Prediction loss = predictPacemakerFailure(snapshot, {{FailureKind::Network, n1}});
         QCOMPARE(fateOf(u"nfs-ip"_s, loss).to, n2);
         QCOMPARE(fateOf(u"app"_s, loss).fate, Fate::GoesOn);
         QVERIFY(loss.designRisk); // app runs but is unreachable
         QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Ok);
     }
 
-    void fencingNeedsADeviceThatTheFencerLists()
+    void fencingRequiresADeviceRegisteredWithTheFencer()
     {
         const ClusterSnapshot snapshot
             = Outputs().replace("fence-n1\n1 fence device", "0 fence devices").snapshot();
         QCOMPARE(logText(fencingOfN1(snapshot).text), u"n2 has no fence device for n1"_s);
-        QCOMPARE(fateOf(u"app"_s, predicted(snapshot)).fate, Fate::StaysDown);
+        QCOMPARE(fateOf(u"app"_s, predictPacemakerFailure(snapshot)).fate, Fate::StaysDown);
     }
 
     void withoutTheFencerTheHostListDecides()
@@ -230,7 +231,7 @@ private slots:
     {
         const ClusterSnapshot snapshot
             = Outputs().replace("stonith-enabled=\"true\"", "stonith-enabled=\"false\"").snapshot();
-        QCOMPARE(fateOf(u"app"_s, predicted(snapshot)).fate, Fate::Restarts);
+        QCOMPARE(fateOf(u"app"_s, predictPacemakerFailure(snapshot)).fate, Fate::Restarts);
         QCOMPARE(freshHealth(snapshot).nextFailure.state, VerdictState::Warning);
     }
 
@@ -250,10 +251,10 @@ private slots:
     {
         const QList<Failure> cut{{FailureKind::Network, n2}};
         Outputs outputs = withTwoNodeQuorum(Outputs());
-        QVERIFY(predicted(outputs.snapshot(), cut).designRisk);
+        QVERIFY(predictPacemakerFailure(outputs.snapshot(), cut).designRisk);
         outputs.replace(hostListOfN1,
                         "<nvpair name=\"pcmk_delay_base\" value=\"15s\"/>\n" + hostListOfN1);
-        const Prediction decided = predicted(outputs.snapshot(), cut);
+        const Prediction decided = predictPacemakerFailure(outputs.snapshot(), cut);
         QCOMPARE(decided.state, VerdictState::Ok);
         QCOMPARE(fateOf(u"web"_s, decided).to, n1);
         QCOMPARE(fateOf(u"app"_s, decided).fate, Fate::GoesOn);
@@ -275,7 +276,7 @@ private slots:
         const TimeRange usual = fencing(with({}));
         QVERIFY(fencing(with(wait)) == (usual + TimeRange{8s, 16s}));
         QVERIFY(fencing(with(wait + off)) == (usual + TimeRange{0s, 8s}));
-        QVERIFY(predicted(with(wait), {{FailureKind::Network, n2}}).designRisk);
+        QVERIFY(predictPacemakerFailure(with(wait), {{FailureKind::Network, n2}}).designRisk);
     }
 
     void transitionDelayLengthensTheOutage()
@@ -297,10 +298,11 @@ private slots:
         outputs.byNode[n2][u"corosync-quorum"_s]
             .replace("Quorate: Yes", "Quorate: No")
             .replace(" Quorate ", " ");
-        QCOMPARE(fateOf(u"app"_s, predicted(outputs.snapshot())).fate, Fate::StaysDown);
+        QCOMPARE(fateOf(u"app"_s, predictPacemakerFailure(outputs.snapshot())).fate,
+                 Fate::StaysDown);
     }
 
-    void serviceCoversClonesAndFailures_data()
+    void theServiceVerdictCoversClonesAndFailedResources_data()
     {
         QTest::addColumn<QByteArray>("resources");
         QTest::addColumn<QString>("headline");
@@ -318,7 +320,7 @@ private slots:
                                                + onN1 + "</resource>")
                                  << u"db has failed on n1"_s;
     }
-    void serviceCoversClonesAndFailures()
+    void theServiceVerdictCoversClonesAndFailedResources()
     {
         QFETCH(const QByteArray, resources);
         QFETCH(const QString, headline);
@@ -342,7 +344,7 @@ private slots:
             findingText(findings, "pacemaker.failcount").contains(u"migration-threshold on n2"));
     }
 
-    void dataIsUnknownWhileNoNodeIsReachable()
+    void theDataVerdictIsUnknownWhileNoNodeIsReachable()
     {
         ClusterSnapshot snapshot = Outputs().snapshot();
         for (Machine &machine : snapshot.machines)
@@ -350,7 +352,7 @@ private slots:
         QCOMPARE(freshHealth(snapshot).data.state, VerdictState::Unknown);
     }
 
-    void dataDoesNotApplyWithoutReplication()
+    void theDataVerdictDoesNotApplyWithoutReplication()
     {
         ClusterSnapshot snapshot = Outputs().snapshot();
         QVERIFY(!freshHealth(snapshot).data.applies);

@@ -76,7 +76,7 @@ private slots:
     void aGroupBanIsRemovedByGroupName();
     void aLeftoverMoveConstraintIsReportedAndRemoved();
     void aQuorumServerDoesNotDecideTheClusterType();
-    void corosyncWithoutAManagerIsNoProxmoxVe3();
+    void corosyncWithoutAManagerIsNotDetectedAsProxmoxVe3();
     void anUnknownOwnerNameIsNotAnOutage();
     void fenceTimeIsReadForEachRelease_data();
     void fenceTimeIsReadForEachRelease();
@@ -163,7 +163,7 @@ void TstPacemakerResources::aQuorumServerDoesNotDecideTheClusterType()
     QCOMPARE(stackOf(now).words().haManager, u"Pacemaker"_s);
 }
 
-void TstPacemakerResources::corosyncWithoutAManagerIsNoProxmoxVe3()
+void TstPacemakerResources::corosyncWithoutAManagerIsNotDetectedAsProxmoxVe3()
 {
     ClusterSnapshot now = clusterOf(sample());
     for (Machine &member : now.machines)

@@ -36,7 +36,7 @@ class TstPoolFaults : public QObject
 {
     Q_OBJECT
 private slots:
-    void realPoolsGetTheirProblems_data()
+    void detectsProblemsInCapturedPoolStatus_data()
     {
         QTest::addColumn<QString>("problems");
         QTest::addColumn<QString>("reason");
@@ -52,7 +52,7 @@ private slots:
         row("full", "pool.full:tank@pve1");
         row("suspended", "pool.unavailable:tank@pve1", "SUSPENDED");
     }
-    void realPoolsGetTheirProblems()
+    void detectsProblemsInCapturedPoolStatus()
     {
         QFETCH(const QString, reason);
         const QString state = QString::fromLatin1(QTest::currentDataTag());
@@ -104,7 +104,7 @@ private slots:
         QVERIFY(!failoverWith("vm-100-disk-0").contains(u"permanent data errors"));
     }
 
-    void onlyLeavesAreDisks()
+    void onlyLeafVdevsAreListedAsDisks()
     {
         const ZfsPoolReports pools = parseZpoolStatus(captured(u"layout-status"_s)).value();
         QStringList disks;
@@ -136,7 +136,7 @@ private slots:
         QVERIFY(logText(pair.health().data.reason).contains(u"100, 200, 300"));
     }
 
-    void corruptionHidesNoLaterFaultAndEndsOnlyWithProof()
+    void corruptionHidesNoLaterFaultAndLastsUntilAHealthyStatus()
     {
         ProbedPair pair;
         Sample::TrackedCluster cluster(pair.snapshot);

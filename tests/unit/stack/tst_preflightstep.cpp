@@ -16,7 +16,7 @@ namespace
 const QString question
     = u"pvesh get /nodes/pve1/qemu/100/migrate --target pve2 --output-format json"_s;
 
-ActionPlan migrating(int vmid, const PvePair &pair = {})
+ActionPlan planGuestMigration(int vmid, const PvePair &pair = {})
 {
     Verb verb;
     verb.kind = VerbKind::Migrate;
@@ -30,7 +30,7 @@ struct PreflightRunFixture {
     {
         FakeShell shell(PvePair().snapshot());
         shell.answers[question] = output;
-        const ActionPlan plan = migrating(100);
+        const ActionPlan plan = planGuestMigration(100);
         const Expected<void> done = plan.steps.front().execute(shell);
         for (const StepProgress &one : std::as_const(shell.progressReports))
             progressReports += logText(one.text);
@@ -67,12 +67,12 @@ void TstPreflightStep::preflightPrecedesTheMigration()
             all << step.info.preview;
         return all;
     };
-    QCOMPARE(previews(migrating(100)),
+    QCOMPARE(previews(planGuestMigration(100)),
              QStringList({question, u"ha-manager migrate vm:100 pve2"_s}));
     PvePair pair;
     pair.running[0] = "100\n102\n"; // outside of HA
     pair.storage += "nodes/pve1/qemu-server/102.conf:scsi0: shared:vm-102-disk-0,size=8G\n";
-    const ActionPlan plain = migrating(102, pair);
+    const ActionPlan plain = planGuestMigration(102, pair);
     QVERIFY2(!plain.blocked(), PvePair::planSummaryText(plain).constData());
     QCOMPARE(previews(plain).mid(1),
              QStringList({QString(question).replace(u"100"_s, u"102"_s),

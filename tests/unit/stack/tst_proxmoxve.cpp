@@ -24,14 +24,14 @@ private slots:
     void aHealthyPairIsGreen();
     void anUnreachableQdeviceIsDetectedEarly();
     void theQuorumServerReportsWhyTheVoteIsMissing();
-    void aNodeWithoutQdeviceMayNotBeLeftAlone();
+    void aNodeWithoutQdeviceWouldLoseQuorumIfItsPeerFails();
     void withoutQuorumTheManagerStatusIsStale();
     void aDeadNodeIsAwaitedUntilItSelfFences();
     void guestsOnLocalDisksRestartFromTheirReplica();
     void aPinnedGuestStaysDown_data();
     void aPinnedGuestStaysDown();
     void withASecondLinkACutCableMovesNothing();
-    void forgottenModesAreReported();
+    void maintenanceModeAndDisarmedHaAreReported();
     void onlySupportedActionsArePlanned();
     void aGuestIsMovedByTheHaManager();
     void maintenanceNamesTheNodeThatMustStayUp();
@@ -88,7 +88,7 @@ void TstProxmoxVe::theQuorumServerReportsWhyTheVoteIsMissing()
     QCOMPARE(why(pair), u"corosync-qnetd is not responding on quorum"_s);
 }
 
-void TstProxmoxVe::aNodeWithoutQdeviceMayNotBeLeftAlone()
+void TstProxmoxVe::aNodeWithoutQdeviceWouldLoseQuorumIfItsPeerFails()
 {
     PvePair pair;
     pair.registered[1] = false; // corosync-qdevice is stopped on pve2
@@ -221,7 +221,7 @@ void TstProxmoxVe::withASecondLinkACutCableMovesNothing()
     }
 }
 
-void TstProxmoxVe::forgottenModesAreReported()
+void TstProxmoxVe::maintenanceModeAndDisarmedHaAreReported()
 {
     PvePair pair;
     pair.nodeStates = {"online", "maintenance"};

@@ -56,7 +56,7 @@ private slots:
         QCOMPARE(longestAfter("fence", 185s), 240s);
     }
 
-    void aLongTokenEndangersTheSurvivor()
+    void aLongTokenTimeoutMayResetTheSurvivor()
     {
         QCOMPARE(lossOf(pve2, withToken(20s)).state, VerdictState::Ok);
         const Prediction slow = lossOf(pve2, withToken(30s));
@@ -67,7 +67,7 @@ private slots:
             QCOMPARE(guest.fate, Fate::Unknown);
     }
 
-    void aFileWithALongTokenIsWarnedAbout()
+    void aLongTokenTimeoutInTheFileCausesAWarning()
     {
         ClusterSnapshot running = PvePair().snapshot();
         for (const NodeName &node : {pve1, pve2}) {

@@ -42,8 +42,8 @@ QByteArray impactOf(const ActionPlan &plan)
 }
 
 // Sets HA service `name` to `state` on `node`, and runs guest 100 on the node named by `process`.
-Change serviceIs(const QByteArray &node, const QByteArray &state, const QByteArray &more,
-                 const QByteArray &process, const QByteArray &name = "vm:100")
+Change serviceStateChange(const QByteArray &node, const QByteArray &state, const QByteArray &more,
+                          const QByteArray &process, const QByteArray &name = "vm:100")
 {
     return [=](PvePair &pair) {
         pair.services = PvePair::service(name, node, state, more);
@@ -131,22 +131,23 @@ private slots:
     void shutdownFollowsTheHaShutdownPolicy();
     void rebootEndsWhenFrozenGuestsRun();
     void stopAndRemovalNameTheirSideEffects();
-    void replicatedDisksAreNotCalledSlow();
+    void replicatedDisksCauseNoSlowMigrationWarning();
 };
 
 void TstPveHaPlans::maintenanceEndsWhenTheContainerRunsAgain()
 {
     PvePair pair;
-    serviceIs("pve1", "started", confirmed, "pve1", "ct:100")(pair);
+    serviceStateChange("pve1", "started", confirmed, "pve1", "ct:100")(pair);
     const ActionPlan plan = planOfPve1(VerbKind::Maintenance, pair);
     QCOMPARE(plan.impact().harm, Harm::Outage);
     VERIFY_HAS(impactOf(plan), "Restarted on pve2: 100");
-    QList<Change> rounds{enterMaintenance, serviceIs("pve1", "relocate", toPve2, "", "ct:100")};
+    QList<Change> rounds{enterMaintenance,
+                         serviceStateChange("pve1", "relocate", toPve2, "", "ct:100")};
     QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan),
              "not confirmed: ct:100 is moving from pve1 to pve2");
-    rounds << serviceIs("pve2", "started", "", "pve2", "ct:100");
+    rounds << serviceStateChange("pve2", "started", "", "pve2", "ct:100");
     VERIFY_HAS(SimulatedHaStack(pair, rounds).outcomeOf(plan), "is starting on pve2");
-    rounds << serviceIs("pve2", "started", confirmed, "pve2", "ct:100");
+    rounds << serviceStateChange("pve2", "started", confirmed, "pve2", "ct:100");
     QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan), "done");
 }
 
@@ -154,17 +155,17 @@ void TstPveHaPlans::endOfMaintenanceBringsGuestsBack()
 {
     PvePair pair;
     enterMaintenance(pair);
-    serviceIs("pve2", "started", R"("running":1,"maintenance_node":"pve1")", "pve2",
-              "ct:100")(pair);
+    serviceStateChange("pve2", "started", R"("running":1,"maintenance_node":"pve1")", "pve2",
+                       "ct:100")(pair);
     const ActionPlan plan = planOfPve1(VerbKind::EndMaintenance, pair);
     VERIFY_HAS(impactOf(plan), "Restarted on pve1: 100");
     QList<Change> rounds{[](PvePair &now) {
         now.maintenanceOf.clear();
         now.nodeStates[0] = "online";
     }};
-    rounds << serviceIs("pve2", "relocate", R"("target":"pve1")", "", "ct:100");
+    rounds << serviceStateChange("pve2", "relocate", R"("target":"pve1")", "", "ct:100");
     VERIFY_HAS(SimulatedHaStack(pair, rounds).outcomeOf(plan), "not confirmed");
-    rounds << serviceIs("pve1", "started", confirmed, "pve1", "ct:100");
+    rounds << serviceStateChange("pve1", "started", confirmed, "pve1", "ct:100");
     QCOMPARE(SimulatedHaStack(pair, rounds).outcomeOf(plan), "done");
     pair.haRules = "ct: 100\n\tfailback 0\n";
     QCOMPARE(planOfPve1(VerbKind::EndMaintenance, pair).impact().harm, Harm::None);
@@ -173,13 +174,13 @@ void TstPveHaPlans::endOfMaintenanceBringsGuestsBack()
 void TstPveHaPlans::failedMigrationEndsWithItsReason()
 {
     const ActionPlan plan = guestPlan(VerbKind::Migrate, 100, {});
-    const Change moving = serviceIs("pve1", "migrate", toPve2, "pve1");
+    const Change moving = serviceStateChange("pve1", "migrate", toPve2, "pve1");
     SimulatedHaStack byTask({}, {moving});
     byTask.task = failedTask;
     QCOMPARE(byTask.outcomeOf(plan),
              "failed: Moving vm:100 to pve2 failed: [pve2] kvm: out of memory; online migrate "
              "failure");
-    SimulatedHaStack byState({}, {moving, serviceIs("pve1", "started", "", "pve1")});
+    SimulatedHaStack byState({}, {moving, serviceStateChange("pve1", "started", "", "pve1")});
     byState.journal = "service 'vm:100' - migration failed (exit code 1)\n";
     VERIFY_HAS(byState.outcomeOf(plan), "failed: Moving vm:100 to pve2 failed: service 'vm:100'");
     QCOMPARE(byState.pollCount, 2);
@@ -187,9 +188,9 @@ void TstPveHaPlans::failedMigrationEndsWithItsReason()
 
 void TstPveHaPlans::anEarlierFailedTaskIsIgnored()
 {
-    SimulatedHaStack manager(
-        {},
-        {serviceIs("pve1", "migrate", toPve2, "pve1"), serviceIs("pve2", "started", "", "pve2")});
+    SimulatedHaStack manager({},
+                             {serviceStateChange("pve1", "migrate", toPve2, "pve1"),
+                              serviceStateChange("pve2", "started", "", "pve2")});
     manager.earlierTask = manager.task = failedTask;
     QCOMPARE(manager.outcomeOf(guestPlan(VerbKind::Migrate, 100, {})), "done");
 }
@@ -198,23 +199,23 @@ void TstPveHaPlans::retriedMigrationFailsTheMaintenance()
 {
     SimulatedHaStack manager(
         {},
-        {enterMaintenance, serviceIs("pve1", "migrate", toPve2, "pve1"),
-         serviceIs("pve1", "migrate", R"("target":"pve2","uid":"b")", "pve1")});
+        {enterMaintenance, serviceStateChange("pve1", "migrate", toPve2, "pve1"),
+         serviceStateChange("pve1", "migrate", R"("target":"pve2","uid":"b")", "pve1")});
     VERIFY_HAS(manager.outcomeOf(planOfPve1(VerbKind::Maintenance, {})), "failed: Moving vm:100");
 }
 
 void TstPveHaPlans::maintenanceWaitsForALockedGuest()
 {
     PvePair pair;
-    serviceIs("pve1", "started", confirmed, "pve1")(pair);
+    serviceStateChange("pve1", "started", confirmed, "pve1")(pair);
     for (const char *error :
          {"can't lock file '/var/lock/pve-manager/pve-migrate-100' - got timeout",
           "VM is locked (backup)"}) {
         SimulatedHaStack manager(
             pair,
-            {enterMaintenance, serviceIs("pve1", "migrate", toPve2, "pve1"),
-             serviceIs("pve1", "migrate", R"("target":"pve2","uid":"b")", "pve1"),
-             serviceIs("pve2", "started", confirmed, "pve2")});
+            {enterMaintenance, serviceStateChange("pve1", "migrate", toPve2, "pve1"),
+             serviceStateChange("pve1", "migrate", R"("target":"pve2","uid":"b")", "pve1"),
+             serviceStateChange("pve2", "started", confirmed, "pve2")});
         manager.journal = error;
         QCOMPARE(manager.outcomeOf(planOfPve1(VerbKind::Maintenance, pair)), "done");
         VERIFY_HAS(logText(manager.progressReports.last().text).toUtf8(),
@@ -226,10 +227,11 @@ void TstPveHaPlans::maintenanceNamesALeftoverLock()
 {
     PvePair pair;
     pair.storage += "nodes/pve1/qemu-server/100.conf:lock: backup\n";
-    SimulatedHaStack manager(pair,
-                             {enterMaintenance, serviceIs("pve1", "migrate", toPve2, "pve1"),
-                              serviceIs("pve1", "migrate", R"("target":"pve2","uid":"b")", "pve1"),
-                              serviceIs("pve2", "started", confirmed, "pve2")});
+    SimulatedHaStack manager(
+        pair,
+        {enterMaintenance, serviceStateChange("pve1", "migrate", toPve2, "pve1"),
+         serviceStateChange("pve1", "migrate", R"("target":"pve2","uid":"b")", "pve1"),
+         serviceStateChange("pve2", "started", confirmed, "pve2")});
     manager.beforeEachPoll = [round = manager.beforeEachPoll](FakeShell &shell) {
         round(shell);
         shell.snap.machines[pve1].pveTasks.value = PveTasks();
@@ -257,22 +259,22 @@ void TstPveHaPlans::droppedCommandEndsWithTheManagersReason()
 void TstPveHaPlans::aFailedStartIsReportedAsFailed()
 {
     PvePair pair;
-    serviceIs("pve1", "stopped", "", "")(pair);
+    serviceStateChange("pve1", "stopped", "", "")(pair);
     const ActionPlan plan = guestPlan(VerbKind::EnableService, 100, pair);
-    const Change starting = serviceIs("pve1", "started", "", "pve1");
-    const Change retried = serviceIs("pve1", "started", R"("failed_nodes":["pve1"])", "");
+    const Change starting = serviceStateChange("pve1", "started", "", "pve1");
+    const Change retried = serviceStateChange("pve1", "started", R"("failed_nodes":["pve1"])", "");
     QCOMPARE(SimulatedHaStack(pair, {starting, retried}).outcomeOf(plan),
              "failed: vm:100 failed to start on pve1");
-    VERIFY_HAS(
-        SimulatedHaStack(pair, {starting, serviceIs("pve1", "error", "", "")}).outcomeOf(plan),
-        "failed: vm:100 is in state “error”");
+    VERIFY_HAS(SimulatedHaStack(pair, {starting, serviceStateChange("pve1", "error", "", "")})
+                   .outcomeOf(plan),
+               "failed: vm:100 is in state “error”");
 }
 
 void TstPveHaPlans::deadLrmEndsTheWait()
 {
     const Change dies
         = [](PvePair &pair) { pair.lrm[0] = PvePair::lrmStatus("active", "restart"); };
-    SimulatedHaStack manager({}, {serviceIs("pve1", "migrate", toPve2, "pve1"), dies});
+    SimulatedHaStack manager({}, {serviceStateChange("pve1", "migrate", toPve2, "pve1"), dies});
     VERIFY_HAS(manager.outcomeOf(guestPlan(VerbKind::Migrate, 100, {})), "pve-ha-lrm on pve1");
     QVERIFY(manager.pollCount < manager.patience);
 }
@@ -298,7 +300,7 @@ void TstPveHaPlans::commandsTheManagerWouldDropAreBlocked()
     QCOMPARE(blockerOf(guestPlan(VerbKind::DisableService, 101, pair)), "service.lrm");
     QCOMPARE(blockerOf(planOfPve1(VerbKind::DisarmHa, pair)), "service.lrm");
     pair = {};
-    serviceIs("pve1", "migrate", toPve2, "pve1")(pair);
+    serviceStateChange("pve1", "migrate", toPve2, "pve1")(pair);
     QCOMPARE(blockerOf(guestPlan(VerbKind::ReleaseGuest, 100, pair)), "service.state");
     pair = {};
     pair.moreHaLines = "datacenter.cfg:ha: shutdown_policy=migrate\n";
@@ -372,9 +374,9 @@ void TstPveHaPlans::shutdownFollowsTheHaShutdownPolicy()
 void TstPveHaPlans::rebootEndsWhenFrozenGuestsRun()
 {
     const ActionPlan plan = planOfPve1(VerbKind::RebootNode, {});
-    QList<Change> rounds{serviceIs("pve1", "freeze", "", "")};
+    QList<Change> rounds{serviceStateChange("pve1", "freeze", "", "")};
     VERIFY_HAS(SimulatedHaStack({}, rounds).outcomeOf(plan), "vm:100 is in state “freeze”");
-    rounds << serviceIs("pve1", "started", confirmed, "pve1");
+    rounds << serviceStateChange("pve1", "started", confirmed, "pve1");
     QCOMPARE(SimulatedHaStack({}, rounds).outcomeOf(plan), "done");
 }
 
@@ -388,7 +390,7 @@ void TstPveHaPlans::stopAndRemovalNameTheirSideEffects()
                "home will be deleted");
 }
 
-void TstPveHaPlans::replicatedDisksAreNotCalledSlow()
+void TstPveHaPlans::replicatedDisksCauseNoSlowMigrationWarning()
 {
     PvePair pair;
     pair.storage = "storage.cfg:zfspool: tank\n"

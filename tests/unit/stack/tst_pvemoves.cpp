@@ -94,7 +94,7 @@ private slots:
         }
     }
 
-    void mappedUsbDeviceHoldsOnlyARunningVm()
+    void aMappedUsbDeviceBlocksOnlyLiveMigration()
     {
         const QByteArray rest = ",\"local_resources\":[\"usb0\"],\"mapped-resources\":[\"usb0\"]}";
         QCOMPARE(parseMovePreflight("{\"running\":1" + rest).value().devices.size(), 1);

@@ -23,7 +23,7 @@ class TstRejoin : public QObject
 private slots:
     void everyVerbIsPlannedOrRefused();
     void waitsUntilTheReplicasAreConnected();
-    void aStandAloneSideIsAnError();
+    void aStandAloneReplicaIsAnError();
     void replicasThatNeverConnectAreNamed();
     void aRequestRoundTripsThroughTheAuditLog();
     void aftermathReportsTheGuestState();
@@ -47,7 +47,7 @@ ClusterSnapshot withDisconnectedR1(DrbdConnection how)
     return s;
 }
 
-Verb migrating(int vmid)
+Verb migrateVerbForGuest(int vmid)
 {
     Verb verb;
     verb.kind = VerbKind::Migrate;
@@ -69,7 +69,7 @@ void TstRejoin::waitsUntilTheReplicasAreConnected()
     QCOMPARE(shell.pollCount, 3);
 }
 
-void TstRejoin::aStandAloneSideIsAnError()
+void TstRejoin::aStandAloneReplicaIsAnError()
 {
     FakeShell shell(withDisconnectedR1(DrbdConnection::StandAlone));
     const Expected<void> seen = awaitReplicationStep(node(2), node(1)).verify(shell);
@@ -89,7 +89,8 @@ void TstRejoin::replicasThatNeverConnectAreNamed()
 
 void TstRejoin::aRequestRoundTripsThroughTheAuditLog()
 {
-    QCOMPARE(requestFromJson(requestToJson(migrating(100))), std::optional(migrating(100)));
+    QCOMPARE(requestFromJson(requestToJson(migrateVerbForGuest(100))),
+             std::optional(migrateVerbForGuest(100)));
     QCOMPARE(requestFromJson(requestToJson(verb(VerbKind::Connect))),
              std::optional(verb(VerbKind::Connect)));
     QVERIFY(!requestFromJson({{u"verb"_s, u"abolish"_s}}));
@@ -97,11 +98,11 @@ void TstRejoin::aRequestRoundTripsThroughTheAuditLog()
 
 void TstRejoin::aftermathReportsTheGuestState()
 {
-    QCOMPARE(logText(describeStateAfterAction(migrating(100), drbdCluster())),
+    QCOMPARE(logText(describeStateAfterAction(migrateVerbForGuest(100), drbdCluster())),
              u"guest 100 is running on node1 (HA service: started)"_s);
     ClusterSnapshot s = drbdCluster();
     stopGuests(s, 1);
-    QCOMPARE(logText(describeStateAfterAction(migrating(100), s)),
+    QCOMPARE(logText(describeStateAfterAction(migrateVerbForGuest(100), s)),
              u"guest 100 is not running on any node (HA service: started)"_s);
 }
 
@@ -219,7 +220,7 @@ void TstRejoin::aftermathReportsTheRunningVersion()
 
 void TstRejoin::aftermathReportsAFreeze()
 {
-    Verb freeze = migrating(100);
+    Verb freeze = migrateVerbForGuest(100);
     freeze.kind = VerbKind::FreezeService;
     const QString aftermathText = logText(describeStateAfterAction(freeze, drbdCluster()));
     QVERIFY2(aftermathText.contains(u"guest 100 is not frozen"_s), qPrintable(aftermathText));
@@ -229,7 +230,7 @@ void TstRejoin::nothingIsClaimedAboutAnUnreachableNode()
 {
     ClusterSnapshot s = drbdCluster();
     silence(s, 1);
-    QVERIFY(logText(describeStateAfterAction(migrating(100), s))
+    QVERIFY(logText(describeStateAfterAction(migrateVerbForGuest(100), s))
                 .startsWith(u"the location of guest 100 is unknown"_s));
 }
 

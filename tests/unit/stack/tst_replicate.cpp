@@ -107,7 +107,7 @@ private slots:
         QVERIFY(onlyThatOne.outcome().startsWith(u"The scheduler on pve2 has not started the job"));
     }
 
-    void aRunThatEndsDoesNotChangeThePlan()
+    void thePlanIsUnchangedWhenARunningReplicationEnds()
     {
         ZfsPair pair;
         pair.pve.copies = runningJob(300);
@@ -146,7 +146,7 @@ private slots:
         QCOMPARE(ScheduledJob({failedJob(2), failedJob(2), idleJob(5)}).outcome(), u"done"_s);
     }
 
-    void aLostConnectionIsNoSuccess()
+    void aLostConnectionDoesNotCountAsSuccess()
     {
         ScheduledJob job({idleJob(300), runningJob(300)});
         job.reachablePolls = 2;

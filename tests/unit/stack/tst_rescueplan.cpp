@@ -17,7 +17,7 @@ const NodeName node2(u"node2"_s);
 const QString committedPath = u"/etc/pve/cluster.conf"_s;
 const QString localPath = u"/etc/cluster/cluster.conf"_s;
 
-QByteArray sumOf(const QByteArray &text)
+QByteArray rescueSha256Hex(const QByteArray &text)
 {
     return QCryptographicHash::hash(text, QCryptographicHash::Sha256).toHex();
 }
@@ -48,7 +48,7 @@ ClusterSnapshot survivor()
     one.contact.state = ContactState::Connected;
     one.quorum.value = QuorumState{};
     one.quorum.value->configVersion = 5;
-    one.configFile.value = ConfigFile{sumOf(conf(5))};
+    one.configFile.value = ConfigFile{rescueSha256Hex(conf(5))};
     Machine two;
     two.name = node2;
     two.contact.state = ContactState::Lost;
@@ -185,7 +185,7 @@ private:
             files[on][target] = command.input;
         } else if (const QByteArray file = files[on].value(path);
                    !file.isEmpty() && (mounted || !path.startsWith(u"/etc/pve"))) {
-            output.out = sumOf(file) + "  -\n";
+            output.out = rescueSha256Hex(file) + "  -\n";
         }
         return true;
     }
@@ -229,7 +229,7 @@ void TstRescueplan::activationWithoutQuorumIsRefusedAndARescueOffered()
 {
     ActivationRequest normal;
     normal.text = conf(6);
-    normal.openedSha256 = sumOf(conf(5));
+    normal.openedSha256 = rescueSha256Hex(conf(5));
     for (const ClusterSnapshot &snap : {survivor(), clusterWithoutCman()}) {
         const ActionPlan plan = planActivation(normal, snap);
         QVERIFY(blockersOf(plan).contains(u"conf.quorum"_s));

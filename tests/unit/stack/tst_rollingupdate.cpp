@@ -59,7 +59,7 @@ private slots:
         VERIFY_MENTIONS(updateFindings(cluster.plan()), "Both nodes are up to date");
     }
 
-    void aGuestThatCannotMigrateIsShutDownForItsNodesTurn()
+    void anUnmovableGuestIsShutDownWhileItsNodeIsUpdated()
     {
         for (const char *line : {"hostpci0: 0000:01:00.0", "usb0: host=1-2", "scsi1: /dev/sdb"}) {
             UpdatedPair cluster;

@@ -23,7 +23,7 @@ QByteArray clusterConfWith(const QByteArray &sections)
 // Runs the real probe on the files of node 2. The tools' output is from corosync 1.4.7 and fenced
 // 3.2.0.
 struct CmanNode {
-    void runs(const QByteArray &token, const QByteArray &delay) const
+    void setRunningValues(const QByteArray &token, const QByteArray &delay) const
     {
         box.command(u"corosync-objctl"_s,
                     "cat <<END\ntotem.token=" + token
@@ -35,7 +35,7 @@ struct CmanNode {
                         + delay
                         + "\n1798771628 /cluster/fence_daemon/@post_join_delay is 60\nEND\n");
     }
-    void startedWith(const QByteArray &sections) const
+    void writeStartupCopy(const QByteArray &sections) const
     {
         box.write(u"/var/run/cman.pid"_s, "100\n");
         box.write(u"/var/run/binome-startup-cman"_s, "100\n" + clusterConfWith(sections));
@@ -48,7 +48,7 @@ struct CmanNode {
             patchOf(answer(u"clusterconf-startup"_s, run.output, run.exitCode)));
         QVERIFY(snapshot.machines[node(2)].startupSettings.value);
     }
-    QString pending() const
+    QString pendingChangesText() const
     {
         QStringList texts;
         for (const StartupSettings &daemon : pendingRestartsOn(node(2), snapshot)) {
@@ -57,7 +57,7 @@ struct CmanNode {
         }
         return texts.join(u"; "_s);
     }
-    std::optional<TimeRange> outage() const
+    std::optional<TimeRange> predictedDrillOutage() const
     {
         return planDrill({VerbKind::DrillPowerLoss, node(1)}, snapshot).changes.outage;
     }
@@ -76,59 +76,59 @@ private slots:
     void aTokenThatWasEditedByHandIsPendingUntilCorosyncUsesIt()
     {
         CmanNode cman;
-        cman.runs("24000", "0");
+        cman.setRunningValues("24000", "0");
         cman.has(longToken);
-        QCOMPARE(cman.pending(), u"<totem>: token changed from 24000 to 54000"_s);
-        QCOMPARE(cman.outage(), (TimeRange{37200ms, 90s}));
-        cman.runs("54000", "0");
+        QCOMPARE(cman.pendingChangesText(), u"<totem>: token changed from 24000 to 54000"_s);
+        QCOMPARE(cman.predictedDrillOutage(), (TimeRange{37200ms, 90s}));
+        cman.setRunningValues("54000", "0");
         cman.has(longToken);
-        QCOMPARE(cman.pending(), QString());
-        QCOMPARE(cman.outage(), (TimeRange{61200ms, 120s}));
+        QCOMPARE(cman.pendingChangesText(), QString());
+        QCOMPARE(cman.predictedDrillOutage(), (TimeRange{61200ms, 120s}));
     }
 
     void theDefaultsNeedNoRestart()
     {
         CmanNode cman;
-        cman.runs("10000", "0");
+        cman.setRunningValues("10000", "0");
         cman.has({});
-        QCOMPARE(cman.pending(), QString());
+        QCOMPARE(cman.pendingChangesText(), QString());
     }
 
-    void theRunningTokenOutranksTheSavedCopy()
+    void theRunningTokenTimeoutOverridesTheSavedCopy()
     {
         CmanNode cman;
-        cman.startedWith("<totem token=\"10000\"/>");
-        cman.runs("54000", "0");
+        cman.writeStartupCopy("<totem token=\"10000\"/>");
+        cman.setRunningValues("54000", "0");
         cman.has(longToken);
-        QCOMPARE(cman.outage(), (TimeRange{61200ms, 120s}));
+        QCOMPARE(cman.predictedDrillOutage(), (TimeRange{61200ms, 120s}));
     }
 
-    void aRemovedFenceDelayStillCounts()
+    void aRemovedFenceDelayAppliesUntilRestart()
     {
         CmanNode cman;
-        cman.runs("54000", "120");
+        cman.setRunningValues("54000", "120");
         cman.has(longToken);
-        QCOMPARE(cman.pending(), u"<fence_daemon>: post_fail_delay removed (was 120)"_s);
-        QCOMPARE(cman.outage(), (TimeRange{181200ms, 240s}));
+        QCOMPARE(cman.pendingChangesText(), u"<fence_daemon>: post_fail_delay removed (was 120)"_s);
+        QCOMPARE(cman.predictedDrillOutage(), (TimeRange{181200ms, 240s}));
     }
 
     void aRemovedFenceDelayIsAlsoReadFromTheSavedCopy()
     {
         CmanNode cman;
         cman.box.command(u"corosync-objctl"_s, "exit 1");
-        cman.startedWith(longToken + "<fence_daemon post_fail_delay=\"120\"/>");
+        cman.writeStartupCopy(longToken + "<fence_daemon post_fail_delay=\"120\"/>");
         cman.has(longToken);
-        QCOMPARE(cman.outage(), (TimeRange{181200ms, 240s}));
+        QCOMPARE(cman.predictedDrillOutage(), (TimeRange{181200ms, 240s}));
     }
 
     void aChangedFenceDelayAppliesAtOnce()
     {
         CmanNode cman;
-        cman.startedWith(longToken + "<fence_daemon post_fail_delay=\"120\"/>");
-        cman.runs("54000", "120"); // fenced is about to reload the file
+        cman.writeStartupCopy(longToken + "<fence_daemon post_fail_delay=\"120\"/>");
+        cman.setRunningValues("54000", "120"); // fenced is about to reload the file
         cman.has(longToken + "<fence_daemon post_fail_delay=\"0\"/>");
-        QCOMPARE(cman.pending(), QString());
-        QCOMPARE(cman.outage(), (TimeRange{61200ms, 120s}));
+        QCOMPARE(cman.pendingChangesText(), QString());
+        QCOMPARE(cman.predictedDrillOutage(), (TimeRange{61200ms, 120s}));
     }
 };
 

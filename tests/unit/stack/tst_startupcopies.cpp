@@ -150,7 +150,7 @@ private slots:
         }
     }
 
-    void theRunningQdeviceOutranksTheFile()
+    void theRunningQdeviceSettingsOverrideTheFile()
     {
         ActivatedNode node;
         node.editByHand("1500", "1400");
@@ -174,7 +174,7 @@ private slots:
         }
     }
 
-    void theRunningTokenOutranksTheFile()
+    void theRunningTokenTimeoutOverridesTheFile()
     {
         const ClusterSnapshot snapshot
             = ZfsPair::withOutput(ZfsPair().snapshot(), pve1, "corosync-versions",

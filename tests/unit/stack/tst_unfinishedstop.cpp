@@ -28,7 +28,7 @@ class TstUnfinishedStop : public QObject
 {
     Q_OBJECT
 private slots:
-    void aGuestStoppedOnPurposeIsNoFault()
+    void anIntentionallyStoppedGuestIsNotAFault()
     {
         const Health health = healthWithStopList({});
         QCOMPARE(health.service.state, VerdictState::Ok);
@@ -42,7 +42,7 @@ private slots:
         QVERIFY(logText(service.headline).startsWith(u"1 guest"));
     }
 
-    void aListOfRunningOrDeletedGuestsIsOnlyACheckResult()
+    void aStaleStopListIsReportedWithoutDegradingTheService()
     {
         const Health health = healthWithStopList({"vm:100", "ct:999"});
         QCOMPARE(health.service.state, VerdictState::Ok);

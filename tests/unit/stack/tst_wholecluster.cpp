@@ -132,7 +132,7 @@ private slots:
         QCOMPARE(plan.steps.at(1).info.preview, u"ipmi chassis power on"_s);
     }
 
-    void aPowerFailureNeedsOnlyOneReachableNode()
+    void shutdownTimersNeedOnlyOneReachableNode()
     {
         PvePair pair;
         pair.dead = pve2;
@@ -143,7 +143,7 @@ private slots:
         QVERIFY(planShutdownTimers(bothNodesOff(), PowerDeadline(60s)).blocked());
     }
 
-    void aPowerFailureAnnouncesTheOutageWhicheverGuestsRun()
+    void powerFailurePlansAlwaysWarnOfAnOutage()
     {
         PvePair pair;
         const ActionPlan timers = planShutdownTimers(pair.snapshot(), PowerDeadline(60s));

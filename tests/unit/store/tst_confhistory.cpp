@@ -74,7 +74,7 @@ private slots:
     void fullDiskIsReportedAndRecoverable();
     void newerReleaseIsRefused();
     void noSecretIsInTheFile();
-    void versionsAreNamedByNumberAndPlace();
+    void versionsAreSelectedByNumberOrId();
     void feedStoresTheNodesFiles();
     void feedKeepsPasswordsOfAnUnreachableNode();
     void feedDetectsDifferingCopies();
@@ -329,7 +329,7 @@ void TstConfhistory::noSecretIsInTheFile()
     QVERIFY(!texts.join().contains("hunter2"));
 }
 
-void TstConfhistory::versionsAreNamedByNumberAndPlace()
+void TstConfhistory::versionsAreSelectedByNumberOrId()
 {
     const auto of = [](qint64 id, std::optional<quint32> number) {
         ConfVersion version;

@@ -70,7 +70,7 @@ private slots:
     void pointCountIsLimited();
     void aRestartLosesNothing();
     void aClockSetBackLosesNothing();
-    void aNonNumberIsAGap();
+    void aNanValueLeavesAGap();
     void seriesAreListed();
     void noQueryIsServedBeforeOpen();
     void aDamagedHistoryIsMovedAside_data();
@@ -218,7 +218,7 @@ void TstHistory::aClockSetBackLosesNothing()
     QCOMPARE(points(history, noon, noon + 2020, 3000).size(), 30);
 }
 
-void TstHistory::aNonNumberIsAGap()
+void TstHistory::aNanValueLeavesAGap()
 {
     const Folder folder;
     History history(folder.file());

@@ -30,7 +30,7 @@ public:
     Machine &machine() { return snapshot.machines[node]; }
     DrbdResource &resource() { return machine().drbd.value->resources.first(); }
 
-    QList<SeriesValue> after(int ms)
+    QList<SeriesValue> sampleAfterMs(int ms)
     {
         m_now = m_now.addMSecs(ms);
         if (answers)
@@ -67,7 +67,7 @@ private slots:
         SampledNodeFixture watched;
         watched.resource().counters.outOfSync = Bytes{4096};
         watched.resource().counters.pe = 7;
-        const QList<SeriesValue> values = watched.after(0);
+        const QList<SeriesValue> values = watched.sampleAfterMs(0);
         QCOMPARE(value(values, Quantity::OutOfSync), std::optional(4096.0));
         QCOMPARE(value(values, Quantity::Pending), std::optional(7.0));
         QCOMPARE(values.first().key.subject, QStringLiteral("r1"));
@@ -78,71 +78,75 @@ private slots:
     {
         SampledNodeFixture watched;
         watched.resource().counters.ns = 1000;
-        QCOMPARE(value(watched.after(0), Quantity::NetworkSent), std::nullopt);
+        QCOMPARE(value(watched.sampleAfterMs(0), Quantity::NetworkSent), std::nullopt);
         watched.resource().counters.ns = 1500;
-        QCOMPARE(value(watched.after(500), Quantity::NetworkSent), std::optional(1000.0 * 1024));
+        QCOMPARE(value(watched.sampleAfterMs(500), Quantity::NetworkSent),
+                 std::optional(1000.0 * 1024));
     }
 
-    void aWrapIsNoGap()
+    void aCounterWrapLeavesNoGap()
     {
         SampledNodeFixture watched;
         watched.resource().counters.dw = kibCounterWrap - 100;
-        watched.after(0);
+        watched.sampleAfterMs(0);
         watched.resource().counters.dw = 100;
-        QCOMPARE(value(watched.after(1000), Quantity::DiskWritten), std::optional(200.0 * 1024));
+        QCOMPARE(value(watched.sampleAfterMs(1000), Quantity::DiskWritten),
+                 std::optional(200.0 * 1024));
     }
 
-    void aResetIsAGap()
+    void aCounterResetLeavesAGap()
     {
         SampledNodeFixture watched;
         watched.resource().counters.dw = 1'000'000;
-        watched.after(0);
+        watched.sampleAfterMs(0);
         watched.resource().counters.dw = 100;
-        QCOMPARE(value(watched.after(1000), Quantity::DiskWritten), std::nullopt);
+        QCOMPARE(value(watched.sampleAfterMs(1000), Quantity::DiskWritten), std::nullopt);
         watched.resource().counters.dw = 200;
-        QCOMPARE(value(watched.after(1000), Quantity::DiskWritten), std::optional(100.0 * 1024));
+        QCOMPARE(value(watched.sampleAfterMs(1000), Quantity::DiskWritten),
+                 std::optional(100.0 * 1024));
     }
 
     void aRateIsHeldUntilTheNextPoll()
     {
         SampledNodeFixture watched;
         watched.resource().counters.ns = 0;
-        watched.after(0);
+        watched.sampleAfterMs(0);
         watched.resource().counters.ns = 10;
-        watched.after(1000);
+        watched.sampleAfterMs(1000);
         watched.answers = false;
-        QCOMPARE(value(watched.after(1000), Quantity::NetworkSent), std::optional(10.0 * 1024));
+        QCOMPARE(value(watched.sampleAfterMs(1000), Quantity::NetworkSent),
+                 std::optional(10.0 * 1024));
     }
 
     void aStaleValueIsAGap()
     {
         SampledNodeFixture watched;
-        watched.after(0);
+        watched.sampleAfterMs(0);
         watched.answers = false;
-        QVERIFY(watched.after(4000).isEmpty());
+        QVERIFY(watched.sampleAfterMs(4000).isEmpty());
     }
 
     void noRateAcrossAGap()
     {
         SampledNodeFixture watched;
         watched.resource().counters.ns = 0;
-        watched.after(0);
+        watched.sampleAfterMs(0);
         watched.resource().counters.ns = 999;
-        QCOMPARE(value(watched.after(60'000), Quantity::NetworkSent), std::nullopt);
+        QCOMPARE(value(watched.sampleAfterMs(60'000), Quantity::NetworkSent), std::nullopt);
     }
 
     void anUnreachableMachineIsAGap()
     {
         SampledNodeFixture watched;
         watched.machine().contact.state = ContactState::Silent;
-        QVERIFY(watched.after(0).isEmpty());
+        QVERIFY(watched.sampleAfterMs(0).isEmpty());
     }
 
     void aFactWithAnErrorIsAGap()
     {
         SampledNodeFixture watched;
         watched.machine().drbd.error = Error{ErrorKind::Timeout, message("late"), {}};
-        QVERIFY(watched.after(0).isEmpty());
+        QVERIFY(watched.sampleAfterMs(0).isEmpty());
     }
 
     void resyncRatesAreSampled()
@@ -152,23 +156,23 @@ private slots:
         progress.speed = Bytes{10};
         progress.wanted = Bytes{30};
         watched.resource().peers.first().sync = progress;
-        const QList<SeriesValue> values = watched.after(0);
+        const QList<SeriesValue> values = watched.sampleAfterMs(0);
         QCOMPARE(value(values, Quantity::ResyncRate), std::optional(10.0));
         QCOMPARE(value(values, Quantity::ResyncAverage), std::nullopt);
         QCOMPARE(value(values, Quantity::ResyncWanted), std::optional(30.0));
         progress.kind = SyncKind::Verify;
         watched.resource().peers.first().sync = progress;
-        QCOMPARE(value(watched.after(1000), Quantity::ResyncRate), std::nullopt);
+        QCOMPARE(value(watched.sampleAfterMs(1000), Quantity::ResyncRate), std::nullopt);
     }
 
-    void aNamelessMinorHasItsNumber()
+    void anUnnamedDrbdDeviceIsLabelledWithItsMinor()
     {
         SampledNodeFixture watched;
         watched.resource().name = ResourceName();
         watched.machine().drbdNames = Sample::observedFact(node, "drbd-names", DrbdNames());
-        QCOMPARE(watched.after(0).first().key.subject, QStringLiteral("drbd1"));
+        QCOMPARE(watched.sampleAfterMs(0).first().key.subject, QStringLiteral("drbd1"));
         watched.resource().volume = 2;
-        QCOMPARE(watched.after(1000).first().key.subject, QStringLiteral("drbd1/2"));
+        QCOMPARE(watched.sampleAfterMs(1000).first().key.subject, QStringLiteral("drbd1/2"));
     }
 
     // drbdadm replies after /proc/drbd. Without the wait, each start would add a "drbd1" series
@@ -178,9 +182,9 @@ private slots:
         SampledNodeFixture watched;
         watched.resource().name = ResourceName();
         watched.machine().drbdNames = {};
-        QVERIFY(watched.after(0).isEmpty());
-        QVERIFY(watched.after(9000).isEmpty());
-        QCOMPARE(watched.after(1000).first().key.subject, QStringLiteral("drbd1"));
+        QVERIFY(watched.sampleAfterMs(0).isEmpty());
+        QVERIFY(watched.sampleAfterMs(9000).isEmpty());
+        QCOMPARE(watched.sampleAfterMs(1000).first().key.subject, QStringLiteral("drbd1"));
     }
 
     void anInterfaceGraphFollowsItsPollInterval()
@@ -190,16 +194,18 @@ private slots:
         NetInterface interface;
         interface.name = QStringLiteral("eth4");
         watched.machine().interfaces = Sample::observedFact(node, "net", NetInterfaces{interface});
-        watched.after(0);
+        watched.sampleAfterMs(0);
         interface.rxBytes = quint64(period);
         watched.machine().interfaces = Sample::observedFact(node, "net", NetInterfaces{interface});
-        QCOMPARE(value(watched.after(period), Quantity::InterfaceReceived), std::optional(1000.0));
+        QCOMPARE(value(watched.sampleAfterMs(period), Quantity::InterfaceReceived),
+                 std::optional(1000.0));
         watched.answers = false;
-        QCOMPARE(value(watched.after(period), Quantity::InterfaceReceived), std::optional(1000.0));
-        QCOMPARE(value(watched.after(period), Quantity::InterfaceReceived), std::nullopt);
+        QCOMPARE(value(watched.sampleAfterMs(period), Quantity::InterfaceReceived),
+                 std::optional(1000.0));
+        QCOMPARE(value(watched.sampleAfterMs(period), Quantity::InterfaceReceived), std::nullopt);
     }
 
-    void interfacesAreCounted()
+    void interfaceCountersBecomeRates()
     {
         SampledNodeFixture watched;
         NetInterface interface;
@@ -210,13 +216,14 @@ private slots:
                 = Sample::observedFact(node, "net", NetInterfaces{interface});
         };
         inform();
-        watched.after(0);
+        watched.sampleAfterMs(0);
         interface.rxBytes = 3000;
         inform();
-        QCOMPARE(value(watched.after(1000), Quantity::InterfaceReceived), std::optional(2000.0));
+        QCOMPARE(value(watched.sampleAfterMs(1000), Quantity::InterfaceReceived),
+                 std::optional(2000.0));
         interface.rxBytes = 0; // 64 bits do not wrap: the node rebooted
         inform();
-        QCOMPARE(value(watched.after(1000), Quantity::InterfaceReceived), std::nullopt);
+        QCOMPARE(value(watched.sampleAfterMs(1000), Quantity::InterfaceReceived), std::nullopt);
     }
 };
 

@@ -72,7 +72,7 @@ public:
         QSqlQuery query(QSqlDatabase::database(u"tamperer"_s));
         return query.exec(sql);
     }
-    bool around(const QString &sql) // bypasses the triggers
+    bool runWithoutTriggers(const QString &sql) // bypasses the triggers
     {
         return run(u"DROP TRIGGER kept"_s) && run(u"DROP TRIGGER unchanged"_s) && run(sql);
     }
@@ -95,7 +95,7 @@ private slots:
     void untouchedAuditLogIsIntact();
     void aLineSurvivesAPowerLoss();
     void historyFileIsPrivate();
-    void fileRefusesChanges();
+    void theDatabaseRejectsUpdatesAndDeletes();
     void changedLineIsFound();
     void deletedLineIsFound();
     void truncatedTailIsDetected();
@@ -286,7 +286,7 @@ void TstJournal::historyFileIsPrivate()
     QVERIFY(!(QFile::permissions(path()) & others));
 }
 
-void TstJournal::fileRefusesChanges()
+void TstJournal::theDatabaseRejectsUpdatesAndDeletes()
 {
     fill(1);
     Tamperer tamperer(path());
@@ -297,7 +297,7 @@ void TstJournal::fileRefusesChanges()
 void TstJournal::changedLineIsFound()
 {
     fill(2);
-    QVERIFY(Tamperer(path()).around(
+    QVERIFY(Tamperer(path()).runWithoutTriggers(
         u"UPDATE line SET body=replace(body, 'begin', 'nigeb') WHERE id=2"_s));
     Journal journal(path());
     const auto check = awaitStoreResult(journal.check());
@@ -309,7 +309,7 @@ void TstJournal::changedLineIsFound()
 void TstJournal::deletedLineIsFound()
 {
     fill(2);
-    QVERIFY(Tamperer(path()).around(u"DELETE FROM line WHERE id=3"_s));
+    QVERIFY(Tamperer(path()).runWithoutTriggers(u"DELETE FROM line WHERE id=3"_s));
     Journal journal(path());
     const auto check = awaitStoreResult(journal.check());
     QVERIFY(check);
@@ -320,7 +320,7 @@ void TstJournal::deletedLineIsFound()
 void TstJournal::truncatedTailIsDetected()
 {
     fill(2);
-    QVERIFY(Tamperer(path()).around(u"DELETE FROM line WHERE id>=5"_s));
+    QVERIFY(Tamperer(path()).runWithoutTriggers(u"DELETE FROM line WHERE id>=5"_s));
     Journal journal(path());
     const auto check = awaitStoreResult(journal.check());
     QVERIFY(check);
@@ -331,7 +331,7 @@ void TstJournal::truncatedTailIsDetected()
 void TstJournal::recomputedHashIsDetectedByTheNextLine()
 {
     fill(1);
-    QVERIFY(Tamperer(path()).around(
+    QVERIFY(Tamperer(path()).runWithoutTriggers(
         u"UPDATE line SET body='{}', hash=(SELECT hash FROM line WHERE id=3) WHERE id=1"_s));
     Journal journal(path());
     QCOMPARE(awaitStoreResult(journal.check())->firstBad, std::optional<qint64>(1));

@@ -42,7 +42,7 @@ class TstAgentStream : public QObject
 {
     Q_OBJECT
 private slots:
-    void messagesFollowTheirLength()
+    void messagesAreLengthPrefixed()
     {
         const ConnectedAgent pair;
         QVERIFY(pair.stream && pair.agent);
@@ -75,7 +75,7 @@ private slots:
         QVERIFY(!answer.get());
     }
 
-    void anOrdinaryFileIsNoAgent()
+    void aRegularFileIsRejectedAsAnAgentSocket()
     {
         const QTemporaryDir folder;
         QFile file(folder.filePath(QStringLiteral("agent")));

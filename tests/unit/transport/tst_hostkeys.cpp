@@ -55,7 +55,7 @@ private slots:
     void brokenLineIsAStorageError();
     void brokenLineIsNamed();
     void fingerprintMatchesOpenSsh();
-    void recordedTypesBelongToTheHost();
+    void listsOnlyTheKeyTypesOfTheGivenHost();
     void knownKeysAreListedForTheErrorMessage();
     void appendedKeyIsKnown();
     void newFileIsPrivate();
@@ -158,7 +158,7 @@ void TstHostKeys::fingerprintMatchesOpenSsh()
     QCOMPARE(known.sha256(), QStringLiteral("SHA256:oT5T/UIp98DYotD72rvzVp5vu5Tf8Jb3BVMIfQD2bO4"));
 }
 
-void TstHostKeys::recordedTypesBelongToTheHost()
+void TstHostKeys::listsOnlyTheKeyTypesOfTheGivenHost()
 {
     const QByteArray file = line("node1", rsa) + line("node2", ed1) + line("node1", ed2)
         + "@revoked " + line("node1", key("ecdsa-sha2-nistp256", 'd'));

@@ -49,7 +49,7 @@ private slots:
             QVERIFY2(text.contains(word), qPrintable(text));
     }
     // OpenSSH before 6 has only host keys that use the old signature algorithms.
-    void aHostKeyThatCannotBeCheckedIsNoLostConnection()
+    void anUnverifiableHostKeyIsNotReportedAsALostConnection()
     {
         const Error fedora = unverifiedHostKeyError(u"node1"_s, true, {});
         QCOMPARE(fedora.kind, ErrorKind::Refused);

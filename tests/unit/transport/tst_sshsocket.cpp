@@ -14,7 +14,7 @@ class TstSshSocket : public QObject
     Q_OBJECT
 private slots:
     void socketLeftOpenIsClosed();
-    void anotherSocketOfThatNumberStaysOpen();
+    void aReusedDescriptorIsNotClosed();
     void anInvalidSocketIsIgnored();
 };
 
@@ -30,7 +30,7 @@ void TstSshSocket::socketLeftOpenIsClosed()
     QCOMPARE(receive(peer.fd(), &byte, 1), qint64(0));
 }
 
-void TstSshSocket::anotherSocketOfThatNumberStaysOpen()
+void TstSshSocket::aReusedDescriptorIsNotClosed()
 {
     const auto [ours, peer] = socketPair();
     const quint64 identity = identityOf(ours.fd());
