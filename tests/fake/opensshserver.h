@@ -23,9 +23,8 @@ public:
     QString identity() const { return path(QStringLiteral("user_key")); } // ed25519, no passphrase
     QString knownHosts() const { return path(QStringLiteral("known_hosts")); }
     QString hostKeyLine() const; // "type base64" of the server
-    void trustHostKey(const QString &knownHosts
-                      // Appends the host key to the given file, or to knownHosts() by default.
-                      = {}) const;
+    // Appends the host key to the given file, or to knownHosts() by default.
+    void trustHostKey(const QString &knownHosts = {}) const;
     // The per-connection processes. Ending them simulates a reboot.
     int connections() const;
     void endConnections() const;

@@ -47,7 +47,7 @@ void TstCursor::theLastLineNeedsNoNewline()
 void TstCursor::numbersAreWholeWords_data()
 {
     QTest::addColumn<QByteArray>("word");
-    QTest::addColumn<int>("value"); // -1 if there is no number
+    QTest::addColumn<int>("value"); // -1 if the word is rejected
     QTest::newRow("zero") << QByteArray("0") << 0;
     QTest::newRow("plain") << QByteArray("2147483647") << 2147483647;
     QTest::newRow("out of range") << QByteArray("2147483648") << -1;

@@ -162,7 +162,7 @@ void TstLastNode::aHungLastNodeIsResetButNotPoweredOff()
     ClusterSnapshot s = healthyHaCluster();
     loseNodeWithPower(s, 1, PowerState::Off);
     loseNodeWithPower(s, 2, PowerState::On);
-    drbd(s, 1, 1).disk = DiskState::Outdated; // node2 disconnected first
+    drbd(s, 1, 1).disk = DiskState::Outdated; // node1 left the cluster first
     const ActionPlan plan = power(VerbKind::PowerReset, s);
     QVERIFY2(requiresAdminConfirmation(plan, u"node2"_s), dumpPlan(plan).constData());
     QVERIFY(has(plan, Severity::Error, "copy.only"));

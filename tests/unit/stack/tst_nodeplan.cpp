@@ -171,8 +171,8 @@ void TstNodePlan::maintenanceEndsInTheReverseOrder()
 
 void TstNodePlan::aPartlyEndedMaintenanceCanBeFinished()
 {
-    ClusterSnapshot s
-        = clusterWithRgmanager(); // node2 is a cluster member, but runs no HA services
+    // node2 is a cluster member, but has not joined the fence domain or started rgmanager.
+    ClusterSnapshot s = clusterWithRgmanager();
     s.machines[node(1)].fenceDomain.value->members = {1};
     for (const int by : {1, 2})
         s.machines[node(by)].ha.value->nodes[1].haManager = false;
@@ -219,8 +219,8 @@ void TstNodePlan::obstaclesBlockTheMigration()
 
 void TstNodePlan::anUnmovableGuestBlocks()
 {
-    ClusterSnapshot s
-        = clusterWithRgmanager(); // rgmanager is starting a guest there, with no process yet
+    // rgmanager is starting a guest on the node; the guest has no process yet.
+    ClusterSnapshot s = clusterWithRgmanager();
     stopGuests(s, 2);
     for (const int by : {1, 2})
         s.machines[node(by)].ha.value->services[2].state = ServiceState::Starting;
