@@ -47,7 +47,7 @@ inline const QList<Arrow> arrows{
       u"core/action/node"_s}},
     {u"core/stack/pacemaker"_s, {u"core/stack/corosync"_s}},
     {u"core/stack/pve"_s, {u"core/stack/corosync"_s}},
-    // The interface of the stacks, and their list.
+    // The stack interface and the list of stacks.
     {u"core/stack"_s, {u"core/stack/pacemaker"_s, u"core/stack/pve"_s, u"core/stack/pve3"_s}},
     // The layers above do not distinguish between stacks.
     {u"core/collect"_s,

@@ -81,7 +81,7 @@ QString checkDependency(const QString &file, const Include &include)
     return u"%1 must not include %2"_s.arg(arrow->from, header);
 }
 
-// The module of a Qt header in the installed Qt: "QtWidgets" for QLabel. Empty for other headers.
+// Returns the Qt module of a header, such as "QtWidgets" for QLabel. Empty for other headers.
 QString moduleOf(const QString &path)
 {
     static QHash<QString, QString> known;

@@ -14,7 +14,7 @@ struct FakeBmcState {
     int asked = 0;
     QList<Core::BmcOperation> orders;
     bool hangs = false;
-    // Pending replies. They may outlive the BMC object, like those of a busy thread.
+    // Pending replies. They may outlive the BMC object, as they do if the real BMC thread is busy.
     std::vector<std::shared_ptr<QPromise<Core::Expected<Core::PowerState>>>> held;
     void answerHeld()
     {

@@ -60,7 +60,7 @@ Probe FakeProvider::question(const MachineContext &context) const
 
 void FakeMachineFiles::write(const QString &name, const QByteArray &text)
 {
-    QSaveFile file(root() + name); // a reader never sees half of it
+    QSaveFile file(root() + name); // readers never see a partial file
     QDir().mkpath(QFileInfo(file.fileName()).path());
     if (file.open(QIODevice::WriteOnly)) {
         file.write(text);

@@ -43,7 +43,7 @@ public:
     bool commandsTakeEffect = true; // false: commands exit with 0 and change nothing
     Core::Bytes resync{256 * 1024 * 1024}; // a quarter is copied at each poll
 
-    QMap<Core::NodeName, Core::PowerState> powers; // as their BMCs report; missing: unknown
+    QMap<Core::NodeName, Core::PowerState> powers; // reported by the BMCs; unknown if missing
     QStringList ordered; // "node2 reset", "node2 off through node1"
     QMap<int, QByteArray> configs; // guest configurations, as qm prints them
     QMap<Core::NodeName, QByteArray> capacities; // meminfo and cpuinfo
@@ -81,6 +81,6 @@ struct FakeRun {
     std::optional<Core::Error> error;
     bool done() const { return !error; }
 };
-// `cancelAt`: cancels before that step, if it precedes the point of no return.
+// If `cancelAt` is a step before the point of no return, the plan is cancelled before that step.
 FakeRun runPlan(const Core::ActionPlan &plan, FakeShell &shell, int cancelAt = -1);
 } // namespace Testing

@@ -102,6 +102,6 @@ public:
     void closeInput() override { }
 };
 
-// The folder in which `sh` is that shell; empty: the shell is not installed.
+// Returns a folder in which `sh` is that shell, or an empty string if the shell is not installed.
 QString shellFolder(ShellKind kind);
 } // namespace Testing

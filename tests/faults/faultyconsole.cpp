@@ -116,7 +116,7 @@ Expected<CommandOutput> FaultyConsole::run(const NodeName &on, const Command &co
     return connectionLost();
 }
 
-// The product lengthens its pauses by the real clock, which does not advance here.
+// The product's polling backoff uses the real clock, which does not advance here.
 bool FaultyConsole::sleepFor(std::chrono::milliseconds time)
 {
     if (m_killed || m_cluster.now() >= m_deadline)

@@ -37,7 +37,7 @@ std::string guestFiles(const Lab::Files &files)
     return output;
 }
 
-// Only the lines about verification, which are few: a poll parses the whole output again.
+// Keeps only the few lines about verification, because each poll parses the whole output again.
 std::string kernelLog(const Lab::World &world, int node)
 {
     std::string log

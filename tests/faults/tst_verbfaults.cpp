@@ -95,7 +95,7 @@ private:
         return down;
     }
 
-    // The safe state of a failed fence is also reached if its victim is a healthy member.
+    // A failed fence has also reached its safe state if the target is a healthy member.
     bool isSafe(const Verb &remedy) const
     {
         return holds(remedy)

@@ -257,7 +257,7 @@ bool mustBeRejected(const QString &format, const QString &way)
     const bool conf = format == QStringLiteral("cluster-conf");
     const bool other
         = format == QStringLiteral("drbd-conf") || format == QStringLiteral("corosync-conf");
-    // Each line starts with a file name, so a continuation belongs to no file.
+    // Each line starts with a file name, so the second half of a wrapped line would have none.
     const bool cutProbe
         = format == QStringLiteral("guest-storage") && way == QStringLiteral("cut by a mail");
     return cutProbe || (conf && ofConf.contains(way)) || ((conf || other) && ofBoth.contains(way));
@@ -363,7 +363,7 @@ void TstPastedInputs::twoOutputsAreNotMerged()
     }
 }
 
-// Without a prompt between them, as from `ssh n1 vgs; ssh n2 vgs`.
+// The outputs have no prompt between them, as with `ssh n1 vgs; ssh n2 vgs`.
 void TstPastedInputs::twoMachinesAreNotMerged()
 {
     for (const Ctl::Format &format : Ctl::formats()) {

@@ -40,7 +40,7 @@ ClusterSnapshot splitBrain(); // r1 StandAlone on both sides, both wrote
 // r1 is split, as node1's kernel log proves; r2 was disconnected manually on node2.
 ClusterSnapshot provenSplit();
 ClusterSnapshot disagreeing(); // each node counts the other as lost; node2 without quorum
-ClusterSnapshot unpolled(); // a profile just opened: nothing known yet
+ClusterSnapshot unpolled(); // a newly opened profile, before the first poll
 ClusterSnapshot counted(ClusterSnapshot snapshot); // a moment later: only counters changed
 ClusterSnapshot unreachable(); // node2 was never reached
 ClusterSnapshot named(ClusterSnapshot snapshot, const QString &name);

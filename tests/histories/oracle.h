@@ -21,7 +21,8 @@
 
 namespace Histories
 {
-// What the operator confirmed for one action. Only these choices can account for a lost write.
+// The data loss that the operator confirmed for one action. Only these choices can account for a
+// lost write.
 struct Choice {
     enum class Kind : std::uint8_t {
         Repair,

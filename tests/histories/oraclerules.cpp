@@ -231,7 +231,7 @@ void Oracle::actionEnded(bool done)
         judgeDoneRestore(*action);
 }
 
-// Rule 4: both sides have everything that the kept side had.
+// Rule 4: after a repair, both sides contain all the data of the kept side.
 void Oracle::judgeDoneRepair(const Action &action)
 {
     if (!action.sawInSync)

@@ -7,7 +7,8 @@
 #include <algorithm>
 #include <array>
 
-// Each statement rolls the dice at most once: compilers evaluate arguments in different orders.
+// Each statement draws at most one random number, because the evaluation order of arguments depends
+// on the compiler.
 namespace Histories
 {
 using namespace Qt::StringLiterals;
@@ -73,8 +74,8 @@ QString guestEvent(Dice &dice, const Lab::World &world)
         return stopOf(guest).first();
     if (roll < 67) // powered off from inside, which leaves no task
         return u"guest-shutdown %1"_s.arg(guest.vmid);
-    // Starts a second process only during a split, because an older one leaves no evidence of its
-    // writes.
+    // Starts a second process only during a split. A process started before the split would leave
+    // no evidence of its writes.
     if (roll < 75 && isSplitEverywhere(world))
         return u"guest-start %1 %2"_s.arg(guest.vmid).arg(node);
     if (roll < 85) {

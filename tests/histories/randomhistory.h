@@ -18,8 +18,8 @@ class RandomHistory
 public:
     explicit RandomHistory(quint64 seed) : m_dice(seed), m_history(seed) { }
 
-    // Returns the oracle's faults, or an error if the operator could not finish. Empty: the history
-    // passes.
+    // Returns the violations that the oracle found, or an error if the operator could not finish.
+    // Returns an empty string if the history passes.
     QString play();
     // Repairs, restores and drops until nothing is left to do. Returns false if no action is
     // possible.

@@ -61,7 +61,7 @@ void TstRepairHistories::noDataIsLostWithoutConfirmation()
             || (done[Repair] > count / 2 && done[RecommendedRestore] > count / 8));
 }
 
-// In this history the guest runs on the other side of a second split before the finish.
+// In this history the guest runs on the other side of a second split before the repair is finished.
 void TstRepairHistories::anOldRepairDoesNotRestartAGuestThatHasMoved()
 {
     QCOMPARE(RandomHistory(1450).play(), QString());

@@ -91,7 +91,7 @@ Expected<CommandOutput> VirtualConsole::run(const NodeName &on, const Command &c
     return output;
 }
 
-// Core lengthens its pauses by the real clock, which does not advance here.
+// Core's polling backoff uses the real clock, which does not advance here.
 bool VirtualConsole::sleepFor(std::chrono::milliseconds time)
 {
     if (m_killed || m_cluster.now() >= m_deadline)

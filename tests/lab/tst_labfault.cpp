@@ -96,7 +96,7 @@ void TstLabFault::migrationCancelledTooLate()
             [&](int, const StepProgress &now) { last = logText(now.text); });
     QString output;
     connect(run.get(), &ActionRun::output, this, [&](int, const QString &line) { output += line; });
-    // While the shell around qm is stopped, the task cannot end before the cancel arrives.
+    // Suspend the shell that runs qm, so that the task cannot end before the cancel arrives.
     pid_t shell = 0;
     QVERIFY(OpenLab::within([&] { return (shell = taskShellOn(lab, u"node2"_s)) > 0; }));
     QVERIFY(OpenLab::within([&] { return output.contains(u"starting migration"_s); }));

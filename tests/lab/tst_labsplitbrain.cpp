@@ -146,7 +146,7 @@ void TstLabSplitBrain::aLinkCutDuringTheResyncIsWaitedFor()
     QVERIFY(OpenLab::within(
         [&] { return lab.replication(u"node2"_s) == DrbdConnection::WFConnection; }));
     QVERIFY(!run->outcome());
-    // Nothing can be undone from here on. The user can only stop watching the resync.
+    // Nothing can be undone from here on. The user can only stop waiting for the resync.
     QVERIFY(!run->cancellable() || run->plan().isMonitoringStep(run->step()));
     QVERIFY(lab.lab({u"do"_s, u"set"_s, u"resync-rate"_s, u"1048576"_s}));
     QVERIFY(lab.lab({u"heal"_s, u"drbd"_s}));

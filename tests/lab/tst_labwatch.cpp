@@ -86,7 +86,7 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
     QVERIFY2(lab.lab({u"boot"_s, u"node1"_s}), lab.lastOutput().constData());
     QVERIFY(OpenLab::waitForLabState(
         [] { return std::ranges::any_of(storedLabIncidents(), deservesSummary); }));
-    watch.kill(); // it has no chance to flush anything
+    watch.kill(); // no chance to flush its files
     QVERIFY(watch.waitForFinished());
     const QList<PastNote> recorded = storedPast().notes;
 

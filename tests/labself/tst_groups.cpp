@@ -175,7 +175,8 @@ void TstGroups::aStartThatFailsIsTriedOnTheOtherNode()
              answer.out.c_str());
 }
 
-// bin/ocf/pvevm of Proxmox VE 3: vm_shutdown with forceStop, after the 75 s of its stop action.
+// The agent calls vm_shutdown with forceStop, which kills the guest after the 75 s timeout of its
+// stop action. Source: bin/ocf/pvevm of Proxmox VE 3.
 void TstGroups::aStopTriesAShutdownFirst_data()
 {
     QTest::addColumn<QString>("event");

@@ -74,7 +74,7 @@ void TstMembership::diskVotesLapseAfterTheTokenTimeout()
 void TstMembership::aNodeCutFromTheNetworkLosesQuorum()
 {
     Scenario s;
-    s.event("bmc-cut node1"); // keeps fencing from ending this state
+    s.event("bmc-cut node1"); // prevents fencing
     s.event("cut lan:node1");
     s.run(60);
     QVERIFY(!s.node(1).view.quorate);

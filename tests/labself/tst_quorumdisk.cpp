@@ -102,7 +102,8 @@ void TstQuorumdisk::aShortSilenceKeepsTheVote()
     QVERIFY2(!s.log().contains(QStringLiteral("quorum disk lost")), qPrintable(s.log()));
 }
 
-// cman 3.2.0, commands.c, do_cmd_unregister_quorum_device: -EBUSY for a device that is a member.
+// cman 3.2.0 returns -EBUSY when a device that is a member is unregistered. Source: commands.c,
+// do_cmd_unregister_quorum_device.
 void TstQuorumdisk::aStoppedQdiskdLeavesItsVoteForQuorumDevPoll()
 {
     Scenario s;
@@ -114,8 +115,8 @@ void TstQuorumdisk::aStoppedQdiskdLeavesItsVoteForQuorumDevPoll()
     QVERIFY(!s.node(1).view.qdiskMember && s.node(1).view.totalVotes == 2);
 }
 
-// qdiskd 3.2.0, main.c, register_device: 0 votes unless S_MASTER; cman_tool/main.c prints the line
-// for every device that is a member.
+// qdiskd 3.2.0 registers 0 votes unless it is the master (main.c, register_device). cman_tool
+// prints the line for every device that is a member (cman_tool/main.c).
 void TstQuorumdisk::withMasterWinsOnlyTheMasterGetsVotes()
 {
     Scenario s;
@@ -129,7 +130,8 @@ void TstQuorumdisk::withMasterWinsOnlyTheMasterGetsVotes()
     QVERIFY(s.out("node2", "cman_tool nodes").contains(QStringLiteral("   0   M ")));
 }
 
-// main.c: quorum_reelect_master on a clean exit; otherwise a timeout of tko intervals, then a bid.
+// qdiskd's main.c: a master that exits cleanly calls quorum_reelect_master. Otherwise the election
+// starts after a timeout of tko intervals.
 void TstQuorumdisk::aLostMasterIsReplaced_data()
 {
     QTest::addColumn<QString>("event");

@@ -72,7 +72,7 @@ void TstReplication::disconnectedPrimariesCauseASplitBrain()
     s.run(5);
     QVERIFY(r1(s, 1).connection == Connection::StandAlone
             && r1(s, 2).connection == Connection::StandAlone);
-    // No network configuration, so no protocol letter.
+    // Without a network configuration, no protocol letter is printed.
     QVERIFY(s.file("node2", "proc/drbd")
                 .contains(QStringLiteral(
                     "cs:StandAlone ro:Primary/Unknown ds:UpToDate/DUnknown   r-----")));

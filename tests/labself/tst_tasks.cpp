@@ -136,7 +136,7 @@ void TstTasks::forceStopKillsAnUnresponsiveGuest()
     QVERIFY(!runsOn(*s.world().guest(103), 2));
 }
 
-// API2/Qemu.pm, vm_status; and QEMU's own monitor.
+// Source: vm_status in API2/Qemu.pm, and the QEMU monitor.
 void TstTasks::theApiReportsAPausedGuest()
 {
     const std::string path = "pvesh get /nodes/node2/qemu/103/status/current";

@@ -14,8 +14,8 @@ namespace Predicting
 // The snapshot that the console would have of the lab now, in virtual time: the lab's command
 // output and files, parsed by the providers. Querying a BMC advances the virtual time.
 Core::ClusterSnapshot snapshotOfLab(Lab::VirtualStage &stage);
-// The snapshot after `previous`, which keeps the last facts of an unreachable node. The BMCs answer
-// at once, so that polling does not change the course of a scenario.
+// Returns the snapshot that follows `previous`. An unreachable node keeps its last facts. The BMCs
+// respond immediately, so that polling does not change the course of a scenario.
 Core::ClusterSnapshot pollLabSnapshot(Lab::VirtualStage &stage, Core::ClusterSnapshot previous,
                                       const QDateTime &now);
 } // namespace Predicting

@@ -76,7 +76,7 @@ Lab::Script scriptOf(const QByteArray &text)
     return script;
 }
 
-// The availability of a guest, as its users see it.
+// The availability of a guest, measured from its users' side.
 class Ping
 {
 public:

@@ -150,7 +150,7 @@ QStringList alertMismatches(const GeneratedNight &night, const QList<Alert> &ale
     return complaints;
 }
 
-// The faults after which a title or a cause may contain these words.
+// Maps a phrase in an incident's title or cause to the faults that justify it.
 const QMap<QString, QStringList> troublesByClaim{
     {u"power"_s, {u"blackout"_s, u"quorum"_s}},
     {u"quorum server"_s, {u"quorum"_s, u"iscsi"_s, u"network"_s}},

@@ -7,7 +7,7 @@
 
 using namespace Qt::StringLiterals;
 
-// A case with a source follows that public report. Its names and times are changed.
+// Cases that cite a source are based on that public report, with names and times changed.
 class TstLoggedFaults : public QObject
 {
     Q_OBJECT

@@ -37,8 +37,8 @@ struct SymptomSample {
     const char *text;
 };
 
-// Lines from the public reports named, with other host names. The rest follow the wording of
-// their programs.
+// Lines with a source are from that public report, with the host names changed. The other lines
+// follow the wording of their programs.
 constexpr SymptomSample failureSamples[] = {
     {"ClusterLabs/pacemaker, pull request 334", "crmd",
      "warning: fail_incompletable_stonith: STONITHd failure resulted in un-runnable actions"},

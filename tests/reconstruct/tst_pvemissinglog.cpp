@@ -77,12 +77,13 @@ private slots:
             return loss ? logText(loss->dataLossDetail) : QString();
         };
         QCOMPARE(lossAfterRunAt(trialTime(3, 15, 8)), u"101 restarted on data 12 min old"_s);
-        // Before the guest came to n1, and after it failed over.
+        // Replications from before the guest moved to n1, or after its failover, give no age.
         for (const QDateTime &time : {trialTime(2, 40), trialTime(3, 50)})
             QVERIFY(lossAfterRunAt(time).startsWith(u"Restarted on a replica"));
     }
 
-    // Another journal: a backup's lock kept 100 from stopping, so it ended with its node.
+    // In this journal, a backup lock prevented guest 100 from stopping, so it went down with its
+    // node.
     void aGuestLostWithItsNodeHasNoSeparateOutage()
     {
         LoggedCluster cluster = clusterWithJournalOfN2(u"pvecoldstart-n2"_s);

@@ -49,7 +49,7 @@ private slots:
         QCOMPARE(monitor().leadingProblem().value_or(TrackedProblem()).incident, failure->id);
         QVERIFY(!events().isEmpty());
         QVERIFY(monitor().past().log.events().first().at <= now);
-        // The spans of node1.
+        // The timeline spans of node1.
         const QList<Span> spans = monitor().past().lanes.lanes().value(0).spans;
         QVERIFY(std::ranges::find(spans, Tone::Ok, &Span::tone) != spans.end());
         QVERIFY(spans.last().tone != Tone::Ok);

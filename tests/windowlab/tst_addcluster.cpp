@@ -94,7 +94,7 @@ private:
 void TstAddCluster::init()
 {
     qunsetenv("SSH_AUTH_SOCK"); // ignore the user's SSH agent
-    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // and the user's keychain
+    qunsetenv("DBUS_SESSION_BUS_ADDRESS"); // ignore the user's keychain
     qputenv("HOME", QFile::encodeName(m_home.path()));
     QVERIFY2(m_lab.lab({u"up"_s, u"--speed"_s, u"10"_s}), m_lab.lastOutput().constData());
     for (const QString &name : {u"node1"_s, u"node2"_s, u"quorum"_s})

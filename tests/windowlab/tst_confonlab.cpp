@@ -189,7 +189,7 @@ void TstConfOnLab::fencingIsAddedAndRunsOnBothNodes()
     close();
 }
 
-// The order is that of the recipe: the file, qdiskd on both nodes, then cman node by node.
+// The steps follow the recipe: the file, qdiskd on both nodes, then cman on each node in turn.
 void TstConfOnLab::quorumDiskIsAddedAndClustatShowsIt()
 {
     m_lab = std::make_unique<Testing::OpenLab>();

@@ -267,9 +267,9 @@ void TstActionCenter::closingDuringAnActionAsksFirst()
     desk.window.closeCurrent();
     auto boxes = desk.window.findChildren<QMessageBox *>();
     boxes.removeIf([](const QMessageBox *box) { return !box->isVisible(); });
-    QCOMPARE(boxes.size(), 1); // only for the last request
+    QCOMPARE(boxes.size(), 1); // only the last close request prompts
     QVERIFY(boxes[0]->text().contains(logText(FakeAction::safe().title)));
-    QVERIFY(boxes[0]->defaultButton() == boxes[0]->escapeButton()); // the default is to stay
+    QVERIFY(boxes[0]->defaultButton() == boxes[0]->escapeButton()); // defaults to not closing
     for (QAbstractButton *button : boxes[0]->buttons()) {
         if (button != boxes[0]->defaultButton())
             button->click();

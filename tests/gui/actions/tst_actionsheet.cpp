@@ -293,7 +293,7 @@ void TstActionSheet::anOutdatedPlanMustBeReviewedFirst()
     QCOMPARE(open.sheet.state(), ActionSheet::State::Outdated);
     QVERIFY(open.notice()->isVisible());
     QCOMPARE(open.focus(), &open.sheet); // no button gets the focus
-    open.sheet.offer(FakeAction::safe()); // the original plan again
+    open.sheet.offer(FakeAction::safe()); // offers the original plan
     QVERIFY(open.button("confirm")->isEnabled());
     open.sheet.offer(now);
     open.button("again")->click();

@@ -135,7 +135,7 @@ void TstConfdiff::threeWayDiffAttributesEachChange()
     QString theirs = opened;
     mine.replace(u"line 2\n"_s, u"mine 2\n"_s).replace(u"line 11\n"_s, u"both 11\n"_s);
     theirs.replace(u"line 11\n"_s, u"other 11\n"_s);
-    // The columns are mine, the base and theirs.
+    // The columns show the local text, the common base and the concurrent edit.
     QCOMPARE(kindsOf(threeWayDiff(opened, mine, theirs)),
              u"=== ~-= === === === ……… === === === ~-~! ==="_s);
     // Adjacent lines are classified separately.

@@ -325,7 +325,7 @@ void TstSplitBrain::anInterruptedRepairCanBeFinished()
     }));
 }
 
-// Two successive reads of the audit log may have the same memory address.
+// Two successive reads of the audit log may return lists at the same memory address.
 void TstSplitBrain::aRepairIsFoundInAListAtTheSameAddress()
 {
     const JournalEntry half = repairThatStopped();

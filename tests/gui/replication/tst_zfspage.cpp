@@ -29,7 +29,7 @@ using Testing::ZfsPair;
 
 namespace
 {
-// The jobs 101 to 300, of which 250 fails. Guest 100 has a local disk and no job.
+// Adds jobs for guests 101 to 300; the job of 250 fails. Guest 100 has a local disk and no job.
 Core::ClusterSnapshot withManyJobs()
 {
     ZfsPair pair;
@@ -70,7 +70,7 @@ Core::IncidentRecord failoverOf101()
     return record;
 }
 
-// Half an hour of a job that runs every 15 minutes.
+// A source with half an hour of history for a job that runs every 15 minutes.
 class ReplicaHistorySource : public SampleCluster::Source
 {
 public:

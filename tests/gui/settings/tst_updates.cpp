@@ -131,7 +131,7 @@ private slots:
         QVERIFY(desk.watch.check().isRequestPending());
     }
 
-    // Otherwise every start would send a request.
+    // Without a saved date, the program would send a request at every start.
     void noCheckRunsIfItsDateCannotBeSaved()
     {
         Desk desk;

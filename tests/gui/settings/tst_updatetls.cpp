@@ -17,7 +17,7 @@ namespace
 {
 const QByteArray sample = "{\"version\":\"1.2.0\",\"page\":\"https://example.org/new\"}";
 
-// For this test only: the certificate is self-signed for 127.0.0.1, and the key protects nothing.
+// A self-signed certificate for 127.0.0.1. Its key is used only by this test and is not a secret.
 const QByteArray keyText = R"(-----BEGIN PRIVATE KEY-----
 MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgMRQXb4dSTFtXhwkH
 oUCPHYhRZy7oB6sqCZJXC02DQ9WhRANCAAQZyERJvljgObp4G02h2Jj+EdXY3bgR

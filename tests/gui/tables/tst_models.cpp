@@ -107,7 +107,7 @@ private slots:
             feed(*made, snapshot);
     }
 
-    // This gives the problem's menu the actions that fix it.
+    // The subject determines which actions the problem's menu offers.
     void aProblemsSubjectIsItsNode()
     {
         Core::PveHaStatus manager;

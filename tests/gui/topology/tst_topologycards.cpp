@@ -97,7 +97,7 @@ private slots:
         QCOMPARE(node.cpuAfter("4000.00 9000.00\n").text, dash);
     }
 
-    // As in a recording of an earlier release.
+    // Recordings made by earlier releases have no list of CPUs.
     void cpuIsUnknownWithoutTheListOfCpus()
     {
         LoadedNode node;

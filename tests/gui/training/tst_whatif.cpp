@@ -66,7 +66,7 @@ struct Desk {
         SimulationView &view = whatIf().view();
         QTest::mouseClick(view.viewport(), Qt::LeftButton, {}, view.mapFromScene(scenePosition));
     }
-    // With the first failure selected: node1 crashes.
+    // Selects the first failure, a crash of node1.
     FailoverPage &openFailoverPage()
     {
         window.topology().setWhatIf(false);
@@ -301,7 +301,7 @@ private slots:
         QVERIFY(desk.window.topology().view().isVisible());
     }
 
-    // The cluster is otherwise healthy, so the user has no reason to open the window.
+    // The cluster is otherwise healthy, so only the tray icon can alert the user.
     void theTrayShowsALossOfFailover()
     {
         Desk desk;

@@ -94,7 +94,8 @@ bool canCollide(const QWidget *widget)
         || qobject_cast<const QAbstractScrollArea *>(widget);
 }
 
-// In the window, without the part that is scrolled out of view.
+// Returns the widget's visible rectangle in window coordinates, without the part that is scrolled
+// out of view.
 QRect visibleRectOf(const QWidget &widget)
 {
     QRect rect = widget.rect();
@@ -132,7 +133,7 @@ QStringList layoutFaultsOf(const MainWindow &window)
     return faults;
 }
 
-// The second node of each platform is lost.
+// Returns a sample cluster of the given platform that has lost its second node.
 std::unique_ptr<SampleCluster::Source> degradedSource(const QString &platform)
 {
     if (platform == u"pve9") {

@@ -19,7 +19,7 @@ public:
 
     // Returns false and sets errno if a write fails. The next call retries it.
     bool update(const Files &wanted);
-    // How another process has changed the file since it was last written or checked here.
+    // Reports how another process has changed the file since it was last written or checked here.
     enum class Edit { None, Written, Removed };
     Edit detectEdit(const std::string &path, std::string &content);
 

@@ -11,6 +11,7 @@ namespace Lab
 // and the text tools. The programs in `missing` are not installed yet, and are left out.
 bool linkSetupPath(const std::string &root, bool onNode, const std::string &commandProgram,
                    const std::set<std::string> &missing);
-// An empty sparse file as `root`/dev/sdb, which setup samples before it partitions the disk.
+// Creates `root`/dev/sdb as an empty sparse file, which setup samples before it partitions the
+// disk.
 bool makeDataDisk(const std::string &root);
 } // namespace Lab

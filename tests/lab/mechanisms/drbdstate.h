@@ -71,7 +71,7 @@ struct DrbdCounters {
 struct Generations {
     std::uint64_t current = 0;
     std::uint64_t bitmap = 0;
-    std::array<std::uint64_t, 2> history{}; // younger, older
+    std::array<std::uint64_t, 2> history{}; // newest first
 
     friend bool operator==(const Generations &, const Generations &) = default;
 };
@@ -113,7 +113,7 @@ struct Resource {
     int minor = 1;
     int port = 7788;
     std::string backingDisk;
-    std::string volumeGroup; // empty: none yet
+    std::string volumeGroup; // empty until one is created
     bool inStorageConfig = true;
     std::uint64_t sizeKiB = 0;
     std::uint64_t workingSetKiB = 2 * 1024 * 1024;

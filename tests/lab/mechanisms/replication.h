@@ -119,7 +119,7 @@ private:
               fence{{Alarm(queue), Alarm(queue)}}, handshake(queue), phase(queue), done(queue)
         {
         }
-        std::array<Alarm, 2> loss; // silence times out as a lost connection
+        std::array<Alarm, 2> loss; // detects a lost connection by timeout
         std::array<Alarm, 2> step; // ends a transient connection or disk state
         std::array<Alarm, 2> fence; // the fence-peer handler returns
         Alarm handshake;

@@ -14,7 +14,7 @@ constexpr Time handlerTime{300};
 
 } // namespace
 
-// fencing resource-*: a Primary that loses its peer tries to outdate it.
+// With a resource-* fencing policy, a Primary that loses its peer tries to outdate it.
 void Replication::startFencing(Resource &resource, int node)
 {
     DrbdSide &side = resource.side(node);

@@ -158,7 +158,7 @@ void Replication::countInFlight(Resource &resource)
     }
 }
 
-// on-no-data-accessible io-error: without any good copy the guests get errors.
+// With on-no-data-accessible io-error, the guests get I/O errors if no good copy is left.
 void Replication::failWriters(Resource &resource)
 {
     for (Guest &guest : m_world.guests) {

@@ -30,7 +30,7 @@ Replication::Refusal Replication::bringResourceUp(Resource &resource, int node)
     return std::nullopt;
 }
 
-// Only the state in the metadata remains afterwards.
+// Only the state that is stored in the metadata survives.
 Replication::Refusal Replication::bringResourceDown(Resource &resource, int node)
 {
     DrbdSide &side = resource.side(node);

@@ -159,7 +159,7 @@ void ResourceGroups::review()
         reviewLeaving(node);
 }
 
-// "Quorum Dissolved": the services a node runs are stopped there. Source: rgmanager, rg_event.
+// On "Quorum Dissolved", a node stops the services that it runs. Source: rgmanager, rg_event.
 void ResourceGroups::reviewQuorum(Node &node)
 {
     Alarm &lost = *m_quorumLost.at(static_cast<std::size_t>(node.id - 1));

@@ -37,7 +37,7 @@ public:
 
     // Administrator requests, with the result codes of rgmanager 3.2.0. nullopt means that the
     // request is in progress, and the service's state will show the result.
-    std::optional<int> mayStartOn(int vmid, int target) const; // 0: anywhere
+    std::optional<int> mayStartOn(int vmid, int target) const; // target 0 means any node
     bool stopUntilTransition(int vmid); // clusvcadm -s
     bool restart(int vmid);
     bool relocate(int vmid, int target);

@@ -161,7 +161,7 @@ struct NodeTask {
 struct IscsiSession {
     bool loggedIn = true;
     int number = 1;
-    Time pathLost{-1}; // negative: the path is good
+    Time pathLost{-1}; // negative while the path is up
 };
 
 // The parts of a node that setup changes. The defaults are those of a finished cluster.
@@ -217,7 +217,7 @@ struct Node {
     int confSeen = 0; // the last World::confSerial that its pmxcfs received
     IscsiSession iscsi;
 
-    Time clockSkew{0}; // how far its wall clock is ahead
+    Time clockSkew{0}; // offset of the node's wall clock
     Time diskDelay{0}; // disk latency added to each command
     bool rootFull = false; // / is full, so writes to it fail
     // Written only by nodelog: the files below the root, the kernel's ring buffer, and the PIDs.
@@ -239,7 +239,7 @@ struct QuorumServer {
     bool hung = false;
     bool sshdHung = false;
     bool tgtd = true;
-    std::string target = "iqn.2013-10.local.quorum:pve_quorum"; // empty: none is exported
+    std::string target = "iqn.2013-10.local.quorum:pve_quorum"; // empty if none is exported
     std::string backingStore = "/dev/vg_system/pve_quorum";
     std::set<std::string> missingPrograms;
     Time upSince{0};
@@ -276,7 +276,7 @@ struct Guest {
     std::map<int, GuestInstance> on;
     // Idle processes by node, which await an incoming migration or were left behind by one.
     std::map<int, int> waiting;
-    int life = 0; // counts its starts
+    int life = 0; // number of times the guest was started
     Time silentUntil{0}; // end of the migration downtime
 
     bool hasDiskOn(const std::string &resource) const;
@@ -313,7 +313,7 @@ enum class ServiceState {
 struct Service {
     int vmid = 0;
     ServiceState state = ServiceState::Stopped;
-    int owner = 0; // 0: none
+    int owner = 0; // 0 if there is no owner
     int lastOwner = 0;
     int restarts = 0;
     bool frozen = false;
@@ -332,7 +332,7 @@ struct Service {
 struct World {
     bool bare = false; // started as a bare cluster; see bareworld.h
     Settings settings;
-    std::string committed; // /etc/pve/cluster.conf when written by hand; empty: from the settings
+    std::string committed; // hand-written /etc/pve/cluster.conf; if empty, it is generated
     std::optional<std::string> pending; // /etc/pve/cluster.conf.new
     std::vector<std::string> diskLabels{"pve_quorum"}; // the labels on the shared disks
     int confSerial = 0; // counts the changes of /etc/pve/cluster.conf
@@ -346,8 +346,8 @@ struct World {
     std::map<int, Migration> migrations;
     int qdiskMaster = 0;
     int ringSequence = 8;
-    // How long ago the nodes last saw the token when they lose each other. corosync holds an idle
-    // token for up to a fifth of its timeout.
+    // The age of the last token at the moment the nodes lose contact. corosync holds an idle token
+    // for up to a fifth of its timeout.
     Time tokenAge{0};
     int nextPid = 2210;
     int vmlistVersion = 4;

@@ -333,7 +333,7 @@ bool readWords(const Call &call, Request &request)
     return request.option != 0;
 }
 
-// Prepends earlier output to the answer.
+// Prepends `said` to the command's output.
 Answer after(const std::string &said, Answer answer)
 {
     answer.out = said + answer.out;

@@ -55,8 +55,9 @@ Answer contentOf(std::uint64_t kib, const std::string &name, std::uint64_t mark)
 
 } // namespace
 
-// The program called dd handles the files. "DEVICE" returns the size in bytes, a name and the mark
-// of the content. "of=/dev/GROUP/VOLUME MARK" gives the volume that content.
+// The lab's dd program handles the files and calls this for devices. "DEVICE" returns the size in
+// bytes, a name and the mark of the content. "of=/dev/GROUP/VOLUME MARK" gives the volume that
+// content.
 Answer dd(const Call &call)
 {
     const bool writes = call.first().starts_with("of=");

@@ -18,7 +18,7 @@ using LvmRows = std::vector<LvmRow>;
 // Formats the rows as a report: columns from -o, separated or aligned, with optional headings. An
 // unknown field exits with 3.
 Answer lvmReport(const Call &call, const std::string &normal, const LvmRows &rows);
-// LVM opens the device; DRBD lets only a Primary do so.
+// LVM has to open the device, which DRBD allows only on a Primary.
 bool lvmReadable(const Resource &resource, int node);
 // The warnings on standard error about unreadable and duplicate devices.
 std::string lvmWarnings(const Call &call);

@@ -137,7 +137,7 @@ Answer changeAddress(const Call &call, const std::vector<std::string> &words)
     return {};
 }
 
-// "neigh show ADDRESS", as it is after an attempt to reach that address.
+// "neigh show ADDRESS" prints the entry as if the node had just tried to reach that address.
 Answer neighbour(const Call &call, const std::string &address)
 {
     for (const Node &node : call.world().nodes) {

@@ -26,8 +26,8 @@ std::string withThousandsSeparators(std::uint64_t number)
     return text;
 }
 
-// Source: drbd_seq_show(), 8.3: I/O, resynchronisation paused by another resource, by the peer, by
-// the administrator, congestion, activity log.
+// The flags show, in order: I/O suspended; resync paused by another resource, by the peer or by the
+// administrator; congestion; activity log. Source: drbd_seq_show(), 8.3.
 std::string flags(const DrbdSide &side, const DrbdSide &peer)
 {
     std::string text = "r-----";
