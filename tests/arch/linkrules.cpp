@@ -11,7 +11,8 @@ namespace Arch
 namespace
 {
 // Everything that a target links, directly or through the project's own targets.
-QSet<QString> reached(const QList<Target> &targets, const QString &name, QSet<QString> seen = {})
+QSet<QString> transitiveLinksOf(const QList<Target> &targets, const QString &name,
+                                QSet<QString> seen = {})
 {
     for (const Target &target : targets) {
         if (target.name != name)
@@ -20,7 +21,7 @@ QSet<QString> reached(const QList<Target> &targets, const QString &name, QSet<QS
             if (seen.contains(library))
                 continue;
             seen.insert(library);
-            seen = reached(targets, library, seen);
+            seen = transitiveLinksOf(targets, library, seen);
         }
     }
     return seen;
@@ -58,7 +59,7 @@ QList<QString> checkLinks(const QList<Target> &targets)
 {
     QList<QString> complaints;
     for (const Target &target : targets) {
-        const QSet<QString> all = reached(targets, target.name);
+        const QSet<QString> all = transitiveLinksOf(targets, target.name);
         for (const QString &library : forbiddenFor(target)) {
             if (all.contains(library))
                 complaints.append(

@@ -58,7 +58,7 @@ void setInDomain(Machine &by, const NodeName &node, bool in)
         by.fenceDomain.value->members << idOf(node);
 }
 
-bool cmanRuns(const Machine &machine)
+bool isFakeCmanRunning(const Machine &machine)
 {
     return !machine.quorum.error;
 }
@@ -119,7 +119,8 @@ CommandOutput FakeShell::init(const NodeName &on, const QStringList &words)
     const bool groups = words[0] == QStringLiteral("rgmanager");
     Machine &own = snap.machines[on];
     if (words[1] == QStringLiteral("status")) {
-        const bool runs = groups ? own.ha.value && own.ha.value->managerResponds : cmanRuns(own);
+        const bool runs
+            = groups ? own.ha.value && own.ha.value->managerResponds : isFakeCmanRunning(own);
         return exitWith(runs ? 0 : 3);
     }
     const bool starts = words[1] == QStringLiteral("start");

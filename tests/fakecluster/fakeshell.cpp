@@ -52,7 +52,7 @@ bool isSideStandAlone(DrbdResource &side)
 }
 
 // clustat queries rgmanager's members only if rgmanager has a service.
-void silenceGroups(ClusterSnapshot &seen)
+void markRgmanagerUnresponsive(ClusterSnapshot &seen)
 {
     for (Machine &machine : seen.machines) {
         if (!machine.ha.value)
@@ -97,7 +97,7 @@ SnapshotPtr FakeShell::freshSnapshot()
     for (const NodeName &node : std::as_const(cut))
         seen.machines[node].contact.state = ContactState::Silent;
     if (seen.configuration && seen.configuration->haGuests.isEmpty())
-        silenceGroups(seen);
+        markRgmanagerUnresponsive(seen);
     return std::make_shared<const ClusterSnapshot>(seen);
 }
 

@@ -101,7 +101,7 @@ std::unique_ptr<Stream> FakeTransport::start(const Command &command)
     if (m_state != TransportState::Ready)
         return std::make_unique<FailedStream>(
             Error{ErrorKind::Unreachable, message("not connected"), {}});
-    if (started >= m_places)
+    if (started >= m_streamLimit)
         return std::make_unique<FailedStream>(
             Error{ErrorKind::Unreachable, message("no place"), {}});
     if (command.dispatch)
@@ -212,7 +212,7 @@ void FakeStream::write(const QByteArray &bytes)
 {
     if (m_closeInput)
         return;
-    m_owed.asked(bytes);
+    m_pendingReplies.countRequest(bytes);
     if (m_stalled)
         m_in += bytes;
     else
@@ -256,7 +256,7 @@ void FakeStream::pass()
     if (m_stalled || m_ended)
         return;
     if (!m_out.isEmpty()) {
-        m_owed.noteSent(m_out);
+        m_pendingReplies.noteSent(m_out);
         emit data(std::exchange(m_out, {}));
     }
     if (m_status)

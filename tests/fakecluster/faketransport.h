@@ -39,7 +39,7 @@ public:
     void ask() { setState(Core::TransportState::NeedsAnswer); }
     void setBanner(const QByteArray &banner) { m_banner = banner; } // sent before each reply
     void setPath(const QString &path) { m_path = path; } // folder prepended to PATH
-    void setPlaces(int places) { m_places = places; } // commands beyond this many are never sent
+    void setPlaces(int places) { m_streamLimit = places; } // further commands are never sent
     void setDiskFull(bool full) { m_diskFull = full; } // in later streams, no file can grow
 
     int opened = 0; // times open() was called
@@ -56,7 +56,7 @@ private:
     std::optional<Core::ErrorKind> m_refuse;
     QByteArray m_banner;
     QString m_path;
-    int m_places = std::numeric_limits<int>::max();
+    int m_streamLimit = std::numeric_limits<int>::max();
     bool m_holdOpening = false;
     bool m_diskFull = false;
     bool m_stalled = false;
@@ -75,7 +75,7 @@ public:
     void setStalled(bool stalled);
     void inject(const QByteArray &noise);
     void lose(Core::ErrorKind kind); // the connection is gone; the process sees end of input
-    bool awaiting() const { return m_owed.any() && !m_stalled && !m_ended && running(); }
+    bool awaiting() const { return m_pendingReplies.any() && !m_stalled && !m_ended && running(); }
     bool running() const { return m_process.state() != QProcess::NotRunning; }
 
 private:
@@ -88,7 +88,7 @@ private:
     bool m_closeInput = false;
     bool m_stalled = false;
     bool m_ended = false;
-    OwedAnswers m_owed;
+    OwedAnswers m_pendingReplies;
     std::optional<Core::Expected<int>> m_status;
 };
 

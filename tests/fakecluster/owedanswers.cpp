@@ -8,9 +8,9 @@
 
 namespace Testing
 {
-void OwedAnswers::asked(const QByteArray &line)
+void OwedAnswers::countRequest(const QByteArray &line)
 {
-    m_owed += int(line.simplified().count(' ')) + 1;
+    m_pendingReplies += int(line.simplified().count(' ')) + 1;
 }
 
 void OwedAnswers::noteSent(const QByteArray &bytes)
@@ -38,9 +38,9 @@ void OwedAnswers::takeLine(const QByteArray &line)
         return;
     m_greeted = true;
     if (hello || answer || line == "!")
-        --m_owed;
+        --m_pendingReplies;
     if (answer && Core::timedOut(words.at(1).toInt()))
-        m_owed = 0; // the script skipped the rest of the line
+        m_pendingReplies = 0; // the script skipped the rest of the line
     if (answer && words.size() == 5)
         m_skip = words.at(3).toLongLong() + words.at(4).toLongLong() + 1;
 }

@@ -12,14 +12,14 @@ namespace Testing
 class OwedAnswers
 {
 public:
-    void asked(const QByteArray &line);
+    void countRequest(const QByteArray &line);
     void noteSent(const QByteArray &bytes);
-    bool any() const { return m_owed > 0; }
+    bool any() const { return m_pendingReplies > 0; }
 
 private:
     void takeLine(const QByteArray &line);
 
-    int m_owed = 1; // the greeting is pending from the start
+    int m_pendingReplies = 1; // the greeting is pending from the start
     bool m_greeted = false;
     qsizetype m_skip = 0; // remaining payload bytes of a reply
     QByteArray m_rest;

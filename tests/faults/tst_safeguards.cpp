@@ -91,7 +91,7 @@ private slots:
         QVERIFY(!cluster.world().node(1).rgmanager);
     }
 
-    void theBlockingGuestCanBeShutDown()
+    void shuttingDownTheBlockingGuestLetsRgmanagerStart()
     {
         FaultyCluster cluster(1);
         QCOMPARE(cluster.play(noManagers + strayGuest + u"guest-start 100 node1"_s), QString());

@@ -14,7 +14,7 @@ class TstPackageMutations : public QObject
 {
     Q_OBJECT
 private slots:
-    void aSurveyIsReadWholeOrRejected()
+    void aSurveyIsParsedCompletelyOrRejected()
     {
         const NodeName node(u"n1"_s);
         const UpdateRecord record{node, node, UpdatePhase::Returning, {{100, {node, true}}}};

@@ -16,7 +16,7 @@ class TstSshMutations : public QObject
     Q_OBJECT
 private slots:
     // The output of `ssh -G` is also a valid configuration file.
-    void aProxyIsKeptOrRefused()
+    void aDamagedSshConfigKeepsItsProxyOrIsRejected()
     {
         const QByteArray original
             = "host lyon\nuser ops\nhostname 192.0.2.1\nport 22\nidentityfile ~/%h-${KEY}\n"

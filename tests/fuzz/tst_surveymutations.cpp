@@ -29,7 +29,7 @@ class TstSurveyMutations : public QObject
 {
     Q_OBJECT
 private slots:
-    void hostSettingsAndInterfaceFiles()
+    void survivesDamagedHostSettingsAndInterfaceFiles()
     {
         QRandomGenerator random(20'261'230);
         const QByteArray report
@@ -80,7 +80,7 @@ private slots:
         QVERIFY(runnable > 0);
     }
 
-    void watcherSurveysAndStartupCopies()
+    void survivesDamagedWatcherSurveysAndStartupCopies()
     {
         QRandomGenerator random(20'261'231);
         const QByteArray json

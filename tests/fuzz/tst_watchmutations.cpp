@@ -39,7 +39,7 @@ class TstWatchMutations : public QObject
 {
     Q_OBJECT
 private slots:
-    void configuration()
+    void survivesADamagedConfiguration()
     {
         const QTemporaryDir folder;
         for (const QString &name :
@@ -66,7 +66,7 @@ private slots:
         }
     }
 
-    void bodyTemplate()
+    void survivesADamagedBodyTemplate()
     {
         const QByteArray sample = readSmallFile(BodyTemplate::builtInPath(u"ntfy"_s)).value();
         const Alert alert = testAlert(QDateTime::currentDateTimeUtc());

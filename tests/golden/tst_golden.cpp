@@ -16,7 +16,7 @@ private slots:
     void everyFormatIsInTheManual();
     void everyInputGivesItsExpectedOutput_data();
     void everyInputGivesItsExpectedOutput();
-    void noExpectationWithoutInput();
+    void everyExpectedOutputHasAnInput();
 };
 
 void TstGolden::everyFormatHasInputs()
@@ -65,7 +65,7 @@ void TstGolden::everyInputGivesItsExpectedOutput()
     QCOMPARE(QString::fromUtf8(text), QString::fromUtf8(Golden::contents(expectation)));
 }
 
-void TstGolden::noExpectationWithoutInput()
+void TstGolden::everyExpectedOutputHasAnInput()
 {
     QStringList orphans;
     for (const QString &expectation : Golden::expectations()) {

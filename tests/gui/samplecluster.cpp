@@ -113,7 +113,7 @@ void contact(Machine &m, ContactState state, int hour, int minute, int second)
     m.contact.since = QDateTime(QDate(2013, 10, 22), QTime(hour, minute, second), Qt::UTC);
 }
 
-ClusterSnapshot derived(ClusterSnapshot s)
+ClusterSnapshot withDerivedFacts(ClusterSnapshot s)
 {
     return applied(std::move(s), QList<Patch>());
 }
@@ -177,7 +177,7 @@ ClusterSnapshot healthy()
         s.machines.insert(node(id), machine(id));
     s.machines.insert(quorumServer().name, quorumServer());
     s.machines[node(1)].configuration = observedValue(node(1), "cluster-conf", configuration());
-    return derived(std::move(s));
+    return withDerivedFacts(std::move(s));
 }
 
 DrbdResource &drbd(ClusterSnapshot &snapshot, int id, int minor)
@@ -203,7 +203,7 @@ ClusterSnapshot counted(ClusterSnapshot snapshot)
                 resource.counters.ns = resource.counters.ns.value_or(0) + 8;
         }
     }
-    return derived(std::move(snapshot));
+    return withDerivedFacts(std::move(snapshot));
 }
 
 ClusterSnapshot unreachable()
@@ -217,7 +217,7 @@ ClusterSnapshot unreachable()
                 message("No response from %1, port %2", {QStringLiteral("192.168.100.112"), 22}),
                 {}};
     s.machines[node(2)] = machine;
-    return derived(std::move(s));
+    return withDerivedFacts(std::move(s));
 }
 
 ClusterSnapshot resyncing()
@@ -237,14 +237,14 @@ ClusterSnapshot resyncing()
     target.peers.first().connection = DrbdConnection::SyncTarget;
     target.disk = DiskState::Inconsistent;
     source.peers.first().sync = target.peers.first().sync = sync;
-    return derived(std::move(s));
+    return withDerivedFacts(std::move(s));
 }
 
 ClusterSnapshot silentNode2()
 {
     ClusterSnapshot s = healthy();
     contact(s.machines[node(2)], ContactState::Silent, 2, 57, 12);
-    return derived(std::move(s));
+    return withDerivedFacts(std::move(s));
 }
 
 ClusterSnapshot fencedNode2()
@@ -257,7 +257,7 @@ ClusterSnapshot fencedNode2()
     one.drbd.value->resources[0].peers.first().connection = DrbdConnection::WFConnection;
     one.drbd.value->resources[1].peers.first().connection = DrbdConnection::WFConnection;
     s.machines[node(2)].bmc.first().value = BmcState{PowerState::Off};
-    return derived(std::move(s));
+    return withDerivedFacts(std::move(s));
 }
 
 ClusterSnapshot splitBrain()
@@ -270,7 +270,7 @@ ClusterSnapshot splitBrain()
         drbd(s, id, 1).peers.first().disk = DiskState::DUnknown;
         drbd(s, id, 1).peers.first().role = Role::Unknown;
     }
-    return derived(std::move(s));
+    return withDerivedFacts(std::move(s));
 }
 
 ClusterSnapshot provenSplit()
@@ -291,7 +291,7 @@ ClusterSnapshot provenSplit()
     s.machines[node(2)].drbdLog
         = observedValue(node(2), "drbd-log",
                         log("[  4800.000000] block drbd2: conn( Connected -> Disconnecting )\n"));
-    return derived(std::move(s));
+    return withDerivedFacts(std::move(s));
 }
 
 ClusterSnapshot disagreeing()
@@ -303,7 +303,7 @@ ClusterSnapshot disagreeing()
     two.totalVotes = 1;
     two.quorumDeviceVotes.reset();
     s.machines[node(1)].quorum.value->totalVotes = 2;
-    return derived(std::move(s));
+    return withDerivedFacts(std::move(s));
 }
 
 ClusterSnapshot unpolled()
@@ -318,7 +318,7 @@ ClusterSnapshot unpolled()
         m.contact.state = ContactState::Connecting;
         s.machines.insert(m.name, m);
     }
-    return derived(std::move(s));
+    return withDerivedFacts(std::move(s));
 }
 
 ClusterSnapshot named(ClusterSnapshot snapshot, const QString &name)

@@ -51,7 +51,7 @@ void RandomHistory::applyRandomEvents(int events)
     }
 }
 
-void RandomHistory::demoteSomething()
+void RandomHistory::demoteRandomSide()
 {
     const QString resource = m_dice.resource();
     for (const QString &event : demotionOf(resource, m_dice.between(1, 2), m_history.world())) {
@@ -67,11 +67,11 @@ void RandomHistory::split()
     m_history.pass(15);
     applyRandomEvents(m_dice.below(5));
     while (m_dice.chance(15))
-        demoteSomething();
+        demoteRandomSide();
     m_history.applyHistoryEvent(u"heal drbd"_s);
     m_history.pass(10);
     while (m_dice.chance(35))
-        demoteSomething();
+        demoteRandomSide();
 }
 
 void RandomHistory::planDisturbance()
@@ -96,7 +96,7 @@ void RandomHistory::planDisturbance()
     };
 }
 
-void RandomHistory::repairCarelessly(const QString &resource)
+void RandomHistory::repairWithRandomOptions(const QString &resource)
 {
     RepairOptions options{.resource = resource, .discardedNode = m_dice.between(1, 2)};
     const Lab::Resource &split = *m_history.world().resource(resource.toStdString());
@@ -127,7 +127,7 @@ void RandomHistory::decide(const SavedVersion &version)
     restore(m_history, version);
 }
 
-void RandomHistory::actCarelessly()
+void RandomHistory::runRandomAction()
 {
     const SnapshotPtr now = m_history.snapshot();
     const QList<SavedVersion> versions = savedVersions(*now);
@@ -142,7 +142,7 @@ void RandomHistory::actCarelessly()
             return;
         }
         if (split)
-            return repairCarelessly(resource);
+            return repairWithRandomOptions(resource);
     }
     m_history.disturbance = {};
 }
@@ -207,7 +207,7 @@ QString RandomHistory::play()
     for (int splits = m_dice.chance(30) ? 2 : 1; splits > 0; --splits) {
         split();
         for (int actions = m_dice.between(1, 4); actions > 0; --actions) {
-            actCarelessly();
+            runRandomAction();
             if (m_dice.chance(40))
                 applyRandomEvents(m_dice.between(1, 2));
         }

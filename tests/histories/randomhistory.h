@@ -29,10 +29,10 @@ public:
 private:
     void applyRandomEvents(int events);
     void split();
-    void demoteSomething();
+    void demoteRandomSide();
     void planDisturbance();
-    void actCarelessly();
-    void repairCarelessly(const QString &resource);
+    void runRandomAction();
+    void repairWithRandomOptions(const QString &resource);
     void decide(const Core::SavedVersion &version);
     void settleResource(const QString &resource);
     bool isSettled();

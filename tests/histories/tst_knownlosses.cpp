@@ -32,8 +32,8 @@ private slots:
     void aGuestComesBackWithAllItsDisks();
     void haDoesNotRestartACrashedGuestOnStaleData();
     void aWholeDiskCopyIsTrackedWithOtherCopies();
-    void finishingStartsNoGuestWhoseCopyIsUndecided();
-    void aResizedDiskDoesNotDisplaceAWaitingCopy();
+    void finishingARepairStartsNoGuestWithAPendingCopy();
+    void aSavedCopyIsStillReportedAfterItsDiskIsResized();
 
 private:
     static void play(History &history, const QStringList &events)
@@ -198,7 +198,7 @@ void TstKnownLosses::aWholeDiskCopyIsTrackedWithOtherCopies()
 }
 
 // The larger volume has another checksum, so the copy counts as superseded.
-void TstKnownLosses::finishingStartsNoGuestWhoseCopyIsUndecided()
+void TstKnownLosses::finishingARepairStartsNoGuestWithAPendingCopy()
 {
     History history;
     split(history);
@@ -211,7 +211,7 @@ void TstKnownLosses::finishingStartsNoGuestWhoseCopyIsUndecided()
     VERIFY_NO_FAULT(history);
 }
 
-void TstKnownLosses::aResizedDiskDoesNotDisplaceAWaitingCopy()
+void TstKnownLosses::aSavedCopyIsStillReportedAfterItsDiskIsResized()
 {
     History history;
     split(history);

@@ -21,8 +21,8 @@ private slots:
     void noDataIsLostWithoutConfirmation();
     void anOldRepairDoesNotRestartAGuestThatHasMoved();
     void aRestoreThatWasNotReplicatedStartsNoGuestOnThePeer();
-    void aRareHistoryLosesNothing_data();
-    void aRareHistoryLosesNothing();
+    void rareRegressionSeedsLoseNoData_data();
+    void rareRegressionSeedsLoseNoData();
 };
 
 void TstRepairHistories::noDataIsLostWithoutConfirmation()
@@ -73,7 +73,7 @@ void TstRepairHistories::aRestoreThatWasNotReplicatedStartsNoGuestOnThePeer()
     QCOMPARE(RandomHistory(10801).play(), QString());
 }
 
-void TstRepairHistories::aRareHistoryLosesNothing_data()
+void TstRepairHistories::rareRegressionSeedsLoseNoData_data()
 {
     QTest::addColumn<int>("seed");
     QTest::newRow("a guest stops without a trace, then starts on the kept side") << 8736;
@@ -83,7 +83,7 @@ void TstRepairHistories::aRareHistoryLosesNothing_data()
     QTest::newRow("another resource of a guest is demoted before its restart") << 19858;
 }
 
-void TstRepairHistories::aRareHistoryLosesNothing()
+void TstRepairHistories::rareRegressionSeedsLoseNoData()
 {
     QFETCH(const int, seed);
     QCOMPARE(RandomHistory(quint64(seed)).play(), QString());

@@ -34,7 +34,8 @@ QList<QString> translatedSources()
 }
 
 // The messages that lupdate finds in the current sources, as a separate .ts file.
-I18n::TsFile extracted(const QList<QString> &sources, const QString &language, QString &failure)
+I18n::TsFile extractWithLupdate(const QList<QString> &sources, const QString &language,
+                                QString &failure)
 {
     const QTemporaryDir folder;
     const QString ts = folder.filePath(u"found.ts"_s);
@@ -124,7 +125,7 @@ private slots:
     {
         QFETCH(QString, language);
         QString failure;
-        I18n::TsFile found = extracted(translatedSources(), language, failure);
+        I18n::TsFile found = extractWithLupdate(translatedSources(), language, failure);
         found.entries += retiredSentences(language);
         QCOMPARE(failure, QString());
         QCOMPARE(found.error, QString());
@@ -134,7 +135,7 @@ private slots:
         QVERIFY2(left.isEmpty(), qPrintable(u"no longer in the sources:\n"_s + left.join(u'\n')));
     }
 
-    void aNewSentenceIsFound()
+    void detectsAMessageMissingFromTheTsFile()
     {
         const QTemporaryDir folder;
         QFile source(folder.filePath(u"x.cpp"_s));
@@ -144,10 +145,11 @@ private slots:
         source.close();
         QString failure;
         const QList<QString> sources{source.fileName()};
-        QCOMPARE(extracted(sources, u"fr"_s, failure).entries.size(), 2);
-        QCOMPARE(extracted(sources, u"en"_s, failure).entries.size(), 1);
+        QCOMPARE(extractWithLupdate(sources, u"fr"_s, failure).entries.size(), 2);
+        QCOMPARE(extractWithLupdate(sources, u"en"_s, failure).entries.size(), 1);
         QCOMPARE(failure, QString());
-        QCOMPARE(onlyInFirst(extracted(sources, u"fr"_s, failure), I18n::TsFile()).size(), 2);
+        QCOMPARE(onlyInFirst(extractWithLupdate(sources, u"fr"_s, failure), I18n::TsFile()).size(),
+                 2);
     }
 };
 

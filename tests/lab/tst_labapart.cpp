@@ -89,7 +89,7 @@ private slots:
     void anUnreachableSideIsNeverOverwritten();
     void sidesThatDisagreeAreNotRepaired();
     void repairToleratesClockSkew();
-    void minorsWithoutNamesAreNotTouched();
+    void unnamedDrbdMinorsAreNotRepaired();
     void anEmptyResyncCompletes();
     void eachNodeGetsTheSyntaxOfItsRelease();
     void counterWraparoundIsHandled();
@@ -292,7 +292,7 @@ void TstLabApart::repairToleratesClockSkew()
     QVERIFY(lab.waitForFinishedEntry().at.secsTo(QDateTime::currentDateTimeUtc()) < 600);
 }
 
-void TstLabApart::minorsWithoutNamesAreNotTouched()
+void TstLabApart::unnamedDrbdMinorsAreNotRepaired()
 {
     SplitLab lab;
     QVERIFY2(lab.started(), lab.lastOutput().constData());

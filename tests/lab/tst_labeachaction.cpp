@@ -70,7 +70,7 @@ private slots:
     void bmcActionsHandleFaults();
 
 private:
-    static bool shows(OpenLab &lab, const QString &line)
+    static bool labStatusShows(OpenLab &lab, const QString &line)
     {
         return lab.lab({u"status"_s})
             && QRegularExpression(line).match(QString::fromUtf8(lab.lastOutput())).hasMatch();
@@ -80,8 +80,8 @@ private:
                                    const ActionPlan &shown);
     static void linkLostUndetected(OpenLab &lab, const ActionCase &actionCase);
     static void linkLostBefore(OpenLab &lab, const ActionCase &actionCase);
-    static void linkLostMeanwhile(OpenLab &lab, const ActionCase &actionCase);
-    static void bmcLostMeanwhile(OpenLab &lab, const ActionCase &actionCase);
+    static void linkLostWhileRunning(OpenLab &lab, const ActionCase &actionCase);
+    static void bmcLostWhileRunning(OpenLab &lab, const ActionCase &actionCase);
     using Fault = void (*)(OpenLab &lab, const ActionCase &actionCase);
     static bool runWithEachFault(OpenLab &lab, const ActionCase &actionCase,
                                  const QList<Fault> &faults);
@@ -97,7 +97,7 @@ void TstLabEachAction::cancelledAtOnce(OpenLab &lab, const ActionCase &actionCas
     run->cancel();
     const Outcome outcome = outcomeOf(run);
     QVERIFY2(outcome.kind == OutcomeKind::Cancelled, describeLabOutcome(outcome).constData());
-    QVERIFY2(shows(lab, actionCase.before), lab.lastOutput().constData());
+    QVERIFY2(labStatusShows(lab, actionCase.before), lab.lastOutput().constData());
 }
 
 void TstLabEachAction::refusedWithoutLink(OpenLab &lab, const ActionCase &actionCase,
@@ -106,7 +106,7 @@ void TstLabEachAction::refusedWithoutLink(OpenLab &lab, const ActionCase &action
     const Outcome outcome = outcomeOf(lab.session().actions().run(
         plannerOf(actionCase), shown, {shown.confirmation.expected, u"a test"_s}));
     QVERIFY2(outcome.kind == OutcomeKind::Refused, describeLabOutcome(outcome).constData());
-    QVERIFY2(shows(lab, actionCase.before), lab.lastOutput().constData());
+    QVERIFY2(labStatusShows(lab, actionCase.before), lab.lastOutput().constData());
     QVERIFY2(lab.lab({u"heal"_s, actionCase.link}), lab.lastOutput().constData());
     lab.session().reconnect(NodeName(u"node2"_s)); // skips the TCP timeout
 }
@@ -132,7 +132,7 @@ void TstLabEachAction::linkLostBefore(OpenLab &lab, const ActionCase &actionCase
     refusedWithoutLink(lab, actionCase, shown);
 }
 
-void TstLabEachAction::linkLostMeanwhile(OpenLab &lab, const ActionCase &actionCase)
+void TstLabEachAction::linkLostWhileRunning(OpenLab &lab, const ActionCase &actionCase)
 {
     const FirstCommandSpy word(lab.session().actions());
     const ActionRunPtr run = lab.startAction(plannerOf(actionCase));
@@ -145,7 +145,7 @@ void TstLabEachAction::linkLostMeanwhile(OpenLab &lab, const ActionCase &actionC
     }
     const Outcome outcome = outcomeOf(run);
     QVERIFY2(outcome.kind == OutcomeKind::Done, describeLabOutcome(outcome).constData());
-    QVERIFY2(shows(lab, actionCase.after), lab.lastOutput().constData());
+    QVERIFY2(labStatusShows(lab, actionCase.after), lab.lastOutput().constData());
     QCOMPARE(lab.waitForFinishedEntry().outcome->kind, outcome.kind);
 }
 
@@ -170,7 +170,7 @@ void TstLabEachAction::runAllCases(const QList<ActionCase> &actionCases)
     for (const ActionCase &actionCase : actionCases) {
         const Fault before
             = &actionCase == &actionCases.constFirst() ? linkLostUndetected : linkLostBefore;
-        if (!runWithEachFault(lab, actionCase, {cancelledAtOnce, before, linkLostMeanwhile}))
+        if (!runWithEachFault(lab, actionCase, {cancelledAtOnce, before, linkLostWhileRunning}))
             return;
     }
 }
@@ -205,7 +205,7 @@ void TstLabEachAction::freezeAndRecoverHandleFaults()
     for (const ActionCase &actionCase :
          QList<ActionCase>{{planService, VerbKind::FreezeService, 102, free, frozen},
                            {planService, VerbKind::ThawService, 102, frozen, free}}) {
-        if (!runWithEachFault(lab, actionCase, {cancelledAtOnce, linkLostMeanwhile}))
+        if (!runWithEachFault(lab, actionCase, {cancelledAtOnce, linkLostWhileRunning}))
             return;
     }
     QVERIFY2(lab.lab({u"do"_s, u"service-stop-fails"_s, u"102"_s}), lab.lastOutput().constData());
@@ -215,7 +215,7 @@ void TstLabEachAction::freezeAndRecoverHandleFaults()
     runWithEachFault(
         lab,
         {planService, VerbKind::RecoverService, 102, u"pvevm:102 failed"_s, u"pvevm:102 start"_s},
-        {cancelledAtOnce, linkLostBefore, linkLostMeanwhile});
+        {cancelledAtOnce, linkLostBefore, linkLostWhileRunning});
 }
 
 void TstLabEachAction::nodeActionsHandleFaults()
@@ -238,7 +238,7 @@ void TstLabEachAction::clusterActionsHandleFaults()
 
 // The link to the BMC is lost as the command is sent. The node's state shows whether it arrived,
 // and it is never resent automatically.
-void TstLabEachAction::bmcLostMeanwhile(OpenLab &lab, const ActionCase &actionCase)
+void TstLabEachAction::bmcLostWhileRunning(OpenLab &lab, const ActionCase &actionCase)
 {
     const ActionRunPtr run = lab.startAction(plannerOf(actionCase));
     bool notSeen = false;
@@ -247,27 +247,27 @@ void TstLabEachAction::bmcLostMeanwhile(OpenLab &lab, const ActionCase &actionCa
     QVERIFY2(lab.lab({u"cut"_s, actionCase.link}), lab.lastOutput().constData());
     QVERIFY(OpenLab::within([&] { return notSeen || run->outcome(); }));
     QVERIFY2(lab.lab({u"heal"_s, actionCase.link}), lab.lastOutput().constData());
-    if (shows(lab, actionCase.before)) { // the expected state will never come
+    if (labStatusShows(lab, actionCase.before)) { // the expected state will never come
         QVERIFY(OpenLab::within([&] { return run->cancellable() || run->outcome(); }));
         run->cancel();
     }
     const Outcome outcome = outcomeOf(run);
     QCOMPARE(lab.waitForFinishedEntry().outcome->kind, outcome.kind);
     if (outcome.kind == OutcomeKind::Done) {
-        QVERIFY2(shows(lab, actionCase.after), lab.lastOutput().constData());
+        QVERIFY2(labStatusShows(lab, actionCase.after), lab.lastOutput().constData());
         return;
     }
     // Failed: the link was lost before the command was sent. NotConfirmed: the result is unknown,
     // and on a slow machine the BMC may act after the cancellation.
     QVERIFY2(outcome.kind == OutcomeKind::NotConfirmed || outcome.kind == OutcomeKind::Failed,
              describeLabOutcome(outcome).constData());
-    if (outcome.kind == OutcomeKind::NotConfirmed && !shows(lab, actionCase.before)) {
-        QVERIFY(OpenLab::waitForLabState([&] { return shows(lab, actionCase.after); }));
+    if (outcome.kind == OutcomeKind::NotConfirmed && !labStatusShows(lab, actionCase.before)) {
+        QVERIFY(OpenLab::waitForLabState([&] { return labStatusShows(lab, actionCase.after); }));
         return;
     }
-    QVERIFY2(shows(lab, actionCase.before), lab.lastOutput().constData());
+    QVERIFY2(labStatusShows(lab, actionCase.before), lab.lastOutput().constData());
     DONE(lab.done(plannerOf(actionCase)));
-    QVERIFY2(shows(lab, actionCase.after), lab.lastOutput().constData());
+    QVERIFY2(labStatusShows(lab, actionCase.after), lab.lastOutput().constData());
 }
 
 void TstLabEachAction::bmcActionsHandleFaults()
@@ -288,7 +288,7 @@ void TstLabEachAction::bmcActionsHandleFaults()
         if (actionCase.before == alone)
             DONE(lab.done(plannerOf(leave)));
         if (!runWithEachFault(lab, actionCase,
-                              {cancelledAtOnce, linkLostUndetected, bmcLostMeanwhile}))
+                              {cancelledAtOnce, linkLostUndetected, bmcLostWhileRunning}))
             return;
     }
 }

@@ -21,9 +21,9 @@ class TstLabFence : public QObject
 private slots:
     void fencedNodeLeavesAndComesBack();
     void fencedNodeStaysOffUntilPoweredOn();
-    void deadBmcIsAFailureAndTheNodeStays();
+    void fencingFailsWithADeadBmcAndTheNodeStaysUp();
     void fencingThatLosesQuorumIsRefused();
-    void memberIsNotSwitchedOff();
+    void poweringOffAMemberIsRefused();
     void powerStateIsReadOverBothPaths();
 
 private:
@@ -74,7 +74,7 @@ void TstLabFence::fencedNodeStaysOffUntilPoweredOn()
     QVERIFY2(on.exit == 0, on.outputTail().constData());
 }
 
-void TstLabFence::deadBmcIsAFailureAndTheNodeStays()
+void TstLabFence::fencingFailsWithADeadBmcAndTheNodeStaysUp()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.lastOutput().constData());
@@ -99,7 +99,7 @@ void TstLabFence::fencingThatLosesQuorumIsRefused()
     QVERIFY2(run.out.contains("would lose quorum"), run.out.constData());
 }
 
-void TstLabFence::memberIsNotSwitchedOff()
+void TstLabFence::poweringOffAMemberIsRefused()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.lastOutput().constData());

@@ -104,7 +104,7 @@ private slots:
         QCOMPARE(std::ranges::count(timeline, u"fence node1 success"_s, &TimelineEntry::quote), 1);
     }
 
-    void aWatchedFailureGetsItsCauseFromTheBmc()
+    void anObservedFailureGetsItsCauseFromTheBmc()
     {
         OpenLab lab;
         QVERIFY2(lab.up(), lab.lastOutput().constData());

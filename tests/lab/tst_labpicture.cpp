@@ -21,7 +21,7 @@ private slots:
     void killedNodeComesBackByItself();
     void cutPathAffectsOnlyOneMachine();
     void aHungMachineIsReportedAsUnresponsive();
-    void stalledGuestIsNotAHealthyService();
+    void aStalledGuestMakesTheServiceVerdictBad();
     void cutReplicationIsReportedByBothSides();
     void cutClusterNetworkMakesTheNodesDisagree();
     void unreachableBmcLeavesTheNodeReachable();
@@ -125,7 +125,7 @@ void TstLabPicture::aHungMachineIsReportedAsUnresponsive()
 }
 
 // `qm list` reports the guest as running throughout.
-void TstLabPicture::stalledGuestIsNotAHealthyService()
+void TstLabPicture::aStalledGuestMakesTheServiceVerdictBad()
 {
     QVERIFY2(m_lab->lab({u"do"_s, u"guest-io-error"_s, u"100"_s}), m_lab->lastOutput().constData());
     m_lab->session().refresh();

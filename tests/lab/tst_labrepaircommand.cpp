@@ -20,7 +20,7 @@ private slots:
     void aSecondConsoleFinishesAKilledRepair();
 
 private:
-    static QStringList repairWords(const SplitLab &lab)
+    static QStringList repairCommandArguments(const SplitLab &lab)
     {
         return {u"split-brain"_s, u"r2"_s,          u"--discard"_s, u"node2"_s,
                 u"--folder"_s,    lab.copyFolder(), u"--give-up"_s, u"drbd2vg/vm-102-disk-1"_s};
@@ -40,7 +40,7 @@ void TstLabRepairCommand::aSecondConsoleRestoresTheCopy()
     lab.close();
     const QString kept = lab.markOf103(node1);
     const QString newest = lab.markOf103(node2);
-    const CtlRun repaired = act(lab, repairWords(lab) << u"--leave-copies"_s);
+    const CtlRun repaired = act(lab, repairCommandArguments(lab) << u"--leave-copies"_s);
     QVERIFY2(repaired.exit == 0 && repaired.out.contains("--restore 103"),
              repaired.outputTail().constData());
     QCOMPARE(lab.markOf103(node2), kept);
@@ -58,7 +58,7 @@ void TstLabRepairCommand::aDroppedCopyRestartsTheGuestOnTheKeptData()
     QVERIFY2(lab.upWithoutWrites() && lab.splitUnderGuest103(), lab.lastOutput().constData());
     lab.close();
     const QString kept = lab.markOf103(node1);
-    const CtlRun repaired = act(lab, repairWords(lab));
+    const CtlRun repaired = act(lab, repairCommandArguments(lab));
     QVERIFY2(repaired.exit == 0, repaired.outputTail().constData());
 
     const CtlRun dropped = act(lab, {u"split-brain"_s, u"--drop"_s, u"103"_s});
@@ -78,7 +78,7 @@ void TstLabRepairCommand::aSecondConsoleFinishesAKilledRepair()
     const QString kept = lab.markOf103(node1);
     // Slow enough that the console is killed before the repair ends.
     QVERIFY(lab.event(u"set resync-rate 1"_s));
-    MidwayConsole first(lab, repairWords(lab));
+    MidwayConsole first(lab, repairCommandArguments(lab));
     QVERIFY(OpenLab::waitForLabState(
         [&] { return lab.copy(r2, node2)[u"connection"_s].toString() == u"SyncTarget"; }));
     QVERIFY(first.killProcess());

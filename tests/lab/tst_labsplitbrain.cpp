@@ -39,7 +39,7 @@ private slots:
     void aVictimsGuestStaysStoppedUntilRestored();
     void thePolicyCannotOverwriteASecondaryThatIsKept();
     void aLinkCutDuringTheResyncIsWaitedFor();
-    void aVerificationFindsBlocksThatARepairCopies();
+    void verificationFindsDifferencesAndRepairResyncsThem();
 
 private:
     static Planner drbd(const Verb &userRequest)
@@ -155,7 +155,7 @@ void TstLabSplitBrain::aLinkCutDuringTheResyncIsWaitedFor()
     QVERIFY2(lab.isFullyRepaired(r1), lab.lastOutput().constData());
 }
 
-void TstLabSplitBrain::aVerificationFindsBlocksThatARepairCopies()
+void TstLabSplitBrain::verificationFindsDifferencesAndRepairResyncsThem()
 {
     SplitLab lab;
     QVERIFY2(lab.upWithoutWrites(), lab.lastOutput().constData());

@@ -22,12 +22,12 @@ private slots:
     void cleanupTestCase() { m_unchanged.reset(); }
     void healthyClusterExitsZeroWithAllKeys();
     void tableOutputIsHumanReadable();
-    void silentNodeIsReportedAsUnhealthy();
+    void anUnreachableNodeIsReportedAsUnhealthy();
     void aGuestThatRunsTwiceIsNotHealthy();
     void aProblemIsListedAcceptedAndReopened();
-    void unreachableHostIs69();
-    void unknownHostKeyIs77();
-    void changedHostKeyIs77();
+    void anUnreachableHostExitsWith69();
+    void anUnknownHostKeyExitsWith77();
+    void aChangedHostKeyExitsWith77();
     void watchPrintsOneLinePerChange();
     void usageErrorsAreDistinguished_data();
     void usageErrorsAreDistinguished();
@@ -101,7 +101,7 @@ void TstLabStatus::tableOutputIsHumanReadable()
     QVERIFY(run.out.contains("quorate, 3 of 3 votes"));
 }
 
-void TstLabStatus::silentNodeIsReportedAsUnhealthy()
+void TstLabStatus::anUnreachableNodeIsReportedAsUnhealthy()
 {
     OpenLab lab;
     QVERIFY2(lab.started(), lab.lastOutput().constData());
@@ -154,7 +154,7 @@ void TstLabStatus::aProblemIsListedAcceptedAndReopened()
     ENDED(problems({u"reopen"_s, id}), 64);
 }
 
-void TstLabStatus::unreachableHostIs69()
+void TstLabStatus::anUnreachableHostExitsWith69()
 {
     const OpenLab &lab = *m_unchanged;
     const QString path
@@ -165,7 +165,7 @@ void TstLabStatus::unreachableHostIs69()
     QVERIFY(run.json()[u"machines"_s][0][u"contact"_s][u"error"_s].isObject());
 }
 
-void TstLabStatus::unknownHostKeyIs77()
+void TstLabStatus::anUnknownHostKeyExitsWith77()
 {
     const OpenLab &lab = *m_unchanged;
     const QString path = changedProfile(lab, [&](ProfileMachine &machine) {
@@ -176,7 +176,7 @@ void TstLabStatus::unknownHostKeyIs77()
     QVERIFY2(run.err.contains("SHA256:"), run.err.constData());
 }
 
-void TstLabStatus::changedHostKeyIs77()
+void TstLabStatus::aChangedHostKeyExitsWith77()
 {
     const OpenLab &lab = *m_unchanged;
     QFile known(lab.folder() + u"/known_hosts"_s);

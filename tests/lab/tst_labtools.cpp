@@ -42,7 +42,7 @@ private slots:
     void serialConsoleIsOpenedThroughThePeer(); // before node2 loses its power
     void aLogIsFollowedOnlyWhileViewed();
     void terminalUsesTheSessionsSshSettings();
-    void theBundleHoldsNoPassword();
+    void theBundleContainsNoPassword();
     void aBmcReportsItsSensors();
 
 private:
@@ -92,7 +92,7 @@ void TstLabTools::terminalUsesTheSessionsSshSettings()
     QCOMPARE(ssh.readAllStandardOutput().trimmed(), QByteArray("node1"));
 }
 
-void TstLabTools::theBundleHoldsNoPassword()
+void TstLabTools::theBundleContainsNoPassword()
 {
     const QByteArrayList secrets = secretsIn(m_lab->session().conf().texts());
     QVERIFY(!secrets.isEmpty());
@@ -163,14 +163,15 @@ void TstLabTools::serialConsoleIsOpenedThroughThePeer()
     ssh.start(u"ssh"_s,
               QStringList{u"-F"_s, u"none"_s, u"-o"_s, u"BatchMode=yes"_s, u"-t"_s} + *words);
     QByteArray terminalText;
-    const auto says = [&](const QByteArray &text) {
+    const auto terminalContains = [&](const QByteArray &text) {
         terminalText += ssh.readAll();
         return terminalText.contains(text);
     };
-    QVERIFY2(OpenLab::within([&] { return says("Password:"); }), terminalText.constData());
+    QVERIFY2(OpenLab::within([&] { return terminalContains("Password:"); }),
+             terminalText.constData());
     const QByteArrayList secrets = secretsIn(m_lab->session().conf().texts());
     ssh.write(passwordOf(bmcs.first().name, m_lab->session().conf().texts().value(0)) + '\n');
-    QVERIFY2(OpenLab::within([&] { return says("wait"); }), terminalText.constData());
+    QVERIFY2(OpenLab::within([&] { return terminalContains("wait"); }), terminalText.constData());
     QVERIFY2(terminalText.contains("SOL"), terminalText.constData());
     QVERIFY(terminalText.contains("-a sol deactivate"));
     for (const QByteArray &secret : secrets)

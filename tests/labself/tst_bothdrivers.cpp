@@ -34,7 +34,7 @@ Script scriptOf(const char *name)
     return script;
 }
 
-QByteArray endOf(const Script &script)
+QByteArray virtualEndState(const Script &script)
 {
     VirtualStage stage(1);
     QByteArray end;
@@ -76,7 +76,7 @@ void TstBothdrivers::bothDriversReachTheSameState()
     QVERIFY2(lab.up(), lab.lastOutput().constData());
     const int exit = lab.run({QStringLiteral("run"), name}, 110000);
     QVERIFY2(exit == 0, lab.lastOutput().right(900).constData());
-    const QByteArray wanted = endOf(scriptOf(QTest::currentDataTag()));
+    const QByteArray wanted = virtualEndState(scriptOf(QTest::currentDataTag()));
     QByteArray seen;
     const bool alike = LiveLab::eventually(
         [&] {

@@ -26,8 +26,8 @@ private slots:
     void drbdsetupRefusesWhatTheKernelRefuses();
     void commandsExistOnlyOnTheirMachine();
     void aLinkThatWasTakenDownIsUpAfterABoot();
-    void aFileFollowsItsState_data();
-    void aFileFollowsItsState();
+    void fileContentFollowsTheSimulatedState_data();
+    void fileContentFollowsTheSimulatedState();
     void noPasswordInAnyCommandsOutput();
 };
 
@@ -325,7 +325,7 @@ void TstCommands::aLinkThatWasTakenDownIsUpAfterABoot()
     QVERIFY(isUp());
 }
 
-void TstCommands::aFileFollowsItsState_data()
+void TstCommands::fileContentFollowsTheSimulatedState_data()
 {
     QTest::addColumn<QString>("file");
     QTest::addColumn<QString>("before");
@@ -352,7 +352,7 @@ void TstCommands::aFileFollowsItsState_data()
     row("proc/drbd", "cs:Connected", "cut drbd", 11, "cs:WFConnection");
 }
 
-void TstCommands::aFileFollowsItsState()
+void TstCommands::fileContentFollowsTheSimulatedState()
 {
     QFETCH(QString, file);
     QFETCH(QString, before);

@@ -30,7 +30,7 @@ private slots:
     void generationUuidsDecideTheSyncSource();
     void afterSbPoliciesDecideTheSyncSource_data();
     void afterSbPoliciesDecideTheSyncSource();
-    void anotherSecretIsRefused();
+    void aMismatchedSharedSecretIsRefused();
     void unrelatedDataIsNotASplitBrain();
     void mismatchedPoliciesAreIncompatible();
     void discardingOnBothSidesIsRefused();
@@ -144,7 +144,7 @@ void TstDrbdHandshake::afterSbPoliciesDecideTheSyncSource()
                               .arg(source == 1 ? QStringLiteral("this") : QStringLiteral("peer"))));
 }
 
-void TstDrbdHandshake::anotherSecretIsRefused()
+void TstDrbdHandshake::aMismatchedSharedSecretIsRefused()
 {
     Scenario s;
     s.event("drbd-secondary node2 r1");

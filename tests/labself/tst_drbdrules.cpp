@@ -30,8 +30,8 @@ private slots:
     void aRateChangesOnTheFly();
     void speedsAreComputedFromSyncMarks();
     void adjustReconnectsWhenTheNetworkPartChanged();
-    void otherReleasesHaveOtherPrefixes_data();
-    void otherReleasesHaveOtherPrefixes();
+    void theLogPrefixDependsOnTheRelease_data();
+    void theLogPrefixDependsOnTheRelease();
 };
 
 void TstDrbdrules::fencingOutdatesThePeer()
@@ -309,7 +309,7 @@ void TstDrbdrules::adjustReconnectsWhenTheNetworkPartChanged()
                 .contains(QStringLiteral("        after-sb-2pri    violently-as0p;\n")));
 }
 
-void TstDrbdrules::otherReleasesHaveOtherPrefixes_data()
+void TstDrbdrules::theLogPrefixDependsOnTheRelease_data()
 {
     QTest::addColumn<QString>("release");
     QTest::addColumn<QString>("prefix");
@@ -319,7 +319,7 @@ void TstDrbdrules::otherReleasesHaveOtherPrefixes_data()
     QTest::newRow("9") << QStringLiteral("90") << QStringLiteral("] drbd r1/0 drbd1 node2: ");
 }
 
-void TstDrbdrules::otherReleasesHaveOtherPrefixes()
+void TstDrbdrules::theLogPrefixDependsOnTheRelease()
 {
     QFETCH(QString, release);
     QFETCH(QString, prefix);

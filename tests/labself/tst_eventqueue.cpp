@@ -18,8 +18,8 @@ private slots:
     void anEventInThePastRunsNow();
     void aClearedAlarmDoesNotFire();
     void aRunningAlarmKeepsItsDelay();
-    void quorum_data();
-    void quorum();
+    void computesTheQuorum_data();
+    void computesTheQuorum();
 };
 
 void TstEventqueue::runsInTimeThenInsertionOrder()
@@ -77,7 +77,7 @@ void TstEventqueue::aRunningAlarmKeepsItsDelay()
     QCOMPARE(rang.count(), 10);
 }
 
-void TstEventqueue::quorum_data()
+void TstEventqueue::computesTheQuorum_data()
 {
     QTest::addColumn<int>("expected");
     QTest::addColumn<int>("total");
@@ -91,7 +91,7 @@ void TstEventqueue::quorum_data()
     QTest::newRow("five") << 5 << 5 << false << 3;
 }
 
-void TstEventqueue::quorum()
+void TstEventqueue::computesTheQuorum()
 {
     QFETCH(int, expected);
     QFETCH(int, total);

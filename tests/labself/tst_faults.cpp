@@ -18,7 +18,7 @@ private slots:
     void aWrongClockShowsOnThatNodeOnly();
     void aSlowDiskDelaysCommands();
     void aSlowDiskSlowsDrbdDown();
-    void aSlowPeerDelaysItsWriter();
+    void aSlowPeerDiskThrottlesWrites();
     void aSwitchFailureCutsBothNodesOffTheDisk();
     void eitherInterfaceDisconnectsTheCable();
     void fencingFailsAfterABmcPasswordChange();
@@ -79,7 +79,7 @@ void TstFaults::aSlowDiskSlowsDrbdDown()
     QCOMPARE(left - lab.world().resource("r1")->side(2).sync.leftKiB, std::uint64_t{10240});
 }
 
-void TstFaults::aSlowPeerDelaysItsWriter()
+void TstFaults::aSlowPeerDiskThrottlesWrites()
 {
     Scenario lab;
     lab.event("set guest-write-rate 102:4096");

@@ -20,7 +20,7 @@ private slots:
     void fenceNodeQueriesThePowerState();
     void theOverrideReleasesTheVictim();
     void theOverrideRequiresConfirmation();
-    void theOverrideWaitsForThatVictim();
+    void theOverrideBlocksUntilFencingStarts();
     void anOverrideForAnotherNodeIsIgnored();
     void secondMethodIsTriedAfterTheFirst();
     void oneFailingDeviceEndsItsMethod();
@@ -130,7 +130,7 @@ void TstFencecommands::theOverrideRequiresConfirmation()
 }
 
 // fenced opens its pipe only between two attempts, so nothing reads it before the node is lost.
-void TstFencecommands::theOverrideWaitsForThatVictim()
+void TstFencecommands::theOverrideBlocksUntilFencingStarts()
 {
     Scenario s;
     s.event("power-cut node2 --with-bmc");

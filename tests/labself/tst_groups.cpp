@@ -16,7 +16,7 @@ private slots:
     void aFailedStatusFollowsTheRecoveryPolicy_data();
     void aFailedStatusFollowsTheRecoveryPolicy();
     void tooManyRestartsRelocate();
-    void restartsFarApartDoNotCount();
+    void expiredRestartsDoNotCount();
     void aRestrictedDomainExcludesOtherNodes();
     void aServiceFailsBackToItsPreferredNode();
     void nofailbackPreventsFailback();
@@ -32,7 +32,7 @@ private slots:
     void relocateReportsTheNewOwner();
     void restartKeepsTheNode();
     void aStoppedServiceWaitsForATransition();
-    void lockedManagersStartNothing();
+    void lockedResourceGroupsCannotBeStarted();
     void migrateBlocksUntilDone();
     void theClosestServiceNameIsUsed();
     void withoutQuorumNothingIsDone();
@@ -75,7 +75,7 @@ void TstGroups::tooManyRestartsRelocate()
     QVERIFY2(service(s, 100).owner == 2, qPrintable(s.log()));
 }
 
-void TstGroups::restartsFarApartDoNotCount()
+void TstGroups::expiredRestartsDoNotCount()
 {
     Scenario s;
     s.event("set service-max-restarts 100:2");
@@ -310,7 +310,7 @@ void TstGroups::aStoppedServiceWaitsForATransition()
     QVERIFY(runsOn(*s.world().guest(100), 1));
 }
 
-void TstGroups::lockedManagersStartNothing()
+void TstGroups::lockedResourceGroupsCannotBeStarted()
 {
     Scenario s;
     s.event("service-disable 100");

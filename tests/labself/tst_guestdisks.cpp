@@ -22,14 +22,14 @@ private slots:
     void aGuestNeedsAllItsDisksToStart();
     void growingKeepsTheContent();
     void aMountedVolumeIsOpen();
-    void theTypeShowsInTheAttributes();
+    void lvsShowsTheVolumeType();
     void everyStartLeavesATask_data();
     void everyStartLeavesATask();
-    void aFailedStartHasAnotherStatus();
+    void aFailedStartRecordsItsErrorInTheTaskIndex();
     void dfShowsFileSystemsInMemory();
     void neighbourStateFollowsTheLink();
-    void aWholeDiskChangesWithItsMetadata();
-    void discardNodeNamesTheLoser();
+    void extendingAVolumeChangesTheDiskContent();
+    void theDiscardNodePolicyOverwritesTheNamedNode();
     void anInvalidatedSideLosesWhateverThePolicy();
 
 private:
@@ -97,7 +97,7 @@ void TstGuestDisks::aMountedVolumeIsOpen()
     QCOMPARE(s.command("node1", "lvchange -an drbd1vg/backup").exit, 0);
 }
 
-void TstGuestDisks::theTypeShowsInTheAttributes()
+void TstGuestDisks::lvsShowsTheVolumeType()
 {
     Scenario s;
     s.event("volume-create node1 drbd1vg/pool 1");
@@ -129,7 +129,7 @@ void TstGuestDisks::everyStartLeavesATask()
     QVERIFY2(line.match(index).hasMatch(), qPrintable(index));
 }
 
-void TstGuestDisks::aFailedStartHasAnotherStatus()
+void TstGuestDisks::aFailedStartRecordsItsErrorInTheTaskIndex()
 {
     Scenario s;
     s.event("drbd-secondary node1 r2");
@@ -155,7 +155,7 @@ void TstGuestDisks::neighbourStateFollowsTheLink()
     QVERIFY(s.out("node1", "ip neigh show 192.168.99.2").endsWith(u"FAILED\n"_s));
 }
 
-void TstGuestDisks::aWholeDiskChangesWithItsMetadata()
+void TstGuestDisks::extendingAVolumeChangesTheDiskContent()
 {
     Scenario s;
     const QString before = s.out("node1", "dd /dev/sdb1");
@@ -166,7 +166,7 @@ void TstGuestDisks::aWholeDiskChangesWithItsMetadata()
             > s.file("node1", "sys/block/drbd1/size").toLongLong() * 512);
 }
 
-void TstGuestDisks::discardNodeNamesTheLoser()
+void TstGuestDisks::theDiscardNodePolicyOverwritesTheNamedNode()
 {
     Scenario s;
     splitAsSecondaries(s, "discard-node-node1");

@@ -22,7 +22,7 @@ private slots:
     void aStartThatFailsLeavesNothing();
     void aStartThatFailsHalfWayLeavesNothing();
     void twoLabsRunConcurrently();
-    void commandsAnswerThroughSsh();
+    void commandsRunOverSsh();
     void noPersonalStartUpFileInterferes();
     void killResetsAndTheNodeComesBack();
     void aPowerCutDropsAllTraffic();
@@ -155,7 +155,7 @@ void TstLive::twoLabsRunConcurrently()
              QByteArray("node2\n"));
 }
 
-void TstLive::commandsAnswerThroughSsh()
+void TstLive::commandsRunOverSsh()
 {
     LiveLab lab;
     QVERIFY2(lab.up(), lab.lastOutput().constData());

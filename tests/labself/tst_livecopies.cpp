@@ -15,7 +15,7 @@ class TstLiveCopies : public QObject
 private slots:
     void initTestCase();
     void onlyAWholeCopyHasTheVolumesChecksum();
-    void aRestoreCompletesWithItsLastPiece();
+    void aRestoreIsCompleteOnlyAfterItsLastChunk();
     void aBackingDiskCanBeCopied();
 
 private:
@@ -62,7 +62,7 @@ void TstLiveCopies::onlyAWholeCopyHasTheVolumesChecksum()
     QCOMPARE(checksum(file), checksum(volume));
 }
 
-void TstLiveCopies::aRestoreCompletesWithItsLastPiece()
+void TstLiveCopies::aRestoreIsCompleteOnlyAfterItsLastChunk()
 {
     const QString source = u"/dev/drbd1vg/source"_s;
     const QString larger = u"/dev/drbd1vg/larger"_s;

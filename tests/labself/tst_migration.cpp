@@ -15,7 +15,7 @@ class TstMigration : public QObject
 
 private slots:
     void theLogMatchesProxmox3();
-    void theGuestIsSilentForOnePacket();
+    void theDowntimeAffectsOnePacket();
     void bothNodesRunQemuDuringMigration();
     void durationDependsOnGuestMemory();
     void aGuestThatWritesTooFastDoesNotConverge();
@@ -27,10 +27,10 @@ private slots:
     void anUnreachableTargetAborts();
     void aNetworkCutOnlyDelaysMigration();
     void aSourceFailureLeavesTheLock();
-    void refusals_data();
-    void refusals();
+    void rejectsInvalidMigrations_data();
+    void rejectsInvalidMigrations();
     void anHaGuestGoesThroughTheCluster();
-    void aFailedServiceMigrationStaysStarted();
+    void aServiceStaysStartedAfterACancelledMigration();
     void aStoppedGuestMovesAtOnce();
 
 private:
@@ -102,7 +102,7 @@ void TstMigration::theLogMatchesProxmox3()
     QVERIFY(guest(lab, 103).lock.empty());
 }
 
-void TstMigration::theGuestIsSilentForOnePacket()
+void TstMigration::theDowntimeAffectsOnePacket()
 {
     Scenario lab;
     lab.event("guest-migrate 103 node1");
@@ -274,7 +274,7 @@ void TstMigration::aSourceFailureLeavesTheLock()
     QVERIFY(guest(lab, 103).lock.empty());
 }
 
-void TstMigration::refusals_data()
+void TstMigration::rejectsInvalidMigrations_data()
 {
     QTest::addColumn<std::string>("event");
     QTest::addColumn<std::string>("command");
@@ -294,7 +294,7 @@ void TstMigration::refusals_data()
     row("suspend of a stopped guest", "guest-stop 103", "qm suspend 103", "VM 103 not running\n");
 }
 
-void TstMigration::refusals()
+void TstMigration::rejectsInvalidMigrations()
 {
     QFETCH(std::string, event);
     QFETCH(std::string, command);
@@ -323,7 +323,7 @@ void TstMigration::anHaGuestGoesThroughTheCluster()
     QCOMPARE(hostOf(guest(lab, 100)), 2);
 }
 
-void TstMigration::aFailedServiceMigrationStaysStarted()
+void TstMigration::aServiceStaysStartedAfterACancelledMigration()
 {
     Scenario lab;
     QCOMPARE(lab.event("service-migrate 100 node2"), QString());

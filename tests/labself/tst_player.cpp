@@ -22,7 +22,7 @@ private slots:
     void anExpectedRefusalPasses();
     void endConditionsAreChecked();
     void anOutageIsMeasuredFromOutside();
-    void aSeedChangesTimes();
+    void timingsDependOnlyOnTheSeed();
     void aBlockingCommandIsAwaited();
     void theProgramRunsWithoutALiveLab();
     void theProgramRejectsInvalidRequests();
@@ -115,7 +115,7 @@ void TstPlayer::anOutageIsMeasuredFromOutside()
              std::vector<std::string>{"end: outage 100 0..900"});
 }
 
-void TstPlayer::aSeedChangesTimes()
+void TstPlayer::timingsDependOnlyOnTheSeed()
 {
     const std::string steps
         = "at 5 power-cut node1\nuntil 100 running node2 limit 150\nend node2\n";

@@ -17,7 +17,7 @@ private slots:
     void qdiskdRejectsBadSettingsAtStart();
     void newTimingsApplyAtTheNextStart();
     void theVoteLapsesAfterQuorumDevPoll();
-    void aShortSilenceKeepsTheVote();
+    void aShortDiskOutageKeepsTheVote();
     void aStoppedQdiskdLeavesItsVoteForQuorumDevPoll();
     void withMasterWinsOnlyTheMasterGetsVotes();
     void aLostMasterIsReplaced_data();
@@ -90,7 +90,7 @@ void TstQuorumdisk::theVoteLapsesAfterQuorumDevPoll()
     QVERIFY(!s.node(1).view.qdiskMember && s.node(2).view.qdiskMember);
 }
 
-void TstQuorumdisk::aShortSilenceKeepsTheVote()
+void TstQuorumdisk::aShortDiskOutageKeepsTheVote()
 {
     Scenario s;
     s.event("set quorum-dev-poll 0");

@@ -19,13 +19,13 @@ private slots:
     void anUnpluggedClusterNetworkMovesTheGuests();
     void quorumLossStopsOnlyHaGuests();
     void guestsComeBackWithQuorum();
-    void aGuestStoppedByHandIsStartedAgain();
+    void aManuallyStoppedGuestIsRestarted();
     void stoppingRgmanagerMovesItsGuests();
     void aRebootedNodeStartsItsOwnGuestsOnly();
     void aBootWaitsForTheDrbdPeer();
 
 private:
-    static bool allRun(const Scenario &s)
+    static bool areAllGuestsHosted(const Scenario &s)
     {
         for (const Guest &guest : s.world().guests) {
             if (!hostOf(guest))
@@ -39,7 +39,7 @@ void TstRecovery::healthyStaysHealthy()
 {
     Scenario s;
     s.run(3600);
-    QVERIFY(allRun(s));
+    QVERIFY(areAllGuestsHosted(s));
     QCOMPARE(s.log(), QString());
 }
 
@@ -70,7 +70,7 @@ void TstRecovery::guestsRecoverFromSuccessiveNodeFailures()
     s.event("power-cut node1");
     s.run(20);
     s.event("boot node1");
-    QVERIFY2(s.when([&] { return allRun(s); }, 600) > 0, qPrintable(s.log()));
+    QVERIFY2(s.when([&] { return areAllGuestsHosted(s); }, 600) > 0, qPrintable(s.log()));
 }
 
 // Unplugs eth0 on the node that runs the guest.
@@ -105,7 +105,7 @@ void TstRecovery::guestsComeBackWithQuorum()
     QVERIFY2(s.when([&] { return runsOn(*s.world().guest(102), 2); }, 60) > 0, qPrintable(s.log()));
 }
 
-void TstRecovery::aGuestStoppedByHandIsStartedAgain()
+void TstRecovery::aManuallyStoppedGuestIsRestarted()
 {
     Scenario s;
     s.event("guest-stop 100");
@@ -145,7 +145,7 @@ void TstRecovery::aBootWaitsForTheDrbdPeer()
     s.run(600); // wfc-timeout 0: it was connected when it went down
     QVERIFY(s.node(1).stage == Stage::Up && !s.node(1).cman);
     s.event("boot node2");
-    QVERIFY2(s.when([&] { return allRun(s); }, 200) > 0, qPrintable(s.log()));
+    QVERIFY2(s.when([&] { return areAllGuestsHosted(s); }, 200) > 0, qPrintable(s.log()));
 }
 
 BINOME_TEST(TstRecovery)

@@ -36,7 +36,7 @@ private:
     static QString firstDifference(const QByteArray &is, const QByteArray &wanted);
 
     QElapsedTimer m_clock;
-    Time m_played{0};
+    Time m_simulatedTime{0};
 };
 
 namespace
@@ -76,7 +76,7 @@ void TstScenarios::initTestCase()
 void TstScenarios::cleanupTestCase()
 {
     const double real = static_cast<double>(m_clock.elapsed()) / 1000;
-    const double played = static_cast<double>(m_played.count()) / 1000;
+    const double played = static_cast<double>(m_simulatedTime.count()) / 1000;
     qInfo("%zu scenarios: %.0f virtual seconds in %.2f s, %.0f times as fast as real time",
           scenarioTexts().size(), played, real, played / real);
 }
@@ -92,7 +92,7 @@ ScenarioResult TstScenarios::playScript(std::uint64_t seed)
 {
     VirtualStage stage(seed);
     ScenarioResult performance = Player(stage).play(scriptOf(QTest::currentDataTag()));
-    m_played += performance.lasted;
+    m_simulatedTime += performance.lasted;
     return performance;
 }
 

@@ -21,10 +21,10 @@ private slots:
     void aStoppedGuestsVolumeIsDeactivated();
     void anActiveVolumeHoldsTheDevice();
     void aReadingCommandHoldsTheDevice();
-    void aVolumeMadeOnOneSideIsSeenThereOnly();
+    void aVolumeCreatedDuringASplitExistsOnOneSideOnly();
     void volumesInUseCannotBeRemoved();
     void duplicatesAreReportedWithoutAFilter();
-    void aTargetReadsTheSourcesVolumes();
+    void aSyncTargetListsTheVolumesOfTheSource();
 
 private:
     static LogicalVolume volume(const Scenario &s, int node, const char *name,
@@ -176,7 +176,7 @@ void TstVolumes::aReadingCommandHoldsTheDevice()
     QCOMPARE(s.event("drbd-secondary node2 r1"), QString());
 }
 
-void TstVolumes::aVolumeMadeOnOneSideIsSeenThereOnly()
+void TstVolumes::aVolumeCreatedDuringASplitExistsOnOneSideOnly()
 {
     Scenario s;
     s.event("cut drbd");
@@ -227,7 +227,7 @@ void TstVolumes::duplicatesAreReportedWithoutAFilter()
                 .contains(QStringLiteral(": using /dev/drbd1 not /dev/sdb1\n")));
 }
 
-void TstVolumes::aTargetReadsTheSourcesVolumes()
+void TstVolumes::aSyncTargetListsTheVolumesOfTheSource()
 {
     Scenario s;
     s.event("cut drbd");

@@ -37,7 +37,7 @@ constexpr Lab::Time settled{300'000}; // earlier failures are detected and recov
 
 // Excludes the loss of only the link between the nodes, or of one node's path to the disk. The
 // model has no such failures.
-QList<Failure> cutOf(const QString &line)
+QList<Failure> failuresOfCutLink(const QString &line)
 {
     const NodeName end(line.section(u':', 1));
     if (line == u"drbd"_s)
@@ -56,7 +56,7 @@ QList<Failure> failuresOf(const std::vector<std::string> &event)
     };
     const NodeName node(word(1));
     if (word(0) == u"cut"_s)
-        return cutOf(word(1));
+        return failuresOfCutLink(word(1));
     const bool power = word(0) == u"power-cut"_s;
     if (!power && word(0) != u"hang"_s && word(0) != u"kill"_s)
         return {};

@@ -72,7 +72,7 @@ private slots:
         QVERIFY(!outages[1].planned && outages[1].drill.isEmpty());
     }
 
-    void aDrillExplainsALossThatIsDatedBeforeIt()
+    void aLossDatedJustBeforeADrillCountsAsPlanned()
     {
         const auto lossAfter = [](VerbKind kind) {
             const JournalEntry action = finishedAction({.kind = kind, .node = NodeName(u"n2"_s)},
@@ -86,7 +86,7 @@ private slots:
     }
 
     // The power was cut at 02:59:36, and the token timeout was 10 s then.
-    void aFenceTestIsNotDatedWithALaterTokenTimeout()
+    void aManualFenceIsDatedIndependentlyOfTheCurrentTokenTimeout()
     {
         LoggedCluster cluster(u"n1"_s, u"n2"_s);
         cluster.context.now = cmanLogTime(59, 59);

@@ -151,7 +151,7 @@ QStringList alertMismatches(const GeneratedNight &night, const QList<Alert> &ale
 }
 
 // Maps a phrase in an incident's title or cause to the faults that justify it.
-const QMap<QString, QStringList> troublesByClaim{
+const QMap<QString, QStringList> faultsByPhrase{
     {u"power"_s, {u"blackout"_s, u"quorum"_s}},
     {u"quorum server"_s, {u"quorum"_s, u"iscsi"_s, u"network"_s}},
     {u"disk of"_s, {u"disk"_s}},
@@ -172,7 +172,7 @@ QStringList causeMismatches(const GeneratedNight &night, const IncidentRecord &r
     };
     const QString statement = logText(record.title) + u": "_s + logText(record.cause);
     QStringList complaints;
-    for (const auto &[claim, troubles] : troublesByClaim.asKeyValueRange()) {
+    for (const auto &[claim, troubles] : faultsByPhrase.asKeyValueRange()) {
         if (statement.contains(claim, Qt::CaseInsensitive) && !happened(troubles))
             complaints << u"wrong cause: "_s + statement;
     }

@@ -89,7 +89,7 @@ private slots:
         QVERIFY(node.quotes().contains(u"ERROR: volume group is missing"_s));
     }
 
-    void theLinesBeforeLateEvidenceAreQuoted()
+    void excerptsExtendToTheLatestEvidence()
     {
         ExcerptedNode node;
         node.record.causeEvidence = {{.at = node.record.from.addSecs(200), .text = {}}};

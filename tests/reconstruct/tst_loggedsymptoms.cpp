@@ -123,7 +123,7 @@ private slots:
                  QString());
     }
 
-    void aSporadicLineCountsWhenItLasts()
+    void aRepeatedSporadicWarningOpensAnIncident()
     {
         const QString line = u" corosync[7]: [TOTEM ] Retransmit List: 1a"_s;
         const QStringList lines{u"02:00:00"_s + line, u"02:00:01"_s + line + u" 1b"_s,

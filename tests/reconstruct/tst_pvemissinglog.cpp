@@ -65,7 +65,7 @@ private slots:
     }
 
     // n1 has returned, and the next replication has replaced the snapshots.
-    void theLostNodeGivesTheAgeOfTheReplica()
+    void theReplicaAgeComesFromTheLostNodesLastReplication()
     {
         LoggedCluster cluster = clusterWithJournalOfN2(u"pvetwolosses-n2"_s);
         cluster.context.guests[u"101"_s].isReplicated = true;

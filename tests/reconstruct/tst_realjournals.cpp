@@ -270,7 +270,7 @@ private slots:
                  0);
     }
 
-    void theBmcExplainsAFailureWhateverItsClock()
+    void theBmcLogExplainsAFailureDespiteClockSkew()
     {
         LoggedCluster cluster(u"n1"_s, u"n2"_s);
         cluster.read(u"n1"_s, nodeLossLines("n1"));

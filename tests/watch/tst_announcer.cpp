@@ -195,7 +195,7 @@ private slots:
         QCOMPARE(queuedAlertsText(), u"opened:first"_s);
     }
 
-    void onlyIncidentsSinceTheFirstStartAreCaughtUp()
+    void onlyIncidentsMissedSinceTheFirstStartAreAnnounced()
     {
         IncidentRecord before = nodeFailure(u"before"_s);
         before.until = nightAt(-1);
@@ -241,7 +241,7 @@ private slots:
         QCOMPARE(queuedAlertsText(), u"opened:first ended:first"_s);
     }
 
-    void aLostIncidentEndsOnce()
+    void aVanishedIncidentIsAnnouncedAsEndedOnce()
     {
         updateIncidents({nodeFailure()});
         m_announcer->endLostIncidents({}, m_now);
@@ -249,7 +249,7 @@ private slots:
         QCOMPARE(queuedAlertsText(), u"opened:first ended:first"_s);
     }
 
-    void aFullDiskDelaysOnlyTheWrite()
+    void alertsAreQueuedOnAFullDiskAndSavedLater()
     {
         {
             const FullDisk full(1);

@@ -100,7 +100,7 @@ struct Delivery {
         alert.at = QDateTime::currentDateTimeUtc();
         outbox.enqueue(alert);
     }
-    qsizetype waiting() const { return outbox.queue(courier.name()).size(); }
+    qsizetype queuedAlertCount() const { return outbox.queue(courier.name()).size(); }
 
     QString log;
     Outbox outbox;
@@ -137,7 +137,7 @@ private slots:
         }
         server.refusals.remove("RCPT TO:<grey");
         const Delivery second(target, folder);
-        QTRY_COMPARE_WITH_TIMEOUT(second.waiting(), 0, deliveryTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(second.queuedAlertCount(), 0, deliveryTimeoutMs);
         QCOMPARE(server.mailboxes, (QMap<QByteArray, int>{{"ops", 2}, {"grey", 2}}));
     }
 
@@ -150,7 +150,7 @@ private slots:
             server.target({u"gone@example.org"_s, u"ops@example.org"_s}, u"monitor.example.org"_s),
             folder);
         delivery.queue(AlertEvent::Opened);
-        QTRY_COMPARE_WITH_TIMEOUT(delivery.waiting(), 0, deliveryTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(delivery.queuedAlertCount(), 0, deliveryTimeoutMs);
         QCOMPARE(server.mailboxes, (QMap<QByteArray, int>{{"ops", 1}}));
         QCOMPARE(server.helo, "monitor.example.org");
         QVERIFY2(delivery.log.contains(u"gone@example.org (550"), qPrintable(delivery.log));
@@ -172,7 +172,7 @@ private slots:
         delivery.queue(AlertEvent::Opened);
         QTRY_VERIFY_WITH_TIMEOUT(!delivery.log.isEmpty(), deliveryTimeoutMs);
         QVERIFY2(delivery.log.contains(u"504 need fully-qualified"), qPrintable(delivery.log));
-        QCOMPARE(delivery.waiting(), 1);
+        QCOMPARE(delivery.queuedAlertCount(), 1);
     }
 
     void retryAfterPausesNewAlertsToo()
@@ -195,7 +195,7 @@ private slots:
         delivery.queue(AlertEvent::Opened);
         QTRY_VERIFY_WITH_TIMEOUT(!delivery.log.isEmpty(), deliveryTimeoutMs);
         delivery.queue(AlertEvent::Ended);
-        QTRY_COMPARE_WITH_TIMEOUT(delivery.waiting(), 0, deliveryTimeoutMs);
+        QTRY_COMPARE_WITH_TIMEOUT(delivery.queuedAlertCount(), 0, deliveryTimeoutMs);
         QCOMPARE(requests.size(), 3);
         QVERIFY(requests.at(1) - requests.at(0) >= 2'900);
     }

@@ -58,7 +58,7 @@ QJsonObject schemaAt(QJsonObject schema, const QStringList &path)
 }
 
 // The items of "…: a, b, c." at the end of a message.
-QStringList listedIn(const QString &text)
+QStringList itemsListedInMessage(const QString &text)
 {
     QStringList items = text.section(u": "_s, -1).chopped(text.isEmpty() ? 0 : 1).split(u", "_s);
     items.sort();
@@ -127,7 +127,7 @@ private slots:
             const QStringList path = place.split(u'/', Qt::SkipEmptyParts);
             properties = schemaAt(schema, path)[u"properties"].toObject();
             for (const QString &key :
-                 listedIn(parseMessageFor(isWatch, path + QStringList{u"qqq"_s}, 1))) {
+                 itemsListedInMessage(parseMessageFor(isWatch, path + QStringList{u"qqq"_s}, 1))) {
                 keys << key;
                 if (key == u"$schema")
                     continue;
@@ -147,7 +147,8 @@ private slots:
                 QStringList values = property[u"enum"].toVariant().toStringList();
                 values.sort();
                 if (!values.isEmpty())
-                    QCOMPARE(listedIn(parseMessageFor(isWatch, path + QStringList{key}, u"qqq"_s)),
+                    QCOMPARE(itemsListedInMessage(
+                                 parseMessageFor(isWatch, path + QStringList{key}, u"qqq"_s)),
                              values);
             }
         }

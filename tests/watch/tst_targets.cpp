@@ -118,7 +118,7 @@ private slots:
         QCOMPARE(states, QStringList({u"critical firing"_s, u"warning resolved"_s}));
     }
 
-    void anIncidentThatWasNeverAnnouncedFiresFirst()
+    void anUnannouncedIncidentFiresBeforeItResolves()
     {
         Alert alert = alertAbout(nodeFailure(), AlertEvent::Ended);
         const auto end = [&alert] {

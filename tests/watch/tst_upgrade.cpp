@@ -18,14 +18,14 @@ using namespace Qt::StringLiterals;
 class TstUpgrade : public QObject
 {
     Q_OBJECT
-    static QString released(const QString &name)
+    static QString releasedFilePath(const QString &name)
     {
         return Testing::source(u"tests/watch/released/"_s + name);
     }
 
     void createDatabase(const QString &name)
     {
-        QFile script(released(name + u".sql"_s));
+        QFile script(releasedFilePath(name + u".sql"_s));
         QVERIFY(script.open(QIODevice::ReadOnly));
         Sqlite database(m_folder.filePath(name + u".db"_s), "%1");
         QVERIFY(database.open({}));
@@ -42,7 +42,7 @@ private slots:
     {
         createDatabase(u"incidents"_s);
         createDatabase(u"alerts"_s);
-        QVERIFY(QFile::copy(released(u"watch.json"_s), m_folder.filePath(u"watch.json"_s)));
+        QVERIFY(QFile::copy(releasedFilePath(u"watch.json"_s), m_folder.filePath(u"watch.json"_s)));
         ClusterProfile profile;
         profile.name = u"duo"_s;
         profile.machines.resize(1);

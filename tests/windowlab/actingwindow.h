@@ -47,13 +47,13 @@ public:
     Gui::ActionSheet *choose(Gui::ActionId id)
     {
         QAction *action = m_window->actions().action(id);
-        m_why = action->toolTip();
+        m_failureReason = action->toolTip();
         if (!action->isEnabled())
             return nullptr;
         action->trigger();
         return sheet();
     }
-    const QString &why() const { return m_why; } // why the last action was disabled
+    const QString &why() const { return m_failureReason; } // why the last action was disabled
     Gui::ActionSheet *sheet() { return m_window->actionCenter().sheet(); }
 
     // Enters the required confirmation and follows the action to its end. A plan that changed
@@ -72,8 +72,8 @@ public:
             sheet.findChild<QLineEdit *>(QStringLiteral("typedName"))
                 ->setText(sheet.plan().confirmation.expected);
             sheet.findChild<QLineEdit *>(QStringLiteral("reason"))->setText(reason);
-            m_why = sheet.disabledReason();
-            if (!m_why.isEmpty())
+            m_failureReason = sheet.disabledReason();
+            if (!m_failureReason.isEmpty())
                 return false;
             const Core::ActionPlan shown = sheet.plan();
             sheet.confirm();
@@ -82,7 +82,7 @@ public:
             if (sheet.isAwaitingConfirmation())
                 reportChangedPlan(shown, sheet.plan());
         }
-        m_why = outcomeWithOutput(sheet);
+        m_failureReason = outcomeWithOutput(sheet);
         return done(sheet);
     }
     // Closes the sheet. Returns false if it stayed open.
@@ -153,6 +153,6 @@ private:
     Gui::Theme m_theme;
     std::unique_ptr<Gui::StoreSource> m_source;
     std::unique_ptr<Gui::MainWindow> m_window;
-    QString m_why;
+    QString m_failureReason;
 };
 } // namespace Testing

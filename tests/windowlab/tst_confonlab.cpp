@@ -33,7 +33,7 @@ private:
     void close();
     QByteArray fileOn(const QString &node, const QString &name = local) const;
     void loseQuorum();
-    void reviewed(ConfPanel &panel, const QString &expectedDiffText);
+    void reviewAndConfirm(ConfPanel &panel, const QString &expectedDiffText);
     void confirmAndAwait();
     static QByteArray withoutFencing(const QByteArray &file);
     static void fillIn(QDialog &recipe, const QByteArray &from);
@@ -120,11 +120,11 @@ void TstConfOnLab::confirm(ConfPanel &panel, const QString &expectedDiffText)
     panel.activate();
     QVERIFY2(panel.activationDisabledReason().isEmpty(),
              qPrintable(panel.activationDisabledReason()));
-    reviewed(panel, expectedDiffText);
+    reviewAndConfirm(panel, expectedDiffText);
 }
 
 // Checks the changes that are shown beside the plan, and confirms it.
-void TstConfOnLab::reviewed(ConfPanel &panel, const QString &expectedDiffText)
+void TstConfOnLab::reviewAndConfirm(ConfPanel &panel, const QString &expectedDiffText)
 {
     QVERIFY(panel.review());
     QVERIFY(panel.review()->lines().contains(expectedDiffText));
@@ -207,7 +207,7 @@ void TstConfOnLab::quorumDiskIsAddedAndClustatShowsIt()
     panel.activate();
     QVERIFY2(panel.activationDisabledReason().isEmpty(),
              qPrintable(panel.activationDisabledReason()));
-    reviewed(panel, u"quorumd"_s);
+    reviewAndConfirm(panel, u"quorumd"_s);
     QVERIFY(Testing::startQdiskdAndAwaitVote(*m_lab));
     QVERIFY(Testing::restartNodesMasterLast(*m_lab));
     QVERIFY(Testing::clustatShowsTheDisk(*m_lab));
@@ -256,7 +256,7 @@ void TstConfOnLab::withoutQuorumTheRescueIsOfferedAndVerified()
     QVERIFY(rescue && rescue->isVisible());
     QVERIFY2(rescue->isEnabled(), qPrintable(rescue->toolTip()));
     rescue->click();
-    reviewed(panel, u"56000"_s);
+    reviewAndConfirm(panel, u"56000"_s);
 
     QCOMPARE(fileOn(u"node1"_s, committed), panel.text());
     QCOMPARE(fileOn(u"node1"_s), panel.text());

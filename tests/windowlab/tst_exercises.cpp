@@ -30,7 +30,7 @@ private:
     bool labStatusMatches(const std::function<bool(const LabTruth &)> &so);
     bool needsManualRepair(const QString &resource);
     bool typed(const Hint &hint);
-    bool solves(const Exercise &exercise); // evaluates the current state
+    bool isExerciseSolved(const Exercise &exercise); // evaluates the current state
     QString missing(const Exercise &exercise) const;
 
     std::unique_ptr<Testing::OpenLab> m_lab;
@@ -85,7 +85,7 @@ bool TstExercises::typed(const Hint &hint)
     });
 }
 
-bool TstExercises::solves(const Exercise &exercise)
+bool TstExercises::isExerciseSolved(const Exercise &exercise)
 {
     const ClusterView view = viewOf(m_lab->snapshot());
     return labStatusMatches([&](const LabTruth &truth) {
@@ -148,7 +148,7 @@ void TstExercises::hintsSolveTheExerciseAndLeaveTheLabHealthy()
     QVERIFY(exercise);
     begin(*exercise);
     QVERIFY(m_lab->waitForLabState([&] { return labStatusMatches(noticed); }));
-    QVERIFY(!solves(*exercise));
+    QVERIFY(!isExerciseSolved(*exercise));
     for (const Hint &hint : exercise->hints) {
         // A side that is Secondary at reconnection resyncs by itself (after-sb-1pri), and the rest
         // of the line then always fails. So wait until both are StandAlone, as the hint says.
@@ -157,9 +157,9 @@ void TstExercises::hintsSolveTheExerciseAndLeaveTheLabHealthy()
             QVERIFY(
                 m_lab->waitForLabState([&] { return needsManualRepair(line.section(u' ', -1)); }));
         QVERIFY2(typed(hint), QByteArray(hint.command + ('\n' + m_refusals)).constData());
-        solves(*exercise);
+        isExerciseSolved(*exercise);
     }
-    QVERIFY2(m_lab->waitForLabState([&] { return solves(*exercise); }),
+    QVERIFY2(m_lab->waitForLabState([&] { return isExerciseSolved(*exercise); }),
              qPrintable(missing(*exercise)));
     QVERIFY(m_lab->waitForLabState([&] { return labStatusMatches(isLabHealthy); }));
 }

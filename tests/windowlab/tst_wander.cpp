@@ -38,25 +38,25 @@ private:
     static int fromEnvironment(const char *name, int otherwise);
     bool openLab();
     void openCluster();
-    void labDo(const QString &event);
+    void sendLabEvent(const QString &event);
     void queryLabFacts();
-    QString oneStep();
-    QString wrong();
-    QString wrongVerdict() const;
-    QString story(const QString &what) const;
+    QString performWalkStep();
+    QString findWalkFailure();
+    QString findWrongVerdict() const;
+    QString walkFailureReport(const QString &what) const;
 
     WalkRandom m_random{quint64(fromEnvironment("BINOME_WALK_SEED", 1))};
     std::unique_ptr<OpenLab> m_lab;
     std::unique_ptr<Application> m_application;
     MainWindow *m_window = nullptr;
     std::unique_ptr<RandomUser> m_randomUser;
-    std::unique_ptr<WindowPulse> m_glow;
+    std::unique_ptr<WindowPulse> m_stallMonitor;
     std::unique_ptr<QtWarnings> m_warnings;
     WalkIncidents m_incidents;
     WalkLabState m_labStatus;
     QProcess m_factsQuery;
     QMap<QString, int> m_stepsByPage;
-    QStringList m_done; // the steps taken, newest last
+    QStringList m_walkLog; // the steps taken, newest last
 };
 
 namespace
@@ -106,7 +106,7 @@ void TstWander::openCluster()
 }
 
 // Sends the event to the lab without blocking the window.
-void TstWander::labDo(const QString &event)
+void TstWander::sendLabEvent(const QString &event)
 {
     QProcess process;
     process.start(Testing::program("binome-lab"),
@@ -122,17 +122,17 @@ void TstWander::queryLabFacts()
                            {u"facts"_s, u"--dir"_s, m_lab->folder()});
 }
 
-QString TstWander::oneStep()
+QString TstWander::performWalkStep()
 {
     const int phase = m_random.step() % (2 * stepsOfAnIncident);
     if (phase == stepsOfAnIncident) {
         const QString event = m_incidents.next(m_random);
-        labDo(event);
+        sendLabEvent(event);
         return u"lab: "_s + event;
     }
     if (phase == 0 && m_random.step() > 0) {
         for (const QString &repairEvent : m_incidents.repairEvents())
-            labDo(repairEvent);
+            sendLabEvent(repairEvent);
         m_incidents.markRepaired();
         return u"lab: put right again"_s;
     }
@@ -143,7 +143,7 @@ QString TstWander::oneStep()
     return m_randomUser->step();
 }
 
-QString TstWander::wrongVerdict() const
+QString TstWander::findWrongVerdict() const
 {
     if (!m_window->source() || m_labStatus.lines().isEmpty())
         return {};
@@ -158,26 +158,26 @@ QString TstWander::wrongVerdict() const
             return u"red without a cause: "_s + Core::rendered(cell->headline) + u" "_s
                 + Core::rendered(cell->reason);
     }
-    const QString activeFault = m_labStatus.faultLasting(noticed);
+    const QString activeFault = m_labStatus.findFaultOlderThan(noticed);
     const bool green = std::all_of(cells.cbegin(), cells.cend(), is(Core::VerdictState::Ok));
     return green && !activeFault.isEmpty() ? u"green although: "_s + activeFault : QString();
 }
 
-QString TstWander::wrong()
+QString TstWander::findWalkFailure()
 {
     const QStringList warnings = QtWarnings::takeAll();
     if (!warnings.isEmpty())
         return u"Qt warns: "_s + warnings.join(u'\n');
-    const QString stallReport = m_glow->takeLongestStall();
-    return stallReport.isEmpty() ? wrongVerdict() : stallReport;
+    const QString stallReport = m_stallMonitor->takeLongestStall();
+    return stallReport.isEmpty() ? findWrongVerdict() : stallReport;
 }
 
-QString TstWander::story(const QString &what) const
+QString TstWander::walkFailureReport(const QString &what) const
 {
-    const qsizetype last = std::max<qsizetype>(0, m_done.size() - 30);
+    const qsizetype last = std::max<qsizetype>(0, m_walkLog.size() - 30);
     return u"BINOME_WALK_SEED=%1, step %2: %3\nafter\n  %4\nthe laboratory:\n  %5"_s.arg(
         QString::number(m_random.seed()), QString::number(m_random.step()), what,
-        m_done.mid(last).join(u"\n  "_s), m_labStatus.lines().join(u"\n  "_s));
+        m_walkLog.mid(last).join(u"\n  "_s), m_labStatus.lines().join(u"\n  "_s));
 }
 
 void TstWander::randomInputCausesNoFailure()
@@ -196,24 +196,24 @@ void TstWander::randomInputCausesNoFailure()
             == Core::VerdictState::Ok;
     }));
     m_warnings = std::make_unique<QtWarnings>();
-    m_glow = std::make_unique<WindowPulse>(longestStallAllowed);
+    m_stallMonitor = std::make_unique<WindowPulse>(longestStallAllowed);
     for (; m_random.step() < steps; m_random.next()) {
         queryLabFacts();
-        m_done << QString::number(m_random.step()) + u' ' + oneStep();
+        m_walkLog << QString::number(m_random.step()) + u' ' + performWalkStep();
         if (!m_window->currentCluster().isEmpty())
             ++m_stepsByPage[m_window->currentPanel()];
         QTest::qWait(m_random.number(u"pause"_s, 40));
-        const QString trouble = wrong();
-        QVERIFY2(trouble.isEmpty(), qPrintable(story(trouble)));
+        const QString trouble = findWalkFailure();
+        QVERIFY2(trouble.isEmpty(), qPrintable(walkFailureReport(trouble)));
     }
-    qInfo("longest standstill: %lld ms", qint64(m_glow->longest().count()));
+    qInfo("longest standstill: %lld ms", qint64(m_stallMonitor->longest().count()));
     for (const QString &page : MainWindow::panelIds())
         qInfo("%d steps on the page %s", m_stepsByPage.value(page), qPrintable(page));
 }
 
 void TstWander::cleanup()
 {
-    m_glow.reset();
+    m_stallMonitor.reset();
     m_warnings.reset();
     m_randomUser.reset();
     m_application.reset();

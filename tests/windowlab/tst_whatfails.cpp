@@ -30,7 +30,7 @@ private:
     static int fromEnvironment(const char *name, int otherwise);
     static QString chosen(WhatIf &whatIf, WalkRandom &chance);
     static QString factsAsText(const InspectorFacts &facts);
-    static void keepPictures(MainWindow &window, const QString &name);
+    static void saveScreenshots(MainWindow &window, const QString &name);
 };
 
 int TstWhatFails::fromEnvironment(const char *name, int otherwise)
@@ -75,7 +75,7 @@ QString TstWhatFails::factsAsText(const InspectorFacts &facts)
     return lines.join(u'\n');
 }
 
-void TstWhatFails::keepPictures(MainWindow &window, const QString &name)
+void TstWhatFails::saveScreenshots(MainWindow &window, const QString &name)
 {
     const QString folder = qEnvironmentVariable("BINOME_PICTURES");
     if (folder.isEmpty())
@@ -124,7 +124,7 @@ void TstWhatFails::theOutcomeMatchesThePrediction()
     const QString what = chosen(whatIf, chance);
     QVERIFY(!what.isEmpty());
     qInfo("%s\n%s", qPrintable(what), qPrintable(factsAsText(whatIf.facts())));
-    keepPictures(window, u"%1-before"_s.arg(seed));
+    saveScreenshots(window, u"%1-before"_s.arg(seed));
 
     auto *tryButton = whatIf.findChild<QPushButton *>(u"try"_s);
     QVERIFY(tryButton->isVisible());
@@ -133,7 +133,7 @@ void TstWhatFails::theOutcomeMatchesThePrediction()
     QVERIFY(QTest::qWaitFor([&] { return !window.trial().isUnderWay(); }, 2 * labPatience));
     const InspectorFacts result = window.trial().facts();
     qInfo("%s", qPrintable(factsAsText(result)));
-    keepPictures(window, u"%1-after"_s.arg(seed));
+    saveScreenshots(window, u"%1-after"_s.arg(seed));
     QCOMPARE(refused, QStringList());
     QVERIFY2(result.badge == u"As predicted"_s, qPrintable(factsAsText(result)));
 }

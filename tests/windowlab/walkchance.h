@@ -21,7 +21,7 @@ public:
     // Returns a number from 0 to below - 1 for the given purpose.
     int number(const QString &purpose, int below) const
     {
-        return below > 0 ? int(mixed(purpose) % quint64(below)) : 0;
+        return below > 0 ? int(hashWithSeed(purpose) % quint64(below)) : 0;
     }
     bool once(const QString &purpose, int in) const { return number(purpose, in) == 0; }
     // Returns the index of the chosen name, or -1 if there is none.
@@ -30,7 +30,7 @@ public:
         qsizetype chosen = -1;
         quint64 highest = 0;
         for (qsizetype i = 0; i < names.size(); ++i) {
-            const quint64 rank = mixed(names[i]);
+            const quint64 rank = hashWithSeed(names[i]);
             if (chosen < 0 || rank > highest) {
                 chosen = i;
                 highest = rank;
@@ -41,7 +41,7 @@ public:
 
 private:
     // FNV-1a hash of the text, mixed with splitmix64.
-    quint64 mixed(const QString &words) const
+    quint64 hashWithSeed(const QString &words) const
     {
         quint64 value = 0xCBF29CE484222325ULL ^ (m_seed * 0x9E3779B97F4A7C15ULL);
         for (const QChar letter : words + QString::number(m_step))

@@ -36,7 +36,7 @@ bool isOnlyOpenedAndClosed(const QWidget &window)
         || qobject_cast<const QFileDialog *>(&window);
 }
 
-template <typename Widget> QList<Widget *> usable(const QWidget &window)
+template <typename Widget> QList<Widget *> usableChildWidgets(const QWidget &window)
 {
     QList<Widget *> found;
     for (Widget *one : window.findChildren<Widget *>()) {
@@ -85,7 +85,7 @@ QString RandomUser::step()
         {3, &RandomUser::turnWheel},
     };
     if (auto *menu = qobject_cast<QMenu *>(QApplication::activePopupWidget()))
-        return inMenu(*menu);
+        return chooseMenuEntry(*menu);
     if (QWidget *popup = QApplication::activePopupWidget()) { // the list of a combo box
         QTest::keyClick(popup, m_random.once(u"popup"_s, 3) ? Qt::Key_Escape : Qt::Key_Return);
         return u"key in a popup"_s;
@@ -132,7 +132,7 @@ QPoint RandomUser::randomPointIn(const QWidget &widget) const
 
 // ---- menus
 
-QString RandomUser::inMenu(QMenu &menu)
+QString RandomUser::chooseMenuEntry(QMenu &menu)
 {
     QList<QAction *> offered;
     for (QAction *action : menu.actions()) {
@@ -187,7 +187,7 @@ QString RandomUser::pressButton()
         return closeDialog();
     QList<QAbstractButton *> buttons;
     QStringList names;
-    for (QAbstractButton *button : usable<QAbstractButton>(*window)) {
+    for (QAbstractButton *button : usableChildWidgets<QAbstractButton>(*window)) {
         const WelcomePage *welcome = window->findChild<WelcomePage *>();
         if (welcome && welcome->isAncestorOf(button))
             continue;
@@ -228,7 +228,7 @@ QString RandomUser::typeText()
     QList<QLineEdit *> fields;
     QStringList names;
     const SetupForm *setup = window->findChild<SetupForm *>();
-    for (QLineEdit *field : usable<QLineEdit>(*window)) {
+    for (QLineEdit *field : usableChildWidgets<QLineEdit>(*window)) {
         if (setup && setup->isAncestorOf(field))
             continue;
         fields << field;
@@ -292,7 +292,7 @@ QString RandomUser::resizeWindow()
 
 // ---- topology and tables
 
-QPoint RandomUser::pictureOf(const QPointF &scene) const
+QPoint RandomUser::mapSceneToView(const QPointF &scene) const
 {
     return m_window.topology().view().mapFromScene(scene);
 }
@@ -319,7 +319,7 @@ QString RandomUser::rightClickTopology()
     const CardFacts &card = cards[m_random.number(u"card"_s, int(cards.size()))];
     const NodeItem *item = m_window.topology().scene().nodeItem(card.name);
     const qreal deep = m_random.number(u"deep"_s, 20) / 20.0;
-    const QPoint at = pictureOf(item->mapToScene(40, item->boundingRect().height() * deep));
+    const QPoint at = mapSceneToView(item->mapToScene(40, item->boundingRect().height() * deep));
     if (!ground->rect().contains(at))
         return {};
     QContextMenuEvent event(QContextMenuEvent::Mouse, at, ground->mapToGlobal(at));
@@ -330,8 +330,8 @@ QString RandomUser::rightClickTopology()
 QString RandomUser::drag(const QPointF &from, const QPointF &to, const QString &what)
 {
     QWidget *ground = m_window.topology().view().viewport();
-    const QPoint begin = pictureOf(from);
-    const QPoint end = pictureOf(to);
+    const QPoint begin = mapSceneToView(from);
+    const QPoint end = mapSceneToView(to);
     if (front() != &m_window || !ground->isVisible() || !ground->rect().contains(begin)
         || !ground->rect().contains(end))
         return {};
@@ -379,7 +379,7 @@ QString RandomUser::clickTable()
 {
     QList<QAbstractItemView *> views;
     QStringList names;
-    for (QAbstractItemView *view : usable<QAbstractItemView>(*front())) {
+    for (QAbstractItemView *view : usableChildWidgets<QAbstractItemView>(*front())) {
         views << view;
         names << describe(*view) + QString::number(names.size());
     }
@@ -400,7 +400,7 @@ QString RandomUser::clickTable()
 
 QString RandomUser::openTableMenu()
 {
-    const QList<QAbstractItemView *> views = usable<QAbstractItemView>(m_window);
+    const QList<QAbstractItemView *> views = usableChildWidgets<QAbstractItemView>(m_window);
     if (front() != &m_window || views.isEmpty())
         return {};
     QAbstractItemView *view = views[m_random.number(u"table"_s, int(views.size()))];

@@ -33,7 +33,7 @@ private:
     QString describe(const QWidget &widget) const;
     QPoint randomPointIn(const QWidget &widget) const;
 
-    QString inMenu(QMenu &menu);
+    QString chooseMenuEntry(QMenu &menu);
     QString openMenu();
     QString triggerAction();
     QString pressButton();
@@ -50,7 +50,7 @@ private:
     QString resizeWindow();
     QString turnWheel();
 
-    QPoint pictureOf(const QPointF &scene) const;
+    QPoint mapSceneToView(const QPointF &scene) const;
     QString drag(const QPointF &from, const QPointF &to, const QString &what);
 
     Gui::MainWindow &m_window;

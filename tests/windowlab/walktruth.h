@@ -29,19 +29,20 @@ public:
         const bool whole = faults.isEmpty() && isFullyHealthy(m_lines);
         m_untouched = m_untouched && whole;
         if (!whole)
-            m_whole.invalidate();
-        else if (!m_whole.isValid())
-            m_whole.start();
+            m_healthyTimer.invalidate();
+        else if (!m_healthyTimer.isValid())
+            m_healthyTimer.start();
     }
     const QStringList &lines() const { return m_lines; }
     // Whether the lab has been in its initial healthy state for `time`, or since the start.
     bool healthyFor(std::chrono::seconds time) const
     {
         return m_untouched
-            || (m_whole.isValid() && std::chrono::milliseconds(m_whole.elapsed()) >= time);
+            || (m_healthyTimer.isValid()
+                && std::chrono::milliseconds(m_healthyTimer.elapsed()) >= time);
     }
     // A fault that has lasted for `time`; empty if there is none.
-    QString faultLasting(std::chrono::seconds time) const
+    QString findFaultOlderThan(std::chrono::seconds time) const
     {
         for (auto it = m_faultTimers.cbegin(); it != m_faultTimers.cend(); ++it) {
             if (std::chrono::milliseconds(it->elapsed()) >= time)
@@ -85,7 +86,7 @@ private:
 
     QStringList m_lines;
     QMap<QString, QElapsedTimer> m_faultTimers;
-    QElapsedTimer m_whole;
+    QElapsedTimer m_healthyTimer;
     bool m_untouched = true;
 };
 } // namespace Testing

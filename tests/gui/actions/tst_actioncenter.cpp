@@ -53,13 +53,13 @@ private slots:
     void aConfirmedPlanStartsWithTheTypedInput();
     void withoutAnEngineTheReasonIsShown();
     void aSecondPlanReplacesTheFirst();
-    void aSheetIsOnlyShownBesideItsCluster();
+    void switchingClustersClosesTheSheet();
     void aLatePlanDoesNotTakeTheFocus();
     void theOutcomeShowsTheMeasuredOutage();
-    void aPlannedStopIsNotAnUnconfirmedRestart();
+    void aGuestStoppedByThePlanIsNotReportedAsUnconfirmed();
     void aNewSnapshotUpdatesTheOpenPlan();
     void aPlanThatChangedCanBeConfirmedAgain();
-    void aGuestThatAFailedActionLeftStoppedIsNamed();
+    void reportsAGuestLeftStoppedByAFailedAction();
     void closingTheClusterClosesItsSheet();
     void closingDuringAnActionAsksFirst();
     void aSuspendedDialogWaitsForTheAction();
@@ -120,7 +120,7 @@ void TstActionCenter::aSecondPlanReplacesTheFirst()
     QVERIFY(!desk.center().host().isVisible());
 }
 
-void TstActionCenter::aSheetIsOnlyShownBesideItsCluster()
+void TstActionCenter::switchingClustersClosesTheSheet()
 {
     SampleCluster::Source otherFacts(SampleCluster::healthy());
     Desk desk;
@@ -173,7 +173,7 @@ void TstActionCenter::theOutcomeShowsTheMeasuredOutage()
              qPrintable(notice->sentence()));
 }
 
-void TstActionCenter::aPlannedStopIsNotAnUnconfirmedRestart()
+void TstActionCenter::aGuestStoppedByThePlanIsNotReportedAsUnconfirmed()
 {
     Desk desk;
     ActionPlan plan = FakeAction::safe();
@@ -190,7 +190,7 @@ void TstActionCenter::aPlannedStopIsNotAnUnconfirmedRestart()
     QVERIFY2(!outcome.contains(u"not confirmed"_s), qPrintable(outcome));
 }
 
-void TstActionCenter::aGuestThatAFailedActionLeftStoppedIsNamed()
+void TstActionCenter::reportsAGuestLeftStoppedByAFailedAction()
 {
     Desk desk;
     ActionSheet *sheet = desk.presentPlan(FakeAction::safe());

@@ -33,7 +33,7 @@ private slots:
     }
 
     // A drill powered off a node that could not be powered on again.
-    void aRemainingFaultIsInTheExplanation()
+    void theExplanationMentionsARemainingFault()
     {
         Core::Finding note;
         note.id = QStringLiteral("action.wayback");

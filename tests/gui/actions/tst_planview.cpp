@@ -86,7 +86,7 @@ private slots:
         QVERIFY(sheet->findChild<QWidget *>(u"impact"_s)->isHidden());
     }
 
-    void aLongTitleLeavesTheVerbOnTheButton()
+    void theConfirmButtonShowsOnlyTheVerbOfALongTitle()
     {
         const Gui::Theme theme;
         SampleCluster::Source facts(PacemakerPair::Outputs().snapshot());

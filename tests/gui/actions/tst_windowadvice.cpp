@@ -29,7 +29,7 @@ class TstWindowAdvice : public QObject
 {
     Q_OBJECT
 private slots:
-    void aFailedStageNamesTheButtonOfTheSheet()
+    void aFailedStageSuggestsThePlanAgainButton()
     {
         const ActionPlan plan = packageInstallationPlan();
         SheetTests::Open open(plan);

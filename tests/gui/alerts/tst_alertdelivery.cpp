@@ -82,7 +82,7 @@ private slots:
         QVERIFY(!desk.page.findChild<QPushButton *>(u"saveTarget"_s)->isEnabled());
     }
 
-    void theInputIsKeptUntilTheWatcherHasTheTarget()
+    void theFormKeepsItsInputUntilTheTargetIsSaved()
     {
         DeliveryDesk desk;
         desk.read();

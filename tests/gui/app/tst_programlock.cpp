@@ -31,7 +31,7 @@ struct Desk {
         for (QLineEdit *field : prompt()->findChildren<QLineEdit *>())
             field->setText(passphrase);
     }
-    bool becomes(bool locked)
+    bool waitForLockState(bool locked)
     {
         return QTest::qWaitFor([&] { return lock.isLocked() == locked && !prompt(); }, patience);
     }
@@ -61,12 +61,12 @@ void TstProgramLock::aPassphraseIsChosenOnce()
     QVERIFY(!desk.lock.isLocked());
     desk.type(u"eight oaks"_s);
     desk.ok()->click();
-    QVERIFY(desk.becomes(true));
+    QVERIFY(desk.waitForLockState(true));
     QCOMPARE(changed.size(), 1);
     desk.lock.toggle();
     desk.type(u"eight oaks"_s);
     desk.ok()->click();
-    QVERIFY(desk.becomes(false));
+    QVERIFY(desk.waitForLockState(false));
     desk.lock.toggle(); // locking no longer prompts
     QVERIFY(desk.lock.isLocked());
     QFile file(desk.home.filePath(u"settings.json"_s));
@@ -82,7 +82,7 @@ void TstProgramLock::onlyThePassphraseUnlocks()
     desk.lock.toggle();
     desk.type(u"eight oaks"_s);
     desk.ok()->click();
-    QVERIFY(desk.becomes(true));
+    QVERIFY(desk.waitForLockState(true));
     desk.lock.toggle();
     desk.type(u"nine oaks"_s);
     desk.ok()->click();
@@ -93,7 +93,7 @@ void TstProgramLock::onlyThePassphraseUnlocks()
     desk.type(u"eight oaks"_s);
     QVERIFY(desk.ok()->isEnabled());
     desk.ok()->click();
-    QVERIFY(desk.becomes(false));
+    QVERIFY(desk.waitForLockState(false));
 }
 
 void TstProgramLock::aShortOrMistypedPassphraseIsRejected()
@@ -114,7 +114,7 @@ void TstProgramLock::theLockSurvivesARestart()
     desk.lock.toggle();
     desk.type(u"eight oaks"_s);
     desk.ok()->click();
-    QVERIFY(desk.becomes(true));
+    QVERIFY(desk.waitForLockState(true));
     Core::Settings again(desk.home.filePath(u"settings.json"_s));
     QMainWindow window;
     QVERIFY(ProgramLock(again, window).isLocked());

@@ -99,13 +99,13 @@ private slots:
     void aFindingJumpsToItsLineAndCanBeFixed();
     void theVersionIsRaisedAboveAllKnownOnes();
     void thePendingVersionIsTakenIntoAccount();
-    void aFileThatFitsPmxcfsIsCheckedWithoutDelay();
+    void aFileWithinThePmxcfsLimitIsValidatedWithoutDelay();
     void undoingTheVersionRaiseIsRespected();
     void theVersionIsSetByHand();
     void passwordsAreMaskedUntilRevealed();
     void noMaskedPasswordIsCopied();
     void activatingOpensThePlanForTheText();
-    void theReviewLastsAsLongAsItsSheet();
+    void closingTheSheetClosesTheReview();
     void theReasonOfAFindingIsNeverTruncated();
     void aConcurrentChangeBlocksActivation();
     void ownActivationIsNotAConcurrentChange();
@@ -224,7 +224,7 @@ void TstConfPanel::thePendingVersionIsTakenIntoAccount()
     QTRY_VERIFY(panel.editor().text().contains(u"config_version=\"21\""_s));
 }
 
-void TstConfPanel::aFileThatFitsPmxcfsIsCheckedWithoutDelay()
+void TstConfPanel::aFileWithinThePmxcfsLimitIsValidatedWithoutDelay()
 {
     Desk desk(ConfSample::fenced(12) + QByteArray("<!-- a line -->\n").repeated(6 * 1024));
     QVERIFY(desk.waitForValidation());
@@ -325,7 +325,7 @@ void TstConfPanel::activatingOpensThePlanForTheText()
         QVERIFY(!step.info.preview.contains(u"s3cret"_s));
 }
 
-void TstConfPanel::theReviewLastsAsLongAsItsSheet()
+void TstConfPanel::closingTheSheetClosesTheReview()
 {
     Desk desk;
     QVERIFY(desk.waitForValidation());

@@ -25,7 +25,7 @@ class TstConfTyping : public QObject
     Q_OBJECT
 private slots:
     void marksAndRowsMatchAFreshValidation();
-    void aShiftWithinALineChangesNoRow();
+    void movingAFindingWithinItsLineUpdatesNoRow();
     void aLargeTextHasTheSameFindings();
     void onlyTheLatestQueuedTextIsValidated();
 
@@ -91,7 +91,7 @@ void TstConfTyping::marksAndRowsMatchAFreshValidation()
 }
 
 // A change to one row would cause a layout of all rows.
-void TstConfTyping::aShiftWithinALineChangesNoRow()
+void TstConfTyping::movingAFindingWithinItsLineUpdatesNoRow()
 {
     const Gui::Theme theme;
     ConfFindings typedFindings(theme);

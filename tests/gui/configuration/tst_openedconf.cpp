@@ -15,7 +15,7 @@ class TstOpenedConf : public QObject
     Q_OBJECT
 private slots:
     void theTextIsAvailableBeforeTheFilesAreRead();
-    void theLastOpenedFilesWin();
+    void aSecondOpenSupersedesTheFirst();
 };
 
 void TstOpenedConf::theTextIsAvailableBeforeTheFilesAreRead()
@@ -33,7 +33,7 @@ void TstOpenedConf::theTextIsAvailableBeforeTheFilesAreRead()
     QCOMPARE(conf.highestKnownVersion(), quint32(20));
 }
 
-void TstOpenedConf::theLastOpenedFilesWin()
+void TstOpenedConf::aSecondOpenSupersedesTheFirst()
 {
     ConfSample::Source source;
     OpenedConf conf(source, nullptr);

@@ -126,7 +126,7 @@ struct Desk {
         }
         return nullptr;
     }
-    bool says(const QString &text) const
+    bool hasVisibleText(const QString &text) const
     {
         return std::ranges::any_of(page.findChildren<QLabel *>(), [&](const QLabel *label) {
             return label->isVisibleTo(&page) && label->text().contains(text);
@@ -192,12 +192,12 @@ private slots:
     {
         Desk desk(Sample::proven());
         desk.select(node1Fails);
-        QVERIFY(desk.says(u"No action is required"_s));
+        QVERIFY(desk.hasVisibleText(u"No action is required"_s));
         desk.source.evidenceAge = std::chrono::hours(1);
         desk.update();
         QCOMPARE(desk.tone(node1Fails, 0), Tone::Unknown);
         QCOMPARE(desk.page.selected()->tone(), Tone::Unknown);
-        QVERIFY(!desk.says(u"No action is required"_s));
+        QVERIFY(!desk.hasVisibleText(u"No action is required"_s));
     }
 
     void anUnmetRequirementShowsItsEvidenceAndItsFix()
@@ -207,7 +207,7 @@ private slots:
         const Desk desk(snapshot);
         QCOMPARE(desk.cells(node1Fails).first(), u"Restart at risk"_s);
         desk.select(node1Fails);
-        QVERIFY(desk.says(u"Free or add memory on node2"_s));
+        QVERIFY(desk.hasVisibleText(u"Free or add memory on node2"_s));
         QVERIFY(desk.sequence().toPlainText().contains(u"Not met"_s));
         QVERIFY(!desk.sequence().toPlainText().contains(u"Hide evidence"_s));
         desk.sequence().setFocus();
@@ -288,7 +288,7 @@ private slots:
                                                         {ConfRecipeId::GuestUnderHa, 103}}));
         desk.source.editable = false;
         desk.update();
-        QVERIFY(desk.says(u"Put 103 under HA"_s));
+        QVERIFY(desk.hasVisibleText(u"Put 103 under HA"_s));
         QVERIFY(!desk.fix(u"Put 103 under HA"_s));
     }
 
@@ -325,7 +325,7 @@ private slots:
         QCOMPARE(desk.headings(Qt::Horizontal),
                  (QStringList{u"2 guests: 100, 101"_s, u"102"_s, u"97 guests: 103, 104, …"_s}));
         desk.select(node2Fails);
-        QVERIFY(desk.says(u"Put 94 more"_s));
+        QVERIFY(desk.hasVisibleText(u"Put 94 more"_s));
         auto *filter = desk.page.findChild<QLineEdit *>();
         QVERIFY(filter->isVisible());
         filter->setText(u"150"_s);
@@ -368,12 +368,12 @@ private slots:
         QCOMPARE(desk.headings(Qt::Horizontal), QStringList{u"No running guest found"_s});
         desk.source.firstPoll = true;
         desk.update();
-        QVERIFY(desk.says(u"after the first poll"_s));
+        QVERIFY(desk.hasVisibleText(u"after the first poll"_s));
         QVERIFY(!desk.page.matrix().isVisible());
         desk.source.firstPoll = false;
         desk.source.publish(Core::withDetectedStack({}));
         desk.update();
-        QVERIFY(desk.says(u"No prediction"_s));
+        QVERIFY(desk.hasVisibleText(u"No prediction"_s));
     }
 
     void copiesTheMatrix()
@@ -388,7 +388,8 @@ private slots:
         const Desk desk(Sample::proven());
         Languages languages;
         languages.choose(Core::Language::French);
-        const bool translated = QTest::qWaitFor([&] { return desk.says(u"Accepter ce risque"_s); });
+        const bool translated
+            = QTest::qWaitFor([&] { return desk.hasVisibleText(u"Accepter ce risque"_s); });
         languages.choose(Core::Language::English);
         QVERIFY(translated);
     }

@@ -38,7 +38,7 @@ struct ConsoleViewFixture {
         view->show();
     }
     ~ConsoleViewFixture() { delete view.data(); }
-    bool says(const QString &words)
+    bool hasVisibleText(const QString &words)
     {
         return QTest::qWaitFor(
             [&] {
@@ -118,7 +118,7 @@ void TstConsoleView::withoutAViewerAddressAndPasswordAreShown()
 {
     ConsoleViewFixture shown;
     shown.view->start(std::nullopt);
-    QVERIFY(shown.says(u"No VNC viewer"_s));
+    QVERIFY(shown.hasVisibleText(u"No VNC viewer"_s));
     QCOMPARE(shown.findByAccessibleName<QLineEdit>(u"Console address"_s)->text(),
              u"127.0.0.1:%1"_s.arg(shown.port));
     auto *password = shown.findByAccessibleName<QLineEdit>(u"One-time password of the console"_s);
@@ -138,7 +138,7 @@ void TstConsoleView::thePasswordIsShownUntilTheViewerSendsIt()
     shown.view->start(std::nullopt);
     QTcpSocket viewer;
     viewer.connectToHost(u"127.0.0.1"_s, shown.port);
-    QVERIFY(shown.says(u"Open on node1 since"_s));
+    QVERIFY(shown.hasVisibleText(u"Open on node1 since"_s));
     const auto *password
         = shown.findByAccessibleName<QLineEdit>(u"One-time password of the console"_s);
     QCOMPARE(password->text(), shown.password);
@@ -152,11 +152,11 @@ void TstConsoleView::theEndOfTheSessionIsShown()
     shown.view->start(std::nullopt);
     QTcpSocket viewer;
     viewer.connectToHost(u"127.0.0.1"_s, shown.port);
-    QVERIFY(shown.says(u"Open on"_s));
+    QVERIFY(shown.hasVisibleText(u"Open on"_s));
     emit shown.hand.streams.last()->errorData("VM 100 not running\n");
     emit shown.hand.streams.last()->closed(255);
-    QVERIFY(shown.says(u"is not running on node1"_s));
-    QVERIFY(shown.says(u"VM 100 not running"_s));
+    QVERIFY(shown.hasVisibleText(u"is not running on node1"_s));
+    QVERIFY(shown.hasVisibleText(u"VM 100 not running"_s));
     QVERIFY(shown.view->isOver());
 }
 
@@ -165,7 +165,7 @@ void TstConsoleView::aViewerDisconnectClosesTheConsole()
     ConsoleViewFixture shown;
     QTcpSocket viewer;
     viewer.connectToHost(u"127.0.0.1"_s, shown.port);
-    QVERIFY(shown.says(u"Open on"_s));
+    QVERIFY(shown.hasVisibleText(u"Open on"_s));
     viewer.disconnectFromHost();
     QVERIFY(QTest::qWaitFor([&] { return shown.view.isNull(); }, deadline));
     QCOMPARE(shown.hand.open(), 0);
@@ -176,7 +176,7 @@ void TstConsoleView::closingTheConsoleEndsTheProcess()
     ConsoleViewFixture shown;
     QTcpSocket viewer;
     viewer.connectToHost(u"127.0.0.1"_s, shown.port);
-    QVERIFY(shown.says(u"Open on"_s));
+    QVERIFY(shown.hasVisibleText(u"Open on"_s));
     QCOMPARE(shown.hand.open(), 1);
     shown.view->close();
     QVERIFY(QTest::qWaitFor([&] { return shown.hand.open() == 0; }, deadline));
@@ -230,7 +230,7 @@ void TstConsoleView::thePasswordFileStaysUntilTheViewerHasUsedIt()
     QVERIFY(QFileInfo::exists(file));
     QTcpSocket viewer;
     viewer.connectToHost(u"127.0.0.1"_s, shown.port);
-    QVERIFY(shown.says(u"Open on node1 since"_s));
+    QVERIFY(shown.hasVisibleText(u"Open on node1 since"_s));
     QVERIFY(QFileInfo::exists(file));
     logIn(viewer);
     QVERIFY(QTest::qWaitFor([&] { return !QFileInfo::exists(file); }, deadline));
@@ -240,7 +240,7 @@ void TstConsoleView::aBrokenViewerIsReported()
 {
     ConsoleViewFixture shown;
     shown.view->start(ViewerProgram{u"/no/such/viewer"_s, ViewerKind::ConnectionFile});
-    QVERIFY(shown.says(u"/no/such/viewer"_s));
+    QVERIFY(shown.hasVisibleText(u"/no/such/viewer"_s));
     QVERIFY(!shown.view->isOver()); // another viewer may still connect
 }
 

@@ -38,7 +38,7 @@ struct LogViewFixture {
         }
         return nullptr;
     }
-    bool says(const QString &words)
+    bool hasVisibleText(const QString &words)
     {
         return QTest::qWaitFor([&] {
             const auto labels = view.findChildren<QLabel *>();
@@ -75,7 +75,7 @@ void TstLogView::linesAppearAsTheyAreWritten()
     QVERIFY(viewed.waitForShownText(u"one\ntwo"_s));
     viewed.hand.emitOutput("ee passwd=geheim\n");
     QVERIFY(viewed.waitForShownText(u"one\ntwo\nthree passwd=***"_s));
-    QVERIFY(viewed.says(u"3 line"_s));
+    QVERIFY(viewed.hasVisibleText(u"3 line"_s));
 }
 
 void TstLogView::linesAreBufferedWhilePaused()
@@ -85,7 +85,7 @@ void TstLogView::linesAreBufferedWhilePaused()
     QVERIFY(viewed.waitForShownText(u"one"_s));
     viewed.button(u"Pause"_s)->click();
     viewed.hand.emitOutput("two\n");
-    QVERIFY(viewed.says(u"2 line"_s));
+    QVERIFY(viewed.hasVisibleText(u"2 line"_s));
     QCOMPARE(viewed.view.shownText(), u"one"_s);
     viewed.button(u"Resume"_s)->click();
     QCOMPARE(viewed.view.shownText(), u"one\ntwo"_s);
@@ -121,7 +121,7 @@ void TstLogView::theSearchWrapsAround()
     QCOMPARE(QSet<int>(found.cbegin(), found.cend()), (QSet<int>{2, 10}));
     words->setText(u"nothing of the kind"_s);
     QTest::keyClick(words, Qt::Key_Return);
-    QVERIFY(viewed.says(u"Not found."_s));
+    QVERIFY(viewed.hasVisibleText(u"Not found."_s));
 }
 
 void TstLogView::switchingLogsStopsThePreviousOne()
@@ -155,7 +155,7 @@ void TstLogView::anEndedLogIsReportedAndCanBeResumed()
     QVERIFY(!viewed.button(u"Follow again"_s)->isVisible());
     emit viewed.hand.streams.last()->errorData("tail: it is gone\n");
     emit viewed.hand.streams.last()->closed(1);
-    QVERIFY(viewed.says(u"it is gone"_s));
+    QVERIFY(viewed.hasVisibleText(u"it is gone"_s));
     viewed.button(u"Follow again"_s)->click();
     QCOMPARE(viewed.hand.streams.size(), 2);
     QCOMPARE(viewed.hand.open(), 1);
@@ -175,7 +175,7 @@ void TstLogView::copyAndSaveUseTheShownLines()
     QVERIFY(file.open(QIODevice::ReadOnly));
     QCOMPARE(file.readAll(), u"one\ntwo é\n"_s.toUtf8());
     viewed.view.save(folder.filePath(u"no/such/folder/a.log"_s));
-    QVERIFY(viewed.says(u"cannot be written"_s));
+    QVERIFY(viewed.hasVisibleText(u"cannot be written"_s));
 }
 
 void TstLogView::memoryIsBounded()

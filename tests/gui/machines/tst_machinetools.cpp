@@ -231,12 +231,12 @@ void TstMachineTools::anUnreachableBmcIsReported()
     BmcView view(theme, hand, NodeName(u"node1"_s));
     view.read();
     view.show();
-    const auto says = [&view](const QString &words) {
+    const auto hasVisibleText = [&view](const QString &words) {
         const auto labels = view.findChildren<QLabel *>();
         return std::any_of(labels.cbegin(), labels.cend(),
                            [&](const QLabel *label) { return label->text().contains(words); });
     };
-    QVERIFY(QTest::qWaitFor([&] { return says(u"no BMC here"_s); }));
+    QVERIFY(QTest::qWaitFor([&] { return hasVisibleText(u"no BMC here"_s); }));
 }
 
 void TstMachineTools::theBundleIsSavedOrTheErrorIsShown()

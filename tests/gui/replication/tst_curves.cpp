@@ -307,7 +307,7 @@ private slots:
         QCOMPARE(shown.panel.plot().span().to, double(present + 5));
     }
 
-    void theAxisKeepsItsLimits()
+    void zoomingStopsAtTheAxisLimits()
     {
         CurvePanelFixture shown;
         for (int i = 0; i < 100; ++i)

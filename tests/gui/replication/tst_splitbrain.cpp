@@ -74,7 +74,7 @@ struct Open {
     QSignalSpy wanted;
 };
 
-JournalEntry repairThatStopped()
+JournalEntry interruptedRepairEntry()
 {
     JournalEntry half;
     half.cluster = u"our two nodes"_s; // the profile's name, not that of cluster.conf
@@ -104,7 +104,7 @@ private slots:
     void theShorterOutageIsMarked();
     void anUntickedVolumeIsNamedAsLost();
     void anInterruptedRepairCanBeFinished();
-    void aRepairIsFoundInAListAtTheSameAddress();
+    void reloadingTheSameAuditListFindsAnUnfinishedRepair();
     void onlyAProvenSplitOffersAChoice();
     void aRepairedResourceIsReported();
     void anotherLanguageTranslatesEveryPage();
@@ -309,7 +309,7 @@ void TstSplitBrain::anInterruptedRepairCanBeFinished()
 {
     ClusterSnapshot now = SampleCluster::healthy();
     SampleCluster::drbd(now, 2, 1).role = Role::Secondary;
-    const JournalEntry half = repairThatStopped();
+    const JournalEntry half = interruptedRepairEntry();
     SplitBrainMemory memory;
     memory.loadAuditEntries({half});
     QCOMPARE(memory.unfinished(half.cluster, now), QList<ResourceName>{r1});
@@ -326,9 +326,9 @@ void TstSplitBrain::anInterruptedRepairCanBeFinished()
 }
 
 // Two successive reads of the audit log may return lists at the same memory address.
-void TstSplitBrain::aRepairIsFoundInAListAtTheSameAddress()
+void TstSplitBrain::reloadingTheSameAuditListFindsAnUnfinishedRepair()
 {
-    const JournalEntry half = repairThatStopped();
+    const JournalEntry half = interruptedRepairEntry();
     ClusterSnapshot now = SampleCluster::healthy();
     SampleCluster::drbd(now, 2, 1).role = Role::Secondary;
     QList<JournalEntry> read{JournalEntry()};

@@ -172,13 +172,13 @@ private slots:
         QCOMPARE(AmountTicker::roundStep(CurveUnit::Seconds, 200), 300.0);
     }
 
-    void twoHundredJobsFitALaptop_data()
+    void twoHundredJobsFitALaptopScreen_data()
     {
         QTest::addColumn<bool>("french");
         QTest::newRow("en") << false;
         QTest::newRow("fr") << true;
     }
-    void twoHundredJobsFitALaptop()
+    void twoHundredJobsFitALaptopScreen()
     {
         QFETCH(const bool, french);
         const auto restore = qScopeGuard([locale = QLocale()] { QLocale::setDefault(locale); });

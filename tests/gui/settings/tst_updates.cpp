@@ -118,7 +118,7 @@ private slots:
         QVERIFY(!desk.watch.check().isRequestPending());
     }
 
-    void onceADayAtMost()
+    void theUpdateCheckRunsAtMostOnceADay()
     {
         Desk desk;
         desk.watch.checkAtStartup();
@@ -193,7 +193,7 @@ private slots:
         QCOMPARE(desk.server.requests.size(), 1);
     }
 
-    void theMenuShowsAReasonWithoutAnAddress()
+    void theUpdateActionExplainsThatNoAddressIsConfigured()
     {
         Desk desk;
         QVERIFY(desk.action()->isEnabled());

@@ -219,7 +219,7 @@ private slots:
         QTRY_VERIFY(desk.checks.stages().first().report.state == Core::StageState::Done);
     }
 
-    void theFieldsFollowTheListAndEnterSavesThem()
+    void tabReachesTheFieldsAndEnterSavesThem()
     {
         SetupDesk desk("installed");
         QTRY_VERIFY(desk.part<QLineEdit>("replicationAddress-n1").isVisible());

@@ -123,7 +123,7 @@ private slots:
         QCOMPARE(problemSubject(*maintenance).id, QStringLiteral("node2"));
     }
 
-    void aForgottenModeShowsItsStartTime()
+    void aLongRunningMaintenanceModeShowsItsStartTime()
     {
         const Core::NodeName node = SampleCluster::node(1);
         Core::PacemakerStatus status;
@@ -275,7 +275,7 @@ private slots:
         QVERIFY2(read.contains(toneDisplayName(Tone::Ok)), qPrintable(read));
     }
 
-    void aLaneIsDroppedOnceItsResourceIsNamed()
+    void anUnnamedResourceLaneIsReplacedOnceTheNameIsKnown()
     {
         Core::ClusterSnapshot unnamed = SampleCluster::healthy();
         for (const int id : {1, 2})

@@ -84,10 +84,10 @@ class TstClusterPast : public QObject
 private slots:
     void theHistorySurvivesARestart();
     void theTimeBetweenSessionsIsAGap();
-    void aHandoverLeavesNoGap();
+    void overlappingSessionsLeaveNoGap();
     void aCrashEndsTheLastRecordedState();
     void notesFromANewerReleaseAreIgnored();
-    void anOutageAmendsAnUnknownPeriod();
+    void aKnownOutageReplacesAnUnknownPeriod();
     void aMissedFailoverShowsTheGuestAsDisplaced();
 };
 
@@ -139,7 +139,7 @@ void TstClusterPast::theTimeBetweenSessionsIsAGap()
 }
 
 // The first session still recorded for a second after the next one had started.
-void TstClusterPast::aHandoverLeavesNoGap()
+void TstClusterPast::overlappingSessionsLeaveNoGap()
 {
     const Core::Past past{{sessionStartNote(1000), stateChangeNote(1000, u"ok"_s)}, {{2, 901}}};
     const RestoredPast back = restoredHistory(past, QDateTime::fromMSecsSinceEpoch(900'000));
@@ -168,7 +168,7 @@ void TstClusterPast::notesFromANewerReleaseAreIgnored()
     QVERIFY(back.events.isEmpty());
 }
 
-void TstClusterPast::anOutageAmendsAnUnknownPeriod()
+void TstClusterPast::aKnownOutageReplacesAnUnknownPeriod()
 {
     const QDateTime lost = SampleCluster::now();
     const Subject guest = guestSubject(100);

@@ -104,7 +104,7 @@ class TstDrawParts : public QObject
 {
     Q_OBJECT
 private slots:
-    void aNodeDraggedOntoASupplyIsLostWithItsBmc()
+    void droppingANodeOnASupplyAttachesItAndItsBmc()
     {
         Desk desk;
         QVERIFY(desk.choose(u"Add a power supply"_s));
@@ -124,7 +124,7 @@ private slots:
     }
 
     // Attaching a machine to a power supply or switch changes the size of both cards.
-    void aDropMovesNoPart()
+    void attachingADeviceDoesNotMoveOtherParts()
     {
         const Theme theme;
         TopologyScene scene(theme);

@@ -25,9 +25,9 @@ struct PlacesDesk {
         static_cast<void>(QTest::qWaitForWindowExposed(&window)); // also waits for the layout
     }
     TopologyScene &scene() { return window.topology().scene(); }
-    QWidget *ground() { return window.topology().view().viewport(); }
+    QWidget *topologyViewport() { return window.topology().view().viewport(); }
     NodeItem *node(int id) { return scene().nodeItem(SampleCluster::node(id)); }
-    QPoint headOf(int id) // on the card, above its guests
+    QPoint cardHeaderPosition(int id) // on the card, above its guests
     {
         return window.topology().view().mapFromScene(node(id)->pos() + QPointF(60, 20));
     }
@@ -41,19 +41,19 @@ class TstPicturePlaces : public QObject
 {
     Q_OBJECT
 private slots:
-    void aContextMenuReleasesTheCard();
+    void aContextMenuReleasesTheMouseGrab();
     void theLayoutCanChangeWhileACardIsPressed();
     void aDraggedCardKeepsItsPosition();
 };
 
 // The menu consumes the mouse release, so the card never receives it.
-void TstPicturePlaces::aContextMenuReleasesTheCard()
+void TstPicturePlaces::aContextMenuReleasesTheMouseGrab()
 {
     PlacesDesk desk;
-    QTest::mousePress(desk.ground(), Qt::RightButton, {}, desk.headOf(1));
-    QContextMenuEvent menuEvent(QContextMenuEvent::Mouse, desk.headOf(1),
-                                desk.ground()->mapToGlobal(desk.headOf(1)));
-    QApplication::sendEvent(desk.ground(), &menuEvent);
+    QTest::mousePress(desk.topologyViewport(), Qt::RightButton, {}, desk.cardHeaderPosition(1));
+    QContextMenuEvent menuEvent(QContextMenuEvent::Mouse, desk.cardHeaderPosition(1),
+                                desk.topologyViewport()->mapToGlobal(desk.cardHeaderPosition(1)));
+    QApplication::sendEvent(desk.topologyViewport(), &menuEvent);
     QWidget *menu = QApplication::activePopupWidget();
     QVERIFY(menu);
     menu->close();
@@ -67,7 +67,7 @@ void TstPicturePlaces::aContextMenuReleasesTheCard()
 void TstPicturePlaces::theLayoutCanChangeWhileACardIsPressed()
 {
     PlacesDesk desk;
-    QTest::mousePress(desk.ground(), Qt::LeftButton, {}, desk.headOf(1));
+    QTest::mousePress(desk.topologyViewport(), Qt::LeftButton, {}, desk.cardHeaderPosition(1));
     const QPointF before = desk.node(2)->pos();
     desk.window.resize(1900, 1000); // as when maximised with the keyboard
     desk.window.resize(1280, 800);
@@ -80,16 +80,16 @@ void TstPicturePlaces::aDraggedCardKeepsItsPosition()
 {
     PlacesDesk desk;
     const QPointF before = desk.node(1)->pos();
-    const QPoint from = desk.headOf(1);
+    const QPoint from = desk.cardHeaderPosition(1);
     const auto move = [&](const QPoint &to) {
-        QMouseEvent event(QEvent::MouseMove, to, desk.ground()->mapToGlobal(to), Qt::NoButton,
-                          Qt::LeftButton, Qt::NoModifier);
-        QApplication::sendEvent(desk.ground(), &event);
+        QMouseEvent event(QEvent::MouseMove, to, desk.topologyViewport()->mapToGlobal(to),
+                          Qt::NoButton, Qt::LeftButton, Qt::NoModifier);
+        QApplication::sendEvent(desk.topologyViewport(), &event);
     };
-    QTest::mousePress(desk.ground(), Qt::LeftButton, {}, from);
+    QTest::mousePress(desk.topologyViewport(), Qt::LeftButton, {}, from);
     move(from + QPoint(20, 12));
     move(from + QPoint(40, 24));
-    QTest::mouseRelease(desk.ground(), Qt::LeftButton, {}, from + QPoint(40, 24));
+    QTest::mouseRelease(desk.topologyViewport(), Qt::LeftButton, {}, from + QPoint(40, 24));
     const QPointF after = desk.node(1)->pos();
     QVERIFY(after != before);
     QCOMPARE(desk.scene().moved().value(SampleCluster::node(1)), after - before);

@@ -72,7 +72,7 @@ struct Overview {
         return QTest::qWaitForWindowActive(&window);
     }
     void press(Qt::Key key) { QTest::keyClick(window.focusWidget(), key); }
-    void train(const LabTruth &status)
+    void enableTrainingMode(const LabTruth &status)
     {
         window.setTrainingCluster(u"pve-ha"_s);
         window.menus().faults().setStatus(status);
@@ -129,7 +129,7 @@ private slots:
     void tabVisitsEveryButtonAndLeavesTheTopology()
     {
         Overview overview;
-        overview.train(intactLab());
+        overview.enableTrainingMode(intactLab());
         QVERIFY(overview.focusTopology());
         const QList<ButtonItem *> buttons = overview.scene().visibleButtons();
         QVERIFY(buttons.contains(&overview.button(node2)));
@@ -177,7 +177,7 @@ private slots:
     void theReadOnlyRoleGetsAReasonInstead()
     {
         Overview overview(SampleCluster::healthy(), Core::UserRole::Viewer);
-        overview.train(intactLab());
+        overview.enableTrainingMode(intactLab());
         const QSignalSpy refused(&overview.window.menus(), &ActionMenus::refused);
         for (const ButtonRole role : {ButtonRole::Action, ButtonRole::Fault}) {
             QVERIFY(!overview.button(node2, role).facts().enabled);
@@ -193,7 +193,7 @@ private slots:
         Overview overview;
         overview.window.menus().faults().setStatus(intactLab());
         QVERIFY(!overview.button(node1, ButtonRole::Fault).isVisible());
-        overview.train(intactLab());
+        overview.enableTrainingMode(intactLab());
         QVERIFY(overview.button(node1, ButtonRole::Fault).isVisible());
     }
 
@@ -201,10 +201,10 @@ private slots:
     {
         Overview overview;
         LabTruth status = intactLab();
-        overview.train(status);
+        overview.enableTrainingMode(status);
         overview.click(overview.button(node1, ButtonRole::Fault));
         status.machines[u"node1"_s].plugged = false;
-        overview.train(status);
+        overview.enableTrainingMode(status);
         QCOMPARE(overview.button(node1, ButtonRole::Fault).facts().text, u"Plug in"_s);
         overview.click(overview.button(node1, ButtonRole::Fault));
         QCOMPARE(overview.labEvents, (QStringList{u"power-cut node1"_s, u"boot node1"_s}));
@@ -214,14 +214,14 @@ private slots:
     {
         Overview overview;
         LabTruth status = intactLab();
-        overview.train(status);
+        overview.enableTrainingMode(status);
         for (const LinkItem *link : overview.scene().linkItems())
             overview.click(link->faultButton());
         QCOMPARE(overview.labEvents.join(u", "_s),
                  u"cut lan, cut drbd, cut drbd, cut ipmi:node1, cut ipmi:node2, "
                  "cut iscsi:node1, cut iscsi:node2"_s);
         status.cut = {u"lan:node2"_s};
-        overview.train(status);
+        overview.enableTrainingMode(status);
         overview.click(overview.scene().linkItems().first()->faultButton());
         QCOMPARE(overview.labEvents.last(), u"heal lan:node2"_s);
     }
@@ -269,7 +269,7 @@ private slots:
     void contextMenusAreShortAndDoNotRepeatTheName()
     {
         Overview overview;
-        overview.train(intactLab());
+        overview.enableTrainingMode(intactLab());
         for (const Subject &subject : {machineSubject(node1), guestSubject(100), guestSubject(103),
                                        resourceSubject(SampleCluster::r1)}) {
             overview.window.menus().open(subject, {}, {ActionId::Fit, ActionId::ExportPicture});
@@ -298,7 +298,7 @@ private slots:
     void thePaletteKeepsFullNames()
     {
         Overview overview;
-        overview.train(intactLab());
+        overview.enableTrainingMode(intactLab());
         overview.window.actions().action(ActionId::Palette)->trigger();
         const auto *list
             = overview.window.findChild<CommandPalette *>()->findChild<QListWidget *>();

@@ -151,7 +151,7 @@ private slots:
         QCOMPARE(rows.last().chip.note, u"%1 to check"_s.arg(20 - rows.size() + 1));
     }
 
-    void aLowCardDropsItsGaugesBeforeItsGuests()
+    void aShortCardHidesItsGaugesBeforeItsGuests()
     {
         const CardLayout layout = cardLayout(cardWithGuests(2), {224, 160});
         QVERIFY(layout.gauges.isEmpty());

@@ -142,7 +142,7 @@ private slots:
         }
     }
 
-    void healthBeforeTheIncidentIsNotARepair()
+    void anExerciseIsNotSolvedBeforeItsIncident()
     {
         Desk desk("replication");
         desk.start();
@@ -276,7 +276,7 @@ private slots:
         QVERIFY(!strip->isVisible());
     }
 
-    void aSolutionOnAnotherPageIsAnnounced()
+    void aSolvedExerciseIsAnnouncedWhileItsPageIsHidden()
     {
         Desk desk("replication");
         desk.start();

@@ -26,7 +26,7 @@ class TstTraining : public QObject
     Q_OBJECT
 
 private slots:
-    void theReportNamesTheProfile()
+    void parsesTheProfilePathFromTheLabOutput()
     {
         QCOMPARE(profileLine(u"node1 up\nprofile /a b/profile.json\n"_s), u"/a b/profile.json"_s);
         QCOMPARE(profileLine(u"binome-lab: a laboratory runs already\n"_s), QString());

@@ -105,7 +105,7 @@ private slots:
         QCOMPARE(desk.guestsOn(node1), u"100, 101"_s);
     }
 
-    void theFirstStepIsShownOnce()
+    void theTopologyNoteIsNotRepeatedInThePanel()
     {
         Desk desk;
         const QString beside = desk.whatIf().facts().note;

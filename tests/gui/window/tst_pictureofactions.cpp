@@ -25,7 +25,7 @@ CardFacts cardOf(int id, const Core::ClusterSnapshot &snapshot)
     return cardFacts(view.snapshot->machines[SampleCluster::node(id)], view, source);
 }
 
-Core::ClusterSnapshot moving100()
+Core::ClusterSnapshot snapshotWithMigratingGuest()
 {
     Core::ClusterSnapshot s = SampleCluster::healthy();
     for (const int id : {1, 2}) {
@@ -56,11 +56,11 @@ class TstPictureOfActions : public QObject
 private slots:
     void aMigratingGuestIsShownWhereItRuns()
     {
-        const ChipFacts chip = cardOf(1, moving100()).chips.first();
+        const ChipFacts chip = cardOf(1, snapshotWithMigratingGuest()).chips.first();
         QCOMPARE(chip.id, 100);
         QCOMPARE(chip.note, u"migrating to node2 · 43 %"_s);
         QCOMPARE(chip.tone, Tone::Ok);
-        for (const ChipFacts &other : cardOf(2, moving100()).chips)
+        for (const ChipFacts &other : cardOf(2, snapshotWithMigratingGuest()).chips)
             QVERIFY(other.id != 100);
     }
 

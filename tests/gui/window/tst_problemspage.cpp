@@ -147,7 +147,7 @@ private slots:
         QVERIFY(desk.page.findChild<Switcher *>()->isAncestorOf(before));
     }
 
-    void aDesignRiskOpensItsOwnFailure()
+    void aDesignRiskSelectsItsRowOnTheFailoverPage()
     {
         ProblemsDesk desk(SampleCluster::healthy());
         const FailoverPage &failover = desk.window.page().failover();
@@ -160,7 +160,7 @@ private slots:
         QCOMPARE(Core::riskId(failover.selected()->prediction.failures), risk);
     }
 
-    void aConfigurationWarningOpensItsOwnResult()
+    void aConfigurationWarningSelectsItsFindingInTheEditor()
     {
         Theme theme;
         ConfSample::Source source;
@@ -192,7 +192,7 @@ private slots:
         QCOMPARE(desk.button(u"fixProblem"_s).text(), u"Repair…"_s);
     }
 
-    void aMaintenanceOpensThePlanThatEndsIt()
+    void aMaintenanceProblemOffersToEndTheMaintenance()
     {
         Testing::PvePair pair;
         pair.maintenanceOf = "pve2";

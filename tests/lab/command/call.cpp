@@ -44,14 +44,14 @@ public:
         ::signal(SIGPIPE, SIG_IGN);
         for (const int signal : {SIGTERM, SIGINT, SIGQUIT})
             ::signal(signal, [](int) { interrupted = 1; });
-        m_watches = true;
+        m_watchesSignals = true;
     }
     void take(const Reply &reply)
     {
         if (!m_broken && !m_output.print(reply.out))
             lose(reply.job);
         std::fputs(reply.err.c_str(), stderr);
-        if (std::exchange(interrupted, 0) != 0 && m_watches)
+        if (std::exchange(interrupted, 0) != 0 && m_watchesSignals)
             ask(m_place.folder, {"interrupt", reply.job, "received interrupt"});
     }
     int end(int exit) { return m_broken || !m_output.end() ? 255 : exit; }
@@ -60,13 +60,13 @@ private:
     void lose(const std::string &job)
     {
         m_broken = true;
-        if (m_watches)
+        if (m_watchesSignals)
             ask(m_place.folder, {"interrupt", job, "broken pipe"});
     }
 
     const Place &m_place;
     Output m_output;
-    bool m_watches = false;
+    bool m_watchesSignals = false;
     bool m_broken = false;
 };
 

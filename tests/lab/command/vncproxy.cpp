@@ -133,7 +133,7 @@ private:
         return out;
     }
 
-    bool guestRuns() const
+    bool isConsoleGuestRunning() const
     {
         const auto reply = ask(m_place.folder, {"run", m_place.machine, "qm", "vncproxy", m_vmid});
         return reply && reply->exit == 0;
@@ -146,7 +146,7 @@ private:
         while (!m_ended && got.size() < size) {
             pollfd wait{STDIN_FILENO, POLLIN, 0};
             if (::poll(&wait, 1, 100) == 0) {
-                m_ended = !guestRuns();
+                m_ended = !isConsoleGuestRunning();
                 continue;
             }
             char bytes[4096];

@@ -17,7 +17,7 @@ namespace Lab
 namespace
 {
 
-std::vector<char *> pointers(std::vector<std::string> &strings)
+std::vector<char *> toCStringArray(std::vector<std::string> &strings)
 {
     std::vector<char *> list;
     list.reserve(strings.size() + 1);
@@ -73,8 +73,8 @@ pid_t spawn(const Spawn &what)
 {
     std::vector<std::string> words = what.argv;
     std::vector<std::string> variables = environmentOf(what.environment);
-    const std::vector<char *> argv = pointers(words);
-    const std::vector<char *> environment = pointers(variables);
+    const std::vector<char *> argv = toCStringArray(words);
+    const std::vector<char *> environment = toCStringArray(variables);
     const pid_t parent = ::getpid();
     const pid_t child = ::fork();
     if (child == 0)

@@ -9,7 +9,7 @@ namespace Lab
 {
 namespace
 {
-bool logsIn(const Simulation &simulation, int node, const std::string &input)
+bool canLogInToPdu(const Simulation &simulation, int node, const std::string &input)
 {
     const std::string script = inputValue(input, "passwd_script");
     const std::size_t path = script.rfind("/etc/");
@@ -26,7 +26,7 @@ int Pdu::operate(Simulation &simulation, int node, const std::string &input)
 {
     const std::string port = inputValue(input, "port");
     const std::string action = inputValue(input, "action");
-    if (!logsIn(simulation, node, input) || port.size() != 1 || port < "1" || port > "8")
+    if (!canLogInToPdu(simulation, node, input) || port.size() != 1 || port < "1" || port > "8")
         return 1;
     const int outlet = port[0] - '0';
     if (action == "status")

@@ -176,7 +176,7 @@ void Machines::completeBoot(int id)
 void Machines::awaitPeer(int id)
 {
     Node &node = m_world.node(id);
-    if (node.waitsForPeer && !m_daemons.replication.waitIsOver(id, node.upSince)) {
+    if (node.waitsForPeer && !m_daemons.replication.isPeerWaitOver(id, node.upSince)) {
         scheduleOnNode(id, waitStep, [this](int which) { awaitPeer(which); });
         return;
     }

@@ -160,8 +160,8 @@ void Membership::merge()
         admit(b, a);
     a.view.generation = b.view.generation = m_world.ringSequence;
     for (Node *node : {&a, &b}) {
-        if (onMet)
-            onMet(node->id);
+        if (onPeerJoined)
+            onPeerJoined(node->id);
     }
     note(m_world, m_queue.now(), "corosync: node1 and node2 form one membership");
 }
@@ -185,8 +185,8 @@ bool Membership::sameVersion()
         older.view.rejectsPeer = true;
         older.qdiskd = false; // it cannot read the configuration meanwhile
     }
-    if (onOlder)
-        onOlder(older.id);
+    if (onConfigOutdated)
+        onConfigOutdated(older.id);
     if (older.view.configVersion == wanted)
         return true;
     note(m_world, m_queue.now(),

@@ -20,8 +20,8 @@ public:
     // Called with (observer, lost node) when a node is lost without leaving cleanly.
     std::function<void(int, int)> onLost;
     std::function<void(int)> onKilled;
-    std::function<void(int)> onMet; // the node has a peer again
-    std::function<void(int)> onOlder; // the peer has a newer configuration
+    std::function<void(int)> onPeerJoined; // the node has a peer again
+    std::function<void(int)> onConfigOutdated; // the peer has a newer configuration
 
     void start(int node);
     // Leaves cleanly, so the node is not fenced. `removed` lowers the quorum of the remaining

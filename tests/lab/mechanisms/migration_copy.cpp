@@ -62,7 +62,7 @@ void Migrations::schedulePass(int vmid)
     Run &one = run(vmid);
     one.pass.clear();
     if (one.rate > 0)
-        one.pass.setAfter(one.copy.leftOfPass(one.rate), [this, vmid] { endPass(vmid); });
+        one.pass.setAfter(one.copy.remainingPassTime(one.rate), [this, vmid] { endPass(vmid); });
 }
 
 void Migrations::poll(int vmid)

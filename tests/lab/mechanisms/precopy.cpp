@@ -35,7 +35,7 @@ void PreCopy::advance(Time now, double rate)
     m_at = now;
 }
 
-Time PreCopy::leftOfPass(double rate) const
+Time PreCopy::remainingPassTime(double rate) const
 {
     return milliseconds((m_passBytes - m_sent) / rate);
 }

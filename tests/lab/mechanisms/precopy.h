@@ -22,7 +22,7 @@ struct PreCopy {
     // Advances to `now`, at the rate that has applied since the last call.
     void advance(Time now, double rate);
     // The remaining time of this pass. The rate must not be zero.
-    Time leftOfPass(double rate) const;
+    Time remainingPassTime(double rate) const;
     // Ends the pass. Returns true if the rest fits in the downtime limit; the guest then pauses.
     bool endPass(double rate);
     double remaining() const;

@@ -45,7 +45,7 @@ public:
     void bringUp(int node); // loads the module, then attaches and connects the resources
     // The init script waits for the peer forever (wfc-timeout 0), or for one minute if the node was
     // already degraded (degr-wfc-timeout). Then become-primary-on both applies.
-    bool waitIsOver(int node, Time since) const;
+    bool isPeerWaitOver(int node, Time since) const;
     void becomePrimary(int node);
     void forget(int node); // the machine went down without a shutdown
     void bringDown(int node); // clean shutdown: the peer is notified
@@ -169,7 +169,7 @@ private:
     void noteLoss(const Resource &resource, int node);
     void notifyPeerOfLeave(Resource &resource, int node);
     void lostContact(Resource &resource, int node, Disk before);
-    void stepDown(Resource &resource, int node);
+    void advanceDisconnect(Resource &resource, int node);
     void startFencing(Resource &resource, int node);
     void fencePeer(Resource &resource, int node);
     void powerFencePeer(int node);

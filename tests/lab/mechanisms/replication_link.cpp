@@ -84,7 +84,7 @@ void Replication::lose(Resource &resource, int node, Connection how)
     lostContact(resource, node, before);
     m_log.states(resource);
     alarmOfNode(timers(resource).step, node).setAfter(closing, [this, &resource, node] {
-        stepDown(resource, node);
+        advanceDisconnect(resource, node);
     });
 }
 
@@ -115,7 +115,7 @@ void Replication::lostContact(Resource &resource, int node, Disk before)
         beginGeneration(resource, node);
 }
 
-void Replication::stepDown(Resource &resource, int node)
+void Replication::advanceDisconnect(Resource &resource, int node)
 {
     DrbdSide &side = resource.side(node);
     if (!isConnectionClosing(side.connection))
@@ -175,7 +175,7 @@ Replication::Refusal Replication::disconnect(Resource &resource, int node)
     lose(resource, node, Connection::Disconnecting);
     if (outdates && primary)
         side.peerDisk = Disk::Outdated;
-    stepDown(resource, node); // the command is synchronous
+    advanceDisconnect(resource, node); // the command is synchronous
     noteLoss(resource, node);
     if (peerNotified)
         notifyPeerOfLeave(resource, node);

@@ -91,7 +91,7 @@ void Replication::bringDown(int id)
     forget(id);
 }
 
-bool Replication::waitIsOver(int id, Time since) const
+bool Replication::isPeerWaitOver(int id, Time since) const
 {
     bool over = true;
     for (const Resource &resource : m_world.resources) {

@@ -32,22 +32,24 @@ std::string kilobytes(std::uint64_t kib)
 void Replication::beginSync(Resource &resource)
 {
     const int from = source(resource.side(1)) ? 1 : 2;
-    DrbdSide &giving = resource.side(from);
-    DrbdSide &taking = resource.side(World::peerOf(from));
-    taking.connection = Connection::WFSyncUUID;
+    DrbdSide &sourceSide = resource.side(from);
+    DrbdSide &targetSide = resource.side(World::peerOf(from));
+    targetSide.connection = Connection::WFSyncUUID;
     m_log.states(resource);
     m_log.logHelperCall(resource, from, "before-resync-source");
     m_log.logHelperCall(resource, World::peerOf(from), "before-resync-target");
     const std::uint64_t total
-        = std::min(giving.outOfSyncKiB + taking.outOfSyncKiB, resource.sizeKiB);
-    const std::uint64_t base = giving.generations.bitmap ? giving.generations.bitmap : newUuid();
-    moveBitmapToHistory(giving.generations);
-    giving.generations.bitmap = (base + syncUuidOffset) & ~std::uint64_t{1};
-    taking.generations.current = giving.generations.bitmap | (taking.role == Role::Primary ? 1 : 0);
-    moveBitmapToHistory(taking.generations);
-    giving.connection = Connection::SyncSource;
-    taking.connection = Connection::SyncTarget;
-    taking.disk = Disk::Inconsistent;
+        = std::min(sourceSide.outOfSyncKiB + targetSide.outOfSyncKiB, resource.sizeKiB);
+    const std::uint64_t base
+        = sourceSide.generations.bitmap ? sourceSide.generations.bitmap : newUuid();
+    moveBitmapToHistory(sourceSide.generations);
+    sourceSide.generations.bitmap = (base + syncUuidOffset) & ~std::uint64_t{1};
+    targetSide.generations.current
+        = sourceSide.generations.bitmap | (targetSide.role == Role::Primary ? 1 : 0);
+    moveBitmapToHistory(targetSide.generations);
+    sourceSide.connection = Connection::SyncSource;
+    targetSide.connection = Connection::SyncTarget;
+    targetSide.disk = Disk::Inconsistent;
     for (DrbdSide &side : resource.sides) {
         side.sync = makeSyncRun(total, m_queue.now());
         side.outOfSyncKiB = total;
@@ -65,12 +67,12 @@ void Replication::beginSync(Resource &resource)
 
 void Replication::startFullSync(Resource &resource, int from)
 {
-    DrbdSide &giving = resource.side(from);
-    DrbdSide &taking = resource.side(World::peerOf(from));
-    giving.connection = Connection::StartingSyncS;
-    taking.connection = Connection::StartingSyncT;
-    taking.disk = Disk::Outdated;
-    giving.outOfSyncKiB = taking.outOfSyncKiB = resource.sizeKiB;
+    DrbdSide &sourceSide = resource.side(from);
+    DrbdSide &targetSide = resource.side(World::peerOf(from));
+    sourceSide.connection = Connection::StartingSyncS;
+    targetSide.connection = Connection::StartingSyncT;
+    targetSide.disk = Disk::Outdated;
+    sourceSide.outOfSyncKiB = targetSide.outOfSyncKiB = resource.sizeKiB;
     mirrorPeers(resource);
 }
 
@@ -209,16 +211,16 @@ void Replication::finishResync(Resource &resource)
             || resource.side(1).connection == Connection::PausedSyncS
         ? 1
         : 2;
-    DrbdSide &giving = resource.side(from);
-    DrbdSide &taking = resource.side(World::peerOf(from));
-    moveBitmapToHistory(giving.generations);
-    taking.generations = giving.generations;
-    taking.generations.current
-        = (giving.generations.current & ~std::uint64_t{1}) | (taking.role == Role::Primary ? 1 : 0);
-    taking.disk = giving.disk;
-    giving.outOfSyncKiB = taking.outOfSyncKiB = 0;
-    copyVolumes(giving, taking);
-    copyVolumes(taking, giving); // both disks now have the same content
+    DrbdSide &sourceSide = resource.side(from);
+    DrbdSide &targetSide = resource.side(World::peerOf(from));
+    moveBitmapToHistory(sourceSide.generations);
+    targetSide.generations = sourceSide.generations;
+    targetSide.generations.current = (sourceSide.generations.current & ~std::uint64_t{1})
+        | (targetSide.role == Role::Primary ? 1 : 0);
+    targetSide.disk = sourceSide.disk;
+    sourceSide.outOfSyncKiB = targetSide.outOfSyncKiB = 0;
+    copyVolumes(sourceSide, targetSide);
+    copyVolumes(targetSide, sourceSide); // both disks now have the same content
     m_hidden[resource.name] = 0;
     for (const int node : {1, 2})
         m_log.generations(resource, node, "updated UUIDs");

@@ -190,7 +190,7 @@ void ResourceGroups::stopOnQuorumLoss(int id)
     }
 }
 
-bool ResourceGroups::lostAndFenced(int owner) const
+bool ResourceGroups::isLostAndFenced(int owner) const
 {
     const Node &observer = m_world.node(World::peerOf(owner));
     return active(observer) && !observer.view.members.count(owner)
@@ -206,7 +206,7 @@ void ResourceGroups::reviewService(Service &service)
     case ServiceState::Starting:
     case ServiceState::Recovering:
     case ServiceState::Migrating:
-        if (service.owner && lostAndFenced(service.owner) && !active(m_world.node(service.owner)))
+        if (service.owner && isLostAndFenced(service.owner) && !active(m_world.node(service.owner)))
             recoverFrom(service);
         break;
     case ServiceState::Stopping:
@@ -232,7 +232,7 @@ void ResourceGroups::reviewStarted(Service &service)
         alarm(service.vmid).clear();
         return;
     }
-    if (lostAndFenced(service.owner)) {
+    if (isLostAndFenced(service.owner)) {
         recoverFrom(service);
         return;
     }

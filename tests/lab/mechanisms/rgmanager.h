@@ -53,7 +53,7 @@ private:
     void completeMigration(int vmid, int owner);
     void startInterrupted(Service &service, int node);
     int chooseStartNode(const Service &service) const;
-    bool lostAndFenced(int owner) const;
+    bool isLostAndFenced(int owner) const;
     void forgetStates();
     void reviewQuorum(Node &node);
     void stopOnQuorumLoss(int node);

@@ -13,7 +13,7 @@ namespace
 
 constexpr Time restartDelay{1000};
 
-bool runsSomewhere(ServiceState state)
+bool isActiveServiceState(ServiceState state)
 {
     return state == ServiceState::Started || state == ServiceState::Starting
         || state == ServiceState::Recovering || state == ServiceState::Migrating
@@ -72,7 +72,7 @@ int ResourceGroups::priority(const Service &service, int node) const
 bool ResourceGroups::violatesExclusivity(const Service &service, int node) const
 {
     return std::any_of(m_world.services.begin(), m_world.services.end(), [&](const Service &one) {
-        return one.vmid != service.vmid && one.owner == node && runsSomewhere(one.state)
+        return one.vmid != service.vmid && one.owner == node && isActiveServiceState(one.state)
             && (confOf(service).exclusive || confOf(one).exclusive);
     });
 }
@@ -130,7 +130,8 @@ void ResourceGroups::reviewStopping(Service &service)
 {
     const Node &owner = m_world.node(service.owner);
     const bool lives = owner.running() && owner.rgmanager;
-    if (lives ? !runsOn(*m_world.guest(service.vmid), service.owner) : lostAndFenced(service.owner))
+    if (lives ? !runsOn(*m_world.guest(service.vmid), service.owner)
+              : isLostAndFenced(service.owner))
         finishHalt(service);
 }
 

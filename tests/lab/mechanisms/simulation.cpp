@@ -30,8 +30,8 @@ Simulation::Simulation(World world, FencePort &port)
         if (m_world.node(node).running())
             m_machines.killCman(node);
     };
-    m_membership.onMet = [this](int node) { m_pmxcfs.synchronise(node); };
-    m_membership.onOlder = [this](int node) {
+    m_membership.onPeerJoined = [this](int node) { m_pmxcfs.synchronise(node); };
+    m_membership.onConfigOutdated = [this](int node) {
         m_pmxcfs.synchronise(node);
         if (m_pmxcfs.load(node).empty())
             m_world.node(node).view.configVersion = m_world.node(node).conf.configVersion;

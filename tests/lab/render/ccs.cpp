@@ -23,7 +23,7 @@ std::optional<std::string> fileNamed(const Call &call, const std::string &path)
     return std::nullopt;
 }
 
-Answer notLoaded(const std::string &why)
+Answer configLoadFailure(const std::string &why)
 {
     return {255, "\n", why + "\nUnable to get the configuration\n"};
 }
@@ -34,11 +34,11 @@ std::optional<Answer> loadFailure(const Call &call, const std::string &path,
 {
     const auto read = readXml(text);
     if (const auto *error = std::get_if<XmlError>(&read))
-        return notLoaded(path + ":" + std::to_string(error->line)
-                         + ": parser error : " + error->text);
+        return configLoadFailure(path + ":" + std::to_string(error->line)
+                                 + ": parser error : " + error->text);
     const std::string refusal = cmanStartError(text, call.self().name);
     if (!refusal.empty())
-        return notLoaded(refusal);
+        return configLoadFailure(refusal);
     return std::nullopt;
 }
 
@@ -85,7 +85,7 @@ Answer ccsConfigValidate(const Call &call)
     if (!text && !onlySchema.empty())
         return {255, {}, "cp: cannot stat `" + path + "': No such file or directory\n"};
     if (!text)
-        return notLoaded("Could not open configuration file " + path);
+        return configLoadFailure("Could not open configuration file " + path);
     if (onlySchema.empty()) {
         if (auto failure = loadFailure(call, path, *text))
             return *failure;

@@ -30,7 +30,7 @@ struct View {
     std::vector<Member> members;
     std::vector<Service> services;
     bool hasServices = false; // rgmanager returned a non-empty list
-    std::string complaint;
+    std::string serviceStateWarning;
 };
 
 // A migrating service is already owned by the target. Source: rgmanager, rg_state.c, svc_migrate.
@@ -52,7 +52,7 @@ View viewOf(const Call &call)
     const bool answers = self.rgmanager && self.view.quorate;
     view.hasServices = answers && !world.services.empty();
     if (self.rgmanager && !self.view.quorate)
-        view.complaint = "Service states unavailable: Operation requires quorum\n";
+        view.serviceStateWarning = "Service states unavailable: Operation requires quorum\n";
     for (const Node &node : world.nodes) {
         const bool up = self.view.members.count(node.id) != 0;
         view.members.push_back({node.name, node.id, up, node.id == self.id,
@@ -188,7 +188,7 @@ Answer text(const Call &call, const View &view, const std::string &service,
             const std::string &member)
 {
     const Node &self = call.self();
-    Answer answer{0, view.complaint, {}};
+    Answer answer{0, view.serviceStateWarning, {}};
     if (!member.empty()) {
         answer.out = oneMemberText(view, member);
         answer.exit = memberExit(view, member);
@@ -233,7 +233,8 @@ std::string serviceXml(const World &world, const Service &service)
 Answer xml(const Call &call, const View &view)
 {
     const Node &self = call.self();
-    std::string text = view.complaint + "<?xml version=\"1.0\"?>\n<clustat version=\"4.1.1\">\n";
+    std::string text
+        = view.serviceStateWarning + "<?xml version=\"1.0\"?>\n<clustat version=\"4.1.1\">\n";
     text += stringPrintf("  <cluster name=\"%s\" id=\"%d\" generation=\"%d\"/>\n",
                          call.world().settings.clusterName.c_str(),
                          clusterId(call.world().settings.clusterName), self.view.generation);

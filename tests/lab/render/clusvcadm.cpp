@@ -287,31 +287,31 @@ std::size_t commonPrefixLength(const std::string &a, const std::string &b)
 }
 
 // An unknown name is reported and replaced by the closest match. A tie is an error.
-int resolve(const Call &call, std::string &name, std::string &said)
+int resolve(const Call &call, std::string &name, std::string &outputText)
 {
     const World &world = call.world();
     for (const Node &node : world.nodes) {
         if (node.name == name)
             return node.id;
     }
-    said += "'" + name + "' not in membership list\n";
+    outputText += "'" + name + "' not in membership list\n";
     const std::size_t first = commonPrefixLength(world.nodes[0].name, name);
     const std::size_t second = commonPrefixLength(world.nodes[1].name, name);
     if (first == 0 && second == 0) {
-        said += "No matches for '" + name + "' found\n";
+        outputText += "No matches for '" + name + "' found\n";
         return 0;
     }
     if (first == second) {
-        said += "More than one possible match for '" + name + "' found\n";
+        outputText += "More than one possible match for '" + name + "' found\n";
         return 0;
     }
     const Node &closest = world.nodes[first > second ? 0 : 1];
-    said += "Closest match: '" + closest.name + "'\n";
+    outputText += "Closest match: '" + closest.name + "'\n";
     name = closest.name;
     return closest.id;
 }
 
-bool readWords(const Call &call, Request &request)
+bool parseClusvcadmArguments(const Call &call, Request &request)
 {
     static const std::string withName = "edsrRMZUc";
     for (std::size_t i = 0; i < call.arguments.size(); ++i) {
@@ -333,10 +333,10 @@ bool readWords(const Call &call, Request &request)
     return request.option != 0;
 }
 
-// Prepends `said` to the command's output.
-Answer after(const std::string &said, Answer answer)
+// Prepends `outputText` to the command's output.
+Answer withLeadingOutput(const std::string &outputText, Answer answer)
 {
-    answer.out = said + answer.out;
+    answer.out = outputText + answer.out;
     return answer;
 }
 
@@ -351,25 +351,25 @@ Answer clusvcadm(const Call &call)
             return lock(call, option[1]);
     }
     Request request{call};
-    if (!readWords(call, request))
+    if (!parseClusvcadmArguments(call, request))
         return usage();
     if (request.option == 'M' && request.nodeName.empty())
         return {1, "Migration requires a target cluster member\n", {}};
     if (!call.self().cman)
         return {1, "Could not connect to cluster service\n", {}};
-    std::string said;
+    std::string outputText;
     if (!request.nodeName.empty()) {
-        request.target = resolve(call, request.nodeName, said);
+        request.target = resolve(call, request.nodeName, outputText);
         if (!request.target)
-            return {1, said, {}};
+            return {1, outputText, {}};
     }
     if (request.option == 'M' && !call.self().view.members.count(request.target))
-        return {1, said + "'" + request.nodeName + "' is offline\n", {}};
+        return {1, outputText + "'" + request.nodeName + "' is offline\n", {}};
     request.vmid = std::atoi(request.name.substr(request.name.find(':') + 1).c_str());
-    said += announcement(request);
+    outputText += announcement(request);
     if (!call.self().rgmanager)
-        return {1, said + "Could not connect to resource group manager\n", {}};
-    return after(said, perform(request));
+        return {1, outputText + "Could not connect to resource group manager\n", {}};
+    return withLeadingOutput(outputText, perform(request));
 }
 
 } // namespace Lab

@@ -66,7 +66,7 @@ const std::map<std::string, Entry> &commands()
     return table;
 }
 
-bool installed(const Entry &entry, int node)
+bool isCommandInstalledOn(const Entry &entry, int node)
 {
     return entry.where == Where::Both || (entry.where == Where::Node) == (node != 0);
 }
@@ -82,7 +82,7 @@ Answer runCommand(Simulation &simulation, const std::string &machine,
     if (const auto extra = setupCommands(id != 0).find(argv.empty() ? "" : argv.front());
         extra != setupCommands(id != 0).end())
         return extra->second({simulation, id, {argv.begin() + 1, argv.end()}});
-    if (it == commands().end() || !installed(it->second, id))
+    if (it == commands().end() || !isCommandInstalledOn(it->second, id))
         return {127, {}, "sh: " + (argv.empty() ? std::string() : argv.front()) + ": not found\n"};
     const Call call{simulation, id, {argv.begin() + 1, argv.end()}};
     const Time slow = node ? node->diskDelay : Time{0};
@@ -119,7 +119,7 @@ std::vector<std::string> commandNames(bool onNode)
 {
     std::vector<std::string> names;
     for (const auto &[name, entry] : commands()) {
-        if (installed(entry, onNode ? 1 : 0))
+        if (isCommandInstalledOn(entry, onNode ? 1 : 0))
             names.push_back(name);
     }
     return names;

@@ -138,7 +138,7 @@ Answer guestStatus(const Call &call, const GuestPath &path)
                         : apiSuccess(text);
 }
 
-Answer answerOf(const Call &call)
+Answer dispatchPveshCall(const Call &call)
 {
     const std::string verb = call.first();
     const std::string path = call.at(1);
@@ -171,7 +171,7 @@ Answer pvesh(const Call &call)
 {
     const Time end = call.now() + apiTime;
     return continueWhen([call, end] { return call.now() >= end; },
-                        [call] { return answerOf(call); });
+                        [call] { return dispatchPveshCall(call); });
 }
 
 } // namespace Lab

@@ -219,9 +219,9 @@ std::string monitorOutput(const Call &call, int vmid, const std::string &line)
 }
 
 // Reads lines until the end of input or "quit". Source: PVE/CLI of qemu-server 3, qm monitor.
-Answer runMonitorLoop(const Call &call, int vmid, const std::string &said)
+Answer runMonitorLoop(const Call &call, int vmid, const std::string &outputText)
 {
-    Answer answer{0, said, {}};
+    Answer answer{0, outputText, {}};
     answer.prompt = "qm> ";
     answer.next = [call, vmid](const std::string &line) {
         if (line.empty() || line == "quit" || line == "q")

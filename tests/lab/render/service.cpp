@@ -16,11 +16,11 @@ namespace
 const std::string good = "[  OK  ]\r\n";
 const std::string bad = "[FAILED]\r\n";
 
-Answer wait(const Call &call, Time delay, std::function<Answer()> then, std::string said = {})
+Answer wait(const Call &call, Time delay, std::function<Answer()> then, std::string outputText = {})
 {
     const Time end = call.now() + delay;
     return continueWhen([call, end] { return call.now() >= end; }, std::move(then),
-                        std::move(said));
+                        std::move(outputText));
 }
 
 std::string step(const char *what)
@@ -28,19 +28,19 @@ std::string step(const char *what)
     return std::string("   ") + what + "... ";
 }
 
-Answer prependOutput(const std::string &said, Answer answer)
+Answer prependOutput(const std::string &outputText, Answer answer)
 {
-    answer.out = said + answer.out;
+    answer.out = outputText + answer.out;
     return answer;
 }
 
 // Waits until the condition holds or the limit expires.
 Answer await(const Call &call, const std::function<bool()> &so, Time limit,
-             const std::function<Answer(bool)> &then, std::string said = {})
+             const std::function<Answer(bool)> &then, std::string outputText = {})
 {
     const Time end = call.now() + limit;
     return continueWhen([call, so, end] { return so() || call.now() >= end; },
-                        [so, then] { return then(so()); }, std::move(said));
+                        [so, then] { return then(so()); }, std::move(outputText));
 }
 
 Answer joinDomain(const Call &call)
@@ -51,14 +51,14 @@ Answer joinDomain(const Call &call)
         + good + step("Unfencing self") + good;
     if (!call.world().settings.fenceJoin)
         return {0, daemons, {}};
-    const std::string said = daemons + step("Joining fence domain");
+    const std::string outputText = daemons + step("Joining fence domain");
     return await(
         call, [call] { return call.self().fence.joined; }, Time{20000},
         [](bool joined) {
             return joined ? Answer{0, good, {}}
                           : Answer{1, "fence_tool: join not complete\n" + bad, {}};
         },
-        said);
+        outputText);
 }
 
 Answer awaitQuorum(const Call &call)
@@ -79,30 +79,30 @@ Answer startDisk(const Call &call)
         return awaitQuorum(call);
     call.simulation.machines().startQdiskd(call.node);
     call.simulation.settle();
-    const std::string said = step("Starting qdiskd");
+    const std::string outputText = step("Starting qdiskd");
     if (!call.self().qdiskError.empty())
-        return {1, said + bad, {}};
+        return {1, outputText + bad, {}};
     return await(
         call, [call] { return call.self().view.qdiskMember; }, Time{20000},
-        [call](bool) { return prependOutput(good, awaitQuorum(call)); }, said);
+        [call](bool) { return prependOutput(good, awaitQuorum(call)); }, outputText);
 }
 
 Answer startCman(const Call &call)
 {
-    const std::string said = "Starting cluster: \n" + step("Checking Network Manager") + good
+    const std::string outputText = "Starting cluster: \n" + step("Checking Network Manager") + good
         + step("Global setup") + good + step("Loading kernel modules") + good
         + step("Mounting configfs") + good + step("Starting cman");
     const std::string error = call.simulation.machines().startCman(call.node);
     call.simulation.settle();
     if (!error.empty())
         return {1,
-                said + error
+                outputText + error
                     + "\ncman_tool: corosync daemon didn't start Check cluster logs for details\n"
                     + bad,
                 {}};
     const auto proceed
         = [call] { return prependOutput(good, call.at(2) == "join" ? Answer() : startDisk(call)); };
-    return wait(call, Time{2000}, proceed, said);
+    return wait(call, Time{2000}, proceed, outputText);
 }
 
 Answer leaveCluster(const Call &call, bool removed)
@@ -121,16 +121,16 @@ Answer stopQdiskdAndCman(const Call &call, bool removed)
 {
     call.simulation.machines().stopFenced(call.node);
     call.simulation.settle();
-    std::string said = good;
-    said += call.self().conf.qdisk ? step("Stopping qdiskd") + good : std::string();
-    said += step("Stopping cman");
+    std::string outputText = good;
+    outputText += call.self().conf.qdisk ? step("Stopping qdiskd") + good : std::string();
+    outputText += step("Stopping cman");
     return wait(
         call, Time{1000},
         [call, removed] {
             return prependOutput(good + "   Waiting for corosync to shutdown:",
                                  leaveCluster(call, removed));
         },
-        said);
+        outputText);
 }
 
 // The script sends SIGTERM for 30 s. fenced ignores it while in the domain, and so does
@@ -138,19 +138,19 @@ Answer stopQdiskdAndCman(const Call &call, bool removed)
 // cman.in.
 Answer stopDaemons(const Call &call, bool removed)
 {
-    const auto stuck = [call](const std::string &said) {
+    const auto stuck = [call](const std::string &outputText) {
         return wait(
             call, Time{30000},
             [] {
                 return Answer{1, "\n" + bad, {}};
             },
-            said);
+            outputText);
     };
     if (call.self().rgmanager)
         return stuck(step("Stopping dlm_controld"));
-    const std::string said = step("Stopping dlm_controld") + good + step("Stopping fenced");
-    return call.self().fence.joined ? stuck(said)
-                                    : prependOutput(said, stopQdiskdAndCman(call, removed));
+    const std::string outputText = step("Stopping dlm_controld") + good + step("Stopping fenced");
+    return call.self().fence.joined ? stuck(outputText)
+                                    : prependOutput(outputText, stopQdiskdAndCman(call, removed));
 }
 
 // The script leaves the fence domain only if it is configured to join it.
@@ -158,21 +158,21 @@ Answer stopCman(const Call &call, bool removed)
 {
     const std::string title = "Stopping cluster: \n";
     const bool leaves = call.world().settings.fenceJoin;
-    const std::string said = title + (leaves ? step("Leaving fence domain") : std::string());
+    const std::string outputText = title + (leaves ? step("Leaving fence domain") : std::string());
     if (!call.self().cman)
-        return {0, said + (leaves ? good : std::string()) + step("Stopping cman") + good, {}};
+        return {0, outputText + (leaves ? good : std::string()) + step("Stopping cman") + good, {}};
     if (!leaves)
-        return prependOutput(said, stopDaemons(call, removed));
+        return prependOutput(outputText, stopDaemons(call, removed));
     if (call.self().rgmanager)
         return {1,
-                said
+                outputText
                     + "found dlm lockspace /sys/kernel/dlm/rgmanager\n"
                       "fence_tool: cannot leave due to active systems\n"
                     + bad,
                 {}};
     call.simulation.fencing().leave(call.node);
     call.simulation.settle();
-    return prependOutput(said + good, stopDaemons(call, removed));
+    return prependOutput(outputText + good, stopDaemons(call, removed));
 }
 
 // Runs `then` only if the answer is successful.
@@ -222,27 +222,27 @@ Answer cman(const Call &call, const std::string &action)
 
 Answer startGroups(const Call &call)
 {
-    const std::string said = "Starting Cluster Service Manager: ";
+    const std::string outputText = "Starting Cluster Service Manager: ";
     if (!call.self().cman)
-        return {1, said + bad, {}};
+        return {1, outputText + bad, {}};
     call.simulation.machines().startGroups(call.node);
     call.simulation.settle();
-    return {0, said + good, {}};
+    return {0, outputText + good, {}};
 }
 
 // rgmanager first stops its services, in parallel.
 Answer stopGroups(const Call &call)
 {
-    const std::string said = "Stopping Cluster Service Manager: ";
+    const std::string outputText = "Stopping Cluster Service Manager: ";
     if (!call.self().rgmanager)
-        return {0, said + good, {}};
+        return {0, outputText + good, {}};
     call.simulation.groups().stop(call.node);
     call.simulation.settle();
     return continueWhen([call] { return !call.self().rgmanager; },
                         [call] {
                             return wait(call, Time{2000}, [] { return Answer{0, good, {}}; });
                         },
-                        said);
+                        outputText);
 }
 
 // Lists two processes: the daemon and the parent that monitors it.

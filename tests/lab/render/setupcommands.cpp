@@ -78,7 +78,7 @@ std::string nodeLine(const Node &node)
                         node.name.c_str(), node.id);
 }
 
-Answer startMember(const Call &call, const std::string &said)
+Answer startMember(const Call &call, const std::string &outputText)
 {
     World &world = call.simulation.changeWorld();
     Node &node = world.node(call.node);
@@ -89,12 +89,13 @@ Answer startMember(const Call &call, const std::string &said)
     call.simulation.machines().startFenced(call.node);
     call.simulation.settle();
     return continueWhen([call] { return call.self().view.quorate; },
-                        [said] {
-                            return Answer{0, said, {}};
+                        [outputText] {
+                            return Answer{0, outputText, {}};
                         });
 }
 
-bool fileHas(const Call &call, const Node &node, const std::string &path, const std::string &line)
+bool nodeFileContains(const Call &call, const Node &node, const std::string &path,
+                      const std::string &line)
 {
     return call.simulation.readFile(node.name, path).find(line) != std::string::npos;
 }
@@ -146,9 +147,10 @@ Answer joinCluster(const Call &call)
     if (call.self().installed.clustered)
         return setupCommandError("authentication key already exists");
     if (call.at(1) != peer.address || !clusterPath(world) || !peer.running()
-        || !fileHas(call, peer, "root/.ssh/authorized_keys", publicKey(call.self(), "root"))
-        || !fileHas(call, call.self(), "root/.ssh/known_hosts",
-                    peer.address + " " + publicKey(peer, "host")))
+        || !nodeFileContains(call, peer, "root/.ssh/authorized_keys",
+                             publicKey(call.self(), "root"))
+        || !nodeFileContains(call, call.self(), "root/.ssh/known_hosts",
+                             peer.address + " " + publicKey(peer, "host")))
         return setupCommandError("unable to copy ssh ID");
     const Settings &settings = world.settings;
     const std::string text = pvecmConf(settings.clusterName, settings.configVersion + 1,

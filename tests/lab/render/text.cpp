@@ -37,9 +37,9 @@ std::string timeText(const char *format, std::time_t time)
 
 } // namespace
 
-Answer continueWhen(std::function<bool()> so, std::function<Answer()> then, std::string said)
+Answer continueWhen(std::function<bool()> so, std::function<Answer()> then, std::string outputText)
 {
-    Answer answer{0, std::move(said), {}};
+    Answer answer{0, std::move(outputText), {}};
     answer.next = [so = std::move(so), then = std::move(then)](const std::string &) {
         return so() ? then() : continueWhen(so, then);
     };

@@ -23,8 +23,10 @@ struct Answer {
     std::function<void(const std::string &why)> interrupt = {};
 };
 
-// Returns an answer that prints `said` now and continues with `then` once the condition holds.
-Answer continueWhen(std::function<bool()> so, std::function<Answer()> then, std::string said = {});
+// Returns an answer that prints `outputText` now and continues with `then` once the condition
+// holds.
+Answer continueWhen(std::function<bool()> so, std::function<Answer()> then,
+                    std::string outputText = {});
 
 // Formats like printf.
 [[gnu::format(printf, 1, 2)]] std::string stringPrintf(const char *format, ...);
