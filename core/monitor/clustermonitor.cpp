@@ -251,7 +251,7 @@ void ClusterMonitor::restart(const SnapshotPtr &snapshot, const ClusterPast &pas
                              const QList<IncidentRecord> &recorded)
 {
     m_past.log = past.log;
-    m_past.lanes.clear(); // not assigned, because its revision must increase
+    m_past.lanes.clear(); // an assignment would not increase the revision
     m_past.lanes.restoreStored(past.lanes.lanes());
     m_past.homes = past.homes;
     m_fenceLoop = {};

@@ -59,7 +59,7 @@ public:
     std::optional<TrackedProblem> leadingProblem() const;
     IncidentStore &incidents() { return *m_incidents; }
     const IncidentStore &incidents() const { return *m_incidents; }
-    // The latest incident that deserves a summary, unless it is acknowledged or over a week old.
+    // The latest incident to show a summary for, unless it is acknowledged or over a week old.
     std::optional<IncidentRecord> resolvedIncident() const;
 
     void update(const SnapshotPtr &snapshot, const QList<Event> &events);
@@ -71,10 +71,10 @@ public:
     void refreshAges(); // re-evaluates the problems and verdicts, which depend on the time
     void setSetupProblems(const Problems &problems); // takes the results of the latest setup check
     void noteConsoleAction(); // called when a console holds the cluster's action lock
-    void followAuditLog(Journal &journal, const QString &cluster); // to record users' actions
+    void followAuditLog(Journal &journal, const QString &cluster); // records the users' actions
 
-    // Restores the past from an open history, then stores every change there. Null stops that,
-    // and is required before the history is destroyed.
+    // Loads the stored events from an open history, then writes every change to it. Pass null to
+    // stop writing; this is required before the history is destroyed.
     void recordTo(History *history);
     void restore(Past stored); // adds the history of other sessions
 

@@ -21,7 +21,7 @@ void ConfigurationAdvice::update(const ClusterSnapshot &snapshot,
     const EvidenceRef &file = node->configuration.evidence;
     const QByteArray text = output(file);
     LintContext context = lintFacts(snapshot);
-    context.knownVersions.clear(); // these two only matter for an edit
+    context.knownVersions.clear(); // these two fields only matter for an edit
     context.holders.clear();
     if (text.isEmpty() || (text == m_text && context == m_context))
         return;

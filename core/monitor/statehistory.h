@@ -42,7 +42,8 @@ public:
     void amend(const QList<IncidentOutage> &outages);
     void clear();
     const QList<Lane> &lanes() const { return m_lanes; }
-    QList<LaneChange> takeChanges() { return std::exchange(m_changes, {}); } // since the last call
+    // The changes since the last call.
+    QList<LaneChange> takeChanges() { return std::exchange(m_changes, {}); }
     quint64 revision() const { return m_revision; } // increases with every change
 
 private:

@@ -19,7 +19,7 @@ Expected<HaStatus> parseClustat(QByteArrayView text);
 // Parses the table format only.
 Expected<HaStatus> parseClustatText(QByteArrayView text);
 
-// None for "none" and "unknown", which both formats print instead of a node name.
+// Returns nullopt for "none" and "unknown", which both formats print instead of a node name.
 std::optional<NodeName> clustatOwner(const QString &name);
 
 // Returns 100 for "pvevm:100" and "vm:100", and 0 for other kinds of service.

@@ -184,8 +184,8 @@ private:
         return attributes;
     }
 
-    // No value of clustat is longer. Without a limit, a text full of quotes would be rescanned
-    // repeatedly.
+    // clustat never prints a longer value. Without a limit, a text full of quotes would be
+    // rescanned repeatedly.
     static constexpr qsizetype longestValue = 4096;
 
     qsizetype valueEnd() const

@@ -25,12 +25,12 @@ struct ClusterLog {
     QMap<QString, QDateTime> sentReplicas = {};
 };
 
-// Parses a node's logs. The first line is "now EPOCH OFFSET [ZONE]". Each source then begins with
-// a line "==", the most trusted first; a later source only adds the periods that the earlier ones
-// do not cover. A line may be prefixed with "+" (similar lines were omitted before it) or "~"
-// (only its time is given), or "!" (it may be a symptom, and counts as nothing else). "replica
-// SNAPSHOT" gives an entry of `sentReplicas`. Other lines are ignored. ParseFailed without the
-// first line.
+// Parses a node's logs. The first line is "now EPOCH OFFSET [ZONE]". Each source then begins with a
+// line "==", the most trusted first; a later source only adds the periods that the earlier ones do
+// not cover. A line may be prefixed with "+" (similar lines were omitted before it) or "~" (only
+// its time is given), or "!" (it is only considered as a possible symptom). "replica SNAPSHOT"
+// gives an entry of `sentReplicas`. Other lines are ignored. Fails with ParseFailed if the first
+// line is missing.
 Expected<ClusterLog> parseClusterLog(QByteArrayView text, const NodeName &machine,
                                      const LogReadTimes &times);
 
@@ -38,11 +38,11 @@ Expected<ClusterLog> parseClusterLog(QByteArrayView text, const NodeName &machin
 struct LogLine {
     QDateTime at; // UTC, by the node's clock
     QString program = {};
-    QString text = {}; // untrusted; empty: further lines of that minute were omitted
+    QString text = {}; // untrusted; empty if further lines of that minute were omitted
     bool hasWarningPriority = false;
 };
 
 // Parses the same first line, then log lines. "^" before a line marks a priority of warning or
-// worse, and "~" a time at which lines were omitted. The result is in the order of time.
+// worse, and "~" a time at which lines were omitted. The result is in chronological order.
 Expected<QList<LogLine>> parseLogLines(QByteArrayView text);
 } // namespace Core

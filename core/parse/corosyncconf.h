@@ -9,7 +9,7 @@
 
 namespace Core
 {
-// Parses corosync.conf(5) of corosync 2 and 3. ParseFailed if corosync would reject the file, or if
-// it has neither a totem section nor a node.
+// Parses corosync.conf(5) of corosync 2 and 3. Fails with ParseFailed if corosync would reject the
+// file, or if it has neither a totem section nor a node.
 Expected<ClusterConfig> parseCorosyncConf(QByteArrayView text);
 } // namespace Core

@@ -12,7 +12,7 @@ namespace Core
 {
 // `corosync-cfgtool -n` of corosync 3.1, or `-s` of any release; 2.4 and 3.0 have only `-s`.
 Expected<CorosyncLinks> parseCfgtool(QByteArrayView text);
-// The same without the peers that no link reaches, which only `-s` lists.
+// Like parseCfgtool(), but omits unreachable peers, which only `-s` lists.
 Expected<CorosyncLinks> parseReachablePeers(QByteArrayView text);
 // `corosync-cmapctl -m stats stats.knet.node` of corosync 3. The result has no links if corosync
 // keeps no statistics, as with the transports of corosync 2.

@@ -12,7 +12,7 @@ namespace Core
 namespace
 {
 constexpr int excerptSize = 80;
-constexpr qsizetype shownBefore = 30; // before the error position
+constexpr qsizetype shownBefore = 30; // context shown before the error position
 // Redaction searches this far back for the keyword that marks a secret. A longer context would make
 // an error in a line of megabytes expensive.
 constexpr qsizetype contextSize = 1024;

@@ -19,16 +19,16 @@ namespace Core
 // that hostile output cannot use more memory than its own size.
 constexpr int maximumRows = 65'536;
 
-// ParseFailed: "line L, column C: expected ...". Line and column count from 1, columns in bytes.
-// `lineText` is the whole offending line (any length); the detail shows at most 80 characters
-// of it near the column, without secrets, unprintable bytes as \xNN.
+// Returns a ParseFailed error: "line L, column C: expected ...". Line and column count from 1,
+// columns in bytes. `lineText` is the whole offending line (any length); the detail shows at most
+// 80 characters of it near the column, without secrets, unprintable bytes as \xNN.
 tl::unexpected<Error> parseFailure(int line, int column, Message expected, QByteArrayView lineText);
 // Like parseFailure(), for a byte offset in a whole text.
 tl::unexpected<Error> failureAt(QByteArrayView text, qsizetype offset, Message expected);
 // Texts for `expected`: a line that starts with `key`, and a value for `key`.
 Message expectedLineMessage(const char *key);
 Message expectedValueMessage(const char *key);
-// The detail of parseFailure().
+// Returns the excerpt that parseFailure() uses as the error's detail.
 QString excerpt(QByteArrayView lineText, int column = 1);
 
 // Returns the result of `read`, or the error that it threw with "throw cursor.failure(...)". This
@@ -42,8 +42,8 @@ template <typename Read> auto parsed(Read read) -> Expected<std::invoke_result_t
     }
 }
 
-// Parses all of `word` as a decimal number. None if it is empty, is out of T's range or contains
-// any other character, including a space or a plus sign.
+// Parses all of `word` as a decimal number. Returns nullopt if it is empty, is out of T's range or
+// contains any other character, including a space or a plus sign.
 template <typename T> std::optional<T> number(QByteArrayView word)
 {
     static_assert(std::is_arithmetic_v<T>);
@@ -111,7 +111,7 @@ public:
     // "12.5", or "12,5" from a machine with a French or German locale.
     std::optional<double> decimal();
 
-    // ParseFailed at the current position.
+    // Returns a ParseFailed error at the current position.
     tl::unexpected<Error> failure(Message expected) const;
 
 private:
@@ -126,10 +126,10 @@ struct KeyValue {
     QByteArrayView value;
     int valueColumn = 1; // 1-based column of the value
 };
-// None when the line has no separator or nothing before it.
+// Returns nullopt if the line has no separator or no key.
 std::optional<KeyValue> keyValue(QByteArrayView line, char separator = ':');
 
-// The lines of a text, one after another, without LF, CR LF or a leading UTF-8 byte order mark.
+// Iterates over the lines of a text, without LF, CR LF or a leading UTF-8 byte order mark.
 class Lines
 {
 public:
@@ -143,7 +143,7 @@ public:
     {
         return parseFailure(m_number, column, std::move(expected), m_line);
     }
-    void limit(qsizetype rows) const; // throws a failure when there are maximumRows already
+    void limit(qsizetype rows) const; // throws a failure if `rows` has reached maximumRows
 
 private:
     QByteArrayView m_rest;
@@ -171,7 +171,7 @@ template <typename T> T Cursor::readRequired(const char *expected)
     return *value;
 }
 
-// A value for each line that is not blank; `read` takes the line and may throw a failure.
+// Returns one value per non-blank line. `read` takes the line and may throw a failure.
 template <typename Read>
 auto parseRows(QByteArrayView text, Read read)
     -> Expected<QList<std::invoke_result_t<Read, Lines &>>>

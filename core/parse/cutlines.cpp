@@ -11,8 +11,8 @@ namespace Core
 namespace
 {
 constexpr int maxLinePieces = 16; // per line
-constexpr qsizetype usualWidth = 80; // of a terminal
-constexpr qsizetype leastWidth = 60; // of a mail or a terminal
+constexpr qsizetype usualWidth = 80; // the usual terminal width
+constexpr qsizetype leastWidth = 60; // the minimum width of a mail or a terminal
 } // namespace
 
 qsizetype characterCountOf(QByteArrayView utf8)
@@ -42,7 +42,7 @@ CutLines::CutLines(std::vector<PastedLine> &lines, std::vector<QByteArray> &stor
 // A terminal wraps at its last column, even inside a word; a mail client wraps at a space.
 bool CutLines::fillsLine(const PastedLine &piece) const
 {
-    const bool lostBlank = m_width == usualWidth - 1; // at the last column
+    const bool lostBlank = m_width == usualWidth - 1; // a space in the last column was lost
     const bool wide = m_width > usualWidth && !m_format.isLog; // too wide for a mail
     return piece.width == m_width
         && (m_width == usualWidth || wide
@@ -60,7 +60,7 @@ bool CutLines::isWrappedHere(const PastedLine &piece, QByteArrayView rest) const
 void CutLines::appendContinuation(PastedLine &joinedLine, PastedLine &rest, const PastedLine &piece)
 {
     const bool full = m_format.kind == PastedKind::Data && piece.width == m_width;
-    // A space in the last column.
+    // The line was wrapped after a space in the last column.
     const bool blank = piece.original.endsWith(' ') && !piece.original.endsWith("  ");
     const bool inside = !blank && (full || fillsLine(piece));
     QByteArray text = joinedLine.text.toByteArray();

@@ -23,7 +23,8 @@ bool isTrue(const QJsonObject &object, const char *key)
     return value.toBool() || value.toString() == u"yes";
 }
 
-// None above the largest volume size: older tools print -1 for values that the kernel omits.
+// Returns nullopt above the largest volume size, because older tools print -1 for values that the
+// kernel omits.
 std::optional<Bytes> kibOf(const QJsonObject &object, const char *key)
 {
     constexpr qint64 largest = 1LL << 50; // DRBD's own bound is 1 PiB
@@ -66,7 +67,7 @@ std::optional<Drbd9Pause> resyncPauseReason(const QJsonObject &statusObject)
 Drbd9PeerVolume peerVolumeOf(const QJsonObject &statusObject)
 {
     Drbd9PeerVolume volume;
-    const QJsonValue oldDone = statusObject[QStringLiteral("resync-done")]; // of drbd-utils 9.0
+    const QJsonValue oldDone = statusObject[QStringLiteral("resync-done")]; // drbd-utils 9.0
     const QJsonValue done
         = oldDone.isDouble() ? oldDone : statusObject[QStringLiteral("percent-resync-done")];
     volume.volume = statusObject[QStringLiteral("volume")].toInt();

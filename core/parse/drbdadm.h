@@ -21,7 +21,7 @@ Expected<DrbdNames> parseDrbdNames(QByteArrayView text);
 Expected<DrbdGenerations> parseDrbdGenerations(QByteArrayView text);
 
 // The current resync rate from `drbdsetup show`: "rate 307200k;" in 8.3, or "resync-rate" in 8.4,
-// which omits the default. None if the text is not such output.
+// which omits the default. Returns nullopt if the text is not such output.
 std::optional<Rate> activeResyncRate(QByteArrayView text);
 
 // The backing disk of a minor, from `drbdsetup show RESOURCE` of 8.4 and 9. This is the kernel's

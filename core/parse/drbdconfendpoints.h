@@ -13,7 +13,8 @@ namespace Core
 class DrbdConfEndpoints
 {
 public:
-    // Takes any statement or section head of a resource. `hosts`: of the enclosing "on" section.
+    // Accepts any statement or section header of a resource. `hosts` are the hosts of the enclosing
+    // "on" section.
     void note(const QStringList &words, const QList<NodeName> &hosts, const DrbdConfTokens &tokens,
               const DrbdConfTokens::Token &at);
     void endResource(const ResourceName &resource); // throws a failure

@@ -23,7 +23,7 @@ enum class Place : quint8 {
     Path,
     Mesh,
     ProxyHost, // "proxy on NODE { inside ...; outside ...; }"
-    Net, // this and the following are option sections
+    Net, // this value and the following ones are option sections
     Disk,
     Syncer,
     Startup,

@@ -14,11 +14,12 @@ class DrbdConfHosts
 {
 public:
     static constexpr int anyVolume = -1; // set outside any volume
-    void begin(const QList<NodeName> &nodes); // each gets an entry, even without statements
+    void begin(const QList<NodeName> &nodes); // adds each node, even if it has no statements
     bool has(const NodeName &node) const { return m_known.contains(node); }
     // An empty node name means outside any host. False if this is not a host or volume option.
     bool set(const QList<NodeName> &nodes, int volume, const QStringList &words);
-    // The first address of a host counts; `words` are "address", a family or none, and the address.
+    // Only the first address of a host is used. `words` holds "address", an optional address family
+    // and the address.
     void setAddress(const NodeName &node, const QStringList &words);
     // The first statement that DRBD 8 requires and this host lacks ("address"); empty if none.
     QString firstMissingStatement(const NodeName &node) const;

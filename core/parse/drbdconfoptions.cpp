@@ -74,7 +74,7 @@ const Section *sectionAt(Place place)
 
 std::optional<OptionKind> optionKindIn(Place place, const QString &word)
 {
-    if (place == Place::Syncer) { // 8.4 moved its options to these three
+    if (place == Place::Syncer) { // 8.4 moved its options to these three sections
         for (const Place later : {Place::Net, Place::Disk, Place::Options}) {
             if (const std::optional<OptionKind> kind = optionKindIn(later, word))
                 return kind;

@@ -12,7 +12,7 @@ enum class OptionKind : quint8 {
     List, // any number of words
 };
 
-// None if no release of drbdadm knows the option in that section.
+// Returns nullopt if no release of drbdadm accepts the option in that section.
 std::optional<OptionKind> optionKindIn(Place place, const QString &word);
 QString sectionName(Place place); // "net"
 } // namespace Core::DrbdConfGrammar

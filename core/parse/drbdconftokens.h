@@ -22,7 +22,7 @@ public:
         bool quoted = false;
     };
 
-    // `text` is a part of the whole text and begins in its line `firstLine`.
+    // `text` is a part of the whole input, starting at line `firstLine`.
     DrbdConfTokens(QByteArrayView text, int firstLine) : m_text(text), m_line(firstLine) { }
     Token next();
     tl::unexpected<Error> failure(const Token &at, Message expected) const;

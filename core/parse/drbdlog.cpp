@@ -95,7 +95,7 @@ QDateTime timeOf(QByteArrayView line, const std::optional<LogClock> &now)
     return line.startsWith('[') ? dmesgTime(Cursor(line), *now) : syslogTime(Cursor(line), *now);
 }
 
-// "drbd0" is 0.
+// Returns 0 for "drbd0".
 std::optional<int> minorOf(QByteArrayView word)
 {
     constexpr QByteArrayView name("drbd");

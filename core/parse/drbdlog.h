@@ -13,6 +13,6 @@ namespace Core
 // which supplies the year, zone and boot time of the timestamps, then lines of the kernel log or
 // dmesg. Lines that are not DRBD's or have no DrbdLogKind are skipped. DRBD's prefixes are "drbd0:
 // " (8.0), "block drbd0: " (8.3), "drbd RES/VOL drbd0: " (8.4), the same with a peer (9), and "drbd
-// RES: " for a whole connection. ParseFailed without the first line.
+// RES: " for a whole connection. Fails with ParseFailed if the first line is missing.
 Expected<DrbdLog> parseDrbdLog(QByteArrayView text);
 } // namespace Core

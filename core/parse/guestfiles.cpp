@@ -201,7 +201,7 @@ namespace
 {
 constexpr qsizetype macLength = 17; // "52:54:00:4B:0A:01"
 
-// None if the line is not a network card, or the card has no MAC address.
+// Returns nullopt if the line is not a network card, or the card has no MAC address.
 std::optional<std::pair<int, QByteArray>> guestAndMacAddress(QByteArrayView line)
 {
     Cursor cursor(line);

@@ -13,16 +13,17 @@
 // Parsers for the facts about a guest and its target node that a migration depends on.
 namespace Core
 {
-bool isDrive(QByteArrayView key); // "virtio0", of QEMU
+bool isDrive(QByteArrayView key); // a QEMU drive key, such as "virtio0"
 // Applies one "KEY: VALUE" of a guest's file. Ignores settings that do not affect migration or that
-// Proxmox VE could not read either. `line` is the line in the output, from 1; 0 records none.
+// Proxmox VE could not read either. `line` is the 1-based line number in the output, or 0 to record
+// no line.
 void takeSetting(GuestSettings &guest, const KeyValue &pair, int line);
 // `qm config ID`, or the file itself (Proxmox VE 3 to 9). Stops at the first snapshot section,
 // whose copies of the settings do not count.
 Expected<GuestSettings> parseGuestSettings(QByteArrayView text);
 
 // /proc/meminfo followed by /proc/cpuinfo. "kB" means KiB. Uses MemAvailable if present, else
-// MemFree, Buffers and Cached. ParseFailed without MemFree.
+// MemFree, Buffers and Cached. Fails with ParseFailed if MemFree is missing.
 Expected<Capacity> parseCapacity(QByteArrayView text);
 
 // The IP address of each guest. Matches the network cards in the guests' files ("100.conf:net0:

@@ -20,7 +20,7 @@ QString shortenedPath(QByteArrayView word)
     return QString::fromUtf8(word.first(std::min(word.size(), longestPath)));
 }
 
-// "nodes/node1/qemu-server/100.conf" is 100.
+// Returns 100 for "nodes/node1/qemu-server/100.conf".
 std::optional<int> guestIdOfPath(QByteArrayView file)
 {
     const qsizetype slash = file.lastIndexOf('/');
@@ -80,7 +80,7 @@ void takeDrive(QList<GuestDisk> &disks, int guest, const KeyValue &drive, int li
         disk.storage = shortenedPath(volume.first(colon));
         disk.volume = shortenedPath(volume.sliced(colon + 1));
     }
-    // On a container the mark counts only for a bind mount or a device.
+    // For a container, the "shared" option applies only to a bind mount or a device.
     disk.markedShared = options.shared && (isDrive(drive.key) || disk.storage.isEmpty());
     disk.skipsReplication = options.skipsReplication;
     disks << disk;
@@ -102,7 +102,7 @@ void takeGuestLine(GuestStorage &found, int guest, QByteArrayView line, int numb
     if (!pair)
         return;
     const bool isHostDrive
-        = Cursor(pair->value).until(',') == QByteArrayView("cdrom"); // as a device
+        = Cursor(pair->value).until(',') == QByteArrayView("cdrom"); // counts as a device
     if (isVolume(pair->key) && !isHostDrive)
         takeDrive(found.disks, guest, *pair, number);
     else if (pair->key.startsWith("unused"))

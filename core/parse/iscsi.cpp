@@ -51,7 +51,7 @@ Expected<IscsiSessions> parseIscsiSessions(QByteArrayView text)
                 continue;
             lines.limit(sessions.size());
             sessions << readSession(lines.cursor());
-            if (ids.contains(sessions.last().id)) // from another machine
+            if (ids.contains(sessions.last().id)) // a duplicate comes from another machine
                 throw lines.failure(
                     1,
                     Message::tr(
@@ -134,7 +134,7 @@ private:
         else if (m_section == "I_T nexus information:" && pair->key == "IP Address")
             target.initiators.append(value);
         else if (m_section == "LUN information:" && pair->key == "Backing store path"
-                 && value != QStringLiteral("None")) // the controller
+                 && value != QStringLiteral("None")) // the controller LUN has no backing store
             target.backingStores.append(value);
     }
 

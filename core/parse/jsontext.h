@@ -10,7 +10,7 @@
 namespace Core
 {
 QJsonDocument readJson(QByteArrayView text); // throws a failure
-// ParseFailed at the first occurrence of `key`, or else at the start of the text.
+// Returns a ParseFailed error at the first occurrence of `key`, or else at the start of the text.
 tl::unexpected<Error> failureAtKey(QByteArrayView text, const QString &key, Message expected);
 Message expectedObjectMessage(const char *key); // a text for `expected`
 } // namespace Core

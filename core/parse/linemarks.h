@@ -10,8 +10,8 @@ namespace Core
 // Each function returns the length of such a mark at the start of a line, or 0. A mark counts only
 // if most lines of the text have one, because a single one may be the continuation of a wrapped
 // line.
-qsizetype quoteMarkLength(QByteArrayView line); // "> " and "| " of a mail
-qsizetype bulletMarkLength(QByteArrayView line); // "- ", "* " and "+ " of a list
+qsizetype quoteMarkLength(QByteArrayView line); // "> " or "| " in a mail
+qsizetype bulletMarkLength(QByteArrayView line); // "- ", "* " or "+ " in a list
 qsizetype timestampMarkLength(QByteArrayView line); // a time, and "n1 status[4711]: " of syslog
 // The length of a timestamp that precedes a log's own timestamp, or 0.
 qsizetype outerTimestampLength(QByteArrayView line);

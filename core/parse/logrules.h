@@ -29,7 +29,7 @@ QString faultReportingPrograms();
 
 // Returns the programs' syslog identifiers. See also statedFaultPrograms().
 QStringList loggingPrograms();
-// Every line that matters contains one of these, so a node can filter its log with `grep -F`.
+// Every relevant line contains one of these strings, so a node can filter its log with `grep -F`.
 QStringList logFragments();
 // An extended regular expression for the lines that a program repeats while it retries.
 QString retryLogLinePattern();

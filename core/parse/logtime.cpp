@@ -33,7 +33,7 @@ bool skipMonthAndDay(Cursor &cursor)
     const QByteArrayView month = date.word();
     date.skipBlanks();
     const bool day = dayFirst || (!date.digits().isEmpty() && date.skip(' '));
-    if (!day || monthOf(month) == 0) // names last: few lines get this far
+    if (!day || monthOf(month) == 0) // checked last: few lines get this far
         return false;
     cursor = date;
     return true;

@@ -20,7 +20,7 @@ int monthOf(QByteArrayView word);
 // also in brackets.
 qsizetype leadingTimestampLength(QByteArrayView line);
 
-// Reads a duration such as "0:04:08", with any number of digits for the hours. None if there is
-// none.
+// Reads a duration such as "0:04:08", with any number of digits for the hours. Returns nullopt if
+// there is no duration.
 std::optional<std::chrono::seconds> durationAt(Cursor &cursor);
 } // namespace Core

@@ -36,7 +36,7 @@ PacemakerAnswer toolResultOf(const XmlText &xml)
 
 FenceEvent fenceEvent(const XmlText &xml)
 {
-    // What pacemaker-fenced writes for stonith_admin --confirm.
+    // pacemaker-fenced writes this for stonith_admin --confirm.
     const bool confirmedManually = xml.attribute("delegate") == QStringLiteral("a human");
     FenceEvent event;
     event.target = NodeName(xml.readRequired("target"));
@@ -186,7 +186,7 @@ void takeStartTime(const XmlText &xml, PacemakerStatus &status)
 }
 
 struct Known {
-    const char *parent; // null: any
+    const char *parent; // null matches any parent
     const char *name;
     void (*take)(const XmlText &xml, PacemakerStatus &status);
 };
@@ -328,13 +328,14 @@ Expected<CibVersions> parseCibVersions(QByteArrayView text)
                 const auto at = cursor.readRequired<qint64>();
                 cursor.skipBlanks();
                 written.insert(cursor.rest().toByteArray(), at);
-                versions.set[at]; // also a version without settings
+                versions.set[at]; // also records a version that has no settings
                 continue;
             }
             if (written.isEmpty())
                 throw cursor.failure(expectedLineMessage("at"));
             const auto file = written.constFind(cursor.until(':').toByteArray());
-            if (file != written.cend() && isOn(cursor)) // else newer than the listing
+            // An unlisted file is newer than the listing.
+            if (file != written.cend() && isOn(cursor))
                 versions.set[*file] << QString::fromUtf8(attribute(cursor, " id=\""));
         }
         return versions;

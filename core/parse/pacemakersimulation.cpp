@@ -162,7 +162,7 @@ private:
     bool m_leavesNodeOff = false;
 };
 
-// One id a line, and a summary such as "1 fence device found".
+// One id per line, and a summary such as "1 fence device found".
 QStringList deviceIdsIn(const QByteArray &listing)
 {
     QStringList ids;

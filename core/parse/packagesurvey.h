@@ -31,12 +31,12 @@ struct PackageSurvey {
     bool upgrading = false; // packages are not listed during an upgrade
     std::optional<std::chrono::seconds> listsAge;
     bool lacksProxmoxSource = false; // on Proxmox VE, no package list offers pve-manager
-    std::optional<std::chrono::seconds> proxmoxListAge; // since its publication
+    std::optional<std::chrono::seconds> proxmoxListAge; // time since the list was published
     QList<PackageChange> changes; // by name
     QStringList unconfigured; // dpkg has not finished installing them
     QString aptError; // why the changes are unknown
     QString runningKernel;
-    QList<BootKernel> bootKernels; // those that may boot next, the most likely first
+    QList<BootKernel> bootKernels; // the kernels that may boot next, most likely first
     KernelModules loadedModules; // only DRBD and ZFS
     bool rebootRequested = false;
     QMap<QString, Bytes> freeSpace; // by path
@@ -44,6 +44,7 @@ struct PackageSurvey {
     bool needsReboot() const;
 };
 
-// One fact a line, and the "Inst" and "Remv" lines of `apt-get --simulate`. The last line is "end".
+// Parses one fact per line, and the "Inst" and "Remv" lines of `apt-get --simulate`. The last line
+// is "end".
 Expected<PackageSurvey> parsePackageSurvey(QByteArrayView text);
 } // namespace Core

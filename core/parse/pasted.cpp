@@ -173,7 +173,7 @@ template <typename Change> void PasteCleaner::transformLines(Change transformLin
     for (PastedLine &line : m_lines) {
         QByteArray storage;
         line.text = transformLine(line.text, storage);
-        if (!storage.isEmpty()) // moving it keeps views valid
+        if (!storage.isEmpty()) // views into the array stay valid when it is moved
             m_storage.push_back(std::move(storage));
     }
 }
@@ -185,7 +185,7 @@ bool PasteCleaner::stripLineMarks(Mark mark, Mark certainMark)
     qsizetype filled = 0;
     for (const PastedLine &line : m_lines) {
         filled += withoutBlanks(line.text).isEmpty() ? 0 : 1;
-        if (mark(line.text) == 0) // a line without the mark has no certain mark either
+        if (mark(line.text) == 0) // certainMark() cannot match either
             continue;
         ++marked;
         sure += certainMark(line.text) > 0 ? 1 : 0;

@@ -51,18 +51,18 @@ enum class Joins : quint8 {
     // Joins only lines that end at a wrap column, and never those of a configuration, whose line
     // numbers matter.
     Sure,
-    Any, // every line that is invalid by itself
+    Any, // joins every line that is invalid by itself
 };
-// ParseFailed if the text holds two outputs and the parser could return only one.
+// Fails with ParseFailed if the text holds two outputs and the parser could return only one.
 Expected<PastedText> pastedText(QByteArrayView bytes, const PastedFormat &format, Joins joins);
-// For a text that has not been joined yet. Its source bytes must still be valid.
+// Rejoins wrapped lines. The text must not be joined yet, and its source bytes must still be valid.
 void joinLines(PastedText &pasted, Joins joins);
 
 // Returns the parser's error, or a clearer one if there was nothing to parse.
 Error withEmptyInputMessage(const Error &error, QByteArrayView text);
 
 // Cleans up user-supplied text and passes it to `parse`. Lines that were certainly wrapped are
-// rejoined; doubtful ones only if the text cannot be parsed otherwise.
+// always rejoined. Ambiguous lines are rejoined only if the text cannot be parsed otherwise.
 template <typename T>
 Expected<T> readPasted(QByteArrayView bytes, const PastedFormat &format,
                        Expected<T> (*parse)(QByteArrayView))

@@ -56,7 +56,8 @@ bool isHtmlSource(QByteArrayView text)
     return marked;
 }
 
-// Decodes "&lt;", "&#60;" or "&#x3c;" into `into` and returns its end; `at` if it is no entity.
+// Decodes "&lt;", "&#60;" or "&#x3c;" into `into` and returns its end, or `at` if there is no
+// entity.
 qsizetype decodeEntityAt(QByteArrayView text, qsizetype at, QByteArray &into)
 {
     struct Named {

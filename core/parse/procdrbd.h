@@ -23,13 +23,13 @@ struct DrbdWord {
 
 struct ProcDrbdDevice {
     int minor = 0;
-    DrbdWord connection; // "Unconfigured": everything below is absent
+    DrbdWord connection; // if "Unconfigured", the following fields are absent
     DrbdWord localRole;
     DrbdWord peerRole;
     DrbdWord localDisk;
     DrbdWord peerDisk; // not printed by 0.7
     std::optional<char> protocol; // A, B, C; none without a network configuration
-    DrbdWord flags; // 8.0 four positions, 8.3.1 five, from 8.3.9 on six
+    DrbdWord flags; // four characters in 8.0, five in 8.3.1, six since 8.3.9
     DrbdCounters counters;
     std::optional<SyncProgress> progress; // the running resync or verify
     LineRange lines;
@@ -47,7 +47,8 @@ struct ProcDrbd {
 };
 
 // Skips lines before the header or the first device, such as a prompt or the title of `watch`.
-// ParseFailed if neither follows, for a line that no release prints, and above maximumRows devices.
+// Fails with ParseFailed if neither follows, for a line that no release prints, and above
+// maximumRows devices.
 Expected<ProcDrbd> parseProcDrbd(QByteArrayView text);
 
 // Converts the file to the model's types. A word that no known release prints becomes Unknown.

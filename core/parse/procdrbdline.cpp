@@ -31,7 +31,8 @@ std::optional<DrbdWord> drbdWord(QByteArrayView text, bool (*allowed)(char))
     return word;
 }
 
-// "Primary/Secondary"; with `single` also "Consistent" alone, which is 0.7's view of its own disk.
+// Reads "Primary/Secondary". With `single`, also accepts one word such as "Consistent", which DRBD
+// 0.7 prints for the local disk.
 void readPair(Cursor &cursor, DrbdWord &local, DrbdWord &peer, bool single)
 {
     Cursor start = cursor;
@@ -218,7 +219,7 @@ seconds readTimeRemaining(Cursor &cursor)
     return *time;
 }
 
-// "(63,100 -- 61,736)": with proc_details the average of about 3 s comes before the long one.
+// "(63,100 -- 61,736)": with proc_details the 3 s average comes before the long-term average.
 void readAverage(Cursor &cursor, SyncProgress &progress)
 {
     cursor.skipBlanks();
@@ -232,7 +233,8 @@ void readAverage(Cursor &cursor, SyncProgress &progress)
         throw cursor.failure(Message::tr("a closing bracket"));
 }
 
-// "(LEFT/TOTAL)U": what is left comes first; U is M when the run is larger than 4 GiB, else K.
+// "(LEFT/TOTAL)U": the remaining amount comes first; U is M when the run is larger than 4 GiB, else
+// K.
 void readRemainingAndTotal(Cursor &cursor, SyncProgress &progress)
 {
     cursor.skipBlanks();

@@ -7,7 +7,7 @@
 
 #include <QByteArrayView>
 
-// The configuration of the HA stack and the state of its daemons.
+// Parsers for the configuration of the HA stack and the state of its daemons.
 namespace Core
 {
 // Returns the groups and the enabled rules in the concatenated files resources.cfg, groups.cfg

@@ -9,8 +9,8 @@
 
 #include <optional>
 
-// The task index, HA journal and backup logs of a Proxmox VE node. A crash leaves damaged lines in
-// these files for good, so the parsers skip lines that they do not understand.
+// The task index, HA journal and backup logs of a Proxmox VE node. A crash permanently leaves
+// damaged lines in these files, so the parsers skip unrecognized lines.
 namespace Core
 {
 // Parses one line of /var/log/pve/tasks/index or active. Returns no value if it is not a task.

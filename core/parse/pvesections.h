@@ -19,7 +19,7 @@ struct PveSection {
     QString value(const char *key) const { return values.value(QString::fromLatin1(key)); }
     bool isTrue(const char *key) const; // "strict 1", or the word alone
     QStringList list(const char *key) const;
-    QList<NodeName> nodes() const; // of the key "nodes", without their priorities
+    QList<NodeName> nodes() const; // the value of "nodes", without the priorities
 };
 
 // Adds the next line of such a file, which is a heading or a value.

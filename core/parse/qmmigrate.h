@@ -20,9 +20,9 @@ enum class MigrationResult : quint8 { Unknown, Ok, Aborted, Problems };
 // the total.
 struct MigrationProgress {
     Bytes transferred;
-    Bytes total; // of the guest's memory
+    Bytes total; // the size of the guest's memory
     std::optional<Bytes> remaining; // not reported since Proxmox VE 6.4
-    // May decrease, because a guest dirties pages again. None without a total.
+    // May decrease, because a guest dirties pages again. Returns nullopt if the total is unknown.
     std::optional<double> percent() const;
     friend bool operator==(const MigrationProgress &, const MigrationProgress &) = default;
 };
@@ -36,8 +36,8 @@ struct Migration {
     friend bool operator==(const Migration &, const Migration &) = default;
 };
 
-// Parses the log of `qm migrate` or of its task (qemu-server, Proxmox VE 3 to 9). ParseFailed if no
-// line belongs to such a log, or if a progress line is malformed. An incomplete last line is
-// skipped.
+// Parses the log of `qm migrate` or of its task (qemu-server, Proxmox VE 3 to 9). Fails with
+// ParseFailed if no line belongs to such a log, or if a progress line is malformed. An incomplete
+// last line is skipped.
 Expected<Migration> parseQmMigrate(QByteArrayView text);
 } // namespace Core

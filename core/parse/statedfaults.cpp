@@ -16,7 +16,7 @@ struct StatedFaultRule {
     FaultEffect effect;
     const char *sentence; // %1 is the machine, and %2 the subject
     const char *pattern = ""; // must also match; its first group is the subject
-    const char *problem = ""; // with the placeholders of the sentence
+    const char *problem = ""; // uses the same placeholders as `sentence`
 };
 
 constexpr auto faultyDrbdResource = R"((?|drbd ([^\s/:]+)|(drbd\d+):))";

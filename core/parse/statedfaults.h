@@ -15,7 +15,7 @@ namespace Core
 enum class FaultEffect : quint8 {
     Shutdown, // orderly, but not planned
     NodeLoss,
-    Disconnection, // of the DRBD resource in the event's subject
+    Disconnection, // the event's subject is the disconnected DRBD resource
     OwnIncident, // starts an incident even if no other line follows
     FenceHandler, // DRBD's fence handler; a fence that follows is automatic
     // Repeats a failure of the subject, which another program usually logs when it happens.

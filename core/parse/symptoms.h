@@ -14,7 +14,7 @@ namespace Core
 enum class SymptomWeight : quint8 {
     Grave, // a failure even while the node starts or stops
     Ordinary, // also logged during an orderly start or stop
-    Sporadic, // a healthy cluster logs it now and then
+    Sporadic, // occasionally logged by a healthy cluster
 };
 
 // Returns nullopt if the line reports no failure, or is routine.

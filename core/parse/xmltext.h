@@ -17,7 +17,7 @@ class XmlText
 public:
     explicit XmlText(QByteArrayView text);
 
-    // next() and needed() throw a failure.
+    // next() and readRequired() may throw a failure.
     bool next(); // false at the end of a well-formed text
     QString readRequired(const char *name) const; // a required, non-empty attribute
     const QString &name() const { return m_open.last().name; }
@@ -29,7 +29,7 @@ public:
     bool isTrue(const char *name) const { return boolAttribute(name).value_or(false); }
     std::optional<bool> boolAttribute(const char *name) const;
 
-    // ParseFailed at the current line.
+    // Returns a ParseFailed error at the current line.
     tl::unexpected<Error> failure(Message expected) const;
 
 private:

@@ -129,7 +129,7 @@ private:
 
     ZfsPoolReports m_pools;
     QByteArray m_section;
-    std::optional<int> m_lastDepth; // of the line above, if that is a device
+    std::optional<int> m_lastDepth; // depth of the previous line, if it is a device
     bool m_inCacheOrSpares = false;
 };
 } // namespace

@@ -93,17 +93,18 @@ struct StepInfo {
     Message notAbortableReason = {}; // why it cannot be aborted, if users would expect that
     // May start before the previous step ends, once that step calls Shell::allowNextStep().
     bool mayBeginEarly = false;
-    // verify() waits a long time for something that happens by itself. The user may stop the wait,
-    // even after the point of no return, to free the cluster for other actions.
+    // verify() waits a long time for a change that needs no further command. The user may stop the
+    // wait, even after the point of no return, to free the cluster for other actions.
     bool mayStopWatching = false;
     // The node completes the step by itself, however long it takes. execute() only follows it and
     // can be stopped in the same way.
     bool runsUnattended = false;
-    // A recovery step that undoes what an earlier step broke on purpose. Once anything was sent, it
-    // runs even if the steps in between fail.
+    // A recovery step that undoes a failure that an earlier step caused on purpose. Once anything
+    // was sent, it runs even if the steps in between fail.
     bool isRecoveryStep = false;
     StepEffect effect = {};
-    // A warning about what this step leaves behind if the action is cancelled during or after it.
+    // A warning about the state that this step leaves if the action is cancelled during or after
+    // it.
     Message leftOnCancel = {};
     SafeState safeState = {};
     GuestStarts starts = {};

@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// What the user may do to a cluster. Each role includes the previous one.
+// The user's permissions on a cluster. Each role includes the previous one.
 enum class UserRole : quint8 {
     Viewer, // read-only
     Operator, // runs plans

@@ -123,7 +123,7 @@ enum class VerbPlace : quint8 {
     DrbdSide,
 };
 
-// The cluster state to check to determine an action's result; see aftermath().
+// The part of the cluster state that shows an action's result; see aftermath().
 enum class Afterwards : quint8 {
     Member,
     MemberAndPower,

@@ -44,7 +44,7 @@ QList<Probe> drbd9Probes(const MachineContext &context)
     status.script = statusScript(context);
     status.period = 2s;
     status.channel = ProbeChannel::Slow;
-    // The journal has the kernel's lines, too.
+    // The journal also contains the kernel messages.
     status.traces = logOrFallback(context, u"/dev/kmsg"_s, clusterLogTraces(context));
     status.traces.uncacheablePattern = busyStatePattern;
     status.facts = statusFacts;

@@ -62,7 +62,7 @@ struct Probe {
     ProbeId id;
     QByteArray script;
     // With this period, 95 % of changes reach the screen within a second, including the probe and
-    // painting. A shorter one would start 50 % more processes on the machine.
+    // painting. A shorter period would start 50 % more processes on the machine.
     std::chrono::milliseconds period{750};
     std::chrono::milliseconds timeout{5'000};
     qint64 outputCap = 256 * 1024;

@@ -32,7 +32,7 @@ QByteArray statesScript(const MachineContext &context)
 }
 
 // pmxcfs counts the changes of its files, and "vmlist" covers every guest's configuration. Without
-// the counters, the output differs each time, so that the followers run.
+// the counters, the output differs each time, so that the probes that follow this one still run.
 QByteArray versionsScript(const MachineContext &context)
 {
     return "f=" + quotedRootPath(context, u"/etc/pve/.version"_s) + R"sh(
@@ -153,8 +153,9 @@ QList<Probe> qmProbes(const MachineContext &context)
     boot.script = bootScript(context);
     boot.period = 10s;
     boot.setting = true;
-    // Each file costs several calls into pmxcfs. A new QEMU process also renews the output, because
-    // only the lock in its file distinguishes a migration from a guest that runs twice.
+    // Each file costs several calls into pmxcfs. A new QEMU process also invalidates the cached
+    // output, because only the lock in the guest's file distinguishes a migration from a guest that
+    // runs twice.
     boot.follows = versions.id;
     boot.traces
         = fileTraces(context, {u"/var/run/qemu-server"_s, u"/var/lib/pve-cluster"_s}, 30min);

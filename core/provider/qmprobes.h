@@ -6,10 +6,10 @@
 
 namespace Core
 {
-// Probes for the guests of Proxmox VE: their nodes (.vmlist), which run here (from the kernel and
-// pid files), which start at boot, their storage and migration constraints (from their files; all
-// without Perl, since `qm` takes a second and locks), the node's capacity, `qm list`, and whether a
-// guest is paused.
+// Probes for the guests of Proxmox VE: placement (.vmlist), running guests (from the kernel and pid
+// files), start at boot, and storage and migration constraints. These read files directly, because
+// `qm` takes a second and acquires locks. Further probes report the node's capacity, `qm list` and
+// paused guests.
 QList<Probe> qmProbes(const MachineContext &context);
 // The capacity of a node for guests, regardless of which stack manages them.
 Probe capacityProbe(const ProbeId &id, const MachineContext &context);

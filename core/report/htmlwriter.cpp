@@ -57,7 +57,7 @@ QString htmlCell(const Cell &cell)
     return html + u"</td>"_s;
 }
 
-// A table with widths as attributes, because QTextDocument draws that too.
+// A table with widths as attributes, because QTextDocument can render that too.
 QString htmlBar(const Chart::Bar &bar)
 {
     const auto [first, length] = barSpan(bar, 100);

@@ -20,7 +20,7 @@ struct PdfFont {
 // as its code point: "[U+4E2D]".
 QByteArray winAnsi(const QString &text);
 
-bool needsOtherFont(const QString &text); // winAnsi() would change one of its letters
+bool needsOtherFont(const QString &text); // true if winAnsi() would change a letter
 
 double widthOf(QByteArrayView winAnsiText, PdfFont font); // points
 

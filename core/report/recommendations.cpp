@@ -11,7 +11,7 @@ namespace Core
 {
 namespace
 {
-// Outages are measured to within a few seconds, so a smaller overrun means nothing.
+// Outages are measured to within a few seconds, so a smaller overrun is not significant.
 constexpr std::chrono::seconds notableOverrun{5};
 
 Message preventionAdviceFor(IncidentType type)
@@ -60,7 +60,7 @@ Message preventionAdviceFor(IncidentType type)
 MessageList recommendationsFor(const IncidentRecord &incident)
 {
     MessageList advice;
-    // The type alone does not say why a node was lost.
+    // The type alone does not show why a node was lost.
     const bool blamesHardware
         = std::ranges::count(incident.causeEvidence, Actor::Hardware, &TimelineEntry::actor) > 0;
     const bool isOtherNodeLoss = incident.type == IncidentType::NodeFailure && !blamesHardware;

@@ -11,7 +11,7 @@
 
 namespace Core
 {
-// Finds out whether a BMC of unspecified protocol speaks Redfish when IPMI has never worked. The
+// Detects whether a BMC with no configured protocol supports Redfish, if IPMI has never worked. The
 // probe sends no credentials, and takes the same route as the failed query. Main thread.
 class BmcDetection : public QObject
 {
@@ -24,7 +24,7 @@ public:
 
     void follow(const NodeName &node, const FenceLogin &login);
     void takeResult(const BmcRoute &bmcRoute, const Expected<PowerState> &power);
-    bool settled() const; // no first probe from this workstation is running
+    bool settled() const; // no initial probe from this workstation is still running
 
 signals:
     void foundRedfish(const Core::NodeName &node);

@@ -14,7 +14,7 @@ namespace Core
 {
 namespace
 {
-// The version that the nodes had when one was last reachable. A version that was only pending never
+// The version that was active when a node was last reachable. A version that was only pending never
 // took effect.
 const ConfVersion *lastCommitted(const ConfVersions &versions)
 {
@@ -189,7 +189,7 @@ void BmcLogins::ask(const NodeName &node)
     });
 }
 
-// The two BMCs usually share a login, so one answer is tried on all that lack a password.
+// The two BMCs usually share a login, so an entered password is tried on every BMC that lacks one.
 void BmcLogins::answer(const NodeName &node, const std::optional<QString> &password, bool remember)
 {
     const auto missingLogin = m_missing.find(node);

@@ -24,7 +24,7 @@ QString pinPrefix(const BmcAddress &bmc)
     return u"%1 %2 "_s.arg(bmc.host.toLower(), QString::number(bmc.port));
 }
 
-// An unreadable file is an error: taking it for empty would accept a changed certificate as new.
+// An unreadable file is an error: treating it as empty would accept a changed certificate as new.
 Expected<QStringList> pinLinesIn(const QString &file)
 {
     if (!QFileInfo::exists(file))

@@ -13,7 +13,7 @@ class LoginPrompts;
 
 // The file of trusted BMC certificates, with lines of the form "HOST PORT FINGERPRINT".
 QString knownBmcsPath();
-// Replaces any other certificate of this BMC. Storage on I/O errors.
+// Replaces any other certificate of this BMC. Fails with Storage on I/O errors.
 Expected<void> pinCertificate(const QString &file, const BmcAddress &bmc,
                               const QString &fingerprint);
 
@@ -25,8 +25,8 @@ class BmcTrust : public QObject
 public:
     BmcTrust(QString file, QList<ProfileMachine> machines, LoginPrompts &prompts);
 
-    // HostKeyChanged if the certificate (DER) is not the pinned one. An unknown certificate prompts
-    // the user once, and fails until the user accepts it.
+    // Fails with HostKeyChanged if the certificate (DER) is not the pinned one. An unknown
+    // certificate prompts the user once, and fails until the user accepts it.
     Expected<void> check(const BmcAddress &bmc, const QByteArray &certificate);
 
 signals:

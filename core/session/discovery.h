@@ -24,7 +24,7 @@ struct Discovery {
 
 // A single read-only command that collects everything. Uses the profile's `rootPrefix`.
 Command discoveryCommand(const ProfileMachine &first);
-// Parses the output of that command. ParseFailed if the configuration cannot be read.
+// Parses the output of that command. Fails with ParseFailed if the configuration cannot be read.
 Expected<DiscoveredNode> readDiscovery(const CommandOutput &output);
 
 // The profile to propose. The other machines get the first one's login, key, port and jump host. A

@@ -11,7 +11,8 @@ namespace Core
 {
 namespace
 {
-// A machine without an alias connects as its profile says, whatever the OpenSSH configuration has.
+// A machine without an alias uses the settings of its profile and ignores the OpenSSH
+// configuration.
 QString configNameFor(const ProfileMachine &machine, const SshDestination &destination)
 {
     return machine.sshAlias.isEmpty() ? QString() : destination.text();

@@ -295,8 +295,8 @@ void IncidentLogReader::readExcerpts(const QList<IncidentRecord> &records)
     finishOne();
 }
 
-// Some endings show only as the absence of further lines, and guests start after their node's
-// return.
+// The end of some incidents shows only as a lack of new lines, and guests start after their node
+// has returned.
 bool IncidentLogReader::needsAnotherReading(const IncidentRecord &record, const QDateTime &now)
 {
     return (!record.until.isValid() || record.type == IncidentType::NodeFailure)

@@ -45,16 +45,17 @@ public:
     };
     explicit IncidentLogReader(Parts parts);
 
-    // From now on, reads when a node becomes reachable and when a live incident changes.
+    // Starts reading the logs whenever a node becomes reachable or a live incident changes.
     void follow();
-    // Reads now, or after the read in progress. finished() follows.
+    // Reads now, or after the read in progress. Emits finished() when done.
     void read();
 
 signals:
     // Emitted once the incidents are in the store. `problems` has an error for each node whose logs
     // could not be read.
     void finished(const QList<Core::Error> &problems);
-    // A reachable node could not be read several times in a row. The retries continue, slowly.
+    // A reachable node could not be read several times in a row. Retries continue at a longer
+    // interval.
     void keepsFailing(const Core::Error &error);
 
 private:

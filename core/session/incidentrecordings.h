@@ -7,7 +7,7 @@ namespace Core
 class IncidentStore;
 class Recorder;
 
-// Makes the recorder keep what is needed to replay the start, the end and each event of every
-// stored incident, for as long as both exist. Call it before the store is opened.
+// Makes the recorder keep the recordings needed to replay the start, the end and each event of
+// every stored incident, for as long as both exist. Call it before the store is opened.
 void keepIncidentRecordings(const IncidentStore &incidents, Recorder &recorder);
 } // namespace Core

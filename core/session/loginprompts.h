@@ -38,7 +38,7 @@ signals:
 private:
     struct Asking {
         QPointer<SshSession> session;
-        quint64 id = 0; // the id that the session gave it
+        quint64 id = 0; // the id assigned by the session
     };
     struct Pending {
         QString subject; // equal for identical prompts; empty if the answer is not shared

@@ -37,7 +37,7 @@ PeerRoute::PeerRoute(Request request, SecretStore &keychain, SharedSecrets secre
     named.port = m_request.entered.port;
     named.elevation = m_request.entered.elevation;
     SshEndpoint endpoint = enteredEndpoint(named);
-    endpoint.user = m_request.peer.user; // unless the configuration has another
+    endpoint.user = m_request.peer.user; // the OpenSSH configuration may override it
     lookUpSshEndpoint(endpoint, this, [this, named](const Expected<SshEndpoint> &found) {
         if (found && isConfigured(*found))
             return finish(resolvedMachine(named, *found));
@@ -95,7 +95,7 @@ void PeerRoute::tryNext()
                       });
 }
 
-// Without known hosts, the connection stops at the host key question, before any login.
+// Without known hosts, the connection stops at the host key prompt, before any login.
 void PeerRoute::probe(const ProfileMachine &candidate, SshEndpoint endpoint)
 {
     if (!m_scratch.isValid())

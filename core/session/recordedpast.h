@@ -16,11 +16,11 @@ class ClusterMonitor;
 class RecordedPast
 {
 public:
-    // Plays the recording through a monitor of its own. Any thread; slow. Returns early, with a
+    // Plays the recording through a separate monitor. Any thread; slow. Returns early, with a
     // partial result, if `stop` becomes true.
     static RecordedPast of(const Recording &recording, const std::atomic_bool &stop);
 
-    const QList<TimedEvent> &events() const { return m_events; } // all, oldest first
+    const QList<TimedEvent> &events() const { return m_events; } // all events, oldest first
     ClusterPast clusterHistoryAt(const QDateTime &time) const;
     QList<IncidentRecord> incidentsAt(const QDateTime &time) const; // the latest start first
 

@@ -62,8 +62,8 @@ public:
     QFuture<Expected<PowerState>> power(const BmcRoute &route);
     // Starts recording to a bounded ring of files below stateFolder().
     void record();
-    // Restores and stores the incidents of this cluster, in a file of their own below
-    // stateFolder(). Also rebuilds unobserved incidents from the nodes' logs.
+    // Restores and stores the incidents of this cluster, in a separate file below stateFolder().
+    // Also rebuilds unobserved incidents from the nodes' logs.
     void keepIncidents();
     // For a one-shot command: rebuilds the incidents now, then calls `done` with an error for each
     // node whose logs could not be read.
@@ -84,7 +84,7 @@ public:
     ActionReach &reach() { return m_reach; } // the connections, for read-only commands
     MachineTools &machineTools() { return m_machineTools; } // logs and other on-demand tools
     Journal &journal() { return m_journal; } // the audit log of all the local user's actions
-    // Null until keepHistory(). Its own functions report an error if it is unusable.
+    // Null until keepHistory() is called. If the history is unusable, its functions return errors.
     History *history() { return m_historyKeeper ? &m_historyKeeper->history() : nullptr; }
     const Forecasts &forecasts() const { return m_forecasts; } // for running resyncs
     // Every version of cluster.conf seen so far, without secrets.

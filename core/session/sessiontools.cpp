@@ -34,7 +34,7 @@ QByteArray versions()
 }
 
 // With the redacted text, the checksum of the full file would confirm a guessed password. A probe
-// asks the nodes for this checksum, so it appears in their output.
+// queries the nodes for this checksum, so it appears in their output.
 QByteArrayList checksums(const QByteArrayList &texts)
 {
     QByteArrayList sums;

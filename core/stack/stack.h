@@ -43,8 +43,8 @@ public:
     // Plans the activation of a new configuration file.
     virtual ActionPlan planActivation(const ActivationRequest &request,
                                       const ClusterSnapshot &snapshot) const = 0;
-    // The planner to use when a lack of quorum prevents activation; null if it does not, or if
-    // there is no alternative.
+    // The planner to use when a lack of quorum prevents activation. Null if activation is possible,
+    // or if the stack has no alternative.
     virtual Planner rescue(const ActivationRequest &, const ClusterSnapshot &) const { return {}; }
 };
 } // namespace Core

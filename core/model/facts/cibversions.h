@@ -7,8 +7,8 @@
 #include <QMap>
 #include <QStringList>
 
-// Dates Pacemaker settings that may have been forgotten. The CIB does not record when a setting was
-// made, but each node keeps its last 100 versions.
+// Determines the age of Pacemaker settings that may have been left enabled by mistake. The CIB does
+// not record when a setting was made, but each node keeps its last 100 versions.
 namespace Core
 {
 struct CibVersions {

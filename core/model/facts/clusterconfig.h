@@ -31,7 +31,7 @@ struct ConfiguredNode {
     int votes = 1;
     QList<FenceMethod> methods; // tried in order
     QString address = {}; // the address on the first link; not set by cluster.conf
-    QStringList otherAddresses = {}; // on the other links
+    QStringList otherAddresses = {}; // the addresses on the other links
     friend bool operator==(const ConfiguredNode &, const ConfiguredNode &) = default;
 };
 struct FenceDevice {

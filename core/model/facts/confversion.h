@@ -21,7 +21,7 @@ enum class ConfPlace : quint8 {
     Local, // /etc/cluster/cluster.conf, the copy that the daemons of this node read
     Pending, // /etc/pve/cluster.conf.new: written, not activated
 };
-// "committed", "local", "pending": in files, in JSON and on the command line.
+// The names used in files, in JSON and on the command line.
 template <>
 inline constexpr auto enumWords<ConfPlace> = std::array{"committed", "local", "pending"};
 std::optional<ConfPlace> confPlaceOf(QStringView word);

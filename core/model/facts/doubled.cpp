@@ -62,7 +62,7 @@ QList<AwaitedProbeResult> decidingProbes(int guest, const QList<NodeName> &hosts
     return all;
 }
 
-// The host that did not just report a new process.
+// Returns the host that ran the guest first: the one that did not just report a new process.
 NodeName firstHost(const QList<NodeName> &hosts, const ClusterSnapshot &snapshot,
                    const QList<Patch> &patches)
 {

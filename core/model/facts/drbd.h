@@ -91,7 +91,7 @@ struct SyncProgress {
 struct DrbdCounters {
     std::optional<quint64> ns, nr, dw, dr, al, bm, lo, pe, ua, ap, ep;
     std::optional<char> writeOrder; // b barrier, f flush, d drain, n none
-    std::optional<Bytes> outOfSync; // this side's view
+    std::optional<Bytes> outOfSync; // as reported by this side
     friend bool operator==(const DrbdCounters &, const DrbdCounters &) = default;
 };
 
@@ -111,7 +111,7 @@ struct LineRange {
     friend bool operator==(const LineRange &, const LineRange &) = default;
 };
 
-// One volume of a resource as one machine sees it.
+// One volume of a resource, as reported by one machine.
 struct DrbdResource {
     ResourceName name; // empty until `drbdadm sh-minor` reports it; /proc/drbd has only minors
     int volume = 0;

@@ -4,8 +4,8 @@
 
 #include "core/model/facts/drbd.h"
 
-// DRBD 9 as one node sees it. Unlike in 8.x, a connection serves all volumes of a resource, and
-// each volume has its own state of replication on it.
+// The DRBD 9 state reported by one node. Unlike in 8.x, a connection serves all volumes of a
+// resource, and each volume has its own replication state on that connection.
 namespace Core
 {
 enum class Drbd9Connection : quint8 {

@@ -29,14 +29,14 @@ struct DrbdHost {
     int minor = -1; // explicit, or derived from the device
     QString disk;
     QString metaDisk;
-    QString address; // address:port, the family left out when it is ipv4
+    QString address; // address:port; the address family is omitted for ipv4
     friend bool operator==(const DrbdHost &, const DrbdHost &) = default;
 };
 
-// A resource with its effective settings: its own override those of "common". Keys are
-// "SECTION/OPTION" ("net/after-sb-0pri", "handlers/split-brain"). "protocol", which 8.3 has outside
-// any section, is always "net/protocol". Sections inside a host or volume are prefixed: "on
-// alpha/disk/size", "volume 1/disk/resync-rate".
+// A resource with its effective settings: the resource's own settings override those of "common".
+// Keys are "SECTION/OPTION" ("net/after-sb-0pri", "handlers/split-brain"). "protocol", which 8.3
+// has outside any section, is always "net/protocol". Sections inside a host or volume are prefixed:
+// "on alpha/disk/size", "volume 1/disk/resync-rate".
 struct DrbdResourceConfig {
     ResourceName name;
     QMap<QString, DrbdSetting> settings;
@@ -53,7 +53,7 @@ struct DrbdConfig {
     friend bool operator==(const DrbdConfig &, const DrbdConfig &) = default;
 };
 
-// Null when the resource or the option is not there.
+// These return null if the resource or the option does not exist.
 const DrbdResourceConfig *resourceNamed(const DrbdConfig &config, const ResourceName &name);
 const DrbdSetting *settingOf(const DrbdResourceConfig &resource, const QString &key);
 // Whether a flag is set: present without a value, or with "yes" (8.4).

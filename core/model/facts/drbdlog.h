@@ -22,7 +22,7 @@ enum class DrbdLogKind : quint8 {
     HandshakeSelf, // generation and dirty blocks of this side, at a handshake
     HandshakePeer, // the same for the peer, as it reported them
     Disconnecting, // requested by a user or a script
-    ConnectionLost, // Connected or above to a network failure, or the peer closed it
+    ConnectionLost, // the network failed while connected, or the peer closed the connection
     Connected, // reconnected, or a resync started
     ResyncDone,
     VerifyDone,
@@ -46,7 +46,7 @@ struct DrbdLogEntry {
     std::optional<quint64> sector, sectors; // in 512-byte sectors
     Role peer = Role::Unknown; // for Disconnecting and ConnectionLost: the peer's previous role
     QString text; // without the prefix
-    int line = 0; // in the output, from 1
+    int line = 0; // 1-based line number in the output
     quint64 generation = 0; // for a handshake: the current UUID without the role bit
     PolicyLoser policyLoser = PolicyLoser::None; // only set for SplitBrainSolved
     friend bool operator==(const DrbdLogEntry &, const DrbdLogEntry &) = default;

@@ -24,7 +24,7 @@ template <typename T> const T *freshFact(const Machine &machine, const Observed<
     return isMachineReachable(machine) && fact.known() ? &*fact.value : nullptr;
 }
 
-// Returns an empty machine if the name is unknown; never a copy.
+// Returns a reference into the snapshot, or to an empty machine if the name is unknown.
 const Machine &machineOf(const ClusterSnapshot &snapshot, const NodeName &name);
 
 template <typename T>

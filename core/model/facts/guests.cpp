@@ -59,8 +59,8 @@ std::optional<bool> runsAccordingToPacemaker(const Machine &node, int id,
     return member && member->state != MemberState::Member ? std::nullopt : std::optional(true);
 }
 
-// A live process is the proof. `qm list`, which omits containers, is the fallback if process ids
-// cannot be read. A powered-off machine runs nothing.
+// A live process proves that the guest runs. `qm list`, which omits containers, is the fallback if
+// process ids cannot be read. A powered-off machine runs nothing.
 std::optional<bool> runsOn(const Machine &machine, int id, bool off,
                            const ClusterSnapshot &snapshot)
 {
@@ -79,7 +79,7 @@ void fillPlacement(GuestView &guest, const ClusterSnapshot &snapshot)
     bool fresh = false;
     for (const Machine &machine : snapshot.machines) {
         const bool better = isMachineReachable(machine) && machine.placements.known();
-        // Const, so that the loop does not detach the list for every guest.
+        // The list is const so that the loop does not detach it for every guest.
         const VmPlacements placements = machine.placements.value.value_or(VmPlacements());
         for (const VmPlacement &placement : placements) {
             if (placement.id == guest.id && (guest.home.isEmpty() || (better && !fresh))) {

@@ -36,7 +36,7 @@ struct GuestView {
 // The guests, sorted by id. Templates cannot run, so they are listed separately.
 QList<GuestView> guestsOf(const ClusterSnapshot &snapshot);
 QList<GuestView> templatesOf(const ClusterSnapshot &snapshot);
-// One entry of guestsOf(), without the cost of the others.
+// Returns one entry of guestsOf() without computing the others.
 std::optional<GuestView> guestWithId(int vmid, const ClusterSnapshot &snapshot);
 bool isTemplate(int vmid, const ClusterSnapshot &snapshot);
 // Whether .vmlist lists it as OpenVZ or LXC.

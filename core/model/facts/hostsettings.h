@@ -25,7 +25,7 @@ struct HostSettings {
     QStringList outdatedFenceHandlers; // DRBD handlers that cannot read this Pacemaker's CIB
     QStringList missingFenceHandlers; // configured, but not executable
     QStringList shadowedInterfaces; // the setup's stanza prevents ifupdown from creating these
-    QStringList leasedAddresses; // from DHCP, and used by corosync or DRBD
+    QStringList leasedAddresses; // DHCP addresses that corosync or DRBD uses
     QStringList unattendedPackages; // cluster packages that unattended-upgrades may upgrade
     bool libvirtStopsGuests = false; // libvirt-guests is active or enabled beside Pacemaker
     QList<BackingDisk> backingDisks;

@@ -35,7 +35,7 @@ template <typename T> Observed<LinkEnd> observedLinkEnd(LinkEnd end, const Obser
     return {std::move(end), source.error, source.evidence};
 }
 
-// An end is up if its own tools count the peer as a member.
+// A link end is up if the node's cluster tools list the peer as a member.
 Observed<LinkEnd> clusterEnd(const Machine &machine, const NodeName &peer)
 {
     LinkEnd end = linkEndWithAddress(machine, clusterAddresses(machine));

@@ -37,7 +37,7 @@ enum class LogEventKind : quint8 {
     FenceDecided, // decided by the scheduler, for the reason in `detail`
     FenceOrdered, // requested by a user
     FenceRequested,
-    FenceDelayed, // by `duration`
+    FenceDelayed, // delayed by `duration`
     FenceAgentError,
     FenceFailed,
     Fenced,
@@ -55,7 +55,7 @@ enum class LogEventKind : quint8 {
     GuestStopFailed,
     GuestFailed,
     GuestMigrating,
-    GuestMigrated, // to `node`, or to the peer
+    GuestMigrated, // migrated to `node`, or else to the peer
 
     ReplicationLost,
     ReplicationDisconnected, // disconnected on request
@@ -67,7 +67,7 @@ enum class LogEventKind : quint8 {
 
     ReplicaJobFailed, // `subject` is the guest
 
-    PowerLost, // from a BMC
+    PowerLost, // reported by a BMC
     HardwareFault,
 };
 

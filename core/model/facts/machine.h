@@ -71,7 +71,7 @@ struct Member {
     int id = 0; // 0 is the quorum disk
     MemberState state = MemberState::Unknown;
     int incarnation = 0; // -1 if not reported by this release
-    QString joined; // the tool's text; empty when not joined
+    QString joined; // the join time as printed; empty if the node has not joined
     friend bool operator==(const Member &, const Member &) = default;
 };
 
@@ -289,10 +289,10 @@ struct Machine {
 // The output lines in which the machine reports its side of the resource.
 EvidenceRef evidenceOf(const Machine &machine, const DrbdResource &side);
 
-// What a provider needs to know about a machine to build its probes.
+// The machine properties that a provider needs to build its probes.
 struct MachineContext {
     NodeName name;
     MachineKind kind = MachineKind::Node;
-    QString rootPrefix; // prefix of absolute paths there; empty on a real machine
+    QString rootPrefix; // prepended to absolute paths; empty on a real machine
 };
 } // namespace Core

@@ -26,7 +26,7 @@ template <> inline constexpr auto enumWords<FenceAction> = std::array{"", "off",
 enum class FenceOutcome : quint8 { Unknown, Pending, Succeeded, Failed };
 template <>
 inline constexpr auto enumWords<FenceOutcome> = std::array{"", "pending", "success", "failed"};
-// What confirmed the fencing: a device, or an administrator (stonith_admin --confirm).
+// Whether the fencing was confirmed by a device or by an administrator (stonith_admin --confirm).
 enum class FenceProof : quint8 { None, Device, Person };
 
 struct FenceEvent {

@@ -34,7 +34,7 @@ struct PacemakerFencer {
     // By target: the devices that this node can use. No entry if the fencer did not answer.
     QMap<NodeName, QStringList> eligible;
     bool watchdogFencing = false; // SBD resets a lost node within a known time
-    // Raw CIB value, like the next two members. Empty means zero.
+    // This member and the next two hold raw CIB values. Empty means zero.
     QString watchdogTimeout;
     QString priorityDelay;
     QString transitionDelay;

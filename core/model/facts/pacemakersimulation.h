@@ -21,7 +21,7 @@ struct PacemakerSimulation {
     friend bool operator==(const PacemakerSimulation &, const PacemakerSimulation &) = default;
 };
 
-// What one node's scheduler would do if its peer failed.
+// The actions that one node's scheduler would take if its peer failed.
 struct PacemakerPredictions {
     PacemakerStatus basis; // the state from which the simulations start
     QMap<NodeName, PacemakerSimulation> nodeLoss;

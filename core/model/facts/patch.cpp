@@ -61,7 +61,7 @@ struct FactApplier {
             machine.moves.remove(fact.guest);
     }
     void operator()(const ProvidersFact &fact) const { machine.providers = fact.providers; }
-    void operator()(const AcceptedRisksFact &) const { } // not a fact of a machine
+    void operator()(const AcceptedRisksFact &) const { } // applies to the cluster, not to a machine
     void operator()(const PartConnections &fact) const { machine.on = fact; }
     void operator()(const BmcFact &fact) const { replace(machine.bmc[observer], fact.state); }
     void operator()(Observed<CorosyncLinkStats> fact) const

@@ -13,7 +13,7 @@ PowerProof powerProof(const NodeName &node, const ClusterSnapshot &snapshot);
 // A report from a node that has since become unreachable proves nothing (rule 21).
 bool isObserverReachable(const Observer &observer, const ClusterSnapshot &snapshot);
 
-// A powered-off machine runs nothing; any other unreachable machine may be running anything.
+// Whether the machine is proven off. Any other unreachable machine may still be running guests.
 bool isConfirmedOff(const Machine &machine, const ClusterSnapshot &snapshot);
 
 // The state of an unreachable machine implied by a power command. Its BMC takes precedence over the

@@ -118,7 +118,7 @@ struct PveLrm {
     friend bool operator==(const PveLrm &, const PveLrm &) = default;
 };
 
-// What happens to the HA guests of a node that shuts down or reboots (datacenter.cfg).
+// The policy for the HA guests of a node that shuts down or reboots (datacenter.cfg).
 enum class PveShutdownPolicy : quint8 { Conditional, Freeze, Failover, Migrate };
 
 // /etc/pve/ha/manager_status, written every ten seconds by the HA master, and the other files that

@@ -11,7 +11,7 @@ namespace Core
 {
 enum class PveTaskState : quint8 { Unknown, Running, Succeeded, Warnings, Failed };
 
-// An entry of /var/log/pve/tasks, whoever started it.
+// An entry of /var/log/pve/tasks, from any user.
 struct PveTask {
     QString upid;
     QString type; // "qmstart", "vzdump"

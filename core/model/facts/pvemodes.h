@@ -5,12 +5,12 @@
 #include "core/base/names.h"
 #include "core/model/health/finding.h"
 
-// Dates a Proxmox VE node's maintenance mode and the disarming of HA. No file records these times;
-// the HA master of the moment logs them in its systemd journal.
+// Determines when a Proxmox VE node entered maintenance mode, or when HA was disarmed. No file
+// records these times; the node that is HA master at the time logs them in its systemd journal.
 namespace Core
 {
 struct PveModeChange {
-    qint64 at = 0; // s since the epoch
+    qint64 at = 0; // seconds since the epoch
     NodeName node; // the node in maintenance; empty if HA was disarmed or armed
     bool on = false;
     friend bool operator==(const PveModeChange &, const PveModeChange &) = default;

@@ -83,7 +83,7 @@ struct StoppedGuest {
 
 struct RepairRecord {
     ResourceName resource;
-    int number = 0; // from 1 for each resource
+    int number = 0; // 1-based, counted per resource
     int revision = 0; // where the nodes disagree, the higher one is current
     RepairStage stage = RepairStage::Started;
     NodeName discarded = {};

@@ -6,7 +6,8 @@
 
 namespace Core
 {
-// The users of a DRBD resource: volume groups by their physical volumes, and guests by their disks.
+// The volume groups and guests that use a DRBD resource, found through their physical volumes and
+// disks.
 struct ResourceUse {
     bool groupsKnown = false; // a node that can read the device reported its physical volumes
     QStringList groups;

@@ -9,8 +9,8 @@
 
 namespace Core
 {
-// A tool's names for the values of an enum, in enum order; "" for a value without one. Specialised
-// beside each enum.
+// A tool's names for the values of an enum, in enum order; "" for a value that has no name.
+// Specialised beside each enum.
 template <typename State> inline constexpr auto enumWords = std::array<const char *, 0>();
 
 // The tool's own name for the state, never translated.

@@ -36,8 +36,8 @@ struct GuestDisk {
     int guest = 0;
     QString slot; // "virtio0", "ide2"
     QString storage; // empty if the disk is a path on the node
-    QString volume; // "vm-100-disk-1"; the path without a storage
-    int line = 0; // in the probe output, from 1; 0 if unknown
+    QString volume; // "vm-100-disk-1"; the path if `storage` is empty
+    int line = 0; // 1-based line in the probe output; 0 if unknown
     bool markedShared = false; // "shared=1": the administrator provides it on every node
     bool skipsReplication = false; // "replicate=0", or a CD image
     friend bool operator==(const GuestDisk &, const GuestDisk &) = default;
@@ -56,7 +56,7 @@ struct GuestSettings {
     QString cpu; // "host" or "qemu64,flags=..."; empty means kvm64, which every processor supports
     QString lock; // "backup", "migrate", "snapshot"; empty if not locked
     QStringList devices; // host devices: "hostpci0", "usb1", "serial0", "parallel0"; "ide2" (CD)
-    int memoryLine = 0; // in the probe output, from 1; 0 if not reported
+    int memoryLine = 0; // 1-based line in the probe output; 0 if not reported
     int cpuLine = 0;
     int lockLine = 0;
     int deviceLine = 0; // the line of the first device
@@ -75,7 +75,7 @@ struct GuestReplication {
     bool disabled = false;
     QString schedule = QStringLiteral("*/15"); // a calendar event
     QString id = {}; // "100-0"
-    bool isOurs = false; // Binôme created it
+    bool isOurs = false; // created by Binôme
     friend bool operator==(const GuestReplication &, const GuestReplication &) = default;
 };
 // The configuration with which a guest starts next. A start applies the pending changes.
@@ -108,9 +108,9 @@ struct LogicalVolume {
 using LogicalVolumes = QList<LogicalVolume>;
 // Whether the device exists, which holds the physical volume open (lvs(8): the fifth letter).
 bool isActive(const LogicalVolume &volume);
-// A guest or a mounted file system is using it (the sixth letter).
+// Whether a guest or a mounted file system is using the volume (sixth letter of lv_attr).
 bool isOpen(const LogicalVolume &volume);
-// Not a snapshot, an origin, a thin volume, a pool or a mirror (the first letter).
+// False for a snapshot, an origin, a thin volume, a pool or a mirror (first letter of lv_attr).
 bool isPlain(const LogicalVolume &volume);
 QString pathOf(const LogicalVolume &volume); // "GROUP/VOLUME"
 } // namespace Core

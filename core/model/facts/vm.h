@@ -27,8 +27,8 @@ constexpr bool isHalted(GuestState state)
     return state == GuestState::Paused || state == GuestState::IoError;
 }
 
-// A guest as `qm list` of the machine that holds its configuration shows it. `qm list` says running
-// for a paused guest too: see QemuState.
+// A row of `qm list` on the node that holds the guest's configuration. `qm list` also shows a
+// paused guest as running; see QemuState.
 struct Vm {
     int id = 0;
     VmName name;
@@ -47,7 +47,7 @@ struct Capacity {
     friend bool operator==(const Capacity &, const Capacity &) = default;
 };
 
-// /etc/pve/.vmlist: which node's folder holds the configuration of which guest (QEMU or OpenVZ).
+// /etc/pve/.vmlist: the node whose folder holds the configuration of a guest (QEMU or OpenVZ).
 struct VmPlacement {
     int id = 0;
     NodeName node;
@@ -75,7 +75,7 @@ struct QemuState {
     int id = 0;
     // Unknown during a migration or save, which ends by itself.
     GuestState state = GuestState::Unknown;
-    int line = 0; // in the probe output, from 1
+    int line = 0; // 1-based line number in the probe output
     friend bool operator==(const QemuState &, const QemuState &) = default;
 };
 using QemuStates = QList<QemuState>; // by ascending id

@@ -51,7 +51,7 @@ Verdict inSyncVerdict(const QList<ReplicationView> &views)
     return verdict;
 }
 
-// Requires an answer from every node: a resource that is down is still configured.
+// Requires a report from every node, because a resource that is down is still configured.
 bool hasNoReplication(const ClusterSnapshot &snapshot)
 {
     const QList<NodeName> nodes = nodesOf(snapshot);

@@ -14,7 +14,7 @@ enum class DisconnectCause : quint8 {
     SecretMismatch,
     UnrelatedData, // no common generation: needs a full sync, discarding does not help
     Disconnected, // disconnected by an administrator on node `by`
-    NetworkDown, // both wait for each other
+    NetworkDown, // both sides are waiting for a connection
 };
 
 struct DisconnectedSide {
@@ -31,7 +31,7 @@ struct DisconnectedSide {
 
 struct Apart {
     ResourceName resource; // "drbd3" while its name is unknown
-    ResourceName volume; // as ReplicationView names it
+    ResourceName volume; // the same as ReplicationView::name
     int minor = -1; // the minor on the first side
     DisconnectCause kind = DisconnectCause::Unknown;
     NodeName by; // the node that noticed or disconnected; empty if both or neither report it

@@ -29,7 +29,7 @@ public:
     bool isAttachedTo(const Part &part, const PartUser &partUser) const;
     // Whether a machine or BMC depends on this part and on no other of its kind.
     bool isSinglePointOfFailure(const Part &part) const;
-    const QMap<NodeName, PartConnections> &partMap() const { return m_partMap; } // to be saved
+    const QMap<NodeName, PartConnections> &partMap() const { return m_partMap; } // the data to save
 
     void add(const Part &part);
     void remove(const Part &part);

@@ -16,7 +16,7 @@ struct Meaning {
     const char *value;
     const char *words; // %1: the value
 };
-// drbd.conf(5) of 8.3 and 8.4.
+// The descriptions follow drbd.conf(5) of DRBD 8.3 and 8.4.
 constexpr std::array meanings{
     Meaning{"net/protocol", "A",
             QT_TRANSLATE_NOOP("Core",

@@ -25,7 +25,7 @@ public:
     void restoreStored(QList<TimedEvent> older);
     const QList<TimedEvent> &events() const { return m_events; }
     qsizetype countThisSession() const; // the number of events that this session observed
-    quint64 next() const { return m_next; } // the number that the next event gets
+    quint64 next() const { return m_next; } // the sequence number of the next event
     // Whether the event comes from the stored history.
     static bool isFromHistory(const TimedEvent &event) { return event.number < first; }
 

@@ -100,7 +100,7 @@ Problem runsTwiceProblem(const GuestView &guest)
     return problem;
 }
 
-// Pausing a guest that need not run is the user's choice. A disk error never is.
+// A pause counts as intentional if the guest is not required to run. A disk error never does.
 bool isHaltedUnintentionally(const GuestView &guest)
 {
     return guest.state == GuestState::IoError
@@ -333,7 +333,7 @@ Problems guestProblems(const QList<GuestView> &guests, const ClusterSnapshot &sn
                             [](const Machine &node) { return node.pveHa.error.has_value(); }))
         problems.prepend(
             unknownServiceProblem(Message::tr("the HA manager has not reported its status")));
-    // A lost node is a problem of its own, and must not hide that its guests were recovered.
+    // A lost node is reported separately, and must not hide that its guests were recovered.
     else if (unlisted && isMachineReachable(*unlisted))
         problems << unknownServiceProblem(missingGuestListText(*unlisted),
                                           {unlisted->running.evidence});

@@ -45,7 +45,7 @@ public:
     HealthAssessment() = default;
     explicit HealthAssessment(const ClusterSnapshot &snapshot);
 
-    // `snapshot` is the assessed one, or differs from it only in its counters.
+    // `snapshot` must equal the assessed snapshot, except for its counters.
     Health health(const ClusterSnapshot &snapshot, const HealthContext &context) const;
 
     const QList<GuestView> &guests() const { return m_guests; }
@@ -72,7 +72,7 @@ private:
 Health healthOf(const ClusterSnapshot &snapshot, const AgeOf &age = {});
 Health healthWithContext(const HealthContext &context, const ClusterSnapshot &snapshot);
 
-// The problem that the banner shows at once.
+// The problem that the banner shows immediately.
 std::optional<Problem> urgentProblem(const ClusterSnapshot &snapshot, const QDateTime &now);
 
 // The part of the Service verdict that depends on the guests, which may be predicted ones.

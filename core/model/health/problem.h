@@ -47,7 +47,7 @@ enum class ProblemKind : quint8 {
 
     GuestDown,
     GuestPaused,
-    GuestBlocked, // blocked by its pool
+    GuestBlocked, // the guest's pool accepts no writes
     GuestFrozen,
     GuestUnknown,
     GuestRestarted,
@@ -131,7 +131,7 @@ struct Problem {
     Message consequence = {};
     QList<EvidenceRef> evidence = {};
     Message summary = {}; // for the banner; empty unless it needs attention at once
-    Message nextStep = {}; // what will happen next, or what to check first
+    Message nextStep = {}; // the next expected event, or the first thing to check
     Remedy remedy = Remedy::None;
     NodeName node = {}; // the remedy's target, or else the affected node
     ResourceName resource = {};
@@ -162,7 +162,7 @@ Problem problemFromVerdict(ProblemKind kind, const QString &subject, VerdictKind
 // "advice", "unknown", "warning" or "critical", for scripts.
 QString severityWord(VerdictState state);
 
-// The codes of all kinds that have one.
+// Returns the codes of all problem kinds that have a code.
 QStringList kindCodes();
 
 // A key that stays the same when a problem's id changes, for example when a degraded pool becomes

@@ -7,7 +7,7 @@
 namespace Core
 {
 // Sets `explainedBy`. One problem explains another only through a rule that links their subjects;
-// being open at the same time explains nothing.
+// being open at the same time is not enough.
 void linkProblems(Problems &problems);
 
 // Sets `acceptance` where one applies: it has not expired, and the problem is no worse.

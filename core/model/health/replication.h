@@ -11,7 +11,7 @@ namespace Core
 struct ReplicationView {
     ResourceName name; // "r1/1" for an additional volume; "drbd3" while the name is unknown
     int minor = -1; // the minor on the last side
-    QMap<NodeName, DrbdResource> sides; // as each machine sees its own side
+    QMap<NodeName, DrbdResource> sides; // each machine's report of its own side
     VerdictState state = VerdictState::Unknown;
     Message summary;
     std::optional<NodeName> source; // the source of the running resync

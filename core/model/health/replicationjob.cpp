@@ -146,7 +146,7 @@ const char *replicaHeadline(ReplicaState state)
     return QT_TRANSLATE_NOOP("Core", "Replication unknown: %1");
 }
 
-// The headline names the guests in the worst state; the reason covers the lesser ones too.
+// The headline names the guests in the worst state; the reason also covers the less severe states.
 Verdict outdatedReplicasVerdict(QList<ReplicationJob> jobs)
 {
     constexpr qsizetype maxJobDetails = 3;

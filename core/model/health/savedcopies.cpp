@@ -21,8 +21,8 @@ bool hasRunAgain(const SavedCopy &copy, const ClusterSnapshot &snapshot)
                 || hasStartedSince(copy.lastStarts, guest, snapshot)));
 }
 
-// A transition is weak evidence, since a failed start is one too. It counts only where the nodes
-// log no starts.
+// A transition is weak evidence, since a failed start also causes one. It counts only where the
+// nodes log no starts.
 bool mayHaveRunAgain(const SavedCopy &copy, const ClusterSnapshot &snapshot)
 {
     return copy.lastTransition > 0 && lastStartsOf(copy.owner.guest, snapshot).isEmpty()

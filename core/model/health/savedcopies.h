@@ -8,8 +8,8 @@
 // decision.
 namespace Core
 {
-// The current revision of every record, by resource and number. An unreachable node counts with
-// what it last reported.
+// The current revision of every record, by resource and number. For an unreachable node, its last
+// report is used.
 RepairRecords repairRecordsOf(const ClusterSnapshot &snapshot);
 RepairRecords unfinishedRepairs(const ClusterSnapshot &snapshot);
 

@@ -27,8 +27,8 @@ struct VerifyRun {
 // Returns the runs still in the log, oldest first; empty if there are none.
 QList<VerifyRun> verifyRuns(const DrbdLog &log, const ResourceName &resource, int minor);
 
-// The blocks that differed in both runs (P27). The same blocks each time indicate bad storage;
-// different ones indicate buffers that a guest changed while they were being sent.
+// The blocks that differed in both runs. The same blocks each time indicate bad storage; different
+// ones indicate buffers that a guest changed while they were being sent.
 BlockRanges commonBlockRanges(const BlockRanges &a, const BlockRanges &b);
 
 // The last two complete runs reported by a reachable node.

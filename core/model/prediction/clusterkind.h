@@ -37,7 +37,7 @@ struct ClusterTraits {
     bool hasFenceDomain = false; // the fence domain reports which node is being fenced
     Message keepStoppedAdvice; // a sentence: how to keep an HA guest stopped, and for how long
     const char *withoutQuorum = ""; // describes what a node does on losing quorum; %1 is the node
-    // What the HA manager does to a guest that ignores a shutdown; empty if unspecified.
+    // How the HA manager stops a guest that ignores a shutdown; empty if unspecified.
     Consequence hardStop = {};
     const HaTool *haTool = nullptr; // null if only the stack's own plans command the manager
     QString servicePrefix = {}; // precedes the guest id in an HA service name
@@ -68,8 +68,8 @@ struct GuestRestart {
     const ClusterSnapshot &snapshot;
 };
 
-// How a stack reacts to a failure. The failure model knows no tool and queries this interface.
-// Pure; a missing fact is reported as such. The stacks are in core/stack.
+// How a stack reacts to a failure. The failure model is independent of the stack and queries this
+// interface. Pure; a missing fact is reported as such. The stacks are in core/stack.
 class ClusterKind
 {
 public:
@@ -128,8 +128,8 @@ public:
     }
     // The reason that the cluster gives for fencing the node, other than its absence; else empty.
     virtual Message fenceReason(const NodeName &, const ClusterSnapshot &) const { return {}; }
-    // Whether the other node proves that this one, which was still a member at `memberAt`, has left
-    // in an orderly way. False if the stack keeps no such evidence.
+    // Whether the peer's reports prove that the node, which was still a member at `memberAt`, has
+    // left cleanly. False if the stack keeps no such evidence.
     virtual bool hasLeftCleanly(const NodeName &, const QDateTime & /*memberAt*/,
                                 const ClusterSnapshot &) const
     {
@@ -148,7 +148,7 @@ public:
         return std::nullopt;
     }
 
-    // The requirements for a restart. They have no default, so every stack must answer each one.
+    // The requirements for a restart. They have no default, so every stack must implement them all.
     // Quorum is counted by the failure model.
     virtual Consequence haManager(const NodeName &node, const ClusterSnapshot &snapshot) const = 0;
     // Whether `by` can ensure that `victim` no longer writes. `isBmcAlsoLost` means that the

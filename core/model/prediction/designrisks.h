@@ -4,8 +4,8 @@
 
 #include "core/model/health/health.h"
 
-// Outages that follow from how the cluster is built. They are counted in the Failover verdict
-// until the user fixes or accepts them, and never change its state.
+// Outages caused by the design of the cluster. They are counted in the Failover verdict until the
+// user fixes or accepts them, and never change its state.
 namespace Core
 {
 // `single` is the result of failuresOf().

@@ -13,7 +13,8 @@ namespace
 {
 using namespace std::chrono_literals;
 constexpr std::chrono::milliseconds slack = 5s; // time until a snapshot shows the change
-// A predicted outage ends when the guest responds; an observed one, when its process exists.
+// A predicted outage ends when the guest responds, but an observed outage ends as soon as its
+// process exists.
 constexpr std::chrono::milliseconds guestBootAllowance = 15s;
 constexpr std::chrono::milliseconds shortest = 30s; // if no event has a predicted time
 

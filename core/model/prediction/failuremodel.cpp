@@ -74,7 +74,7 @@ LostParts FailureModel::lostPartsOf(const QList<Failure> &failures) const
         loss.link = loss.link || failure.kind == FailureKind::ReplicationLink;
     }
     loss.cutOff.removeIf([&](const NodeName &node) { return loss.nodes.contains(node); });
-    const bool apart = loss.nodes.isEmpty() && loss.cutOff.size() > 1; // like a switch failure
+    const bool apart = loss.nodes.isEmpty() && loss.cutOff.size() > 1; // as after a switch failure
     loss.nodes << (apart ? QList<NodeName>() : loss.cutOff);
     loss.withoutUserNetwork.removeIf(
         [&](const NodeName &node) { return loss.nodes.contains(node); });

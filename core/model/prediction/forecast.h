@@ -30,7 +30,7 @@ struct Forecast {
     std::chrono::milliseconds at{0}; // the time of the last sample
     Bytes left;
     Rate rate; // the current rate, averaged over about ten seconds
-    // Time from `at` to the end; none while it is unknown. earliest <= remaining <= latest.
+    // The time from `at` to the end; unset while it is unknown. earliest <= remaining <= latest.
     std::optional<std::chrono::milliseconds> remaining, earliest, latest;
     std::optional<std::chrono::milliseconds> stalledSince; // on the clock of the samples
     Message cause; // the cause of a stall or low rate; empty at DRBD's target rate

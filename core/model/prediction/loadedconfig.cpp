@@ -108,7 +108,7 @@ QList<StartupSettings> pendingRestartsOn(const NodeName &node, const ClusterSnap
             && firstWith(*candidate.startupSettings.value, &StartupSettings::role,
                          DaemonRole::ThirdVote);
     });
-    // A restart is sure to help only if the file asks for master_wins, rather than implies it.
+    // A restart is certain to help only if the file sets master_wins explicitly.
     if (!isTracked && votesContradictMasterWins(snapshot)
         && snapshot.configuration->quorumDisk->masterWins == true)
         daemons << StartupSettings{

@@ -6,7 +6,8 @@
 
 namespace Core
 {
-// Returns one verdict for each weakness that would prevent a failover. Each merits a check result.
+// Returns one verdict for each weakness that would prevent a failover. Each should be reported as a
+// check result.
 QList<Verdict> weaknessesOf(const ClusterSnapshot &snapshot);
 // Predicts the outcome of each single failure.
 QList<Prediction> predictSingleFailures(const ClusterSnapshot &snapshot,

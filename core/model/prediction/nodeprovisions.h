@@ -26,7 +26,7 @@ bool hasUncheckedSettings(const ClusterSnapshot &snapshot);
 // The Failover verdict without the settings that cannot be checked, which would keep it unknown
 // permanently.
 Verdict failoverWithoutUncheckedSettings(ClusterSnapshot snapshot);
-// None if the storage is active, or if the node does not report its storages.
+// Returns nullopt if the storage is active, or if the node does not report its storages.
 std::optional<UnmetNeed> inactiveStorageOn(const Machine &node, const QString &storage);
 // Whether all nodes see a volume group of this name and size, on disks that DRBD does not use.
 bool isGroupOnAllNodes(const QString &group, const ClusterSnapshot &snapshot);

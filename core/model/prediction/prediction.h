@@ -45,7 +45,7 @@ Message lowerBoundText(const TimeRange &range);
 Message upperBoundText(const TimeRange &range);
 QList<Argument> boundTexts(const TimeRange &range); // both, as %1 and %2
 
-// What a timeline entry changes in the topology view: a node's state, or its guests.
+// The effect of a timeline entry on a node or its guests in the topology view.
 enum class Turn : quint8 { None, LosesQuorum, Fenced, NotFenced, Guests };
 
 // One entry of a predicted timeline.
@@ -83,7 +83,7 @@ struct GuestFate {
     QString rule;
     QList<EvidenceRef> evidence;
     NodeName to = {}; // where it restarts
-    // One of each kind if the guest's node is lost; otherwise empty.
+    // One requirement of each kind if the guest's node is lost; otherwise empty.
     QList<Requirement> requirements = {};
     friend bool operator==(const GuestFate &, const GuestFate &) = default;
 };
@@ -95,12 +95,12 @@ struct Prediction {
     QList<GuestFate> guests; // currently running, by id
     // The supply or switch that causes all the failures; empty if there is none.
     QString shared = {};
-    // The outage follows from how the cluster is built, not from a fault in it.
+    // The outage is caused by the design of the cluster, not by a fault.
     bool designRisk = false;
     bool accepted = false; // the user has accepted this design risk
     friend bool operator==(const Prediction &, const Prediction &) = default;
 };
-Message sentenceOf(const Prediction &prediction); // describes what fails
+Message sentenceOf(const Prediction &prediction); // describes the failure
 Message nameOf(const Prediction &prediction); // the first component that fails: "UPS A", "node1"
 Message notSurvivedText(const Prediction &prediction); // a headline for a failure not survived
 // A short description of the outcome for the guests.

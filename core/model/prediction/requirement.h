@@ -8,7 +8,7 @@
 
 namespace Core
 {
-// What a guest needs to restart on the surviving node.
+// The requirements for restarting a guest on the surviving node.
 enum class RequirementKind : quint8 {
     Quorum,
     HaManager,

@@ -8,8 +8,8 @@
 
 namespace Core
 {
-// Checks what guests need to run on another node: data, storages, bridges and memory (rules 13 and
-// 20). The snapshot must outlive this object.
+// Checks the requirements for running guests on another node: data, storages, bridges and memory
+// (rules 13 and 20). The snapshot must outlive this object.
 class Takeover
 {
 public:

@@ -88,7 +88,7 @@ std::optional<VotesLeft> votesLeft(const NodeName &observer, const LostVotes &go
     return VotesLeft{left, quorum.quorum};
 }
 
-// One node without master_wins is enough, because the other one may be the master.
+// One node without master_wins is enough, because its peer may be the master.
 bool bothKeepQuorumDisk(const ClusterSnapshot &snapshot)
 {
     return std::ranges::any_of(nodesOf(snapshot), [&snapshot](const NodeName &node) {

@@ -50,8 +50,8 @@ Expected<void> checkForRelease(const NodeName &node, const QString &nodeFacts,
     return {};
 }
 
-// sbd distrusts the quorum if the device can delay it beyond the watchdog timeout, and without a
-// disk it then stops feeding the watchdog (sbd-cluster.c, sbd-inquisitor.c).
+// sbd treats the quorum as unreliable if the device can delay it beyond the watchdog timeout, and
+// without a disk it then stops feeding the watchdog (sbd-cluster.c, sbd-inquisitor.c).
 Expected<void> checkSbd(const NodeName &node, const QString &nodeFacts, qint64 syncSeconds)
 {
     const bool hasDisk = !firstCapture(nodeFacts, uR"(^SBD_DEVICE=["']?(/))"_s).isEmpty();

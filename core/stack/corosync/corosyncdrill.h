@@ -8,6 +8,6 @@ namespace Core
 {
 // The node resets itself, so no BMC is needed. The caller adds the steps that bring the node back.
 DrillMethod selfResetMethod(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &snapshot);
-// Both nodes lose the vote of the quorum server for a short time.
+// Plans a drill in which both nodes briefly lose the vote of the quorum server.
 ActionPlan planQuorumDrill(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -29,7 +29,7 @@ constexpr auto linksScript = R"(t=$(corosync-cfgtool -n)
 printf '%s\n' "$t")";
 // corosync 2 has no stats map and reports an error.
 constexpr auto linkStatsScript = "exec corosync-cmapctl -m stats stats.knet.node";
-// The last key is that of corosync 2. An older binome-query refuses the first query.
+// The last key is the one that corosync 2 uses. An older binome-query refuses the first query.
 constexpr auto versionsScript
     = R"(t=$(corosync-cmapctl runtime.members runtime.config.totem. 2>/dev/null) ||
     t=$(corosync-cmapctl runtime.members)
@@ -53,8 +53,8 @@ QByteArray confScript(const MachineContext &context)
         + "\nexec cat \"$f\"";
 }
 
-// corosync logs each link change and each reload of its file. A query costs the daemon more than
-// the tool: 10 ms per connection, and quorumtool opens four.
+// corosync logs each link change and each reload of its file. A query uses more CPU time in the
+// daemon than in the tool: 10 ms per connection, and quorumtool opens four connections.
 Traces corosyncLogTraces(const MachineContext &context)
 {
     Traces traces

@@ -102,8 +102,8 @@ ActionPlan restartAfterDrain(ActionPlan drain, const ActionPlan &checked, const 
     if (drain.blocked())
         return drain;
     for (GuestChange &guest : drain.changes.guests)
-        guest.uncertain
-            = guest.uncertain || guest.kind == GuestChangeKind::Stops; // until the node returns
+        // The guest is down until the node returns.
+        guest.uncertain = guest.uncertain || guest.kind == GuestChangeKind::Stops;
     drain.steps.push_back(restartCorosyncStep(stack, node));
     drain.steps.push_back(nestedVerbsStep(
         stack,

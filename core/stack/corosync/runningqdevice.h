@@ -9,7 +9,7 @@
 // corosync-qdevice reports its main settings, which reveals a change made with another tool.
 namespace Core
 {
-// `status` is the output of `corosync-qdevice-tool -s -v`, and `file` is corosync.conf. None if the
-// file is invalid or has no quorum server.
+// `status` is the output of `corosync-qdevice-tool -s -v`, and `file` is corosync.conf. Returns
+// nullopt if the file is invalid or has no quorum server.
 std::optional<StartupSettings> runningQdeviceOf(QByteArrayView status, QByteArrayView file);
 } // namespace Core

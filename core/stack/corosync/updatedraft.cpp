@@ -123,7 +123,7 @@ ClusterSnapshot snapshotBeforeDrains(const UpdateDraft &draft)
     return withGuestsShutDown(draft.snapshot, draft.stack->immovableGuests(draft.snapshot).keys());
 }
 
-// A guest that an interrupted update has shut down keeps its mark, so that it is started again.
+// A guest that an interrupted update has shut down stays marked, so that it is started again.
 void markStayingGuests(UpdateDraft &draft)
 {
     const QMap<int, Message> immovable = draft.stack->immovableGuests(draft.snapshot);

@@ -16,7 +16,7 @@ struct PlacementSimulation {
 // The parts of a rolling update that depend on the cluster type.
 struct UpdateStack {
     PlanOfVerb (*planOf)(VerbKind kind);
-    // Whether the HA manager has a maintenance mode for its nodes at present.
+    // Whether the HA manager currently offers a maintenance mode for nodes.
     bool (*hasMaintenance)(const ClusterSnapshot &snapshot);
     // Succeeds once the HA manager has moved everything that it manages off the node.
     Expected<void> (*checkVacated)(const NodeName &node, const ClusterSnapshot &snapshot);

@@ -154,8 +154,7 @@ void addReturnSteps(std::vector<Step> &steps, const UpdateStack &stack, const Up
         return;
     StepInfo moving = updateStepInfo(Message::tr("Move the guests of %1 back", {node.text()}),
                                      stack.moveGuest.arg(node.text()), node);
-    moving.mayStopWatching = moving.runsUnattended
-        = false; // a move may have to clean up after itself
+    moving.mayStopWatching = moving.runsUnattended = false; // a move may need cleanup
     steps.push_back(updateStep(stack, moving, [&stack, record](Shell &shell) {
         return moveGuestsBack(shell, stack, record);
     }));

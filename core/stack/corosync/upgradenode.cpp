@@ -141,7 +141,8 @@ Expected<void> rebootDrainedNode(Shell &shell, const UpdateStack &stack, const N
     const Verb verb{.kind = VerbKind::RebootNode, .node = node};
     const Planner planner
         = [&](const ClusterSnapshot &now) { return stack.planOf(verb.kind)(verb, now); };
-    // Frequent jobs may never be idle together. One that the reboot interrupts is run again later.
+    // Frequent jobs may never all be idle at once. A job that the reboot interrupts runs again
+    // later.
     if (Expected<void> idle = awaitWithin(shell, 30min, checkNoReplicationRunning);
         !idle && !shell.sleepFor(0ms))
         return idle;

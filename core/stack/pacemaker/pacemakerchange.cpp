@@ -105,7 +105,7 @@ Step changeStep(const NodeName &on, const PacemakerCommand &command, const Expec
                              .mayStopWatching = true,
                              .runsUnattended = true},
                             on, command.command);
-    // The wait belongs to the execution, so that a different end state is reported as a failure.
+    // The wait is part of execute(), so that an unexpected end state is reported as a failure.
     step.execute = [=, send = step.execute](Shell &shell) {
         Expected<void> result
             = send(shell).and_then([&] { return awaitEndState(shell, expected); });

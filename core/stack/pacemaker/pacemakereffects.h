@@ -7,6 +7,6 @@
 
 namespace Core
 {
-// The resources, constraints and cluster options after a verb.
+// Updates the resources, constraints and cluster options to their expected state after the action.
 void applyPacemakerEffects(const Verb &verb, ClusterSnapshot &snapshot);
 } // namespace Core

@@ -266,8 +266,8 @@ struct DelayRange {
     double maxPowerWait = 0;
 };
 
-// A reboot is two power commands, or one if the node is already off. The typical time of an agent
-// includes the usual wait.
+// A reboot is two power commands, or one if the node is already off. The estimated run time of an
+// agent already includes the usual wait.
 void addPowerWait(DelayRange &range, const StonithDevice &device, const NodeName &victim)
 {
     constexpr double usualWait = 2;

@@ -4,7 +4,7 @@
 
 #include "core/model/prediction/clusterkind.h"
 
-// Whether Pacemaker can fence a node, from the fencer's answers and the fencing history.
+// Whether Pacemaker can fence a node, based on the fencer's replies and the fencing history.
 namespace Core
 {
 Consequence pacemakerFencing(const NodeName &victim, bool isBmcAlsoLost, const NodeName &by,

@@ -80,7 +80,8 @@ void addFencingFindings(FindingCollector &findings, const PacemakerStatus &statu
     }
 }
 
-// Both records outlast the failure, and both affect where the resource may run.
+// Failed actions and fail counts persist after the failure, and both affect where the resource may
+// run.
 void addFailureRecordFindings(FindingCollector &findings, const PacemakerStatus &status)
 {
     for (const PacemakerFailure &failure : status.failures) {

@@ -43,7 +43,7 @@ bool isUnmanaged(const PacemakerResource &resource)
     return !resource.managed;
 }
 
-// A plan about a resource, a group, a clone or a bundle.
+// A plan for a resource, a group, a clone or a bundle.
 struct ResourceDraft : PlanDraft {
     const PacemakerStatus &status;
     NodeName by; // the node that runs the commands
@@ -66,7 +66,7 @@ struct ResourceDraft : PlanDraft {
     }
 };
 
-// Verbs identify a resource by the number of its name.
+// Verbs identify a resource by an id derived from its name; see idFromGuestName().
 QString resourceNameOfId(int number, const PacemakerStatus &status)
 {
     for (const PacemakerResource &resource : status.resources) {
@@ -263,7 +263,8 @@ void planUnmanageResource(ResourceDraft &draft)
                             QT_TRANSLATE_NOOP("Core", "%1 is still managed")));
 }
 
-// Either attribute may be set on the resource or a parent. Deleting an absent one is an error.
+// Either attribute may be set on the resource or a parent. Deleting a missing attribute is an
+// error.
 constexpr auto manageScript = R"(for resource; do for attribute in is-managed maintenance; do
 crm_resource --resource "$resource" --meta --delete-parameter "$attribute" 2>/dev/null
 done; done; :)";

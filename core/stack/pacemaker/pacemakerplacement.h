@@ -4,8 +4,8 @@
 
 #include "core/model/prediction/clusterkind.h"
 
-// Where Pacemaker's scheduler puts resources after a failure. The answers come from crm_simulate;
-// crm_mon only supplies the reasons.
+// Where Pacemaker's scheduler puts resources after a failure. The placements come from
+// crm_simulate; crm_mon only supplies the reasons.
 namespace Core
 {
 GuestFate predictPlacement(const GuestView &guest, const NodeName &to,

@@ -134,7 +134,7 @@ Probe predictionsProbe(const Probe &monitor, const MachineContext &context)
 }
 
 // Runs when crm_mon's output changes, as when a device is edited or Pacemaker has started. The
-// fencer logs each query, so the log cannot be what triggers the next one.
+// fencer logs each query, so the log must not trigger the next query.
 Probe fencerProbe(const Probe &monitor, const MachineContext &context)
 {
     Probe probe;

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// Probes for Pacemaker 2 and 3. One output covers nodes, resources, fencing and forgotten settings.
+// Probes for Pacemaker 2 and 3. One output covers nodes, resources, fencing and leftover settings.
 QList<Probe> pacemakerProbes(const MachineContext &context);
 } // namespace Core

@@ -43,7 +43,7 @@ CloneNames clonesOf(const PacemakerStatus &status)
         if (isFenceDevice(resource) || !resource.copied
             || resource.target == PacemakerRole::Stopped)
             continue;
-        // The replicas of a bundle have names of their own, and one that runs is enough.
+        // The replicas of a bundle have separate names. One running replica is enough.
         if (!placements.value(displayName(resource)).nodes.isEmpty())
             clones.running << resource.top;
         else if (resource.topKind == PacemakerParent::Bundle)

@@ -220,9 +220,9 @@ std::optional<FailoverTimes> PacemakerStack::times(const NodeName &lost,
     const std::optional<QuorumServer> &server = config->quorumServer;
     const TimeRange vote{0s,
                          server ? std::max(server->timeout * 12 / 10 - noticed.most, 0ms) : 0ms};
-    // The controller waits after every event that aborts a transition (abort_transition_graph).
-    // The loss is one. A new DC or a quorum change can add another before the fencing, and so can
-    // the fencing itself or a new promotion score before the resources start.
+    // The controller waits after every event that aborts a transition (abort_transition_graph). The
+    // node loss is such an event. A new DC or a quorum change can add another wait before the
+    // fencing, and so can the fencing itself or a new promotion score before the resources start.
     const std::chrono::milliseconds pause = transitionDelayOn(peerOf(snapshot, lost), snapshot);
     return FailoverTimes{noticed, vote + TimeRange{pause, 2 * pause} + *delay + agentPowerCutTime,
                          TimeRange{0s, pause} + timeToStartResourcesOf(lost, snapshot)};
@@ -346,7 +346,7 @@ QList<Finding> PacemakerStack::findings(const ClusterSnapshot &snapshot) const
     for (const Machine &machine : snapshot.machines)
         versions = mergedCibVersions(versions, machine.cibVersions.value.value_or(CibVersions()));
     const Machine *reporter = firstOf(snapshot.machines, [&snapshot](const Machine &machine) {
-        return pacemakerStatusOn(machine.name, snapshot); // all nodes report the same
+        return pacemakerStatusOn(machine.name, snapshot); // all nodes report the same status
     });
     if (reporter)
         findings

@@ -13,7 +13,7 @@ namespace
 {
 constexpr auto backupLogReadDelay = 5s;
 
-// $1 type of the task, $2 guest. Prints the name of the newest log, then its end.
+// $1 is the task type and $2 the guest. Prints the name of the newest log, then its last lines.
 constexpr auto lastTaskScript
     = R"sh(f=$(ls -td "$BINOME_ROOT"/var/log/pve/tasks/*/*:"$1":"$2":* 2>/dev/null | head -n 1)
 [ -n "$f" ] || exit 0

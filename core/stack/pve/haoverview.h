@@ -10,7 +10,7 @@ namespace Core
 {
 enum class HaManagerState : quint8 { Unknown, Active, Idle, Disarming, Disarmed };
 
-// Empty texts and values mean unknown.
+// An empty or unset member means that the value is unknown.
 struct HaNodeOverview {
     NodeName name;
     QString state; // as reported by the manager: "online", "maintenance", "fence"

@@ -128,7 +128,8 @@ private:
     QHash<ServiceName, PveHaService> m_moves; // as last seen while moving
     QHash<ServiceName, qsizetype> m_failedStarts; // at the first poll
     QList<QDateTime> m_quietRounds; // manager rounds with no work on the goal
-    std::optional<QString> m_earlierTask; // the last migration of the first service before ours
+    // The first service's last migration task before this command.
+    std::optional<QString> m_earlierTask;
     QString m_lastLogLine;
 };
 

@@ -6,8 +6,9 @@
 
 namespace Core
 {
-// A read-only step that asks Proxmox VE whether the guest can migrate now, and fails with Refused
-// and its reasons if not. Reports what will be copied or moved along. Releases without this check
-// (before 6.0, or before 9.0 for containers) are reported too, and the migration proceeds.
+// A read-only step that uses Proxmox VE's precondition check to determine whether the guest can
+// migrate now, and fails with Refused and its reasons if not. Reports what will be copied or moved
+// along. Releases without this check (before 6.0, or before 9.0 for containers) are reported too,
+// and the migration proceeds.
 Step preflightStep(const Move &move, bool container);
 } // namespace Core

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// A power or network loss of one node.
+// Plans a drill in which one node loses its power or its network.
 ActionPlan planPveNodeDrill(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -7,6 +7,6 @@
 
 namespace Core
 {
-// The replication jobs and the HA daemons after a verb.
+// Updates the replication jobs and the HA daemons to their expected state after the action.
 void applyPveEffects(const Verb &verb, const QList<GuestView> &guests, ClusterSnapshot &snapshot);
 } // namespace Core

@@ -51,7 +51,7 @@ struct LeavingNode {
     const ClusterSnapshot &snapshot;
     const PveHaStatus &status;
     QList<ServiceName> movable;
-    QList<ServiceName> pinned; // a rule keeps them off the peer
+    QList<ServiceName> pinned; // services that a rule keeps off the peer
 };
 
 // ---- maintenance

@@ -24,8 +24,9 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// The HA daemons work in rounds of ten seconds, and renew their locks in each. A lock expires after
-// two minutes. The manager's first request then only clears it, and the next round takes it.
+// The HA daemons work in rounds of ten seconds, and renew their locks in each round. A lock expires
+// after two minutes. The manager's first request then only clears the lock, and the next round
+// acquires it.
 constexpr TimeRange lockExpiryTime{110s, 125s};
 constexpr TimeRange lockAcquisitionTime{10s, 20s};
 // PVE::HA::NodeStatus; each new manager restarts this delay.

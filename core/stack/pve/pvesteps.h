@@ -21,8 +21,8 @@ bool checkHaTarget(ActionPlan &plan, const NodeName &node, const ClusterSnapshot
 
 QList<GuestView> guestsOfServices(const QList<ServiceName> &services,
                                   const ClusterSnapshot &snapshot);
-// The manager moves these to `target`: VMs live, containers with a restart. Adds the impact and
-// the checks of their data to the plan, and returns their end state.
+// The manager moves these services to `target`: VMs live, containers with a restart. Adds the
+// impact and the checks of their data to the plan, and returns their end state.
 QList<HaServiceGoal> planHaMoves(ActionPlan &plan, const QList<ServiceName> &services,
                                  const NodeName &target, const ClusterSnapshot &snapshot);
 // Adds a note and returns true if `target` has a replica of each local disk of the guest.

@@ -94,7 +94,7 @@ bool reportHaGuestStops(ActionPlan &plan, const NodeName &node, const NodeName &
         expectStop(plan, stopping, StoppedUntil::NodeReturns);
         return true;
     }
-    QList<GuestView> stranded = stopping; // by a restricted failover domain, for example
+    QList<GuestView> stranded = stopping; // e.g. because of a restricted failover domain
     stranded.removeIf([&](const GuestView &guest) {
         return guest.service->frozen
             || kindOf(snapshot).recovery(guest, survivor, snapshot).fate != Fate::StaysDown;

@@ -36,7 +36,7 @@ struct ServiceDraft : GuestDraft {
 
     QString service() const { return kindOf(snapshot).serviceName(guest.id); }
     bool frozen() const { return guest.service->frozen; }
-    // `to`: as in HaTool::command().
+    // `to` has the same meaning as in HaTool::command().
     Step step(const char *title, ServiceCommand order, const NodeName &to,
               Condition condition) const
     {

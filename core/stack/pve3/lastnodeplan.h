@@ -11,6 +11,6 @@ namespace Core
 // ShutDownNode, RebootNode, EndMaintenance or JoinCluster.
 bool isForLastNode(const Verb &verb, const ClusterSnapshot &snapshot);
 // Requires an administrator, because it overrides the quorum interlock. If no BMC confirms that
-// another node is off, the user must vouch for it by typing "absolutely NODE". Pure; any thread.
+// another node is off, the user must confirm it by typing "absolutely NODE". Pure; any thread.
 void planLastNode(NodeDraft &draft);
 } // namespace Core

@@ -77,7 +77,8 @@ void checkNodeCanLeave(ServicesDraft &draft)
 
 // ---- maintenance
 
-// Takes the migrations from the plan that drains the node. Having none is not an error.
+// Takes the migrations from the plan that drains the node. A plan without migrations is not an
+// error.
 void mergeDrainMoves(ServicesDraft &draft)
 {
     const Verb emptying{VerbKind::EmptyNode, draft.node(), draft.survivor};

@@ -6,6 +6,6 @@
 
 namespace Core
 {
-// Reads the settings of cman, fenced and qdiskd that differ from cluster.conf, their local copy.
+// Reads the settings of cman, fenced and qdiskd that differ from the local copy of cluster.conf.
 Probe cmanStartupProbe(const MachineContext &context, const QString &file);
 } // namespace Core
