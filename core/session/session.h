@@ -73,7 +73,8 @@ public:
     // Lets actions run on the watcher's machine. Null if the profile names none.
     Transport *connectWatcher();
     bool isConnectingWatcher() const;
-    // Calls keepIncidents() and shareIncidents(), and also restores and stores events and graphs.
+    // Calls startIncidentStorage() and shareIncidents(). Also restores and stores events and
+    // graphs.
     void keepHistory(HistoryPriority priority = HistoryPriority::Foreground);
     // For a one-shot command: gives the monitor the stored history without writing to the file,
     // then calls `done`. A file that cannot be read is reported by historyFailed().
@@ -84,7 +85,7 @@ public:
     ActionReach &reach() { return m_reach; } // the connections, for read-only commands
     MachineTools &machineTools() { return m_machineTools; } // logs and other on-demand tools
     Journal &journal() { return m_journal; } // the audit log of all the local user's actions
-    // Null until keepHistory() is called. If the history is unusable, its functions return errors.
+    // Null until startHistoryStorage(). If the history is unusable, its functions return errors.
     History *history() { return m_historyKeeper ? &m_historyKeeper->history() : nullptr; }
     const Forecasts &forecasts() const { return m_forecasts; } // for running resyncs
     // Every version of cluster.conf seen so far, without secrets.
