@@ -13,7 +13,7 @@ namespace Core
 {
 namespace
 {
-// The limit for data in flight to the node. The socket buffers as much again.
+// The limit for data in flight to the node. The socket buffers the same amount.
 constexpr qint64 maxBytesToNode = 128 * 1024;
 constexpr qint64 viewerHighWatermark = 1024 * 1024; // above this, reading from the node is paused
 constexpr qint64 viewerLowWatermark = 256 * 1024; // below this, reading is resumed

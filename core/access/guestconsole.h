@@ -56,7 +56,7 @@ public:
     // A viewer reads its password file, or prompts for the password, only after it has connected.
     bool needsPassword() const;
     QDateTime since() const { return m_since; } // when the console was opened (UTC)
-    void close(); // at the user's request
+    void close(); // called when the user closes the console
 
 signals:
     void opened(); // a viewer has connected
@@ -80,7 +80,7 @@ private:
     QTcpServer m_server;
     QTimer m_viewerTimer;
     RfbGreeting m_greeting;
-    QByteArray m_stderrTail; // of the remote process
+    QByteArray m_stderrTail; // tail of the remote process's stderr
     QPointer<QTcpSocket> m_viewer;
     std::unique_ptr<Stream> m_stream;
     qint64 m_bytesFromViewer = 0;

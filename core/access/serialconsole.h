@@ -29,7 +29,7 @@ struct SerialHints {
 
 // The command line for that node, valid in any shell. It needs a terminal, where ipmitool prompts
 // for the BMC password, so the password is on no command line. Always uses IPMI 2.0, because the
-// older protocol has no console. Port, user and privilege come from cluster.conf. Refused: the
-// address or the user name could be misinterpreted.
+// older protocol has no console. Port, user and privilege come from cluster.conf. Fails with
+// Refused if the address or the user name could be misinterpreted.
 Expected<QString> serialConsoleLine(const FenceDevice &bmc, const SerialHints &hints);
 } // namespace Core

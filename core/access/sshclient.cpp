@@ -47,7 +47,7 @@ QStringList plainFiles(QStringList files)
 }
 
 // ssh reads its configuration again, but for the address instead of the alias. These options repeat
-// what the lookup found, so that the terminal takes the same route as the session.
+// the result of the lookup, so that the terminal takes the same route as the session.
 QStringList configuredOptions(const SshEndpoint &endpoint, const SshSettings &settings)
 {
     QStringList values{QStringLiteral("HostName=") + endpoint.host};

@@ -15,6 +15,6 @@ Q_DECLARE_LOGGING_CATEGORY(lcConfig)
 Q_DECLARE_LOGGING_CATEGORY(lcGui)
 
 // Replaces likely secrets with "***": passwd=, password:, shared-secret "...", ipmitool's -P WORD.
-// For logs, recordings and anything that leaves the machine.
+// Used for logs, recordings and any text that leaves the machine.
 QByteArray redacted(const QByteArray &text);
 } // namespace Core

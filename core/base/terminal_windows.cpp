@@ -41,7 +41,7 @@ void attachParentTerminal()
 void prepareTerminal()
 {
     attachParentTerminal();
-    // The C library would write CR before LF, and end a file at the first Ctrl+Z.
+    // In text mode, the C library would write CR before LF, and end a file at the first Ctrl+Z.
     for (std::FILE *file : {stdin, stdout, stderr}) {
         if (const int number = ::_fileno(file); number >= 0)
             ::_setmode(number, _O_BINARY);

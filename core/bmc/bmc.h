@@ -26,7 +26,8 @@ public:
     virtual QFuture<Expected<void>> setPower(PowerState targetState, std::stop_token stop = {}) = 0;
     virtual QFuture<Expected<void>> order(BmcOperation order, std::stop_token stop = {}) = 0;
     // Sends one raw read-only command at USER privilege. The response starts with its completion
-    // code, which is not checked here. Refused: this kind of connection has no raw commands.
+    // code, which is not checked here. Fails with Refused if this kind of connection does not
+    // support raw commands.
     virtual QFuture<Expected<QByteArray>> query(quint8 netFunction, quint8 command,
                                                 const QByteArray &data);
 };

@@ -106,7 +106,7 @@ void DirectHttps::write()
 
 void DirectHttps::onData(HttpInput input)
 {
-    if (m_stage == Stage::Idle) // unrequested data would be taken for the next response
+    if (m_stage == Stage::Idle) // unrequested data would be mistaken for the next response
         return drop();
     if (m_stage != Stage::Waiting)
         return;

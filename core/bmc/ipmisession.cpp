@@ -174,7 +174,7 @@ void IpmiSession::handleOpenFailure(int error, const QString &libraryMessage)
     }
     const Error failed = sessionError(error, libraryMessage, m_address);
     const std::chrono::milliseconds took(m_opening.elapsed());
-    // Retry only once, because each refused login brings a lockout closer.
+    // Retry only once, because each refused login counts towards an account lockout.
     if (isDoubtfulRejection(failed, m_loginHasWorked, took) && !std::exchange(m_wasRejected, true))
         return ensureSession(m_privilege);
     drop();

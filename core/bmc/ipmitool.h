@@ -36,7 +36,7 @@ QByteArray fenceAgentStatusCommand(const FenceLogin &login);
 // Bmc. The password is removed from an error's detail. Source: ipmitool 1.8.12 to 1.8.19.
 Expected<PowerState> parseIpmitoolPower(const CommandOutput &output, const FenceLogin &login);
 // Whether the BMC accepted a command. A refusal because the machine is already in that state counts
-// as success. Timeout: the command was sent, with no response.
+// as success. Fails with Timeout if the command was sent and got no response.
 Expected<void> checkIpmitoolAccepted(const CommandOutput &output, const FenceLogin &login);
 
 // Whether to try cipher suite 17 after this error. ipmitool before 1.8.19 does not find that suite

@@ -12,7 +12,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// With the usual pause of one second, a power cycle fits in the minute that its step allows.
+// With the usual pause of one second, a power cycle fits in its step's timeout of one minute.
 constexpr int powerOffPolls = 25;
 constexpr int busyBmcRetries = 10;
 } // namespace
@@ -73,8 +73,8 @@ void RedfishClient::getSystem(const CallPtr &call, const ResourceHandler &next)
     });
 }
 
-// Reading the system before a command also renews a closed connection, which the command itself
-// could not do without the risk of arriving twice.
+// Reading the system before a command also reopens a closed connection. The command itself cannot
+// be retried for that purpose, because it could be executed twice.
 void RedfishClient::getSystemWithResetTypes(const CallPtr &call, const ResourceHandler &next)
 {
     getSystem(call, [this, call, next](const QJsonObject &system) {

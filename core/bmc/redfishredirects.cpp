@@ -20,8 +20,8 @@ QByteArray redirectPath(const HttpResponse &response, const QByteArray &from, co
         return {};
     const QUrl base = QUrl::fromEncoded("https://" + httpAuthority(bmc.host, bmc.port) + from);
     const QUrl target = base.resolved(QUrl::fromEncoded(location));
-    // The port is not compared: behind a port forward, the BMC names its own. The request still
-    // goes to the pinned address.
+    // The port is not compared: behind a port forward, the BMC redirects to its internal port. The
+    // request still goes to the pinned address.
     if (target.host() != base.host() || target.scheme() != base.scheme())
         return {};
     return redfishPath(

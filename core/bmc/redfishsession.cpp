@@ -19,7 +19,7 @@ QByteArrayList redfishHeaders()
 
 namespace
 {
-// None if the response to a login names no session.
+// Returns nullopt if the response to a login names no session.
 std::optional<HttpRequest> logoutRequestFor(const HttpResponse &login,
                                             const QByteArray &sessionsPath)
 {

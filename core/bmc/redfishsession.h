@@ -17,7 +17,7 @@ namespace Core
 {
 enum class RedfishAuth : quint8 {
     Session, // falls back to Basic if the BMC has no session service or no free session
-    Basic, // leaves nothing behind on the BMC, for channels that cannot log out
+    Basic, // leaves no session on the BMC, for channels that cannot log out
 };
 
 struct RedfishTiming {

@@ -29,6 +29,7 @@ struct ConfFiles {
 
 // Prints a node's three files, each preceded by its size in bytes.
 Command confFilesCommand(const QString &rootPrefix, const ConfigurationFiles &files);
-// ParseFailed: the output has another format. Stale: a file changed while it was read.
+// Fails with ParseFailed if the output has another format, and with Stale if a file changed while
+// it was read.
 Expected<ConfFiles> parseConfFiles(const NodeName &node, QByteArrayView answer);
 } // namespace Core

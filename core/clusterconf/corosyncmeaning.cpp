@@ -65,7 +65,7 @@ Applies listedReloadRule(const QString &path)
     return rule == reloadRules.end() ? Applies::OnReload : rule->applies;
 }
 
-// One version of the file, with its settings under names that survive a change of order.
+// One version of the file, with its settings keyed by names that do not depend on their order.
 struct ComparedFile {
     const CorosyncText &conf;
     const QList<NodelistEntry> nodes = nodelistOf(conf);
@@ -211,7 +211,7 @@ Applies CorosyncComparison::whenChangeApplies(const CorosyncChange &change) cons
         return Applies::OnReload;
     const int link = change.subject.section(u' ', 1).toInt();
     if (section == u"totem.interface" && !(m_before.hasLink(link) && m_after.hasLink(link)))
-        return Applies::OnReload; // goes with a link that is added or removed
+        return Applies::OnReload; // part of adding or removing a link
     const bool isAddedOrRemoved = !change.before || !change.after;
     if (isAddedOrRemoved
         && (change.after ? change.after : change.before)->value == defaultOf(change, link))
@@ -219,7 +219,7 @@ Applies CorosyncComparison::whenChangeApplies(const CorosyncChange &change) cons
     const bool isMulticastKey = change.key() == u"mcastaddr" || change.key() == u"broadcast";
     if ((isMulticastKey && transportOf(m_after.conf, m_release) != u"udp")
         || (change.key() == u"rrp_mode" && m_release != CorosyncRelease::V2))
-        return Applies::OnReload; // ignored
+        return Applies::OnReload; // corosync ignores the setting
     if ((change.key() == u"ip_version" && m_after.usesHostNames())
         || (change.key() == u"bindnetaddr" && m_release == CorosyncRelease::V2))
         return Applies::OnClusterRestart; // can select another network
@@ -239,7 +239,8 @@ QList<CorosyncChange> CorosyncComparison::changes() const
                 all << CorosyncChange{.subject = subject, .path = file->conf.pathOf(setting)};
             }
             CorosyncChange &change = all[indexOf.value(name)];
-            (file == &m_after ? change.after : change.before) = &setting; // the last one counts
+            // The last occurrence wins.
+            (file == &m_after ? change.after : change.before) = &setting;
         }
     }
     all.removeIf([](const CorosyncChange &change) {

@@ -268,7 +268,8 @@ Expected<Recipe> withoutQuorumServer(const QByteArray &file, const LintContext &
         return draft.finished({});
     const int quorum = draft.conf().all(u"quorum").first();
     draft.set(quorum, u"two_node"_s, u"1"_s);
-    if (draft.conf().in(quorum, u"wait_for_all")) // else two_node turns it on
+    // If wait_for_all is not set, two_node enables it implicitly.
+    if (draft.conf().in(quorum, u"wait_for_all"))
         draft.set(quorum, u"wait_for_all"_s, u"1"_s);
     return draft.finished(
         {Message::tr("set a delay (pcmk_delay_base) on the fence device of one node, or the nodes "

@@ -14,7 +14,7 @@ namespace Core
 {
 // Display names in file order: the name, else the address or number.
 QStringList corosyncNodeNames(const QByteArray &file);
-QList<int> corosyncLinkNumbers(const QByteArray &file); // of the first node
+QList<int> corosyncLinkNumbers(const QByteArray &file); // the first node's links
 
 // Adds a second link with the lowest free number. Takes one address per node, in file order.
 Expected<Recipe> withSecondLink(const QByteArray &file, const QStringList &addresses,

@@ -16,7 +16,8 @@ constexpr qsizetype longestLine = 510; // corosync's line buffer has 512 bytes
 constexpr int deepest = 16; // corosync's sections need three levels
 constexpr qsizetype formatDetectionLimit = 1024 * 1024;
 
-// The characters that corosync trims; 0xA0 is the no-break space of a web page.
+// The characters that corosync trims; 0xA0 is the no-break space that text copied from web pages
+// contains.
 bool isBlank(QChar c)
 {
     return c == u' ' || c == u'\t' || c == u'\r' || c == QChar::Nbsp;

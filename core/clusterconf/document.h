@@ -43,7 +43,7 @@ struct ConfElement {
 class Document
 {
 public:
-    // Accepts UTF-8, UTF-16 or, if declared, ISO 8859-1. ParseFailed with a position (see
+    // Accepts UTF-8, UTF-16 or, if declared, ISO 8859-1. Fails with ParseFailed and a position (see
     // placeOf()) if the text is not well-formed, declares entities (never needed here), exceeds 1
     // MiB (eight times the limit of pmxcfs) or nests more than 256 elements.
     static Expected<Document> fromBytes(QByteArrayView bytes);

@@ -90,8 +90,8 @@ void Draft::refuse(Message why)
 Expected<Recipe> Draft::finished(quint32 highestKnown, QList<Message> steps)
 {
     const quint32 fileVersion = configVersionOf(m_document).value_or(0);
-    const bool raisedAlready
-        = highestKnown > 0 && fileVersion > highestKnown; // by an earlier change
+    // An earlier change to the same draft may have raised the version.
+    const bool raisedAlready = highestKnown > 0 && fileVersion > highestKnown;
     if (!m_error && !raisedAlready) {
         if (const Expected<TextEdit> version
             = versionRaiseEdit(m_document, std::max(fileVersion, highestKnown)))

@@ -21,7 +21,7 @@ struct NewElement {
 // `element` is an index into elements().
 TextEdit setAttribute(const Document &document, int element, const QString &name,
                       const QString &value);
-// Removes the attribute and the white space before it. None if it is missing.
+// Removes the attribute and the white space before it. Returns nullopt if the attribute is missing.
 std::optional<TextEdit> removeAttribute(const Document &document, int element, QStringView name);
 // Sets the attribute, or removes it if the value is empty.
 QList<TextEdit> setOrRemoveAttribute(const Document &document, int element, const QString &name,
@@ -36,8 +36,8 @@ TextEdit removeElement(const Document &document, int element);
 
 // Applies edits that do not overlap; they may be in any order.
 QString applied(const QString &text, QList<TextEdit> edits);
-// The document after the edits. ParseFailed if the result is not well-formed, for example because
-// of a character that XML does not allow.
+// Returns the document after the edits. Fails with ParseFailed if the result is not well-formed,
+// for example because of a character that XML does not allow.
 Expected<Document> edited(const Document &document, const QList<TextEdit> &edits);
 
 // cman stores config_version as a signed int.

@@ -117,7 +117,8 @@ QList<Finding> findingsFor(CorosyncRelease release, const CorosyncText &conf,
     return sheet.findings;
 }
 
-// Files outlive upgrades, so keys of corosync 2 prove nothing if only corosync 3 accepts the rest.
+// Old keys often remain after an upgrade, so keys of corosync 2 are disregarded if only corosync 3
+// accepts the rest.
 CorosyncRelease inferredRelease(const CorosyncText &conf)
 {
     const auto errorsFor = [&](CorosyncRelease release) {
@@ -130,7 +131,7 @@ CorosyncRelease inferredRelease(const CorosyncText &conf)
     return is2 ? CorosyncRelease::V2 : CorosyncRelease::V31;
 }
 
-// The release was only inferred, so report what the other one would reject.
+// The release was only inferred, so also report the settings that the other release would reject.
 void addCorosync3Notes(QList<Finding> &findings, const CorosyncText &conf)
 {
     const QList<Finding> for2 = findings;

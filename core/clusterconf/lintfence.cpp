@@ -73,7 +73,7 @@ Message singleMethodRisk(const QString &agent)
 
 void checkSecondMethod(LintSheet &sheet, int node)
 {
-    QStringList domains; // a few at most
+    QStringList domains; // stays short, so a list is enough
     for (const int method : sheet.methodsOf(node))
         addDistinctFenceAgents(sheet, method, domains);
     if (domains.size() == 1)
@@ -181,7 +181,7 @@ void checkFenceRace(LintSheet &sheet)
 
 void checkSharedBmc(LintSheet &sheet)
 {
-    QHash<QString, int> users; // by BMC: the first node that it fences
+    QHash<QString, int> users; // the first node that each BMC fences
     for (const int node : sheet.nodes) {
         for (const int method : sheet.methodsOf(node)) {
             for (const int use : sheet.usesOf(method)) {

@@ -29,7 +29,7 @@ void checkConfNames(LintSheet &sheet)
     }
 }
 
-// The schema reports missing ids.
+// Missing IDs are reported by the schema validation.
 void checkIds(LintSheet &sheet)
 {
     QMap<int, int> seen;

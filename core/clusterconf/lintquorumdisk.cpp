@@ -62,7 +62,8 @@ void checkQuorumDiskOptions(LintSheet &sheet, int disk)
                         "evicted while it remains a totem member"));
 }
 
-// Without "votes", qdiskd enables master_wins for two nodes of one vote each, whatever is set.
+// Without "votes", qdiskd enables master_wins for two nodes of one vote each, regardless of the
+// setting.
 void checkMasterWins(LintSheet &sheet, int disk)
 {
     const bool heuristics = !sheet.document.children(disk, u"heuristic").isEmpty();

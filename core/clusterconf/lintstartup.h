@@ -5,7 +5,7 @@
 #include "core/clusterconf/lintsheet.h"
 
 // The values in cluster.conf that corosync 1.4 checks only when it starts. The schema and a reload
-// accept them, so the damage would show at the next boot.
+// accept them, so an invalid value would only cause a failure at the next boot.
 namespace Core
 {
 void checkStartup(LintSheet &sheet);

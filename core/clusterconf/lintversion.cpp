@@ -45,7 +45,7 @@ void checkVersionNumber(LintSheet &sheet)
 {
     const ConfAttribute *attribute = sheet.document.root().attribute(version);
     if (!attribute)
-        return; // the schema reports it
+        return; // already reported by the schema validation
     const std::optional<int> number = leadingNumber(attribute->value);
     if (!number || *number <= 0) {
         reportInvalidVersion(sheet, attribute->value);

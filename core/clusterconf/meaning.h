@@ -36,5 +36,6 @@ QList<ConfChange> changesOf(const Document &before, const Document &after);
 // Like changesOf(), for two unparsed files of either kind. ParseFailed if one of them is not
 // well-formed.
 Expected<QList<ConfChange>> changesBetween(const QByteArray &before, const QByteArray &after);
-Expected<void> checkWellFormed(const QByteArray &text); // ParseFailed: it is not well-formed
+// Fails with ParseFailed if the text is not well-formed.
+Expected<void> checkWellFormed(const QByteArray &text);
 } // namespace Core

@@ -84,8 +84,9 @@ Effect cmanChangeEffect(const ConfElement &element, QStringView attribute, bool 
 
 Effect nodeChangeEffect(const ConfElement &element, QStringView attribute, bool added)
 {
+    // Apart from <altname>, the elements inside a node configure fencing.
     if (element.name != u"clusternode")
-        return element.name == u"altname" ? Effect::Cluster : Effect::Live; // fencing
+        return element.name == u"altname" ? Effect::Cluster : Effect::Live;
     if (attribute.isEmpty())
         return added ? Effect::Live : Effect::Cluster;
     return attribute == u"votes" ? Effect::Live : Effect::Cluster;

@@ -172,7 +172,7 @@ Message startQdiskdStep()
     return Message::tr("start the quorum disk daemon on each node with qdiskd -Q");
 }
 
-// For the case in which each node reports the disk's vote.
+// The restart steps to use if each node reports the disk's vote.
 QList<Message> rollingRestartSteps(const Draft &draft)
 {
     QList<Message> steps{

@@ -10,8 +10,8 @@
 // One-time changes to a two-node cluster. Each takes a cluster.conf and returns the edited text and
 // the steps around its activation; nothing is activated here. The new version is one above
 // `highestKnown` (running, committed or pending), or one above the file's own if that is 0. A
-// version that is already higher stays, so several changes to one draft make one version. Refused,
-// with the reason, if the change does not fit this cluster.conf.
+// version that is already higher stays, so several changes to one draft make one version. Fails
+// with Refused and the reason if the change does not apply to this cluster.conf.
 namespace Core
 {
 struct Recipe {

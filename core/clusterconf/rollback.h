@@ -18,9 +18,9 @@ struct SecretPlace {
 size_t qHash(const SecretPlace &place, size_t seed = 0);
 Message placeText(const SecretPlace &place); // "passwd of bmc1"
 
-// A stored version turned into a new one. Its number is one above `highestKnown`. Its passwords
-// come from `current`, because none are stored, and because they may have changed since and must
-// still work.
+// A new configuration version built from a stored one. Its number is one above `highestKnown`. Its
+// passwords come from `current`, because none are stored, and because they may have changed since
+// and must still work.
 struct Rollback {
     QByteArray text; // with passwords; empty while some are missing
     quint32 number = 0; // its config_version
@@ -30,7 +30,8 @@ struct Rollback {
 };
 // `kept` comes from ConfHistory. `current` holds the nodes' files, which need not be well-formed;
 // the first that has a secret wins. `enteredSecrets` holds the user's input and takes precedence.
-// ParseFailed: `kept` is not well-formed. Refused: no version number is left. Pure; any thread.
+// Fails with ParseFailed if `kept` is not well-formed, and with Refused if no higher version number
+// exists. Pure; any thread.
 Expected<Rollback> buildRollback(const QByteArray &kept, const QByteArrayList &current,
                                  quint32 highestKnown,
                                  const QHash<SecretPlace, QString> &enteredSecrets = {});

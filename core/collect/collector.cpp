@@ -173,13 +173,13 @@ void Collector::suspendDeviceProbes(const QList<NodeName> &machines)
     m_deviceProbesSuspended = !machines.isEmpty();
     for (const auto &member : m_members) {
         member->probes.suspendDeviceProbes(machines.contains(member->connection.machine()));
-        member->probes.setIgnoreTraces(
-            m_deviceProbesSuspended); // shows an action's effect at once, logged or not
+        // An action's effect must appear at once, even if it leaves no trace in a log.
+        member->probes.setIgnoreTraces(m_deviceProbesSuspended);
     }
 }
 
-// A request that arrives while others wait restarts all of them, so that none gets a snapshot older
-// than its call.
+// A request that arrives while others wait restarts all of them, so that no caller gets a snapshot
+// older than its call.
 QFuture<SnapshotPtr> Collector::requestFreshSnapshot()
 {
     QPromise<SnapshotPtr> promise;
@@ -373,8 +373,8 @@ void Collector::publish()
     completeRefreshRequests();
 }
 
-// When a node is lost to us or to its peers, the user needs its power state next, so its BMC is
-// polled early.
+// When a node becomes unreachable from this workstation or from its peers, the user needs its power
+// state next, so its BMC is polled early.
 void Collector::follow(const QList<Event> &events)
 {
     for (const Event &event : events) {

@@ -34,7 +34,8 @@ public:
     void open();
     void close();
     void refresh(); // runs all probes now, including heavy ones and the BMCs
-    void tryFencePaths(); // tests them now, without the usual delay after the first snapshot
+    // Tests the paths immediately, without the usual delay after the first snapshot.
+    void tryFencePaths();
     void tryFencePathsWhenSettled() { m_triesFencePathsEarly = true; }
     bool fencePathsTried() const { return m_fencePaths.wereAllPathsTested(); }
     void reconnect(const NodeName &machine);
@@ -53,10 +54,8 @@ public:
     // Every machine has answered all its probes once, or cannot be polled now. An open prompt to
     // the user counts as not settled.
     bool settled() const;
-    bool hasUnpublishedResults() const
-    {
-        return m_publisher.isActive();
-    } // some results are not published yet
+    // Whether some results have not been published yet.
+    bool hasUnpublishedResults() const { return m_publisher.isActive(); }
     void tick(); // runs what is due; a timer calls it every 250 ms while open
 
 signals:

@@ -106,8 +106,8 @@ void Connection::setProbeError(const std::optional<Error> &error)
         setContact(ContactState::Connected, m_contact.since, error);
 }
 
-// Nothing is sent or read while this process is stalled, so the silence proves nothing. The machine
-// gets one more ping, but only one, or repeated stalls would hide its failure.
+// Nothing is sent or read while this process is stalled, so the lack of data does not indicate a
+// failure. The machine gets one more ping, but only one, or repeated stalls would hide its failure.
 void Connection::allowForStall()
 {
     const std::chrono::milliseconds now = m_clock.elapsed();

@@ -21,7 +21,7 @@ public:
     const NodeName &machine() const { return m_machine; }
     Transport &transport() { return *m_transport; }
     const Contact &contact() const { return m_contact; }
-    std::chrono::milliseconds timeSinceLastData() const; // time since the last received byte
+    std::chrono::milliseconds timeSinceLastData() const;
     QDateTime lastByte() const { return m_lastByte; } // UTC
 
     void open();
@@ -37,7 +37,7 @@ signals:
     void ended(); // all channels of the connection are closed
 
 private:
-    void onDataReceived(); // data was received
+    void onDataReceived();
     void handleTransportState(TransportState state);
     void becomeReady();
     void markConnectionLost(const std::optional<Error> &error);

@@ -89,7 +89,7 @@ void FencePathWatch::add(const NodeName &queryingNode, const NodeName &node,
         return;
     const bool isRedfish = login.address.protocol == BmcProtocol::Redfish;
     if (path && path->login.fromClusterConf && isRedfish)
-        return; // only the path that the cluster uses proves that it can fence
+        return; // only the cluster's own path shows whether it can fence
     const auto due = m_clock.elapsed() + queryDelayAfterStart + (jitter() + 15s) / 2;
     path = std::make_unique<Path>(Path{queryingNode, node, login, due, nullptr, nullptr, {}, {}});
     path->queriesThroughBmc = isRedfish;
@@ -235,7 +235,7 @@ void FencePathWatch::expireLateQueries()
 
 void FencePathWatch::handleQueryOutput(Path &path, const Expected<CommandOutput> &output)
 {
-    // The connection to the querying node was lost, which says nothing about the BMC.
+    // The connection to the querying node was lost, so the BMC's state is unknown.
     if (!output && output.error().kind != ErrorKind::Timeout) {
         path.askedAt.reset();
         path.tried = true;

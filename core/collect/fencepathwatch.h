@@ -44,7 +44,7 @@ public:
     void postponeUntried();
     void pollSoon(const NodeName &node); // after an event on the node, queries its BMC soon
     void tick();
-    bool isQueryInProgress() const; // a BMC query is in progress
+    bool isQueryInProgress() const;
     // Whether every path that is testable now has been tested once. No path is testable while
     // paused.
     bool wereAllPathsTested() const;

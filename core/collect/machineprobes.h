@@ -38,10 +38,10 @@ public:
     bool renewing() const;
     void suspendDeviceProbes(bool probesSuspended); // suspends the probes that open block devices
     void setIgnoreTraces(bool always); // runs probes even if their traces are unchanged
-    void ping(); // gets a reply even while a probe hangs
+    void ping(); // the machine replies even while a probe hangs
     // Pings one reader, and further ones only if the first may be blocked.
     void pingOneReader();
-    bool haveAllReplied() const; // every probe has replied once or is unable to
+    bool haveAllReplied() const; // every probe has replied once or cannot run
     QList<Probe> probes() const; // the active probes
     PathState path() const { return m_path; } // lastByte is not set
 

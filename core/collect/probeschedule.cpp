@@ -22,7 +22,7 @@ constexpr auto settingsMaxAge = 5s;
 
 // Short-interval probes run on all machines at the same moments, so that their results are merged,
 // compared and painted together: one publication per poll, not one per machine. At least half an
-// interval passes, whatever triggered the last run.
+// interval passes, regardless of what triggered the last run.
 std::chrono::milliseconds nextDue(std::chrono::milliseconds due, std::chrono::milliseconds now,
                                   std::chrono::milliseconds period)
 {

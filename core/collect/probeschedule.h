@@ -41,7 +41,8 @@ public:
     // their traces are unchanged.
     void runFollowersOf(const ProbeId &leader);
     // Runs all allowed probes now, except for settings read in the last few seconds. Runs already
-    // in progress do not count. renewing() is true until each probe has replied or been given up.
+    // in progress do not count. renewing() is true until each probe has replied or has been
+    // abandoned.
     void pollAgain();
     bool renewing() const { return !m_renewing.isEmpty(); }
     void setIgnoreTraces(bool always)

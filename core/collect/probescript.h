@@ -54,7 +54,7 @@ QStringList parseLiveProbes(const QByteArray &output, const QByteArray &marker);
 QByteArray clockScript();
 
 // The machine's clock minus ours, from its reply received at `arrived` (UTC). Accurate to half a
-// second if the machine's `date` prints no fractions. None if the reply is not a time.
+// second if the machine's `date` prints no fractions. Returns nullopt if the reply is not a time.
 std::optional<std::chrono::milliseconds> clockOffset(const QByteArray &answer,
                                                      const QDateTime &arrived,
                                                      std::chrono::microseconds roundTrip);

@@ -17,7 +17,8 @@ public:
     void reset(); // returns to the state before the first record
     void add(const Record &record); // takes effect at publish()
     void publish(); // publishes one snapshot if any fact changed
-    // Starts again with only the records at these positions (see RecordIndex), and publishes.
+    // Resets the state, applies only the records at these positions (see RecordIndex), and
+    // publishes a snapshot.
     void jumpTo(const QList<Record> &records, const QList<qsizetype> &positions);
 
 private:

@@ -39,7 +39,8 @@ public:
     explicit SnapshotStore(const Clock &clock, QObject *parent = nullptr);
 
     SnapshotPtr current() const { return m_current; } // never null
-    // The last output of a probe (redacted), for quoting; empty when it never answered.
+    // The last output of a probe (redacted), for quoting; empty if the probe has never returned a
+    // result.
     ProbeResult evidence(const NodeName &machine, const ProbeId &probe) const;
     std::optional<LastSeen> lastSeen(const NodeName &machine, const ProbeId &probe) const;
     // The current age of a fact, or nullopt if it was never observed.

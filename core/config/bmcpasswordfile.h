@@ -8,8 +8,8 @@
 
 namespace Core
 {
-// Assigns the lines of a password file to the nodes: one line for all, or one line for each, in
-// the order of the profile. ParseFailed: another number of lines.
+// Assigns the lines of a password file to the nodes: one line for all, or one line for each, in the
+// order of the profile. Fails with ParseFailed for any other number of lines.
 Expected<QMap<NodeName, QString>> readNodePasswords(const QString &path,
                                                     const ClusterProfile &profile);
 } // namespace Core

@@ -62,8 +62,9 @@ struct ClusterProfile {
 
 const ProfileMachine *findMachineByName(const QList<ProfileMachine> &machines, const QString &name);
 
-// Unknown keys are kept. ParseFailed, with the position. Refused: a newer formatVersion, which this
-// release must not overwrite, or a misspelt jump host.
+// Unknown keys are kept. Fails with ParseFailed and the position for invalid input. Fails with
+// Refused for a newer formatVersion, which this release must not overwrite, or for a misspelt jump
+// host.
 Expected<ClusterProfile> profileFromJson(const QByteArray &json);
 struct CheckedProfile {
     ClusterProfile profile;

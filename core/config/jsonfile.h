@@ -14,7 +14,7 @@ namespace Core
 class JsonFile
 {
 public:
-    // ParseFailed, with the line, the column and the reason.
+    // Fails with ParseFailed, which gives the line, the column and the reason.
     static Expected<JsonFile> parse(const QByteArray &bytes);
 
     const QJsonObject &root() const { return m_root; }

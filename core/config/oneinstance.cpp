@@ -93,7 +93,7 @@ void OneInstance::retry()
     if (m_done || m_pause.isActive())
         return;
     m_socket.abort();
-    if (canFirstInstanceRespond()) // it is starting or exiting right now
+    if (canFirstInstanceRespond()) // the first instance is starting or exiting
         return m_pause.start(200ms);
     qCWarning(lcConfig) << "the lock of the window is held and nobody answers";
     startAsFirstInstance();

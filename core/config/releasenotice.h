@@ -23,8 +23,8 @@ Expected<ReleaseNotice> readReleaseNotice(const QByteArray &document);
 // `currentVersion` is this program's version, such as "0.1.0".
 bool isNewer(const QVersionNumber &offered, const QString &currentVersion);
 
-// Validates the entered address: https, or http to this computer, for tests. Refused: it is empty,
-// has another scheme, or contains a login.
+// Validates the entered address: https, or http to this computer, for tests. Fails with Refused if
+// it is empty, has another scheme, or contains a login.
 Expected<QUrl> parseUpdateUrl(const QString &text);
 bool isLoopbackUrl(const QUrl &address); // a loopback address, not a name
 bool mayFollow(const QUrl &from, const QUrl &to); // for redirects: https may only lead to https

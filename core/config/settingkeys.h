@@ -24,7 +24,7 @@ enum class SettingKey : quint8 {
     LastCluster, // name of the last opened profile, if any
     OpenLastCluster, // open the last cluster at startup
     TrayIcon, // the worst verdict in the system's tray
-    MutedIncidents, // the kinds without a desktop notification, as codes separated by spaces
+    MutedIncidents, // incident types without a desktop notification, as codes separated by spaces
     LockPassphrase, // hash of the program lock's passphrase; see hashedPassphrase()
     Locked, // read-only until the passphrase is entered
     LookForUpdates, // at startup, at most once a day

@@ -13,6 +13,6 @@ namespace Core
 QByteArray normalizedText(const QByteArray &bytes); // UTF-8 with LF, without a mark
 
 // The lines of a file of secrets, without the empty ones. Any other encoding is read as Latin-1.
-// ParseFailed: a control character. The error never quotes the content.
+// Fails with ParseFailed if there is a control character. The error never quotes the content.
 Expected<QStringList> readSecretLines(const QString &path);
 } // namespace Core

@@ -29,7 +29,7 @@ struct ActionOptions {
     std::optional<QString> confirm;
     QString reason;
     QString cluster; // as the user named it, for the commands that a result suggests
-    bool fencePaths = false; // the plan depends on them, so they are tested first
+    bool fencePaths = false; // test the fence paths first, as the plan depends on them
     bool watcher = false; // the plan runs on the watcher's machine
     bool bypassesLock = false; // see Approval
     // Timeout for the first snapshot. The default is actionWaitLimit.
@@ -40,8 +40,8 @@ struct ActionOptions {
 };
 ActionOptions actionOptionsOf(const CommandLine &line); // the first operand is the cluster
 
-// Prompts on the terminal unless --yes is given. Refused: --yes alone cannot override a safeguard.
-// Cancelled: the user declined.
+// Prompts on the terminal unless --yes is given. Fails with Refused if --yes alone would override a
+// safeguard, and with Cancelled if the user declines.
 Core::Expected<Core::Approval> obtainApproval(const Core::ActionPlan &plan,
                                               const ActionOptions &options);
 } // namespace Ctl

@@ -25,8 +25,8 @@ public:
 signals:
     void arrived(const QStringList &lines); // sanitized and redacted
     void bytesDropped(qint64 bytes); // number of bytes dropped before the next lines
-    // The error is that of the connection, or has the tool's stderr as its detail. CommandFailed:
-    // the tool exited by itself.
+    // The error is that of the connection, or has the tool's stderr as its detail. CommandFailed
+    // means that the tool exited by itself.
     void ended(const Core::Error &reason);
 
 private:

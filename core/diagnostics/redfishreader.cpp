@@ -95,8 +95,8 @@ void RedfishReader::advance()
              });
 }
 
-// enqueue() skips what was already read. The log comes first, because a Sensors collection can use
-// up the requests.
+// enqueue() skips resources that were already read. The log comes first, because a Sensors
+// collection can use up the requests.
 void RedfishReader::tryNextSources()
 {
     const auto tryIf = [this](bool isNeeded, const QByteArray &path, Handler handler) {

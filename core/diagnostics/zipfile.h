@@ -14,9 +14,9 @@ struct ArchiveFile {
     QByteArray bytes;
 };
 
-// Builds a portable .zip: deflate, UTF-8 names, and one timestamp for all files. Refused: more than
-// 65535 files or 4 GiB, the limits of the basic format. Any thread. Source: PKWARE, APPNOTE 6.3,
-// sections 4.3 and 4.4.
+// Builds a portable .zip: deflate, UTF-8 names, and one timestamp for all files. Fails with Refused
+// for more than 65535 files or 4 GiB, the limits of the basic format. Any thread. Source: PKWARE,
+// APPNOTE 6.3, sections 4.3 and 4.4.
 Expected<QByteArray> buildZipArchive(const QList<ArchiveFile> &files, const QDateTime &at);
 
 quint32 crc32(QByteArrayView bytes); // as in zip and gzip (ISO 3309)

@@ -49,7 +49,7 @@ bool expectsOutage(const IncidentRecord &record, const IncidentCondition &guest,
     return moment.now < guestStartDeadline(record, fenced, kind);
 }
 
-// A lost node explains its own guests, and none on the other node.
+// The loss of a node explains the outages of its own guests, but not of guests on the other node.
 MaybeExplained explanationOfOutage(const IncidentCondition &guest,
                                    const ExplanationSources &sources)
 {
@@ -92,7 +92,8 @@ MaybeExplained explanationOfNodeLoss(const IncidentCondition &loss,
     return open ? open : explainedIf(std::ranges::any_of(sources.conditions, isMaintenanceOfNode));
 }
 
-// A node can stay lost for days, and explains nothing that goes wrong on the other one meanwhile.
+// A node can stay lost for days, so its loss must not explain faults that occur on the other node
+// meanwhile.
 bool isFaultOfSurvivor(const IncidentCondition &condition, const ExplanationSources &sources)
 {
     const bool isNodeStillLost

@@ -309,7 +309,7 @@ Conditions conditionsOfProblem(const Problem &problem, const ClusterView &view,
     case NodeMaintenance:
     case ClusterMaintenance:
         return {maintenanceCondition(problem, snapshot)};
-    case GuestFrozen: // a mode that a user chose
+    case GuestFrozen: // the user chose to freeze the guest
         return {};
     case ClusterUnreachable:
         return {unreachableCondition(snapshot)};

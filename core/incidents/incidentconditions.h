@@ -64,6 +64,7 @@ struct ConditionContext {
 
 // Returns a condition for each problem that can open an incident.
 QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionContext &context);
-// Whether no action of Binôme is meant to cause the problem, so that its alert is never held back.
+// Returns true if the problem is never an expected effect of an action, so its alert is never
+// delayed.
 bool isNeverIntended(const QString &problem);
 } // namespace Core

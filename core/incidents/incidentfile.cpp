@@ -88,7 +88,7 @@ Expected<void> IncidentFile::prepare()
         return m_sqlite.transaction([this] { return create(); });
     if (*format != incidentFormat)
         return unusableIncidentFileError();
-    // No error limit as an argument: SQLite 3.46 would take it for the name of a table.
+    // No error limit is passed, because SQLite 3.46 would interpret it as the name of a table.
     const Expected<qint64> integrityResult
         = m_sqlite.number(u"SELECT quick_check='ok' FROM pragma_quick_check LIMIT 1"_s);
     if (!integrityResult && !Sqlite::isDamage(integrityResult.error()))

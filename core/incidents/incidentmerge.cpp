@@ -77,7 +77,8 @@ void completeOutage(IncidentOutage &outage, const IncidentOutage &other)
 }
 
 // The polls can show a restart so late that it no longer overlaps the logged one. An outage that
-// the other record also has is not such a copy, so that a guest that fails twice keeps both.
+// the other record also has is not treated as a duplicate, so that a guest that fails twice keeps
+// both.
 bool isTimeShiftedDuplicate(const IncidentOutage &outage, const IncidentOutage &other,
                             const QList<IncidentOutage> &others)
 {
@@ -249,7 +250,7 @@ void keepReplicaTimes(IncidentRecord &logged, const IncidentRecord &known)
     noteReplicaRestarts(logged);
 }
 
-// A later reading corrects an earlier one, unless the logs were rotated in between.
+// A later reading of the logs corrects an earlier one, unless the logs were rotated in between.
 IncidentRecord withNewerLogRecord(const IncidentRecord &known, IncidentRecord logged)
 {
     QList<TimelineEntry> excerpts = known.timeline;

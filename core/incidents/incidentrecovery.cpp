@@ -64,7 +64,7 @@ bool isUpWithoutQuorum(const Machine &machine)
         && !reportsQuorum(machine);
 }
 
-// In maintenance, no guest fails over whatever its own problems are.
+// In maintenance, no guest fails over regardless of its own problems.
 bool isFailoverPredictable(const ClusterView &view)
 {
     const Problems &problems = view.health.problems;

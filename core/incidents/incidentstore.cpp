@@ -130,7 +130,8 @@ void IncidentStore::Private::announce(const IncidentRecord &record,
     const IncidentRecord *merged = findIncident(records, record);
     if (!merged || record.origin != IncidentOrigin::Observed)
         return;
-    // Listeners get one id per incident, even if another process stored it first under its own.
+    // Listeners get one id per incident, even if another process stored it first under a different
+    // id.
     IncidentRecord after = *merged;
     if (before)
         after.id = before->id;

@@ -39,7 +39,7 @@ public:
     void merge(const QList<IncidentRecord> &records);
     // Stores the current state of observed incidents. Keeps their notes and acknowledgements.
     void update(const QList<IncidentRecord> &records);
-    // These fail for an unknown id, or for a text longer than longestNote.
+    // The next two functions fail for an unknown id, or for a text longer than longestNote.
     Expected<void> addNote(const QString &id, const IncidentNote &note);
     Expected<void> acknowledge(const QString &id, const IncidentNote &note);
     // All acceptances, including expired and revoked ones.

@@ -40,11 +40,9 @@ public:
     void followAuditLog(Journal &journal, const QString &cluster);
     void processSnapshot(); // call after the view and the event log have changed
     void evaluate(); // call about once a second while isBusy()
-    bool isBusy() const; // whether the passing of time alone can change anything
-    bool isSteady() const
-    {
-        return m_isSteady;
-    } // only lasting problems are open, so evaluate() can run less often
+    bool isBusy() const; // whether anything can change without a new snapshot
+    // Whether only long-lived problems are open, so that evaluate() can run less often.
+    bool isSteady() const { return m_isSteady; }
     void noteConsoleAction(); // called when a console holds the cluster's action lock
     // The id of the open incident that covers a problem; empty if there is none.
     QString incidentOfProblem(const QString &id) const { return m_incidentByProblem.value(id); }

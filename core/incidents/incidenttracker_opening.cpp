@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 
 namespace Core
 {
-// The part of IncidentTracker that decides which incident a condition belongs to, or opens.
+// The part of IncidentTracker that assigns a condition to an incident, or opens a new one.
 namespace
 {
 // In seconds.
@@ -121,7 +121,7 @@ void IncidentTracker::open(const IncidentCondition &condition, const QDateTime &
     incident.followOutages(m_outages.all(), moment);
     if (!m_healthy.snapshot)
         incident.inferOutages(moment.view);
-    // Failover often turns out not ready as another incident ends. Earlier events belong to that
+    // Failover is often found not ready when another incident ends. Earlier events belong to that
     // one.
     const qint64 lead = condition.type == IncidentType::FailoverNotReady ? 0 : eventLeadTime;
     const QDateTime firstEvent = incident.record().from.addSecs(-lead);

@@ -13,7 +13,7 @@ namespace Core
 class LaterFaults
 {
 public:
-    // Clears `explainedBy` of such faults. Call it for every new list.
+    // Clears `explainedBy` of such faults. Call it for every new list of problems.
     void unlink(Problems &problems, const QDateTime &now);
 
 private:

@@ -173,8 +173,8 @@ void TrackedIncident::escalate(const IncidentCondition &condition, const Tracked
     setCause(condition, moment);
 }
 
-// A plan explains a missing node only for the predicted time. The setup is expected to have no
-// lasting effects.
+// A planned action explains a missing node only for the predicted time. The setup is expected to
+// have no lasting effects.
 void TrackedIncident::markUnplannedIfOverdue(const IncidentCondition &condition,
                                              const TrackedMoment &moment)
 {

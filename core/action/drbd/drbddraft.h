@@ -23,7 +23,7 @@ struct DrbdDraft : PlanDraft {
     bool isDrbd9() const { return syntax() == DrbdSyntax::Since9; }
     bool has(const ResourceName &volume) const; // accepts "r1" or "r1/1"
 
-    // An action that can lose data requires more than a click to confirm.
+    // Requires a typed confirmation, for an action that can lose data.
     void requireTypedName(const QString &expected) { PlanDraft::requireTypedName(expected, true); }
     void noteSlowdown();
     // Adds a step that runs "drbdadm VERB RESOURCE" on the local side; %1 in the title is the node.

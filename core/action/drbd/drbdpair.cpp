@@ -147,7 +147,7 @@ DiskState DrbdPair::peerDisk() const
     return isConnected(local.connection()) ? local.state->peers.first().disk : DiskState::Unknown;
 }
 
-// The local side's view of its peer counts as much as the peer's report. If they disagree, the
+// The local side's view of its peer has the same weight as the peer's report. If they disagree, the
 // worse case is assumed.
 std::optional<bool> DrbdPair::bothPrimary() const
 {

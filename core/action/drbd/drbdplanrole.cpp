@@ -125,7 +125,8 @@ void checkRunningGuests(DrbdDraft &draft)
 {
     const std::optional<QList<int>> running
         = runningGuestsOn(draft.snapshot.machines.value(draft.node()), draft.use);
-    // Newer clusters may not report this, and DRBD itself refuses while a guest writes.
+    // Newer clusters may not report the guests' disks, but DRBD itself refuses the command while a
+    // guest is writing.
     if (!running)
         draft.find(draft.isDrbd9() ? Severity::Warning : Severity::Blocker, "drbd.guests",
                    Message::tr("cannot determine which guests on %1 have disks on %2",

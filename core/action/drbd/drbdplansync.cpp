@@ -228,7 +228,7 @@ Step reconnectStep(const DrbdDraft &draft)
         drbdadm(draft.syntax(), QStringLiteral("connect"), resource),
         bothConnectedCondition(victim, kept, resource));
     step.info.pointOfNoReturn = true;
-    // Checked right before reconnecting: the side to be overwritten must still be the one named.
+    // Checked right before reconnecting: the side to be overwritten must still be the planned one.
     return onlyIf(both(drbdRoleCondition(victim, resource, Role::Secondary),
                        drbdRoleCondition(kept, resource, Role::Primary)),
                   std::move(step));

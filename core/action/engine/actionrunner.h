@@ -38,7 +38,7 @@ public:
     const Planner &planner() const { return m_planner; } // used for replanning
     const QString &reason() const { return m_reason; } // typed by the user
     int step() const { return m_step; } // current step, from 0; -1 before the first
-    // False once no remaining step can be skipped or left unmonitored.
+    // Returns true while a remaining step can still be skipped or left unmonitored.
     virtual bool cancellable() const;
     std::optional<Outcome> outcome() const { return m_outcome; }
     // Does nothing unless cancellable(). finished() follows with Cancelled, unless the action ended
@@ -122,8 +122,8 @@ public:
     QFuture<bool> released() const { return m_released; }
     // Marks as Unknown the actions that the audit log shows as started here but never finished,
     // because the program crashed or was killed. Does nothing while another program acts on this
-    // cluster, since they may belong to it. Each is found only once, so call this only if the user
-    // will see the result.
+    // cluster, since they may belong to it. Each action is reported only once, so call this only if
+    // the user will see the result.
     void concludeUnfinished();
     // Logs the effect of the unfinished actions as seen in the snapshot, and emits
     // unfinishedChecked().

@@ -191,7 +191,8 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
                                             const OutputHandler &onOutput)
 {
     if (const Expected<void> allowed = maySend(); !allowed) {
-        // Otherwise an interrupted step would count as sent, and would be verified.
+        // Marks the request as unsent. Otherwise the interrupted step would count as sent, and
+        // would be verified.
         note(false, false);
         return tl::unexpected(allowed.error());
     }

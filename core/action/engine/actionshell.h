@@ -46,11 +46,10 @@ public:
     // Whether a command or BMC request sent since begin() may have taken effect: a reply is
     // missing, or the last request may have reached its machine.
     bool sent() const override { return m_open || (m_sent && m_lastRequestSent); }
-    bool expired() const { return m_expired; } // the deadline of begin() passed
-    bool snapshotFailed() const
-    {
-        return m_snapshotFailed;
-    } // a fresh snapshot could not be obtained
+    // Whether the time limit given to begin() has passed.
+    bool expired() const { return m_expired; }
+    // Whether a fresh snapshot could not be obtained.
+    bool snapshotFailed() const { return m_snapshotFailed; }
 
     // Runs the command like a probe: through `sh` with LC_ALL=C, the sbin directories in PATH, and
     // sudo -n for a non-root login. An absolute program path gets the root prefix, which scripts
@@ -64,7 +63,8 @@ public:
     // Returns an empty snapshot, in which everything is unknown, after a stop or a timeout.
     SnapshotPtr freshSnapshot() override;
     SnapshotPtr latestSnapshot() override;
-    bool sleepFor(std::chrono::milliseconds time) override; // false also at the deadline
+    // Also returns false when the deadline passes.
+    bool sleepFor(std::chrono::milliseconds time) override;
     bool isAbortRequested() const override
     {
         return m_callbacks.isAbortRequested && m_callbacks.isAbortRequested();

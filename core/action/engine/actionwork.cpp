@@ -233,7 +233,7 @@ void ActionWork::runRecoverySteps(const ActionPlan &plan, int after)
         const StepInfo &info = plan.steps[size_t(i)].info;
         if (!info.isRecoveryStep)
             continue;
-        // The new holder may rely on the state it found, such as a node being powered off.
+        // The new lease holder may rely on the state it found, such as a node being powered off.
         if (!m_lock.confirmBeforeStep(m_main, m_reach, m_cancellation->token())) {
             note(ActionWarnings::recoverySkippedWarning(info.title));
             continue;
@@ -370,7 +370,7 @@ std::optional<Outcome> ActionWork::executeStep(ActionShell &shell, ActionShell &
         return monitoringStoppedOutcome(index);
     if (m_cancellation->cancelled())
         return Outcome{OutcomeKind::Cancelled, index, done.error()};
-    // The step itself confirmed that the abort came in time.
+    // The step itself confirmed that the abort took effect in time.
     if (m_cancellation->isStepAbortRequested(index) && done.error().kind == ErrorKind::Cancelled)
         return Outcome{OutcomeKind::Cancelled, index, done.error()};
     if (const std::optional<Error> lost = m_lock.leaseLostError())

@@ -44,10 +44,10 @@ public:
     static constexpr std::chrono::milliseconds leaseReleaseTimeout{500};
     const QList<Finding> &notes() const { return m_notes; }
 
-    // Both block the action's or a step's thread, and fail if the action must not go on: Refused
-    // if the lease is lost, Unreachable if this console was suspended and no node confirms the
-    // lease. An unreachable or rebooted node alone is no failure.
-    // Always queries the nodes, and after a suspend waits for the connections to come back.
+    // The next two functions block the action's or a step's thread, and fail if the action must not
+    // continue: Refused if the lease is lost, Unreachable if this console was suspended and no node
+    // confirms the lease. An unreachable or rebooted node is not a failure by itself. This function
+    // always queries the nodes, and after a suspend waits for the connections to come back.
     Expected<void> confirmBeforeStep(QObject &main, ActionReach &reach,
                                      const std::stop_token &stop);
     // Queries the nodes only if the lease may have expired.
@@ -67,7 +67,8 @@ private:
 
     const Setup m_setup;
     const LeaseHolder m_holder;
-    const std::shared_ptr<LeaseState> m_state; // shared with replies that arrive after the end
+    // Shared with reply handlers that may outlive this object.
+    const std::shared_ptr<LeaseState> m_state;
     std::unique_ptr<QLockFile> m_file;
     bool m_acquired = false;
     QList<Finding> m_notes;

@@ -9,7 +9,7 @@ namespace Core
 {
 namespace
 {
-// The margin leaves a command the time to reach its node before the lease expires there.
+// The margin gives a command time to reach its node before the lease expires there.
 constexpr std::chrono::milliseconds leaseTrustPeriod = leaseDuration - std::chrono::seconds(15);
 } // namespace
 

@@ -11,7 +11,7 @@ namespace Core
 {
 namespace
 {
-// LVM cannot open a Secondary.
+// LVM cannot open a DRBD device in the Secondary role.
 void checkRoles(GuestDraft &draft, const NodeName &on)
 {
     for (const ReplicationView &view : replicationOf(draft.snapshot)) {

@@ -18,7 +18,7 @@ struct GuestDraft : PlanDraft {
     {
         requireTypedName(QString::number(guest.id), reason);
     }
-    // Only for a guest that has an HA service.
+    // Call only for a guest that has an HA service.
     ServiceState state() const { return guest.service->state; }
     NodeName owner() const { return guest.service->owner.value_or(NodeName()); }
 };

@@ -39,7 +39,7 @@ Step qmStep(const GuestDraft &draft, const char *title, const QStringList &args,
                     std::move(condition));
 }
 
-// The HA manager would treat a direct stop as a failure, and would not know of a direct start.
+// The HA manager would treat a direct stop as a failure, and would not track a direct start.
 void checkNotManaged(GuestDraft &draft)
 {
     // A guest that HA does not supervise may be stopped by hand.

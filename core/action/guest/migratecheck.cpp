@@ -137,7 +137,7 @@ void blockLeftoverVolume(const Draft &draft, const GuestDisk &disk)
           "P29", {draft.evidenceOf(disk)});
 }
 
-// The DRBD resource under a volume group or a path; null: the disk is not on DRBD.
+// Returns the DRBD resource under a volume group or a path, or null if the disk is not on DRBD.
 const ReplicationView *resourceBelow(const QList<ReplicationView> &views, const GuestDisk &disk,
                                      const ClusterSnapshot &snapshot)
 {

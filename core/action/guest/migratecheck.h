@@ -10,7 +10,7 @@ namespace Core
 // request while the guest runs.
 bool copiesDisks(int vmid, const NodeName &source, const ClusterSnapshot &snapshot);
 
-// Adds the obstacles to the migration to the plan.
+// Adds a check result to the plan for each obstacle to the migration.
 void addMigrationChecks(ActionPlan &plan, const Move &move, const GuestView &guest,
                         const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -145,8 +145,8 @@ Expected<void> migrate(Shell &shell, const Move &move)
         // There is nothing to cancel until QEMU starts copying.
         if (recalled || move.manager || !watch.copying(now()) || !shell.isAbortRequested())
             return;
-        // Sent once; the reply goes to the audit log and proves nothing. It is sent again only if
-        // the connection was down.
+        // The reply is only logged, since it does not prove the cancellation. The command is sent
+        // again only if the connection was down.
         const Expected<CommandOutput> cancelOutput
             = shell.run(move.source, migrateCancelCommand(move));
         recalled = cancelOutput || cancelOutput.error().kind != ErrorKind::Unreachable;

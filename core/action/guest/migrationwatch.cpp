@@ -84,8 +84,8 @@ int MigrationWatch::dropPartialLine()
     return int(m_log.count('\n')) + m_diskLines;
 }
 
-// Whether the remaining data has reached a new low in the recent reports. True while there are few
-// reports.
+// Whether the remaining data has reached a new low in the recent reports. Also true while there are
+// too few reports to decide.
 bool MigrationWatch::converges() const
 {
     if (m_points.size() < maxTrendPoints || !m_points.last().progress.remaining)

@@ -6,8 +6,8 @@
 
 namespace Core
 {
-// A node takes its own network down. A process started there beforehand restores it, even if the
-// node is unreachable by then. A reboot also restores it.
+// The parameters for a node that takes its own network down. A process started there beforehand
+// restores it, even if the node is unreachable by then. A reboot also restores it.
 struct NetworkCut {
     NodeName node;
     QString interface; // the interface with the node's address on the cluster network

@@ -291,7 +291,7 @@ Expected<void> explainPowerOnFailure(const Test &test, const Expected<void> &isO
                    isOn.error().detail);
 }
 
-// Most fence devices reboot the node, so it is usually on already.
+// Most fence devices reboot the node, so it is usually already powered on.
 Step powerBackOnStep(const TestPtr &test)
 {
     Step step = powerStep(test->route, PowerState::On);

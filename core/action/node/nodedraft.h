@@ -10,8 +10,8 @@
 // Helpers shared by the planners of node actions.
 namespace Core
 {
-// Covers everything before the cluster starts: firmware, file system check, and DRBD's wait for its
-// peer.
+// Allows for everything before the cluster starts: firmware, file system check, and DRBD's wait for
+// its peer.
 constexpr std::chrono::minutes bootTimeout{20};
 
 // Formats the title with the node's name. The user must type that name and a reason. Blocked if the

@@ -157,7 +157,7 @@ private:
     NodeName m_node;
     PowerDeadline m_deadline;
     Phase m_phase = Phase::Unknown;
-    // The shutdown timer ensures this only on Pacemaker.
+    // The shutdown timer keeps a fenced node off only on Pacemaker.
     bool m_fenceKeepsItOff = false;
 };
 
@@ -210,7 +210,7 @@ ActionPlan planShutdownTimers(const ClusterSnapshot &snapshot, const PowerDeadli
                      "off, even if guests are still running",
                      {qint64(deadline.haltDelay.count()), qint64(deadline.offDelay.count())}));
     const QList<Argument> names{listOf(nodes, &NodeName::text)};
-    // The plan shows the full delays, because it must not change while it is confirmed.
+    // The plan shows the full delays, because it must not change while the user confirms it.
     plan.steps.push_back(stepOnEachNode(
         Message::tr("Start a shutdown timer on %1", names), nodes,
         shutdownTimerCommand(deadline.haltDelay, deadline.offDelay), [deadline] {

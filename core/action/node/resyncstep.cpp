@@ -18,7 +18,7 @@ constexpr auto resyncFollowTime = 2min;
 
 struct Copies {
     Message apart; // describes a resource that is not connected
-    bool alone = false; // that resource will not reconnect by itself
+    bool alone = false; // the disconnected resource will not reconnect by itself
     std::optional<SyncProgress> sync; // the resync with the most data remaining
     bool differ = false;
 };

@@ -44,7 +44,8 @@ GuestStarts guestStartsOfPlan(const ActionPlan &plan, const ClusterSnapshot &sna
     case StartHa:
     case LowerVotes:
         return {.haGuests = true, .on = verb.node};
-    case JoinCluster: // a manager that has its own status check is started separately
+    // An HA manager that has its own status check is started separately.
+    case JoinCluster:
         return {.haGuests = !kindOf(snapshot).haManagerCheck(), .on = verb.node};
     case AckFence:
         return {.haGuests = true, .on = peerOf(snapshot, verb.node)};

@@ -19,7 +19,7 @@ namespace
 // Processes and HA states come from different probes, so they disagree briefly after each change.
 constexpr int pollsBeforeRefusal = 5;
 
-// Whether each node runs the HA manager. A node is missing if that is unknown.
+// Whether each node runs the HA manager. A node with an unknown state has no entry.
 using HaManagers = QMap<NodeName, bool>;
 
 GuestStarts declaredStarts(const StepInfo &step)

@@ -60,7 +60,7 @@ void addPromotions(std::vector<Step> &steps, const Repair &repair)
         steps.push_back(compareVolumeGroupsStep(repair));
 }
 
-// A diskless witness disconnects from the side whose data generation is unknown to it.
+// A diskless witness disconnects from the side whose data generation it does not recognize.
 Step reconnectTiebreakerStep(const Repair &repair, const DrbdSide &side, const NodeName &witness)
 {
     const auto isConnecting = [witness](const DrbdResource &volume) {

@@ -19,7 +19,7 @@ struct FolderNeed {
 const FileSystem *fileSystemFor(const FolderNeed &need, const ClusterSnapshot &snapshot);
 // Adds blockers, based on the file systems that the snapshot shows.
 void checkFolder(ActionPlan &plan, const FolderNeed &need, const ClusterSnapshot &snapshot);
-// Root opens a copy by name several times, so no other account must be able to replace it.
+// Root opens a copy by name several times, so other accounts must not be able to replace the file.
 Expected<void> checkOnlyRootWrites(Shell &shell, const NodeName &node, const QString &path);
 // Repeats the checks on the node, where symbolic links are followed. `moreRoom` returns sizes that
 // earlier steps have measured.

@@ -98,7 +98,8 @@ QList<SavedCopy> guestCopies(const Repair &repair, const QMap<QString, SavedVolu
         }
         if (!hasFile(copy))
             continue;
-        // No run of the guest explains the difference, so something else wrote to its disks.
+        // The difference is not explained by a run of the guest, so something else wrote to its
+        // disks.
         if (copy.origin == WriteOrigin::KeptSide && differsFromBaseline(copy)
             && !ranOnKeptSide(guest, repair.split, snapshot))
             copy.origin = WriteOrigin::Unknown;

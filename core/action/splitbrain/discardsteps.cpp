@@ -151,7 +151,7 @@ Step outdateStep(const Repair &repair)
                     victimDiskAtMostCondition(repair, DiskState::Outdated)));
 }
 
-// The copies belong to one split brain. After a second split brain, the victim holds unsaved
+// The saved copies are valid for one split brain only. After a second one, the victim holds unsaved
 // writes.
 Expected<void> checkSameSplitBrain(Shell &shell, const Repair &repair)
 {
@@ -223,7 +223,7 @@ Command keptShowCommand(const Repair &repair)
 }
 
 // The kept side now waits with the options that the handshake will use. DRBD refuses a peer whose
-// policy differs, so one side is enough.
+// policy differs, so checking one side is enough.
 Expected<void> checkRunningPolicy(Shell &shell, const Repair &repair)
 {
     const Expected<CommandOutput> shown

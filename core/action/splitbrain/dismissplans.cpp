@@ -43,7 +43,7 @@ void describeDrop(ActionPlan &plan, const SavedVersion &version, const CopyReque
                                     "again, unless you have repaired them manually."));
 }
 
-// A restart would choose a side before the user has decided.
+// Restarting the guest would choose a side of the split brain before the user has decided.
 bool hasSplitBrain(int guest, const ClusterSnapshot &snapshot)
 {
     const QList<ResourceName> resources = resourcesOfGuest(guest, snapshot);

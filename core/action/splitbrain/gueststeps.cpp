@@ -52,7 +52,7 @@ Step guestStep(Message title, const SplitGuest &guest, const NodeName &on, Comma
                bool runs)
 {
     command.timeout = repairGuestTimeout;
-    // No witness is set, because the other node may itself be disconnected.
+    // NodeTask::witness is left empty, because the other node may itself be disconnected.
     return taskStep(
         {.title = std::move(title), .timeout = repairGuestTimeout}, {on, guest.id, command, {}},
         [=](const ClusterSnapshot &now) { return checkGuestRunState(now, guest, on, runs); });

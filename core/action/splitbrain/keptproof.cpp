@@ -62,7 +62,8 @@ Expected<KeptState> readKeptState(Shell &shell, const Repair &repair)
     return confirmCondition(shell, read).map([&state] { return state; });
 }
 
-// Reads only the size of the DRBD device: the internal metadata behind it changes with a resync.
+// Reads only up to the size of the DRBD device, because the internal metadata after it changes with
+// a resync.
 Expected<QString> checksumOfDisk(Shell &shell, const Repair &repair, int minor)
 {
     const NodeName &node = repair.keptNode();
@@ -166,7 +167,7 @@ bool wasUsedByGuest(const QString &path, const Repair &repair, const ClusterSnap
     });
 }
 
-// The checksums that can still be compared.
+// Returns the current checksums of the data that can still be compared.
 Expected<Checksums> checksumsAfter(Shell &shell, const Repair &repair)
 {
     const Checksums &before = repair.record->keptChecksums;
@@ -250,7 +251,7 @@ Expected<void> verifyKeptSide(Shell &shell, const Repair &repair)
     return {};
 }
 
-// Valid only if the whole kept side is proved unchanged.
+// The baselines are valid only if the whole kept side was verified as unchanged.
 Expected<void> takeBaselines(Shell &shell, const Repair &repair)
 {
     RepairRecord &record = *repair.record;

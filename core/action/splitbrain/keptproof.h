@@ -13,7 +13,7 @@ Step checksumKeptStep(const Repair &repair);
 // After the resync: checks the direction by DRBD's UUIDs, and compares the checksums. A difference
 // fails the step and stays in the record as a warning.
 Step verifyKeptSideStep(const Repair &repair);
-// Checksums the volumes that saved copies would replace, where checksumKeptStep() could not. A
+// Checksums the volumes that saved copies would replace, where checksumKeptSideStep() could not. A
 // restore uses them to detect later writes. Moves the record to RepairStage::Verified.
 Step recordBaselinesStep(const Repair &repair);
 } // namespace Core

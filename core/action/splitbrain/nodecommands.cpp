@@ -18,8 +18,9 @@ constexpr qint64 pieceMiB = 1024;
 constexpr qint64 pieceBytes = pieceMiB * mebibyte;
 constexpr qint64 blockBytes = 4096;
 
-// $2 of=FILE, $7 conv=FLAGS. A copy that dd could not complete is removed, so that it is not
-// mistaken for a good one. A file that existed before the first piece is left for dd to refuse.
+// $2 is of=FILE and $7 is conv=FLAGS. A copy that dd could not complete is removed, so that it is
+// not mistaken for a good one. A file that existed before the first piece is not removed, and dd
+// refuses to overwrite it.
 constexpr auto saveScript = R"script(umask 077
 file=${2#of=}
 case $7 in *excl*) if [ -e "$file" ] || [ -L "$file" ]; then exec dd "$@"; fi;; esac

@@ -17,7 +17,7 @@ struct Repair {
     SplitSide victim = {}; // both are empty when a repair is resumed after its copies were made
     SplitSide kept = {};
     SplitFacts split = {};
-    const HaTool *tool = nullptr; // null where the repair cannot stop and start guests
+    const HaTool *tool = nullptr; // null if the repair cannot stop and start guests
 
     QList<SplitVolume> saved = {};
     // The volumes in `saved` that are skipped if the victim has still written nothing once it is

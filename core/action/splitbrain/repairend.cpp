@@ -23,7 +23,7 @@ bool waitsAfterRepair(int guest, const Repair &repair, const ClusterSnapshot &sn
             && part.record.stage == RepairStage::Saved;
     };
     // This repair's own copy counts even if the disks have changed since, because the guest's last
-    // writes may still be in it. The nodes do not show a record of release 0.1 yet.
+    // writes may still be in it. A record converted from release 0.1 is not on the nodes yet.
     const bool waitsInRecord = std::ranges::any_of(
         QList{repair.record} + repair.earlier, [&](const SharedRecord &record) {
             const SavedCopy *copy

@@ -28,7 +28,7 @@ namespace Core
 {
 namespace
 {
-// Oldest first. A repair from an earlier release has no record on the nodes yet.
+// Returns the oldest record first. A repair from an earlier release has no record on the nodes yet.
 RepairRecords unfinishedRecordsFor(const RepairRequest &request, const ClusterSnapshot &snapshot)
 {
     RepairRecords records = unfinishedRepairs(snapshot);

@@ -20,6 +20,6 @@ struct RepairRequest {
 
 // A repair saves the victim's data, discards it, and proves that the kept side did not change. It
 // never writes a copy back: see planRestore(). If an earlier repair was interrupted, the plan
-// continues from what that one recorded. Pure.
+// continues from its record. Pure.
 ActionPlan planRepair(const RepairRequest &request, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -156,7 +156,8 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
                 {datedTime(older.record.savedAt), listOf(older.copy.volumes, &SavedVolume::file)}));
 }
 
-// Returns the steps that make the volumes writable on the node, and notes what the peer can open.
+// Returns the steps that make the volumes writable on the node, and records which volume groups the
+// peer can open.
 std::vector<Step> prepareResources(ActionPlan &plan, Restore &restore,
                                    const ClusterSnapshot &snapshot)
 {

@@ -23,7 +23,7 @@ QString replacedFolderOf(const Restore &restore, const SavedVolume &volume)
     return volume.file.lastIndexOf(u'/') > 0 ? volume.file.section(u'/', 0, -2) : u"/"_s;
 }
 
-// The revision differs for each attempt, so no attempt overwrites what an earlier one saved.
+// The revision differs for each attempt, so no attempt overwrites the file of an earlier one.
 QString replacedFileOf(const Restore &restore, const SavedVolume &volume,
                        const RepairRecord &record)
 {
@@ -225,7 +225,8 @@ Step resizeStep(const Restore &restore, const SavedVolume &saved,
             .verify = verify};
 }
 
-// Hours may have passed since the volume was saved, and a write since then is in no file.
+// Hours may have passed since the volume was saved, and later writes would not be in any saved
+// copy.
 Expected<void> checkUnchangedSinceSave(Shell &shell, const Restore &restore,
                                        const SavedVolume &saved, const RestoreProgress &found)
 {
@@ -290,7 +291,7 @@ Bytes growthSinceSave(const LogicalVolumes &current, const QList<SavedVolume> &v
     return excess;
 }
 
-// Copies from the other node no longer relate to what is on the disks.
+// Copies from the other node no longer match the data on the disks.
 Expected<void> supersedeOtherCopies(const Restore &restore)
 {
     for (const SharedRecord &record : restore.decision.records) {

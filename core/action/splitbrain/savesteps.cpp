@@ -142,7 +142,7 @@ Step openRecordStep(const Repair &repair)
     return step;
 }
 
-// Anything written after this moment is in no copy. The discard checks the counter again.
+// Data written after this point is not in any saved copy. The discard checks the counter again.
 Step recordWriteCounterStep(const Repair &repair, const SharedProgress &progress)
 {
     const auto note = [repair, progress](const ClusterSnapshot &now) -> Expected<void> {

@@ -14,8 +14,8 @@ struct SplitGuest {
     bool highlyAvailable = false;
     bool twice = false; // the guest also runs on the other node
     bool moving = false; // there is a process on both nodes because it is being migrated
-    // Its configuration file or HA service is on the other node, so neither qm nor the HA manager
-    // can stop it here.
+    // The guest's configuration file or HA service is on the other node, so neither qm nor the HA
+    // manager can stop it here.
     bool managedElsewhere = false;
     friend bool operator==(const SplitGuest &, const SplitGuest &) = default;
 };
@@ -49,7 +49,8 @@ struct SplitSide {
     // The following fields apply if this side is the victim.
     Message loss; // "3.1 MiB that were written on node2 alone"
     std::optional<Bytes> lost;
-    // Its backing disks are saved instead of its logical volumes, and `volumes` lists these disks.
+    // If set, the side's backing disks are saved instead of its logical volumes, and `volumes`
+    // lists these disks.
     bool whole = false;
     Message wholeDiskReason;
     // The volumes that may hold writes that the other side lacks. DRBD does not report where a side
@@ -66,8 +67,8 @@ struct SplitBrain {
     int minor = -1;
     Apart apart; // a repair is refused unless its kind is SplitBrain
     ResourceUse use;
-    // A repair could save logical volumes: the cluster lets it stop guests, and the resource has a
-    // single volume on DRBD 8.
+    // Whether a repair can save individual logical volumes: the cluster lets it stop guests, and
+    // the resource has a single volume on DRBD 8.
     bool usesLvm = false;
     QList<SplitSide> sides; // both nodes, sorted by name; fewer if there are not two
     std::optional<NodeName> proposed; // the recommended victim, if any

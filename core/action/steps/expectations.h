@@ -5,7 +5,8 @@
 #include "core/model/health/health.h"
 #include "core/plan/plan.h"
 
-// Planners record here what a plan changes. For one guest, a later call replaces an earlier one.
+// Planners use these functions to record the changes that a plan makes. For one guest, a later call
+// replaces an earlier one.
 namespace Core
 {
 // An empty node means that the HA manager chooses.
@@ -22,9 +23,10 @@ void markUnpredicted(ActionPlan &plan, const QList<GuestView> &guests);
 // Records how the loss of its peer affects the guests that already run on `survivor`.
 void expectSideEffects(ActionPlan &plan, const NodeName &survivor, const ClusterSnapshot &snapshot);
 
-// How long each restarted guest is down, rounded to tens of seconds. Also adds a note.
+// Records how long each restarted guest is down, rounded to tens of seconds. Also adds a note.
 void expectOutage(ActionPlan &plan, const TimeRange &outage);
-// The same for a failover from `node`, if it has HA guests and the stack's times are known.
+// Like expectOutage(), for a failover from `node`, if it has HA guests and the stack's times are
+// known.
 void expectFailoverOutage(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 // Starting the whole cluster does not restart a node that is already a member.
 NodeChange changeByClusterStart(const NodeName &node, const ClusterSnapshot &snapshot);

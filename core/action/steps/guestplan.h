@@ -46,8 +46,8 @@ Condition serviceStateCondition(int vmid, ServiceState state, const NodeName &ow
 Condition serviceRunsOnCondition(int vmid, ServiceState state, const NodeName &on);
 // The HA manager reports the service as frozen, or as no longer frozen.
 Condition serviceFrozenCondition(int vmid, bool frozen);
-// Like awaitCondition(), but waits at most `time`: the effect of a successful command shows quickly
-// or not at all.
+// Like awaitCondition(), but waits at most `time`: the effect of a successful command appears
+// quickly or not at all.
 Expected<void> awaitConditionWithin(Shell &shell, const Condition &condition,
                                     std::chrono::seconds time);
 } // namespace Core

@@ -21,7 +21,7 @@ namespace
 constexpr const char *rule = "rule 13";
 // The time from a dead node's last report until the peer's DRBD notices the loss: up to 11 s, plus
 // the clock difference.
-constexpr qint64 lossDetectionSeconds = 60; // seconds
+constexpr qint64 lossDetectionSeconds = 60;
 
 // The data available to a guest on the node where it starts.
 enum class DataAvailability : quint8 {
@@ -110,8 +110,8 @@ DataAvailability availableDataFor(const GuestView &guest, const Side &here, cons
                     : availableDataWhileDisconnected(guest, here, there);
 }
 
-// "data of 2013-10-22 02:14": when the sides disconnected. Includes the date, as it may be days
-// ago.
+// Returns the time at which the sides disconnected, as in "data of 2013-10-22 02:14". Includes the
+// date, as it may be days ago.
 Argument dataAgeText(const ReplicationView &view, const ClusterSnapshot &snapshot)
 {
     for (const Apart &apart : disconnectedResources(snapshot)) {

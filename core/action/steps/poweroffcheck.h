@@ -17,6 +17,6 @@ Step recheckPowerStep(const BmcRoute &route);
 // The point of no return; verified by the quorum state. Only Proxmox VE has pvecm; elsewhere
 // corosync's own tool is used.
 Step lowerVotesStep(const NodeName &node, bool hasPvecm = true);
-// Reports what a node does automatically once it regains quorum.
+// Reports the recovery that a node performs automatically once it regains quorum.
 void reportRecovery(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot);
 } // namespace Core

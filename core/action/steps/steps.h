@@ -10,7 +10,7 @@
 // Building blocks for all planners.
 namespace Core
 {
-// The starting point of every plan. The default confirmation is one click.
+// Creates the initial plan for a verb. The default confirmation is one click.
 ActionPlan planFor(const Verb &verb, const ClusterSnapshot &snapshot, Message title = {});
 
 // Keeps the check results sorted by severity, the most severe first.
@@ -46,7 +46,7 @@ using Condition = std::function<Expected<void>(const ClusterSnapshot &)>;
 tl::unexpected<Error> conditionNotMetError(Message what); // the error of an unmet condition
 // The error of a condition that cannot be evaluated because facts are missing.
 tl::unexpected<Error> undeterminedError(Message what);
-// A refusal, after which nothing is sent.
+// Returns a refusal. No command is sent after it.
 tl::unexpected<Error> refused(Message what, const QString &detail = {});
 Condition conditionFrom(std::function<bool(const ClusterSnapshot &)> holdsIn, Message otherwise);
 Condition both(Condition first, Condition second);

@@ -17,7 +17,7 @@ struct StateTest {
 Expected<void> awaitTests(Shell &shell, const QList<StateTest> &tests,
                           std::optional<std::chrono::seconds> limit = {});
 
-// A script that plans and logs show as it is, followed by its arguments.
+// A script that is shown verbatim in plans and logs, followed by its arguments.
 Command visibleScript(const char *script, const QStringList &arguments = {});
 Command commandLine(const QStringList &argv);
 QString previewOn(const NodeName &machine, const Command &command); // "n1# command"

@@ -50,7 +50,7 @@ Message describePowerState(const Verb &verb, const ClusterSnapshot &snapshot)
     return Message::tr("the BMC of %1 does not report the power state", {verb.node.text()});
 }
 
-// As reported by the machine itself, or nullopt if not reported.
+// Uses the machine's own report. Returns nullopt if there is none.
 std::optional<bool> waitsForFencing(const Machine &machine)
 {
     if (const FenceDomain *domain = freshFact(machine, machine.fenceDomain))

@@ -12,7 +12,7 @@ namespace Core
 // reading. Reports facts only, since their cause cannot be known. Pure; any thread.
 Message describeStateAfterAction(const Verb &verb, const ClusterSnapshot &snapshot);
 
-// The same for a successful action, as its final message. Empty if only a BMC could show the
-// result, because BMCs are polled too rarely.
+// Like describeStateAfterAction(), but returns the final message of a successful action. Empty if
+// only a BMC could show the result, because BMCs are polled too rarely.
 Message resultOf(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

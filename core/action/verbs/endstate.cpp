@@ -236,7 +236,8 @@ std::optional<Verdict> EndStatePredictor::service(const EndState &end, const Ver
         return std::nullopt;
     const QuorumState *joining
         = freshFact(m_snapshot, nodeWithChange(NodeChange::Joins), &Machine::quorum);
-    if (joining && !joining->quorate) // the current verdict is about the quorum that it will regain
+    // The current verdict reflects the missing quorum, which the joining node will regain.
+    if (joining && !joining->quorate)
         return std::nullopt;
     // Suspended I/O or a stopped clone may determine the verdict, and neither shows in the guests'
     // states.

@@ -136,7 +136,7 @@ void compareMembers(QList<EndStateDifference> &found, const EndState &expected,
             {expected.voter.text(), qint64(quorum->totalVotes), qint64(expected.votes.left)})});
 }
 
-// A verdict that was not good before may have causes that the plan does not touch.
+// A verdict that was not good before may have causes that are unrelated to the plan.
 void compareVerdicts(QList<EndStateDifference> &found, const EndState &expected,
                      const ClusterSnapshot &snapshot)
 {

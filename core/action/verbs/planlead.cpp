@@ -91,7 +91,7 @@ Message abruptCauseText(const Verb &verb)
 
 Message overwriteText(const ActionPlan &plan, const Verb &verb)
 {
-    // A plan that only finishes a repair has no such warning.
+    // A plan that only finishes a repair does not have the "splitbrain.final" warning.
     if (firstWith(plan.findings, &Finding::id, QStringLiteral("splitbrain.final")))
         return Message::tr("The copy of %1 on %2 is overwritten.",
                            {verb.resource.text(), verb.node.text()});

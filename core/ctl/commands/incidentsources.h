@@ -4,7 +4,7 @@
 
 #include "core/config/clusterprofile.h"
 
-// The parts of `binomectl incidents` that talk to other machines. Each returns an exit code, and
+// The parts of `binomectl incidents` that connect to other machines. Each returns an exit code, and
 // has reported any failure.
 namespace Ctl
 {

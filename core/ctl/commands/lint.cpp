@@ -147,7 +147,8 @@ void printLintText(const QString &file, const LintResult &result)
         + u'\n');
 }
 
-// For a text that resembles neither file, such as a DRBD resource.
+// Explains the error for a text that resembles neither cluster.conf nor corosync.conf, such as a
+// DRBD resource.
 void explainUnrecognizedFile(Finding &finding)
 {
     finding.text = Message::tr("this is neither a cluster.conf (XML) nor a corosync.conf");

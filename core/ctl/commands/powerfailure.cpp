@@ -105,7 +105,7 @@ int shutDown(const PowerFailure &failure)
         = runPlanner(failure, orderlyStopPlanner(failure.first), deadline.halt, LockUse::Take);
     if (failure.options.plan)
         return scheduled.exitCode == Done ? stopped.exitCode : scheduled.exitCode;
-    if (stopped.exitCode == Done && !stopped.missed.isEmpty()) // it may be booting
+    if (stopped.exitCode == Done && !stopped.missed.isEmpty()) // an unreachable node may be booting
         return shutDownDirectly(failure, deadline, stopped.missed) == Interrupted ? Interrupted
                                                                                   : Done;
     if (stopped.exitCode == Done || stopped.exitCode == Interrupted

@@ -110,14 +110,14 @@ struct SetupCall {
         const Planner planner
             = stagePlanner(planned, direction, spec, usesPdu ? pduPasswords : bmcPasswords);
         ActionOptions stageOptions = options;
-        // The drill's prediction needs them.
+        // The drill's prediction needs the results of the fence path tests.
         stageOptions.fencePaths = QLatin1StringView(planned.id) == u"drill";
         stageOptions.watcher = planned.readsWatcher;
         return runAction(
             withoutBmcs(profile), stageOptions, [&planner](Session &) { return planner; }, "setup");
     }
 
-    // A plan that leaves its stage unchanged is not run again: it might be a fence test.
+    // A plan that leaves its stage unchanged is not run again, because it might be a fence test.
     int apply() const
     {
         std::optional<Message> previous;

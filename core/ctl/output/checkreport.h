@@ -27,5 +27,6 @@ CheckState worstCheckState(const QList<CheckItem> &items);
 QString nagiosText(const QList<CheckItem> &items);
 QString nagiosUnknown(const QString &reason);
 QString checkmkText(const QString &cluster, const QList<CheckItem> &items);
-QString checkmkUnknown(const QString &cluster, const QString &reason); // for every service
+// Reports every service as unknown.
+QString checkmkUnknown(const QString &cluster, const QString &reason);
 } // namespace Ctl

@@ -44,7 +44,7 @@ public:
     void value(Core::Bytes amount) { value(amount.value); }
     template <typename Rep, typename Period> void value(std::chrono::duration<Rep, Period> time)
     {
-        value(qint64(time.count())); // in its own unit, which the key names
+        value(qint64(time.count())); // the key's name states the unit
     }
     template <typename Tag> void value(const Core::Name<Tag> &name) { value(name.text()); }
     template <typename T> void value(const QList<T> &all)
@@ -96,7 +96,7 @@ public:
         endArray();
     }
 
-    QByteArray document() const { return m_text + '\n'; } // call it after the last end
+    QByteArray document() const { return m_text + '\n'; } // call when the document is complete
 
 private:
     void begin(char bracket);

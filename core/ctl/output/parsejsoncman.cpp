@@ -141,7 +141,7 @@ void writeHaGuest(JsonWriter &json, const Core::HaGuest &guest)
 
 void writeQuorumServer(JsonWriter &json, const Core::QuorumServer &server)
 {
-    json.object({{"model", "net"}, // the only one that has a host
+    json.object({{"model", "net"}, // the only model that has a host
                  {"host", server.host},
                  {"algorithm", orNull(server.algorithm)},
                  {"votes", server.votes}});

@@ -28,7 +28,7 @@ void writeStage(JsonWriter &json, const StageStatus &status)
 QString setupText(const QList<StageStatus> &stages)
 {
     QString text;
-    QList<Finding> shown; // an unreachable node is a finding of every stage
+    QList<Finding> shown; // every stage reports the same unreachable node
     for (const StageStatus &status : stages) {
         text += u"%1  %2  %3\n"_s.arg(
             QString::fromLatin1(status.stage->id).leftJustified(14),

@@ -85,7 +85,7 @@ QString sidesText(const QList<SplitBrain> &all)
         text += QStringLiteral("%1: %2\n")
                     .arg(splitBrain.resource.text(), rendered(splitBrain.apart.reason));
         if (splitBrain.apart.kind != DisconnectCause::SplitBrain)
-            continue; // no side has writes of its own, so discarding does not help
+            continue; // neither side has diverged, so discarding does not help
         for (const SplitSide &side : splitBrain.sides)
             text += sideText(side);
         if (splitBrain.proposed)

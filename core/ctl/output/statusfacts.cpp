@@ -95,7 +95,7 @@ void writeMachine(JsonWriter &json, const Machine &machine, const SnapshotStore 
         json.key(key);
         writeFact(json, Observer(machine.name), observed, store, how);
     };
-    // The same keys inside as `binomectl parse` gives for the tool's output.
+    // Writes the same keys as `binomectl parse` does for the tool's output.
     const auto asParsed = [](JsonWriter &to, const auto &value) {
         to.beginObject();
         write(to, value);

@@ -16,9 +16,10 @@ namespace Core
 {
 namespace
 {
-// Input from `grep -n -B`. Of other programs' lines, only the times before a boot are kept.
-// A run of retries is cut to its first 30 lines and its last, or a long outage would displace its
-// own beginning. Of each kind of fault, 10 lines a minute and the newest 200 are kept.
+// Filters the output of `grep -n -B`. For lines of other programs, only the timestamps before a
+// boot are kept. A run of retries is cut to its first 30 lines and its last, or a long outage would
+// displace its own beginning. For each kind of fault, 10 lines a minute and the newest 200 are
+// kept.
 constexpr auto thinningProgram = R"(
 function flush() { if (held != "") print "+" held; held = "" }
 /^--$/ { n = 0; next }
@@ -62,7 +63,7 @@ QStringList journalMatchesFor(QStringList programs)
     return programs;
 }
 
-// Of systemd's many lines, only those about the cluster's services are read.
+// systemd logs many lines, so only those about the cluster's services are read.
 QString journalMatchesForFaults()
 {
     const QStringList known = loggingPrograms() << u"systemd"_s;

@@ -27,7 +27,8 @@ struct FaultSeries {
     LogEvents events;
 };
 
-// The fault is listed next to the incident, not as its cause, because only their times relate them.
+// The fault is listed next to the incident, not as its cause, because the two are related only by
+// time.
 void addFaultToIncident(IncidentRecord &record, const LogEvent &fault, const LogContext &context)
 {
     const TimelineEntry entry = timelineEntryOf(fault, context);

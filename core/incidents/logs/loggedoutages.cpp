@@ -273,7 +273,7 @@ void GuestFollower::handleStartFailure(Guest &guest, const LogEvent &event)
     guest.host = {};
     if (guest.down->separation || guest.down->failure)
         return;
-    // It was stopped cleanly, for a move or long ago.
+    // The guest was stopped cleanly, for a move or long ago.
     guest.down->failure = event;
     if (event.at - guest.down->outage.from > longestRecovery)
         guest.down->outage.from = event.at;

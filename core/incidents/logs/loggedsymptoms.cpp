@@ -25,13 +25,14 @@ namespace Core
 namespace
 {
 constexpr auto symptomActsWithin = 2min;
-constexpr auto symptomFollowUpWindow = 10min; // the start of an incident
+constexpr auto symptomFollowUpWindow = 10min; // after the start of an incident
 constexpr auto symptomRepeatsWithin = 30min; // the scheduler repeats its warnings every 15 min
 constexpr auto loggedBeforeRestart = 10s;
 constexpr qsizetype lastingSymptomLines = 3; // within symptomActsWithin
-constexpr int maxIncidentsPerSymptom = 3; // beyond that, it is routine on this cluster
+// A symptom that causes more incidents than this is routine on this cluster.
+constexpr int maxIncidentsPerSymptom = 3;
 constexpr int maxSymptomsPerIncident = 20;
-constexpr qsizetype maxSymptomIncidents = 20; // the newest
+constexpr qsizetype maxSymptomIncidents = 20; // the newest are kept
 constexpr QLatin1StringView symptomProblem("logs.symptom:");
 
 // Returns a key that is equal for all repeats of a line.

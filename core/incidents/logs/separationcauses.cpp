@@ -179,7 +179,7 @@ LoggedCause observedSeparationCause(const Separation &separation)
     return {Message::tr("%1 restarted without a shutdown.", {node}), {opening}};
 }
 
-// The fault is reported next to the cause, because only their times relate them.
+// The fault is reported next to the cause, because the two are related only by time.
 LoggedCause withStatedFault(const Separation &separation, const LoggedCause &observation)
 {
     const LogEvent *fault = underlyingFault(separation);
