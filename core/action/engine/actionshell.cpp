@@ -259,7 +259,8 @@ Expected<PowerState> ActionShell::power(const BmcRoute &of)
 }
 
 // The callable (bmc, stop) sends the request, in the main thread.
-template <typename SendFn> Expected<void> ActionShell::callBmc(const BmcRoute &of, SendFn inform)
+template <typename SendFn>
+Expected<void> ActionShell::callBmc(const BmcRoute &of, SendFn sendBmcRequest)
 {
     if (Expected<void> allowed = maySend(); !allowed) {
         note(false, false);
@@ -268,12 +269,12 @@ template <typename SendFn> Expected<void> ActionShell::callBmc(const BmcRoute &o
     using Answer = Expected<QFuture<Expected<void>>>;
     const auto dispatch = std::make_shared<Dispatch>();
     Expected<void> answer = callInMainThread<void>(
-        [reach = &m_reach, of, inform, dispatch](const auto &stop) -> Answer {
+        [reach = &m_reach, of, sendBmcRequest, dispatch](const auto &stop) -> Answer {
             Bmc *bmc = reach->bmc(of);
             if (!bmc)
                 return tl::unexpected(noBmcRouteError(of));
             dispatch->markSent();
-            return inform(*bmc, stop);
+            return sendBmcRequest(*bmc, stop);
         });
     const auto endedAs = [&](ErrorKind kind) { return !answer && answer.error().kind == kind; };
     note(!dispatch->tryWithdraw() && !endedAs(ErrorKind::Unreachable),

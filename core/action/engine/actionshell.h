@@ -76,7 +76,7 @@ private:
     // `meanwhile` is called periodically during the wait; it may be empty.
     template <typename T, typename Ask>
     Expected<T> callInMainThread(Ask ask, const std::function<void()> &meanwhile = {});
-    template <typename SendFn> Expected<void> callBmc(const BmcRoute &of, SendFn inform);
+    template <typename SendFn> Expected<void> callBmc(const BmcRoute &of, SendFn sendBmcRequest);
     Expected<void> maySend() const;
     void note(bool left, bool answered);
     void reportRunningCommand(const NodeName &on, Dispatch &dispatch, Error &error);
