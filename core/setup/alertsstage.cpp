@@ -86,7 +86,7 @@ Step installWatcherStep(const NodeName &machine, const QString &package)
     return step;
 }
 
-// Only the public key leaves the watcher's machine.
+// Only the public key is copied from the watcher's machine.
 Step authorizeWatcherStep(const SetupState &state, const NodeName &machine)
 {
     const bool isReadOnly = hasReadOnlyLogin(state);

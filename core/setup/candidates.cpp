@@ -42,7 +42,8 @@ QList<Candidate> diskCandidates(const MachineSurvey &survey, const SetupNode &)
     return disks;
 }
 
-// The node's own replication address is not an obstacle, because setup may have added it.
+// The node's own replication address does not make the interface unusable, because setup may have
+// added it.
 Message interfaceObstacle(const QString &name, const MachineSurvey &survey, const SetupNode &node)
 {
     if (survey.values("enslaved").contains(name))

@@ -16,6 +16,7 @@ struct Candidate {
 };
 
 using CandidateFinder = QList<Candidate> (*)(const MachineSurvey &survey, const SetupNode &node);
-// `key` is under the node's "setup", or "bmc". Null if the setting cannot be discovered.
+// `key` is a key of the node's "setup" object, or "bmc". Returns null if the setting cannot be
+// discovered.
 CandidateFinder candidateFinderFor(const QString &key);
 } // namespace Core

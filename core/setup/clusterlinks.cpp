@@ -16,8 +16,8 @@ quint32 corosyncConfVersionOn(const MachineSurvey &survey)
     return corosyncVersion(CorosyncText(QString::fromUtf8(survey.corosyncConf))).value_or(0);
 }
 
-// The node that an interrupted change did not reach: its peer has a newer file that neither node
-// has loaded. Empty if there is none. pmxcfs copies the file by itself.
+// Returns the node that an interrupted change did not reach, or an empty name. Its peer has a newer
+// file that neither node has loaded. This does not apply to pmxcfs, which replicates the file.
 NodeName nodeWithOlderFile(const SetupState &state)
 {
     if (!state.isPairUp() || corosyncHomeOf(state) == CorosyncHome::Pmxcfs)

@@ -9,7 +9,8 @@ namespace Core
 {
 // Compares the files and keys of the nodes, and checks their links.
 void checkConfiguredPair(const SetupState &state, StageReport &report);
-// The result for a running pair. None if the pair is not running, or still needs its second link.
+// Returns the report for a running pair, or nullopt if the pair is not running or still needs its
+// second link.
 std::optional<StageReport> runningPairReport(const SetupState &state, const StageReport &report);
 // Finishes an interrupted change of corosync.conf, or else adds the second link.
 void planRunningPair(const StageRequest &request, ActionPlan &plan);

@@ -16,6 +16,6 @@ Setting guestDiskSetting(); // see mebibytesOf()
 Setting guestBridgeSetting();
 Setting guestImageSetting();
 
-// "512" or "512M" is 512; "2G" is 2048.
+// Converts a size to MiB: "512" and "512M" give 512, and "2G" gives 2048.
 qint64 mebibytesOf(const QString &size);
 } // namespace Core

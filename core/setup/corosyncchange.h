@@ -7,7 +7,7 @@
 #include "core/setup/setupsteps.h"
 #include "core/setup/stage.h"
 
-// Changes to corosync.conf on a running pair, through the same activation as the editor.
+// Changes corosync.conf on a running pair, using the same activation plan as the editor.
 namespace Core
 {
 enum class CorosyncHome : quint8 {
@@ -26,6 +26,6 @@ void addCorosyncChange(const StageRequest &request, const Expected<Recipe> &reci
                        ActionPlan &plan, std::vector<Step> afterReload = {});
 // Returns `conf` with a version above that of `newest`; corosync only loads a higher version.
 Expected<Recipe> withVersionAbove(const QByteArray &conf, const QByteArray &newest);
-// The file of a new cluster.
+// Returns the corosync.conf for a new cluster.
 QByteArray initialCorosyncConf(const SetupSpec &spec);
 } // namespace Core

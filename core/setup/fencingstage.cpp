@@ -37,7 +37,8 @@ bool hasPassedFenceTest(const SetupState &state, const SetupNode &node)
     return state.of(node.name).value("fence-test") == fenceTestRecord(node);
 }
 
-// The fencer could pick another device for the test. A device added after the test is harmless.
+// Returns true if the fencer could pick another device for the test. A device added after the test
+// is harmless.
 bool hasOtherDevice(const SetupState &state, const NodeName &victim)
 {
     const QStringList devices = fencerSurveyOf(state, victim).values("fences-peer");
@@ -87,7 +88,7 @@ NodeName nextFenceTestNode(const SetupState &state)
     return {};
 }
 
-// Devices that someone else created are never changed, and never used for a test.
+// Devices that setup did not create are never changed, and never used for a test.
 StageReport checkExistingDevices(const SetupState &state)
 {
     StageReport report;

@@ -18,7 +18,7 @@ struct BmcIdentity {
     QStringList own;
     QString remote;
 };
-// Refused unless each address leads to the BMC of its own node, and of no other.
+// Fails with Refused unless each BMC address belongs to its own node, and to no other.
 Expected<void> checkBmcOwners(const SetupSpec &spec, const QMap<NodeName, BmcIdentity> &identities);
 
 // Logs in to each BMC from the other node, with the given password or else the stored one.

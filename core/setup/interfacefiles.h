@@ -15,11 +15,11 @@ class InterfaceFiles
 public:
     InterfaceFiles(const SetupState &state, const NodeName &node, QString name);
 
-    // Adds a blocker unless an added address would survive a reboot.
+    // Adds a blocker if an added address would not persist across a reboot.
     void checkAcceptsAddress(StageReport &report) const;
     // `address` has a prefix length.
     Step saveStep(const QString &address) const;
-    // None if setup did not add this address to an existing stanza.
+    // Returns nullopt if setup did not add this address to an existing stanza.
     std::optional<Step> restoreStep(const QString &address) const;
     // Moves the address from setup's own file into the existing stanza, or warns that it cannot.
     std::vector<Step> mergeSteps(StageReport &report) const;

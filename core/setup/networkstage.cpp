@@ -174,7 +174,7 @@ Command removeAddressCommand(const SetupNode &node)
                         node.replicationInterface});
 }
 
-// Nothing is saved until the link works, so a wrong interface leaves no trace.
+// Nothing is saved until the link works, so choosing the wrong interface has no lasting effect.
 Step testReplicationLinkStep(const SetupSpec &spec, const QList<SetupNode> &nodes)
 {
     QList<MachineCommand> commands;

@@ -22,6 +22,7 @@ QString pduTestRecord(const SetupSpec &spec, const NodeName &victim);
 // `parameters` are NAME=VALUE pairs, whose names depend on the release of the fence agents.
 Command pduAgentCommand(const SetupSpec &spec, const QStringList &parameters,
                         const QString &action);
-// Whether the node's boot ID is still `bootId`, which proves that the outlet is wrong.
+// Returns true if the node's boot ID is still `bootId`, which means that the wrong outlet was
+// switched.
 bool isStillOnSameBoot(Shell &shell, const NodeName &victim, const QString &bootId);
 } // namespace Core

@@ -20,7 +20,7 @@ struct Platform {
 
 const QList<Platform> &allPlatforms(); // the first is the default
 const Platform *platformNamed(const QString &id); // null for an unknown ID
-// The platform that the nodes reported, else the one in the setup file, else the default.
+// Returns the platform that the nodes reported. Falls back to the setup file, then to the default.
 const Platform &platformOf(const SetupState &state);
 const Stage *stageNamed(const QString &id, const Platform &platform = allPlatforms().first());
 } // namespace Core

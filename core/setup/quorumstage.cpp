@@ -171,7 +171,7 @@ StageReport checkQuorum(const SetupState &state)
                                                       : Message::tr("Quorum server vote missing"));
 }
 
-// corosync.conf is untouched until these steps have passed.
+// corosync.conf is not changed until these steps have succeeded.
 std::vector<Step> preparationSteps(const SetupState &state, const QString &clusterName)
 {
     const SetupSpec &spec = state.spec;

@@ -11,6 +11,6 @@ namespace Core
 Stage quorumStage();
 // The steps of this stage, for the runbook.
 std::vector<Step> allQuorumSteps(const SetupSpec &spec, CorosyncHome home);
-// Whether the quorum server votes for both nodes.
+// Returns true if both nodes have the quorum server's vote.
 bool hasQuorumServerVote(const SetupState &state);
 } // namespace Core

@@ -36,7 +36,7 @@ trap 'rm -f "$file"' EXIT
 trap 'exit 1' HUP INT PIPE TERM
 cat >"$file" && "$@" "$file")sh";
 
-// A command, and the file from another machine that it takes.
+// A command and its input file, which comes from another machine.
 struct CertificateTask {
     NodeName on;
     QStringList words;
@@ -114,7 +114,7 @@ Expected<void> runOnEveryNode(Shell &shell, const QList<MachineCommand> &command
     return result;
 }
 
-// A node that is alone depends on the quorum server's vote, so its daemon must keep running.
+// A node without its peer depends on the quorum server's vote, so its daemon must keep running.
 Expected<void> rollBackQdeviceConfig(Shell &shell, const SetupSpec &spec, const Step &fallback)
 {
     const QList<StateTest> together = testsOnBothNodes(

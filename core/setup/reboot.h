@@ -7,9 +7,10 @@
 // Helpers for the plans that reboot a node. Pure; any thread.
 namespace Core
 {
-// For a step that may leave the node powered off or hung.
+// Returns the safe state for a step that may leave the node powered off or hung.
 SafeState nodeBootedSafeState(const SetupSpec &spec, const NodeName &node);
-// For a step that may leave the node running outside the cluster. `command` brings it back.
+// Returns the safe state for a step that may leave the node running outside the cluster. `command`
+// makes it rejoin.
 SafeState nodeRejoinedSafeState(const NodeName &node, const QString &command);
 // Returns the command line "binomectl VERB CLUSTER ARGUMENTS" for a safe state.
 QString binomectlLine(const QString &verb, const QStringList &args);

@@ -6,7 +6,7 @@
 
 namespace Core
 {
-// Every stage with its commands and files, as Markdown in the current language. It has no secret.
-// Main thread.
+// Returns every stage with its commands and files, as Markdown in the current language. The text
+// contains no secrets. Main thread.
 QString setupRunbook(const SetupState &state);
 } // namespace Core

@@ -28,7 +28,7 @@ public:
 
     const ClusterProfile &profile() const { return m_profile; }
     ActionSource &source() const { return m_source; }
-    // If this is an error, nothing can be checked.
+    // If this holds an error, no checks can run.
     const Expected<SetupSpec> &spec() const { return m_spec; }
     // Surveys all machines in parallel. The result of a check that is still running is dropped.
     void check();
@@ -51,7 +51,7 @@ signals:
     void watcherRead();
 
 private:
-    // Empty if the cluster is watched, or the advice does not apply.
+    // Returns an empty message if the cluster is watched, or if the advice does not apply.
     Message notWatchedReason() const;
     void readWatcher(const std::function<void()> &onFinished);
     void resetStages(const Platform &platform);

@@ -18,6 +18,7 @@ const Stage *nextStageOfJob(const ActionPlan &confirmed, const Platform &platfor
 // announced. Never true for a plan that reboots a node or requires a typed confirmation.
 bool jobCovers(const ActionPlan &confirmed, const Stage &stage, const ActionPlan &next);
 
-// The title and the steps of a migration in the other direction. Only to be announced, not run.
+// Returns the title and the steps of the reverse migration. The plan is for display only and must
+// not be run.
 ActionPlan reversedMigration(const ActionPlan &migration, const SetupSpec &spec);
 } // namespace Core

@@ -134,7 +134,7 @@ Expected<void> readMachines(const ClusterProfile &profile, SetupSpec &spec)
     return {};
 }
 
-// confinedTo() inserts a root into scripts without quotes.
+// confinedCommand() inserts the root into scripts without quotes.
 Expected<void> readTrainingRoots(const ClusterProfile &profile, SetupSpec &spec)
 {
     const auto isReal = [](const ProfileMachine &machine) { return machine.rootPrefix.isEmpty(); };

@@ -9,8 +9,8 @@
 
 #include <QMap>
 
-// The cluster that setup builds. It is part of the profile, under the "setup" keys of the profile
-// and of each machine, so a profile is also the setup file. It holds no secret.
+// The specification of the cluster that setup builds. It is stored under the "setup" keys of the
+// profile and of each machine, so a profile is also a setup file. It contains no secrets.
 namespace Core
 {
 // The values of the stages' settings, by key.

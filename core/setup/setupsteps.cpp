@@ -20,7 +20,7 @@ apt-get -qq update
 apt-get -q -y -o Dpkg::Use-Pty=0 -o DPkg::Lock::Timeout=600 --no-install-recommends \
   --no-upgrade --no-remove install "$@")";
 
-// The installation of a cancelled run may still hold the lock, and only apt can wait for that lock.
+// An installation from a cancelled run may still hold the lock, and only apt can wait for it.
 constexpr auto finishInstallScript = R"(export DEBIAN_FRONTEND=noninteractive
 dpkg --force-confold --configure -a ||
   apt-get -q -y -o DPkg::Lock::Timeout=600 --no-remove --fix-broken install)";

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// Why the stage cannot be checked; nullopt if it can.
+// Returns a report that explains why the stage cannot be checked, or nullopt if it can.
 std::optional<StageReport> unusableSurveyReport(const Stage &stage, const SetupState &state)
 {
     StageReport report{.summary = Message::tr("Not checked")};

@@ -18,7 +18,7 @@ Planner stagePlanner(const Stage &stage, StageDirection direction, const SetupSp
                      const BmcPasswords &passwords = {});
 
 using PlanMaker = std::function<ActionPlan(const Stage &stage, const StageRequest &request)>;
-// Like stagePlanner(), with another function that makes the plan from the surveys.
+// Like stagePlanner(), but uses a custom function to build the plan from the surveys.
 Planner surveyingPlanner(const Stage &stage, const SetupSpec &spec, const BmcPasswords &passwords,
                          const PlanMaker &makePlan);
 

@@ -51,13 +51,14 @@ struct SetupState {
     bool isConfigured(const NodeName &node) const;
     // Whether each node sees both in corosync and online in Pacemaker or pmxcfs.
     bool isPairUp() const;
-    // Whether a node runs another version than its file has, as after an interrupted change.
+    // Returns true if a node's running configuration version differs from that of its file, as
+    // after an interrupted change.
     bool needsReload() const;
 };
 
 // Whether this is the one-node cluster that Debian's corosync package starts by itself.
 bool isDebianDefault(const QByteArray &corosyncConf);
-// Whether two GUIDs are the same, in any of the byte orders that BMCs and firmware use. A GUID
-// whose bytes are all alike is a placeholder and matches nothing.
+// Compares two GUIDs in all the byte orders that BMCs and firmware use. A GUID whose bytes are all
+// equal is a placeholder and matches nothing.
 bool isSameGuid(const QString &first, const QString &second);
 } // namespace Core

@@ -10,7 +10,8 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// A path starts a word, or follows the $root of the disk probes, which is empty here.
+// Matches a path at the start of a word, or after the disk probes' $root variable, which is empty
+// here.
 QString withRootedPaths(QString text, const QString &root)
 {
     static const QRegularExpression absolutePath(

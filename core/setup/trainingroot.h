@@ -13,7 +13,7 @@ namespace Core
 // PATH. The training cluster puts only simulated tools and text filters there. An empty root leaves
 // the command as it is.
 Command confinedCommand(const QString &root, Command command);
-// The output with its paths as a real machine would print them.
+// Removes the root from the paths in the output, so that it matches that of a real machine.
 CommandOutput withoutRoot(const QString &root, CommandOutput output);
 // Makes the steps send only confined commands. Their previews do not change.
 void confineSteps(std::vector<Step> &steps, const SetupSpec &spec);

@@ -30,7 +30,7 @@ struct WatcherState {
     std::optional<QStringList> unreachableMachinesOf(const QString &cluster) const;
 };
 
-// One action of resources/node/watcher.sh.
+// Returns the command that runs one action of resources/node/watcher.sh.
 Command watcherCommand(const QStringList &arguments);
 Command watcherSurveyCommand();
 Expected<WatcherState> parseWatcherState(const CommandOutput &output);

@@ -20,7 +20,7 @@ QDateTime timeFromColumn(const QSqlQuery &row, int column)
     return QDateTime::fromMSecsSinceEpoch(row.value(column).toLongLong(), Qt::UTC);
 }
 
-// The version last seen at each place, which is that place's newest row.
+// Selects the current version at each location, which is that location's newest row.
 const QString current = QStringLiteral("SELECT conf FROM sight WHERE conf IS NOT NULL AND id IN "
                                        "(SELECT MAX(id) FROM sight GROUP BY node, place)");
 } // namespace

@@ -33,7 +33,8 @@ public:
     // The new path of the damaged file that open() renamed; empty if the file was intact.
     QString damagedFilePath() const { return m_database.damagedFilePath(); }
 
-    // Atomic. Returns whether the file differs from the last one seen at that place.
+    // Records the observation atomically. Returns true if the file differs from the last one seen
+    // at that location.
     Expected<bool> recordObservation(const ConfObservation &sight);
     Expected<void> recordAuthor(const RedactedConf &file, const ConfAuthor &author);
     Expected<ConfVersions> versions(); // all versions seen so far

@@ -39,7 +39,8 @@ public:
     QFuture<Expected<qint64>> bytes(); // the size on disk
     // The notes are on disk when the future finishes.
     QFuture<Expected<void>> keep(const QList<PastNote> &notes);
-    QFuture<Expected<Past>> past(qint64 from); // s since the epoch; a month is kept
+    // `from` is in seconds since the epoch. Notes are kept for a month.
+    QFuture<Expected<Past>> past(qint64 from);
 
 signals:
     void failed(const Core::Error &error); // a write failed; not repeated until one succeeds

@@ -15,7 +15,7 @@ public:
     HistoryChunk(int tier, qint64 start);
 
     int tier() const { return m_tier; }
-    qint64 start() const { return m_start; } // s since the epoch
+    qint64 start() const { return m_start; } // seconds since the epoch
     qint64 end() const { return m_start + length(m_tier); }
     static qint64 length(int tier) { return historyTiers[size_t(tier)].step * slotsPerChunk; }
     static qint64 startOf(int tier, qint64 at); // the start of the chunk that contains `at`

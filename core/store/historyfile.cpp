@@ -120,7 +120,7 @@ Expected<void> HistoryFile::write(const QList<std::pair<SeriesKey, HistoryChunk>
         return done;
     });
     if (!written)
-        m_ids.clear(); // ids made in this transaction are gone
+        m_ids.clear(); // the ids assigned in this transaction are no longer valid
     return written;
 }
 
@@ -240,7 +240,8 @@ Expected<QList<PastNote>> HistoryFile::notes(const QString &where)
 
 Expected<Past> HistoryFile::past(qint64 from)
 {
-    // A file of the first release gets this table only when it is opened for writing.
+    // In a file created by the first release, this table is missing until the file is opened for
+    // writing.
     const Expected<qint64> tables
         = m_sqlite.number(QStringLiteral("SELECT count(*) FROM sqlite_master WHERE name='past'"));
     if (tables && *tables == 0)

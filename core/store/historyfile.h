@@ -13,7 +13,7 @@
 namespace Core
 {
 struct HistoryLimits {
-    qint64 bytes = 180 * 1024 * 1024; // file size; the oldest data goes first
+    qint64 bytes = 180 * 1024 * 1024; // maximum file size; the oldest data is pruned first
 };
 
 // history.db: SQLite in WAL mode. Tables: series(id, node, subject, quantity), chunk(series, tier,
@@ -33,13 +33,14 @@ public:
     // Deletes data older than its tier's retention, and more if the file is above its limit.
     Expected<void> prune(qint64 now, const HistoryLimits &limits);
     Expected<QList<SeriesKey>> series();
-    // The chunks of a tier that touch [from, to], by their start. Damaged ones are left out.
+    // Returns the chunks of a tier that overlap [from, to], keyed by start time. Damaged chunks are
+    // skipped.
     Expected<QMap<qint64, HistoryChunk>> chunks(const SeriesKey &key, int tier, qint64 from,
                                                 qint64 to);
     // Stores the window's timeline and events atomically.
     Expected<void> keep(const QList<PastNote> &notes);
     Expected<void> keep(const Watched &watched); // extends the period with the same start
-    Expected<Past> past(qint64 from); // s since the epoch
+    Expected<Past> past(qint64 from); // `from` is in seconds since the epoch
     Expected<void> pruneNotesAndPeriods(qint64 now);
     Expected<qint64> bytes(); // the file size without its free pages
     bool isOpen() const { return m_sqlite.isOpen(); }

@@ -14,7 +14,8 @@ namespace Core
 {
 struct SentReplicas;
 
-// When the probe result behind a fact arrived (UTC); invalid if it never did.
+// Returns the time (UTC) at which the probe result for a fact arrived, or an invalid time if there
+// is none.
 using AnsweredAt = std::function<QDateTime(const EvidenceRef &evidence)>;
 
 // Turns successive snapshots into per-second values: amounts unchanged, counters as rates since the
@@ -33,7 +34,8 @@ private:
         std::optional<double> rate; // computed from the last two results; valid until the next one
     };
     struct NodeClock {
-        // The time in the node's latest new output, which may later be served from a cache.
+        // The timestamp in the node's latest new output. The same output may later be served from a
+        // cache.
         QDateTime shown;
         QDateTime at; // when that output was first sampled
     };

@@ -33,7 +33,7 @@ enum class Quantity : quint8 {
     ReplicaAge, // in seconds; the subject is a guest, and the node has its replica
     OldestReplicaAge, // the maximum over all enabled jobs to the node
 };
-// These words are stored in files; never change them.
+// These names are stored in files; never change them.
 template <>
 inline constexpr auto enumWords<Quantity> = std::array{
     "out-of-sync",    "resync-rate",      "resync-average",      "resync-wanted",
@@ -76,7 +76,7 @@ inline constexpr int slotsPerChunk = 360;
 
 // One slot, or several merged ones. Values have 24 bits of precision (64 KiB at 1 TiB).
 struct HistoryPoint {
-    qint64 at = 0; // s since the epoch, start of the slot
+    qint64 at = 0; // start of the slot, in seconds since the epoch
     float minimum = 0;
     float mean = 0;
     float maximum = 0;
@@ -84,7 +84,7 @@ struct HistoryPoint {
 };
 struct HistoryQuery {
     QList<SeriesKey> series;
-    qint64 from = 0; // s since the epoch
+    qint64 from = 0; // seconds since the epoch
     qint64 to = 0;
     int points = 1000; // maximum per series
 };
@@ -94,7 +94,7 @@ struct HistoryCurve {
     QList<HistoryPoint> points;
 };
 struct HistoryResult {
-    qint64 step = 1; // s between points
+    qint64 step = 1; // seconds between points
     QList<HistoryCurve> curves; // one per requested series; empty if it has no data
 };
 

@@ -32,7 +32,7 @@ void HistoryTail::addToOpenChunk(Open &open, int tier, qint64 at, const SeriesVa
 {
     const qint64 start = HistoryChunk::startOf(tier, at);
     if (!open.chunk || open.chunk->start() != start) {
-        // True after the program starts, and after the clock was set back.
+        // The chunk may already exist after the program starts, or after the clock was set back.
         const bool mayBeKnown = !open.chunk || start <= open.newest;
         if (open.chunk && open.changed)
             m_full << std::pair(value.key, *open.chunk);

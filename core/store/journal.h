@@ -10,9 +10,9 @@
 
 namespace Core
 {
-// How long to wait while another program locks the audit log, as it does to read a large one.
-// Before an action, nothing has been sent: waiting is cheap, and giving up fails the whole action.
-// For later lines, a long wait would delay a running action.
+// Timeouts for waiting while another program locks the audit log, for example to read a large log.
+// Before an action starts, a long wait is harmless, and giving up would fail the action. For later
+// lines, a long wait would delay a running action.
 struct JournalBusyTimeouts {
     std::chrono::milliseconds beforeAction{20'000};
     std::chrono::milliseconds otherwise{5'000};

@@ -26,7 +26,7 @@ enum class JournalEvent : quint8 {
     StepBegan,
     Output, // `text` is a command and its output, without secrets
     Progress, // at most one per second
-    Note, // something found during a step
+    Note, // an observation made during a step
     StepEnded, // the step ended and was verified
 };
 

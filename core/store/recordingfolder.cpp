@@ -56,7 +56,7 @@ RecordingFile recordingFileOf(const QFileInfo &file, const QDateTime &start)
     return {file.filePath(), {start, file.lastModified().toUTC()}, file.size()};
 }
 
-// Uses only the file names: reading the times of a month of files would delay the window.
+// Uses only the file names, because reading the timestamps of a month of files would block the UI.
 QList<std::pair<QDateTime, QString>> recordingsByStart(const QDir &folder, const QString &cluster)
 {
     const QString prefix = recordingPrefix(cluster);

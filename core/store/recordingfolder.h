@@ -10,7 +10,7 @@ struct RecordedPeriod {
     QDateTime from; // UTC
     QDateTime until;
 
-    // The period that a replay of that moment shows, and that is therefore kept.
+    // Returns the period around the moment that a replay shows. Its recordings are not pruned.
     static RecordedPeriod around(const QDateTime &moment);
     bool overlaps(const RecordedPeriod &other) const
     {
@@ -18,7 +18,7 @@ struct RecordedPeriod {
     }
     friend bool operator==(const RecordedPeriod &, const RecordedPeriod &) = default;
 };
-// The periods around the moments, in order and without overlaps.
+// Returns the periods around the moments, sorted and without overlaps.
 QList<RecordedPeriod> periodsAround(QList<QDateTime> moments);
 
 struct RecordingFile {

@@ -80,7 +80,7 @@ bool hostsMatch(const QByteArray &hosts, const QByteArray &name)
         if (!wildcardMatches(negated ? QByteArrayView(pattern).sliced(1) : pattern, name))
             continue;
         if (negated)
-            return false; // wins over every other pattern of the line
+            return false; // a negated match overrides all other patterns on the line
         found = true;
     }
     return found;

@@ -20,16 +20,15 @@ struct HostKey {
 
 enum class HostKeyVerdict : quint8 {
     Known,
-    Unknown, // no key is on record, so the user may decide
-    Changed, // another key of this type is on record
-    // Only keys of other types are on record. This is as dangerous as Changed, so there is no
-    // prompt.
+    Unknown, // no key is stored, so the user is prompted
+    Changed, // a different key of this type is stored
+    // Only keys of other types are stored. This is as dangerous as Changed, so there is no prompt.
     OtherType,
     Revoked, // the key is marked as revoked
 };
 struct HostKeyCheck {
     HostKeyVerdict verdict = HostKeyVerdict::Unknown;
-    QList<HostKey> recorded; // every key on record for this host
+    QList<HostKey> recorded; // all stored keys for this host
 };
 
 // Checks the key of `host` (a name or address as the user entered it) at `port`. Fails with Storage
@@ -37,7 +36,7 @@ struct HostKeyCheck {
 Expected<HostKeyCheck> checkedHostKey(const QByteArray &knownHosts, const QString &host, int port,
                                       const HostKey &key);
 
-// The key types on record for the host, which the negotiation should prefer.
+// Returns the key types stored for the host, which the negotiation should prefer.
 Expected<QByteArrayList> recordedKeyTypes(const QByteArray &knownHosts, const QString &host,
                                           int port);
 

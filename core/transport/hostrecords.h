@@ -36,6 +36,6 @@ private:
     QByteArrayList m_keyTypes;
 };
 
-// Types and SHA256 fingerprints, for messages.
+// Formats the types and SHA256 fingerprints of the keys for a message.
 QString hostKeyFingerprints(const QList<HostKey> &keys);
 } // namespace Core

@@ -17,10 +17,11 @@ struct HostKeyQuestion {
     QString keyType; // "ssh-ed25519"
     QString sha256; // "SHA256:..." as OpenSSH prints it
     QString md5; // "aa:bb:...", the only form that OpenSSH before 6.8 prints
-    // A changed key never prompts: the connection fails with HostKeyChanged.
+    // There is no prompt for a changed key: the connection fails with HostKeyChanged.
 };
 
-// BmcPassword is for the BMC of `machine`, not for SSH, when no node can currently provide it.
+// BmcPassword requests the password of the machine's BMC rather than an SSH secret. It is used when
+// no node can currently provide that password.
 enum class SecretKind : quint8 { Password, Passphrase, KeyboardInteractive, BmcPassword };
 struct SecretQuestion {
     quint64 id = 0;

@@ -9,7 +9,7 @@
 namespace Core
 {
 enum class AlgorithmMismatch : quint8 { OnlyLegacy, TooNew, Unsupported };
-// Why a negotiation failed, judged by the server's list in libssh's error.
+// Determines why a negotiation failed from the server's algorithm list in libssh's error.
 AlgorithmMismatch algorithmMismatch(const QString &libraryError);
 
 // Sets the algorithms that may be negotiated. The lists are explicit, because libssh's defaults

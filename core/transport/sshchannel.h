@@ -34,8 +34,8 @@ public:
     void write(const QByteArray &bytes);
     void closeInput();
     qsizetype queued() const { return m_input.size() - m_sent; } // bytes not yet sent
-    // Returns the number of bytes sent since the last call. To save a signal, a small write that
-    // was sent immediately is reported only if `force` is set.
+    // Returns the number of bytes sent since the last call. To avoid an extra signal, a small write
+    // that was sent immediately is reported only if `force` is set.
     qsizetype takeSentByteCount(bool force);
     // While held, incoming data stays in libssh, which then stops extending the window.
     void hold(bool on);
@@ -45,7 +45,7 @@ public:
     bool advance();
     // Passes the buffered data to the receiver, then the exit status if the channel has closed.
     void deliver();
-    // Ends now with this result. Data that arrives later is dropped.
+    // Ends the channel immediately with this result. Data that arrives later is dropped.
     void end(const Expected<int> &result);
     // Ends without notifying the receiver.
     void abandon() { m_ended = true; }

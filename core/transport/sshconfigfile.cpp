@@ -23,7 +23,7 @@ struct SshConfigLine {
     QStringList words;
 };
 
-// "Key value", "Key=value" or "Key "a value"".
+// Parses a line of the form "Key value", "Key=value" or "Key "a value"".
 SshConfigLine sshConfigLine(const QByteArray &bytes)
 {
     static const QRegularExpression keyAndRest(uR"(\A(\w+)[\s=]+(.+)\z)"_s);
@@ -105,7 +105,7 @@ private:
         return listed;
     }
 
-    // The first value of a keyword counts, except that keys and certificates add up.
+    // The first value of a keyword wins, except that keys and certificates accumulate.
     void take(const SshConfigLine &line, Block block)
     {
         const bool isProxy = line.key == u"proxyjump" || line.key == u"proxycommand";

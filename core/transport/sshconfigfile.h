@@ -11,8 +11,8 @@ namespace Core
 {
 QString userSshConfig(); // ~/.ssh/config
 
-// The settings as `ssh -G` reports them, but with `defaultUser` in place of the local login.
-// Refused: a skipped Match block may set the proxy.
+// Returns the settings as `ssh -G` reports them, but with `defaultUser` in place of the local
+// login. Fails with Refused if a skipped Match block may set the proxy.
 Expected<SshSettings> readSshConfig(const QString &file, const SshDestination &destination,
                                     const QString &defaultUser);
 

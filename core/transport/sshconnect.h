@@ -14,7 +14,8 @@ namespace Core
 {
 class SshWorker;
 
-// Connects to the first address that responds. Unreachable (refused, no route), Timeout, Cancelled.
+// Connects to the first address that responds. Fails with Unreachable (connection refused or no
+// route), Timeout or Cancelled.
 Expected<OwnedSocket> connectToFirstAddress(const SshEndpoint &endpoint,
                                             const QList<QHostAddress> &addresses,
                                             const SshControl &control);

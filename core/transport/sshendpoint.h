@@ -15,7 +15,8 @@ struct SshSettings;
 
 // The timeout of each phase. Only tests change the defaults.
 struct SshTimes {
-    std::chrono::milliseconds connect{10'000}; // each of: name lookup, TCP, key exchange
+    // Applies separately to name lookup, TCP and key exchange.
+    std::chrono::milliseconds connect{10'000};
     // For each server response during login. Longer than `connect`, because sshd first looks up the
     // client's name, and the name server is often down during an outage.
     std::chrono::milliseconds login{40'000};

@@ -38,7 +38,7 @@ QByteArray keyText(const QString &path)
     return plausible ? file.readAll() : QByteArray();
 }
 
-// From a file with one line, "type base64 comment": a public key or a certificate.
+// Loads a public key or a certificate from a one-line file: "type base64 comment".
 SshKey keyFromPublicFile(const QString &path)
 {
     QByteArray text = keyText(path);
@@ -124,7 +124,7 @@ SshKey withCertificate(const SshKey &key, const SshKey &certificate)
     return copy;
 }
 
-// OpenSSH's format holds the key type in clear, even with a passphrase.
+// OpenSSH's format stores the key type unencrypted, even if the key has a passphrase.
 bool isFidoKey(const QString &path)
 {
     const QByteArray header = "-----BEGIN OPENSSH PRIVATE KEY-----";

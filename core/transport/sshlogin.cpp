@@ -19,7 +19,7 @@ namespace
 {
 constexpr int attempts = 3; // per secret, like ssh's NumberOfPasswordPrompts
 const QString agentName = QStringLiteral("agent"); // shown in the list of tried keys
-constexpr int mostRounds = 8; // consecutive partial successes; no real server needs this many
+constexpr int mostRounds = 8; // limit on consecutive partial successes; real servers need fewer
 } // namespace
 
 SshLogin::SshLogin(ssh_session session, const SshEndpoint &endpoint, SshWorker &worker)
@@ -120,8 +120,8 @@ SshLogin::Outcome SshLogin::tryOfferedMethods()
             return Outcome::Broken;
         if (!serverOffers(method))
             continue;
-        // A password prompt would hide that the user chose the wrong file. A profile without
-        // settings may have relied on the password all along.
+        // A password prompt would hide that the user chose the wrong key file. Profiles without
+        // OpenSSH settings are exempt, because they may always have relied on the password.
         if (method != SSH_AUTH_METHOD_PUBLICKEY && m_endpoint.settings
             && keyFormatAdvice(m_endpoint.identityFile))
             break;

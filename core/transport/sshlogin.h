@@ -62,7 +62,7 @@ private:
     Error refusal(Outcome outcome) const;
     bool didAgentExhaustAttempts() const;
     QStringList namedKeyFiles() const; // from the profile, then from the OpenSSH configuration
-    QStringList keyFiles() const; // the named ones, or the default ones
+    QStringList keyFiles() const; // the configured files, or else the default ones
     QStringList certificateFiles() const;
     std::optional<Message> keyFormatProblem() const;
 

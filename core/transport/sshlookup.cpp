@@ -162,7 +162,7 @@ private:
             finish(tl::unexpected(settings.error()));
     }
 
-    // A jump host without a login or keys of its own takes those of the machine.
+    // A jump host that has no user or keys configured inherits those of the target machine.
     Expected<SshSettings> readWithoutSsh(const SshDestination &destination) const
     {
         const SshEndpoint machine = m_hops.value(0, m_hop);

@@ -23,8 +23,8 @@ public:
 
     // The socket is closed by the other side if the command exits or cannot be started.
     Expected<OwnedSocket> open();
-    // After a failed connection: the command's own error if it reported one, else `error`.
-    // Ends the process.
+    // Call after a failed connection. Ends the process and returns the command's own error, or
+    // `error` if it reported none.
     Error refineProxyError(const Error &error, const QString &host);
 
 private:

@@ -37,7 +37,8 @@ SshEndpoint withEndpointDefaults(SshEndpoint endpoint)
     return endpoint;
 }
 
-// A new lookup must not forget which servers refused the agent's keys.
+// Preserves the `withoutAgent` flags across a new lookup, for servers that refused the agent's
+// keys.
 SshEndpoint withPreviousAgentChoice(const SshEndpoint &previous, SshEndpoint endpoint)
 {
     endpoint.withoutAgent = previous.withoutAgent;

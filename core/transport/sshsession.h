@@ -41,7 +41,7 @@ public:
     void open() override;
     void close() override; // streams close with Cancelled, and open prompts end
     std::unique_ptr<Stream> start(const Command &command) override;
-    qint64 bytesReceived() const override; // since the connection is Ready
+    qint64 bytesReceived() const override; // counted since the connection became Ready
     qint64 bytesSent() const override;
     const SshEndpoint &endpoint() const { return m_endpoint; }
 

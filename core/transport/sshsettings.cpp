@@ -19,7 +19,7 @@ namespace
 {
 using SshTokens = QHash<QChar, QString>;
 
-// ssh_config(5), "TOKENS".
+// See the TOKENS section of ssh_config(5).
 SshTokens sshTokens(const QString &name, const QString &host, const SshSettings &settings)
 {
     const LocalAccount account = localAccount();
@@ -215,7 +215,8 @@ Expected<SshEndpoint> withSshSettings(SshEndpoint endpoint, SshSettings settings
     expandSshPaths(settings, sshTokens(name, settings.hostName, settings));
     if (usesOtherHostSettings(endpoint, settings)) {
         name = endpoint.host;
-        // An alias suggests that the addresses are not unique, so this machine needs one too.
+        // A HostKeyAlias suggests that the addresses are not unique, so this machine needs its own
+        // alias.
         if (!settings.hostKeyAlias.isEmpty())
             settings.hostKeyAlias += u'-' + endpoint.host;
     } else if (!isSameHost(endpoint.host, settings.hostName)) {

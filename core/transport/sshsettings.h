@@ -34,16 +34,17 @@ struct SshSettings {
 // Sets one option, given its lower-case keyword. Ignores the options that Binôme does not follow.
 void takeSshOption(SshSettings &settings, const QString &key, const QString &printed);
 
-// Parses the output of `ssh -G`. Tokens such as %h stay as they are. ParseFailed: it names no host,
-// user or valid port.
+// Parses the output of `ssh -G`. Tokens such as %h are not expanded. Fails with ParseFailed if the
+// host, the user or a valid port is missing.
 Expected<SshSettings> parseSshSettings(const QByteArray &output);
 
 // Whether the endpoint uses the settings of another host, as the second node of a cluster does with
 // those of the first. Otherwise, the configured HostName replaces its address.
 bool usesOtherHostSettings(const SshEndpoint &endpoint, const SshSettings &settings);
 
-// The endpoint with these settings applied, their tokens expanded, and `configName` cleared. Jump
-// hosts from ProxyJump still need their own lookup. A jump host that the endpoint already has
-// replaces the configured proxy, as `ssh -J` does. Refused: the proxy cannot be used.
+// Returns the endpoint with these settings applied, their tokens expanded, and `configName`
+// cleared. Jump hosts from ProxyJump still need their own lookup. A jump host that the endpoint
+// already has replaces the configured proxy, as `ssh -J` does. Fails with Refused if the proxy
+// cannot be used.
 Expected<SshEndpoint> withSshSettings(SshEndpoint endpoint, SshSettings settings);
 } // namespace Core

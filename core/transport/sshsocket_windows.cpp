@@ -77,7 +77,7 @@ SocketAddress socketAddress(const QHostAddress &address, quint16 port)
         sockaddr_in6 v6{};
         v6.sin6_family = AF_INET6;
         v6.sin6_port = htons(port);
-        v6.sin6_scope_id = address.scopeId().toULong(); // Qt gives the number here
+        v6.sin6_scope_id = address.scopeId().toULong(); // on Windows, Qt returns a numeric scope ID
         const Q_IPV6ADDR bytes = address.toIPv6Address();
         std::memcpy(&v6.sin6_addr, &bytes, sizeof bytes);
         result.size = sizeof v6;

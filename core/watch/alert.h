@@ -10,7 +10,8 @@ namespace Watch
 {
 enum class AlertEvent : quint8 { Opened, Worsened, Ended, Test };
 
-// Targets that track each incident cannot use a summary. The other targets get only the summary.
+// Targets that track each incident cannot use a summary and receive the individual alerts. The
+// other targets receive only the summary.
 enum class AlertAudience : quint8 { All, Tracking, Reading };
 
 // One message for the targets. Its text is already translated, so any thread can send it.

@@ -111,7 +111,7 @@ QList<Alert> Announcer::update(const QList<IncidentRecord> &records, const QDate
     return alerts;
 }
 
-// A critical problem is always announced by itself.
+// A critical problem always gets its own alert.
 bool Announcer::wasPresentAtStart(const IncidentRecord &record) const
 {
     return record.severity != VerdictState::Bad && !record.until.isValid()
@@ -187,7 +187,7 @@ std::optional<AlertEvent> Announcer::firstEvent(const IncidentRecord &record,
 {
     if (record.planned)
         return std::nullopt;
-    if (!record.until.isValid()) // only an observed incident is followed to its end
+    if (!record.until.isValid()) // only observed incidents are tracked until they end
         return record.origin == IncidentOrigin::Observed ? std::optional(AlertEvent::Opened)
                                                          : std::nullopt;
     // Announcing it as resolved could be wrong. If the fault persists, its problem opens an

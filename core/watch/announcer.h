@@ -16,20 +16,21 @@ class Announcer
 public:
     Announcer(QString cluster, Outbox &outbox, const QDateTime &now);
 
-    // The ids of the new incidents that an action may have caused, until update() announces them.
+    // Returns the ids of the new incidents that an action may have caused and that update() has not
+    // announced yet.
     QStringList heldIncidents(const QList<Core::IncidentRecord> &records,
                               const QDateTime &now) const;
     bool hasHeldIncidents(const QList<Core::IncidentRecord> &records, const QDateTime &now) const;
-    // Returns the alerts that it queued. During an action, such an incident is held back, and is
-    // never announced if it ends meanwhile.
+    // Returns the alerts that were queued. An incident that a running action may have caused is
+    // held back, and is never announced if it ends before the action does.
     QList<Alert> update(const QList<Core::IncidentRecord> &records, const QDateTime &now,
                         ConsoleAction action = ConsoleAction::None);
     // Ends the announced incidents that the store has lost. Call only if the cluster is proven
     // healthy.
     QList<Alert> endLostIncidents(const QList<Core::IncidentRecord> &records, const QDateTime &now);
     QList<Alert> openAlerts(const QDateTime &now) const; // for targets that need a refresh
-    // Whether the logs show the failure as over although the polls may be about to open its
-    // incident. update() holds such a record back, and must be called again.
+    // Returns true if the logs show that a failure has just ended, so that polling may still open
+    // an incident for it. update() holds such a record back, and must be called again.
     static bool awaitsPolls(const Core::IncidentRecord &record, const QDateTime &now);
 
 private:

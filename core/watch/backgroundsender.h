@@ -9,7 +9,7 @@
 
 namespace Watch
 {
-// Runs blocking requests on a thread of its own, so that a server that hangs delays no other.
+// Runs blocking requests in a dedicated thread, so that a hung server does not delay the others.
 class BackgroundSender
 {
 public:

@@ -173,7 +173,7 @@ void WatchedCluster::reportBmcRefusal(const Machine &machine)
         report(Message::tr("%1: %2", {machine.name.text(), MessageList{refusal}}));
 }
 
-// A console leaves a refused login to its user, but a service has to try again by itself.
+// After a refused login, a console waits for its user, but the service must retry automatically.
 void WatchedCluster::reconnectAndEndLostIncidents()
 {
     ClusterMonitor &monitor = m_session.monitor();
@@ -191,7 +191,8 @@ void WatchedCluster::reconnectAndEndLostIncidents()
                                                   QDateTime::currentDateTimeUtc()));
 }
 
-// Another process replies to the consoles, and an older console discards that process's messages.
+// Incidents are sent to consoles by another process, whose messages an older console discards, so
+// the watcher logs the warning instead.
 void WatchedCluster::reportWithheldIncidents()
 {
     IncidentStore &incidents = m_session.monitor().incidents();

@@ -49,7 +49,7 @@ private:
     QHash<Core::NodeName, Core::Message> m_reportedBmcRefusals;
     Core::Message m_reportedStorageProblem;
     LeaseCheck m_leaseCheck;
-    // Until it expires, a console's action explains new incidents.
+    // Until this deadline expires, new incidents are attributed to a console's action.
     QDeadlineTimer m_actionEffects{0};
     QTimer m_heldAlertsPoll; // runs while an incident is held back
     QTimer m_recovery;

@@ -41,8 +41,8 @@ public:
     int clusterCount() const { return int(m_clusters.size()); }
     // Closes a sheet of another cluster, so that it is never confirmed beside the wrong page.
     void setCurrentCluster(const QString &cluster);
-    QString unavailabilityReason(
-        const QString &cluster) const; // why no action can be started; empty if one can
+    // Returns the reason why no action can be started, or an empty string.
+    QString unavailabilityReason(const QString &cluster) const;
     // Returns nullopt if the cluster has no engine.
     std::optional<Core::UserRole> role(const QString &cluster) const;
 

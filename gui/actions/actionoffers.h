@@ -32,6 +32,6 @@ Core::Message haToggleLabel(const Core::GuestView &guest);
 // The reason why the action cannot run now; empty if it is available.
 QString disabledReason(const ActionOffer &offer);
 
-// The message in every supported language, the current one first.
+// Returns the message in every supported language, starting with the current one.
 QStringList namesInAllLanguages(const Core::Message &message);
 } // namespace Gui

@@ -53,7 +53,7 @@ public:
     const QList<OutputLine> &output() const { return m_output; }
     const QList<Core::Finding> &notes() const { return m_notes; } // reported during the run
     const std::optional<Core::Outcome> &outcome() const { return m_outcome; }
-    // The plan that replaces the one that was approved; nothing was sent.
+    // The new plan if it no longer matches the approved one. In that case, no command was sent.
     const std::optional<Core::ActionPlan> &changedPlan() const { return m_changedPlan; }
     // Returns the duration of the step, or its elapsed time if it is still running.
     std::chrono::milliseconds elapsed(int step) const;

@@ -29,7 +29,7 @@ namespace Gui
 {
 namespace
 {
-constexpr int widestConfirmText = 150; // px that Copy and Cancel leave free
+constexpr int widestConfirmText = 150; // px; the space left by the Copy and Cancel buttons
 constexpr int widestNextText = 350;
 
 QString withoutMnemonics(QString text)

@@ -23,7 +23,7 @@ class ApprovalFields;
 class PlanView;
 class RunButtons;
 
-// The after-effects of an action. They keep changing after the action has ended.
+// The effects of an action, which keep changing after the action has ended.
 struct ActionAftermath {
     QStringList outages; // one sentence per outage
     QStringList stopped; // guests that ran before the action and are stopped now

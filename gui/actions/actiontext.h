@@ -42,11 +42,11 @@ StatusLabel outcomeStatus(StepState state);
 StatusLabel
 outcomeStatus(const Core::Outcome &outcome); // a drill that missed its prediction is a warning
 
-// "12 s (timeout 30 s)" while it runs, "12 s" afterwards
+// Returns "12 s (timeout 30 s)" while the step runs, and "12 s" afterwards.
 QString duration(StepState state, std::chrono::milliseconds elapsed, std::chrono::seconds limit);
 
 QString headline(const Core::Outcome &outcome, const Core::ActionPlan &plan);
-// What happened, what was left changed, and what to do next.
+// Explains the outcome, the changes that remain in effect, and the next step.
 QString explanation(const Core::Outcome &outcome, const Core::ActionPlan &plan,
                     const QList<Core::Finding> &notes);
 } // namespace Gui::ActionText

@@ -24,7 +24,7 @@ constexpr qsizetype outagesListed = 4;
 GuestOutages::GuestOutages(const Core::ActionPlan &plan, const Core::ClusterSnapshot &before)
 {
     if (plan.verb && Core::isDrill(plan.verb->kind))
-        return; // a drill's outcome has its own measurement, from the failure on
+        return; // a drill measures its own outage, starting at the failure
     for (const Core::GuestView &guest : Core::guestsOf(before)) {
         const Core::GuestChangeKind change = plan.changes.guests.value(guest.id).kind;
         const bool interrupted

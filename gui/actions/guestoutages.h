@@ -10,8 +10,8 @@
 
 namespace Gui
 {
-// Measures the outage of the running guests that a plan stops or restarts. The precision is that
-// of the polls: an outage starts with the first snapshot in which the guest is not running.
+// Measures the outage of the running guests that a plan stops or restarts. Precision is limited by
+// the poll interval: an outage starts with the first snapshot in which the guest is not running.
 class GuestOutages
 {
 public:

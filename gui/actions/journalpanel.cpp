@@ -112,7 +112,7 @@ void JournalPanel::showEntry(qint64 id)
     read();
 }
 
-// Beside an action sheet, the details move below the table.
+// Moves the details below the table when space is short, as when an action sheet is open.
 void JournalPanel::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);

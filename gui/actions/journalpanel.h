@@ -56,7 +56,7 @@ private:
     const Core::JournalEntry *selected() const;
 
     QPointer<Core::Journal> m_journal;
-    Selection m_unusedSelection; // audit log rows are not subjects of the cluster
+    Selection m_unusedSelection; // audit log rows are not cluster subjects
     JournalModel *m_model;
     TablePage *m_page;
     TablePanel *m_table;

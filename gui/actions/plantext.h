@@ -8,7 +8,7 @@
 // The impact of a plan in translated text.
 namespace Gui::PlanText
 {
-// What will happen, in a sentence or two. Empty for a blocked plan.
+// Summarizes the effect of the plan in a sentence or two. Empty for a blocked plan.
 QString summary(const Core::ActionPlan &plan, const Core::ClusterSnapshot &snapshot);
 
 struct ImpactRow {

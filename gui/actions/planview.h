@@ -26,7 +26,8 @@ class PlanView : public QScrollArea
 public:
     explicit PlanView(const Theme &theme, QWidget *parent = nullptr);
 
-    // Marks what differs from `before`. Without `facts` there is no evidence and no impact.
+    // Marks the differences from `before`. If `facts` is null, the evidence and the impact are
+    // omitted.
     void show(const Core::ActionPlan &plan, const std::optional<Core::ActionPlan> &before,
               const ClusterSource *facts);
     // The impact and the problems are shown only until the plan is confirmed; the steps stay

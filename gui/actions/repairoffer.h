@@ -6,7 +6,7 @@
 
 namespace Gui
 {
-// A split-brain repair, or the restore or drop of a saved copy.
+// Returns true for a split-brain repair, and for restoring or deleting a saved copy.
 bool isPartOfRepair(const Core::ActionPlan &plan);
 // The next action: finishing an interrupted repair, or else a recommended restore. Returns none if
 // there is no such action, or if it requires a choice in the assistant.

@@ -18,8 +18,8 @@ bool isPastNoReturn(const Core::ActionPlan &plan, int step)
     return noReturn >= 0 && step >= noReturn;
 }
 
-// Past the point of no return the engine continues up to the next step that may be left out, and
-// still runs the steps that restore the cluster.
+// After the point of no return, the engine continues until the next skippable step, and still runs
+// the recovery steps.
 QList<int> skippedByCancel(const Core::ActionPlan &plan, int current)
 {
     const bool stopsAtOnce = plan.isMonitoringStep(current) || !isPastNoReturn(plan, current);

@@ -8,7 +8,7 @@ namespace Gui
 {
 class ActionRecord;
 
-// The shutdown of a guest that blocks the plan because it would start twice.
+// Offers to shut down a guest that blocks the plan because it would otherwise run on both nodes.
 std::optional<ActionOffer> unblockingOffer(const Core::ActionPlan &plan,
                                            const Core::ClusterSnapshot &snapshot);
 // The action that leads to the safe state, if a failed action has not reached it.

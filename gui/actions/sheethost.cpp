@@ -53,7 +53,7 @@ void SheetHost::onSheetClosed()
     if (m_previousFocus && isAncestorOf(window()->focusWidget()))
         m_previousFocus->setFocus();
     hide();
-    // The dialog would present a running action as an interrupted one.
+    // Keep the dialog hidden until the action ends, or it would show the action as interrupted.
     if (action && action->running())
         connect(action, &ActionRecord::ended, this, &SheetHost::resume, Qt::UniqueConnection);
     else

@@ -51,7 +51,7 @@ private:
     const Theme &m_theme;
     QPointer<Core::SetupChecks> m_checks;
     Core::WatcherState m_watcher; // empty until the watcher has been read
-    Selection m_selection; // the rows are not subjects of the cluster
+    Selection m_selection; // a separate selection, because the rows are not cluster subjects
     ActionNotice *m_state;
     QPushButton *m_log;
     QPushButton *m_setUp;

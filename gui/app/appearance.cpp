@@ -60,7 +60,7 @@ void Appearance::toggleLanguage()
 {
     const bool french = language() == QStringLiteral("fr");
     m_settings.set<SettingKey::Language>(french ? Core::Language::English : Core::Language::French);
-    follow(SettingKey::Language); // an override may have hidden an unchanged setting
+    follow(SettingKey::Language); // clears the override even if the setting is unchanged
 }
 
 void Appearance::toggleTheme()

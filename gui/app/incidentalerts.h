@@ -14,8 +14,8 @@ namespace Gui
 {
 class OpenClusters;
 
-// Decides which incidents of the open clusters the desktop announces: each one when it opens, gets
-// worse and ends, except planned work, muted kinds and replays.
+// Decides which incidents of the open clusters cause a desktop notification. One is shown when an
+// incident opens, gets worse or ends, except for planned work, muted types and replays.
 class IncidentAlerts : public QObject
 {
     Q_OBJECT

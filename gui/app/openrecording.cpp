@@ -125,7 +125,8 @@ void OpenRecording::seek(std::chrono::milliseconds position)
     Core::Replay *replay = m_session.replay();
     if (!replay)
         return;
-    // Events are dated at the end of their step. Within a step, its events would be missed.
+    // Seek to the end of the step, because events are timestamped there and would otherwise be
+    // missed.
     const std::chrono::milliseconds rest = position % Core::Replay::step;
     replay->seek(rest > 0ms ? position - rest + Core::Replay::step : position);
 }

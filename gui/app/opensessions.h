@@ -33,7 +33,7 @@ public:
     QString fileOf(const QString &name) const; // the profile file, or empty without a session
     // Returns true if at least one cluster is open and every snapshot is complete.
     bool settled() const;
-    void seekRecordingsToEnd(); // seeks the recordings to their end
+    void seekRecordingsToEnd();
     void saveWindowState() const; // saves the window state for the current cluster
 
 signals:

@@ -8,8 +8,8 @@ namespace Gui
 {
 namespace
 {
-constexpr int minColumnWidth = 92; // px: a date, or a state with its icon
-constexpr int longestShortText = 260; // px: a state with its icon and its reason, in French
+constexpr int minColumnWidth = 92; // px; fits a date, or a state with its icon
+constexpr int longestShortText = 260; // px; fits a state with its icon and its reason, in French
 
 int limitedWidth(int needed, int least, int limit)
 {

@@ -41,7 +41,7 @@ TablePage::TablePage(const Theme &theme, RowModel &model, Selection &selection, 
     m_details->setContentsMargins(8, 4, 8, 4);
     m_details->setMaximumHeight(detailsHeight);
     m_details->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    m_details->setWordWrap(true); // restores height for width
+    m_details->setWordWrap(true); // restores the size policy's height-for-width flag
     m_details->hide();
     m_bar->setLayout(hbox({{m_filter, 1}, m_count, space, m_copy}, 12, {8, 0, 0, 0}));
     setLayout(vbox({m_bar, {m_table, 1}, m_details}, 4));
@@ -127,7 +127,8 @@ void TablePage::updateBar()
     if (m_compactRows == 0)
         return;
     m_bar->setVisible(all > m_compactRows || m_filterRequested || !m_filter->text().isEmpty());
-    const int rows = std::clamp(all, shown == 0 ? 2 : 1, m_compactRows); // two for the empty text
+    // The placeholder needs two rows.
+    const int rows = std::clamp(all, shown == 0 ? 2 : 1, m_compactRows);
     const bool scrolls = m_table->horizontalHeader()->length() > m_table->viewport()->width();
     m_table->setFixedHeight(m_table->horizontalHeader()->sizeHint().height()
                             + rows * m_table->verticalHeader()->defaultSectionSize()

@@ -70,7 +70,7 @@ TablePanel::TablePanel(const Theme &theme, RowModel &model, Selection &selection
 
 void TablePanel::connectModel()
 {
-    // The selected subject may get its row later, after a start for example.
+    // The row of the selected subject may be added later, for example after startup.
     connect(m_sorted, &QAbstractItemModel::rowsInserted, this, [this] {
         m_fitting.start(0);
         const Subject &chosen = m_selection.subject();

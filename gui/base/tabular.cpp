@@ -13,7 +13,7 @@ namespace
 // A run of text without digits, or one digit in a fixed-width cell.
 struct Run {
     QString text;
-    qreal naturalWidth; // natural width
+    qreal naturalWidth;
     qreal cell; // allotted width
 };
 

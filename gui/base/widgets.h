@@ -48,7 +48,7 @@ void clear(QLayout &layout);
 QLabel *textLabel(const QString &text = {}, const char *role = "");
 // A selectable label for commands or their output.
 QLabel *quotedLabel(const QString &lines, const Theme &theme);
-// Like quotedLabel(), for any number of lines. Its font follows the theme.
+// Like makeOutputLabel(), for any number of lines. Its font follows the theme.
 QPlainTextEdit *quotedText(const Theme &theme, QWidget *parent = nullptr);
 // A button that looks like a link.
 QToolButton *linkButton(QWidget *parent = nullptr, Qt::FocusPolicy focus = Qt::TabFocus);

@@ -45,7 +45,8 @@ public:
 
     // Sets the versions to choose from. The current choice is kept if it is still available.
     void setSides(const QList<ConfSide> &sides);
-    // The common base, my version and theirs; none if there is no concurrent change.
+    // Sets the common base, the local draft and the other user's version. Pass nullopt if there is
+    // no concurrent change.
     void setConcurrent(const std::optional<std::array<QByteArray, 3>> &openedMineTheirs);
     void compare(const QString &before, const QString &after); // takes the IDs of two sides
     void setMode(Mode mode);

@@ -37,8 +37,8 @@ DiffRow hiddenLinesRow(int hidden, int sides)
     return row;
 }
 
-// Appends `alike(i)` for the unchanged lines from..end of the new text, except those far from any
-// change.
+// Appends `alike(i)` for each unchanged line of the new text in [from, end), except those far from
+// any change.
 template <typename Alike>
 void addUnchangedLines(DiffRows &rows, int from, int end, bool first, bool last, int sides,
                        Alike alike)

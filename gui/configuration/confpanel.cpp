@@ -235,11 +235,13 @@ void ConfPanel::applyVerdict(const ConfVerdict &verdict)
     }
 }
 
-// Raises it once per known version. If the user reverts that, the checks only report it.
+// Raises the version once per highest known version. If the user undoes that, the checks only
+// report it.
 void ConfPanel::raiseVersion()
 {
     const quint32 known = m_conf->highestKnownVersion();
-    // Only after an edit: a new snapshot may show that this very text was just activated.
+    // Only do this after an edit, because a new snapshot may show that this text was just
+    // activated.
     if (!std::exchange(m_typed, false))
         return;
     const bool low = m_verdict.version && *m_verdict.version <= known;

@@ -104,7 +104,7 @@ void OpenedConf::onFilesLoaded(const Core::Expected<Core::ConfFiles> &files)
 {
     m_reading = false;
     m_error = files ? std::nullopt : std::optional(files.error());
-    const bool ours = files && files->opened() == m_text; // it was activated
+    const bool ours = files && files->opened() == m_text; // the draft was activated
     if (files && (!m_open || !isChanged() || ours)) {
         open(*files);
     } else if (files && files->opened() != m_files.opened()) {
@@ -212,7 +212,8 @@ QString OpenedConf::stateText() const
     QStringList parts;
     if (running)
         parts << tr("running: %1").arg(*running);
-    if (committed && qint64(*committed) >= qint64(running.value_or(0))) // otherwise it is outdated
+    // An older committed version is stale.
+    if (committed && qint64(*committed) >= qint64(running.value_or(0)))
         parts << tr("committed: %1").arg(*committed);
     if (m_files.pending)
         parts << tr("another version is pending");

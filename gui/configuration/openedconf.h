@@ -57,7 +57,7 @@ signals:
     void opened(bool same);
     void filesRead(); // follows opened() shortly
     void concurrentChangeFound();
-    void moved(); // any of the state above has changed
+    void moved(); // emitted when any of the state above changes
 
 private:
     struct Contents { // parsed from all files

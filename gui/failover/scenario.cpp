@@ -163,7 +163,7 @@ QList<Scenario> scenariosOf(const ClusterView &view, FailureDepth depth)
 
 void markStaleEvidence(Scenario &scenario, const Core::AgeOf &age)
 {
-    // The verdict checks ages only for a prediction that is otherwise good.
+    // failoverVerdict() checks the age of the evidence only for a prediction whose state is Ok.
     const Core::Prediction asIfGood{.failures = scenario.prediction.failures,
                                     .state = Core::VerdictState::Ok,
                                     .timeline = scenario.prediction.timeline};

@@ -18,7 +18,7 @@ struct Scenario {
     QDate lastSeen = {}; // when the failure last occurred in a drill or an incident
     bool failedThen = false;
 
-    // Never reports a restart as proven if the evidence is stale.
+    // Never reports a restart as certain if the evidence is stale.
     GuestImpact impact(qsizetype guest) const;
     std::optional<Core::TimeRange> outage() const; // the outage of the guests that restart
     Tone tone() const;

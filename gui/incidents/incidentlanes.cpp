@@ -109,7 +109,7 @@ void IncidentLanes::addGuests(const Core::IncidentRecord &incident, const QDateT
     }
 }
 
-// Between the titles on the left and the durations on the right.
+// Returns the area between the titles on the left and the durations on the right.
 QRectF IncidentLanes::axis() const
 {
     const QFontMetricsF metrics(m_theme.font(TextSize::Small));

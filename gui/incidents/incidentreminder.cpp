@@ -40,7 +40,7 @@ bool awaitsAcknowledgement(const Core::IncidentRecord &incident)
 IncidentReminder reminderOf(Core::ClusterMonitor &monitor)
 {
     QStringList ids;
-    const Core::IncidentRecord *worst = nullptr; // the latest of the most severe
+    const Core::IncidentRecord *worst = nullptr; // the most recent of the most severe incidents
     for (const Core::IncidentRecord &incident : monitor.incidents().records()) {
         if (incident.origin == Core::IncidentOrigin::Observed || !awaitsAcknowledgement(incident))
             continue;

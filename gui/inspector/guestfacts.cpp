@@ -29,8 +29,8 @@ bool mentionsGuest(const QString &line, const Core::GuestView &guest)
         || line.trimmed().startsWith(QStringLiteral("%1 ").arg(guest.id));
 }
 
-// The guest's line in the output of the HA manager or qm, unless more important evidence already
-// has a line. Bare process numbers are valid evidence, but are not readable.
+// Returns the guest's line in the output of the HA manager or qm, unless the primary evidence
+// already refers to a line. A bare list of process IDs is valid evidence, but is hard to read.
 Core::EvidenceRef guestEvidenceLine(const Core::GuestView &guest, const ClusterView &view,
                                     const ClusterSource &source)
 {

@@ -185,7 +185,7 @@ void fillSideStates(LinkFacts &facts, const Core::ReplicationView &resource,
     };
     half(facts.a, facts.toneA);
     half(facts.b, facts.toneB);
-    if (resource.sync || words[0] == words[1]) // SyncSource and SyncTarget agree
+    if (resource.sync || words[0] == words[1]) // SyncSource and SyncTarget are not a disagreement
         return;
     facts.wordA = words[0];
     facts.wordB = words[1];

@@ -18,7 +18,7 @@ namespace
 constexpr bool onWindows
     = QOperatingSystemVersion::currentType() == QOperatingSystemVersion::Windows;
 
-// By name, the preferred first.
+// The supported viewers by program name, in order of preference.
 QList<ViewerProgram> knownViewers()
 {
     if (onWindows) // TightVNC and RealVNC accept a password only as an argument, so they prompt

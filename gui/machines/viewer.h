@@ -18,7 +18,7 @@ enum class ViewerKind : quint8 {
     AskingByDisplay, // prompts too, and takes a display number (port - 5900)
 };
 struct ViewerProgram {
-    QString program; // an absolute path, or a name to look for
+    QString program; // an absolute path, or a program name to search for
     ViewerKind kind = ViewerKind::Asking;
 };
 

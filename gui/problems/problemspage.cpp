@@ -131,7 +131,7 @@ void ProblemsPage::showEvent(QShowEvent *event)
     refresh();
 }
 
-// Beside an action sheet, the details move below the list.
+// Moves the details below the list when space is short, as when an action sheet is open.
 void ProblemsPage::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);

@@ -26,7 +26,8 @@ void drawProjection(QCPPainter &painter, const CurvePlot &plot, const Projection
     painter.setPen(QPen(color, 1.5, Qt::DashLine));
     painter.drawLine(QLineF(pointAt(first), pointAt(last)));
 
-    // The line falls to the right, so the label clears it if its left corner does.
+    // The line slopes down to the right, so the label is placed above the line's position at its
+    // left edge.
     painter.setFont(plot.theme().font(TextSize::Small, true));
     const QFontMetricsF metrics(painter.font());
     const QRect room = plot.axisRect()->rect();

@@ -19,11 +19,11 @@ namespace Gui
 namespace
 {
 constexpr double gapValue = std::numeric_limits<double>::quiet_NaN();
-constexpr int densePixels = 4; // least px between points for a curve drawn with a wide pen
+constexpr int densePixels = 4; // minimum point spacing in px for drawing with a wide pen
 constexpr double headroom = 1.15;
 
 // The time format, as precise as the span requires.
-QString axisTimeFormat(double span) // s
+QString axisTimeFormat(double span) // `span` is in seconds
 {
     constexpr double day = 86'400;
     if (span > 4 * day)

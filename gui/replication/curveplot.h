@@ -64,7 +64,7 @@ public:
     qint64 step() const { return m_step; }
     CurveGroup group() const { return m_group; }
     const Theme &theme() const { return m_theme; }
-    // Returns none in a gap.
+    // Returns nullopt if there is no value at that time.
     std::optional<Core::HistoryPoint> pointAt(const Core::HistoryCurve &curve, double at) const;
     std::optional<double> crosshair() const { return m_crosshair; }
     void setCrosshair(const std::optional<double> &at);

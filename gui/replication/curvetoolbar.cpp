@@ -90,7 +90,7 @@ void CurveToolbar::resizeEvent(QResizeEvent *event)
     updateVisibleRanges();
 }
 
-// Beside the action sheet, only every other range fits.
+// Shows only every other range when space is short, as when an action sheet is open.
 void CurveToolbar::updateVisibleRanges()
 {
     constexpr int roomForAll = 860; // px

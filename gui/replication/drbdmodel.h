@@ -22,7 +22,7 @@ protected:
     QStringList headings() const override;
 
 private:
-    // The nodes of the two columns. If they are empty, each cell names its node.
+    // The nodes of the two columns. If the names are empty, each cell includes its node's name.
     QStringList m_nodes{{}, {}};
 };
 } // namespace Gui

@@ -30,7 +30,7 @@ private:
     const ClusterSource &m_source;
     QMap<Key, QDateTime> m_known;
     QDateTime m_lastQueryTime;
-    int m_pendingQueries = 0; // pending queries
+    int m_pendingQueries = 0;
     bool m_news = false;
 };
 } // namespace Gui

@@ -16,7 +16,7 @@ struct ResyncText {
     Q_DECLARE_TR_FUNCTIONS(Gui::Resync)
 };
 constexpr double restartDrop = 5; // percentage points; new writes alone cause a smaller drop
-constexpr qint64 longestResync = qint64(30) * 86'400; // s
+constexpr qint64 longestResync = qint64(30) * 86'400; // seconds
 
 bool isPaused(const Core::ReplicationView &resource)
 {

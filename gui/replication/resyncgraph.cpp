@@ -8,7 +8,7 @@ namespace Gui
 {
 namespace
 {
-constexpr double shortestPast = 30; // s
+constexpr double shortestPast = 30; // seconds
 constexpr double resyncMargin = 0.04; // fraction of the span, on each side
 // The projection is cut off at this multiple of the elapsed time, so that the measured data stays
 // readable.

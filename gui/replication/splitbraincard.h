@@ -33,7 +33,7 @@ public:
     void restoreRequest(const Core::RepairRequest &request); // restores an earlier choice
     void setRootPrefixes(const QHash<Core::NodeName, QString> &roots);
     QString missingInputText() const; // names the input that is still required; empty if complete
-    QWidget *saving() const; // the widget that takes this input
+    QWidget *saving() const; // the widget for the backup options
     const Core::SplitBrain &split() const { return m_split; }
     static QLayout *head(const Theme &theme, const Core::SplitBrain &split); // name and verdict
 

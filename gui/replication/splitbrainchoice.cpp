@@ -35,7 +35,7 @@ QString guestNamesIn(const QList<Core::SplitGuest> &guests)
     return names.join(u", "_s);
 }
 
-// A guest that runs on both nodes keeps its other process.
+// A guest that runs on both nodes is excluded, because it keeps running on the other node.
 QList<Core::SplitGuest> guestsThatStop(const Core::SplitSide &victim)
 {
     QList<Core::SplitGuest> guests = victim.guests.value_or(QList<Core::SplitGuest>());

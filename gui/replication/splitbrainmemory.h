@@ -25,7 +25,7 @@ public:
 private:
     struct Shared;
     std::shared_ptr<Shared> m_shared;
-    // Keeping a copy of the list prevents another list from reusing its address.
+    // A copy of the list is kept so that another list cannot be allocated at the same address.
     QList<Core::JournalEntry> m_loadedEntries;
 };
 } // namespace Gui

@@ -94,7 +94,7 @@ QWidget *ClusterDialog::reviewPage()
     auto *fields = new QGridLayout;
     m_name->setObjectName(QStringLiteral("clusterName"));
     m_ipmi->setObjectName(QStringLiteral("ipmi"));
-    m_role->addItems(QStringList(3)); // in the order of Core::UserRole; the first until chosen
+    m_role->addItems(QStringList(3)); // in Core::UserRole order; the first is the default
     fields->addWidget(labelFor(m_name, [] { return tr("Cluster &name"); }), 0, 0);
     fields->addWidget(m_name, 0, 1);
     fields->addWidget(labelFor(m_role, [] { return tr("My r&ole"); }), 1, 0);

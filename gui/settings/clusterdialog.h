@@ -30,7 +30,7 @@ public:
     explicit ClusterDialog(QWidget *parent = nullptr);
 
     void showProposal(const Core::ClusterProfile &profile, const QList<Core::Message> &notes);
-    void expectBareServers(); // changes only the form: the discovery still decides
+    void expectBareServers(); // affects only the form, not the discovery
     // Adds a server that is not in a cluster. After the first server, the dialog asks for the
     // second.
     void addBareServer(const Core::ProfileMachine &server);

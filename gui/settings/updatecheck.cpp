@@ -106,7 +106,8 @@ void UpdateCheck::send(const QNetworkProxy &proxy)
     connect(m_reply, &QNetworkReply::finished, this, &UpdateCheck::onReplyFinished);
 }
 
-// Sends a new request itself: Qt 6.4's redirect policies were seen to follow one too many.
+// Follows the redirect manually, because Qt 6.4's redirect policies were seen to follow one
+// redirect too many.
 void UpdateCheck::follow(const QUrl &target)
 {
     if (!Core::mayFollow(m_address, target) || ++m_redirections > maxUpdateRedirects)

@@ -259,13 +259,13 @@ bool SetupPage::eventFilter(QObject *watched, QEvent *event)
     if (event->type() == QEvent::HideToParent && isVisible()
         && !isAncestorOf(window()->focusWidget()))
         setFocus();
-    // The sheet may have shown a newer state, as when an installation ends after its cancel.
+    // The state may have changed, for example if a cancelled installation has since finished.
     if (event->type() == QEvent::HideToParent && isVisible() && m_checks && !m_checks->isChecking())
         m_checks->check();
     return QWidget::eventFilter(watched, event);
 }
 
-// With room for only one card, the list stays beside the sheet, which already shows the plan.
+// If only one card fits beside the sheet, show the list, because the sheet already shows the plan.
 void SetupPage::arrangeCards()
 {
     const auto isNarrow = [this] { return width() < minWidthForBothCards; };

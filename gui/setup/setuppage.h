@@ -35,8 +35,8 @@ public:
     // `checks` is null if the cluster has no setup. The call is cheap if `checks` has not changed.
     void show(Core::SetupChecks *checks, const Core::SnapshotPtr &snapshot);
     void applySettingsTo(Core::ClusterProfile &profile) const;
-    // Checks again, and selects the stage. A repair is listed only once the check has found its
-    // subject.
+    // Runs the checks again and selects the stage. A repair is listed only after the checks have
+    // found something to repair.
     void showStage(const QString &id);
     // Stores a password that the user entered elsewhere, so that the Fencing stage does not ask
     // again.

@@ -42,7 +42,7 @@ private:
     QRectF axis() const;
     QList<Lane> visibleLanes() const;
     int importance(const Lane &lane) const; // 0 to 3, by the worst state within the axis
-    qreal laneStep() const; // less when there are many lanes
+    qreal laneStep() const; // smaller when there are many lanes
     QRectF laneRect(int index) const;
     int laneAt(const QPointF &position) const;
     QDateTime start() const { return m_now.addSecs(-std::chrono::seconds(m_range).count()); }

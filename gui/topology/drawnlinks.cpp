@@ -25,8 +25,8 @@ bool isWorseLink(const LinkFacts &a, const LinkFacts &b)
     return a.tone != b.tone && worse(a.tone, b.tone) == a.tone;
 }
 
-// Fencing uses the path from the other node. The workstation's path only counts while that one is
-// untested, and is then no proof that fencing works.
+// Fencing uses the path from the other node. The workstation's path is used only while the node's
+// path is untested, and does not prove that fencing works.
 LinkFacts pathToBmc(const Core::NodeName &node, const QList<LinkFacts> &paths)
 {
     LinkFacts best;

@@ -90,7 +90,7 @@ std::optional<double> NodeGauges::cpuUsage(const Core::Machine &node, const Clus
         else if (interval > 0 && interval <= longestCpuInterval && sample.idle >= last->idle)
             sample.idleCpus = (sample.idle - last->idle) / interval;
     } else if (sample.uptime > 0 && sample.uptime <= longestCpuInterval) {
-        // After a recent boot, average since the boot.
+        // Shortly after a boot, use the average since boot.
         sample.idleCpus = sample.idle / sample.uptime;
         sample.isSinceBoot = true;
     }

@@ -182,7 +182,7 @@ void PartsEditor::drop(const Core::PartUser &dragged, const std::optional<Part> 
     Core::DrawnParts next = m_drawn;
     if (to)
         next.attachToPart(attachedDevice, *to);
-    if (from && (!to || to->kind == from->kind)) // a drop on a switch keeps the supply
+    if (from && (!to || to->kind == from->kind)) // dropping on a switch keeps the power supply
         next.detachFromPart(attachedDevice, *from);
     commitEdit(next, to ? *to : *from);
 }

@@ -15,7 +15,7 @@ namespace
 constexpr qreal sceneMargin = 12;
 constexpr qreal toolbarHeight = 36; // the panel's buttons are in the top corners
 constexpr qreal serverWidth = 320;
-constexpr qreal lowestNode = 160; // one replication link, or two guests
+constexpr qreal lowestNode = 160; // fits one replication link, or two guests
 
 qreal floorToGrid(qreal value)
 {

@@ -309,7 +309,7 @@ void WhatIf::fillFailureMenu(QMenu &menu)
         ? Core::FailureModel(*m_seen.snapshot, m_seen.replication).single()
         : QList<Core::Failure>();
     for (const Core::Failure &failure : std::as_const(m_simulated)) {
-        if (!all.contains(failure)) // it has really failed meanwhile
+        if (!all.contains(failure)) // it has since failed in the real cluster
             all << failure;
     }
     for (const Core::Failure &failure : std::as_const(all)) {

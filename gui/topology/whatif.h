@@ -28,7 +28,8 @@ public:
 
     void begin(const QMap<Core::NodeName, QPointF> &moved); // starts without any failure
     void end();
-    void show(const ClusterView &view, const ClusterSource &source); // predicts again if needed
+    // Updates the prediction if needed.
+    void show(const ClusterView &view, const ClusterSource &source);
     void toggle(const Core::Failure &failure); // adds the failure, or removes it
     void simulate(const QList<Core::Failure> &failures); // replaces all failures
     void openPartsMenu(); // the menu of power supplies and switches

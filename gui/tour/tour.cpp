@@ -103,7 +103,7 @@ void Tour::startOnPages(const QStringList &pages)
     QDir().mkpath(m_folder);
     m_plainNames = true;
     m_size = sizes[0];
-    // The Failover verdict is the last to be known.
+    // Wait for the Failover verdict, which is the last one to become available.
     const auto graded = [this] {
         const OpenCluster *cluster = m_window.clusters().current();
         return !cluster || cluster->view.health.nextFailure.state != Core::VerdictState::Unknown;

@@ -15,7 +15,7 @@ namespace Gui
 {
 namespace
 {
-// In px.
+// Sizes in pixels.
 constexpr int goalMargin = 4;
 constexpr int goalLine = 20;
 constexpr int goalSign = 14;

@@ -341,7 +341,7 @@ QList<PaletteEntry> ActionMenus::paletteEntries(const QList<ActionOffer> &planne
                                 namesInAllLanguages(haToggleLabel(guest))};
     for (const ToolOffer &offer : m_machines.allOffers())
         entries << PaletteEntry{actionOf(offer, parent), namesInAllLanguages(offer.title)};
-    QStringList faults; // several links share a cable
+    QStringList faults; // avoids duplicates, because links can share a cable
     for (const FaultOffer &offer : faultOffers()) {
         if (!faults.contains(offer.title))
             entries << PaletteEntry{actionOf(offer, parent), {offer.title}};

@@ -13,7 +13,7 @@ QMap<QString, QRect> floatingPanels(const QByteArray &dockLayout)
 {
     if (dockLayout.isEmpty())
         return {};
-    // The format is private to Qt, so Qt reads it, into a window that is never shown.
+    // The format is private to Qt, so restore it into a window that is never shown.
     QMainWindow reader;
     for (const Panel &panel : Panel::all()) {
         auto *dock = new QDockWidget(&reader);

@@ -9,6 +9,6 @@
 namespace Gui
 {
 // Format version 1 stores the layout as QMainWindow::saveState() of docked panels. Returns the
-// panels that floated in it, by id; a damaged layout has none.
+// geometry of the floating panels by id, or an empty map if the layout is damaged.
 QMap<QString, QRect> floatingPanels(const QByteArray &dockLayout);
 } // namespace Gui

@@ -82,7 +82,7 @@ QString MachineAccess::disabledReason(const Core::NodeName &machine) const
     return tr("%1 is unreachable.").arg(machine.text());
 }
 
-// A root shell or a guest console requires the right to act. Both are refused to read-only users
+// A root shell or a guest console can change the cluster, so both are refused to read-only users
 // and while the program is locked.
 QString MachineAccess::shellDisabledReason(const QString &disabledReason) const
 {

@@ -287,7 +287,7 @@ void MainWindow::refreshForSelection()
 {
     m_commands->updateDisabledReasons();
     m_corner->showRole(m_center->role(currentCluster()));
-    if (m_clusters.current()) // or the inspector would not be visible
+    if (m_clusters.current()) // the inspector is hidden if no cluster is open
         m_menus->fill(inspector(), m_selection.subject());
     for (RowButtons *buttons : std::as_const(m_rowButtons))
         m_menus->fill(*buttons, m_selection.subject());

@@ -29,8 +29,8 @@ class WelcomePage;
 class WhyNotice;
 class WindowCommands;
 
-// The main window. It shows what the cluster sources report and sends no query itself; requests
-// leave through its actions and signals.
+// The main window. It displays the data of the cluster sources and sends no queries itself; it
+// makes requests through its actions and signals.
 class MainWindow : public QMainWindow
 {
     Q_OBJECT

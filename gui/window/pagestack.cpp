@@ -82,7 +82,7 @@ void PageStack::detach(const QString &id, const QRect &geometry)
     m_stack->removeWidget(leaving);
     leaving->setParent(this, Qt::Window);
     leaving->addActions(window()->actions()); // for their shortcuts
-    // The screen that the page was left on may be unplugged.
+    // The screen on which the page was last shown may have been disconnected.
     if (geometry.isValid() && QGuiApplication::screenAt(geometry.center()))
         leaving->setGeometry(geometry);
     else

@@ -31,7 +31,7 @@ PanelBadge countBadge(qsizetype number)
     return {number > 0 ? QString::number(number) : QString()};
 }
 
-// The progress of a resync, else the number of resources that need attention.
+// Shows the progress of a resync, or else the number of resources that need attention.
 PanelBadge replicationBadge(const OpenCluster &cluster)
 {
     int degraded = 0;

@@ -43,8 +43,9 @@ struct Panel {
     QString titleForCluster(const ClusterView &view) const; // translated, in the stack's terms
     bool appliesTo(const ClusterView &view) const; // depends on the cluster type
     QString pageId() const { return tabOf ? QString::fromLatin1(tabOf) : id; }
-    bool isTraining() const { return id == u"training"; } // only on the training cluster
-    bool isSetup() const { return id == u"setup"; } // only where OpenCluster::setup() applies
+    bool isTraining() const { return id == u"training"; } // shown only for the training cluster
+    // Shown only if OpenCluster::setup() is not null.
+    bool isSetup() const { return id == u"setup"; }
 
     static const QList<Panel> &all(); // in the order of the navigation, the overview first
     static QString of(const Subject &subject); // the page that lists the subject; may be empty

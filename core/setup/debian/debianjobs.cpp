@@ -62,7 +62,8 @@ void assumeReplicationLink(SetupState &state)
             = QStringList{u"yes"_s};
 }
 
-// Without replication addresses, the user may not have seen the Network stage yet.
+// Returns nothing without replication addresses, because the user may not have seen the Network
+// stage yet.
 QList<JobPart> partsUpToNewCluster(const QString &stageId, const StageRequest &request)
 {
     SetupState assumed = request.state;

@@ -34,7 +34,7 @@ Step recordDrillStep(const QString &guest, const NodeName &survivor, const QStri
           Message::tr("The test was not recorded in the CIB.")}});
 }
 
-// The record is "GUEST SECONDS TIME". The latest one on either node counts.
+// Returns the newest drill record of the two nodes, split into "GUEST SECONDS TIME".
 QStringList latestDrill(const SetupState &state)
 {
     QStringList latest;

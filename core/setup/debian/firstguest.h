@@ -40,9 +40,10 @@ struct FirstGuest {
 // The state of the guest's DRBD resource on one node; Unknown while it is down.
 DrbdadmState surveyedReplica(const MachineSurvey &survey);
 
-QString drbdDeviceOf(const MachineSurvey &survey); // the first minor if there is no resource yet
+// Returns the first minor if the resource is missing.
+QString drbdDeviceOf(const MachineSurvey &survey);
 bool hasVolumeTag(const MachineSurvey &survey, const char *tag);
-// Pacemaker's resources with that name, as the first node sees them.
+// Returns the Pacemaker resources with this name, as reported by the first node.
 QList<PacemakerResource> surveyedResources(const SetupState &state, const QString &name);
 NodeName hostOfGuest(const SetupState &state); // empty if the guest is not running
 StageReport notRequestedReport();

@@ -15,7 +15,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-// The pause of the test migration to this node; none if there was no test.
+// Returns the downtime of the test migration to this node, or nullopt if there was no test.
 std::optional<std::chrono::milliseconds> migrationTestDowntime(const SetupState &state,
                                                                const NodeName &node)
 {

@@ -5,15 +5,16 @@
 #include "core/action/steps/steps.h"
 #include "core/setup/debian/firstguest.h"
 
-// The steps that prepare and prove live migration. libvirt tunnels it through an SSH login from
-// each node to the other, over the replication link.
+// The steps that prepare and test live migration. libvirt tunnels it through an SSH login from each
+// node to the other, over the replication link.
 namespace Core
 {
 // Lets root on `from` log in to the other node. The private key never leaves `from`.
 Step allowLoginStep(const SetupSpec &spec, const NodeName &from);
 Step removeLoginStep(const NodeName &node);
 Step setLiveMigrationStep(const SetupSpec &spec, bool enabled);
-// Proves with libvirt's statistics that the guest arrived live, and records its pause in the CIB.
+// Verifies from libvirt's statistics that the migration was live, and records its downtime in the
+// CIB.
 Step recordMigrationStep(const FirstGuest &guest, const NodeName &target);
 Step clearMigrationTestStep(const SetupSpec &spec, const QString &attribute);
 } // namespace Core

@@ -11,7 +11,8 @@ using namespace std::chrono_literals;
 
 namespace
 {
-// The new extents may hold remains of a removed volume. They are cleared here and never later.
+// The new extents may contain data from a removed volume. The start and the end of the volume are
+// zeroed only when it is created.
 constexpr auto createVolumeScript
     = R"sh(lvcreate --yes --addtag binome --addtag binome-new --addtag binome-empty \
   --size "$3M" --name "$2" "$1" || exit
@@ -82,7 +83,7 @@ constexpr auto isStoppedScript = R"sh(status=$(crm_mon --output-as=xml -1) &&
 constexpr auto deleteResourceScript = R"sh(cibadmin --delete-all --force \
   --xpath "//constraints/*[@rsc='$1' or @then='$1'] | //resources/*[@id='$1']")sh";
 
-// The guard is repeated on the node, in the same command as the removal.
+// The safety check is repeated on the node, in the same command as the removal.
 constexpr auto removeVolumeScript = R"sh([ ! -e "$2" ] || drbdadm down "${1#*/}" || exit
 if [ -e "/dev/$1" ]; then
   dd if="/dev/$1" bs=1M count=1 iflag=direct status=none | cmp -n 1048576 - /dev/zero &&
@@ -138,7 +139,7 @@ Step createVolumeStep(const NodeName &node, const FirstGuest &guest, qint64 mebi
           Message::tr("%1 does not exist on %2.", {guest.backingDevice(), node.text()})}});
 }
 
-// There is no after-sb policy: a split brain is left for the user to repair, with both replicas.
+// No after-sb policy is set, so a split brain keeps both replicas until the user repairs it.
 DrbdResourceFile guestResourceFile(const SetupSpec &spec, DrbdNumbers numbers)
 {
     const FirstGuest guest(spec);

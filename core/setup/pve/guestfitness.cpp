@@ -74,7 +74,7 @@ void checkGuestSettings(const GuestSettings &settings, const NodeName &peer,
                                 {*settings.memory, peer.text(), available}));
 }
 
-// A run may start late and take long, so only a delay of an hour counts.
+// A job may start late and run for a long time, so it is overdue only after an hour.
 bool isOverdue(const PveReplicationRun &copy, const QString &schedule)
 {
     const auto event

@@ -4,14 +4,15 @@
 
 #include "core/setup/pve/pvefacts.h"
 
-// Whether a guest could start on the other node. Proxmox VE accepts a replication job that skips
-// some of the guest's disks, and an HA resource that has no replica at all.
+// Checks whether a guest could start on the other node. Proxmox VE accepts a replication job that
+// skips some of the guest's disks, and an HA resource that has no replica at all.
 namespace Core
 {
 // Reports the disks, bridges, devices and memory that the other node would lack.
 void checkGuestFitness(const PveSetupGuest &guest, const SetupState &state, StageReport &report);
 // The names of the ZFS volumes that a replication job copies: "vm-100-disk-0".
 QStringList replicableVolumesOf(const PveSetupGuest &guest, const SetupState &state);
-// Why the other node lacks a current replica of one of those volumes; empty if it has them all.
+// Returns the reason why the other node lacks a current replica of a replicable volume, or an empty
+// message if all replicas are current.
 Message replicaFaultOf(const PveSetupGuest &guest, const SetupState &state);
 } // namespace Core

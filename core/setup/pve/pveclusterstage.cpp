@@ -25,7 +25,7 @@ QString clusterNameOn(const MachineSurvey &survey)
     return CorosyncText(QString::fromUtf8(survey.corosyncConf)).value(u"totem.cluster_name");
 }
 
-// Whether the node has this cluster, with or without the other node.
+// Returns true if the node is configured for this cluster, whether or not its peer has joined.
 bool hasThisCluster(const SetupState &state, const NodeName &node)
 {
     const MachineSurvey &survey = state.of(node);

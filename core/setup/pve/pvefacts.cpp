@@ -44,7 +44,7 @@ QString valueAfter(const QStringList &lines, const QString &key)
     return {};
 }
 
-// The running command may be the cause of the check results. They are shown anyway, because a join
+// The running command may be causing the reported problems. They are shown anyway, because a join
 // that waits for quorum never ends.
 StageReport waitingForCommandReport(const NodeName &node, StageReport report)
 {

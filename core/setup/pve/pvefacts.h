@@ -24,7 +24,7 @@ struct PveSetupGuest {
 QList<PveSetupGuest> pveGuestsIn(const MachineSurvey &survey);
 // The guest with the ID in the settings.
 std::optional<PveSetupGuest> chosenPveGuest(const SetupState &state);
-// The chosen guest, as setup would create it.
+// Returns the guest that setup would create from the settings.
 PveSetupGuest newPveGuest(const SetupSpec &spec);
 QByteArray pveGuestFiles(const MachineSurvey &survey); // in the format of parseGuestStorage()
 QList<PveSection> pveStoragesIn(const MachineSurvey &survey);

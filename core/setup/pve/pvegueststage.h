@@ -9,7 +9,7 @@ namespace Core
 // Creates a VM unless the guest exists, replicates it, and only then puts it under HA. Each of the
 // three is a plan of its own.
 Stage pveGuestStage();
-// For the stages that test the guest: their report until the guest is running and protected, then
-// nullopt.
+// Returns the report for stages that test the guest, or nullopt once the guest is running and
+// protected.
 std::optional<StageReport> waitingForPveGuestReport(const SetupState &state);
 } // namespace Core

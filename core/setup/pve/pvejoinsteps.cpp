@@ -49,7 +49,8 @@ Step pvecmCreateStep(const SetupSpec &spec, const SetupNode &founder)
                       {founder.name.text()})}});
 }
 
-// A join that failed after the node was listed leaves the founder with one vote of two.
+// If a join fails after the node was added to the node list, the first node has only one of two
+// votes.
 Step regainQuorumStep(const NodeName &founder)
 {
     return stepWithStateTests(
@@ -127,7 +128,7 @@ std::vector<Step> pveJoinSteps(const SetupState &state, const NodeName &founder)
     std::vector<Step> steps;
     if (exists && !survey.has("pmxcfs-online"))
         steps.push_back(regainQuorumStep(founder));
-    // This precedes the first irreversible change, because a firewall may make it fail.
+    // This step may fail because of a firewall, so it runs before the first irreversible change.
     steps.push_back(exchangeKeysStep(spec.node(founder), spec.peerOf(founder).name));
     if (!exists)
         steps.push_back(pvecmCreateStep(spec, spec.node(founder)));

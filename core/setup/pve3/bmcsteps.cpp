@@ -47,7 +47,8 @@ bool needsAddress(const SetupState &state, const SetupNode &node)
         && state.of(node.name).value("bmc-address") != node.bmcHost;
 }
 
-// The slot to write, or 0 if the user exists and is not from setup; -1 if none is free.
+// Returns the BMC user slot to write, 0 if the user exists and was not created by setup, or -1 if
+// no slot is free.
 int bmcUserSlotFor(const SetupState &state, const SetupNode &node)
 {
     const QMap<int, QString> users = bmcUsersOf(state.of(node.name));

@@ -12,11 +12,11 @@ QList<Setting> bmcSettings();
 // Whether setup could read the node's BMC from the node itself, or does not need to.
 bool isBmcKnown(const SetupState &state, const SetupNode &node);
 Step loadIpmiStep(const NodeName &node);
-// Blocks where the BMC would lose an address that the user has not agreed to replace.
+// Adds a blocker if setup would replace the BMC's address without the user's consent.
 void checkBmc(const SetupState &state, const SetupNode &node, StageReport &report);
 // Sets the address, and creates the user unless it exists. An existing user is never changed.
 std::vector<Step> bmcSteps(const SetupState &state, const SetupNode &node,
                            const Password &password);
-// Whether both ipmitool's command files and the fence agent can take this password.
+// Returns true if both ipmitool's command files and the fence agent accept this password.
 bool isUsablePassword(const Password &password);
 } // namespace Core::Pve3

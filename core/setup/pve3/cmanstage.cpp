@@ -162,7 +162,7 @@ std::vector<Step> joinSteps(const SetupState &state)
                                {bothNodesJoinedTest(second), bothNodesJoinedTest(first.name)})};
 }
 
-// Alone, a node may have no quorum, and its init script then fails although cman runs.
+// A single node may lack quorum, in which case its init script fails although cman is running.
 Step startCmanOnNodesStep(const SetupState &state, const QList<NodeName> &nodes)
 {
     QList<MachineCommand> commands;

@@ -14,8 +14,8 @@ using ConfEdit = std::function<Expected<Recipe>(const Document &document)>;
 // Activates the edited cluster.conf on both nodes, with the steps of the configuration editor. The
 // plan gets the errors of the new file. The preview shows the changed lines without passwords.
 std::vector<Step> confChangeSteps(const SetupState &state, const ConfEdit &edit, ActionPlan &plan);
-// The state once the edit is active, to plan a second one.
+// Returns the state after the edit is activated, for planning a further edit.
 SetupState stateAfterConfEdit(const SetupState &state, const ConfEdit &edit);
-// For the runbook: the state of a new cluster, with the cluster.conf that pvecm writes.
+// Returns the state of a new cluster with the cluster.conf that pvecm writes. Used for the runbook.
 SetupState newClusterState(const SetupSpec &spec);
 } // namespace Core::Pve3

@@ -107,8 +107,8 @@ QByteArray withHiddenPartitions(const QByteArray &lvmConf, const QString &disk)
     const QString pattern = u"r|^%1[12]$|"_s.arg(prefix);
     if (lvmConf.contains(pattern.toUtf8()))
         return lvmConf;
-    // The default pattern would accept the partitions under their other names. LVM accepts a device
-    // that no pattern matches, so nothing else changes without it.
+    // Removes the default pattern, which would accept the partitions under their other names. This
+    // has no other effect, because LVM accepts any device that no pattern matches.
     static const QRegularExpression acceptAll(uR"(^([ \t]*filter\s*=\s*\[)\s*"a/\.\*/"\s*\])"_s,
                                               QRegularExpression::MultilineOption);
     const QByteArray conf = QString::fromUtf8(lvmConf).replace(acceptAll, u"\\1 ]"_s).toUtf8();

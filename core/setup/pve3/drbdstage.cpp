@@ -19,7 +19,7 @@ namespace
 {
 constexpr qint64 smallestPartition = 32; // MiB
 
-// Never Ready: setup has no plan for a resource that may hold data.
+// Never returns Ready, because setup does not modify a resource that may hold data.
 StageReport checkReplicas(const SetupState &state, const QStringList &resources, StageReport report,
                           const Message &summary)
 {

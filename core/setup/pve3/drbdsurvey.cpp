@@ -101,7 +101,7 @@ bool hasDrbdStorage(const SetupState &state, int number)
     return state.of(state.spec.nodes[0].name).values("storage").contains(u"drbd%1"_s.arg(number));
 }
 
-// The nodes are surveyed at different moments, so the earlier state counts.
+// Returns the less advanced state of the two nodes, because they are surveyed at different times.
 ReplicaState replicaStateOf(const SetupState &state, const QString &resource)
 {
     return std::min(replicaStateOn(state, state.spec.nodes[0].name, resource),

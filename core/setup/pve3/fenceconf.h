@@ -8,7 +8,7 @@
 // The IPMI fence devices in cluster.conf. Pure; any thread.
 namespace Core::Pve3
 {
-// The first device of the node's first method.
+// Returns the first device of the node's first fence method.
 std::optional<FenceDevice> firstFenceDevice(const ClusterConfig &config, const NodeName &node);
 BmcPasswords storedPasswords(const SetupState &state);
 

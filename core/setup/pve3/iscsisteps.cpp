@@ -24,7 +24,7 @@ tgtadm --mode target --op show | grep -q ": $1\$" || tgt-admin --update "$1")sh"
 constexpr auto isExportedScript = R"sh(tgtadm --mode target --op show |
   sed -n "/: $1\$/,/ACL information/p" | grep 'Backing store path: .*\.img$')sh";
 
-// The service logs in by itself to a target that an earlier run has recorded.
+// The iSCSI service logs in automatically to a target that an earlier run has recorded.
 constexpr auto loginScript
     = R"sh(connected() { iscsiadm -m session 2>/dev/null | grep -q " $1\( \|\$\)"; }
 update-rc.d open-iscsi enable || exit

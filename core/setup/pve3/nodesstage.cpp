@@ -40,7 +40,7 @@ StageReport checkNodes(const SetupState &state)
         report.block("setup.clock",
                      Message::tr("The clocks of the nodes are more than 5 s apart. Enable time "
                                  "synchronization on both."));
-    // On an existing cluster, each stage installs what it needs itself.
+    // On an existing cluster, each stage installs its own packages.
     if (!isNew)
         return report.withConclusion(StageState::Done, Message::tr("Servers checked"));
     for (const SetupNode &node : state.spec.nodes)

@@ -10,12 +10,12 @@
 namespace Core::Pve3
 {
 QString recordOn(const SetupState &state, const NodeName &node, const QString &name);
-// Checks both nodes.
+// Looks for the record on both nodes.
 bool isRecorded(const SetupState &state, const QString &name);
 // An empty value deletes the record.
 Step recordStep(Message title, const QList<NodeName> &nodes, const QString &name,
                 const QString &value);
-// Records that setup creates this part, so that a later run may complete it.
+// Records that setup is creating this component, so that a later run may complete it.
 Step recordOwnershipStep(const QList<NodeName> &nodes, const QString &name);
 Step deleteRecordStep(const QList<NodeName> &nodes, const QString &name);
 } // namespace Core::Pve3

@@ -10,7 +10,7 @@ namespace Core::Pve3
 QByteArray vmSurvey(const SetupSpec &spec);
 // The only node that runs the first guest; empty if there is none.
 NodeName guestHost(const SetupState &state);
-// For the tests that need the guest running under HA: why they are skipped or must wait.
+// Returns a Skipped or Waiting report for the tests that require the guest to be running under HA.
 std::optional<StageReport> waitingForGuestReport(const SetupState &state);
 
 // rgmanager starts last at boot. A check before then would report the guest as unprotected.

@@ -168,7 +168,8 @@ Step resourceFileStep(const NodeName &node, const SurveyedVolume &volume,
     return step;
 }
 
-// The failed node comes last: once its file names the new device, this part counts as done.
+// The failed node is updated last, because this part is considered done once its file names the new
+// device.
 std::vector<Step> resourceFileSteps(const SetupState &state, const DiskReplacement &replacement,
                                     ActionPlan &plan)
 {

@@ -54,7 +54,8 @@ bool canShareDisk(const VolumeReplacement &first, const VolumeReplacement &secon
     return layoutOf(first) != BackingKind::LogicalVolume || groupOf(first) == groupOf(second);
 }
 
-// Known only while the old disk is readable. DRBD connects a diskless node without comparing it.
+// This can be detected only while the old disk is readable. DRBD connects a diskless node without
+// comparing its data.
 bool hasUnreplicatedWrites(const VolumeReplacement &volume)
 {
     const DataGeneration &old = volume.failed.generation;
@@ -109,7 +110,7 @@ private:
     DiskReplacement m_result;
 };
 
-// One plan takes one new disk. Volumes that were on another disk are left for the next plan.
+// Each plan uses one new disk. Volumes that were on another disk are left for the next plan.
 void ReplacementPlanner::selectVolumes(const QList<VolumeReplacement> &failed)
 {
     std::optional<VolumeReplacement> firstToCreate;
@@ -297,7 +298,7 @@ void ReplacementPlanner::requireNewDisk(qint64 size)
             Message::tr("Enter the new disk of %1. It must be blank and have at "
                         "least %2. If the old disk is healthy, attach it instead.",
                         {m_node, Bytes{size}}));
-    // The general blocker would suggest erasing the disk.
+    // Report this case separately, because the general blocker would suggest erasing the disk.
     for (const SurveyedVolume &volume : surveyedVolumes(m_survey)) {
         if (volume.isOnNewDisk && !volume.isDetached())
             return m_report.block(
@@ -345,7 +346,7 @@ QList<VolumeReplacement> DiskReplacement::volumesToCreate() const
     return missing;
 }
 
-// If both nodes have a failed disk, the one with a new disk comes first.
+// If both nodes have a failed disk, the node that has a new disk is repaired first.
 DiskReplacement diskReplacementOf(const SetupState &state, StageReport &report)
 {
     QList<NodeName> nodes = state.spec.nodeNames();

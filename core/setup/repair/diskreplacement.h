@@ -22,7 +22,7 @@ struct VolumeReplacement {
 struct DiskReplacement {
     NodeName node; // the node with the failed disk
     NodeName peer;
-    QString chosenDisk; // as the user wrote it; may be empty
+    QString chosenDisk; // as entered by the user; may be empty
     NewDisk newDisk;
     QList<VolumeReplacement> volumes; // empty if no disk has failed
     BackingKind layout = BackingKind::Other; // layout of the devices to create

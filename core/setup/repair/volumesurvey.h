@@ -28,14 +28,15 @@ public:
     QString current() const { return m_uuids.value(0); } // empty if unknown
     bool isJustCreated() const;
     bool hasData() const;
-    // Whether this is `earlier` or a later generation of it.
+    // Returns true if this generation equals `earlier` or descends from it.
     bool descendsFrom(const DataGeneration &earlier) const;
 
 private:
     QStringList m_uuids;
 };
 
-// A volume that is UpToDate on both nodes has only the fields before `reportsResync`, and no role.
+// For a volume that is UpToDate on both nodes, only the fields before `reportsResync` are set, and
+// the role is unknown.
 struct SurveyedVolume {
     QString target; // for drbdadm: "r0" or "r0/1"
     bool isUp = false;
@@ -75,7 +76,7 @@ struct NewDisk {
 };
 
 Setting newDiskSetting();
-// The part of the survey script of a node.
+// Returns the part of a node's survey script that reads its DRBD volumes.
 QByteArray volumesSurvey(const SetupNode &node);
 QList<SurveyedVolume> surveyedVolumes(const MachineSurvey &survey);
 NewDisk surveyedNewDisk(const MachineSurvey &survey);
