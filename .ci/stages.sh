@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 # shellcheck shell=bash
 #
-# Runs the stages of .ci/run, some of them side by side. The first failure ends the others. On exit,
+# Runs the stages of .ci/run, some of them in parallel. The first failure stops the others. On exit,
 # prints a table of the stages.
 
 stage_files=$(mktemp -d)
@@ -21,7 +21,7 @@ not_run()
     row "$1" - "not run: $2" >>"$stage_files/table"
 }
 
-# launch NAME COMMAND...: in its own process group, so that everything it starts can be ended.
+# launch NAME COMMAND...: runs it in its own process group, so that all its child processes can be killed.
 launch()
 {
     stage_name=$1

@@ -1,7 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Every target links this one, so that warnings and definitions are set in one place.
+# Every target links this interface library, so that warnings and definitions are set in one place.
 add_library(project_options INTERFACE)
 target_compile_features(project_options INTERFACE cxx_std_20)
 if(NOT MSVC)

@@ -4,7 +4,7 @@
 # With BINOME_TOGETHER, the sources of a target are compiled jointly, so that the compiler reads Qt's
 # headers once per unit. A unit holds files of one folder only: a new file then moves no other folder's
 # units, and names in anonymous namespaces must be unique only within a folder. CMake's own unity build
-# uses absolute paths, with which a compiler cache finds nothing in another clone.
+# uses absolute paths, which cause compiler cache misses in another clone.
 set(sources_per_unit 24)
 
 # binome_together(TARGET [SOURCE...]): the listed sources are compiled alone.
@@ -26,7 +26,7 @@ function(binome_together target)
         set(text "#include \"${path}\"\n")
         set(head "")
         if(path MATCHES "/tst_([^/]+)\\.cpp$")
-            set(folder ${target}) # a unit for each small folder of tests would take longer
+            set(folder ${target}) # one unit per small test folder would be slower to build
             set(text "namespace tst_${CMAKE_MATCH_1}\n{\n${text}}\n")
             binome_test_includes(${source} head)
             if(NOT head)

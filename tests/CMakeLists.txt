@@ -22,8 +22,8 @@ if(BUILD_GUI)
     target_link_libraries(testmain_widgets PUBLIC testplace PRIVATE project_qt_options Qt6::Test Qt6::Widgets)
 endif()
 
-# tests/run.sh gives ctest six slots per processor. A test takes slots by how much it computes.
-# Three computing tests share two processors, because each of them also waits at times.
+# tests/run.sh gives ctest six slots per processor. The more CPU a test uses, the more slots it takes.
+# Three CPU-bound tests share two processors, because each of them also waits at times.
 set(slots_computing 4)
 set(slots_live 3)
 set(slots_waiting 2)
@@ -38,7 +38,7 @@ endif()
 # with PROGRAM --class TstName.
 # POSIX_ONLY: the classes that need programs that Windows lacks (sh as a node's shell, sshd, lupdate, a TLS server with
 # an embedded key).
-# WAITS: the classes wait for daemons and clocks more than they compute.
+# WAITS: the classes mostly wait for daemons and timers, and use little CPU.
 # LABELS: the default is the name of the folder. `live` marks tests on a running lab or a real cluster, the only ones
 # that tests/run.sh may retry.
 function(binome_test_folder folder)
@@ -64,7 +64,7 @@ function(binome_test_folder folder)
     else()
         target_link_libraries(${program} PRIVATE testmain)
     endif()
-    if(arg_LIBS) # what links nothing of core has not its include folders either
+    if(arg_LIBS) # a test that does not link core lacks its include folders
         target_precompile_headers(${program} REUSE_FROM ${arg_PRECOMPILED})
         # The library already contains the code of that header; see cmake/precompiled.cmake.
         target_link_libraries(${program} PRIVATE $<LINK_ONLY:${arg_PRECOMPILED}>)

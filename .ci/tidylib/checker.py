@@ -22,7 +22,7 @@ FINDING = re.compile(r"^(/.+?):\d+:\d+: error: ", re.MULTILINE)
 # Most of clang-tidy's time goes into Qt's headers, which a joint unit reads only once.
 JOINT_SOURCES = 24
 JOINT_HEADERS = 400
-JOINT_IN_ROTATION = 6  # a group that has started is finished after the deadline
+JOINT_IN_ROTATION = 6  # kept small, because a running group continues past the deadline
 # A header defines functions for the files that include it.
 HEADER_FLAGS = ["-Wno-unused-function", "-Wno-unneeded-internal-declaration"]
 
@@ -177,7 +177,7 @@ class Checker:
 
     def check_all(self, files: list[str], jobs: int,
                   deadline: float | None = None) -> dict[Result, list[str]]:
-        """Maps each result to the files that had it."""
+        """Returns the files, grouped by result."""
         if deadline:
             groups = self.groups(files, JOINT_IN_ROTATION)
         else:

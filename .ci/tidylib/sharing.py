@@ -12,7 +12,7 @@ PRECOMPILING_COSTS = 1.5
 
 
 def weight(headers: frozenset[str]) -> float:
-    """Roughly the seconds that they take to compile. Qt's headers overlap, so the first counts most."""
+    """Estimates the compile time in seconds. Qt's headers overlap, so the first counts most."""
     of_qt = sum(header.startswith("<Q") for header in headers)
     of_project = sum(not header.startswith("<") for header in headers)
     return of_qt ** 0.3 + of_project / 25

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
 
-# Against a real ipmi_sim, which exists on POSIX systems only. The thread sanitizer ends a program
-# that starts threads after having started a process; these tests do nothing else.
+# These tests use a real ipmi_sim, which is POSIX only. The thread sanitizer aborts a program
+# that starts threads after having started a process; all of these tests do that.
 if(WIN32)
     return()
 endif()

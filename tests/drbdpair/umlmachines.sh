@@ -18,7 +18,7 @@ kernel_suite=${BINOME_UML_SUITE:-$kernel_suite}
 kernel_image=$images/uml-kernel-$kernel_suite
 system_image=$images/uml-system
 system_packages=systemd-sysv,udev,kmod,openssh-server,iproute2,iputils-ping,procps,perl,drbd-utils,lvm2,e2fsprogs
-# These become /dev/ubdb and so on. The name ends the disk's serial number.
+# These become /dev/ubdb and so on. The name is the suffix of the disk's serial number.
 disks=(r1:64M r2:64M dump:1G)
 
 # $kernel_image/root has the kernel and its C library. A machine sees only root/machine.

@@ -16,9 +16,9 @@ mkdir -p "$work/binome/clusters"
 : >"$work/binome/clusters/Site de Lyon.json"
 failures=0
 # shellcheck disable=SC2317 # the completions call it
-compopt() { :; } # of no use outside a completion
+compopt() { :; } # a stub: the builtin works only during a completion
 
-# offers EXPECTED LINE...: the last word of LINE is the one that is typed.
+# offers EXPECTED LINE...: the last word of LINE is the one being completed.
 offers()
 {
     local expected=$1 program=$2 function

@@ -14,7 +14,7 @@ missing()
     printf 'FAIL  %s\n' "$*"
     failures=$((failures + 1))
 }
-# A field of debian/control, one name a line, without versions.
+# Prints a field of debian/control, one name per line, without versions.
 field()
 {
     awk -v field="$1:" -v package="$2" '

@@ -1,13 +1,13 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-if(WIN32) # the laboratory is POSIX only
+if(WIN32) # the training cluster is POSIX only
     return()
 endif()
 # GCC accepts the precompiled header of core only with the definitions of Qt6::Sql.
 binome_test_folder(labself WAITS LIBS binome_labscenario binome_labmech binome_labcommon Qt6::Network Qt6::Sql)
 if(TARGET labself_tests)
     add_dependencies(labself_tests binome-lab)
-    # These run in virtual time, so they compute rather than wait.
+    # These run in virtual time, so they are CPU-bound.
     foreach(name commands eventqueue fencing membership migration nodelog recovery player replication scenarios
             drbdhandshake drbdrules drbdtexts anyorder layouts volumes guestdisks)
         set_tests_properties(labself.tst_${name} PROPERTIES PROCESSORS ${slots_computing})
@@ -15,7 +15,7 @@ if(TARGET labself_tests)
     foreach(name bothdrivers live livefence liveqm responders startstop)
         set_tests_properties(labself.tst_${name} PROPERTIES LABELS "labself;live")
     endforeach()
-    # Each scenario that runs live is a test of its own, so that several run side by side.
+    # Each scenario that runs live is a test of its own, so that several run in parallel.
     file(GLOB scenarios CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/tests/lab/scenarios/*.scenario)
     set(command tst_bothdrivers)
     foreach(scenario ${scenarios})

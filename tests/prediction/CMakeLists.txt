@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-if(WIN32) # the laboratory is POSIX only
+if(WIN32) # the training cluster is POSIX only
     return()
 endif()
 binome_test_folder(prediction SOURCES labview.cpp LIBS binome_core binome_labscenario${plain} binome_labmech${plain})

@@ -6,7 +6,7 @@
 # of binomectl as $1.
 # shellcheck disable=SC2154
 binomectl=$1/binomectl
-patience=90 # of a machine that does much else meanwhile
+patience=90 # timeout in seconds, long enough for a heavily loaded machine
 
 machine_names=(n1 n2 qs)
 

@@ -69,7 +69,7 @@ layers()
 
 apt() { nsenter --net=/proc/self/fd/9 apt-get -qq -o Debug::NoLocking=1 "$@" >>"$world/apt.log" 2>&1; }
 apt_install() { apt install --yes --download-only --no-install-recommends "$@"; }
-# Only these packages, without their dependencies.
+# Downloads only these packages, without their dependencies.
 apt_download() { (cd /var/cache/apt/archives && apt download "$@"); }
 
 # A test can add a set NAME, with a function fetch_NAME.
@@ -95,7 +95,7 @@ unpack_set()
     mkdir -p "$2"/files/usr/{bin,sbin,lib}
     ln -s usr/bin usr/sbin usr/lib "$2/files"
     for package in /var/cache/apt/archives/*.deb; do
-        [ -e "$package" ] || continue # this computer may have them all
+        [ -e "$package" ] || continue # this computer may have all the packages already
         dpkg-deb --fsys-tarfile "$package" \
             | tar -x -C "$2/files" --keep-directory-symlink --exclude='./usr/share/doc/*' || return
     done
@@ -137,13 +137,13 @@ build_machine()
         chown -R hacluster:haclient /var/lib/pacemaker /var/log/pacemaker"
 }
 
-# The ID, in the world, of a machine's first process. It is the last process to end.
+# Prints the PID of a machine's first process, in the world's namespace. That process exits last.
 process_of() { cat "$world/$1/process" 2>/dev/null; }
 is_on() { kill -0 "$(process_of "$1")" 2>/dev/null; }
 is_off() { ! is_on "$1"; }
 power_on()
 {
-    ip link delete "$1" 2>/dev/null || true # they go with their machine, but not at once
+    ip link delete "$1" 2>/dev/null || true # they are removed with their machine, but after a delay
     ip link delete "$1-cross" 2>/dev/null || true
     setsid --fork unshare --mount --net --pid --uts --ipc --fork --kill-child "$self" "$1" boot \
         >>"$world/$1/console" 2>&1 </dev/null
@@ -183,12 +183,12 @@ boot()
     mount -t proc proc "$root/proc"
     # A node that fences itself would otherwise reboot this computer.
     [ ! -e "$root/proc/sysrq-trigger" ] || mount --bind /dev/null "$root/proc/sysrq-trigger"
-    mount -t tmpfs home "$root/root" # or each command by ssh would wait for this computer's .bashrc
+    mount -t tmpfs home "$root/root" # otherwise each SSH command would wait for this computer's .bashrc
     mount -t tmpfs run "$root/run"
     mount -t tmpfs dev "$root/dev" # without a watchdog
     mkdir -m 755 "$root/run/sshd"
     mkdir -m 1777 "$root/run/lock" "$root/dev/shm"
-    if [ -d "$world/pve" ]; then # all nodes have the same one
+    if [ -d "$world/pve" ]; then # shared by all nodes
         mkdir -p "$root/etc/pve"
         mount --bind "$world/pve" "$root/etc/pve"
     fi
@@ -200,10 +200,10 @@ boot()
 }
 services()
 {
-    [ ! -x /etc/before-services ] || /etc/before-services # from a test
+    [ ! -x /etc/before-services ] || /etc/before-services # an optional hook that a test installs
     /usr/sbin/sshd -f /dev/null -h /etc/ssh/key -o AuthorizedKeysFile=/etc/ssh/key.pub -o StrictModes=no
     if [ -d /etc/pve ]; then
-        : # its tools answer by themselves: see pvetools.sh
+        : # the simulated tools need no daemon; see pvetools.sh
     elif [ "$1" = qs ]; then
         corosync-qnetd -s off
     else

@@ -33,7 +33,7 @@ add_module()
         | cc -x c -c -o "$1/usr/lib/modules/$2/extra/drbd.ko" -
 }
 
-# new_kernel RELEASE DRBD_VERSION: also a new version of the package that depends on the latest kernel
+# new_kernel RELEASE DRBD_VERSION: also builds a new version of the package that depends on the latest kernel
 new_kernel()
 {
     local folder
@@ -44,7 +44,7 @@ new_kernel()
     new_package linux-image-generic "$1" "linux-image-$1" >/dev/null
 }
 
-# Makes the packages so far available to both nodes.
+# Makes the packages built so far available to both nodes.
 publish_packages()
 {
     local folder name
@@ -59,7 +59,7 @@ prepare_for_updates()
 {
     local root=$world/$1/root
     rm -rf "$root"/etc/apt/{sources.list.d,apt.conf.d,preferences.d}/* "${root:?}/boot" "$root/etc/default/grub"*
-    rm -f "$root"/etc/dpkg/dpkg.cfg{,.d/*} "$root/etc/apt/apt.conf" # they may answer questions
+    rm -f "$root"/etc/dpkg/dpkg.cfg{,.d/*} "$root/etc/apt/apt.conf" # these settings may suppress prompts
     mkdir -p "$root"/{boot,srv/repository,sys/module/drbd,var/lib/empty-dpkg/{info,updates}} "$root/var/lib/apt/lists"
     mv "$root/var/lib/dpkg" "$root/var/lib/unused-dpkg"
     mv "$root/var/lib/empty-dpkg" "$root/var/lib/dpkg"

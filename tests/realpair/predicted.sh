@@ -27,7 +27,7 @@ foretold()
     printf '%s' "${told%%"{ \"failures\":"*}"
 }
 
-web_on() { printf '/proc/%s/root%s' "$(process_of "$1")" /run/web; } # that file it has while it runs
+web_on() { printf '/proc/%s/root%s' "$(process_of "$1")" /run/web; } # this file exists while the guest runs
 # Prints the node that runs the guest, or nothing.
 runs_on()
 {
@@ -37,7 +37,7 @@ runs_on()
     done
 }
 runs_only_on() { [ "$(runs_on)" = "$1" ]; }
-# A restart creates that file anew.
+# A restart recreates the state file.
 is_untouched() { [ "$(stat -c %i.%Y "$(web_on "$1")")" = "$2" ]; }
 
 has_quorum() { on "$1" corosync-quorumtool -s | grep -q 'Quorate: *Yes'; }
@@ -45,7 +45,7 @@ lacks_quorum() { ! has_quorum "$1"; }
 fenced_since() { tail -n "+$(($1 + 1))" "$world/fenced" | sort -u; }
 is_fenced_since() { [ "$(fenced_since "$1")" = "$2" ]; }
 
-# hold KIND NODE CAUSE...: NODE is "" for a failure that has no node
+# hold KIND NODE CAUSE...: runs CAUSE and compares the result with the prediction. NODE is "" if none is involved.
 hold()
 {
     local restart told home start begun fences victim="" fate node from=0 to=0 took=0

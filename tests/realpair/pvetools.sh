@@ -9,7 +9,7 @@ set -Eeuo pipefail
 cd /etc/pve/played
 self=$(cat /etc/hostname)
 
-# The members: nodes that are neither lost nor awaited.
+# Lists the cluster members: the nodes that are online or in maintenance.
 members() { grep -lxE 'online|maintenance' node/* | sed 's,.*/,,'; }
 id_of() { printf '%s' "${1#n}"; }
 
@@ -79,7 +79,7 @@ maintain()
 case "${0##*/} $*" in
 corosync-quorumtool*) tell_quorum ;;
 corosync-cfgtool*) tell_links ;;
-"corosync-cmapctl -m "*) exit 1 ;; # nothing is counted
+"corosync-cmapctl -m "*) exit 1 ;; # no statistics are simulated
 corosync-cmapctl*) members | sed 's/n\(.*\)/runtime.members.\1.config_version (u64) = 0/' ;;
 "ha-manager crm-command node-maintenance "*) maintain "$3" "$4" ;;
 "qm list") printf '%10s %-20s %-10s %-10s %12s %-10s\n' VMID NAME STATUS 'MEM(MB)' 'BOOTDISK(GB)' PID ;;

@@ -33,7 +33,7 @@ END
     done
 }
 
-# $interface and $bmcs replace the right values. $outlets adds the PDU.
+# $interface and $bmcs override the correct values. $outlets adds the PDU.
 write_setup()
 {
     local name bmc outlet pdu machines=

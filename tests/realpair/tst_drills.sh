@@ -43,7 +43,7 @@ play_hardware()
     if [ "$failure" = power ]; then
         wait_for 300 test -e "$world/n1/root/reset"
         touch "$world/n1/in-firmware"
-        unplug n1 # or its dying processes would close their connections, which qnetd notices at once
+        unplug n1 # otherwise its dying processes would close their connections, which qnetd notices at once
         power_off n1
         power_on n1
     else
@@ -52,7 +52,7 @@ play_hardware()
     failed=$SECONDS
     wait_for 300 on n2 test -e /run/web
     say $((SECONDS - failed)) >"$world/outage"
-    sleep 5 # the firmware
+    sleep 5 # simulates the firmware's boot time
     boots n1
 }
 

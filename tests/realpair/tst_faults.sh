@@ -164,7 +164,7 @@ reset_cluster()
     release_lease
     on n1 crm_resource --cleanup >/dev/null
     on n1 stonith_admin --cleanup --history '*' >/dev/null
-    on n1 cibadmin --delete --xml-text '<cluster_property_set id="binome-stonith-action"/>' # no systemd does it here
+    on n1 cibadmin --delete --xml-text '<cluster_property_set id="binome-stonith-action"/>' # there is no systemd here to do it
     for name in n1 n2; do on "$name" rm -f /var/lib/binome/update/record; done
     wait_for "$patience" runs_web n1
     binomectl_says 'Failover +good +Ready'

@@ -27,7 +27,7 @@ image_with_journal()
 [ "$(hostname)" = n2 ] && [ -x /lib/systemd/systemd-journald ] || exit 0
 echo 0123456789abcdef0123456789abcdef >/etc/machine-id
 mkdir -p /var/log/journal /run/systemd/journal /sys/fs/cgroup
-touch /run/systemd/journal/flushed # or the journal stays in memory
+touch /run/systemd/journal/flushed # otherwise the journal stays in memory
 sed -i 's/to_syslog: no/to_syslog: yes/' /etc/corosync/corosync.conf
 printf '[Journal]\nReadKMsg=no\nAudit=no\n' >/etc/systemd/journald.conf
 unshare --cgroup sh -c 'mount -t cgroup2 -o ro none /sys/fs/cgroup; exec /lib/systemd/systemd-journald' &

@@ -24,7 +24,7 @@ start_watcher()
     watcher=$!
 }
 
-# alerts_are 'EVENT TYPE...': all since the fault began. An escalation depends on timing, so it is not counted.
+# alerts_are 'EVENT TYPE...': checks all alerts since the fault began. An escalation depends on timing, so it is not counted.
 uncounted='^worsened'
 alerts_are()
 {

@@ -65,7 +65,7 @@ corosync_says 'Total votes: *2'
 binomectl_says 'Failover +warning +No failover if n1 fails: web would stay down.*qs +unknown'
 if [ "${BINOME_REALPAIR:-}" = all ]; then
     hold node-power n1 power_off n1
-    power_on qs # the vote comes back, and with it the fence
+    power_on qs # restores quorum, so fencing can proceed
     boots n1
     binomectl_says "$whole"
     power_off qs

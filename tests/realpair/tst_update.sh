@@ -63,7 +63,7 @@ start_update()
     "$binomectl" node "$world/profile.json" update-both n1 --yes --lang en >"$world/said" 2>&1 &
     console=$!
 }
-# A killed console leaves its lease for a minute. This is how the manual says to release it.
+# A killed console leaves its lease for a minute. This releases it as the manual describes.
 release_lease() { for name in n1 n2; do on "$name" rm -f /var/lock/binome/action; done; }
 # shellcheck disable=SC2016
 cut_ssh() { on "$1" sh -c 'for process in $(pidof sshd sshd-session); do grep -q listener /proc/$process/cmdline || kill $process; done'; }

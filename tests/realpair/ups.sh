@@ -32,7 +32,7 @@ install_nut()
 # ups_reports STATUS SECONDS_LEFT
 ups_reports() { printf '%s\n' "ups.status: $1" "battery.runtime: $2" 'TIMER 1' >"$world/qs/root/etc/nut/ups.seq"; }
 
-# The environment that systemd gives to a service without User=.
+# Runs a command in the environment that systemd gives to a service without User=.
 as_service() { on qs env -i PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin "$@"; }
 
 # Returns once upsmon has run its command, which ends with the shutdown of its own machine.

@@ -10,7 +10,7 @@ binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster
         tst_stepsbeside tst_stopwatching tst_toldtraces tst_unseeneffect tst_unuseddisk tst_waysin
         tst_backupproblems tst_guestneeds tst_poolfaults)
 add_dependencies(unit_tests binomectl)
-if(NOT WIN32) # they wait for shells, as long as a minute
+if(NOT WIN32) # these tests wait for shells, for up to a minute
     set_tests_properties(unit.tst_actionlock unit.tst_collector unit.tst_freshpicture unit.tst_guestorder
         unit.tst_hungprobes unit.tst_machineprobes unit.tst_migrationlog unit.tst_networktimer unit.tst_probestream
         unit.tst_probetraces unit.tst_reader unit.tst_remoteprocess unit.tst_toldtraces unit.tst_unseeneffect

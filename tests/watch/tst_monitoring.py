@@ -87,7 +87,7 @@ class Scenario:
         return fetch(f"http://{self.metrics_address}/metrics")
 
     def alerts(self, path=HOOK):
-        """Without the test message. A kill during a delivery may repeat an alert, with the same id."""
+        """Returns the alerts, except the test message. A kill during a delivery may repeat one with the same id."""
         return list({body["id"]: body for body in self.receiver.bodies(path) if body["event"] != "test"}.values())
 
     def open_incidents(self):

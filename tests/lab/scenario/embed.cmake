@@ -1,6 +1,6 @@
 # SPDX-FileCopyrightText: 2026 The Binôme authors
 # SPDX-License-Identifier: GPL-3.0-or-later
-# cmake -DFOLDER=... -DOUTPUT=... -P embed.cmake: the scenarios' texts as one source file.
+# cmake -DFOLDER=... -DOUTPUT=... -P embed.cmake: generates a source file that embeds the scenarios.
 file(GLOB scenarios ${FOLDER}/*.scenario)
 list(SORT scenarios)
 set(table "")
