@@ -35,7 +35,7 @@ private slots:
         row("a parser sees the transport", "core/parse/x.h",
             "#include \"core/transport/transport.h\"");
         row("core sees the window", "core/session/x.h", "#include \"gui/settings/prompts.h\"");
-        row("the window asks a machine", "gui/tables/x.cpp",
+        row("the GUI queries a machine", "gui/tables/x.cpp",
             "#include \"core/transport/transport.h\"");
         row("the window sees the session", "gui/tables/x.cpp",
             "#include \"core/session/session.h\"");

@@ -163,7 +163,7 @@ void printLatency(const char *what, QList<double> times, double allowed)
     std::sort(times.begin(), times.end());
     if (times.isEmpty())
         return void(std::printf("%-52s not measured\n", what));
-    std::printf("%-52s median %7.1f ms, most %7.1f ms", what, times[times.size() / 2],
+    std::printf("%-52s median %7.1f ms, worst %7.1f ms", what, times[times.size() / 2],
                 times.last());
     if (allowed > 0)
         std::printf(", %.2f of the %.0f ms allowed", times.last() / allowed, allowed);
@@ -266,7 +266,7 @@ void measureEvacuation(Console &console)
     if (!emptied)
         return;
     std::printf("%-52s %.1f s; four times qm migrate %.1f s; ratio %.2f\n",
-                "a node of 4 guests emptied, every one verified", *emptied / 1000, *row / 1000,
+                "evacuation of 4 guests, each verified", *emptied / 1000, *row / 1000,
                 *emptied / *row);
 }
 } // namespace
@@ -279,10 +279,10 @@ int main(int argc, char **argv)
     BenchLab lab;
     const ClusterProfile profile = lab.profile();
     if (profile.machines.isEmpty())
-        return std::fprintf(stderr, "the laboratory did not start\n"), 1;
+        return std::fprintf(stderr, "the lab did not start\n"), 1;
     Console console(profile);
     if (!QTest::qWaitFor([&] { return console.collector.settled(); }, patience))
-        return std::fprintf(stderr, "no complete picture\n"), 1;
+        return std::fprintf(stderr, "no complete snapshot\n"), 1;
     measureFirstByte(console, rounds);
     measureEvacuation(console);
     lab.call({u"set"_s, u"fence-action"_s, u"off"_s});

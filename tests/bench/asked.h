@@ -4,9 +4,9 @@
 
 #include <QByteArray>
 
-// Formats the target for a result, such as "  (asked: < 400 ms, met)". For printf; a pointer into
+// Formats the target for a result, such as "  (target: < 400 ms, met)". For printf; a pointer into
 // it is valid only within the statement.
 inline QByteArray targetText(const char *what, bool met)
 {
-    return QByteArray("  (asked: ") + what + (met ? ", met)" : ", MISSED)");
+    return QByteArray("  (target: ") + what + (met ? ", met)" : ", MISSED)");
 }

@@ -44,7 +44,7 @@ void printOut(const char *since, QList<qint64> times)
 {
     std::sort(times.begin(), times.end());
     const qint64 most = times.at((times.size() - 1) * 95 / 100);
-    std::printf("picture after the command %s: median %lld ms, 95th percentile %lld ms, worst %lld "
+    std::printf("snapshot after command %s: median %lld ms, 95th percentile %lld ms, worst %lld "
                 "ms, of %lld%s\n",
                 since, static_cast<long long>(times.at(times.size() / 2)),
                 static_cast<long long>(most), static_cast<long long>(times.last()),

@@ -224,7 +224,7 @@ bool compareWithSlowestProbe(const ClusterProfile &profile, const char *what)
         if (round == rounds - 1)
             slowest = findSlowestProbe(console, profile);
     }
-    std::printf("first complete picture, %s: median %.0f ms after the last login, slowest probe "
+    std::printf("first complete snapshot, %s: median %.0f ms after the last login, slowest probe "
                 "alone %.0f ms (%s): %.2f x%s\n",
                 what, median(snapshotTimes), slowest.time, qPrintable(slowest.probe),
                 median(snapshotTimes) / slowest.time,
@@ -257,7 +257,7 @@ bool measureNodeProcesses(ClusterProfile profile, int seconds)
         return false;
     waitFor(3);
     const double with = counted();
-    std::printf("quiet, %s alone is looked at: %.0f processes a minute start for it (%.0f on the "
+    std::printf("idle, only %s is monitored: %.0f processes a minute start for it (%.0f on the "
                 "whole computer without a console)\n",
                 qPrintable(profile.machines.first().name.text()), with - without, without);
     return true;
@@ -352,9 +352,8 @@ int main(int argc, char **argv)
     const int seconds = arguments.value(1, u"60"_s).toInt();
     if (profile.machines.isEmpty() || !measureNodeProcesses(profile, seconds)
         || !compareWithSlowestProbe(profile, "commands that cost processor time alone")
-        || !slowDownCommands(lab)
-        || !compareWithSlowestProbe(profile, "commands that take their time")) {
-        std::fprintf(stderr, "the laboratory's cluster was not seen whole\n");
+        || !slowDownCommands(lab) || !compareWithSlowestProbe(profile, "slow commands")) {
+        std::fprintf(stderr, "no complete snapshot of the training cluster\n");
         return 1;
     }
     Console console(profile);

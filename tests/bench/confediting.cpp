@@ -151,7 +151,7 @@ int main(int argc, char **argv)
     for (const auto &[what, text] : larger) {
         const auto busy = real ? measure(program, what, text) : std::nullopt;
         if (!busy) {
-            std::fprintf(stderr, "bench_confediting: a text was not judged\n");
+            std::fprintf(stderr, "bench_confediting: a text was not checked\n");
             return 1;
         }
         std::printf("  %-40s %14.1f times that of a real file\n", "main thread for a key",

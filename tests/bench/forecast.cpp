@@ -119,10 +119,9 @@ void report(const char *name, const QList<ForecastSample> &samples, double end)
         inside += one.isInRange(actualEnd) ? 1 : 0;
         ++counted;
     }
-    std::printf(
-        "%-28s %5.0f s  error: mean %.1f %%, worst %.1f %%; in the range said: %d of %d%s\n", name,
-        end, counted ? 100 * sum / counted : 0, 100 * worst, inside, counted,
-        targetText("9 of 10", inside * 10 >= counted * 9).constData());
+    std::printf("%-28s %5.0f s  error: mean %.1f %%, worst %.1f %%; in stated range: %d of %d%s\n",
+                name, end, counted ? 100 * sum / counted : 0, 100 * worst, inside, counted,
+                targetText("9 of 10", inside * 10 >= counted * 9).constData());
 }
 } // namespace
 

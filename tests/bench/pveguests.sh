@@ -38,7 +38,7 @@ report_times()
     local times
     times=$(for _ in 1 2 3 4 5; do "${@:2}" || exit; done)
     sort -n <<<"$times" | awk -v title="$1" -v guests="$guests" '{ time[NR] = $1 } END {
-        printf "%s, %d guests: median %d ms, worst %d ms  (asked: < 5 s, %s)\n",
+        printf "%s, %d guests: median %d ms, worst %d ms  (target: < 5 s, %s)\n",
             title, guests, time[3], time[NR], time[NR] < 5000 ? "met" : "MISSED" }'
 }
 
@@ -75,5 +75,5 @@ printf '%s\n' "$with_one" "$with_many" | awk -v extra=$extra_consoles '
         printf "%-16s %.2f %%  (%.2f %% with %d consoles)\n", "sshd and probes", one[2], $2, extra + 1
         total = one[2] + daemonShare("pmxcfs", 3)
         total += daemonShare("corosync", 4)
-        printf "a quiet node pays %.2f %% of a core  (asked: < 0.5 %%, %s)\n", total, total < 0.5 ? "met" : "MISSED"
+        printf "monitoring costs an idle node %.2f %% of a core  (target: < 0.5 %%, %s)\n", total, total < 0.5 ? "met" : "MISSED"
     }'

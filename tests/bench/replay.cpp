@@ -65,7 +65,7 @@ void printSeriesCoverage(History &history, const SeriesKey &key, qint64 seconds)
     qint64 hole = 0;
     for (qsizetype i = 1; i < points.size(); ++i)
         hole = std::max(hole, points[i].at - points[i - 1].at);
-    std::printf("  %-16s %lld points, %.2f of %.2f h, longest step %lld s (a point: %lld s), asked "
+    std::printf("  %-16s %lld points, %.2f of %.2f h, longest step %lld s (a point: %lld s), read "
                 "in %lld ms\n",
                 qPrintable(word(key.quantity)), static_cast<long long>(points.size()),
                 double(points.last().at + answer.step - points.first().at) / 3600,

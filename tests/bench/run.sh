@@ -18,7 +18,7 @@ command -v fence_ipmilan >/dev/null ||
 readers_and_snapshot()
 {
     "$build/bin/binome_bench" --benchmark_format=csv 2>/dev/null | LC_ALL=C awk -F, '
-    function asked(what, met) { return "  (asked: " what (met ? ", met)" : ", MISSED)") }
+    function asked(what, met) { return "  (target: " what (met ? ", met)" : ", MISSED)") }
     $1 == "name" { for (i = 1; i <= NF; ++i) column[$i] = i; next }
     !("name" in column) { next }
     { gsub(/"/, "", $1); time = $column["cpu_time"]; beside = "" }
@@ -55,4 +55,4 @@ for bench in bench_history bench_incidents bench_ssh_latency bench_ipmi_latency 
 done
 run bench_recordings "$build/bin/bench_recordings" "$(dirname "$0")/../../resources/training/failover.binrec"
 run binomectl python3 "$(dirname "${BASH_SOURCE[0]}")/watch.py" "$build/bin"
-[ ${#failed[@]} -eq 0 ] || { printf '\nrun.sh: no whole answer from %s\n' "${failed[*]}" >&2; exit 1; }
+[ ${#failed[@]} -eq 0 ] || { printf '\nrun.sh: incomplete results from %s\n' "${failed[*]}" >&2; exit 1; }

@@ -69,5 +69,5 @@ for _ in 1 2 3 4 5; do
 done
 printf '%s\n' "${delays[@]}" | sort -n | awk -v simulation="$simulation" '{ delay[NR] = $1 } END {
     median = (delay[NR / 2] + delay[NR / 2 + 1]) / 2
-    printf "verdict after a CIB change: median %d ms, worst %d ms, %.1f times one crm_simulate  (asked: < 2 s, %s)\n",
+    printf "verdict after a CIB change: median %d ms, worst %d ms, %.1f times one crm_simulate  (target: < 2 s, %s)\n",
         median, delay[NR], median / simulation, delay[NR] < 2000 ? "met" : "MISSED" }'

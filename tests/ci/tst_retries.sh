@@ -87,7 +87,7 @@ for skip in 'skipping:no root' 'silent:no reason given' 'qskipping:TstA::b\(\) n
     expect printed "^    real.a: ${skip#*:}"
 done
 
-behaviour "a download is retried before it is given up"
+behaviour "a failed download is retried"
 with_retries() { BINOME_RETRY_PAUSES='0 0' bash -c 'source "$0"; with_retries "$@"' "$source_folder/tests/realpair/downloads.sh" "$@"; }
 expect passes with_retries "$work/flaky" build/flaky
 expect fails with_retries "$work/broken" build/broken
@@ -173,7 +173,7 @@ suite asan lab.a:broken:live i18n.a:broken:i18n
 expect fails ci
 expect test ! -e build/asan/lab.a.runs
 
-behaviour "a failure in the background ends the stage that runs beside it"
+behaviour "a failure in the background stops the concurrent stage"
 mkfifo "$work/never"
 suite asan arch.a:good:arch
 stub .ci/tidy "[[ \$* != *--rotate* ]] || read -r <'$work/never'"

@@ -112,12 +112,12 @@ sed -i '1i // A comment.' core/*.{h,cpp}
 expect passes .ci/tidy
 expect printed '0 required files; 4 changed only'
 restore
-behaviour "a new name for one of the project's own needs no check"
+behaviour "renaming a project identifier needs no check"
 sed -i 's/inner()/innerValue()/' core/inner.h core/a.cpp
 expect passes .ci/tidy
 expect printed '0 required files; 2 changed only'
 restore
-behaviour "a call of another function is code, whether or not the project already used it"
+behaviour "calling a different function needs a check, even if the project already uses it"
 for name in b undeclared; do
     sed -i "s/library()/$name()/" core/a.cpp
     expect rejects core/a.cpp '' "undeclared identifier '$name'"

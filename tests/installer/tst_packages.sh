@@ -73,46 +73,46 @@ packages()
 
 fresh_machine
 packages missing run
-check "what is missing is listed with its alternatives" equals "$(tr '\n' ' ' <"$work/output")" "daemon first|second "
-check "another purpose is not looked at" says_nothing_of checker
+check "missing packages are listed with their alternatives" equals "$(tr '\n' ' ' <"$work/output")" "daemon first|second "
+check "packages for other purposes are ignored" says_nothing_of checker
 
 fresh_machine
 packages install run
 check "an installation succeeds" equals $? 0
-check "services are refused while it works" equals "$(cat "$work/answer")" 101
-check "no policy is left where there was none" no_policy
-check "the first name that is offered is taken" grep -qx second "$work/installed"
+check "services cannot start during the installation" equals "$(cat "$work/answer")" 101
+check "the temporary policy is removed" no_policy
+check "the first available alternative is installed" grep -qx second "$work/installed"
 check "a new service is disabled" unlinked daemon.service
-check "and named" says "daemon.service, brought by daemon, is left disabled"
-check "a service that was there stays enabled" linked old-daemon.service
+check "the disabled service is reported" says "daemon.service, brought by daemon, is left disabled"
+check "an existing service stays enabled" linked old-daemon.service
 packages install run
 check "a second run finds nothing to do" equals "$(cat "$work/output")" ""
 
 fresh_machine
 printf 'mine' >"$work/root/usr/sbin/policy-rc.d"
 packages install run
-check "services are refused over another policy" equals "$(cat "$work/answer")" 101
-check "the policy that was there comes back" policy_is mine
+check "services cannot start despite an existing policy" equals "$(cat "$work/answer")" 101
+check "the existing policy is restored" policy_is mine
 
 fresh_machine
 printf 'mine' >"$work/root/usr/sbin/policy-rc.d"
 touch "$work/broken"
 packages install run
-check "a failed installation fails" equals $? 1
-check "with a sentence" says "apt-get could not install the packages"
-check "and the policy comes back all the same" policy_is mine
+check "a failed installation exits with status 1" equals $? 1
+check "the failure is reported" says "apt-get could not install the packages"
+check "the policy is restored after a failure" policy_is mine
 
 fresh_machine
 printf 'mine' >"$work/root/usr/sbin/policy-rc.d.before-binome"
 printf '#!/bin/sh\n# Written by Binôme for the time of an installation\nexit 101\n' >"$work/root/usr/sbin/policy-rc.d"
 packages install run
-check "what a killed run left behind is put right" policy_is mine
+check "the policy is restored after a killed run" policy_is mine
 
 fresh_machine
 printf '%s\n' daemon >"$work/offered"
 packages install run
-check "a package that nobody offers stops it" equals $? 1
-check "and is named with its alternatives" says "first or second"
+check "an unavailable package is an error" equals $? 1
+check "the error lists the package's alternatives" says "first or second"
 
 printf '%s failed\n' "$failures"
 [ "$failures" -eq 0 ]

@@ -35,7 +35,7 @@ done < <(field Build-Depends binome)
 for name in openssh-server openipmi ipmitool; do
     grep -qxF "$name" < <(field Depends binome-lab) || missing "binome-lab does not depend on $name"
     for relation in Depends Recommends Suggests; do
-        ! grep -qxF "$name" < <(field "$relation" binome) || missing "the console would bring $name along"
+        ! grep -qxF "$name" < <(field "$relation" binome) || missing "the console package would pull in $name"
     done
 done
 for page in "$1"/docs/man/*.1; do

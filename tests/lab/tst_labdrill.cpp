@@ -72,7 +72,7 @@ void TstLabDrill::theNodeComesBackAndTheOutageIsMeasured()
         return measuredOutages && measuredOutages->until.isValid();
     }));
     QCOMPARE_GE(measuredOutages->from.msecsTo(measuredOutages->until), bootTime);
-    qInfo("heard from outside: silent for %lld ms; %s",
+    qInfo("outage measured externally: %lld ms; %s",
           measuredOutages->from.msecsTo(measuredOutages->until), qPrintable(logText(last->result)));
 }
 

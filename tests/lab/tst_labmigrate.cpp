@@ -35,7 +35,7 @@ void TstLabMigrate::haGuestMigratesLiveAndBack()
     ENDED(back, 0);
     // The simulated handover takes at most 0.1 s plus 130 ms, at tenfold speed.
     QVERIFY2(ping.answers(), "the guest is gone");
-    qInfo("longest silence of guest 100 as seen from outside: %lld ms", ping.longestSilence());
+    qInfo("longest ping outage of guest 100: %lld ms", ping.longestSilence());
     QVERIFY(ping.longestSilence() < 2000);
 }
 

@@ -52,7 +52,7 @@ void TstLabNode::maintenanceKeepsTheGuestsRunning()
     ENDED(act(lab, {u"node"_s, u"end-maintenance"_s, u"node2"_s}), 0);
     ENDED(act(lab, {u"migrate"_s, u"102"_s, u"node2"_s}), 0);
     QVERIFY(ping.answers());
-    qInfo("longest silence of guest 102 as seen from outside: %lld ms", ping.longestSilence());
+    qInfo("longest ping outage of guest 102: %lld ms", ping.longestSilence());
     QVERIFY(ping.longestSilence() < 2000);
 }
 

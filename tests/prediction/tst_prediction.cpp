@@ -160,10 +160,10 @@ void TstPrediction::outcomeMatchesPrediction()
         m_unknown += guest.fate == Fate::Unknown ? 1 : 0;
         const Ping ping = pings[guest.id];
         if (!fateMatchesPing(guest.fate, ping))
-            wrong << u"%1: foretold %2 (%3), but %4 after %5 s"_s.arg(guest.id)
+            wrong << u"%1: predicted %2 (%3), but %4 after %5 s"_s.arg(guest.id)
                          .arg(QLatin1StringView(word(guest.fate)),
                               rendered(guest.why, QLocale::c()),
-                              ping.answers ? u"it answers"_s : u"it is silent"_s)
+                              ping.answers ? u"it is reachable"_s : u"it is unreachable"_s)
                          .arg(double(ping.longest.count()) / 1000);
     }
     QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
@@ -171,7 +171,7 @@ void TstPrediction::outcomeMatchesPrediction()
 
 void TstPrediction::cleanupTestCase()
 {
-    qInfo("%d fates of guests foretold, %d of them unknown", m_guests, m_unknown);
+    qInfo("%d guest outcomes predicted, %d of them unknown", m_guests, m_unknown);
 }
 
 BINOME_TEST(TstPrediction)

@@ -40,7 +40,7 @@ build_image()
 with_bare_machines()
 {
     local program
-    [ "$(id -u)" = 0 ] || skip "only root can make machines of namespaces"
+    [ "$(id -u)" = 0 ] || skip "only root can create the namespaces of the machines"
     for program in mmdebstrap dpkg-scanpackages flock; do
         command -v "$program" >/dev/null || skip "$program is not installed"
     done

@@ -46,11 +46,11 @@ wait_for()
 in_a_world()
 {
     local program
-    [ "$(id -u)" = 0 ] || skip "only root can make machines of namespaces"
+    [ "$(id -u)" = 0 ] || skip "only root can create the namespaces of the machines"
     for program in apt-get ip ipmi_sim ipmitool nsenter setpriv sshd unshare; do
         command -v "$program" >/dev/null || skip "$program is not installed"
     done
-    [[ " $*" != *" $world/"* ]] || skip "the cluster covers $world, where this lies"
+    [[ " $*" != *" $world/"* ]] || skip "the test's files are under $world, which the cluster mounts over"
     unshare --mount --net --pid --fork --mount-proc sh -c "mount -t tmpfs world $world && cd $world && mkdir u w o \
         && mount -t overlay -o lowerdir=/,upperdir=u,workdir=w o o" 2>/dev/null \
         || skip "namespaces or overlays are refused here, as in a chroot or a container without privileges"

@@ -69,7 +69,7 @@ hold()
         wait_for "$patience" runs_only_on ""
         stays 15 runs_only_on "" # longer than a failover takes here
     else
-        fate="goes on"
+        fate="keeps running"
         stays 15 is_untouched "$home" "$start"
     fi
     [[ ! $told =~ n[12]\ fences\ (n[12]) ]] || victim=${BASH_REMATCH[1]}
@@ -78,5 +78,5 @@ hold()
         [[ $told != *"$node keeps quorum"* ]] || has_quorum "$node"
         [[ $told != *"$node loses quorum"* ]] || lacks_quorum "$node"
     done
-    say "    $1 $2: web $fate, fenced: ${victim:-nobody}"
+    say "    $1 $2: web $fate, fenced: ${victim:-none}"
 }

@@ -84,7 +84,7 @@ corosync-cmapctl*) members | sed 's/n\(.*\)/runtime.members.\1.config_version (u
 "ha-manager crm-command node-maintenance "*) maintain "$3" "$4" ;;
 "qm list") printf '%10s %-20s %-10s %-10s %12s %-10s\n' VMID NAME STATUS 'MEM(MB)' 'BOOTDISK(GB)' PID ;;
 *)
-    printf 'not played: %s\n' "${0##*/} $*" >&2
+    printf 'not simulated: %s\n' "${0##*/} $*" >&2
     exit 1
     ;;
 esac

@@ -118,19 +118,19 @@ manage >"$world/manager" 2>&1 &
 healthy='Service +good +2 of 2 .*Failover +good +Ready'
 binomectl_says "$healthy"
 
-behaviour "a node is emptied, and used again"
+behaviour "a node is evacuated and returned to service"
 act node maintenance n2
 binomectl_says 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails'
 act node end-maintenance n2
 binomectl_says "$healthy"
 
-behaviour "pve-ha-lrm of a node is dead, so that nothing would start there"
+behaviour "pve-ha-lrm is stopped on a node, so no guest could start there"
 touch "$played/stopped-lrm-n2"
 binomectl_says 'Failover +warning +No failover if n1 fails.*pve-ha-lrm on n2 has not reported'
 rm "$played/stopped-lrm-n2"
 binomectl_says "$healthy"
 
-behaviour "the witness dies, and the verdict turns"
+behaviour "the quorum server fails, and the Failover verdict changes"
 power_off qs
 touch "$played/without-vote"
 binomectl_says 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails.*n1 loses quorum|n2 loses quorum'
@@ -138,19 +138,19 @@ power_on qs
 rm "$played/without-vote"
 binomectl_says "$healthy"
 
-behaviour "a node is lost, and its guest waits until its watchdog has surely reset it"
+behaviour "a node is lost, and its guest waits until the watchdog has expired"
 power_off n2
 say fence >"$played/node/n2"
 binomectl_says 'n2 unreachable; 1 guest down .101. until its watchdog expires'
 
-behaviour "then its guest runs on the other one"
+behaviour "the guest restarts on the other node"
 say unknown >"$played/node/n2"
 say n1 >"$played/guest/101"
 binomectl_says 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails'
 
-behaviour "the node comes back"
+behaviour "the node rejoins"
 power_on n2
 say online >"$played/node/n2"
 say n2 >"$played/guest/101"
 binomectl_says "$healthy"
-behaviour "all is as it was"
+behaviour "the cluster is healthy again"

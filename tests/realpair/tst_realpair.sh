@@ -31,10 +31,10 @@ empty_and_use()
     act node end-maintenance n1
     pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
 }
-behaviour "a node is emptied, and used again"
+behaviour "a node is evacuated and returned to service"
 empty_and_use
 
-behaviour "the whole cluster is seen, and survives the next failure"
+behaviour "the status lists every machine, and failover is ready"
 member=$'good [^\n]*quorate, 3 of 3 votes +connected'
 whole="Service +good +1 of 1 .*Failover +good +Ready.*n1 +$member.*n2 +$member.*qs +good +connected"
 corosync_says 'Total votes: *3'
@@ -50,16 +50,16 @@ behaviour "the read-only login sees the whole cluster, and can change nothing"
 check_monitoring_login
 
 if [ "${BINOME_REALPAIR:-}" = all ]; then
-    behaviour "the readers stay while the console is there, and exit when it is lost"
+    behaviour "the probe readers run while the console is connected, and exit when it is lost"
     check_lost_console
 fi
 
-behaviour "a node loses its power, as foretold"
+behaviour "a node loses power, with the predicted result"
 hold node-power n1 power_off n1
 boots n1
 binomectl_says "$whole"
 
-behaviour "without the quorum server it would not survive that"
+behaviour "failover is not ready without the quorum server"
 power_off qs
 corosync_says 'Total votes: *2'
 binomectl_says 'Failover +warning +No failover if n1 fails: web would stay down.*qs +unknown'
@@ -81,7 +81,7 @@ fi
 corosync_says 'Total votes: *3'
 binomectl_says "$whole"
 
-behaviour "a node is fenced, seen to be off, and comes back"
+behaviour "a node is fenced, is reported as powered off, and rejoins"
 act fence n1
 pacemaker_says 'OFFLINE: \[ n1 \].*web[^*]*Started n2'
 binomectl_says 'Service +good +1 of 1 .*Failover +warning +No failover if n2 fails.*n1 +unknown .*cannot be reached'
@@ -90,7 +90,7 @@ pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
 binomectl_says "$whole"
 
 if [ "${BINOME_REALPAIR:-}" = all ]; then
-    behaviour "each other failure, as foretold"
+    behaviour "every other failure has the predicted result"
     hold node-power n2 power_off n2
     boots n2
     pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
@@ -104,7 +104,7 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
     plug qs switch
     binomectl_says "$whole"
 
-    behaviour "without the cable between the nodes, the other one parts them"
+    behaviour "with the direct link down, a LAN failure partitions the cluster"
     for cable in n1 n2; do
         unplug "$cable-cross"
         binomectl_says 'Service +good.*Failover +warning +Cluster link 1 is down'

@@ -108,7 +108,7 @@ ends_with 0 'quorum: connected' trust "$(fingerprint n1)" "$(fingerprint n2)" "$
 ends_with 0 '^servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup apply --yes
 cmp "$world/fenced" "$world/fenced-by-setup"
 
-behaviour "a check that no longer holds says since when, and its plan repairs it"
+behaviour "a failing check reports when it began to fail, and its plan fixes it"
 on n2 systemctl stop corosync-qdevice
 ends_with 1 'vote missing.*Failing since' setup check
 ends_with 0 'quorum-server +done' setup apply --yes
@@ -162,7 +162,7 @@ for secret in throw-away "corosync-conf " "$(printf 'hostname n1\nboot-id' | bas
     appears_nowhere -lF -- "${secret:0:40}" "$world/first-desk" "$world/transcript" "$world"/n?/disk/var/lib/pacemaker
 done
 
-behaviour "an empty cluster can be taken apart, and its servers added again"
+behaviour "an empty cluster can be removed, and its servers added again"
 on n1 cibadmin --delete --xpath "//primitive[@id='web']"
 on n1 crm_resource --wait
 for stage in fencing cluster network; do ends_with 0 'Done and verified' setup undo $stage --yes --confirm bare; done

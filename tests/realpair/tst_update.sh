@@ -103,7 +103,7 @@ print(plan["endState"]["outage"]["mostSeconds"])' <"$world/said")
 "$world/image/usr/bin/ping" -D -i 0.1 "$service_address" >"$world/pings" 2>&1 &
 pinger=$!
 
-behaviour "a question stops the update"
+behaviour "a configuration file prompt stops the update"
 on n1 sh -c 'echo local >>/etc/application.conf'
 update_stops 'question about /etc/application.conf.*n1 is in standby.*n2 is in service and runs web'
 n2_is_untouched

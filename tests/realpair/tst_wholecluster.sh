@@ -58,7 +58,7 @@ wait "$console"
 like 'web[^*]*Started' on n2 crm_mon -1r
 is_in_service
 
-behaviour "a power failure takes the quorum server first"
+behaviour "the quorum server is the first to lose power"
 power_off qs
 wait_for "$patience" like 'Total votes: *2' on n2 corosync-quorumtool -s
 act power-failure --deadline 300 --first n2

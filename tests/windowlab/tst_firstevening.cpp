@@ -73,7 +73,7 @@ void TstFirstEvening::migrateThereAndBack(ActingWindow &acting)
         QVERIFY(ActingWindow::closed(sheet));
     }
     QVERIFY(ping.answers());
-    qInfo("longest silence of guest 100, both ways: %lld ms", ping.longestSilence());
+    qInfo("longest ping outage of guest 100, both ways: %lld ms", ping.longestSilence());
 }
 
 void TstFirstEvening::putUnderHa(ActingWindow &acting, int vmid)

@@ -175,7 +175,7 @@ QString TstWander::findWalkFailure()
 QString TstWander::walkFailureReport(const QString &what) const
 {
     const qsizetype last = std::max<qsizetype>(0, m_walkLog.size() - 30);
-    return u"BINOME_WALK_SEED=%1, step %2: %3\nafter\n  %4\nthe laboratory:\n  %5"_s.arg(
+    return u"BINOME_WALK_SEED=%1, step %2: %3\nafter\n  %4\nlab status:\n  %5"_s.arg(
         QString::number(m_random.seed()), QString::number(m_random.step()), what,
         m_walkLog.mid(last).join(u"\n  "_s), m_labStatus.lines().join(u"\n  "_s));
 }
@@ -206,7 +206,7 @@ void TstWander::randomInputCausesNoFailure()
         const QString trouble = findWalkFailure();
         QVERIFY2(trouble.isEmpty(), qPrintable(walkFailureReport(trouble)));
     }
-    qInfo("longest standstill: %lld ms", qint64(m_stallMonitor->longest().count()));
+    qInfo("longest stall: %lld ms", qint64(m_stallMonitor->longest().count()));
     for (const QString &page : MainWindow::panelIds())
         qInfo("%d steps on the page %s", m_stepsByPage.value(page), qPrintable(page));
 }

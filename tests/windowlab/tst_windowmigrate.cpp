@@ -36,7 +36,7 @@ void TstWindowMigrate::migratesGuestByDragAndBackByShortcut()
     QVERIFY2(acting.confirm(*sheet, {}), qPrintable(acting.why()));
     QCOMPARE(acting.hostsOf(100), QStringList{u"node1"_s});
     QVERIFY(ping.answers());
-    qInfo("longest silence of guest 100, both ways: %lld ms", ping.longestSilence());
+    qInfo("longest ping outage of guest 100, both ways: %lld ms", ping.longestSilence());
     QVERIFY(ping.longestSilence() < 2000);
 }
 

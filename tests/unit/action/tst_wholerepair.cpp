@@ -100,7 +100,7 @@ private slots:
         QTest::addColumn<QString>("trouble");
         QTest::addColumn<QByteArray>("said");
         QTest::newRow("too large") << u"room"_s << QByteArray("Not enough space");
-        QTest::newRow("no disk is told") << u"disk"_s << QByteArray("backing disk");
+        QTest::newRow("no disk reported") << u"disk"_s << QByteArray("backing disk");
         QTest::newRow("Primary for a moment") << u"written"_s << QByteArray("was modified on");
         QTest::newRow("Primary again") << u"promoted"_s << QByteArray("Primary");
     }

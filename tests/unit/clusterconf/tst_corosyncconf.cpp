@@ -155,12 +155,12 @@ void TstCorosyncConf::mistakesAreFound_data()
     row("no name beside two links", with("        name: pve2\n", ""), "C33");
     row("two_node beside the device", with("    device {", "    two_node: 1\n    device {"),
         "C17 C18");
-    row("nobody knows its votes",
+    row("device votes unknown",
         with("        votes: 1\n", "").replace("nodeid: 2", "nodeid: 2\n quorum_votes: 2"), "C34");
     row("no quorum server", with("            host: qs\n", ""), "C34");
     row("a cluster without a name", with("    cluster_name: duo\n", ""), "C34");
-    row("nobody counts", with("    provider: corosync_votequorum\n", ""), "C35");
-    row("no third vote", whole.first(whole.indexOf("    device {")) + "}\n", "C35");
+    row("no quorum provider", with("    provider: corosync_votequorum\n", ""), "C35");
+    row("no quorum device", whole.first(whole.indexOf("    device {")) + "}\n", "C35");
 }
 
 void TstCorosyncConf::mistakesAreFound()

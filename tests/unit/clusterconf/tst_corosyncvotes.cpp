@@ -34,7 +34,7 @@ void TstCorosyncVotes::voteSettingsProduceTheExpectedFindings_data()
     row("C17 last man", "quorum {\n device {\n }\n last_man_standing: 1\n}\n", "C17");
     row("without a device", "quorum {\n auto_tie_breaker: 1\n}\n", "");
     row("C18 two_node", "quorum {\n two_node: 1\n}\n", "C18");
-    row("C19 nobody waits", "quorum {\n two_node: 1\n wait_for_all: 0\n}\n", "C18 C19");
+    row("C19 wait_for_all off", "quorum {\n two_node: 1\n wait_for_all: 0\n}\n", "C18 C19");
     row("C19 without two_node", "quorum {\n wait_for_all: 0\n}\n", "");
     row("never closed", "quorum {\n", "C01");
     row("neither nor", "quorum {\n two_node\n}\n", "C01");

@@ -332,9 +332,9 @@ public:
 void TstMachineProbes::aChangedTraceTriggersAnImmediatePoll_data()
 {
     QTest::addColumn<QByteArray>("script");
-    QTest::newRow("asked often") << QByteArray();
+    QTest::newRow("polled often") << QByteArray();
     // The trigger is a trace that is not a log. Polling pauses for as long as the last reply took.
-    QTest::newRow("asked rarely, behind a slow answer") << QByteArray("sleep 2; exec cat");
+    QTest::newRow("polled rarely, after a slow reply") << QByteArray("sleep 2; exec cat");
 }
 
 // No timer checks for due probes here: the machine reports the change.

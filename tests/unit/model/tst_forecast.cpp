@@ -175,8 +175,8 @@ void TstForecast::constantRateIsWithinFivePercent_data()
     QTest::addColumn<double>("step");
     QTest::newRow("10 min") << 600 * 40 * MiB << 40 * MiB << 1.0;
     QTest::newRow("slow") << 300 * 0.25 * MiB << 0.25 * MiB << 1.0;
-    QTest::newRow("asked twice a second") << 90 * 11.3 * MiB << 11.3 * MiB << 0.5;
-    QTest::newRow("asked every third second") << 120 * 100 * MiB << 100 * MiB << 3.0;
+    QTest::newRow("polled twice a second") << 90 * 11.3 * MiB << 11.3 * MiB << 0.5;
+    QTest::newRow("polled every third second") << 120 * 100 * MiB << 100 * MiB << 3.0;
 }
 
 void TstForecast::constantRateIsWithinFivePercent()

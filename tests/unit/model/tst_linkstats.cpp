@@ -115,12 +115,12 @@ void TstLinkStats::flappingClearsAnHourAfterTheLastLoss()
 void TstLinkStats::aStableLinkIsNotReported_data()
 {
     QTest::addColumn<QByteArrayList>("answers");
-    QTest::newRow("lost before anybody looked") << QByteArrayList{link(1, 40), link(1, 40)};
+    QTest::newRow("lost before the first poll") << QByteArrayList{link(1, 40), link(1, 40)};
     QTest::newRow("plugged in elsewhere") << QByteArrayList{link(1, 1), link(1, 3)};
     QTest::newRow("the other node was restarted")
         << QByteArrayList{link(0, 1) + link(1, 1), link(0, 4) + link(1, 4)};
     QTest::newRow("corosync was restarted") << QByteArrayList{link(1, 9), link(1, 1), link(1, 1)};
-    QTest::newRow("cut, which is told as that") << QByteArrayList{link(1, 1), link(1, 4, false)};
+    QTest::newRow("reported as disconnected") << QByteArrayList{link(1, 1), link(1, 4, false)};
 }
 
 void TstLinkStats::aStableLinkIsNotReported()

@@ -42,7 +42,7 @@ void TstPveModes::aModeDatesFromItsLastChange_data()
 {
     QTest::addColumn<QList<qint64>>("turns"); // on, off, on ...
     QTest::addColumn<qint64>("since"); // 0 if unknown
-    QTest::newRow("nobody wrote it") << QList<qint64>{} << qint64(0);
+    QTest::newRow("never recorded") << QList<qint64>{} << qint64(0);
     QTest::newRow("once") << QList<qint64>{1000} << qint64(1000);
     QTest::newRow("ended, and begun again") << QList<qint64>{1000, 2000, 9000} << qint64(9000);
     QTest::newRow("the node was restarted") << QList<qint64>{1000, 8980, 9000} << qint64(1000);

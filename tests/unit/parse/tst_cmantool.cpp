@@ -141,7 +141,7 @@ void TstCmantool::badStatusReportsItsPosition_data()
     QTest::newRow("digits and more") << editedStatusText("Nodes: 2", "Nodes: 2x") << "8, 8";
     QTest::newRow("beyond an int")
         << editedStatusText("Total votes: 3", "Total votes: 99999999999") << "11, 14";
-    QTest::newRow("other words behind the quorum")
+    QTest::newRow("other text after the quorum")
         << editedStatusText("Quorum: 2  ", "Quorum: 2 Activity allowed") << "13, 9";
     QTest::newRow("no key") << editedStatusText("Node votes: 1", "Node votes 1") << "12, 1";
     QTest::newRow("nothing at all") << QByteArray() << "0, 1";

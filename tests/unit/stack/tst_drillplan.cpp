@@ -160,9 +160,9 @@ private slots:
             for (const int id : {1, 2})
                 drbd(s, id, 1).peers.first().connection = DrbdConnection::VerifyS;
         });
-        row("nobody knows whether it can be fenced", "drill.foretold",
+        row("unknown whether it can be fenced", "drill.foretold",
             [](auto &s) { s.machines[node(1)].bmc.clear(); });
-        row("nobody could switch it on again", "drill.way", [](auto &s) {
+        row("it could not be powered on again", "drill.way", [](auto &s) {
             s.machines[node(1)].bmc[node(2)].error = Error{ErrorKind::Timeout, message("late"), {}};
         });
         row("a frozen guest would stay down", "drill.foretold", [](auto &s) {

@@ -182,7 +182,7 @@ void TstLastNode::bothNodesAreNeverPoweredOff_data()
         silence(s, 1);
         s.machines[node(1)].bmc.clear();
     });
-    QTest::newRow("the other does not tell of its quorum") << Change([](ClusterSnapshot &s) {
+    QTest::newRow("the peer's quorum probe fails") << Change([](ClusterSnapshot &s) {
         s.machines[node(1)].quorum.error = Error{ErrorKind::Timeout, message("late"), {}};
     });
     QTest::newRow("it answers") << Change(

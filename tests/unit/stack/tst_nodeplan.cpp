@@ -194,7 +194,7 @@ void TstNodePlan::obstaclesBlockTheMigration_data()
     });
     row("the other is being fenced", "fencing.now",
         [](ClusterSnapshot &s) { s.machines[node(1)].fenceDomain.value->victimNow = 1; });
-    row("nobody else", "node.alone", [](ClusterSnapshot &s) {
+    row("no other node available", "node.alone", [](ClusterSnapshot &s) {
         s.machines[node(1)].quorum.error = Error{ErrorKind::Timeout, message("late"), {}};
     });
     row("silent", "node.silent", [](ClusterSnapshot &s) { silence(s, 2); });

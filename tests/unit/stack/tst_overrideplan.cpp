@@ -122,18 +122,18 @@ void TstOverridePlan::unsafeAcknowledgementsAreBlocked_data()
     const auto row = [](const char *name, const char *finding, const Change &change) {
         QTest::newRow(name) << change << QString::fromLatin1(finding);
     };
-    row("nobody fences it", "ack.victim",
+    row("no fence in progress", "ack.victim",
         [](ClusterSnapshot &s) { s.machines[node(1)].fenceDomain.value->victimNow = 0; });
     row("another one is fenced", "ack.victim",
         [](ClusterSnapshot &s) { s.machines[node(1)].fenceDomain.value->victimNow = 1; });
-    row("domain not told", "ack.victim",
+    row("fence domain unknown", "ack.victim",
         [](ClusterSnapshot &s) { s.machines[node(1)].fenceDomain = {}; });
     row("fenced waits for quorum", "ack.quorum", [](ClusterSnapshot &s) {
         s.machines[node(1)].fenceDomain.value->wait = FenceWait::Quorum;
     });
-    row("its BMC says on", "dead.on",
+    row("its BMC reports on", "dead.on",
         [](ClusterSnapshot &s) { printPowerStatus(s, PowerState::On); });
-    row("one says off, one on", "dead.on", [](ClusterSnapshot &s) {
+    row("conflicting power states", "dead.on", [](ClusterSnapshot &s) {
         printPowerStatus(s, PowerState::On);
         printPowerStatus(s, PowerState::Off, node(1));
     });

@@ -311,8 +311,8 @@ private slots:
                 + "</resource></clone>";
         };
         const QByteArray onN1 = "active=\"true\"><node name=\"n1\"/>";
-        QTest::newRow("nobody promoted") << clone("true", "role=\"Unpromoted\" " + onN1)
-                                         << u"Resource db-clone is not running"_s;
+        QTest::newRow("none promoted") << clone("true", "role=\"Unpromoted\" " + onN1)
+                                       << u"Resource db-clone is not running"_s;
         QTest::newRow("clone stopped")
             << clone("false", "role=\"Stopped\">") << u"Stopped on every node: db-clone"_s;
         QTest::newRow("blocked") << QByteArray("<resource id=\"db\" role=\"Started\" "

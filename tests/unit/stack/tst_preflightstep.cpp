@@ -143,7 +143,7 @@ void TstPreflightStep::anUnavailablePreflightDoesNotBlock_data()
     };
     row("no pvesh", 127, "", "sh: 1: exec: pvesh: not found");
     row("before 6.0", 255, "", "no 'get' handler for '/nodes/pve1/qemu/100/migrate'");
-    row("other words", 0, "200 OK\n", "");
+    row("other output", 0, "200 OK\n", "");
 }
 
 void TstPreflightStep::anUnavailablePreflightDoesNotBlock()
