@@ -23,7 +23,7 @@ fail()
     exit 1
 }
 without_ages() { sed -E 's/checked [^;]* ago/checked/' "$1"; }
-seen() { "$here/wine.sh" "$windows/binomectl.exe" --lang en status "$folder/profile.json"; }
+windows_status() { "$here/wine.sh" "$windows/binomectl.exe" --lang en status "$folder/profile.json"; }
 
 if [ -f "$windows" ]; then
     echo "    installing in a new Wine prefix"
@@ -39,13 +39,13 @@ sed -e "s|$work/lab/id_ed25519|$folder/id_ed25519|; s|$work/lab/known_hosts|$fol
 
 echo "    SSH to three machines and IPMI to two BMCs, compared with Linux"
 "$programs/binomectl" --lang en status "$work/lab/profile.json" >"$work/wanted"
-seen | tr -d '\r' >"$work/seen" || true
+windows_status | tr -d '\r' >"$work/seen" || true
 diff <(without_ages "$work/wanted") <(without_ages "$work/seen") || fail "the status differs between Windows and Linux"
 grep -q 'power on' "$work/seen" || fail "no BMC was queried"
 
 echo "    a changed host key is refused"
 sed -i -E 's/(AAAAC3NzaC1lZDI1NTE5AAAAI).{4}/\1AAAA/' "$folder/known_hosts"
-if seen >"$work/seen" 2>&1; then
+if windows_status >"$work/seen" 2>&1; then
     fail "a changed host key was accepted"
 fi
 grep -q 'key' "$work/seen" || fail "the error does not mention the key: $(cat "$work/seen")"

@@ -18,13 +18,13 @@ without=$(node_costs "$1" "$seconds")
 start_console $2
 with=$(node_costs "$1" "$seconds")
 awk '
-    function asked(what, met) { return "  (target: < " what (met ? ", met)" : ", MISSED)") }
+    function target_note(what, met) { return "  (target: < " what (met ? ", met)" : ", MISSED)") }
     {
         started = $3 - $1; share = $4 - $2
         if (started <= 0 || share <= 0) {
             print "no load measured: check that the console connects and that the node is idle" > "/dev/stderr"
             exit 1
         }
-        printf "monitoring costs an idle node %.2f %% of a core%s", share, asked("0.5 %", share < 0.5)
-        printf " and %.2f processes a second%s\n", started, asked(1, started < 1)
+        printf "monitoring costs an idle node %.2f %% of a core%s", share, target_note("0.5 %", share < 0.5)
+        printf " and %.2f processes a second%s\n", started, target_note(1, started < 1)
     }' <<<"$without $with"

@@ -18,23 +18,23 @@ command -v fence_ipmilan >/dev/null ||
 readers_and_snapshot()
 {
     "$build/bin/binome_bench" --benchmark_format=csv 2>/dev/null | LC_ALL=C awk -F, '
-    function asked(what, met) { return "  (target: " what (met ? ", met)" : ", MISSED)") }
+    function target_note(what, met) { return "  (target: " what (met ? ", met)" : ", MISSED)") }
     $1 == "name" { for (i = 1; i <= NF; ++i) column[$i] = i; next }
     !("name" in column) { next }
     { gsub(/"/, "", $1); time = $column["cpu_time"]; beside = "" }
     $1 ~ /^parse\// {
         speed = $column["bytes_per_second"] / 1e6
         if ($1 == "parse/lines") lines = speed
-        if ($1 == "parse/proc-drbd of 2000 devices") beside = asked(">= 100 MB/s", speed >= 100)
+        if ($1 == "parse/proc-drbd of 2000 devices") beside = target_note(">= 100 MB/s", speed >= 100)
         printf "%-40s %9.1f MB/s  %5.1f %% of finding lines%s\n", $1, speed, 100 * speed / lines, beside
     }
     $1 ~ /^snapshot\// { sum += $1 ~ /merge|diff/ ? time : 0 }
-    $1 ~ /^linediff\// { beside = asked("< 100 ms", time < 100) }
-    $1 == "conf/lint of a typical file" { beside = asked("< 2 ms", time < 2) }
-    $1 == "nextfailure/each of 100 guests" { beside = asked("< 5 ms", time < 5) }
-    $1 == "nextfailure/with the pairs" { beside = asked("< 50 ms", time < 50) }
+    $1 ~ /^linediff\// { beside = target_note("< 100 ms", time < 100) }
+    $1 == "conf/lint of a typical file" { beside = target_note("< 2 ms", time < 2) }
+    $1 == "nextfailure/each of 100 guests" { beside = target_note("< 5 ms", time < 5) }
+    $1 == "nextfailure/with the pairs" { beside = target_note("< 50 ms", time < 50) }
     $1 ~ /^(snapshot|linediff|conf|nextfailure)\// { printf "%-40s %9.3f ms%s\n", $1, time, beside }
-    END { if (sum > 0) printf "%-40s %9.3f ms%s\n", "snapshot/merge and diff", sum, asked("< 5 ms", sum < 5); else exit 1 }'
+    END { if (sum > 0) printf "%-40s %9.3f ms%s\n", "snapshot/merge and diff", sum, target_note("< 5 ms", sum < 5); else exit 1 }'
 }
 
 failed=()

@@ -11,7 +11,7 @@ pair=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../realpair
 source "$pair/machines.sh"
 
 if [ "${2:-}" != inside ]; then
-    in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 # shellcheck source=../realpair/desk.sh
@@ -30,7 +30,7 @@ add_resources()
     on n1 cibadmin --modify --allow-create --xml-text "<resources>$resources</resources>"
     on n1 cibadmin --create --scope constraints \
         --xml-text '<rsc_colocation id="with-web" rsc="r1" with-rsc="web" score="INFINITY"/>'
-    patience=300 binomectl_says 'Service +good +100 of 100 .*Failover +good'
+    patience=300 wait_for_status 'Service +good +100 of 100 .*Failover +good'
 }
 
 # await_failover PATTERN: reads the console's Failover verdicts until one matches.
@@ -45,7 +45,7 @@ await_failover()
 
 start_cluster unpack_packages
 write_profile
-pacemaker_says 'fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
+wait_for_crm_mon 'fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
 add_resources
 began=$(milliseconds)
 on n1 crm_simulate --live-check --simulate --node-fail n2 >/dev/null

@@ -18,11 +18,11 @@ source "${0%/*}/../realpair/desk.sh"
 machine_names=(n1 n2)
 patience=300
 
-tell()
+report_failure()
 {
     set +eE
     printf '%s\n' "FAIL!  : $(sed -n "${BASH_LINENO[0]}p" "${BASH_SOURCE[1]}")" "--- the last action" \
-        "$(cat "$world/said" 2>&1)" "--- /proc/drbd" "$(on n1 cat /proc/drbd)" "$(on n2 cat /proc/drbd)" \
+        "$(cat "$world/last-output" 2>&1)" "--- /proc/drbd" "$(on n1 cat /proc/drbd)" "$(on n2 cat /proc/drbd)" \
         "--- consoles" "$(grep -aE -m 5 'Kernel panic|Out of memory|BUG:' "$world"/*/console)" \
         "$(tail -n 5 "$world"/*/console 2>&1)"
     exit 1
@@ -94,7 +94,7 @@ repair_and_restore()
 # at_step PATTERN COMMAND...: runs COMMAND when the running action begins a step with that title.
 at_step()
 {
-    wait_for "$patience" grep -qE "^[0-9]+\. $1" "$world/said"
+    wait_for "$patience" grep -qE "^[0-9]+\. $1" "$world/last-output"
     "${@:2}"
 }
 
@@ -106,8 +106,8 @@ history_killed-restore()
     split_brain n2
     repair
     behaviour "a restore that is killed while it writes can be repeated"
-    : >"$world/said"
-    "$binomectl" split-brain "$world/profile.json" --restore "$guest" --yes --reason test --lang en >"$world/said" 2>&1 &
+    : >"$world/last-output"
+    "$binomectl" split-brain "$world/profile.json" --restore "$guest" --yes --reason test --lang en >"$world/last-output" 2>&1 &
     at_step Write kill -KILL $!
     wait_for "$patience" restore # the lease of the killed console must expire first
     check_restored
@@ -118,7 +118,7 @@ history_cut-restore()
     split_brain n2
     repair
     behaviour "a restore that loses the replication link is not reported as done, and keeps its copy"
-    : >"$world/said"
+    : >"$world/last-output"
     at_step Write unplug n2-cross &
     if restore; then false; fi
     wait $!

@@ -37,7 +37,7 @@ build_images()
             bootstrap bookworm "$system_image/machine" --variant=apt --include="$system_packages"
 }
 
-# with_uml_machines COMMAND...: like in_a_world
+# with_uml_machines COMMAND...: like run_in_world
 with_uml_machines()
 {
     local program
@@ -48,7 +48,7 @@ with_uml_machines()
         command -v "$program" >/dev/null || skip "$program is not installed"
     done
     build_images || skip "the images of the machines cannot be built"
-    in_a_world "$@"
+    run_in_world "$@"
 }
 
 configure_system()
@@ -90,7 +90,7 @@ END
 build_machine()
 {
     local outer=$world/$1/root disk
-    layers "$1" "$world/$1/upper" "$system_image:$kernel_image/root" "$outer"
+    mount_overlay "$1" "$world/$1/upper" "$system_image:$kernel_image/root" "$outer"
     mkdir -p "$outer"/{proc,dev,disks} "$outer"/machine/{etc/pve,var/lib/vz}
     mount -t proc proc "$outer/proc"
     mount -t tmpfs -o mode=755 dev "$outer/dev"

@@ -23,8 +23,8 @@ check()
         failures=$((failures + 1))
     fi
 }
-says() { grep -qF -- "$1" "$work/output"; }
-says_nothing_of() { ! says "$1"; }
+output_contains() { grep -qF -- "$1" "$work/output"; }
+output_lacks() { ! output_contains "$1"; }
 policy_is() { [ "$(cat "$work/root/usr/sbin/policy-rc.d" 2>/dev/null)" = "$1" ]; }
 no_policy() { [ ! -e "$work/root/usr/sbin/policy-rc.d" ]; }
 linked() { [ -L "$work/root/etc/systemd/system/multi-user.target.wants/$1" ]; }
@@ -74,7 +74,7 @@ packages()
 fresh_machine
 packages missing run
 check "missing packages are listed with their alternatives" equals "$(tr '\n' ' ' <"$work/output")" "daemon first|second "
-check "packages for other purposes are ignored" says_nothing_of checker
+check "packages for other purposes are ignored" output_lacks checker
 
 fresh_machine
 packages install run
@@ -83,7 +83,7 @@ check "services cannot start during the installation" equals "$(cat "$work/answe
 check "the temporary policy is removed" no_policy
 check "the first available alternative is installed" grep -qx second "$work/installed"
 check "a new service is disabled" unlinked daemon.service
-check "the disabled service is reported" says "daemon.service, brought by daemon, is left disabled"
+check "the disabled service is reported" output_contains "daemon.service, brought by daemon, is left disabled"
 check "an existing service stays enabled" linked old-daemon.service
 packages install run
 check "a second run finds nothing to do" equals "$(cat "$work/output")" ""
@@ -99,7 +99,7 @@ printf 'mine' >"$work/root/usr/sbin/policy-rc.d"
 touch "$work/broken"
 packages install run
 check "a failed installation exits with status 1" equals $? 1
-check "the failure is reported" says "apt-get could not install the packages"
+check "the failure is reported" output_contains "apt-get could not install the packages"
 check "the policy is restored after a failure" policy_is mine
 
 fresh_machine
@@ -112,7 +112,7 @@ fresh_machine
 printf '%s\n' daemon >"$work/offered"
 packages install run
 check "an unavailable package is an error" equals $? 1
-check "the error lists the package's alternatives" says "first or second"
+check "the error lists the package's alternatives" output_contains "first or second"
 
 printf '%s failed\n' "$failures"
 [ "$failures" -eq 0 ]

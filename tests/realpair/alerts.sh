@@ -40,12 +40,12 @@ test_alerts()
     behaviour "the watcher is installed, and reaches the nodes without a root key"
     build_watcher_package
     name_watcher "root@${address[qs]}" ''
-    ends_with 1 'Choose its package' setup check alerts
+    exits_with 1 'Choose its package' setup check alerts
     name_watcher "root@${address[qs]}" "$world/binome-cli.deb"
     started=$EPOCHSECONDS
-    ends_with 0 'alerts +done' setup apply alerts --yes
+    exits_with 0 'alerts +done' setup apply alerts --yes
     installed=$EPOCHSECONDS
-    plans=$(grep -c 'Done and verified' "$world/said" || true)
+    plans=$(grep -c 'Done and verified' "$world/last-output" || true)
     on n1 pgrep -u binome-monitor >/dev/null
     cmp "$world/key.pub" "$world/n1/root/root/.ssh/authorized_keys"
 
@@ -64,10 +64,10 @@ test_alerts()
     fi
 
     behaviour "the watcher and the read-only login are removed"
-    ends_with 0 'Done and verified' setup undo alerts --yes
+    exits_with 0 'Done and verified' setup undo alerts --yes
     like '^inactive' on qs systemctl show --property ActiveState --value binome-watch
     appears_nowhere -l 'PRIVATE KEY' "$world/qs/root/etc/binome"
-    ends_with 0 'Done and verified' setup undo monitor-login --yes
+    exits_with 0 'Done and verified' setup undo monitor-login --yes
     appears_nowhere binome-monitor "$world"/{n1,n2,qs}/root/etc/{passwd,sudoers.d,ssh}
     name_watcher '' ''
 }

@@ -36,7 +36,7 @@ build_image()
     cached_image "$image" "${packages[*]}" fill_image "${packages[@]}"
 }
 
-# with_bare_machines COMMAND...: like in_a_world. systemd needs a control group, which outlives the namespaces.
+# with_bare_machines COMMAND...: like run_in_world. systemd needs a control group, which outlives the namespaces.
 with_bare_machines()
 {
     local program
@@ -49,14 +49,14 @@ with_bare_machines()
     export BINOME_BARE_GROUP
     mkdir "$BINOME_BARE_GROUP" 2>/dev/null || skip "control groups cannot be created here"
     trap 'wait_for 20 find "$BINOME_BARE_GROUP" -depth -type d -delete' EXIT
-    in_a_world "$@"
+    run_in_world "$@"
 }
 
 build_machine()
 {
     local root=$world/$1/root unit
-    layers "$1" "$world/$1/disk" "$image/base" "$root"
-    layers "$1-repository" "$world/$1/repository" "$image/repository" "$root/srv/repository"
+    mount_overlay "$1" "$world/$1/disk" "$image/base" "$root"
+    mount_overlay "$1-repository" "$world/$1/repository" "$image/repository" "$root/srv/repository"
     say "$1" >"$root/etc/hostname"
     printf '127.0.0.1 localhost\n127.0.1.1 %s\n' "$1" >"$root/etc/hosts" # as Debian's installer writes it
     tr -d - </proc/sys/kernel/random/uuid >"$root/etc/machine-id"

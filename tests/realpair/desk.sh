@@ -38,22 +38,22 @@ trap 'if cat "$world/crashes" 2>/dev/null; then exit 1; fi' EXIT
 act()
 {
     say "    binomectl $*"
-    ctl "$@" --yes --reason "a test" >"$world/said" || return
+    ctl "$@" --yes --reason "a test" >"$world/last-output" || return
 }
 
 # These wait until the whole output matches an extended regular expression, in which "." also matches a line end. Polls
 # are infrequent, because each one slows the cluster down.
-binomectl_says() { poll_interval=2 wait_for "$patience" like "$1" ctl status; }
-pacemaker_says() { poll_interval=1 wait_for "$patience" like "$1" on n2 crm_mon -1r; }
+wait_for_status() { poll_interval=2 wait_for "$patience" like "$1" ctl status; }
+wait_for_crm_mon() { poll_interval=1 wait_for "$patience" like "$1" on n2 crm_mon -1r; }
 like() { [[ $("${@:2}") =~ $1 ]]; }
 
 behaviour() { say "$SECONDS s: $*"; }
-tell()
+report_failure()
 {
     set +eE
-    printf '%s\n' "FAIL!  : $(sed -n "${BASH_LINENO[-2]}p" "$0")" "--- the last action" "$(cat "$world/said" 2>&1)" \
+    printf '%s\n' "FAIL!  : $(sed -n "${BASH_LINENO[-2]}p" "$0")" "--- the last action" "$(cat "$world/last-output" 2>&1)" \
         "--- binomectl status" "$(ctl status)" "--- crm_mon" "$(on n2 crm_mon -1r 2>&1)" \
         "--- consoles" "$(tail -n 5 "$world"/*/console 2>&1)"
     exit 1
 }
-trap tell ERR
+trap report_failure ERR

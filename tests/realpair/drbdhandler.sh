@@ -7,7 +7,7 @@
 # shellcheck disable=SC2154
 
 install_packages() { on "$1" env DEBIAN_FRONTEND=noninteractive sh -c "apt-get -qq update
-    apt-get -qq --no-install-recommends install ${*:2}" >"$world/said" 2>&1; }
+    apt-get -qq --no-install-recommends install ${*:2}" >"$world/last-output" 2>&1; }
 
 # add_drbd_resource NODE [WRAPPER]
 add_drbd_resource()
@@ -38,7 +38,7 @@ add_promoted_clone()
         </meta_attributes><primitive id="vm" class="ocf" provider="pacemaker" type="Stateful">
         <instance_attributes id="vm-settings"><nvpair id="vm-name" name="drbd_resource" value="vm"/></instance_attributes>
         </primitive></clone>'
-    pacemaker_says 'Promoted: \[ n1 n2 \]'
+    wait_for_crm_mon 'Promoted: \[ n1 n2 \]'
 }
 
 # handler_ends_with STATUS HANDLER PEER_DISK: on n1, called as the kernel calls it. 5 is its status after a timeout.
@@ -46,7 +46,7 @@ handler_ends_with()
 {
     local status=0 began=$SECONDS
     on n1 sh -c "echo ' 0: cs:WFConnection ro:Primary/Unknown ds:UpToDate/$3 C r-----' >/run/drbd-state"
-    on n1 env -i HOME=/ PATH=/sbin:/usr/sbin:/bin:/usr/bin /lib/drbd/drbdadm-84 "$2" minor-0 >"$world/said" 2>&1 || status=$?
+    on n1 env -i HOME=/ PATH=/sbin:/usr/sbin:/bin:/usr/bin /lib/drbd/drbdadm-84 "$2" minor-0 >"$world/last-output" 2>&1 || status=$?
     say "    $2: status $status after $((SECONDS - began)) s"
     [ "$status" = "$1" ]
 }
@@ -54,7 +54,7 @@ handler_ends_with()
 handler_demotes_online_peer()
 {
     handler_ends_with 4 fence-peer DUnknown
-    pacemaker_says 'Promoted: \[ n1 \].*Unpromoted: \[ n2 \]'
+    wait_for_crm_mon 'Promoted: \[ n1 \].*Unpromoted: \[ n2 \]'
     handler_ends_with 0 after-resync-target UpToDate
-    pacemaker_says 'Promoted: \[ n1 n2 \]'
+    wait_for_crm_mon 'Promoted: \[ n1 n2 \]'
 }

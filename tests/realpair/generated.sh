@@ -62,7 +62,7 @@ add_constraint()
 
 # crm_resource --wait can wait for ever for an action that the scheduler never runs.
 is_idle() { like S_IDLE on "$1" crmadmin --status "$(on "$1" crmadmin --dc_lookup | sed 's/.* //')"; }
-settle() { wait_for "$patience" stays 3 is_idle "$1"; }
+settle() { wait_for "$patience" holds_for 3 is_idle "$1"; }
 
 set_option() { on n1 crm_attribute --name "$1" --update "$2"; }
 
@@ -141,7 +141,7 @@ runs_exactly() { [ "$(running_guests "$1")" = "$2" ]; }
 
 has_prediction()
 {
-    prediction=$(foretold node-power "$1") && [[ $prediction != *'"verdict": "unknown"'* ]]
+    prediction=$(predicted_timeline node-power "$1") && [[ $prediction != *'"verdict": "unknown"'* ]]
 }
 
 compare_node_loss() # VICTIM SURVIVOR
@@ -164,8 +164,8 @@ compare_node_loss() # VICTIM SURVIVOR
     done
     for guest in $expected; do [[ " $lasting" == *" $guest "* ]]; done
     say "    $1 lost, as predicted; still running: $expected"
-    boots "$1"
-    pacemaker_says 'Online: \[ n1 n2 \]'
+    finish_boot "$1"
+    wait_for_crm_mon 'Online: \[ n1 n2 \]'
 }
 
 # compare_action ARGUMENT...: it is refused and changes nothing, or it stops exactly what its plan names.
@@ -180,7 +180,7 @@ compare_action()
         return
     fi
     [ "$status" = 0 ]
-    named=$(sed -n 's/.*Stopped without failover: \(.*\)  (impact.stopped)/\1/p' "$world/said" | tr -d ,)
+    named=$(sed -n 's/.*Stopped without failover: \(.*\)  (impact.stopped)/\1/p' "$world/last-output" | tr -d ,)
     lasting=$(lasting_guests n1)
     for guest in $before; do
         if [[ " $named " == *" $guest "* ]]; then

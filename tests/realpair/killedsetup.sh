@@ -26,9 +26,9 @@ apply_until_a_new_step()
     exec 3< <(exec "$binomectl" setup "$world/profile.json" apply --yes --lang en \
         --bmc-password-file "$world/password" 2>&1 </dev/null)
     process=$!
-    : >"$world/said"
+    : >"$world/last-output"
     while IFS= read -r -u 3 line; do
-        say "$line" >>"$world/said"
+        say "$line" >>"$world/last-output"
         [[ $line =~ ^[0-9]+\.\ (.*) ]] || continue
         [ -z "${interrupted[${BASH_REMATCH[1]}]:-}" ] || continue
         interrupted[${BASH_REMATCH[1]}]=yes
@@ -45,8 +45,8 @@ apply_until_a_new_step()
 start_bare_machines
 write_setup
 say throw-away >"$world/password"
-ends_with 1 servers setup check --host-key "$(fingerprint n1)" --host-key "$(fingerprint n2)"
-ends_with 77 '' setup apply quorum-server --quorum-server "${address[qs]}" --host-key "$(fingerprint qs)"
+exits_with 1 servers setup check --host-key "$(fingerprint n1)" --host-key "$(fingerprint n2)"
+exits_with 77 '' setup apply quorum-server --quorum-server "${address[qs]}" --host-key "$(fingerprint qs)"
 
 RANDOM=${BINOME_SEED:-1}
 refusals=0
@@ -55,12 +55,12 @@ until apply_until_a_new_step && [ "$outcome" = 0 ]; do
         refusals=0
         continue
     fi
-    say "    exit $outcome: $(tail -n 2 "$world/said" | xargs -d '\n')"
+    say "    exit $outcome: $(tail -n 2 "$world/last-output" | xargs -d '\n')"
     [ $((++refusals)) -lt "$refusals_allowed" ]
     sleep 3
 done
 
-ends_with 0 'servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup check
+exits_with 0 'servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup check
 for node in n1 n2; do
     like 'Total votes: *3' on $node corosync-quorumtool -s
     like '^$' on $node sh -c 'dpkg --audit; find /etc -name "*.binome*" -o -name "corosync.conf.new"'

@@ -3,7 +3,7 @@
 # SPDX-License-Identifier: GPL-3.0-or-later
 #
 # Tests non-root logins and the lifetime of the probe reader. To be sourced after desk.sh. Every account and sudoers
-# file is created inside a machine of the test's world. $whole matches the status of the healthy cluster.
+# file is created inside a machine of the test's world. $healthy_status matches the status of the healthy cluster.
 # shellcheck disable=SC2154,SC2016
 repository=$(readlink -f "${BASH_SOURCE[0]%/*}/../..")
 login_port=2222 # of a second sshd, which reads /etc/ssh/sshd_config.d
@@ -69,9 +69,9 @@ fails() { ! "$@"; }
 check_monitoring_login()
 {
     use_login binome-monitor none
-    binomectl_says "$whole"
+    wait_for_status "$healthy_status"
     fails act node maintenance n1
-    pacemaker_says 'Online: \[ n1 n2 \]'
+    wait_for_crm_mon 'Online: \[ n1 n2 \]'
     is_refused 'password is required' 'sudo -n sh -c id'
     is_refused 'read-only' 'cibadmin --erase --force'
     is_refused 'read-only' 'stonith_admin --list n2 --reboot n2'

@@ -42,8 +42,8 @@ wait_for()
 
 # ---- the world
 
-# in_a_world COMMAND...: runs it as the world's first process. Descriptor 9 is the outer network, for downloads.
-in_a_world()
+# run_in_world COMMAND...: runs it as the world's first process. Descriptor 9 is the outer network, for downloads.
+run_in_world()
 {
     local program
     [ "$(id -u)" = 0 ] || skip "only root can create the namespaces of the machines"
@@ -60,8 +60,8 @@ in_a_world()
     wait $!
 }
 
-# layers NAME UPPER LOWER MOUNTPOINT: mounts an overlay; writes go to UPPER
-layers()
+# mount_overlay NAME UPPER LOWER MOUNTPOINT: mounts an overlay; writes go to UPPER
+mount_overlay()
 {
     mkdir -p "$2" "$world/work/$1" "$4"
     mount -t overlay -o "lowerdir=$3,upperdir=$2,workdir=$world/work/$1" "$1" "$4"
@@ -106,7 +106,7 @@ unpack_set()
 unpack_packages()
 {
     local name folder
-    layers lists "$world/lists" /var/lib/apt /var/lib/apt
+    mount_overlay lists "$world/lists" /var/lib/apt /var/lib/apt
     mount -t tmpfs packages /var/cache/apt
     mkdir -p /var/cache/apt/archives/partial "$world/image"
     for name in "${package_sets[@]}"; do
@@ -126,7 +126,7 @@ unpack_packages()
 build_machine()
 {
     local root=$world/$1/root
-    layers "$1" "$world/$1/disk" "$world/image:/" "$root"
+    mount_overlay "$1" "$world/$1/disk" "$world/image:/" "$root"
     say "$1" >"$root/etc/hostname"
     install -m 600 "$world/key" "$world/key.pub" "$root/etc/ssh"
     install -m 644 "${self%/*}/corosync.conf" "$root/etc/corosync"
@@ -239,7 +239,7 @@ END
     ipmi_sim -n -c "$folder/lan.conf" -f "$folder/bmc.emu" -s "$folder" >"$folder/log" 2>&1 </dev/null &
 }
 # chassis MACHINE get|set power [VALUE]. A node that returns before its fence has ended leaves the cluster again. A real
-# boot takes a minute, so this machine stays in its firmware until the test calls `boots`.
+# boot takes a minute, so this machine stays in its firmware until the test calls `finish_boot`.
 chassis()
 {
     case "${*:2}" in
@@ -255,7 +255,7 @@ chassis()
         ;;
     esac
 }
-boots() { wait_for 60 rm "$world/$1/in-firmware"; }
+finish_boot() { wait_for 60 rm "$world/$1/in-firmware"; }
 
 # ---- the whole cluster, run as a world's first process
 

@@ -19,8 +19,8 @@ def seconds(time):
 
 truth = [line.split("|") for line in Path(sys.argv[1]).read_text().splitlines()]
 listed = json.loads(Path(sys.argv[2]).read_text())["incidents"]
-found = sorted((one for one in listed if one["type"] in NODE_INCIDENTS), key=lambda one: one["from"])
-assert [one["type"] for one in found] == [line[0] for line in truth], found
+found = sorted((entry for entry in listed if entry["type"] in NODE_INCIDENTS), key=lambda entry: entry["from"])
+assert [entry["type"] for entry in found] == [line[0] for line in truth], found
 for incident, (kind, cause, *times) in zip(found, truth):
     assert cause in incident["cause"], incident["cause"]
     for outage, start, end in zip(incident["outages"], times[::2], times[1::2], strict=True):

@@ -49,14 +49,14 @@ write_setup()
         \"setup\": {\"pduAgent\": \"fence_outlet\"}}" >"$world/profile.json"
 }
 
-# ends_with STATUS PATTERN ARGUMENT...: binomectl exits with that status, and its output matches.
-ends_with()
+# exits_with STATUS PATTERN ARGUMENT...: binomectl exits with that status, and its output matches.
+exits_with()
 {
     local status=0 began=$SECONDS
-    ctl "${@:3}" >"$world/said" || status=$?
+    ctl "${@:3}" >"$world/last-output" || status=$?
     say "    binomectl ${*:3}: $((SECONDS - began)) s"
-    cat "$world/said" >>"$world/transcript"
-    [ "$status" = "$1" ] && like "$2" cat "$world/said"
+    cat "$world/last-output" >>"$world/transcript"
+    [ "$status" = "$1" ] && like "$2" cat "$world/last-output"
 }
 
 # appears_nowhere GREP_ARGUMENT...: an unreadable file is a failure too.

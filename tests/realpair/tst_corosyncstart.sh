@@ -9,14 +9,14 @@ source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
 if [ "${2:-}" != inside ]; then
     command -v python3 >/dev/null || skip "python3 is not installed"
-    in_a_world unshare --uts --ipc "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world unshare --uts --ipc "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 
 mount -t tmpfs world "$world"
 unpack_packages
 mount -t overlay -o "lowerdir=$world/image/usr:/usr" usr /usr
-for folder in /etc /var/lib /var/log; do layers "${folder##*/}" "$world/disk$folder" "$folder" "$folder"; done
+for folder in /etc /var/lib /var/log; do mount_overlay "${folder##*/}" "$world/disk$folder" "$folder" "$folder"; done
 for folder in /run /dev/shm; do mount -t tmpfs private "$folder"; done
 [ ! -d /sys/fs/cgroup ] || mount -t tmpfs private /sys/fs/cgroup # corosync would leave its control group
 

@@ -7,7 +7,7 @@
 # shellcheck source-path=SCRIPTDIR source=machines.sh
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 if [ "${2:-}" != inside ]; then
-    for seed in ${BINOME_DRILLS:-6}; do in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside "$seed"; done
+    for seed in ${BINOME_DRILLS:-6}; do run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside "$seed"; done
     exit
 fi
 # shellcheck source=desk.sh
@@ -53,20 +53,20 @@ play_hardware()
     wait_for 300 on n2 test -e /run/web
     say $((SECONDS - failed)) >"$world/outage"
     sleep 5 # simulates the firmware's boot time
-    boots n1
+    finish_boot n1
 }
 
 behaviour "seed $seed: $failure loss, token $token ms, fence delay $delay s"
 start_cluster prepare_machines
 write_profile
-pacemaker_says 'web.*Started n1'
+wait_for_crm_mon 'web.*Started n1'
 on n1 crm_resource --resource fence-n1 --set-parameter pcmk_delay_base --parameter-value "$delay" >/dev/null
-binomectl_says 'Failover +good'
+wait_for_status 'Failover +good'
 
 play_hardware &
 act node "test-$failure-loss" n1 --confirm n1
 wait $!
-[[ $(tr -s '\n ' ' ' <"$world/said") =~ down\ for\ ([0-9]+)\ s\ \(predicted:\ ([0-9]+)\ s\ to\ ([0-9]+)\ s ]]
+[[ $(tr -s '\n ' ' ' <"$world/last-output") =~ down\ for\ ([0-9]+)\ s\ \(predicted:\ ([0-9]+)\ s\ to\ ([0-9]+)\ s ]]
 reported=${BASH_REMATCH[1]} least=${BASH_REMATCH[2]} most=${BASH_REMATCH[3]} outage=$(cat "$world/outage")
 behaviour "outage $outage s, reported $reported s, predicted $least to $most s"
 ((outage >= least - 1 && outage <= most && reported >= outage - 2))
@@ -76,11 +76,11 @@ like 'Online: \[ n1 n2 \]' on n2 crm_mon -1
 
 if [ $((seed % 6)) = 0 ]; then
     behaviour "the quorum server is lost, and returns"
-    binomectl_says 'Failover +good'
+    wait_for_status 'Failover +good'
     poll_interval=1 wait_for 300 has_votes 2 &
     act node test-quorum-loss
     wait $!
-    grep -q 'no guest was down' "$world/said"
+    grep -q 'no guest was down' "$world/last-output"
     has_votes 3
 fi
 behaviour "passed"

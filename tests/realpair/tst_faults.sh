@@ -13,7 +13,7 @@ if [ "${2:-}" != inside ]; then
     for program in cc dpkg-scanpackages; do
         command -v "$program" >/dev/null || skip "$program is not installed"
     done
-    in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 # shellcheck source=desk.sh
@@ -49,8 +49,8 @@ case_of_seed()
     say "${steps[0x${hash:0:4} % ${#steps[@]}]}:${faults[0x${hash:4:4} % ${#faults[@]}]}:n$((0x${hash:8:1} % 2 + 1))"
 }
 
-said() { like "$1" cat "$world/said"; }
-is_in_service() { pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started' && wait_for "$patience" web_is_running; }
+output_matches() { like "$1" cat "$world/last-output"; }
+is_in_service() { wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started' && wait_for "$patience" web_is_running; }
 
 publish_update()
 {
@@ -90,13 +90,13 @@ run_with_fault()
             kill -CONT "$console" 2>/dev/null || true
             [ "$action" = power-failure ] || { end_lasting_fault & repairer=$!; }
         fi
-    done <"$world/output" >"$world/said"
+    done <"$world/output" >"$world/last-output"
     status=0
     wait "$console" 2>/dev/null || status=$?
     [ -z "$repairer" ] || kill "$repairer" 2>/dev/null || true
     [ "$begun" -ge "$step" ]
     [ "$status" -lt 128 ] || [ "$fault" = console ]
-    say "    exit status $status: $(tail -n 1 "$world/said")"
+    say "    exit status $status: $(tail -n 1 "$world/last-output")"
 }
 
 # The manual says to remove the lease of a killed console in this way. A node that was cut off keeps it too.
@@ -109,20 +109,20 @@ have_joined() { repair_machines && like 'n1 member.*n2 member' on n1 crm_node -l
 follow_advice()
 {
     local advice
-    read -r -a advice <<<"$(sed -nE 's/.*run: binomectl node [^ ]+ //p' "$world/said" | tail -n 1)"
+    read -r -a advice <<<"$(sed -nE 's/.*run: binomectl node [^ ]+ //p' "$world/last-output" | tail -n 1)"
     if [ "$fault" = console ]; then
         advice=("${action/stop-both/cold-start}" n1)
-    elif said 'Safe state reached'; then
+    elif output_matches 'Safe state reached'; then
         web_is_running
     else
         [ "${#advice[@]}" != 0 ]
-        web_is_running || said 'now stopped or in an unknown state: web'
+        web_is_running || output_matches 'now stopped or in an unknown state: web'
     fi
     wait_for "$patience" have_joined
     release_lease
     [ "${#advice[@]}" = 0 ] || wait_for "$patience" succeeds_or_is_needless "${advice[@]}"
 }
-succeeds_or_is_needless() { have_joined && { act node "$@" || said 'up to date|neither in standby'; }; }
+succeeds_or_is_needless() { have_joined && { act node "$@" || output_matches 'up to date|neither in standby'; }; }
 
 check_node_action()
 {
@@ -152,9 +152,9 @@ check_power_failure()
 
 check_ups()
 {
-    drain_battery >"$world/said" 2>&1
+    drain_battery >"$world/last-output" 2>&1
     wait_for 20 both_are_off
-    said 'Stop the whole cluster.*Done and verified'
+    output_matches 'Stop the whole cluster.*Done and verified'
     power_off qs
     power_on qs
 }
@@ -167,7 +167,7 @@ reset_cluster()
     on n1 cibadmin --delete --xml-text '<cluster_property_set id="binome-stonith-action"/>' # there is no systemd here to do it
     for name in n1 n2; do on "$name" rm -f /var/lib/binome/update/record; done
     wait_for "$patience" runs_web n1
-    binomectl_says 'Failover +good +Ready'
+    wait_for_status 'Failover +good +Ready'
 }
 
 behaviour "the cluster starts"
@@ -181,7 +181,7 @@ new_kernel 1.0 9.2.0
 publish_packages
 for name in n1 n2; do
     on "$name" sh -c 'apt-get update && apt-get install --yes application linux-image-generic && /etc/before-services' \
-        >"$world/said" 2>&1
+        >"$world/last-output" 2>&1
 done
 is_in_service
 

@@ -8,7 +8,7 @@
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
 if [ "${2:-}" != inside ]; then
-    in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 # shellcheck source=desk.sh
@@ -21,7 +21,7 @@ source "${0%/*}/generated.sh"
 behaviour "the cluster starts"
 start_cluster unpack_packages
 write_profile
-pacemaker_says 'fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
+wait_for_crm_mon 'fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
 add_generated_resources
 for seed in ${BINOME_SEEDS:-1 2 3 4}; do compare_seed "$seed"; done
 behaviour "finished"

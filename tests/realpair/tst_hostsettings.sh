@@ -32,12 +32,12 @@ start_bare_machines
 power_off qs
 install_packages n1 bridge-utils unattended-upgrades
 install_packages n2 bridge-utils
-for node in n1 n2; do define_bridge $node && on $node ifup br1 >"$world/said" 2>&1; done
+for node in n1 n2; do define_bridge $node && on $node ifup br1 >"$world/last-output" 2>&1; done
 # Until their fence tests, the nodes drop ping, as Proxmox VE's firewall does.
 for node in n1 n2; do nsenter --target "$(process_of $node)" --net sysctl -q net.ipv4.icmp_echo_ignore_all=1; done
 interface=br1 write_setup
-ends_with 0 'n2: connected' trust "$(fingerprint n1)" "$(fingerprint n2)"
-ends_with 0 'network +done.*fencing +done' setup apply --yes --bmc-password-file <(say throw-away)
+exits_with 0 'n2: connected' trust "$(fingerprint n1)" "$(fingerprint n2)"
+exits_with 0 'network +done.*fencing +done' setup apply --yes --bmc-password-file <(say throw-away)
 for node in n1 n2; do like "${crossed[$node]}" on $node ip address show br1; done
 spares_corosync
 like '^$' host_warnings
@@ -62,12 +62,12 @@ wait_for "$patience" like '^dhcp fenceHandler interface libvirtGuests unattended
 
 behaviour "one stage fixes them without stopping a guest"
 on n1 ip address change "${address[n1]}/24" dev lan valid_lft forever preferred_lft forever
-ends_with 0 'host-settings +done' setup apply host-settings --yes
+exits_with 0 'host-settings +done' setup apply host-settings --yes
 like '^$' host_warnings
 spares_corosync
 like '^inactive$' on n1 systemctl show --property ActiveState --value libvirt-guests
 on n1 test ! -e /run/guests-stopped
-on n2 sh -c 'ifdown br1 && ifup br1' >"$world/said" 2>&1
+on n2 sh -c 'ifdown br1 && ifup br1' >"$world/last-output" 2>&1
 like "${crossed[n2]}" on n2 ip address show br1
 cmp <(on n1 cat /etc/drbd.d/vm.res) <(on n2 cat /etc/drbd.d/vm.res)
 like '^600$' on n1 stat -c %a /etc/drbd.d/vm.res

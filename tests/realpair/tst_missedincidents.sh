@@ -10,7 +10,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
 if [ "${2:-}" != inside ]; then
     command -v python3 >/dev/null || skip "python3 is not installed"
-    in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 # shellcheck source=desk.sh
@@ -38,7 +38,7 @@ END
 
 is_whole()
 {
-    pacemaker_says 'Online: \[ n1 n2 \].*fence-n1[^*]*Started n2.*web[^*]*Started n1'
+    wait_for_crm_mon 'Online: \[ n1 n2 \].*fence-n1[^*]*Started n2.*web[^*]*Started n1'
     wait_for "$patience" like 'Total votes: *3' on n2 corosync-quorumtool -s
 }
 # A start that is still running would fail after the cleanup.
@@ -59,14 +59,14 @@ fencing_fails()
 # web_is_back TYPE CAUSE: the resource agent's state file has the true time of the start.
 web_is_back()
 {
-    pacemaker_says 'web[^*]*Started n2'
+    wait_for_crm_mon 'web[^*]*Started n2'
     say "$1|$2|$down|$(on n2 date -r /run/web +%s.%N)" >>"$world/truth"
 }
 
 # The second read must not list an incident again.
 all_are_listed()
 {
-    ctl incidents >"$world/said"
+    ctl incidents >"$world/last-output"
     "$binomectl" incidents "$world/profile.json" --json --lang en >"$world/incidents.json"
     python3 -B "${0%/*}/missedincidents.py" "$world/truth" "$world/incidents.json"
 }
@@ -84,7 +84,7 @@ END
 # takes_web NODE PEER: NODE boots, fences PEER and starts the resource.
 takes_web()
 {
-    boots "$1"
+    finish_boot "$1"
     wait_for "$patience" like "$2" tail -n 1 "$world/fenced"
     down=$(date -r "$world/fenced" +%s.%N)
     wait_for "$patience" on "$1" test -e /run/web
@@ -99,14 +99,14 @@ fence_loop()
         sed -i '/^    device {/,/^    }/c two_node: 1\nwait_for_all: 0' "$world/$node/root/etc/corosync/corosync.conf"
         power_on "$node"
     done
-    pacemaker_says 'Online: \[ n1 n2 \].*fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
+    wait_for_crm_mon 'Online: \[ n1 n2 \].*fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
     keep_apart n1 n2
     keep_apart n2 n1
     takes_web n2 n1
     takes_web n1 n2
     say "$loop" >>"$world/truth"
     rm "$world/n2/root/etc/keep-apart" # without Pacemaker, it only serves its log
-    boots n2
+    finish_boot n2
     wait_for "$patience" on n2 corosync-quorumtool -s
 }
 
@@ -117,7 +117,7 @@ is_whole
 
 behaviour "fencing is broken when a node fails"
 on n2 crm_resource -r fence-n1 --set-parameter password --parameter-value wrong >/dev/null
-pacemaker_says 'fence-n1[^*]*(Stopped|FAILED)'
+wait_for_crm_mon 'fence-n1[^*]*(Stopped|FAILED)'
 cut_power_of_n1
 fencing_fails
 on n2 stonith_admin --confirm n1
@@ -137,7 +137,7 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
     fencing_fails
     ip address add "${address[bmc-n1]}/24" dev switch
     web_is_back fencing-failure 'did not respond'
-    boots n1
+    finish_boot n1
     forget_failures
     is_whole
 
@@ -148,7 +148,7 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
     wait_for "$patience" like 'WITHOUT quorum' on n2 crm_mon -1
     power_on qs
     web_is_back quorum-lost 'The quorum server'
-    boots n1
+    finish_boot n1
     is_whole
     all_are_listed
 

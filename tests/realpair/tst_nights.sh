@@ -9,7 +9,7 @@
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 if [ "${2:-}" != inside ]; then
     command -v python3 >/dev/null || skip "python3 is not installed"
-    in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 # shellcheck source=desk.sh
@@ -37,8 +37,8 @@ expect_alerts()
 
 is_whole()
 {
-    pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
-    binomectl_says 'Service +good.*Failover +good'
+    wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
+    wait_for_status 'Service +good.*Failover +good'
 }
 
 # fault TYPE CAUSE REPAIR. In a night with an even seed, the watcher restarts in between.
@@ -61,7 +61,7 @@ clean_up() { on n2 crm_resource --wait && on n2 crm_resource --cleanup >/dev/nul
 episode_resource() { fault guest-failure crash_resource clean_up; }
 episode_link() { fault problem "unplug $node-cross" "plug $node-cross between"; }
 episode_quorum() { fault quorum-server-lost "power_off qs" "power_on qs"; }
-episode_power() { fault node-failure "power_off $node" "boots $node"; }
+episode_power() { fault node-failure "power_off $node" "finish_boot $node"; }
 episode_standby()
 {
     act node maintenance "$node"
@@ -78,7 +78,7 @@ episode_lan()
     clean_up
 }
 
-alerts_say() { like "$1" tail -n "+$((announced + 1))" "$world/alerts"; }
+alerts_match() { like "$1" tail -n "+$((announced + 1))" "$world/alerts"; }
 crash_and_fail() { on n1 touch "/run/fail-$1" && crash_resource; }
 allow_start() { on n1 rm /run/fail-start && clean_up; }
 episode_failure_in_standby()
@@ -97,8 +97,8 @@ episode_crash_loop() { fault guest-failure crash_repeatedly clean_up; }
 
 episode_failed_stop()
 {
-    fault node-failure "crash_and_fail stop" "boots n1"
-    alerts_say 'web.* stop|web failed there'
+    fault node-failure "crash_and_fail stop" "finish_boot n1"
+    alerts_match 'web.* stop|web failed there'
 }
 
 episode_cluster_stop()

@@ -8,18 +8,18 @@
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
 if [ "${2:-}" != inside ]; then
-    in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 # shellcheck source=desk.sh
 source "${0%/*}/desk.sh"
 
-played=$world/pve/played
-play_tools()
+pve_state=$world/pve/played
+install_simulated_tools()
 {
     local tool image=$world/image
     exec 9<&-
-    mkdir -p "$image"/{usr/sbin,etc/corosync,var/log/pacemaker} "$played"/{node,guest} \
+    mkdir -p "$image"/{usr/sbin,etc/corosync,var/log/pacemaker} "$pve_state"/{node,guest} \
         "$world"/pve/{ha,nodes/n1/qemu-server,nodes/n2/qemu-server}
     install "${0%/*}/pvetools.sh" "$image/usr/sbin/ha-manager"
     for tool in corosync-quorumtool corosync-cfgtool corosync-cmapctl qm; do
@@ -30,9 +30,9 @@ play_tools()
     printf 'nfs: shared\n' >"$world/pve/storage.cfg"
     printf 'scsi0: shared:vm-100-disk-0,size=8G\n' >"$world/pve/nodes/n1/qemu-server/100.conf"
     printf 'scsi0: shared:vm-101-disk-0,size=8G\n' >"$world/pve/nodes/n2/qemu-server/101.conf"
-    printf 'online\n' | tee "$played"/node/{n1,n2} >/dev/null
-    printf 'n1\n' >"$played/guest/100"
-    printf 'n2\n' >"$played/guest/101"
+    printf 'online\n' | tee "$pve_state"/node/{n1,n2} >/dev/null
+    printf 'n1\n' >"$pve_state/guest/100"
+    printf 'n2\n' >"$pve_state/guest/101"
 }
 
 # A guest is a process on the node that the manager chose. A process that enters a dying machine may hang and cannot be
@@ -64,7 +64,7 @@ json_of_nodes()
 {
     local node state online comma=
     for node in n1 n2; do
-        state=$(cat "$played/node/$node")
+        state=$(cat "$pve_state/node/$node")
         online=0
         [[ $state != online && $state != maintenance ]] || online=1
         printf '%s"%s": ' "$comma" "$node"
@@ -90,9 +90,9 @@ manage()
         write .rrd $'pve-node-9.0/n1:9::'"$now"$'\npve-node-9.0/n2:9::'"$now" \
             $'\npve-vm-9.0/100:9:guest:running:0:'"$now"$'\npve-vm-9.0/101:9:guest:running:0:'"$now"
         for guest in 100 101; do
-            node=$(cat "$played/guest/$guest")
+            node=$(cat "$pve_state/guest/$guest")
             state=started
-            [ "$(cat "$played/node/$node")" != fence ] || state=fence
+            [ "$(cat "$pve_state/node/$node")" != fence ] || state=fence
             [ "$state" = fence ] || run_guest "$guest" "$node"
             services+="${services:+,}\"vm:$guest\":{\"node\":\"$node\",\"running\":1,\"state\":\"$state\"}"
             places+="${places:+,}\"$guest\":{\"node\":\"$node\",\"type\":\"qemu\",\"version\":1}"
@@ -101,8 +101,8 @@ manage()
             "\"node_status\":{$(json_of_nodes ha)},\"master_node\":\"n1\"}"
         for node in n1 n2; do
             state=active written=$now
-            [ ! -e "$played/stopped-lrm-$node" ] || written=$((now - 600))
-            [ "$(cat "$played/node/$node")" != maintenance ] || state=maintenance
+            [ ! -e "$pve_state/stopped-lrm-$node" ] || written=$((now - 600))
+            [ "$(cat "$pve_state/node/$node")" != maintenance ] || state=maintenance
             write "nodes/$node/lrm_status" "{\"timestamp\":$written,\"state\":\"$state\",\"mode\":\"$state\"}"
         done
         write .vmlist "{\"version\":4,\"ids\":{$places}}"
@@ -112,45 +112,45 @@ manage()
 }
 
 behaviour "the nodes start"
-start_cluster play_tools
+start_cluster install_simulated_tools
 write_profile
 manage >"$world/manager" 2>&1 &
 healthy='Service +good +2 of 2 .*Failover +good +Ready'
-binomectl_says "$healthy"
+wait_for_status "$healthy"
 
 behaviour "a node is evacuated and returned to service"
 act node maintenance n2
-binomectl_says 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails'
+wait_for_status 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails'
 act node end-maintenance n2
-binomectl_says "$healthy"
+wait_for_status "$healthy"
 
 behaviour "pve-ha-lrm is stopped on a node, so no guest could start there"
-touch "$played/stopped-lrm-n2"
-binomectl_says 'Failover +warning +No failover if n1 fails.*pve-ha-lrm on n2 has not reported'
-rm "$played/stopped-lrm-n2"
-binomectl_says "$healthy"
+touch "$pve_state/stopped-lrm-n2"
+wait_for_status 'Failover +warning +No failover if n1 fails.*pve-ha-lrm on n2 has not reported'
+rm "$pve_state/stopped-lrm-n2"
+wait_for_status "$healthy"
 
 behaviour "the quorum server fails, and the Failover verdict changes"
 power_off qs
-touch "$played/without-vote"
-binomectl_says 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails.*n1 loses quorum|n2 loses quorum'
+touch "$pve_state/without-vote"
+wait_for_status 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails.*n1 loses quorum|n2 loses quorum'
 power_on qs
-rm "$played/without-vote"
-binomectl_says "$healthy"
+rm "$pve_state/without-vote"
+wait_for_status "$healthy"
 
 behaviour "a node is lost, and its guest waits until the watchdog has expired"
 power_off n2
-say fence >"$played/node/n2"
-binomectl_says 'n2 unreachable; 1 guest down .101. until its watchdog expires'
+say fence >"$pve_state/node/n2"
+wait_for_status 'n2 unreachable; 1 guest down .101. until its watchdog expires'
 
 behaviour "the guest restarts on the other node"
-say unknown >"$played/node/n2"
-say n1 >"$played/guest/101"
-binomectl_says 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails'
+say unknown >"$pve_state/node/n2"
+say n1 >"$pve_state/guest/101"
+wait_for_status 'Service +good +2 of 2 .*Failover +warning +No failover if n1 fails'
 
 behaviour "the node rejoins"
 power_on n2
-say online >"$played/node/n2"
-say n2 >"$played/guest/101"
-binomectl_says "$healthy"
+say online >"$pve_state/node/n2"
+say n2 >"$pve_state/guest/101"
+wait_for_status "$healthy"
 behaviour "the cluster is healthy again"

@@ -8,7 +8,7 @@
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
 if [ "${2:-}" != inside ]; then
-    in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 # shellcheck source=desk.sh
@@ -17,33 +17,33 @@ source "${0%/*}/desk.sh"
 source "${0%/*}/predicted.sh"
 # shellcheck source=logins.sh
 source "${0%/*}/logins.sh"
-corosync_says() { wait_for "$patience" like "$1" on n2 corosync-quorumtool -s; }
+wait_for_quorumtool() { wait_for "$patience" like "$1" on n2 corosync-quorumtool -s; }
 
 behaviour "the cluster starts"
 start_cluster unpack_packages
 write_profile
-pacemaker_says 'fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
+wait_for_crm_mon 'fence-n1[^*]*Started n2.*fence-n2[^*]*Started n1.*web[^*]*Started n1'
 
 empty_and_use()
 {
     act node maintenance n1
-    pacemaker_says 'Node n1: standby.*web[^*]*Started n2'
+    wait_for_crm_mon 'Node n1: standby.*web[^*]*Started n2'
     act node end-maintenance n1
-    pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
+    wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
 }
 behaviour "a node is evacuated and returned to service"
 empty_and_use
 
 behaviour "the status lists every machine, and failover is ready"
 member=$'good [^\n]*quorate, 3 of 3 votes +connected'
-whole="Service +good +1 of 1 .*Failover +good +Ready.*n1 +$member.*n2 +$member.*qs +good +connected"
-corosync_says 'Total votes: *3'
-binomectl_says "$whole"
+healthy_status="Service +good +1 of 1 .*Failover +good +Ready.*n1 +$member.*n2 +$member.*qs +good +connected"
+wait_for_quorumtool 'Total votes: *3'
+wait_for_status "$healthy_status"
 
 behaviour "a login with sudo works under tcsh, fish and zsh"
 prepare_logins
 use_login binome sudo
-binomectl_says "$whole"
+wait_for_status "$healthy_status"
 empty_and_use
 
 behaviour "the read-only login sees the whole cluster, and can change nothing"
@@ -55,63 +55,63 @@ if [ "${BINOME_REALPAIR:-}" = all ]; then
 fi
 
 behaviour "a node loses power, with the predicted result"
-hold node-power n1 power_off n1
-boots n1
-binomectl_says "$whole"
+check_prediction node-power n1 power_off n1
+finish_boot n1
+wait_for_status "$healthy_status"
 
 behaviour "failover is not ready without the quorum server"
 power_off qs
-corosync_says 'Total votes: *2'
-binomectl_says 'Failover +warning +No failover if n1 fails: web would stay down.*qs +unknown'
+wait_for_quorumtool 'Total votes: *2'
+wait_for_status 'Failover +warning +No failover if n1 fails: web would stay down.*qs +unknown'
 if [ "${BINOME_REALPAIR:-}" = all ]; then
-    hold node-power n1 power_off n1
+    check_prediction node-power n1 power_off n1
     power_on qs # restores quorum, so fencing can proceed
-    boots n1
-    binomectl_says "$whole"
+    finish_boot n1
+    wait_for_status "$healthy_status"
     power_off qs
-    corosync_says 'Total votes: *2'
-    hold node-power n2 power_off n2
+    wait_for_quorumtool 'Total votes: *2'
+    check_prediction node-power n2 power_off n2
     power_on qs
-    boots n2
-    pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
-    binomectl_says "$whole"
+    finish_boot n2
+    wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
+    wait_for_status "$healthy_status"
 else
     power_on qs
 fi
-corosync_says 'Total votes: *3'
-binomectl_says "$whole"
+wait_for_quorumtool 'Total votes: *3'
+wait_for_status "$healthy_status"
 
 behaviour "a node is fenced, is reported as powered off, and rejoins"
 act fence n1
-pacemaker_says 'OFFLINE: \[ n1 \].*web[^*]*Started n2'
-binomectl_says 'Service +good +1 of 1 .*Failover +warning +No failover if n2 fails.*n1 +unknown .*cannot be reached'
-boots n1
-pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
-binomectl_says "$whole"
+wait_for_crm_mon 'OFFLINE: \[ n1 \].*web[^*]*Started n2'
+wait_for_status 'Service +good +1 of 1 .*Failover +warning +No failover if n2 fails.*n1 +unknown .*cannot be reached'
+finish_boot n1
+wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
+wait_for_status "$healthy_status"
 
 if [ "${BINOME_REALPAIR:-}" = all ]; then
     behaviour "every other failure has the predicted result"
-    hold node-power n2 power_off n2
-    boots n2
-    pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
-    binomectl_says "$whole"
+    check_prediction node-power n2 power_off n2
+    finish_boot n2
+    wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
+    wait_for_status "$healthy_status"
     for cable in n1 n2; do
-        hold node-network "$cable" unplug "$cable"
+        check_prediction node-network "$cable" unplug "$cable"
         plug "$cable" switch
-        binomectl_says "$whole"
+        wait_for_status "$healthy_status"
     done
-    hold quorum-disk "" unplug qs
+    check_prediction quorum-disk "" unplug qs
     plug qs switch
-    binomectl_says "$whole"
+    wait_for_status "$healthy_status"
 
     behaviour "with the direct link down, a LAN failure partitions the cluster"
     for cable in n1 n2; do
         unplug "$cable-cross"
-        binomectl_says 'Service +good.*Failover +warning +Cluster link 1 is down'
-        hold node-network "$cable" unplug "$cable"
-        boots "$cable"
-        pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
-        binomectl_says "$whole"
+        wait_for_status 'Service +good.*Failover +warning +Cluster link 1 is down'
+        check_prediction node-network "$cable" unplug "$cable"
+        finish_boot "$cable"
+        wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
+        wait_for_status "$healthy_status"
     done
 fi
 behaviour "finished"

@@ -25,73 +25,73 @@ start_bare_machines
 
 behaviour "an unknown host key is accepted only by its fingerprint"
 write_setup
-ends_with 69 'unknown host key' setup check
-ends_with 77 'n1: connected' trust "$(fingerprint n1)"
-ends_with 0 'n2: connected' trust "$(fingerprint n2)"
-ends_with 1 'servers +ready.*network +ready.*cluster +waiting.*quorum-server +waiting' setup check
+exits_with 69 'unknown host key' setup check
+exits_with 77 'n1: connected' trust "$(fingerprint n1)"
+exits_with 0 'n2: connected' trust "$(fingerprint n2)"
+exits_with 1 'servers +ready.*network +ready.*cluster +waiting.*quorum-server +waiting' setup check
 
 behaviour "a failed installation is finished by the next run"
 mv "$world"/n2/root/srv/repository/pacemaker_*.deb "$world"
-ends_with 1 'failed on n2' setup apply servers --yes
+exits_with 1 'failed on n2' setup apply servers --yes
 mv "$world"/pacemaker_*.deb "$world/n2/root/srv/repository"
-ends_with 0 'servers +done' setup apply servers --yes
+exits_with 0 'servers +done' setup apply servers --yes
 
 behaviour "an interface that is in use or has no cable is refused"
 interface=lan write_setup
-ends_with 77 'lan on n1 or its address is already in use' setup apply network --yes
+exits_with 77 'lan on n1 or its address is already in use' setup apply network --yes
 write_setup
 unplug n2-cross
-ends_with 1 'addresses were removed' setup apply network --yes
+exits_with 1 'addresses were removed' setup apply network --yes
 like '^$' on n1 sh -c 'ip -o -4 address show dev cross; ls -A /etc/network/interfaces.d'
 plug n2-cross between
 
 behaviour "the cluster replaces Debian's default one, and fencing waits for the password"
-ends_with 77 'BMC password of n1 is required' setup apply --yes
+exits_with 77 'BMC password of n1 is required' setup apply --yes
 like 'Online: \[ n1 n2 \]' on n1 crm_mon -1
 like 'LINK: 0[^L]*connected.*LINK: 1[^L]*connected' on n2 corosync-cfgtool -n
 
 behaviour "a wrong password and swapped BMC addresses create no device"
-ends_with 1 'cannot log in to the BMC' setup apply --yes --bmc-password-file <(say wrong)
+exits_with 1 'cannot log in to the BMC' setup apply --yes --bmc-password-file <(say wrong)
 bmcs="bmc-n2 bmc-n1" write_setup
-ends_with 1 'belongs to n2, not to n1' setup apply --yes --bmc-password-file <(say throw-away)
+exits_with 1 'belongs to n2, not to n1' setup apply --yes --bmc-password-file <(say throw-away)
 like 'No resources' on n1 crm_mon -1r
 [ ! -s "$world/fenced" ]
 
 behaviour "each node is fenced exactly once"
 write_setup
-ends_with 0 'fencing +done.*quorum-server +skipped' setup apply --yes --bmc-password-file <(say throw-away)
+exits_with 0 'fencing +done.*quorum-server +skipped' setup apply --yes --bmc-password-file <(say throw-away)
 [ "$(xargs <"$world/fenced")" = "n2 n1" ]
 like 'fence-n1[^*]*Started n2' on n1 crm_mon -1r
 
 behaviour "a PDU becomes a fencing level only after its outlet has rebooted the node"
 install_pdu_agent
 outlets="1 9" write_setup
-ends_with 1 'n2 kept running' setup apply second-fencing --yes --pdu-password-file <(say throw-away)
+exits_with 1 'n2 kept running' setup apply second-fencing --yes --pdu-password-file <(say throw-away)
 like '^$' on n1 sh -c 'cibadmin --query | grep pdu- || true'
-pacemaker_says 'Online: \[ n1 n2 \]'
+wait_for_crm_mon 'Online: \[ n1 n2 \]'
 outlets="1 2" write_setup
-ends_with 0 'second-fencing +done' setup apply second-fencing --yes
+exits_with 0 'second-fencing +done' setup apply second-fencing --yes
 [ "$(xargs <"$world/fenced")" = "n2 n1 n2 n1" ] # the cluster did not fence them as well
 like 'target="n1" index="2" devices="pdu-n1"' on n1 cibadmin --query --scope fencing-topology
-ends_with 77 'Remove the fencing levels first' setup undo fencing --yes
-ends_with 0 'Done and verified' setup undo second-fencing --yes
+exits_with 77 'Remove the fencing levels first' setup undo fencing --yes
+exits_with 0 'Done and verified' setup undo second-fencing --yes
 write_setup
 cp "$world/fenced" "$world/fenced-by-setup"
 
 behaviour "a quorum server that does not vote is removed again"
 on n1 cibadmin --create --scope resources --xml-text '<primitive id="web" class="ocf" provider="pacemaker" type="Dummy"/>'
-pacemaker_says 'web[^*]*Started'
+wait_for_crm_mon 'web[^*]*Started'
 since=$(date +%s)
 install -D /dev/stdin "$world/n2/root/etc/systemd/system/corosync-qdevice.service.d/broken.conf" \
     <<<$'[Service]\nExecStartPre=/bin/false'
-ends_with 1 'previous configuration was restored' setup apply quorum-server --yes \
+exits_with 1 'previous configuration was restored' setup apply quorum-server --yes \
     --quorum-server "${address[qs]}" --host-key "$(fingerprint qs)"
 like 'Flags: *2Node Quorate' on n1 corosync-quorumtool -s
 
 behaviour "the quorum server is added"
 rm "$world/n2/root/etc/systemd/system/corosync-qdevice.service.d/broken.conf"
 on n2 systemctl daemon-reload
-ends_with 0 'quorum-server +done' setup apply --yes
+exits_with 0 'quorum-server +done' setup apply --yes
 for node in n1 n2; do like 'Total votes: *3' on $node corosync-quorumtool -s; done
 
 behaviour "the resource kept running, and quorum was never lost"
@@ -104,24 +104,24 @@ done
 behaviour "another workstation finds everything done, and changes nothing"
 cp -r "$BINOME_DATA" "$world/first-desk"
 export BINOME_DATA=$world/other-desk
-ends_with 0 'quorum: connected' trust "$(fingerprint n1)" "$(fingerprint n2)" "$(fingerprint qs)"
-ends_with 0 '^servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup apply --yes
+exits_with 0 'quorum: connected' trust "$(fingerprint n1)" "$(fingerprint n2)" "$(fingerprint qs)"
+exits_with 0 '^servers +done.*network +done.*cluster +done.*fencing +done.*quorum-server +done' setup apply --yes
 cmp "$world/fenced" "$world/fenced-by-setup"
 
 behaviour "a failing check reports when it began to fail, and its plan fixes it"
 on n2 systemctl stop corosync-qdevice
-ends_with 1 'vote missing.*Failing since' setup check
-ends_with 0 'quorum-server +done' setup apply --yes
+exits_with 1 'vote missing.*Failing since' setup check
+exits_with 0 'quorum-server +done' setup apply --yes
 
 [ "$suite" != bookworm ] || test_alerts
 
 behaviour "a setting that corosync reads at startup is pending until its node has restarted"
 on n1 cat /etc/corosync/corosync.conf | sed 's/config_version: .*/config_version: 20\n    netmtu: 1400/' >"$world/new.conf"
-"$binomectl" conf activate "$world/profile.json" "$world/new.conf" --yes --reason test >"$world/said"
+"$binomectl" conf activate "$world/profile.json" "$world/new.conf" --yes --reason test >"$world/last-output"
 like 'Restart pending on n1.*Restart pending on n2' ctl problems
-ends_with 0 'Done and verified' node restart-services n1 --yes --confirm n1
+exits_with 0 'Done and verified' node restart-services n1 --yes --confirm n1
 like '= 1400' on n1 corosync-cmapctl -g totem.netmtu
-ends_with 77 'No change is known to wait' node restart-services n1 --yes --confirm n1
+exits_with 77 'No change is known to wait' node restart-services n1 --yes --confirm n1
 cmp "$world/fenced" "$world/fenced-by-setup"
 
 behaviour "a lost quorum server is replaced by one with another address and authority, and quorum is kept"
@@ -129,7 +129,7 @@ since=$(date +%s)
 on qs sh -ec "systemctl stop corosync-qnetd; rm -r /etc/corosync/qnetd/nssdb
     ip address flush dev lan; ip address add 192.0.2.4/24 dev lan"
 for node in n1 n2; do wait_for "$patience" like 'Total votes: *2' on $node corosync-quorumtool -s; done
-ends_with 0 'Replace the quorum server.*quorum-server +done' setup apply quorum-server --yes \
+exits_with 0 'Replace the quorum server.*quorum-server +done' setup apply quorum-server --yes \
     --quorum-server 192.0.2.4 --confirm 192.0.2.4 --reason lost --host-key "$(fingerprint qs)"
 like 'Node ID 1.*Node ID 2|Node ID 2.*Node ID 1' on qs corosync-qnetd-tool -l
 for node in n1 n2; do
@@ -141,11 +141,11 @@ done
 
 behaviour "a file that was written but not loaded is reloaded"
 for node in n1 n2; do on $node sed -i 's/config_version: .*/config_version: 50/' /etc/corosync/corosync.conf; done
-ends_with 0 'Reload corosync.conf.*quorum-server +done' setup apply --yes
+exits_with 0 'Reload corosync.conf.*quorum-server +done' setup apply --yes
 
 behaviour "fencing cannot be removed while there are resources, but the quorum server can"
-ends_with 77 'Fencing is required' setup undo fencing --yes
-ends_with 0 'Done and verified' setup undo quorum-server --yes
+exits_with 77 'Fencing is required' setup undo fencing --yes
+exits_with 0 'Done and verified' setup undo quorum-server --yes
 like 'Flags: *2Node Quorate' on n2 corosync-quorumtool -s
 
 behaviour "the DRBD handler works with this release of Pacemaker"
@@ -165,8 +165,8 @@ done
 behaviour "an empty cluster can be removed, and its servers added again"
 on n1 cibadmin --delete --xpath "//primitive[@id='web']"
 on n1 crm_resource --wait
-for stage in fencing cluster network; do ends_with 0 'Done and verified' setup undo $stage --yes --confirm bare; done
-ends_with 1 'servers +done.*network +ready.*cluster +waiting' setup check
+for stage in fencing cluster network; do exits_with 0 'Done and verified' setup undo $stage --yes --confirm bare; done
+exits_with 1 'servers +done.*network +ready.*cluster +waiting' setup check
 "$binomectl" add again "${address[n1]}" "${address[n2]}" --identity "$world/key"
 grep -q '"name": "n2"' "$BINOME_DATA/clusters/again.json"
 behaviour "passed"

@@ -8,7 +8,7 @@ source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
 if [ "${1:-}" != inside ]; then
     command -v busybox >/dev/null || skip "busybox is not installed"
-    in_a_world "$(readlink -f "$0")" inside
+    run_in_world "$(readlink -f "$0")" inside
     exit
 fi
 trap 'say "FAIL!  : line $LINENO: $BASH_COMMAND"' ERR

@@ -11,7 +11,7 @@ if [ "${2:-}" != inside ]; then
     for program in cc dpkg-scanpackages python3; do
         command -v "$program" >/dev/null || skip "$program is not installed"
     done
-    in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 # shellcheck source=desk.sh
@@ -52,15 +52,15 @@ END
 # shellcheck disable=SC2016 # dpkg-query expands these
 version_on() { on "$1" dpkg-query -W -f '${Version} ${db:Status-Status}' application; }
 plan() { ctl node update-both n1 --plan "$@"; }
-said() { like "$1" cat "$world/said"; }
+output_matches() { like "$1" cat "$world/last-output"; }
 update_stops()
 {
     if act node update-both n1; then return 1; fi
-    said "$1"
+    output_matches "$1"
 }
 start_update()
 {
-    "$binomectl" node "$world/profile.json" update-both n1 --yes --lang en >"$world/said" 2>&1 &
+    "$binomectl" node "$world/profile.json" update-both n1 --yes --lang en >"$world/last-output" 2>&1 &
     console=$!
 }
 # A killed console leaves its lease for a minute. This releases it as the manual describes.
@@ -70,7 +70,7 @@ cut_ssh() { on "$1" sh -c 'for process in $(pidof sshd sshd-session); do grep -q
 n2_is_untouched()
 {
     [ "$(version_on n2)" = "1 installed" ]
-    pacemaker_says 'Online: \[ n2 \].*web[^*]*Started n2'
+    wait_for_crm_mon 'Online: \[ n2 \].*web[^*]*Started n2'
 }
 
 behaviour "the cluster starts, with old packages"
@@ -83,23 +83,23 @@ new_kernel 1.0 9.2.0
 publish_packages
 for name in n1 n2; do
     on "$name" sh -c 'apt-get update && apt-get install --yes application linux-image-generic && /etc/before-services' \
-        >"$world/said" 2>&1
+        >"$world/last-output" 2>&1
 done
-pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started'
+wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started'
 like 'web[^*]*Started n1' on n2 crm_mon -1r \
     || on n2 sh -c 'crm_resource -r web --move --node n1 --wait; crm_resource -r web --clear' >/dev/null
-binomectl_says 'Failover +good +Ready'
+wait_for_status 'Failover +good +Ready'
 
 behaviour "the plan lists the pending packages and predicts the outage"
 new_application 2
 new_kernel 2.0 8.4.11 # the kernel's own DRBD, as if the newer one had failed to build
 publish_packages
 act node refresh-packages n1
-plan --json >"$world/said"
+plan --json >"$world/last-output"
 predicted=$(python3 -c 'import json, sys
 plan = json.load(sys.stdin)
 assert ["application", "1 → 2", "1 → 2"] in plan["tables"][0]["rows"]
-print(plan["endState"]["outage"]["mostSeconds"])' <"$world/said")
+print(plan["endState"]["outage"]["mostSeconds"])' <"$world/last-output")
 "$world/image/usr/bin/ping" -D -i 0.1 "$service_address" >"$world/pings" 2>&1 &
 pinger=$!
 
@@ -119,11 +119,11 @@ release_lease
 behaviour "another console follows it through a lost connection, and refuses a kernel without the DRBD module"
 export BINOME_DATA=$world/another-desk
 start_update
-wait_for "$patience" said 'upgrade is still running on n1.*Setting up'
+wait_for "$patience" output_matches 'upgrade is still running on n1.*Setting up'
 cut_ssh n1
 on n1 rm /hold
 if wait "$console"; then false; fi
-said 'Kernel 2.0 on n1 has drbd 8.4.11 instead of 9.2.0'
+output_matches 'Kernel 2.0 on n1 has drbd 8.4.11 instead of 9.2.0'
 [ "$(version_on n1)" = "2 installed" ]
 [ ! -s "$world/reboots" ]
 n2_is_untouched
@@ -143,7 +143,7 @@ update_stops 'upgrade of n2 failed at package application.*n1 is in service and 
 behaviour "the update is completed"
 on n2 rm /fail
 act node update-both n1
-pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'
+wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'
 for name in n1 n2; do
     [ "$(version_on "$name") $(on "$name" /usr/local/bin/uname -r)" = "2 installed 2.0" ]
 done

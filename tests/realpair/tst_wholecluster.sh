@@ -8,7 +8,7 @@
 source "$(dirname "${BASH_SOURCE[0]}")/machines.sh"
 
 if [ "${2:-}" != inside ]; then
-    in_a_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
+    run_in_world "$(readlink -f "$0")" "$(readlink -f "$1")" inside
     exit
 fi
 # shellcheck source=desk.sh
@@ -16,7 +16,7 @@ source "${0%/*}/desk.sh"
 # shellcheck source=shutdown.sh
 source "${0%/*}/shutdown.sh"
 
-said() { like "$1" cat "$world/said"; }
+output_matches() { like "$1" cat "$world/last-output"; }
 # Succeeds once, for the nodes that have shut down since the last call.
 went_down()
 {
@@ -27,7 +27,7 @@ went_down()
     [ ! -s "$world/fenced" ]
 }
 press_power_buttons() { power_on n2 && power_on n1; }
-is_in_service() { pacemaker_says 'Online: \[ n1 n2 \].*web[^*]*Started n1'; }
+is_in_service() { wait_for_crm_mon 'Online: \[ n1 n2 \].*web[^*]*Started n1'; }
 starts_of_web_on_n2() { grep -c 'Result of start operation for web on n2' "$world/n2/root/var/log/pacemaker/pacemaker.log" || true; }
 
 behaviour "the cluster starts"
@@ -40,7 +40,7 @@ for name in n1 n2; do
 done
 serve_shutdowns &
 is_in_service
-binomectl_says 'Failover +good +Ready'
+wait_for_status 'Failover +good +Ready'
 
 behaviour "both nodes stop in order, and the resource does not move"
 starts=$(starts_of_web_on_n2)
@@ -49,10 +49,10 @@ went_down "n1 n2"
 [ "$(starts_of_web_on_n2)" = "$starts" ]
 
 behaviour "a new console knows the cluster type, waits for the power buttons, and sees the resource running"
-rm "$world/said"
+rm "$world/last-output"
 act node cold-start n2 &
 console=$!
-wait_for "$patience" said $'no BMC.*crm_mon.*\n1\\. Wait for n2 to boot'
+wait_for "$patience" output_matches $'no BMC.*crm_mon.*\n1\\. Wait for n2 to boot'
 press_power_buttons
 wait "$console"
 like 'web[^*]*Started' on n2 crm_mon -1r
@@ -77,7 +77,7 @@ printf '%s\n' other "$expiry" 1 other@console | on n1 tee /var/lock/binome/actio
 status=0
 act power-failure --deadline 300 || status=$?
 [ "$status" = 1 ]
-said 'unmanaged resources: web.*Shut down all nodes at once.*Done and verified'
+output_matches 'unmanaged resources: web.*Shut down all nodes at once.*Done and verified'
 went_down "(n1 n2|n2 n1)"
 
 behaviour "finished"
