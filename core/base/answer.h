@@ -16,10 +16,10 @@ template <typename T> class Answer
 {
 public:
     Answer() { m_promise.start(); }
-    ~Answer() { give(failure(ErrorKind::Cancelled, Message::tr("Cancelled"))); }
+    ~Answer() { setAnswer(failure(ErrorKind::Cancelled, Message::tr("Cancelled"))); }
     Q_DISABLE_COPY_MOVE(Answer)
     QFuture<Expected<T>> future() const { return m_promise.future(); }
-    void give(Expected<T> result)
+    void setAnswer(Expected<T> result)
     {
         if (m_isFinished.test_and_set())
             return;

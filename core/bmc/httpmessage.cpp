@@ -67,7 +67,7 @@ HttpBody joinedChunks(QByteArrayView rest)
 }
 
 // Joining a long body after each of its small chunks would take quadratic time.
-bool isWorthJoining(QByteArrayView chunks, HttpInput input)
+bool shouldJoinChunks(QByteArrayView chunks, HttpInput input)
 {
     constexpr qsizetype shortBody = 4096;
     constexpr qsizetype tail = 64;
@@ -80,7 +80,7 @@ HttpBody httpBodyOf(const HttpResponse &head, QByteArrayView rest, HttpInput inp
     if (head.status == 204 || head.status == 304)
         return QByteArray();
     if (head.headers.value("transfer-encoding").toLower().contains("chunked"))
-        return isWorthJoining(rest, input) ? joinedChunks(rest) : HttpBody(std::nullopt);
+        return shouldJoinChunks(rest, input) ? joinedChunks(rest) : HttpBody(std::nullopt);
     if (!head.headers.contains("content-length"))
         return input == HttpInput::Ended ? HttpBody(rest.toByteArray()) : HttpBody(std::nullopt);
     bool isNumber = false;

@@ -50,7 +50,7 @@ QFuture<Expected<T>> IpmiClient::sendQueryRequest(IpmiRequest request, Read read
 {
     const auto call = std::make_shared<Call<T>>();
     request.answer = [call, read, bmc = m_address](const ChassisAnswer &answer) {
-        call->give(read(answer, bmc));
+        call->setAnswer(read(answer, bmc));
     };
     submit(std::move(request), call, std::move(stop));
     return call->future();
@@ -103,10 +103,10 @@ QFuture<Expected<void>> IpmiClient::sendChassisControl(ChassisOrder order,
     request.answer = [call, targetState, session = m_session,
                       bmc = m_address](const ChassisAnswer &answer) {
         if (!targetState || !isRefusedInThisState(answer))
-            return call->give(checkChassisResponse(answer, bmc));
+            return call->setAnswer(checkChassisResponse(answer, bmc));
         IpmiRequest check{.command = chassisStatus};
         check.answer = [call, targetState, declined = answer, bmc](const ChassisAnswer &status) {
-            call->give(resolveByPowerState(declined, status, *targetState, bmc));
+            call->setAnswer(resolveByPowerState(declined, status, *targetState, bmc));
         };
         session->submit(std::move(check));
     };

@@ -90,10 +90,10 @@ void IpmiSession::ensureSession(Privilege privilege)
     if (QHostAddress().setAddress(m_address.host))
         open(m_address.host.toLatin1());
     else
-        lookUp();
+        startHostLookup();
 }
 
-void IpmiSession::lookUp()
+void IpmiSession::startHostLookup()
 {
     // Not a functor; see SshWorker::connectDirect().
     m_lookup = QHostInfo::lookupHost(m_address.host, this, SLOT(takeLookup(QHostInfo)));

@@ -61,7 +61,7 @@ private slots:
 private:
     void advance();
     void ensureSession(Privilege privilege);
-    void lookUp();
+    void startHostLookup();
     void open(const QByteArray &ip);
     void drop();
     void onChanged(int generation, int error, const QString &libraryMessage);

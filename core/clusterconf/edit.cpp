@@ -147,8 +147,8 @@ QString elementText(const Document &document, const NewElement &element, const L
 }
 
 // Inserts the first child after any comments. "<parent/>" becomes a start and an end tag.
-TextEdit first(const Document &document, const ConfElement &parent, const NewElement &element,
-               const Layout &layout)
+TextEdit insertFirstChildEdit(const Document &document, const ConfElement &parent,
+                              const NewElement &element, const Layout &layout)
 {
     const QString &text = document.text();
     const QString indent = lineIndent(document, parent);
@@ -234,7 +234,7 @@ TextEdit insertElement(const Document &document, int parent, const NewElement &e
     if (!existing.children.isEmpty())
         return insertBesideSibling(document, document.elements().at(existing.children.last()),
                                    false, element, layout);
-    return first(document, existing, element, layout);
+    return insertFirstChildEdit(document, existing, element, layout);
 }
 
 TextEdit removeElement(const Document &document, int element)

@@ -13,7 +13,8 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-QString eitherParameter(const StonithDevice &device, const QString &name, const QString &oldName)
+QString parameterOrLegacyName(const StonithDevice &device, const QString &name,
+                              const QString &oldName)
 {
     return device.parameters.value(name, device.parameters.value(oldName));
 }
@@ -37,17 +38,17 @@ QString bmcOfDevice(const StonithDevice &device)
     static const QRegularExpression valid(
         uR"(\A\w[\w.+-]{0,63}@(\w[\w.-]{0,253}|\[[0-9A-Fa-f:]+\])(:\d{1,4}|:[1-5]\d{4})?\z)"_s);
     static const QRegularExpression systemPath(uR"(\A/redfish/v1/Systems/[\w./-]+\z)"_s);
-    QString host = eitherParameter(device, u"ip"_s, u"ipaddr"_s);
+    QString host = parameterOrLegacyName(device, u"ip"_s, u"ipaddr"_s);
     if (host.count(u':') > 1 && !host.startsWith(u'['))
         host = u'[' + host + u']';
-    QString written = eitherParameter(device, u"username"_s, u"login"_s) + u'@' + host;
+    QString written = parameterOrLegacyName(device, u"username"_s, u"login"_s) + u'@' + host;
     if (device.parameters.contains(u"ipport"_s))
         written += u':' + device.parameters.value(u"ipport"_s);
     if (!written.contains(valid))
         return {};
     if (device.agent != u"fence_redfish")
         return isIpmiAgent(device.agent) || device.agent == u"fence_ilo5" ? written : QString();
-    const QString system = eitherParameter(device, u"systems_uri"_s, u"systems-uri"_s);
+    const QString system = parameterOrLegacyName(device, u"systems_uri"_s, u"systems-uri"_s);
     return u"redfish://"_s + written + (system.contains(systemPath) ? system : QString());
 }
 } // namespace
@@ -61,7 +62,7 @@ QMap<NodeName, QString> bmcsOfFenceDevices(const QList<StonithDevice> &devices)
         const QString bmc = bmcOfDevice(device);
         if (node.isEmpty() || bmc.isEmpty())
             continue;
-        hosts[node] << eitherParameter(device, u"ip"_s, u"ipaddr"_s);
+        hosts[node] << parameterOrLegacyName(device, u"ip"_s, u"ipaddr"_s);
         if (!bmcs.contains(node))
             bmcs.insert(node, bmc);
     }

@@ -34,9 +34,18 @@ LintResult unreadableFileResult(const char *source, std::optional<TextSpan> at, 
     return result;
 }
 
-constexpr auto rules = {checkConfFile,    checkConfVersion,    checkConfNodes,   checkConfVotes,
-                        checkConfNetwork, checkConfQuorumDisk, checkConfFencing, checkFenceMethods,
-                        checkFenceDaemon, checkServices,       checkEffects,     checkStartup};
+constexpr auto rules = {checkConfFile,
+                        checkConfVersion,
+                        checkConfNodes,
+                        checkConfVotes,
+                        checkConfNetwork,
+                        checkConfQuorumDisk,
+                        checkConfFencing,
+                        checkFenceMethods,
+                        checkFenceDaemon,
+                        checkServices,
+                        checkEffectsOnRunningCluster,
+                        checkStartup};
 } // namespace
 
 quint32 LintContext::highestKnown() const

@@ -104,8 +104,8 @@ void checkReload(CorosyncSheet &sheet, const CorosyncText &running)
                         "each node"));
 }
 
-QList<Finding> findingsFor(CorosyncRelease release, const CorosyncText &conf,
-                           const LintContext &context, const CorosyncText *running)
+QList<Finding> findingsForRelease(CorosyncRelease release, const CorosyncText &conf,
+                                  const LintContext &context, const CorosyncText *running)
 {
     CorosyncSheet sheet(conf, context, release);
     checkCorosyncValues(sheet);
@@ -123,7 +123,7 @@ CorosyncRelease inferredRelease(const CorosyncText &conf)
 {
     const auto errorsFor = [&](CorosyncRelease release) {
         return std::ranges::count_if(
-            findingsFor(release, conf, {}, nullptr),
+            findingsForRelease(release, conf, {}, nullptr),
             [](const Finding &finding) { return finding.severity >= Severity::Error; });
     };
     const bool is2 = looksLikeCorosync2(conf)
@@ -135,7 +135,7 @@ CorosyncRelease inferredRelease(const CorosyncText &conf)
 void addCorosync3Notes(QList<Finding> &findings, const CorosyncText &conf)
 {
     const QList<Finding> for2 = findings;
-    for (Finding finding : findingsFor(CorosyncRelease::V31, conf, {}, nullptr)) {
+    for (Finding finding : findingsForRelease(CorosyncRelease::V31, conf, {}, nullptr)) {
         if (finding.severity != Severity::Blocker
             || std::ranges::count(for2, finding.text, &Finding::text) > 0)
             continue;
@@ -156,9 +156,9 @@ QList<Finding> corosyncFindings(const CorosyncText &conf, const LintContext &con
     const CorosyncText *running
         = context.runningCorosync.isEmpty() || runningText.fault() ? nullptr : &runningText;
     if (context.corosyncRelease)
-        return findingsFor(*context.corosyncRelease, conf, context, running);
+        return findingsForRelease(*context.corosyncRelease, conf, context, running);
     const CorosyncRelease release = inferredRelease(running ? *running : conf);
-    QList<Finding> findings = findingsFor(release, conf, context, running);
+    QList<Finding> findings = findingsForRelease(release, conf, context, running);
     if (release == CorosyncRelease::V2)
         addCorosync3Notes(findings, conf);
     return findings;

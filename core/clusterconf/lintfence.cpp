@@ -28,7 +28,7 @@ void checkNodeHasFencing(LintSheet &sheet, int node)
 {
     bool usable = false;
     for (const int method : sheet.methodsOf(node)) {
-        const QList<int> uses = sheet.usesOf(method);
+        const QList<int> uses = sheet.deviceUsesOfMethod(method);
         for (const int use : uses)
             checkDeviceReference(sheet, use);
         usable = usable || std::any_of(uses.begin(), uses.end(), [&](int use) {
@@ -49,7 +49,7 @@ void checkNodeHasFencing(LintSheet &sheet, int node)
 
 void addDistinctFenceAgents(const LintSheet &sheet, int method, QStringList &domains)
 {
-    for (const int use : sheet.usesOf(method)) {
+    for (const int use : sheet.deviceUsesOfMethod(method)) {
         const int device = sheet.deviceOf(use);
         if (device < 0)
             continue;
@@ -123,7 +123,7 @@ void checkAgents(LintSheet &sheet)
 int firstFenceDeviceUse(const LintSheet &sheet, int node)
 {
     const QList<int> methods = sheet.methodsOf(node);
-    return methods.isEmpty() ? -1 : sheet.usesOf(methods.first()).value(0, -1);
+    return methods.isEmpty() ? -1 : sheet.deviceUsesOfMethod(methods.first()).value(0, -1);
 }
 
 int fenceDelayOf(const LintSheet &sheet, int node)
@@ -184,7 +184,7 @@ void checkSharedBmc(LintSheet &sheet)
     QHash<QString, int> users; // the first node that each BMC fences
     for (const int node : sheet.nodes) {
         for (const int method : sheet.methodsOf(node)) {
-            for (const int use : sheet.usesOf(method)) {
+            for (const int use : sheet.deviceUsesOfMethod(method)) {
                 const int device = sheet.deviceOf(use);
                 if (device < 0 || !isBmcAgent(sheet.at(device).value(u"agent")))
                     continue;

@@ -46,9 +46,9 @@ void checkFenceMethodLimits(LintSheet &sheet, int node)
                        Message::tr("fenced uses only the first %1 methods",
                                    {QString::number(maxFenceMethods)}));
     for (const int method : methods) {
-        if (sheet.usesOf(method).size() > maxFenceDevices)
+        if (sheet.deviceUsesOfMethod(method).size() > maxFenceDevices)
             sheet.addIssue("fence.count", Severity::Error,
-                           sheet.place(sheet.usesOf(method).at(maxFenceDevices)),
+                           sheet.place(sheet.deviceUsesOfMethod(method).at(maxFenceDevices)),
                            "fence/libfence/agent.c",
                            Message::tr("fenced uses only the first %1 devices of a method",
                                        {QString::number(maxFenceDevices)}));
@@ -71,7 +71,7 @@ void checkOutletSequence(LintSheet &sheet, int method)
 {
     QList<int> rebooting;
     bool off = false;
-    for (const int use : sheet.usesOf(method)) {
+    for (const int use : sheet.deviceUsesOfMethod(method)) {
         const QString action = actionOf(sheet, use);
         if (isOutlet(sheet, use) && (action.isEmpty() || action == u"reboot"))
             rebooting << use;
@@ -93,7 +93,7 @@ void checkOutletSequence(LintSheet &sheet, int method)
 // Reports a method whose devices, of any agent, only power on.
 void checkPowerOnOnly(LintSheet &sheet, int method)
 {
-    const QList<int> uses = sheet.usesOf(method);
+    const QList<int> uses = sheet.deviceUsesOfMethod(method);
     const bool onlyOn = !uses.isEmpty() && std::all_of(uses.begin(), uses.end(), [&](int use) {
         return actionOf(sheet, use) == u"on" && !isOutlet(sheet, use);
     });
@@ -152,7 +152,7 @@ void checkFenceMethods(LintSheet &sheet)
         for (const int method : sheet.methodsOf(node)) {
             checkOutletSequence(sheet, method);
             checkPowerOnOnly(sheet, method);
-            for (const int use : sheet.usesOf(method)) {
+            for (const int use : sheet.deviceUsesOfMethod(method)) {
                 checkOverrides(sheet, use);
                 checkArguments(sheet, node, use);
             }

@@ -37,7 +37,7 @@ public:
     // Every <device> in the document that refers to this device.
     QList<int> usesOfDevice(int device) const { return m_uses.value(nameOf(device)); }
     QList<int> methodsOf(int node) const { return document.all({u"fence", u"method"}, node); }
-    QList<int> usesOf(int method) const { return document.children(method, u"device"); }
+    QList<int> deviceUsesOfMethod(int method) const { return document.children(method, u"device"); }
     int votesOf(int node) const { return number(node, u"votes").value_or(1); }
 
     // `source` is the reference that the rule is based on.

@@ -70,7 +70,7 @@ private:
         const int number = leadingNumber(text(setting)).value_or(0);
         return number == 0 ? fallback : number;
     }
-    Setting firstSet(std::initializer_list<Setting> settings) const;
+    Setting firstPresentSetting(std::initializer_list<Setting> settings) const;
     bool isBroadcast() const
     {
         return text({m_cman, u"transport"}) == u"udpb" || text({m_cman, u"broadcast"}) == u"yes";
@@ -78,7 +78,7 @@ private:
     bool isUnicast() const { return text({m_cman, u"transport"}) == u"udpu"; }
 
     void refuse(Setting setting, Message problem);
-    void refuseRange(Setting setting, int least, int most);
+    void reportValueOutOfRange(Setting setting, int least, int most);
     void checkRange(Setting setting, int least, int most);
     void checkWord(Setting setting, const QString &words,
                    Qt::CaseSensitivity letterCase = Qt::CaseSensitive);
@@ -94,7 +94,8 @@ private:
     });
 };
 
-StartupRules::Setting StartupRules::firstSet(std::initializer_list<Setting> settings) const
+StartupRules::Setting
+StartupRules::firstPresentSetting(std::initializer_list<Setting> settings) const
 {
     for (const Setting setting : settings) {
         if (setting.element >= 0 && m_sheet.at(setting.element).attribute(setting.name))
@@ -109,7 +110,7 @@ void StartupRules::refuse(Setting setting, Message problem)
                      "corosync 1.4", std::move(problem), cmanWillNotStart());
 }
 
-void StartupRules::refuseRange(Setting setting, int least, int most)
+void StartupRules::reportValueOutOfRange(Setting setting, int least, int most)
 {
     const QString name = setting.name.toString();
     if (most == noLimit)
@@ -125,12 +126,12 @@ void StartupRules::checkRange(Setting setting, int least, int most)
 {
     const int number = numberOr(setting, least);
     if (number < least || number > most)
-        refuseRange(setting, least, most);
+        reportValueOutOfRange(setting, least, most);
 }
 
 void StartupRules::checkWord(Setting setting, const QString &words, Qt::CaseSensitivity letterCase)
 {
-    if (firstSet({setting}).element >= 0
+    if (firstPresentSetting({setting}).element >= 0
         && !words.split(u", "_s).contains(text(setting), letterCase))
         refuse(setting,
                Message::tr("%1 must be one of %2, not “%3”",
@@ -187,7 +188,7 @@ void StartupRules::checkPort(Setting port)
     constexpr int highestPort = 65'535;
     const int number = numberOr(port, 0);
     if (port.element >= 0 && (number < 1 || number > highestPort))
-        refuseRange(port, 1, highestPort);
+        reportValueOutOfRange(port, 1, highestPort);
 }
 
 // The order of precedence is that of get_nodename in cman-preconfig.c.
@@ -196,15 +197,15 @@ void StartupRules::checkRings()
     constexpr int defaultPort = 5405;
     const int first = m_sheet.document.indexOf({u"cman", u"multicast"});
     const int second = m_sheet.document.indexOf({u"cman", u"altmulticast"});
-    const Setting address = firstSet({{first, u"addr"}});
-    const Setting port = firstSet({{m_cman, u"port"}, {first, u"port"}});
+    const Setting address = firstPresentSetting({{first, u"addr"}});
+    const Setting port = firstPresentSetting({{m_cman, u"port"}, {first, u"port"}});
     checkAddress(address);
     checkPort(port);
     if (isUnicast() && leadingNumber(text({first, u"ttl"})).value_or(1) != 1)
         refuse({first, u"ttl"}, Message::tr("ttl cannot be used with the udpu transport"));
     for (const int altname : m_sheet.all({u"clusternodes", u"clusternode", u"altname"})) {
-        const Setting otherAddress = firstSet({{altname, u"mcast"}, {second, u"addr"}});
-        const Setting otherPort = firstSet({{altname, u"port"}, {second, u"port"}});
+        const Setting otherAddress = firstPresentSetting({{altname, u"mcast"}, {second, u"addr"}});
+        const Setting otherPort = firstPresentSetting({{altname, u"port"}, {second, u"port"}});
         checkAddress(otherAddress);
         checkPort(otherPort);
         const qint64 distance
@@ -241,7 +242,7 @@ void StartupRules::checkInterfaces(int totem)
 void StartupRules::checkCmanNumbers()
 {
     for (const QStringView name : {u"quorum_dev_poll", u"shutdown_timeout", u"ccsd_poll"}) {
-        const Setting setting = firstSet({{m_cman, name}});
+        const Setting setting = firstPresentSetting({{m_cman, name}});
         bool isNumber = false;
         const qint64 number = text(setting).toLongLong(&isNumber);
         if (setting.element >= 0 && (!isNumber || number < 0))

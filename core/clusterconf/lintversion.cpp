@@ -66,7 +66,7 @@ void checkVersionNumber(LintSheet &sheet)
             versionRaiseFix(sheet, known));
 }
 
-void checkConfName(LintSheet &sheet)
+void checkClusterNameLength(LintSheet &sheet)
 {
     constexpr qsizetype longest = 15;
     const QString name = sheet.document.root().value(u"name");
@@ -80,7 +80,7 @@ void checkConfName(LintSheet &sheet)
                        Message::tr("the cluster has no name"), cmanWillNotStart());
 }
 
-void checkOtherNode(LintSheet &sheet)
+void checkPeerFileMatches(LintSheet &sheet)
 {
     if (sheet.context.otherFile && *sheet.context.otherFile != sheet.document.bytes())
         sheet.addIssue("C15", Severity::Error, sheet.place(0), "pmxcfs",
@@ -93,12 +93,12 @@ void checkOtherNode(LintSheet &sheet)
 void checkConfVersion(LintSheet &sheet)
 {
     checkVersionNumber(sheet);
-    checkConfName(sheet);
-    checkOtherNode(sheet);
+    checkClusterNameLength(sheet);
+    checkPeerFileMatches(sheet);
 }
 
 // A removed element has no position in this text, so it is reported at the root.
-void checkEffects(LintSheet &sheet)
+void checkEffectsOnRunningCluster(LintSheet &sheet)
 {
     if (!sheet.context.running)
         return;

@@ -8,5 +8,5 @@ namespace Core
 {
 // Checks the version and the cluster name, and compares the text with the running one.
 void checkConfVersion(LintSheet &sheet);
-void checkEffects(LintSheet &sheet);
+void checkEffectsOnRunningCluster(LintSheet &sheet);
 } // namespace Core

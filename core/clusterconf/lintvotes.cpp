@@ -74,7 +74,7 @@ struct Votes {
     const int disk; // index of <quorumd>, or -1
 };
 
-void checkEachVote(LintSheet &sheet)
+void checkNodeVoteRange(LintSheet &sheet)
 {
     for (const int node : sheet.nodes) {
         const int votes = sheet.votesOf(node);
@@ -235,7 +235,7 @@ void checkConfVotes(LintSheet &sheet)
 {
     const Votes votes{readVoteConfiguration(sheet.document), sheet.document.indexOf({u"cman"}),
                       sheet.document.indexOf({u"quorumd"})};
-    checkEachVote(sheet);
+    checkNodeVoteRange(sheet);
     checkConfTwoNode(sheet, votes);
     checkCmanExpectedVotes(sheet, votes);
     checkExpectedWithDisk(sheet, votes);

@@ -103,7 +103,7 @@ private:
     // --- whole elements ---
 
     // "agent=fence_ipmilan, passwd=***", or the devices of a method.
-    static QString contentOf(const Document &document, const ConfElement &element)
+    static QString elementSummaryText(const Document &document, const ConfElement &element)
     {
         QStringList attributeTexts;
         for (const ConfAttribute &attribute : element.attributes)
@@ -126,7 +126,7 @@ private:
         change.effect = effect(pair, {}, added);
         change.needsClusterStop = needsClusterStop(change.effect, elementOfPair(pair), {});
         const Document &document = added ? m_after : m_before;
-        const QString content = contentOf(document, elementOfPair(pair));
+        const QString content = elementSummaryText(document, elementOfPair(pair));
         change.text = added ? Message::tr("%1 added (%2)", {MessageList{subject(pair)}, content})
                             : Message::tr("%1 removed", {MessageList{subject(pair)}});
         if (added && content.isEmpty())

@@ -58,7 +58,7 @@ QList<Secrets> secretSources(const QByteArrayList &current, const Secrets &enter
     return all;
 }
 
-std::optional<QString> secretOf(const SecretPlace &place, const QList<Secrets> &all)
+std::optional<QString> findSecretValue(const SecretPlace &place, const QList<Secrets> &all)
 {
     for (const Secrets &secrets : all) {
         if (const auto found = secrets.constFind(place); found != secrets.constEnd())
@@ -161,7 +161,7 @@ Expected<Rollback> buildRollback(const QByteArray &kept, const QByteArrayList &c
         if (!QStringView(former->text()).sliced(mark.start, mark.size).startsWith(u"***"))
             continue;
         const SecretPlace place = secretLocationAt(former->text(), mark);
-        if (const std::optional<QString> secret = secretOf(place, all))
+        if (const std::optional<QString> secret = findSecretValue(place, all))
             edits << secretRestoringEdit(*former, mark, *secret);
         else if (isInElement(*former, mark) && !rollback.missing.contains(place))
             rollback.missing << place;

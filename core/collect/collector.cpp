@@ -158,7 +158,7 @@ Transport *Collector::transport(const NodeName &of)
     return member ? &member->connection.transport() : nullptr;
 }
 
-void Collector::tryFencePaths()
+void Collector::testFencePathsNow()
 {
     m_fencePaths.pollAll();
 }
@@ -290,7 +290,7 @@ void Collector::read(const Probe &probe, const ProbeResult &result)
     const quint64 order = ++m_order;
     m_newest[{result.machine, result.probe}] = order;
     if (result.output.size() <= maxInlineParseSize) {
-        takePatch(probe.read(result), probe.id, order);
+        queuePatchIfNewest(probe.read(result), probe.id, order);
         return;
     }
     ++m_runningParsers;
@@ -299,11 +299,11 @@ void Collector::read(const Probe &probe, const ProbeResult &result)
         [probe](const ProbeResult &probeResult) { return probe.read(probeResult); });
     whenDone(patch, this, [this, id = probe.id, order](const Patch &read) {
         --m_runningParsers;
-        takePatch(read, id, order);
+        queuePatchIfNewest(read, id, order);
     });
 }
 
-void Collector::takePatch(const Patch &patch, const ProbeId &probe, quint64 order)
+void Collector::queuePatchIfNewest(const Patch &patch, const ProbeId &probe, quint64 order)
 {
     if (m_newest.value({patch.machine, probe}) == order)
         queue(patch);

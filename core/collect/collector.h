@@ -35,9 +35,9 @@ public:
     void close();
     void refresh(); // runs all probes now, including heavy ones and the BMCs
     // Tests the paths immediately, without the usual delay after the first snapshot.
-    void tryFencePaths();
-    void tryFencePathsWhenSettled() { m_triesFencePathsEarly = true; }
-    bool fencePathsTried() const { return m_fencePaths.wereAllPathsTested(); }
+    void testFencePathsNow();
+    void testFencePathsWhenSettled() { m_triesFencePathsEarly = true; }
+    bool wereFencePathsTested() const { return m_fencePaths.wereAllPathsTested(); }
     void reconnect(const NodeName &machine);
     // Returns a snapshot once every probe except the heavy ones, sent after this call, has replied
     // or is overdue. Always finishes, because probes have timeouts.
@@ -71,7 +71,7 @@ private:
     void handleProbeResult(Member &member, const Probe &probe, const ProbeResult &result,
                            bool same);
     void read(const Probe &probe, const ProbeResult &result);
-    void takePatch(const Patch &patch, const ProbeId &probe, quint64 order);
+    void queuePatchIfNewest(const Patch &patch, const ProbeId &probe, quint64 order);
     void handlePowerResult(const Observer &observer, const NodeName &node,
                            const Expected<PowerState> &power, std::chrono::milliseconds duration);
     std::optional<NodeShell> shellOf(const NodeName &node) const;

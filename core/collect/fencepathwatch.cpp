@@ -139,7 +139,7 @@ void FencePathWatch::pollAll()
     tick();
 }
 
-void FencePathWatch::postponeUntried()
+void FencePathWatch::postponeUntestedPaths()
 {
     for (const auto &[key, path] : m_paths) {
         if (path->tried)

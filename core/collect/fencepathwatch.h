@@ -41,7 +41,7 @@ public:
     void pause(bool paused); // while a node is being fenced or an action runs
     void pollAll(); // queries all BMCs, one after the other
     // Postpones the untested paths by a minute. The reply to a first query in progress is dropped.
-    void postponeUntried();
+    void postponeUntestedPaths();
     void pollSoon(const NodeName &node); // after an event on the node, queries its BMC soon
     void tick();
     bool isQueryInProgress() const;

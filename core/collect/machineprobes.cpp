@@ -216,7 +216,7 @@ QList<Probe> MachineProbes::builtInProbes() const
     };
 }
 
-bool MachineProbes::isWanted(const ProbeId &probe) const
+bool MachineProbes::isProbeEnabled(const ProbeId &probe) const
 {
     if (probe == liveProbesId)
         return m_hasAmbiguousHang || !m_possiblyRunning.isEmpty();
@@ -233,7 +233,7 @@ void MachineProbes::updateBlockedProbes()
     probesToBlock.removeIf(isBuiltInProbe);
     for (const auto &schedule : m_schedules) {
         for (const Probe &probe : schedule->probes()) {
-            if (!isWanted(probe.id))
+            if (!isProbeEnabled(probe.id))
                 probesToBlock << probe.id;
         }
     }
@@ -371,7 +371,7 @@ template <typename F> bool MachineProbes::allActiveProbes(F predicate) const
     return std::all_of(m_schedules.cbegin(), m_schedules.cend(), [&](const auto &schedule) {
         const QList<Probe> &builtInList = schedule->probes();
         return std::all_of(builtInList.cbegin(), builtInList.cend(), [&](const Probe &probe) {
-            return isBuiltInProbe(probe.id) || !isWanted(probe.id) || predicate(probe);
+            return isBuiltInProbe(probe.id) || !isProbeEnabled(probe.id) || predicate(probe);
         });
     });
 }

@@ -60,7 +60,7 @@ private:
     void handleProbeResult(const Probe &probe, const ProbeResult &result, bool same);
     void takeBuiltInResult(const Probe &probe, const ProbeResult &result);
     QList<Probe> builtInProbes() const;
-    bool isWanted(const ProbeId &probe) const; // based on the discovery results so far
+    bool isProbeEnabled(const ProbeId &probe) const; // based on the discovery results so far
     template <typename F> bool allActiveProbes(F predicate) const;
     void updateBlockedProbes();
     void adjustIntervals();

@@ -228,7 +228,7 @@ void ProbeSchedule::tick()
 {
     std::erase_if(m_retired, [](const auto &stream) { return stream->ended(); });
     std::erase_if(m_extraStreams, [](const auto &stream) { return stream->ended(); });
-    checkLate();
+    checkOverdueProbes();
     if (isStreamLost() && mayReplaceStream()) {
         retireStream();
         startStream();
@@ -294,7 +294,7 @@ bool ProbeSchedule::mayReplaceStream() const
         && int(m_retired.size() + m_extraStreams.size()) < maxRetiredStreams;
 }
 
-void ProbeSchedule::checkLate()
+void ProbeSchedule::checkOverdueProbes()
 {
     const auto reportIfOverdue = [this](ProbeStream &stream) {
         const std::optional<QList<int>> late = stream.takeOverdueProbes();

@@ -79,7 +79,7 @@ private:
     bool isProbeBlocked(int index) const;
     bool isStreamLost() const;
     bool mayReplaceStream() const;
-    void checkLate();
+    void checkOverdueProbes();
 
     ProbeStreamSetup m_setup;
     Transport &m_transport;

@@ -42,7 +42,7 @@ void appendRecording(Recording &recording, const Recording &later)
     recording.complete = recording.complete && later.complete;
 }
 
-Recording thinned(const Recording &recording, const QList<RecordedPeriod> &keptPeriods)
+Recording thinnedRecording(const Recording &recording, const QList<RecordedPeriod> &keptPeriods)
 {
     using std::chrono::milliseconds;
     const QDateTime &start = recording.header.started;
@@ -81,8 +81,8 @@ Expected<void> thinFile(const RecordingFolder &folder, const RecordingFile &file
     const Expected<Recording> recording = readRecording(original);
     if (!recording)
         return tl::unexpected(recording.error());
-    const QByteArray bytes
-        = bytesOfRecording(thinned(*recording, folder.keptPeriods(recording->header.cluster)));
+    const QByteArray bytes = bytesOfRecording(
+        thinnedRecording(*recording, folder.keptPeriods(recording->header.cluster)));
     if (auto written
         = writeAtomically(file.thinnedPath(), bytes, QFile::ReadOwner | QFile::WriteOwner);
         !written)

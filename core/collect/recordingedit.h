@@ -13,7 +13,7 @@ void appendRecording(Recording &recording, const Recording &later);
 
 // Keeps every record within the given periods. Elsewhere, keeps the state every ten minutes and at
 // each change of a machine's connection state.
-Recording thinned(const Recording &recording, const QList<RecordedPeriod> &kept);
+Recording thinnedRecording(const Recording &recording, const QList<RecordedPeriod> &kept);
 
 // Replaces the file by its thinned form. After an error the file is unchanged.
 Expected<void> thinFile(const RecordingFolder &folder, const RecordingFile &file);

@@ -73,11 +73,12 @@ QFuture<Expected<T>> KeychainStore::run(const SecretKey &key, std::function<void
     const auto once = std::make_shared<Answer<T>>();
     QFuture<Expected<T>> future = once->future();
     if (!canHaveKeychain()) {
-        once->give(tl::unexpected(noKeychain(QStringLiteral("no session bus"))));
+        once->setAnswer(tl::unexpected(noKeychain(QStringLiteral("no session bus"))));
         return future;
     }
     QTimer::singleShot(m_keychainTimeout, QCoreApplication::instance(), [once] {
-        once->give(failure(ErrorKind::Timeout, Message::tr("The keychain is not responding.")));
+        once->setAnswer(
+            failure(ErrorKind::Timeout, Message::tr("The keychain is not responding.")));
     });
     postToKeychain([once, name = key.text(), prepare, result] {
         auto *job = new Job(service); // deletes itself when it ends, however late
@@ -87,7 +88,7 @@ QFuture<Expected<T>> KeychainStore::run(const SecretKey &key, std::function<void
         QObject::connect(job, &QKeychain::Job::finished, job, [once, job, result] {
             const QKeychain::Error error = job->error(); // a missing entry is not an error
             const bool done = error == QKeychain::NoError || error == QKeychain::EntryNotFound;
-            once->give(done ? result(*job) : tl::unexpected(errorOf(*job)));
+            once->setAnswer(done ? result(*job) : tl::unexpected(errorOf(*job)));
         });
         job->start();
     });

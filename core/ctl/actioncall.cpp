@@ -41,7 +41,7 @@ ExitCode exitCodeOf(const Outcome &outcome)
 
 QString endStateText(const EndState &end)
 {
-    const QList<EndStateRow> rows = rowsOf(end);
+    const QList<EndStateRow> rows = endStateRows(end);
     qsizetype width = 0;
     for (const EndStateRow &row : rows)
         width = std::max(width, rendered(row.subject).size());

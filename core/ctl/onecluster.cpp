@@ -64,7 +64,7 @@ bool acceptsHostKey(const HostKeyQuestion &question, const QStringList &fingerpr
 {
     if (fingerprints.contains(question.sha256))
         return true;
-    if (isAboutCertificate(question)) {
+    if (isCertificatePrompt(question)) {
         printErrorLine(Message::tr(
             "%1: unknown BMC certificate %2; compare it with the BMC's own, then "
             "run: binomectl bmc CLUSTER %1 trust %3",
@@ -164,8 +164,8 @@ bool OneCluster::tryCompletePoll()
     if (!m_fencePaths)
         return true;
     if (!std::exchange(m_testingFencePaths, true))
-        m_session.tryFencePaths();
-    return m_session.fencePathsTried();
+        m_session.testFencePathsNow();
+    return m_session.wereFencePathsTested();
 }
 
 void OneCluster::testFencePaths(std::chrono::milliseconds limit, const std::function<void()> &done)
@@ -174,7 +174,7 @@ void OneCluster::testFencePaths(std::chrono::milliseconds limit, const std::func
     const QDeadlineTimer publication(limit + 2 * readyCheckInterval);
     auto *timer = new QTimer(this);
     connect(timer, &QTimer::timeout, this, [this, timer, replies, publication, done] {
-        if (!m_session.fencePathsTried() && !replies.hasExpired())
+        if (!m_session.wereFencePathsTested() && !replies.hasExpired())
             return;
         // A late result could change the plan, which would then be refused.
         m_session.postponeFencePaths();
@@ -183,7 +183,7 @@ void OneCluster::testFencePaths(std::chrono::milliseconds limit, const std::func
         timer->stop();
         done();
     });
-    m_session.tryFencePaths();
+    m_session.testFencePathsNow();
     timer->start(readyCheckInterval);
 }
 

@@ -38,7 +38,7 @@ SensorFormula formulaOf(QByteArrayView record)
     return formula;
 }
 
-double raw(SensorFormula::Format format, quint8 byte)
+double decodeRawReading(SensorFormula::Format format, quint8 byte)
 {
     if (format == SensorFormula::Format::TwosComplement)
         return qint8(byte);
@@ -153,8 +153,8 @@ std::optional<double> convertedReading(const SensorFormula &formula, quint8 byte
 {
     if (formula.linearization >= std::size(linearizations))
         return std::nullopt;
-    const double inner
-        = formula.m * raw(formula.format, byte) + formula.b * std::pow(10.0, formula.bExponent);
+    const double inner = formula.m * decodeRawReading(formula.format, byte)
+        + formula.b * std::pow(10.0, formula.bExponent);
     const double value
         = linearizations[formula.linearization](inner * std::pow(10.0, formula.resultExponent));
     return std::isfinite(value) ? std::optional(value) : std::nullopt;

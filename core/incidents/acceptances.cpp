@@ -44,14 +44,14 @@ Expected<Acceptance> createAcceptance(const Problem &problem, const QString &aut
                       .reason = reason.simplified()};
 }
 
-Acceptance revoked(Acceptance acceptance, const QDateTime &now)
+Acceptance revokedAcceptance(Acceptance acceptance, const QDateTime &now)
 {
     acceptance.at = nextDecisionTime(acceptance.at, now);
     acceptance.until = acceptance.at;
     return acceptance;
 }
 
-Acceptance datedAfterStored(Acceptance decision, const QList<Acceptance> &stored)
+Acceptance withTimeAfterStoredDecision(Acceptance decision, const QList<Acceptance> &stored)
 {
     if (const Acceptance *earlier = firstWith(stored, &Acceptance::problem, decision.problem))
         decision.at = nextDecisionTime(earlier->at, decision.at);
@@ -65,10 +65,10 @@ QList<Acceptance> revocationsOfWorsenedProblems(const QList<Acceptance> &accepta
     for (const Acceptance &acceptance : acceptances) {
         const auto isWorseNow = [&acceptance](const Problem &problem) {
             return rank(problem.state) > rank(acceptance.state) && problem.explainedBy.isEmpty()
-                && topicOf(problem.id()) == topicOf(acceptance.problem);
+                && problemTopicOf(problem.id()) == problemTopicOf(acceptance.problem);
         };
         if (isInForce(acceptance, now) && firstOf(problems, isWorseNow))
-            outgrown << revoked(acceptance, now);
+            outgrown << revokedAcceptance(acceptance, now);
     }
     return outgrown;
 }

@@ -21,11 +21,11 @@ Expected<Acceptance> createAcceptance(const Problem &problem, const QString &aut
 
 // Returns a revoked copy. It stays stored, so that it replaces the acceptance on other computers
 // too.
-Acceptance revoked(Acceptance acceptance, const QDateTime &now);
+Acceptance revokedAcceptance(Acceptance acceptance, const QDateTime &now);
 
 // Returns the decision dated after the stored one for the same problem, even if this computer's
 // clock is behind.
-Acceptance datedAfterStored(Acceptance decision, const QList<Acceptance> &stored);
+Acceptance withTimeAfterStoredDecision(Acceptance decision, const QList<Acceptance> &stored);
 
 // Returns revoked copies of the acceptances whose problem has become worse.
 QList<Acceptance> revocationsOfWorsenedProblems(const QList<Acceptance> &acceptances,

@@ -108,7 +108,7 @@ bool ClusterStop::involves(const IncidentCondition &condition)
     case IncidentType::Maintenance:
         return condition.problem != clusterStopId();
     default:
-        return !isNeverIntended(condition.problem);
+        return !isNeverExpectedFromAction(condition.problem);
     }
 }
 

@@ -15,7 +15,7 @@ namespace
 {
 using MaybeExplained = std::optional<ConditionExplanation>;
 
-MaybeExplained explainedIf(bool isExplained)
+MaybeExplained emptyExplanationIf(bool isExplained)
 {
     return isExplained ? MaybeExplained(ConditionExplanation()) : std::nullopt;
 }
@@ -68,7 +68,7 @@ MaybeExplained explanationOfOutage(const IncidentCondition &guest,
         return item.guest == guest.guest && !item.until.isValid();
     });
     // A guest that was never seen running may have come from any node.
-    return explainedIf(
+    return emptyExplanationIf(
         std::ranges::any_of(sources.conditions, [outage](const IncidentCondition &condition) {
             return impliesNodeLoss(condition.type)
                 && (!outage || condition.subject == outage->host.text());
@@ -89,7 +89,8 @@ MaybeExplained explanationOfNodeLoss(const IncidentCondition &loss,
     if (hostedGuests)
         return std::nullopt;
     const MaybeExplained open = explanationByOpenIncident(sources, isMaintenanceOfNode);
-    return open ? open : explainedIf(std::ranges::any_of(sources.conditions, isMaintenanceOfNode));
+    return open ? open
+                : emptyExplanationIf(std::ranges::any_of(sources.conditions, isMaintenanceOfNode));
 }
 
 // A node can stay lost for days, so its loss must not explain faults that occur on the other node

@@ -228,7 +228,7 @@ IncidentCondition unreachableCondition(const ClusterSnapshot &snapshot)
     return condition;
 }
 
-std::chrono::seconds delayOf(const Problem &problem)
+std::chrono::seconds alertDelayOf(const Problem &problem)
 {
     using enum ProblemKind;
     switch (problem.kind) {
@@ -263,7 +263,7 @@ IncidentCondition generalCondition(const Problem &problem)
         .type = isFailover ? IncidentType::FailoverNotReady : IncidentType::Problem,
         .subject = problem.subject,
         .severity = std::max(problem.state, VerdictState::Warning),
-        .delay = delayOf(problem),
+        .delay = alertDelayOf(problem),
         .cause = {detail, causeEvidenceFrom(problem.title, problem.evidence)},
         .guest = problem.guest,
         .title = problem.title,
@@ -368,7 +368,7 @@ QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionCo
     return conditions;
 }
 
-bool isNeverIntended(const QString &problem)
+bool isNeverExpectedFromAction(const QString &problem)
 {
     return problem.startsWith("pool."_L1) || problem.startsWith("repair.keptChanged"_L1)
         || problem.startsWith("drbd.autoDiscard"_L1);

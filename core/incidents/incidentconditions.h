@@ -66,5 +66,5 @@ struct ConditionContext {
 QList<IncidentCondition> conditionsOf(const ClusterView &view, const ConditionContext &context);
 // Returns true if the problem is never an expected effect of an action, so its alert is never
 // delayed.
-bool isNeverIntended(const QString &problem);
+bool isNeverExpectedFromAction(const QString &problem);
 } // namespace Core

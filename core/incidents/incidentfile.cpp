@@ -49,7 +49,7 @@ IncidentFile::IncidentFile(QString path, QString historyFile, Access access)
 template <typename Job> auto IncidentFile::withOpenFile(Job job) -> decltype(job())
 {
     decltype(job()) done = open().and_then(job);
-    if (!done && Sqlite::isDamage(done.error())) {
+    if (!done && Sqlite::isCorruptionError(done.error())) {
         m_foundDamage = true;
         close();
         done = open().and_then(job);
@@ -91,7 +91,7 @@ Expected<void> IncidentFile::prepare()
     // No error limit is passed, because SQLite 3.46 would interpret it as the name of a table.
     const Expected<qint64> integrityResult
         = m_sqlite.number(u"SELECT quick_check='ok' FROM pragma_quick_check LIMIT 1"_s);
-    if (!integrityResult && !Sqlite::isDamage(integrityResult.error()))
+    if (!integrityResult && !Sqlite::isCorruptionError(integrityResult.error()))
         return tl::unexpected(integrityResult.error());
     if (integrityResult && *integrityResult == 1 && !foundDamage)
         return {};

@@ -162,7 +162,7 @@ bool isTrackedByProblem(IncidentType type, const QString &subject)
 bool haveProblemInCommon(const QStringList &a, const QStringList &b)
 {
     return a.isEmpty() || b.isEmpty() || std::ranges::any_of(a, [&b](const QString &id) {
-               return firstWith(b, topicOf, topicOf(id)) != nullptr;
+               return firstWith(b, problemTopicOf, problemTopicOf(id)) != nullptr;
            });
 }
 

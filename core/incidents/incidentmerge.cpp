@@ -132,7 +132,7 @@ bool hasBetterCause(const IncidentRecord &other, const IncidentRecord &record)
 
 // The logs infer when a node failed, which never overrides an audited or observed start. They can
 // prove an earlier start only by a line that was written well before it.
-bool outranksLogs(const IncidentRecord &record, const IncidentRecord &other)
+bool takesPrecedenceOverLogs(const IncidentRecord &record, const IncidentRecord &other)
 {
     if (record.origin == IncidentOrigin::Logs || other.origin != IncidentOrigin::Logs)
         return false;
@@ -174,7 +174,7 @@ void completeDataLoss(IncidentRecord &record, const IncidentRecord &other)
 // `record` takes precedence where both have a value.
 IncidentRecord withMissingFields(IncidentRecord record, const IncidentRecord &other)
 {
-    const bool keepsStart = outranksLogs(record, other);
+    const bool keepsStart = takesPrecedenceOverLogs(record, other);
     const bool keepsClassification
         = keepsStart && (record.planned || !isEscalation(record.type, other.type));
     if (!keepsClassification && hasBetterCause(other, record)) {
@@ -268,7 +268,7 @@ IncidentRecord withNewerLogRecord(const IncidentRecord &known, IncidentRecord lo
     return logged;
 }
 
-IncidentRecord withLogs(const IncidentRecord &known, IncidentRecord logged)
+IncidentRecord mergedWithLogRecord(const IncidentRecord &known, IncidentRecord logged)
 {
     if (logged.title.isEmpty() && !logged.timeline.isEmpty()
         && std::ranges::all_of(logged.timeline, isLogExcerpt)) {
@@ -308,7 +308,7 @@ IncidentRecord changedRecord(const IncidentRecord &known, const IncidentChange &
     else if (change.kind == IncidentChange::Kind::Observe)
         record = withObservation(known, change.record);
     else if (change.record.origin == IncidentOrigin::Logs)
-        record = withLogs(known, change.record);
+        record = mergedWithLogRecord(known, change.record);
     else
         record = withReceivedRecord(known, change.record);
     record.id = known.id;

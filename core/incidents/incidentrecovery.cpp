@@ -127,12 +127,12 @@ bool hasRecovered(const IncidentRecord &record, const ClusterView &view)
 
 bool isConfirmedResolved(const QString &problem, const ClusterView &view)
 {
-    const QString topic = topicOf(problem);
+    const QString topic = problemTopicOf(problem);
     const bool isAboutFailover = problem.startsWith("failover."_L1);
     if (isAboutFailover && !isFailoverPredictable(view))
         return false;
     const auto isSame = [&topic](const Problem &listed) {
-        return !listed.isAdvice() && topicOf(listed.id()) == topic;
+        return !listed.isAdvice() && problemTopicOf(listed.id()) == topic;
     };
     const auto hides = [&problem](const Machine &node) { return hidesProblem(node, problem); };
     if (firstOf(view.health.problems, isSame)

@@ -56,9 +56,9 @@ struct IncidentStore::Private {
     explicit Private(IncidentStore &store) : store(store) { }
 
     bool submit(const IncidentChange &change);
-    std::optional<IncidentRecord> takeAnnounced(const QString &id);
+    std::optional<IncidentRecord> takeAnnouncedRecord(const QString &id);
     void announce(const IncidentRecord &record, const std::optional<IncidentRecord> &before);
-    void writeSoon();
+    void scheduleIncidentWrite();
     void sync();
     void finishSync(const IncidentSync &result);
     bool applyIncidentBatch(const IncidentBatch &batch);
@@ -97,11 +97,11 @@ bool IncidentStore::Private::submit(const IncidentChange &change)
         *earlier = change;
     else
         queued.changes << change;
-    writeSoon();
+    scheduleIncidentWrite();
     return true;
 }
 
-void IncidentStore::Private::writeSoon()
+void IncidentStore::Private::scheduleIncidentWrite()
 {
     timer.start(int(nextWrite.remainingTime()));
 }
@@ -116,7 +116,7 @@ bool IncidentStore::Private::applyStoredMarkers(const IncidentMarkers &all)
 }
 
 // Returns nullopt if the incident is new to the observer.
-std::optional<IncidentRecord> IncidentStore::Private::takeAnnounced(const QString &id)
+std::optional<IncidentRecord> IncidentStore::Private::takeAnnouncedRecord(const QString &id)
 {
     if (announced.contains(id))
         return announced.take(id);
@@ -183,7 +183,7 @@ void IncidentStore::Private::finishSync(const IncidentSync &result)
             qCWarning(lcStore) << logText(problem);
     }
     if (succeeded && !queued.isEmpty())
-        writeSoon();
+        scheduleIncidentWrite();
     else
         timer.start(incidentPollInterval);
     const bool wasLoading = std::exchange(loading, false);
@@ -289,7 +289,7 @@ void IncidentStore::update(const QList<IncidentRecord> &records)
     QList<std::optional<IncidentRecord>> before;
     bool hasChanged = false;
     for (const IncidentRecord &record : records) {
-        before << d->takeAnnounced(record.id);
+        before << d->takeAnnouncedRecord(record.id);
         hasChanged = d->submit({IncidentChange::Kind::Observe, record}) || hasChanged;
     }
     if (hasChanged)
@@ -333,7 +333,7 @@ void IncidentStore::mergeAcceptances(const QList<Acceptance> &acceptances)
     d->applyStoredMarkers(all);
     d->queued.markers.insert(newer);
     if (d->file)
-        d->writeSoon();
+        d->scheduleIncidentWrite();
     emit changed();
 }
 

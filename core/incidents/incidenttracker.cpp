@@ -226,7 +226,7 @@ void IncidentTracker::publish(const QDateTime &now)
 {
     QList<IncidentRecord> changed;
     for (TrackedIncident &incident : m_incidents) {
-        if (incident.takeChanged())
+        if (incident.takeChangedFlag())
             changed << incident.record();
     }
     std::erase_if(m_incidents, [&now](const TrackedIncident &candidate) {

@@ -44,7 +44,7 @@ bool belongsTo(const IncidentCondition &condition, const IncidentRecord &record)
 QString delayKeyOf(const IncidentCondition &condition)
 {
     if (isTrackedByProblem(condition.type, condition.subject))
-        return topicOf(condition.problem);
+        return problemTopicOf(condition.problem);
     if (condition.type == IncidentType::GuestFailure && condition.severity == VerdictState::Warning)
         return condition.problem;
     return isPerSubject(familyOf(condition.type)) ? condition.subject : QString();
@@ -193,7 +193,7 @@ bool IncidentTracker::mayOpen(const IncidentCondition &condition, const QDateTim
     if (awaitsSetup(condition, m_actions.all(), m_failoverReadyAt, now))
         return false;
     if (!isTrackedByProblem(condition.type, condition.subject) || condition.planned
-        || isNeverIntended(condition.problem))
+        || isNeverExpectedFromAction(condition.problem))
         return true;
     const bool isBeingSetUp = m_store.marker(wasClusterMarker).isEmpty()
         && std::ranges::all_of(nodesOf(*m_sources.view.snapshot), [this](const NodeName &name) {

@@ -12,7 +12,7 @@ namespace
 constexpr qint64 sameFaultWindow = 60; // seconds
 }
 
-void LaterFaults::unlink(Problems &problems, const QDateTime &now)
+void LaterFaults::detachFromEarlierCause(Problems &problems, const QDateTime &now)
 {
     const QHash<QString, QDateTime> earlier = std::exchange(m_since, {});
     QStringList blocked;

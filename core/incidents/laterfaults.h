@@ -14,7 +14,7 @@ class LaterFaults
 {
 public:
     // Clears `explainedBy` of such faults. Call it for every new list of problems.
-    void unlink(Problems &problems, const QDateTime &now);
+    void detachFromEarlierCause(Problems &problems, const QDateTime &now);
 
 private:
     QHash<QString, QDateTime> m_since; // by problem id

@@ -90,7 +90,7 @@ TrackedIncident::TrackedIncident(IncidentRecord stored)
     interrupt();
 }
 
-bool TrackedIncident::takeChanged()
+bool TrackedIncident::takeChangedFlag()
 {
     return std::exchange(m_published, m_record) != m_record;
 }

@@ -47,7 +47,7 @@ public:
     const QDateTime &openedAt() const { return m_openedAt; }
     bool hasGuestDown(const QString &name) const { return m_down.contains(name); }
     bool hasGuestsDown() const { return !m_down.isEmpty(); }
-    bool takeChanged(); // whether the record changed since the last call
+    bool takeChangedFlag(); // whether the record changed since the last call
 
     // Call while the condition is present.
     void observe(const IncidentCondition &condition, const TrackedMoment &moment);

@@ -55,7 +55,7 @@ ClusterMonitor::ClusterMonitor(const SnapshotPtr &first, std::function<QDateTime
         assess();
     });
     connect(m_incidents.get(), &IncidentStore::ended, this, &ClusterMonitor::summarize);
-    connect(m_incidents.get(), &IncidentStore::loaded, this, &ClusterMonitor::amendLanes);
+    connect(m_incidents.get(), &IncidentStore::loaded, this, &ClusterMonitor::markOutagesInLanes);
     startTracking(*m_incidents);
     update(first, {});
 }
@@ -105,11 +105,11 @@ void ClusterMonitor::assess()
                                .remembered = m_fenceLoop.problems(now) + m_failures.problems(now)
                                    + m_configuration.problems() + m_setupProblems + untested,
                                .acceptances = m_acceptances});
-    m_laterFaults.unlink(m_view.health.problems, now);
+    m_laterFaults.detachFromEarlierCause(m_view.health.problems, now);
     const QHash<QString, Since> earlier = std::exchange(m_problemAges, {});
     const Since fresh{now, m_opened.secsTo(now) <= firstPollsEndWithin};
     for (const Problem &problem : std::as_const(m_view.health.problems)) {
-        const QString topic = topicOf(problem.id());
+        const QString topic = problemTopicOf(problem.id());
         m_problemAges.insert(topic, earlier.value(topic, fresh));
     }
 }
@@ -138,17 +138,17 @@ void ClusterMonitor::summarize(const IncidentRecord &ended)
 {
     if (!deservesSummary(ended))
         return;
-    m_past.lanes.amend(ended.outages);
+    m_past.lanes.markOutages(ended.outages);
     m_past.log.add({summaryEventOf(ended)}, m_now());
     storeChanges();
     emit changed({});
 }
 
-void ClusterMonitor::amendLanes()
+void ClusterMonitor::markOutagesInLanes()
 {
     for (const IncidentRecord &record : m_incidents->records()) {
         if (record.from.secsTo(m_opened) <= ClusterPast::restored.count())
-            m_past.lanes.amend(record.outages);
+            m_past.lanes.markOutages(record.outages);
     }
 }
 
@@ -180,7 +180,7 @@ QList<TrackedProblem> ClusterMonitor::problems() const
             record = findIncident(m_incidents->records(), *record);
         tracked.incident = record ? record->id : QString();
         tracked.raisesAlert = record && !record->planned && !problem.acceptance;
-        Since since = m_problemAges.value(topicOf(problem.id()));
+        Since since = m_problemAges.value(problemTopicOf(problem.id()));
         // An earlier session may have opened the incident.
         if (record && isOwn && since.orEarlier && record->from < since.at)
             since.at = record->from;
@@ -311,7 +311,7 @@ void ClusterMonitor::restore(Past stored)
     if (!std::exchange(m_restored, true)) {
         m_past.lanes.restoreStored(restored.lanes);
         m_past.log.restoreStored(restored.events);
-        amendLanes();
+        markOutagesInLanes();
     }
     m_past.homes.restoreStored(restored.homes);
     m_view.homes = m_past.homes.all();

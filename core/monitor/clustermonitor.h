@@ -88,7 +88,7 @@ private:
     void advanceIncidents();
     void applyAcceptanceChanges();
     void summarize(const IncidentRecord &ended);
-    void amendLanes();
+    void markOutagesInLanes();
     void storeChanges();
 
     const std::function<QDateTime()> m_now;

@@ -39,7 +39,7 @@ void StateHistory::markUnreported(const ClusterView &view, const QDateTime &at)
     }
 }
 
-void StateHistory::amend(const QList<IncidentOutage> &outages)
+void StateHistory::markOutages(const QList<IncidentOutage> &outages)
 {
     for (const IncidentOutage &outage : outages) {
         const auto lane = std::ranges::find_if(m_lanes, [&outage](const Lane &candidate) {

@@ -39,7 +39,7 @@ public:
     // Prepends lanes from the stored history.
     void restoreStored(const QList<Lane> &older);
     // Marks the unknown spans of guests as down where they fall within an outage.
-    void amend(const QList<IncidentOutage> &outages);
+    void markOutages(const QList<IncidentOutage> &outages);
     void clear();
     const QList<Lane> &lanes() const { return m_lanes; }
     // The changes since the last call.

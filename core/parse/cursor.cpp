@@ -98,12 +98,13 @@ QByteArrayView withoutBlanks(QByteArrayView text)
 
 bool isOneOf(QByteArrayView text, QByteArrayView words)
 {
-    return anyWord(words, [text](QByteArrayView word) { return text == word; });
+    return anyAlternativeMatches(words, [text](QByteArrayView word) { return text == word; });
 }
 
 bool beginsWithOneOf(QByteArrayView text, QByteArrayView words)
 {
-    return anyWord(words, [text](QByteArrayView word) { return text.startsWith(word); });
+    return anyAlternativeMatches(words,
+                                 [text](QByteArrayView word) { return text.startsWith(word); });
 }
 
 void Cursor::skipBlanks()

@@ -66,7 +66,7 @@ constexpr bool isDigit(char c)
 QByteArrayView withoutBlanks(QByteArrayView text); // trims spaces and tabs at both ends
 
 // Whether the predicate `holds` is true for any of the '|'-separated words.
-template <typename Holds> bool anyWord(QByteArrayView words, Holds holds)
+template <typename Holds> bool anyAlternativeMatches(QByteArrayView words, Holds holds)
 {
     for (qsizetype bar = words.indexOf('|'); bar >= 0; bar = words.indexOf('|')) {
         if (holds(words.first(bar)))

@@ -39,7 +39,7 @@ bool DrbdadmState::isInSync() const
     return isReplicating() && !isResyncing() && hasDisks(DiskState::UpToDate, DiskState::UpToDate);
 }
 
-bool DrbdadmState::lacksADisk() const
+bool DrbdadmState::isMissingDisk() const
 {
     return disk == DiskState::Diskless || peerDisk == DiskState::Diskless;
 }

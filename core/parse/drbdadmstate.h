@@ -23,7 +23,7 @@ struct DrbdadmState {
     {
         return disk == localDisk && peerDisk == peer;
     }
-    bool lacksADisk() const;
+    bool isMissingDisk() const;
 
     friend bool operator==(const DrbdadmState &, const DrbdadmState &) = default;
 };

@@ -12,7 +12,7 @@ namespace
 {
 constexpr qsizetype longestWord = 512; // bytes
 
-QString shortened(QByteArrayView word)
+QString truncatedWord(QByteArrayView word)
 {
     return QString::fromUtf8(word.first(std::min(word.size(), longestWord)));
 }
@@ -52,13 +52,13 @@ void takeDeviceSetting(GuestSettings &guest, const KeyValue &pair, int line)
         return;
     if (pair.key.startsWith("serial") && pair.value == QByteArrayView("socket")) {
         guest.deviceLine = guest.deviceLine == 0 ? line : guest.deviceLine;
-        guest.serialSockets << shortened(pair.key);
+        guest.serialSockets << truncatedWord(pair.key);
         return;
     }
     guest.deviceLine = guest.devices.isEmpty() ? line : guest.deviceLine;
-    guest.devices << shortened(pair.key);
+    guest.devices << truncatedWord(pair.key);
     if (hasOption(pair.value, "mapping="))
-        guest.mappedDevices << shortened(pair.key);
+        guest.mappedDevices << truncatedWord(pair.key);
 }
 
 // "virtio=52:54:00:4B:0A:01,bridge=vmbr0". A card without a bridge uses NAT behind the node's
@@ -110,18 +110,18 @@ void takeSetting(GuestSettings &guest, const KeyValue &pair, int line)
         guest.memory = Bytes{*mib * 1024 * 1024};
         guest.memoryLine = line;
     } else if (isOneOf(pair.key, "name|hostname")) {
-        guest.name = VmName(shortened(pair.value));
+        guest.name = VmName(truncatedWord(pair.value));
     } else if (pair.key == QByteArrayView("template")) {
         guest.isTemplate = isOneOf(pair.value, "1|on|yes|true");
     } else if (pair.key == QByteArrayView("cpu")) {
-        guest.cpu = shortened(pair.value);
+        guest.cpu = truncatedWord(pair.value);
         guest.cpuLine = line;
     } else if (pair.key == QByteArrayView("lock")) {
-        guest.lock = shortened(pair.value);
+        guest.lock = truncatedWord(pair.value);
         guest.lockLine = line;
     } else if (const QByteArrayView bridge = bridgeOf(pair);
                !bridge.isEmpty() && guest.bridges.size() < maximumRows) {
-        guest.bridges << shortened(bridge);
+        guest.bridges << truncatedWord(bridge);
     } else if (isDeviceSetting(pair)) {
         takeDeviceSetting(guest, pair, line);
     }
@@ -181,7 +181,7 @@ Expected<Capacity> parseCapacity(QByteArrayView text)
             continue;
         const std::optional<Bytes> size = sizeOf(pair->value);
         if (pair->key == QByteArrayView("model name") && capacity.processor.isEmpty())
-            capacity.processor = shortened(pair->value).simplified();
+            capacity.processor = truncatedWord(pair->value).simplified();
         else if (!size && isOneOf(pair->key, "MemFree|MemAvailable|Buffers|Cached"))
             return lines.failure(pair->valueColumn, Message::tr("an amount of memory in kB"));
         else if (size && memory.size() < maximumRows)

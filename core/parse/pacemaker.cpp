@@ -230,7 +230,7 @@ void markRemoteNodes(PacemakerStatus &status)
 
 // A bundle is a container with its associated resources. If it has only one container, that
 // container is what runs on a node, and Pacemaker's commands address it by the bundle's name.
-void nameContainers(PacemakerStatus &status)
+void assignBundleNames(PacemakerStatus &status)
 {
     static const QRegularExpression name(QStringLiteral("^(.+)-(docker|podman|rkt)-[0-9]+$"));
     QHash<QString, QList<PacemakerResource *>> containers;
@@ -279,7 +279,7 @@ Expected<PacemakerStatus> parseCrmMon(QByteArrayView text)
     return parsed([&] {
         auto status = readAll<PacemakerStatus>(text, takeElement);
         markRemoteNodes(status);
-        nameContainers(status);
+        assignBundleNames(status);
         return status;
     });
 }

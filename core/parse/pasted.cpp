@@ -120,8 +120,8 @@ bool PasteCleaner::split()
 
 void PasteCleaner::beginCommandOutput(QByteArrayView command)
 {
-    const bool fits = anyWord(m_format.commands,
-                              [command](QByteArrayView part) { return command.contains(part); });
+    const bool fits = anyAlternativeMatches(
+        m_format.commands, [command](QByteArrayView part) { return command.contains(part); });
     m_pastedOutputs.push_back({fits ? commandFits : afterOtherCommand, 0, false});
 }
 
@@ -138,7 +138,7 @@ bool PasteCleaner::isOwnCommand(QByteArrayView line) const
 {
     if (!isCommandOutput() || m_format.isLog || line.startsWith('<'))
         return false;
-    return anyWord(m_format.commands, [line](QByteArrayView command) {
+    return anyAlternativeMatches(m_format.commands, [line](QByteArrayView command) {
         const qsizetype at = line.indexOf(command);
         if (at < 0 || (at > 0 && !QByteArrayView(" /'(").contains(line[at - 1])))
             return false;

@@ -16,7 +16,7 @@ constexpr int highestMinor = (1 << 20) - 1; // the kernel's MINORMASK
 
 // Detail lines that proc_details and 8.0 print below a device: caches and the resync position.
 // Later releases added more such lines, always starting with a tab.
-bool isDetail(const Cursor &cursor)
+bool isDeviceDetailLine(const Cursor &cursor)
 {
     const QByteArrayView text = cursor.rest();
     if (text.startsWith("resync:") || text.startsWith("act_log:") || text.startsWith("nn:"))
@@ -117,7 +117,7 @@ void Reader::readDeviceDetailLine(Cursor &cursor)
         readFinishLine(cursor, *device.progress);
     else if (device.progress && cursor.rest() == QByteArrayView("stalled")) // 0.7 to 8.3.8
         device.progress->stalled = true;
-    else if (!isDetail(cursor))
+    else if (!isDeviceDetailLine(cursor))
         throw cursor.failure(Message::tr("a device, its counters or its progress"));
 }
 

@@ -11,7 +11,7 @@ namespace Core
 {
 namespace
 {
-Harm harmOf(GuestChangeKind kind)
+Harm harmOfGuestChange(GuestChangeKind kind)
 {
     switch (kind) {
     case GuestChangeKind::Stops:
@@ -92,7 +92,7 @@ Impact impactOf(const PlannedChanges &changes)
     for (const GuestChange &change : changes.guests) {
         const NodeName to = change.kind == GuestChangeKind::Starts ? NodeName() : change.to;
         groups[{change.kind, change.until, to}] << change.name;
-        impact.harm = std::max(impact.harm, harmOf(change.kind));
+        impact.harm = std::max(impact.harm, harmOfGuestChange(change.kind));
     }
     const auto append = [&impact](const Message &sentence) {
         impact.text = impact.text.isEmpty()

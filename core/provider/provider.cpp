@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-bool anyOf(const QStringList &candidates, const QStringList &found)
+bool containsAnyCandidate(const QStringList &candidates, const QStringList &found)
 {
     return std::any_of(candidates.cbegin(), candidates.cend(),
                        [&found](const QString &item) { return found.contains(item); });
@@ -34,8 +34,9 @@ Patch Probe::read(const ProbeResult &result) const
 
 bool Provider::detect(const MachineFacts &facts) const
 {
-    return !anyOf(otherwise, facts.commands)
-        && (anyOf(commands, facts.commands) || anyOf(paths, facts.paths));
+    return !containsAnyCandidate(otherwise, facts.commands)
+        && (containsAnyCandidate(commands, facts.commands)
+            || containsAnyCandidate(paths, facts.paths));
 }
 
 QList<Probe> Provider::probes(const MachineContext &context) const

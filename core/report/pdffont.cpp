@@ -93,7 +93,7 @@ QByteArray winAnsi(const QString &text)
     return encoded;
 }
 
-bool needsOtherFont(const QString &text)
+bool hasUnsupportedCharacters(const QString &text)
 {
     const QList<uint> characters = text.normalized(QString::NormalizationForm_C).toUcs4();
     return std::ranges::any_of(characters, [](char32_t character) {
@@ -110,7 +110,7 @@ double widthOf(QByteArrayView winAnsiText, PdfFont font)
     return width;
 }
 
-QByteArrayList wrapped(const QString &text, PdfFont font, double width)
+QByteArrayList wrapPdfText(const QString &text, PdfFont font, double width)
 {
     QByteArrayList lines;
     for (const QByteArray &paragraph : winAnsi(text).split('\n')) {

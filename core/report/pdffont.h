@@ -20,11 +20,11 @@ struct PdfFont {
 // as its code point: "[U+4E2D]".
 QByteArray winAnsi(const QString &text);
 
-bool needsOtherFont(const QString &text); // true if winAnsi() would change a letter
+bool hasUnsupportedCharacters(const QString &text); // true if winAnsi() would change a letter
 
 double widthOf(QByteArrayView winAnsiText, PdfFont font); // points
 
 // Wraps the text into one or more lines in WinAnsiEncoding. A word that is longer than a line is
 // split.
-QByteArrayList wrapped(const QString &text, PdfFont font, double width);
+QByteArrayList wrapPdfText(const QString &text, PdfFont font, double width);
 } // namespace Core::Report

@@ -45,7 +45,7 @@ struct PdfCell {
 
     void add(const QString &text, PdfFont font, quint32 colour = textColour)
     {
-        for (const QByteArray &line : wrapped(text, font, width - 2 * cellPadding))
+        for (const QByteArray &line : wrapPdfText(text, font, width - 2 * cellPadding))
             lines << PdfLine{line, font, colour};
     }
 };
@@ -152,7 +152,7 @@ public:
             const quint32 colour = barColourOf(bar.tone);
             m_file.drawBox({axisStart, m_y, axisWidth, barHeight}, shadeColour, shadeColour);
             m_file.drawBox({axisStart + first, m_y, double(length), barHeight}, colour, colour);
-            const QByteArrayList label = wrapped(bar.label, cellFont, sideWidth - 2 * blockGap);
+            const QByteArrayList label = wrapPdfText(bar.label, cellFont, sideWidth - 2 * blockGap);
             drawLine(
                 {label.size() > 1 ? QByteArray(label.first() + "...") : label.first(), cellFont},
                 {pageMargin, m_y});
@@ -196,7 +196,7 @@ private:
 
     void writeText(const QString &text, PdfFont font, double indent = 0)
     {
-        for (const QByteArray &characters : wrapped(text, font, bodyWidth - indent)) {
+        for (const QByteArray &characters : wrapPdfText(text, font, bodyWidth - indent)) {
             const PdfLine line{characters, font};
             ensureSpaceOnPage(line.height());
             drawLine(line, {pageMargin + indent, m_y});

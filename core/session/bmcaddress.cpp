@@ -39,7 +39,7 @@ BmcEndpoint bmcEndpointOf(const QString &written)
     return {parts.host, parts.port, hasRedfishScheme(written)};
 }
 
-BmcAddress asRedfish(BmcAddress address)
+BmcAddress toRedfishAddress(BmcAddress address)
 {
     if (address.protocol != BmcProtocol::Redfish && address.port == defaultIpmiPort)
         address.port = defaultRedfishPort;

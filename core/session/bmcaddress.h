@@ -11,5 +11,5 @@ namespace Core
 BmcAddress bmcAddressOf(const QString &written);
 BmcEndpoint bmcEndpointOf(const QString &written);
 // The Redfish address of the same BMC: port 443, unless a port was specified.
-BmcAddress asRedfish(BmcAddress address);
+BmcAddress toRedfishAddress(BmcAddress address);
 } // namespace Core

@@ -16,7 +16,7 @@ BmcDetection::BmcDetection(ChannelFactory channels) : m_channels(std::move(chann
 void BmcDetection::follow(const NodeName &node, const FenceLogin &login)
 {
     if (login.address.protocol == BmcProtocol::Unspecified)
-        m_undecided[node] = asRedfish(login.address);
+        m_undecided[node] = toRedfishAddress(login.address);
     else
         m_undecided.erase(node);
 }

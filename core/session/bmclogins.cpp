@@ -16,7 +16,7 @@ namespace
 {
 // The version that was active when a node was last reachable. A version that was only pending never
 // took effect.
-const ConfVersion *lastCommitted(const ConfVersions &versions)
+const ConfVersion *lastCommittedVersion(const ConfVersions &versions)
 {
     return firstOf(versions, [](const ConfVersion &version) {
         return version.kept && version.wellFormed && version.isAt(ConfPlace::Committed);
@@ -60,7 +60,7 @@ void BmcLogins::restoreFromHistory(ConfHistory &history)
 {
     ++m_pendingLookups;
     whenDone(history.versions(), this, [this, &history](const Expected<ConfVersions> &versions) {
-        const ConfVersion *last = versions ? lastCommitted(*versions) : nullptr;
+        const ConfVersion *last = versions ? lastCommittedVersion(*versions) : nullptr;
         if (!last) {
             --m_pendingLookups;
             return;
@@ -133,7 +133,7 @@ void BmcLogins::switchToRedfish(const NodeName &node)
     if (untried == m_unverifiedLogins.end())
         return;
     UnverifiedLogin redfish = untried->second;
-    redfish.login.address = asRedfish(redfish.login.address);
+    redfish.login.address = toRedfishAddress(redfish.login.address);
     applyLogin(node, redfish.login, QString::fromUtf8(redfish.login.password.view()),
                redfish.remember);
 }

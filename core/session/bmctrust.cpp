@@ -111,7 +111,7 @@ void BmcTrust::ask(const BmcAddress &bmc, const QString &fingerprint)
     question.keyType = QString::fromLatin1(certificateKeyType);
     question.sha256 = fingerprint;
     for (const ProfileMachine &machine : m_machines) {
-        if (pinPrefix(asRedfish(bmcAddressOf(machine.bmc))) == pinPrefix(bmc))
+        if (pinPrefix(toRedfishAddress(bmcAddressOf(machine.bmc))) == pinPrefix(bmc))
             question.machine = machine.name;
     }
     m_prompts.ask(question, [this, bmc, fingerprint](bool trust) {

@@ -88,7 +88,7 @@ void ExcerptReader::read(const Request &request,
         return excerptsIn(output, request, records);
     };
     whenDone(m_reach.transport(request.node)
-                 ->run(elevated(command, context, m_reach.sudo(request.node)))
+                 ->run(wrappedForTransport(command, context, m_reach.sudo(request.node)))
                  .then(QThreadPool::globalInstance(), parse),
              this,
              [this, request, records, done](const Expected<QList<IncidentRecord>> &additions) {

@@ -143,8 +143,8 @@ void IncidentLogReader::readNode(const NodeName &node)
         unread = std::chrono::ceil<std::chrono::minutes>(std::max(now - m_nodes[node].readAt, 0ms))
             + 2 * logReadOverlap;
     const MachineContext context = m_parts.reach.context(node);
-    const Command command = elevated(clusterLogCommand(unread, context.rootPrefix), context,
-                                     m_parts.reach.sudo(node));
+    const Command command = wrappedForTransport(clusterLogCommand(unread, context.rootPrefix),
+                                                context, m_parts.reach.sudo(node));
     const auto times = std::make_shared<LogReadTimes>(LogReadTimes{now, {}});
     const auto recordReplyTime = [times, clock = &m_parts.clock](const QByteArray &) {
         if (!times->answered.isValid())
@@ -320,7 +320,7 @@ void IncidentLogReader::finish(const QList<IncidentRecord> &records)
     for (const auto &[node, problem] : m_problems.asKeyValueRange()) {
         if (m_failedReads == quickLogRetries + 1 && m_connected.contains(node)) {
             qCWarning(lcStore).noquote() << logText(problem.what);
-            emit keepsFailing(problem);
+            emit readFailedRepeatedly(problem);
         }
     }
     const auto isUnsettled = [now = m_parts.clock.now()](const IncidentRecord &record) {

@@ -56,7 +56,7 @@ signals:
     void finished(const QList<Core::Error> &problems);
     // A reachable node could not be read several times in a row. Retries continue at a longer
     // interval.
-    void keepsFailing(const Core::Error &error);
+    void readFailedRepeatedly(const Core::Error &error);
 
 private:
     struct NodeEvents {

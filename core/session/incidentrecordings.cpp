@@ -7,7 +7,7 @@
 
 namespace Core
 {
-void keepIncidentRecordings(const IncidentStore &incidents, Recorder &recorder)
+void retainIncidentRecordings(const IncidentStore &incidents, Recorder &recorder)
 {
     const auto update = [&incidents, &recorder] {
         // An incomplete list would release recordings that are still needed.

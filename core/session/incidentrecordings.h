@@ -9,5 +9,5 @@ class Recorder;
 
 // Makes the recorder keep the recordings needed to replay the start, the end and each event of
 // every stored incident, for as long as both exist. Call it before the store is opened.
-void keepIncidentRecordings(const IncidentStore &incidents, Recorder &recorder);
+void retainIncidentRecordings(const IncidentStore &incidents, Recorder &recorder);
 } // namespace Core

@@ -43,7 +43,7 @@ const ClusterKind *readLastStack(const QString &path)
     return nullptr;
 }
 
-void keepLastStack(SnapshotStore &store, const QString &path)
+void persistDetectedStack(SnapshotStore &store, const QString &path)
 {
     const auto keep = [path, stored = readLastStack(path)](const SnapshotPtr &snapshot) mutable {
         const Stack &stack = stackOf(*snapshot);

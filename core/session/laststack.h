@@ -13,5 +13,5 @@ class SnapshotStore;
 // Null if the file is missing or names no known type.
 const ClusterKind *readLastStack(const QString &path);
 // Updates the file whenever the store detects another type.
-void keepLastStack(SnapshotStore &store, const QString &path);
+void persistDetectedStack(SnapshotStore &store, const QString &path);
 } // namespace Core

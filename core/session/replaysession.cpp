@@ -45,7 +45,7 @@ Expected<IndexedRecording> readRecordingFiles(const QStringList &names)
     return IndexedRecording{recording, RecordIndex(recording->records)};
 }
 
-template <typename Job> auto inBackground(Job job)
+template <typename Job> auto runOnThreadPool(Job job)
 {
     return QtFuture::makeReadyFuture().then(QThreadPool::globalInstance(), std::move(job));
 }
@@ -69,7 +69,7 @@ ReplaySession::~ReplaySession()
 
 void ReplaySession::open()
 {
-    const auto reading = inBackground([files = m_files] { return readRecordingFiles(files); });
+    const auto reading = runOnThreadPool([files = m_files] { return readRecordingFiles(files); });
     whenDone(reading, this, [this](const Expected<IndexedRecording> &done) {
         if (done)
             take(done->recording, done->index);
@@ -89,8 +89,8 @@ void ReplaySession::take(const std::shared_ptr<const Recording> &recording,
     connect(m_replay.get(), &Replay::jumped, this, &ReplaySession::restartMonitor);
     computeEventHistory(recording);
     m_history = std::make_unique<History>(m_folder.filePath(QStringLiteral("history.db")));
-    m_curves = inBackground([recording, history = m_history.get(), opening = m_history->open(),
-                             stop = m_stop]() mutable {
+    m_curves = runOnThreadPool([recording, history = m_history.get(), opening = m_history->open(),
+                                stop = m_stop]() mutable {
         opening.waitForFinished();
         const Expected<void> ready = opening.result();
         return ready ? recordHistory(*recording, *history, stop.get()) : ready;
@@ -106,8 +106,8 @@ void ReplaySession::take(const std::shared_ptr<const Recording> &recording,
 
 void ReplaySession::computeEventHistory(const std::shared_ptr<const Recording> &recording)
 {
-    m_computingPast
-        = inBackground([recording, stop = m_stop] { return RecordedPast::of(*recording, *stop); });
+    m_computingPast = runOnThreadPool(
+        [recording, stop = m_stop] { return RecordedPast::of(*recording, *stop); });
     whenDone(m_computingPast, this, [this](const RecordedPast &computed) {
         m_past = computed;
         restartMonitor();

@@ -91,7 +91,7 @@ Session::Session(ClusterProfile profile, SharedSecrets secretCache)
     const QString stackFile
         = clusterStateFilePath(m_profile.name, QStringLiteral("stacks"), QStringLiteral(".txt"));
     m_store.reset(m_profile.name, machinesOf(m_profile), readLastStack(stackFile));
-    keepLastStack(m_store, stackFile);
+    persistDetectedStack(m_store, stackFile);
     if (!m_profile.acceptedRisks.isEmpty())
         m_store.apply(
             {{.observer = Workstation(), .facts = {AcceptedRisksFact{m_profile.acceptedRisks}}}});
@@ -134,13 +134,15 @@ BmcFactory Session::bmcFactory()
         if (address.protocol != BmcProtocol::Redfish)
             return std::make_unique<IpmiClient>(loop, address, password);
         return std::make_unique<RedfishClient>(
-            httpsTo({}, address, std::bind_front(&BmcTrust::check, &m_bmcTrust, address)), address,
-            password);
+            createHttpsChannel({}, address,
+                               std::bind_front(&BmcTrust::check, &m_bmcTrust, address)),
+            address, password);
     };
 }
 
-std::unique_ptr<HttpsChannel> Session::httpsTo(const NodeName &through, const BmcAddress &address,
-                                               CertificateCheck check)
+std::unique_ptr<HttpsChannel> Session::createHttpsChannel(const NodeName &through,
+                                                          const BmcAddress &address,
+                                                          CertificateCheck check)
 {
     if (through.isEmpty())
         return std::make_unique<DirectHttps>(address, std::move(check));
@@ -171,7 +173,7 @@ void Session::connectBmcs()
         &m_bmcTrust, &BmcTrust::accepted, this,
         [this] {
             m_collector.bmcs().pollAgain();
-            m_collector.tryFencePaths();
+            m_collector.testFencePathsNow();
         },
         Qt::QueuedConnection);
 }
@@ -216,7 +218,7 @@ QFuture<Expected<ConfFiles>> Session::readConf(const NodeName &node)
     const MachineContext context = m_reach.context(node);
     const ClusterKind &kind = kindOf(*m_store.current());
     const Command command = confFilesCommand(context.rootPrefix, kind.files());
-    return transport->run(elevated(command, context, m_reach.sudo(node)))
+    return transport->run(wrappedForTransport(command, context, m_reach.sudo(node)))
         .then([node, name = kind.words().configuration](
                   const Expected<CommandOutput> &output) -> Expected<ConfFiles> {
             if (!output)
@@ -246,7 +248,7 @@ void Session::record()
     m_recorder = std::make_unique<Recorder>(RecordingFolder::standardPath(),
                                             captureMoment(m_store, {}, m_clock).header, m_clock);
     Recorder *recorder = m_recorder.get();
-    keepIncidentRecordings(m_monitor.incidents(), *recorder);
+    retainIncidentRecordings(m_monitor.incidents(), *recorder);
     connect(&m_collector, &Collector::observed, recorder,
             [recorder](const ProbeResult &result) { recorder->add(result); });
     connect(&m_collector, &Collector::contactChanged, recorder,
@@ -255,7 +257,7 @@ void Session::record()
             });
     connect(recorder, &Recorder::failed, this, [this](const Error &error) {
         qCWarning(lcStore) << logText(error.what) << error.detail;
-        emit notRecorded(error);
+        emit recordingWriteFailed(error);
     });
 }
 
@@ -299,7 +301,7 @@ const WatcherLink *Session::shareIncidents()
     return m_watcherLink.get();
 }
 
-void Session::keepIncidents()
+void Session::startIncidentStorage()
 {
     storedIncidents();
     m_monitor.followAuditLog(m_journal, m_profile.name);
@@ -326,14 +328,15 @@ IncidentLogReader &Session::logReader()
             .cluster = m_profile.name,
             .settled = [this] { return settled(); },
             .redactor = [this] { return Redactor(secretsIn(m_conf.texts())); }});
-        connect(m_logReader.get(), &IncidentLogReader::keepsFailing, this, &Session::historyFailed);
+        connect(m_logReader.get(), &IncidentLogReader::readFailedRepeatedly, this,
+                &Session::historyFailed);
     }
     return *m_logReader;
 }
 
-void Session::keepHistory(HistoryPriority priority)
+void Session::startHistoryStorage(HistoryPriority priority)
 {
-    keepIncidents();
+    startIncidentStorage();
     shareIncidents();
     m_historyKeeper.reset();
     m_historyKeeper = std::make_unique<HistoryKeeper>(

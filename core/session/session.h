@@ -64,7 +64,7 @@ public:
     void record();
     // Restores and stores the incidents of this cluster, in a separate file below stateFolder().
     // Also rebuilds unobserved incidents from the nodes' logs.
-    void keepIncidents();
+    void startIncidentStorage();
     // For a one-shot command: rebuilds the incidents now, then calls `done` with an error for each
     // node whose logs could not be read.
     void readLogs(std::function<void(const QList<Error> &)> done);
@@ -75,7 +75,7 @@ public:
     bool isConnectingWatcher() const;
     // Calls startIncidentStorage() and shareIncidents(). Also restores and stores events and
     // graphs.
-    void keepHistory(HistoryPriority priority = HistoryPriority::Foreground);
+    void startHistoryStorage(HistoryPriority priority = HistoryPriority::Foreground);
     // For a one-shot command: gives the monitor the stored history without writing to the file,
     // then calls `done`. A file that cannot be read is reported by historyFailed().
     void readHistory(std::function<void()> done);
@@ -99,10 +99,10 @@ public:
     }
     // The fence paths are normally tested some time after startup. Short-lived callers use these to
     // test them now, or once the session has settled.
-    void tryFencePaths() { m_collector.tryFencePaths(); }
-    void tryFencePathsWhenSettled() { m_collector.tryFencePathsWhenSettled(); }
-    void postponeFencePaths() { m_collector.fencePaths().postponeUntried(); }
-    bool fencePathsTried() const { return m_collector.fencePathsTried(); }
+    void testFencePathsNow() { m_collector.testFencePathsNow(); }
+    void testFencePathsWhenSettled() { m_collector.testFencePathsWhenSettled(); }
+    void postponeFencePaths() { m_collector.fencePaths().postponeUntestedPaths(); }
+    bool wereFencePathsTested() const { return m_collector.wereFencePathsTested(); }
 
     void answerHostKey(quint64 question, bool trust) { m_prompts.answerHostKey(question, trust); }
     // An unset `secret` means that the user cancelled. `remember` saves it in the system keychain.
@@ -112,7 +112,7 @@ public:
     }
 
 signals:
-    void notRecorded(const Core::Error &error); // the disk is full; monitoring continues
+    void recordingWriteFailed(const Core::Error &error); // the disk is full; monitoring continues
     // The file is locked by another console, or the disk is full. Monitoring continues.
     void historyFailed(const Core::Error &error);
     void hostKeyAsked(const Core::HostKeyQuestion &question);
@@ -120,8 +120,8 @@ signals:
 
 private:
     BmcFactory bmcFactory();
-    std::unique_ptr<HttpsChannel> httpsTo(const NodeName &through, const BmcAddress &address,
-                                          CertificateCheck check);
+    std::unique_ptr<HttpsChannel>
+    createHttpsChannel(const NodeName &through, const BmcAddress &address, CertificateCheck check);
     void connectBmcs();
     ActionSetup actionSetup();
     IncidentStore &storedIncidents();
@@ -138,7 +138,7 @@ private:
     LoginPrompts m_prompts;
     BmcLogins m_bmcLogins{m_profile.name, m_collector.bmcs(), m_keychain, m_prompts};
     BmcTrust m_bmcTrust{knownBmcsPath(), m_profile.machines, m_prompts};
-    BmcDetection m_bmcDetection{std::bind_front(&Session::httpsTo, this)};
+    BmcDetection m_bmcDetection{std::bind_front(&Session::createHttpsChannel, this)};
     std::unique_ptr<Recorder> m_recorder;
     std::unique_ptr<HistoryKeeper> m_historyKeeper;
     SessionReach m_reach{m_profile, m_collector};

@@ -71,7 +71,7 @@ QList<BundledText> outputsOf(const QList<Record> &records)
     return outputs;
 }
 
-QList<BundledEvent> oldestFirst(const EventLog &log)
+QList<BundledEvent> chronologicalEvents(const EventLog &log)
 {
     QList<BundledEvent> events;
     for (const TimedEvent &timed : log.events())
@@ -92,8 +92,8 @@ std::unique_ptr<LogFollower> SessionTools::follow(const NodeName &machine, NodeL
     const MachineContext context = m_parts.reach.context(machine);
     const Command command = followCommand(log, context.rootPrefix);
     return std::make_unique<LogFollower>(
-        transport->start(elevated(command, context, m_parts.reach.sudo(machine))), machine,
-        Redactor(secretsIn(m_parts.conf.texts())));
+        transport->start(wrappedForTransport(command, context, m_parts.reach.sudo(machine))),
+        machine, Redactor(secretsIn(m_parts.conf.texts())));
 }
 
 QFuture<Expected<TaskLog>> SessionTools::taskLog(const NodeName &node, const QString &upid)
@@ -103,7 +103,8 @@ QFuture<Expected<TaskLog>> SessionTools::taskLog(const NodeName &node, const QSt
     if (!transport || !command)
         return QtFuture::makeReadyFuture(
             Expected<TaskLog>(tl::unexpected(command ? unknownMachine(node) : command.error())));
-    return transport->run(elevated(*command, m_parts.reach.context(node), m_parts.reach.sudo(node)))
+    return transport
+        ->run(wrappedForTransport(*command, m_parts.reach.context(node), m_parts.reach.sudo(node)))
         .then(QThreadPool::globalInstance(),
               [redactor = Redactor(secretsIn(m_parts.conf.texts()))](
                   const Expected<CommandOutput> &output) -> Expected<TaskLog> {
@@ -148,7 +149,8 @@ std::unique_ptr<GuestConsole> SessionTools::guestConsole(int guest, const NodeNa
         [reach = &m_parts.reach, place] {
             const Command command = vncProxyCommand(place.guest);
             return reach->transport(place.node)
-                ->start(elevated(command, reach->context(place.node), reach->sudo(place.node)));
+                ->start(wrappedForTransport(command, reach->context(place.node),
+                                            reach->sudo(place.node)));
         },
         place);
 }
@@ -196,7 +198,7 @@ Bundle SessionTools::bundle() const
             .versions = versions(),
             .profile = toJson(m_parts.profile),
             .confs = confs(),
-            .events = oldestFirst(m_parts.monitor.past().log),
+            .events = chronologicalEvents(m_parts.monitor.past().log),
             .programLog = programLog()};
 }
 

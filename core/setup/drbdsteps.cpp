@@ -61,7 +61,7 @@ Expected<void> followSync(Shell &shell, const NodeName &node, const QString &res
             const DrbdadmState state = parseDrbdadmStates(lines.mid(0, 2).join(u' ')).constFirst();
             if (state.hasDisks(DiskState::UpToDate, DiskState::UpToDate))
                 return {};
-            if (state.connection == DrbdConnection::StandAlone || state.lacksADisk())
+            if (state.connection == DrbdConnection::StandAlone || state.isMissingDisk())
                 return conditionNotMetError(
                     Message::tr("The resync of %1 has stopped: %2, %3.",
                                 {resource, lines.value(0), lines.value(1)}));

@@ -24,14 +24,14 @@ const QByteArray &surveyedCorosyncConf(const SetupState &state)
     return state.of(state.spec.nodes[0].name).corosyncConf;
 }
 
-QString confValue(const SetupState &state, QStringView path)
+QString surveyedConfValue(const SetupState &state, QStringView path)
 {
     return CorosyncText(QString::fromUtf8(surveyedCorosyncConf(state))).value(path);
 }
 
 QString configuredServer(const SetupState &state)
 {
-    return confValue(state, u"quorum.device.net.host");
+    return surveyedConfValue(state, u"quorum.device.net.host");
 }
 
 QList<NodeName> nodesWithoutVote(const SetupState &state)
@@ -106,7 +106,7 @@ void checkQuorumMachine(const SetupState &state, StageReport &report)
 
 void checkChangeIsSafe(const SetupState &state, StageReport &report)
 {
-    const QString cluster = confValue(state, u"totem.cluster_name");
+    const QString cluster = surveyedConfValue(state, u"totem.cluster_name");
     if (surveyedCorosyncConf(state) != state.of(state.spec.nodes[1].name).corosyncConf)
         report.block("setup.cluster.files",
                      Message::tr("corosync.conf differs between the nodes. Activate one version on "
@@ -219,7 +219,7 @@ void planQuorum(const StageRequest &request, ActionPlan &plan)
         return planRunningPair(request, plan);
     const SetupSpec &spec = state.spec;
     plan.touches << spec.quorumServer;
-    plan.steps = preparationSteps(state, confValue(state, u"totem.cluster_name"));
+    plan.steps = preparationSteps(state, surveyedConfValue(state, u"totem.cluster_name"));
     if (replacesServer(state))
         return planServerReplacement(request, plan);
     if (!configuredServer(state).isEmpty()) {

@@ -18,7 +18,7 @@ using namespace Qt::StringLiterals;
 
 namespace
 {
-bool matchesWhole(const QString &text, const QString &pattern)
+bool matchesEntireText(const QString &text, const QString &pattern)
 {
     return QRegularExpression(QRegularExpression::anchoredPattern(pattern)).match(text).hasMatch();
 }
@@ -55,7 +55,7 @@ void readSetting(JsonObjectReader &reader, const Setting &setting, SettingValues
         choices << QString::fromLatin1(choice.value);
     if (!choices.isEmpty() && !choices.contains(value))
         reader.fail(key, Message::tr("“%1” must be one of: %2.", {choices.join(u", "_s)}));
-    else if (!matchesWhole(value, QString::fromLatin1(setting.pattern)))
+    else if (!matchesEntireText(value, QString::fromLatin1(setting.pattern)))
         reader.fail(key, setting.invalid);
 }
 
@@ -94,7 +94,7 @@ void readReplicationLink(JsonObjectReader &reader, SetupNode &node)
     if (!valid && !(written.isEmpty() && node.replicationInterface.isEmpty()))
         reader.fail(u"replicationAddress"_s,
                     Message::tr("“%1” must be an IPv4 address, such as 10.0.0.1/24."));
-    if (!matchesWhole(node.replicationInterface, u"(\\w[\\w.-]{0,14})?"_s))
+    if (!matchesEntireText(node.replicationInterface, u"(\\w[\\w.-]{0,14})?"_s))
         reader.fail(u"replicationInterface"_s, Message::tr("“%1” is not an interface name."));
 }
 
@@ -111,7 +111,7 @@ SetupNode readNode(JsonObjectReader &reader, const ProfileMachine &machine)
         node.bmcUser = bmc.user;
     }
     node.bmcGuid = reader.text(u"bmcGuid"_s, {}).remove(u'-');
-    if (!matchesWhole(node.bmcGuid, u"([0-9A-Fa-f]{32})?"_s))
+    if (!matchesEntireText(node.bmcGuid, u"([0-9A-Fa-f]{32})?"_s))
         reader.fail(u"bmcGuid"_s, Message::tr("“%1” must have 32 hexadecimal digits."));
     node.settings = readSettings(reader, SettingScope::Node);
     return node;
@@ -141,7 +141,7 @@ Expected<void> readTrainingRoots(const ClusterProfile &profile, SetupSpec &spec)
     if (std::ranges::all_of(profile.machines, isReal))
         return {};
     for (const ProfileMachine &machine : profile.machines) {
-        if (!matchesWhole(machine.rootPrefix, u"(/\\w[\\w.-]*)+"_s))
+        if (!matchesEntireText(machine.rootPrefix, u"(/\\w[\\w.-]*)+"_s))
             return failure(ErrorKind::Refused,
                            Message::tr("On the training cluster, setup requires simulated machines "
                                        "only, in a folder whose path has no spaces or special "
@@ -173,7 +173,8 @@ Expected<SetupSpec> setupSpecOf(const ClusterProfile &profile)
     const QString derivedName
         = QString(profile.name).replace(QRegularExpression(u"[^A-Za-z0-9]"_s), u"-"_s);
     spec.clusterName = reader.text(u"clusterName"_s, derivedName);
-    if (spec.clusterName != derivedName && !matchesWhole(spec.clusterName, u"\\w[\\w-]{0,63}"_s))
+    if (spec.clusterName != derivedName
+        && !matchesEntireText(spec.clusterName, u"\\w[\\w-]{0,63}"_s))
         reader.fail(u"clusterName"_s,
                     Message::tr("“%1” may contain only letters, digits and hyphens."));
     spec.ipmiCipher = reader.integer(u"ipmiCipher"_s, spec.ipmiCipher, 1, 17);

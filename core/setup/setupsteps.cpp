@@ -46,7 +46,8 @@ read -r sum && cat >"$new" && echo "$sum  $new" | sha256sum -c --status &&
 constexpr auto readSecretScript
     = R"sh(test -s "$1" && printf 'secret=%s\n' "$(base64 <"$1" | tr -d '\n')")sh";
 
-Expected<void> checkNoRestart(Shell &shell, const NodeName &machine, const QStringList &packages)
+Expected<void> checkInstallRestartsNoService(Shell &shell, const NodeName &machine,
+                                             const QStringList &packages)
 {
     Command command = visibleScript(restartsClusterScript, packages);
     command.timeout = 10min;
@@ -118,7 +119,7 @@ Step installStep(const NodeName &machine, const QList<Package> &packages,
     step.execute = [=, install = step.execute](Shell &shell) {
         shell.allowNextStep();
         const Expected<void> safe
-            = inService ? checkNoRestart(shell, machine, names) : Expected<void>();
+            = inService ? checkInstallRestartsNoService(shell, machine, names) : Expected<void>();
         return safe ? install(shell) : safe;
     };
     step.verify = [installed](Shell &shell) { return awaitTests(shell, {installed}, 10s); };

@@ -19,7 +19,7 @@ using namespace std::chrono_literals;
 
 namespace
 {
-QString hexSumOf(const QByteArray &content)
+QString sha256HexDigest(const QByteArray &content)
 {
     return QString::fromLatin1(
         QCryptographicHash::hash(content, QCryptographicHash::Sha256).toHex());
@@ -132,7 +132,7 @@ Expected<WatcherState> parseWatcherState(const CommandOutput &output)
 Command watcherFilesCommand(const QString &action, const WatcherState &before,
                             const WatcherFiles &files)
 {
-    Command command = watcherCommand({action, hexSumOf(before.configurationText)});
+    Command command = watcherCommand({action, sha256HexDigest(before.configurationText)});
     command.input = "watch.json " + QJsonDocument(files.configuration).toJson().toBase64() + '\n';
     for (auto file = files.others.cbegin(); file != files.others.cend(); ++file) {
         const QByteArray line = file.key().toUtf8() + ' ' + file->toBase64() + '\n';
@@ -146,7 +146,7 @@ QString watcherFileName(const QString &owner, const QString &suffix)
 {
     static const QRegularExpression unsafe(u"[^A-Za-z0-9]"_s);
     return u"%1-%2.%3"_s.arg(owner.left(40).replace(unsafe, u"_"_s),
-                             hexSumOf(owner.toUtf8()).first(6), suffix);
+                             sha256HexDigest(owner.toUtf8()).first(6), suffix);
 }
 
 // The query omits the configuration, which would otherwise reach the audit log.

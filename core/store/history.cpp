@@ -24,8 +24,8 @@ constexpr qint64 longestSilence = 60; // the longest gap within one observed per
 // Builds a query's points from the chunks of one tier. Each point merges `merged` slots (lowest
 // minimum, mean of the means, highest maximum) and is omitted if all of them are gaps. Points are
 // aligned, so that they do not jitter during panning.
-QList<HistoryPoint> pointsOf(const QMap<qint64, HistoryChunk> &chunks, const HistoryQuery &query,
-                             const TierChoice &choice)
+QList<HistoryPoint> mergeChunksIntoPoints(const QMap<qint64, HistoryChunk> &chunks,
+                                          const HistoryQuery &query, const TierChoice &choice)
 {
     const qint64 step = historyTiers[size_t(choice.tier)].step;
     const qint64 width = step * choice.merged;
@@ -196,7 +196,7 @@ Expected<HistoryResult> History::runHistoryQuery(const HistoryQuery &query)
             return tl::unexpected(chunks.error());
         for (const HistoryChunk &chunk : tail)
             chunks->insert(chunk.start(), chunk);
-        answer.curves << HistoryCurve{key, pointsOf(*chunks, query, choice)};
+        answer.curves << HistoryCurve{key, mergeChunksIntoPoints(*chunks, query, choice)};
     }
     return answer;
 }

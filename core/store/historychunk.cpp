@@ -15,7 +15,7 @@ constexpr float gap = std::numeric_limits<float>::quiet_NaN();
 constexpr int planes = int(sizeof(float));
 
 // In the finest tier a slot holds one value; in the others minimum, mean and maximum.
-int columnsOf(int tier)
+int valuesPerSlot(int tier)
 {
     return tier == 0 ? 1 : 3;
 }
@@ -68,12 +68,12 @@ std::optional<HistoryPoint> HistoryChunk::at(int slot) const
 
 QByteArray HistoryChunk::encoded() const
 {
-    const qsizetype count = qsizetype(slotsPerChunk) * columnsOf(m_tier);
+    const qsizetype count = qsizetype(slotsPerChunk) * valuesPerSlot(m_tier);
     QByteArray bytes(count * planes, '\0');
     for (int i = 0; i < slotsPerChunk; ++i) {
         const std::optional<HistoryPoint> point = at(i);
         putFloat(bytes, i, count, point ? point->mean : gap);
-        if (columnsOf(m_tier) == 1)
+        if (valuesPerSlot(m_tier) == 1)
             continue;
         putFloat(bytes, slotsPerChunk + i, count, point ? point->minimum : gap);
         putFloat(bytes, 2 * slotsPerChunk + i, count, point ? point->maximum : gap);
@@ -84,7 +84,7 @@ QByteArray HistoryChunk::encoded() const
 
 std::optional<HistoryChunk> HistoryChunk::decoded(int tier, qint64 start, const QByteArray &bytes)
 {
-    const int columns = columnsOf(tier);
+    const int columns = valuesPerSlot(tier);
     const qsizetype count = qsizetype(slotsPerChunk) * columns;
     const QByteArray plain = qUncompress(bytes);
     if (plain.size() != count * planes)

@@ -59,7 +59,7 @@ Expected<void> HistoryFile::openDatabase(Access access)
     });
 }
 
-void HistoryFile::setAside()
+void HistoryFile::renameDamagedFile()
 {
     close();
     const QString renamedPath = m_sqlite.path() + QStringLiteral(".bad");
@@ -76,8 +76,8 @@ Expected<void> HistoryFile::open(Access access)
     if (access == Access::Write)
         QDir().mkpath(QFileInfo(m_sqlite.path()).path());
     Expected<void> done = openDatabase(access);
-    if (!done && access == Access::Write && Sqlite::isDamage(done.error())) {
-        setAside();
+    if (!done && access == Access::Write && Sqlite::isCorruptionError(done.error())) {
+        renameDamagedFile();
         done = openDatabase(access);
     }
     if (!done)

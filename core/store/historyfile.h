@@ -49,7 +49,7 @@ public:
 
 private:
     Expected<void> openDatabase(Access access);
-    void setAside();
+    void renameDamagedFile();
     // Returns 0 if the series was never written.
     Expected<qint64> idOf(const SeriesKey &key, Access access);
     Expected<QList<PastNote>> notes(const QString &where); // oldest first

@@ -107,8 +107,8 @@ QFuture<Expected<void>> Journal::add(qint64 id, const JournalLine &line)
     return write(id, eventLine(id, line));
 }
 
-QFuture<Expected<void>> Journal::conclude(qint64 id, const Outcome &outcome, const QDateTime &at,
-                                          bool foundAtStart)
+QFuture<Expected<void>> Journal::recordFinalOutcome(qint64 id, const Outcome &outcome,
+                                                    const QDateTime &at, bool foundAtStart)
 {
     return write(id, outcomeJsonLine(id, outcome, at, foundAtStart));
 }

@@ -36,8 +36,8 @@ public:
     // after a damaged file was renamed also fails with Storage, so that the user is informed.
     QFuture<Expected<qint64>> recordIntent(const JournalEntry &entry);
     QFuture<Expected<void>> add(qint64 id, const JournalLine &line);
-    QFuture<Expected<void>> conclude(qint64 id, const Outcome &outcome, const QDateTime &at,
-                                     bool foundAtStart = false);
+    QFuture<Expected<void>> recordFinalOutcome(qint64 id, const Outcome &outcome,
+                                               const QDateTime &at, bool foundAtStart = false);
     // Returns at most `limit` entries, newest first.
     QFuture<Expected<QList<JournalEntry>>> entries(int limit = 1000);
     // This cluster's entries without an outcome: they are running, or the program crashed.

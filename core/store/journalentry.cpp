@@ -27,7 +27,7 @@ QString timeText(const QDateTime &time)
     return time.toUTC().toString(Qt::ISODateWithMs);
 }
 
-QDateTime timeFrom(const QJsonValue &text)
+QDateTime parseJournalTime(const QJsonValue &text)
 {
     return QDateTime::fromString(text.toString(), Qt::ISODateWithMs);
 }
@@ -46,7 +46,7 @@ template <typename T, typename Json> QJsonArray arrayOf(const QList<T> &list, Js
     return array;
 }
 
-template <typename From> auto listFrom(const QJsonValue &array, From from)
+template <typename From> auto mapJsonArray(const QJsonValue &array, From from)
 {
     QList<decltype(from(QJsonValue()))> list;
     for (const QJsonValue item : array.toArray())
@@ -63,7 +63,7 @@ QJsonObject effectJson(const StepEffect &effect)
             {u"file"_s, effect.file}};
 }
 
-StepEffect effectFrom(const QJsonValue &json)
+StepEffect stepEffectFromJson(const QJsonValue &json)
 {
     return {.kind = stateFromName<EffectKind>(json[u"kind"_s].toString()),
             .node = NodeName(json[u"node"_s].toString()),
@@ -83,10 +83,10 @@ QJsonObject stepJson(const JournalStep &step)
     return json;
 }
 
-JournalStep stepFrom(const QJsonValue &step)
+JournalStep journalStepFromJson(const QJsonValue &step)
 {
     return {messageFromJson(step[u"title"_s].toObject()), step[u"preview"_s].toString(),
-            step[u"pointOfNoReturn"_s].toBool(), effectFrom(step[u"effect"_s]),
+            step[u"pointOfNoReturn"_s].toBool(), stepEffectFromJson(step[u"effect"_s]),
             messageFromJson(step[u"ifInterrupted"_s].toObject())};
 }
 
@@ -97,7 +97,7 @@ QJsonObject findingJson(const Finding &finding)
             {u"text"_s, toJson(finding.text)}};
 }
 
-Finding findingFrom(const QJsonValue &json)
+Finding journalFindingFromJson(const QJsonValue &json)
 {
     Finding finding;
     finding.id = json[u"id"_s].toString();
@@ -106,29 +106,29 @@ Finding findingFrom(const QJsonValue &json)
     return finding;
 }
 
-JournalEntry entryFrom(qint64 number, const QJsonObject &json)
+JournalEntry journalEntryFromJson(qint64 number, const QJsonObject &json)
 {
     JournalEntry entry;
     entry.id = number;
     entry.user = json[u"user"_s].toString();
     entry.host = json[u"host"_s].toString();
     entry.cluster = json[u"cluster"_s].toString();
-    entry.at = timeFrom(json[u"at"_s]);
+    entry.at = parseJournalTime(json[u"at"_s]);
     entry.title = messageFromJson(json[u"title"_s].toObject());
-    entry.touches = listFrom(json[u"touches"_s],
-                             [](const QJsonValue &name) { return NodeName(name.toString()); });
-    entry.findings = listFrom(json[u"findings"_s], findingFrom);
-    entry.steps = listFrom(json[u"steps"_s], stepFrom);
+    entry.touches = mapJsonArray(json[u"touches"_s],
+                                 [](const QJsonValue &name) { return NodeName(name.toString()); });
+    entry.findings = mapJsonArray(json[u"findings"_s], journalFindingFromJson);
+    entry.steps = mapJsonArray(json[u"steps"_s], journalStepFromJson);
     entry.reason = json[u"reason"_s].toString();
     entry.userRequest = json[u"wish"_s].toObject();
     return entry;
 }
 
-JournalLine eventFrom(const QJsonObject &json, JournalEvent event)
+JournalLine journalEventFromJson(const QJsonObject &json, JournalEvent event)
 {
     JournalLine line;
     line.event = event;
-    line.at = timeFrom(json[u"at"_s]);
+    line.at = parseJournalTime(json[u"at"_s]);
     line.step = json[u"step"_s].toInt(-1);
     line.machine = NodeName(json[u"machine"_s].toString());
     line.text = json[u"text"_s].toString();
@@ -147,7 +147,7 @@ void readOutcomeInto(JournalEntry &entry, const QJsonObject &json)
     if (json.contains(u"result"_s))
         outcome.result = messageFromJson(json[u"result"_s].toObject());
     entry.outcome = outcome;
-    entry.endedAt = timeFrom(json[u"at"_s]);
+    entry.endedAt = parseJournalTime(json[u"at"_s]);
     entry.foundAtStart = json[u"foundAtStart"_s].toBool();
 }
 } // namespace
@@ -214,7 +214,7 @@ void JournalReader::take(qint64 number, const QByteArray &line)
 {
     const QJsonObject json = QJsonDocument::fromJson(line).object();
     if (json[u"kind"_s] == u"intend"_s) {
-        m_entries << entryFrom(number, json);
+        m_entries << journalEntryFromJson(number, json);
         return;
     }
     JournalEntry *entry = entryOf(json);
@@ -226,6 +226,6 @@ void JournalReader::take(qint64 number, const QByteArray &line)
     }
     const JournalEvent event = stateFromName<JournalEvent>(json[u"kind"_s].toString());
     if (json[u"kind"_s] == word(event))
-        entry->lines << eventFrom(json, event);
+        entry->lines << journalEventFromJson(json, event);
 }
 } // namespace Core

@@ -70,8 +70,8 @@ Expected<void> Sqlite::openOrRecreate(const QString &options,
     QDir().mkpath(QFileInfo(m_path).path());
     const auto tried = [&] { return open(options).and_then(prepare); };
     Expected<void> done = tried();
-    if (!done && isDamage(done.error()))
-        done = setAside().and_then([&](const QString &renamedPath) {
+    if (!done && isCorruptionError(done.error()))
+        done = renameDamagedFile().and_then([&](const QString &renamedPath) {
             m_damagedFilePath = renamedPath;
             return tried();
         });
@@ -150,7 +150,7 @@ tl::unexpected<Error> Sqlite::sqlFailure(const QSqlError &error) const
                    error.nativeErrorCode());
 }
 
-bool Sqlite::isDamage(const Error &error)
+bool Sqlite::isCorruptionError(const Error &error)
 {
     const int code = error.detail.toInt() & 0xff;
     return code == sqliteCorruptCode || code == sqliteNotADatabaseCode;
@@ -161,7 +161,7 @@ bool Sqlite::isLocked(const Error &error)
     return (error.detail.toInt() & 0xff) == sqliteBusyCode;
 }
 
-Expected<QString> Sqlite::setAside()
+Expected<QString> Sqlite::renameDamagedFile()
 {
     close();
     const QString stamp

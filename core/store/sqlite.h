@@ -58,13 +58,13 @@ public:
         return done;
     }
 
-    static bool isDamage(const Error &error); // not an SQLite file, or corrupt
+    static bool isCorruptionError(const Error &error); // not an SQLite file, or corrupt
     static bool isLocked(const Error &error); // by another connection
 
 private:
     // Closes the file and renames it to an unused name, PATH.bad-DATE, so that nothing is
     // overwritten. Returns the new name.
-    Expected<QString> setAside();
+    Expected<QString> renameDamagedFile();
     tl::unexpected<Error> sqlFailure(const QSqlError &error) const;
 
     const QString m_path;

@@ -36,8 +36,8 @@ struct AgentIdentities {
 };
 
 // Returns no value if the reply is not a list of keys.
-std::optional<AgentIdentities> identitiesIn(const QByteArray &answer,
-                                            const QByteArrayList &publicKeys)
+std::optional<AgentIdentities> parseAgentIdentities(const QByteArray &answer,
+                                                    const QByteArrayList &publicKeys)
 {
     if (answer.size() < answerHead || answer.front() != identitiesAnswer)
         return std::nullopt;
@@ -61,7 +61,7 @@ std::optional<AgentIdentities> identitiesIn(const QByteArray &answer,
 
 QByteArray withKeysFirst(const QByteArray &answer, const QByteArrayList &publicKeys)
 {
-    const std::optional<AgentIdentities> identities = identitiesIn(answer, publicKeys);
+    const std::optional<AgentIdentities> identities = parseAgentIdentities(answer, publicKeys);
     if (!identities)
         return answer;
     return answer.first(answerHead) + identities->preferred.join() + identities->others.join();
@@ -69,7 +69,7 @@ QByteArray withKeysFirst(const QByteArray &answer, const QByteArrayList &publicK
 
 QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKeys)
 {
-    const std::optional<AgentIdentities> identities = identitiesIn(answer, publicKeys);
+    const std::optional<AgentIdentities> identities = parseAgentIdentities(answer, publicKeys);
     if (!identities)
         return answer;
     QByteArray head = answer.first(answerHead);
@@ -77,9 +77,9 @@ QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKe
     return head + identities->preferred.join();
 }
 
-bool listsAKey(const QByteArray &answer)
+bool isNonEmptyKeyList(const QByteArray &answer)
 {
-    const std::optional<AgentIdentities> identities = identitiesIn(answer, {});
+    const std::optional<AgentIdentities> identities = parseAgentIdentities(answer, {});
     return identities && !identities->others.isEmpty();
 }
 } // namespace Core

@@ -11,5 +11,5 @@ QByteArray withKeysFirst(const QByteArray &answer, const QByteArrayList &publicK
 // Like withKeysFirst(), but removes the other keys.
 QByteArray withOnlyKeys(const QByteArray &answer, const QByteArrayList &publicKeys);
 // Whether the reply is a key list with at least one key.
-bool listsAKey(const QByteArray &answer);
+bool isNonEmptyKeyList(const QByteArray &answer);
 } // namespace Core

@@ -9,18 +9,18 @@ namespace Core
 {
 namespace
 {
-bool holdsAKey(AgentStream &agent)
+bool agentHasKeys(AgentStream &agent)
 {
     constexpr char requestIdentities = 11;
     return agent.writeMessage(QByteArray(1, requestIdentities))
-        && listsAKey(agent.readMessage().value_or(QByteArray()));
+        && isNonEmptyKeyList(agent.readMessage().value_or(QByteArray()));
 }
 
 std::unique_ptr<AgentStream> firstUsableAgent(const QStringList &addresses)
 {
     for (const QString &address : addresses) {
         std::unique_ptr<AgentStream> agent = connectToAgent(address);
-        if (agent && (address == addresses.last() || holdsAKey(*agent)))
+        if (agent && (address == addresses.last() || agentHasKeys(*agent)))
             return agent;
     }
     return nullptr;

@@ -17,7 +17,7 @@ QString fingerprintOfDigest(const QByteArray &digest)
 }
 } // namespace
 
-bool isAboutCertificate(const HostKeyQuestion &question)
+bool isCertificatePrompt(const HostKeyQuestion &question)
 {
     return question.keyType == QLatin1String(certificateKeyType);
 }

@@ -8,7 +8,7 @@
 namespace Core
 {
 inline constexpr auto certificateKeyType = "X.509"; // HostKeyQuestion::keyType
-bool isAboutCertificate(const HostKeyQuestion &question);
+bool isCertificatePrompt(const HostKeyQuestion &question);
 
 QString certificateFingerprint(const QByteArray &der); // "SHA256:" and Base64 without padding
 QString hexFingerprint(const QString &fingerprint); // "AB:CD:…", as browsers and openssl show it

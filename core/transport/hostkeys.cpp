@@ -126,7 +126,8 @@ Expected<std::optional<Line>> parseKnownHostsLine(const QByteArray &text, int nu
     return line;
 }
 
-Expected<QList<Line>> linesFor(const QByteArray &knownHosts, const QString &host, int port)
+Expected<QList<Line>> matchingKnownHostsLines(const QByteArray &knownHosts, const QString &host,
+                                              int port)
 {
     const QByteArray name = knownHostsEntryName(host, port);
     QList<Line> result;
@@ -142,7 +143,7 @@ Expected<QList<Line>> linesFor(const QByteArray &knownHosts, const QString &host
     return result;
 }
 
-HostKeyVerdict verdictOf(const QList<Line> &lines, const HostKey &key)
+HostKeyVerdict classifyHostKey(const QList<Line> &lines, const HostKey &key)
 {
     auto verdict = HostKeyVerdict::Unknown;
     for (const Line &line : lines) {
@@ -181,11 +182,11 @@ QString HostKey::md5() const
     return QString::fromLatin1(QCryptographicHash::hash(blob, QCryptographicHash::Md5).toHex(':'));
 }
 
-Expected<HostKeyCheck> checkedHostKey(const QByteArray &knownHosts, const QString &host, int port,
-                                      const HostKey &key)
+Expected<HostKeyCheck> checkAgainstKnownHosts(const QByteArray &knownHosts, const QString &host,
+                                              int port, const HostKey &key)
 {
-    return linesFor(knownHosts, host, port).map([&key](const QList<Line> &lines) {
-        HostKeyCheck check{verdictOf(lines, key), {}};
+    return matchingKnownHostsLines(knownHosts, host, port).map([&key](const QList<Line> &lines) {
+        HostKeyCheck check{classifyHostKey(lines, key), {}};
         for (const Line &line : lines)
             check.recorded.append(line.key);
         return check;
@@ -195,7 +196,7 @@ Expected<HostKeyCheck> checkedHostKey(const QByteArray &knownHosts, const QStrin
 Expected<QByteArrayList> recordedKeyTypes(const QByteArray &knownHosts, const QString &host,
                                           int port)
 {
-    return linesFor(knownHosts, host, port).map([](const QList<Line> &lines) {
+    return matchingKnownHostsLines(knownHosts, host, port).map([](const QList<Line> &lines) {
         QByteArrayList types;
         for (const Line &line : lines) {
             if (line.marker.isEmpty() && !types.contains(line.key.type()))
@@ -209,7 +210,8 @@ QByteArray validLinesFor(const QByteArray &knownHosts, const QString &host, int 
 {
     QByteArray valid;
     for (const QByteArray &text : knownHosts.split('\n')) {
-        if (const auto lines = linesFor(text, host, port); lines && !lines->isEmpty())
+        if (const auto lines = matchingKnownHostsLines(text, host, port);
+            lines && !lines->isEmpty())
             valid += text + '\n';
     }
     return valid;

@@ -33,8 +33,8 @@ struct HostKeyCheck {
 
 // Checks the key of `host` (a name or address as the user entered it) at `port`. Fails with Storage
 // and the line if any line is invalid, because a damaged entry must not count as unknown.
-Expected<HostKeyCheck> checkedHostKey(const QByteArray &knownHosts, const QString &host, int port,
-                                      const HostKey &key);
+Expected<HostKeyCheck> checkAgainstKnownHosts(const QByteArray &knownHosts, const QString &host,
+                                              int port, const HostKey &key);
 
 // Returns the key types stored for the host, which the negotiation should prefer.
 Expected<QByteArrayList> recordedKeyTypes(const QByteArray &knownHosts, const QString &host,

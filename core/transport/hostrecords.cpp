@@ -69,7 +69,7 @@ Expected<bool> HostRecords::verifyKey(const HostKey &key) const
     bool known = false;
     std::optional<Error> changed;
     for (const File &file : m_files) {
-        const Expected<HostKeyCheck> check = checkedHostKey(file.text, m_name, m_port, key);
+        const Expected<HostKeyCheck> check = checkAgainstKnownHosts(file.text, m_name, m_port, key);
         if (!check)
             return tl::unexpected(check.error());
         if (check->verdict == HostKeyVerdict::Revoked)

@@ -161,7 +161,7 @@ Expected<SshSettings> readSshConfig(const QString &file, const SshDestination &d
         settings.knownHostsFiles << u"~/.ssh/known_hosts"_s;
     for (auto option = reader.values().cbegin(); option != reader.values().cend(); ++option) {
         for (const QString &value : option.value())
-            takeSshOption(settings, option.key(), value);
+            applySshOption(settings, option.key(), value);
     }
     settings.hostName = reader.value(u"hostname"_s, u"%h"_s).replace(u"%h"_s, destination.host);
     settings.user

@@ -80,7 +80,7 @@ bool setOptions(ssh_session session, const SshEndpoint &endpoint)
 const QString noMatch = QStringLiteral("no match for method");
 const QString badSignature = QStringLiteral("verify server hostkey signature");
 
-Message noCommonAlgorithm(const SshEndpoint &endpoint, const QString &detail)
+Message algorithmMismatchMessage(const SshEndpoint &endpoint, const QString &detail)
 {
     const AlgorithmMismatch mismatch = algorithmMismatch(detail);
     if (mismatch == AlgorithmMismatch::TooNew)
@@ -112,7 +112,7 @@ Error keyExchangeError(const SshEndpoint &endpoint, ssh_session session, const Q
             Message::tr("%1 closed the connection on port %2 before sending the SSH banner"));
     const bool noCommon = detail.contains(noMatch) || detail.contains(QLatin1String("RSA key"));
     if (noCommon)
-        return error(ErrorKind::Refused, noCommonAlgorithm(endpoint, detail));
+        return error(ErrorKind::Refused, algorithmMismatchMessage(endpoint, detail));
     if (detail.contains(badSignature))
         return unverifiedHostKeyError(endpoint.host, hasCryptoPolicy(), detail);
     return error(ErrorKind::Unreachable,
@@ -207,8 +207,8 @@ Expected<OwnedSocket> connectToFirstAddress(const SshEndpoint &endpoint,
     for (qsizetype i = 0; i < addresses.size(); ++i) {
         // Split the remaining time, so that a dead first address cannot use all of it.
         const milliseconds share(deadline.remainingTime() / (addresses.size() - i));
-        result = connectedSocket(addresses[i], static_cast<quint16>(endpoint.port), share,
-                                 [&control] { return control.stopped(); });
+        result = connectTcpSocket(addresses[i], static_cast<quint16>(endpoint.port), share,
+                                  [&control] { return control.stopped(); });
         if (result.socket.isOpen())
             return std::move(result.socket);
         if (result.failure == SocketFailure::Stopped)

@@ -48,7 +48,8 @@ void SshJobs::start(quint64 id, const Command &command)
     newJob.dispatch = command.dispatch;
     newJob.sudo = command.program == QLatin1String("sudo");
     newJob.channel = std::make_unique<SshChannel>(
-        m_session, execRequests(id, lineWithPidHeader(command), command.timeout), receiverOf(id));
+        m_session, execRequests(id, lineWithPidHeader(command), command.timeout),
+        makeChannelReceiver(id));
     newJob.channel->hold(m_paused);
     newJob.channel->write(command.input);
     if (!command.input.isEmpty())
@@ -87,7 +88,7 @@ bool SshJobs::maySendNow(quint64 id, std::chrono::milliseconds timeout)
     return true;
 }
 
-SshChannel::Receiver SshJobs::receiverOf(quint64 id)
+SshChannel::Receiver SshJobs::makeChannelReceiver(quint64 id)
 {
     SshChannel::Receiver receiver;
     receiver.data = [this, id](const QByteArray &bytes, bool isError) {

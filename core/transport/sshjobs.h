@@ -67,7 +67,7 @@ private:
     std::vector<SshChannel::Request> execRequests(quint64 id, const QByteArray &line,
                                                   std::chrono::milliseconds timeout);
     bool maySendNow(quint64 id, std::chrono::milliseconds timeout);
-    SshChannel::Receiver receiverOf(quint64 id);
+    SshChannel::Receiver makeChannelReceiver(quint64 id);
     void setDeadline(Job &job, quint64 id, std::chrono::milliseconds time,
                      std::function<Error(const Job &)> error);
     void endOverdueJob(quint64 id, const std::function<Error(const Job &)> &error);

@@ -19,7 +19,7 @@ struct SshDeleter {
     void operator()(ssh_session session) const
     {
         const auto fd = static_cast<SocketFd>(ssh_get_fd(session));
-        const quint64 socket = identityOf(fd);
+        const quint64 socket = socketIdentity(fd);
         ssh_free(session);
         closeIfSameSocket(fd, socket);
     }

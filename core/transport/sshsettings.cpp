@@ -150,7 +150,7 @@ Expected<void> checkProxyCommand(const SshEndpoint &endpoint, const SshSettings 
 }
 } // namespace
 
-void takeSshOption(SshSettings &settings, const QString &key, const QString &printed)
+void applySshOption(SshSettings &settings, const QString &key, const QString &printed)
 {
     const QString value = printed == u"none" ? QString() : printed;
     if (key == u"hostname")
@@ -186,7 +186,7 @@ Expected<SshSettings> parseSshSettings(const QByteArray &output)
     SshSettings settings;
     for (const QByteArray &bytes : output.split('\n')) {
         const QString line = QString::fromUtf8(bytes).trimmed();
-        takeSshOption(settings, line.section(u' ', 0, 0), line.section(u' ', 1));
+        applySshOption(settings, line.section(u' ', 0, 0), line.section(u' ', 1));
     }
     if (settings.hostName.isEmpty() || settings.user.isEmpty() || settings.port < 1
         || settings.port > 65535)

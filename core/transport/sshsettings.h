@@ -32,7 +32,7 @@ struct SshSettings {
 };
 
 // Sets one option, given its lower-case keyword. Ignores the options that Binôme does not follow.
-void takeSshOption(SshSettings &settings, const QString &key, const QString &printed);
+void applySshOption(SshSettings &settings, const QString &key, const QString &printed);
 
 // Parses the output of `ssh -G`. Tokens such as %h are not expanded. Fails with ParseFailed if the
 // host, the user or a valid port is missing.

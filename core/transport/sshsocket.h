@@ -48,8 +48,9 @@ struct SocketResult {
 };
 
 // Connects by TCP within `limit`, and polls `stopped` about ten times a second. Blocks.
-SocketResult connectedSocket(const QHostAddress &address, quint16 port,
-                             std::chrono::milliseconds limit, const std::function<bool()> &stopped);
+SocketResult connectTcpSocket(const QHostAddress &address, quint16 port,
+                              std::chrono::milliseconds limit,
+                              const std::function<bool()> &stopped);
 
 // Two sockets connected to each other. Both are invalid if the system is out of sockets.
 std::pair<OwnedSocket, OwnedSocket> socketPair();
@@ -58,7 +59,7 @@ std::pair<OwnedSocket, OwnedSocket> socketPair();
 OwnedSocket duplicateSocket(SocketFd fd);
 
 // Returns an identifier of the socket that the descriptor refers to, or 0.
-quint64 identityOf(SocketFd fd);
+quint64 socketIdentity(SocketFd fd);
 // Closes the descriptor if it still refers to the socket with this identity. libssh 0.10 closes a
 // socket that it was given, but 0.11 leaves it open.
 void closeIfSameSocket(SocketFd fd, quint64 identity);

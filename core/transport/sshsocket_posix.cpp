@@ -97,8 +97,8 @@ OwnedSocket::~OwnedSocket()
         ::close(number(m_fd));
 }
 
-SocketResult connectedSocket(const QHostAddress &address, quint16 port,
-                             std::chrono::milliseconds limit, const std::function<bool()> &stopped)
+SocketResult connectTcpSocket(const QHostAddress &address, quint16 port,
+                              std::chrono::milliseconds limit, const std::function<bool()> &stopped)
 {
     const SocketAddress to = socketAddress(address, port);
     if (!to)
@@ -139,7 +139,7 @@ OwnedSocket duplicateSocket(SocketFd fd)
     return OwnedSocket(::fcntl(number(fd), F_DUPFD_CLOEXEC, 0));
 }
 
-quint64 identityOf(SocketFd fd)
+quint64 socketIdentity(SocketFd fd)
 {
     struct stat entry;
     return fd != noSocket && ::fstat(number(fd), &entry) == 0 ? entry.st_ino : 0;
@@ -147,7 +147,7 @@ quint64 identityOf(SocketFd fd)
 
 void closeIfSameSocket(SocketFd fd, quint64 identity)
 {
-    if (identity != 0 && identityOf(fd) == identity)
+    if (identity != 0 && socketIdentity(fd) == identity)
         ::close(number(fd));
 }
 

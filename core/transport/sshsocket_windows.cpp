@@ -165,8 +165,8 @@ OwnedSocket::~OwnedSocket()
         ::closesocket(handle(m_fd));
 }
 
-SocketResult connectedSocket(const QHostAddress &address, quint16 port,
-                             std::chrono::milliseconds limit, const std::function<bool()> &stopped)
+SocketResult connectTcpSocket(const QHostAddress &address, quint16 port,
+                              std::chrono::milliseconds limit, const std::function<bool()> &stopped)
 {
     startWinsock();
     SocketAddress to = socketAddress(address, port);
@@ -226,7 +226,7 @@ OwnedSocket duplicateSocket(SocketFd fd)
 
 // A socket has no stable id on Windows, but its local port is unique while it is open. Its peer may
 // already be gone.
-quint64 identityOf(SocketFd fd)
+quint64 socketIdentity(SocketFd fd)
 {
     sockaddr_storage local{};
     int size = sizeof local;
@@ -238,7 +238,7 @@ quint64 identityOf(SocketFd fd)
 
 void closeIfSameSocket(SocketFd fd, quint64 identity)
 {
-    if (identity != 0 && identityOf(fd) == identity)
+    if (identity != 0 && socketIdentity(fd) == identity)
         ::closesocket(handle(fd));
 }
 

@@ -253,7 +253,7 @@ void SshWorker::closeSshConnection()
     ssh_event_free(std::exchange(m_event, nullptr));
     // ssh_disconnect alone is not enough: it leaves a socket that was passed to the session open.
     const auto fd = static_cast<SocketFd>(ssh_get_fd(m_session.get()));
-    const quint64 socket = identityOf(fd);
+    const quint64 socket = socketIdentity(fd);
     ssh_silent_disconnect(m_session.get());
     m_session.reset();
     closeIfSameSocket(fd, socket);

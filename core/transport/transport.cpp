@@ -37,7 +37,7 @@ public:
             return;
         m_stream = transport->start(m_command);
         connect(m_stream.get(), &Stream::data, this, &Run::takeOutput);
-        connect(m_stream.get(), &Stream::errorData, this, &Run::takeErrors);
+        connect(m_stream.get(), &Stream::errorData, this, &Run::appendErrorOutput);
         connect(m_stream.get(), &Stream::closed, this, &Run::handleCommandExit);
     }
 
@@ -55,7 +55,7 @@ private:
     }
 
     // The first lines explain a failure. The rest is dropped, which is not an error.
-    void takeErrors(const QByteArray &bytes)
+    void appendErrorOutput(const QByteArray &bytes)
     {
         if (m_outputListener)
             m_outputListener(bytes);
@@ -81,7 +81,7 @@ private:
     {
         if (m_stream)
             m_stream->disconnect(this);
-        m_answer->give(std::move(result));
+        m_answer->setAnswer(std::move(result));
         deleteLater(); // with the stream; we may be inside one of its signals
     }
 

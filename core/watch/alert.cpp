@@ -25,7 +25,7 @@ constexpr qsizetype maxGuestLines = 12;
 const QStringList eventCodes{u"opened"_s, u"worsened"_s, u"ended"_s, u"test"_s};
 
 // Text from a node must not start a new line or a new mail header.
-QString oneLine(QString text)
+QString toSingleAlertLine(QString text)
 {
     for (QChar &character : text) {
         if (character.category() == QChar::Other_Control)
@@ -42,7 +42,7 @@ QString joinedLines(const MessageList &lines)
 {
     QString text;
     for (const Message &line : lines) {
-        const QString next = oneLine(rendered(line)) + u'\n';
+        const QString next = toSingleAlertLine(rendered(line)) + u'\n';
         if ((text + next).toUtf8().size() > longestAlertMessage)
             break;
         text += next;
@@ -149,11 +149,11 @@ Alert alertOf(AlertEvent event, const QString &cluster, const IncidentRecord &re
             .cluster = cluster,
             .incident = record.id,
             .type = incidentTypeCode(record.type),
-            .subject = oneLine(record.subject),
+            .subject = toSingleAlertLine(record.subject),
             .severity = severityCode(record.severity),
             .from = record.from,
             .until = record.until,
-            .title = oneLine(rendered(alertTitle(event, cluster, record))),
+            .title = toSingleAlertLine(rendered(alertTitle(event, cluster, record))),
             .message = joinedLines(alertLines(record))};
 }
 
@@ -173,7 +173,7 @@ Alert summaryAlert(const QString &cluster, const QList<IncidentRecord> &records,
             .type = u"summary"_s,
             .severity = severityCode(VerdictState::Warning),
             .from = now,
-            .title = oneLine(rendered(title)),
+            .title = toSingleAlertLine(rendered(title)),
             .message = joinedLines(lines),
             .audience = AlertAudience::Reading};
 }

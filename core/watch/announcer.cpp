@@ -26,7 +26,7 @@ bool mayBeCausedByAction(const IncidentRecord &record, const QDateTime &now)
                                          IncidentType::FencingFailure, IncidentType::FenceLoop};
     return record.origin == IncidentOrigin::Observed
         && std::ranges::count(alwaysAnnounced, record.type) == 0
-        && std::ranges::none_of(record.problems, isNeverIntended)
+        && std::ranges::none_of(record.problems, isNeverExpectedFromAction)
         && record.from.secsTo(now) < longestHoldSeconds;
 }
 
@@ -59,7 +59,7 @@ Announcer::Announcer(QString cluster, Outbox &outbox, const QDateTime &now)
 {
 }
 
-bool Announcer::awaitsPolls(const IncidentRecord &record, const QDateTime &now)
+bool Announcer::isWaitingForPolls(const IncidentRecord &record, const QDateTime &now)
 {
     return record.origin == IncidentOrigin::Logs && record.until.isValid()
         && std::abs(record.until.secsTo(now)) < pollsLagLogsSeconds;
@@ -95,7 +95,8 @@ QList<Alert> Announcer::update(const QList<IncidentRecord> &records, const QDate
         const std::optional<AlertEvent> event
             = previous ? nextEvent(previous->record, *record) : firstEvent(*record, now);
         if (!event
-            || (!previous && (isPartOfClusterStop(*record, records) || awaitsPolls(*record, now))))
+            || (!previous
+                && (isPartOfClusterStop(*record, records) || isWaitingForPolls(*record, now))))
             continue;
         const bool isHeld
             = !previous && action == ConsoleAction::Running && mayBeCausedByAction(*record, now);

@@ -31,7 +31,7 @@ public:
     QList<Alert> openAlerts(const QDateTime &now) const; // for targets that need a refresh
     // Returns true if the logs show that a failure has just ended, so that polling may still open
     // an incident for it. update() holds such a record back, and must be called again.
-    static bool awaitsPolls(const Core::IncidentRecord &record, const QDateTime &now);
+    static bool isWaitingForPolls(const Core::IncidentRecord &record, const QDateTime &now);
 
 private:
     QList<Announcement> lostAnnouncements(const QList<Core::IncidentRecord> &records) const;

@@ -19,7 +19,7 @@ using namespace Qt::StringLiterals;
 constexpr QLatin1StringView chooseKey("$choose");
 constexpr QLatin1StringView templateFolder(":/watch/templates");
 
-QRegularExpressionMatchIterator placeholdersIn(const QString &text)
+QRegularExpressionMatchIterator findTemplatePlaceholders(const QString &text)
 {
     static const QRegularExpression placeholder(u"\\{\\{([^{}|]*)(?:\\|([^{}]*))?\\}\\}"_s);
     return placeholder.globalMatch(text);
@@ -32,11 +32,11 @@ QString templateVariantFor(const Alert &alert)
     return alert.event == AlertEvent::Test ? u"test"_s : alert.severity;
 }
 
-QString filledText(const QString &text, const QJsonObject &fields)
+QString expandTemplateText(const QString &text, const QJsonObject &fields)
 {
     QString filled;
     qsizetype position = 0;
-    for (const QRegularExpressionMatch &match : placeholdersIn(text)) {
+    for (const QRegularExpressionMatch &match : findTemplatePlaceholders(text)) {
         QString value = fields.value(match.captured(1)).toString();
         if (match.captured(2) == u"html") // quotes stay: Slack decodes only these three
             value.replace(u'&', u"&amp;"_s).replace(u'<', u"&lt;"_s).replace(u'>', u"&gt;"_s);
@@ -46,23 +46,24 @@ QString filledText(const QString &text, const QJsonObject &fields)
     return filled + text.mid(position);
 }
 
-QJsonValue filledValue(const QJsonValue &value, const QJsonObject &fields, const QString &choice)
+QJsonValue expandTemplateValue(const QJsonValue &value, const QJsonObject &fields,
+                               const QString &choice)
 {
     if (value.isString())
-        return filledText(value.toString(), fields);
+        return expandTemplateText(value.toString(), fields);
     if (value.isArray()) {
         QJsonArray items = value.toArray();
         for (QJsonValueRef item : items)
-            item = filledValue(item, fields, choice);
+            item = expandTemplateValue(item, fields, choice);
         return items;
     }
     if (!value.isObject())
         return value;
     QJsonObject members = value.toObject();
     if (members.contains(chooseKey))
-        return filledValue(value[chooseKey][choice], fields, choice);
+        return expandTemplateValue(value[chooseKey][choice], fields, choice);
     for (QJsonValueRef member : members)
-        member = filledValue(member, fields, choice);
+        member = expandTemplateValue(member, fields, choice);
     return members;
 }
 } // namespace
@@ -83,7 +84,7 @@ Expected<void> BodyTemplate::check(const QJsonValue &value)
 {
     static const QStringList fields = toJson(Alert()).keys() << u"topic"_s;
     static const QStringList choices{u"critical"_s, u"ended"_s, u"test"_s, u"warning"_s};
-    for (const QRegularExpressionMatch &match : placeholdersIn(value.toString())) {
+    for (const QRegularExpressionMatch &match : findTemplatePlaceholders(value.toString())) {
         const bool knownFilter = !match.hasCaptured(2) || match.captured(2) == u"html";
         if (!fields.contains(match.captured(1)) || !knownFilter)
             return failure(ErrorKind::ParseFailed,
@@ -119,6 +120,6 @@ QJsonObject BodyTemplate::render(const Alert &alert, const QString &topic) const
 {
     QJsonObject fields = toJson(alert);
     fields.insert(u"topic"_s, topic);
-    return filledValue(m_root, fields, templateVariantFor(alert)).toObject();
+    return expandTemplateValue(m_root, fields, templateVariantFor(alert)).toObject();
 }
 } // namespace Watch

@@ -17,7 +17,7 @@ using namespace Core;
 
 constexpr int cancelCheckMs = 100;
 
-QProcessEnvironment environmentOf(const QJsonObject &fields)
+QProcessEnvironment makeAlertEnvironment(const QJsonObject &fields)
 {
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     for (auto field = fields.begin(); field != fields.end(); ++field)
@@ -35,7 +35,7 @@ SendResult CommandTarget::send(const Alert &alert, const SendLimits &limits) con
 {
     const QJsonObject fields = toJson(alert);
     QProcess process;
-    process.setProcessEnvironment(environmentOf(fields));
+    process.setProcessEnvironment(makeAlertEnvironment(fields));
     process.setStandardOutputFile(QProcess::nullDevice());
     process.setProcessChannelMode(QProcess::ForwardedErrorChannel);
     // A process group of its own, so that a script's children end with it.

@@ -19,8 +19,8 @@ constexpr int deferredMailDays = 5; // as mail servers do (RFC 5321, 4.5.4.1)
 Courier::Courier(NamedTarget target, Outbox &outbox)
     : m_target(std::move(target)), m_outbox(outbox), m_sender(m_target.timeout)
 {
-    m_outbox.setFilter(name(),
-                       [target = m_target](const Alert &alert) { return target.wants(alert); });
+    m_outbox.setFilter(
+        name(), [target = m_target](const Alert &alert) { return target.acceptsAlert(alert); });
     m_retry.setSingleShot(true);
     connect(&m_retry, &QTimer::timeout, this, &Courier::sendNext);
     connect(&m_outbox, &Outbox::queued, this, [this] {
@@ -43,7 +43,7 @@ void Courier::refresh(const QList<Alert> &open)
     if (!m_target.target->needsRefresh())
         return;
     m_refreshes = open;
-    m_refreshes.removeIf([this](const Alert &alert) { return !m_target.wants(alert); });
+    m_refreshes.removeIf([this](const Alert &alert) { return !m_target.acceptsAlert(alert); });
     if (!m_retry.isActive())
         sendNext();
 }

@@ -11,12 +11,12 @@ using namespace Core;
 Heartbeat::Heartbeat(HeartbeatConfig config, std::function<bool()> isHealthy)
     : m_config(std::move(config)), m_isHealthy(std::move(isHealthy))
 {
-    connect(&m_timer, &QTimer::timeout, this, &Heartbeat::beat);
+    connect(&m_timer, &QTimer::timeout, this, &Heartbeat::sendHeartbeatRequest);
     m_timer.start(m_config.interval);
-    QTimer::singleShot(0, this, &Heartbeat::beat);
+    QTimer::singleShot(0, this, &Heartbeat::sendHeartbeatRequest);
 }
 
-void Heartbeat::beat()
+void Heartbeat::sendHeartbeatRequest()
 {
     if (m_sending)
         return;

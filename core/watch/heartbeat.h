@@ -25,7 +25,7 @@ signals:
     void attempted(const Core::Message &error); // empty if it succeeded
 
 private:
-    void beat();
+    void sendHeartbeatRequest();
     void report(const Core::Message &problem); // an empty message means no problem
 
     const HeartbeatConfig m_config;

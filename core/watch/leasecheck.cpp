@@ -30,7 +30,7 @@ void LeaseCheck::start(Replies awaited)
         ++m_pending;
         const MachineContext context = m_reach.context(node);
         const Command command = leaseHeldCommand(leasePath(context));
-        whenDone(transport->run(elevated(command, context, m_reach.sudo(node))), this,
+        whenDone(transport->run(wrappedForTransport(command, context, m_reach.sudo(node))), this,
                  [this, round, awaited](const Expected<CommandOutput> &output) {
                      if (round == m_round && m_pending > 0)
                          handleLeaseReply(

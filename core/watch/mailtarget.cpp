@@ -57,7 +57,7 @@ SendResult MailTarget::send(const Alert &alert, const SendLimits &limits) const
             [&alert](const QString &item) { return !alert.recipients.contains(item); });
     if (envelope.to.isEmpty()) // the remaining recipients are no longer configured
         return {};
-    return smtpSend(m_server, m_security, envelope, mailOf(alert, m_envelope), limits);
+    return smtpSend(m_server, m_security, envelope, composeAlertMail(alert, m_envelope), limits);
 }
 
 bool isMailAddress(const QString &text)
@@ -67,7 +67,7 @@ bool isMailAddress(const QString &text)
     return address.match(text).hasMatch();
 }
 
-QByteArray mailOf(const Alert &alert, const Envelope &envelope)
+QByteArray composeAlertMail(const Alert &alert, const Envelope &envelope)
 {
     const QByteArray domain = envelope.from.section(u'@', 1).toLatin1();
     QByteArrayList headers{"Date: " + alert.at.toLocalTime().toString(Qt::RFC2822Date).toLatin1(),

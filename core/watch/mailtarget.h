@@ -19,5 +19,5 @@ private:
 };
 
 bool isMailAddress(const QString &text); // a plain "name@domain"
-QByteArray mailOf(const Alert &alert, const Envelope &envelope); // RFC 5322, 7 bits
+QByteArray composeAlertMail(const Alert &alert, const Envelope &envelope); // RFC 5322, 7 bits
 } // namespace Watch

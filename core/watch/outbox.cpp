@@ -16,12 +16,12 @@ using namespace Qt::StringLiterals;
 
 constexpr std::chrono::seconds saveRetryInterval{2};
 
-QString storedText(const QJsonObject &object)
+QString serializeOutboxJson(const QJsonObject &object)
 {
     return QString::fromUtf8(QJsonDocument(object).toJson(QJsonDocument::Compact));
 }
 
-QJsonObject storedObject(const QVariant &text)
+QJsonObject parseOutboxJson(const QVariant &text)
 {
     return QJsonDocument::fromJson(text.toString().toUtf8()).object();
 }
@@ -68,11 +68,11 @@ Expected<void> Outbox::load()
     };
     const auto takeAnnouncement = [this](const QSqlQuery &row) {
         const QString cluster = row.value(0).toString();
-        if (const Expected<IncidentRecord> record = incidentFromJson(storedObject(row.value(2))))
+        if (const Expected<IncidentRecord> record = incidentFromJson(parseOutboxJson(row.value(2))))
             m_announcements[cluster] << Announcement{cluster, row.value(1).toString(), *record};
     };
     const auto takeAlert = [this](const QSqlQuery &row) {
-        const QJsonObject stored = storedObject(row.value(1));
+        const QJsonObject stored = parseOutboxJson(row.value(1));
         Alert alert = alertFromJson(stored);
         alert.recipients = stored[u"recipients"].toVariant().toStringList();
         m_queues[row.value(0).toString()] << alert;
@@ -114,9 +114,9 @@ void Outbox::announce(const Announcement &announcement, const std::optional<Aler
     all.removeIf(
         [&kept](const Announcement &candidate) { return candidate.record.id == kept.record.id; });
     all << kept;
-    m_unsaved << Write{
-        u"INSERT OR REPLACE INTO announcements VALUES (?, ?, ?, ?)"_s,
-        {kept.cluster, kept.record.id, kept.storeId, storedText(incidentToJson(kept.record))}};
+    m_unsaved << Write{u"INSERT OR REPLACE INTO announcements VALUES (?, ?, ?, ?)"_s,
+                       {kept.cluster, kept.record.id, kept.storeId,
+                        serializeOutboxJson(incidentToJson(kept.record))}};
     if (alert)
         enqueue(*alert);
     else
@@ -135,7 +135,7 @@ void Outbox::enqueue(const Alert &alert)
             continue;
         m_queues[target] << alert;
         m_unsaved << Write{u"INSERT INTO queue (target, alert_id, alert) VALUES (?, ?, ?)"_s,
-                           {target, alert.id, storedText(toJson(alert))}};
+                           {target, alert.id, serializeOutboxJson(toJson(alert))}};
     }
     save();
     emit queued();
@@ -168,7 +168,7 @@ void Outbox::limitRecipients(const QString &target, const QString &alertId,
         QJsonObject stored = toJson(alert);
         stored.insert(u"recipients", QJsonArray::fromStringList(recipients));
         m_unsaved << Write{u"UPDATE queue SET alert = ? WHERE target = ? AND alert_id = ?"_s,
-                           {storedText(stored), target, alertId}};
+                           {serializeOutboxJson(stored), target, alertId}};
     }
     save();
 }

@@ -43,7 +43,7 @@ struct NamedTarget {
     std::chrono::seconds timeout{15};
     bool onlyCritical = false;
 
-    bool wants(const Alert &alert) const
+    bool acceptsAlert(const Alert &alert) const
     {
         const AlertAudience ownAudience
             = target->needsRefresh() ? AlertAudience::Tracking : AlertAudience::Reading;

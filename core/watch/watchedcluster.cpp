@@ -48,9 +48,9 @@ WatchedCluster::~WatchedCluster()
 void WatchedCluster::open()
 {
     m_session.useBmcPasswords(m_config.bmcPasswords);
-    m_session.keepIncidents();
+    m_session.startIncidentStorage();
     m_session.open();
-    m_session.tryFencePathsWhenSettled();
+    m_session.testFencePathsWhenSettled();
     m_recovery.start(recoveryInterval);
 }
 
@@ -130,8 +130,9 @@ void WatchedCluster::announce()
     const QList<IncidentRecord> records = m_session.monitor().incidents().records();
     const QDateTime now = QDateTime::currentDateTimeUtc();
     reportAlerts(m_announcer.update(records, now, action));
-    const auto isHeld
-        = [&now](const IncidentRecord &incident) { return Announcer::awaitsPolls(incident, now); };
+    const auto isHeld = [&now](const IncidentRecord &incident) {
+        return Announcer::isWaitingForPolls(incident, now);
+    };
     if (action == ConsoleAction::Running || std::ranges::any_of(records, isHeld))
         m_heldAlertsPoll.start(heldAlertsInterval);
 }

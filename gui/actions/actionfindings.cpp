@@ -109,7 +109,7 @@ QVBoxLayout *ActionFindings::addRow(Tone tone, QLabel *sentence)
     sign->setPixmap(tone == Tone::Neutral
                         ? tintedIcon(QStringLiteral(":/icons/info.svg"), m_theme.colors().muted)
                               .pixmap(signSize)
-                        : toneSign(m_theme.colors(), tone, signSize, devicePixelRatioF()));
+                        : tonePixmap(m_theme.colors(), tone, signSize, devicePixelRatioF()));
     QVBoxLayout *text = vbox({sentence}, 4);
     auto *row = new QWidget;
     row->setLayout(hbox({{sign, 0, Qt::AlignTop}, {text, 1}}));
@@ -147,7 +147,7 @@ void ActionFindings::addEvidence(QVBoxLayout &row, const Core::Finding &finding,
         const QString quoted = shortenedEvidence(quotedLines(ref, source));
         if (!quoted.isEmpty() && !m_quoted.contains(ref)) {
             m_quoted << ref;
-            row.addWidget(quotedLabel(withLineBreakHints(quoted), m_theme));
+            row.addWidget(makeOutputLabel(withLineBreakHints(quoted), m_theme));
         }
         const QString place = sourceLine(ref, source);
         if (places.contains(place))

@@ -13,7 +13,7 @@
 namespace Gui
 {
 ActionOutput::ActionOutput(const Theme &theme, QWidget *parent)
-    : QWidget(parent), m_text(quotedText(theme))
+    : QWidget(parent), m_text(makeOutputTextEdit(theme))
 {
     m_text->setMaximumBlockCount(2000);
     setLayout(vbox({m_text}));

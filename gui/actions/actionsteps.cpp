@@ -21,7 +21,7 @@ constexpr int stepSignSize = 16;
 
 QLabel *commandLabel(const Theme &theme, const QString &command)
 {
-    QLabel *label = quotedLabel(command, theme);
+    QLabel *label = makeOutputLabel(command, theme);
     label->setAccessibleName(ActionSteps::tr("Command"));
     label->setAccessibleDescription(command);
     label->hide();
@@ -72,7 +72,7 @@ void StepRow::show(const StepRecord &record, std::chrono::milliseconds elapsed)
         record.state == StepState::Running
             ? tintedIcon(QStringLiteral(":/icons/play.svg"), m_theme.colors().link)
                   .pixmap(stepSignSize)
-            : toneSign(m_theme.colors(), state.tone, stepSignSize, devicePixelRatioF()));
+            : tonePixmap(m_theme.colors(), state.tone, stepSignSize, devicePixelRatioF()));
     m_sign->show();
     m_state->show();
     m_state->setText(

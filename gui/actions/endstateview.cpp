@@ -26,7 +26,7 @@ QString rowHtml(const QString &subject, const QString &now, const QString &sign,
 QString toneSignHtml(const Tokens &colors, Tone tone, qreal pixelRatio)
 {
     QBuffer png;
-    toneSign(colors, tone, verdictSignSize, pixelRatio).save(&png, "PNG");
+    tonePixmap(colors, tone, verdictSignSize, pixelRatio).save(&png, "PNG");
     return QStringLiteral("<img width='%1' height='%1' src='data:image/png;base64,%2'>")
         .arg(verdictSignSize)
         .arg(QString::fromLatin1(png.data().toBase64()));
@@ -44,7 +44,7 @@ void EndStateView::show(const Core::EndState &end)
     QString rows
         = rowHtml({}, EndStateView::tr("Now"), {}, EndStateView::tr("After"))
               .replace(QStringLiteral("<tr>"), QStringLiteral("<tr style='font-weight: 600'>"));
-    for (const Core::EndStateRow &row : Core::rowsOf(end)) {
+    for (const Core::EndStateRow &row : Core::endStateRows(end)) {
         QString sign;
         if (row.state != Core::VerdictState::Unknown)
             sign = toneSignHtml(m_theme.colors(), toneOf(row.state), devicePixelRatioF());

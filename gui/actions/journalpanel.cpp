@@ -26,7 +26,8 @@ constexpr int minWidthForSideDetails = 860; // px
 JournalPanel::JournalPanel(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_model(new JournalModel(this)),
       m_page(new TablePage(theme, *m_model, m_unusedSelection, this)), m_table(&m_page->table()),
-      m_detailsView(quotedText(theme, this)), m_errorLabel(textLabel()), m_check(linkButton(this))
+      m_detailsView(makeOutputTextEdit(theme, this)), m_errorLabel(textLabel()),
+      m_check(linkButton(this))
 {
     m_table->setStretchColumn(JournalModel::Title);
     m_errorLabel->setObjectName(QStringLiteral("errorText"));

@@ -58,7 +58,7 @@ void addGuestVerbs(QList<MainOffer> &offers, const Subject &subject, const Clust
         return addVerb(offers, MainText::tr("Start…"),
                        ha ? VerbKind::EnableService : VerbKind::StartGuest, subject, view);
     addVerb(offers, MainText::tr("Migrate…"), VerbKind::Migrate, subject, view);
-    if (const Core::GuestHome *home = homeIfAway(view, *guest); home && !offers.isEmpty())
+    if (const Core::GuestHome *home = homeOfDisplacedGuest(view, *guest); home && !offers.isEmpty())
         offers.last().name = MainText::tr("Back to %1…").arg(home->node.text());
     addVerb(offers, MainText::tr("Shut down…"),
             ha ? VerbKind::DisableService : VerbKind::ShutdownGuest, subject, view);

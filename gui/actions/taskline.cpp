@@ -75,7 +75,7 @@ void TaskLine::paintEvent(QPaintEvent *)
         tintedIcon(QStringLiteral(":/icons/play.svg"), colors.link).paint(&painter, icon);
     } else if (m_content.kind == Kind::Unresolved) {
         color = colors.bad;
-        paintSign(painter, colors, Tone::Bad, icon);
+        paintToneIcon(painter, colors, Tone::Bad, icon);
     }
     int left = m_content.kind == Kind::Idle ? 0 : taskIconSize + taskGap;
     const auto drawText = [&](const QString &text, const QFont &font) {

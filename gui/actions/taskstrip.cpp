@@ -34,7 +34,7 @@ QString taskDetail(const Task &task, const ActionCenter &center)
 }
 
 // If this returns false, the sheet first shows the steps that cancelling would skip.
-bool cancelsAtOnce(const ActionRecord &record)
+bool canCancelWithoutReview(const ActionRecord &record)
 {
     const bool lastStep = record.step() + 1 == int(record.steps().size());
     return record.recallable() ? lastStep : !record.hasChangedCluster();
@@ -46,7 +46,7 @@ TaskStrip::TaskStrip(const Theme &theme, ActionCenter &center, QWidget *parent)
       m_unresolvedDetails(makeButton("unresolvedDetails")), m_again(makeButton("planTaskAgain")),
       m_dismiss(makeButton("dismissTask")), m_current(new TaskLine(theme)),
       m_cancel(makeButton("cancelTask")), m_currentDetails(makeButton("currentDetails")),
-      m_more(makeButton("moreTasks")), m_menu(menuBelow(*m_more))
+      m_more(makeButton("moreTasks")), m_menu(attachDropDownMenu(*m_more))
 {
     m_unresolved->setObjectName(QStringLiteral("unresolvedTask"));
     m_current->setObjectName(QStringLiteral("currentTask"));
@@ -130,7 +130,7 @@ void TaskStrip::showRunning(const Task *task)
             content.fraction = step.progress->fraction;
     }
     m_current->setContent(content);
-    m_cancel->setText(cancelsAtOnce(record) ? tr("Cancel") : tr("Cancel…"));
+    m_cancel->setText(canCancelWithoutReview(record) ? tr("Cancel") : tr("Cancel…"));
 }
 
 void TaskStrip::showIdle()
@@ -166,7 +166,7 @@ void TaskStrip::cancel()
     const std::optional<Task> task = m_center.tasks().find(m_currentId);
     if (!task || !task->record)
         return;
-    if (!cancelsAtOnce(*task->record))
+    if (!canCancelWithoutReview(*task->record))
         m_center.showTask(task->id);
     else if (task->record->recallable())
         task->record->recall();

@@ -32,7 +32,7 @@ Cell deliveryCell(const QJsonValue &status)
                                        : TargetModel::tr("Unknown"));
 }
 
-QString receivedText(const Core::AlertTarget &target)
+QString subscriptionText(const Core::AlertTarget &target)
 {
     if (target.isHeartbeat)
         return TargetModel::tr("A request every %1")
@@ -50,7 +50,7 @@ QJsonValue deliveryStatusOf(const Core::AlertTarget &target, const Core::Watcher
                               : watcher.status[u"targets"][target.name()];
 }
 
-qsizetype deliveryFaults(const Core::WatcherState &watcher, const QString &cluster)
+qsizetype deliveryFaultCount(const Core::WatcherState &watcher, const QString &cluster)
 {
     if (!watcher.watches(cluster))
         return !watcher.isRunning && watcher.indexOfCluster(cluster) >= 0 ? 1 : 0;
@@ -73,9 +73,9 @@ void TargetModel::setWatcher(const Core::WatcherState &watcher)
             {TargetDialog::typeName(target.type()), target.settings[u"name"].toString(),
              target.settings[u"to"].toVariant().toStringList().join(u", ")});
         const QJsonValue status = deliveryStatusOf(target, watcher);
-        rows << Row{.key = QString::number(rows.size()) + target.name(),
-                    .cells
-                    = {plainCell(title), plainCell(receivedText(target)), deliveryCell(status)}};
+        rows << Row{
+            .key = QString::number(rows.size()) + target.name(),
+            .cells = {plainCell(title), plainCell(subscriptionText(target)), deliveryCell(status)}};
     }
     setRows(rows);
 }

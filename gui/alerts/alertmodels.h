@@ -11,7 +11,7 @@ namespace Gui
 // value if there is none.
 QJsonValue deliveryStatusOf(const Core::AlertTarget &target, const Core::WatcherState &watcher);
 // The number of failing targets, or 1 if the watcher of this cluster has stopped.
-qsizetype deliveryFaults(const Core::WatcherState &watcher, const QString &cluster);
+qsizetype deliveryFaultCount(const Core::WatcherState &watcher, const QString &cluster);
 
 // The watcher's targets, in the order of Core::alertTargetsOf().
 class TargetModel : public RowModel

@@ -214,7 +214,7 @@ void AlertsPage::showLog()
     auto *dialog = new QDialog(this);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     dialog->setWindowTitle(tr("Log of the watcher"));
-    QPlainTextEdit *text = quotedText(m_theme);
+    QPlainTextEdit *text = makeOutputTextEdit(m_theme);
     text->setAccessibleName(dialog->windowTitle());
     text->setPlainText(m_watcher.log);
     text->moveCursor(QTextCursor::End);

@@ -254,7 +254,7 @@ void Application::runTour()
     if (m_options.pages.isEmpty())
         tour->start();
     else
-        tour->startOnPages(m_options.pages);
+        tour->captureOnlyPages(m_options.pages);
 }
 
 void Application::endTour()

@@ -33,11 +33,12 @@ KnownClusters::KnownClusters(OpenSessions &sessions, Core::Settings &settings, M
     connect(&window.welcome(), &WelcomePage::setupRequested, this,
             [this] { openAddDialog()->expectBareServers(); });
     window.actions().on(ActionId::ChangeCluster, *this, withFile(&KnownClusters::change));
-    window.actions().on(ActionId::ForgetCluster, *this, withFile(&KnownClusters::askToForget));
+    window.actions().on(ActionId::ForgetCluster, *this,
+                        withFile(&KnownClusters::confirmForgetCluster));
     const WelcomePage &welcome = window.welcome();
     connect(&welcome, &WelcomePage::clusterRequested, this, &KnownClusters::open);
     connect(&welcome, &WelcomePage::changeRequested, this, &KnownClusters::change);
-    connect(&welcome, &WelcomePage::forgetRequested, this, &KnownClusters::askToForget);
+    connect(&welcome, &WelcomePage::forgetRequested, this, &KnownClusters::confirmForgetCluster);
     connect(&window.page().setup(), &SetupPage::saveRequested, this,
             withFile(&KnownClusters::saveSetup));
     connectLoginPrompts(m_finder, window);
@@ -165,7 +166,7 @@ void KnownClusters::reopenCluster(const Core::ClusterProfile &profile, const QSt
     });
 }
 
-void KnownClusters::askToForget(const QString &file)
+void KnownClusters::confirmForgetCluster(const QString &file)
 {
     if (m_lock.rejectIfLocked(m_notices))
         return;

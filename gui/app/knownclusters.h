@@ -33,7 +33,7 @@ private:
     bool saveProfileOrWarn(const Core::ClusterProfile &profile, const QString &file);
     // Closes the cluster and opens it again.
     void reopenCluster(const Core::ClusterProfile &profile, const QString &file);
-    void askToForget(const QString &file);
+    void confirmForgetCluster(const QString &file);
     void forget(const QString &name, const QString &file);
 
     OpenSessions &m_sessions;

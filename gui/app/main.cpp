@@ -19,9 +19,9 @@ namespace
 Gui::Options readCommandLine(const QStringList &arguments)
 {
     Gui::Languages languages;
-    const Gui::Options first = Gui::parsedOptions(arguments);
+    const Gui::Options first = Gui::parseStartupOptions(arguments);
     languages.choose(first.language.value_or(Core::Language::System));
-    return Gui::parsedOptions(arguments);
+    return Gui::parseStartupOptions(arguments);
 }
 
 void setApplicationIdentity()

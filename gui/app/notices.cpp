@@ -25,8 +25,8 @@ QMessageBox *Notices::showNotice(const QString &sentence, const QString &detail)
         = std::any_of(open.cbegin(), open.cend(), [&](const QMessageBox *box) {
               return box->isVisible() && box->text() == sentence;
           });
-    return m_boxes && !isAlreadyShown
-        ? openBox(QMessageBox::Warning, QStringLiteral("Binôme"), sentence, detail, &m_window)
-        : nullptr;
+    return m_boxes && !isAlreadyShown ? openMessageBox(
+               QMessageBox::Warning, QStringLiteral("Binôme"), sentence, detail, &m_window)
+                                      : nullptr;
 }
 } // namespace Gui

@@ -30,7 +30,7 @@ OpenSessions::OpenSessions(const Options &options, Core::Settings &settings, Mai
             &OpenSessions::openReplay);
     connect(&m_window, &MainWindow::closeClusterRequested, this, &OpenSessions::close);
     connect(&m_window, &MainWindow::roleChosen, this, &OpenSessions::chooseRole);
-    connect(&m_window.topology().whatIf(), &WhatIf::partsDrawn, this,
+    connect(&m_window.topology().whatIf(), &WhatIf::partConnectionsEdited, this,
             &OpenSessions::storeSharedParts);
     connect(&m_window.failover(), &FailoverPage::acceptedRisksChanged, this,
             &OpenSessions::storeAcceptedRisks);
@@ -71,10 +71,10 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
     open.source
         = std::make_unique<StoreSource>(open.session->store(), open.session->monitor(), m_clock);
     open.source->setFirstPollDone([session = open.session.get()] {
-        return session->settled() && session->fencePathsTried();
+        return session->settled() && session->wereFencePathsTested();
     });
     const auto inform = [this](const Core::Error &error) { m_notices.showNotice(error); };
-    connect(open.session.get(), &Core::Session::notRecorded, this, inform);
+    connect(open.session.get(), &Core::Session::recordingWriteFailed, this, inform);
     connect(open.session.get(), &Core::Session::historyFailed, this, inform);
     TaskList &tasks = m_window.actionCenter().tasks();
     tasks.setAuditLog(profile.name, open.session->journal());
@@ -82,7 +82,7 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
          {&Core::ActionRunner::unfinishedFound, &Core::ActionRunner::unfinishedChecked})
         connect(&open.session->actions(), found, &tasks, &TaskList::addInterrupted);
     open.session->record();
-    open.session->keepHistory();
+    open.session->startHistoryStorage();
     open.source->setForecasts(&open.session->forecasts());
     open.source->setHistory(open.session->history());
     open.source->setConfReader(open.session->confReader());
@@ -98,7 +98,7 @@ void OpenSessions::open(const Core::ClusterProfile &profile, const QString &file
     addSetup(open);
     restoreWindow(profile.name);
     open.session->actions().concludeUnfinished();
-    open.session->tryFencePathsWhenSettled(); // the Failover verdict requires these tests
+    open.session->testFencePathsWhenSettled(); // the Failover verdict requires these tests
     open.session->open();
 }
 

@@ -52,7 +52,7 @@ QString pagesError(const Options &options)
 }
 } // namespace
 
-Options parsedOptions(const QStringList &arguments)
+Options parseStartupOptions(const QStringList &arguments)
 {
     const QStringList languages = Core::settingRow(Core::SettingKey::Language).words;
     const QStringList themes = Core::settingRow(Core::SettingKey::Theme).words;

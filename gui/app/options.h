@@ -29,5 +29,5 @@ struct Options {
     // Tours, training and replays open their own window, even if an instance is running.
     bool needsOwnWindow() const { return demo || !replay.isEmpty() || !tour.isEmpty(); }
 };
-Options parsedOptions(const QStringList &arguments);
+Options parseStartupOptions(const QStringList &arguments);
 } // namespace Gui

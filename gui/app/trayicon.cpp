@@ -96,7 +96,7 @@ QIcon trayIconWithTone(const Tokens &colors, Tone tone)
     if (tone == Tone::Neutral)
         return picture;
     QPainter painter(&picture);
-    painter.drawPixmap(side - sign, side - sign, toneSign(colors, tone, sign, 1));
+    painter.drawPixmap(side - sign, side - sign, tonePixmap(colors, tone, sign, 1));
     return picture;
 }
 } // namespace Gui

@@ -43,7 +43,7 @@ void ActionNotice::addButton(QWidget *button)
 void ActionNotice::show(Tone tone, const QString &headline, const QString &sentence)
 {
     m_tone = tone;
-    m_sign->setPixmap(toneSign(m_theme.colors(), tone, noticeSignSize, devicePixelRatioF()));
+    m_sign->setPixmap(tonePixmap(m_theme.colors(), tone, noticeSignSize, devicePixelRatioF()));
     m_headline->setText(headline);
     m_sentence->setText(sentence);
     m_sentence->setVisible(!sentence.isEmpty());

@@ -9,7 +9,7 @@ namespace Gui
 {
 using Core::ClusterView;
 using Core::guestOf;
-using Core::homeIfAway;
+using Core::homeOfDisplacedGuest;
 using Core::needsSplitBrainAssistant;
 using Core::resourceOf;
 using Core::viewOf;

@@ -51,7 +51,7 @@ QList<int> columnWidths(const QList<int> &needed, int filling, int room, const Q
     return widths;
 }
 
-bool isCrowded(const QList<int> &needed, int room, const QList<int> &least)
+bool wouldTruncateShortTexts(const QList<int> &needed, int room, const QList<int> &least)
 {
     return totalLimitedWidth(needed, least, longestShortText) > room;
 }

@@ -13,5 +13,5 @@ QList<int> columnWidths(const QList<int> &needed, int filling, int room,
                         const QList<int> &least = {});
 
 // Returns true if short texts would be truncated. Sentences are ignored because they rarely fit.
-bool isCrowded(const QList<int> &needed, int room, const QList<int> &least);
+bool wouldTruncateShortTexts(const QList<int> &needed, int room, const QList<int> &least);
 } // namespace Gui

@@ -6,8 +6,8 @@
 
 namespace Gui
 {
-QMessageBox *openBox(QMessageBox::Icon icon, const QString &title, const QString &sentence,
-                     const QString &detail, QWidget *parent)
+QMessageBox *openMessageBox(QMessageBox::Icon icon, const QString &title, const QString &sentence,
+                            const QString &detail, QWidget *parent)
 {
     auto *box = new QMessageBox(icon, title, sentence, QMessageBox::Ok, parent);
     box->setInformativeText(detail);
@@ -34,8 +34,8 @@ QMessageBox *confirmDiscard(const Question &question, QWidget &window,
     return box;
 }
 
-QFileDialog *askForNewFile(const QString &title, const QString &proposal, const QStringList &kinds,
-                           QWidget *parent)
+QFileDialog *openSaveFileDialog(const QString &title, const QString &proposal,
+                                const QStringList &kinds, QWidget *parent)
 {
     auto *dialog = new QFileDialog(parent, title);
     dialog->setAttribute(Qt::WA_DeleteOnClose);

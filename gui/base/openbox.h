@@ -10,8 +10,8 @@
 namespace Gui
 {
 // Opens a message box with a sentence and its detail, without blocking. It deletes itself.
-QMessageBox *openBox(QMessageBox::Icon icon, const QString &title, const QString &sentence,
-                     const QString &detail, QWidget *parent);
+QMessageBox *openMessageBox(QMessageBox::Icon icon, const QString &title, const QString &sentence,
+                            const QString &detail, QWidget *parent);
 
 struct Question {
     QString title;
@@ -28,6 +28,6 @@ QMessageBox *confirmDiscard(const Question &question, QWidget &window,
 
 // Opens a save dialog, which emits fileSelected(). Each of `kinds` names one extension, as in "PDF
 // page (*.pdf)", which is appended to a name without one. The dialog deletes itself.
-QFileDialog *askForNewFile(const QString &title, const QString &proposal, const QStringList &kinds,
-                           QWidget *parent);
+QFileDialog *openSaveFileDialog(const QString &title, const QString &proposal,
+                                const QStringList &kinds, QWidget *parent);
 } // namespace Gui

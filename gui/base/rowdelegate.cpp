@@ -59,7 +59,7 @@ void RowDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     QRect room = option.rect.adjusted(margin, 0, -margin, 0);
     const auto tone = Tone(index.data(ToneRole).toInt());
     if (index.data(SignRole).toBool()) {
-        const QPixmap sign = toneSign(c, tone, 16, painter->device()->devicePixelRatioF());
+        const QPixmap sign = tonePixmap(c, tone, 16, painter->device()->devicePixelRatioF());
         painter->drawPixmap(room.left(), room.center().y() - 7, sign);
         room.setLeft(room.left() + signWidth);
     }

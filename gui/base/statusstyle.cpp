@@ -164,7 +164,7 @@ QString toneDisplayName(Tone tone)
     return QCoreApplication::translate("Gui::StatusStyle", styleOf(tone).word);
 }
 
-void paintSign(QPainter &painter, const Tokens &tokens, Tone tone, const QRectF &rect)
+void paintToneIcon(QPainter &painter, const Tokens &tokens, Tone tone, const QRectF &rect)
 {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
@@ -174,7 +174,7 @@ void paintSign(QPainter &painter, const Tokens &tokens, Tone tone, const QRectF 
     painter.restore();
 }
 
-QPixmap toneSign(const Tokens &tokens, Tone tone, int size, qreal ratio)
+QPixmap tonePixmap(const Tokens &tokens, Tone tone, int size, qreal ratio)
 {
     const QString key = QStringLiteral("sign/%1/%2/%3/%4")
                             .arg(int(tone))
@@ -188,7 +188,7 @@ QPixmap toneSign(const Tokens &tokens, Tone tone, int size, qreal ratio)
     pixmap.setDevicePixelRatio(ratio);
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
-    paintSign(painter, tokens, tone, QRectF(0, 0, size, size));
+    paintToneIcon(painter, tokens, tone, QRectF(0, 0, size, size));
     painter.end();
     QPixmapCache::insert(key, pixmap);
     return pixmap;
@@ -196,8 +196,8 @@ QPixmap toneSign(const Tokens &tokens, Tone tone, int size, qreal ratio)
 
 QIcon toneIcon(const Tokens &tokens, Tone tone)
 {
-    QIcon icon(toneSign(tokens, tone, 16, 1));
-    icon.addPixmap(toneSign(tokens, tone, 16, 2));
+    QIcon icon(tonePixmap(tokens, tone, 16, 1));
+    icon.addPixmap(tonePixmap(tokens, tone, 16, 2));
     return icon;
 }
 

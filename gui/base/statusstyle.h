@@ -49,9 +49,9 @@ QString toneDisplayName(Tone tone);
 
 // The icon of a tone. Each has its own shape (disc with tick, triangle, octagon with cross, ring
 // with question mark, ring), so that colour is not required. Cached. Device-independent size.
-QPixmap toneSign(const Tokens &tokens, Tone tone, int size, qreal ratio);
+QPixmap tonePixmap(const Tokens &tokens, Tone tone, int size, qreal ratio);
 QIcon toneIcon(const Tokens &tokens, Tone tone);
-void paintSign(QPainter &painter, const Tokens &tokens, Tone tone, const QRectF &rect);
+void paintToneIcon(QPainter &painter, const Tokens &tokens, Tone tone, const QRectF &rect);
 
 // A mask from :/icons, tinted with one colour.
 QIcon tintedIcon(const QString &path, const QColor &color);

@@ -39,7 +39,7 @@ void Switcher::setTexts(const QStringList &texts)
         m_buttons->button(i)->setText(texts[i]);
 }
 
-void Switcher::setOffered(int choice, bool offered)
+void Switcher::setChoiceVisible(int choice, bool offered)
 {
     m_buttons->button(choice)->setVisible(offered);
 }

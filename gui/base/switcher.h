@@ -16,7 +16,7 @@ public:
     explicit Switcher(int choices, QWidget *parent = nullptr);
     void addChoice(); // appends a button
     void setTexts(const QStringList &texts); // one for each choice
-    void setOffered(int choice, bool offered); // false hides the button
+    void setChoiceVisible(int choice, bool offered); // false hides the button
     void choose(int choice); // emits no signal
     int choice() const;
 

@@ -224,7 +224,7 @@ void TablePanel::fitColumns()
         least[column] = m_reserved.contains(column) ? m_needed[column] : m_headingWidths[column];
     }
     for (const int column : m_rows.secondaryColumns()) {
-        if (isCrowded(needed, viewport()->width(), least))
+        if (wouldTruncateShortTexts(needed, viewport()->width(), least))
             needed[column] = 0;
         setColumnHidden(column, needed[column] == 0);
     }

@@ -53,7 +53,7 @@ qreal left(const QRectF &rect, Qt::Alignment flags, qreal width)
 }
 
 // Uses binary search: a table may have a long sentence in each row, and measuring is slow.
-QString elided(const QFontMetricsF &metrics, const QString &text, qreal room)
+QString elideTabularText(const QFontMetricsF &metrics, const QString &text, qreal room)
 {
     const QChar ellipsis(0x2026);
     qsizetype fitting = 0;
@@ -79,7 +79,7 @@ void drawTabular(QPainter &painter, const QRectF &rect, Qt::Alignment flags, con
     const QFontMetricsF metrics(painter.font());
     QList<Run> runs = measureTextRuns(metrics, text);
     if (widthOf(runs) > rect.width() + 0.5)
-        runs = measureTextRuns(metrics, elided(metrics, text, rect.width()));
+        runs = measureTextRuns(metrics, elideTabularText(metrics, text, rect.width()));
     qreal x = left(rect, flags, widthOf(runs));
     const qreal base = flags & Qt::AlignTop
         ? rect.top() + metrics.ascent()

@@ -70,7 +70,7 @@ QLabel *textLabel(const QString &text, const char *role)
     return label;
 }
 
-QLabel *quotedLabel(const QString &lines, const Theme &theme)
+QLabel *makeOutputLabel(const QString &lines, const Theme &theme)
 {
     QLabel *label = textLabel(lines);
     label->setObjectName(QStringLiteral("evidence"));
@@ -79,7 +79,7 @@ QLabel *quotedLabel(const QString &lines, const Theme &theme)
     return label;
 }
 
-QPlainTextEdit *quotedText(const Theme &theme, QWidget *parent)
+QPlainTextEdit *makeOutputTextEdit(const Theme &theme, QWidget *parent)
 {
     auto *text = new QPlainTextEdit(parent);
     text->setObjectName(QStringLiteral("evidence"));
@@ -100,7 +100,7 @@ QToolButton *linkButton(QWidget *parent, Qt::FocusPolicy focus)
     return button;
 }
 
-QMenu *menuBelow(QToolButton &button)
+QMenu *attachDropDownMenu(QToolButton &button)
 {
     auto *menu = new QMenu(&button);
     menu->setToolTipsVisible(true);

@@ -47,14 +47,14 @@ void clear(QLayout &layout);
 // `role` is a role in the style sheet.
 QLabel *textLabel(const QString &text = {}, const char *role = "");
 // A selectable label for commands or their output.
-QLabel *quotedLabel(const QString &lines, const Theme &theme);
+QLabel *makeOutputLabel(const QString &lines, const Theme &theme);
 // Like makeOutputLabel(), for any number of lines. Its font follows the theme.
-QPlainTextEdit *quotedText(const Theme &theme, QWidget *parent = nullptr);
+QPlainTextEdit *makeOutputTextEdit(const Theme &theme, QWidget *parent = nullptr);
 // A button that looks like a link.
 QToolButton *linkButton(QWidget *parent = nullptr, Qt::FocusPolicy focus = Qt::TabFocus);
 // Creates a menu that opens below the button on a click. The button owns it. QToolButton's own menu
 // would run a nested event loop while it is open.
-QMenu *menuBelow(QToolButton &button);
+QMenu *attachDropDownMenu(QToolButton &button);
 QFrame *panelCard(QLayout *content);
 QScrollArea *makeScrollArea(QWidget *content); // scrolls vertically only
 

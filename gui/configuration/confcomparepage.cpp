@@ -25,7 +25,7 @@ namespace
 {
 constexpr int startDelay = 150; // ms; avoids comparing on every keystroke
 
-QString shownText(const QByteArray &bytes)
+QString decodeConfText(const QByteArray &bytes)
 {
     return Core::ConfText::fromBytes(bytes).text;
 }
@@ -202,13 +202,15 @@ ConfComparePage::Answer ConfComparePage::computeComparison(Mode mode,
 {
     Answer answer;
     if (mode == Mode::ThreeWays) {
-        answer.rows = threeWayDiff(shownText(texts[1]), shownText(texts[0]), shownText(texts[2]));
+        answer.rows = threeWayDiff(decodeConfText(texts[1]), decodeConfText(texts[0]),
+                                   decodeConfText(texts[2]));
         return answer;
     }
     if (const auto changes = Core::changesBetween(texts[0], texts[1]))
         answer.changes = *changes;
-    answer.rows = mode == Mode::Unified ? unified(shownText(texts[0]), shownText(texts[1]))
-                                        : sideBySide(shownText(texts[0]), shownText(texts[1]));
+    answer.rows = mode == Mode::Unified
+        ? unified(decodeConfText(texts[0]), decodeConfText(texts[1]))
+        : sideBySide(decodeConfText(texts[0]), decodeConfText(texts[1]));
     return answer;
 }
 
@@ -284,7 +286,7 @@ void ConfComparePage::retranslate()
     m_after->setAccessibleName(tr("Version to compare to"));
     m_modes->setTexts(
         {tr("Side by side"), tr("Unified"), tr("Settings"), tr("Draft and cluster version")});
-    m_modes->setOffered(int(Mode::ThreeWays), m_concurrent.has_value());
+    m_modes->setChoiceVisible(int(Mode::ThreeWays), m_concurrent.has_value());
     m_lines->setAccessibleName(tr("Differences by line"));
     showSummary();
 }

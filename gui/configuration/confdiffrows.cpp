@@ -105,7 +105,7 @@ struct Region {
 };
 
 // The changes of both sides, with adjacent ones merged.
-QList<Region> regionsOf(const Side &mine, const Side &theirs)
+QList<Region> mergedChangeRegions(const Side &mine, const Side &theirs)
 {
     QList<Region> regions;
     for (const LineHunk &hunk : mine.hunks + theirs.hunks)
@@ -236,7 +236,7 @@ DiffRows threeWayDiff(const QString &opened, const QString &mine, const QString 
                         cellOf(lines, line, DiffKind::Same),
                         cellOf(other.lines, other.mapOriginalLine(line), DiffKind::Same)}};
     };
-    for (const Region &region : regionsOf(myRegion, other)) {
+    for (const Region &region : mergedChangeRegions(myRegion, other)) {
         addUnchangedLines(rows, at, region.from, at == 0, false, 3, alike);
         addRegion(rows, lines, myRegion, other, region);
         at = region.end;

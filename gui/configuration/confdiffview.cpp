@@ -18,7 +18,7 @@ namespace
 constexpr int signWidth = 2; // characters before the text of a line
 constexpr int margin = 4; // px
 
-QColor fillOf(const Tokens &tokens, DiffKind kind)
+QColor diffBackgroundColor(const Tokens &tokens, DiffKind kind)
 {
     switch (kind) {
     case DiffKind::Removed:
@@ -44,7 +44,7 @@ QColor signColor(const Tokens &tokens, DiffKind kind)
 }
 
 // Differing words are also underlined, so that they are not marked by colour alone.
-QList<QTextLayout::FormatRange> formatsOf(const Tokens &tokens, const DiffCell &cell)
+QList<QTextLayout::FormatRange> diffTextFormats(const Tokens &tokens, const DiffCell &cell)
 {
     QTextLayout::FormatRange sign;
     sign.start = 0;
@@ -173,10 +173,10 @@ void ConfDiffDelegate::paint(QPainter *painter, const QStyleOptionViewItem &opti
     const QString text = index.data().toString();
     const bool selected = option.state.testFlag(QStyle::State_Selected);
     painter->save();
-    painter->fillRect(option.rect, selected ? tokens.linkFill : fillOf(tokens, kind));
+    painter->fillRect(option.rect, selected ? tokens.linkFill : diffBackgroundColor(tokens, kind));
     if (model->rows()[index.row()].conflict && index.column() == 0)
-        paintSign(*painter, tokens, Tone::Bad,
-                  QRectF(option.rect.left() + 2, option.rect.center().y() - 6, 12, 12));
+        paintToneIcon(*painter, tokens, Tone::Bad,
+                      QRectF(option.rect.left() + 2, option.rect.center().y() - 6, 12, 12));
     painter->setClipRect(option.rect);
     painter->setPen(model->isText(index.column()) && kind != DiffKind::Gap ? tokens.text
                                                                            : tokens.muted);
@@ -187,7 +187,7 @@ void ConfDiffDelegate::paint(QPainter *painter, const QStyleOptionViewItem &opti
                           text);
     } else {
         QTextLayout layout(text, m_theme.fixed());
-        layout.setFormats(formatsOf(tokens, cell));
+        layout.setFormats(diffTextFormats(tokens, cell));
         wrapDiffLine(layout, inner.width());
         layout.draw(painter, QPointF(inner.left(), inner.top() + 2));
     }
@@ -254,7 +254,7 @@ void ConfDiffView::fitText()
             if (!m_model->isText(column) || fitsOnOneLine)
                 continue;
             QTextLayout layout(index.data().toString(), m_theme.fixed());
-            layout.setFormats(formatsOf(m_theme.colors(), cell));
+            layout.setFormats(diffTextFormats(m_theme.colors(), cell));
             height = std::max(height, wrapDiffLine(layout, width) + 4);
         }
         setRowHeight(row, height);

@@ -15,8 +15,8 @@ struct DraftWords {
 };
 } // namespace
 
-QMessageBox *askAboutDrafts(const QStringList &clusters, QWidget &window,
-                            std::function<void()> discarded)
+QMessageBox *confirmDiscardingDrafts(const QStringList &clusters, QWidget &window,
+                                     std::function<void()> discarded)
 {
     auto *box = new QMessageBox(&window);
     box->setAttribute(Qt::WA_DeleteOnClose);

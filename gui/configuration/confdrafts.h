@@ -12,6 +12,6 @@ namespace Gui
 // they contain passwords, which the program never writes to a file. `discarded` is called once if
 // the user agrees, and never after `window` is destroyed. The returned box is open, is owned by the
 // window and deletes itself.
-QMessageBox *askAboutDrafts(const QStringList &clusters, QWidget &window,
-                            std::function<void()> discarded);
+QMessageBox *confirmDiscardingDrafts(const QStringList &clusters, QWidget &window,
+                                     std::function<void()> discarded);
 } // namespace Gui

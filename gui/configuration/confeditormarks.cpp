@@ -41,7 +41,7 @@ void ConfEditorMarks::restyle(const Tokens &colors)
 {
     for (const Core::Severity severity : severities) {
         const Tone tone = ActionText::tone(severity);
-        m_editor.markerDefine(toneSign(colors, tone, signSize, 1), int(severity));
+        m_editor.markerDefine(tonePixmap(colors, tone, signSize, 1), int(severity));
         m_editor.setIndicatorForegroundColor(toneColor(colors, tone), waveIndicator(severity));
     }
     m_editor.setIndicatorForegroundColor(colors.muted, coverIndicator);

@@ -130,10 +130,10 @@ void ConfForm::rebuild()
         for (int i = 0; i < m_elements.size(); ++i)
             addRow(i, keysOf(m_elements[i]), false);
     } else {
-        addGeneral();
+        addGeneralSection();
         addNodes();
         addDevices();
-        addDisk();
+        addQuorumDiskSection();
         addGuests();
     }
     m_box->addStretch();
@@ -227,7 +227,7 @@ void ConfForm::addButton(const QString &text, Change change)
 
 // ---- the sections
 
-void ConfForm::addGeneral()
+void ConfForm::addGeneralSection()
 {
     addSection(tr("Cluster"));
     addRow(0, {u"name"_s}, false);
@@ -283,7 +283,7 @@ void ConfForm::addDevices()
                                    {}}));
 }
 
-void ConfForm::addDisk()
+void ConfForm::addQuorumDiskSection()
 {
     addSection(tr("Quorum disk"));
     const int disk = m_document->indexOf({u"quorumd"});

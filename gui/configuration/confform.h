@@ -59,11 +59,11 @@ private:
     void addRow(int element, const QStringList &attributes, bool removable, int indent = 0);
     void addField(int element, const QString &attribute, int row, int column);
     void addButton(const QString &text, Change change);
-    void addGeneral();
+    void addGeneralSection();
     void addNodes();
     void addFencing(int node);
     void addDevices();
-    void addDisk();
+    void addQuorumDiskSection();
     void addGuests();
     void commitField(const Field &field);
     void fill();

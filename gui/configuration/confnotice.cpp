@@ -20,7 +20,7 @@ ConfNotice::ConfNotice(const Theme &theme, const OpenedConf &conf, ConfActivatio
 {
     setLayout(hbox({{m_notice, 1}, m_takeTheirs, m_rescue}));
     connect(m_rescue, &QPushButton::clicked, &activation, &ConfActivation::rescue);
-    connect(m_takeTheirs, &QPushButton::clicked, this, &ConfNotice::takeTheirsRequested);
+    connect(m_takeTheirs, &QPushButton::clicked, this, &ConfNotice::concurrentVersionRequested);
 }
 
 void ConfNotice::refresh()

@@ -24,7 +24,7 @@ public:
 
 signals:
     // Requests that the draft be replaced with the concurrently changed file.
-    void takeTheirsRequested();
+    void concurrentVersionRequested();
 
 private:
     const OpenedConf &m_conf;

@@ -35,7 +35,7 @@ ConfPanel::ConfPanel(const Theme &theme, ClusterSource &source, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_conf(new OpenedConf(source, this)),
       m_activation(new ConfActivation(*m_conf, this))
 {
-    QLayout *head = buildHead();
+    QLayout *head = buildHeaderLayout();
     m_notice = new ConfNotice(theme, *m_conf, *m_activation, this);
     setLayout(vbox({head, m_notice, {buildPages(), 1}}, 8, {8, 0, 8, 4}));
     setMinimumHeight(240);
@@ -47,7 +47,7 @@ ConfPanel::ConfPanel(const Theme &theme, ClusterSource &source, QWidget *parent)
     });
 }
 
-QLayout *ConfPanel::buildHead()
+QLayout *ConfPanel::buildHeaderLayout()
 {
     const auto link
         = [this](const std::function<QString()> &text, const std::function<QString()> &hint) {
@@ -109,12 +109,13 @@ void ConfPanel::connectParts()
     });
     connect(m_reload, &QToolButton::clicked, m_conf, &OpenedConf::reload);
     connect(m_activate, &QPushButton::clicked, m_activation, &ConfActivation::activate);
-    connect(m_notice, &ConfNotice::takeTheirsRequested, this, &ConfPanel::takeTheirs);
+    connect(m_notice, &ConfNotice::concurrentVersionRequested, this,
+            &ConfPanel::loadConcurrentVersion);
     connect(m_activation, &ConfActivation::planRequested, this, &ConfPanel::activationRequested);
     connect(m_conf, &OpenedConf::opened, this, &ConfPanel::open);
     connect(m_conf, &OpenedConf::concurrentChangeFound, this, &ConfPanel::concurrentChangeFound);
     connect(m_conf, &OpenedConf::filesRead, &m_asking, qOverload<>(&QTimer::start));
-    connect(m_conf, &OpenedConf::moved, this, &ConfPanel::update);
+    connect(m_conf, &OpenedConf::confStateChanged, this, &ConfPanel::update);
     connect(&editor(), &QsciScintilla::textChanged, this, &ConfPanel::changed);
     connect(&findings(), &ConfFindings::quickFixRequested, this, [this](const Core::Fix &fix) {
         if (isValidated())
@@ -190,7 +191,7 @@ void ConfPanel::setText(const QByteArray &text)
         editor().replaceAll(Core::ConfText::fromBytes(text).text);
 }
 
-void ConfPanel::takeTheirs()
+void ConfPanel::loadConcurrentVersion()
 {
     if (!theirs())
         return;

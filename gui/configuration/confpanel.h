@@ -52,7 +52,7 @@ public:
     bool isChanged() const { return m_conf->isChanged(); }
     // Replaces the whole text as one undo step, and raises its version.
     void setText(const QByteArray &text);
-    void takeTheirs(); // replaces the text with theirs(); can be undone
+    void loadConcurrentVersion(); // replaces the text with theirs(); can be undone
 
     ConfEditor &editor() { return m_text->editor(); }
     ConfFindings &findings() { return m_text->findings(); }
@@ -84,7 +84,7 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    QLayout *buildHead();
+    QLayout *buildHeaderLayout();
     QWidget *buildPages();
     void connectParts();
     void open(bool same);

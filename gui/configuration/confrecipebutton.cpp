@@ -9,7 +9,7 @@
 namespace Gui
 {
 ConfRecipeButton::ConfRecipeButton(const Theme &theme, OpenedConf &conf, QWidget *parent)
-    : QToolButton(parent), m_theme(theme), m_conf(conf), m_menu(menuBelow(*this))
+    : QToolButton(parent), m_theme(theme), m_conf(conf), m_menu(attachDropDownMenu(*this))
 {
     setProperty("role", QStringLiteral("link"));
     setFocusPolicy(Qt::StrongFocus);

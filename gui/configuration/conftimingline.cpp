@@ -160,7 +160,7 @@ void ConfTimingLine::paintToken(QPainter &painter, qreal line) const
     const qreal wide = QFontMetricsF(painter.font()).horizontalAdvance(word) + 24;
     const qreal left = std::clamp(place - wide / 2, 2 * edge, std::max(2 * edge, width() - wide));
     const QRectF rect(left, line + thickness + 4, wide, 18);
-    paintSign(painter, colors, tone(), QRectF(rect.left(), rect.top() + 1, 16, 16));
+    paintToneIcon(painter, colors, tone(), QRectF(rect.left(), rect.top() + 1, 16, 16));
     painter.setPen(toneColor(colors, tone()));
     painter.drawText(rect.adjusted(20, 0, 0, 0), Qt::AlignLeft | Qt::AlignVCenter, word);
 }

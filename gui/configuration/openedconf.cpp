@@ -74,11 +74,11 @@ void OpenedConf::read()
         return;
     const Core::ConfReader *reader = m_source.confReader();
     if (!reader) {
-        readEvidence(node);
+        openFromProbeOutput(node);
         return;
     }
     m_reading = true;
-    emit moved();
+    emit confStateChanged();
     Core::whenDone(reader->read(node), this,
                    [this](const Core::Expected<Core::ConfFiles> &files) { onFilesLoaded(files); });
 }
@@ -90,7 +90,7 @@ void OpenedConf::reload()
 }
 
 // A recording only has the probe's output, without passwords, so the file is read-only.
-void OpenedConf::readEvidence(const Core::NodeName &node)
+void OpenedConf::openFromProbeOutput(const Core::NodeName &node)
 {
     const Core::ProbeId probe(isCorosync() ? QStringLiteral("corosync-conf")
                                            : QStringLiteral("clusterconf"));
@@ -112,7 +112,7 @@ void OpenedConf::onFilesLoaded(const Core::Expected<Core::ConfFiles> &files)
         m_seenSum = Core::sha256Of(files->opened());
         emit concurrentChangeFound();
     }
-    emit moved();
+    emit confStateChanged();
 }
 
 void OpenedConf::open(Core::ConfFiles files)
@@ -176,7 +176,7 @@ void OpenedConf::setText(const QString &text)
 void OpenedConf::compareWithCommitted()
 {
     if (!m_source.confReader()) {
-        readEvidence(nodeToQuery());
+        openFromProbeOutput(nodeToQuery());
         return;
     }
     const auto machine = m_snapshot->machines.constFind(nodeToQuery());

@@ -57,7 +57,7 @@ signals:
     void opened(bool same);
     void filesRead(); // follows opened() shortly
     void concurrentChangeFound();
-    void moved(); // emitted when any of the state above changes
+    void confStateChanged(); // emitted when any of the state above changes
 
 private:
     struct Contents { // parsed from all files
@@ -66,7 +66,7 @@ private:
     };
     static Contents parseFileContents(const Core::ConfFiles &files); // any thread
 
-    void readEvidence(const Core::NodeName &node);
+    void openFromProbeOutput(const Core::NodeName &node);
     void onFilesLoaded(const Core::Expected<Core::ConfFiles> &files);
     void readFiles();
     void compareWithCommitted();

@@ -47,7 +47,7 @@ void FailoverControl::updateOffers()
 {
     m_page.show(m_view, *m_source);
     // One trial at a time: each one restores the cluster at its end.
-    m_topology.whatIf().setTrialAvailable(m_training && !m_trial->isUnderWay());
+    m_topology.whatIf().setTrialAvailable(m_training && !m_trial->isTrialRunning());
     m_topology.whatIf().setDrillAvailable(
         !m_training && Core::hasVerb(Core::VerbKind::DrillPowerLoss, *m_view.snapshot));
 }
@@ -61,7 +61,7 @@ void FailoverControl::simulate(const QList<Core::Failure> &failures)
 
 void FailoverControl::startDrill(const QList<Core::Failure> &failures)
 {
-    if (!m_source || (m_training && m_trial->isUnderWay()))
+    if (!m_source || (m_training && m_trial->isTrialRunning()))
         return;
     const std::optional<Core::Verb> verb = Core::drillOf(failures);
     if (m_training) {

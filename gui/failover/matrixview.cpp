@@ -41,7 +41,7 @@ void paintIconAndText(QPainter &painter, const Tokens &colors, const QRect &rect
     const qreal ratio = painter.device()->devicePixelRatio();
     painter.drawPixmap(rect.left() + matrixPadding,
                        rect.top() + (rect.height() - matrixIconSize) / 2,
-                       toneSign(colors, tone, matrixIconSize, ratio));
+                       tonePixmap(colors, tone, matrixIconSize, ratio));
 }
 
 class ImpactDelegate : public QStyledItemDelegate

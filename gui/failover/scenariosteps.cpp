@@ -47,7 +47,7 @@ QString requirementName(Core::RequirementKind kind)
     return StepText::tr("Memory");
 }
 
-QList<ScenarioStep> shortened(QList<ScenarioStep> steps)
+QList<ScenarioStep> truncateStepList(QList<ScenarioStep> steps)
 {
     const int more = int(steps.size() - stepsShown);
     if (more <= 0)
@@ -133,7 +133,7 @@ QList<ScenarioStep> failureSequenceSteps(const Scenario &scenario, const QString
         step->evidence = line.evidence;
         steps << *step;
     }
-    return shortened(steps);
+    return truncateStepList(steps);
 }
 
 QList<ScenarioStep> openRequirementsOf(const Scenario &scenario, const QString &filter,
@@ -155,6 +155,6 @@ QList<ScenarioStep> openRequirementsOf(const Scenario &scenario, const QString &
             (unchecked ? StepText::tr("Not verified: %1") : StepText::tr("Not met: %1")).arg(text),
             requirement.evidence};
     }
-    return shortened(steps);
+    return truncateStepList(steps);
 }
 } // namespace Gui

@@ -90,7 +90,7 @@ void SequenceView::rebuild()
     clear();
     for (const Tone tone : allTones)
         document()->addResource(QTextDocument::ImageResource, QUrl(iconResource(tone)),
-                                toneSign(colors, tone, stepIconSize, devicePixelRatio()));
+                                tonePixmap(colors, tone, stepIconSize, devicePixelRatio()));
     QTextCursor cursor(document());
     cursor.beginEditBlock();
     writeTable(cursor, 0, m_firstRequirement);

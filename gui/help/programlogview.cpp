@@ -32,7 +32,7 @@ bool isWarningOrWorse(const QByteArray &line)
 ProgramLogView::ProgramLogView(const Theme &theme, Lines lines, QWidget *parent)
     : QDialog(parent), m_lines(std::move(lines)), m_filterField(new QLineEdit),
       m_warningsOnly(withText(new QCheckBox, [] { return tr("Only warnings and errors"); })),
-      m_text(quotedText(theme)), m_statusLabel(textLabel())
+      m_text(makeOutputTextEdit(theme)), m_statusLabel(textLabel())
 {
     resize(960, 560);
     QHBoxLayout *row = hbox({{m_filterField, 1}, m_warningsOnly});

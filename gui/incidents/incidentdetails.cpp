@@ -31,7 +31,7 @@ constexpr int secondsBeforeReplay = 5; // a replay starts just before the incide
 IncidentDetails::IncidentDetails(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_header(new IncidentHeader(theme, this)), m_tiles(new IncidentTiles(theme)),
       m_lanes(new IncidentLanes(theme)), m_events(new ChronologyModel(this)),
-      m_table(new TablePanel(theme, *m_events, m_selection)), m_evidence(quotedText(theme)),
+      m_table(new TablePanel(theme, *m_events, m_selection)), m_evidence(makeOutputTextEdit(theme)),
       m_note(new QLineEdit)
 {
     auto *content = new QWidget;

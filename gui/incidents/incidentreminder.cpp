@@ -37,7 +37,7 @@ bool awaitsAcknowledgement(const Core::IncidentRecord &incident)
     return !incident.planned && !incident.acknowledgement;
 }
 
-IncidentReminder reminderOf(Core::ClusterMonitor &monitor)
+IncidentReminder makeIncidentReminder(Core::ClusterMonitor &monitor)
 {
     QStringList ids;
     const Core::IncidentRecord *worst = nullptr; // the most recent of the most severe incidents

@@ -24,6 +24,6 @@ struct IncidentReminder {
 };
 
 // Returns a reminder of the missed incidents, or else of the incident that was just resolved.
-IncidentReminder reminderOf(Core::ClusterMonitor &monitor);
+IncidentReminder makeIncidentReminder(Core::ClusterMonitor &monitor);
 bool awaitsAcknowledgement(const Core::IncidentRecord &incident);
 } // namespace Gui

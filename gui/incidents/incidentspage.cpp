@@ -157,7 +157,7 @@ QString IncidentsPage::emptyText() const
               "and timeline.");
 }
 
-Core::IncidentNote IncidentsPage::signedNote(const QString &text) const
+Core::IncidentNote IncidentsPage::makeUserNote(const QString &text) const
 {
     return {.at = m_source->now(), .author = Core::userName(), .text = text};
 }
@@ -167,7 +167,7 @@ void IncidentsPage::addNote(const QString &text)
     if (!m_source)
         return;
     const auto added
-        = m_source->monitor().incidents().addNote(m_list->selectedId(), signedNote(text));
+        = m_source->monitor().incidents().addNote(m_list->selectedId(), makeUserNote(text));
     if (added)
         m_details->clearNote();
     else
@@ -178,7 +178,7 @@ void IncidentsPage::acknowledge(const QString &id)
 {
     if (!m_source)
         return;
-    if (const auto done = m_source->monitor().incidents().acknowledge(id, signedNote({})); !done)
+    if (const auto done = m_source->monitor().incidents().acknowledge(id, makeUserNote({})); !done)
         showError(done.error());
 }
 
@@ -190,7 +190,7 @@ void IncidentsPage::exportReport()
     const std::optional<Core::IncidentRecord> incident = selected();
     if (!incident)
         return;
-    const QFileDialog *dialog = askForNewFile(
+    const QFileDialog *dialog = openSaveFileDialog(
         tr("Export the incident report"), QStringLiteral("incident-%1.pdf").arg(incident->id),
         {tr("PDF document (*.pdf)"), tr("HTML page (*.html)"), tr("Markdown text (*.md)")}, this);
     connect(dialog, &QFileDialog::fileSelected, this,
@@ -203,6 +203,7 @@ void IncidentsPage::exportReport()
 
 void IncidentsPage::showError(const Core::Error &error)
 {
-    openBox(QMessageBox::Warning, tr("Incidents"), Core::rendered(error.what), error.detail, this);
+    openMessageBox(QMessageBox::Warning, tr("Incidents"), Core::rendered(error.what), error.detail,
+                   this);
 }
 } // namespace Gui

@@ -46,7 +46,7 @@ private:
     void showSelected();
     QString emptyText() const;
     std::optional<Core::IncidentRecord> selected() const;
-    Core::IncidentNote signedNote(const QString &text) const;
+    Core::IncidentNote makeUserNote(const QString &text) const;
     void addNote(const QString &text);
     void showError(const Core::Error &error);
 

@@ -47,7 +47,7 @@ Core::Expected<void> writeReport(const QString &path, const QString &cluster,
     if (format == ReportFormat::Pdf) {
         const QString html = QString::fromUtf8(
             Core::exportIncidentReport(cluster, incident, now, ReportFormat::Html));
-        if (Core::Report::needsOtherFont(html))
+        if (Core::Report::hasUnsupportedCharacters(html))
             return Core::writeAtomically(path, pdfWithSystemFonts(html));
     }
     return Core::writeAtomically(path, Core::exportIncidentReport(cluster, incident, now, *format));

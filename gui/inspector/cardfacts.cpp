@@ -24,7 +24,7 @@ QString capitalized(const QString &text)
     return text.left(1).toUpper() + text.mid(1);
 }
 
-QString timeOrDate(const QDateTime &time, const ClusterSource &source)
+QString formatTimeOrDate(const QDateTime &time, const ClusterSource &source)
 {
     const bool today = time.toLocalTime().date() == source.now().toLocalTime().date();
     return today ? Words::clockMinutes(time) : Words::moment(time);
@@ -75,10 +75,10 @@ QString unreachableSinceText(const Core::Machine &machine, const Core::ClusterSn
                              const ClusterSource &source)
 {
     if (machine.order && Core::commandedState(machine, snapshot) != Core::CommandedState::None)
-        return CardText::tr("Requested: %1").arg(timeOrDate(machine.order->at, source));
+        return CardText::tr("Requested: %1").arg(formatTimeOrDate(machine.order->at, source));
     if (!isUnreachable(machine) || !machine.contact.since)
         return {};
-    return CardText::tr("Last seen: %1").arg(timeOrDate(*machine.contact.since, source));
+    return CardText::tr("Last seen: %1").arg(formatTimeOrDate(*machine.contact.since, source));
 }
 
 QStringList haLines(const Core::Machine &machine, const Core::ClusterSnapshot &snapshot)
@@ -213,7 +213,7 @@ QString chipNote(const Core::GuestView &guest, const ClusterView &view)
         return Core::word(*guest.service);
     if (guest.state != Core::GuestState::Running)
         return Words::guest(guest.state);
-    if (const Core::GuestHome *home = homeIfAway(view, guest))
+    if (const Core::GuestHome *home = homeOfDisplacedGuest(view, guest))
         return CardText::tr("from %1").arg(home->node.text());
     return {};
 }

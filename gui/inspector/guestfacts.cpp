@@ -126,7 +126,7 @@ InspectorFacts inspectGuest(const Core::GuestView &guest, const ClusterView &vie
     facts.badge = Words::guest(guest.state);
     facts.tone = guestTone(guest);
     facts.note = guestPlacementText(guest);
-    if (const Core::GuestHome *home = homeIfAway(view, guest))
+    if (const Core::GuestHome *home = homeOfDisplacedGuest(view, guest))
         facts.note = GuestText::tr("%1 since %2 (usual node: %3)")
                          .arg(facts.note, Words::moment(home->since), home->node.text());
     facts.facts << guestFailureFacts(guest, view, source.now())

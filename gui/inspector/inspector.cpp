@@ -105,14 +105,14 @@ QTableWidget *factTable(const Theme &theme, QWidget *parent)
 Inspector::Inspector(const Theme &theme, QWidget *parent)
     : QWidget(parent), m_theme(theme), m_badge(new Badge(theme, this)),
       m_note(textLabel({}, "muted")), m_table(factTable(theme, this)),
-      m_evidenceLabel(textLabel({}, "section")), m_evidence(quotedText(theme, this)),
+      m_evidenceLabel(textLabel({}, "section")), m_evidence(makeOutputTextEdit(theme, this)),
       m_source(textLabel({}, "muted")), m_copy(linkButton(this)), m_actions(linkButton(this)),
       m_buttonRow(hbox({}))
 {
     m_evidence->setTabStopDistance(4 * QFontMetricsF(theme.fixed()).horizontalAdvance(u' '));
     m_evidence->setMinimumHeight(48); // two lines: the row below needs three in a narrow window
     m_actions->hide();
-    QMenu *menu = menuBelow(*m_actions);
+    QMenu *menu = attachDropDownMenu(*m_actions);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] {
         menu->clear();
         emit contextMenuRequested(*menu);
@@ -128,8 +128,8 @@ Inspector::Inspector(const Theme &theme, QWidget *parent)
                     hbox({{m_source, 1}, m_copy}, -1)},
                    8, {sides / 2, 0, sides / 2, 0}));
     // Queued, because the other column still has its old width during a resize.
-    connect(m_table->horizontalHeader(), &QHeaderView::sectionResized, this, &Inspector::fitLines,
-            Qt::QueuedConnection);
+    connect(m_table->horizontalHeader(), &QHeaderView::sectionResized, this,
+            &Inspector::fitRowHeights, Qt::QueuedConnection);
     connect(m_copy, &QToolButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(asText()); });
     retranslate();
@@ -232,10 +232,10 @@ void Inspector::fillTable()
                                    | Qt::AlignVCenter);
         }
     }
-    fitLines();
+    fitRowHeights();
 }
 
-void Inspector::fitLines()
+void Inspector::fitRowHeights()
 {
     const QFontMetricsF metrics(m_theme.font(TextSize::Body));
     const qreal narrow = m_table->columnWidth(1) - margins;

@@ -68,7 +68,7 @@ signals:
 private:
     void press(int button);
     void fillTable();
-    void fitLines(); // wraps long values, and gives the note its full height
+    void fitRowHeights(); // wraps long values, and gives the note its full height
 
     const Theme &m_theme;
     InspectorFacts m_facts;

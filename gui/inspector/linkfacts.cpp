@@ -191,7 +191,7 @@ void fillSideStates(LinkFacts &facts, const Core::ReplicationView &resource,
     facts.wordB = words[1];
 }
 
-Flow flowOf(const Core::ReplicationView &resource, const Core::NodeName &a)
+Flow replicationFlowDirection(const Core::ReplicationView &resource, const Core::NodeName &a)
 {
     if (resource.source)
         return *resource.source == a ? Flow::FromA : Flow::FromB;
@@ -213,7 +213,7 @@ void fillReplicationLink(LinkFacts &facts, const Core::Link &link, const Cluster
     facts.tone = toneOf(resource->state);
     facts.addresses = linkAddressesText(link);
     fillSideStates(facts, *resource, view);
-    facts.flow = flowOf(*resource, facts.a);
+    facts.flow = replicationFlowDirection(*resource, facts.a);
     facts.label = replicationLabel(*resource, view);
     if (resource->sync) {
         facts.percent = resource->sync->percent;

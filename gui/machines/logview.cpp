@@ -50,7 +50,7 @@ LogView::LogView(const Theme &theme, Core::MachineTools &machineTools, Core::Nod
       m_switcher(new Switcher(int(m_logs.size()), this)), m_searchField(new QLineEdit(this)),
       m_matchingOnly(new QCheckBox(this)), m_pause(linkButton(this, Qt::StrongFocus)),
       m_copy(linkButton(this, Qt::StrongFocus)), m_save(linkButton(this, Qt::StrongFocus)),
-      m_again(linkButton(this, Qt::StrongFocus)), m_text(quotedText(theme, this)),
+      m_again(linkButton(this, Qt::StrongFocus)), m_text(makeOutputTextEdit(theme, this)),
       m_statusLabel(textLabel())
 {
     resize(960, 560);

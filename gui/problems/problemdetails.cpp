@@ -30,7 +30,7 @@ struct ProblemQuotes {
     QString sources;
 };
 
-ProblemQuotes quotesOf(const Core::Problem &problem, const ClusterSource &source)
+ProblemQuotes collectProblemEvidence(const Core::Problem &problem, const ClusterSource &source)
 {
     QList<Core::EvidenceRef> distinct;
     Core::addEvidence(distinct, problem.evidence);
@@ -75,7 +75,7 @@ QString effectsText(const Core::Problem &cause, const Core::Problems &all)
 
 ProblemDetails::ProblemDetails(const Theme &theme, QWidget *parent)
     : QFrame(parent), m_title(textLabel({}, "title")), m_text(textLabel()),
-      m_evidenceTitle(textLabel({}, "section")), m_evidence(quotedText(theme)),
+      m_evidenceTitle(textLabel({}, "section")), m_evidence(makeOutputTextEdit(theme)),
       m_source(textLabel({}, "muted")), m_incident(linkButton()), m_accept(new QPushButton),
       m_fix(new QPushButton)
 {
@@ -133,7 +133,7 @@ void ProblemDetails::show(const Core::TrackedProblem &tracked, const ClusterSour
     paragraphs.removeAll(QString());
     m_text->setText(paragraphs.join(u"\n\n"_s));
 
-    const auto [lines, sources] = quotesOf(problem, source);
+    const auto [lines, sources] = collectProblemEvidence(problem, source);
     if (lines != m_evidence->toPlainText())
         m_evidence->setPlainText(lines);
     m_source->setText(sources);
@@ -143,7 +143,7 @@ void ProblemDetails::show(const Core::TrackedProblem &tracked, const ClusterSour
     m_incident->setVisible(!m_incidentId.isEmpty());
     m_accept->setText(m_isAccepted ? tr("Reopen") : tr("Accept…"));
     m_accept->setVisible(!source.replay());
-    m_fix->setText(fixOf(problem).text);
+    m_fix->setText(primaryProblemFix(problem).text);
     m_fix->setVisible(!m_fix->text().isEmpty());
 }
 } // namespace Gui

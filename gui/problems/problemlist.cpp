@@ -43,7 +43,7 @@ void ProblemList::setProblems(const Core::Problems &problems, const QDateTime &n
 {
     QStringList layout;
     for (const Core::Problem &problem : problems)
-        layout << problem.id() << groupTitle(groupOf(problem)) << fixOf(problem).text;
+        layout << problem.id() << groupTitle(groupOf(problem)) << primaryProblemFix(problem).text;
     if (std::exchange(m_layout, layout) != layout)
         rebuild(problems);
     for (const Core::Problem &problem : problems) {
@@ -94,7 +94,7 @@ void ProblemList::addRow(const Core::Problem &problem)
     row->setSizeHint(Description, problemRowSize);
     row->setData(Age, MutedRole, true);
     row->setData(Age, Qt::TextAlignmentRole, leftAndCentered);
-    const QString fix = fixOf(problem).text;
+    const QString fix = primaryProblemFix(problem).text;
     if (fix.isEmpty())
         return;
     auto *button = new QPushButton(fix);

@@ -64,7 +64,7 @@ void noteRunningPlan(QList<Core::TrackedProblem> &problems, const Core::ActionPl
 
 void storeDecision(Core::IncidentStore &store, const Core::Acceptance &decision)
 {
-    store.mergeAcceptances({Core::datedAfterStored(decision, store.acceptances())});
+    store.mergeAcceptances({Core::withTimeAfterStoredDecision(decision, store.acceptances())});
 }
 } // namespace
 
@@ -199,7 +199,7 @@ void ProblemsPage::fix(const QString &id)
     const Core::Problem &problem = tracked->problem;
     if (problem.remedy != Core::Remedy::None) {
         emit remedyRequested(problem);
-    } else if (const QString page = fixOf(problem).page; !page.isEmpty()) {
+    } else if (const QString page = primaryProblemFix(problem).page; !page.isEmpty()) {
         emit pageRequested(page, problemSubject(problem));
         emit revealRequested(problem);
     }
@@ -231,7 +231,7 @@ void ProblemsPage::reopen()
     const Core::Problem &problem = selected->problem;
     if (problem.acceptance->at.isValid())
         storeDecision(m_source->monitor().incidents(),
-                      Core::revoked(*problem.acceptance, m_source->now()));
+                      Core::revokedAcceptance(*problem.acceptance, m_source->now()));
     QStringList risks = m_source->snapshot()->acceptedRisks;
     if (problem.kind == Core::ProblemKind::DesignRisk && risks.removeAll(problem.subject) > 0)
         emit acceptedRisksChanged(risks);

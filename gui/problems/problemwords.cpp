@@ -16,7 +16,7 @@ struct ProblemWords {
     Q_DECLARE_TR_FUNCTIONS(Gui::ProblemWords)
 };
 
-bool isAboutNextFailure(const Core::Problem &problem)
+bool concernsFailover(const Core::Problem &problem)
 {
     return problem.verdict == Core::VerdictKind::Failover
         || problem.kind == Core::ProblemKind::DesignRisk;
@@ -25,7 +25,7 @@ bool isAboutNextFailure(const Core::Problem &problem)
 
 ProblemGroup groupOf(const Core::Problem &problem)
 {
-    if (isAboutNextFailure(problem))
+    if (concernsFailover(problem))
         return ProblemGroup::NextFailure;
     return problem.isAdvice() ? ProblemGroup::Advice : ProblemGroup::Now;
 }
@@ -125,7 +125,7 @@ QString remedyText(const Core::Problem &problem)
     return {};
 }
 
-ProblemFix fixOf(const Core::Problem &problem)
+ProblemFix primaryProblemFix(const Core::Problem &problem)
 {
     if (problem.remedy != Core::Remedy::None)
         return {.text = remedyText(problem)};
@@ -138,7 +138,7 @@ ProblemFix fixOf(const Core::Problem &problem)
         return {ProblemWords::tr("Set up alerts"), u"alerts"_s};
     if (code == u"fence.path")
         return {ProblemWords::tr("Show fencing"), u"power"_s};
-    if (isAboutNextFailure(problem) && problem.kind != Core::ProblemKind::Check)
+    if (concernsFailover(problem) && problem.kind != Core::ProblemKind::Check)
         return {ProblemWords::tr("Show failover"), u"failover"_s};
     if (problem.verdict == Core::VerdictKind::Data)
         return {ProblemWords::tr("Show replication"), u"replication"_s};

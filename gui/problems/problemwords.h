@@ -24,5 +24,5 @@ struct ProblemFix {
     QString text = {}; // empty if there is no fix
     QString page = {};
 };
-ProblemFix fixOf(const Core::Problem &problem);
+ProblemFix primaryProblemFix(const Core::Problem &problem);
 } // namespace Gui

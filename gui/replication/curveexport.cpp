@@ -23,7 +23,7 @@ struct Text {
 };
 constexpr QSize page(1200, 600);
 
-QByteArray quoted(const QString &text)
+QByteArray csvQuotedField(const QString &text)
 {
     QByteArray field = text.toUtf8();
     // A spreadsheet would run a name that starts like a formula.
@@ -62,10 +62,10 @@ QByteArray heading(const QList<PlottedCurve> &curves, CurveUnit unit, bool coars
     QByteArray line = "time (UTC)";
     const QString in = csvUnit(unit);
     for (const PlottedCurve &plotted : curves) {
-        line += ',' + quoted(plotted.curveStyle.name + in);
+        line += ',' + csvQuotedField(plotted.curveStyle.name + in);
         if (coarse)
-            line += ',' + quoted(plotted.curveStyle.name + QStringLiteral(" minimum") + in) + ','
-                + quoted(plotted.curveStyle.name + QStringLiteral(" maximum") + in);
+            line += ',' + csvQuotedField(plotted.curveStyle.name + QStringLiteral(" minimum") + in)
+                + ',' + csvQuotedField(plotted.curveStyle.name + QStringLiteral(" maximum") + in);
     }
     return line + "\r\n";
 }
@@ -181,15 +181,15 @@ void promptAndExportCurves(CurvePlot &plot, const QStringList &of)
     QStringList name = of;
     name << Core::word(quantitiesOf(plot.group()).first());
     name.removeAll(QString());
-    const QFileDialog *dialog
-        = askForNewFile(Text::tr("Export graph"),
-                        Core::safeFileName(name.join(u'-')) + QStringLiteral(".png"), kinds, &plot);
+    const QFileDialog *dialog = openSaveFileDialog(
+        Text::tr("Export graph"), Core::safeFileName(name.join(u'-')) + QStringLiteral(".png"),
+        kinds, &plot);
     QObject::connect(dialog, &QFileDialog::fileSelected, &plot, [&plot, of](const QString &file) {
         const auto written = exportCurves(
             plot, Words::joined(QStringList(of) << curveGroupName(plot.group())), file);
         if (!written)
-            openBox(QMessageBox::Warning, Text::tr("Export graph"),
-                    Core::rendered(written.error().what), written.error().detail, &plot);
+            openMessageBox(QMessageBox::Warning, Text::tr("Export graph"),
+                           Core::rendered(written.error().what), written.error().detail, &plot);
     });
 }
 } // namespace Gui

@@ -81,7 +81,8 @@ QString quantityName(Quantity quantity)
     return row == quantities.end() ? QString() : GroupText::tr(row->name);
 }
 
-template <typename T, typename F> QList<T> distinct(const QList<SeriesKey> &series, F of)
+template <typename T, typename F>
+QList<T> distinctSeriesValues(const QList<SeriesKey> &series, F of)
 {
     QList<T> found;
     for (const SeriesKey &key : series) {
@@ -100,7 +101,7 @@ QString countText(double value)
 QList<CurveGroup> curveGroupsOf(const Core::ClusterView &view)
 {
     QList<CurveGroup> offered;
-    for (int i = 0; !view.replication.isEmpty() && isAboutDrbd(CurveGroup(i)); ++i)
+    for (int i = 0; !view.replication.isEmpty() && isDrbdCurveGroup(CurveGroup(i)); ++i)
         offered << CurveGroup(i);
     offered << CurveGroup::Interfaces;
     if (!Core::replicationJobsOf(*view.snapshot).isEmpty())
@@ -195,11 +196,11 @@ QList<SeriesKey> seriesOf(CurveGroup group, const QString &subject, const QList<
 QList<CurveStyle> curveStyles(const QList<SeriesKey> &series, bool dark)
 {
     const auto subjects
-        = distinct<QString>(series, [](const SeriesKey &key) { return key.subject; });
-    const auto nodes
-        = distinct<QString>(series, [](const SeriesKey &key) { return key.node.text(); });
+        = distinctSeriesValues<QString>(series, [](const SeriesKey &key) { return key.subject; });
+    const auto nodes = distinctSeriesValues<QString>(
+        series, [](const SeriesKey &key) { return key.node.text(); });
     const auto drawn
-        = distinct<Quantity>(series, [](const SeriesKey &key) { return key.quantity; });
+        = distinctSeriesValues<Quantity>(series, [](const SeriesKey &key) { return key.quantity; });
     const std::array<QRgb, 7> &colors = dark ? onDark : onLight;
     QList<CurveStyle> seriesStyles;
     for (const SeriesKey &key : series) {

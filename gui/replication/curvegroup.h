@@ -28,7 +28,7 @@ enum class CurveGroup : quint8 {
 constexpr int curveGroupCount = int(CurveGroup::ReplicaAge) + 1;
 enum class CurveUnit : quint8 { Bytes, BytesPerSecond, Requests, WritesPerSecond, Seconds };
 
-constexpr bool isAboutDrbd(CurveGroup group)
+constexpr bool isDrbdCurveGroup(CurveGroup group)
 {
     return group < CurveGroup::Interfaces;
 }

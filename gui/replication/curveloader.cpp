@@ -35,7 +35,7 @@ void CurveLoader::listSeries()
             m_listing = false;
             if (series) {
                 m_known = *series;
-                emit listed();
+                emit seriesListed();
             } else {
                 emit failed(series.error());
             }

@@ -25,7 +25,7 @@ public:
     void load(const Core::HistoryQuery &query); // replaces a query that is still waiting
 
 signals:
-    void listed();
+    void seriesListed();
     void sizeLoaded(Core::Bytes size);
     void loaded(const Core::HistoryResult &answer);
     void failed(const Core::Error &error);

@@ -81,7 +81,7 @@ void drawMarks(QCPPainter &painter, const CurvePlot &plot)
             painter.drawLine(QLineF(cluster.x, room.top() + markSize, cluster.x, room.bottom()));
         }
         const QRectF sign(cluster.x - markSize / 2, room.top(), markSize, markSize);
-        paintSign(painter, colors, cluster.tone, sign);
+        paintToneIcon(painter, colors, cluster.tone, sign);
         const qsizetype count = cluster.events.size();
         if (count == 1)
             continue;

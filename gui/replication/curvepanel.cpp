@@ -61,7 +61,7 @@ void CurvePanel::connectControls()
             *m_plot, {m_source ? m_source->snapshot()->clusterName : QString(), m_subject});
     });
     connect(&m_loader, &CurveLoader::loaded, this, &CurvePanel::showQueryResult);
-    connect(&m_loader, &CurveLoader::listed, this, [this] {
+    connect(&m_loader, &CurveLoader::seriesListed, this, [this] {
         updateControls();
         load();
     });
@@ -153,14 +153,14 @@ void CurvePanel::showResource(const QString &name)
     m_subject = name;
     if (resync())
         return showResync();
-    if (!isAboutDrbd(m_group))
+    if (!isDrbdCurveGroup(m_group))
         m_group = CurveGroup::OutOfSync;
     showSubject(name);
 }
 
 void CurvePanel::showGroup(CurveGroup group)
 {
-    if (group != m_group && !(isAboutDrbd(group) && isAboutDrbd(m_group)))
+    if (group != m_group && !(isDrbdCurveGroup(group) && isDrbdCurveGroup(m_group)))
         m_subject.clear();
     m_group = group;
     // A group that was chosen before DRBD was detected must not prevent a later resync from being

@@ -40,7 +40,8 @@ double timeOf(const Core::HistoryPoint &point, qint64 step)
 
 // Graph data with a gap for each missing slot. An isolated value is drawn as a short stroke.
 template <typename F>
-QVector<QCPGraphData> withGaps(const QList<Core::HistoryPoint> &points, qint64 step, F value)
+QVector<QCPGraphData> graphDataWithGaps(const QList<Core::HistoryPoint> &points, qint64 step,
+                                        F value)
 {
     QVector<QCPGraphData> data;
     data.reserve(points.size() + 8);
@@ -184,7 +185,7 @@ QList<PlottedCurve> CurvePlot::shownCurves() const
 
 // Filling the stroke of a line that oscillates within each pixel takes seconds. Dense curves are
 // therefore one device pixel wide, which Qt draws point by point.
-QPen CurvePlot::penOf(const PlottedCurve &plotted) const
+QPen CurvePlot::penForCurve(const PlottedCurve &plotted) const
 {
     QPen pen(plotted.curveStyle.color, 1.5, plotted.curveStyle.style);
     if (plotted.curve.points.size() > axisRect()->width() / densePixels) {
@@ -198,14 +199,14 @@ void CurvePlot::addCurve(const PlottedCurve &plotted)
 {
     QCPGraph *graph = addGraph();
     graph->setName(plotted.curveStyle.name);
-    graph->setPen(penOf(plotted));
+    graph->setPen(penForCurve(plotted));
     if (plotted.filled) {
         graph->setBrush(m_theme.colors().linkFill);
         graph->setAntialiasedFill(false);
     }
-    fill(*graph, withGaps(plotted.curve.points, m_step, [](const Core::HistoryPoint &point) {
-        return double(point.mean);
-    }));
+    fill(*graph,
+         graphDataWithGaps(plotted.curve.points, m_step,
+                           [](const Core::HistoryPoint &point) { return double(point.mean); }));
 }
 
 void CurvePlot::setMessage(const QString &message)

@@ -86,7 +86,7 @@ protected:
 
 private:
     void buildAxes();
-    QPen penOf(const PlottedCurve &plotted) const;
+    QPen penForCurve(const PlottedCurve &plotted) const;
     void addCurve(const PlottedCurve &plotted);
     void fitAxes(); // fits the axes to the visible data
     void clampTimeRange(const QCPRange &range);

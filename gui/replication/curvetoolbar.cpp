@@ -65,7 +65,7 @@ void CurveToolbar::setState(const State &state)
     m_subjects->setCurrentIndex(state.subject.isEmpty() ? 0
                                                         : int(listed.lastIndexOf(state.subject)));
     listGroups(state.groups, state.group);
-    m_ranges->setOffered(0, state.offersResync);
+    m_ranges->setChoiceVisible(0, state.offersResync);
     m_ranges->choose(state.range - resyncRange);
     m_live->setChecked(state.live);
     updateVisibleRanges();
@@ -97,8 +97,8 @@ void CurveToolbar::updateVisibleRanges()
     for (int range = 0; range < int(ranges.size()); ++range) {
         const int choice = range - resyncRange;
         const bool essential = range > 0 && range % 2 == 0; // 1 h, 24 h, 30 d
-        m_ranges->setOffered(choice,
-                             width() >= roomForAll || essential || choice == m_ranges->choice());
+        m_ranges->setChoiceVisible(
+            choice, width() >= roomForAll || essential || choice == m_ranges->choice());
     }
 }
 

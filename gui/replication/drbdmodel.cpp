@@ -112,7 +112,8 @@ Cell drbdSideCell(const Core::ReplicationView &resource, const Core::Machine &ma
 
 Cell guestsCell(const Core::ReplicationView &resource, const ClusterView &view)
 {
-    const Core::ResourceUse use = Core::useOf(*view.snapshot, resource.name, resource.minor);
+    const Core::ResourceUse use
+        = Core::resourceUseOf(*view.snapshot, resource.name, resource.minor);
     QStringList ids;
     for (const int guest : use.guests)
         ids << QString::number(guest);

@@ -53,7 +53,7 @@ QLayout *versionTable(const RepairFollowUp::Copy &copy, QLineEdit *folder)
     };
     addRow(RepairFollowUp::tr("Saved version"),
            RepairFollowUp::tr("from %1, saved on %2")
-               .arg(version.node.text(), Core::datedTime(version.savedAt())));
+               .arg(version.node.text(), Core::formatLocalDateTime(version.savedAt())));
     addRow(RepairFollowUp::tr("Current version"), Core::rendered(copy.current));
     addRow(RepairFollowUp::tr("Files"), files.join(u'\n'));
     QLabel *folderLabel = textLabel(RepairFollowUp::tr("Save current version in"), "muted");
@@ -75,8 +75,9 @@ QString restoreAdvice(const Core::SavedVersion &version)
 }
 } // namespace
 
-RepairFollowUp::Items RepairFollowUp::itemsOf(const Core::ClusterSnapshot &snapshot,
-                                              const QList<Core::ResourceName> &fromAuditLog)
+RepairFollowUp::Items
+RepairFollowUp::collectFollowUpItems(const Core::ClusterSnapshot &snapshot,
+                                     const QList<Core::ResourceName> &fromAuditLog)
 {
     Items items{.unfinished = fromAuditLog};
     for (const Core::RepairNotice &notice : Core::repairNotices(snapshot)) {

@@ -32,8 +32,8 @@ public:
         friend bool operator==(const Items &, const Items &) = default;
     };
     // `fromAuditLog`: unfinished repairs that the nodes have no record of.
-    static Items itemsOf(const Core::ClusterSnapshot &snapshot,
-                         const QList<Core::ResourceName> &fromAuditLog);
+    static Items collectFollowUpItems(const Core::ClusterSnapshot &snapshot,
+                                      const QList<Core::ResourceName> &fromAuditLog);
 
     explicit RepairFollowUp(const Items &items, QWidget *parent = nullptr);
 

@@ -196,11 +196,12 @@ void ReplicationPanel::arrange()
     m_replicate->setEnabled(selectedJob().has_value());
     m_switcher->setTexts({tr("Jobs"), tr("Not replicated (%1)").arg(withoutReplica),
                           tr("Last failover"), tr("Disks"), tr("Graphs"), tr("Policies")});
-    m_switcher->setOffered(Jobs, !hasDrbd() || hasJobs);
-    m_switcher->setOffered(Unreplicated, withoutReplica > 0 || page() == Unreplicated);
-    m_switcher->setOffered(LastFailover, m_dataAges->rowCount() > 0 || page() == LastFailover);
-    m_switcher->setOffered(Disks, hasPools || page() == Disks);
-    m_switcher->setOffered(Policies, hasDrbd());
+    m_switcher->setChoiceVisible(Jobs, !hasDrbd() || hasJobs);
+    m_switcher->setChoiceVisible(Unreplicated, withoutReplica > 0 || page() == Unreplicated);
+    m_switcher->setChoiceVisible(LastFailover,
+                                 m_dataAges->rowCount() > 0 || page() == LastFailover);
+    m_switcher->setChoiceVisible(Disks, hasPools || page() == Disks);
+    m_switcher->setChoiceVisible(Policies, hasDrbd());
     setFocusProxy(hasDrbd() ? m_resources : m_pages->currentWidget());
     jobs().setEmptyText(
         m_view.health.data.applies
@@ -236,7 +237,7 @@ void ReplicationPanel::updateHeadline()
         ? resourceOf(m_view, Core::ResourceName(m_curves->subject()))
         : nullptr;
     const ResourceHeadline headline
-        = resource ? headlineOf(*resource, m_view, *m_source) : ResourceHeadline();
+        = resource ? makeResourceHeadline(*resource, m_view, *m_source) : ResourceHeadline();
     const QStringList titles{tr("Replication jobs"),   tr("Not replicated"), tr("Last failover"),
                              tr("Disks of the pools"), tr("Graphs"),         tr("DRBD policies")};
     m_title->setText(resource ? resource->name.text() : titles[page()]);

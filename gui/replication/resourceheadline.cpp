@@ -19,7 +19,7 @@ struct HeadlineText {
 };
 constexpr double nearLimit = 0.1; // share of the configured rate
 
-QString leftText(Core::Bytes left)
+QString remainingSizeText(Core::Bytes left)
 {
     return HeadlineText::tr("%1 left").arg(Core::sizeText(left));
 }
@@ -49,8 +49,8 @@ QString progressText(const Resync &resync)
 }
 } // namespace
 
-ResourceHeadline headlineOf(const Core::ReplicationView &resource, const ClusterView &view,
-                            const ClusterSource &source)
+ResourceHeadline makeResourceHeadline(const Core::ReplicationView &resource,
+                                      const ClusterView &view, const ClusterSource &source)
 {
     const QString remark = ReplicationFacts::remark(resource, view, source);
     const QString rangeOrCause = ReplicationFacts::timeLeftRangeText(resource, source);
@@ -64,13 +64,13 @@ ResourceHeadline headlineOf(const Core::ReplicationView &resource, const Cluster
         notes << rangeOrCause << remark;
         if (resync->rate && remark.isEmpty())
             notes << rateLimit(resource, view, *resync->rate);
-        return {Words::joined({leftText(resync->left), progressText(*resync)}),
+        return {Words::joined({remainingSizeText(resync->left), progressText(*resync)}),
                 Words::joined(notes)};
     }
     const QString summary = Core::rendered(resource.summary);
     if (!resource.sync)
         return {.note = Words::joined({summary, remark})};
-    return {leftText(resource.sync->left),
+    return {remainingSizeText(resource.sync->left),
             Words::joined({summary, HeadlineText::tr("Time left: %1").arg(end), rangeOrCause})};
 }
 } // namespace Gui

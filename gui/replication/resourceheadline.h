@@ -11,6 +11,6 @@ struct ResourceHeadline {
     QString figures; // "21.4 GiB left · 28 MiB/s"; empty unless a resync or a verify runs
     QString note; // the predicted end and what limits the rate, or else the resource's state
 };
-ResourceHeadline headlineOf(const Core::ReplicationView &resource, const ClusterView &view,
-                            const ClusterSource &source);
+ResourceHeadline makeResourceHeadline(const Core::ReplicationView &resource,
+                                      const ClusterView &view, const ClusterSource &source);
 } // namespace Gui

@@ -52,10 +52,11 @@ SplitBrainCard::SplitBrainCard(const Theme &theme, const Core::SplitBrain &split
     if (split.apart.kind == Core::DisconnectCause::SplitBrain) {
         m_saving = new SplitBrainSaving(m_split.resource);
         connect(m_saving, &SplitBrainSaving::changed, this, &SplitBrainCard::chosen);
-        setLayout(vbox({head(theme, split), buildChoices(), buildFoldedComparison(), m_saving}, 8,
-                       margins));
+        setLayout(vbox(
+            {makeHeadingLayout(theme, split), buildChoices(), buildFoldedComparison(), m_saving}, 8,
+            margins));
     } else {
-        setLayout(vbox({head(theme, split), m_reason,
+        setLayout(vbox({makeHeadingLayout(theme, split), m_reason,
                         textLabel(tr("Discarding one copy does not fix this problem."), "muted")},
                        8, margins));
     }
@@ -69,7 +70,7 @@ SplitBrainCard::SplitBrainCard(const Theme &theme, const Core::SplitBrain &split
     update();
 }
 
-QLayout *SplitBrainCard::head(const Theme &theme, const Core::SplitBrain &split)
+QLayout *SplitBrainCard::makeHeadingLayout(const Theme &theme, const Core::SplitBrain &split)
 {
     auto *badge = new Badge(theme);
     const ActionText::StatusLabel verdict = SplitBrainWords::verdict(split.apart);

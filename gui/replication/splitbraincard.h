@@ -35,7 +35,8 @@ public:
     QString missingInputText() const; // names the input that is still required; empty if complete
     QWidget *saving() const; // the widget for the backup options
     const Core::SplitBrain &split() const { return m_split; }
-    static QLayout *head(const Theme &theme, const Core::SplitBrain &split); // name and verdict
+    static QLayout *makeHeadingLayout(const Theme &theme,
+                                      const Core::SplitBrain &split); // name and verdict
 
 signals:
     void chosen();

@@ -142,7 +142,7 @@ void SplitBrainChoice::setSides(const Core::SplitBrain &split, const Core::Split
         const auto &[tone, text] = consequences.at(size_t(i));
         const Row &row = m_rows.at(i);
         row.sign->setPixmap(
-            toneSign(m_theme.colors(), tone, consequenceSignSize, devicePixelRatioF()));
+            tonePixmap(m_theme.colors(), tone, consequenceSignSize, devicePixelRatioF()));
         row.sign->setVisible(!text.isEmpty());
         row.text->setText(text);
         row.text->setVisible(!text.isEmpty());

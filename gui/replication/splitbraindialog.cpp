@@ -101,7 +101,8 @@ QList<Core::SplitBrain> SplitBrainDialog::currentSplits()
 RepairFollowUp::Items SplitBrainDialog::followUp() const
 {
     const Core::SnapshotPtr snapshot = m_source.snapshot();
-    return RepairFollowUp::itemsOf(*snapshot, m_memory.unfinished(m_cluster, *snapshot));
+    return RepairFollowUp::collectFollowUpItems(*snapshot,
+                                                m_memory.unfinished(m_cluster, *snapshot));
 }
 
 // The figures change with every poll while guests write. Input widgets stay in place, and are
@@ -182,7 +183,7 @@ void SplitBrainDialog::addFollowUp(QVBoxLayout &box)
 void SplitBrainDialog::addEvidence(QVBoxLayout &box, const Core::SplitBrain &split)
 {
     QVBoxLayout *in = addCard(box,
-                              {SplitBrainCard::head(m_theme, split),
+                              {SplitBrainCard::makeHeadingLayout(m_theme, split),
                                textLabel(Core::rendered(split.apart.reason)),
                                textLabel(SplitBrainWords::since(split.apart, m_source), "muted")});
     for (const Core::SplitSide &side : split.sides) {
@@ -204,7 +205,7 @@ void SplitBrainDialog::addRawEvidence(QVBoxLayout &card, const Core::SplitBrain 
         const QStringList lines
             = quotedLines(ref, m_source).split(u'\n', Qt::SkipEmptyParts).mid(0, quotedShown);
         if (!lines.isEmpty())
-            in->addWidget(quotedLabel(lines.join(u'\n'), m_theme));
+            in->addWidget(makeOutputLabel(lines.join(u'\n'), m_theme));
         in->addWidget(textLabel(sourceLine(ref, m_source), "muted"));
     }
     QToolButton *fold = linkButton();

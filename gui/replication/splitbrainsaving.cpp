@@ -15,7 +15,7 @@ namespace Gui
 {
 namespace
 {
-constexpr QLatin1String usualFolder("/var/lib/vz/dump");
+constexpr QLatin1String defaultBackupFolder("/var/lib/vz/dump");
 } // namespace
 
 SplitBrainSaving::SplitBrainSaving(const Core::ResourceName &resource, QWidget *parent)
@@ -59,7 +59,7 @@ void SplitBrainSaving::refreshText(const Core::SplitSide *victim)
         rebuild(offers);
     }
     if (suggest)
-        m_folder->setText(root + usualFolder);
+        m_folder->setText(root + defaultBackupFolder);
     updateBackupTexts();
 }
 
@@ -71,7 +71,7 @@ void SplitBrainSaving::rebuild(const QList<Offer> &offers)
         const QString path = offer.volume.path();
         auto *tick = new QCheckBox(SplitBrainWords::volume(offer.volume));
         tick->setObjectName(QStringLiteral("save/") + path);
-        tick->setChecked(isTicked(path));
+        tick->setChecked(isVolumeChecked(path));
         m_list->addWidget(tick);
         connect(tick, &QCheckBox::toggled, this, [this, path](bool on) {
             m_ticks.insert(path, on);
@@ -81,7 +81,7 @@ void SplitBrainSaving::rebuild(const QList<Offer> &offers)
     }
 }
 
-bool SplitBrainSaving::isTicked(const QString &path) const
+bool SplitBrainSaving::isVolumeChecked(const QString &path) const
 {
     const auto offer
         = std::find_if(m_offers.cbegin(), m_offers.cend(),
@@ -93,7 +93,7 @@ QStringList SplitBrainSaving::paths(bool isMandatory, bool ticked) const
 {
     QStringList found;
     for (const Offer &offer : m_offers) {
-        if (offer.isMandatory == isMandatory && isTicked(offer.volume.path()) == ticked)
+        if (offer.isMandatory == isMandatory && isVolumeChecked(offer.volume.path()) == ticked)
             found << offer.volume.path();
     }
     return found;
@@ -115,7 +115,7 @@ void SplitBrainSaving::updateBackupTexts()
     const bool savesVolumes = !paths(true, true).isEmpty() || !paths(false, true).isEmpty();
     m_folderLabel->setText(
         tr("Folder on %1 for the copies (on a local disk, not on DRBD):").arg(node));
-    m_folder->setPlaceholderText(tr("for example %1").arg(usualFolder));
+    m_folder->setPlaceholderText(tr("for example %1").arg(defaultBackupFolder));
     m_folderLabel->setVisible(savesVolumes);
     m_folder->setVisible(savesVolumes);
     m_afterwardsNote->setText(

@@ -39,7 +39,7 @@ private:
     static QList<Offer> volumeBackupOffers(const Core::SplitSide &victim);
     void rebuild(const QList<Offer> &offers);
     void updateBackupTexts();
-    bool isTicked(const QString &path) const;
+    bool isVolumeChecked(const QString &path) const;
     QStringList paths(bool isMandatory, bool ticked) const;
 
     Core::NodeName m_victim;

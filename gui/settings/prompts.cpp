@@ -107,7 +107,7 @@ struct HostKeyPromptTexts {
 HostKeyPromptTexts trustPromptTexts(const Core::HostKeyQuestion &question)
 {
     const QString port = QString::number(question.port);
-    if (Core::isAboutCertificate(question))
+    if (Core::isCertificatePrompt(question))
         return {HostKeyPrompt::tr("Verify the BMC certificate of %1").arg(question.machine.text()),
                 HostKeyPrompt::tr("The BMC %1 (port %2) is unknown. Its certificate has this "
                                   "SHA-256 fingerprint:")
@@ -129,7 +129,7 @@ HostKeyPromptTexts trustPromptTexts(const Core::HostKeyQuestion &question)
 
 QString fingerprintsOf(const Core::HostKeyQuestion &question)
 {
-    if (Core::isAboutCertificate(question)) {
+    if (Core::isCertificatePrompt(question)) {
         const QString hex = Core::hexFingerprint(question.sha256);
         return hex.left(hex.size() / 2 + 1) + u'\n' + hex.mid(hex.size() / 2 + 1);
     }

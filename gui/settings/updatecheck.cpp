@@ -41,7 +41,7 @@ QNetworkRequest requestFor(const QUrl &address)
     return request;
 }
 
-const char *reasonOf(QNetworkReply::NetworkError error)
+const char *networkErrorReason(QNetworkReply::NetworkError error)
 {
     if (error == QNetworkReply::SslHandshakeFailedError) // rejected by either side
         return QT_TRANSLATE_NOOP("Core", "The connection to %1 is not secure: TLS failed.");
@@ -136,9 +136,10 @@ void UpdateCheck::onReplyFinished()
         // On Windows, a server without TLS is only reported as a closed connection.
         const bool noTls = m_reply->error() == QNetworkReply::RemoteHostClosedError
             && m_address.scheme() == QStringLiteral("https") && !m_secured;
-        return fail(ErrorKind::Unreachable,
-                    reasonOf(noTls ? QNetworkReply::SslHandshakeFailedError : m_reply->error()),
-                    m_reply->errorString());
+        return fail(
+            ErrorKind::Unreachable,
+            networkErrorReason(noTls ? QNetworkReply::SslHandshakeFailedError : m_reply->error()),
+            m_reply->errorString());
     }
     m_body += m_reply->readAll();
     finish(Core::readReleaseNotice(m_body));

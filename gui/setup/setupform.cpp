@@ -367,7 +367,7 @@ void SetupForm::applyTo(Core::ClusterProfile &profile) const
     }
 }
 
-QString SetupForm::explanationOf(Core::Error error) const
+QString SetupForm::errorTextWithFieldLabel(Core::Error error) const
 {
     // The key has the form "machines[1].setup.replicationAddress".
     const QString key = error.position.value_or(Core::ErrorPosition()).key;

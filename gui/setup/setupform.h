@@ -39,7 +39,7 @@ public:
     // An empty field defaults to the first node's password.
     Core::BmcPasswords passwords() const;
     // Returns the error message, with the label of the field in place of the profile key.
-    QString explanationOf(Core::Error error) const;
+    QString errorTextWithFieldLabel(Core::Error error) const;
 
 signals:
     void edited();

@@ -65,7 +65,7 @@ QWidget *SetupPage::buildDetails()
     m_form = new SetupForm;
     m_error = textLabel();
     m_error->setObjectName(u"errorText"_s);
-    m_steps = quotedText(m_theme);
+    m_steps = makeOutputTextEdit(m_theme);
     m_steps->setObjectName(u"nextSteps"_s);
     m_steps->setMinimumHeight(120);
     m_commands = withText(linkButton(), [] { return tr("Show or hide the commands"); });
@@ -358,7 +358,7 @@ QString SetupPage::settingsError() const
     m_form->applyTo(profile);
     const Core::Expected<Core::SetupSpec> spec
         = Core::profileFromJson(Core::toJson(profile)).and_then(Core::setupSpecOf);
-    return spec ? QString() : m_form->explanationOf(spec.error());
+    return spec ? QString() : m_form->errorTextWithFieldLabel(spec.error());
 }
 
 void SetupPage::refreshButtons()
@@ -389,12 +389,12 @@ void SetupPage::requestPlan(Core::StageDirection direction)
 void SetupPage::saveFile(const QString &title, const QString &name, const QString &kind,
                          const QByteArray &content)
 {
-    connect(askForNewFile(title, name, {kind}, this), &QFileDialog::fileSelected, this,
-            [this, title, content](const QString &path) {
-                if (const Core::Expected<void> written = Core::writeAtomically(path, content);
-                    !written)
-                    openBox(QMessageBox::Warning, title, Core::rendered(written.error().what),
-                            written.error().detail, this);
-            });
+    connect(
+        openSaveFileDialog(title, name, {kind}, this), &QFileDialog::fileSelected, this,
+        [this, title, content](const QString &path) {
+            if (const Core::Expected<void> written = Core::writeAtomically(path, content); !written)
+                openMessageBox(QMessageBox::Warning, title, Core::rendered(written.error().what),
+                               written.error().detail, this);
+        });
 }
 } // namespace Gui

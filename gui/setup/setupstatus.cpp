@@ -41,7 +41,7 @@ Tone stageTone(const Core::StageStatus &status)
     return Tone::Neutral;
 }
 
-qsizetype failingStages(const Core::SetupChecks &checks)
+qsizetype failingStageCount(const Core::SetupChecks &checks)
 {
     return std::ranges::count(checks.stages(), Tone::Bad, stageTone);
 }

@@ -10,7 +10,7 @@ namespace Gui
 // A stage that has never passed is pending rather than failed, so it is not red.
 Tone stageTone(const Core::StageStatus &status);
 // The stages that passed earlier and no longer do.
-qsizetype failingStages(const Core::SetupChecks &checks);
+qsizetype failingStageCount(const Core::SetupChecks &checks);
 // Whether the running plan creates the cluster or tests a fence, and so is expected to cause the
 // problem. `checks` may be null.
 bool isEffectOfSetup(const Core::ActionPlan &plan, const Core::Problem &problem,

@@ -8,7 +8,7 @@ namespace Gui
 {
 namespace
 {
-Cell haCell(const QString &text)
+Cell haTextOrDashCell(const QString &text)
 {
     return plainCell(text.isEmpty() ? QStringLiteral("–") : text);
 }
@@ -25,17 +25,17 @@ void HaNodeModel::show(const ClusterView &view, const ClusterSource &)
     const Core::HaOverview overview = Core::haOverviewOf(*view.snapshot);
     QList<Row> updated;
     for (const Core::HaNodeOverview &node : overview.nodes) {
-        Cell guests = haCell(node.guests ? QString::number(*node.guests) : QString());
+        Cell guests = haTextOrDashCell(node.guests ? QString::number(*node.guests) : QString());
         guests.number = true;
         guests.order = node.guests.value_or(-1);
         updated << Row{
             node.name.text(),
             machineSubject(node.name),
             {plainCell(node.name.text()),
-             haCell(node.state),
-             haCell(node.lrmState),
-             haCell(node.lrmMode),
-             haCell(Core::rendered(Core::watchdogTextOf(node))),
+             haTextOrDashCell(node.state),
+             haTextOrDashCell(node.lrmState),
+             haTextOrDashCell(node.lrmMode),
+             haTextOrDashCell(Core::rendered(Core::watchdogTextOf(node))),
              guests,
              {.text = Core::rendered(node.summary), .tone = toneOf(node.verdict), .sign = true}}};
     }
@@ -63,7 +63,8 @@ void HaRuleModel::show(const ClusterView &view, const ClusterSource &)
         updated << Row{rule.isGroup ? QStringLiteral("group:") + rule.name : rule.name,
                        {},
                        {plainCell(rule.name), plainCell(Core::rendered(Core::kindTextOf(rule))),
-                        haCell(Core::nodesTextOf(rule)), haCell(Core::servicesTextOf(rule))}};
+                        haTextOrDashCell(Core::nodesTextOf(rule)),
+                        haTextOrDashCell(Core::servicesTextOf(rule))}};
     setRows(updated);
 }
 } // namespace Gui

@@ -34,7 +34,7 @@ Cell latencyCell(const Core::Observed<Core::BmcState> &view, const ClusterSource
             measured ? QVariant(qlonglong(took.count())) : QVariant()};
 }
 
-QString agentOf(const ClusterView &view, const Core::NodeName &node)
+QString fenceAgentsText(const ClusterView &view, const Core::NodeName &node)
 {
     if (!view.snapshot->configuration)
         return {};
@@ -67,7 +67,7 @@ void PowerModel::show(const ClusterView &view, const ClusterSource &source)
                         machineSubject(machine.name),
                         {plainCell(machine.name.text()), plainCell(observer), powerCell(*it),
                          ageCell(it->evidence, source), latencyCell(*it, source),
-                         plainCell(agentOf(view, machine.name)),
+                         plainCell(fenceAgentsText(view, machine.name)),
                          plainCell(it->error ? Core::rendered(it->error->what) : QString())}};
         }
     }

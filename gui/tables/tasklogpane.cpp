@@ -23,7 +23,7 @@ constexpr auto runningLogInterval = 2s;
 } // namespace
 
 TaskLogPane::TaskLogPane(const Theme &theme, QWidget *parent)
-    : QWidget(parent), m_heading(textLabel()), m_text(quotedText(theme, this))
+    : QWidget(parent), m_heading(textLabel()), m_text(makeOutputTextEdit(theme, this))
 {
     m_heading->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_text->setObjectName(QStringLiteral("taskLog"));

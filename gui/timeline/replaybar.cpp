@@ -143,7 +143,7 @@ void ReplaySlider::paintEvent(QPaintEvent *)
     painter.drawEllipse(QPointF(at, y), handle, handle);
     for (const Mark &mark : std::as_const(m_marks))
         painter.drawPixmap(QPointF(std::round(mark.x - replayMarkSize / 2.0), 0),
-                           toneSign(colors, mark.tone, replayMarkSize, devicePixelRatioF()));
+                           tonePixmap(colors, mark.tone, replayMarkSize, devicePixelRatioF()));
 }
 
 void ReplaySlider::mousePressEvent(QMouseEvent *event)

@@ -46,7 +46,7 @@ bool isReplacedInstance(const ChipFacts &chip, const QList<ChipFacts> &chips)
            });
 }
 
-QList<ChipBlock> blocksOf(const QList<ChipFacts> &chips)
+QList<ChipBlock> groupChipsIntoBlocks(const QList<ChipFacts> &chips)
 {
     QList<ChipBlock> blocks;
     for (const ChipFacts &chip : chips) {
@@ -203,7 +203,7 @@ qreal cardHeight(const CardFacts &card)
     if (card.kind == Core::MachineKind::QuorumServer)
         return std::max(headAndNotes, Grid::headHeight + Grid::lineHeight) + 8;
     return headAndNotes + Grid::gaugeHeight * qreal(card.gauges.size()) + Grid::chipGap
-        + blocksHeight(blocksOf(card.chips)) + faultRowHeight(card) + Grid::footHeight;
+        + blocksHeight(groupChipsIntoBlocks(card.chips)) + faultRowHeight(card) + Grid::footHeight;
 }
 
 CardLayout cardLayout(const CardFacts &card, const QSizeF &size)
@@ -218,7 +218,7 @@ CardLayout cardLayout(const CardFacts &card, const QSizeF &size)
                     faultRowHeight(card)};
     space.setBottom(layout.fault.top());
 
-    const QList<ChipBlock> blocks = blocksOf(card.chips);
+    const QList<ChipBlock> blocks = groupChipsIntoBlocks(card.chips);
     const QList<CardNote> notes = cardNotes(card);
     const qreal minGuestsHeight = Grid::chipGap + std::min(blocksHeight(blocks), 2 * chipStep);
     const qreal gaugesHeight = Grid::gaugeHeight * qreal(card.gauges.size());

@@ -69,7 +69,7 @@ void CardPainter::paintFrame(const CardFacts &card, const QRectF &rect, bool sel
 
 void CardPainter::paintCardHeader(const CardFacts &card, const QRectF &rect)
 {
-    paintSign(m_painter, m_colors, card.tone, centredBand(rect, rect.left(), {18, 18}));
+    paintToneIcon(m_painter, m_colors, card.tone, centredBand(rect, rect.left(), {18, 18}));
     const QFont &font = m_theme.font(TextSize::Title, true);
     QRectF title = rect.adjusted(26, 0, 0, 0);
     QSizeF pill = pillSize(m_theme, card.word);
@@ -131,8 +131,8 @@ void CardPainter::paintRow(const CardRow &row, bool selected)
     m_painter.setPen(selected ? QPen(m_colors.focus, 2) : QPen(Qt::NoPen));
     m_painter.setBrush(m_colors.card);
     m_painter.drawRoundedRect(row.rect, 6, 6);
-    paintSign(m_painter, m_colors, row.chip.tone,
-              centredBand(row.rect, row.rect.left() + 6, {16, 16}));
+    paintToneIcon(m_painter, m_colors, row.chip.tone,
+                  centredBand(row.rect, row.rect.left() + 6, {16, 16}));
     paintChipText(row, row.rect.adjusted(28, 0, -6, 0));
 }
 

@@ -25,8 +25,8 @@ LinkPlace routeToQuorumServer(const QRectF &node, const QRectF &server)
 }
 } // namespace
 
-QMap<QString, LinkPlace> routedLinks(const QMap<Core::NodeName, QRectF> &cards,
-                                     const QList<LinkFacts> &links)
+QMap<QString, LinkPlace> routeTopologyLinks(const QMap<Core::NodeName, QRectF> &cards,
+                                            const QList<LinkFacts> &links)
 {
     QMap<QString, LinkPlace> places;
     int resources = 0;

@@ -7,6 +7,6 @@
 namespace Gui
 {
 // Places the result of drawnLinks() between the cards.
-QMap<QString, LinkPlace> routedLinks(const QMap<Core::NodeName, QRectF> &cards,
-                                     const QList<LinkFacts> &links);
+QMap<QString, LinkPlace> routeTopologyLinks(const QMap<Core::NodeName, QRectF> &cards,
+                                            const QList<LinkFacts> &links);
 } // namespace Gui

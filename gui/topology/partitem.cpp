@@ -64,7 +64,7 @@ std::optional<Core::PartUser> PartItem::attachedDeviceAt(const QPointF &position
     return std::nullopt;
 }
 
-void PartItem::setAwaiting(bool awaiting)
+void PartItem::setDropHighlight(bool awaiting)
 {
     if (awaiting == std::exchange(m_isDropTarget, awaiting))
         return;
@@ -88,7 +88,7 @@ void PartItem::paint(QPainter *painter, const QStyleOptionGraphicsItem *, QWidge
     painter->drawRoundedRect(QRectF(QPointF(), m_size).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
     QRectF row(padding, 6, m_size.width() - 2 * padding, rowHeight);
     if (!isAddPlaceholder) {
-        paintSign(*painter, c, m_facts.tone, {row.left(), row.top() + 4, 16, 16});
+        paintToneIcon(*painter, c, m_facts.tone, {row.left(), row.top() + 4, 16, 16});
         row.setLeft(row.left() + signSpace);
         painter->setFont(m_theme.font(TextSize::Body, true));
         painter->setPen(c.text);

@@ -33,7 +33,7 @@ public:
     const PartFacts &facts() const { return m_facts; }
     QSizeF size() const { return m_size; }
     std::optional<Core::PartUser> attachedDeviceAt(const QPointF &position) const;
-    void setAwaiting(bool awaiting); // highlights it as the drop target
+    void setDropHighlight(bool awaiting); // highlights it as the drop target
 
     QRectF boundingRect() const override;
     void paint(QPainter *painter, const QStyleOptionGraphicsItem *option, QWidget *) override;

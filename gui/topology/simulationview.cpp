@@ -56,7 +56,7 @@ PartItem *SimulationView::partAt(const QPoint &position) const
     return part && !part->facts().part.name.isEmpty() ? part : nullptr;
 }
 
-std::optional<SimulationView::Grab> SimulationView::grabAt(const QPoint &position) const
+std::optional<SimulationView::Grab> SimulationView::draggableItemAt(const QPoint &position) const
 {
     const QPointF at = mapToScene(position);
     if (const PartItem *part = partAt(position)) {
@@ -76,7 +76,7 @@ void SimulationView::setDropTarget(const std::optional<Core::Part> &part)
         PartItem *item
             = targetPart ? m_scene.partItem(*targetPart) : nullptr; // it may have been removed
         if (item)
-            item->setAwaiting(awaiting);
+            item->setDropHighlight(awaiting);
     }
     m_target = part;
 }
@@ -105,7 +105,7 @@ void SimulationView::mousePressEvent(QMouseEvent *event)
     endDrag();
     m_pressedAt = event->position().toPoint();
     if (event->button() == Qt::LeftButton)
-        m_grabbed = grabAt(m_pressedAt);
+        m_grabbed = draggableItemAt(m_pressedAt);
 }
 
 void SimulationView::mouseMoveEvent(QMouseEvent *event)

@@ -41,7 +41,8 @@ private:
         std::optional<Core::Part> from;
         QPoint at;
     };
-    std::optional<Grab> grabAt(const QPoint &position) const; // nullopt if there is nothing to drag
+    std::optional<Grab>
+    draggableItemAt(const QPoint &position) const; // nullopt if there is nothing to drag
     PartItem *partAt(const QPoint &position) const; // null if no named part is there
     void dragTo(const QPoint &position);
     void setDropTarget(const std::optional<Core::Part> &part);

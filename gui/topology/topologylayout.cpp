@@ -55,7 +55,7 @@ qreal tallestCard(const QList<CardFacts> &cards, Core::MachineKind kind)
 }
 
 // The value changes in steps, so that the nodes stay in place when a banner reduces the height.
-qreal topBelowServer(qreal roomHeight)
+qreal nodeRowTopOffset(qreal roomHeight)
 {
     if (roomHeight < 380)
         return 108;
@@ -73,7 +73,7 @@ RowOfCards nodeRow(const QSizeF &room, qsizetype nodes, bool hasServer)
     row.cardWidth = floorToGrid(std::min(std::clamp(width * 0.32, 240.0, 420.0), widest));
     const qreal gap = std::clamp((width - row.cardWidth * count) / (count - 1), 112.0, 560.0);
     row.gap = 2 * floorToGrid(gap / 2);
-    row.top = hasServer ? topBelowServer(room.height()) : toolbarHeight;
+    row.top = hasServer ? nodeRowTopOffset(room.height()) : toolbarHeight;
     row.height = floorToGrid(std::max(lowestNode, room.height() - row.top - sceneMargin));
     return row;
 }
@@ -139,7 +139,7 @@ TopologyLayout topologyLayout(const QList<CardFacts> &cards, const QList<LinkFac
         layout.origins.insert(card.key(), card->topLeft());
         moveCardWithinBounds(*card, moved.value(card.key()), room);
     }
-    layout.links = routedLinks(layout.cards, layout.drawn);
+    layout.links = routeTopologyLinks(layout.cards, layout.drawn);
     layout.bounds = boundsOf(layout);
     return layout;
 }

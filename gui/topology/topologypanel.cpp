@@ -58,7 +58,7 @@ void TopologyPanel::setTree(bool tree)
         return;
     m_pages->setCurrentIndex(tree ? 1 : 0);
     retranslate();
-    emit treeChanged(tree);
+    emit treeModeChanged(tree);
 }
 
 bool TopologyPanel::isTree() const

@@ -33,7 +33,7 @@ public:
     TopologyView &view() { return *m_view; }
 
 signals:
-    void treeChanged(bool tree);
+    void treeModeChanged(bool tree);
     void whatIfChanged(bool on);
     void opened(const Gui::Subject &subject);
 

@@ -94,7 +94,7 @@ ButtonFacts TopologyScene::buttonOf(const Subject &subject, ButtonRole role) con
     return {};
 }
 
-void TopologyScene::setRoom(const QSizeF &room)
+void TopologyScene::setViewportSize(const QSizeF &room)
 {
     if (std::exchange(m_room, room) != room)
         place();
@@ -123,7 +123,7 @@ void TopologyScene::setCaching(bool caching)
         item->setCacheMode(caching ? QGraphicsItem::DeviceCoordinateCache : QGraphicsItem::NoCache);
 }
 
-void TopologyScene::setMoved(const QMap<Core::NodeName, QPointF> &moved)
+void TopologyScene::setCardOffsets(const QMap<Core::NodeName, QPointF> &moved)
 {
     m_moved = moved;
     place();
@@ -238,7 +238,7 @@ void TopologyScene::dropChip(const NodeItem &from, int guest, const QPointF &pos
 void TopologyScene::place()
 {
     QSizeF room = m_room;
-    if (arePartsBeside())
+    if (usesSidePartsColumn())
         room.rwidth() -= partsColumn;
     else
         room.rheight() -= placeParts({}).height();
@@ -252,8 +252,8 @@ void TopologyScene::place()
               [this](const LinkFacts &facts) { addLink(facts); });
     placeLinks();
     const QRectF &machines = m_layout.bounds;
-    const QRectF parts = placeParts(arePartsBeside() ? machines.topRight() + QPointF(0, 16)
-                                                     : machines.bottomLeft() + QPointF(12, 0));
+    const QRectF parts = placeParts(usesSidePartsColumn() ? machines.topRight() + QPointF(0, 16)
+                                                          : machines.bottomLeft() + QPointF(12, 0));
     setSceneRect(machines | parts);
 }
 
@@ -281,7 +281,7 @@ PartItem *TopologyScene::partItem(const Core::Part &part) const
 }
 
 // Depends on the width only, so that the parts stay in place when the cards grow.
-bool TopologyScene::arePartsBeside() const
+bool TopologyScene::usesSidePartsColumn() const
 {
     return !m_partItems.isEmpty() && m_room.width() >= 1000;
 }
@@ -290,7 +290,7 @@ bool TopologyScene::arePartsBeside() const
 // a machine on a part does not move the others.
 QRectF TopologyScene::placeParts(const QPointF &origin)
 {
-    const qreal right = origin.x() + (arePartsBeside() ? 0 : m_room.width() - 24);
+    const qreal right = origin.x() + (usesSidePartsColumn() ? 0 : m_room.width() - 24);
     QPointF next = origin;
     QRectF bounds;
     for (PartItem *item : std::as_const(m_partItems)) {
@@ -300,7 +300,7 @@ QRectF TopologyScene::placeParts(const QPointF &origin)
         item->setPos(next);
         next.rx() += width + 8;
         const QSizeF size
-            = arePartsBeside() ? item->size().expandedTo({width, partHeight}) : item->size();
+            = usesSidePartsColumn() ? item->size().expandedTo({width, partHeight}) : item->size();
         bounds |= QRectF(item->pos(), size).adjusted(0, 0, 12, 8);
     }
     return bounds;
@@ -317,7 +317,7 @@ void TopologyScene::cardDragged(const Core::NodeName &name)
     const QPointF position = m_nodeItems.value(name)->pos();
     m_moved[name] = position - m_layout.origins.value(name);
     m_layout.cards[name].moveTopLeft(position);
-    m_layout.links = routedLinks(m_layout.cards, m_layout.drawn);
+    m_layout.links = routeTopologyLinks(m_layout.cards, m_layout.drawn);
     placeLinks();
 }
 } // namespace Gui

@@ -35,7 +35,7 @@ public:
     void showParts(const QList<PartFacts> &parts); // beside or below the machines
     const QList<TopologyButton> &buttons() const { return m_buttons; }
     void setButtons(const QList<TopologyButton> &buttons);
-    void setRoom(const QSizeF &room); // the size of the view
+    void setViewportSize(const QSizeF &room); // the size of the view
     void setSelectedSubject(const Subject &subject);
     void restyle(); // after a change of theme or language
     // Enables caching cards as pixmaps. Disable it to paint at another scale.
@@ -44,7 +44,7 @@ public:
 
     // The offsets by which the user dragged cards. They are saved with the settings.
     const QMap<Core::NodeName, QPointF> &moved() const { return m_moved; }
-    void setMoved(const QMap<Core::NodeName, QPointF> &moved);
+    void setCardOffsets(const QMap<Core::NodeName, QPointF> &moved);
 
     const QList<CardFacts> &cards() const { return m_cards; }
     const QList<LinkFacts> &links() const { return m_links; } // before drawnLinks() merges some
@@ -74,7 +74,7 @@ private:
     void addLink(const LinkFacts &facts);
     void place();
     void placeLinks();
-    bool arePartsBeside() const;
+    bool usesSidePartsColumn() const;
     QRectF placeParts(const QPointF &origin); // returns their bounds
     void dragChip(const NodeItem &from, int guest, const QPointF &position);
     void dropChip(const NodeItem &from, int guest, const QPointF &position);

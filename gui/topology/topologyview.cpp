@@ -82,7 +82,7 @@ void TopologyView::focusInEvent(QFocusEvent *event)
 // Scroll bars do not count: they would change the layout that made them appear.
 void TopologyView::resizeEvent(QResizeEvent *event)
 {
-    m_scene.setRoom(contentsRect().size());
+    m_scene.setViewportSize(contentsRect().size());
     QGraphicsView::resizeEvent(event);
 }
 

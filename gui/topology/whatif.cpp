@@ -32,7 +32,7 @@ WhatIf::WhatIf(const Theme &theme, QWidget *parent)
 {
     setObjectName(QStringLiteral("whatIf"));
     m_failures->setObjectName(QStringLiteral("failures"));
-    QMenu *menu = menuBelow(*m_failures);
+    QMenu *menu = attachDropDownMenu(*m_failures);
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fillFailureMenu(*menu); });
     m_try->setObjectName(QStringLiteral("try"));
     m_try->hide();
@@ -117,7 +117,7 @@ void WhatIf::begin(const QMap<Core::NodeName, QPointF> &moved)
     m_simulated.clear();
     m_seen = {};
     m_parts->begin();
-    m_scene->setMoved(moved);
+    m_scene->setCardOffsets(moved);
     predict();
     play();
 }
@@ -192,7 +192,7 @@ void WhatIf::applyPartEdit(const Core::Part &touched)
     m_seen.snapshot = std::make_shared<const Core::ClusterSnapshot>(std::move(next));
     predictPartLosses();
     simulate(failuresFromPartLoss(touched));
-    emit partsDrawn(partMap);
+    emit partConnectionsEdited(partMap);
 }
 
 PartFacts WhatIf::factsOf(const Core::Part &part, const Core::Prediction &loss) const

@@ -48,7 +48,7 @@ signals:
     void drillRequested(const QList<Core::Failure> &failures);
     void simulationEdited(); // the user changed the failures or the step
     // The supplies and switches of each machine, to be stored. The next snapshot contains them.
-    void partsDrawn(const QMap<Core::NodeName, Core::PartConnections> &partMap);
+    void partConnectionsEdited(const QMap<Core::NodeName, Core::PartConnections> &partMap);
     void endRequested();
 
 private:

@@ -98,7 +98,7 @@ void Tour::start()
     next();
 }
 
-void Tour::startOnPages(const QStringList &pages)
+void Tour::captureOnlyPages(const QStringList &pages)
 {
     QDir().mkpath(m_folder);
     m_plainNames = true;
@@ -228,7 +228,8 @@ void Tour::addGraphSteps()
 void Tour::addDialogSteps()
 {
     addDialog("add-cluster", [this] { return new ClusterDialog(&m_window); });
-    addDialog("add-cluster-review", [this] { return TourSamples::discoveredCluster(m_window); });
+    addDialog("add-cluster-review",
+              [this] { return TourSamples::discoveredClusterDialog(m_window); });
     addDialog("settings", [this] { return new SettingsDialog(m_settings, &m_window); });
     addDialog("host-key", [this] { return TourSamples::hostKeyPrompt(m_window); });
     addDialog("password", [this] { return TourSamples::passwordPrompt(m_window); });

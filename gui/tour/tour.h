@@ -21,7 +21,7 @@ public:
     Tour(QString folder, MainWindow &window, Core::Settings &settings, QObject *parent = nullptr);
     void start();
     // Saves only these pages, as PAGE.png, at 1280x800 in the current language and theme.
-    void startOnPages(const QStringList &pages);
+    void captureOnlyPages(const QStringList &pages);
     static QString report(int saved, const QString &folder);
 
 signals:

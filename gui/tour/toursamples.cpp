@@ -20,7 +20,7 @@ Core::ProfileMachine machine(const char *name, const char *address)
 }
 } // namespace
 
-QWidget *discoveredCluster(QWidget &window)
+QWidget *discoveredClusterDialog(QWidget &window)
 {
     Core::ClusterProfile found{QStringLiteral("pve-ha"),
                                {machine("node1", "192.0.2.11"), machine("node2", "192.0.2.12"),

@@ -7,7 +7,7 @@
 // Dialogs that the tour fills with sample data, because the open cluster would not cause them.
 namespace Gui::TourSamples
 {
-QWidget *discoveredCluster(QWidget &window);
+QWidget *discoveredClusterDialog(QWidget &window);
 QWidget *hostKeyPrompt(QWidget &window);
 QWidget *passwordPrompt(QWidget &window);
 } // namespace Gui::TourSamples

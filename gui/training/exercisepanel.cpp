@@ -255,7 +255,7 @@ void ExercisePanel::addHint(const Hint &hint)
         line.replace(0, 10, m_program);
     m_hints->addWidget(textLabel(tr("From a shell:"), "muted"));
     const QString where = *hint.machine ? QString::fromUtf8(hint.machine) : QString();
-    QLabel *command = quotedLabel(
+    QLabel *command = makeOutputLabel(
         QStringLiteral("%1$ %2").arg(where, QString::fromUtf8(hint.command)), m_theme);
     QToolButton *copy = linkButton();
     copy->setText(tr("Copy"));
@@ -272,8 +272,8 @@ void ExercisePanel::fillChecks()
     for (qsizetype i = 0; i < exercise().checks.size(); ++i) {
         const bool done = run().progress.done.value(i) && run().started;
         auto *sign = new QLabel;
-        sign->setPixmap(toneSign(m_theme.colors(), done ? Tone::Ok : Tone::Unknown, signSize,
-                                 devicePixelRatioF()));
+        sign->setPixmap(tonePixmap(m_theme.colors(), done ? Tone::Ok : Tone::Unknown, signSize,
+                                   devicePixelRatioF()));
         QLabel *text = textLabel(exerciseText(exercise().checks[i].text));
         text->setAccessibleDescription(done ? tr("reached") : tr("not yet"));
         m_checks->addLayout(hbox({{sign, 0, Qt::AlignTop}, {text, 1}}, -1));

@@ -35,7 +35,7 @@ GoalStrip::GoalStrip(const Theme &theme, const ExercisePanel &exercises, QWidget
     refresh();
 }
 
-void GoalStrip::setOnTraining(bool onTraining)
+void GoalStrip::setTrainingClusterShown(bool onTraining)
 {
     if (std::exchange(m_onTraining, onTraining) != onTraining)
         refresh();
@@ -94,7 +94,7 @@ void GoalStrip::paintEvent(QPaintEvent *)
         const ExercisePanel::Goal &goal = m_goals.at(i);
         const Tone tone = goal.reached ? Tone::Ok : Tone::Unknown;
         painter.drawPixmap(places[i].topLeft() + QPoint(0, (goalLine - goalSign) / 2),
-                           toneSign(colors, tone, goalSign, devicePixelRatioF()));
+                           tonePixmap(colors, tone, goalSign, devicePixelRatioF()));
         painter.setPen(goal.reached ? colors.muted : colors.text);
         painter.drawText(places[i].adjusted(goalIndent, 0, 0, 0), Qt::AlignVCenter, goal.text);
     }

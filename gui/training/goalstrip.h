@@ -17,7 +17,7 @@ class GoalStrip : public QWidget
     Q_OBJECT
 public:
     GoalStrip(const Theme &theme, const ExercisePanel &exercises, QWidget *parent = nullptr);
-    void setOnTraining(bool onTraining); // whether the window shows the training cluster
+    void setTrainingClusterShown(bool onTraining); // whether the window shows the training cluster
 
     QList<QRect> goalRectsForWidth(int width) const; // one for each goal
     int heightForWidth(int width) const override;

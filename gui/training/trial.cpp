@@ -93,7 +93,7 @@ void Trial::begin(const Core::Prediction &prediction, const Core::ClusterSnapsho
 
 void Trial::follow(const Core::ClusterSnapshot &snapshot, const QDateTime &at)
 {
-    if (!isUnderWay())
+    if (!isTrialRunning())
         return;
     m_drill->record(snapshot, at);
     if (m_drill->isOver())

@@ -22,8 +22,8 @@ public:
     void begin(const Core::Prediction &prediction, const Core::ClusterSnapshot &now,
                const QDateTime &at);
     void follow(const Core::ClusterSnapshot &snapshot, const QDateTime &at);
-    bool isKnown() const { return m_drill.has_value(); } // whether a trial has been started
-    bool isUnderWay() const { return m_drill && !m_drill->isOver(); }
+    bool wasTrialStarted() const { return m_drill.has_value(); } // whether a trial has been started
+    bool isTrialRunning() const { return m_drill && !m_drill->isOver(); }
     // The latest drill, or null.
     const Core::Drill *drill() const { return m_drill ? &*m_drill : nullptr; }
     InspectorFacts facts() const;

@@ -206,7 +206,7 @@ void ClusterPage::refresh()
         m_replication->clear();
         return m_timeline->show(nullptr, {});
     }
-    m_banner->offerRepair(needsSplitBrainAssistant(cluster->view));
+    m_banner->setRepairAvailable(needsSplitBrainAssistant(cluster->view));
     showVerdicts();
     m_topology.show(cluster->view, *cluster->source);
     for (const TablePanel *table : std::as_const(m_tables))
@@ -247,8 +247,9 @@ void ClusterPage::showVerdicts()
     if (leading ? isEffect(leading->problem) : std::ranges::any_of(health.problems, isEffect))
         m_banner->showProgress(*action);
     else
-        m_banner->showProblem(
-            leading, cluster.source->replay() ? IncidentReminder() : reminderOf(cluster.monitor));
+        m_banner->showProblem(leading,
+                              cluster.source->replay() ? IncidentReminder()
+                                                       : makeIncidentReminder(cluster.monitor));
 }
 
 // Updates the values that change with time alone.

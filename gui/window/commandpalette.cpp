@@ -50,7 +50,7 @@ CommandPalette::CommandPalette(QList<PaletteEntry> entries, QWidget *parent)
     fill({});
 }
 
-void CommandPalette::expectEntries()
+void CommandPalette::showLoadingIndicator()
 {
     m_isLoading = true;
     showDisabledReason();

@@ -28,7 +28,7 @@ public:
     explicit CommandPalette(QList<PaletteEntry> entries, QWidget *parent = nullptr);
 
     // Shows that the list is incomplete, until addEntries() is called.
-    void expectEntries();
+    void showLoadingIndicator();
     // Keeps the typed text and the selection.
     void addEntries(const QList<PaletteEntry> &entries);
 

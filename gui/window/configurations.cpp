@@ -67,7 +67,7 @@ void Configurations::askToDiscard(const QStringList &clusters, std::function<voi
 {
     if (m_question)
         m_question->close();
-    m_question = askAboutDrafts(clusters, m_window, std::move(discarded));
+    m_question = confirmDiscardingDrafts(clusters, m_window, std::move(discarded));
 }
 
 void Configurations::confirmDiscardDraft(const QString &cluster, std::function<void()> then)

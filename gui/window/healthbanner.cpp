@@ -56,7 +56,7 @@ HealthBanner::HealthBanner(const Theme &theme, QWidget *parent)
     setLayout(vbox({m_notice, hbox({m_cells[0], m_cells[1], m_cells[2]}, 10)}, 10));
     whenLanguageChanges(this, [this] {
         updateNotice();
-        offerRepair(m_repair);
+        setRepairAvailable(m_repair);
         m_cells[0]->setTitle(tr("Service"));
         m_cells[1]->setTitle(tr("Data"));
         m_cells[2]->setTitle(tr("Failover"));
@@ -122,9 +122,9 @@ void HealthBanner::updateNotice()
     }
 }
 
-void HealthBanner::offerRepair(bool offered)
+void HealthBanner::setRepairAvailable(bool offered)
 {
     m_repair = offered;
-    m_cells[dataCell]->setOffer(offered ? tr("Repair…") : QString());
+    m_cells[dataCell]->setActionHint(offered ? tr("Repair…") : QString());
 }
 } // namespace Gui

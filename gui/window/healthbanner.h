@@ -33,7 +33,7 @@ public:
     void showProgress(const ActionRecord &action);
     const ActionNotice &incident() const { return *m_notice; }
     // Makes a click on the Data verdict open the split-brain repair.
-    void offerRepair(bool offered);
+    void setRepairAvailable(bool offered);
 
 signals:
     void picked(const Gui::Subject &verdict);

@@ -48,7 +48,7 @@ void HelpDialog::addLegend(QGridLayout &grid, const Theme &theme)
     for (const Tone tone : allTones) {
         const int row = grid.rowCount();
         auto *sign = new QLabel(this);
-        sign->setPixmap(toneSign(theme.colors(), tone, 18, devicePixelRatioF()));
+        sign->setPixmap(tonePixmap(theme.colors(), tone, 18, devicePixelRatioF()));
         grid.addWidget(sign, row, 0);
         grid.addWidget(new QLabel(toneDisplayName(tone), this), row, 1);
         grid.addWidget(new QLabel(tr(Meanings::all[size_t(tone)]), this), row, 2);

@@ -274,7 +274,8 @@ void MachineAccess::close(const QString &cluster)
 
 void MachineAccess::showToolError(const QString &title, const Core::Error &error)
 {
-    openBox(QMessageBox::Warning, title, Core::rendered(error.what), error.detail, &m_window);
+    openMessageBox(QMessageBox::Warning, title, Core::rendered(error.what), error.detail,
+                   &m_window);
 }
 
 void MachineAccess::showLog(const Core::NodeName &machine, Core::NodeLog log)
@@ -369,8 +370,9 @@ void MachineAccess::copySshCommand(const Core::NodeName &machine)
 void MachineAccess::saveBundle()
 {
     const QString name = Core::safeFileName(m_clusters.currentName());
-    connect(askForNewFile(tr("Save the diagnostic bundle"), name + QStringLiteral("-bundle.zip"),
-                          {tr("ZIP archives (*.zip)")}, &m_window),
+    connect(openSaveFileDialog(tr("Save the diagnostic bundle"),
+                               name + QStringLiteral("-bundle.zip"), {tr("ZIP archives (*.zip)")},
+                               &m_window),
             &QFileDialog::fileSelected, this, &MachineAccess::saveBundleTo);
 }
 
@@ -381,10 +383,11 @@ void MachineAccess::saveBundleTo(const QString &file)
     Core::whenDone(tools()->saveBundle(file), this, [this, file](const Core::Expected<void> &done) {
         if (!done)
             return showToolError(tr("Diagnostic bundle"), done.error());
-        openBox(QMessageBox::Information, tr("Diagnostic bundle"), tr("Saved in %1.").arg(file),
-                tr("Passwords were removed. The bundle contains host names and addresses: review "
-                   "it before you share it."),
-                &m_window);
+        openMessageBox(
+            QMessageBox::Information, tr("Diagnostic bundle"), tr("Saved in %1.").arg(file),
+            tr("Passwords were removed. The bundle contains host names and addresses: review "
+               "it before you share it."),
+            &m_window);
     });
 }
 } // namespace Gui

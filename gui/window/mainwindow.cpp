@@ -96,7 +96,7 @@ GoalStrip *MainWindow::addGoalStrip()
     auto *strip = new GoalStrip(m_theme, exercises(), m_page);
     m_page->layout()->addWidget(strip);
     connect(strip, &GoalStrip::exercisesRequested, this, [this] { showPanel(trainingId); });
-    const auto follow = [this] { m_goals->setOnTraining(m_clusters.isTraining()); };
+    const auto follow = [this] { m_goals->setTrainingClusterShown(m_clusters.isTraining()); };
     connect(this, &MainWindow::currentClusterChanged, strip, follow);
     connect(&exercises(), &ExercisePanel::goalsChanged, strip, follow);
     return strip;
@@ -334,7 +334,7 @@ void MainWindow::restore(const WindowState &state)
     pages.setOverviewBeside(state.overviewBeside);
     m_actions->action(ActionId::OverviewBeside)->setChecked(state.overviewBeside);
     m_selection.select(state.selected);
-    topology().scene().setMoved(state.moved);
+    topology().scene().setCardOffsets(state.moved);
 }
 
 void MainWindow::retranslate()

@@ -27,7 +27,7 @@ bool isOffered(const Panel &panel, const OpenClusters &clusters)
 
 PageTabs::PageTabs(const OpenClusters &clusters, PageStack &pages, QWidget *parent)
     : QWidget(parent), m_clusters(clusters), m_pages(pages), m_tabs(new Switcher(0, this)),
-      m_logs(linkButton(this)), m_logMenu(menuBelow(*m_logs))
+      m_logs(linkButton(this)), m_logMenu(attachDropDownMenu(*m_logs))
 {
     setObjectName(QStringLiteral("pageTabs"));
     setLayout(hbox({m_tabs, m_logs, space}));
@@ -65,7 +65,7 @@ void PageTabs::refresh(Sidebar &sidebar)
         m_tabs->addChoice();
     m_tabs->setTexts(titles);
     for (int tab = 0; tab < m_tabCount; ++tab)
-        m_tabs->setOffered(tab, tab < titles.size());
+        m_tabs->setChoiceVisible(tab, tab < titles.size());
     if (m_ids.contains(m_pages.current()))
         m_tabs->choose(int(m_ids.indexOf(m_pages.current())));
     m_logs->setText(Panel::tr("Machine logs ▾"));

@@ -74,14 +74,14 @@ PanelBadge alertsBadge(const OpenCluster &cluster)
     const Core::SetupChecks *checks = cluster.setupChecks;
     if (!checks || !checks->watcher() || !*checks->watcher())
         return {};
-    return {countBadge(deliveryFaults(**checks->watcher(), checks->profile().name)).text,
+    return {countBadge(deliveryFaultCount(**checks->watcher(), checks->profile().name)).text,
             Tone::Bad};
 }
 
 PanelBadge setupBadge(const OpenCluster &cluster)
 {
     const Core::SetupChecks *checks = cluster.setup();
-    return {countBadge(checks ? failingStages(*checks) : 0).text, Tone::Bad};
+    return {countBadge(checks ? failingStageCount(*checks) : 0).text, Tone::Bad};
 }
 
 struct PanelList {

@@ -50,9 +50,9 @@ public:
         const QRect square(int(row.left()), int(row.center().y()) - iconSize / 2, iconSize,
                            iconSize);
         if (icon.isEmpty())
-            paintSign(*painter, c, tone, square);
+            paintToneIcon(*painter, c, tone, square);
         else
-            tinted(icon, selected ? c.text : c.muted).paint(painter, square);
+            cachedTintedIcon(icon, selected ? c.text : c.muted).paint(painter, square);
         row.setLeft(row.left() + iconSize + 8);
         if (const QString badge = index.data(BadgeRole).toString(); !badge.isEmpty()) {
             const QSizeF size = pillSize(m_theme, badge);
@@ -70,7 +70,7 @@ public:
     }
 
 private:
-    const QIcon &tinted(const QString &name, const QColor &color) const
+    const QIcon &cachedTintedIcon(const QString &name, const QColor &color) const
     {
         QIcon &icon = m_icons[name + color.name()];
         if (icon.isNull())

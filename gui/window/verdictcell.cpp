@@ -61,7 +61,7 @@ void VerdictCell::show(const Core::Verdict &verdict)
         redraw();
 }
 
-void VerdictCell::setOffer(const QString &offer)
+void VerdictCell::setActionHint(const QString &offer)
 {
     if (offer == m_offer)
         return;
@@ -126,8 +126,8 @@ void VerdictCell::paintEvent(QPaintEvent *)
     painter.setPen(hasFocus() ? QPen(colors.focus, 2) : QPen(colors.border, 1));
     painter.setBrush(underMouse() ? colors.card : colors.panel);
     painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), 8, 8);
-    paintSign(painter, colors, m_tone,
-              QRectF(cellPadding, (height() - cellSign) / 2.0, cellSign, cellSign));
+    paintToneIcon(painter, colors, m_tone,
+                  QRectF(cellPadding, (height() - cellSign) / 2.0, cellSign, cellSign));
 
     const QRect line = rect().adjusted(titleLeft, 0, -cellPadding, 0);
     painter.setFont(m_theme.font(TextSize::Body));

@@ -19,7 +19,7 @@ public:
     void setTitle(const QString &title); // "Service"
     void show(const Core::Verdict &verdict);
     // Sets the name of the dialog that a click also opens, such as "Repair…". May be empty.
-    void setOffer(const QString &offer);
+    void setActionHint(const QString &offer);
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
     int heightForWidth(int width) const override;

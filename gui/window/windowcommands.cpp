@@ -118,7 +118,7 @@ void WindowCommands::openPalette()
     if (!cluster)
         return;
     // Each action is planned for each guest, which takes too long for the main thread.
-    palette->expectEntries();
+    palette->showLoadingIndicator();
     const auto planned = QtFuture::makeReadyFuture().then(
         QThreadPool::globalInstance(), [view = cluster->view] { return allOffers(view); });
     Core::whenDone(planned, palette, [this, palette](const QList<ActionOffer> &offers) {
@@ -135,11 +135,11 @@ void WindowCommands::connectTopology()
     m_actions.on(ActionId::ZoomOut, picture, [&picture] { picture.view().zoomBy(0.8); });
     m_actions.on(ActionId::Fit, picture, [&picture] { picture.view().fit(); });
     m_actions.on(ActionId::ResetPlaces, picture, [&picture] {
-        picture.scene().setMoved({});
+        picture.scene().setCardOffsets({});
         picture.view().fit();
     });
     m_actions.on(ActionId::ExportPicture, *this, &WindowCommands::exportTopologyImage);
-    connect(&picture, &TopologyPanel::treeChanged, m_actions.action(ActionId::ToggleTree),
+    connect(&picture, &TopologyPanel::treeModeChanged, m_actions.action(ActionId::ToggleTree),
             &QAction::setChecked);
     connect(&picture, &TopologyPanel::whatIfChanged, m_actions.action(ActionId::WhatIf),
             &QAction::setChecked);
@@ -206,14 +206,14 @@ void WindowCommands::exportTopologyImage()
     if (svgUnavailableReason().isEmpty())
         kinds.insert(1, tr("SVG image (*.svg)"));
     const QFileDialog *dialog
-        = askForNewFile(tr("Export the topology"),
-                        m_window.currentCluster() + QStringLiteral(".png"), kinds, &m_window);
+        = openSaveFileDialog(tr("Export the topology"),
+                             m_window.currentCluster() + QStringLiteral(".png"), kinds, &m_window);
     connect(dialog, &QFileDialog::fileSelected, this, [this](const QString &path) {
         const auto written = Gui::exportTopologyImage(m_window.topology().scene(),
                                                       m_window.theme().colors(), path);
         if (!written)
-            openBox(QMessageBox::Warning, tr("Export the topology"),
-                    Core::rendered(written.error().what), written.error().detail, &m_window);
+            openMessageBox(QMessageBox::Warning, tr("Export the topology"),
+                           Core::rendered(written.error().what), written.error().detail, &m_window);
     });
 }
 

@@ -69,7 +69,7 @@ int main(int argc, char **argv)
     window.resize(1280, 800);
     window.addCluster(loaded->profile.name, source, &session.actions());
     window.show();
-    session.tryFencePathsWhenSettled();
+    session.testFencePathsWhenSettled();
     session.open();
 
     // Waits for every probe, so that a late change to the overview counts.
@@ -81,7 +81,7 @@ int main(int argc, char **argv)
             window.repaint();
             paintedAt = sinceStart.elapsed();
         }
-        return session.settled() && session.fencePathsTried()
+        return session.settled() && session.wereFencePathsTested()
             && isCompleteAndHealthy(shown, arguments[2].toInt());
     };
     if (!QTest::qWaitFor(followFirstPoll, firstPollLimitMs)) {

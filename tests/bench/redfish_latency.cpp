@@ -72,7 +72,7 @@ int main(int argc, char **argv)
     if (!conf.open(QIODevice::ReadOnly))
         return 1;
     const FenceLogin login = fenceLogins(conf.readAll())[NodeName(u"node1"_s)];
-    const BmcAddress address = asRedfish(login.address);
+    const BmcAddress address = toRedfishAddress(login.address);
     const auto anyCertificate = [](const QByteArray &) { return Expected<void>(); };
     RedfishClient client(std::make_unique<DirectHttps>(address, anyCertificate), address,
                          login.password);

@@ -100,7 +100,7 @@ private slots:
     {
         QCOMPARE(bmcAddressOf(u"op@bmc"_s),
                  (BmcAddress{u"bmc"_s, 623, u"op"_s, BmcProtocol::Unspecified}));
-        QCOMPARE(asRedfish(bmcAddressOf(u"op@bmc"_s)), bmcAddressOf(u"redfish://op@bmc"_s));
+        QCOMPARE(toRedfishAddress(bmcAddressOf(u"op@bmc"_s)), bmcAddressOf(u"redfish://op@bmc"_s));
         QCOMPARE(bmcAddressOf(u"redfish://op@[fe80::1]:8443/redfish/v1/Systems/2"_s),
                  (BmcAddress{u"fe80::1"_s, 8443, u"op"_s, BmcProtocol::Redfish,
                              u"/redfish/v1/Systems/2"_s}));

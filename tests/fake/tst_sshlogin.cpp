@@ -155,8 +155,8 @@ void TstSshLogin::anAddressMayContainAnUnderscore()
     SshWorker worker(endpoint, std::make_shared<SshControl>(), std::make_shared<SshTraffic>());
     QSignalSpy ready(&worker, &SshWorker::ready);
     SocketResult way
-        = connectedSocket(QHostAddress(QHostAddress::LocalHost), quint16(server.port()),
-                          std::chrono::seconds(10), [] { return false; });
+        = connectTcpSocket(QHostAddress(QHostAddress::LocalHost), quint16(server.port()),
+                           std::chrono::seconds(10), [] { return false; });
     worker.connectOver(std::make_shared<OwnedSocket>(std::move(way.socket)));
     QCOMPARE(ready.size(), 1);
 }

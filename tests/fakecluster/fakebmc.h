@@ -16,7 +16,7 @@ struct FakeBmcState {
     bool hangs = false;
     // Pending replies. They may outlive the BMC object, as they do if the real BMC thread is busy.
     std::vector<std::shared_ptr<QPromise<Core::Expected<Core::PowerState>>>> held;
-    void answerHeld()
+    void resolveHeldReplies()
     {
         for (const auto &promise : std::exchange(held, {})) {
             promise->addResult(power);

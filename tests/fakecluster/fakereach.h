@@ -63,7 +63,7 @@ public:
     }
     void suspendDeviceProbes(const QList<Core::NodeName> &machines) override { spared << machines; }
 
-    void answerFresh()
+    void resolveFreshSnapshots()
     {
         holdFresh = false;
         for (auto &promise : std::exchange(m_held, {})) {

@@ -39,7 +39,7 @@ public:
     void ask() { setState(Core::TransportState::NeedsAnswer); }
     void setBanner(const QByteArray &banner) { m_banner = banner; } // sent before each reply
     void setPath(const QString &path) { m_path = path; } // folder prepended to PATH
-    void setPlaces(int places) { m_streamLimit = places; } // further commands are never sent
+    void setStreamLimit(int places) { m_streamLimit = places; } // further commands are never sent
     void setDiskFull(bool full) { m_diskFull = full; } // in later streams, no file can grow
 
     int opened = 0; // times open() was called

@@ -125,8 +125,8 @@ void paintJournal(Theme &theme, const QString &file)
     const QTemporaryDir folder;
     Core::Journal journal(folder.filePath(u"journal.db"_s));
     const auto first = journal.recordIntent(entry(FakeAction::safe())).result();
-    journal.conclude(first.value_or(0), {Core::OutcomeKind::Cancelled, 0, {}},
-                     SampleCluster::now());
+    journal.recordFinalOutcome(first.value_or(0), {Core::OutcomeKind::Cancelled, 0, {}},
+                               SampleCluster::now());
     const auto second = journal.recordIntent(entry(FakeAction::destructive())).result();
     Core::JournalLine line;
     line.at = SampleCluster::now();
@@ -137,7 +137,8 @@ void paintJournal(Theme &theme, const QString &file)
     line.machine = SampleCluster::node(2);
     line.text = u"drbdadm disconnect r1"_s;
     journal.add(second.value_or(0), line);
-    journal.conclude(second.value_or(0), {Core::OutcomeKind::Done, 2, {}}, SampleCluster::now());
+    journal.recordFinalOutcome(second.value_or(0), {Core::OutcomeKind::Done, 2, {}},
+                               SampleCluster::now());
     SampleCluster::Source source(SampleCluster::healthy());
     MainWindow window(theme);
     window.addCluster(u"pve-ha"_s, source);

@@ -103,7 +103,7 @@ void write(Core::Journal &journal)
             line.at = at(second + 2);
             journal.add(id, line);
         }
-        journal.conclude(id, {kind, 0, {}}, at(second + 20)).waitForFinished();
+        journal.recordFinalOutcome(id, {kind, 0, {}}, at(second + 20)).waitForFinished();
     };
     const QString node2 = QStringLiteral("node2");
     add(Core::message("Fence %1", {node2}), QStringLiteral("node1# fence_node node2"), 0,

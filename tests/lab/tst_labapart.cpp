@@ -250,7 +250,7 @@ void TstLabApart::repairToleratesClockSkew()
     QVERIFY(lab.event(u"clock node1 -7200"_s) && lab.event(u"clock node2 5400"_s));
     QVERIFY(lab.event(u"set guest-write-rate 100:512"_s)); // guest 100 writes to r1 on node1
     QVERIFY(lab.open());
-    lab.session().keepHistory();
+    lab.session().startHistoryStorage();
     QVERIFY(lab.settled());
     QVERIFY(lab.lab({u"cut"_s, u"drbd"_s}));
     const QDateTime cut = QDateTime::currentDateTimeUtc();
@@ -369,7 +369,7 @@ void TstLabApart::counterWraparoundIsHandled()
     for (const QString &node : {u"node1"_s, u"node2"_s})
         QVERIFY(lab.event(u"drbd-counters %1 r1 %2"_s.arg(node).arg(wrap - 51'200)));
     QVERIFY(OpenLab::within([&] { return written() > wrap / 2; }));
-    lab.session().keepHistory();
+    lab.session().startHistoryStorage();
     const qint64 from = QDateTime::currentSecsSinceEpoch();
     QVERIFY(lab.event(u"set guest-write-rate 100:512"_s)); // 5 MiB/s at tenfold speed
     QVERIFY(OpenLab::within([&] { return written() < wrap / 2; }));

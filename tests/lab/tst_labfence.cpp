@@ -66,7 +66,7 @@ void TstLabFence::fencedNodeStaysOffUntilPoweredOn()
     QVERIFY2(fenced.exit == 0, fenced.outputTail().constData());
     QVERIFY(fenced.out.contains("Check via its BMC that node1 is powered off"));
     // Meanwhile the other node's guests can still be managed, with or without HA.
-    QVERIFY(OpenLab::within([&] { return !nodesOff(*lab.snapshot()).isEmpty(); }));
+    QVERIFY(OpenLab::within([&] { return !confirmedOffNodes(*lab.snapshot()).isEmpty(); }));
     QCOMPARE(runVerbInSession(lab, VerbKind::ShutdownGuest, 103), QString());
     QCOMPARE(runVerbInSession(lab, VerbKind::StartGuest, 103), QString());
     QCOMPARE(runVerbInSession(lab, VerbKind::EnableService, 102), QString());

@@ -79,7 +79,7 @@ private slots:
         QVERIFY(waitForLabFact(lab, "101 running node2"));
 
         QVERIFY(lab.open());
-        lab.session().keepIncidents();
+        lab.session().startIncidentStorage();
         const auto failures = [&lab] { return incidentsOfType(lab, IncidentType::NodeFailure); };
         QVERIFY(OpenLab::within([&] { return failures().value(0).outages.size() >= 2; }));
         const IncidentRecord found = failures().constFirst();
@@ -108,7 +108,7 @@ private slots:
     {
         OpenLab lab;
         QVERIFY2(lab.up(), lab.lastOutput().constData());
-        lab.session().keepIncidents();
+        lab.session().startIncidentStorage();
         QVERIFY(lab.settled());
         QVERIFY(lab.lab({u"power-cut"_s, u"node1"_s}));
         QVERIFY(recordPowerLoss(lab));

@@ -97,11 +97,12 @@ void TstLabWatch::aFailoverIsShownAfterwardsByTheBundleAndTheWindow()
 
     QVERIFY(lab.open());
     const QSignalSpy failed(&lab.session(), &Session::historyFailed);
-    lab.session().keepHistory(); // as the GUI does
+    lab.session().startHistoryStorage(); // as the GUI does
     const ClusterPast &past = lab.session().monitor().past();
     const ClusterMonitor &monitor = lab.session().monitor();
     QVERIFY(OpenLab::within([&] {
-        return monitor.resolvedIncident() && past.log.events().size() > past.log.countThisSession();
+        return monitor.resolvedIncident()
+            && past.log.events().size() > past.log.sessionEventCount();
     }));
     QVERIFY(failed.isEmpty());
     const IncidentRecord incident = monitor.resolvedIncident().value();

@@ -87,8 +87,8 @@ private slots:
     {
         const NamedTarget reading{.target = std::make_shared<CommandTarget>(QStringList())};
         const NamedTarget tracking{.target = std::make_shared<AlertmanagerTarget>(Server())};
-        m_outbox->setFilter(u"mail"_s, std::bind_front(&NamedTarget::wants, reading));
-        m_outbox->setFilter(u"chat"_s, std::bind_front(&NamedTarget::wants, tracking));
+        m_outbox->setFilter(u"mail"_s, std::bind_front(&NamedTarget::acceptsAlert, reading));
+        m_outbox->setFilter(u"chat"_s, std::bind_front(&NamedTarget::acceptsAlert, tracking));
         QList<IncidentRecord> records{nodeFailure(u"second"_s, u"node2"_s), nodeFailure()};
         updateIncidents(records);
         updateIncidents(records);
@@ -104,7 +104,7 @@ private slots:
     {
         const NamedTarget pager{.target = std::make_shared<CommandTarget>(QStringList()),
                                 .onlyCritical = true};
-        m_outbox->setFilter(u"mail"_s, std::bind_front(&NamedTarget::wants, pager));
+        m_outbox->setFilter(u"mail"_s, std::bind_front(&NamedTarget::acceptsAlert, pager));
         IncidentRecord record = nodeFailure();
         updateIncidents({record});
         QCOMPARE(queuedAlertsText(), QString());

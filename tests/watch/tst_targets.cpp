@@ -94,7 +94,8 @@ private slots:
 
     void nodeTextAddsNoMailHeader()
     {
-        const QByteArray mail = mailOf(hostileAlert(), {u"a@example.org"_s, {u"b@example.org"_s}});
+        const QByteArray mail
+            = composeAlertMail(hostileAlert(), {u"a@example.org"_s, {u"b@example.org"_s}});
         QVERIFY(!mail.contains("Bcc"));
         QCOMPARE(mail.count("\r\n\r\n"), 1);
         for (const QByteArray &line : mail.split('\n'))

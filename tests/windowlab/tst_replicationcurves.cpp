@@ -42,7 +42,7 @@ void TstReplicationCurves::init()
     m_lab = std::make_unique<Testing::OpenLab>();
     QVERIFY2(m_lab->up(), m_lab->lastOutput().constData());
     m_lab->session().record();
-    m_lab->session().keepHistory();
+    m_lab->session().startHistoryStorage();
 }
 
 void TstReplicationCurves::cleanup()

@@ -129,8 +129,8 @@ void TstWhatFails::theOutcomeMatchesThePrediction()
     auto *tryButton = whatIf.findChild<QPushButton *>(u"try"_s);
     QVERIFY(tryButton->isVisible());
     QTest::mouseClick(tryButton, Qt::LeftButton);
-    QVERIFY(window.trial().isUnderWay());
-    QVERIFY(QTest::qWaitFor([&] { return !window.trial().isUnderWay(); }, 2 * labPatience));
+    QVERIFY(window.trial().isTrialRunning());
+    QVERIFY(QTest::qWaitFor([&] { return !window.trial().isTrialRunning(); }, 2 * labPatience));
     const InspectorFacts result = window.trial().facts();
     qInfo("%s", qPrintable(factsAsText(result)));
     saveScreenshots(window, u"%1-after"_s.arg(seed));

@@ -72,7 +72,7 @@ void TstWindowFence::nodeThatStaysOffIsPoweredOn()
     QVERIFY(acting.lab().lab({u"set"_s, u"fence-action"_s, u"off"_s}));
     QVERIFY(OpenLab::within([&] {
         return acting.lab().snapshot()->configuration
-            && Core::afterFence(Core::NodeName(u"node2"_s), *acting.lab().snapshot())
+            && Core::stateAfterFence(Core::NodeName(u"node2"_s), *acting.lab().snapshot())
             == Core::AfterFence::StaysOff;
     }));
     ActionSheet *sheet = acting.choose(ActionId::Fence);

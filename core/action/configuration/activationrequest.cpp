@@ -8,7 +8,7 @@
 
 namespace Core
 {
-void addLint(ActionPlan &plan, const LintResult &checked, LintResult running)
+void addLintFindings(ActionPlan &plan, const LintResult &checked, LintResult running)
 {
     for (Finding finding : checked.findings) {
         if (finding.severity == Severity::Note)

@@ -22,7 +22,7 @@ struct ActivationRequest {
 
 // Adds the lint results of the new file to its plan. A file with a known error is not tried on the
 // cluster. Notes, and the warnings that the running file has too, appear only in the editor.
-void addLint(ActionPlan &plan, const LintResult &checked, LintResult running = {});
+void addLintFindings(ActionPlan &plan, const LintResult &checked, LintResult running = {});
 // The highest version that any node runs or has committed, or 0 if no version is known.
 quint32 highestVersionKnown(const ClusterSnapshot &snapshot);
 } // namespace Core

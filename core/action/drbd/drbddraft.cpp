@@ -34,7 +34,7 @@ void DrbdDraft::blockAsNoOp(const QString &state)
           Message::tr("Nothing to do: %1 on %2 is %3", {name().text(), node().text(), state}));
 }
 
-void DrbdDraft::blockNoConfig(const NodeName &on)
+void DrbdDraft::blockForMissingConfig(const NodeName &on)
 {
     block("drbd.config",
           Message::tr("the configuration of %1 on %2 is unknown", {name().text(), on.text()}));

@@ -31,7 +31,7 @@ struct DrbdDraft : PlanDraft {
     void addDrbdadmStep(const char *title, const char *drbdVerb, Condition condition,
                         const ResourceName &what = {});
     void blockAsNoOp(const QString &state); // the requested state is already reached
-    void blockNoConfig(const NodeName &on);
+    void blockForMissingConfig(const NodeName &on);
     // Blocks the plan if both sides are Primary or the roles are unknown (rule 14).
     bool blockIfBothPrimary(const char *id);
     bool configured(const char *key, const char *older, QString *value = nullptr) const;

@@ -37,7 +37,7 @@ DrbdSide sideOn(const ClusterSnapshot &snapshot, const NodeName &node, const Res
     return side;
 }
 
-bool isNamed(const DrbdResource &volume, const ResourceName &name)
+bool matchesResourceName(const DrbdResource &volume, const ResourceName &name)
 {
     return !volume.name.isEmpty()
         && (volume.name == name
@@ -186,7 +186,7 @@ QList<DrbdResource> volumesOf(const ClusterSnapshot &snapshot, const NodeName &n
     const DrbdStatus *status = freshFact(snapshot, node, &Machine::drbd);
     QList<DrbdResource> volumes = status ? status->resources : QList<DrbdResource>();
     volumes.removeIf(
-        [&resource](const DrbdResource &volume) { return !isNamed(volume, resource); });
+        [&resource](const DrbdResource &volume) { return !matchesResourceName(volume, resource); });
     return volumes;
 }
 
@@ -210,13 +210,13 @@ DrbdPair pairOf(const ClusterSnapshot &snapshot, const NodeName &node, const Res
     return pair;
 }
 
-ResourceUse useOf(const ClusterSnapshot &snapshot, const DrbdPair &pair)
+ResourceUse resourceUseOf(const ClusterSnapshot &snapshot, const DrbdPair &pair)
 {
-    ResourceUse all = useOf(snapshot, pair.name, pair.minor);
+    ResourceUse all = resourceUseOf(snapshot, pair.name, pair.minor);
     for (const DrbdResource &volume : pair.volumes) {
         if (volume.minor == pair.minor)
             continue;
-        const ResourceUse more = useOf(snapshot, pair.name, volume.minor);
+        const ResourceUse more = resourceUseOf(snapshot, pair.name, volume.minor);
         all.groupsKnown = all.groupsKnown && more.groupsKnown;
         all.guestsKnown = all.guestsKnown && more.guestsKnown;
         all.groups << more.groups;
@@ -244,7 +244,7 @@ ResourceName withoutVolume(const ResourceName &resource)
     return ResourceName(resource.text().section(u'/', 0, 0));
 }
 
-ResourceName withPeer(const DrbdSide &side, const ResourceName &resource)
+ResourceName withPeerSuffix(const DrbdSide &side, const ResourceName &resource)
 {
     const NodeName peer = side.state ? side.state->peers.value(0).node : NodeName();
     if (side.syntax != DrbdSyntax::Since9 || peer.isEmpty())
@@ -256,7 +256,7 @@ ResourceName withPeer(const DrbdSide &side, const ResourceName &resource)
 ResourceName connectionNameOf(const DrbdSide &side, const ResourceName &resource)
 {
     const bool several = side.state && side.state->peers.size() > 1;
-    return several ? withPeer(side, resource) : resource;
+    return several ? withPeerSuffix(side, resource) : resource;
 }
 
 Command showCommand(const DrbdSide &side, const ResourceName &resource, int minor)

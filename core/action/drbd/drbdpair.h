@@ -49,7 +49,7 @@ struct DrbdPair {
 DrbdPair pairOf(const ClusterSnapshot &snapshot, const NodeName &node,
                 const ResourceName &resource);
 // The guests and volume groups that use any volume of the resource.
-ResourceUse useOf(const ClusterSnapshot &snapshot, const DrbdPair &pair);
+ResourceUse resourceUseOf(const ClusterSnapshot &snapshot, const DrbdPair &pair);
 // The resource's volumes, as that node currently reports them.
 QList<DrbdResource> volumesOf(const ClusterSnapshot &snapshot, const NodeName &node,
                               const ResourceName &resource);
@@ -63,7 +63,7 @@ const DrbdResourceConfig *configOf(const ClusterSnapshot &snapshot, const NodeNa
 // Returns "r1" for "r1/1".
 ResourceName withoutVolume(const ResourceName &resource);
 // "r1:node2" or "r1:node2/1" on DRBD 9; "r1" on a release with a single peer.
-ResourceName withPeer(const DrbdSide &side, const ResourceName &resource);
+ResourceName withPeerSuffix(const DrbdSide &side, const ResourceName &resource);
 // drbdadm's name for the connection to the other node: "r1", or "r1:node2" with several peers.
 ResourceName connectionNameOf(const DrbdSide &side, const ResourceName &resource);
 // `drbdsetup show`. The audit log masks the shared secret in its output.

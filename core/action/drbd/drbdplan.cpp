@@ -83,7 +83,7 @@ ActionPlan planDrbd(const Verb &verb, const ClusterSnapshot &snapshot)
                                 {withoutVolume(verb.resource).text()}));
         return draft.plan;
     }
-    draft.use = useOf(snapshot, draft.pair);
+    draft.use = resourceUseOf(snapshot, draft.pair);
     planner->plan(draft);
     return draft.plan;
 }

@@ -102,7 +102,7 @@ void planDetach(DrbdDraft &draft)
 void planAdjust(DrbdDraft &draft)
 {
     if (!configOf(draft.snapshot, draft.node(), draft.name()))
-        draft.blockNoConfig(draft.node());
+        draft.blockForMissingConfig(draft.node());
     checkAdjust(draft, draft.pair.local);
     draft.note("drbd.adjust",
                Message::tr("The configuration files will be applied on this node. If the "

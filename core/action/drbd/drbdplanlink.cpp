@@ -107,7 +107,7 @@ void checkStaleRestart(DrbdDraft &draft)
                            "fails, %2 may restart guest %1 on the outdated copy without warning",
                            {joinedIds(restarted), kindOf(draft.snapshot).words().haManager}),
                "rule 13");
-    reportHowToKeepOff(draft.plan, draft.snapshot);
+    reportHowToKeepGuestStopped(draft.plan, draft.snapshot);
 }
 
 // In DRBD 9, drbd_sync_handshake clears the bitmaps if both copies have the same generation.

@@ -127,7 +127,7 @@ std::optional<Rate> requestedRate(DrbdDraft &draft, const DrbdSide &side)
         return draft.verb.rate;
     const DrbdResourceConfig *config = configOf(draft.snapshot, side.node, draft.name());
     if (!config) {
-        draft.blockNoConfig(side.node);
+        draft.blockForMissingConfig(side.node);
         return std::nullopt;
     }
     return configuredRate(*config);

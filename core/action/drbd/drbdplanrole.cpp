@@ -51,7 +51,7 @@ void checkDualPrimary(DrbdDraft &draft)
 {
     const DrbdResourceConfig *config = configOf(draft.snapshot, draft.node(), draft.name());
     if (!config)
-        return draft.blockNoConfig(draft.node());
+        return draft.blockForMissingConfig(draft.node());
     if (!isSet(*config, QStringLiteral("net/allow-two-primaries")))
         draft.block("drbd.twoprimaries",
                     Message::tr("%1 is Primary on %2, and allow-two-primaries is not configured",
@@ -68,7 +68,7 @@ void checkDualPrimary(DrbdDraft &draft)
     }
 }
 
-bool peerIsNewer(const DrbdDraft &draft)
+bool peerHasNewerData(const DrbdDraft &draft)
 {
     for (const Apart &apart : disconnectedResources(draft.snapshot)) {
         if (!draft.has(apart.volume) || apart.sides.size() != 2)
@@ -97,7 +97,7 @@ void checkUnconnectedPromotion(DrbdDraft &draft)
                                        "a split brain. Connect it first",
                                        {draft.name().text(), draft.peer().text()}),
                            "rule 14");
-    if (peerIsNewer(draft))
+    if (peerHasNewerData(draft))
         return draft.block(
             "drbd.stale",
             Message::tr("The copy on %1 is newer. Connect first, or the copies will diverge",
@@ -111,7 +111,7 @@ void checkUnconnectedPromotion(DrbdDraft &draft)
     draft.requireTypedName(draft.name().text());
 }
 
-void checkOwnDisk(DrbdDraft &draft)
+void checkUpToDateCopyAvailable(DrbdDraft &draft)
 {
     const bool throughPeer
         = isLocalSideConnected(draft) && draft.pair.peerDisk() == DiskState::UpToDate;
@@ -201,7 +201,7 @@ void checkInvalidatedSide(DrbdDraft &draft)
                     "rule 8");
 }
 
-void reportSize(DrbdDraft &draft)
+void warnOfOverwrittenCopy(DrbdDraft &draft)
 {
     for (const Machine &machine : draft.snapshot.machines) {
         for (const PhysicalVolume &volume :
@@ -228,7 +228,8 @@ Step invalidateStep(const DrbdDraft &draft)
     Step step = commandStep(
         Message::tr("Invalidate the copy on %1", {node.text()}), node,
         // If the source is named, DRBD 9 discards nothing when that peer has just disconnected.
-        drbdadm(draft.syntax(), QStringLiteral("invalidate"), withPeer(draft.pair.local, resource)),
+        drbdadm(draft.syntax(), QStringLiteral("invalidate"),
+                withPeerSuffix(draft.pair.local, resource)),
         bothConnectedCondition(node, peer, resource));
     step.info.pointOfNoReturn = true;
     const Condition secondary = drbdRoleCondition(node, resource, Role::Secondary);
@@ -247,7 +248,7 @@ void planPrimary(DrbdDraft &draft)
         draft.blockAsNoOp(word(Role::Primary));
     checkRoleManager(draft);
     reportPromotion(draft);
-    checkOwnDisk(draft);
+    checkUpToDateCopyAvailable(draft);
     if (!isLocalSideConnected(draft))
         checkUnconnectedPromotion(draft);
     else if (draft.pair.peerRole() == Role::Unknown)
@@ -278,7 +279,7 @@ void planInvalidate(DrbdDraft &draft)
     checkInvalidatedSide(draft);
     if (draft.pair.local.role() == Role::Primary)
         checkRunningGuests(draft);
-    reportSize(draft);
+    warnOfOverwrittenCopy(draft);
     draft.requireTypedName(draft.node().text());
     draft.add(invalidateStep(draft));
     draft.add(syncStep(Message::tr("Wait until both copies are in sync"), draft.pair));

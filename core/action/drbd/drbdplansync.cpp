@@ -81,7 +81,7 @@ void checkVerifyAlgorithm(DrbdDraft &draft)
     if (!known && draft.isDrbd9())
         return; // LINSTOR keeps its files elsewhere; DRBD itself refuses if none is set
     if (!known)
-        draft.blockNoConfig(draft.node());
+        draft.blockForMissingConfig(draft.node());
     else if (!draft.configured("net/verify-alg", "syncer/verify-alg"))
         draft.block("drbd.verifyalg",
                     Message::tr("No verify-alg is configured for %1. Set one (sha1, md5) in the "

@@ -22,7 +22,7 @@ QString redactedText(const QString &text)
     return QString::fromUtf8(redacted(text.toUtf8()));
 }
 
-QString textOf(const CommandTrace &trace)
+QString commandTraceText(const CommandTrace &trace)
 {
     QString text = QStringLiteral("$ ") + trace.command + u'\n';
     if (!trace.result)
@@ -32,7 +32,7 @@ QString textOf(const CommandTrace &trace)
     return text + QStringLiteral("= ") + QString::number(trace.result->exitCode) + u'\n';
 }
 
-JournalEntry entryOf(const ActionPlan &plan)
+JournalEntry auditEntryForPlan(const ActionPlan &plan)
 {
     JournalEntry entry;
     entry.title = plan.title;
@@ -63,7 +63,7 @@ Expected<void> ActionRecord::recordIntent(const ActionPlan &plan, const QString 
 {
     if (!m_setup.journal)
         return {};
-    JournalEntry entry = entryOf(plan);
+    JournalEntry entry = auditEntryForPlan(plan);
     entry.user = m_setup.user;
     entry.host = m_setup.host;
     entry.cluster = m_setup.cluster;
@@ -76,7 +76,7 @@ Expected<void> ActionRecord::recordIntent(const ActionPlan &plan, const QString 
     return {};
 }
 
-JournalLine ActionRecord::lineOf(JournalEvent event, int step) const
+JournalLine ActionRecord::makeJournalLine(JournalEvent event, int step) const
 {
     return {.event = event, .at = m_setup.clock->now(), .step = step};
 }
@@ -88,14 +88,14 @@ QFuture<Expected<void>> ActionRecord::add(const JournalLine &line)
 
 Expected<void> ActionRecord::stepBegan(int step)
 {
-    return waitForJournal(add(lineOf(JournalEvent::StepBegan, step)));
+    return waitForJournal(add(makeJournalLine(JournalEvent::StepBegan, step)));
 }
 
 void ActionRecord::recordCommand(int step, const CommandTrace &trace)
 {
-    JournalLine line = lineOf(JournalEvent::Output, step);
+    JournalLine line = makeJournalLine(JournalEvent::Output, step);
     line.machine = trace.on;
-    line.text = textOf(trace);
+    line.text = commandTraceText(trace);
     add(line);
 }
 
@@ -107,30 +107,31 @@ void ActionRecord::progressed(int step, const StepProgress &progress)
             return;
         m_progressLoggedAt = m_setup.clock->elapsed();
     }
-    JournalLine line = lineOf(JournalEvent::Progress, step);
+    JournalLine line = makeJournalLine(JournalEvent::Progress, step);
     line.message = progress.text;
     add(line);
 }
 
 void ActionRecord::noted(const Finding &finding)
 {
-    JournalLine line = lineOf(JournalEvent::Note, -1);
+    JournalLine line = makeJournalLine(JournalEvent::Note, -1);
     line.message = finding.text;
     add(line);
 }
 
 void ActionRecord::stepEnded(int step)
 {
-    add(lineOf(JournalEvent::StepEnded, step));
+    add(makeJournalLine(JournalEvent::StepEnded, step));
 }
 
-Expected<void> ActionRecord::conclude(const Outcome &outcome)
+Expected<void> ActionRecord::recordFinalOutcome(const Outcome &outcome)
 {
     if (!m_id)
         return {};
     Outcome redactedOutcome = outcome;
     if (redactedOutcome.error)
         redactedOutcome.error->detail = redactedText(redactedOutcome.error->detail);
-    return waitForJournal(m_setup.journal->conclude(*m_id, redactedOutcome, m_setup.clock->now()));
+    return waitForJournal(
+        m_setup.journal->recordFinalOutcome(*m_id, redactedOutcome, m_setup.clock->now()));
 }
 } // namespace Core

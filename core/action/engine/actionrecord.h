@@ -25,10 +25,10 @@ public:
     void progressed(int step, const StepProgress &progress);
     void noted(const Finding &finding);
     void stepEnded(int step);
-    Expected<void> conclude(const Outcome &outcome);
+    Expected<void> recordFinalOutcome(const Outcome &outcome);
 
 private:
-    JournalLine lineOf(JournalEvent event, int step) const;
+    JournalLine makeJournalLine(JournalEvent event, int step) const;
     QFuture<Expected<void>> add(const JournalLine &line);
 
     const ActionSetup m_setup;

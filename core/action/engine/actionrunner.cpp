@@ -152,7 +152,7 @@ QFuture<Expected<CommandOutput>> ActionRunner::answer(const PlanQuery &query)
     if (!transport || transport->state() != TransportState::Ready)
         return ActionSource::answer(query);
     return transport->run(
-        elevated(query.command, m_reach.context(query.on), m_reach.sudo(query.on)));
+        wrappedForTransport(query.command, m_reach.context(query.on), m_reach.sudo(query.on)));
 }
 
 void ActionRunner::concludeUnfinished()
@@ -172,7 +172,8 @@ void ActionRunner::concludeUnfinished()
                      entry.outcome = interruptedOutcome(entry);
                      entry.endedAt = m_setup.clock->now();
                      entry.foundAtStart = true;
-                     m_setup.journal->conclude(entry.id, *entry.outcome, entry.endedAt, true);
+                     m_setup.journal->recordFinalOutcome(entry.id, *entry.outcome, entry.endedAt,
+                                                         true);
                  }
                  m_unfinished = found;
                  emit unfinishedFound(found);

@@ -41,12 +41,12 @@ public:
     {
         m_rest += bytes;
         for (qsizetype end = m_rest.indexOf('\n'); end >= 0; end = m_rest.indexOf('\n')) {
-            inform(m_rest.left(end));
+            deliverText(m_rest.left(end));
             m_rest.remove(0, end + 1);
         }
     }
-    void end() { inform(std::exchange(m_rest, {})); }
-    void inform(const QByteArray &line)
+    void end() { deliverText(std::exchange(m_rest, {})); }
+    void deliverText(const QByteArray &line)
     {
         if (m_take && !line.isEmpty())
             m_take(QString::fromUtf8(redacted(line)));
@@ -99,7 +99,7 @@ CommandOutput redactedCommandOutput(CommandOutput output)
 }
 } // namespace
 
-Command elevated(const Command &command, const MachineContext &context, bool sudo)
+Command wrappedForTransport(const Command &command, const MachineContext &context, bool sudo)
 {
     Command wrapped = command;
     const bool absolute = command.program.startsWith(u'/');
@@ -210,8 +210,8 @@ Expected<CommandOutput> ActionShell::follow(const NodeName &on, const Command &c
             Transport *transport = reach->transport(on);
             if (!transport || transport->state() != TransportState::Ready)
                 return notConnectedError(on);
-            lines->inform(on.text().toUtf8() + "# " + shownLine(bounded));
-            return transport->run(elevated(bounded, reach->context(on), reach->sudo(on)), stop,
+            lines->deliverText(on.text().toUtf8() + "# " + shownLine(bounded));
+            return transport->run(wrappedForTransport(bounded, reach->context(on), reach->sudo(on)), stop,
                                   [lines, letters](const QByteArray &bytes) {
                                       lines->add(bytes);
                                       if (letters)

@@ -96,5 +96,5 @@ private:
 };
 
 // Returns the command as it is passed to the transport.
-Command elevated(const Command &command, const MachineContext &context, bool sudo);
+Command wrappedForTransport(const Command &command, const MachineContext &context, bool sudo);
 } // namespace Core

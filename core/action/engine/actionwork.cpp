@@ -162,7 +162,7 @@ Outcome ActionWork::runApprovedPlan(const ActionPlan &plan)
     // If the program exits midway the entry stays open, and the next start reports it.
     if (m_cancellation->abandoned() && outcome.kind != OutcomeKind::Done)
         return {OutcomeKind::Unknown, outcome.step, outcome.error};
-    if (const Expected<void> logged = m_record.conclude(outcome); !logged)
+    if (const Expected<void> logged = m_record.recordFinalOutcome(outcome); !logged)
         note(ActionWarnings::auditLogWriteWarning(logged.error()));
     return outcome;
 }

@@ -45,8 +45,8 @@ void runOnConnectedNodes(ActionReach &reach, const QMap<NodeName, Command> &comm
         if (!transport || transport->state() != TransportState::Ready)
             continue;
         ++*pending;
-        whenDone(transport->run(elevated(*it, reach.context(node), reach.sudo(node))), transport,
-                 [node, handle, finishOne](const Expected<CommandOutput> &output) {
+        whenDone(transport->run(wrappedForTransport(*it, reach.context(node), reach.sudo(node))),
+                 transport, [node, handle, finishOne](const Expected<CommandOutput> &output) {
                      if (output && handle)
                          handle(node, output->out);
                      finishOne();

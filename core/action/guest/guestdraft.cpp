@@ -18,7 +18,8 @@ void checkRoles(GuestDraft &draft, const NodeName &on)
         const auto side = view.sides.constFind(on);
         if (side == view.sides.cend() || side->role != Role::Secondary
             || becomesPrimary(draft.snapshot, on, side->name)
-            || !useOf(draft.snapshot, view.name, view.minor).guests.contains(draft.guest.id))
+            || !resourceUseOf(draft.snapshot, view.name, view.minor)
+                    .guests.contains(draft.guest.id))
             continue;
         draft.block("copy.secondary",
                     Message::tr("%1 is Secondary on %2. Make it Primary there first.",
@@ -58,7 +59,7 @@ void checkStart(GuestDraft &draft, const NodeName &on)
 
 void addPowerOffChecks(GuestDraft &draft)
 {
-    for (const NodeName &node : nodesOff(draft.snapshot))
+    for (const NodeName &node : confirmedOffNodes(draft.snapshot))
         draft.add(verifyPoweredOffStep(bmcRouteTo(node, draft.snapshot)));
 }
 } // namespace Core

@@ -20,7 +20,7 @@ constexpr auto qmShutdownTimeout = 180s; // a guest's own shutdown; qm gives up 
 // qm waits 60 s for QEMU, sends SIGTERM, and SIGKILL 10 s later (qemu-server, vm_stop).
 constexpr auto qmStopTimeout = 100s;
 
-QString toolOf(const GuestDraft &draft)
+QString guestToolName(const GuestDraft &draft)
 {
     return draft.isContainer() ? kindOf(draft.snapshot).containerTool() : QStringLiteral("qm");
 }
@@ -28,7 +28,7 @@ QString toolOf(const GuestDraft &draft)
 Step qmStep(const GuestDraft &draft, const char *title, const QStringList &args,
             std::chrono::seconds time, Condition condition)
 {
-    const Command command{.program = toolOf(draft),
+    const Command command{.program = guestToolName(draft),
                           .arguments
                           = QStringList{args[0], QString::number(draft.guest.id)} + args.mid(1),
                           .timeout = time};
@@ -91,7 +91,7 @@ QStringList stopArguments(const GuestDraft &draft)
 {
     if (!draft.guest.highlyAvailable)
         return {QStringLiteral("stop")};
-    const bool waits = toolOf(draft) == QStringLiteral("pvectl");
+    const bool waits = guestToolName(draft) == QStringLiteral("pvectl");
     return {QStringLiteral("shutdown"), QStringLiteral("--timeout"),
             waits ? QStringLiteral("1") : QStringLiteral("0"), QStringLiteral("--forceStop"),
             QStringLiteral("1")};

@@ -147,7 +147,7 @@ const ReplicationView *resourceBelow(const QList<ReplicationView> &views, const 
             && candidate.storage == disk.storage && candidate.volume == disk.volume;
     };
     for (const ReplicationView &view : views) {
-        const QList<GuestDisk> disks = useOf(snapshot, view.name, view.minor).disks;
+        const QList<GuestDisk> disks = resourceUseOf(snapshot, view.name, view.minor).disks;
         if (std::ranges::any_of(disks, same))
             return &view;
     }

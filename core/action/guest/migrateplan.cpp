@@ -16,8 +16,8 @@ namespace Core
 {
 namespace
 {
-Move moveOf(const GuestView &guest, const NodeName &source, const NodeName &target,
-            const ClusterSnapshot &snapshot)
+Move makeGuestMove(const GuestView &guest, const NodeName &source, const NodeName &target,
+                   const ClusterSnapshot &snapshot)
 {
     return {guest.id,
             guestName(guest),
@@ -28,8 +28,8 @@ Move moveOf(const GuestView &guest, const NodeName &source, const NodeName &targ
             kindOf(snapshot).movesLocalDisks()}; // both were added after Proxmox VE 3
 }
 
-void checkPair(ActionPlan &plan, const NodeName &source, const NodeName &target,
-               const ClusterSnapshot &snapshot)
+void checkSourceAndTarget(ActionPlan &plan, const NodeName &source, const NodeName &target,
+                          const ClusterSnapshot &snapshot)
 {
     const QList<NodeName> nodes = nodesOf(snapshot);
     if (!nodes.contains(source) || !nodes.contains(target) || source == target)
@@ -87,8 +87,8 @@ ActionPlan planMigrate(const Verb &verb, const ClusterSnapshot &snapshot)
     expectMigration(draft.plan, {draft.guest}, target);
     if (draft.plan.blocked())
         return draft.plan;
-    const Move move = moveOf(draft.guest, source, target, snapshot);
-    checkPair(draft.plan, source, target, snapshot);
+    const Move move = makeGuestMove(draft.guest, source, target, snapshot);
+    checkSourceAndTarget(draft.plan, source, target, snapshot);
     addMigrationChecks(draft.plan, move, draft.guest, snapshot);
     addSteps(draft.plan, {move}, snapshot);
     return draft.plan;
@@ -101,13 +101,13 @@ ActionPlan planEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
         = planFor(verb, snapshot, Message::tr("Move all guests off %1", {verb.node.text()}));
     expectMigration(plan, guestsOn(verb.node, snapshot), target);
     plan.touches = {verb.node, target};
-    checkPair(plan, verb.node, target, snapshot);
+    checkSourceAndTarget(plan, verb.node, target, snapshot);
     if (!freshFact(snapshot, verb.node, &Machine::running))
         block(plan, "guest.unknown",
               Message::tr("The guests running on %1 are unknown", {verb.node.text()}));
     QList<Move> moves;
     for (const GuestView &guest : guestsOn(verb.node, snapshot)) {
-        moves << moveOf(guest, verb.node, target, snapshot);
+        moves << makeGuestMove(guest, verb.node, target, snapshot);
         addMigrationChecks(plan, moves.constLast(), guest, snapshot);
     }
     if (moves.isEmpty() && !plan.blocked())

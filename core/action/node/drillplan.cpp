@@ -70,7 +70,7 @@ void checkPrediction(ActionPlan &plan, const Verb &verb, const ClusterSnapshot &
 // Returns an empty string if the guest is not locked. A node's copy of the guest files can be a few
 // seconds old, so the lock of a migration, which may just have ended, counts only if both nodes
 // report it.
-QString lockOfDrilledGuest(int guest, const NodeName &node, const ClusterSnapshot &snapshot)
+QString guestLockBlockingDrill(int guest, const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const auto reportedBy = [&](const NodeName &observer) {
         const GuestStorage *files = freshFact(snapshot, observer, &Machine::guestStorage);
@@ -88,7 +88,7 @@ void checkNoGuestIsLocked(ActionPlan &plan, const NodeName &node, const ClusterS
     for (const GuestView &guest : guestsOf(snapshot)) {
         if (!guest.hosts.contains(node) && guest.home != node)
             continue;
-        if (const QString lock = lockOfDrilledGuest(guest.id, node, snapshot); !lock.isEmpty())
+        if (const QString lock = guestLockBlockingDrill(guest.id, node, snapshot); !lock.isEmpty())
             block(plan, "drill.locked",
                   Message::tr("%1 is locked (%2). Test the failover when its task has ended",
                               {guestName(guest), lock}));

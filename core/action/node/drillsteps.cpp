@@ -292,7 +292,7 @@ Expected<void> explainPowerOnFailure(const Test &test, const Expected<void> &isO
 }
 
 // Most fence devices reboot the node, so it is usually already powered on.
-Step powerBackOnStep(const TestPtr &test)
+Step restoreNodePowerStep(const TestPtr &test)
 {
     Step step = powerStep(test->route, PowerState::On);
     step.info.title
@@ -378,7 +378,7 @@ void addDrillSteps(ActionPlan &plan, const DrillRequest &request, const ClusterS
     steps.push_back(failoverStep(
         test, kind.times(request.verb.node, snapshot).value_or(FailoverTimes()).fenced.most));
     if (kind.fencesByBmc() && request.hasBmc)
-        steps.push_back(powerBackOnStep(test));
+        steps.push_back(restoreNodePowerStep(test));
     if (request.method.hold)
         steps.push_back(releaseHoldStep(test, *request.method.hold));
     append(steps, request.method.recovery);

@@ -15,7 +15,7 @@ namespace
 constexpr const char *votesRule = "rule 5";
 
 // The nodes whose last reading was "on", and which will not poll again until the fencing ends.
-QList<NodeName> nodesWithOldReading(const NodeName &node, const ClusterSnapshot &snapshot)
+QList<NodeName> nodesWithStalePowerReading(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     if (!isFencingPending(snapshot))
         return {};
@@ -29,8 +29,8 @@ QList<NodeName> nodesWithOldReading(const NodeName &node, const ClusterSnapshot 
 }
 } // namespace
 
-void checkDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
-               const char *rule)
+void checkNodeIsDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
+                     const char *rule)
 {
     const QList<Argument> name{node.text()};
     if (isMachineReachable(snapshot.machines.value(node)))
@@ -63,14 +63,14 @@ void requireOverrideConfirmation(ActionPlan &plan, VerbKind kind)
     plan.changes.recovers = true;
 }
 
-void requireDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
-                 const char *rule)
+void requireNodeIsDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
+                       const char *rule)
 {
-    const QList<NodeName> readers = nodesWithOldReading(node, snapshot);
+    const QList<NodeName> readers = nodesWithStalePowerReading(node, snapshot);
     ClusterSnapshot current = snapshot;
     for (const NodeName &reader : readers)
         current.machines[node].bmc.remove(reader);
-    checkDead(plan, node, current, rule);
+    checkNodeIsDead(plan, node, current, rule);
     if (plan.blocked())
         return;
     for (const NodeName &reader : readers) {
@@ -114,7 +114,7 @@ ActionPlan planLowerVotes(const Verb &verb, const ClusterSnapshot &snapshot)
     for (const Machine &machine : snapshot.machines) {
         if (machine.kind != MachineKind::Node || machine.name == verb.node)
             continue;
-        requireDead(plan, machine.name, snapshot, votesRule);
+        requireNodeIsDead(plan, machine.name, snapshot, votesRule);
         checkReplicasBeforeNodeLoss(plan, machine.name, snapshot, Severity::Error);
     }
     plan.steps.push_back(

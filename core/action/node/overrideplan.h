@@ -16,13 +16,13 @@ ActionPlan planLowerVotes(const Verb &verb, const ClusterSnapshot &snapshot);
 
 // For the stack-specific overrides. Checks that the node is dead: it is unreachable and its BMC
 // reports off, or the user vouches for it.
-void checkDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
-               const char *rule);
+void checkNodeIsDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
+                     const char *rule);
 // The same check, plus the steps that query the BMC again. If pending fencing prevents a BMC
 // reading from being refreshed, a step repeats the reading, because it would otherwise block the
 // plan forever.
-void requireDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
-                 const char *rule);
+void requireNodeIsDead(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
+                       const char *rule);
 // `kind` is used to look up the result if the program dies during the action.
 void requireOverrideConfirmation(ActionPlan &plan, VerbKind kind);
 } // namespace Core

@@ -122,7 +122,8 @@ public:
         m_phase = sent ? Phase::Accepted : Phase::Unknown;
     }
 
-    Expected<void> checkOff(Shell &shell, const ClusterSnapshot &now, bool isLastCheck) const
+    Expected<void> checkNodePoweredOff(Shell &shell, const ClusterSnapshot &now,
+                                       bool isLastCheck) const
     {
         const Machine &machine = machineOf(now, m_node);
         const QList<Argument> name{m_node.text()};
@@ -173,7 +174,7 @@ Expected<void> keepNodesOff(Shell &shell, std::vector<NodeShutdown> &nodes, QDea
             node.request(shell, *now);
         Expected<void> allOff;
         for (const NodeShutdown &node : nodes) {
-            if (Expected<void> off = node.checkOff(shell, *now, isLastCheck); allOff)
+            if (Expected<void> off = node.checkNodePoweredOff(shell, *now, isLastCheck); allOff)
                 allOff = std::move(off);
         }
         if (!allOff && !(allOff.error().what == reported))

@@ -34,7 +34,7 @@ DefaultSafeState memberSafeState(const Verb &remedy, const ClusterSnapshot &snap
 DefaultSafeState fenceVictimSafeState(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const auto isHarmless = [node](const ClusterSnapshot &now) {
-        return isQuorateMemberNode(node, now) || nodesOff(now).contains(node);
+        return isQuorateMemberNode(node, now) || confirmedOffNodes(now).contains(node);
     };
     return {
         safeStateWithRemedy(

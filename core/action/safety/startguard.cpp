@@ -100,8 +100,9 @@ bool mayBeStarted(const GuestView &guest, const GuestStarts &starts,
 }
 
 // Whether the start would overlook the guest's process on `host`.
-bool overlooksProcess(const GuestView &guest, const NodeName &host, const GuestStarts &starts,
-                      const HaManagers &managers, const ClusterSnapshot &snapshot)
+bool wouldMissRunningProcess(const GuestView &guest, const NodeName &host,
+                             const GuestStarts &starts, const HaManagers &managers,
+                             const ClusterSnapshot &snapshot)
 {
     if (hasExplicitNode(starts, guest.id))
         return host != starts.on;
@@ -127,7 +128,7 @@ std::optional<Finding> findSecondStart(const GuestStarts &starts, const HaManage
         QList<GuestView> guests = all;
         guests.removeIf([&](const GuestView &guest) {
             return !guest.hosts.contains(host) || !mayBeStarted(guest, starts, snapshot)
-                || !overlooksProcess(guest, host, starts, managers, snapshot);
+                || !wouldMissRunningProcess(guest, host, starts, managers, snapshot);
         });
         if (guests.isEmpty())
             continue;
@@ -223,7 +224,7 @@ bool runsOutsideHa(int guest, const ClusterSnapshot &snapshot)
         return false;
     const HaManagers managers = inferredManagers(snapshot);
     return std::ranges::any_of(view->hosts, [&](const NodeName &host) {
-        return overlooksProcess(*view, host, {.haGuests = true}, managers, snapshot);
+        return wouldMissRunningProcess(*view, host, {.haGuests = true}, managers, snapshot);
     });
 }
 } // namespace Core

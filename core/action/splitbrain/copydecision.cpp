@@ -64,7 +64,7 @@ void removeVersions(const CopyDecision &decision)
 }
 } // namespace
 
-CopyDecision decisionOf(const CopyRequest &request, const ClusterSnapshot &snapshot)
+CopyDecision makeCopyDecision(const CopyRequest &request, const ClusterSnapshot &snapshot)
 {
     CopyDecision decision{.owner = request.owner, .tool = kindOf(snapshot).haTool()};
     for (const SavedVersion &version : savedVersions(snapshot)) {

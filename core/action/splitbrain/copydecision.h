@@ -28,7 +28,7 @@ struct CopyDecision {
     bool staysListed = false; // the peer cannot receive the restored data yet
 };
 
-CopyDecision decisionOf(const CopyRequest &request, const ClusterSnapshot &snapshot);
+CopyDecision makeCopyDecision(const CopyRequest &request, const ClusterSnapshot &snapshot);
 // Blocked if there is no saved copy.
 ActionPlan beginDecisionPlan(VerbKind kind, const CopyDecision &decision, Message title,
                              const ClusterSnapshot &snapshot);

@@ -49,7 +49,7 @@ Message folderOnDrbdText(const FolderNeed &need)
 }
 
 // Returns an empty message if the file system is suitable.
-Message problemWith(const FileSystem &system, const FolderNeed &need)
+Message fileSystemProblemText(const FileSystem &system, const FolderNeed &need)
 {
     if (system.isInMemory())
         return folderInRamText(need);
@@ -107,7 +107,7 @@ Expected<void> checkFileSystem(Shell &shell, const FolderNeed &need)
     if (rows->isEmpty() || !rows->last().free)
         return refused(Message::tr("%1 does not report the free space in %2",
                                    {need.node.text(), need.folder}));
-    const Message problem = problemWith(rows->last(), need);
+    const Message problem = fileSystemProblemText(rows->last(), need);
     if (!problem.isEmpty())
         return refused(problem);
     return runChecked(shell, need.node, underlyingDrbdCommand(rows->last()))
@@ -156,7 +156,7 @@ void checkFolder(ActionPlan &plan, const FolderNeed &need, const ClusterSnapshot
             withAllGroups.groups << volume.group;
     }
     const FileSystem *system = fileSystemFor(need, snapshot);
-    if (const Message problem = system ? problemWith(*system, withAllGroups) : Message();
+    if (const Message problem = system ? fileSystemProblemText(*system, withAllGroups) : Message();
         !problem.isEmpty())
         block(plan, id, problem);
 }

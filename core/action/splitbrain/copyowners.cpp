@@ -63,7 +63,7 @@ bool waitsForCopyOf(const ResourceName &resource, int guest, const ClusterSnapsh
     });
 }
 
-bool wasStopped(const SavedCopy &copy, const Repair &repair)
+bool wasStoppedByRepair(const SavedCopy &copy, const Repair &repair)
 {
     return repair.victim.guests
         && firstWith(*repair.victim.guests, &SplitGuest::id, copy.owner.guest);
@@ -112,11 +112,11 @@ QList<SavedCopy> guestCopies(const Repair &repair, const QMap<QString, SavedVolu
         // Disks can also change while their guest is stopped, for example through a resize. The
         // earlier copy then still holds the guest's last writes, and this one must not be
         // recommended over it.
-        if (waits && (idle || !wasStopped(copy, repair))
+        if (waits && (idle || !wasStoppedByRepair(copy, repair))
             && copy.origin == WriteOrigin::DiscardedSide
             && !matchesEarlierRepair(copy, &SavedVolume::checksum, snapshot))
             copy.origin = WriteOrigin::Unknown;
-        if (wasStopped(copy, repair) || (copy.origin != WriteOrigin::KeptSide && !idle))
+        if (wasStoppedByRepair(copy, repair) || (copy.origin != WriteOrigin::KeptSide && !idle))
             copies << copy;
     }
     return copies;

@@ -53,7 +53,7 @@ Expected<void> testLink(Shell &shell, const Repair &repair, const Command &ping,
                                {repair.victimNode().text(), ping.arguments.last()}));
 }
 
-bool isTarget(const DrbdResource &volume)
+bool isSyncTargetVolume(const DrbdResource &volume)
 {
     using enum DrbdConnection;
     const DrbdConnection state = connectionOf(volume);
@@ -61,7 +61,7 @@ bool isTarget(const DrbdResource &volume)
         || state == SyncTarget || state == PausedSyncT;
 }
 
-bool isSource(const DrbdResource &volume)
+bool isSyncSourceVolume(const DrbdResource &volume)
 {
     using enum DrbdConnection;
     const DrbdConnection state = connectionOf(volume);
@@ -70,10 +70,13 @@ bool isSource(const DrbdResource &volume)
 }
 
 // Checks both nodes: either may be the first to show the direction, or the only reachable one.
-Expected<void> guardDirection(Shell &shell, const Repair &repair, const ClusterSnapshot &now)
+Expected<void> enforceResyncDirection(Shell &shell, const Repair &repair,
+                                      const ClusterSnapshot &now)
 {
-    if (std::ranges::none_of(volumesOf(now, repair.keptNode(), repair.resource()), isTarget)
-        && std::ranges::none_of(volumesOf(now, repair.victimNode(), repair.resource()), isSource))
+    if (std::ranges::none_of(volumesOf(now, repair.keptNode(), repair.resource()),
+                             isSyncTargetVolume)
+        && std::ranges::none_of(volumesOf(now, repair.victimNode(), repair.resource()),
+                                isSyncSourceVolume))
         return {};
     const bool keptStopped
         = runExpectingSuccess(shell, repair.keptNode(), disconnectCommand(repair.pair.peer, repair))
@@ -197,7 +200,7 @@ Step invalidateStep(const Repair &repair)
 
 // The kept side's connection state may have changed since planning: it may have refused its peer,
 // or started waiting for it.
-Step connectKeptStep(const Repair &repair)
+Step connectKeptSideStep(const Repair &repair)
 {
     const DrbdSide &kept = repair.pair.peer;
     const Command connect
@@ -216,7 +219,7 @@ Step connectKeptStep(const Repair &repair)
     return onlyIf(readyToDiscardCondition(repair), std::move(step));
 }
 
-Command keptShowCommand(const Repair &repair)
+Command keptSideShowCommand(const Repair &repair)
 {
     const DrbdSide &kept = repair.pair.peer;
     return showCommand(kept, repair.resource(), kept.state->minor);
@@ -227,7 +230,7 @@ Command keptShowCommand(const Repair &repair)
 Expected<void> checkRunningPolicy(Shell &shell, const Repair &repair)
 {
     const Expected<CommandOutput> shown
-        = runChecked(shell, repair.keptNode(), keptShowCommand(repair));
+        = runChecked(shell, repair.keptNode(), keptSideShowCommand(repair));
     if (!shown)
         return tl::unexpected(shown.error());
     const SplitPolicy policy = withNodeNames(runningSplitPolicy(repair.resource(), shown->out),
@@ -248,7 +251,8 @@ Expected<void> awaitHandshake(Shell &shell, const Repair &repair)
         = bothConnectedCondition(repair.victimNode(), repair.keptNode(), repair.resource());
     for (int poll = 0; poll < handshakePolls; ++poll) {
         const SnapshotPtr now = shell.freshSnapshot();
-        if (Expected<void> safe = guardDirection(shell, repair, *now); !safe || connected(*now))
+        if (Expected<void> safe = enforceResyncDirection(shell, repair, *now);
+            !safe || connected(*now))
             return safe;
         if (standAloneCondition(repair.victimNode(), repair.resource())(*now)
             || !shell.sleepFor(handshakePoll))
@@ -275,17 +279,18 @@ Step discardStep(const Repair &repair)
             .and_then([&] { return confirmCondition(shell, ready); })
             .and_then([&] { return runExpectingSuccess(shell, repair.victimNode(), connect); });
     };
-    return {.info
-            = {.title = Message::tr("Connect %1 and discard its changes", {victim.node.text()}),
-               .preview = (policyMatters ? previewOf(keptShowCommand(repair)) + u'\n' : QString())
-                   + previewOf(connect),
-               .timeout = 2 * handshakeTimeout,
-               .pointOfNoReturn = true,
-               .effect = {.kind = EffectKind::Discard,
-                          .node = victim.node,
-                          .object = repair.resource().text()}},
-            .execute = discard,
-            .verify = [repair](Shell &shell) { return awaitHandshake(shell, repair); }};
+    return {
+        .info
+        = {.title = Message::tr("Connect %1 and discard its changes", {victim.node.text()}),
+           .preview = (policyMatters ? previewOf(keptSideShowCommand(repair)) + u'\n' : QString())
+               + previewOf(connect),
+           .timeout = 2 * handshakeTimeout,
+           .pointOfNoReturn = true,
+           .effect = {.kind = EffectKind::Discard,
+                      .node = victim.node,
+                      .object = repair.resource().text()}},
+        .execute = discard,
+        .verify = [repair](Shell &shell) { return awaitHandshake(shell, repair); }};
 }
 } // namespace
 
@@ -331,7 +336,7 @@ std::vector<Step> discardSteps(const Repair &repair)
     steps.push_back(recordDiscardStep(repair));
     if (repair.invalidates)
         steps.push_back(invalidateStep(repair));
-    steps.push_back(connectKeptStep(repair));
+    steps.push_back(connectKeptSideStep(repair));
     steps.push_back(discardStep(repair));
     return steps;
 }
@@ -341,7 +346,7 @@ Step resyncStep(const Repair &repair, Direction direction)
     SyncGuard guard;
     if (direction == Direction::Guarded)
         guard = [repair](Shell &shell, const ClusterSnapshot &now) {
-            return guardDirection(shell, repair, now);
+            return enforceResyncDirection(shell, repair, now);
         };
     return syncStep(Message::tr("Wait until both nodes are UpToDate"), repair.pair, guard);
 }

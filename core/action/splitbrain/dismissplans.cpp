@@ -13,7 +13,7 @@ namespace Core
 {
 namespace
 {
-Expected<void> noUpdate(Shell &)
+Expected<void> keepRecordsUnchanged(Shell &)
 {
     return {};
 }
@@ -25,7 +25,7 @@ void describeDrop(ActionPlan &plan, const SavedVersion &version, const CopyReque
                     Message::tr("%1: the data saved from %2 on %3 will be discarded, and the "
                                 "current version (%4) will be kept",
                                 {MessageList{labelOf(version.owner)}, version.node.text(),
-                                 datedTime(version.savedAt()),
+                                 formatLocalDateTime(version.savedAt()),
                                  MessageList{currentDataAgeText(version, snapshot)}}));
     QStringList files;
     for (const CopyPart &part : version.parts + version.olderParts) {
@@ -55,7 +55,7 @@ bool hasSplitBrain(int guest, const ClusterSnapshot &snapshot)
 
 ActionPlan planDrop(const CopyRequest &request, const ClusterSnapshot &snapshot)
 {
-    CopyDecision decision = decisionOf(request, snapshot);
+    CopyDecision decision = makeCopyDecision(request, snapshot);
     ActionPlan plan = beginDecisionPlan(
         VerbKind::DropCopy, decision,
         request.owner.guest > 0
@@ -69,7 +69,8 @@ ActionPlan planDrop(const CopyRequest &request, const ClusterSnapshot &snapshot)
         describeDrop(plan, version, request, snapshot);
     if (!hasSplitBrain(request.owner.guest, snapshot))
         chooseRestart(plan, decision, {}, snapshot);
-    plan.steps = concludingSteps(decision, Message::tr("Mark the saved copy as dropped"), noUpdate);
+    plan.steps = concludingSteps(decision, Message::tr("Mark the saved copy as dropped"),
+                                 keepRecordsUnchanged);
     plan.steps.front().info.pointOfNoReturn = true;
     return plan;
 }
@@ -109,8 +110,8 @@ ActionPlan planAcknowledgeLoss(const ResourceName &resource, const ClusterSnapsh
         else if (notice.kind == NoticeKind::Unreadable) // the new record could replace one of them
             block(plan, "splitbrain.records", notice.verdict.headline);
     }
-    plan.steps.push_back(
-        recordStep(Message::tr("Record the acknowledgement"), plan.touches, records, noUpdate));
+    plan.steps.push_back(recordStep(Message::tr("Record the acknowledgement"), plan.touches,
+                                    records, keepRecordsUnchanged));
     return plan;
 }
 } // namespace Core

@@ -48,7 +48,7 @@ struct KeptState {
     std::optional<quint64> writtenKiB;
 };
 
-Expected<KeptState> readKeptState(Shell &shell, const Repair &repair)
+Expected<KeptState> readKeptSideState(Shell &shell, const Repair &repair)
 {
     KeptState state;
     const auto read = [&](const ClusterSnapshot &now) -> Expected<void> {
@@ -101,7 +101,7 @@ Expected<Checksums> volumeChecksums(Shell &shell, const NodeName &node,
 {
     Checksums sums;
     for (const LogicalVolume &volume : volumes) {
-        if (!isPlain(volume) || isOpen(volume) || !filter(pathOf(volume)))
+        if (!isPlainVolume(volume) || isOpen(volume) || !filter(pathOf(volume)))
             continue;
         const Expected<QString> sum = checksumOfVolume(shell, node, volume);
         if (!sum)
@@ -130,9 +130,9 @@ Expected<void> checksumVolumesBefore(Shell &shell, const Repair &repair)
 
 Expected<void> checksumDisksBefore(Shell &shell, const Repair &repair)
 {
-    const Expected<KeptState> first = readKeptState(shell, repair);
+    const Expected<KeptState> first = readKeptSideState(shell, repair);
     const bool mayBeBusy = first && first->primary && shell.sleepFor(idleProbeTime);
-    const Expected<KeptState> state = mayBeBusy ? readKeptState(shell, repair) : first;
+    const Expected<KeptState> state = mayBeBusy ? readKeptSideState(shell, repair) : first;
     if (!state)
         return tl::unexpected(state.error());
     if (state->writtenKiB != first->writtenKiB) {
@@ -168,10 +168,10 @@ bool wasUsedByGuest(const QString &path, const Repair &repair, const ClusterSnap
 }
 
 // Returns the current checksums of the data that can still be compared.
-Expected<Checksums> checksumsAfter(Shell &shell, const Repair &repair)
+Expected<Checksums> checksumsAfterResync(Shell &shell, const Repair &repair)
 {
     const Checksums &before = repair.record->keptChecksums;
-    const Expected<KeptState> state = readKeptState(shell, repair);
+    const Expected<KeptState> state = readKeptSideState(shell, repair);
     if (!state)
         return tl::unexpected(state.error());
     if (before.isEmpty())
@@ -184,7 +184,7 @@ Expected<Checksums> checksumsAfter(Shell &shell, const Repair &repair)
     if (isDisk(before.firstKey())) {
         Expected<Checksums> sums
             = isUnwritten(*state) ? diskChecksums(shell, repair, *state) : Checksums();
-        return sums.and_then([&](const Checksums &) { return readKeptState(shell, repair); })
+        return sums.and_then([&](const Checksums &) { return readKeptSideState(shell, repair); })
             .map([&](const KeptState &now) { return isUnwritten(now) ? *sums : Checksums(); });
     }
     if (!state->primary)
@@ -229,7 +229,7 @@ Expected<void> verifyKeptSide(Shell &shell, const Repair &repair)
         return reportChange(
             shell, repair,
             Message::tr("The resync of %1 ran in the wrong direction and overwrote %2.", args));
-    const Expected<Checksums> after = checksumsAfter(shell, repair);
+    const Expected<Checksums> after = checksumsAfterResync(shell, repair);
     if (!after)
         return tl::unexpected(after.error());
     for (auto sum = after->cbegin(); sum != after->cend(); ++sum) {
@@ -291,7 +291,7 @@ QString checksumPreview(const QString &device)
 }
 } // namespace
 
-Step checksumKeptStep(const Repair &repair)
+Step checksumKeptSideStep(const Repair &repair)
 {
     const QString volume = u"GROUP/VOLUME"_s;
     const QStringList previews = usesVolumeChecksums(repair)

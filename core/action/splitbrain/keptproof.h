@@ -9,7 +9,7 @@ namespace Core
 {
 // Before the discard, checksums the data on the kept side that is not being written: its idle
 // logical volumes if it is Primary with LVM, and its backing disks otherwise.
-Step checksumKeptStep(const Repair &repair);
+Step checksumKeptSideStep(const Repair &repair);
 // After the resync: checks the direction by DRBD's UUIDs, and compares the checksums. A difference
 // fails the step and stays in the record as a warning.
 Step verifyKeptSideStep(const Repair &repair);

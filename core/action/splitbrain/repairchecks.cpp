@@ -124,7 +124,7 @@ void checkVolumes(ActionPlan &plan, const Repair &repair, const ClusterSnapshot 
         : LogicalVolumes();
     for (const LogicalVolume &volume : volumes) {
         // A pool or an origin counts as open while the volumes on top of it are active.
-        if (isOpen(volume) && isPlain(volume)
+        if (isOpen(volume) && isPlainVolume(volume)
             && !firstWith(repair.use.disks, &GuestDisk::volume, volume.name))
             block(plan, "splitbrain.open",
                   Message::tr("%1 is in use on %2. Unmount it or stop the processes that use it.",

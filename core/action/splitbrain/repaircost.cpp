@@ -16,7 +16,8 @@ constexpr int passesToSave = 2; // copy, checksum
 constexpr int passesToRestore = 7;
 constexpr std::chrono::minutes timeToStopAndStart{1};
 
-template <typename Predicate> double bytesWhere(const QList<SplitVolume> &volumes, Predicate counts)
+template <typename Predicate>
+double totalSizeIf(const QList<SplitVolume> &volumes, Predicate counts)
 {
     double total = 0;
     for (const SplitVolume &volume : volumes) {
@@ -28,7 +29,7 @@ template <typename Predicate> double bytesWhere(const QList<SplitVolume> &volume
 
 double totalBytes(const QList<SplitVolume> &volumes)
 {
-    return bytesWhere(volumes, [](const SplitVolume &) { return true; });
+    return totalSizeIf(volumes, [](const SplitVolume &) { return true; });
 }
 
 // The bytes that are read or written while the guests are stopped.
@@ -37,14 +38,14 @@ double repairTraffic(const QList<SplitVolume> &saved, const SplitSide &victim,
 {
     const double resync
         = double(victim.lost.value_or(Bytes()).value) + double(kept.lost.value_or(Bytes()).value);
-    const double proof = bytesWhere(kept.volumes.value_or(saved),
-                                    [](const SplitVolume &volume) { return !volume.open; });
+    const double proof = totalSizeIf(kept.volumes.value_or(saved),
+                                     [](const SplitVolume &volume) { return !volume.open; });
     return passesToSave * totalBytes(saved) + resync + proof;
 }
 
 double restoreTraffic(int guest, const QList<SplitVolume> &saved)
 {
-    return passesToRestore * bytesWhere(saved, [guest](const SplitVolume &volume) {
+    return passesToRestore * totalSizeIf(saved, [guest](const SplitVolume &volume) {
                return volume.guests.contains(guest);
            });
 }
@@ -89,7 +90,7 @@ void describeOutages(ActionPlan &plan, const Repair &repair, const ClusterSnapsh
 void describeRestoreSpace(ActionPlan &plan, const Repair &repair, const ClusterSnapshot &snapshot)
 {
     const FolderNeed need = folderNeedOf(repair);
-    const Bytes replaced{qint64(bytesWhere(repair.saved, [&repair](const SplitVolume &volume) {
+    const Bytes replaced{qint64(totalSizeIf(repair.saved, [&repair](const SplitVolume &volume) {
         return !volume.onlyHere && !repair.victim.keptOnly.contains(volume);
     }))};
     if (replaced == Bytes() || need.folder.isEmpty())

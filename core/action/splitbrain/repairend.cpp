@@ -16,7 +16,7 @@ namespace
 {
 // A new repair replaces the copies from an earlier attempt on the same resource, if that attempt
 // discarded nothing.
-bool waitsAfterRepair(int guest, const Repair &repair, const ClusterSnapshot &snapshot)
+bool mustWaitForSavedCopy(int guest, const Repair &repair, const ClusterSnapshot &snapshot)
 {
     const auto isReplaced = [&](const CopyPart &part) {
         return !repair.isResumed() && part.record.resource == repair.resource()
@@ -72,7 +72,7 @@ void chooseRestarts(Repair &repair, const ClusterSnapshot &snapshot)
         // The snapshot still shows the victim as Primary, but this plan demotes it.
         if (placed && placed->on == repair.victim.node && !repair.promoted.contains(placed->on))
             placed.reset();
-        if (!runsElsewhere && waitsAfterRepair(guest.id, repair, snapshot))
+        if (!runsElsewhere && mustWaitForSavedCopy(guest.id, repair, snapshot))
             repair.waiting << guest;
         else if (placed && repair.tool)
             repair.restarted << *placed;

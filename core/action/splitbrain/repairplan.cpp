@@ -67,11 +67,11 @@ Message nothingToRepairText(const QString &resource, const ClusterSnapshot &snap
     return Message::tr("%1 has no split brain and no unfinished repair", {resource});
 }
 
-Repair repairOf(const NodeName &victim, const ResourceName &resource,
-                const ClusterSnapshot &snapshot)
+Repair makeBaseRepair(const NodeName &victim, const ResourceName &resource,
+                      const ClusterSnapshot &snapshot)
 {
     Repair repair{.pair = pairOf(snapshot, victim, resource)};
-    repair.use = useOf(snapshot, repair.pair);
+    repair.use = resourceUseOf(snapshot, repair.pair);
     repair.tool = kindOf(snapshot).haTool();
     return repair;
 }
@@ -183,7 +183,7 @@ void chooseRecordNumber(Repair &repair, const RepairRequest &request, const Repa
 Repair newRepair(const RepairRequest &request, const SplitBrain &brain,
                  const RepairRecords &earlier, const ClusterSnapshot &snapshot)
 {
-    Repair repair = repairOf(request.victim, request.resource, snapshot);
+    Repair repair = makeBaseRepair(request.victim, request.resource, snapshot);
     repair.use = brain.use;
     for (const SplitSide &side : brain.sides)
         (side.node == request.victim ? repair.victim : repair.kept) = side;
@@ -306,7 +306,7 @@ ActionPlan planResumption(RepairRecords unfinished, const std::optional<SplitBra
                           const ClusterSnapshot &snapshot)
 {
     const RepairRecord record = unfinished.takeLast();
-    Repair repair = repairOf(record.discarded, record.resource, snapshot);
+    Repair repair = makeBaseRepair(record.discarded, record.resource, snapshot);
     *repair.record = record;
     inheritEarlierRecords(repair, unfinished);
     choosePromotions(repair, snapshot);

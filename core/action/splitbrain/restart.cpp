@@ -15,7 +15,7 @@ namespace Core
 namespace
 {
 // The guest may have been started elsewhere since the repair stopped it.
-bool ranLastOn(const NodeName &node, const StoppedGuest &guest, const ClusterSnapshot &snapshot)
+bool lastRanOnNode(const NodeName &node, const StoppedGuest &guest, const ClusterSnapshot &snapshot)
 {
     const QMap<NodeName, qint64> starts = lastStartsOf(guest.id, snapshot);
     if (node != guest.on || starts.value(peerOf(snapshot, node)) > starts.value(node))
@@ -38,7 +38,7 @@ bool canStartOn(const NodeName &node, const StoppedGuest &guest, const PlannedRo
         if (roles.resources.contains(resource))
             return side.role() == Role::Primary || roles.promoted.contains(node);
         return side.role() == Role::Primary
-            && (isConnected(side.connection()) || ranLastOn(node, guest, snapshot));
+            && (isConnected(side.connection()) || lastRanOnNode(node, guest, snapshot));
     });
 }
 
@@ -56,7 +56,7 @@ QList<ResourceName> resourcesOfGuest(int guest, const ClusterSnapshot &snapshot)
     for (const ReplicationView &view : replicationOf(snapshot)) {
         const ResourceName name = withoutVolume(view.name);
         if (!resources.contains(name)
-            && useOf(snapshot, view.name, view.minor).guests.contains(guest))
+            && resourceUseOf(snapshot, view.name, view.minor).guests.contains(guest))
             resources << name;
     }
     return resources;

@@ -60,7 +60,7 @@ Expected<LogicalVolumes> listClosedVolumes(Shell &shell, const Restore &restore,
             return conditionNotMetError(
                 Message::tr("%1 is in use on %2. Unmount it or stop the processes that use it.",
                             {saved.path, node.text()}));
-        if (volume && !isPlain(*volume))
+        if (volume && !isPlainVolume(*volume))
             return conditionNotMetError(
                 Message::tr("%1 now has a snapshot or is a thin volume, which a restore "
                             "could overflow. Remove the snapshot or restore it by hand.",

@@ -32,10 +32,10 @@ QList<ResourceName> restoredResources(const SavedVersion &version)
 QList<Apart> blockingResources(const SavedVersion &version, const ClusterSnapshot &snapshot)
 {
     const int guest = version.owner.guest;
-    const bool peerIsOff = nodesOff(snapshot).contains(peerOf(snapshot, version.node));
+    const bool peerIsOff = confirmedOffNodes(snapshot).contains(peerOf(snapshot, version.node));
     QList<Apart> found;
     for (const Apart &apart : disconnectedResources(snapshot)) {
-        const ResourceUse use = useOf(snapshot, apart.resource, apart.minor);
+        const ResourceUse use = resourceUseOf(snapshot, apart.resource, apart.minor);
         const bool used = restoredResources(version).contains(apart.resource)
             || use.guests.contains(guest) || (guest > 0 && !use.guestsKnown);
         if (used && (apart.kind == DisconnectCause::SplitBrain || !peerIsOff))
@@ -57,7 +57,7 @@ void checkNodes(ActionPlan &plan, const Restore &restore, const ClusterSnapshot 
         block(plan, "restore.unreachable",
               Message::tr("%1 holds the copy and is unreachable", {restore.node().text()}));
     if (!restore.decision.nodes.contains(restore.peer)
-        && !nodesOff(snapshot).contains(restore.peer))
+        && !confirmedOffNodes(snapshot).contains(restore.peer))
         block(
             plan, "restore.unreachable",
             Message::tr("%1 is unreachable, and may have the volumes open", {restore.peer.text()}));
@@ -92,7 +92,7 @@ void checkUnused(ActionPlan &plan, const Restore &restore, const ClusterSnapshot
 }
 
 // Returns an empty message if there is no objection to the restore.
-Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot)
+Message restoreObjectionText(const SavedVersion &version, const ClusterSnapshot &snapshot)
 {
     if (!version.objection.isEmpty())
         return version.objection;
@@ -110,7 +110,7 @@ Message objectionTo(const SavedVersion &version, const ClusterSnapshot &snapshot
 void checkRecommendation(ActionPlan &plan, const Restore &restore, const CopyRequest &request,
                          const ClusterSnapshot &snapshot)
 {
-    const Message objection = objectionTo(restore.version, snapshot);
+    const Message objection = restoreObjectionText(restore.version, snapshot);
     if (objection.isEmpty())
         return note(plan, "restore.recommended",
                     Message::tr("Recommended: the data was modified on %1 only and has not changed "
@@ -128,7 +128,7 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
     note(plan, "restore.restored",
          Message::tr("Data to restore: %1, saved from %2 on %3",
                      {listOf(version.volumes(), &SavedVolume::path), version.node.text(),
-                      datedTime(version.savedAt())}));
+                      formatLocalDateTime(version.savedAt())}));
     const bool onlyCreates = version.state == CopyState::Waiting
         && std::ranges::all_of(version.volumes(), [](const SavedVolume &volume) {
                                  return volume.baseline == absentVolume;
@@ -151,9 +151,9 @@ void describeVersions(ActionPlan &plan, const Restore &restore, const ClusterSna
     for (const CopyPart &older : version.olderParts)
         addOwnerFinding(
             plan, Severity::Warning, "restore.older", version.owner,
-            Message::tr(
-                "Binôme will no longer list the older copy from %1. Its files are kept: %2",
-                {datedTime(older.record.savedAt), listOf(older.copy.volumes, &SavedVolume::file)}));
+            Message::tr("Binôme will no longer list the older copy from %1. Its files are kept: %2",
+                        {formatLocalDateTime(older.record.savedAt),
+                         listOf(older.copy.volumes, &SavedVolume::file)}));
 }
 
 // Returns the steps that make the volumes writable on the node, and records which volume groups the
@@ -220,7 +220,7 @@ QStringList unusedPartialRestores(const SavedVersion &version, const ClusterSnap
 // The guest can be restarted without waiting for the other node to be repaired.
 void checkPeerDisks(ActionPlan &plan, Restore &restore, const ClusterSnapshot &snapshot)
 {
-    restore.decision.staysListed = nodesOff(snapshot).contains(restore.peer)
+    restore.decision.staysListed = confirmedOffNodes(snapshot).contains(restore.peer)
         || std::ranges::any_of(restoredResources(restore.version),
                                [&](const ResourceName &resource) {
                                    return pairOf(snapshot, restore.node(), resource).peer.disk()
@@ -266,7 +266,7 @@ QList<SavedVersion> assessedVersions(const ClusterSnapshot &snapshot)
 {
     QList<SavedVersion> versions = savedVersions(snapshot);
     for (SavedVersion &version : versions) {
-        version.objection = objectionTo(version, snapshot);
+        version.objection = restoreObjectionText(version, snapshot);
         const QList<Apart> blockingSplits = blockingResources(version, snapshot);
         if (version.obstacle.isEmpty() && !blockingSplits.isEmpty())
             version.obstacle = reconnectFirstText(blockingSplits.first());
@@ -276,7 +276,7 @@ QList<SavedVersion> assessedVersions(const ClusterSnapshot &snapshot)
 
 ActionPlan planRestore(const CopyRequest &request, const ClusterSnapshot &snapshot)
 {
-    const CopyDecision decision = decisionOf(request, snapshot);
+    const CopyDecision decision = makeCopyDecision(request, snapshot);
     ActionPlan plan = beginDecisionPlan(
         VerbKind::RestoreCopy, decision,
         request.owner.guest > 0

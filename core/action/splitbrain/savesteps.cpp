@@ -67,7 +67,7 @@ Expected<void> checkVolumeMatchesPlan(const Repair &repair, const LogicalVolume 
     const QString path = pathOf(volume);
     const QList<Argument> args{path, repair.victimNode().text()};
     const SplitVolume *saved = firstWith(repair.saved, &SplitVolume::path, path);
-    if (saved && (saved->size != volume.size || !isPlain(volume)))
+    if (saved && (saved->size != volume.size || !isPlainVolume(volume)))
         return conditionNotMetError(Message::tr(
             "%1 on %2 has changed since the plan was made. Plan the repair again.", args));
     const QList<SplitVolume> planned
@@ -272,7 +272,8 @@ void addGuestStops(std::vector<Step> &steps, const Repair &repair)
     }
 }
 
-void addChecks(std::vector<Step> &steps, const Repair &repair, const SharedProgress &progress)
+void addPreSaveCheckSteps(std::vector<Step> &steps, const Repair &repair,
+                          const SharedProgress &progress)
 {
     if (repair.victim.whole) {
         for (const SplitVolume &disk : repair.saved)
@@ -315,14 +316,14 @@ std::vector<Step> saveSteps(const Repair &repair)
 {
     const auto progress = std::make_shared<SaveProgress>();
     std::vector<Step> steps;
-    addChecks(steps, repair, progress);
+    addPreSaveCheckSteps(steps, repair, progress);
     steps.push_back(openRecordStep(repair));
     declareSafeState(steps, nothingOverwrittenState());
     // Disconnect first, because a side that still waits for its peer is exposed to the after-sb
     // policy as soon as its role changes.
     if (repair.pair.local.connection() != DrbdConnection::StandAlone)
         steps.push_back(disconnectStep(repair.pair.local, repair.resource()));
-    steps.push_back(checksumKeptStep(repair));
+    steps.push_back(checksumKeptSideStep(repair));
     if (repair.promotesToRead()) {
         steps.push_back(promoteStep(repair.pair.local, repair.resource()));
         steps.push_back(scanStep(repair.victimNode()));

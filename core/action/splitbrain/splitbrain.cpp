@@ -57,7 +57,7 @@ std::optional<QList<SplitVolume>> volumesOf(const Machine &machine, const Resour
                            .size = candidate.size,
                            .active = isActive(candidate),
                            .open = isOpen(candidate),
-                           .plain = isPlain(candidate)};
+                           .plain = isPlainVolume(candidate)};
         for (const GuestDisk &disk : use.disks) {
             if (disk.volume == candidate.name && !volume.guests.contains(disk.guest))
                 volume.guests << disk.guest;
@@ -156,8 +156,8 @@ Message dataLossText(const SplitSide &side)
     return Message::tr("%1 written on %2 since the split brain", {*side.lost, side.node.text()});
 }
 
-bool stayedOnOtherSide(const SplitVolume &volume, const SplitSide &side, const SplitSide &other,
-                       const SplitFacts &split, const ClusterSnapshot &snapshot)
+bool ranOnlyOnOtherSide(const SplitVolume &volume, const SplitSide &side, const SplitSide &other,
+                        const SplitFacts &split, const ClusterSnapshot &snapshot)
 {
     if (volume.guests.isEmpty() || volume.onlyHere || (side.volumes && volume.active)
         || !other.guests || !isUsedByRunningGuest(other, volume))
@@ -184,7 +184,7 @@ void assessLoss(SplitSide &side, const SplitSide &other, const SplitBrain &brain
         side.mustSave->clear();
     const SplitFacts split{.discarded = side.node, .kept = other.node, .since = brain.apart.since};
     for (const SplitVolume &volume : std::as_const(*side.mustSave)) {
-        if (stayedOnOtherSide(volume, side, other, split, snapshot))
+        if (ranOnlyOnOtherSide(volume, side, other, split, snapshot))
             side.keptOnly << volume;
     }
 }
@@ -193,11 +193,11 @@ void assessLoss(SplitSide &side, const SplitSide &other, const SplitBrain &brain
 struct VictimCandidate {
     const SplitSide &side;
     bool hasUpToDateDisk() const { return side.state.disk == DiskState::UpToDate; }
-    bool unchanged() const { return side.lost && side.lost->value == 0; }
+    bool hasNoExclusiveWrites() const { return side.lost && side.lost->value == 0; }
     bool hasGuests() const { return !side.guests || !side.guests->isEmpty(); }
 };
 
-void propose(SplitBrain &brain, const VictimCandidate &victim, Message why)
+void setProposedVictim(SplitBrain &brain, const VictimCandidate &victim, Message why)
 {
     brain.proposed = victim.side.node;
     brain.why = std::move(why);
@@ -231,9 +231,9 @@ bool proposeByDisks(SplitBrain &brain, const VictimCandidate &a, const VictimCan
         return false;
     if (a.hasUpToDateDisk() != b.hasUpToDateDisk()) {
         const VictimCandidate &worse = a.hasUpToDateDisk() ? b : a;
-        propose(brain, worse,
-                Message::tr("the copy on %1 is %2, so only the other copy is valid",
-                            {worse.side.node.text(), word(worse.side.state.disk)}));
+        setProposedVictim(brain, worse,
+                          Message::tr("the copy on %1 is %2, so only the other copy is valid",
+                                      {worse.side.node.text(), word(worse.side.state.disk)}));
     } else {
         brain.why = Message::tr("neither copy is UpToDate");
     }
@@ -242,17 +242,18 @@ bool proposeByDisks(SplitBrain &brain, const VictimCandidate &a, const VictimCan
 
 bool proposeByChanges(SplitBrain &brain, const VictimCandidate &a, const VictimCandidate &b)
 {
-    if (a.unchanged() && b.unchanged()) {
+    if (a.hasNoExclusiveWrites() && b.hasNoExclusiveWrites()) {
         const VictimCandidate &idle = b.hasGuests() && !a.hasGuests() ? a : b;
-        propose(brain, idle,
-                Message::tr("no data will be lost, because neither node has written any since the "
-                            "split brain"));
+        setProposedVictim(
+            brain, idle,
+            Message::tr("no data will be lost, because neither node has written any since the "
+                        "split brain"));
         return true;
     }
-    if (!a.unchanged() && !b.unchanged())
+    if (!a.hasNoExclusiveWrites() && !b.hasNoExclusiveWrites())
         return false;
-    const VictimCandidate &idle = a.unchanged() ? a : b;
-    propose(
+    const VictimCandidate &idle = a.hasNoExclusiveWrites() ? a : b;
+    setProposedVictim(
         brain, idle,
         Message::tr("no data will be lost, because %1 has not written any since the split brain",
                     {idle.side.node.text()}));
@@ -316,8 +317,8 @@ SplitBrain analyzeSplitBrain(const ClusterSnapshot &snapshot, const Apart &apart
     brain.apart = apart;
     brain.usesLvm = usesLvm(apart.resource, snapshot);
     brain.use = brain.usesLvm
-        ? useOf(snapshot, apart.resource, apart.minor)
-        : useOf(snapshot, pairOf(snapshot, apart.sides.firstKey(), apart.resource));
+        ? resourceUseOf(snapshot, apart.resource, apart.minor)
+        : resourceUseOf(snapshot, pairOf(snapshot, apart.sides.firstKey(), apart.resource));
     for (const NodeName &node : nodesOf(snapshot))
         brain.sides << sideOn(*snapshot.machines.constFind(node), brain, guests);
     if (brain.sides.size() == 2) {

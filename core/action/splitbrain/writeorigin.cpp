@@ -36,8 +36,8 @@ bool wasStoppedByHaOn(const GuestView &guest, const NodeName &node, const QDateT
         && guest.service->since && since.isValid() && *guest.service->since >= since;
 }
 
-Presence presenceOn(const NodeName &node, const GuestView &guest, const QDateTime &since,
-                    const ClusterSnapshot &snapshot)
+Presence guestActivityOn(const NodeName &node, const GuestView &guest, const QDateTime &since,
+                         const ClusterSnapshot &snapshot)
 {
     const Machine &machine = machineOf(snapshot, node);
     const qint64 splitAt = since.isValid() ? since.toSecsSinceEpoch() : 0;
@@ -81,8 +81,8 @@ WriteOrigin writeOriginOf(int guest, const SplitFacts &split, const ClusterSnaps
     const std::optional<GuestView> view = guestWithId(guest, snapshot);
     if (!view)
         return WriteOrigin::Unknown;
-    const Presence discarded = presenceOn(split.discarded, *view, split.since, snapshot);
-    const Presence kept = presenceOn(split.kept, *view, split.since, snapshot);
+    const Presence discarded = guestActivityOn(split.discarded, *view, split.since, snapshot);
+    const Presence kept = guestActivityOn(split.kept, *view, split.since, snapshot);
     if (split.keptWroteNothing && !kept.running) {
         const bool ranThere = discarded.active || (discarded.home && !kept.active);
         return ranThere ? WriteOrigin::DiscardedSide : WriteOrigin::Unknown;
@@ -97,6 +97,6 @@ WriteOrigin writeOriginOf(int guest, const SplitFacts &split, const ClusterSnaps
 bool ranOnKeptSide(int guest, const SplitFacts &split, const ClusterSnapshot &snapshot)
 {
     const std::optional<GuestView> view = guestWithId(guest, snapshot);
-    return view && presenceOn(split.kept, *view, split.since, snapshot).active;
+    return view && guestActivityOn(split.kept, *view, split.since, snapshot).active;
 }
 } // namespace Core

@@ -53,7 +53,7 @@ void addGuestFinding(ActionPlan &plan, Severity severity, const char *id, const 
                message(text, {node.text(), namesOf(guests)}, int(guests.size())), rule, evidence);
 }
 
-QList<NodeName> nodesOff(const ClusterSnapshot &snapshot)
+QList<NodeName> confirmedOffNodes(const ClusterSnapshot &snapshot)
 {
     QList<NodeName> off = nodesOf(snapshot);
     off.removeIf([&](const NodeName &node) {

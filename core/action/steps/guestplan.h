@@ -15,7 +15,7 @@ QList<GuestView> guestsOn(const NodeName &node, const ClusterSnapshot &snapshot)
 // The node is reachable, and itself reports that it is a member and has quorum.
 bool isQuorateMemberNode(const NodeName &node, const ClusterSnapshot &snapshot);
 // The nodes that are unreachable and that their BMC reports as off, so nothing runs there.
-QList<NodeName> nodesOff(const ClusterSnapshot &snapshot);
+QList<NodeName> confirmedOffNodes(const ClusterSnapshot &snapshot);
 // Whether the cluster reports the node's HA manager as running, or nullopt if unknown.
 std::optional<bool> hasHaManager(const NodeName &node, const ClusterSnapshot &snapshot);
 // The message for an HA manager that is not reported as running.

@@ -48,7 +48,7 @@ struct Side {
         return connected() ? state->peers.constFirst().disk : DiskState::DUnknown;
     }
     // Bytes written to this side only, or nullopt if unknown.
-    std::optional<Bytes> written() const
+    std::optional<Bytes> exclusiveWriteSize() const
     {
         return state && !connected() ? state->counters.outOfSync : std::nullopt;
     }
@@ -64,8 +64,8 @@ Side sideOn(const NodeName &node, const ReplicationView &view, const ClusterSnap
 
 // Whether the node last reported being connected, and its peer lost the connection at the same time
 // as this console did. Until then, every write reached both sides.
-bool diedConnected(const NodeName &node, const ReplicationView &view,
-                   const ClusterSnapshot &snapshot)
+bool failedWhileConnected(const NodeName &node, const ReplicationView &view,
+                          const ClusterSnapshot &snapshot)
 {
     const Machine machine = snapshot.machines.value(node);
     const auto side = view.sides.constFind(node);
@@ -88,14 +88,14 @@ DataAvailability availableDataWhileDisconnected(const GuestView &guest, const Si
         return DataAvailability::Everything; // the other copy is unusable
     // The guest writes to the other copy until it stops.
     const bool runsThere = !guest.hosts.isEmpty() && !guest.hosts.contains(here.node);
-    const bool newerThere = runsThere || there.written().value_or(Bytes()).value > 0;
-    const bool newerHere = here.written().value_or(Bytes()).value > 0;
+    const bool newerThere = runsThere || there.exclusiveWriteSize().value_or(Bytes()).value > 0;
+    const bool newerHere = here.exclusiveWriteSize().value_or(Bytes()).value > 0;
     if (!runsThere && guest.home == here.node && (newerHere || !newerThere))
         return DataAvailability::Everything; // the guest last wrote to its disks here
     if (newerThere)
         return DataAvailability::Older;
-    return there.fresh && there.written() ? DataAvailability::Everything
-                                          : DataAvailability::PerhapsOlder;
+    return there.fresh && there.exclusiveWriteSize() ? DataAvailability::Everything
+                                                     : DataAvailability::PerhapsOlder;
 }
 
 DataAvailability availableDataFor(const GuestView &guest, const Side &here, const Side &there)
@@ -180,7 +180,7 @@ void reportDataAvailability(ActionPlan &plan, DataAvailability found, const QStr
 }
 
 // Whether HA would restart the guest elsewhere if its node is lost.
-bool isRestarted(const GuestView &guest, const NodeName &node)
+bool wouldRestartOnPeer(const GuestView &guest, const NodeName &node)
 {
     return guest.service && guest.service->owner == node
         && guest.service->state != ServiceState::Disabled
@@ -201,10 +201,10 @@ void checkSavedCopiesOf(ActionPlan &plan, const QList<GuestView> &guests,
         const Message text = version.state == CopyState::PartlyRestored
             ? Message::tr("Guest %1 is partly restored. Restore it again first.",
                           {version.owner.text()})
-            : Message::tr(
-                "Guest %1 would start without the data saved from %2 on %3. Restore or "
-                "drop that copy first.",
-                {version.owner.text(), version.node.text(), datedTime(version.savedAt())});
+            : Message::tr("Guest %1 would start without the data saved from %2 on %3. Restore or "
+                          "drop that copy first.",
+                          {version.owner.text(), version.node.text(),
+                           formatLocalDateTime(version.savedAt())});
         addFinding(plan,
                    {.id = QStringLiteral("copy.saved"),
                     .severity = Severity::Blocker,
@@ -217,7 +217,7 @@ void checkSavedCopiesOf(ActionPlan &plan, const QList<GuestView> &guests,
 PolicySide policySideOf(const Side &side, Role role)
 {
     const bool isPrimary = side.state && side.state->role == Role::Primary;
-    return {side.node, role, isPrimary || side.written().value_or(Bytes()).value > 0};
+    return {side.node, role, isPrimary || side.exclusiveWriteSize().value_or(Bytes()).value > 0};
 }
 } // namespace
 
@@ -229,8 +229,8 @@ void checkStartsOn(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
         const Start start{view, sideOn(node, view, snapshot),
                           sideOn(peerOf(snapshot, node), view, snapshot)};
         const bool isCurrent = start.here.fresh && start.here.disk() == DiskState::UpToDate
-            && diedConnected(start.there.node, view, snapshot);
-        const ResourceUse use = useOf(snapshot, view.name, view.minor);
+            && failedWhileConnected(start.there.node, view, snapshot);
+        const ResourceUse use = resourceUseOf(snapshot, view.name, view.minor);
         QMap<DataAvailability, QStringList> found;
         QStringList unplaced;
         // The other node uses data that is missing here, probably for one of these guests.
@@ -286,7 +286,7 @@ void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const Replic
     const Side leaving = sideOn(node, view, snapshot);
     const Side staying = sideOn(peerOf(snapshot, node), view, snapshot);
     if (!leaving.state || !staying.state || staying.connected()
-        || diedConnected(node, view, snapshot))
+        || failedWhileConnected(node, view, snapshot))
         return;
     // The node returns as Secondary. Its peer may be promoted for the guests meanwhile.
     const PolicySide returning = policySideOf(leaving, Role::Secondary);
@@ -316,12 +316,12 @@ void warnOfAutomaticDiscard(ActionPlan &plan, const NodeName &node, const Replic
 void reportDisconnected(ActionPlan &plan, const NodeName &node, const ReplicationView &view,
                         const ClusterSnapshot &snapshot)
 {
-    if (diedConnected(node, view, snapshot))
+    if (failedWhileConnected(node, view, snapshot))
         return;
-    const ResourceUse use = useOf(snapshot, view.name, view.minor);
+    const ResourceUse use = resourceUseOf(snapshot, view.name, view.minor);
     QStringList restarted;
     for (const GuestView &guest : guestsOf(snapshot)) {
-        if (isRestarted(guest, node) && use.guests.contains(guest.id))
+        if (wouldRestartOnPeer(guest, node) && use.guests.contains(guest.id))
             restarted << guestName(guest);
     }
     const QList<Argument> args{view.name.text(), node.text(), restarted.join(QStringLiteral(", ")),
@@ -335,6 +335,6 @@ void reportDisconnected(ActionPlan &plan, const NodeName &node, const Replicatio
                  "%1 is disconnected. Without %2, %5 would start %3 on another node with %4", args),
          rule, view.evidence);
     if (!restarted.isEmpty())
-        reportHowToKeepOff(plan, snapshot);
+        reportHowToKeepGuestStopped(plan, snapshot);
 }
 } // namespace Core

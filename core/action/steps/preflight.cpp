@@ -70,7 +70,7 @@ bool lacksQuorum(const Machine &machine)
 
 bool needsManualFencing(const NodeName &node, const ClusterSnapshot &snapshot)
 {
-    const QList<NodeName> off = nodesOff(snapshot);
+    const QList<NodeName> off = confirmedOffNodes(snapshot);
     const auto isOut = [&](const Machine &other) {
         return other.kind != MachineKind::Node || other.name == node || lacksQuorum(other)
             || off.contains(other.name);

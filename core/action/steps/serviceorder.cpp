@@ -47,7 +47,7 @@ void noteForcedStop(ActionPlan &plan, const ClusterSnapshot &snapshot)
     noteOnce(plan, "service.killed", kindOf(snapshot).hardStop());
 }
 
-void reportHowToKeepOff(ActionPlan &plan, const ClusterSnapshot &snapshot)
+void reportHowToKeepGuestStopped(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
     noteOnce(
         plan, "services.disable",

@@ -15,5 +15,5 @@ Step haToolStep(Message title, const NodeName &on, const HaTool &tool, const Com
 // Notes, once per plan, that the HA manager eventually kills a guest that ignores a stop.
 void noteForcedStop(ActionPlan &plan, const ClusterSnapshot &snapshot);
 // Notes, once per plan, how to keep a guest from being started and for how long.
-void reportHowToKeepOff(ActionPlan &plan, const ClusterSnapshot &snapshot);
+void reportHowToKeepGuestStopped(ActionPlan &plan, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -44,7 +44,7 @@ Message failureMessage(const NodeName &on, const Command &command, int exitCode,
     return Message::tr("“%1” failed on %2: %3", {preview, on.text(), reason});
 }
 
-Error errorOf(const NodeName &on, const Command &command, const CommandOutput &output)
+Error failedCommandError(const NodeName &on, const Command &command, const CommandOutput &output)
 {
     const bool scripted = output.out.contains(failed);
     const QString errorText
@@ -175,7 +175,7 @@ Expected<CommandOutput> checkExitStatus(const NodeName &on, const Command &comma
                                         Expected<CommandOutput> output)
 {
     if (output && output->exitCode != 0)
-        return tl::unexpected(errorOf(on, command, *output));
+        return tl::unexpected(failedCommandError(on, command, *output));
     return output;
 }
 

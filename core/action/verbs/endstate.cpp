@@ -67,8 +67,8 @@ public:
         end.data = {now.data, data(now.data)};
         end.failover = {now.nextFailure, failover(end, now.nextFailure)};
         if (!end.failover.after) {
-            end.failover.after = eventualFailover(
-                {m_verb, m_changes, withMemoryMoved(end), guestsAfter(end), now.nextFailure});
+            end.failover.after = eventualFailover({m_verb, m_changes, withMemoryAfterMoves(end),
+                                                   guestsAtEndState(end), now.nextFailure});
             end.failover.isEventual = true;
         }
         if (end.failover.after->state == VerdictState::Ok && hasFailoverFault(now)
@@ -107,11 +107,11 @@ private:
     GuestEndState changedGuestState(GuestEndState end, const GuestView &guest) const;
     NodeEndState nodeState(const NodeName &node) const;
     void countVotes(EndState &end) const;
-    QList<GuestView> guestsAfter(const EndState &end) const;
+    QList<GuestView> guestsAtEndState(const EndState &end) const;
     std::optional<Verdict> service(const EndState &end, const Verdict &now) const;
     std::optional<Verdict> data(const Verdict &now) const;
     std::optional<Verdict> failover(const EndState &end, const Verdict &now) const;
-    ClusterSnapshot withMemoryMoved(const EndState &end) const;
+    ClusterSnapshot withMemoryAfterMoves(const EndState &end) const;
 
     const PlannedChanges &m_changes;
     const Verb m_verb;
@@ -201,7 +201,7 @@ void EndStatePredictor::countVotes(EndState &end) const
 }
 
 // A guest without a prediction keeps its current state.
-QList<GuestView> EndStatePredictor::guestsAfter(const EndState &end) const
+QList<GuestView> EndStatePredictor::guestsAtEndState(const EndState &end) const
 {
     QList<GuestView> guests = m_guests;
     for (qsizetype i = 0; i < guests.size(); ++i) {
@@ -254,7 +254,7 @@ std::optional<Verdict> EndStatePredictor::service(const EndState &end, const Ver
     if (m_changes.guests.isEmpty())
         return changesReplication() && now.state != VerdictState::Ok ? std::nullopt
                                                                      : std::optional(now);
-    return guestsVerdict(guestsAfter(end), m_snapshot);
+    return guestsVerdict(guestsAtEndState(end), m_snapshot);
 }
 
 std::optional<Verdict> EndStatePredictor::data(const Verdict &now) const
@@ -276,7 +276,7 @@ std::optional<Verdict> EndStatePredictor::data(const Verdict &now) const
     return now;
 }
 
-ClusterSnapshot EndStatePredictor::withMemoryMoved(const EndState &end) const
+ClusterSnapshot EndStatePredictor::withMemoryAfterMoves(const EndState &end) const
 {
     ClusterSnapshot snapshot = m_snapshot;
     const auto files = reportsOfFact(m_snapshot, &Machine::guestStorage);
@@ -285,7 +285,7 @@ ClusterSnapshot EndStatePredictor::withMemoryMoved(const EndState &end) const
         if (machine != snapshot.machines.end() && machine->capacity.value)
             machine->capacity.value->freeMemory.value += bytes;
     };
-    const QList<GuestView> placed = guestsAfter(end);
+    const QList<GuestView> placed = guestsAtEndState(end);
     for (qsizetype i = 0; i < placed.size(); ++i) {
         const GuestEndState &guest = end.guests[i];
         if (!guest.change || files.empty())
@@ -324,7 +324,7 @@ std::optional<Verdict> EndStatePredictor::failover(const EndState &end, const Ve
     });
     if (hasUnpredictedGuest(end) || isOpen)
         return std::nullopt;
-    return failoverVerdictOf(withMemoryMoved(end), guestsAfter(end));
+    return failoverVerdictOf(withMemoryAfterMoves(end), guestsAtEndState(end));
 }
 } // namespace
 

@@ -82,7 +82,7 @@ Message locationText(const GuestEndState &guest)
     return notPredictedText();
 }
 
-QList<EndStateRow> rowsOf(const EndState &end)
+QList<EndStateRow> endStateRows(const EndState &end)
 {
     QList<EndStateRow> rows;
     appendGuestRows(rows, end);

@@ -16,5 +16,5 @@ struct EndStateRow {
     VerdictState state = VerdictState::Unknown; // state of a predicted verdict
 };
 // The guests that change, one row for the others, the members, the votes and the verdicts.
-QList<EndStateRow> rowsOf(const EndState &end);
+QList<EndStateRow> endStateRows(const EndState &end);
 } // namespace Core

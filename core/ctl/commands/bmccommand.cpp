@@ -74,7 +74,7 @@ int trustCertificate(const ProfileMachine &machine, const QString &text)
         return wrongUsage(Message::tr("%1 is not a SHA-256 fingerprint", {text}), "bmc");
     if (machine.bmc.isEmpty())
         return ended(NotWell, Message::tr("%1 has no BMC to query", {machine.name.text()}));
-    const BmcAddress address = asRedfish(bmcAddressOf(machine.bmc));
+    const BmcAddress address = toRedfishAddress(bmcAddressOf(machine.bmc));
     if (const Expected<void> saved = pinCertificate(knownBmcsPath(), address, fingerprint); !saved)
         return ended(NotWell, saved.error().what);
     printMessage(Message::tr("The BMC %1 must now present the certificate %2",
@@ -107,7 +107,7 @@ void printBmcReport(const BmcReport &report)
     for (const SensorLine &line : report.sensors)
         printToStdout(u"%1 %2 %3\n"_s.arg(line.sensor.name.leftJustified(28),
                                           sensorStateText(line).leftJustified(20),
-                                          scriptWord(sensorHealthWords, line.reading.health)));
+                                          stateKeyword(sensorHealthWords, line.reading.health)));
     printToStdout(u"\n"_s);
     for (const SelRecord &event : report.events)
         printToStdout(u"%1  %2  %3\n"_s.arg(selTimeText(event), eventSource(event, report.names),
@@ -120,14 +120,14 @@ QByteArray bmcReportJson(const NodeName &node, const BmcReport &report)
         to.object({{"name", line.sensor.name},
                    {"value", line.reading.value},
                    {"unit", orNull(sensorUnitText(line.sensor))},
-                   {"health", orNull(scriptWord(sensorHealthWords, line.reading.health))}});
+                   {"health", orNull(stateKeyword(sensorHealthWords, line.reading.health))}});
     };
     const auto writeEvent = [&report](JsonWriter &to, const SelRecord &event) {
         to.object({{"bmcTime", orNull(selTimeText(event))},
                    {"source", orNull(eventSource(event, report.names))},
                    {"text", eventText(event)},
                    {"cleared", event.ended},
-                   {"severity", orNull(scriptWord(sensorHealthWords, event.severity))}});
+                   {"severity", orNull(stateKeyword(sensorHealthWords, event.severity))}});
     };
     JsonWriter json;
     json.object({{"format", "bmc"},

@@ -55,8 +55,8 @@ MakePlanner activationPlanner(ActivationRequest requestedActivation)
 std::variant<QByteArray, int> loadVersionForRollback(Session &session, const QString &name)
 {
     const Expected<ConfVersions> versions = session.confHistory().versions().result();
-    const Expected<ConfVersion> version
-        = versions.and_then([&](const ConfVersions &known) { return versionNamed(known, name); });
+    const Expected<ConfVersion> version = versions.and_then(
+        [&](const ConfVersions &known) { return findConfVersion(known, name); });
     if (!version)
         return ended(version.error().kind == ErrorKind::Refused ? WrongUsage : NotWell,
                      version.error().what);

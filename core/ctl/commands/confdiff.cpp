@@ -133,7 +133,7 @@ void writeChange(JsonWriter &json, const ConfChange &change)
         return span ? std::optional(span->line) : std::nullopt;
     };
     json.object({{"message", rendered(change.text)},
-                 {"effect", scriptWord(effectWords, change.effect)},
+                 {"effect", stateKeyword(effectWords, change.effect)},
                  {"needs", rendered(effectText(change.effect))},
                  {"lineBefore", line(change.before)},
                  {"lineAfter", line(change.after)}});
@@ -150,7 +150,7 @@ void writeDocument(const Comparison &diff, const ConfSide &before, const ConfSid
                   listOf(diff.hunks,
                          [&](JsonWriter &to, const LineHunk &hunk) { writeHunk(to, diff, hunk); })},
                  // null if either is not well-formed
-                 {"meaning", orNullList(changes, writeChange)}});
+                 {"meaning", optionalListOf(changes, writeChange)}});
     writeToTerminal(stdout, json.document());
 }
 } // namespace

@@ -43,7 +43,7 @@ std::variant<QByteArray, int> loadVersionContents(const Name &name, const ConfVe
                                                   ConfHistory &history, Session *session)
 {
     if (name.kept) {
-        const Expected<ConfVersion> version = versionNamed(versions, name.text);
+        const Expected<ConfVersion> version = findConfVersion(versions, name.text);
         const Expected<QByteArray> text = version.and_then([&](const ConfVersion &storedVersion) {
             return history.text(storedVersion.id).result();
         });

@@ -105,7 +105,7 @@ void GuestList::writeFailure(JsonWriter &json, int guest) const
     const auto failure = m_failures.constFind(guest);
     if (failure == m_failures.cend())
         return json.null();
-    json.object({{"operation", scriptWord(operationWords, failure->operation)},
+    json.object({{"operation", stateKeyword(operationWords, failure->operation)},
                  {"node", failure->node},
                  {"at", failure->at},
                  {"reason", failure->reason},
@@ -144,7 +144,7 @@ QByteArray GuestList::document() const
                       {"name", orNull(guest.name)},
                       {"home", orNull(guest.home)},
                       {"hosts", guest.hosts},
-                      {"state", orNull(scriptWord(guestWords, guest.state))},
+                      {"state", orNull(stateKeyword(guestWords, guest.state))},
                       {"highlyAvailable", guest.highlyAvailable},
                       {"haState", orNull(guest.service ? word(*guest.service) : QString())}});
         writeDetails(json, guest);

@@ -62,7 +62,7 @@ void writeHaNode(JsonWriter &json, const HaNodeOverview &node)
                  {"lrmMode", orNull(node.lrmMode)},
                  {"watchdogArmed", node.watchdogArmed},
                  {"guests", node.guests},
-                 {"verdict", scriptWord(verdictWords, node.verdict)},
+                 {"verdict", stateKeyword(verdictWords, node.verdict)},
                  {"message", rendered(node.summary)}});
 }
 
@@ -72,7 +72,7 @@ void writeHaRule(JsonWriter &json, const PveHaRule &rule)
         to.object({{"name", node.key()}, {"priority", node.value()}});
     };
     json.object({{"name", rule.name},
-                 {"kind", scriptWord(haRuleWords, rule.kind)},
+                 {"kind", stateKeyword(haRuleWords, rule.kind)},
                  {"group", rule.isGroup},
                  {"strict", rule.strict},
                  {"nodes", listOfEntries(rule.priorities, writePriority)},
@@ -95,11 +95,11 @@ QByteArray haStatusDocument(const HaOverview &overview)
     const auto writePolicy = [](JsonWriter &to, PveShutdownPolicy it) { to.value(nameOf(it)); };
     JsonWriter json;
     json.object({{"format", "ha-status"},
-                 {"manager", scriptWord(haManagerWords, overview.manager)},
+                 {"manager", stateKeyword(haManagerWords, overview.manager)},
                  {"master", orNull(overview.master)},
                  {"shutdownPolicy", orNull(overview.shutdownPolicy, writePolicy)},
                  {"nodes", listOf(overview.nodes, writeHaNode)},
-                 {"rules", orNullList(overview.rules, writeHaRule)}});
+                 {"rules", optionalListOf(overview.rules, writeHaRule)}});
     return json.document();
 }
 

@@ -42,7 +42,7 @@ bool shouldRetryLogRead(const QList<Error> &unreadLogs, const ClusterSnapshot &s
 int readIncidentsFromCluster(const ClusterProfile &profile)
 {
     OneCluster cluster(profile);
-    cluster.session().keepIncidents();
+    cluster.session().startIncidentStorage();
     QEventLoop loop;
     QTimer retry;
     retry.setSingleShot(true);

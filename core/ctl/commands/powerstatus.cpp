@@ -85,15 +85,15 @@ private:
                      {"power", listOf(m_views, [](JsonWriter &to, const PowerView &view) {
                           const Expected<PowerState> &powerResult = *view.powerResult;
                           const auto value = powerResult
-                              ? orNull(scriptWord(powerWords, *powerResult))
+                              ? orNull(stateKeyword(powerWords, *powerResult))
                               : std::nullopt;
                           const auto error
                               = powerResult ? std::nullopt : std::optional(powerResult.error());
                           to.object({{"value", value},
                                      {"observer",
-                                      observerWord(view.route.through.isEmpty()
-                                                       ? Observer(Workstation())
-                                                       : Observer(view.route.through))},
+                                      observerJsonName(view.route.through.isEmpty()
+                                                           ? Observer(Workstation())
+                                                           : Observer(view.route.through))},
                                      {"at", view.at},
                                      {"error", orNull(error, writeError)}});
                       })}});

@@ -139,7 +139,7 @@ int listProblems(const ProblemsCall &call, const Problems &problems)
 
 int storeAcceptance(const ProblemsCall &call, const Acceptance &decision, const Message &done)
 {
-    const Acceptance acceptance = datedAfterStored(
+    const Acceptance acceptance = withTimeAfterStoredDecision(
         decision, acceptancesFromMarkers(readStoredIncidentBatch(call.profile.name).markers));
     const QString &name = call.profile.name;
     const Expected<void> written = IncidentFile(incidentsPath(name), historyPath(name))
@@ -177,7 +177,7 @@ int reopenProblem(const ProblemsCall &call)
                         "the profile is reopened with the risk command",
                         {call.id}),
             problemsCommand);
-    return storeAcceptance(call, revoked(*acceptance, now),
+    return storeAcceptance(call, revokedAcceptance(*acceptance, now),
                            Message::tr("Problem %1 is open.", {call.id}));
 }
 
@@ -238,12 +238,12 @@ void writeProblem(JsonWriter &json, const Problem &problem)
     json.object({{"id", problem.id()},
                  {"code", problem.code()},
                  {"subject", orNull(problem.subject)},
-                 {"verdict", orNull(scriptWord(enumWords<VerdictKind>, problem.verdict))},
+                 {"verdict", orNull(stateKeyword(enumWords<VerdictKind>, problem.verdict))},
                  {"severity", severityWord(problem.state)},
                  {"title", rendered(problem.title)},
                  {"consequence", orNull(rendered(problem.consequence))},
                  {"nextStep", orNull(rendered(problem.nextStep))},
-                 {"remedy", orNull(scriptWord(enumWords<Remedy>, problem.remedy))},
+                 {"remedy", orNull(stateKeyword(enumWords<Remedy>, problem.remedy))},
                  {"node", orNull(problem.node)},
                  {"vmid", problem.guest > 0 ? std::optional(problem.guest) : std::nullopt},
                  {"evidence", listOf(problem.evidence, writeEvidence)},

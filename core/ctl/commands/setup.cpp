@@ -36,7 +36,7 @@ constexpr Option newDiskOption{
     "--new-disk", "NODE:DEVICE",
     QT_TRANSLATE_NOOP("Core", "The new disk for the stage replace-disk.")};
 
-BmcPasswords asPasswords(const QMap<NodeName, QString> &lines)
+BmcPasswords toBmcPasswords(const QMap<NodeName, QString> &lines)
 {
     BmcPasswords passwords;
     for (auto line = lines.cbegin(); line != lines.cend(); ++line)
@@ -233,12 +233,12 @@ int runSetup(const CommandLine &line)
         wrong = parseNewDiskOption(line.value(newDiskOption), call);
     if (wrong)
         return *wrong;
-    call.bmcPasswords = asPasswords(givenBmcPasswords());
+    call.bmcPasswords = toBmcPasswords(givenBmcPasswords());
     if (const std::optional<QString> path = line.value(pduPasswordOption)) {
         const Expected<QMap<NodeName, QString>> lines = readNodePasswords(*path, call.profile);
         if (!lines)
             return ended(BadInput, lines.error().what);
-        call.pduPasswords = asPasswords(*lines);
+        call.pduPasswords = toBmcPasswords(*lines);
     }
     return call.run(rest[1]);
 }

@@ -82,7 +82,7 @@ SplitBrainOptions splitBrainOptionsOf(const CommandLine &line)
 }
 
 // Returns an empty message if the combination of options is valid.
-Message usageProblem(const SplitBrainOptions &options, qsizetype operands)
+Message splitBrainUsageError(const SplitBrainOptions &options, qsizetype operands)
 {
     if (options.actionCount() > 1)
         return Message::tr(
@@ -195,7 +195,7 @@ int runSplitBrain(const CommandLine &line)
     const QStringList &arguments = line.operands();
     const SplitBrainOptions options = splitBrainOptionsOf(line);
     ActionOptions action = actionOptionsOf(line);
-    if (const Message problem = usageProblem(options, arguments.size()); !problem.isEmpty())
+    if (const Message problem = splitBrainUsageError(options, arguments.size()); !problem.isEmpty())
         return wrongUsage(problem, splitBrainCommand);
     const QString &name = arguments.first();
     const std::variant<ClusterProfile, int> profile

@@ -66,8 +66,8 @@ public:
         connect(&m_cluster, &OneCluster::ready, this, &StatusObserver::begin);
         if (!m_watch)
             return;
-        m_cluster.session().keepHistory(HistoryPriority::Background);
-        m_cluster.session().tryFencePathsWhenSettled();
+        m_cluster.session().startHistoryStorage(HistoryPriority::Background);
+        m_cluster.session().testFencePathsWhenSettled();
         const ClusterMonitor &monitor = m_cluster.session().monitor();
         connect(&monitor, &ClusterMonitor::changed, this,
                 [this, &monitor](const QList<Event> &events) {

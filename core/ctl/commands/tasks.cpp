@@ -43,7 +43,7 @@ void writeTask(JsonWriter &json, const ClusterTask &entry)
                  {"user", task.user},
                  {"started", task.started},
                  {"ended", task.ended},
-                 {"state", scriptWord(taskStateWords, task.state)},
+                 {"state", stateKeyword(taskStateWords, task.state)},
                  {"status", orNull(task.status)},
                  {"cause", orNull(task.cause)}});
 }

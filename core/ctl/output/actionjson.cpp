@@ -61,11 +61,11 @@ std::optional<bool> isPresent(Presence presence)
 void writeGuestEndState(JsonWriter &json, const GuestEndState &guest)
 {
     constexpr std::array changeWords{"unpredicted", "starts", "migrates", "restarts", "stops"};
-    json.object(
-        {{"name", guest.name},
-         {"change", guest.change ? scriptWord(changeWords, *guest.change) : QStringLiteral("none")},
-         {"running", isPresent(guest.runs)},
-         {"node", orNull(guest.on)}});
+    json.object({{"name", guest.name},
+                 {"change",
+                  guest.change ? stateKeyword(changeWords, *guest.change) : QStringLiteral("none")},
+                 {"running", isPresent(guest.runs)},
+                 {"node", orNull(guest.on)}});
 }
 
 void writeNodeEndState(JsonWriter &json, const NodeEndState &node)
@@ -75,7 +75,7 @@ void writeNodeEndState(JsonWriter &json, const NodeEndState &node)
 
 void writeVerdictEndState(JsonWriter &json, const Verdict &verdict)
 {
-    json.object({{"state", scriptWord(verdictWords, verdict.state)},
+    json.object({{"state", stateKeyword(verdictWords, verdict.state)},
                  {"headline", rendered(verdict.headline)}});
 }
 
@@ -83,7 +83,7 @@ void writeEndState(JsonWriter &json, const ActionPlan &plan, const EndState &end
 {
     constexpr std::array harmWords{"none", "pause", "outage", "down"};
     const Impact impact = plan.impact();
-    json.object({{"harm", scriptWord(harmWords, impact.harm)},
+    json.object({{"harm", stateKeyword(harmWords, impact.harm)},
                  {"impact", rendered(impact.text)},
                  {"outage", orNull(plan.changes.outage, writeOutageRange)},
                  {"guests", listOf(end.guests, writeGuestEndState)},
@@ -100,7 +100,7 @@ void writePlan(JsonWriter &json, const ActionPlan &plan)
         {{"title", rendered(plan.title)},
          {"touches", plan.touches},
          {"blocked", plan.blocked()},
-         {"needs", scriptWord(roleWords, plan.needs)},
+         {"needs", stateKeyword(roleWords, plan.needs)},
          {"confirmation",
           [&confirmation = plan.confirmation](JsonWriter &to) {
               to.object({{"type", orNull(confirmation.expected)}, {"reason", confirmation.reason}});
@@ -142,7 +142,7 @@ void writeEffect(JsonWriter &json, const StepEffect &effect)
 
 void writeOutcome(JsonWriter &json, const Outcome &outcome)
 {
-    json.object({{"result", scriptWord(resultWords, outcome.kind)},
+    json.object({{"result", stateKeyword(resultWords, outcome.kind)},
                  {"message", orNull(rendered(outcome.result))}, // details of the result, if any
                  {"step", outcome.step < 0 ? std::nullopt : std::optional(outcome.step + 1)},
                  {"error", orNull(outcome.error, writeError)}});

@@ -30,7 +30,7 @@ CheckState checkStateOf(VerdictState state)
     return CheckState::Unknown;
 }
 
-QString nagiosWord(CheckState state)
+QString nagiosStateName(CheckState state)
 {
     static const QStringList words{u"OK"_s, u"WARNING"_s, u"CRITICAL"_s, u"UNKNOWN"_s};
     return words.at(int(state));
@@ -177,9 +177,9 @@ QString nagiosText(const QList<CheckItem> &items)
         if (item.state == worst)
             summary << labelledItemText(item);
         metrics << item.metrics;
-        details += u"[%1] %2\n"_s.arg(nagiosWord(item.state), labelledItemText(item));
+        details += u"[%1] %2\n"_s.arg(nagiosStateName(item.state), labelledItemText(item));
     }
-    QString line = u"BINOME %1 - %2"_s.arg(nagiosWord(worst), summary.join(u", "_s));
+    QString line = u"BINOME %1 - %2"_s.arg(nagiosStateName(worst), summary.join(u", "_s));
     if (!metrics.isEmpty())
         line += u" | "_s + metrics.join(u' ');
     return line + u'\n' + (items.size() > 1 ? details : QString());

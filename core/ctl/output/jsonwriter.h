@@ -114,7 +114,7 @@ private:
 
 // The name of a state for scripts, from a table in enum order; empty if it has none.
 template <typename State, size_t size>
-QString scriptWord(const std::array<const char *, size> &words, State state)
+QString stateKeyword(const std::array<const char *, size> &words, State state)
 {
     return size_t(state) < size ? QString::fromLatin1(words[size_t(state)]) : QString();
 }
@@ -137,7 +137,7 @@ template <typename List, typename Write> auto listOf(const List &list, Write wri
     return [&list, write](JsonWriter &json) { json.array(list, write); };
 }
 template <typename List, typename Write>
-auto orNullList(const std::optional<List> &list, Write write)
+auto optionalListOf(const std::optional<List> &list, Write write)
 {
     return orNull(list, [write](JsonWriter &json, const List &all) { json.array(all, write); });
 }

@@ -77,7 +77,7 @@ void write(JsonWriter &json, const Core::Members &members)
     json.key("nodes");
     json.array(members, [](JsonWriter &to, const Core::Member &member) {
         to.object({{"id", member.id},
-                   {"status", orNull(scriptWord(memberLetters, member.state))},
+                   {"status", orNull(stateKeyword(memberLetters, member.state))},
                    {"incarnation",
                     member.incarnation < 0 ? std::nullopt : std::optional(member.incarnation)},
                    {"joined", orNull(member.joined)},

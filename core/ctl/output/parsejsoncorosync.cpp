@@ -99,7 +99,7 @@ void writeFenceEvent(JsonWriter &json, const Core::FenceEvent &event)
     json.object({{"target", event.target},
                  {"action", orNull(word(event.action))},
                  {"status", orNull(word(event.outcome))},
-                 {"proof", orNull(scriptWord(proofWords, event.proof))},
+                 {"proof", orNull(stateKeyword(proofWords, event.proof))},
                  {"origin", orNull(event.origin)},
                  {"delegate",
                   orNull( // Pacemaker's own term

@@ -71,7 +71,7 @@ void write(JsonWriter &json, const Core::ProcDrbd &file)
 
 namespace
 {
-template <typename State> std::optional<QString> wordOrNone(State state)
+template <typename State> std::optional<QString> stateNameIfKnown(State state)
 {
     return state == State::Unknown ? std::nullopt : std::optional(word(state));
 }
@@ -80,7 +80,7 @@ void writeDrbd9Volume(JsonWriter &json, const Core::Drbd9Volume &volume)
 {
     json.object({{"volume", volume.volume},
                  {"minor", volume.minor},
-                 {"disk", wordOrNone(volume.disk)},
+                 {"disk", stateNameIfKnown(volume.disk)},
                  {"client", volume.client},
                  {"quorum", volume.quorum},
                  {"sizeKiB", kib(volume.size)}});
@@ -90,7 +90,7 @@ void writeDrbd9PeerVolume(JsonWriter &json, const Core::Drbd9PeerVolume &volume)
 {
     json.object({{"volume", volume.volume},
                  {"replication", orNull(word(volume.replication))},
-                 {"disk", wordOrNone(volume.disk)},
+                 {"disk", stateNameIfKnown(volume.disk)},
                  {"client", volume.client},
                  {"outOfSyncKiB", kib(volume.outOfSync)},
                  {"donePercent", volume.percentDone},
@@ -102,7 +102,7 @@ void writeDrbd9Peer(JsonWriter &json, const Core::Drbd9Peer &peer)
     json.object({{"id", peer.id},
                  {"name", peer.name},
                  {"connection", orNull(word(peer.connection))},
-                 {"role", wordOrNone(peer.role)},
+                 {"role", stateNameIfKnown(peer.role)},
                  {"volumes", listOf(peer.volumes, writeDrbd9PeerVolume)}});
 }
 } // namespace
@@ -112,7 +112,7 @@ void write(JsonWriter &json, const Core::Drbd9Status &status)
     json.key("resources");
     json.array(status, [](JsonWriter &to, const Core::Drbd9Resource &resource) {
         to.object({{"name", resource.name},
-                   {"role", wordOrNone(resource.role)},
+                   {"role", stateNameIfKnown(resource.role)},
                    {"suspended", resource.suspended},
                    {"suspendedByQuorum", resource.suspendedByQuorum},
                    {"volumes", listOf(resource.volumes, writeDrbd9Volume)},

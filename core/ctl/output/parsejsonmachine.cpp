@@ -176,7 +176,7 @@ void write(JsonWriter &json, const QList<Core::Vm> &guests)
     json.array(guests, [](JsonWriter &to, const Core::Vm &vm) {
         to.object({{"vmid", vm.id},
                    {"name", orNull(vm.name)},
-                   {"status", orNull(scriptWord(guestWords, vm.state))},
+                   {"status", orNull(stateKeyword(guestWords, vm.state))},
                    {"memMiB", vm.memory.value / (1024 * 1024)},
                    {"bootDiskGiB", gib(vm.bootDisk)},
                    {"pid", vm.pid}});
@@ -215,13 +215,13 @@ void write(JsonWriter &json, const Core::QemuStates &guests)
 {
     json.member("vms", listOf(guests, [](JsonWriter &to, const Core::QemuState &guest) {
                     to.object({{"vmid", guest.id},
-                               {"status", orNull(scriptWord(guestWords, guest.state))}});
+                               {"status", orNull(stateKeyword(guestWords, guest.state))}});
                 }));
 }
 
 void write(JsonWriter &json, const Core::Migration &migration)
 {
-    json.members({{"result", scriptWord(migrationWords, migration.result)},
+    json.members({{"result", stateKeyword(migrationWords, migration.result)},
                   {"reason", orNull(migration.reason)},
                   {"durationSeconds", migration.duration},
                   {"downtimeMs", migration.downtime},

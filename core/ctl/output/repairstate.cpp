@@ -30,7 +30,7 @@ QString versionText(const QString &cluster, const SavedVersion &version,
 {
     QString text = rendered(Message::tr("%1: copy saved from %2 on %3",
                                         {MessageList{labelOf(version.owner)}, version.node.text(),
-                                         datedTime(version.savedAt())}))
+                                         formatLocalDateTime(version.savedAt())}))
         + u'\n';
     for (const SavedVolume &volume : version.volumes()) {
         if (!volume.file.isEmpty())

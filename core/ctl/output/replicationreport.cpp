@@ -195,7 +195,7 @@ QByteArray replicationDocument(const ClusterSnapshot &snapshot, const IncidentRe
         {{"format", "replication"},
          {"cluster", orNull(snapshot.clusterName)},
          {"at", now},
-         {"verdict", scriptWord(verdictWords, healthOf(snapshot).data.state)},
+         {"verdict", stateKeyword(verdictWords, healthOf(snapshot).data.state)},
          {"pools", listOf(pools, writePoolStatus)},
          {"jobs", listOf(jobs, writeJob)},
          {"unreplicated", listOf(unreplicated, writeUnreplicatedGuest)},

@@ -18,7 +18,7 @@ void writeStage(JsonWriter &json, const StageStatus &status)
 {
     json.object({{"id", status.stage->id},
                  {"title", rendered(status.stage->title)},
-                 {"state", scriptWord(stageStateWords, status.report.state)},
+                 {"state", stateKeyword(stageStateWords, status.report.state)},
                  {"summary", rendered(status.report.summary)},
                  {"failingSince", status.failingSince},
                  {"findings", listOf(status.report.findings, writeFinding)}});
@@ -32,7 +32,7 @@ QString setupText(const QList<StageStatus> &stages)
     for (const StageStatus &status : stages) {
         text += u"%1  %2  %3\n"_s.arg(
             QString::fromLatin1(status.stage->id).leftJustified(14),
-            scriptWord(stageStateWords, status.report.state).leftJustified(7),
+            stateKeyword(stageStateWords, status.report.state).leftJustified(7),
             rendered(status.report.summary));
         if (status.failingSince)
             text += u"  "_s + rendered(Message::tr("Failing since %1", {*status.failingSince}))

@@ -71,8 +71,8 @@ void writeSide(JsonWriter &json, const SplitSide &side)
          {"role", valueIfReachable(word(side.state.role))},
          {"disk", valueIfReachable(word(side.state.disk))},
          {"writtenAlone", side.lost},
-         {"guests", orNullList(side.guests, writeGuest)},
-         {"volumes", orNullList(side.volumes ? side.volumes : side.mustSave, writeVolume)}});
+         {"guests", optionalListOf(side.guests, writeGuest)},
+         {"volumes", optionalListOf(side.volumes ? side.volumes : side.mustSave, writeVolume)}});
 }
 } // namespace
 
@@ -111,13 +111,13 @@ QByteArray sidesDocument(const QString &cluster, const QList<SplitBrain> &all,
                        to.object(
                            {{"name", splitBrain.resource},
                             {"minor", splitBrain.minor},
-                            {"kind", orNull(scriptWord(apartWords, splitBrain.apart.kind))},
+                            {"kind", orNull(stateKeyword(apartWords, splitBrain.apart.kind))},
                             {"reason", orNull(rendered(splitBrain.apart.reason))},
                             {"recommended", splitBrain.proposed},
                             {"why", orNull(rendered(splitBrain.why))},
                             {"sides",
-                             orNullList(split ? std::optional(splitBrain.sides) : std::nullopt,
-                                        writeSide)}});
+                             optionalListOf(split ? std::optional(splitBrain.sides) : std::nullopt,
+                                            writeSide)}});
                    })}});
     writeRepairState(json, snapshot);
     json.endObject();

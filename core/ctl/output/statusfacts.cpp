@@ -63,15 +63,15 @@ constexpr std::array contactWords{"never-tried", "connecting",   "connected", "s
 
 void writeContact(JsonWriter &json, const Contact &contact)
 {
-    json.object({{"value", scriptWord(contactWords, contact.state)},
-                 {"observer", observerWord(Workstation())},
+    json.object({{"value", stateKeyword(contactWords, contact.state)},
+                 {"observer", observerJsonName(Workstation())},
                  {"at", contact.since},
                  {"error", orNull(contact.error, writeError)}});
 }
 
 void writePower(JsonWriter &json, const BmcState &state)
 {
-    json.value(scriptWord(powerWords, state.power));
+    json.value(stateKeyword(powerWords, state.power));
 }
 } // namespace
 
@@ -82,7 +82,7 @@ void writeMachine(JsonWriter &json, const Machine &machine, const SnapshotStore 
     json.members({{"name", machine.name},
                   {"kind", machine.kind == MachineKind::Node ? "node" : "quorumServer"},
                   {"address", orNull(machine.address)},
-                  {"verdict", scriptWord(verdictWords, stateOf(machine, *store.current()))},
+                  {"verdict", stateKeyword(verdictWords, stateOf(machine, *store.current()))},
                   {"contact", [&](JsonWriter &to) { writeContact(to, machine.contact); }},
                   {"roundTripMs", milliseconds(path.roundTrip)},
                   {"clockOffsetMs", path.clockOffset},

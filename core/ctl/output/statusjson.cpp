@@ -19,7 +19,7 @@ namespace
 constexpr std::array linkWords{"cluster-network", "replication", "ipmi", "iscsi", "third-vote"};
 } // namespace
 
-QString observerWord(const Observer &observer)
+QString observerJsonName(const Observer &observer)
 {
     const NodeName *node = std::get_if<NodeName>(&observer);
     return node ? node->text() : QStringLiteral("workstation");
@@ -51,7 +51,7 @@ namespace
 {
 void writeVerdictMembers(JsonWriter &json, const Verdict &verdict)
 {
-    json.members({{"verdict", scriptWord(verdictWords, verdict.state)},
+    json.members({{"verdict", stateKeyword(verdictWords, verdict.state)},
                   {"headline", orNull(rendered(verdict.headline))},
                   {"reason", orNull(rendered(verdict.reason))},
                   {"applies", verdict.applies}});
@@ -72,7 +72,7 @@ std::optional<qint64> secondsOf(const std::optional<TimeRange> &range,
 
 void writeConsequence(JsonWriter &json, const Consequence &line)
 {
-    json.object({{"verdict", scriptWord(verdictWords, line.state)},
+    json.object({{"verdict", stateKeyword(verdictWords, line.state)},
                  {"message", rendered(line.text)},
                  {"fromSeconds", secondsOf(line.after, &TimeRange::least)},
                  {"toSeconds", secondsOf(line.after, &TimeRange::most)},
@@ -104,7 +104,7 @@ void writePrediction(JsonWriter &json, const Prediction &prediction)
                 }));
     if (!prediction.shared.isEmpty())
         json.member("shared", prediction.shared);
-    json.members({{"verdict", scriptWord(verdictWords, prediction.state)},
+    json.members({{"verdict", stateKeyword(verdictWords, prediction.state)},
                   {"outcome", orNull(rendered(outcomeSummary(prediction)))},
                   {"timeline", listOf(prediction.timeline, writeConsequence)},
                   {"vms", listOf(prediction.guests, writePredictedGuestOutcome)}});
@@ -126,11 +126,11 @@ void writeLinkEnd(JsonWriter &json, const LinkEnd &end)
 
 void writeLink(JsonWriter &json, const Link &link, const SnapshotStore &store)
 {
-    json.object({{"kind", scriptWord(linkWords, link.kind)},
+    json.object({{"kind", stateKeyword(linkWords, link.kind)},
                  {"a", link.a},
                  {"b", link.b},
                  {"resource", orNull(link.resource)},
-                 {"verdict", scriptWord(verdictWords, stateOf(link, *store.current()))},
+                 {"verdict", stateKeyword(verdictWords, stateOf(link, *store.current()))},
                  {"ends", listOfEntries(link.ends, [&](JsonWriter &to, auto end) {
                       writeFact(to, end.key(), *end, store, writeLinkEnd);
                   })}});
@@ -189,7 +189,7 @@ void writeGuests(JsonWriter &json, const SnapshotStore &store, const QDateTime &
 {
     const GuestList list(*store.current(), at);
     json.array(list.guests(), [&](JsonWriter &to, const GuestView &guest) {
-        const QString state = scriptWord(guestWords, guest.state);
+        const QString state = stateKeyword(guestWords, guest.state);
         to.beginObject();
         to.members({{"vmid", guest.id},
                     {"name", orNull(guest.name)},
@@ -224,10 +224,10 @@ void writeVerdicts(JsonWriter &json, const Health &health, const ClusterSnapshot
 
 void writeUrgentProblem(JsonWriter &json, const Problem &problem)
 {
-    json.object({{"verdict", scriptWord(verdictWords, problem.state)},
+    json.object({{"verdict", stateKeyword(verdictWords, problem.state)},
                  {"what", rendered(problem.summary)},
                  {"next", orNull(rendered(problem.nextStep))},
-                 {"remedy", orNull(scriptWord(enumWords<Remedy>, problem.remedy))},
+                 {"remedy", orNull(stateKeyword(enumWords<Remedy>, problem.remedy))},
                  {"node", orNull(problem.node)},
                  {"resource", orNull(problem.resource)},
                  {"vmid", problem.guest > 0 ? std::optional(problem.guest) : std::nullopt}});

@@ -17,7 +17,7 @@ QByteArray statusDocument(const Core::SnapshotStore &store, const Core::Problems
 inline constexpr std::array verdictWords{"unknown", "ok", "warning", "bad"};
 inline constexpr std::array powerWords{"unknown", "off", "on", "cycling"};
 
-QString observerWord(const Core::Observer &observer); // a machine's name, or "workstation"
+QString observerJsonName(const Core::Observer &observer); // a machine's name, or "workstation"
 void writeError(JsonWriter &json, const Core::Error &error);
 void writeEvidence(JsonWriter &json, const Core::EvidenceRef &evidence);
 void writeFinding(JsonWriter &json, const Core::Finding &finding);
@@ -29,7 +29,7 @@ void writeFact(JsonWriter &json, const Core::Observer &observer, const Core::Obs
 {
     const auto seen = store.lastSeen(fact.evidence.machine, fact.evidence.probe);
     json.object({{"value", orNull(fact.value, write)},
-                 {"observer", observerWord(observer)},
+                 {"observer", observerJsonName(observer)},
                  {"at", seen ? seen->at : QDateTime()},
                  {"error", orNull(fact.error, writeError)}});
 }

@@ -144,7 +144,7 @@ bool CalendarEvent::runsOn(QDate date) const
         && allows(m_months, date.month()) && allows(m_days, date.day());
 }
 
-QDateTime CalendarEvent::firstAfter(const QDateTime &time) const
+QDateTime CalendarEvent::nextRunAfter(const QDateTime &time) const
 {
     const QDateTime from = time.toOffsetFromUtc(m_utc ? 0 : time.offsetFromUtc());
     for (int days = 0; days < daysSearched; ++days) {
@@ -157,7 +157,7 @@ QDateTime CalendarEvent::firstAfter(const QDateTime &time) const
     return {};
 }
 
-QDateTime CalendarEvent::lastUntil(const QDateTime &time) const
+QDateTime CalendarEvent::lastRunUntil(const QDateTime &time) const
 {
     const QDateTime from = time.toOffsetFromUtc(m_utc ? 0 : time.offsetFromUtc());
     for (int days = 0; days < daysSearched; ++days) {

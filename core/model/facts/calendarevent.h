@@ -18,8 +18,8 @@ public:
 
     // The schedule is read at the UTC offset of the argument. Returns an invalid time if there is
     // no run within four years.
-    QDateTime firstAfter(const QDateTime &time) const;
-    QDateTime lastUntil(const QDateTime &time) const;
+    QDateTime nextRunAfter(const QDateTime &time) const;
+    QDateTime lastRunUntil(const QDateTime &time) const;
 
 private:
     bool readDate(const QString &text);

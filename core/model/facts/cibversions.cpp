@@ -11,7 +11,7 @@ CibVersions mergedCibVersions(CibVersions merged, const CibVersions &other)
     return merged;
 }
 
-std::optional<Since> setSince(const QString &id, const CibVersions &versions)
+std::optional<Since> findSettingStart(const QString &id, const CibVersions &versions)
 {
     std::optional<Since> since;
     for (auto version = versions.set.cend(); version != versions.set.cbegin();) {

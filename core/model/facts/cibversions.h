@@ -20,5 +20,5 @@ struct CibVersions {
 CibVersions mergedCibVersions(CibVersions merged, const CibVersions &other);
 
 // Returns nullopt if the newest version lacks the setting.
-std::optional<Since> setSince(const QString &id, const CibVersions &versions);
+std::optional<Since> findSettingStart(const QString &id, const CibVersions &versions);
 } // namespace Core

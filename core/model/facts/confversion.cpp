@@ -30,7 +30,7 @@ quint32 highestNumber(const ConfVersions &versions)
     return highest;
 }
 
-Expected<ConfVersion> versionNamed(const ConfVersions &versions, QStringView name)
+Expected<ConfVersion> findConfVersion(const ConfVersions &versions, QStringView name)
 {
     const bool byId = name.startsWith(u'@');
     bool isNumber = false;

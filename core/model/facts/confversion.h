@@ -83,5 +83,5 @@ using ConfVersions = QList<ConfVersion>; // the newest first
 quint32 highestNumber(const ConfVersions &versions);
 // Finds a version by config_version ("12") or history id ("@5"). Fails with Refused if there is
 // none, or if several match and not exactly one of them is well-formed.
-Expected<ConfVersion> versionNamed(const ConfVersions &versions, QStringView name);
+Expected<ConfVersion> findConfVersion(const ConfVersions &versions, QStringView name);
 } // namespace Core

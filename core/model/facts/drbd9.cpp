@@ -71,7 +71,7 @@ bool holdsReplica(const DrbdPeer &peer)
     return peer.disk != DiskState::Diskless;
 }
 
-DrbdResource sideOf(const Drbd9Resource &drbd9State, const Drbd9Volume &localVolume)
+DrbdResource toDrbd8Volume(const Drbd9Resource &drbd9State, const Drbd9Volume &localVolume)
 {
     DrbdResource side;
     side.name = drbd9State.name;
@@ -106,7 +106,7 @@ DrbdStatus drbdStatusOf(const Drbd9Status &drbd9State)
     for (const Drbd9Resource &resource : drbd9State) {
         for (const Drbd9Volume &volume : resource.volumes) {
             if (!volume.client)
-                status.resources << sideOf(resource, volume);
+                status.resources << toDrbd8Volume(resource, volume);
         }
     }
     return status;

@@ -32,7 +32,8 @@ bool descendsFrom(const std::array<quint64, 4> &side, quint64 ancestor)
 }
 } // namespace
 
-QList<DrbdLogEntry> entriesAbout(const ResourceName &resource, int minor, const DrbdLog &log)
+QList<DrbdLogEntry> logEntriesForResource(const ResourceName &resource, int minor,
+                                          const DrbdLog &log)
 {
     QList<DrbdLogEntry> entries = log.entries;
     entries.removeIf([&](const DrbdLogEntry &entry) {

@@ -56,7 +56,8 @@ struct DrbdLog {
     friend bool operator==(const DrbdLog &, const DrbdLog &) = default;
 };
 // Returns the entries for one resource. Older releases identify it by its minor.
-QList<DrbdLogEntry> entriesAbout(const ResourceName &resource, int minor, const DrbdLog &log);
+QList<DrbdLogEntry> logEntriesForResource(const ResourceName &resource, int minor,
+                                          const DrbdLog &log);
 std::optional<Bytes> outOfSyncBytesOf(const DrbdLogEntry &entry); // converts `bits` to bytes
 
 // The current, bitmap and two history UUIDs (drbdmeta(8)). The lowest bit means "was Primary" and

@@ -137,7 +137,7 @@ void assignResourceNames(Machine &machine, const Machine &other)
     }
 }
 
-void nameResources(ClusterSnapshot &snapshot)
+void assignAllResourceNames(ClusterSnapshot &snapshot)
 {
     for (Machine &machine : snapshot.machines) {
         if (machine.drbd.value)
@@ -165,7 +165,7 @@ ClusterSnapshot applied(ClusterSnapshot before, const QList<Patch> &patches)
 {
     for (const Patch &patch : patches)
         applyFacts(before, patch);
-    nameResources(before);
+    assignAllResourceNames(before);
     chooseConfiguration(before);
     before.links = linksOf(before);
     before.doubled = findDuplicateGuests(before, patches);

@@ -96,7 +96,7 @@ void addGuestsWithDisks(ResourceUse &use, const GuestStorage &files, const Resou
 }
 } // namespace
 
-ResourceUse useOf(const ClusterSnapshot &snapshot, const ResourceName &resource, int minor)
+ResourceUse resourceUseOf(const ClusterSnapshot &snapshot, const ResourceName &resource, int minor)
 {
     ResourceUse use;
     addVolumeGroups(use, snapshot, resource, minor);

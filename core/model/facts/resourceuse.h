@@ -17,7 +17,7 @@ struct ResourceUse {
     QList<EvidenceRef> evidence;
     friend bool operator==(const ResourceUse &, const ResourceUse &) = default;
 };
-ResourceUse useOf(const ClusterSnapshot &snapshot, const ResourceName &resource, int minor);
+ResourceUse resourceUseOf(const ClusterSnapshot &snapshot, const ResourceName &resource, int minor);
 
 // The guests of `use` that run on the machine, or nullopt if unknown.
 std::optional<QList<int>> runningGuestsOn(const Machine &machine, const ResourceUse &use);

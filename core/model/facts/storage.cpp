@@ -67,7 +67,7 @@ bool isOpen(const LogicalVolume &volume)
     return volume.attributes.mid(5, 1) == u'o';
 }
 
-bool isPlain(const LogicalVolume &volume)
+bool isPlainVolume(const LogicalVolume &volume)
 {
     return volume.attributes.isEmpty() || volume.attributes.front() == u'-';
 }

@@ -111,6 +111,6 @@ bool isActive(const LogicalVolume &volume);
 // Whether a guest or a mounted file system is using the volume (sixth letter of lv_attr).
 bool isOpen(const LogicalVolume &volume);
 // False for a snapshot, an origin, a thin volume, a pool or a mirror (first letter of lv_attr).
-bool isPlain(const LogicalVolume &volume);
+bool isPlainVolume(const LogicalVolume &volume);
 QString pathOf(const LogicalVolume &volume); // "GROUP/VOLUME"
 } // namespace Core

@@ -20,7 +20,7 @@ QList<AutoDiscard> autoDiscardsInLog(const Machine &machine, const DrbdLog &log,
     DrbdLogEntry self;
     DrbdLogEntry other;
     std::optional<AutoDiscard> decided;
-    for (const DrbdLogEntry &entry : entriesAbout(volume.name, volume.minor, log)) {
+    for (const DrbdLogEntry &entry : logEntriesForResource(volume.name, volume.minor, log)) {
         if (entry.kind == DrbdLogKind::HandshakeSelf) {
             self = entry;
             decided.reset();

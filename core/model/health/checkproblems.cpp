@@ -92,11 +92,11 @@ void addConfigurationFinding(QList<Finding> &findings, const ClusterSnapshot &sn
         const NodeFact<ConfigFile> &first = nodes.front();
         if (first.reported.sha256 == node.reported.sha256)
             continue;
-        Finding differs = findingOf("C15", Severity::Error,
-                                    QT_TRANSLATE_NOOP("Core", "%3 differs between %1 and %2"),
-                                    {first.machine.name.text(), node.machine.name.text(),
-                                     kindOf(snapshot).words().configuration},
-                                    first.evidence);
+        Finding differs = makeProbeFinding(
+            "C15", Severity::Error, QT_TRANSLATE_NOOP("Core", "%3 differs between %1 and %2"),
+            {first.machine.name.text(), node.machine.name.text(),
+             kindOf(snapshot).words().configuration},
+            first.evidence);
         differs.evidence << node.evidence;
         differs.source = differs.id;
         findings << differs;
@@ -116,7 +116,7 @@ QList<Finding> fencePathFindings(const ClusterSnapshot &snapshot)
             if (!queryingNode || !view->error
                 || !isMachineReachable(machineOf(snapshot, *queryingNode)))
                 continue;
-            findings << findingOf(
+            findings << makeProbeFinding(
                 "fence.path", fences ? Severity::Error : Severity::Warning,
                 fences ? QT_TRANSLATE_NOOP("Core", "%1 is currently unable to fence %2: %3")
                        : QT_TRANSLATE_NOOP("Core", "%1 cannot reach the BMC of %2: %3"),

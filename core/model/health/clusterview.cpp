@@ -35,7 +35,7 @@ const GuestView *guestWithName(const ClusterView &view, const QString &name)
     });
 }
 
-const GuestHome *homeIfAway(const ClusterView &view, const GuestView &guest)
+const GuestHome *homeOfDisplacedGuest(const ClusterView &view, const GuestView &guest)
 {
     const auto home = view.homes.constFind(guest.id);
     const bool away = home != view.homes.cend() && home->isAway() && guest.movingTo.isEmpty()

@@ -27,6 +27,6 @@ bool needsSplitBrainAssistant(const ClusterView &view);
 const GuestView *guestOf(const ClusterView &view, int id); // null if there is no such guest
 const GuestView *guestWithName(const ClusterView &view, const QString &name); // by shortGuestName()
 // The home of a guest that runs on another node; null if it runs at home or its home is unknown.
-const GuestHome *homeIfAway(const ClusterView &view, const GuestView &guest);
+const GuestHome *homeOfDisplacedGuest(const ClusterView &view, const GuestView &guest);
 const ReplicationView *resourceOf(const ClusterView &view, const ResourceName &name);
 } // namespace Core

@@ -25,7 +25,7 @@ QList<DrbdLogEntry> logSinceDisconnect(const Machine &machine, const DrbdResourc
     QList<DrbdLogEntry> entries;
     const DrbdLog *log = freshFact(machine, machine.drbdLog);
     for (const DrbdLogEntry &entry :
-         log ? entriesAbout(side.name, side.minor, *log) : QList<DrbdLogEntry>()) {
+         log ? logEntriesForResource(side.name, side.minor, *log) : QList<DrbdLogEntry>()) {
         if (entry.kind == DrbdLogKind::Connected || entry.kind == DrbdLogKind::SplitBrainSolved)
             entries.clear();
         else

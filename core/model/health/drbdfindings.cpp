@@ -28,7 +28,7 @@ QString valueOf(const DrbdResourceConfig &resource, const char *key)
 Finding finding(const char *id, Severity severity, const char *text,
                 const QList<Argument> &arguments, const EvidenceRef &evidence)
 {
-    Finding found = findingOf(id, severity, text, arguments, evidence);
+    Finding found = makeProbeFinding(id, severity, text, arguments, evidence);
     found.source = found.id;
     return found;
 }

@@ -32,7 +32,7 @@ DrbdRuns lastRuns(const ReplicationView &resource, const ClusterSnapshot &snapsh
         if (!log)
             continue;
         DrbdRuns nodeRuns;
-        for (const DrbdLogEntry &entry : entriesAbout(side->name, side->minor, *log))
+        for (const DrbdLogEntry &entry : logEntriesForResource(side->name, side->minor, *log))
             addLogEntryToRuns(nodeRuns, entry);
         runs.logWasRead = true;
         runs.resync = std::max(runs.resync, nodeRuns.resync);

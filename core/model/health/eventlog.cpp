@@ -24,7 +24,7 @@ void EventLog::restoreStored(QList<TimedEvent> older)
         m_events.resize(capacity);
 }
 
-qsizetype EventLog::countThisSession() const
+qsizetype EventLog::sessionEventCount() const
 {
     return std::count_if(m_events.cbegin(), m_events.cend(),
                          [](const TimedEvent &event) { return event.number >= first; });

@@ -24,7 +24,7 @@ public:
     // Takes events from the stored history, newest first.
     void restoreStored(QList<TimedEvent> older);
     const QList<TimedEvent> &events() const { return m_events; }
-    qsizetype countThisSession() const; // the number of events that this session observed
+    qsizetype sessionEventCount() const; // the number of events that this session observed
     quint64 next() const { return m_next; } // the sequence number of the next event
     // Whether the event comes from the stored history.
     static bool isFromHistory(const TimedEvent &event) { return event.number < first; }

@@ -63,8 +63,8 @@ struct Finding {
     friend bool operator==(const Finding &, const Finding &) = default;
 };
 // Creates a check result from one probe output, without a file position or rule.
-inline Finding findingOf(const char *id, Severity severity, const char *text,
-                         const QList<Argument> &arguments, const EvidenceRef &evidence)
+inline Finding makeProbeFinding(const char *id, Severity severity, const char *text,
+                                const QList<Argument> &arguments, const EvidenceRef &evidence)
 {
     return {QString::fromLatin1(id), severity, message(text, arguments), {evidence}, {}, {}};
 }
@@ -75,7 +75,7 @@ struct FindingCollector {
     Finding &add(const char *id, Severity severity, const char *text,
                  const QList<Argument> &arguments = {})
     {
-        all << findingOf(id, severity, text, arguments, evidence);
+        all << makeProbeFinding(id, severity, text, arguments, evidence);
         return all.last();
     }
 };

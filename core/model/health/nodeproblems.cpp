@@ -49,7 +49,7 @@ public:
 
 private:
     std::chrono::milliseconds totemTokenTimeout() const;
-    bool hasPassed(const QDateTime &start, std::chrono::milliseconds time) const;
+    bool hasTimeElapsed(const QDateTime &start, std::chrono::milliseconds time) const;
     template <typename Test> MissingGuests findMissingGuests(Test isSelectedGuest) const;
     MissingGuests strandedGuests() const;
     Problem makeProblem(ProblemKind kind, Message title) const;
@@ -86,7 +86,7 @@ std::chrono::milliseconds NodeAssessment::totemTokenTimeout() const
     return times && kind.fencesByBmc() ? times->noticed.most : defaultToken;
 }
 
-bool NodeAssessment::hasPassed(const QDateTime &start, std::chrono::milliseconds time) const
+bool NodeAssessment::hasTimeElapsed(const QDateTime &start, std::chrono::milliseconds time) const
 {
     return start.msecsTo(m_now) > time.count(); // 0 if either is invalid
 }
@@ -161,8 +161,8 @@ bool NodeAssessment::cannotFence() const
     const Consequence fencing
         = kindOf(m_snapshot).fencing(m_node.name, false, m_peer.name, m_snapshot);
     return fencing.state == VerdictState::Warning || m_node.bmc.value(Observer(m_peer.name)).error
-        || hasPassed(m_node.contact.since.value_or(QDateTime()),
-                     totemTokenTimeout() + longestFencing);
+        || hasTimeElapsed(m_node.contact.since.value_or(QDateTime()),
+                          totemTokenTimeout() + longestFencing);
 }
 
 Problem NodeAssessment::fencingFailedProblem() const
@@ -256,7 +256,7 @@ Problem NodeAssessment::afterFencingProblem() const
     if (!isConfirmedOff(m_node, m_snapshot))
         return problem;
     problem.remedy = Remedy::PowerOn;
-    problem.nextStep = m_node.order && hasPassed(m_node.order->at, expectedPowerOnTime)
+    problem.nextStep = m_node.order && hasTimeElapsed(m_node.order->at, expectedPowerOnTime)
         ? Message::tr("%1 did not power on. Check its power supply", {m_node.name.text()})
         : Message::tr("The node is powered off. Find the cause, then power it on");
     return problem;
@@ -293,7 +293,7 @@ Problem NodeAssessment::restartingProblem() const
     const PowerRequest order = m_node.order.value_or(PowerRequest());
     const MissingGuests down = strandedGuests();
     if (!order.seen || down.count == 0
-        || hasPassed(order.at, totemTokenTimeout() + membershipLagAfterToken))
+        || hasTimeElapsed(order.at, totemTokenTimeout() + membershipLagAfterToken))
         return problem;
     problem = withOutage(problem, down);
     problem.state = VerdictState::Warning;
@@ -307,7 +307,7 @@ std::optional<Problem> NodeAssessment::unresponsiveProblem() const
         = contact.state == ContactState::Silent || contact.state == ContactState::Lost;
     // After the token timeout, a node that is still a member is only cut off from this computer.
     if (!wasEverConnected || !contact.since
-        || hasPassed(*contact.since, totemTokenTimeout() + membershipLagAfterToken))
+        || hasTimeElapsed(*contact.since, totemTokenTimeout() + membershipLagAfterToken))
         return std::nullopt;
     const QList<Argument> arguments{m_peer.name.text(),
                                     contact.since->addMSecs(totemTokenTimeout().count())};
@@ -333,7 +333,7 @@ std::optional<Problem> NodeAssessment::problemReportedByPeer() const
     const CommandedState commanded = commandedState(m_node, m_snapshot);
     // A node that is a member long after its shutdown has been powered on by hand.
     const bool isBack = commanded == CommandedState::Off && !hasLeftCluster(m_node, m_snapshot)
-        && hasPassed(m_node.order->at, totemTokenTimeout() + membershipLagAfterToken);
+        && hasTimeElapsed(m_node.order->at, totemTokenTimeout() + membershipLagAfterToken);
     if (commanded != CommandedState::None && !isBack)
         return commanded == CommandedState::Off ? poweredOffProblem() : restartingProblem();
     return isDroppedByPeer(m_node, m_snapshot) ? afterFencingProblem() : unresponsiveProblem();

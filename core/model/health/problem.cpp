@@ -104,7 +104,7 @@ QStringList kindCodes()
     return codes;
 }
 
-QString topicOf(const QString &id)
+QString problemTopicOf(const QString &id)
 {
     // These persist until they are cleared, and must not hide a later fault of the pool.
     if (id.startsWith("pool.corrupted"_L1) || id.startsWith("pool.disk-errors"_L1))

@@ -167,7 +167,7 @@ QStringList kindCodes();
 
 // A key that stays the same when a problem's id changes, for example when a degraded pool becomes
 // suspended.
-QString topicOf(const QString &id);
+QString problemTopicOf(const QString &id);
 
 bool isNodeProblem(ProblemKind kind); // the node is out of the cluster, or may be about to be
 bool isFailoverProblem(ProblemKind kind);

@@ -24,7 +24,7 @@ QList<EvidenceRef> recordEvidence(const ClusterSnapshot &snapshot)
 Verdict savedCopyVerdict(const SavedVersion &version)
 {
     const MessageList owner{labelOf(version.owner)};
-    const QList<Argument> source{version.node.text(), datedTime(version.savedAt())};
+    const QList<Argument> source{version.node.text(), formatLocalDateTime(version.savedAt())};
     if (version.state == CopyState::PartlyRestored)
         return {VerdictState::Bad,
                 Message::tr("%1 is partly restored", {owner}),
@@ -52,7 +52,7 @@ Verdict savedCopyVerdict(const SavedVersion &version)
             {}};
 }
 
-Message remainingWork(const RepairRecord &record, const ClusterSnapshot &snapshot)
+Message remainingRepairText(const RepairRecord &record, const ClusterSnapshot &snapshot)
 {
     QStringList guests;
     for (const StoppedGuest &guest : record.stopped) {
@@ -89,7 +89,7 @@ void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record,
         notices << RepairNotice{.kind = NoticeKind::Unfinished,
                                 .verdict = {VerdictState::Warning,
                                             Message::tr("Repair of %1 is not finished", {resource}),
-                                            remainingWork(record, snapshot),
+                                            remainingRepairText(record, snapshot),
                                             {}},
                                 .resource = record.resource,
                                 .node = record.discarded};
@@ -97,7 +97,8 @@ void addRecordNotices(QList<RepairNotice> &notices, const RepairRecord &record,
 
 RepairNotice discardNotice(const AutoDiscard &discard)
 {
-    const QList<Argument> arguments{discard.amount, discard.resource.text(), datedTime(discard.at)};
+    const QList<Argument> arguments{discard.amount, discard.resource.text(),
+                                    formatLocalDateTime(discard.at)};
     const Message reason = discard.at.isValid()
         ? Message::tr("The after-sb policy overwrote up to %1 of %2 on %3, without a backup. Check "
                       "the guests, then acknowledge this warning.",

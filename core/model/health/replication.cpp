@@ -56,7 +56,7 @@ bool assessDiskStates(ReplicationView &view, const Sides &sides)
     return broken || noGoodCopy;
 }
 
-bool isTarget(DrbdConnection connection)
+bool isResyncTargetState(DrbdConnection connection)
 {
     return connection == DrbdConnection::SyncTarget || connection == DrbdConnection::PausedSyncT;
 }
@@ -69,9 +69,9 @@ bool assessResync(ReplicationView &view, const Sides &sides, const NodeName &abs
         const NodeName peer = sides.size() > 1
             ? (sides.first().node == side.node ? sides.last().node : sides.first().node)
             : absent;
-        view.target = isTarget(side.connection()) ? side.node : peer;
-        view.source = isTarget(side.connection()) ? peer : side.node;
-        if (!view.sync || isTarget(side.connection()))
+        view.target = isResyncTargetState(side.connection()) ? side.node : peer;
+        view.source = isResyncTargetState(side.connection()) ? peer : side.node;
+        if (!view.sync || isResyncTargetState(side.connection()))
             view.sync = side.sync() ? side.sync() : view.sync;
         const Bytes left = view.sync ? view.sync->left : side.outOfSync();
         setReplicationVerdict(view, VerdictState::Warning,

@@ -30,13 +30,13 @@ std::optional<std::chrono::seconds> allowedAge(const QString &schedule,
     if (!event || !copy.last)
         return std::nullopt;
     const QDateTime last = copy.last->toOffsetFromUtc(copy.readAt.offsetFromUtc());
-    const QDateTime before = event->lastUntil(last);
-    const QDateTime due = event->firstAfter(last);
+    const QDateTime before = event->lastRunUntil(last);
+    const QDateTime due = event->nextRunAfter(last);
     if (!due.isValid())
         return std::nullopt;
     seconds interval((before.isValid() ? before : last).secsTo(due));
     // After the clocks go back, the last run before a long pause appears to be an hour early.
-    const seconds pause(last.secsTo(event->firstAfter(last.addSecs(3600))));
+    const seconds pause(last.secsTo(event->nextRunAfter(last.addSecs(3600))));
     if (pause > 3h && interval <= 1h)
         interval = pause;
     return interval + std::clamp<seconds>(interval, 15min, 2h) + 2 * copy.duration;

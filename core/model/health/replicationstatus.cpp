@@ -27,7 +27,7 @@ std::optional<QDateTime> nextRunOf(const GuestReplication &job, const PveReplica
     if (!schedule)
         return std::nullopt;
     const QDateTime next
-        = schedule->firstAfter(run.lastTry->toOffsetFromUtc(run.readAt.offsetFromUtc()));
+        = schedule->nextRunAfter(run.lastTry->toOffsetFromUtc(run.readAt.offsetFromUtc()));
     return next.isValid() ? std::optional(next) : std::nullopt;
 }
 

@@ -41,7 +41,7 @@ CopyState stateOf(const SavedVersion &version, const ClusterSnapshot &snapshot)
     return state;
 }
 
-Message obstacleTo(const SavedVersion &version, const ClusterSnapshot &snapshot)
+Message restoreObstacleOf(const SavedVersion &version, const ClusterSnapshot &snapshot)
 {
     for (const CopyPart &part : version.parts) {
         if (part.record.stage < RepairStage::Verified)
@@ -70,7 +70,7 @@ QString filesOf(const SavedCopy &copy)
 }
 
 // The task logs may have been rotated, so they are only a hint.
-Message hintFromStarts(const CopyPart &part)
+Message guestStartHint(const CopyPart &part)
 {
     const QList<NodeName> nodes = part.copy.lastStarts.keys();
     if (nodes.isEmpty())
@@ -79,9 +79,9 @@ Message hintFromStarts(const CopyPart &part)
         return Message::tr(
             "The task logs show starts on both nodes: last on %1 at %2, and on %3 at %4.",
             {nodes.first().text(),
-             datedTime(QDateTime::fromSecsSinceEpoch(part.copy.lastStarts.first())),
+             formatLocalDateTime(QDateTime::fromSecsSinceEpoch(part.copy.lastStarts.first())),
              nodes.last().text(),
-             datedTime(QDateTime::fromSecsSinceEpoch(part.copy.lastStarts.last()))});
+             formatLocalDateTime(QDateTime::fromSecsSinceEpoch(part.copy.lastStarts.last()))});
     if (nodes.first() == part.record.discarded)
         return Message::tr(
             "The task logs show starts on %1 only, so the saved copy is probably newer.",
@@ -96,7 +96,7 @@ Message unknownOriginReason(const CopyPart &part)
     if (part.copy.owner.guest > 0 && !part.record.splitAt.isValid() && !part.record.keptChanged)
         return Message::tr("The time of the split brain is not in the kernel logs, so it is "
                            "unknown where the guest ran meanwhile. %1",
-                           {MessageList{hintFromStarts(part)}});
+                           {MessageList{guestStartHint(part)}});
     return Message::tr(
         "There is no evidence that writes occurred only on %1. The version from %2 may be newer.",
         {part.record.discarded.text(), part.record.kept.text()});
@@ -190,7 +190,7 @@ QList<SavedVersion> savedVersions(const ClusterSnapshot &snapshot)
     }
     for (SavedVersion &version : versions) {
         version.state = stateOf(version, snapshot);
-        version.obstacle = obstacleTo(version, snapshot);
+        version.obstacle = restoreObstacleOf(version, snapshot);
         version.usedSince = std::ranges::any_of(
             version.parts, [&](const CopyPart &part) { return hasRunAgain(part.copy, snapshot); });
         version.objection = restoreWarning(version, snapshot);
@@ -213,7 +213,7 @@ bool waitsForSavedCopy(int guest, const ClusterSnapshot &snapshot)
     });
 }
 
-QString datedTime(const QDateTime &time)
+QString formatLocalDateTime(const QDateTime &time)
 {
     return time.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
 }
@@ -233,7 +233,7 @@ Message currentDataAgeText(const SavedVersion &version, const ClusterSnapshot &s
         for (const qint64 start : lastStartsOf(copy.owner.guest, snapshot))
             since = std::max(since, start);
         return Message::tr("written after %1",
-                           {datedTime(QDateTime::fromSecsSinceEpoch(since, Qt::UTC))});
+                           {formatLocalDateTime(QDateTime::fromSecsSinceEpoch(since, Qt::UTC))});
     }
     if (std::ranges::all_of(version.volumes(), [](const SavedVolume &volume) {
             return volume.baseline == absentVolume;
@@ -241,9 +241,9 @@ Message currentDataAgeText(const SavedVersion &version, const ClusterSnapshot &s
         return Message::tr("none: the volume existed on %1 only", {version.node.text()});
     if (copy.origin == WriteOrigin::DiscardedSide && record.splitAt.isValid())
         return Message::tr("data from %1, as of the split brain on %2",
-                           {record.kept.text(), datedTime(record.splitAt)});
+                           {record.kept.text(), formatLocalDateTime(record.splitAt)});
     return Message::tr("data from %1, as of the repair on %2",
-                       {record.kept.text(), datedTime(record.savedAt)});
+                       {record.kept.text(), formatLocalDateTime(record.savedAt)});
 }
 
 bool isRunningAnywhere(int guest, const ClusterSnapshot &snapshot)

@@ -48,7 +48,7 @@ QList<SavedVersion> savedVersions(const ClusterSnapshot &snapshot);
 bool waitsForSavedCopy(int guest, const ClusterSnapshot &snapshot);
 
 // "2026-03-01 02:14:07", local time. A QDateTime in a Message would be shown without its date.
-QString datedTime(const QDateTime &time);
+QString formatLocalDateTime(const QDateTime &time);
 // "Guest 101", or the name of the volume.
 Message labelOf(const CopyOwner &owner);
 // Describes the age of the data that is now on the owner's disks.

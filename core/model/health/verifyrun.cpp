@@ -37,13 +37,14 @@ BlockRanges normalizedRanges(BlockRanges ranges)
     return merged;
 }
 
-bool isEnd(DrbdLogKind kind)
+bool isVerifyEnd(DrbdLogKind kind)
 {
     return kind == DrbdLogKind::VerifyDone || kind == DrbdLogKind::VerifyAborted
         || kind == DrbdLogKind::ConnectionLost;
 }
 
-VerifyHistory historyOf(const NodeFact<DrbdLog> &node, const ResourceName &resource, int minor)
+VerifyHistory verifyHistoryOnNode(const NodeFact<DrbdLog> &node, const ResourceName &resource,
+                                  int minor)
 {
     VerifyHistory history;
     history.evidence = node.evidence;
@@ -90,15 +91,15 @@ QList<VerifyRun> verifyRuns(const DrbdLog &log, const ResourceName &resource, in
 {
     QList<VerifyRun> runs;
     bool open = false;
-    for (const DrbdLogEntry &entry : entriesAbout(resource, minor, log)) {
+    for (const DrbdLogEntry &entry : logEntriesForResource(resource, minor, log)) {
         // A run may resume where an aborted one stopped, but it counts only its own blocks.
         if (entry.kind == DrbdLogKind::VerifyBegan)
             runs << VerifyRun{entry.at, {}, false, {}, entry.line};
-        else if (!open || (entry.kind != DrbdLogKind::OutOfSync && !isEnd(entry.kind)))
+        else if (!open || (entry.kind != DrbdLogKind::OutOfSync && !isVerifyEnd(entry.kind)))
             continue;
         VerifyRun &run = runs.last();
         run.lastLine = entry.line;
-        open = !isEnd(entry.kind);
+        open = !isVerifyEnd(entry.kind);
         if (entry.kind == DrbdLogKind::OutOfSync)
             run.ranges << BlockRange{*entry.sector, *entry.sectors};
         if (!open)
@@ -130,7 +131,7 @@ VerifyHistory verifyHistory(const ClusterSnapshot &snapshot, const ResourceName 
 {
     VerifyHistory newest;
     for (const NodeFact<DrbdLog> &node : reportsOfFact(snapshot, &Machine::drbdLog)) {
-        const VerifyHistory reported = historyOf(node, resource, minor);
+        const VerifyHistory reported = verifyHistoryOnNode(node, resource, minor);
         if (reported.last && (!newest.last || newest.last->ended < reported.last->ended))
             newest = reported;
     }

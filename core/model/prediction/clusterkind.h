@@ -181,8 +181,8 @@ public:
         return std::nullopt;
     }
     // The losses other than guests when only `survivor` remains.
-    virtual QList<Consequence> otherLosses(const NodeName & /*survivor*/,
-                                           const ClusterSnapshot &) const
+    virtual QList<Consequence> nonGuestLosses(const NodeName & /*survivor*/,
+                                              const ClusterSnapshot &) const
     {
         return {};
     }

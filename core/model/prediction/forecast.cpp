@@ -21,7 +21,7 @@ constexpr double minReportedChange
 
 // The mean rate over the `time` before a sample, or over all earlier samples if they cover less.
 // Growth of the remaining amount is not subtracted from the amount copied.
-Rate rateUntil(const QList<SyncSample> &samples, qsizetype last, Milliseconds time)
+Rate meanRateBefore(const QList<SyncSample> &samples, qsizetype last, Milliseconds time)
 {
     qint64 copied = 0;
     qsizetype i = last;
@@ -63,7 +63,7 @@ void setRange(Forecast &forecast, const QList<SyncSample> &samples)
     Rate slowest = forecast.rate;
     Rate fastest = forecast.rate;
     for (qsizetype i = samples.size() - 1; samples[i].at - samples.first().at >= stretch; --i) {
-        const Rate rate = rateUntil(samples, i, stretch);
+        const Rate rate = meanRateBefore(samples, i, stretch);
         slowest.bytesPerSecond = std::min(slowest.bytesPerSecond, rate.bytesPerSecond);
         fastest.bytesPerSecond = std::max(fastest.bytesPerSecond, rate.bytesPerSecond);
     }
@@ -131,9 +131,9 @@ Forecast baseForecast(const QList<SyncSample> &samples, const SyncConditions &co
         result.stalledSince = since;
     } else if (const QList<SyncSample> kept = samplesSinceStall(samples); kept.size() > 1) {
         result.state = ForecastState::Running;
-        result.rate = rateUntil(kept, kept.size() - 1, present);
+        result.rate = meanRateBefore(kept, kept.size() - 1, present);
         result.remaining
-            = timeToCopy(result.left, rateUntil(kept, kept.size() - 1, averagingWindow));
+            = timeToCopy(result.left, meanRateBefore(kept, kept.size() - 1, averagingWindow));
         if (result.remaining)
             setRange(result, kept);
     }

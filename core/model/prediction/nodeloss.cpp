@@ -278,7 +278,7 @@ void NodeLoss::predictFailover(Prediction &prediction, const SurvivorChecks &che
     appendGuestOutcomes(prediction,
                         times ? std::optional(times->noticed + times->fenced + times->booted)
                               : std::nullopt);
-    prediction.timeline << m_kind.otherLosses(survivingNode, m_snapshot);
+    prediction.timeline << m_kind.nonGuestLosses(survivingNode, m_snapshot);
     // A guest's outcome makes the more useful message, but the data of a stopped guest also
     // matters.
     const bool harmless = std::ranges::none_of(prediction.timeline, [](const Consequence &line) {

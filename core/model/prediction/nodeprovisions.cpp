@@ -15,7 +15,7 @@ namespace Core
 {
 namespace
 {
-NeedGroup groupOfNeed(const GuestNeed &need)
+NeedGroup categoryOfNeed(const GuestNeed &need)
 {
     static const QRegularExpression drive(
         QStringLiteral(R"(^((ide|sata|scsi|virtio|mp)\d+|rootfs)$)"));
@@ -47,7 +47,7 @@ QList<UnmetNeed> unmetNeedsOn(const Machine &node, int guest, NeedGroup group)
     QList<UnmetNeed> unmet;
     QStringList unchecked;
     for (const GuestNeed &need : *needs.value) {
-        if (need.guest != guest || groupOfNeed(need) != group)
+        if (need.guest != guest || categoryOfNeed(need) != group)
             continue;
         if (need.state == NeedState::Unchecked) {
             unchecked << need.key;

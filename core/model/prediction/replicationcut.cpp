@@ -25,7 +25,7 @@ struct Writers {
     QStringList unplaced; // guests whose DRBD resources are unknown
 };
 
-Writers writersOf(const QList<GuestView> &guests, const Takeover &takeover)
+Writers resourceWritersOf(const QList<GuestView> &guests, const Takeover &takeover)
 {
     Writers writers;
     for (const GuestView &guest : guests) {
@@ -94,7 +94,7 @@ QList<Consequence> predictReplicationLoss(const QList<GuestView> &guests,
                                           const QList<ReplicationView> &copies,
                                           const Takeover &takeover)
 {
-    const Writers writers = writersOf(guests, takeover);
+    const Writers writers = resourceWritersOf(guests, takeover);
     Copies contested;
     Copies diverging;
     Copies behind;

@@ -71,7 +71,7 @@ StageReport checkDrill(const SetupState &state)
 }
 
 // The drill must not interrupt any guest other than the first.
-void checkVictim(const SetupState &state, const NodeName &victim, ActionPlan &plan)
+void checkDrillTargetNode(const SetupState &state, const NodeName &victim, ActionPlan &plan)
 {
     const FirstGuest guest(state.spec);
     const MachineSurvey &survey = state.of(victim);
@@ -96,7 +96,7 @@ void planDrill(const StageRequest &request, ActionPlan &plan)
     const FirstGuest guest(state.spec);
     const NodeName victim = hostOfGuest(state);
     const NodeName survivor = state.spec.peerOf(victim).name;
-    checkVictim(state, victim, plan);
+    checkDrillTargetNode(state, victim, plan);
     planMeasuredDrill(victim, request, std::bind_front(recordDrillStep, guest.name, survivor),
                       plan);
     if (!plan.blocked() && isSetupFenceDevice(state, victim) && isSetupFenceDevice(state, survivor))

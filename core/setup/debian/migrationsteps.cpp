@@ -48,7 +48,7 @@ pause=$(echo "$job" | awk '/^Total downtime:/ { print $3 }')
 crm_attribute --node "$2" --name binome-migration-test --update "$1 ${pause:-0}")sh";
 
 // Only the key itself is taken from a node's output, never options or further lines.
-Expected<QString> publicKeyIn(const CommandOutput &output)
+Expected<QString> extractPublicKey(const CommandOutput &output)
 {
     static const QRegularExpression key(uR"(\Assh-ed25519 [A-Za-z0-9+/=]{68})"_s);
     const QString found = key.match(QString::fromUtf8(output.out)).captured();
@@ -79,11 +79,11 @@ Expected<void> allowLogin(Shell &shell, const SetupNode &from, const SetupNode &
 {
     const Expected<CommandOutput> host
         = runChecked(shell, from.name, visibleScript(createKeyScript))
-              .and_then(publicKeyIn)
+              .and_then(extractPublicKey)
               .and_then([&](const QString &key) {
                   return runChecked(shell, to.name, authorizeCommand(from, key));
               });
-    const Expected<QString> hostKey = host.and_then(publicKeyIn);
+    const Expected<QString> hostKey = host.and_then(extractPublicKey);
     if (!hostKey)
         return tl::unexpected(hostKey.error());
     const int port = QString::fromUtf8(host->out).section(u"\nport "_s, 1).toInt();

@@ -82,7 +82,7 @@ bool isOverdue(const PveReplicationRun &copy, const QString &schedule)
     if (!event || !copy.last || copy.running || !copy.readAt.isValid())
         return false;
     const QDateTime due
-        = event->firstAfter(copy.last->toOffsetFromUtc(copy.readAt.offsetFromUtc()));
+        = event->nextRunAfter(copy.last->toOffsetFromUtc(copy.readAt.offsetFromUtc()));
     return due.isValid() && std::chrono::seconds(due.secsTo(copy.readAt)) > 1h + copy.duration;
 }
 } // namespace

@@ -14,7 +14,7 @@ using namespace Qt::StringLiterals;
 namespace
 {
 // The sections among the lines that start with `prefix`.
-QList<PveSection> sectionsIn(const QByteArray &text, QByteArrayView prefix)
+QList<PveSection> parsePrefixedSections(const QByteArray &text, QByteArrayView prefix)
 {
     QList<PveSection> sections;
     for (const QByteArray &line : text.split('\n')) {
@@ -31,7 +31,7 @@ const MachineSurvey &firstNodeSurvey(const SetupState &state)
 
 QList<PveSection> haResourcesOf(const SetupState &state)
 {
-    return sectionsIn(firstNodeSurvey(state).decoded("ha-resources"), {});
+    return parsePrefixedSections(firstNodeSurvey(state).decoded("ha-resources"), {});
 }
 
 // The value of the line "KEY:VALUE".
@@ -106,13 +106,13 @@ QByteArray pveGuestFiles(const MachineSurvey &survey)
 
 QList<PveSection> pveStoragesIn(const MachineSurvey &survey)
 {
-    return sectionsIn(survey.decoded("storages"), "storage.cfg:");
+    return parsePrefixedSections(survey.decoded("storages"), "storage.cfg:");
 }
 
 std::optional<PveSection> pveReplicationJobOf(const PveSetupGuest &guest, const SetupState &state)
 {
     const QByteArray files = firstNodeSurvey(state).decoded("storages");
-    for (const PveSection &job : sectionsIn(files, "replication.cfg:")) {
+    for (const PveSection &job : parsePrefixedSections(files, "replication.cfg:")) {
         if (job.name.section(u'-', 0, 0) == guest.idText())
             return job;
     }

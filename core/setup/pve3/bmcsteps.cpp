@@ -53,7 +53,7 @@ int bmcUserSlotFor(const SetupState &state, const SetupNode &node)
 {
     const QMap<int, QString> users = bmcUsersOf(state.of(node.name));
     if (const int slot = users.key(node.bmcUser))
-        return recordOn(state, node.name, u"bmc-user"_s).toInt() == slot ? slot : 0;
+        return readNodeRecord(state, node.name, u"bmc-user"_s).toInt() == slot ? slot : 0;
     for (int slot = firstFreeSlot; slot <= lastSlot; ++slot) {
         if (!users.contains(slot))
             return slot;

@@ -23,7 +23,7 @@ constexpr auto addKeyScript = R"sh(read -r key && mkdir -p /root/.ssh || exit
 grep -qsxF "$key" "$1" || printf '\n%s\n' "$key" >>"$1"
 grep -qxF "$key" "$1")sh";
 
-ClusterConfig configOn(const SetupState &state, const NodeName &node)
+ClusterConfig clusterConfigOnNode(const SetupState &state, const NodeName &node)
 {
     return readClusterConfig(state.of(node).decoded("cluster-conf")).value_or(ClusterConfig());
 }
@@ -32,7 +32,7 @@ void checkNoOtherClusterConf(const SetupState &state, const NodeName &node, Stag
 {
     if (!state.of(node).has("cluster-conf"))
         return;
-    const ClusterConfig config = configOn(state, node);
+    const ClusterConfig config = clusterConfigOnNode(state, node);
     QStringList names;
     for (const ConfiguredNode &configured : config.nodes)
         names << configured.name.text();
@@ -55,7 +55,7 @@ StageReport checkRunningVersions(const SetupState &state)
     for (const NodeName &node : state.spec.nodeNames()) {
         const qint64 running
             = surveyedCmanStatus(state.of(node)).value_or(QuorumState()).configVersion;
-        const qint64 written = configOn(state, node).version.value_or(0);
+        const qint64 written = clusterConfigOnNode(state, node).version.value_or(0);
         if (running < written)
             report.block("setup.cluster.version",
                          Message::tr("cman on %1 runs version %2 of cluster.conf instead of %3. "

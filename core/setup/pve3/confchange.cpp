@@ -54,7 +54,7 @@ std::vector<Step> confChangeSteps(const SetupState &state, const ConfEdit &edit,
     LintResult checked = lint(recipe->text);
     checked.findings.removeIf(
         [](const Finding &finding) { return finding.severity == Severity::Warning; });
-    addLint(plan, checked);
+    addLintFindings(plan, checked);
     const ActivationRequest request{.text = recipe->text, .openedSha256 = sha256Of(before)};
     const quint32 version
         = readClusterConfig(recipe->text).value_or(ClusterConfig()).version.value_or(0);

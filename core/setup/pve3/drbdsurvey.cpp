@@ -47,7 +47,7 @@ ReplicaState replicaStateOn(const SetupState &state, const NodeName &node, const
     if (std::ranges::all_of(volumes, &DrbdadmState::isInSync))
         return ReplicaState::InSync;
     if (std::ranges::any_of(volumes, &DrbdadmState::isResyncing)
-        && std::ranges::none_of(volumes, &DrbdadmState::lacksADisk))
+        && std::ranges::none_of(volumes, &DrbdadmState::isMissingDisk))
         return ReplicaState::Syncing;
     const DrbdadmState &first = volumes.constFirst();
     if (volumes.size() == 1 && first.connection == DrbdConnection::Connected
@@ -82,7 +82,7 @@ QList<NodeName> nodesToPartition(const SetupState &state)
 {
     QList<NodeName> nodes = state.spec.nodeNames();
     nodes.removeIf([&state](const NodeName &node) {
-        return recordOn(state, node, u"storage"_s) == diskOf(state, node).section(u'/', -1)
+        return readNodeRecord(state, node, u"storage"_s) == diskOf(state, node).section(u'/', -1)
             && state.of(node).values("partition") == QStringList{u"binome-r1"_s, u"binome-r2"_s};
     });
     return nodes;

@@ -31,7 +31,7 @@ bool hasDevices(const SetupState &state)
     return !configOf(state).fenceDevices.isEmpty();
 }
 
-bool isInDomain(const SetupState &state)
+bool areNodesInFenceDomain(const SetupState &state)
 {
     return std::ranges::all_of(state.spec.nodeNames(), [&state](const NodeName &node) {
         return state.of(node).value("fence-members") == u"2" && state.of(node).has("fence-join");
@@ -42,7 +42,7 @@ bool isInDomain(const SetupState &state)
 NodeName untestedNode(const SetupState &state)
 {
     for (const SetupNode &node : {state.spec.nodes[1], state.spec.nodes[0]}) {
-        if (recordOn(state, state.spec.peerOf(node.name).name, u"fence-test"_s)
+        if (readNodeRecord(state, state.spec.peerOf(node.name).name, u"fence-test"_s)
             != fenceTestRecord(node))
             return node.name;
     }
@@ -74,7 +74,7 @@ StageReport checkOtherDevices(const SetupState &state)
                       "“fence_tool join”.");
     if (state.of(state.spec.nodes[0].name).value("fence-members") != u"2")
         report.block("setup.fence.domain", outside);
-    else if (!isInDomain(state))
+    else if (!areNodesInFenceDomain(state))
         report.warn("setup.fence.domain", outside);
     report.warn("setup.fence.existing",
                 Message::tr("Setup did not create or test these fence devices. Test each one with "
@@ -112,7 +112,7 @@ StageReport checkOwnDevices(const SetupState &state)
                             "it here or on the Configuration page.",
                             {node.name.text()}));
     }
-    if (!isInDomain(state))
+    if (!areNodesInFenceDomain(state))
         return report.withConclusion(StageState::Ready, Message::tr("Fence domain not joined"));
     if (const NodeName victim = untestedNode(state); !victim.isEmpty())
         return report.withConclusion(StageState::Ready,
@@ -228,7 +228,7 @@ void planFenceNodeTest(const SetupState &state, const NodeName &victim, ActionPl
 void planIpmi(const StageRequest &request, ActionPlan &plan)
 {
     const SetupState state = withConfiguredBmcs(request.state);
-    if (hasDevices(state) && isInDomain(state))
+    if (hasDevices(state) && areNodesInFenceDomain(state))
         return planFenceNodeTest(state, untestedNode(state), plan);
     if (hasDevices(state)) {
         plan.title = Message::tr("Join the fence domain on both nodes");
@@ -306,7 +306,7 @@ std::optional<StageReport> waitingForFencingReport(const SetupState &state)
 {
     if (!isCmanUp(state))
         return waitingForClusterReport();
-    if (checkIpmi(state).state == StageState::Done && isInDomain(state))
+    if (checkIpmi(state).state == StageState::Done && areNodesInFenceDomain(state))
         return std::nullopt;
     return StageReport{.state = StageState::Waiting,
                        .summary = Message::tr("Requires the Fencing stage")};

@@ -144,7 +144,7 @@ void undoLinks(const StageRequest &request, ActionPlan &plan)
     const SetupState &state = request.state;
     plan.title = Message::tr("Remove the replication link");
     for (const SetupNode &node : state.spec.nodes) {
-        if (recordOn(state, node.name, u"link"_s) == linkRecord(node))
+        if (readNodeRecord(state, node.name, u"link"_s) == linkRecord(node))
             addLinkRemoval(state, node, plan);
     }
     for (const SetupNode &node : plan.steps.empty() ? QList<SetupNode>() : state.spec.nodes) {

@@ -34,7 +34,7 @@ drbdadm down all)sh";
 
 QString outletRecord(const SetupState &state, const NodeName &victim)
 {
-    return recordOn(state, state.spec.peerOf(victim).name, u"outlet-test"_s);
+    return readNodeRecord(state, state.spec.peerOf(victim).name, u"outlet-test"_s);
 }
 
 bool hasOwnOutlets(const SetupState &state)

@@ -65,14 +65,14 @@ bool lacksDiskTimeouts(const SetupState &state)
     return diskTimeoutsOf(state) != diskTimeoutsOf(stateAfterConfEdit(state, withDiskTimeouts));
 }
 
-bool isMasterWins(const SetupSpec &spec)
+bool usesMasterWins(const SetupSpec &spec)
 {
     return spec.settings[voteSetting] == u"master";
 }
 
 ConfEdit quorumDiskEdit(const SetupSpec &spec)
 {
-    return [masterWins = isMasterWins(spec)](const Document &document) {
+    return [masterWins = usesMasterWins(spec)](const Document &document) {
         return withQuorumDisk(document,
                               {.label = quorumDiskLabel.toString(), .masterWins = masterWins});
     };
@@ -99,7 +99,7 @@ QList<NodeName> nodesToRestart(const SetupState &state)
         return {};
     if (!lacksDiskTimeouts(state))
         nodes.removeIf([&state](const NodeName &node) {
-            return recordOn(state, node, u"quorum-disk"_s) != u"restart";
+            return readNodeRecord(state, node, u"quorum-disk"_s) != u"restart";
         });
     return nodes;
 }
@@ -190,7 +190,7 @@ StageReport checkQuorumDisk(const SetupState &state)
         return *waiting;
     checkTargetHost(state, report);
     checkInitiators(state, report);
-    if (!isMasterWins(state.spec))
+    if (!usesMasterWins(state.spec))
         report.warn("setup.quorum.race",
                     Message::tr("If the cluster link fails and both nodes can still access the "
                                 "disk, both keep quorum and try to fence each other. To prevent "

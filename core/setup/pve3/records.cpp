@@ -10,7 +10,7 @@ namespace Core::Pve3
 {
 using namespace Qt::StringLiterals;
 
-QString recordOn(const SetupState &state, const NodeName &node, const QString &name)
+QString readNodeRecord(const SetupState &state, const NodeName &node, const QString &name)
 {
     return state.of(node).facts.value(u"record-"_s + name).value(0);
 }
@@ -18,7 +18,7 @@ QString recordOn(const SetupState &state, const NodeName &node, const QString &n
 bool isRecorded(const SetupState &state, const QString &name)
 {
     return std::ranges::any_of(state.spec.nodeNames(), [&](const NodeName &node) {
-        return !recordOn(state, node, name).isEmpty();
+        return !readNodeRecord(state, node, name).isEmpty();
     });
 }
 

@@ -9,7 +9,7 @@
 // setup created, and which tests passed.
 namespace Core::Pve3
 {
-QString recordOn(const SetupState &state, const NodeName &node, const QString &name);
+QString readNodeRecord(const SetupState &state, const NodeName &node, const QString &name);
 // Looks for the record on both nodes.
 bool isRecorded(const SetupState &state, const QString &name);
 // An empty value deletes the record.

@@ -30,8 +30,8 @@ QString migrationRecord(const SetupSpec &spec)
 StageReport checkMigration(const SetupState &state)
 {
     const QString record = migrationRecord(state.spec);
-    if (!recordOn(state, state.spec.nodes[0].name, record).isEmpty()
-        && !recordOn(state, state.spec.nodes[1].name, record).isEmpty())
+    if (!readNodeRecord(state, state.spec.nodes[0].name, record).isEmpty()
+        && !readNodeRecord(state, state.spec.nodes[1].name, record).isEmpty())
         return StageReport().withConclusion(StageState::Done,
                                             Message::tr("Tested in both directions"));
     if (const std::optional<StageReport> waiting = waitingForGuestReport(state))
@@ -135,7 +135,7 @@ QList<JobPart> extendMigrationJob(const Stage &stage, const StageRequest &reques
 {
     const SetupState &state = request.state;
     if (stage.check != checkMigration
-        || !recordOn(state, guestHost(state), migrationRecord(state.spec)).isEmpty())
+        || !readNodeRecord(state, guestHost(state), migrationRecord(state.spec)).isEmpty())
         return {};
     return {JobPart{&stage, reversedMigration(first, state.spec)}};
 }

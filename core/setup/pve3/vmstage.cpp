@@ -60,7 +60,7 @@ bool isManagerRunning(const SetupState &state)
 bool isGuestCreated(const SetupState &state)
 {
     return firstGuestExists(state)
-        && recordOn(state, state.spec.nodes[0].name, recordName(state.spec)) == u"created";
+        && readNodeRecord(state, state.spec.nodes[0].name, recordName(state.spec)) == u"created";
 }
 
 bool hasCdImage(const SetupState &state)

@@ -82,8 +82,8 @@ void checkFileUnchanged(CorosyncDraft &draft)
 
 void checkNewCorosyncConf(CorosyncDraft &draft)
 {
-    addLint(draft.plan, lintCorosync(draft.request.text, draft.facts),
-            lintCorosync(draft.request.running, draft.facts));
+    addLintFindings(draft.plan, lintCorosync(draft.request.text, draft.facts),
+                    lintCorosync(draft.request.running, draft.facts));
     if (!draft.writers.isEmpty() && draft.request.running.isEmpty())
         draft.block("conf.running",
                     Message::tr("The running corosync.conf has not been read yet. Try again"));

@@ -34,8 +34,8 @@ QString firstCapture(const QString &text, const QString &pattern)
 }
 
 // The plan only inferred the release, so this checks against the release that the node reports.
-Expected<void> checkForRelease(const NodeName &node, const QString &nodeFacts,
-                               const QByteArray &text, LintContext context)
+Expected<void> checkConfAgainstRelease(const NodeName &node, const QString &nodeFacts,
+                                       const QByteArray &text, LintContext context)
 {
     const QString version = firstCapture(nodeFacts, uR"(version '([\d.]+))"_s);
     context.corosyncRelease = corosyncReleaseNamed(version);
@@ -264,7 +264,7 @@ Step nodeCheckStep(const CorosyncDraft &draft)
             if (!output)
                 return tl::unexpected(output.error());
             const QString facts = QString::fromUtf8(output->out);
-            Expected<void> checked = checkForRelease(node, facts, request.text, context);
+            Expected<void> checked = checkConfAgainstRelease(node, facts, request.text, context);
             if (checked && raisesSync)
                 checked = checkSbd(node, facts, syncSeconds);
             if (!checked)

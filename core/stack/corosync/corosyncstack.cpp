@@ -49,12 +49,12 @@ void addQuorumServerFindings(QList<Finding> &findings, const Machine &server,
         return;
     const std::optional<Error> &error = server.qnetd.error;
     if (error && error->kind == ErrorKind::CommandFailed)
-        findings << findingOf("corosync.qnetd", Severity::Warning, error->what.source,
-                              error->what.args, server.qnetd.evidence);
+        findings << makeProbeFinding("corosync.qnetd", Severity::Warning, error->what.source,
+                                     error->what.args, server.qnetd.evidence);
     const QnetdClusters *servedClusters = freshFact(server, server.qnetd);
     if (servedClusters && !snapshot.clusterName.isEmpty()
         && !servedClusters->names.contains(snapshot.clusterName))
-        findings << findingOf(
+        findings << makeProbeFinding(
             "corosync.qnetd", Severity::Warning,
             QT_TRANSLATE_NOOP("Core", "No node of cluster %1 is connected to corosync-qnetd on %2"),
             {snapshot.clusterName, server.name.text()}, server.qnetd.evidence);
@@ -68,14 +68,15 @@ void addConfigDriftFindings(QList<Finding> &findings, const Machine &node)
     const CorosyncVersions *running = freshFact(node, node.corosyncVersions);
     if (isMachineReachable(node) && node.configuration.error
         && node.configuration.error->kind == ErrorKind::ParseFailed)
-        findings << findingOf("corosync.broken", Severity::Error,
-                              QT_TRANSLATE_NOOP("Core",
-                                                "corosync.conf on %1 is invalid. corosync is still "
-                                                "running, but its next start will fail"),
-                              {node.name.text()}, node.configuration.evidence);
+        findings << makeProbeFinding(
+            "corosync.broken", Severity::Error,
+            QT_TRANSLATE_NOOP("Core",
+                              "corosync.conf on %1 is invalid. corosync is still "
+                              "running, but its next start will fail"),
+            {node.name.text()}, node.configuration.evidence);
     else if (quorum && file && quorum->configVersion > 0 && file->version
              && *file->version != quint32(quorum->configVersion))
-        findings << findingOf(
+        findings << makeProbeFinding(
             "corosync.version", Severity::Warning,
             QT_TRANSLATE_NOOP(
                 "Core",
@@ -84,7 +85,7 @@ void addConfigDriftFindings(QList<Finding> &findings, const Machine &node)
             node.configuration.evidence);
     else if (running && running->token && file && file->totemToken && file->nodes.size() == 2
              && running->token != file->totemToken)
-        findings << findingOf(
+        findings << makeProbeFinding(
             "corosync.version", Severity::Warning,
             QT_TRANSLATE_NOOP("Core",
                               "%1 uses a token timeout of %2, but corosync.conf has %3. To load "
@@ -92,7 +93,7 @@ void addConfigDriftFindings(QList<Finding> &findings, const Machine &node)
             {node.name.text(), *running->token, *file->totemToken}, node.corosyncVersions.evidence);
     else if (running && running->consensus && file && file->totemConsensus
              && file->totemConsensus->count() > 0 && running->consensus != file->totemConsensus)
-        findings << findingOf(
+        findings << makeProbeFinding(
             "corosync.version", Severity::Warning,
             QT_TRANSLATE_NOOP(
                 "Core",
@@ -108,7 +109,7 @@ void addMissedVersionFinding(QList<Finding> &findings, const Machine &node,
     const std::optional<int> version = missedVersion(node.name, snapshot);
     if (!version)
         return;
-    findings << findingOf(
+    findings << makeProbeFinding(
         "corosync.missed", Severity::Error,
         QT_TRANSLATE_NOOP(
             "Core",
@@ -158,7 +159,7 @@ Expected<Peers> CorosyncStack::peersFromCorosyncConf(const QByteArray &conf)
 
 // The token may have been waiting for a fifth of its timeout already. The consensus timeout
 // follows, which is 1.2 token timeouts by default (corosync.conf(5)).
-TimeRange CorosyncStack::lossNoticedAfter(const ClusterConfig &config)
+TimeRange CorosyncStack::nodeLossDetectionTime(const ClusterConfig &config)
 {
     const auto shortest = config.totemToken.value_or(std::chrono::seconds(1)); // corosync 2
     const auto longest = config.totemToken.value_or(std::chrono::seconds(3));

@@ -22,7 +22,7 @@ protected:
     static constexpr auto corosyncConfQuery
         = R"sh(f=$R/etc/corosync/corosync.conf; [ ! -f "$f" ] || cat "$f")sh";
     // From the failure of a node until corosync has a membership without it.
-    static TimeRange lossNoticedAfter(const ClusterConfig &config);
+    static TimeRange nodeLossDetectionTime(const ClusterConfig &config);
     static Expected<Peers> peersFromCorosyncConf(const QByteArray &conf);
 };
 } // namespace Core

@@ -71,7 +71,7 @@ void checkUpgradeSpace(ActionPlan &plan, const NodeName &node, const PackageSurv
     }
 }
 
-Error withFetchRemedy(Error error)
+Error withDownloadAdvice(Error error)
 {
     static const QRegularExpression unsubscribed(u"Failed to fetch \\S*enterprise\\S* +401 "_s);
     const MessageList failed{error.what};
@@ -150,10 +150,11 @@ void checkPackageChanges(ActionPlan &plan, const NodeName &node, const PackageSu
         checkUpgradeSpace(plan, node, survey);
 }
 
-Step withSourceAdvice(Step step)
+Step withPackageSourceAdvice(Step step)
 {
-    step.execute
-        = [fetch = step.execute](Shell &shell) { return fetch(shell).map_error(withFetchRemedy); };
+    step.execute = [fetch = step.execute](Shell &shell) {
+        return fetch(shell).map_error(withDownloadAdvice);
+    };
     return step;
 }
 

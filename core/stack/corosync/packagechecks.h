@@ -17,7 +17,7 @@ void checkPackageManager(ActionPlan &plan, const NodeName &node, const PackageSu
 // Blocks a release upgrade, the removal of cluster software and an upgrade without free space.
 void checkPackageChanges(ActionPlan &plan, const NodeName &node, const PackageSurvey &survey);
 // For a step that downloads from the package sources. A failed download then names its remedy.
-Step withSourceAdvice(Step step);
+Step withPackageSourceAdvice(Step step);
 bool installsKernel(const PackageSurvey &survey);
 
 // Fails if a kernel that may boot next lacks a required module, or has an older major version of

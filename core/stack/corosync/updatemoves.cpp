@@ -27,7 +27,7 @@ Expected<ActionPlan> planUpdatePart(Shell &shell, const UpdateStack &stack, cons
 }
 
 // The user has approved only the predicted kind of interruption for each guest.
-Expected<void> checkAsApproved(const ActionPlan &plan, const UpdateRecord &record)
+Expected<void> checkMatchesApprovedPlan(const ActionPlan &plan, const UpdateRecord &record)
 {
     for (auto change = plan.changes.guests.cbegin(); change != plan.changes.guests.cend();
          ++change) {
@@ -46,11 +46,13 @@ Expected<void> runUpdatePart(Shell &shell, const UpdateStack &stack, const Verb 
                              const UpdateRecord &record)
 {
     return planUpdatePart(shell, stack, verb).and_then([&](const ActionPlan &plan) {
-        return checkAsApproved(plan, record).and_then([&] { return runNested(shell, plan); });
+        return checkMatchesApprovedPlan(plan, record).and_then([&] {
+            return runNested(shell, plan);
+        });
     });
 }
 
-QList<GuestView> stayingGuestsOf(const UpdateRecord &record, const ClusterSnapshot &snapshot)
+QList<GuestView> immovableGuestsOnNode(const UpdateRecord &record, const ClusterSnapshot &snapshot)
 {
     QList<GuestView> guests = guestsOf(snapshot);
     guests.removeIf([&record](const GuestView &guest) {
@@ -64,7 +66,7 @@ Expected<void> shutDownStayingGuests(Shell &shell, const UpdateStack &stack,
                                      const UpdateRecord &record)
 {
     Expected<void> done;
-    for (const GuestView &guest : stayingGuestsOf(record, *shell.latestSnapshot())) {
+    for (const GuestView &guest : immovableGuestsOnNode(record, *shell.latestSnapshot())) {
         const VerbKind kind
             = guest.highlyAvailable ? VerbKind::DisableService : VerbKind::ShutdownGuest;
         if (done && guest.hosts.contains(record.node))
@@ -136,7 +138,9 @@ Expected<void> moveGuestBack(Shell &shell, const UpdateStack &stack, const Updat
         // The HA manager prefers the other node, and the update does not overrule it.
         if (firstWith(plan.findings, &Finding::id, QStringLiteral("impact.constraint")))
             return Expected<void>();
-        return checkAsApproved(plan, record).and_then([&] { return runNested(shell, plan); });
+        return checkMatchesApprovedPlan(plan, record).and_then([&] {
+            return runNested(shell, plan);
+        });
     });
 }
 } // namespace
@@ -207,7 +211,7 @@ Expected<void> startStayingGuests(Shell &shell, const UpdateStack &stack,
 {
     Expected<void> result;
     const SnapshotPtr now = shell.freshSnapshot();
-    for (const GuestView &guest : stayingGuestsOf(record, *now)) {
+    for (const GuestView &guest : immovableGuestsOnNode(record, *now)) {
         if (!guest.hosts.isEmpty()
             || (guest.highlyAvailable && kindOf(*now).isInMaintenance(record.node, *now)))
             continue;

@@ -179,7 +179,7 @@ ActionPlan planSurveyedRefresh(UpdateDraft draft)
     if (draft.plan.blocked())
         return draft.plan;
     for (const NodeName &node : std::as_const(draft.plan.touches))
-        draft.plan.steps.push_back(requireReply(withSourceAdvice(
+        draft.plan.steps.push_back(requireReply(withPackageSourceAdvice(
             commandStep({.title = Message::tr("Refresh the package lists of %1", {node.text()}),
                          .timeout = 10min},
                         node, refreshListsCommand()))));

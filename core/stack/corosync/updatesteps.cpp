@@ -170,7 +170,7 @@ std::vector<Step> updateSteps(const UpdateStack &stack, const UpdateRecord &reco
         if (turn.from == UpdatePhase::Returning || turn.survey.changes.isEmpty()
             || !turn.survey.unconfigured.isEmpty())
             continue;
-        steps.push_back(requireReply(withSourceAdvice(
+        steps.push_back(requireReply(withPackageSourceAdvice(
             commandStep({.title = Message::tr("Download the packages on %1", {turn.node.text()}),
                          .timeout = 1h},
                         turn.node, downloadPackagesCommand()))));

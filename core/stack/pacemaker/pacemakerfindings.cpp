@@ -119,7 +119,7 @@ void addModeFindings(FindingCollector &findings, const PacemakerStatus &status,
                               "Pacemaker is in maintenance mode. Monitoring, failover and fencing "
                               "are suspended until maintenance mode is turned off"));
         findings.all.last().since
-            = setSince(QStringLiteral("cib-bootstrap-options-maintenance-mode"), versions);
+            = findSettingStart(QStringLiteral("cib-bootstrap-options-maintenance-mode"), versions);
     }
     if (status.options.stopsAll)
         findings.add(
@@ -131,7 +131,7 @@ void addModeFindings(FindingCollector &findings, const PacemakerStatus &status,
             Finding &finding = findings.add("pacemaker.maintenance", Severity::Warning, text,
                                             {node.name.text()});
             finding.about = node.name;
-            finding.since = setSince(
+            finding.since = findSettingStart(
                 QStringLiteral("nodes-%1-%2").arg(node.id.value_or(0)).arg(QLatin1StringView(mode)),
                 versions);
         };
@@ -188,7 +188,7 @@ QList<Finding> pacemakerFindings(const PacemakerStatus &status, const EvidenceRe
                 "Core",
                 "A move or ban command has banned %1 from %2, so it cannot fail over to that node"),
             {ban.resource, ban.node.text()});
-        finding.since = setSince(ban.id, versions);
+        finding.since = findSettingStart(ban.id, versions);
         const PacemakerResource *guest
             = firstOf(status.resources, [&](const PacemakerResource &resource) {
                   return isGuest(resource) && isBanned(resource, ban.node, ban);
@@ -213,7 +213,7 @@ QList<Finding> pinFindings(const PacemakerPins &pins, const EvidenceRef &evidenc
                                                    "move command left a location constraint"),
             {pin.resource, pin.node.text()});
         finding.guest = idFromGuestName(pin.resource);
-        finding.since = setSince(QStringLiteral("cli-prefer-") + pin.resource, versions);
+        finding.since = findSettingStart(QStringLiteral("cli-prefer-") + pin.resource, versions);
     }
     return findings.all;
 }

@@ -110,7 +110,7 @@ void planNodeStandby(NodeDraft &draft)
 
 // Ends both modes: standby, which drains a node, and maintenance, which leaves its resources
 // running.
-void planBackInService(NodeDraft &draft)
+void planReturnToService(NodeDraft &draft)
 {
     const std::optional<PacemakerNode> reportedState
         = pacemakerEntryOf(draft.node(), draft.snapshot);

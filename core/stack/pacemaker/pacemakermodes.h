@@ -8,6 +8,6 @@ namespace Core
 {
 // Maintenance plans: emptying a node, returning it to service, and cluster-wide maintenance mode.
 void planNodeStandby(NodeDraft &draft);
-void planBackInService(NodeDraft &draft);
+void planReturnToService(NodeDraft &draft);
 ActionPlan planMaintenanceMode(const Verb &verb, const ClusterSnapshot &snapshot);
 } // namespace Core

@@ -160,7 +160,7 @@ std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeNam
     return std::nullopt;
 }
 
-QList<Consequence> predictOtherLosses(const NodeName &survivor, const ClusterSnapshot &snapshot)
+QList<Consequence> predictNonGuestLosses(const NodeName &survivor, const ClusterSnapshot &snapshot)
 {
     const Scenario scenario = scenarioOn(survivor, snapshot);
     const auto entry = [&scenario](VerdictState state, Message text) {

@@ -13,7 +13,7 @@ GuestFate predictPlacement(const GuestView &guest, const NodeName &to,
 std::optional<GuestFate> predictSideEffect(const GuestView &guest, const NodeName &survivor,
                                            const ClusterSnapshot &snapshot);
 // Clones and resources on remote nodes that would run nowhere.
-QList<Consequence> predictOtherLosses(const NodeName &survivor, const ClusterSnapshot &snapshot);
+QList<Consequence> predictNonGuestLosses(const NodeName &survivor, const ClusterSnapshot &snapshot);
 std::optional<GuestFate> predictNetworkLoss(const GuestView &guest,
                                             const ClusterSnapshot &snapshot);
 

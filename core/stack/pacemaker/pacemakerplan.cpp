@@ -135,7 +135,7 @@ void planNodeJoin(NodeDraft &draft)
         pacemakerTimeout));
 }
 
-void warnOfUnmanaged(NodeDraft &draft, const QList<GuestView> &guests)
+void warnAboutUnmanagedResources(NodeDraft &draft, const QList<GuestView> &guests)
 {
     QList<GuestView> staying = guests;
     staying.removeIf(
@@ -163,7 +163,7 @@ void planNodeLeave(NodeDraft &draft)
         checkIncomingGuestData(draft.plan, guests, peerOf(draft.snapshot, node), node.text(),
                                draft.snapshot);
     }
-    warnOfUnmanaged(draft, guests);
+    warnAboutUnmanagedResources(draft, guests);
     const Message title = Message::tr("Stop Pacemaker and corosync on %1", name);
     const Message stillSeen = Message::tr("%1 has not left the cluster yet", name);
     if (pacemakerCommandNode(draft.snapshot, node).isEmpty()) { // no node can report the end state
@@ -206,7 +206,7 @@ void planConfirmFencing(NodeDraft &draft)
                     Message::tr("Pacemaker has no pending fencing of %1 to acknowledge",
                                 {draft.node().text()}),
                     "rule 7");
-    requireDead(draft.plan, draft.node(), draft.snapshot, "rule 7");
+    requireNodeIsDead(draft.plan, draft.node(), draft.snapshot, "rule 7");
     checkReplicasBeforeNodeLoss(draft.plan, draft.node(), draft.snapshot, Severity::Error);
     if (draft.plan.blocked())
         return;
@@ -232,7 +232,7 @@ constexpr VerbRow<NodeDraft> nodeVerbs[] = {
      planNodeLeave},
     {VerbKind::Maintenance, QT_TRANSLATE_NOOP("Core", "Put %1 into standby"), planNodeStandby},
     {VerbKind::EndMaintenance, QT_TRANSLATE_NOOP("Core", "End standby or maintenance on %1"),
-     planBackInService},
+     planReturnToService},
 };
 
 ActionPlan planPacemakerNode(const Verb &verb, const ClusterSnapshot &snapshot)

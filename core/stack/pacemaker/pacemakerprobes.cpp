@@ -50,7 +50,7 @@ grep -HsE "$p" "$@"
 :)sh";
 }
 
-Members membersIn(const PacemakerStatus &crmStatus)
+Members membersFromCrmStatus(const PacemakerStatus &crmStatus)
 {
     Members members;
     for (const PacemakerNode &node : crmStatus.nodes) {
@@ -69,7 +69,7 @@ Members membersIn(const PacemakerStatus &crmStatus)
 }
 
 // The guests that their resource agents last found running on this node, as the node reports it.
-RunningGuests runningOn(const NodeName &node, const PacemakerStatus &crmStatus)
+RunningGuests runningGuestsFromStatus(const NodeName &node, const PacemakerStatus &crmStatus)
 {
     RunningGuests running;
     for (const PacemakerResource &resource : guestResources(crmStatus)) {
@@ -109,9 +109,10 @@ QList<Fact> monitorFacts(const ProbeResult &result, const std::optional<Error> &
             return facts(result.machine, status);
         };
     };
-    return {crmStatus, derivedFact(running, membersIn),
+    return {crmStatus, derivedFact(running, membersFromCrmStatus),
             derivedFact(running, [](const PacemakerStatus &status) { return haStatusOf(status); }),
-            derivedFact(running, here(runningOn)), derivedFact(running, here(namedGuests))};
+            derivedFact(running, here(runningGuestsFromStatus)),
+            derivedFact(running, here(namedGuests))};
 }
 
 // Runs when crm_mon's output or the configuration changes. Rules that depend on the time change

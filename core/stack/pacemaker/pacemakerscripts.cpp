@@ -38,7 +38,7 @@ echo "== bmc"
 timeout 5 ipmitool lan print 2>/dev/null | sed -n 's/^IP Address  *: *//p'
 )sh";
 
-QByteArray selfAssignment(const NodeName &self)
+QByteArray selfVariableScript(const NodeName &self)
 {
     return "self=" + quoted(self.text()) + '\n';
 }
@@ -54,14 +54,15 @@ QString commandLineOf(const QList<Command> &commands)
 
 QByteArray predictionsScript(const NodeName &self)
 {
-    return selfAssignment(self) + nodeScript(QStringLiteral("simulate-start.sh")).toUtf8()
+    return selfVariableScript(self) + nodeScript(QStringLiteral("simulate-start.sh")).toUtf8()
         + nodeScript(QStringLiteral("simulate-losses.sh")).toUtf8();
 }
 
 QByteArray fencerScript(const NodeName &self)
 {
-    return selfAssignment(self) + "set -f\ncib=$(cibadmin --query --scope configuration) || exit\n"
-        + fencingConfigQuery + fencerQueries;
+    return selfVariableScript(self)
+        + "set -f\ncib=$(cibadmin --query --scope configuration) || exit\n" + fencingConfigQuery
+        + fencerQueries;
 }
 
 QByteArray fenceDevicesScript()

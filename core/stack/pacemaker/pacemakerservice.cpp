@@ -71,7 +71,7 @@ Problems stoppedCloneProblems(const PacemakerStatus &status)
     return problems;
 }
 
-bool mayRunNothing(const PacemakerStatus &status)
+bool noResourceCanRun(const PacemakerStatus &status)
 {
     const auto takesNothing
         = [](const PacemakerNode &node) { return node.remote || (node.standby && !node.pending); };
@@ -95,7 +95,7 @@ Problems resourceProblems(const PacemakerStatus &status, const EvidenceRef &evid
         problems.last().guest = isGuest(resource) ? idFromGuestName(resource.id) : 0;
     }
     problems << stoppedCloneProblems(status);
-    if (mayRunNothing(status))
+    if (noResourceCanRun(status))
         problems << Problem{
             .kind = ProblemKind::ClusterStopped,
             .verdict = VerdictKind::Failover,

@@ -128,10 +128,10 @@ public:
     {
         return predictSideEffect(guest, survivor, snapshot);
     }
-    QList<Consequence> otherLosses(const NodeName &survivor,
-                                   const ClusterSnapshot &snapshot) const override
+    QList<Consequence> nonGuestLosses(const NodeName &survivor,
+                                      const ClusterSnapshot &snapshot) const override
     {
-        return predictOtherLosses(survivor, snapshot);
+        return predictNonGuestLosses(survivor, snapshot);
     }
     std::optional<GuestFate> outcomeAfterNetworkLoss(const GuestView &guest,
                                                      const ClusterSnapshot &snapshot) const override
@@ -215,7 +215,7 @@ std::optional<FailoverTimes> PacemakerStack::times(const NodeName &lost,
     const std::optional<TimeRange> delay = totalFenceDelay(lost, snapshot);
     if (!delay)
         return std::nullopt;
-    const TimeRange noticed = lossNoticedAfter(*config);
+    const TimeRange noticed = nodeLossDetectionTime(*config);
     // The quorum server votes only once it has lost the node too, after 1.2 times its timeout.
     const std::optional<QuorumServer> &server = config->quorumServer;
     const TimeRange vote{0s,

@@ -47,7 +47,8 @@ QList<ScheduledBackup> scheduledBackups(const PveBackupJobs &config,
     QList<ScheduledBackup> scheduled;
     for (const PveBackupJob &job : config.jobs) {
         const std::optional<CalendarEvent> event = CalendarEvent::parse(job.schedule);
-        const QDateTime due = event && settled.isValid() ? event->lastUntil(settled) : QDateTime();
+        const QDateTime due
+            = event && settled.isValid() ? event->lastRunUntil(settled) : QDateTime();
         // Before the last change, the job may have had another schedule or other guests.
         scheduled << ScheduledBackup{job,
                                      due.isValid() && due > config.changedAt ? due : QDateTime()};

@@ -106,7 +106,7 @@ std::optional<GuestFailure> failureInJournal(int guest, const QDateTime &after,
 
 // A failed start or stop explains the error state better than the manager's summary does. It does
 // not explain why the manager finds no node to recover the guest on.
-std::optional<GuestFailure> failureUnderHa(const GuestView &guest, const LastAttempts &attempts,
+std::optional<GuestFailure> haGuestFailure(const GuestView &guest, const LastAttempts &attempts,
                                            const ClusterSnapshot &snapshot)
 {
     std::optional<GuestFailure> logged = failureInJournal(guest.id, attempts.started, snapshot);
@@ -139,7 +139,7 @@ QMap<int, GuestFailure> guestFailuresOf(const QList<GuestView> &guests,
     QMap<int, GuestFailure> failures;
     for (const GuestView &guest : guests) {
         const std::optional<GuestFailure> failure = guest.service && isInHaError(*guest.service)
-            ? failureUnderHa(guest, attempts.value(guest.id), snapshot)
+            ? haGuestFailure(guest, attempts.value(guest.id), snapshot)
             : recentFailure(guest, attempts.value(guest.id), now);
         if (failure)
             failures.insert(guest.id, *failure);
@@ -175,7 +175,7 @@ QList<Finding> haFailureFindings(const ClusterSnapshot &snapshot)
     QList<Finding> findings;
     for (auto failure = failures.cbegin(); failure != failures.cend(); ++failure) {
         const Machine &machine = machineOf(snapshot, failure->node);
-        Finding finding = findingOf(
+        Finding finding = makeProbeFinding(
             "pve.guestfailure", Severity::Error,
             QT_TRANSLATE_NOOP("Core", "Guest %1 needs attention. %2"),
             {QString::number(failure.key()), MessageList{summaryOf(*failure)}},

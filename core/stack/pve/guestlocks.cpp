@@ -168,7 +168,7 @@ bool failedOnGuestLock(const Expected<void> &result)
         || (output.contains(u"/pve-migrate-") && output.contains(u"' - got timeout"));
 }
 
-ActionPlan planAroundLocks(PlanOfVerb planner, const Verb &verb, const ClusterSnapshot &snapshot)
+ActionPlan planWithLockWaits(PlanOfVerb planner, const Verb &verb, const ClusterSnapshot &snapshot)
 {
     using enum VerbKind;
     ActionPlan plan = planner(verb, withoutBackupLocks(snapshot));

@@ -10,11 +10,11 @@ namespace Core
 {
 // Plans as if the running backups had ended. The plan first waits for the locks of the guests that
 // it changes, and retries a move if its guest is locked again.
-ActionPlan planAroundLocks(PlanOfVerb planner, const Verb &verb, const ClusterSnapshot &snapshot);
+ActionPlan planWithLockWaits(PlanOfVerb planner, const Verb &verb, const ClusterSnapshot &snapshot);
 template <PlanOfVerb planner>
 ActionPlan withLockHandling(const Verb &verb, const ClusterSnapshot &snapshot)
 {
-    return planAroundLocks(planner, verb, snapshot);
+    return planWithLockWaits(planner, verb, snapshot);
 }
 
 // Shows the task that locks one of the guests that the plan moves.

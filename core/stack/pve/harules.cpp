@@ -10,7 +10,7 @@ namespace Core
 {
 namespace
 {
-bool namesAnyOf(const PveHaRule &rule, const QList<ServiceName> &services)
+bool ruleCoversAnyService(const PveHaRule &rule, const QList<ServiceName> &services)
 {
     return std::ranges::any_of(
         services, [&rule](const ServiceName &service) { return rule.services.contains(service); });
@@ -21,7 +21,7 @@ const PveHaRule *nodeRuleOf(const ServiceName &service, const PveHaStatus &statu
 {
     const QList<ServiceName> together = servicesKeptWith(service, status);
     return firstOf(status.rules, [&together](const PveHaRule &rule) {
-        return rule.kind == PveRuleKind::Nodes && namesAnyOf(rule, together);
+        return rule.kind == PveRuleKind::Nodes && ruleCoversAnyService(rule, together);
     });
 }
 
@@ -31,7 +31,7 @@ int priorityIn(const PveHaRule &rule, const NodeName &node)
     return rule.priorities.value(node, -1);
 }
 
-bool failsBack(const ServiceName &service, const PveHaStatus &status)
+bool hasFailbackEnabled(const ServiceName &service, const PveHaStatus &status)
 {
     const PveHaResource *resource = firstWith(status.resources, &PveHaResource::name, service);
     return !resource || resource->failback;
@@ -63,7 +63,7 @@ const PveHaRule *findBanningRule(const ServiceName &service, const NodeName &to,
         return other && !together.contains(name) && (other->node == to || other->target == to);
     };
     return firstOf(status.rules, [&](const PveHaRule &rule) {
-        if (!namesAnyOf(rule, together))
+        if (!ruleCoversAnyService(rule, together))
             return false;
         if (rule.kind == PveRuleKind::Apart)
             return std::ranges::any_of(rule.services, verifyFileChecksum);
@@ -75,15 +75,16 @@ const PveHaRule *findFailbackRule(const ServiceName &service, const NodeName &ot
                                   const NodeName &current, const PveHaStatus &status)
 {
     const PveHaRule *rule = nodeRuleOf(service, status);
-    if (!rule || !failsBack(service, status))
+    if (!rule || !hasFailbackEnabled(service, status))
         return nullptr;
     return priorityIn(*rule, other) > priorityIn(*rule, current) ? rule : nullptr;
 }
 
-bool returnsTo(const PveHaService &service, const NodeName &node, const PveHaStatus &status)
+bool returnsAfterMaintenance(const PveHaService &service, const NodeName &node,
+                             const PveHaStatus &status)
 {
     if (service.state != PveServiceState::Started || service.node == node
-        || !failsBack(service.name, status) || findBanningRule(service.name, node, status))
+        || !hasFailbackEnabled(service.name, status) || findBanningRule(service.name, node, status))
         return false;
     if (findFailbackRule(service.name, node, service.node, status))
         return true;

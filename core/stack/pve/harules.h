@@ -17,5 +17,6 @@ const PveHaRule *findBanningRule(const ServiceName &service, const NodeName &to,
 const PveHaRule *findFailbackRule(const ServiceName &service, const NodeName &other,
                                   const NodeName &current, const PveHaStatus &status);
 // Whether the manager moves the service to `node` when the maintenance of `node` ends.
-bool returnsTo(const PveHaService &service, const NodeName &node, const PveHaStatus &status);
+bool returnsAfterMaintenance(const PveHaService &service, const NodeName &node,
+                             const PveHaStatus &status);
 } // namespace Core

@@ -23,7 +23,7 @@ ServiceName sidOf(const GuestDraft &draft)
 }
 
 // HA can start a guest on another node only if its disks are available there.
-void warnOfDisks(GuestDraft &draft)
+void warnAboutUnavailableDisks(GuestDraft &draft)
 {
     const QList<ReplicationView> copies = replicationOf(draft.snapshot);
     const NodeName peer = peerOf(draft.snapshot, draft.node());
@@ -51,7 +51,7 @@ void planAddToHa(GuestDraft &draft, const NodeName &by, const PveHaStatus &statu
                                "will apply again",
                                {draft.name()}));
     checkLrm(draft.plan, draft.node(), draft.snapshot);
-    warnOfDisks(draft);
+    warnAboutUnavailableDisks(draft);
     const bool runs = !draft.guest.hosts.isEmpty(); // HA keeps the current state
     const HaServiceGoal goal{.service = sid,
                              .state = runs ? HaGoalState::Running : HaGoalState::Stopped,

@@ -147,7 +147,7 @@ ActionPlan planPveEmptyNode(const Verb &verb, const ClusterSnapshot &snapshot)
             continue; // an HA affinity rule moves it with an earlier guest
         const Verb move{.kind = VerbKind::Migrate, .target = target, .vmid = guest.id};
         mergeMove(draft,
-                  withRestartOnFailure(planAroundLocks(planPveMove, move, snapshot), guest,
+                  withRestartOnFailure(planWithLockWaits(planPveMove, move, snapshot), guest,
                                        verb.node, snapshot));
     }
     checkCapacityForVms(draft, guests, target);

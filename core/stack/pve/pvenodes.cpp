@@ -134,7 +134,7 @@ HaGoal planMaintenanceExit(const LeavingNode &returningNode)
     QList<ServiceName> returning;
     for (const PveHaService &service : returningNode.status.services) {
         if (!returningNode.status.disarmed
-            && returnsTo(service, returningNode.node, returningNode.status))
+            && returnsAfterMaintenance(service, returningNode.node, returningNode.status))
             returning << service.name;
     }
     if (returning.isEmpty())
@@ -254,7 +254,7 @@ HaGoal goalAfterReboot(const LeavingNode &leaving, PveShutdownPolicy policy)
                                  .moveId = {}};
         const bool endsOnThisNode = policy == PveShutdownPolicy::Freeze
             || (policy == PveShutdownPolicy::Migrate
-                && returnsTo(moved, leaving.node, leaving.status));
+                && returnsAfterMaintenance(moved, leaving.node, leaving.status));
         goal.services << HaServiceGoal{.service = name,
                                        .node = endsOnThisNode ? leaving.node : NodeName()};
     }

@@ -90,7 +90,7 @@ QList<Finding> haFaultFindings(const ClusterSnapshot &snapshot)
         const Machine &machine = machineOf(snapshot, node);
         const std::optional<Error> &error = machine.pveHa.error;
         if (isMachineReachable(machine) && error && error->detail.contains(u"Permission denied"))
-            findings << findingOf(
+            findings << makeProbeFinding(
                 "pve.permissions", Severity::Warning,
                 QT_TRANSLATE_NOOP(
                     "Core",
@@ -103,9 +103,10 @@ QList<Finding> haFaultFindings(const ClusterSnapshot &snapshot)
         if (fault.isEmpty() || !status
             || (status->services.isEmpty() && status->resources.isEmpty()))
             continue;
-        findings << findingOf("pve.services", Severity::Warning,
-                              QT_TRANSLATE_NOOP("Core", "HA cannot recover guests on %1: %2"),
-                              {node.text(), MessageList{fault}}, machine.pveHa.evidence);
+        findings << makeProbeFinding(
+            "pve.services", Severity::Warning,
+            QT_TRANSLATE_NOOP("Core", "HA cannot recover guests on %1: %2"),
+            {node.text(), MessageList{fault}}, machine.pveHa.evidence);
         findings.last().about = node;
     }
     return findings;
@@ -170,8 +171,8 @@ public:
                        const ClusterSnapshot &snapshot) const override;
     std::optional<GuestFate> effectOnSurvivorGuest(const GuestView &guest, const NodeName &survivor,
                                                    const ClusterSnapshot &snapshot) const override;
-    QList<Consequence> otherLosses(const NodeName &survivor,
-                                   const ClusterSnapshot &snapshot) const override;
+    QList<Consequence> nonGuestLosses(const NodeName &survivor,
+                                      const ClusterSnapshot &snapshot) const override;
     QList<Finding> findings(const ClusterSnapshot &snapshot) const override;
     bool isInMaintenance(const NodeName &node, const ClusterSnapshot &snapshot) const override;
     void applyVerb(const Verb &verb, const QList<GuestView> &guests,
@@ -224,7 +225,7 @@ PveStack::PveStack()
 TimeRange PveStack::pmxcfsStallOf(const NodeName &survivor, const ClusterSnapshot &snapshot)
 {
     const ClusterConfig config = loadedConfigOf(survivor, snapshot).value_or(ClusterConfig());
-    TimeRange stall = lossNoticedAfter(config);
+    TimeRange stall = nodeLossDetectionTime(config);
     // The quorum server votes only once it has lost the node too, after 1.2 times its timeout.
     if (config.quorumServer)
         stall.most = std::max(stall.most, config.quorumServer->timeout * 12 / 10);
@@ -245,8 +246,8 @@ std::optional<FailoverTimes> PveStack::times(const NodeName &lost,
     return FailoverTimes{stall, wait + lockAcquisitionTime, guestStartupTime};
 }
 
-QList<Consequence> PveStack::otherLosses(const NodeName &survivor,
-                                         const ClusterSnapshot &snapshot) const
+QList<Consequence> PveStack::nonGuestLosses(const NodeName &survivor,
+                                            const ClusterSnapshot &snapshot) const
 {
     const std::chrono::milliseconds stall = pmxcfsStallOf(survivor, snapshot).most;
     const PveHaStatus *status = freshFact(snapshot, survivor, &Machine::pveHa);
@@ -266,7 +267,7 @@ std::optional<GuestFate> PveStack::effectOnSurvivorGuest(const GuestView &guest,
                                                          const NodeName &survivor,
                                                          const ClusterSnapshot &snapshot) const
 {
-    if (otherLosses(survivor, snapshot).isEmpty())
+    if (nonGuestLosses(survivor, snapshot).isEmpty())
         return std::nullopt;
     return recoveryResult(Fate::Unknown, QT_TRANSLATE_NOOP("Core", "the watchdog may reset %1 too"),
                           {survivor.text()}, guest.evidence);

@@ -174,7 +174,7 @@ void checkLostNodeIsDown(GuestDraft &draft, const NodeName &lost, const Takeover
                                        {lost.text(), evidence->pinged.first()}),
                            lostNodeRule);
     if (powerProof(lost, snapshot) != PowerProof::NotReported)
-        return checkDead(draft.plan, lost, snapshot, lostNodeRule);
+        return checkNodeIsDead(draft.plan, lost, snapshot, lostNodeRule);
     if (isAboutToBeFenced(lost, snapshot))
         return draft.block("dead.fencing",
                            Message::tr("HA has not fenced %1 yet, so %2 may still be running "
@@ -197,6 +197,6 @@ void checkLostNodeIsDown(GuestDraft &draft, const NodeName &lost, const Takeover
                            "running there",
                            args),
                lostNodeRule);
-    checkDead(draft.plan, lost, snapshot, lostNodeRule);
+    checkNodeIsDead(draft.plan, lost, snapshot, lostNodeRule);
 }
 } // namespace Core

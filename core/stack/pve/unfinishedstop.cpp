@@ -35,7 +35,7 @@ QList<Finding> unfinishedStopFindings(const ClusterSnapshot &snapshot)
 {
     for (const NodeFact<PveHaStatus> &node : reportsOfFact(snapshot, &Machine::pveHa)) {
         if (!node.reported.awaitingClusterStart.isEmpty())
-            return {findingOf(
+            return {makeProbeFinding(
                 "pve.unfinishedStop", Severity::Warning,
                 QT_TRANSLATE_NOOP(
                     "Core",

@@ -118,7 +118,7 @@ ActionPlan planAckFence(const Verb &verb, const ClusterSnapshot &snapshot)
         return plan;
     const NodeName fencer = fencerOf(verb.node, snapshot);
     checkFencer(plan, verb.node, fencer, snapshot);
-    requireDead(plan, verb.node, snapshot, ackRule);
+    requireNodeIsDead(plan, verb.node, snapshot, ackRule);
     checkReplicasBeforeNodeLoss(plan, verb.node, snapshot, Severity::Error);
     if (plan.blocked())
         return plan;

@@ -150,7 +150,7 @@ quint32 checkNewConf(ActionPlan &plan, const QByteArray &text, const ClusterSnap
                           "cannot be renamed",
                           {read->name, running}));
     const LintContext facts = lintFacts(snapshot);
-    addLint(plan, lint(text, facts), lint(activeText, facts));
+    addLintFindings(plan, lint(text, facts), lint(activeText, facts));
     return read->version.value_or(0);
 }
 

@@ -72,7 +72,7 @@ Step validateStep(const ActivationTarget &target)
     Step step = fileStep(
         {.title
          = Message::tr("Validate the file on %1", {listOf(target.members, &NodeName::text)})},
-        validation(files.pending),
+        confValidationCommand(files.pending),
         {target.node, files.pending, sum,
          Message::tr("%1 on %2 was replaced in the meantime", {files.pending, target.node.text()})},
         FileCheck::Once);
@@ -116,7 +116,7 @@ Step verifyMemberVersionStep(const ActivationTarget &target, const NodeName &nod
     const auto checkMemberVersion
         = [=, version = int(target.version), sum = sha256Of(target.request.text)](Shell &on) {
               return verifyFileChecksum(on, node, path, sum, otherwise).and_then([&] {
-                  return checkRunsVersion(on, node, version);
+                  return checkRunningConfVersion(on, node, version);
               });
           };
     return watchStep(

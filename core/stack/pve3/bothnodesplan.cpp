@@ -39,7 +39,8 @@ void mergeGuestPlan(BothDraft &draft, const GuestView &guest)
 {
     const bool managed = guest.service.has_value() && guest.service->state != ServiceState::Disabled
         && guest.service->state != ServiceState::Failed;
-    if (guest.hosts.isEmpty() && (!managed || nodesOff(draft.snapshot).contains(guest.home)))
+    if (guest.hosts.isEmpty()
+        && (!managed || confirmedOffNodes(draft.snapshot).contains(guest.home)))
         return;
     if (managed && !guest.hosts.isEmpty())
         noteForcedStop(draft.plan, draft.snapshot);
@@ -80,7 +81,7 @@ void addDemotionSteps(BothDraft &draft)
             const auto side = view.sides.constFind(node);
             if (side != view.sides.cend() && side->role == Role::Primary)
                 draft.add(demoteToSecondaryStep(
-                    node, view, useOf(draft.snapshot, view.name, view.minor).groups));
+                    node, view, resourceUseOf(draft.snapshot, view.name, view.minor).groups));
         }
     }
 }
@@ -90,7 +91,7 @@ void addShutdownOfNodes(BothDraft &draft)
     const NodeName last = draft.running().constLast();
     for (const NodeName &node : draft.running()) {
         if (draft.members.contains(node)) {
-            addStopOfRgmanager(draft.plan, node, draft.snapshot, node != last);
+            addRgmanagerStopStep(draft.plan, node, draft.snapshot, node != last);
             if (node == last) {
                 draft.add(stopLastCmanStep(node));
             } else {
@@ -107,7 +108,7 @@ void checkColdStartNodes(BothDraft &draft)
 {
     for (const NodeName &node : {draft.first(), draft.other}) {
         const Machine &machine = machineOf(draft.snapshot, node);
-        if (nodesOff(draft.snapshot).contains(node))
+        if (confirmedOffNodes(draft.snapshot).contains(node))
             draft.note("node.off",
                        Message::tr("The BMC reports that %1 is powered off", {node.text()}),
                        "rule 4");
@@ -194,7 +195,7 @@ void addPowerOnIfOff(BothDraft &draft, const NodeName &node)
 Condition haManagerReadyCondition(const NodeName &node)
 {
     return [node](const ClusterSnapshot &now) -> Expected<void> {
-        if (hasHaManager(node, now) == true || isWithoutServices(now))
+        if (hasHaManager(node, now) == true || hasNoConfiguredServices(now))
             return {};
         return conditionNotMetError(managerNotRunningText(node, now));
     };

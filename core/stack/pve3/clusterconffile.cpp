@@ -19,14 +19,14 @@ ConfPaths::ConfPaths(const QString &rootPrefix)
     local = rootPrefix + files.local;
 }
 
-Command validation(const QString &path)
+Command confValidationCommand(const QString &path)
 {
     return {QStringLiteral("ccs_config_validate"), {QStringLiteral("-l"), path}};
 }
 
 Expected<void> validateConfOn(Shell &on, const NodeName &node, const QString &path)
 {
-    const Expected<CommandOutput> output = on.run(node, validation(path));
+    const Expected<CommandOutput> output = on.run(node, confValidationCommand(path));
     if (!output)
         return tl::unexpected(output.error());
     if (output->exitCode == 0)
@@ -39,7 +39,7 @@ Expected<void> validateConfOn(Shell &on, const NodeName &node, const QString &pa
         QString::fromUtf8(output->out + output->err));
 }
 
-Expected<void> checkRunsVersion(Shell &on, const NodeName &node, int version)
+Expected<void> checkRunningConfVersion(Shell &on, const NodeName &node, int version)
 {
     const Command command{QStringLiteral("cman_tool"), {QStringLiteral("version")}};
     const Expected<CommandOutput> output = runChecked(on, node, command);

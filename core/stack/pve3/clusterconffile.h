@@ -19,11 +19,11 @@ struct ConfPaths {
 
 // Loads the file as cman does, and checks the schema. Omits -v, whose output would precede the
 // reason.
-Command validation(const QString &path);
+Command confValidationCommand(const QString &path);
 // Runs the validation on the node, and fails with its error message.
 Expected<void> validateConfOn(Shell &on, const NodeName &node, const QString &path);
 // Checks that the node's cman runs that version; fails with Stale if it runs another.
-Expected<void> checkRunsVersion(Shell &on, const NodeName &node, int version);
+Expected<void> checkRunningConfVersion(Shell &on, const NodeName &node, int version);
 
 ClusterDaemons cmanDaemons();
 } // namespace Core

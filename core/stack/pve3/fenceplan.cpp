@@ -67,7 +67,7 @@ void notePowerStateAfterFence(NodeDraft &draft, AfterFence after)
 // A node that is off or has left the cluster needs no fencing, and may be out for maintenance.
 void checkFenceIsNeeded(NodeDraft &draft, AfterFence after)
 {
-    const bool off = nodesOff(draft.snapshot).contains(draft.node());
+    const bool off = confirmedOffNodes(draft.snapshot).contains(draft.node());
     const MemberState state = draft.member ? draft.member->state : MemberState::Member;
     if (off && after == AfterFence::Reboots)
         draft.warn("fence.off",
@@ -97,7 +97,7 @@ void checkFencePath(NodeDraft &draft)
 }
 } // namespace
 
-AfterFence afterFence(const NodeName &node, const ClusterSnapshot &snapshot)
+AfterFence stateAfterFence(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     const ClusterConfig configuration = snapshot.machines.value(survivorOf(node, snapshot))
                                             .configuration.value.value_or(ClusterConfig());
@@ -117,7 +117,7 @@ ActionPlan planFence(const Verb &verb, const ClusterSnapshot &snapshot)
     ActionPlan &plan = draft.plan;
     if (plan.blocked())
         return plan;
-    const AfterFence after = afterFence(verb.node, snapshot);
+    const AfterFence after = stateAfterFence(verb.node, snapshot);
     checkVotes(plan, verb.node, snapshot);
     if (needsManualFencing(verb.node, snapshot))
         draft.note("fence.byhand",

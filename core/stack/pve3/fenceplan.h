@@ -10,7 +10,7 @@ namespace Core
 // The state of the victim after a fence, according to the action of the last device in its first
 // method.
 enum class AfterFence : quint8 { NotKnown, Reboots, StaysOff };
-AfterFence afterFence(const NodeName &node, const ClusterSnapshot &snapshot);
+AfterFence stateAfterFence(const NodeName &node, const ClusterSnapshot &snapshot);
 
 // Runs `fence_node` on the surviving node, then verifies that the victim leaves and either returns
 // or stays off. Pure; any thread.

@@ -45,7 +45,7 @@ void checkRestarts(ActionPlan &plan, const QList<GuestView> &guests, const NodeN
 {
     checkStartsOn(plan, guests, survivor, snapshot);
     if (firstWith(plan.findings, &Finding::id, QStringLiteral("copy.older")))
-        reportHowToKeepOff(plan, snapshot);
+        reportHowToKeepGuestStopped(plan, snapshot);
 }
 
 // For guests that may or may not start, so replica problems are only warnings.
@@ -62,7 +62,7 @@ void warnOfReplicaProblems(ActionPlan &plan, const QList<GuestView> &guests, con
 
 } // namespace
 
-bool isWithoutServices(const ClusterSnapshot &snapshot)
+bool hasNoConfiguredServices(const ClusterSnapshot &snapshot)
 {
     return snapshot.configuration && snapshot.configuration->haGuests.isEmpty();
 }

@@ -8,7 +8,7 @@
 namespace Core
 {
 // Whether cluster.conf defines no services. clustat then does not report rgmanager (clustat.c).
-bool isWithoutServices(const ClusterSnapshot &snapshot);
+bool hasNoConfiguredServices(const ClusterSnapshot &snapshot);
 // Whether cluster.conf defines services but rgmanager is not seen running on the node.
 bool lacksRgmanager(const NodeName &node, const ClusterSnapshot &snapshot);
 

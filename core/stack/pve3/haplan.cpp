@@ -127,7 +127,7 @@ void planDisable(ServiceDraft &draft)
                            {draft.name()}),
                "rule 13");
     noteForcedStop(draft.plan, draft.snapshot);
-    reportHowToKeepOff(draft.plan, draft.snapshot);
+    reportHowToKeepGuestStopped(draft.plan, draft.snapshot);
     draft.requireTypedGuestId();
     draft.add(disableStep(draft));
 }

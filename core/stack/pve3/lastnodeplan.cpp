@@ -19,16 +19,16 @@ bool runsCman(const NodeDraft &draft)
     return freshFact(draft.snapshot, draft.node(), &Machine::quorum);
 }
 
-QList<NodeName> othersOf(const NodeName &node, const ClusterSnapshot &snapshot)
+QList<NodeName> otherNodesOf(const NodeName &node, const ClusterSnapshot &snapshot)
 {
     QList<NodeName> others = nodesOf(snapshot);
     others.removeAll(node);
     return others;
 }
 
-void checkOthersOff(NodeDraft &draft)
+void checkOtherNodesAreOff(NodeDraft &draft)
 {
-    for (const NodeName &other : othersOf(draft.node(), draft.snapshot)) {
+    for (const NodeName &other : otherNodesOf(draft.node(), draft.snapshot)) {
         if (powerProof(other, draft.snapshot) == PowerProof::Off) {
             draft.note("dead.off",
                        Message::tr("The BMC reports that %1 is powered off", {other.text()}),
@@ -51,7 +51,7 @@ void addLastNodeShutdown(NodeDraft &draft)
     const bool reboots = draft.verb.kind == VerbKind::RebootNode;
     draft.expect(reboots ? NodeChange::Unpredicted : NodeChange::Leaves);
     if (runsCman(draft)) {
-        addStopOfRgmanager(draft.plan, draft.node(), draft.snapshot, false);
+        addRgmanagerStopStep(draft.plan, draft.node(), draft.snapshot, false);
         draft.add(stopLastCmanStep(draft.node()));
     }
     draft.add(reboots ? rebootStep(draft.node()) : haltStep(draft.route));
@@ -130,12 +130,12 @@ bool isOffOrUnreachable(const NodeName &other, const NodeName &node,
 }
 } // namespace
 
-bool isForLastNode(const Verb &verb, const ClusterSnapshot &snapshot)
+bool appliesToLastNode(const Verb &verb, const ClusterSnapshot &snapshot)
 {
     const bool isLastNodeVerb = verb.kind == VerbKind::ShutDownNode
         || verb.kind == VerbKind::RebootNode || verb.kind == VerbKind::EndMaintenance
         || verb.kind == VerbKind::JoinCluster;
-    const QList<NodeName> others = othersOf(verb.node, snapshot);
+    const QList<NodeName> others = otherNodesOf(verb.node, snapshot);
     return isLastNodeVerb && !others.isEmpty()
         && isMachineReachable(snapshot.machines.value(verb.node))
         && std::ranges::all_of(others, [&](const NodeName &other) {
@@ -146,7 +146,7 @@ bool isForLastNode(const Verb &verb, const ClusterSnapshot &snapshot)
 void planLastNode(NodeDraft &draft)
 {
     draft.plan.needs = UserRole::Administrator;
-    checkOthersOff(draft);
+    checkOtherNodesAreOff(draft);
     if (isQuorateMemberNode(draft.node(), draft.snapshot)) // no node is being fenced
         checkNode(draft.plan, draft.node(), draft.snapshot);
     const VerbKind kind = draft.verb.kind;

@@ -9,7 +9,7 @@ namespace Core
 {
 // Whether the node is reachable, the others are off or seen by no machine, and the verb is
 // ShutDownNode, RebootNode, EndMaintenance or JoinCluster.
-bool isForLastNode(const Verb &verb, const ClusterSnapshot &snapshot);
+bool appliesToLastNode(const Verb &verb, const ClusterSnapshot &snapshot);
 // Requires an administrator, because it overrides the quorum interlock. If no BMC confirms that
 // another node is off, the user must confirm it by typing "absolutely NODE". Pure; any thread.
 void planLastNode(NodeDraft &draft);

@@ -63,7 +63,7 @@ void addLeaveSteps(ServicesDraft &draft, bool emptied)
     draft.expect(NodeChange::Leaves);
     if (!draft.isMember())
         return;
-    addStopOfRgmanager(draft.plan, draft.node(), draft.snapshot, emptied);
+    addRgmanagerStopStep(draft.plan, draft.node(), draft.snapshot, emptied);
     draft.add(leaveDomainStep(draft.node(), draft.survivor));
     draft.add(stopCmanStep(draft.node(), draft.survivor));
 }
@@ -210,7 +210,7 @@ void planStopRgmanager(ServicesDraft &draft)
         draft.requireTypedName(draft.node().text());
     else
         draft.requireOneClick();
-    addStopOfRgmanager(draft.plan, draft.node(), draft.snapshot, false);
+    addRgmanagerStopStep(draft.plan, draft.node(), draft.snapshot, false);
 }
 
 void planStartRgmanager(ServicesDraft &draft)
@@ -299,7 +299,7 @@ ActionPlan planNode(const Verb &verb, const ClusterSnapshot &snapshot)
     ServicesDraft draft{{{verb, snapshot, nodePlan(verb, snapshot, row.title)}}};
     if (draft.plan.blocked())
         return draft.plan;
-    if (isForLastNode(verb, snapshot)) {
+    if (appliesToLastNode(verb, snapshot)) {
         planLastNode(draft);
     } else {
         if (!draft.survivor.isEmpty())

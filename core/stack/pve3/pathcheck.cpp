@@ -11,7 +11,7 @@ namespace Core
 namespace
 {
 // corosync reads exactly 128 bytes of a key, and opens a log for appending.
-Command usabilityTest(const StartupFile &file, const QString &root)
+Command fileCheckCommand(const StartupFile &file, const QString &root)
 {
     constexpr auto key
         = R"sh([ -f "$1" ] && [ "$(wc -c <"$1")" -ge 128 ] && head -c 128 "$1" | sha256sum)sh";
@@ -31,13 +31,14 @@ Message unusableFileText(const StartupFile &file, const NodeName &node)
                        {node.text(), file.path});
 }
 
-Expected<void> checkOnNodes(Shell &shell, const StartupFile &file, const QList<NodeName> &nodes,
-                            const QHash<NodeName, QString> &roots)
+Expected<void> checkStartupFileOnNodes(Shell &shell, const StartupFile &file,
+                                       const QList<NodeName> &nodes,
+                                       const QHash<NodeName, QString> &roots)
 {
     QByteArray firstSum;
     for (const NodeName &node : nodes) {
         const Expected<CommandOutput> output
-            = shell.run(node, usabilityTest(file, roots.value(node)));
+            = shell.run(node, fileCheckCommand(file, roots.value(node)));
         if (!output)
             return tl::unexpected(output.error());
         if (output->exitCode != 0)
@@ -66,18 +67,19 @@ void addPathCheck(ActionPlan &plan, const QByteArray &text,
     });
     QStringList commands;
     for (const StartupFile &file : files)
-        commands << previewOf(usabilityTest(file, {}));
-    plan.steps.push_back(readOnlyStep(
-        {.title
-         = Message::tr("Check the key and log files on %1", {listOf(nodes, &NodeName::text)}),
-         .preview = commands.join(u'\n'),
-         .safeState = unchangedConfigState()},
-        [files, nodes, rootPrefixes](Shell &shell) -> Expected<void> {
-            for (const StartupFile &file : files) {
-                if (Expected<void> usable = checkOnNodes(shell, file, nodes, rootPrefixes); !usable)
-                    return usable;
-            }
-            return {};
-        }));
+        commands << previewOf(fileCheckCommand(file, {}));
+    plan.steps.push_back(readOnlyStep({.title = Message::tr("Check the key and log files on %1",
+                                                            {listOf(nodes, &NodeName::text)}),
+                                       .preview = commands.join(u'\n'),
+                                       .safeState = unchangedConfigState()},
+                                      [files, nodes, rootPrefixes](Shell &shell) -> Expected<void> {
+                                          for (const StartupFile &file : files) {
+                                              if (Expected<void> usable = checkStartupFileOnNodes(
+                                                      shell, file, nodes, rootPrefixes);
+                                                  !usable)
+                                                  return usable;
+                                          }
+                                          return {};
+                                      }));
 }
 } // namespace Core

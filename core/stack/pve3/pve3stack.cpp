@@ -127,7 +127,7 @@ Veto takeoverRestrictionOf(const GuestView &guest, const NodeName &to,
     return race;
 }
 
-Message noteOnFenceDevices(const ClusterConfig &config)
+Message fenceDevicesNote(const ClusterConfig &config)
 {
     QStringList bmcs;
     for (const FenceDevice &device : config.fenceDevices) {
@@ -372,7 +372,7 @@ Expected<Peers> Pve3Stack::parsePeers(const QByteArrayList &outputs) const
         else if (config.quorumDisk)
             peers.quorumServer
                 = sessions.first().portal.section(u':', 0, -2).remove(u'[').remove(u']');
-        peers.notes << noteOnFenceDevices(config);
+        peers.notes << fenceDevicesNote(config);
         return peers;
     });
 }

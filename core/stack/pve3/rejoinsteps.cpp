@@ -67,7 +67,8 @@ Step fetchVersionStep(const NodeName &node, int version)
                        .arguments = {u"cman"_s, u"start"_s, u"join"_s},
                        .timeout = initScriptTimeout});
     step.verify = [node, version](Shell &shell) {
-        return retryUntilTimeout(shell, [&] { return checkRunsVersion(shell, node, version); });
+        return retryUntilTimeout(shell,
+                                 [&] { return checkRunningConfVersion(shell, node, version); });
     };
     return step;
 }

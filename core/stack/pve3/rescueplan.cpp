@@ -26,7 +26,7 @@ bool isNode(const Machine &machine)
 }
 
 // cman's current status on the machine; null if there is none.
-const QuorumState *cmanOf(const Machine &machine)
+const QuorumState *currentCmanStatus(const Machine &machine)
 {
     return machine.quorum.value && !machine.quorum.error ? &*machine.quorum.value : nullptr;
 }
@@ -34,7 +34,7 @@ const QuorumState *cmanOf(const Machine &machine)
 void checkNoQuorum(ActionPlan &plan, const ClusterSnapshot &snapshot)
 {
     for (const Machine &machine : snapshot.machines) {
-        const QuorumState *cman = isNode(machine) ? cmanOf(machine) : nullptr;
+        const QuorumState *cman = isNode(machine) ? currentCmanStatus(machine) : nullptr;
         if (cman && cman->quorate)
             block(plan, "rescue.quorate",
                   Message::tr("%1 has quorum. Use the normal activation procedure, which is safer",
@@ -46,7 +46,7 @@ void checkNoQuorum(ActionPlan &plan, const ClusterSnapshot &snapshot)
 void checkPeersOff(ActionPlan &plan, const RescueTarget &target, const ClusterSnapshot &snapshot)
 {
     const QString node = target.request.node.text();
-    if (!cmanOf(snapshot.machines.value(target.request.node)))
+    if (!currentCmanStatus(snapshot.machines.value(target.request.node)))
         block(plan, "rescue.cman",
               Message::tr("cman is not running on %1, so its expected votes cannot be lowered",
                           {node}),
@@ -72,7 +72,7 @@ void checkLocalMode(ActionPlan &plan, const RescueTarget &target, const ClusterS
     for (const Machine &machine : snapshot.machines) {
         if (!isNode(machine))
             continue;
-        if (cmanOf(machine))
+        if (currentCmanStatus(machine))
             block(plan, "rescue.cman",
                   Message::tr("cman is running on %1. Stop rgmanager and cman on that node first, "
                               "or its pmxcfs will conflict with pmxcfs on the other nodes",
@@ -116,7 +116,7 @@ NodeName rescueNode(const ClusterSnapshot &snapshot)
     for (const Machine &machine : snapshot.machines) {
         if (!isNode(machine) || !isMachineReachable(machine))
             continue;
-        if (cmanOf(machine))
+        if (currentCmanStatus(machine))
             return machine.name;
         if (reachableNode.isEmpty())
             reachableNode = machine.name;
@@ -129,7 +129,8 @@ std::optional<RescueMethod> rescueMethodFor(const ClusterSnapshot &snapshot)
     const NodeName node = rescueNode(snapshot);
     if (node.isEmpty() || isAnyQuorate(snapshot))
         return std::nullopt;
-    return cmanOf(snapshot.machines.value(node)) ? RescueMethod::PeersOff : RescueMethod::LocalMode;
+    return currentCmanStatus(snapshot.machines.value(node)) ? RescueMethod::PeersOff
+                                                            : RescueMethod::LocalMode;
 }
 
 ActionPlan planRescue(RescueMethod method, const RescueRequest &request,

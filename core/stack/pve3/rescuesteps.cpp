@@ -42,7 +42,7 @@ Step validateStep(const RescueTarget &target)
                    {node, path, sha256Of(target.request.text),
                     Message::tr("%1 on %2 does not match the data written", {path, node.text()})},
                    FileCheck::Once);
-    step.info.preview += QStringLiteral("; ") + previewOf(validation(path));
+    step.info.preview += QStringLiteral("; ") + previewOf(confValidationCommand(path));
     step.execute = [=](Shell &on) -> Expected<void> {
         if (const Expected<void> written = runExpectingSuccess(on, node, write); !written)
             return written;
@@ -154,7 +154,8 @@ Step startRescuedCmanStep(const RescueTarget &target, const NodeName &node)
              previewOf(command), cmanStartTimeout},
             [=](Shell &on) { return on.run(node, command).map([](const CommandOutput &) {}); },
             [=, version = int(target.version)](Shell &on) {
-                return retryUntilTimeout(on, [&] { return checkRunsVersion(on, node, version); });
+                return retryUntilTimeout(
+                    on, [&] { return checkRunningConfVersion(on, node, version); });
             }};
 }
 } // namespace

@@ -129,7 +129,7 @@ Condition rgmanagerStateCondition(const NodeName &node, bool running)
         const std::optional<bool> isReportedRunning = hasHaManager(node, now);
         // No status is reported after the last rgmanager stops, or if there is no service.
         if (isReportedRunning == running
-            || (!isReportedRunning && (!running || isWithoutServices(now))))
+            || (!isReportedRunning && (!running || hasNoConfiguredServices(now))))
             return {};
         return conditionNotMetError(
             running ? managerNotRunningText(node, now)
@@ -175,8 +175,8 @@ Step stopRgmanagerStep(const NodeName &node, bool emptied)
 }
 } // namespace
 
-void addStopOfRgmanager(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
-                        bool emptied)
+void addRgmanagerStopStep(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
+                          bool emptied)
 {
     const std::optional<bool> runs = hasHaManager(node, snapshot);
     if (runs.value_or(true))

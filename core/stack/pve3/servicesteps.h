@@ -13,8 +13,8 @@ namespace Core
 // Adds the step unless rgmanager is known to be stopped, since it prevents leaving the fence
 // domain. If `emptied` is set or rgmanager reports nothing, the command is not sent while it owns a
 // service on the node.
-void addStopOfRgmanager(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
-                        bool emptied);
+void addRgmanagerStopStep(ActionPlan &plan, const NodeName &node, const ClusterSnapshot &snapshot,
+                          bool emptied);
 Step startRgmanagerStep(const NodeName &node);
 
 // Sent only if a fresh snapshot shows that the cluster keeps quorum without the node and no fencing

@@ -73,7 +73,7 @@ ActionPlan withDrainRollback(ActionPlan plan, const ClusterSnapshot &snapshot)
     const bool drains
         = QList{Maintenance, RestartDaemons, StopHa, LeaveCluster, RebootNode, ShutDownNode}
               .contains(verb.kind);
-    if (!drains || plan.steps.empty() || isForLastNode(verb, snapshot)
+    if (!drains || plan.steps.empty() || appliesToLastNode(verb, snapshot)
         || hasHaManager(verb.node, snapshot) != true)
         return plan;
     QList<int> restarting = plan.changes.guests.keys();

@@ -60,7 +60,9 @@ struct Open {
     }
     void end(qint64 id, OutcomeKind kind)
     {
-        journal.conclude(id, {kind, 1, {}}, QDateTime(QDate(2026, 3, 1), QTime(2, 20), Qt::UTC))
+        journal
+            .recordFinalOutcome(id, {kind, 1, {}},
+                                QDateTime(QDate(2026, 3, 1), QTime(2, 20), Qt::UTC))
             .waitForFinished();
     }
     QString cell(int row, int column) { return panel.model().index(row, column).data().toString(); }

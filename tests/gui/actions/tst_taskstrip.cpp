@@ -57,7 +57,7 @@ struct AuditLog {
     void write(const JournalEntry &entry, OutcomeKind kind)
     {
         const qint64 id = journal.recordIntent(entry).result().value_or(0);
-        journal.conclude(id, {kind, 0, {}}, entry.at).waitForFinished();
+        journal.recordFinalOutcome(id, {kind, 0, {}}, entry.at).waitForFinished();
     }
     // The unresolved tasks that a restarted program finds.
     QStringList afterRestart()

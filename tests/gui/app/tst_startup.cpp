@@ -16,7 +16,7 @@ namespace
 {
 Options parsed(const QStringList &words)
 {
-    return parsedOptions(QStringList{QStringLiteral("binome")} + words);
+    return parseStartupOptions(QStringList{QStringLiteral("binome")} + words);
 }
 } // namespace
 

@@ -69,7 +69,7 @@ private slots:
             QImage image(32, 32, QImage::Format_ARGB32);
             image.fill(Qt::white);
             QPainter painter(&image);
-            paintSign(painter, grey, tone, QRectF(0, 0, 32, 32));
+            paintToneIcon(painter, grey, tone, QRectF(0, 0, 32, 32));
             painter.end();
             QVERIFY(!images.contains(image));
             images << image;

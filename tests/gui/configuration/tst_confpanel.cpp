@@ -378,7 +378,7 @@ void TstConfPanel::aConcurrentChangeBlocksActivation()
         u"changed on the cluster after it was opened"_s));
     QCOMPARE(desk.panel().text(), mine); // the user's edits are kept
     QVERIFY(desk.panel().planner()(*desk.source.snapshot()).blocked());
-    desk.panel().takeTheirs();
+    desk.panel().loadConcurrentVersion();
     QVERIFY(desk.waitForValidation());
     QCOMPARE(desk.panel().text(), desk.source.committed);
     QVERIFY(!desk.panel().isChanged());

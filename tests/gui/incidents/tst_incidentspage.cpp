@@ -258,7 +258,7 @@ private slots:
         incident.type = IncidentType::SplitBrain;
         incident.from = std::exchange(incident.until, {}).addSecs(600);
         desk.store.update({incident});
-        QVERIFY(reminderOf(desk.source.monitor()).ids.isEmpty());
+        QVERIFY(makeIncidentReminder(desk.source.monitor()).ids.isEmpty());
     }
 
     void aCurrentProblemComesBeforeMissedIncidents()

@@ -53,7 +53,7 @@ QString details(const DrbdModel &model, int row, int column)
 ResourceHeadline headline(const ForecastSource &source)
 {
     const ClusterView view = viewOf(source.snapshot());
-    return headlineOf(view.replication.first(), view, source);
+    return makeResourceHeadline(view.replication.first(), view, source);
 }
 
 Tone tone(const DrbdModel &model, int row, int column)

@@ -72,12 +72,12 @@ private slots:
     void theBadgeCountsFailingTargetsAndAStoppedWatcher()
     {
         AlertsDesk desk;
-        QCOMPARE(deliveryFaults(desk.read(), u"bare"_s), 1);
+        QCOMPARE(deliveryFaultCount(desk.read(), u"bare"_s), 1);
         desk.machines.status.replace("HTTP 404", "");
-        QCOMPARE(deliveryFaults(desk.read(), u"bare"_s), 0);
+        QCOMPARE(deliveryFaultCount(desk.read(), u"bare"_s), 0);
         desk.machines.pid = "0";
-        QCOMPARE(deliveryFaults(desk.read(), u"bare"_s), 1);
-        QCOMPARE(deliveryFaults(desk.read(), u"other"_s), 0);
+        QCOMPARE(deliveryFaultCount(desk.read(), u"bare"_s), 1);
+        QCOMPARE(deliveryFaultCount(desk.read(), u"other"_s), 0);
     }
 
     void anEditPreservesManuallyAddedKeys()

@@ -302,10 +302,10 @@ private slots:
     void onlyARegressedStageIsRed()
     {
         SetupDesk desk("fenced");
-        QCOMPARE(failingStages(desk.checks), 0);
+        QCOMPARE(failingStageCount(desk.checks), 0);
         desk.machines.moment = "cluster";
         desk.check();
-        QCOMPARE(failingStages(desk.checks), 1);
+        QCOMPARE(failingStageCount(desk.checks), 1);
     }
 
     void commandsAreFoldedUntilExpanded()

@@ -111,7 +111,7 @@ void TstClusterPast::theHistorySurvivesARestart()
     QVERIFY(morning.returned);
     const QList<TimedEvent> &events = morning.cluster().log.events();
     QCOMPARE(events.size(), night.size());
-    QCOMPARE(morning.cluster().log.countThisSession(), 0);
+    QCOMPARE(morning.cluster().log.sessionEventCount(), 0);
     for (qsizetype i = 0; i < night.size(); ++i) {
         QCOMPARE(events[i].at, night[i].at);
         QCOMPARE(events[i].event.text, night[i].event.text);
@@ -179,7 +179,7 @@ void TstClusterPast::aKnownOutageReplacesAnUnknownPeriod()
                            {lost.addSecs(-300), Tone::Ok},
                            {lost.addSecs(10), Tone::Unknown},
                            {lost.addSecs(176), Tone::Ok}}}});
-    lanes.amend({{u"100"_s, lost, lost.addSecs(176)}});
+    lanes.markOutages({{u"100"_s, lost, lost.addSecs(176)}});
     QList<Tone> tones;
     for (const Span &span : lanes.lanes().first().spans)
         tones << span.tone;
@@ -201,9 +201,9 @@ void TstClusterPast::aMissedFailoverShowsTheGuestAsDisplaced()
     const Console morning(file, moved);
     QVERIFY(morning.returned);
     const ClusterView &view = morning.cluster().view;
-    QVERIFY(homeIfAway(view, *guestOf(view, 100)));
-    QCOMPARE(homeIfAway(view, *guestOf(view, 100))->node, SampleCluster::node(1));
-    QVERIFY(!homeIfAway(view, *guestOf(view, 101)));
+    QVERIFY(homeOfDisplacedGuest(view, *guestOf(view, 100)));
+    QCOMPARE(homeOfDisplacedGuest(view, *guestOf(view, 100))->node, SampleCluster::node(1));
+    QVERIFY(!homeOfDisplacedGuest(view, *guestOf(view, 101)));
 }
 
 BINOME_TEST(TstClusterPast)

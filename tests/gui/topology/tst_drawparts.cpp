@@ -40,12 +40,13 @@ struct Desk {
         window.show();
         static_cast<void>(QTest::qWaitForWindowExposed(&window)); // also waits for the layout
         window.actions().action(ActionId::WhatIf)->trigger();
-        QObject::connect(&whatIf(), &WhatIf::partsDrawn, &window, [this](const auto &drawnParts) {
-            Core::ClusterSnapshot next = *source.snapshot();
-            for (Core::Machine &machine : next.machines)
-                machine.on = drawnParts.value(machine.name);
-            source.publish(next);
-        });
+        QObject::connect(&whatIf(), &WhatIf::partConnectionsEdited, &window,
+                         [this](const auto &drawnParts) {
+                             Core::ClusterSnapshot next = *source.snapshot();
+                             for (Core::Machine &machine : next.machines)
+                                 machine.on = drawnParts.value(machine.name);
+                             source.publish(next);
+                         });
     }
     WhatIf &whatIf() { return window.topology().whatIf(); }
     PartItem *item(const Part &part) { return whatIf().scene().partItem(part); }
@@ -128,7 +129,7 @@ private slots:
     {
         const Theme theme;
         TopologyScene scene(theme);
-        scene.setRoom({1500, 620});
+        scene.setViewportSize({1500, 620});
         QList<CardFacts> cards(2);
         cards[0].name = node1;
         cards[1].name = Core::NodeName(u"node2"_s);

@@ -33,13 +33,13 @@ private slots:
         trialPrediction.failures = {{FailureKind::QuorumDisk, {}}, {FailureKind::Network, node(1)}};
         trialPrediction.guests = {{100, u"100 web"_s, Core::Fate::GoesOn, {}, {}, {}}};
         Trial trial;
-        QVERIFY(!trial.isKnown());
+        QVERIFY(!trial.wasTrialStarted());
         QSignalSpy wanted(&trial, &Trial::labStepsRequested);
         const QDateTime at = QDateTime::currentDateTimeUtc();
         trial.begin(trialPrediction, healthy(), at);
         QCOMPARE(eventsOf(wanted, 0), (QStringList{u"power-cut quorum"_s, u"cut lan:node1"_s}));
         trial.follow(healthy(), at.addSecs(5));
-        QVERIFY(trial.isUnderWay());
+        QVERIFY(trial.isTrialRunning());
         QCOMPARE(trial.facts().badge, u"Running"_s);
         QCOMPARE(wanted.size(), 1);
         trial.follow(healthy(), at.addSecs(3600));

@@ -101,7 +101,7 @@ void TstActionRunner::planIsRebuiltBeforeRunning()
     const ActionRunPtr run = rig.start();
     QVERIFY(QTest::qWaitFor([&] { return rig.reach.freshAsked == 1; }, patience));
     QCOMPARE(rig.planned, 0);
-    rig.reach.answerFresh();
+    rig.reach.resolveFreshSnapshots();
     QVERIFY(rig.waitForRunEnd(run));
     QCOMPARE(rig.planned, 1);
     QCOMPARE(run->outcome()->kind, OutcomeKind::Done);
@@ -223,7 +223,7 @@ void TstActionRunner::secondRunIsRefusedWithTheTitleOfTheFirst()
     QVERIFY(rig.waitForRunEnd(second));
     QCOMPARE(second->outcome()->kind, OutcomeKind::Refused);
     QVERIFY(logText(second->outcome()->error->what).contains(u"do it"_s));
-    rig.reach.answerFresh();
+    rig.reach.resolveFreshSnapshots();
     QVERIFY(rig.waitForRunEnd(first));
     QCOMPARE(first->outcome()->kind, OutcomeKind::Done);
 }

@@ -85,7 +85,7 @@ void TstActionShell::absolutePathsResolveBelowTheRoot()
     const ActionRunPtr run = rig.start();
     QVERIFY(rig.waitForRunEnd(run));
     QCOMPARE(out, QByteArray("C:/sbin"));
-    const Command sudo = elevated({u"drbdadm"_s, {u"up"_s}}, {}, true);
+    const Command sudo = wrappedForTransport({u"drbdadm"_s, {u"up"_s}}, {}, true);
     QCOMPARE(sudo.program, u"sudo"_s);
     QCOMPARE(sudo.arguments.mid(0, 2), QStringList({u"-n"_s, u"sh"_s}));
     QCOMPARE(sudo.arguments.last(), u"up"_s);

@@ -62,7 +62,7 @@ EndState predictedEndState(const Verb &verb, const ClusterSnapshot &s = protecte
 
 QString endStateTextOf(const EndState &end, const QString &subject)
 {
-    for (const EndStateRow &row : rowsOf(end)) {
+    for (const EndStateRow &row : endStateRows(end)) {
         if (logText(row.subject) == subject)
             return logText(row.after);
     }
@@ -113,7 +113,7 @@ private slots:
     {
         const EndState end = predictedEndState(moveOf102);
         QCOMPARE(endStateTextOf(end, u"102"_s), u"on node1"_s);
-        QCOMPARE(logText(rowsOf(end).at(1).after), u"neither stopped nor started"_s);
+        QCOMPARE(logText(endStateRows(end).at(1).after), u"neither stopped nor started"_s);
         QCOMPARE(endStateTextOf(end, u"Members"_s), u"node1, node2"_s);
         QCOMPARE(endStateTextOf(end, u"Votes"_s), u"3 (quorum needs 2)"_s);
         QCOMPARE(endStateTextOf(end, u"Failover"_s), u"Ready, 4 design risks"_s);
@@ -128,7 +128,7 @@ private slots:
                       {.runs = Presence::Unpredicted}};
         QCOMPARE(endStateTextOf(end, u"3 other guests"_s),
                  u"no change for 2, not predicted for 1"_s);
-        QCOMPARE(logText(rowsOf(end).at(1).subject), u"Members"_s);
+        QCOMPARE(logText(endStateRows(end).at(1).subject), u"Members"_s);
     }
 
     // 100 and 101 share r1, so afterwards both nodes write to it.

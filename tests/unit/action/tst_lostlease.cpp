@@ -159,7 +159,7 @@ private slots:
         action.run = action.ann.start();
         QVERIFY(QTest::qWaitFor([&] { return action.nodes.reach.freshAsked > 0; }, patience));
         action.nodes.setLease(node1, action.nodes.heldUntil(Nodes::uptime() + 50));
-        action.nodes.reach.answerFresh();
+        action.nodes.reach.resolveFreshSnapshots();
         QCOMPARE(action.finish().kind, OutcomeKind::Refused);
         QVERIFY(!action.ann.executed);
     }

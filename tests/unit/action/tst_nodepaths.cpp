@@ -32,7 +32,7 @@ public:
     QString lease() const { return leasePath({.rootPrefix = m_root.path()}); }
     CommandOutput run(const Command &command) const
     {
-        const Command whole = elevated(command, {.rootPrefix = m_root.path()}, false);
+        const Command whole = wrappedForTransport(command, {.rootPrefix = m_root.path()}, false);
         QProcess process;
         process.setWorkingDirectory(m_root.path());
         process.start(whole.program, whole.arguments);

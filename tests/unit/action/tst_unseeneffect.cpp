@@ -137,7 +137,7 @@ void TstUnseenEffect::aStepFailsIfItsCommandCannotBeSent()
             static_cast<void>(sh.run(node1, shell(u"true"_s))); // an earlier query
             return doneBy(sh.run(node1, shell(u"true"_s)));
         })};
-        rig.reach.transport(node1)->setPlaces(places);
+        rig.reach.transport(node1)->setStreamLimit(places);
         const ActionRunPtr run = rig.start();
         QVERIFY(rig.waitForRunEnd(run));
         QCOMPARE(run->outcome()->kind, OutcomeKind::Failed);
@@ -179,7 +179,7 @@ void TstUnseenEffect::aHungSnapshotDoesNotVerifyTheStep()
     const ActionRunPtr run = rig.start();
     QVERIFY(rig.waitForRunEnd(run));
     QCOMPARE(run->outcome()->kind, OutcomeKind::NotConfirmed);
-    rig.reach.answerFresh();
+    rig.reach.resolveFreshSnapshots();
 }
 
 BINOME_TEST(TstUnseenEffect)

@@ -334,7 +334,7 @@ void TstCollector::closingDuringABmcQueryDoesNotCrash()
         rig.collector.open();
         QVERIFY(rig.within(10s, [&] { return !bmc->held.empty(); }));
     }
-    bmc->answerHeld(); // the receiver is gone
+    bmc->resolveHeldReplies(); // the receiver is gone
     QVERIFY(bmc->held.empty());
 }
 

@@ -162,7 +162,7 @@ private slots:
             bench.watch.tick(); // the shells take a moment to open
             return bench.watch.isQueryInProgress();
         }));
-        bench.watch.postponeUntried();
+        bench.watch.postponeUntestedPaths();
         QVERIFY(!bench.waitForResults(1, 59s));
         QVERIFY(bench.waitForResults(2, 5s));
     }

@@ -133,7 +133,7 @@ private slots:
         Console console;
         console.open();
         IncidentStore incidents;
-        keepIncidentRecordings(incidents, *console.recorder);
+        retainIncidentRecordings(incidents, *console.recorder);
         console.poll(179min);
         incidents.merge({IncidentSample::brief(u"q-1"_s, IncidentType::QuorumServerLost, {},
                                                console.at(80min))});
@@ -148,7 +148,7 @@ private slots:
     {
         Console console;
         const Recording whole = read(console.recordThreeHours().first().path);
-        const Recording thin = thinned(whole, periodsAround({console.at(20min)}));
+        const Recording thin = thinnedRecording(whole, periodsAround({console.at(20min)}));
         for (auto position = 900s; position <= 35min; position += 100s)
             QCOMPARE(outputAt(thin, position), simulatedDrbd(1, double(position.count())));
         QCOMPARE(outputAt(thin, 47min), simulatedDrbd(1, 2400));

@@ -85,7 +85,7 @@ void TstBinomectlJournal::actionsOnThisClusterAreListed()
     QVERIFY(id > 0 && addOpenEntry(u"another"_s) > 0);
     {
         Journal journal(path());
-        journal.conclude(id, {OutcomeKind::Done, 2, {}}, QDateTime::currentDateTimeUtc());
+        journal.recordFinalOutcome(id, {OutcomeKind::Done, 2, {}}, QDateTime::currentDateTimeUtc());
     }
     const JournalCommandResult reported = run({u"journal"_s, m_profile, u"--json"_s});
     QCOMPARE(reported.code, 0);

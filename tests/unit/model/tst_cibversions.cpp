@@ -57,21 +57,21 @@ void TstCibVersions::unparsableOutputIsRefused()
 void TstCibVersions::aSettingDatesFromWhenItWasLastEnabled()
 {
     const CibVersions versions{{{100, {standby}}, {200, {}}, {300, {standby}}, {400, {standby}}}};
-    QCOMPARE(setSince(standby, versions), at(300));
-    QCOMPARE(setSince(u"nodes-1-standby"_s, versions), std::optional<Since>());
+    QCOMPARE(findSettingStart(standby, versions), at(300));
+    QCOMPARE(findSettingStart(u"nodes-1-standby"_s, versions), std::optional<Since>());
 }
 
 void TstCibVersions::aSettingMayPredateTheFirstVersion()
 {
     const CibVersions versions{{{100, {standby}}, {200, {standby}}}};
-    QCOMPARE(setSince(standby, versions), at(100, true));
+    QCOMPARE(findSettingStart(standby, versions), at(100, true));
 }
 
 void TstCibVersions::anAbsentNodeDoesNotChangeTheStartTime()
 {
     const CibVersions stayed{{{100, {}}, {300, {standby}}}};
     const CibVersions away{{{50, {standby}}, {900, {standby}}}};
-    QCOMPARE(setSince(standby, mergedCibVersions(away, stayed)), at(300));
+    QCOMPARE(findSettingStart(standby, mergedCibVersions(away, stayed)), at(300));
 }
 
 BINOME_TEST(TstCibVersions)

@@ -235,7 +235,8 @@ private slots:
         onSecond.group = QStringLiteral("second");
         parted.crossMinors().snapshot.machines[two].physicalVolumes
             = Sample::observedFact(two, "pvs", PhysicalVolumes{onFirst, onSecond});
-        const ResourceUse use = useOf(parted.snapshot, ResourceName(QStringLiteral("r1")), 3);
+        const ResourceUse use
+            = resourceUseOf(parted.snapshot, ResourceName(QStringLiteral("r1")), 3);
         QCOMPARE(use.groups, QStringList{QStringLiteral("first")});
     }
 

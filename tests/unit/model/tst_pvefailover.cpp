@@ -95,9 +95,9 @@ void TstPveFailover::schedulesAreEvaluated()
     if (!event)
         return;
     const QDateTime run
-        = event->firstAfter(QDateTime::fromString(u"2026-03-04T10:20:00+01:00"_s, Qt::ISODate));
+        = event->nextRunAfter(QDateTime::fromString(u"2026-03-04T10:20:00+01:00"_s, Qt::ISODate));
     QCOMPARE(run.toOffsetFromUtc(3600).toString(u"MM-dd HH:mm"_s), next);
-    QCOMPARE(event->lastUntil(run.addSecs(30)), run);
+    QCOMPARE(event->lastRunUntil(run.addSecs(30)), run);
 }
 
 void TstPveFailover::replicasAreJudgedBySchedule_data()

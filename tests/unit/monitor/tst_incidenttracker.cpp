@@ -328,7 +328,7 @@ private slots:
                                   = requestToJson({.kind = VerbKind::Fence, .node = node(1)})};
         const qint64 id = journal.recordIntent(action).result().value();
         journal.add(id, {.event = JournalEvent::StepBegan, .at = at(actionAt), .step = 0});
-        QVERIFY(journal.conclude(id, {.kind = OutcomeKind::Done}, at(19)).result());
+        QVERIFY(journal.recordFinalOutcome(id, {.kind = OutcomeKind::Done}, at(19)).result());
         cluster.show(withLostNode(1, 9));
         QTRY_COMPARE(cluster.messages.size(), 1);
         QCOMPARE(cluster.latest().planned, planned);

@@ -177,7 +177,7 @@ private slots:
         const Acceptance first = createAcceptance({.specificCode = u"pool.degraded"_s}, u"root"_s,
                                                   u"known"_s, {}, Sample::at(0))
                                      .value();
-        const Acceptance later = revoked(first, Sample::at(5));
+        const Acceptance later = revokedAcceptance(first, Sample::at(5));
         exchange({first});
         QCOMPARE(exchange({}), QList{first});
         exchange({later});
@@ -330,8 +330,8 @@ private slots:
     {
         const Acceptance stored{.problem = u"pool.degraded"_s, .at = Sample::at(500)};
         const Acceptance decision{.problem = stored.problem, .at = Sample::at(0)};
-        QVERIFY(datedAfterStored(decision, {stored}).at > stored.at);
-        QCOMPARE(datedAfterStored(decision, {}), decision);
+        QVERIFY(withTimeAfterStoredDecision(decision, {stored}).at > stored.at);
+        QCOMPARE(withTimeAfterStoredDecision(decision, {}), decision);
     }
 
     void aLostNodeWithManyGuestsIsOneIncident()

@@ -30,7 +30,7 @@ struct StagedCluster {
     explicit StagedCluster(const JournalEntry &stage)
     {
         const qint64 id = journal.recordIntent(stage).result().value();
-        journal.conclude(id, stage.outcome.value(), stage.endedAt).waitForFinished();
+        journal.recordFinalOutcome(id, stage.outcome.value(), stage.endedAt).waitForFinished();
         cluster.monitor.followAuditLog(journal, stage.cluster);
         cluster.show(Sample::proven(), 10);
     }

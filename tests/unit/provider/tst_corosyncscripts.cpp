@@ -130,7 +130,7 @@ void TstCorosyncScripts::cibVersionsShowWhenAnAttributeWasSet()
     box.write(u"/var/lib/pacemaker/cib/cib-7.raw"_s, set);
     QVERIFY(!box.run(probe, shell).output.contains("hunter2"));
     const CibVersions versions = *probedFact<CibVersions>(box, probe, shell);
-    QVERIFY(setSince(u"nodes-2-standby"_s, versions).has_value());
+    QVERIFY(findSettingStart(u"nodes-2-standby"_s, versions).has_value());
 }
 
 void TstCorosyncScripts::theJournalIsReadOnlyWhileAModeIsSet()

@@ -54,7 +54,7 @@ private slots:
         node.name = NodeName(u"n1"_s);
         node.contact.state = ContactState::Connected;
         Testing::FakeReach reach(QList<NodeName>{node.name});
-        reach.transport(node.name)->setPlaces(0); // every command fails
+        reach.transport(node.name)->setStreamLimit(0); // every command fails
         Testing::FakeClock clock;
         SnapshotStore snapshots(clock);
         snapshots.reset(u"pair"_s, {node});
@@ -72,7 +72,7 @@ private slots:
                                                           .settled = [] { return true; },
                                                           .redactor = [] { return Redactor(); }});
         QSignalSpy finished(&reader, &IncidentLogReader::finished);
-        const QSignalSpy reported(&reader, &IncidentLogReader::keepsFailing);
+        const QSignalSpy reported(&reader, &IncidentLogReader::readFailedRepeatedly);
         auto *retry = reader.findChild<QTimer *>();
         QVERIFY(retry);
         reader.follow();

@@ -25,7 +25,7 @@ class TstLastStack : public QObject
         Machine node;
         node.name = NodeName(u"n1"_s);
         store.reset(u"pair"_s, {node}, readLastStack(path));
-        keepLastStack(store, path);
+        persistDetectedStack(store, path);
         store.apply({Patch{node.name, Observer(node.name), {ProvidersFact{providers}}}});
         QThreadPool::globalInstance()->waitForDone();
         return stackOf(*store.current()).words().haManager;

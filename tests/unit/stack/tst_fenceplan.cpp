@@ -85,7 +85,7 @@ void TstFencePlan::usesTheActionThatIsPassedToTheAgent()
     devices.clear();
     for (const QString &action : uses)
         devices << FenceDeviceUse{name, action};
-    QCOMPARE(afterFence(node2, snapshot), after);
+    QCOMPARE(stateAfterFence(node2, snapshot), after);
 }
 
 void TstFencePlan::fenceThatLosesQuorumIsBlocked()

@@ -109,7 +109,7 @@ private slots:
             output = QString::fromLatin1(text);
             attempts = 0;
             QCOMPARE(cluster.runUpdatePlan(
-                         planAroundLocks(failing, migration, *cluster.freshSnapshot())),
+                         planWithLockWaits(failing, migration, *cluster.freshSnapshot())),
                      u"failed"_s);
             QCOMPARE(attempts, expected);
         }

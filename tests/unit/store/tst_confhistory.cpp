@@ -338,14 +338,14 @@ void TstConfhistory::versionsAreSelectedByNumberOrId()
         return version;
     };
     const ConfVersions versions{of(4, 9), of(3, 8), of(2, 8), of(1, std::nullopt)};
-    QCOMPARE(versionNamed(versions, u"9")->id, 4);
+    QCOMPARE(findConfVersion(versions, u"9")->id, 4);
     ConfVersions oneGood = versions;
     oneGood[2].wellFormed = true;
-    QCOMPARE(versionNamed(oneGood, u"8")->id, 2);
-    QCOMPARE(versionNamed(versions, u"@1")->id, 1);
-    QVERIFY(rendered(versionNamed(versions, u"8").error().what).contains(u"@3, @2"_s));
+    QCOMPARE(findConfVersion(oneGood, u"8")->id, 2);
+    QCOMPARE(findConfVersion(versions, u"@1")->id, 1);
+    QVERIFY(rendered(findConfVersion(versions, u"8").error().what).contains(u"@3, @2"_s));
     for (const char16_t *wrong : {u"0", u"7", u"@9", u"x", u"", u"@", u"-9"})
-        QCOMPARE(versionNamed(versions, wrong).error().kind, ErrorKind::Refused);
+        QCOMPARE(findConfVersion(versions, wrong).error().kind, ErrorKind::Refused);
 }
 
 void TstConfhistory::feedStoresTheNodesFiles()

@@ -121,7 +121,7 @@ void TstJournal::fill(int actions) const
         const auto id = awaitStoreResult(journal.recordIntent(makeAuditEntry()));
         QVERIFY(id);
         QVERIFY(awaitStoreResult(journal.add(*id, makeAuditLine(JournalEvent::StepBegan))));
-        QVERIFY(awaitStoreResult(journal.conclude(*id, {OutcomeKind::Done, 0, {}}, day)));
+        QVERIFY(awaitStoreResult(journal.recordFinalOutcome(*id, {OutcomeKind::Done, 0, {}}, day)));
     }
 }
 
@@ -163,7 +163,7 @@ void TstJournal::entryIsReadBackWhole()
                             Error{ErrorKind::Timeout, message("late"), u"raw"_s},
                             message("guest 100 is running on %1", {u"node2"_s})};
     entry.endedAt = day.addSecs(9);
-    QVERIFY(awaitStoreResult(journal.conclude(*id, *entry.outcome, entry.endedAt)));
+    QVERIFY(awaitStoreResult(journal.recordFinalOutcome(*id, *entry.outcome, entry.endedAt)));
     entry.id = *id;
     const auto entries = awaitStoreResult(journal.entries());
     QVERIFY(entries);
@@ -189,12 +189,14 @@ void TstJournal::unfinishedEntriesAreFilteredByCluster()
     const auto open = awaitStoreResult(journal.recordIntent(makeAuditEntry(u"a"_s)));
     const auto closed = awaitStoreResult(journal.recordIntent(makeAuditEntry(u"a"_s)));
     QVERIFY(awaitStoreResult(journal.recordIntent(makeAuditEntry(u"b"_s))));
-    QVERIFY(awaitStoreResult(journal.conclude(*closed, {OutcomeKind::Failed, 0, {}}, day)));
+    QVERIFY(
+        awaitStoreResult(journal.recordFinalOutcome(*closed, {OutcomeKind::Failed, 0, {}}, day)));
     const auto unfinished = awaitStoreResult(journal.unfinished(u"a"_s));
     QVERIFY(unfinished);
     QCOMPARE(unfinished->size(), 1);
     QCOMPARE(unfinished->first().id, *open);
-    QVERIFY(awaitStoreResult(journal.conclude(*open, {OutcomeKind::Unknown, 0, {}}, day, true)));
+    QVERIFY(awaitStoreResult(
+        journal.recordFinalOutcome(*open, {OutcomeKind::Unknown, 0, {}}, day, true)));
     QVERIFY(awaitStoreResult(journal.unfinished(u"a"_s))->isEmpty());
     QVERIFY(awaitStoreResult(journal.entries())->at(2).foundAtStart);
 }
@@ -369,11 +371,11 @@ void TstJournal::aLineIsNeverAddedToTheWrongAction()
     file.close();
     // This write detects the damage.
     QVERIFY(!awaitStoreResult(journal.add(*id, makeAuditLine(JournalEvent::StepBegan))));
-    QVERIFY(!awaitStoreResult(journal.conclude(*id, {OutcomeKind::Done, 0, {}}, day)));
+    QVERIFY(!awaitStoreResult(journal.recordFinalOutcome(*id, {OutcomeKind::Done, 0, {}}, day)));
     // This call reports the damage.
     QVERIFY(!awaitStoreResult(journal.recordIntent(makeAuditEntry())));
     QVERIFY(awaitStoreResult(journal.recordIntent(makeAuditEntry())));
-    QVERIFY(!awaitStoreResult(journal.conclude(*id, {OutcomeKind::Done, 0, {}}, day)));
+    QVERIFY(!awaitStoreResult(journal.recordFinalOutcome(*id, {OutcomeKind::Done, 0, {}}, day)));
     const auto entries = awaitStoreResult(journal.entries());
     QCOMPARE(entries->size(), 1);
     QVERIFY(!entries->first().outcome);

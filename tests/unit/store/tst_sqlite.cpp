@@ -50,7 +50,7 @@ private slots:
             = database.read(u"SELECT * FROM entries"_s, {}, [&rows](const QSqlQuery &) { ++rows; });
         QVERIFY(rows > 0 && rows < 100);
         QVERIFY(!result.has_value());
-        QVERIFY(Sqlite::isDamage(result.error()));
+        QVERIFY(Sqlite::isCorruptionError(result.error()));
     }
 
     void aStoreOpensWhileAnotherProgramWrites()

@@ -41,9 +41,9 @@ private slots:
 
     void anAgentWithoutKeysIsRecognized()
     {
-        QVERIFY(listsAKey(agentAnswerOf({"one"})));
-        QVERIFY(!listsAKey(agentAnswerOf({})));
-        QVERIFY(!listsAKey({}));
+        QVERIFY(isNonEmptyKeyList(agentAnswerOf({"one"})));
+        QVERIFY(!isNonEmptyKeyList(agentAnswerOf({})));
+        QVERIFY(!isNonEmptyKeyList({}));
     }
     void otherKeysCanBeLeftOut()
     {

@@ -114,7 +114,7 @@ void TstHostKeys::classifiesHostKeys()
     QFETCH(QByteArray, file);
     QFETCH(int, port);
     QFETCH(HostKeyVerdict, expected);
-    const auto check = checkedHostKey(file, QStringLiteral("node1"), port, ed1);
+    const auto check = checkAgainstKnownHosts(file, QStringLiteral("node1"), port, ed1);
     QVERIFY(check);
     QCOMPARE(check->verdict, expected);
 }
@@ -135,15 +135,15 @@ void TstHostKeys::brokenLineIsAStorageError_data()
 void TstHostKeys::brokenLineIsAStorageError()
 {
     QFETCH(QByteArray, file);
-    const auto check = checkedHostKey(file, QStringLiteral("node1"), 22, ed1);
+    const auto check = checkAgainstKnownHosts(file, QStringLiteral("node1"), 22, ed1);
     QVERIFY(!check);
     QCOMPARE(check.error().kind, ErrorKind::Storage);
 }
 
 void TstHostKeys::brokenLineIsNamed()
 {
-    const auto check
-        = checkedHostKey(line("node2", ed1) + "\nnode1 broken\n", QStringLiteral("node1"), 22, ed1);
+    const auto check = checkAgainstKnownHosts(line("node2", ed1) + "\nnode1 broken\n",
+                                              QStringLiteral("node1"), 22, ed1);
     QVERIFY(!check);
     QCOMPARE(check.error().what.args, (QList<Argument>{qint64(3)}));
     QCOMPARE(check.error().position.value().line, 3);
@@ -168,8 +168,8 @@ void TstHostKeys::listsOnlyTheKeyTypesOfTheGivenHost()
 
 void TstHostKeys::knownKeysAreListedForTheErrorMessage()
 {
-    const auto check
-        = checkedHostKey(line("node1", ed2) + line("node1", rsa), QStringLiteral("node1"), 22, ed1);
+    const auto check = checkAgainstKnownHosts(line("node1", ed2) + line("node1", rsa),
+                                              QStringLiteral("node1"), 22, ed1);
     QVERIFY(check);
     QCOMPARE(check->recorded, (QList<HostKey>{ed2, rsa}));
 }
@@ -181,7 +181,7 @@ void TstHostKeys::appendedKeyIsKnown()
     QVERIFY(appendKnownHost(path, QStringLiteral("Node1"), 2222, ed1));
     const auto text = readKnownHosts(path);
     QVERIFY(text);
-    QCOMPARE(checkedHostKey(*text, QStringLiteral("node1"), 2222, ed1)->verdict,
+    QCOMPARE(checkAgainstKnownHosts(*text, QStringLiteral("node1"), 2222, ed1)->verdict,
              HostKeyVerdict::Known);
 }
 

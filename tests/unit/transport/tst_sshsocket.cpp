@@ -23,8 +23,8 @@ void TstSshSocket::socketLeftOpenIsClosed()
     auto [ours, peer] = socketPair();
     QVERIFY(ours.isOpen());
     const SocketFd fd = ours.release();
-    closeIfSameSocket(fd, identityOf(fd));
-    QCOMPARE(identityOf(fd), quint64(0));
+    closeIfSameSocket(fd, socketIdentity(fd));
+    QCOMPARE(socketIdentity(fd), quint64(0));
     char byte = 0;
     QVERIFY(peekSocket(peer.fd(), 1, 5s).isEmpty()); // waits for the end of input
     QCOMPARE(receive(peer.fd(), &byte, 1), qint64(0));
@@ -33,16 +33,16 @@ void TstSshSocket::socketLeftOpenIsClosed()
 void TstSshSocket::aReusedDescriptorIsNotClosed()
 {
     const auto [ours, peer] = socketPair();
-    const quint64 identity = identityOf(ours.fd());
+    const quint64 identity = socketIdentity(ours.fd());
     QVERIFY(identity != 0);
-    QVERIFY(identity != identityOf(peer.fd()));
-    closeIfSameSocket(ours.fd(), identityOf(peer.fd()));
-    QCOMPARE(identityOf(ours.fd()), identity);
+    QVERIFY(identity != socketIdentity(peer.fd()));
+    closeIfSameSocket(ours.fd(), socketIdentity(peer.fd()));
+    QCOMPARE(socketIdentity(ours.fd()), identity);
 }
 
 void TstSshSocket::anInvalidSocketIsIgnored()
 {
-    QCOMPARE(identityOf(noSocket), quint64(0));
+    QCOMPARE(socketIdentity(noSocket), quint64(0));
     closeIfSameSocket(noSocket, 0);
 }
 
