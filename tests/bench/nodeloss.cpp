@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "gui/window/mainwindow.h"
 #include "tests/gui/samplecluster.h"
-#include "tests/unit/monitor/trackedcluster.h"
+#include "tests/unit/incidents/trackedcluster.h"
 
 #include <QApplication>
 #include <QElapsedTimer>

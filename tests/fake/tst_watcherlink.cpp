@@ -8,7 +8,7 @@
 #include "tests/fake/opensshserver.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
-#include "tests/unit/monitor/incidentsample.h"
+#include "tests/unit/incidents/incidentsample.h"
 
 #include <QSignalSpy>
 #include <QTest>

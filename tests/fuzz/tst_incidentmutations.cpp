@@ -3,7 +3,7 @@
 #include "core/ctl/output/incidenttext.h"
 #include "core/incidents/incidentexchange.h"
 #include "tests/testmain.h"
-#include "tests/unit/monitor/incidentsample.h"
+#include "tests/unit/incidents/incidentsample.h"
 
 #include <QRandomGenerator>
 #include <QTest>

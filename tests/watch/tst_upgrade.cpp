@@ -5,7 +5,7 @@
 #include "core/watch/watchconfig.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
-#include "tests/unit/monitor/trackedcluster.h"
+#include "tests/unit/incidents/trackedcluster.h"
 
 #include <QTemporaryDir>
 #include <QTest>

@@ -4,7 +4,7 @@
 #include "core/incidents/incidentfile.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
-#include "tests/unit/monitor/incidentsample.h"
+#include "tests/unit/incidents/incidentsample.h"
 #include "tests/unit/sampleprofile.h"
 
 #include <QJsonArray>

@@ -3,7 +3,7 @@
 #include "core/model/facts/firstof.h"
 #include "core/stack/pve/guestbackups.h"
 #include "tests/testmain.h"
-#include "tests/unit/monitor/trackedcluster.h"
+#include "tests/unit/incidents/trackedcluster.h"
 #include "tests/unit/probedpair.h"
 #include "tests/unit/pveworkday.h"
 

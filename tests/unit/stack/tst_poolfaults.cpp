@@ -3,7 +3,7 @@
 #include "core/parse/zpoolstatus.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
-#include "tests/unit/monitor/trackedcluster.h"
+#include "tests/unit/incidents/trackedcluster.h"
 #include "tests/unit/probedpair.h"
 
 using namespace Core;

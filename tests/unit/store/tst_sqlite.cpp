@@ -7,7 +7,7 @@
 #include "core/store/journalfile.h"
 #include "core/store/ownthread.h"
 #include "tests/testmain.h"
-#include "tests/unit/monitor/incidentsample.h"
+#include "tests/unit/incidents/incidentsample.h"
 
 #include <QTemporaryDir>
 #include <QTest>
