@@ -20594,6 +20594,42 @@
         <source>%1 failed to stop on %2, and the node was then fenced.</source>
         <translation>L’arrêt de %1 sur %2 a échoué, puis le nœud a été fencé.</translation>
     </message>
+    <message>
+        <source>“%1” contains a control character. In a path, write each backslash twice, or use /.</source>
+        <translation>« %1 » contient un caractère de contrôle. Dans un chemin, doublez chaque barre oblique inverse, ou utilisez /.</translation>
+    </message>
+    <message>
+        <source>“%1” appears twice. The empty value is ignored.</source>
+        <translation>« %1 » apparaît deux fois. La valeur vide est ignorée.</translation>
+    </message>
+    <message>
+        <source>%1 requires a file name</source>
+        <translation>%1 nécessite un nom de fichier</translation>
+    </message>
+    <message>
+        <source>Check the BMC password, or power the node on by hand</source>
+        <translation>Vérifiez le mot de passe du BMC, ou rallumez le nœud sur place</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 has not been queried. Enter its password, and check that this computer or the other node has access to it</source>
+        <translation>Le BMC de %1 n’a pas été interrogé. Saisissez son mot de passe, et vérifiez que ce poste ou l’autre nœud y a accès</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 has not been queried; its password may be missing. The shutdown is complete when %1 has left the cluster and stopped responding. Check that it is off before you unplug it</source>
+        <translation>Le BMC de %1 n’a pas été interrogé ; son mot de passe manque peut-être. L’arrêt est terminé quand %1 a quitté le cluster et ne répond plus. Vérifiez qu’il est éteint avant de le débrancher</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 has not been queried: its password is missing, or this computer has no access to it. Press the node&apos;s power button after confirming</source>
+        <translation>Le BMC de %1 n’a pas été interrogé : son mot de passe manque, ou ce poste n’y a pas accès. Appuyez sur le bouton d’alimentation du nœud après avoir confirmé</translation>
+    </message>
+    <message>
+        <source>The BMC of %1 has not been queried; its password may be missing. If fencing leaves the node off, you must power it on yourself</source>
+        <translation>Le BMC de %1 n’a pas été interrogé ; son mot de passe manque peut-être. Si le fencing laisse le nœud éteint, vous devrez le rallumer vous-même</translation>
+    </message>
+    <message>
+        <source>Unknown key “%1”. Write “jumpHost” in the machines of the profile, or remove this key to connect directly.</source>
+        <translation>Clé « %1 » inconnue. Écrivez « jumpHost » dans les machines du profil, ou supprimez cette clé pour vous connecter directement.</translation>
+    </message>
 </context>
 <context>
     <name>Gui::AboutDialog</name>
