@@ -45,7 +45,10 @@ if(WIN32)
     # See base/regexp_windows.cpp.
     target_link_options(binome_core INTERFACE
         -Wl,--wrap=pcre2_jit_stack_free_16 -Wl,--undefined=__wrap_pcre2_jit_stack_free_16)
-else() # on Windows, the static libssh provides it
+    # The static libssh links libcrypto, but does not provide its headers.
+    find_path(OPENSSL_INCLUDE_DIR openssl/crypto.h REQUIRED)
+    target_include_directories(binome_core SYSTEM PRIVATE ${OPENSSL_INCLUDE_DIR})
+else()
     find_package(OpenSSL 3 REQUIRED COMPONENTS Crypto)
     target_link_libraries(binome_core PRIVATE OpenSSL::Crypto)
 endif()
