@@ -124,10 +124,11 @@ Message guest(const Verb &verb, const ClusterSnapshot &snapshot)
     const Expected<void> nowhere = guestRunsOnCondition(verb.vmid, {})(snapshot);
     if (!guest || (!nowhere && guest->hosts.isEmpty()))
         return Message::tr("the location of guest %1 is unknown", {name});
+    if (!guest->service && guest->hosts.isEmpty())
+        return Message::tr("guest %1 is not running on any node", {name});
     if (!guest->service)
-        return guest->hosts.isEmpty() ? Message::tr("guest %1 is not running on any node", {name})
-                                      : Message::tr("guest %1 is running on %2",
-                                                    {name, listOf(guest->hosts, &NodeName::text)});
+        return Message::tr("guest %1 is running on %2",
+                           {name, listOf(guest->hosts, &NodeName::text)});
     const QString service = word(*guest->service);
     if (guest->hosts.isEmpty())
         return Message::tr("guest %1 is not running on any node (HA service: %2)", {name, service});
