@@ -28,6 +28,8 @@ build_machine()
     plain_build_machine "$1"
     [ "$1" != qs ] || return 0
     prepare_for_updates "$1"
+    # On Debian 13, IPaddr2 needs GNU awk. The package's maintainer script would make it the default.
+    [ ! -x "$world/$1/root/usr/bin/gawk" ] || ln -sf gawk "$world/$1/root/usr/bin/awk"
     # Uses a sticky address in place of the dummy that prefers n1, so that the update has to move it back.
     sed -i -e 's/provider="pacemaker" type="Dummy"/provider="heartbeat" type="IPaddr2"/' \
         -e "s|name=\"state\" value=\"/run/web\"|name=\"ip\" value=\"$service_address\"|" \
