@@ -60,6 +60,14 @@ class QuietStyle : public QProxyStyle
 {
 public:
     QuietStyle() : QProxyStyle(QStyleFactory::create(QStringLiteral("Fusion"))) { }
+    using QProxyStyle::polish;
+    // Each change of style or style sheet restores the desktop's own fonts for menus, lists and
+    // headers. Setting the application's font removes them.
+    void polish(QApplication *application) override
+    {
+        QProxyStyle::polish(application);
+        QApplication::setFont(QApplication::font());
+    }
     int styleHint(StyleHint hint, const QStyleOption *option, const QWidget *widget,
                   QStyleHintReturn *returned) const override
     {

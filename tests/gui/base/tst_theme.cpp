@@ -9,6 +9,7 @@
 #include <QLineEdit>
 #include <QSignalSpy>
 #include <QSpinBox>
+#include <QStyle>
 #include <QTest>
 
 using namespace Gui;
@@ -22,6 +23,7 @@ private slots:
     void applicationPaletteDoesNotAffectSystemThemeDetection();
     void changingTheOutputFontRestylesNothing();
     void spinAndComboBoxesMatchLineEditHeight();
+    void theDesktopsMenuFontIsNotUsed();
 };
 
 void TstTheme::followsTheSystemThemeIfChosen()
@@ -92,6 +94,15 @@ void TstTheme::spinAndComboBoxesMatchLineEditHeight()
     form.show();
     for (const QWidget *field : fields)
         QCOMPARE(field->height(), fields.first()->height());
+}
+
+void TstTheme::theDesktopsMenuFontIsNotUsed()
+{
+    Theme().applyTo(*qApp);
+    // QApplication::setStyle() does this on Windows. The offscreen platform has no such fonts.
+    QApplication::setFont(QFont(QStringLiteral("Tahoma"), 8), "QMenu");
+    QApplication::style()->polish(qApp);
+    QCOMPARE(QApplication::font("QMenu"), QApplication::font());
 }
 
 BINOME_TEST(TstTheme)
