@@ -262,7 +262,7 @@ void TstConfedit::invalidXmlCharactersAreRefused()
 
 void TstConfedit::randomValuesRoundTripWithoutOtherChanges_data()
 {
-    QTest::addColumn<int>("dress");
+    QTest::addColumn<int>("formatVariant");
     QTest::newRow("plain") << 0;
     QTest::newRow("carriage returns") << 1;
     QTest::newRow("byte order mark") << 2;
