@@ -22972,11 +22972,11 @@ Logiciel libre sous GNU GPL, version 3 ou ultérieure. Il ne recherche de mises 
     </message>
     <message>
         <source>Resync to %1</source>
-        <translation>Resync. vers %1</translation>
+        <translation>Sync. vers %1</translation>
     </message>
     <message>
         <source>Resync to %1, %2</source>
-        <translation>Resync. vers %1, %2</translation>
+        <translation>Sync. vers %1, %2</translation>
     </message>
     <message>
         <source>Unknown</source>

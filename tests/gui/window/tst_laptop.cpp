@@ -356,7 +356,7 @@ private slots:
         const CrowdedWindow crowded(std::make_unique<ResyncSource>(SampleCluster::resyncing()),
                                     true);
         crowded.openSheet();
-        QCOMPARE(crowded.faultsOn(u"replication"_s, u"resync"_s), QStringList());
+        QCOMPARE(crowded.faultsOn(u"replication"_s, u"resync"_s).join(u'\n'), QString());
         const auto *table
             = crowded.window->page().pages().page(u"replication"_s)->findChild<TablePanel *>();
         QTRY_VERIFY(table->findChildren<QPushButton *>().size() >= 2);
