@@ -67,8 +67,16 @@ start_update()
 }
 # A killed console leaves its lease for a minute. This releases it as the manual describes.
 release_lease() { for name in n1 n2; do on "$name" rm -f /var/lock/binome/action; done; }
-# shellcheck disable=SC2016
-cut_ssh() { on "$1" sh -c 'for process in $(pidof sshd sshd-session); do grep -q listener /proc/$process/cmdline || kill $process; done'; }
+# A session of OpenSSH 10 has two processes, and one may exit before it is killed.
+cut_ssh()
+{
+    # shellcheck disable=SC2016
+    on "$1" sh -c 'killed=false
+        for process in $(pidof sshd sshd-session); do
+            if ! grep -qs listener /proc/$process/cmdline && kill $process 2>/dev/null; then killed=true; fi
+        done
+        $killed'
+}
 n2_is_untouched()
 {
     [ "$(version_on n2)" = "1 installed" ]
