@@ -280,7 +280,7 @@ void TstConfedit::randomValuesRoundTripWithoutOtherChanges()
                                    QStringLiteral("passwd"), QStringLiteral("new")};
     for (int round = 0; round < 300; ++round) {
         const int element = int(random.bounded(document.elements().size()));
-        const QString name = names.at(random.bounded(int(names.size())));
+        const QString &name = names.at(random.bounded(int(names.size())));
         const QString value = randomValue(random);
         const TextEdit edit = setAttribute(document, element, name, value);
         const Expected<Document> now = edited(document, {edit});
