@@ -4,6 +4,9 @@
 # Each program is installed by its own CMakeLists.txt. This file adds the data files and the package.
 include(GNUInstallDirs)
 
+if(BINOME_SHARED_CORE)
+    binome_install_shared_core()
+endif()
 if(UNIX AND BUILD_GUI)
     install(FILES resources/binome.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
     install(FILES resources/binome.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)

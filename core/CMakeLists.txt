@@ -29,7 +29,11 @@ else()
     list(FILTER binome_core_sources EXCLUDE REGEX "_windows\\.cpp$")
 endif()
 
-add_library(binome_core STATIC ${binome_core_sources})
+if(BINOME_SHARED_CORE)
+    add_library(binome_core SHARED ${binome_core_sources})
+else()
+    add_library(binome_core STATIC ${binome_core_sources})
+endif()
 binome_automoc(binome_core)
 binome_together(binome_core core/config/settingkeys.cpp) # has its own compile definition
 binome_precompile(binome_core ${precompiled_core})

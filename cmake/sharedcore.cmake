@@ -1,0 +1,25 @@
+# SPDX-FileCopyrightText: 2026 The Binôme authors
+# SPDX-License-Identifier: GPL-3.0-or-later
+
+# With BINOME_SHARED_CORE, the programs load core from a private library instead of each containing a copy. The library
+# has no stable interface: a package must require the exact version of the package that contains it.
+include(GNUInstallDirs)
+
+# A target can reuse core's precompiled header only if it is compiled with the same options.
+set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
+
+function(binome_install_shared_core)
+    set(folder ${CMAKE_INSTALL_LIBDIR}/binome)
+    set_target_properties(binome_core PROPERTIES DEFINE_SYMBOL "")
+    # Calls within the library then need no symbol lookup at startup.
+    target_link_options(binome_core PRIVATE LINKER:-Bsymbolic-functions LINKER:--no-undefined)
+    install(TARGETS binome_core LIBRARY DESTINATION ${folder})
+
+    file(RELATIVE_PATH path ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR}/binome)
+    foreach(program binomectl binome)
+        if(TARGET ${program})
+            set_target_properties(${program} PROPERTIES INSTALL_RPATH "$ORIGIN/${path}")
+        endif()
+    endforeach()
+endfunction()
