@@ -6,6 +6,7 @@
 #include "core/bmc/ipmierrors.h"
 #include "core/clusterconf/fenceagents.h"
 #include "core/clusterconf/reader.h"
+#include "core/collect/loginbackoff.h"
 
 #include <QHash>
 
@@ -70,6 +71,7 @@ std::map<NodeName, FenceLogin> fenceLogins(const QByteArray &clusterConf)
 struct BmcWatch::Watched {
     FenceLogin login;
     std::unique_ptr<Bmc> bmc;
+    LoginBackoff backoff;
     std::chrono::milliseconds due{0};
     std::chrono::milliseconds fastPollUntil{-1};
     bool asking = false;
@@ -152,7 +154,8 @@ void BmcWatch::queryPower(const NodeName &node, Watched &watched)
                      : ended < now.fastPollUntil ? fastPollInterval
                      : loggedIn                  ? normalInterval
                                                  : unreachablePollInterval;
-                 now.due = ended + pause;
+                 now.backoff.record(now.login, power);
+                 now.due = ended + std::max<std::chrono::milliseconds>(pause, now.backoff.pause());
                  Expected<PowerState> result = power;
                  if (!now.everAnswered)
                      result = tl::unexpected(withLikelyCause(power.error(), now.login.address));

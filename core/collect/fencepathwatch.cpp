@@ -7,6 +7,7 @@
 #include "core/bmc/redfishclient.h"
 #include "core/bmc/redfisherrors.h"
 #include "core/collect/bmcwatch.h"
+#include "core/collect/loginbackoff.h"
 #include "core/collect/persistentcommand.h"
 
 #include <QRandomGenerator>
@@ -49,6 +50,7 @@ struct FencePathWatch::Path {
     bool queriesThroughBmc = false; // queries also use `bmc`, instead of `question`
     bool wasRejected = false; // the login had a doubtful rejection since the last success
     bool everAnswered = false;
+    LoginBackoff backoff;
 };
 
 FencePathWatch::FencePathWatch(ShellOf shellOf, const Clock &clock, QObject *parent)
@@ -85,7 +87,8 @@ void FencePathWatch::add(const NodeName &queryingNode, const NodeName &node,
                          const FenceLogin &login)
 {
     std::unique_ptr<Path> &path = m_paths[{queryingNode, node}];
-    if (path && sameLogin(path->login, login))
+    // A refused password that is entered again gets a new attempt.
+    if (path && sameLogin(path->login, login) && !path->backoff.isActive())
         return;
     const bool isRedfish = login.address.protocol == BmcProtocol::Redfish;
     if (path && path->login.fromClusterConf && isRedfish)
@@ -154,7 +157,7 @@ void FencePathWatch::postponeUntestedPaths()
 void FencePathWatch::pollSoon(const NodeName &node)
 {
     for (const auto &[key, path] : m_paths) {
-        if (key.second == node)
+        if (key.second == node && !path->backoff.isActive())
             path->due = std::min(path->due, m_clock.elapsed() + queryDelayAfterEvent);
     }
 }
@@ -269,6 +272,9 @@ void FencePathWatch::report(Path &path, const Expected<PowerState> &result)
     // A rejected password is not retried every minute: the BMC would lock the fencing account.
     if (!power && power.error().kind != ErrorKind::AuthRefused)
         path.due = m_clock.elapsed() + failedPathRetryInterval;
+    path.backoff.record(path.login, result);
+    if (path.backoff.isActive())
+        path.due = m_clock.elapsed() + path.backoff.pause();
     emit answered(path.queryingNode, path.node, power, duration);
 }
 } // namespace Core

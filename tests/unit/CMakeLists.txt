@@ -3,7 +3,8 @@
 binome_test_folder(unit LIBS binome_ctl binome_translations fakecluster
     POSIX_ONLY tst_actionlock tst_actionrunner tst_actionshell tst_actionaudit tst_actiontraces
         tst_binomectl_journal tst_cancelledaction tst_collector tst_command tst_conffiles tst_corosyncscripts tst_discovery tst_drbdscripts
-        tst_fencepath tst_freshsnapshot tst_guestorder tst_harequests tst_hungprobes tst_lostlease tst_machineprobes tst_migrationlog tst_networktimer tst_nodelog
+        tst_fencepath tst_fencepathlogins tst_freshsnapshot tst_guestorder tst_harequests tst_hungprobes tst_lostlease
+        tst_machineprobes tst_migrationlog tst_networktimer tst_nodelog
         tst_hostscript tst_probescripts tst_probestream tst_probetraces tst_pve3fencehandler tst_pvesetupscripts
         tst_nodepaths tst_powerfailure tst_privatestores tst_pvehistoryscripts tst_pvetraces
         tst_reader tst_readonlylogin tst_recording tst_remoteprocess tst_safestate tst_setupfiles tst_splitbrainscripts

@@ -17,11 +17,15 @@ class TstBmcWatch : public QObject
 private slots:
     void init();
     void pollingDoesNotFloodTheBmcLog();
+    void aMistypedPasswordIsRarelyRetried();
+    void aRefreshRetriesAMistypedPassword();
+    void aRefusedLoginFromClusterConfIsStillPolled();
     void aRecoveredBmcIsDetectedSoon();
     void pollingIsFasterDuringTrouble();
 
 private:
     int queriesWithin(std::chrono::seconds time);
+    void setRefusedLogin(const FenceLogin &login);
 
     const NodeName m_node{QStringLiteral("node1")};
     FakeClock m_clock;
@@ -54,6 +58,13 @@ int TstBmcWatch::queriesWithin(std::chrono::seconds time)
     return m_bmc->asked - before;
 }
 
+void TstBmcWatch::setRefusedLogin(const FenceLogin &login)
+{
+    m_bmc->power = failure(ErrorKind::AuthRefused, message("wrong password"));
+    m_watch->setBmcLogin(m_node, login);
+    QTRY_COMPARE(m_answers.size(), 2);
+}
+
 // A BMC logs each login and drops its oldest entries, such as who powered a node off last week.
 void TstBmcWatch::pollingDoesNotFloodTheBmcLog()
 {
@@ -63,6 +74,29 @@ void TstBmcWatch::pollingDoesNotFloodTheBmcLog()
     QTRY_VERIFY(!m_answers.last());
     QCOMPARE(m_answers.last().error().kind, ErrorKind::AuthRefused);
     QVERIFY(queriesWithin(1h) < 13);
+}
+
+void TstBmcWatch::aMistypedPasswordIsRarelyRetried()
+{
+    setRefusedLogin(FenceLogin());
+    QCOMPARE(queriesWithin(29min), 0);
+    QCOMPARE(queriesWithin(2min), 1);
+    QCOMPARE(queriesWithin(13h), 2);
+}
+
+void TstBmcWatch::aRefreshRetriesAMistypedPassword()
+{
+    setRefusedLogin(FenceLogin());
+    m_bmc->power = PowerState::On;
+    m_watch->pollAll();
+    QTRY_VERIFY(m_answers.last());
+    QCOMPARE(queriesWithin(11min), 2);
+}
+
+void TstBmcWatch::aRefusedLoginFromClusterConfIsStillPolled()
+{
+    setRefusedLogin({.fromClusterConf = true});
+    QCOMPARE(queriesWithin(31min), 6);
 }
 
 void TstBmcWatch::aRecoveredBmcIsDetectedSoon()

@@ -5,9 +5,9 @@
 #include "core/collect/poweranswer.h"
 #include "core/model/health/checkproblems.h"
 #include "core/model/health/verdicts.h"
-#include "tests/fakecluster/fakeclock.h"
 #include "tests/fakecluster/faketransport.h"
 #include "tests/testmain.h"
+#include "tests/unit/collect/fencepathbench.h"
 #include "tests/unit/sample.h"
 
 #include <QFile>
@@ -16,19 +16,11 @@
 
 using namespace Core;
 using namespace Testing;
+using namespace Testing::FencePaths;
 using namespace std::chrono_literals;
 
 namespace
 {
-const QByteArray secret = "p$w'\"x";
-
-FenceLogin login(const QByteArray &password = secret)
-{
-    return {{QStringLiteral("10.1.0.2"), 6230, QStringLiteral("fence $(id)")},
-            Password(password),
-            true,
-            QStringLiteral("operator")};
-}
 Expected<PowerState> refusedLoginResult()
 {
     CommandOutput output;
@@ -36,84 +28,6 @@ Expected<PowerState> refusedLoginResult()
     output.err = "> RAKP 2 HMAC is invalid";
     return parseIpmitoolPower(output, login());
 }
-QByteArray conf(const QByteArray &password = "one")
-{
-    return R"(<cluster name="c" config_version="1"><clusternodes>
-<clusternode name="node1" nodeid="1"><fence><method name="1"><device name="a"/></method></fence></clusternode>
-<clusternode name="node2" nodeid="2"><fence><method name="1"><device name="b"/></method></fence></clusternode>
-</clusternodes><fencedevices>
-<fencedevice name="a" agent="fence_ipmilan" ipaddr="10.1.0.1" login="u" passwd="one" lanplus="1"/>
-<fencedevice name="b" agent="fence_ipmilan" ipaddr="10.1.0.2" login="u" passwd=")"
-        + password + R"(" lanplus="1"/></fencedevices></cluster>)";
-}
-struct Answer {
-    NodeName queryingNode;
-    NodeName node;
-    Expected<PowerState> power;
-};
-
-// Both nodes are local shells. A stub `ipmitool` prints the output that the test sets, and writes
-// its arguments and input to a file.
-struct Bench {
-    Bench()
-    {
-        QFile script(folder.filePath(QStringLiteral("ipmitool")));
-        if (script.open(QIODevice::WriteOnly))
-            script.write("#!/bin/sh\nd=" + folder.path().toUtf8()
-                         + "\necho \"$*\" >>$d/words\nfor f; do last=$f; [ \"$p\" = -f ] && "
-                           "cat \"$f\" >>$d/input; p=$f; done\ncat $d/answer\n"
-                           "[ ! -e $d/trouble ] || { cat $d/trouble >&2; exit 1; }\n");
-        script.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
-        setIpmitoolOutput("Chassis Power is on\n");
-        for (FakeTransport *one : {&first, &second}) {
-            one->setPath(folder.path());
-            one->open();
-        }
-        QObject::connect(&watch, &FencePathWatch::answered, &watch,
-                         [this](const NodeName &queryingNode, const NodeName &node,
-                                const Expected<PowerState> &power) {
-                             answers << Answer{queryingNode, node, power};
-                         });
-    }
-    void setIpmitoolOutput(const QByteArray &text) { write("answer", text); }
-    void write(const char *name, const QByteArray &text)
-    {
-        QFile file(folder.filePath(QString::fromLatin1(name)));
-        if (file.open(QIODevice::WriteOnly))
-            file.write(text);
-        file.setPermissions(QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner);
-    }
-    QByteArray readStubFile(const char *name)
-    {
-        QFile file(folder.filePath(QString::fromLatin1(name)));
-        return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-    }
-    // Advances the clock in small steps and lets pending probes finish.
-    bool waitForResults(int count, std::chrono::seconds within)
-    {
-        for (auto passed = 0s; passed < within && answers.size() < count; passed += 1s) {
-            clock.advance(1s);
-            watch.tick();
-            if (!QTest::qWaitFor([this] { return !watch.isQueryInProgress(); }))
-                return false;
-            QCoreApplication::processEvents();
-        }
-        return answers.size() >= count;
-    }
-    QTemporaryDir folder;
-    FakeClock clock;
-    FakeTransport first;
-    FakeTransport second;
-    QList<Answer> answers;
-    FencePathWatch watch{[this](const NodeName &node) {
-                             FakeTransport &way
-                                 = node == NodeName(QStringLiteral("node1")) ? first : second;
-                             return way.state() == TransportState::Ready
-                                 ? std::optional(NodeShell{&way, false})
-                                 : std::nullopt;
-                         },
-                         clock};
-};
 
 QList<Finding> fencePathResults(const ClusterSnapshot &snapshot)
 {
@@ -328,33 +242,6 @@ private slots:
         QVERIFY(bench.waitForResults(4, 120s));
         QVERIFY(!bench.answers[2].power && !bench.answers[3].power);
         QVERIFY(bench.waitForResults(6, 90s));
-    }
-
-    // The nodes fence each other with this account, and a BMC may lock it.
-    void aRefusedPasswordIsNotRetriedEarly()
-    {
-        Bench bench;
-        bench.setIpmitoolOutput("");
-        bench.write("trouble", "> RAKP 2 HMAC is invalid\n");
-        bench.watch.loadClusterConf(conf());
-        QVERIFY(bench.waitForResults(2, 60s));
-        QVERIFY(!bench.answers[0].power);
-        QCOMPARE(bench.answers[0].power.error().kind, ErrorKind::AuthRefused);
-        QVERIFY(!bench.waitForResults(3, 240s));
-    }
-
-    void aPasswordThatWorkedBeforeIsRetriedOnce()
-    {
-        Bench bench;
-        bench.watch.loadClusterConf(conf());
-        QVERIFY(bench.waitForResults(2, 60s));
-        bench.setIpmitoolOutput("");
-        bench.write("trouble", "> RAKP 2 HMAC is invalid\n");
-        bench.watch.pollAll();
-        QVERIFY(bench.waitForResults(4, 60s));
-        QCOMPARE(bench.readStubFile("words").count('\n'), 2 + 4);
-        QCOMPARE(bench.answers[3].power.error().kind, ErrorKind::AuthRefused);
-        QVERIFY(!bench.waitForResults(5, 240s));
     }
 
     void laterProbesReuseTheOpenChannel()
