@@ -27,6 +27,9 @@
 #include <QDir>
 #include <QTimer>
 
+#include <chrono>
+#include <functional>
+
 namespace Gui
 {
 namespace
@@ -37,8 +40,18 @@ const std::pair<Core::Theme, const char *> themes[]
     = {{Core::Theme::Light, "light"}, {Core::Theme::Dark, "dark"}};
 constexpr QSize sizes[] = {QSize(1280, 800), QSize(1920, 1080)};
 const QList<int> scales{1, 2};
-constexpr int settling = 40; // ms for layouts and posted events between two screenshots
+constexpr int settlingTurns = 5;
+constexpr std::chrono::milliseconds settlingTurn{8};
 constexpr int maxTourRetries = 250; // settling periods to wait for content to load
+
+// A layout takes several turns of the event loop. One longer timer could expire during the first.
+void afterSettling(QObject *context, const std::function<void()> &done, int turns = settlingTurns)
+{
+    if (turns == 0)
+        return done();
+    QTimer::singleShot(settlingTurn, context,
+                       [context, done, turns] { afterSettling(context, done, turns - 1); });
+}
 
 Subject firstSubjectOnPage(const QString &panel, const ClusterView &view)
 {
@@ -337,7 +350,7 @@ void Tour::next()
 
 void Tour::finish(const Step &step, QWidget *widget, int tries)
 {
-    QTimer::singleShot(settling, this, [this, step, widget, tries] {
+    afterSettling(this, [this, step, widget, tries] {
         const bool waits = step.ready && (tries == 0 || !step.ready()) && tries < maxTourRetries;
         if (waits)
             return finish(step, widget, tries + 1);
