@@ -5,8 +5,9 @@
 # has no stable interface: a package must require the exact version of the package that contains it.
 include(GNUInstallDirs)
 
-# A target can reuse core's precompiled header only if it is compiled with the same options.
+# A precompiled header can be reused only with the same options, so programs get -fPIC too, instead of -fPIE.
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
+target_compile_options(project_options INTERFACE -fPIC)
 set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 
 function(binome_install_shared_core)
