@@ -11,16 +11,17 @@ target_compile_options(project_options INTERFACE -fPIC)
 set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
 
 function(binome_install_shared_core)
-    set(folder ${CMAKE_INSTALL_LIBDIR}/binome)
     set_target_properties(binome_core PROPERTIES DEFINE_SYMBOL "")
     # Calls within the library then need no symbol lookup at startup.
     target_link_options(binome_core PRIVATE LINKER:-Bsymbolic-functions LINKER:--no-undefined)
-    install(TARGETS binome_core LIBRARY DESTINATION ${folder})
+    install(TARGETS binome_core LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/binome)
 
-    file(RELATIVE_PATH path ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_LIBDIR}/binome)
+    # The relative path serves an unpacked package. The absolute one works without /proc, which $ORIGIN needs.
+    set(absolute ${CMAKE_INSTALL_FULL_LIBDIR}/binome)
+    file(RELATIVE_PATH relative ${CMAKE_INSTALL_FULL_BINDIR} ${absolute})
     foreach(program binomectl binome)
         if(TARGET ${program})
-            set_target_properties(${program} PROPERTIES INSTALL_RPATH "$ORIGIN/${path}")
+            set_target_properties(${program} PROPERTIES INSTALL_RPATH "$ORIGIN/${relative};${absolute}")
         endif()
     endforeach()
 endfunction()
