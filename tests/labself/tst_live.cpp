@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "common/descendants.h"
+#include "common/fd.h"
 #include "livelab.h"
 #include "tests/place.h"
 #include "tests/testmain.h"
@@ -8,7 +9,10 @@
 #include <QTcpSocket>
 #include <QTest>
 
+#include <sys/inotify.h>
+
 #include <algorithm>
+#include <cstring>
 #include <signal.h>
 
 // Tests the live driver through its sockets: real sshd, real ipmi_sim and the relays.
@@ -19,6 +23,7 @@ class TstLive : public QObject
 private slots:
     void downLeavesNoProcessAndNoFile();
     void killingTheSupervisorEndsAllProcesses();
+    void theMarkerOfTheFolderIsRemovedLast();
     void aStartThatFailsLeavesNothing();
     void aStartThatFailsHalfWayLeavesNothing();
     void twoLabsRunConcurrently();
@@ -99,6 +104,30 @@ void TstLive::killingTheSupervisorEndsAllProcesses()
     QCOMPARE(lab.run({QStringLiteral("down")}), 0);
     QVERIFY(!QFile::exists(lab.folder()));
     session.waitForFinished(10000);
+}
+
+// If a removal is interrupted after the marker is gone, every later start refuses the folder.
+void TstLive::theMarkerOfTheFolderIsRemovedLast()
+{
+    LiveLab lab;
+    QVERIFY2(lab.up(), lab.lastOutput().constData());
+    const Lab::Fd watch(::inotify_init1(IN_NONBLOCK | IN_CLOEXEC));
+    QVERIFY(::inotify_add_watch(watch.get(), qPrintable(lab.folder()), IN_DELETE) >= 0);
+    QCOMPARE(lab.run({QStringLiteral("down")}), 0);
+
+    QByteArray events(qsizetype(1) << 16, '\0');
+    events.truncate(::read(watch.get(), events.data(), size_t(events.size())));
+    QByteArrayList removed;
+    for (qsizetype at = 0; at < events.size();) {
+        inotify_event event{};
+        std::memcpy(&event, events.constData() + at, sizeof event);
+        at += qsizetype(sizeof event);
+        if (event.len > 0)
+            removed << QByteArray(events.constData() + at);
+        at += event.len;
+    }
+    QVERIFY(removed.size() > 1);
+    QCOMPARE(removed.last(), "running");
 }
 
 void TstLive::aStartThatFailsLeavesNothing()

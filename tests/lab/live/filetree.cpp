@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <sys/stat.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
@@ -14,8 +15,10 @@
 
 namespace Lab
 {
-
-void removeTree(const std::string &path)
+namespace
+{
+// Removes the entry named `last` after all others.
+void removeTree(const std::string &path, const std::string &last = {})
 {
     std::vector<std::filesystem::path> entries;
     std::error_code error;
@@ -23,9 +26,17 @@ void removeTree(const std::string &path)
         for (const auto &entry : std::filesystem::directory_iterator(path, error))
             entries.push_back(entry.path());
     }
+    std::partition(entries.begin(), entries.end(),
+                   [&last](const auto &entry) { return entry.filename() != last; });
     for (const auto &entry : entries)
         removeTree(entry);
     std::filesystem::remove(path, error);
+}
+} // namespace
+
+void removeLabFolder(const std::string &folder)
+{
+    removeTree(folder, "running");
 }
 
 bool makeFolders(const std::string &path, bool forFile)

@@ -33,9 +33,10 @@ private:
     Files m_written;
 };
 
-// Removes a folder recursively without following links. It holds one descriptor at a time, so it
-// works when few are left.
-void removeTree(const std::string &path);
+// Removes a lab's folder recursively without following links. It holds one descriptor at a time, so
+// it works when few are left. The file `running` goes last: it identifies the folder as a lab's, so
+// the next start can finish an interrupted removal.
+void removeLabFolder(const std::string &folder);
 bool makeFolders(const std::string &path, bool forFile);
 // Writes the file atomically.
 bool writeAtomically(const std::string &path, const std::string &content, unsigned mode = 0600);

@@ -187,7 +187,7 @@ void cleanUpStaleLab(const std::string &folder)
         if (held && ::flock(held.get(), LOCK_EX | LOCK_NB) == 0)
             ::unlink(lock.c_str());
     }
-    removeTree(folder);
+    removeLabFolder(folder);
 }
 
 // Guards against removing a folder that does not belong to a lab.
@@ -243,7 +243,7 @@ int up(const LabCommandLine &line)
     if (isLabRunning(line.folder))
         return fail("a laboratory already runs in " + line.folder);
     if (isForeignFolder(line.folder))
-        return fail(line.folder + " holds files that are not a laboratory's");
+        return fail(line.folder + " is not empty; move its files, or choose a folder with --dir");
     cleanUpStaleLab(line.folder);
     int ends[2];
     if (::pipe2(ends, O_CLOEXEC) != 0)

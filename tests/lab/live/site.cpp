@@ -95,7 +95,7 @@ void Site::release()
 
 void Site::remove()
 {
-    removeTree(m_folder);
+    removeLabFolder(m_folder);
     release();
 }
 
