@@ -32,6 +32,7 @@ struct ActionOptions {
     bool fencePaths = false; // test the fence paths first, as the plan depends on them
     bool watcher = false; // the plan runs on the watcher's machine
     bool bypassesLock = false; // see Approval
+    bool needsLocalFiles = true; // see ActionSetup
     // Timeout for the first snapshot. The default is actionWaitLimit.
     std::optional<std::chrono::seconds> longestWait;
     QDeadlineTimer until = QDeadlineTimer(QDeadlineTimer::Forever); // when the action is abandoned

@@ -106,6 +106,7 @@ struct Verb {
     ResourceName resource;
     Rate rate; // only for SetRate
     QList<int> moreGuests = {}; // besides `vmid`; see takesSeveralGuests()
+    bool onBattery = false; // only for StopBoth: no guest waits for another to stop
     QList<int> guests() const { return QList{vmid} + moreGuests; }
     friend bool operator==(const Verb &, const Verb &) = default;
 };

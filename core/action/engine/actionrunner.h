@@ -23,6 +23,7 @@ struct Approval {
     QString typed;
     QString reason;
     bool bypassesLock = false; // only for a shutdown that cannot wait for another console
+    bool needsLocalFiles = true; // see ActionSetup
 };
 
 // One run of an action. Main thread only. The runner holds a reference until finished() has been
@@ -100,6 +101,8 @@ struct ActionSetup {
     bool leases = false; // lock out other workstations with a file on every node
     UserRole role = UserRole::Administrator;
     std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>();
+    // If false, the action also runs if the audit log or the lock file cannot be written.
+    bool needsLocalFiles = true;
 };
 
 // Runs plans one at a time, each on its own thread. The plan is rebuilt from a fresh snapshot just
