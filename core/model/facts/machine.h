@@ -241,7 +241,7 @@ struct Machine {
     Observed<PveReplicationRuns> pveReplicationRuns;
     Observed<ZfsPools> zfsPools;
     Observed<ZfsPoolReports> zfsReports; // empty while a pool is suspended
-    Observed<ZfsReplicas> zfsReplicas; // listed only while another node is offline
+    Observed<ZfsReplicas> zfsReplicas; // only while a node is offline, or after a failover
     Observed<PacemakerStatus> pacemaker; // source of `ha`
     Observed<PacemakerPins> pacemakerPins;
     Observed<PacemakerPredictions> pacemakerPredictions;

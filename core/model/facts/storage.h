@@ -23,6 +23,7 @@ struct Storage {
     QList<NodeName> nodes = {}; // the nodes that may use it; empty means all
     bool disabled = false;
     QString dataset = {}; // "zfspool" only: "rpool/data"
+    QStringList contents = {}; // "images", "rootdir"; empty if not reported
     friend bool operator==(const Storage &, const Storage &) = default;
 };
 // Whether the storage is marked as shared or has a type that is always shared. This is the rule
@@ -40,6 +41,7 @@ struct GuestDisk {
     int line = 0; // 1-based line in the probe output; 0 if unknown
     bool markedShared = false; // "shared=1": the administrator provides it on every node
     bool skipsReplication = false; // "replicate=0", or a CD image
+    bool inSnapshot = false; // the line belongs to a snapshot of the guest
     friend bool operator==(const GuestDisk &, const GuestDisk &) = default;
 };
 // Proxmox VE regenerates such a drive at each start.
@@ -94,6 +96,7 @@ struct GuestStorage {
     QList<GuestDisk> kept = {};
     QList<GuestReplication> copies = {};
     QMap<int, GuestStartup> pending = {}; // only the guests that have pending changes
+    QList<GuestReplication> removedCopies = {}; // the jobs that are marked for removal
     friend bool operator==(const GuestStorage &, const GuestStorage &) = default;
 };
 GuestStartup startupOf(int guest, const GuestStorage &files);

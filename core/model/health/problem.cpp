@@ -32,6 +32,7 @@ constexpr std::array problemKindCodes{
     KindCode{ProblemKind::SwitchedOff, "node.poweredOff"},
     KindCode{ProblemKind::RepairUnfinished, "repair.unfinished"},
     KindCode{ProblemKind::SavedCopy, "repair.copy"},
+    KindCode{ProblemKind::NewerWrites, "data.newerWrites"},
     KindCode{ProblemKind::NodeUnreachable, "node.unreachable"},
     KindCode{ProblemKind::ClusterUnreachable, "cluster.unreachable"},
     KindCode{ProblemKind::NodesSeparated, "cluster.separated"},

@@ -36,6 +36,7 @@ enum class ProblemKind : quint8 {
     SwitchedOff, // powered off by a user of this console
     RepairUnfinished,
     SavedCopy,
+    NewerWrites, // left on the old node by a failover to a ZFS replica
 
     NodeUnreachable, // unreachable from this computer only
     ClusterUnreachable,
