@@ -29,6 +29,7 @@ public:
                                                      const NodeName &to) const;
     // The resources that hold disks of the guest; nullopt if unknown.
     std::optional<QList<ResourceName>> resourcesOf(int guest) const;
+    const QList<ReplicationView> &replication() const { return m_copies; }
 
 private:
     // Null if the disk is not on a known resource.
