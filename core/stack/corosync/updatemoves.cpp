@@ -5,6 +5,7 @@
 #include "core/action/steps/guestplan.h"
 #include "core/model/health/replicationjob.h"
 #include "core/model/prediction/clusterkind.h"
+#include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/corosync/nestedplan.h"
 #include "core/stack/corosync/updatereadiness.h"
 #include "core/stack/corosync/updatescripts.h"
@@ -83,12 +84,8 @@ Expected<void> awaitManager(Shell &shell, const UpdateStack &stack, const Update
             return isQuorateMemberNode(record.node, now) && stack.runsManager(record.node, now);
         },
         Message::tr("%1 has not joined the cluster yet", {record.node.text()}));
-    if (!stack.planOf(VerbKind::JoinCluster))
-        return awaitWithin(shell, updateRecoveryTimeout, hasJoined);
-    return awaitWithin(shell, 90s, hasJoined).or_else([&](const Error &) {
-        return runUpdatePart(shell, stack, {.kind = VerbKind::JoinCluster, .node = record.node},
-                             record);
-    });
+    LimitedShell limited(shell, updateRecoveryTimeout);
+    return rejoinAfterBoot(limited, record.node, hasJoined);
 }
 
 // A job that failed while its target was down would only be retried up to 30 minutes later.

@@ -10,6 +10,7 @@
 #include "core/model/prediction/clusterkind.h"
 #include "core/stack/corosync/corosyncdrill.h"
 #include "core/stack/corosync/corosyncnode.h"
+#include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/corosync/faileddrain.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/corosync/quorumplans.h"
@@ -129,10 +130,11 @@ void planNodeJoin(NodeDraft &draft)
         const std::optional<PacemakerNode> reportedState = pacemakerEntryOf(node, now);
         return reportedState && reportedState->online && pacemakerStatusOn(node, now);
     };
-    draft.add(managerStep(
+    const Step start = managerStep(
         draft.node(), Message::tr("Start corosync and Pacemaker on %1", name), joinCommand(),
         conditionFrom(isMember, Message::tr("%1 has not joined the cluster yet", name)),
-        pacemakerTimeout));
+        pacemakerTimeout);
+    draft.add(withQdeviceVoteCheck(draft.node(), start));
 }
 
 void warnAboutUnmanagedResources(NodeDraft &draft, const QList<GuestView> &guests)

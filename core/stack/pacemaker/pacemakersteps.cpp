@@ -3,6 +3,7 @@
 #include "core/stack/pacemaker/pacemakersteps.h"
 
 #include "core/action/steps/guestplan.h"
+#include "core/stack/corosync/corosyncstart.h"
 #include "core/stack/corosync/hamanager.h"
 #include "core/stack/pacemaker/pacemakerstack.h"
 
@@ -50,11 +51,7 @@ Command standbyCommand(const NodeName &node)
 
 Command joinCommand()
 {
-    constexpr auto script = R"(systemctl start corosync pacemaker || exit
-! systemctl is-enabled -q corosync-qdevice 2>/dev/null || systemctl start corosync-qdevice)";
-    return {.program = QStringLiteral("sh"),
-            .arguments = {QStringLiteral("-c"), QString::fromLatin1(script)},
-            .timeout = pacemakerTimeout};
+    return startCorosyncCommand({QStringLiteral("pacemaker")});
 }
 
 QStringList resourcesOn(const NodeName &node, const PacemakerStatus &status)

@@ -20,7 +20,7 @@ Step pacemakerStep(const NodeName &on, Message title, const QString &program,
 inline constexpr std::chrono::seconds pacemakerTimeout{600};
 
 Command standbyCommand(const NodeName &node);
-Command joinCommand(); // starts corosync, Pacemaker and, if it is enabled, the QDevice daemon
+Command joinCommand(); // starts corosync, Pacemaker and, if one is configured, the QDevice daemon
 // By displayName(), without fence devices.
 QStringList resourcesOn(const NodeName &node, const PacemakerStatus &status);
 } // namespace Core
