@@ -20,6 +20,16 @@ QString nodeScript(const QString &name)
     return script;
 }
 
+Command detachedCommand(Command command)
+{
+    const Command wrapper = scriptCommand(nodeScript(QStringLiteral("detached.sh")),
+                                          QStringList{command.program} + command.arguments);
+    command.shownAs = QString::fromUtf8(shownLine(command));
+    command.program = wrapper.program;
+    command.arguments = wrapper.arguments;
+    return command;
+}
+
 Command trustedPathCommand(const QString &path)
 {
     Command command = scriptCommand(nodeScript(QStringLiteral("trusted-path.sh")), {path});

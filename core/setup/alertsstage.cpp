@@ -4,6 +4,7 @@
 
 #include "core/action/steps/steps.h"
 #include "core/action/steps/testedstep.h"
+#include "core/base/nodescript.h"
 #include "core/setup/monitorstage.h"
 #include "core/setup/platform.h"
 #include "core/setup/setupsteps.h"

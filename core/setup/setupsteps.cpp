@@ -72,16 +72,6 @@ QList<Package> missingPackages(const MachineSurvey &survey, const QList<Package>
     return missing;
 }
 
-Command detachedCommand(Command command)
-{
-    const Command wrapper = scriptCommand(nodeScript(u"detached.sh"_s),
-                                          QStringList{command.program} + command.arguments);
-    command.shownAs = previewOf(command);
-    command.program = wrapper.program;
-    command.arguments = wrapper.arguments;
-    return command;
-}
-
 StepInfo installationInfo(const Message &title, std::chrono::seconds timeout)
 {
     return {.title = title,

@@ -16,8 +16,6 @@ struct Package {
 };
 // Empty if the survey found every program and no unfinished installation.
 QList<Package> missingPackages(const MachineSurvey &survey, const QList<Package> &required);
-// The machine completes the command even if the action is cancelled or the connection is lost.
-Command detachedCommand(Command command);
 // Describes a step whose package installation is a detachedCommand().
 StepInfo installationInfo(const Message &title, std::chrono::seconds timeout);
 // This step may run in parallel with the next installation.

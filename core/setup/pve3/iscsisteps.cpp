@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/setup/pve3/iscsisteps.h"
 
+#include "core/base/nodescript.h"
 #include "core/setup/pve3/nodesstage.h"
 #include "core/setup/setupsteps.h"
 

@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Binôme authors
 // SPDX-License-Identifier: GPL-3.0-or-later
+#include "core/base/nodescript.h"
 #include "core/setup/pve3/iscsisteps.h"
 #include "core/setup/setupsteps.h"
 #include "tests/fakecluster/fakeshell.h"
