@@ -3,6 +3,7 @@
 #include "core/ctl/actioncall.h"
 #include "core/ctl/output/texttable.h"
 
+#include "core/action/engine/actionwarnings.h"
 #include "core/action/engine/planqueries.h"
 #include "core/action/safety/verbcommand.h"
 #include "core/action/verbs/endstatetext.h"
@@ -164,6 +165,7 @@ private:
         Expected<Approval> approval = obtainApproval(m_plan, m_options);
         if (approval) {
             approval->bypassesLock = m_options.bypassesLock;
+            approval->needsLocalFiles = !m_options.onWriteFailure;
             follow(actions().run(planner, m_plan, *approval));
             return std::nullopt;
         }
@@ -194,6 +196,8 @@ private:
                     printForUser(which + rendered(progress.text) + u'\n');
                 });
         connect(run.get(), &ActionRun::noted, this, [this](const Finding &note) {
+            if (m_options.onWriteFailure && ActionWarnings::isWriteWarning(note))
+                return m_options.onWriteFailure(note.text);
             m_notes << withClusterName(rendered(note.text), m_options.cluster);
             printForUser(rendered(message(word(note.severity))) + QStringLiteral("  ")
                          + m_notes.last() + u'\n');

@@ -32,7 +32,8 @@ struct ActionOptions {
     bool fencePaths = false; // test the fence paths first, as the plan depends on them
     bool watcher = false; // the plan runs on the watcher's machine
     bool bypassesLock = false; // see Approval
-    bool needsLocalFiles = true; // see ActionSetup
+    // If set, a local file that cannot be written is reported here, and does not stop the action.
+    std::function<void(const Core::Message &)> onWriteFailure;
     // Timeout for the first snapshot. The default is actionWaitLimit.
     std::optional<std::chrono::seconds> longestWait;
     QDeadlineTimer until = QDeadlineTimer(QDeadlineTimer::Forever); // when the action is abandoned

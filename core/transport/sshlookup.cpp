@@ -109,21 +109,27 @@ private:
     // ssh reports the local login if no User is configured. A fallback User detects that case.
     void queryUser()
     {
+        if (!QFileInfo::exists(userSshConfig()))
+            return querySettingsAs(m_hop.user);
         const QString text
             = u"Include \"%1\"\nHost *\nUser %2\n"_s.arg(userSshConfig(), unsetSshUser);
         m_scratch = std::make_unique<QTemporaryDir>();
         QFile file(m_scratch->filePath(u"config"_s));
-        const bool written = QFileInfo::exists(userSshConfig()) && m_scratch->isValid()
-            && file.open(QIODevice::WriteOnly) && file.write(text.toUtf8()) > 0;
+        const bool written = m_scratch->isValid() && file.open(QIODevice::WriteOnly)
+            && file.write(text.toUtf8()) > 0 && file.flush();
         file.close();
-        if (!written) {
-            m_destination.user = m_hop.user;
-            return querySettings();
-        }
-        run(lookupArguments(m_destination, file.fileName()), [this](const SshSettings &settings) {
-            m_destination.user = settings.user == unsetSshUser ? m_hop.user : settings.user;
-            querySettings();
-        });
+        // On a full or read-only disk, the local login has to stand for an unset User.
+        const QString unset = written ? unsetSshUser : localAccount().name;
+        run(lookupArguments(m_destination, written ? file.fileName() : userSshConfig()),
+            [this, unset](const SshSettings &settings) {
+                querySettingsAs(settings.user == unset ? m_hop.user : settings.user);
+            });
+    }
+
+    void querySettingsAs(const QString &user)
+    {
+        m_destination.user = user;
+        querySettings();
     }
 
     void querySettings()

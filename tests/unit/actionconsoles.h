@@ -89,7 +89,7 @@ struct Console {
     ActionRunPtr start()
     {
         const ActionRunPtr run
-            = runner.run([this](const ClusterSnapshot &) { return plan; }, plan, {});
+            = runner.run([this](const ClusterSnapshot &) { return plan; }, plan, approval);
         QObject::connect(run.get(), &ActionRun::noted, &runner,
                          [this](const Finding &note) { notes << note.id; });
         return run;
@@ -102,6 +102,7 @@ struct Console {
     }
 
     ActionPlan plan;
+    Approval approval;
     std::function<Expected<void>(Shell &)> during;
     std::atomic<bool> executed = false;
     QStringList notes;

@@ -5,6 +5,7 @@
 #include "core/action/safety/safestate.h"
 #include "core/base/log.h"
 #include "core/plan/verbs.h"
+#include "core/store/sqlite.h"
 
 #include <QFuture>
 
@@ -69,7 +70,10 @@ Expected<void> ActionRecord::recordIntent(const ActionPlan &plan, const QString 
     entry.cluster = m_setup.cluster;
     entry.at = m_setup.clock->now();
     entry.reason = redactedText(reason);
-    const Expected<qint64> id = waitForJournal(m_setup.journal->recordIntent(entry));
+    Expected<qint64> id = waitForJournal(m_setup.journal->recordIntent(entry));
+    // The log that replaces a damaged one refuses only its first entry.
+    if (!id && !isRequired() && !Sqlite::isLocked(id.error()))
+        id = waitForJournal(m_setup.journal->recordIntent(entry));
     if (!id)
         return tl::unexpected(id.error());
     m_id = *id;

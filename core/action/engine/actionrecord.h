@@ -17,7 +17,8 @@ class ActionRecord
 public:
     explicit ActionRecord(const ActionSetup &setup) : m_setup(setup) { }
 
-    // After a Storage error, no command may be sent.
+    bool isRequired() const { return m_setup.needsLocalFiles; }
+    // After a Storage error, no command may be sent if the record is required.
     Expected<void> recordIntent(const ActionPlan &plan, const QString &reason);
     Expected<void> stepBegan(int step);
     void recordCommand(int step, const CommandTrace &trace);

@@ -31,10 +31,13 @@ Outcome interruptedOutcome(const JournalEntry &entry)
     return outcome;
 }
 
-ActionSetup withoutLock(ActionSetup setup)
+ActionSetup setupForApproval(ActionSetup setup, const Approval &approval)
 {
-    setup.lockFolder.clear();
-    setup.leases = false;
+    setup.needsLocalFiles = approval.needsLocalFiles;
+    if (approval.bypassesLock) {
+        setup.lockFolder.clear();
+        setup.leases = false;
+    }
     return setup;
 }
 } // namespace
@@ -125,8 +128,8 @@ ActionRunPtr ActionRunner::run(Planner planner, ActionPlan shown, Approval appro
     m_reach.suspendDeviceProbes(run->plan().touches);
     m_running = std::make_unique<Running>();
     m_running->run = run;
-    m_running->work = std::make_unique<ActionWork>(
-        *run, *this, m_reach, approval.bypassesLock ? withoutLock(m_setup) : m_setup);
+    m_running->work
+        = std::make_unique<ActionWork>(*run, *this, m_reach, setupForApproval(m_setup, approval));
     ActionWork *const work = m_running->work.get();
     connect(&m_running->refresher, &QTimer::timeout, this,
             [this, work] { work->refreshLock(m_reach); });

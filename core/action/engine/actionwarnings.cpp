@@ -20,9 +20,14 @@ Finding unconfirmedResultWarning(const Error &error)
                                 {MessageList{error.what}})};
 }
 
-Finding auditLogWriteWarning(const Error &error)
+Finding writeWarning(const Error &error)
 {
     return warningFromError(QStringLiteral("action.unwritten"), error);
+}
+
+bool isWriteWarning(const Finding &finding)
+{
+    return finding.id == u"action.unwritten";
 }
 
 Finding recoverySkippedWarning(const Message &stepTitle)

@@ -12,7 +12,8 @@ namespace Core::ActionWarnings
 Finding warningFromError(const QString &id, const Error &error);
 Finding unconfirmedResultWarning(
     const Error &error); // the reply was lost, or the effect is not visible yet
-Finding auditLogWriteWarning(const Error &error);
+Finding writeWarning(const Error &error); // for the audit log or the lock file
+bool isWriteWarning(const Finding &finding);
 Finding recoverySkippedWarning(const Message &stepTitle);
 QList<Finding> leftoverWarnings(const ActionPlan &plan, int cancelledStep);
 } // namespace Core::ActionWarnings

@@ -21,11 +21,6 @@ namespace
 constexpr auto actionRecoveryTimeout
     = 15min; // guests may have to stop on one node and start on the other
 
-Error error(ErrorKind kind, Message what)
-{
-    return {kind, std::move(what), {}};
-}
-
 // After a lost connection or a timeout, it is unknown whether the command ran.
 bool isOutcomeUncertain(ErrorKind kind)
 {
@@ -41,16 +36,17 @@ bool startsGuests(const ActionPlan &plan)
 
 Error finalPollError()
 {
-    return error(ErrorKind::Timeout,
-                 Message::tr("The machines could not be polled after the action"));
+    return {
+        ErrorKind::Timeout, Message::tr("The machines could not be polled after the action"), {}};
 }
 
 Outcome monitoringStoppedOutcome(int step)
 {
     return {OutcomeKind::NotConfirmed, step,
-            error(ErrorKind::Cancelled,
-                  Message::tr("Monitoring stopped on request. Commands already sent continue, and "
-                              "any remaining steps were not run."))};
+            Error{.kind = ErrorKind::Cancelled,
+                  .what = Message::tr(
+                      "Monitoring stopped on request. Commands already sent continue, and "
+                      "any remaining steps were not run.")}};
 }
 } // namespace
 
@@ -138,8 +134,11 @@ Outcome ActionWork::runUnderLock()
 
 Outcome ActionWork::runApprovedPlan(const ActionPlan &plan)
 {
-    if (const Expected<void> logged = m_record.recordIntent(plan, m_run.reason()); !logged)
-        return {OutcomeKind::Refused, -1, logged.error()};
+    if (const Expected<void> logged = m_record.recordIntent(plan, m_run.reason()); !logged) {
+        if (m_record.isRequired())
+            return {OutcomeKind::Refused, -1, logged.error()};
+        note(ActionWarnings::writeWarning(logged.error()));
+    }
     for (const Finding &finding : m_lock.notes())
         note(finding);
     Outcome outcome = runSteps(plan);
@@ -163,7 +162,7 @@ Outcome ActionWork::runApprovedPlan(const ActionPlan &plan)
     if (m_cancellation->abandoned() && outcome.kind != OutcomeKind::Done)
         return {OutcomeKind::Unknown, outcome.step, outcome.error};
     if (const Expected<void> logged = m_record.recordFinalOutcome(outcome); !logged)
-        note(ActionWarnings::auditLogWriteWarning(logged.error()));
+        note(ActionWarnings::writeWarning(logged.error()));
     return outcome;
 }
 
@@ -282,17 +281,18 @@ std::optional<Outcome> ActionWork::reasonNotToStart(int index, const ActionPlan 
     if (m_cancellation->cancelled() || (info.pointOfNoReturn && !m_cancellation->commit()))
         return Outcome{OutcomeKind::Cancelled, index, {}};
     if (m_cancellation->willStopBetweenSteps() && info.isSkippable)
-        return Outcome{OutcomeKind::Cancelled, index,
-                       error(ErrorKind::Cancelled,
-                             Message::tr("The action was cancelled before this step. Completed "
-                                         "steps are not rolled back"))};
+        return Outcome{
+            OutcomeKind::Cancelled, index,
+            Error{.kind = ErrorKind::Cancelled,
+                  .what = Message::tr("The action was cancelled before this step. Completed "
+                                      "steps are not rolled back")}};
     if (m_cancellation->isMonitoringStopped())
         return monitoringStoppedOutcome(index);
     // Continue anyway: a half-finished action is worse than an incomplete audit log.
     if (const Expected<void> logged = m_record.stepBegan(index); !logged) {
-        if (index == 0 || !m_cancellation->committed())
+        if (m_record.isRequired() && (index == 0 || !m_cancellation->committed()))
             return Outcome{OutcomeKind::Failed, index, logged.error()};
-        note(ActionWarnings::auditLogWriteWarning(logged.error()));
+        note(ActionWarnings::writeWarning(logged.error()));
     }
     post([index](ActionRun &run) {
         run.m_step = index;

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: GPL-3.0-or-later
 #include "core/action/engine/clusterlock.h"
 
+#include "core/action/engine/actionwarnings.h"
 #include "core/action/engine/awaited.h"
 #include "core/base/lockfile.h"
 #include "core/base/whendone.h"
@@ -127,6 +128,13 @@ ClusterLock::ClusterLock(Setup setup)
 Expected<void> ClusterLock::acquire(ActionShell &shell)
 {
     Expected<void> done = lockFile();
+    // A stale file on a read-only disk looks held. A live holder also has the leases.
+    if (!done && !m_setup.needsFile) {
+        if (done.error().kind == ErrorKind::Storage)
+            m_notes << ActionWarnings::writeWarning(done.error());
+        m_holder.key = newLeaseKey({});
+        done = {};
+    }
     for (auto it = m_setup.leases.cbegin(); done && it != m_setup.leases.cend(); ++it)
         done = lease(shell, it.key(), it.value());
     m_acquired = done.has_value();

@@ -31,6 +31,7 @@ public:
         QMap<NodeName, QString> leases; // path of the lease file on each node
         QString owner; // "user@host", shown to other consoles
         std::shared_ptr<const Clock> clock = std::make_shared<SystemClock>();
+        bool needsFile = true; // if false, the leases suffice when the file cannot be locked
     };
     explicit ClusterLock(Setup setup);
 
@@ -66,7 +67,7 @@ private:
     Expected<void> renewAndWait(QObject &main, ActionReach &reach, const std::stop_token &stop);
 
     const Setup m_setup;
-    const LeaseHolder m_holder;
+    LeaseHolder m_holder; // constant once a lease has been requested
     // Shared with reply handlers that may outlive this object.
     const std::shared_ptr<LeaseState> m_state;
     std::unique_ptr<QLockFile> m_file;

@@ -9,6 +9,7 @@ ClusterLock::Setup clusterLockSetup(const ActionSetup &setup, const ActionReach 
     ClusterLock::Setup lock;
     lock.owner = setup.user + u'@' + setup.host;
     lock.clock = setup.clock;
+    lock.needsFile = setup.needsLocalFiles;
     if (!setup.lockFolder.isEmpty())
         lock.file = lockFileOf(setup.lockFolder, setup.cluster);
     for (const NodeName &name : setup.leases ? reach.machines() : QList<NodeName>()) {

@@ -11,6 +11,10 @@
 #include "core/model/facts/powerproof.h"
 #include "core/stack/stacks.h"
 
+#include <functional>
+#include <memory>
+#include <utility>
+
 namespace Ctl
 {
 using namespace Core;
@@ -72,7 +76,7 @@ Planner orderlyStopPlanner(const NodeName &first)
     return [first](const ClusterSnapshot &now) {
         ActionPlan plan;
         for (const NodeName &node : first.isEmpty() ? nodesOf(now) : QList{first}) {
-            plan = planVerb({.kind = VerbKind::StopBoth, .node = node}, now);
+            plan = planVerb({.kind = VerbKind::StopBoth, .node = node, .onBattery = true}, now);
             if (!plan.blocked())
                 break;
         }
@@ -118,6 +122,15 @@ int shutDown(const PowerFailure &failure)
                                                                                    : NotWell;
 }
 
+// Nobody is present to free disk space. Each plan meets the same fault, so it is reported once.
+std::function<void(const Message &)> writeFailureReporter()
+{
+    return [wasReported = std::make_shared<bool>(false)](const Message &cause) {
+        if (!std::exchange(*wasReported, true))
+            printErrorLine(Message::tr("%1. The shutdown continues", {MessageList{cause}}));
+    };
+}
+
 // Returns the exit code if the arguments are wrong.
 std::variant<PowerFailure, int> parsePowerFailureArguments(const CommandLine &line)
 {
@@ -147,6 +160,7 @@ std::variant<PowerFailure, int> parsePowerFailureArguments(const CommandLine &li
                           powerFailureCommand);
     if (options.reason.isEmpty())
         options.reason = rendered(Message::tr("Power failure"));
+    options.onWriteFailure = writeFailureReporter();
     // A machine that has lost power must not use up the deadline.
     options.longestWait = std::min(seconds / 10, readOnlyWaitLimit);
     return PowerFailure{profile, options, seconds, NodeName(first.value_or(QString()))};

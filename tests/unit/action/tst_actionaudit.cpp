@@ -20,6 +20,8 @@ private slots:
     void everyEventIsInTheAuditLog();
     void refusedActionIsNotLogged();
     void noCommandIsSentIfTheAuditLogIsUnwritable();
+    void anEmergencyRunsWithoutLocalFiles();
+    void anEmergencyIsLoggedAfterTheLogWasDamaged();
     void aCancelledActionIsLoggedAsCancelled();
     void interruptedActionIsFoundAtTheNextStart();
     void theEntryOfAnotherProgramsRunningActionStaysOpen();
@@ -87,6 +89,35 @@ void TstActionAudit::noCommandIsSentIfTheAuditLogIsUnwritable()
     QCOMPARE(outcome.error->kind, ErrorKind::Storage);
     QVERIFY(!console.executed);
     QVERIFY(nodes.waitForLeaseRelease(node1));
+}
+
+void TstActionAudit::anEmergencyRunsWithoutLocalFiles()
+{
+    Nodes nodes;
+    QVERIFY(QFile(nodes.folder.filePath(u"ann"_s)).open(QIODevice::WriteOnly)); // the lock folder
+    Journal journal(nodes.folder.filePath(u"ann/journal.db"_s));
+    Console console(nodes, u"ann"_s, &journal);
+    console.approval.needsLocalFiles = false;
+    QCOMPARE(console.done().kind, OutcomeKind::Done);
+    QVERIFY(console.notes.contains(u"action.unwritten"_s));
+
+    QVERIFY(nodes.waitForLeaseRelease(node1));
+    nodes.setLease(node1, nodes.heldUntil(Nodes::uptime() + 600));
+    QCOMPARE(console.done().kind, OutcomeKind::Refused);
+}
+
+void TstActionAudit::anEmergencyIsLoggedAfterTheLogWasDamaged()
+{
+    Nodes nodes;
+    QFile file(nodes.folder.filePath(u"journal.db"_s));
+    QVERIFY(file.open(QIODevice::WriteOnly));
+    file.write(QByteArray(4096, 'x'));
+    file.close();
+    Journal journal(file.fileName());
+    Console console(nodes, u"ann"_s, &journal);
+    console.approval.needsLocalFiles = false;
+    QCOMPARE(console.done().kind, OutcomeKind::Done);
+    QCOMPARE(blockingResult(journal.entries()).value_or(QList<JournalEntry>()).size(), 1);
 }
 
 void TstActionAudit::aCancelledActionIsLoggedAsCancelled()
